@@ -4,7 +4,7 @@ import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { saveFile } from '../node/save-file.ts';
 import { explainSaveProblem } from '../platform/save-problem.ts';
-import { API_PORT, hostsOf } from '../sim/spec.ts';
+import { API_PORT, hostsOf } from '../sim/spec/hosts.ts';
 import { type Certificates, makeCertificates, type Subject } from './certificate.ts';
 import { etcdctlSettings, openEtcdPorts, urlOf } from './etcd/serve.ts';
 import { exchangeIdentities } from './identity.ts';

@@ -10,7 +10,8 @@ import { SWAPS, swapsOf } from './kernel/swap.ts';
 import { sysctlFiles, sysctlSettings } from './kernel/sysctl-files.ts';
 import { kubeadmFiles } from './kubeadm/files.ts';
 import { wireNetwork } from './routing.ts';
-import { type ClusterSpec, clustersOf } from './spec.ts';
+import { clustersOf } from './spec/hosts.ts';
+import type { ClusterSpec } from './spec.ts';
 
 const UNITS = ['kubelet.service', 'haproxy.service', 'dnsmasq.service', 'cloud-api.service'];
 

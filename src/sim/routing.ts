@@ -6,7 +6,8 @@ import { addRoutes, DEFAULT_ROUTE, enableIpv6, newHostNetwork, peerRoute, UPLINK
 import type { RouteOutcome } from './host/network.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { Process } from './kernel/state.ts';
-import { CLOUD_IP, type ClusterSpec, clustersOf, hostsOf } from './spec.ts';
+import { CLOUD_IP, clustersOf, hostsOf } from './spec/hosts.ts';
+import type { ClusterSpec } from './spec.ts';
 
 export { isFiltered, routeConnection } from './host/connection-routing.ts';
 

@@ -22,7 +22,8 @@ import { changeMachine, installFiles, powerOn, startKubeadm } from './power.ts';
 import { programs } from './programs.ts';
 import { isFiltered, routeConnection, wireNetwork } from './routing.ts';
 import { type Session, sessionOf } from './session.ts';
-import { allHostsOf, type ClusterSpec } from './spec.ts';
+import { allHostsOf } from './spec/hosts.ts';
+import type { ClusterSpec } from './spec.ts';
 import { isWorthKeeping } from './trace-words.ts';
 
 export interface World {
@@ -386,4 +387,7 @@ export { isChange } from './input-effect.ts';
 export type { Input, InputResult, LoggedInput } from './inputs.ts';
 export { rememberKubeadmFiles } from './kubeadm/files.ts';
 export type { Session } from './session.ts';
-export { allHostsOf, type ClusterSpec, NAMED_CLUSTERS, parseClusterSpec } from './spec.ts';
+export { allHostsOf } from './spec/hosts.ts';
+export { NAMED_CLUSTERS } from './spec/named-clusters.ts';
+export { parseClusterSpec } from './spec/parse.ts';
+export type { ClusterSpec } from './spec.ts';

@@ -5,7 +5,7 @@ import { IP_FORWARD } from '../sim/host/net-host.ts';
 import { isSwapOn, SWAPS } from '../sim/kernel/swap.ts';
 import { objectsOf } from '../sim/observe.ts';
 import type { ContainerdMemory } from '../sim/runtime/containerd.machine.ts';
-import { hostsOf } from '../sim/spec.ts';
+import { hostsOf } from '../sim/spec/hosts.ts';
 import { type Case, type Finding, finding, machinesOf, present } from './finding.ts';
 import { inputOnFile, inputOnNetwork, inputOnUnit } from './past-inputs.ts';
 

@@ -1,7 +1,8 @@
 /** A problem and its causes: a tree whose leaves are inputs, because nothing breaks by itself in the simulation. */
 import type { Kernel } from '../sim/kernel/kernel.ts';
 import type { KernelState } from '../sim/kernel/state.ts';
-import { type HostSpec, hostsOf } from '../sim/spec.ts';
+import { hostsOf } from '../sim/spec/hosts.ts';
+import type { HostSpec } from '../sim/spec.ts';
 import type { ClusterSpec, LoggedInput } from '../sim/world.ts';
 import { type Retired, storyOf } from './then-and-now.ts';
 import { type WhyWords, whyEnglish } from './words-en.ts';

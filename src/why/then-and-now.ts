@@ -1,15 +1,9 @@
 /** Looks up what was retired or renamed in command lines, objects and questions, and says what to use today. */
 import type { KubeObject } from '../sim/api/types.ts';
-import {
-  PROGRAMS,
-  type ProgramName,
-  RETIRED_ANNOTATIONS,
-  RETIRED_APIS,
-  RETIRED_FIELDS,
-  RETIRED_FLAGS,
-  RETIRED_PARTS,
-  type Row,
-} from './retired.ts';
+import { PROGRAMS, type ProgramName, RETIRED_FLAGS } from './retired/flags.ts';
+import { RETIRED_ANNOTATIONS, RETIRED_APIS, RETIRED_FIELDS } from './retired/objects.ts';
+import { RETIRED_PARTS } from './retired/projects.ts';
+import type { Row } from './retired/row.ts';
 import type { WhyWords } from './words-en.ts';
 
 export interface Retired {

@@ -5,7 +5,8 @@
 import { allKinds, findKind } from '../sim/api/kinds.ts';
 import type { KubeObject, Namespace, Pod, Service } from '../sim/api/types.ts';
 import { customObjects, objectsOf } from '../sim/observe.ts';
-import { type HostSpec, hostsOf } from '../sim/spec.ts';
+import { hostsOf } from '../sim/spec/hosts.ts';
+import type { HostSpec } from '../sim/spec.ts';
 import type { World } from '../sim/world.ts';
 import { whyNoCluster } from './bare-machines.ts';
 import { whyClaim } from './claims.ts';

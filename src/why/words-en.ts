@@ -146,7 +146,7 @@ export const whyEnglish = {
   noQuorum: (alive: number, members: number) =>
     `etcd cannot decide anything: ${alive} of ${members} members take part, and it needs more than half.`,
 
-  /** By fate; see retired.ts. */
+  /** By fate; see retired/row.ts. */
   retired: {
     removed: (name: string, since: string, now: string) => `${name} was removed in ${since}: ${now}.`,
     deprecated: (name: string, since: string, now: string) => `${name} has been deprecated since ${since}: ${now}.`,

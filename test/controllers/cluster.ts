@@ -25,7 +25,9 @@ import { kubeadmFiles } from '../../src/sim/kubeadm/files.ts';
 import { objectNamed, objectsOf, revisionOf } from '../../src/sim/observe.ts';
 import { programs } from '../../src/sim/programs.ts';
 import { routeConnection, wireNetwork } from '../../src/sim/routing.ts';
-import { type ClusterSpec, hostsOf, NAMED_CLUSTERS } from '../../src/sim/spec.ts';
+import { hostsOf } from '../../src/sim/spec/hosts.ts';
+import { NAMED_CLUSTERS } from '../../src/sim/spec/named-clusters.ts';
+import type { ClusterSpec } from '../../src/sim/spec.ts';
 import { type FakeKubelet, type FakeNode, fakeKubeletProgram } from './fake-kubelet.ts';
 
 export interface TestCluster {

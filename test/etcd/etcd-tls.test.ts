@@ -4,7 +4,8 @@ import { etcdProgram } from '../../src/sim/etcd/etcd.machine.ts';
 import { addHost, createKernel, createKernelState, EXTERNAL, type Kernel } from '../../src/sim/kernel/kernel.ts';
 import { SECOND } from '../../src/sim/kernel/units.ts';
 import { kubeadmFiles } from '../../src/sim/kubeadm/files.ts';
-import { hostsOf, NAMED_CLUSTERS } from '../../src/sim/spec.ts';
+import { hostsOf } from '../../src/sim/spec/hosts.ts';
+import { NAMED_CLUSTERS } from '../../src/sim/spec/named-clusters.ts';
 
 const PKI = '/etc/kubernetes/pki';
 

@@ -10,7 +10,9 @@ import { addonManifests } from '../../src/sim/kubeadm/addons.ts';
 import { kubeadmFiles } from '../../src/sim/kubeadm/files.ts';
 import { yamlOf } from '../../src/sim/kubeadm/yaml.ts';
 import { objectsOf } from '../../src/sim/observe.ts';
-import { allHostsOf, controlPlaneEndpoint, hostsOf, NAMED_CLUSTERS, parseClusterSpec } from '../../src/sim/spec.ts';
+import { allHostsOf, controlPlaneEndpoint, hostsOf } from '../../src/sim/spec/hosts.ts';
+import { NAMED_CLUSTERS } from '../../src/sim/spec/named-clusters.ts';
+import { parseClusterSpec } from '../../src/sim/spec/parse.ts';
 import { createWorld } from '../../src/sim/world.ts';
 
 const { ha, small, big } = NAMED_CLUSTERS;

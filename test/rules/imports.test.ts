@@ -15,6 +15,7 @@ interface Import {
 function partOf(file: string): string {
   const parts = file.split('/');
   if (parts[1] !== 'sim') return parts[1] ?? '';
+  if (file === 'src/sim/spec.ts') return 'sim/spec';
   return parts.length === 3 ? 'sim/world' : `sim/${parts[2]}`;
 }
 
@@ -38,10 +39,11 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   // kubectl runs on the laptop and in containers.
   'sim/kubectl': ['sim/api', 'sim/kernel', 'sim/client'],
   'sim/runtime': ['sim/api', 'sim/kernel', 'sim/client', 'sim/kubectl'],
-  // kubeadm's files are derived from the cluster specification (spec.ts).
-  'sim/kubeadm': ['sim/api', 'sim/kernel', 'sim/client', 'sim/world'],
+  // kubeadm's files are derived from the cluster specification, which names one of kubeadm's releases.
+  'sim/kubeadm': ['sim/api', 'sim/kernel', 'sim/client', 'sim/spec'],
+  'sim/spec': ['sim/api', 'sim/kubeadm'],
   // Faults act on a cluster from outside, as an administrator does.
-  'sim/faults': ['sim/api', 'sim/kernel', 'sim/client', 'sim/world'],
+  'sim/faults': ['sim/api', 'sim/kernel', 'sim/client', 'sim/spec', 'sim/world'],
   'sim/world': [
     'sim/api',
     'sim/faults',
@@ -50,6 +52,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     'sim/kubeadm',
     'sim/kubectl',
     'sim/image',
+    'sim/spec',
     'sim/cluster-autoscaler',
     ...COMPONENTS.map((name) => `sim/${name}`),
   ],
@@ -59,6 +62,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     'sim/faults',
     'sim/kernel',
     'sim/client',
+    'sim/spec',
     'sim/world',
     ...COMPONENTS.map((name) => `sim/${name}`),
   ],
@@ -91,7 +95,6 @@ describe('imports', () => {
       .filter(({ from, to }) => {
         const [part, other] = [partOf(from), partOf(to)];
         if (part === other || to.startsWith('..') || !to.startsWith('src/')) return false;
-        if (part === 'sim/kubeadm' && to !== 'src/sim/spec.ts' && other === 'sim/world') return true;
         if (ALLOWED[part]?.includes(other) === true) return false;
         // Code outside the simulation may read any part of it: types, pure functions, a machine's memory.
         return part.startsWith('sim/') || !other.startsWith('sim/');

@@ -18,7 +18,9 @@ import { SECOND } from '../../src/sim/kernel/units.ts';
 import { kubeadmFiles } from '../../src/sim/kubeadm/files.ts';
 import { wireNetwork } from '../../src/sim/routing.ts';
 import { runtimePrograms } from '../../src/sim/runtime/programs.ts';
-import { type ClusterSpec, hostsOf, NAMED_CLUSTERS } from '../../src/sim/spec.ts';
+import { hostsOf } from '../../src/sim/spec/hosts.ts';
+import { NAMED_CLUSTERS } from '../../src/sim/spec/named-clusters.ts';
+import type { ClusterSpec } from '../../src/sim/spec.ts';
 
 export interface TestNode {
   readonly kernel: Kernel;

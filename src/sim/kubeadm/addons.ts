@@ -3,7 +3,8 @@
  * @source cmd/kubeadm/app/phases/{uploadconfig,kubelet,bootstraptoken,markcontrolplane}, app/phases/addons/{dns,proxy}
  */
 import type { KubeObject } from '../api/types.ts';
-import { type ClusterSpec, controlPlaneEndpoint, hostsOf } from '../spec.ts';
+import { controlPlaneEndpoint, hostsOf } from '../spec/hosts.ts';
+import type { ClusterSpec } from '../spec.ts';
 import { type ClusterConfiguration, configurationOf, configurationText } from './configuration.ts';
 import { corednsObjects } from './coredns.ts';
 import { kubeProxyObjects } from './kube-proxy.ts';

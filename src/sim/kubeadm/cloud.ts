@@ -1,7 +1,8 @@
 /** The machine `cloud`: what the cloud knows when the cluster is created, its three services, and the token for its API. */
 import { CLOUD_FILE, type CloudData } from '../api/cloud.ts';
 import { nextUint32, randomStream } from '../kernel/random.ts';
-import { allHostsOf, type ClusterSpec, clustersOf, type HostCapacity, type HostSpec } from '../spec.ts';
+import { allHostsOf, clustersOf } from '../spec/hosts.ts';
+import type { ClusterSpec, HostCapacity, HostSpec } from '../spec.ts';
 
 /** Of machines whose cluster file names no zones. */
 const ZONE = 'region-1a';

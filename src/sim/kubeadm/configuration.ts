@@ -3,7 +3,8 @@
  * @source cmd/kubeadm/app/apis/kubeadm/v1beta4/types.go
  */
 
-import { API_PORT, type ClusterSpec, controlPlaneEndpoint, type FlaggedComponent, type HostSpec } from '../spec.ts';
+import { API_PORT, controlPlaneEndpoint } from '../spec/hosts.ts';
+import type { ClusterSpec, FlaggedComponent, HostSpec } from '../spec.ts';
 import { KUBERNETES_VERSION, releaseOf } from './releases.ts';
 import { sorted, yamlOf } from './yaml.ts';
 

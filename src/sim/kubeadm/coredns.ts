@@ -3,7 +3,7 @@
  * @source cmd/kubeadm/app/phases/addons/dns
  */
 import type { KubeObject } from '../api/types.ts';
-import { serviceIp } from '../spec.ts';
+import { serviceIp } from '../spec/hosts.ts';
 import { type ClusterConfiguration, imagesOf } from './configuration.ts';
 import { accountSubject, binding, configMap, serviceAccount } from './rbac.ts';
 

@@ -1,5 +1,6 @@
 /** All files that `kubeadm init` and `kubeadm join` create on every machine: the disks before anything is started. */
-import { CLOUD_IP, type ClusterSpec, clustersOf, controlPlaneEndpoint, hostsOf } from '../spec.ts';
+import { CLOUD_IP, clustersOf, controlPlaneEndpoint, hostsOf } from '../spec/hosts.ts';
+import type { ClusterSpec } from '../spec.ts';
 import { CLOUD_TOKEN_FILE, cloudFiles, cloudToken } from './cloud.ts';
 import { configurationOf } from './configuration.ts';
 import { ETCD_OPERATOR_EXAMPLES } from './etcd-operator.ts';

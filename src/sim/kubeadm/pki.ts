@@ -6,7 +6,8 @@
 import { type Authority, issue, type KeyUsage, newKeyId, privateKeyPem, publicKeyPem } from '../api/certificate.ts';
 import { nextFloat, randomStream } from '../kernel/random.ts';
 import { EPOCH_MS } from '../kernel/units.ts';
-import { type HostSpec, serviceIp } from '../spec.ts';
+import { serviceIp } from '../spec/hosts.ts';
+import type { HostSpec } from '../spec.ts';
 import type { ClusterConfiguration } from './configuration.ts';
 
 export const PKI = '/etc/kubernetes/pki';

@@ -3,7 +3,8 @@
  * In the named clusters, every etcd member starts with the complete initial cluster; `kubeadm join` adds members one by one.
  * @source cmd/kubeadm/app/phases/controlplane/manifests.go, app/phases/etcd/local.go, app/util/staticpod/utils.go
  */
-import { API_PORT, type FlaggedComponent } from '../spec.ts';
+import { API_PORT } from '../spec/hosts.ts';
+import type { FlaggedComponent } from '../spec.ts';
 import {
   type ClusterConfiguration,
   type ControlPlaneNode,
