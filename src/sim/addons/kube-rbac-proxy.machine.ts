@@ -3,7 +3,6 @@
  * @source brancz/kube-rbac-proxy:cmd/kube-rbac-proxy/app/kube-rbac-proxy.go, pkg/filters/auth.go
  */
 import { setup } from 'xstate';
-import { issue, newKeyId, privateKeyPem } from '../api/certificate.ts';
 import type { AppRequest, AppResponse } from '../api/http.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../client/api-client.ts';
 import { type FlagTable, flagList, flagTable, flagText, parseFlags } from '../client/flags.ts';
@@ -13,6 +12,7 @@ import type { CallId, Io } from '../kernel/io.ts';
 import type { Program } from '../kernel/kernel.ts';
 import type { KernelEvent } from '../kernel/queue.ts';
 import { type Context, givenByKernel } from '../kernel/run-machine.ts';
+import { selfSigned } from './self-signed.ts';
 
 interface RbacProxy {
   readonly args: readonly string[];
@@ -31,8 +31,6 @@ type Args = { context: Context<RbacProxy, Io>; event: KernelEvent };
 interface Tag {
   readonly proxied: CallId;
 }
-
-const YEAR_MS = 365 * 24 * 3_600_000;
 
 const table: FlagTable = flagTable({
   string:
@@ -81,10 +79,8 @@ function start({ context: { me, io } }: Args): void {
   const [host = '', port = ''] = [address.replace(/:\d+$|[[\]]/g, ''), address.split(':').at(-1)];
   if (address === '') return;
   klog(io, 'I', 'kube-rbac-proxy.go:272', 'Generating self signed cert as no cert is provided');
-  const keyId = newKeyId(io.random);
-  const [notBefore, notAfter] = [io.wallMs(), io.wallMs() + YEAR_MS];
-  const certificate = issue('self', { subject: { cn: io.hostname }, keyId, notBefore, notAfter, sans: [io.hostname] });
-  const tls = { certificate, key: privateKeyPem(keyId), clientAuth: 'request' as const };
+  const pair = selfSigned(io, { subject: { cn: io.hostname }, sans: [io.hostname], years: 1 });
+  const tls = { ...pair, clientAuth: 'request' as const };
   const ip = /^[\d.]+$/.test(host) ? { ip: host } : {};
   if (io.listen(Number(port), { tls, ...ip })) {
     klog(io, 'I', 'kube-rbac-proxy.go:363', `Listening securely on ${address}`);

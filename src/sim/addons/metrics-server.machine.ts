@@ -3,7 +3,6 @@
  * kubernetes-sigs/metrics-server v0.8.
  */
 import { setup } from 'xstate';
-import { issue, newKeyId, privateKeyPem } from '../api/certificate.ts';
 import type { AppRequest, AppResponse, HttpRequest, HttpResponse } from '../api/http.ts';
 import { forbidden } from '../api/status.ts';
 import type { KubeObject, Node } from '../api/types.ts';
@@ -33,6 +32,7 @@ import {
 } from './delegated-access.ts';
 import { answerMetrics, json } from './metrics-answer.ts';
 import { type Point, type Points, readPoints, storePoints } from './metrics-points.ts';
+import { selfSigned } from './self-signed.ts';
 
 const informers = defineInformers({ nodes: { path: '/api/v1/nodes' }, pods: { path: '/api/v1/pods' } });
 
@@ -70,7 +70,6 @@ type Tag = { readonly node: string; readonly url: string } | { readonly access: 
 
 const AUTHENTICATION = '/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication';
 const ALLOWED_MS = 10_000;
-const YEAR_MS = 365 * 24 * 3_600_000;
 
 const flagTable: FlagTable = {
   'cert-dir': { type: 'string', default: 'apiserver.local.config/certificates' },
@@ -191,10 +190,9 @@ function learnFrontProxy({ context: { me, io }, event }: Args): void {
 /** Serves with a self-signed certificate, because none is configured. */
 function serve({ context: { me, io } }: Args): void {
   const { securePort } = me.options;
-  const keyId = newKeyId(io.random);
-  const [notBefore, notAfter] = [io.wallMs() - 3_600_000, io.wallMs() + YEAR_MS];
-  const request = { subject: { cn: 'localhost@1' }, keyId, notBefore, notAfter, sans: ['localhost', '127.0.0.1'] };
-  const tls = { certificate: issue('self', request), key: privateKeyPem(keyId), clientAuth: 'request' as const };
+  const sans = ['localhost', '127.0.0.1'];
+  const pair = selfSigned(io, { subject: { cn: 'localhost@1' }, sans, years: 1, backdateMs: 3_600_000 });
+  const tls = { ...pair, clientAuth: 'request' as const };
   if (io.listen(securePort, { tls })) {
     klog(io, 'I', 'secure_serving.go:211', `"Serving securely on [::]:${securePort}"`);
   } else {

@@ -170,6 +170,11 @@ export function inClusterConfig(io: Io, env: Readonly<Record<string, string>>, u
   };
 }
 
+/** The namespace of the pod in which the program runs; undefined if no service account is mounted. */
+export function inClusterNamespace(io: Io): string | undefined {
+  return io.readFile(`${SERVICE_ACCOUNT}/namespace`);
+}
+
 function sendNow(client: ApiClient, io: Io, request: HttpRequest, tag: unknown, timeoutMs: number | undefined): void {
   const { config } = client;
   const token = config.tokenFile === undefined ? config.token : io.readFile(config.tokenFile)?.trim();

@@ -78,16 +78,13 @@ export function defineTigeraOperator(manifests: Manifests): Program {
     id: 'tigera-operator',
     context: givenByKernel,
     initial: 'Starting',
+    on: { SIGTERM: { actions: 'end' }, [RETRY]: { actions: 'retry' }, '*': { actions: 'work' } },
     states: {
       Starting: {
         entry: 'start',
-        on: { SIGTERM: { actions: 'end' }, [RETRY]: { actions: 'retry' }, '*': { actions: 'work' } },
         always: { guard: 'isInformed', target: 'Running' },
       },
-      Running: {
-        entry: 'install',
-        on: { SIGTERM: { actions: 'end' }, [RETRY]: { actions: 'retry' }, '*': { actions: 'work' } },
-      },
+      Running: { entry: 'install' },
     },
   });
   return {

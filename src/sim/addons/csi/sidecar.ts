@@ -6,7 +6,13 @@
 import { setup } from 'xstate';
 import { uuidOf } from '../../api/hash.ts';
 import type { KubeObject } from '../../api/types.ts';
-import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../client/api-client.ts';
+import {
+  type ApiClient,
+  apiClientEvent,
+  createApiClient,
+  inClusterConfig,
+  inClusterNamespace,
+} from '../../client/api-client.ts';
 import {
   createEventRecorder,
   type EventRecorder,
@@ -117,7 +123,6 @@ const COMMON: FlagTable = {
 
 const CONNECT = 'connect';
 const WORKERS = 10;
-const NAMESPACE = '/var/run/secrets/kubernetes.io/serviceaccount/namespace';
 
 export function sidecarProgram<Name extends string>(sidecar: Sidecar<Name>): Program {
   const { informers } = sidecar;
@@ -171,7 +176,7 @@ export function sidecarProgram<Name extends string>(sidecar: Sidecar<Name>): Pro
     const [lease, renew, retry] = ['lease-duration', 'renew-deadline', 'retry-period'].map((name) =>
       flagMs(flags, `leader-election-${name}`),
     );
-    const namespace = flagText(flags, 'leader-election-namespace') || (io.readFile(NAMESPACE) ?? 'default');
+    const namespace = flagText(flags, 'leader-election-namespace') || (inClusterNamespace(io) ?? 'default');
     me.election = { ...createElection(sidecar.lease(driver), identity, lease, renew, retry), namespace };
     const lock = `${namespace}/${me.election.name}`;
     klog(io, 'I', 'leaderelection.go:257', `"Attempting to acquire leader lease..." lock="${lock}"`);

@@ -4,7 +4,6 @@
  */
 import { loadAll } from 'js-yaml';
 import { setup } from 'xstate';
-import { issue, newKeyId, privateKeyPem } from '../../api/certificate.ts';
 import {
   type AppRequest,
   type AppResponse,
@@ -17,11 +16,12 @@ import { kindOf } from '../../api/kinds.ts';
 import { formatApiPath } from '../../api/path.ts';
 import { formatTime } from '../../api/time.ts';
 import type { KubeObject } from '../../api/types.ts';
-import { type ApiConfig, inClusterConfig, readReply } from '../../client/api-client.ts';
+import { type ApiConfig, inClusterConfig, inClusterNamespace, readReply } from '../../client/api-client.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { selfSigned } from '../self-signed.ts';
 import { loginPage, type Table, tableText } from './overview.ts';
 import { PRODUCTS, type Product } from './products.ts';
 
@@ -51,9 +51,7 @@ interface Page {
   readonly left: readonly string[];
 }
 
-const YEAR_MS = 365 * 24 * 3_600_000;
 const SHOWN = ['deployments', 'pods', 'services', 'secrets'];
-const NAMESPACE_FILE = '/var/run/secrets/kubernetes.io/serviceaccount/namespace';
 
 const machine = setup({
   types: {} as { context: Ctx; events: KernelEvent },
@@ -91,10 +89,8 @@ function start({ context: { me, io } }: Args): void {
   me.isOpen = product.isOpen(me.args);
   const [http, https] = [product.http(me.args), product.https(me.args)];
   if (https !== undefined) {
-    const keyId = newKeyId(io.random);
-    const [notBefore, notAfter] = [io.wallMs(), io.wallMs() + YEAR_MS];
-    const certificate = issue('self', { subject: { cn: product.title }, keyId, notBefore, notAfter, sans: [] });
-    io.listen(https, { tls: { certificate, key: privateKeyPem(keyId), clientAuth: 'none' } });
+    const pair = selfSigned(io, { subject: { cn: product.title }, years: 1 });
+    io.listen(https, { tls: { ...pair, clientAuth: 'none' } });
     log(io, `Serving securely on HTTPS port: ${https}`);
   }
   if (http !== undefined) {
@@ -123,7 +119,7 @@ function visited(me: Dashboard, io: Io, event: KernelEvent): void {
     const namespace = readQuery(query)['namespace'] ?? 'default';
     if (token !== undefined)
       showNext(me, io, call, { namespace, token, text: `${product.title}: ${namespace}\n`, left: SHOWN });
-    else io.reply(call, { status: 200, body: loginPage(product.title, io.readFile(NAMESPACE_FILE) ?? '', 'ACCOUNT') });
+    else io.reply(call, { status: 200, body: loginPage(product.title, inClusterNamespace(io) ?? '', 'ACCOUNT') });
   } else if (product.api !== undefined && path.startsWith(`${product.api}/`)) {
     const asked: HttpRequest = {
       method: request.method as HttpRequest['method'],

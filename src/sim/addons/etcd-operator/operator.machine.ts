@@ -68,14 +68,15 @@ export const etcdOperatorMachine = setup({
   id: 'etcd-operator',
   context: givenByKernel,
   initial: 'electing',
+  on: { SIGTERM: { actions: 'die' }, '*': { actions: 'work' } },
   states: {
     electing: {
       entry: 'start',
-      on: { LEADER_ELECTED: 'leading', SIGTERM: { actions: 'die' }, '*': { actions: 'work' } },
+      on: { LEADER_ELECTED: 'leading' },
     },
     leading: {
       entry: 'watch',
-      on: { LEADER_LOST: { actions: 'lose' }, SIGTERM: { actions: 'die' }, '*': { actions: 'work' } },
+      on: { LEADER_LOST: { actions: 'lose' } },
     },
   },
 });

@@ -3,7 +3,6 @@
  * Models kubernetes/ingress-nginx v1.15, the last release: the project was retired in March 2026.
  */
 import { setup } from 'xstate';
-import { issue, newKeyId, privateKeyPem } from '../../api/certificate.ts';
 import type { ConfigMap, Ingress, KubeList, KubeObject, Pod, Service, StringMap } from '../../api/types.ts';
 import {
   type ApiClient,
@@ -29,6 +28,7 @@ import type { KernelEvent } from '../../kernel/queue.ts';
 import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
 import { MILLISECOND, SECOND, type Us } from '../../kernel/units.ts';
 import { type Addresses, givenAddresses, nodeAddresses, serviceAddresses, statusUpdates } from '../ingress-status.ts';
+import { selfSigned } from '../self-signed.ts';
 import { serviceOfSlice } from '../service-endpoints.ts';
 import { type Caches, configure, type Server } from './configuration.ts';
 import { type ClassResult, ingressClassOf } from './ingress-class.ts';
@@ -69,7 +69,6 @@ const SYNC_EVERY_US = Math.round(SECOND / 0.3);
 const STATUS_EVERY_US = 60 * SECOND;
 /** `--post-shutdown-grace-period`. */
 const SHUTDOWN_MS = 10_000;
-const TEN_YEARS_MS = 10 * 365 * 24 * 3_600_000;
 const HEALTH = { status: 200, body: 'ok' };
 
 export const ingressNginxMachine = setup({
@@ -176,12 +175,8 @@ function readPod({ context: { me, io }, event }: Args): void {
 }
 
 function ownCertificate(io: Io): IngressNginx['ownCertificate'] {
-  const keyId = newKeyId(() => io.random());
-  const notBefore = io.wallMs();
   const subject = { cn: 'Kubernetes Ingress Controller Fake Certificate', o: ['Acme Co'] };
-  const sans = ['ingress.local'];
-  const certificate = issue('self', { subject, keyId, notBefore, notAfter: notBefore + TEN_YEARS_MS, sans });
-  return { certificate, key: privateKeyPem(keyId) };
+  return selfSigned(io, { subject, sans: ['ingress.local'], years: 10 });
 }
 
 /** Opens its ports. */

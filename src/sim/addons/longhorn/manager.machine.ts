@@ -5,7 +5,6 @@
  */
 import { load } from 'js-yaml';
 import { setup } from 'xstate';
-import { issue, newKeyId, privateKeyPem } from '../../api/certificate.ts';
 import { uuidOf } from '../../api/hash.ts';
 import type { ConfigMap, KubeObject } from '../../api/types.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../client/api-client.ts';
@@ -17,6 +16,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
 import { type DriverMemory, driverEvent, newDriver } from '../csi/driver.ts';
+import { selfSigned } from '../self-signed.ts';
 import { longhornDriver } from './csi-driver.ts';
 import { longhornPath } from './objects.ts';
 import { driverObjects } from './sidecars.ts';
@@ -32,7 +32,6 @@ interface Manager {
 type Args = { context: Context<Manager, Io>; event: KernelEvent };
 
 const PORTS = { api: 9_500, webhook: 9_502, recovery: 9_503 };
-const TEN_YEARS_MS = 10 * 365 * 24 * 3_600_000;
 const TASK = 'main';
 
 const text = { type: 'string', default: '' } as const;
@@ -98,19 +97,11 @@ function start({ context: { me, io } }: Args): void {
 
 /** The API, and the webhook whose readiness the kubelet probes. */
 function serve(io: Io): void {
-  const keyId = newKeyId(() => io.random());
-  const [notBefore, sans] = [io.wallMs(), ['longhorn-admission-webhook.longhorn-system.svc']];
-  const certificate = issue('self', {
-    subject: { cn: sans[0]!, o: [] },
-    keyId,
-    notBefore,
-    notAfter: notBefore + TEN_YEARS_MS,
-    sans,
-    isCa: false,
-  });
+  const cn = 'longhorn-admission-webhook.longhorn-system.svc';
+  const pair = selfSigned(io, { subject: { cn }, sans: [cn], years: 10 });
   io.listen(PORTS.api);
   io.listen(PORTS.recovery);
-  io.listen(PORTS.webhook, { tls: { certificate, key: privateKeyPem(keyId), clientAuth: 'none' } });
+  io.listen(PORTS.webhook, { tls: { ...pair, clientAuth: 'none' } });
 }
 
 function work({ context: { me, io }, event }: Args): void {

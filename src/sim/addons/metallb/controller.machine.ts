@@ -4,7 +4,7 @@
  */
 import { setup } from 'xstate';
 import { encodeBase64 } from '../../api/base64.ts';
-import { issue, newKeyId, privateKeyPem } from '../../api/certificate.ts';
+import { newKeyId } from '../../api/certificate.ts';
 import type { AppRequest } from '../../api/http.ts';
 import type { KubeObject, Service } from '../../api/types.ts';
 import type { WebhookConfiguration } from '../../api/validation/webhook-validation.ts';
@@ -14,6 +14,7 @@ import {
   apiRequest,
   createApiClient,
   inClusterConfig,
+  inClusterNamespace,
   readReply,
 } from '../../client/api-client.ts';
 import {
@@ -29,6 +30,7 @@ import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { selfSigned } from '../self-signed.ts';
 import { type Assignment, assign, keyOf, overlapOf, type Pool, readPool } from './pools.ts';
 
 interface MetallbController {
@@ -49,10 +51,8 @@ const informers = defineInformers({
   pools: { path: '/apis/metallb.io/v1beta1/ipaddresspools' },
 });
 
-const NAMESPACE_FILE = '/var/run/secrets/kubernetes.io/serviceaccount/namespace';
 const HOOKS = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/metallb-webhook-configuration';
 const PORTS = { webhook: 9_443, health: 17_472, metrics: 7_472, newMetrics: 9_120 };
-const TEN_YEARS_MS = 10 * 365 * 24 * 3_600_000;
 
 export const metallbControllerMachine = setup({
   types: {} as { context: Ctx; events: KernelEvent },
@@ -62,13 +62,13 @@ export const metallbControllerMachine = setup({
   id: 'metallb-controller',
   context: givenByKernel,
   initial: 'Syncing',
+  on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
   states: {
     Syncing: {
       entry: 'start',
-      on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
       always: { guard: 'synced', target: 'Assigning' },
     },
-    Assigning: { entry: 'assignAll', on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } } },
+    Assigning: { entry: 'assignAll' },
   },
 });
 
@@ -113,19 +113,15 @@ function createSpeakerSecret({ env }: MetallbController, client: ApiClient, io: 
 }
 
 export function namespaceOf(env: MetallbController['env'], io: Io): string {
-  return env['METALLB_NAMESPACE'] ?? io.readFile(NAMESPACE_FILE) ?? 'metallb-system';
+  return env['METALLB_NAMESPACE'] ?? inClusterNamespace(io) ?? 'metallb-system';
 }
 
 /** Makes a certificate for its webhook and writes the CA into the webhook configuration. */
 function serveWebhook({ env }: MetallbController, client: ApiClient, io: Io): void {
   const namespace = namespaceOf(env, io);
-  const keyId = newKeyId(() => io.random());
-  const notBefore = io.wallMs();
-  const sans = [`metallb-webhook-service.${namespace}.svc`];
-  const subject = { cn: sans[0]!, o: ['metallb'] };
-  const notAfter = notBefore + TEN_YEARS_MS;
-  const certificate = issue('self', { subject, keyId, notBefore, notAfter, sans, isCa: true });
-  io.listen(PORTS.webhook, { tls: { certificate, key: privateKeyPem(keyId), clientAuth: 'none' } });
+  const cn = `metallb-webhook-service.${namespace}.svc`;
+  const { certificate, key } = selfSigned(io, { subject: { cn, o: ['metallb'] }, sans: [cn], isCa: true, years: 10 });
+  io.listen(PORTS.webhook, { tls: { certificate, key, clientAuth: 'none' } });
   apiRequest(client, io, { method: 'GET', path: HOOKS }, { bundle: encodeBase64(certificate) });
 }
 

@@ -72,20 +72,15 @@ export const metallbSpeakerMachine = setup({
   id: 'metallb-speaker',
   context: givenByKernel,
   initial: 'Syncing',
+  on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
   states: {
     Syncing: {
       entry: 'start',
-      on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
       always: { guard: 'synced', target: 'Announcing' },
     },
     Announcing: {
       entry: ['join', 'ping', 'announceAll'],
-      on: {
-        JOIN: { actions: 'join' },
-        PING: { actions: 'ping' },
-        SIGTERM: { actions: 'end' },
-        '*': { actions: 'work' },
-      },
+      on: { JOIN: { actions: 'join' }, PING: { actions: 'ping' } },
     },
   },
 });

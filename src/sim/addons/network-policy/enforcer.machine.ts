@@ -73,25 +73,19 @@ export function defineEnforcer(definition: EnforcerDefinition): Program {
     id: definition.name,
     context: givenByKernel,
     initial: 'Starting',
+    on: { EXITED: { actions: 'ended' }, SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
     states: {
       Starting: {
         entry: 'start',
-        on: { EXITED: { actions: 'ended' }, SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
         always: { guard: 'isConfigured', target: 'WaitingForCaches' },
       },
       /** Waits for the caches, because a policy without its known pods would block all traffic. */
       WaitingForCaches: {
-        on: { EXITED: { actions: 'ended' }, SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
         always: { guard: 'synced', target: 'Enforcing' },
       },
       Enforcing: {
         entry: 'sync',
-        on: {
-          [SYNC_DUE]: { actions: 'sync' },
-          EXITED: { actions: 'ended' },
-          SIGTERM: { actions: 'end' },
-          '*': { actions: 'work' },
-        },
+        on: { [SYNC_DUE]: { actions: 'sync' } },
       },
     },
   });

@@ -1,6 +1,5 @@
 /** prometheus-adapter: serves metrics.k8s.io from the metrics in Prometheus. Models kubernetes-sigs/prometheus-adapter v0.12. */
 import { setup } from 'xstate';
-import { issue, newKeyId, privateKeyPem } from '../../api/certificate.ts';
 import { type AppRequest, type AppResponse, tokenOf } from '../../api/http.ts';
 import { parseApiPath } from '../../api/path.ts';
 import { metricsText } from '../../api/prometheus.ts';
@@ -19,6 +18,7 @@ import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
 import { accessReview, type Caller, callerOf, type FrontProxy, frontProxyOf, isAlwaysAllowed } from '../delegated-access.ts'; // biome-ignore format: one import
 import { answerMetrics, json } from '../metrics-answer.ts';
 import type { Points } from '../metrics-points.ts';
+import { selfSigned } from '../self-signed.ts';
 import { type Rules, readRules, usageOfAll } from './usage.ts';
 
 const informers = defineInformers({ nodes: { path: '/api/v1/nodes' }, pods: { path: '/api/v1/pods' } });
@@ -48,7 +48,6 @@ type Args = { context: Context<Adapter, Io>; event: KernelEvent };
 
 const LEARN = 'front proxy';
 const AUTHENTICATION = '/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication';
-const YEAR_MS = 365 * 24 * 3_600_000;
 
 const table: FlagTable = flagTable({
   string:
@@ -132,10 +131,8 @@ function learn(me: Adapter, io: Io): void {
   }
   me.frontProxy = frontProxyOf(outcome.value);
   informers.start(me.caches, me.client, io);
-  const keyId = newKeyId(io.random);
-  const [notBefore, notAfter] = [io.wallMs(), io.wallMs() + YEAR_MS];
-  const certificate = issue('self', { subject: { cn: 'localhost' }, keyId, notBefore, notAfter, sans: ['localhost'] });
-  io.listen(me.port, { tls: { certificate, key: privateKeyPem(keyId), clientAuth: 'request' } });
+  const pair = selfSigned(io, { subject: { cn: 'localhost' }, sans: ['localhost'], years: 1 });
+  io.listen(me.port, { tls: { ...pair, clientAuth: 'request' } });
   klog(io, 'I', 'secure_serving.go:211', `"Serving securely on [::]:${me.port}"`);
 }
 

@@ -90,7 +90,8 @@ function given(name: string, value: unknown): Fields {
   return value === undefined ? {} : { [name]: value };
 }
 
-const keep = (labels: readonly string[], regex: string | number) => ({
+/** A rule that keeps only the targets whose Kubernetes meta labels match. */
+export const keep = (labels: readonly string[], regex: string | number) => ({
   action: 'keep',
   source_labels: labels.map((label) => `${META}${label}`),
   regex,

@@ -5,6 +5,7 @@ import {
   accessFields,
   discoveryRole,
   type Fields,
+  keep,
   type References,
   relabelFields,
   scrapeConfigs,
@@ -77,11 +78,6 @@ function alertmanagerConfig(
   const role = discoveryRole(spec.serviceDiscoveryRole);
   const portLabel =
     typeof port === 'number' ? 'pod_container_port_number' : `${role === 'endpoints' ? 'endpoint' : role}_port_name`;
-  const keep = (label: string, regex: string) => ({
-    action: 'keep',
-    source_labels: [`__meta_kubernetes_${label}`],
-    regex,
-  });
   return {
     ...(scheme && { scheme: scheme.toLowerCase() }),
     ...(pathPrefix && { path_prefix: pathPrefix }),
@@ -89,6 +85,6 @@ function alertmanagerConfig(
     ...accessFields(endpoint, references(metadata.namespace ?? '')),
     kubernetes_sd_configs: [{ role, namespaces: { names: [endpoint.namespace ?? metadata.namespace] } }],
     ...(apiVersion?.toLowerCase() === 'v2' && { api_version: 'v2' }),
-    relabel_configs: [keep('service_name', name), keep(portLabel, String(port)), ...relabelFields(relabelings)],
+    relabel_configs: [keep(['service_name'], name), keep([portLabel], String(port)), ...relabelFields(relabelings)],
   };
 }

@@ -46,7 +46,7 @@ export interface Reloader {
 }
 
 /** Writes the configuration once as an init container, then again after each change, with a reload. */
-export function reloaderContainer(reloader: Reloader, isInit: boolean): Container {
+function reloaderContainer(reloader: Reloader, isInit: boolean): Container {
   const { image, mounts, config, watched, reloadUrl, env = [], webConfigFile } = reloader;
   const port = isInit ? 8_081 : 8_080;
   return {
@@ -111,6 +111,14 @@ export function extraVolumes({ spec }: Instance, directory: string): { volumes: 
   };
 }
 
+/** The certificates that the operator collects, and the folder in which the reloader writes the configuration. */
+export function generatedVolumes(name: string): Volume[] {
+  return [
+    { name: 'tls-assets', projected: { sources: [{ secret: { name: `${name}-tls-assets-0` } }] } },
+    { name: 'config-out', emptyDir: { medium: 'Memory' } },
+  ];
+}
+
 export interface Parts {
   /** `prometheus-k8s` */
   readonly name: string;
@@ -119,10 +127,9 @@ export interface Parts {
   readonly selector: StringMap;
   readonly version: string;
   readonly serviceName: string;
-  readonly containers: readonly Container[];
-  readonly initContainers: readonly Container[];
+  readonly container: Container;
+  readonly reloader: Reloader;
   readonly volumes: readonly Volume[];
-  readonly defaultContainer: string;
   readonly graceSeconds: number;
 }
 
@@ -158,15 +165,15 @@ export function statefulSetOf(instance: Instance, parts: Parts): StatefulSet {
         metadata: {
           labels: { 'app.kubernetes.io/version': parts.version, ...spec.podMetadata?.labels, ...selector },
           annotations: {
-            'kubectl.kubernetes.io/default-container': parts.defaultContainer,
+            'kubectl.kubernetes.io/default-container': parts.container.name,
             ...spec.podMetadata?.annotations,
           },
         },
         spec: {
           ...podSettings(instance),
           automountServiceAccountToken: true,
-          containers: merged(parts.containers, spec.containers),
-          initContainers: merged(parts.initContainers, spec.initContainers),
+          containers: merged([parts.container, reloaderContainer(parts.reloader, false)], spec.containers),
+          initContainers: merged([reloaderContainer(parts.reloader, true)], spec.initContainers),
           terminationGracePeriodSeconds: spec.terminationGracePeriodSeconds ?? parts.graceSeconds,
           volumes: [...parts.volumes, ...(claims ? [] : [data])],
         },

@@ -1,4 +1,5 @@
 /** Caches of the objects that service discovery needs, one for each path. */
+import { inClusterNamespace } from '../../client/api-client.ts';
 import { defineInformers, type Informer } from '../../client/informer.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { KubernetesDiscovery } from './config.ts';
@@ -9,15 +10,13 @@ export const informers = defineInformers<string>({}, (io, error) =>
   slog(io, 'ERROR', 'reflector.go:166', 'Failed to watch', { component: 'k8s_client_runtime', err: error }),
 );
 
-const NAMESPACE_FILE = '/var/run/secrets/kubernetes.io/serviceaccount/namespace';
-
 /** Paths of the collections that a discovery lists and watches. */
 export function pathsOf(discovery: KubernetesDiscovery, io: Io): readonly string[] {
   return WATCHED[discovery.role].flatMap((resource) => pathsFor(resource, discovery, io));
 }
 
 function pathsFor(resource: Resource, { namespaces, ownNamespace }: KubernetesDiscovery, io: Io): readonly string[] {
-  const own = ownNamespace ? [io.readFile(NAMESPACE_FILE) ?? ''] : [];
+  const own = ownNamespace ? [inClusterNamespace(io) ?? ''] : [];
   const wanted = resource === 'nodes' ? [] : [...own, ...namespaces];
   if (wanted.length === 0) return [`${PATHS[resource]}/${resource}`];
   return wanted.map((namespace) => `${PATHS[resource]}/namespaces/${namespace}/${resource}`);

@@ -54,16 +54,16 @@ export const proportionalAutoscalerMachine = setup({
   id: 'cluster-proportional-autoscaler',
   context: givenByKernel,
   initial: 'Syncing',
+  on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
   states: {
     /** Waits for the list of nodes. */
     Syncing: {
       entry: 'start',
-      on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
       always: { guard: 'synced', target: 'Scaling' },
     },
     Scaling: {
       entry: 'poll',
-      on: { POLL: { actions: 'poll' }, SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
+      on: { POLL: { actions: 'poll' } },
     },
   },
 });

@@ -1,6 +1,6 @@
 /** Traefik: serves Ingresses, IngressRoutes and the Gateway API. Models traefik/traefik v3. */
 import { setup } from 'xstate';
-import { issue, newKeyId, parseCertificates, privateKeyPem } from '../../api/certificate.ts';
+import { parseCertificates } from '../../api/certificate.ts';
 import type { AppRequest, AppResponse } from '../../api/http.ts';
 import { formatTime } from '../../api/time.ts';
 import type { Ingress, Service } from '../../api/types.ts';
@@ -18,6 +18,7 @@ import type { KernelEvent } from '../../kernel/queue.ts';
 import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
 import { MILLISECOND } from '../../kernel/units.ts';
 import { givenAddresses, serviceAddresses, statusUpdates } from '../ingress-status.ts';
+import { selfSigned } from '../self-signed.ts';
 import { serviceOfSlice } from '../service-endpoints.ts';
 import { type KeyPair, keyPairOf } from '../tls-secret.ts';
 import { GATEWAY_GROUP } from './gateway-api.ts';
@@ -104,7 +105,6 @@ const OWN = ['ingressRoutes', 'middlewares', 'traefikServices'] as const;
 
 /** `providers.providersThrottleDuration` is two seconds, but the first change counts at once. */
 const THROTTLE_US = 100 * MILLISECOND;
-const TEN_YEARS_MS = 10 * 365 * 24 * 3_600_000;
 const TEXT = { 'Content-Type': 'text/plain; charset=utf-8', 'X-Content-Type-Options': 'nosniff' };
 
 export const traefikMachine = setup({
@@ -117,15 +117,15 @@ export const traefikMachine = setup({
   id: 'traefik',
   context: givenByKernel,
   initial: 'Starting',
+  on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
   states: {
     Starting: {
       entry: 'start',
-      on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
       always: { guard: 'synced', target: 'Serving' },
     },
     Serving: {
       entry: 'configure',
-      on: { CONFIGURE: { actions: 'configure' }, SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
+      on: { CONFIGURE: { actions: 'configure' } },
     },
   },
 });
@@ -209,17 +209,7 @@ function start({ context: { me, io } }: Args): void {
 }
 
 function ownCertificate(io: Io): KeyPair {
-  const keyId = newKeyId(() => io.random());
-  const notBefore = io.wallMs();
-  const subject = { cn: 'TRAEFIK DEFAULT CERT' };
-  const certificate = issue('self', {
-    subject,
-    keyId,
-    notBefore,
-    notAfter: notBefore + TEN_YEARS_MS,
-    sans: ['traefik.default'],
-  });
-  return { certificate, key: privateKeyPem(keyId) };
+  return selfSigned(io, { subject: { cn: 'TRAEFIK DEFAULT CERT' }, sans: ['traefik.default'], years: 10 });
 }
 
 /** Every entry point serves clients with and without TLS. */

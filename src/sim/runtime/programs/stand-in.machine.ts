@@ -7,7 +7,7 @@ import { encodeBase64 } from '../../api/base64.ts';
 import { newKeyId } from '../../api/certificate.ts';
 import { GRPC_HEALTH_PATH, healthResponse } from '../../api/grpc-health.ts';
 import type { AppRequest, AppResponse } from '../../api/http.ts';
-import { apiRequest, createApiClient, inClusterConfig } from '../../client/api-client.ts';
+import { apiRequest, createApiClient, inClusterConfig, inClusterNamespace } from '../../client/api-client.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import { writePipe } from '../../kernel/pipe.ts';
@@ -194,7 +194,7 @@ function makeSecret(me: StandInMemory, io: Io): void {
   const secret = secretOf(me);
   const config = inClusterConfig(io, me.env, me.command[0] ?? '');
   if (secret === undefined || !config.ok) return;
-  const namespace = io.readFile('/var/run/secrets/kubernetes.io/serviceaccount/namespace') ?? 'default';
+  const namespace = inClusterNamespace(io) ?? 'default';
   const data = { [secret.key]: encodeBase64(newKeyId(() => io.random())) };
   const body = { apiVersion: 'v1', kind: 'Secret', metadata: { name: secret.name, namespace }, data };
   const path = `/api/v1/namespaces/${namespace}/secrets`;
