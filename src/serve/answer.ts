@@ -1,6 +1,6 @@
 /** Sends a real client's request into the simulation and writes the response, whole or as a stream. */
 
-import type { Asked } from '../shell/http/asked.ts';
+import type { Asked } from '../shell/http/convert-request.ts';
 import { eventLine, LOG_HEADERS, STREAM_HEADERS, wireOf } from '../shell/http/reply.ts';
 import type { HttpRequest, HttpResponse } from '../sim/api/http.ts';
 import type { KernelEvent } from '../sim/kernel/queue.ts';

@@ -6,7 +6,7 @@
 import { type IncomingMessage, STATUS_CODES } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { createWebSocketStream, WebSocketServer } from 'ws';
-import { askedBy } from '../shell/http/asked.ts';
+import { askedBy } from '../shell/http/convert-request.ts';
 import { PLAIN_FORM, wireOf } from '../shell/http/reply.ts';
 import { type HttpRequest, type HttpResponse, isOn } from '../sim/api/http.ts';
 import { badRequest, serviceUnavailable } from '../sim/api/status.ts';

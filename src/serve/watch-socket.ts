@@ -5,7 +5,7 @@
 import { STATUS_CODES } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
-import type { Asked } from '../shell/http/asked.ts';
+import type { Asked } from '../shell/http/convert-request.ts';
 import { PLAIN_FORM } from '../shell/http/reply.ts';
 import { answerCall } from './answer.ts';
 import type { Response } from './local-port.ts';

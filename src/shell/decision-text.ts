@@ -1,7 +1,7 @@
 /** Formats a scheduling decision as tables: the filter that rejected each node, and the scores of the others. */
 import type { Language } from './command.ts';
 import { columns } from './machine-state.ts';
-import { ownWords } from './own-words.ts';
+import { ownWords } from './own-messages.ts';
 
 export interface ShownDecision {
   /** Node → the plugin that rejected it and its reason; undefined if the node is feasible. */

@@ -6,7 +6,7 @@
 import type { FirstSession } from '../released/simulator-0.1.0.js';
 import { SIMULATOR_ID } from '../sim/simulator-id.ts';
 import { replayInPieces, type Session, type World, worldFromImage } from '../sim/world.ts';
-import { inSlices } from './journey.ts';
+import { inSlices } from './run-in-slices.ts';
 import { exactSession, type SavedSession, wholeImage, withCredentials } from './session-text.ts';
 
 export interface OpenedSession {

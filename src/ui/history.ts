@@ -1,6 +1,6 @@
 /** History of a cluster: marks on the timeline, views of past moments, and other branches left by a fork. */
 
-import { oneSlice } from '../shell/journey.ts';
+import { oneSlice } from '../shell/run-in-slices.ts';
 import { compareStates } from '../sim/compare.ts';
 import { createMilestoneReader } from '../sim/milestones.ts';
 import { describeFault, isChange, type World, type WorldInSteps } from '../sim/world.ts';

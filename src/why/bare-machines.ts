@@ -1,4 +1,4 @@
-/** Machines that are prepared for kubeadm: perhaps nobody has made a cluster of them, or not of all, because something is in the way. */
+/** Explains why machines that are prepared for kubeadm are not part of a cluster yet. */
 import type { Secret } from '../sim/api/types.ts';
 import { networkOf } from '../sim/host/connection-routing.ts';
 import { IP_FORWARD } from '../sim/host/net-host.ts';

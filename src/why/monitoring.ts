@@ -5,9 +5,9 @@ import { urlOf } from '../sim/addons/prometheus/targets.ts';
 import type { Node, Pod } from '../sim/api/types.ts';
 import type { Process } from '../sim/kernel/state.ts';
 import { objectsOf } from '../sim/observe.ts';
+import { whyNode } from './components.ts';
 import { whyDenied } from './denied.ts';
 import { type Case, type Finding, finding, once, shorten } from './finding.ts';
-import { whyNode } from './parts.ts';
 import { inputOnObject, latest } from './past-inputs.ts';
 import { accountOf, whyPod } from './pods.ts';
 

@@ -4,9 +4,9 @@ import type { ServiceCIDR } from '../sim/api/kinds/servicecidrs.ts';
 import type { EndpointSlice, Pod, Service } from '../sim/api/types.ts';
 import { objectsOf } from '../sim/observe.ts';
 import type { KubeProxy } from '../sim/proxy/memory.ts';
+import { inputOnProxy } from './components.ts';
 import { type Case, type Finding, finding, machinesOf } from './finding.ts';
 import { inputOnOwner } from './owners.ts';
-import { inputOnProxy } from './parts.ts';
 import { inputOnFile, inputOnObject, latest } from './past-inputs.ts';
 
 type Port = NonNullable<Service['spec']['ports']>[number];

@@ -1,9 +1,9 @@
 /** Explains pods that wait for a volume: it is attached elsewhere, or its storage driver does not run on the node. */
 import type { Node, Pod } from '../sim/api/types.ts';
 import { objectsOf } from '../sim/observe.ts';
+import { whyNode } from './components.ts';
 import { type Case, type Finding, finding } from './finding.ts';
 import { inputOnOwner } from './owners.ts';
-import { whyNode } from './parts.ts';
 import { inputOnFile, inputOnHost, inputOnObject, inputOnUnit, latest } from './past-inputs.ts';
 
 const NOT_REGISTERED = /driver name (\S+) not found in the list|does not contain driver (\S+)/;

@@ -3,10 +3,10 @@ import { formatSelector, matchesSelector, selectorOf, selectorOfMap } from '../s
 import type { EndpointSlice, KubeObject, LabelSelector, Pod, Service } from '../sim/api/types.ts';
 import { objectsOf } from '../sim/observe.ts';
 import { whyNoBalancer, whyNoRecord } from './cloud.ts';
+import { whyNoInstance, whyPart } from './components.ts';
 import { type Case, distinct, type Finding, finding, machinesOf, once } from './finding.ts';
 import { whyNoTable } from './machines.ts';
 import { inputOnOwner } from './owners.ts';
-import { whyNoInstance, whyPart } from './parts.ts';
 import { inputOnObject, latest } from './past-inputs.ts';
 import { whyPod } from './pods.ts';
 import { whyClosed, whyNobodyListens, whyNoServerThere } from './services.ts';

@@ -20,7 +20,7 @@ it('the documentation mentions only files that exist', () => {
   for (const manual of manuals.filter((name) => name.endsWith('.md'))) {
     const text = readFileSync(join(root, manual), 'utf8');
     for (const [, path = ''] of text.matchAll(
-      /`((?:src|test|scripts|docs|packages|sim|shell|ui|serve|cli)\/[\w./{},*-]+)`/g,
+      /(?:`|vitest run )((?:src|test|scripts|docs|packages|sim|shell|ui|serve|cli)\/[\w./{},*-]+)[` ]/g,
     )) {
       for (const file of expanded(path)) {
         named++;

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { enter } from '../../src/lessons/prepare.ts';
-import { oneSlice } from '../../src/shell/journey.ts';
+import { oneSlice } from '../../src/shell/run-in-slices.ts';
 import { objectNamed } from '../../src/sim/observe.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../src/sim/world.ts';
 import { createWorldProvider, type WorldProvider } from '../../src/ui/provider.ts';

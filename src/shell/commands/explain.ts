@@ -11,7 +11,7 @@ import { whySpanish } from '../../why/words-es.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
 import { decisionText } from '../decision-text.ts';
 import { stateOf } from '../machine-state.ts';
-import { ownWords } from '../own-words.ts';
+import { ownWords } from '../own-messages.ts';
 import { moment } from './trace.ts';
 
 export const explain: ShellCommand = {

@@ -5,7 +5,7 @@ import type { FaultField } from '../../sim/faults/define.ts';
 import { describeFault, FAULTS, type Fault, isLasting, usageOf } from '../../sim/faults.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
 import { columns, stateOf } from '../machine-state.ts';
-import { ownWords } from '../own-words.ts';
+import { ownWords } from '../own-messages.ts';
 import { brokenByHand } from '../session-memory.ts';
 
 const USAGE = 'usage: fault list | fault inject KIND ARGUMENTS… | fault heal [NUMBER|all]';

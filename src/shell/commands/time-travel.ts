@@ -3,7 +3,7 @@
 import { quote } from '../bash-text.ts';
 import { fail, type ShellCommand } from '../command.ts';
 import { createGateway } from '../gateway.ts';
-import { ownWords } from '../own-words.ts';
+import { ownWords } from '../own-messages.ts';
 import { sessionToText } from '../session-text.ts';
 import { durationMs } from './clock.ts';
 

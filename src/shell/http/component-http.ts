@@ -1,8 +1,8 @@
 /** Converts between the bytes of real HTTP clients and the simulation's plain data, for components of the control plane and nodes. */
 import type { HttpRequest, HttpResponse } from '../../sim/api/http.ts';
 import { methodNotAllowed, requestEntityTooLarge } from '../../sim/api/status.ts';
-import { type Asked, askedBy } from './asked.ts';
 import { BODY_LIMIT, readBody } from './body.ts';
+import { type Asked, askedBy } from './convert-request.ts';
 import { eventLine, STREAM_HEADERS, wireOf } from './reply.ts';
 
 export interface ComponentCall {

@@ -1,5 +1,5 @@
 /**
- * What `kubeadm init` is told: by flags, or by the documents in `--config`.
+ * The options of `kubeadm init`, from flags or from the documents in `--config`.
  * @source cmd/kubeadm/app/cmd/init.go, app/apis/kubeadm/validation/validation.go, app/util/config/initconfiguration.go
  */
 import { load, loadAll } from 'js-yaml';

@@ -1,5 +1,5 @@
 /**
- * kube-rbac-proxy: stands before a server without authentication, and lets through whom the API server allows to read the path.
+ * kube-rbac-proxy: a proxy for a server without authentication. It forwards a request if the API server authorizes it.
  * @source brancz/kube-rbac-proxy:cmd/kube-rbac-proxy/app/kube-rbac-proxy.go, pkg/filters/auth.go
  */
 import { setup } from 'xstate';

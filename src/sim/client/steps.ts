@@ -15,7 +15,7 @@ type Step =
   | { readonly api: HttpRequest }
   | { readonly address: Address; readonly body: unknown; readonly timeoutMs: number }
   | { readonly sleepMs: number }
-  /** Done at once; the result must be plain data. */
+  /** A step that needs no waiting. Its result must be plain data. */
   | { readonly act: () => unknown };
 
 export type Steps<T> = Generator<Step, T, unknown>;

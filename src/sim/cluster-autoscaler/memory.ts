@@ -33,7 +33,7 @@ export interface Removal {
   readonly startedMs: number;
 }
 
-/** Machines that are asked for one after the other. */
+/** Machines that are requested one after the other. */
 export interface Growing {
   readonly group: string;
   readonly before: number;

@@ -28,7 +28,7 @@ interface Own {
   /** When the volume was first no longer wanted on the node, and when its attachment began. */
   readonly unwantedSince: Map<string, number>;
   readonly attachingSince: Map<string, number>;
-  /** What each pod was last told about it, by `VOLUME/NODE/POD`, because each problem is reported once. */
+  /** The last problem reported for each pod, by `VOLUME/NODE/POD`, because each problem is reported once. */
   readonly told: Map<string, string>;
 }
 

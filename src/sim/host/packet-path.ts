@@ -63,7 +63,7 @@ export interface Journey {
 export interface PacketSizes {
   /** MTU of the sender's interface, which it tells the other end (MSS). */
   own: number;
-  /** Largest packet that the sender may send, as path MTU discovery tells it. */
+  /** Largest packet that the sender may send, according to path MTU discovery. */
   path: number;
   /** Largest packet that arrives: larger ones are lost, and the sender never learns why. */
   arriving: number;

@@ -8,8 +8,8 @@ import type { Container, Pod } from '../api/types.ts';
 import type { Io } from '../kernel/io.ts';
 import type { KubeletConfig } from './config.ts';
 import { type EnvironmentView, environmentOf, expandReferences, type VolumeReader } from './environment.ts';
-import { expectedOf } from './expected.ts';
 import { rootProblem, securityFields } from './security-context.ts';
+import { expectedOf } from './stand-in-behaviour.ts';
 import { mountSource, podDirectory } from './volumes.ts';
 import type { ContainerWorker, PodWorker } from './worker.ts';
 

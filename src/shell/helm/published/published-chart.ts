@@ -20,7 +20,7 @@ export interface PublishedRepository {
   readonly name: string;
   readonly urls: readonly string[];
   readonly charts: readonly PublishedChart[];
-  /** Names of charts that it really has, but that are not built in. */
+  /** Charts that the real repository has, but that are not built in. */
   readonly absent?: string;
 }
 

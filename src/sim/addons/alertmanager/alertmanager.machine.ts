@@ -165,7 +165,7 @@ function isAsked(labels: Labels, query: string): boolean {
   return labels[name] === value;
 }
 
-/** Alerts without an end are over when nobody has sent them again for so long. */
+/** An alert without an end time is resolved if it is not sent again within this time. */
 const RESOLVE_MS = 300_000;
 
 /** Adds an alert to the groups of its routes. A new group waits a little for others like it. */

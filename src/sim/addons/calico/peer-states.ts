@@ -1,4 +1,4 @@
-/** BIRD's sessions, as its control socket tells them to `birdcl` and to the readiness probe. */
+/** BIRD's sessions, as its control socket reports them to `birdcl` and to the readiness probe. */
 import type { Io } from '../../kernel/io.ts';
 
 export interface PeerState {

@@ -115,7 +115,7 @@ function start({ context: { me, io } }: Args): void {
   learn(me, io);
 }
 
-/** Without the front proxy's settings it cannot tell who asks. */
+/** It needs the front proxy's settings to authenticate requests. */
 function learn(me: Adapter, io: Io): void {
   const outcome = runTask(
     me.tasks,

@@ -107,7 +107,7 @@ export function planPrometheus(prometheus: PrometheusObject, watched: Watched, s
   };
 }
 
-/** Without any selector, somebody else writes the configuration. */
+/** Without any selector, the operator leaves the configuration to the user. */
 function isUnmanaged({ spec }: PrometheusObject): boolean {
   return [spec.serviceMonitorSelector, spec.podMonitorSelector, spec.probeSelector, spec.scrapeConfigSelector].every(
     (selector) => selector === undefined,

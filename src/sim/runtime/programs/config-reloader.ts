@@ -17,7 +17,7 @@ interface Reloader {
   isSent: boolean;
 }
 
-/** The real one is told by the kernel; a mounted ConfigMap changes once a minute anyway. */
+/** The real one uses inotify; a mounted ConfigMap changes once a minute anyway. */
 const LOOK_US = 5 * SECOND;
 
 function flagsOf({ me }: Run, name: string): readonly string[] {

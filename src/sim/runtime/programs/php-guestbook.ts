@@ -1,10 +1,10 @@
 /** The guestbook of Kubernetes' tutorial: a PHP page that writes to one redis and reads from another. @source kubernetes/examples web/guestbook */
 import type { CallId } from '../../kernel/io.ts';
+import { problemWith } from './backend-requests.ts';
 import { type Answer, responseOf, visitOf } from './go-http.ts';
 import { apacheLog, logAccess } from './httpd.ts';
 import type { RedisReply } from './redis-commands.ts';
 import { end, httpRequestOf, type Run, type Server } from './server.ts';
-import { problemWith } from './used-servers.ts';
 
 const PAGE = `<html ng-app="redis">
   <head>

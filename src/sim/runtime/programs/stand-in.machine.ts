@@ -17,8 +17,8 @@ import { type ContainerProcessConfig, containerConfigOf } from '../container-pro
 import { isOwnDirectory, isWritable } from '../databases/entrypoint.ts';
 import type { Page, StandIn } from '../images/image-data.ts';
 import { lookUpImage, type RegistryImage } from '../images.ts';
+import { askServer, type Outcome, problemWith, type Wanted, wantedServer } from './backend-requests.ts';
 import { routeFor } from './go-http.ts';
-import { askServer, type Outcome, problemWith, type Wanted, wantedServer } from './used-servers.ts';
 
 interface StandInMemory {
   /** Image name: `docker.io/library/mysql:8.4`. */

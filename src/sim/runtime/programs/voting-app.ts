@@ -7,10 +7,10 @@ import { SECOND } from '../../kernel/units.ts';
 import type { DatabaseRequest } from '../databases/protocol.ts';
 import { continueQuestion, type Question, type QuestionAnswer, startQuestion } from '../databases/question.ts';
 import { formatDate } from '../tools/dates.ts';
+import { problemWith } from './backend-requests.ts';
 import { type Answer, headerOf, responseOf, visitOf } from './go-http.ts';
 import type { RedisReply } from './redis-commands.ts';
 import { end, endNotSimulated, httpRequestOf, print, type Run, type Server } from './server.ts';
-import { problemWith } from './used-servers.ts';
 
 function gunicornLog(run: Run, pid: number, text: string): void {
   print(run, `[${formatDate(run.io.wallMs(), '%Y-%m-%d %T')} +0000] [${pid}] [INFO] ${text}\n`, 'stderr');

@@ -4,7 +4,7 @@ import { installedName, startInstalled } from '../installed-program.ts';
 import { takesScript } from '../takes-script.ts';
 import { imageOf } from '../tools/container-image.ts';
 import { isOnNode, NODE_TOOLS } from '../tools/enter-root.ts';
-import { foreignProgram, ownProcess } from '../tools/foreign.ts';
+import { foreignProgram, ownProcess } from '../tools/image-programs.ts';
 import { notSimulated } from '../tools/options.ts';
 import { complain } from './complain.ts';
 import { CONNECT } from './connection-file.ts';

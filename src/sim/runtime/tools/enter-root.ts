@@ -5,7 +5,7 @@ import { processes } from '../shell/process-list.ts';
 import type { Run } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
 import { imageNameAt } from './container-image.ts';
-import { ownProcess } from './foreign.ts';
+import { ownProcess } from './image-programs.ts';
 import { fail } from './options.ts';
 
 /** The programs of a node, as far as containers can run them. Unlike Debian's image, this one has `ps`. */

@@ -10,7 +10,7 @@ import { ipv6OfPod } from '../../client/pod-interfaces.ts';
 import { type ClientTls, ECHO_REPLY, type Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { hostsEntry, isAddress, isIpv4, readResolver, searchNames } from '../../kernel/resolver.ts';
-import { answerText } from './conversation.ts';
+import { answerText } from './netcat-client.ts';
 import { ALPINE_WGET_PROBLEM, curlProblem, gnuWgetProblem, isTlsError } from './tls-problems.ts';
 
 /** What a tool prints, in this order: `err`, `out`, `late`. The first and last go to standard error. */

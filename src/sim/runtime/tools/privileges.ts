@@ -8,7 +8,7 @@ import type { Run } from '../shell/task.ts';
 import type { Simple, Tool } from '../shell/tool.ts';
 import { containerOf } from './container-image.ts';
 import { hasCoreutils } from './coreutils.ts';
-import { ownProcess } from './foreign.ts';
+import { ownProcess } from './image-programs.ts';
 import { nameOf } from './listing.ts';
 import { fail, notSimulated, usage } from './options.ts';
 

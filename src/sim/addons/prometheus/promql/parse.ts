@@ -16,7 +16,7 @@ const PRECEDENCE: Readonly<Record<string, number>> = {
   ...{ '*': 5, '/': 5, '%': 5, atan2: 5 },
   '^': 7,
 };
-/** A sign binds weaker than `^`. */
+/** A sign has lower precedence than `^`. */
 const SIGN = 6;
 
 /** Throws a QueryError. Cached, because rules are evaluated again and again. */
