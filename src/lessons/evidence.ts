@@ -23,8 +23,8 @@ export interface EvidenceRecorder {
   seen(evidence: readonly string[]): string | undefined;
   /** Like `seen`, but for the outcome of a prediction: only output since it was made counts. */
   shown(outcome: readonly string[]): string | undefined;
-  /** Call when a prediction was made. */
-  predicted(outcome: readonly string[]): void;
+  /** Call when a prediction was made, with the texts and the command that will show its outcome. */
+  predicted(outcome: readonly string[], command?: string): void;
   /** Pods that kubectl reported as deleted: `kube-system/etcd-cp-1`. */
   deletedPods(): readonly string[];
 }
@@ -72,8 +72,9 @@ export function createEvidenceRecorder(lesson: Pick<Lesson, 'steps'>, kept?: Sav
     hasRun: (line) => commands.has(oneBlank(line)),
     seen: (texts) => find(evidence, texts),
     shown: (texts) => find(outcomes, texts),
-    predicted(texts) {
+    predicted(texts, command) {
       unfinished = '';
+      if (command !== undefined) commands.delete(oneBlank(command));
       outcomes.forget(texts);
     },
     deletedPods: () => [...deletedPods],

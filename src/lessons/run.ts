@@ -9,6 +9,7 @@ import { isPassive, type Lesson, type Question } from './lesson.ts';
 import { isOnlyMirror } from './mirror-pod.ts';
 import { lookAhead } from './predict-goals.ts';
 import type { Prepared } from './prepare.ts';
+import { showingCommand } from './verdicts.ts';
 
 export interface GoalState {
   /** Virtual time since which it has held; undefined if it does not. */
@@ -179,7 +180,7 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
       const { ask, id } = step();
       if (ask?.options.includes(option) !== true) return;
       // Output from before the prediction does not show its outcome.
-      if (state.answers[id] === undefined) witness.predicted(ask.shownBy);
+      if (state.answers[id] === undefined) witness.predicted(ask.shownBy, showingCommand(lesson, state.stepIndex));
       set((draft) => {
         draft.answers[id] = option;
       });
@@ -236,6 +237,8 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
       for (const [id, { predicate, stableForSeconds }] of Object.entries(lesson.goals)) {
         if (settled.has(id) || (!isPassive(predicate) && !isAsked)) continue;
         const finding = await check(prepared.world, predicate);
+        // A request that fails takes long: a later observation may have solved the goal in the meantime.
+        if (settled.has(id)) continue;
         set((draft) => {
           draft.goals[id] = updatedGoal(state.goals[id], finding, now, stableForSeconds);
         });

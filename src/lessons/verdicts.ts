@@ -55,14 +55,20 @@ export function isHypothesis({ evidence }: Question): boolean {
 
 /** True if the learner has seen the outcome by now. */
 export function hasShown(run: Run, question: number): boolean {
-  const { steps, texts } = run.lesson;
+  const { steps } = run.lesson;
   const index = observedAt(run.lesson, question);
   const [ask, step] = [steps[question]?.ask, steps[index]];
   if (ask === undefined || step === undefined || index === steps.length - 1) return true;
   if (step.goals.length > 0) return step.goals.every((goal) => run.state.solved.includes(goal));
   if (isHypothesis(ask)) return run.seen(ask) !== undefined;
   if (ask.shownBy.length > 0) return run.shown(ask) !== undefined;
+  const command = showingCommand(run.lesson, question);
+  return command === undefined || run.hasRun(command);
+}
+
+/** The last command of the step that shows the outcome of a question. */
+export function showingCommand(lesson: Lesson, question: number): string | undefined {
+  const id = lesson.steps[observedAt(lesson, question)]?.id ?? '';
   // All languages show the same commands.
-  const last = commandsIn(texts.en.steps[step.id] ?? '').at(-1);
-  return last === undefined || run.hasRun(last);
+  return commandsIn(lesson.texts.en.steps[id] ?? '').at(-1);
 }

@@ -31,3 +31,14 @@ test('a very long line is shortened around the text', () => {
   expect(seen).toMatch(/^… .*nodes are available: 3 Insufficient cpu\. one .* …$/);
   expect(seen.length).toBeLessThan(110);
 });
+
+test('a command that ran before a prediction must run again to show its outcome', () => {
+  const witness = createEvidenceRecorder(lessonAsking());
+  witness.ran('curl http://web/');
+  witness.ran('kubectl get pods');
+  witness.predicted([], 'curl  http://web/');
+  expect(witness.hasRun('curl http://web/')).toBe(false);
+  expect(witness.hasRun('kubectl get pods')).toBe(true);
+  witness.ran('curl http://web/');
+  expect(witness.hasRun('curl http://web/')).toBe(true);
+});

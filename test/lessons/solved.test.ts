@@ -1,6 +1,7 @@
 /** A solved lesson is reported as solved, whatever page is open and whatever happens to the cluster later. */
 import { fileURLToPath } from 'node:url';
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test, vi } from 'vitest';
+import * as goals from '../../src/lessons/goals.ts';
 import type { Lesson } from '../../src/lessons/lesson.ts';
 import { loadLessons } from '../../src/lessons/load.ts';
 import { enter, type Prepared, prepare } from '../../src/lessons/prepare.ts';
@@ -86,4 +87,22 @@ test('no hints are offered once the task is done', async () => {
   await type(run, ...(lesson.solutions[0] ?? []));
   await live(run, 15);
   expect(viewOf(run, run.state.stepIndex, 'en')).toMatchObject({ hints: [], canHint: false });
+});
+
+test('a slow check from before the repair does not reopen a solved goal', async () => {
+  const run = atTheTask();
+  const [goal] = Object.values(lesson.goals);
+  const failure = await goals.check(run.prepared.world, goal!.predicate);
+  let answer = () => {};
+  const slow = new Promise<goals.Finding>((resolve) => {
+    answer = () => resolve(failure);
+  });
+  const check = vi.spyOn(goals, 'check').mockReturnValueOnce(slow);
+  const early = run.observe();
+  check.mockRestore();
+  await type(run, ...(lesson.solutions[0] ?? []));
+  await live(run, 15);
+  answer();
+  await early;
+  expect([failure.met, run.isSolved(), goalStates(run)]).toEqual([false, true, ['met']]);
 });
