@@ -115,7 +115,7 @@ function findMissing(world: World, predicate: PassivePredicate): LocalizedText |
     case 'file': {
       const { host, path, has } = predicate;
       const isThere = state.hosts.get(host)?.files.get(path)?.content.includes(has) === true;
-      return isThere ? undefined : localized((words) => words.fileLacks(`${host}:${path}`, has));
+      return isThere ? undefined : localized((words) => words.fileLacks(`${host}:${path}`));
     }
     case 'log': {
       const { pods, has } = predicate;
@@ -191,8 +191,10 @@ function fieldLack(
   if (path.endsWith('.image')) return localized((words) => words.image(target, seen));
   if (path === 'status.updatedReplicas')
     return localized((words) => words.updated(target, value === undefined ? '0' : seen, equals));
-  if (value !== undefined) return localized((words) => words.field(target, path, seen, equals));
-  return localized((words) => words.fieldMissing(target, firstMissing(object, path)));
+  if (value === undefined) return localized((words) => words.fieldMissing(target, firstMissing(object, path)));
+  if (path.startsWith('status.')) return localized((words) => words.field(target, path, seen, equals));
+  // The wanted value of a setting is what the learner has to find out.
+  return localized((words) => words.setting(target, path, seen));
 }
 
 /** The first missing field of a path: `livenessProbe` for `….livenessProbe.successThreshold` if there is no probe. */

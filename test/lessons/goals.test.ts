@@ -38,3 +38,16 @@ test('a path of the API server that leads to a kubelet is answered only if its p
     detail: { en: `Nobody answers at ${path}.`, es: `En ${path} no contesta nadie.` },
   });
 });
+
+test('an unmet goal does not print the setting that the learner has to find', async () => {
+  const world = createWorld(NAMED_CLUSTERS.single, 1);
+  await bootUntilReady(world);
+  await enter(world).shell.runScript('kubectl create configmap press --from-literal=paper=A4');
+  const field = await check(world, { kind: 'object', target: 'configmap/press', path: 'data.paper', equals: 'A3' });
+  expect(field.detail).toEqual({
+    en: 'data.paper of configmap/press is A4.',
+    es: 'data.paper de configmap/press es A4.',
+  });
+  const file = await check(world, { kind: 'file', host: 'node-1', path: '/etc/hosts', has: 'printer' });
+  expect(file.detail).toEqual({ en: 'node-1:/etc/hosts is not right yet.', es: 'node-1:/etc/hosts aún no está bien.' });
+});
