@@ -4,10 +4,12 @@ import { composeMarkdown } from './markdown.ts';
 
 /** A paragraph that begins with its name in bold: `**Why.** …` */
 const partStart = /^\*\*([^*]+?)[.:]?\*\* */m;
+/** A name ends with punctuation. Bold words that only begin a sentence stay in the part before. */
+const betweenParts = /\n\n(?=\*\*[^*]+[.:?!]\*\* )/;
 
 export function composeDebrief(markdown: string, width: number, theme: Theme): string[] {
   const lines: string[] = [];
-  for (const part of markdown.split(/\n\n(?=\*\*[^*]+\*\* )/)) {
+  for (const part of markdown.split(betweenParts)) {
     const [lead = '', name] = partStart.exec(part) ?? [];
     if (lines.length > 0) lines.push('');
     if (name === undefined || !part.startsWith(lead)) {
