@@ -15,7 +15,9 @@ world:
   manifests: [oven.yaml]
   timeline:
     - { at: 1s, run: "kubectl autoscale deployment oven --cpu=80% --min=1 --max=3" }
-    - { at: 50s, clock: "08:30" }
+    - { at: 50s, clock: "08:29" }
+    # The first measurement after the jump is an average over the time skipped. Wait for two fresh ones.
+    - { at: 90s, run: "true" }
 changeLog:
   - { en: "08:10 oven: autoscaler switched on, in time for Christmas", es: "08:10 oven: autoescalado activado, a tiempo para Navidad" }
 steps:

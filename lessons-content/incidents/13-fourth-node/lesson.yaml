@@ -20,7 +20,8 @@ world:
     # Until Friday, node-4 does not exist. The cluster gets its small range only now, because it would not start without a network on each machine.
     - { at: 1s, run: "ssh node-4 systemctl stop kubelet; kubectl delete node node-4; kubectl delete pod -A --field-selector spec.nodeName=node-4 --force" }
     - { at: 5s, clock: "Thu 16:30", run: "ssh cp-1 sed -i -e s/allocate-node-cidrs=true/allocate-node-cidrs=false/ -e s,10.244.0.0/16,10.244.0.0/22, /etc/kubernetes/manifests/kube-controller-manager.yaml" }
-    - { at: 40s, clock: "Fri 09:10", run: "ssh node-4 systemctl start kubelet" }
+    # A new machine has no range left over from an earlier flannel.
+    - { at: 40s, clock: "Fri 09:10", run: "ssh node-4 rm /run/flannel/subnet.env; ssh node-4 systemctl start kubelet" }
     - { at: 60s, clock: "Fri 09:25", run: "kubectl scale deployment guides --replicas=4" }
     - { at: 85s, clock: "Fri 09:40" }
 changeLog:
