@@ -184,13 +184,11 @@ function formatSize(bytes: number, humanReadable: boolean): string {
     return String(Math.ceil(bytes / 1024) || 1);
   }
 
-  if (bytes < 1024) {
-    return `${bytes}`;
-  } else if (bytes < 1024 * 1024) {
-    return `${(bytes / 1024).toFixed(1)}K`;
-  } else if (bytes < 1024 * 1024 * 1024) {
-    return `${(bytes / (1024 * 1024)).toFixed(1)}M`;
-  } else {
-    return `${(bytes / (1024 * 1024 * 1024)).toFixed(1)}G`;
-  }
+  if (bytes < 1024) return `${bytes}`;
+  // GNU du rounds up, and prints a decimal only below 10.
+  let value = bytes / 1024;
+  let unit = 0;
+  for (; Math.ceil(value) >= 1024; unit++) value /= 1024;
+  const tenths = Math.ceil(value * 10);
+  return `${tenths < 100 ? (tenths / 10).toFixed(1) : Math.ceil(value)}${"KMGTPE"[unit]}`;
 }

@@ -34,9 +34,8 @@ const MONTHS = new Map<string, number>([
  */
 function parseHumanSize(s: string): number {
   const trimmed = s.trim();
-  const match = trimmed.match(
-    /^([+-]?\d*\.?\d+)\s*([kmgtpeKMGTPE])?[iI]?[bB]?$/,
-  );
+  // Only the start of the key counts: `du -h` prints a path after each size.
+  const match = trimmed.match(/^([+-]?\d*\.?\d+)([kKMGTPE])?/);
   if (!match) {
     // Try to parse as plain number
     const num = parseFloat(trimmed);
