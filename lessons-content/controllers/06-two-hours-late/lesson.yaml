@@ -18,7 +18,7 @@ world:
     - { at: 4s, clock: "Sat 00:59" }
 changeLog:
   - { en: "Thu bread: prints the orders for the bakers in Athens, every night at 3:00", es: "Jue bread: imprime los pedidos para los panaderos de Atenas, todas las noches a las 3:00" }
-  - { en: "Fri the bakers: “the list came at five, we baked by feeling”", es: "Vie los panaderos: «la lista llegó a las cinco, horneamos a ojo»" }
+  - { en: "Fri the bakers: “the list came at five, we baked by feel”", es: "Vie los panaderos: «la lista llegó a las cinco, horneamos a ojo»" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [bakers, printer, both], answer: both, evidence: ["T03:00:0"], observeAt: fix } }

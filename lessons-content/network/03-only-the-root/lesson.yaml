@@ -17,7 +17,7 @@ world:
     - { at: 1s, run: "echo '192.168.56.240 toys.example' >> /etc/hosts" }
     - { at: 2s, clock: "11:15", run: "sed -i 's/ImplementationSpecific/Exact/' door.yaml && kubectl apply -f door.yaml" }
 changeLog:
-  - { en: "11:15 manifests: the linter wants a portable pathType everywhere; done", es: "11:15 manifiestos: el linter pide en todas partes un pathType portable; hecho" }
+  - { en: "11:15 manifests: the linter complained that they are not portable; fixed", es: "11:15 manifiestos: el linter se quejaba de que no son portables; corregido" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [shop, name, door], answer: door, evidence: ["pathType: Exact", "pathType:Exact"], observeAt: fix } }
