@@ -1,9 +1,10 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { loadLesson } from '../../src/lessons/load.ts';
-import { prepare } from '../../src/lessons/prepare.ts';
-import { nextMoment } from '../../src/lessons/story-clock.ts';
+import { boot, enter, prepare } from '../../src/lessons/prepare.ts';
+import { nextMoment, sleepUntil } from '../../src/lessons/story-clock.ts';
 import { nodeFiles } from '../../src/node/files.ts';
+import { objectsOf } from '../../src/sim/observe.ts';
 
 describe("a time in a lesson's story", () => {
   const now = Date.parse('2026-01-01T09:02:30Z');
@@ -17,6 +18,20 @@ describe("a time in a lesson's story", () => {
     expect(new Date(nextMoment(clock, now)).toISOString()).toBe(moment.replace('Z', '.000Z'));
   });
 });
+
+it('no node looks silent after a suspension, whenever it begins', async () => {
+  const booted = await boot('small', 1);
+  // Ten starts cover the ten seconds between two heartbeats.
+  for (let start = 0; start < 10; start++) {
+    booted.advance(1_000_000);
+    const prepared = enter(booted.fork());
+    await sleepUntil('09:45', prepared);
+    prepared.world.advance(10_000_000);
+    const reasons = objectsOf(prepared.world.kernel.state, 'events').map(({ reason }) => reason);
+    expect(reasons).toContain('RegisteredNode');
+    expect(reasons).not.toContain('NodeNotReady');
+  }
+}, 60_000);
 
 it('objects have the age the story needs, and controllers continue after each suspension', async () => {
   const folder = fileURLToPath(new URL('../../lessons-content/apiserver/03-absent-guard', import.meta.url));

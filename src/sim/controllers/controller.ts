@@ -54,6 +54,8 @@ export interface Controller {
 export interface View {
   /** The host's wall clock, epoch milliseconds. */
   readonly nowMs: number;
+  /** The monotonic clock, with which Go measures how long something took: a jump of the wall clock does not move it. */
+  readonly monotonicMs: number;
   get(resource: ResourceName, key: string): KubeObject | undefined;
   list(resource: ResourceName): Iterable<KubeObject>;
   /** Objects by index value; the indexes are defined in resources.ts. */

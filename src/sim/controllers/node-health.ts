@@ -10,7 +10,7 @@ import type { View, Write } from './controller.ts';
 import { objectPath } from './resources.ts';
 
 export interface Heartbeat {
-  /** Time of the last heartbeat, by our own clock. */
+  /** Time of the last heartbeat, by our own monotonic clock. */
   probeMs: number;
   renewTime: string;
   heartbeatTime: string;
@@ -33,22 +33,22 @@ export function isSilent(heartbeats: Map<string, Heartbeat>, node: Node, view: V
   const hasReady = ready !== undefined;
   let heartbeat = heartbeats.get(name);
   if (heartbeat === undefined) {
-    const since = hasReady ? view.nowMs : (parseTime(creationTimestamp) ?? view.nowMs);
-    heartbeat = { probeMs: since, renewTime, heartbeatTime, hasReady };
+    const ageMs = hasReady ? 0 : view.nowMs - (parseTime(creationTimestamp) ?? view.nowMs);
+    heartbeat = { probeMs: view.monotonicMs - ageMs, renewTime, heartbeatTime, hasReady };
     heartbeats.set(name, heartbeat);
-    if (renewTime !== '') heartbeat.probeMs = view.nowMs;
+    if (renewTime !== '') heartbeat.probeMs = view.monotonicMs;
   } else {
     const heard =
       heartbeat.hasReady !== hasReady ||
       heartbeat.heartbeatTime !== heartbeatTime ||
       (renewTime !== '' && renewTime > heartbeat.renewTime);
-    if (heard) heartbeat.probeMs = view.nowMs;
+    if (heard) heartbeat.probeMs = view.monotonicMs;
     heartbeat.renewTime = renewTime;
     heartbeat.heartbeatTime = heartbeatTime;
     heartbeat.hasReady = hasReady;
   }
   const graceMs = durationMs(view.flag(hasReady ? 'node-monitor-grace-period' : 'node-startup-grace-period')) ?? 0;
-  return view.nowMs - heartbeat.probeMs > graceMs;
+  return view.monotonicMs - heartbeat.probeMs > graceMs;
 }
 
 /** Sets the conditions of a silent node to Unknown; undefined when they are already. */

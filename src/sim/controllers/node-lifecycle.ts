@@ -112,7 +112,7 @@ function monitor(view: View): Outcome {
       keys.push(metadata.name);
     }
   }
-  if (disruption === 'left') for (const heartbeat of heartbeats.values()) heartbeat.probeMs = view.nowMs;
+  if (disruption === 'left') for (const heartbeat of heartbeats.values()) heartbeat.probeMs = view.monotonicMs;
   for (const [name, zone] of zones) if (zone.waiting.size > 0) keys.push(EVICT + name);
   return { writes, events, alsoKeys: keys };
 }
@@ -145,7 +145,7 @@ function registrationEvents(nodes: readonly Node[], view: View): EventSpec[] {
 function evict(name: string, view: View): Outcome {
   const zone = (view.own as Own).zones.get(name);
   if (zone === undefined) return NOTHING_TO_DO;
-  const { nodes, againMs } = takeDueNodes(zone, view.nowMs);
+  const { nodes, againMs } = takeDueNodes(zone, view.monotonicMs);
   for (const node of nodes) (view.own as Own).due.set(node, 'taint');
   return { writes: [], alsoKeys: nodes, requeueAfterMs: againMs };
 }

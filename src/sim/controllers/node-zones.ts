@@ -55,7 +55,7 @@ export function updateZones(zones: Zones, ready: ReadonlyMap<string, readonly bo
   if (allNow) {
     for (const zone of zones.values()) {
       zone.state = 'fullDisruption';
-      setRate(zone, 0, view.nowMs);
+      setRate(zone, 0, view.monotonicMs);
     }
     return 'entered';
   }
@@ -63,7 +63,7 @@ export function updateZones(zones: Zones, ready: ReadonlyMap<string, readonly bo
     const state = states.get(name)!;
     if (state === zone.state && !allBefore) continue;
     zone.state = state;
-    setRate(zone, rateFor(state, ready.get(name)!.length, view), view.nowMs);
+    setRate(zone, rateFor(state, ready.get(name)!.length, view), view.monotonicMs);
   }
   return allBefore ? 'left' : 'none';
 }

@@ -71,6 +71,9 @@ class CacheView implements View {
   get nowMs(): number {
     return this.#io.wallMs();
   }
+  get monotonicMs(): number {
+    return Math.floor(this.#io.now / 1_000);
+  }
   get failure(): Failure | undefined {
     return this.#me.failures.get(this.#id);
   }

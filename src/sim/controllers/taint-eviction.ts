@@ -52,10 +52,10 @@ function reconcile(key: string, view: View): Outcome {
     return { writes: [], events: [say(pod, `Cancelling deletion of Pod ${key}`)] };
   }
   // The toleration time starts when the taint is first seen, and does not restart.
-  const dueMs = patience === 0 ? view.nowMs : (own.get(key)?.dueMs ?? view.nowMs + patience);
-  if (dueMs > view.nowMs) {
+  const dueMs = patience === 0 ? view.monotonicMs : (own.get(key)?.dueMs ?? view.monotonicMs + patience);
+  if (dueMs > view.monotonicMs) {
     own.set(key, { uid: pod.metadata.uid ?? '', dueMs });
-    return { writes: [], requeueAfterMs: dueMs - view.nowMs };
+    return { writes: [], requeueAfterMs: dueMs - view.monotonicMs };
   }
   return evict(key, pod, view);
 }
@@ -67,7 +67,7 @@ function evict(key: string, pod: Pod, view: View): Outcome {
     observedGeneration: pod.metadata.generation,
     reason: 'DeletionByTaintManager',
     message: 'Taint manager: deleting due to NoExecute taint',
-    lastTransitionTime: formatTime(view.nowMs),
+    lastTransitionTime: formatTime(view.monotonicMs),
   };
   const path = objectPath('pods', pod);
   const { uid } = pod.metadata;

@@ -73,8 +73,8 @@ export interface KubeletMemory {
   /** Containers that were already running when the kubelet started, by pod UID; undefined until the runtime has listed them. */
   adopted: Map<string, Adopted> | undefined;
   runtimeConditions: readonly RuntimeCondition[];
-  /** Time of the runtime's last reply. */
-  lastRuntimeMs: number;
+  /** Time of the runtime's last reply, by the monotonic clock. */
+  lastRuntimeUs: number;
   eventStream: CallId;
   readonly pulls: PullJob[];
   images: readonly CriImage[];
@@ -172,7 +172,7 @@ export function newKubelet(args: readonly string[], host: string, ip: string): K
     runtimeUp: false,
     adopted: undefined,
     runtimeConditions: [],
-    lastRuntimeMs: 0,
+    lastRuntimeUs: 0,
     eventStream: 0,
     pulls: [],
     images: [],

@@ -19,7 +19,7 @@ export function runtimeStatus(me: KubeletMemory, io: Io, result: CriResult<'Stat
   if (result.ok) {
     const wasDown = !me.runtimeUp;
     me.runtimeUp = true;
-    me.lastRuntimeMs = io.wallMs();
+    me.lastRuntimeUs = io.now;
     me.runtimeConditions = result.conditions;
     if (wasDown) runtimeBack(me, io);
   } else {

@@ -85,9 +85,9 @@ export function threshold(me: KubeletMemory, signal: string, capacity: number): 
 }
 
 /** Reasons why the node is not Ready; empty if it is. */
-export function readinessProblems(me: KubeletMemory, nowMs: number): string[] {
+function readinessProblems(me: KubeletMemory, nowUs: number): string[] {
   const problems: string[] = [];
-  const silentMs = nowMs - me.lastRuntimeMs;
+  const silentMs = (nowUs - me.lastRuntimeUs) / 1_000;
   if (me.runtimeConditions.length === 0) problems.push('container runtime status check may not have completed yet');
   else if (silentMs >= RUNTIME_DOWN_MS) {
     problems.push('container runtime is down');
@@ -106,8 +106,8 @@ export function readinessProblems(me: KubeletMemory, nowMs: number): string[] {
 }
 
 /** The node's four conditions. `lastTransitionTime` changes only with the condition's status. */
-export function nodeConditions(me: KubeletMemory, nowMs: number, diskPressure: boolean): Condition[] {
-  const problems = readinessProblems(me, nowMs);
+export function nodeConditions(me: KubeletMemory, io: Io, diskPressure: boolean): Condition[] {
+  const problems = readinessProblems(me, io.now);
   const text = problems.length === 1 ? problems[0]! : `[${problems.join(', ')}]`;
   const bare: readonly (readonly [string, 'True' | 'False', string, string])[] = [
     ['MemoryPressure', 'False', 'KubeletHasSufficientMemory', 'kubelet has sufficient memory available'],
@@ -119,7 +119,7 @@ export function nodeConditions(me: KubeletMemory, nowMs: number, diskPressure: b
       ? ['Ready', 'True', 'KubeletReady', 'kubelet is posting ready status']
       : ['Ready', 'False', 'KubeletNotReady', text],
   ];
-  const now = formatTime(nowMs);
+  const now = formatTime(io.wallMs());
   return bare.map(([type, status, reason, message]) => {
     const before = me.nodeConditions.get(type);
     const seen = me.node?.status?.conditions?.find((condition) => condition.type === type)?.status ?? status;

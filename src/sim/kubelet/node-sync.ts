@@ -210,8 +210,7 @@ function leaseOf(me: KubeletMemory, io: Io, known: KubeObject): KubeObject {
 
 /** Stores the conditions, and records an event when the node becomes Ready or NotReady. */
 function computeConditions(me: KubeletMemory, io: Io): Condition[] {
-  const nowMs = io.wallMs();
-  const conditions = nodeConditions(me, nowMs, hasDiskPressure(me, io));
+  const conditions = nodeConditions(me, io, hasDiskPressure(me, io));
   for (const condition of conditions) {
     const before = me.nodeConditions.get(condition.type);
     me.nodeConditions.set(condition.type, condition);
@@ -233,7 +232,7 @@ function computeConditions(me: KubeletMemory, io: Io): Condition[] {
         io,
         'I',
         'setters.go:618',
-        `"Node became not ready" node="${me.config?.nodeName}" condition=${JSON.stringify({ ...condition, lastHeartbeatTime: formatTime(nowMs) })}`,
+        `"Node became not ready" node="${me.config?.nodeName}" condition=${JSON.stringify({ ...condition, lastHeartbeatTime: formatTime(io.wallMs()) })}`,
       );
   }
   return conditions;
