@@ -133,6 +133,7 @@ export const commands: readonly Command[] = [
         value: 'N|A..B',
         about: "number of random seeds, beginning with the lesson's own, or a range of them (default 3)",
       },
+      { name: 'jobs', value: 'N', about: 'number of threads (default one per core, at most 8)' },
       json,
       lessonFolders,
     ],

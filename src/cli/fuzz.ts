@@ -2,14 +2,15 @@
 import { fuzzEtcdSeed } from '../fuzz/etcd/etcd-fuzzer.ts';
 import { fuzzSeed, type SeedResult } from '../fuzz/fuzzer.ts';
 import { type CommandRun, complain, exitStatus } from './command.ts';
+import { numberRange } from './numbers.ts';
 
 export const runFuzz: CommandRun = async (parsed, context) => {
-  const range = /^(\d+)(?:\.\.(\d+))?$/.exec(parsed.values.get('seeds') ?? '1..20');
+  const seeds = parsed.values.get('seeds') ?? '1..20';
+  const range = numberRange(seeds.includes('..') ? seeds : `${seeds}..${seeds}`);
   const minutes = Number(parsed.values.get('minutes') ?? Number.POSITIVE_INFINITY);
-  if (range === null || Number(range[1]) > Number(range[2] ?? range[1]))
-    return complain(context, '--seeds takes a range such as 1..100.', exitStatus.usage);
+  if (range === undefined) return complain(context, '--seeds takes a range such as 1..100.', exitStatus.usage);
   if (!(minutes > 0)) return complain(context, '--minutes takes a number greater than 0.', exitStatus.usage);
-  const [first, last] = [Number(range[1]), Number(range[2] ?? range[1])];
+  const { first, last } = range;
   const json = parsed.switches.has('json');
   const started = Date.now();
   const results: SeedResult[] = [];

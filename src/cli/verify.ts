@@ -1,22 +1,26 @@
 /** `verify`: tests that lessons start broken, that every solution fixes them and that no decoy does. */
 
+import { availableParallelism } from 'node:os';
 import type { Lesson } from '../lessons/lesson.ts';
 import { loadLibrary } from '../lessons/library.ts';
 import { formatComplaint } from '../lessons/load.ts';
-import { type LessonProof, verifyLesson } from '../lessons/verify.ts';
+import { type LessonProof, proofOf, trialsOf } from '../lessons/verify.ts';
 import { type CommandRun, complain, exitStatus } from './command.ts';
 import { ownRoots } from './lesson-roots.ts';
 import { noSuchLesson } from './no-such-lesson.ts';
-import { wholeNumber } from './numbers.ts';
+import { numberRange, wholeNumber } from './numbers.ts';
+import { openVerifiers } from './verify-threads.ts';
 
 const MOST_SEEDS = 1_000;
+const MOST_JOBS = 64;
+/** Each thread needs some hundred megabytes, so the default does not use every core of a large machine. */
+const MOST_JOBS_UNASKED = 8;
 
 /** @returns the seeds of a range such as `50..69` */
 function seedRange(text: string): readonly number[] | undefined {
-  const [, from = '', to = ''] = /^(\d{1,15})\.\.(\d{1,15})$/.exec(text) ?? [];
-  const count = Number(to) - Number(from) + 1;
-  if (from === '' || count < 1 || count > MOST_SEEDS) return undefined;
-  return Array.from({ length: count }, (_, index) => Number(from) + index);
+  const range = numberRange(text);
+  if (range === undefined || range.last - range.first >= MOST_SEEDS) return undefined;
+  return Array.from({ length: range.last - range.first + 1 }, (_, index) => range.first + index);
 }
 
 export const runVerify: CommandRun = async (parsed, context) => {
@@ -24,6 +28,10 @@ export const runVerify: CommandRun = async (parsed, context) => {
   const seeds = wholeNumber(wanted, 1, MOST_SEEDS) ?? seedRange(wanted);
   if (seeds === undefined)
     return complain(context, '--seeds takes a number from 1 to 1000, or a range such as 50..69.', exitStatus.usage);
+  const cores = Math.min(availableParallelism(), MOST_JOBS_UNASKED);
+  const jobs = wholeNumber(parsed.values.get('jobs') ?? String(cores), 1, MOST_JOBS);
+  if (jobs === undefined)
+    return complain(context, `--jobs takes a whole number from 1 to ${MOST_JOBS}.`, exitStatus.usage);
   const { lessons, complaints } = loadLibrary(context.platform.files, [
     ...ownRoots(context.environment),
     ...(parsed.lists.get('lessons') ?? []),
@@ -39,8 +47,7 @@ export const runVerify: CommandRun = async (parsed, context) => {
   }
   const isJson = parsed.switches.has('json');
   const proofs: LessonProof[] = [];
-  for (const lesson of parsed.operands.length > 0 ? chosen : lessons) {
-    const proof = await verifyLesson(lesson, seeds);
+  for await (const proof of prove(parsed.operands.length > 0 ? chosen : lessons, seeds, jobs)) {
     proofs.push(proof);
     if (isJson) continue;
     context.stdout.write(`${proof.ok ? 'ok ' : 'BAD'} ${proof.id}: ${proof.checks.length} checks\n`);
@@ -54,3 +61,24 @@ export const runVerify: CommandRun = async (parsed, context) => {
   if (isJson) context.stdout.write(`${JSON.stringify({ lessons: proofs, ok }, undefined, 2)}\n`);
   return ok ? exitStatus.good : exitStatus.failed;
 };
+
+/** Yields the proofs in the order of the lessons, whichever thread finishes first. */
+async function* prove(
+  lessons: readonly Lesson[],
+  seeds: number | readonly number[],
+  jobs: number,
+): AsyncGenerator<LessonProof> {
+  const trialCount = lessons.length * (typeof seeds === 'number' ? seeds : seeds.length);
+  const verifiers = openVerifiers(Math.min(jobs, trialCount));
+  const proofs = lessons.map(async (lesson) => {
+    const checks = await Promise.all(trialsOf(lesson, seeds).map(verifiers.verify));
+    return proofOf(lesson, checks.flat());
+  });
+  // An error is thrown when its lesson's turn comes; until then it must not count as unhandled.
+  void Promise.allSettled(proofs);
+  try {
+    yield* proofs;
+  } finally {
+    await verifiers.close();
+  }
+}

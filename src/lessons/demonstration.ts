@@ -1,6 +1,7 @@
 /** The commands an expert types at each step of a lesson, for demonstrations. */
+
+import { commandsIn } from './commands-in.ts';
 import type { Lesson, LessonLanguage } from './lesson.ts';
-import { commandsIn } from './lesson-text.ts';
 
 /** Pause between two commands, for reading the output. */
 export const readingSeconds = 3;

@@ -1,10 +1,10 @@
 /** A practice exam: lessons as unlabelled tasks, chosen by the weights of a certificate's domains and graded by their goals. */
+import { createGateway, type Gateway } from '../shell/gateway.ts';
 import { nextInt, type RandomStream, randomStream } from '../sim/kernel/random.ts';
 import type { World } from '../sim/world.ts';
 import { type Certificate, curricula, type Domain } from './certificates.ts';
-import { check, violation } from './goals.ts';
+import { firstShortCut, stableSeconds, unmetIn } from './goals-in-copy.ts';
 import type { Lesson } from './lesson.ts';
-import { enter } from './prepare.ts';
 
 export interface ExamTask {
   readonly lesson: Lesson;
@@ -74,11 +74,15 @@ function shuffle<T>(things: readonly T[], random: RandomStream): T[] {
   return shuffled;
 }
 
-/** @returns the ids of the unmet goals */
-export async function unmetGoals(world: World, { goals }: Lesson): Promise<string[]> {
-  const unmet: string[] = [];
-  for (const [id, { predicate }] of Object.entries(goals)) if (!(await check(world, predicate)).met) unmet.push(id);
-  return unmet;
+/** @returns the ids of the unmet goals; the world does not change */
+export function unmetGoals(world: World, lesson: Lesson): Promise<string[]> {
+  return allUnmetIn(createGateway(world.fork()), lesson);
+}
+
+async function allUnmetIn(copy: Gateway, lesson: Lesson): Promise<string[]> {
+  const unmet = new Set<string>();
+  for await (const id of unmetIn(copy, lesson)) unmet.add(id);
+  return Object.keys(lesson.goals).filter((id) => unmet.has(id));
 }
 
 /**
@@ -86,18 +90,17 @@ export async function unmetGoals(world: World, { goals }: Lesson): Promise<strin
  * @param unmetAtStart  goals that were unmet when the task began; nobody gets credit for the others
  */
 export async function grade(left: World, lesson: Lesson, unmetAtStart: readonly string[]): Promise<Grade> {
-  const { world } = enter(left.fork());
-  const stableSeconds = Math.max(0, ...Object.values(lesson.goals).map(({ stableForSeconds }) => stableForSeconds));
+  const world = left.fork();
+  const copy = createGateway(world);
   const end = world.now + PATIENCE_SECONDS * SECOND;
-  let unmet = await unmetGoals(world, lesson);
+  let unmet = await allUnmetIn(copy, lesson);
   let since = world.now;
-  while (world.now < end && (unmet.length > 0 || world.now - since < stableSeconds * SECOND)) {
+  while (world.now < end && (unmet.length > 0 || world.now - since < stableSeconds(lesson) * SECOND)) {
     world.advance(LOOK_SECONDS * SECOND);
-    unmet = await unmetGoals(world, lesson);
+    unmet = await allUnmetIn(copy, lesson);
     if (unmet.length > 0) since = world.now;
   }
   const counted = new Set([...unmetAtStart, ...unmet]);
-  let isShortCut = false;
-  for (const forbidden of lesson.forbid) isShortCut ||= (await violation(world, forbidden)) !== undefined;
+  const isShortCut = (await firstShortCut(world, lesson)) !== undefined;
   return { credit: isShortCut ? 0 : 1 - unmet.length / Math.max(1, counted.size), unmet, isShortCut };
 }

@@ -1,5 +1,6 @@
 /** Data types of a lesson: `lesson.yaml` and its texts. */
 import type { Fault } from '../sim/world.ts';
+import { commandsIn } from './commands-in.ts';
 
 export const TRACKS = [
   'tour',
@@ -248,11 +249,7 @@ export interface LessonBody extends Omit<Lesson, keyof LessonHead> {
 export function headOf(lesson: Lesson): LessonHead {
   const { id, track, level, minutes, certs, concepts, mode, sources, solutions, texts } = lesson;
   const ofList = ({ title, summary }: LessonText) => ({ title, summary });
-  const shown = [
-    ...Object.values(texts.en.steps)
-      .join('\n')
-      .matchAll(/^\$ (.*)$/gm),
-  ].map(([, line = '']) => line);
+  const shown = Object.values(texts.en.steps).flatMap(commandsIn);
   const commands = new Set([...shown, ...solutions.flat()].map(withoutArguments));
   return {
     ...{ id, track, level, minutes, certs, concepts, mode, sources, commands: [...commands] },

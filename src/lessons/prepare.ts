@@ -22,10 +22,19 @@ const BOOT_LIMIT_SECONDS = 300;
 
 /** Boots the lesson's cluster with this seed, as fast as possible. */
 export async function prepare(lesson: Lesson, seed = lesson.world.seed, options: ShellOptions = {}): Promise<Prepared> {
-  const { cluster } = lesson.world;
+  return stage(lesson, await boot(lesson.world.cluster, seed), options);
+}
+
+/** @param cluster  a name or a spec, as in `lesson.yaml` */
+export async function boot(cluster: string, seed: number): Promise<World> {
   const parsed = parseClusterSpec(cluster);
   const world = createWorld(parsed.ok ? parsed.spec : NAMED_CLUSTERS.small, seed);
   await bootUntilReady(world);
+  return world;
+}
+
+/** Applies the lesson's manifests to a booted world and runs its timeline. */
+export async function stage(lesson: Lesson, world: World, options: ShellOptions = {}): Promise<Prepared> {
   const prepared = enter(world, options);
   const { gateway, shell } = prepared;
   if (lesson.world.clock !== undefined) await sleepUntil(lesson.world.clock, prepared);

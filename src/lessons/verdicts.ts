@@ -2,8 +2,9 @@
  * Verdicts on answers: whether an answer was right given what the learner had seen, and when to show that. Never before the learner can see
  * the outcome, and at the latest where the lesson explains it.
  */
+
+import { commandsIn } from './commands-in.ts';
 import type { Lesson, Question } from './lesson.ts';
-import { commandsIn } from './lesson-text.ts';
 import type { Run } from './run.ts';
 
 export interface Verdict {

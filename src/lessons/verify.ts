@@ -2,15 +2,17 @@
  * Verifies a lesson: the goals are unmet at the start and stay so without action; every solution meets them without a forbidden shortcut,
  * no decoy does; weak fixes work and trigger their remarks; all commands in the texts run.
  */
+import type { Gateway } from '../shell/gateway.ts';
 import type { World } from '../sim/world.ts';
+import { commandsIn } from './commands-in.ts';
 import { isCreated } from './created.ts';
 import { commandsAt, readingSeconds } from './demonstration.ts';
 import { createEvidenceRecorder } from './evidence.ts';
-import { check, checkByRequest, look, violation } from './goals.ts';
+import { check } from './goals.ts';
+import { firstShortCut, stableSeconds, unmetIn } from './goals-in-copy.ts';
 import { weakFixRemarks } from './hints.ts';
-import { isPassive, LANGUAGES, type Lesson, type LessonLanguage } from './lesson.ts';
-import { commandsIn } from './lesson-text.ts';
-import { enter, type Prepared, prepare } from './prepare.ts';
+import { LANGUAGES, type Lesson, type LessonLanguage } from './lesson.ts';
+import { boot, enter, type Prepared, stage } from './prepare.ts';
 
 export interface Check {
   readonly name: string;
@@ -33,28 +35,66 @@ const LOOK_SECONDS = 2;
 const PATIENCE_SECONDS = 600;
 /** How long to wait after a wrong fix. */
 const WATCH_SECONDS = 120;
+/** A command that still runs after this time is interrupted, as with Ctrl-C. */
+const LONGEST_COMMAND_SECONDS = 3_600;
+/** Number of booted clusters that a verifier keeps. */
+const MOST_BOOTED = 32;
 
-/** @param seeds  the number of seeds to test, beginning with the lesson's own, or a list of them */
-export async function verifyLesson(lesson: Lesson, seeds: number | readonly number[]): Promise<LessonProof> {
-  const list =
-    typeof seeds === 'number' ? Array.from({ length: seeds }, (_, index) => lesson.world.seed + index) : seeds;
-  const checks: Check[] = [];
-  for (const [index, seed] of list.entries()) checks.push(...(await verifySeed(lesson, seed, index === 0)));
-  return { id: lesson.id, ok: checks.every(({ ok }) => ok), checks };
+/** One lesson with one seed. Trials do not depend on each other. */
+export interface Trial {
+  readonly lesson: Lesson;
+  readonly seed: number;
+  /** Also run every command of the texts; whether they are well-formed does not depend on the seed. */
+  readonly withTexts: boolean;
 }
 
-async function verifySeed(lesson: Lesson, seed: number, withTexts: boolean): Promise<Check[]> {
+/** @param seeds  the number of seeds to test, beginning with the lesson's own, or a list of them */
+export function trialsOf(lesson: Lesson, seeds: number | readonly number[]): Trial[] {
+  const list =
+    typeof seeds === 'number' ? Array.from({ length: seeds }, (_, index) => lesson.world.seed + index) : seeds;
+  return list.map((seed, index) => ({ lesson, seed, withTexts: index === 0 }));
+}
+
+export function proofOf({ id }: Lesson, checks: readonly Check[]): LessonProof {
+  return { id, ok: checks.every(({ ok }) => ok), checks };
+}
+
+export async function verifyLesson(lesson: Lesson, seeds: number | readonly number[]): Promise<LessonProof> {
+  const verify = createVerifier();
+  const checks: Check[] = [];
+  for (const trial of trialsOf(lesson, seeds)) checks.push(...(await verify(trial)));
+  return proofOf(lesson, checks);
+}
+
+/** Most lessons use the same cluster, so a verifier boots it once for each seed and gives every trial a copy. */
+export function createVerifier(): (trial: Trial) => Promise<readonly Check[]> {
+  /** The one that was used longest ago comes first. */
+  const booted = new Map<string, World>();
+  const bootOnce: typeof boot = async (cluster, seed) => {
+    const key = `${seed} ${cluster}`;
+    const world = booted.get(key) ?? (await boot(cluster, seed));
+    booted.delete(key);
+    booted.set(key, world);
+    for (const old of [...booted.keys()].slice(0, -MOST_BOOTED)) booted.delete(old);
+    return world;
+  };
+  return (trial) => runTrial(trial, bootOnce);
+}
+
+async function runTrial({ lesson, seed, withTexts }: Trial, bootOnce: typeof boot): Promise<Check[]> {
   const checks: Check[] = [];
   const say = (name: string, ok: boolean, detail = '', lang: Check['lang'] = '') =>
     checks.push({ name, seed, lang, ok, detail });
+  const worlds: World[] = [];
   let start: Prepared;
   try {
-    start = await prepare(lesson, seed);
+    const booted = await bootOnce(lesson.world.cluster, seed);
+    start = await stage(lesson, booted.fork());
+    worlds.push(booted, start.world);
   } catch (problem) {
     say('starts', false, problem instanceof Error ? problem.message : String(problem));
     return checks;
   }
-  const worlds: World[] = [start.world];
   const again = () => {
     const prepared = enter(start.world.fork());
     worlds.push(prepared.world);
@@ -112,7 +152,7 @@ async function verifySeed(lesson: Lesson, seed: number, withTexts: boolean): Pro
   const areSame = JSON.stringify(commandsOf(lesson, 'en')) === JSON.stringify(commandsOf(lesson, 'es'));
   const languages = withTexts && !areSame ? LANGUAGES : LANGUAGES.slice(0, 1);
   if (withTexts) for (const lang of languages) checks.push(...(await commandsRun(again(), lesson, seed, lang)));
-  for (const [what, wasCreated] of await created(again(), lesson))
+  for (const [what, wasCreated] of await created(again, lesson))
     say(
       `${what} is created by its step`,
       wasCreated,
@@ -141,25 +181,24 @@ async function verifySeed(lesson: Lesson, seed: number, withTexts: boolean): Pro
 }
 
 /** Runs the commands in order; returns the last error, for reports. */
-async function type({ shell }: Prepared, script: readonly string[]): Promise<string> {
+async function type({ gateway, shell }: Prepared, script: readonly string[]): Promise<string> {
   let complaint = '';
   for (const line of script) {
-    const { exitCode, stderr } = await shell.runScript(line);
+    const { exitCode, stderr } = await withinLimit(gateway, (signal) => shell.runScript(line, { signal }));
     if (exitCode !== 0) complaint = `${line}: ${stderr.trim().split('\n')[0] ?? ''} (exit ${exitCode})`;
   }
   return complaint;
 }
 
-async function areAllGoalsMet({ gateway, world }: Prepared, lesson: Lesson): Promise<boolean> {
-  const predicates = Object.values(lesson.goals).map(({ predicate }) => predicate);
-  for (const predicate of predicates) if (isPassive(predicate) && !look(world, predicate).met) return false;
-  for (const predicate of predicates) {
-    if (isPassive(predicate)) continue;
-    // This world is a copy that nobody uses afterwards, so reading needs no further copy. Other checks write to the API.
-    const isReading = predicate.kind === 'reach' || predicate.kind === 'answers';
-    if (!(await (isReading ? checkByRequest(gateway, predicate) : check(world, predicate))).met) return false;
-  }
-  return true;
+/** Interrupts a command that waits for something that never happens, so that the check fails instead of hanging. */
+function withinLimit<T>(gateway: Gateway, run: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  const interrupt = new AbortController();
+  const cancel = gateway.alarm(gateway.world.now + LONGEST_COMMAND_SECONDS * SECOND, () => interrupt.abort());
+  return run(interrupt.signal).finally(cancel);
+}
+
+async function areAllGoalsMet({ gateway }: Prepared, lesson: Lesson): Promise<boolean> {
+  return (await unmetIn(gateway, lesson).next()).done === true;
 }
 
 /** A goal that holds only intermittently also counts as broken. */
@@ -168,10 +207,6 @@ async function isBroken(prepared: Prepared, lesson: Lesson): Promise<boolean> {
     !(await areAllGoalsMet(prepared, lesson)) ||
     !(await metWithin(prepared, lesson, stableSeconds(lesson) + LOOK_SECONDS))
   );
-}
-
-function stableSeconds({ goals }: Lesson): number {
-  return Math.max(...Object.values(goals).map(({ stableForSeconds }) => stableForSeconds));
 }
 
 /** True if all goals hold at the same time, each for its required duration. */
@@ -183,6 +218,8 @@ async function metWithin(prepared: Prepared, lesson: Lesson, seconds: number): P
     if (!(await areAllGoalsMet(prepared, lesson))) since = undefined;
     else since ??= prepared.world.now;
     if (since !== undefined && prepared.world.now - since >= stable * SECOND) return true;
+    // Too little time is left for the goals to hold long enough.
+    if (since === undefined && stable > 0 && prepared.world.now + stable * SECOND >= end) return false;
     prepared.world.advance(LOOK_SECONDS * SECOND);
   }
   return false;
@@ -203,11 +240,7 @@ async function unmet({ world }: Prepared, lesson: Lesson): Promise<string> {
 }
 
 async function shortCut({ world }: Prepared, lesson: Lesson): Promise<string | undefined> {
-  for (const forbidden of lesson.forbid) {
-    const taken = await violation(world, forbidden);
-    if (taken !== undefined) return taken.en;
-  }
-  return undefined;
+  return (await firstShortCut(world, lesson))?.en;
 }
 
 /** True if the commands shown before a question, or a solution's own checks, print its evidence. */
@@ -244,25 +277,29 @@ async function canBeShown(
   for (const [index, { id }] of lesson.steps.entries()) {
     for (const line of commandsAt(lesson, index, lang)) witness.hear(`${(await typed(prepared, line)).output}\n`);
     if (index === from) witness.predicted(shownBy);
-    if (id === observeAt) break;
+    if (id === observeAt || (index > from && witness.shown(shownBy) !== undefined)) break;
   }
   return witness.shown(shownBy) !== undefined;
 }
 
 /** Runs a command in the learner's shell, which keeps variables and the current directory. */
-async function typed({ shell, world }: Prepared, line: string): Promise<{ exitCode: number; output: string }> {
+async function typed({ gateway, shell, world }: Prepared, line: string): Promise<{ exitCode: number; output: string }> {
   let output = '';
   const write = (text: string) => {
     output += text;
   };
-  const exitCode = await shell.run(line, write, new AbortController().signal);
+  const exitCode = await withinLimit(gateway, (signal) => shell.run(line, write, signal));
   world.advance(readingSeconds * SECOND);
   return { exitCode, output };
 }
 
 /** Checks the `creates` of each step: [object, whether its commands created it]. */
-async function created(prepared: Prepared, { steps, texts }: Lesson): Promise<readonly (readonly [string, boolean])[]> {
+async function created(
+  again: () => Prepared,
+  { steps, texts }: Lesson,
+): Promise<readonly (readonly [string, boolean])[]> {
   if (steps.every(({ creates }) => creates.length === 0)) return [];
+  const prepared = again();
   const exists = (what: string) => isCreated(prepared.world.kernel.state, what);
   const found: [string, boolean][] = [];
   for (const { creates, id } of steps) {

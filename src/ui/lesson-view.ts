@@ -1,6 +1,7 @@
 /** Creates the `LessonView` of the current step for the screens. */
+
+import { commandsIn } from '../lessons/commands-in.ts';
 import { isCreated } from '../lessons/created.ts';
-import { commandsIn } from '../lessons/lesson-text.ts';
 import type { Run } from '../lessons/run.ts';
 import { hasShown, isHypothesis, observedAt, type Verdict, verdictOn, verdictsAt } from '../lessons/verdicts.ts';
 import type { GoalView, QuestionView, TaskView, VerdictView } from './task-view.ts';

@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { commandsIn } from '../../src/lessons/commands-in.ts';
 import { TRACKS } from '../../src/lessons/lesson.ts';
 import { lessonSchema } from '../../src/lessons/lesson-schema.ts';
-import { commandsIn } from '../../src/lessons/lesson-text.ts';
 import { readLessonYaml } from '../../src/lessons/lesson-yaml.ts';
 import { formatComplaint, loadLessons } from '../../src/lessons/load.ts';
 import { verifyLesson } from '../../src/lessons/verify.ts';

@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { loadLessons } from '../../src/lessons/load.ts';
-import { verifyLesson } from '../../src/lessons/verify.ts';
+import { createVerifier, verifyLesson } from '../../src/lessons/verify.ts';
 import { nodeFiles } from '../../src/node/files.ts';
 
 const PARTS = 25;
@@ -12,4 +12,23 @@ const { lessons } = loadLessons(nodeFiles, [fileURLToPath(new URL('../../lessons
 test.each(lessons.filter((_, index) => (index + turn) % PARTS === 0))('$id is proved', async (lesson) => {
   const { checks } = await verifyLesson(lesson, 1);
   expect(checks.filter(({ ok }) => !ok)).toEqual([]);
+});
+
+const quick = lessons.find(({ id }) => id === 'service-selector')!;
+
+test('a trial has the same result whatever the verifier ran before', async () => {
+  const lesson = { ...quick, weak: [], decoys: quick.solutions.slice(0, 1), solutions: quick.solutions.slice(0, 1) };
+  const verify = createVerifier();
+  const first = await verify({ lesson, seed: 5, withTexts: false });
+  expect(first.filter(({ ok }) => !ok).map(({ name }) => name)).toEqual(['decoy 1 does not pass']);
+  expect(await verify({ lesson, seed: 5, withTexts: false })).toEqual(first);
+});
+
+test('a solution that waits forever fails instead of hanging', async () => {
+  const solutions = [['kubectl wait --for=delete node/node-1 --timeout=1000h']];
+  const lesson = { ...quick, steps: [], weak: [], decoys: [], solutions };
+  const checks = await createVerifier()({ lesson, seed: 5, withTexts: false });
+  expect(checks.filter(({ ok }) => !ok)).toMatchObject([
+    { name: 'solution 1 passes', detail: expect.stringContaining('exit 130') },
+  ]);
 });
