@@ -17,8 +17,8 @@ world:
     - { at: 1s, run: "ssh node-1 'mkdir -p /srv/orders; echo \"/srv/orders *(rw,no_root_squash)\" > /etc/exports; systemctl start nfs-server'" }
     - { at: 2s, run: "kubectl apply -f orders.yaml" }
     - { at: 30s, clock: "13:10", fault: pause, process: node-2/kubelet }
-    - { at: 84s, run: "kubectl delete pod orders-0 --wait=false" }
-    - { at: 92s, run: "kubectl delete pod orders-0 --force --grace-period=0" }
+    - { at: 95s, run: "kubectl delete pod orders-0 --wait=false" }
+    - { at: 103s, run: "kubectl delete pod orders-0 --force --grace-period=0" }
 changeLog:
   - { en: "13:10 node-2: does not answer; somebody looks at it this afternoon", es: "13:10 node-2: no contesta; alguien lo mirará esta tarde" }
   - { en: "13:11 orders-0: hung in Terminating; removed with --force, runs again on another node", es: "13:11 orders-0: se quedó en Terminating; eliminado con --force, ya corre en otro nodo" }

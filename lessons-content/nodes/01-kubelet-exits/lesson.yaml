@@ -15,7 +15,7 @@ world:
   timeline:
     - { at: 1s, clock: "Thu 16:40", run: "ssh node-2 'echo \"imageGCHighThresholdPercent: 75\" >> /var/lib/kubelet/config.yaml'" }
     - { at: 2s, clock: "Fri 06:00", run: "ssh node-2 systemctl restart kubelet" }
-    - { at: 55s, clock: "Fri 06:55" }
+    - { at: 60s, clock: "Fri 06:55" }
 changeLog:
   - { en: "Thu 16:40 node-2: small disk, unused images are to be removed earlier", es: "jue 16:40 node-2: disco pequeño, las imágenes sin uso se borrarán antes" }
   - { en: "Fri 06:00 all huts: weekly updates, services restarted", es: "vie 06:00 todos los refugios: actualizaciones semanales, servicios reiniciados" }

@@ -14,7 +14,7 @@ world:
   timeline:
     - { at: 1s, clock: "07:28", run: "ssh node-1 \"echo 'KUBELET_EXTRA_ARGS=--hostname-override=node-1 --max-pods=150' > /etc/default/kubelet; systemctl restart kubelet\"" }
     - { at: 2s, clock: "07:30", run: "ssh node-1 cat /etc/default/kubelet | ssh node-2 'cat > /etc/default/kubelet; systemctl restart kubelet'" }
-    - { at: 50s, clock: "07:40" }
+    - { at: 65s, clock: "07:40" }
 changeLog:
   - { en: "07:28 node-1: may run 150 pods now instead of 110. Works", es: "07:28 node-1: ahora admite 150 pods en vez de 110. Funciona" }
   - { en: "07:30 node-2: the same", es: "07:30 node-2: lo mismo" }
