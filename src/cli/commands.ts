@@ -73,7 +73,7 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'exam',
-    about: 'practise for the CKA or CKAD exam: tasks on several clusters against the clock, graded at the end',
+    about: 'practise for the CKA or CKAD exam against the clock: full screen in a terminal, otherwise plain lines',
     operands: '[cka | ckad]',
     flags: [
       { name: 'tasks', value: 'N', about: 'number of tasks (default 16)' },
@@ -82,6 +82,7 @@ export const commands: readonly Command[] = [
       { ...json, about: 'print the result as one JSON document; everything else goes to stderr' },
       language,
       lessonFolders,
+      ...screen.filter(({ name }) => name !== 'large'),
     ],
     operandLimit: 1,
     example: 'k8s-descompuesto exam cka --tasks 4',

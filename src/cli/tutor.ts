@@ -99,8 +99,9 @@ export async function openTutor(
       hasAlternateScreen: settled.hasAlternateScreen,
       recording: opening.recording,
       outside,
-      // With `--cluster` or `--state`, do not flash the list of lessons first.
-      first: (width, height) => (opening.world ? [] : firstFrame(firstOf(settled, context), width, height)),
+      // With `exam`, `--cluster` or `--state`, do not flash the list of lessons first.
+      first: (width, height) =>
+        opening.world || opening.exam ? [] : firstFrame(firstOf(settled, context), width, height),
       setUp: load,
     });
   return new Promise<number>(() => {});

@@ -1,4 +1,5 @@
 /** A practice exam: lessons as unlabelled tasks, chosen by the weights of a certificate's domains and graded by their goals. */
+import { nextTurn } from '../platform/next-turn.ts';
 import { createGateway, type Gateway } from '../shell/gateway.ts';
 import { nextInt, type RandomStream, randomStream } from '../sim/kernel/random.ts';
 import type { World } from '../sim/world.ts';
@@ -97,6 +98,7 @@ export async function grade(left: World, lesson: Lesson, unmetAtStart: readonly 
   let since = world.now;
   while (world.now < end && (unmet.length > 0 || world.now - since < stableSeconds(lesson) * SECOND)) {
     world.advance(LOOK_SECONDS * SECOND);
+    await nextTurn();
     unmet = await allUnmetIn(copy, lesson);
     if (unmet.length > 0) since = world.now;
   }

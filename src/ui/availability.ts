@@ -10,6 +10,7 @@ const maxNamedPlaces = 1;
 
 /** Places whose actions the palette can run: those of every pane on the screen, unlike keys, which work only in the focused one. */
 function placesInReach({ state, lesson }: Scene): readonly Place[] {
+  if (state.screen === 'exam') return ['exam', 'examShell'];
   if (state.screen !== 'lesson') return [state.screen];
   const isAsked = lesson?.question !== undefined && lesson.question.chosen === undefined;
   return isAsked ? ['lesson', 'question', 'shell'] : ['lesson', 'reading', 'shell'];

@@ -42,6 +42,8 @@ export function filterTarget({ overlay, screen, focus }: Pick<UiState, 'focus' |
   if (overlay) return 'help';
   if (screen === 'home') return 'lessons';
   if (screen === 'timeline' || screen === 'why') return 'map';
+  if (screen === 'exam') return 'shell';
+  if (screen === 'examStart' || screen === 'examResult') return 'help';
   if (screen !== 'lesson') return screen;
   if (focus === 'shell') return 'shell';
   return focus === 'cluster' ? 'map' : 'trace';

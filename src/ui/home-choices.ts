@@ -1,4 +1,4 @@
-/** The rows of the first screen: lessons, paths through the lessons, and the sandbox. */
+/** The rows of the first screen: lessons, paths through the lessons, the practice exam and the sandbox. */
 import { type Arrangement, arrange, isOpen, PATHS } from './lesson-order.ts';
 import type { UiState } from './state.ts';
 import { textFor } from './text/language.ts';
@@ -14,6 +14,7 @@ export interface PathChoice {
 export type HomeChoice =
   | PathChoice
   | { readonly kind: 'lesson'; readonly lesson: LessonSummary }
+  | { readonly kind: 'exam' }
   | { readonly kind: 'sandbox' };
 
 export interface HomeLists {
@@ -28,6 +29,7 @@ export function homeChoices({ state, lessons, allLessons }: HomeLists): readonly
   return [
     ...lessons.map((lesson): HomeChoice => ({ kind: 'lesson', lesson })),
     ...(isStart ? pathChoices(allLessons, state.language) : []),
+    ...(isStart && allLessons.length > 0 ? [{ kind: 'exam' } as const] : []),
     ...(isStart || lessons.length === 0 ? [{ kind: 'sandbox' } as const] : []),
   ];
 }
@@ -38,7 +40,7 @@ function pathChoices(lessons: readonly LessonSummary[], language: UiState['langu
     .filter((choice) => choice.lessons.length > 0);
 }
 
-/** @returns how many lessons are solved, and the minutes that the others take */
+/** @returns how many lessons are solved or may be skipped, and the minutes that the others take */
 export function progressIn(lessons: readonly LessonSummary[]): { readonly done: number; readonly minutesLeft: number } {
   const open = lessons.filter(isOpen);
   return { done: lessons.length - open.length, minutesLeft: open.reduce((sum, { minutes }) => sum + minutes, 0) };

@@ -7,6 +7,10 @@ import type { Text } from './text/en.ts';
 
 export type Place =
   | 'anywhere'
+  | 'exam'
+  | 'examResult'
+  | 'examShell'
+  | 'examStart'
   | 'filter'
   | 'home'
   | 'lesson'
@@ -42,6 +46,17 @@ export type ActionId =
   | 'copy'
   | 'compare'
   | 'down'
+  | 'exam'
+  | 'examBegin'
+  | 'examClose'
+  | 'examEnd'
+  | 'examFlag'
+  | 'examLonger'
+  | 'examNext'
+  | 'examOther'
+  | 'examPrevious'
+  | 'examRepeat'
+  | 'examShorter'
   | 'faults'
   | 'filter'
   | 'focusNext'
@@ -122,18 +137,26 @@ const withLetters: readonly Place[] = ['home', ...viewing, 'overlay', 'timeline'
 const besideShell: readonly Place[] = ['reading', 'question'];
 /** Places where letters are typed into the shell, so that no binding may be a character. */
 const withShell: readonly Place[] = [...besideShell, 'shell'];
+/** Pages of the practice exam on which letters are shortcuts. */
+const inExam: readonly Place[] = ['examStart', 'exam', 'examResult'];
 /** Places where Home and End scroll a list or text. */
-const withEnds: readonly Place[] = ['home', 'lesson', 'overlay', ...besideShell];
+const withEnds: readonly Place[] = ['home', 'lesson', 'overlay', ...besideShell, ...inExam];
 const finding: readonly Place[] = ['filter', 'palette'];
 
 export const keymap: readonly Binding[] = [
   ...presenterKeys,
   { keys: ['enter'], action: 'open', places: ['home', 'map', 'xray'], label: 'open', shown: '⏎', footer: 1 },
-  { keys: ['up', 'k'], action: 'up', places: ['home', 'lesson', 'map', 'overlay', 'xray'], label: 'up', shown: '↑' },
+  {
+    keys: ['up', 'k'],
+    action: 'up',
+    places: ['home', 'lesson', 'map', 'overlay', 'xray', ...inExam],
+    label: 'up',
+    shown: '↑',
+  },
   {
     keys: ['down', 'j'],
     action: 'down',
-    places: ['home', 'lesson', 'map', 'overlay', 'xray'],
+    places: ['home', 'lesson', 'map', 'overlay', 'xray', ...inExam],
     label: 'down',
     shown: '↓',
   },
@@ -142,6 +165,7 @@ export const keymap: readonly Binding[] = [
   { keys: ['v'], action: 'review', places: ['home'], label: 'review', shown: 'v', footer: 3 },
   { keys: ['a'], action: 'placement', places: ['home'], label: 'placement', shown: 'a', footer: 4 },
   { keys: ['C'], action: 'certificate', places: ['home'], label: 'certificate', shown: 'C', footer: 5 },
+  { keys: ['E'], action: 'exam', places: ['home'], label: 'exam', shown: 'E', footer: 6 },
   { keys: ['e'], action: 'closeUp', places: ['map'], label: 'closeUp', shown: 'e', footer: 2 },
   { keys: ['left'], action: 'markLeft', places: ['map'], label: 'left', shown: '←' },
   { keys: ['right'], action: 'markRight', places: ['map'], label: 'right', shown: '→' },
@@ -172,7 +196,7 @@ export const keymap: readonly Binding[] = [
   },
   { keys: ['right'], action: 'nextTab', places: ['xray'], label: 'nextTab', shown: '→', footer: 3 },
   { keys: ['left'], action: 'previousTab', places: ['xray'], label: 'previousTab', shown: '←' },
-  { keys: ['i', 'enter'], action: 'focusShell', places: ['lesson'], label: 'shell', shown: '⏎', footer: 2 },
+  { keys: ['i', 'enter'], action: 'focusShell', places: ['lesson', 'exam'], label: 'shell', shown: '⏎', footer: 2 },
   { keys: ['enter'], action: 'focusShell', places: besideShell, label: 'shell', shown: '⏎' },
   { keys: ['n', 'right', 'f6'], action: 'nextStep', places: ['lesson'], label: 'nextStep', shown: 'n', footer: 1 },
   { keys: ['right', 'f6'], action: 'nextStep', places: besideShell, label: 'nextStep', shown: '→', footer: 2 },
@@ -185,7 +209,14 @@ export const keymap: readonly Binding[] = [
   { keys: ['p'], action: 'peek', places: ['lesson'], label: 'peek', shown: 'p' },
   { keys: ['c', 'f7'], action: 'takeCommand', places: ['lesson'], label: 'takeCommand', shown: 'c', footer: 2 },
   { keys: ['f7'], action: 'takeCommand', places: withShell, label: 'takeCommand', shown: 'F7', footer: 2 },
-  { keys: ['esc'], action: 'leaveShell', places: withShell, label: 'leaveShell', shown: 'Esc', footer: 1 },
+  {
+    keys: ['esc'],
+    action: 'leaveShell',
+    places: [...withShell, 'examShell'],
+    label: 'leaveShell',
+    shown: 'Esc',
+    footer: 1,
+  },
   { keys: ['f8'], action: 'clockPause', places: withShell, label: 'pause', shown: 'F8', footer: 4 },
   { keys: ['space', 'f8'], action: 'clockPause', places: viewing, label: 'pause', shown: '␣', footer: 5 },
   { keys: ['.'], action: 'clockStep', places: viewing, label: 'step', shown: '.', footer: 9 },
@@ -268,7 +299,7 @@ export const keymap: readonly Binding[] = [
   {
     keys: ['shift+left', 'shift+right'],
     action: 'sideways',
-    places: ['lesson', ...withShell],
+    places: ['lesson', ...withShell, 'exam', 'examShell'],
     label: 'sideways',
     shown: '⇧← ⇧→',
   },
@@ -280,7 +311,7 @@ export const keymap: readonly Binding[] = [
   {
     keys: ['l'],
     action: 'language',
-    places: withLetters,
+    places: [...withLetters, ...inExam],
     label: 'language',
     shown: 'l',
     footer: 20,
@@ -298,7 +329,7 @@ export const keymap: readonly Binding[] = [
   {
     keys: ['?'],
     action: 'help',
-    places: [...withLetters, 'presented'],
+    places: [...withLetters, ...inExam, 'presented'],
     label: 'help',
     shown: '?',
     footer: 0,
@@ -308,7 +339,7 @@ export const keymap: readonly Binding[] = [
   { keys: ['/'], action: 'filter', places: withLetters, label: 'filter', shown: '/', footer: 16 },
   { keys: ['K'], action: 'attach', places: ['lesson', 'map', 'xray'], label: 'attach', shown: 'K' },
   { keys: ['y'], action: 'copy', places: ['lesson', 'map', 'xray'], label: 'copy', shown: 'y' },
-  { keys: ['alt+w'], action: 'copy', places: withShell, label: 'copy', shown: 'Alt-W' },
+  { keys: ['alt+w'], action: 'copy', places: [...withShell, 'examShell'], label: 'copy', shown: 'Alt-W' },
   { keys: ['alt+/'], action: 'filter', places: withShell, label: 'filter', shown: 'Alt-/' },
   { keys: ['enter'], action: 'runMarked', places: ['overlay', ...finding], label: 'run', shown: '⏎', footer: 1 },
   { keys: ['up', 'ctrl+p'], action: 'up', places: finding, label: 'up', shown: '↑', footer: 2 },
@@ -321,7 +352,14 @@ export const keymap: readonly Binding[] = [
     shown: 'Esc',
     footer: 4,
   },
-  { keys: ['f1'], action: 'help', places: ['anywhere', ...withShell], label: 'help', shown: 'F1', footer: 3 },
+  {
+    keys: ['f1'],
+    action: 'help',
+    places: ['anywhere', ...withShell, 'examShell'],
+    label: 'help',
+    shown: 'F1',
+    footer: 3,
+  },
   { keys: ['q'], action: 'back', places: ['lesson'], label: 'back', shown: 'q', footer: 14 },
   {
     keys: ['q', 'esc'],
@@ -336,10 +374,33 @@ export const keymap: readonly Binding[] = [
   {
     keys: ['ctrl+c'],
     action: 'quit',
-    places: [...withLetters, ...besideShell, 'presented'],
+    places: [...withLetters, ...besideShell, ...inExam, 'presented'],
     label: 'quit',
     shown: 'Ctrl-C',
   },
+  { keys: ['enter'], action: 'examBegin', places: ['examStart'], label: 'examBegin', shown: '⏎', footer: 1 },
+  {
+    keys: ['C', 'left', 'right'],
+    action: 'examOther',
+    places: ['examStart'],
+    label: 'examOther',
+    shown: 'C',
+    footer: 2,
+  },
+  { keys: ['+', '='], action: 'examLonger', places: ['examStart'], label: 'examLonger', shown: '+', footer: 3 },
+  { keys: ['-'], action: 'examShorter', places: ['examStart'], label: 'examShorter', shown: '-', footer: 4 },
+  { keys: ['q', 'esc'], action: 'examClose', places: ['examStart'], label: 'back', shown: 'q', footer: 5 },
+  { keys: ['f6'], action: 'examNext', places: ['examShell'], label: 'examNext', shown: 'F6', footer: 2 },
+  { keys: ['f7'], action: 'examFlag', places: ['examShell'], label: 'examFlag', shown: 'F7', footer: 2 },
+  { keys: ['f9'], action: 'examEnd', places: ['examShell'], label: 'examEnd', shown: 'F9', footer: 2 },
+  { keys: ['n', 'right', 'f6'], action: 'examNext', places: ['exam'], label: 'examNext', shown: 'n', footer: 2 },
+  { keys: ['b', 'left'], action: 'examPrevious', places: ['exam'], label: 'examPrevious', shown: 'b', footer: 6 },
+  { keys: ['F', 'f7'], action: 'examFlag', places: ['exam'], label: 'examFlag', shown: 'F', footer: 3 },
+  { keys: ['q', 'f9'], action: 'examEnd', places: ['exam'], label: 'examEnd', shown: 'q', footer: 4 },
+  { keys: ['right', 'n'], action: 'examNext', places: ['examResult'], label: 'examNext', shown: '→', footer: 1 },
+  { keys: ['left', 'b'], action: 'examPrevious', places: ['examResult'], label: 'examPrevious', shown: '←', footer: 4 },
+  { keys: ['enter'], action: 'examRepeat', places: ['examResult'], label: 'examRepeat', shown: '⏎', footer: 2 },
+  { keys: ['q'], action: 'examClose', places: ['examResult'], label: 'examClose', shown: 'q', footer: 3 },
 ];
 
 /** @returns the binding of `key` in `place`, if any */

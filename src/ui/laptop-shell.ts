@@ -1,11 +1,12 @@
 /** The shell of the simulated laptop, loaded lazily but usable from the first key. */
-import type { Shell } from '../shell/shell.ts';
 import type { ShellSession } from './view.ts';
 
 /** The prompt shown until the shell is loaded. */
 const firstPrompt = 'kubernetes-admin@laptop:~$ ';
 /** Load the shell in the background after this delay, so that loading does not block the first keys. */
 const warmUpAfterMs = 400;
+
+type Shell = ShellSession & { warmUp?(): Promise<void> };
 
 export function laptopShell(load: () => Promise<Shell>): ShellSession {
   let shell: Shell | undefined;
@@ -21,7 +22,7 @@ export function laptopShell(load: () => Promise<Shell>): ShellSession {
   setTimeout(
     () =>
       void open()
-        .then((loaded) => loaded.warmUp())
+        .then((loaded) => loaded.warmUp?.())
         .catch(() => {}),
     warmUpAfterMs,
   );

@@ -81,7 +81,9 @@ export async function startPlainTutor(options: PlainOptions): Promise<void> {
   const choices = () => {
     const allLessons = options.lessons.list(language);
     const lessons = arrange(allLessons, path, text());
-    return homeChoices({ state: { arrangement: path, find: createFind(), language }, lessons, allLessons });
+    const all = homeChoices({ state: { arrangement: path, find: createFind(), language }, lessons, allLessons });
+    // In plain lines, the command `exam` offers the practice exam.
+    return all.filter(({ kind }) => kind !== 'exam');
   };
   const home = () => {
     run = undefined;

@@ -1,6 +1,7 @@
 /** The open cluster, lesson and shell of the tutor, and switching between screens and lessons. */
 import type { World } from '../sim/world.ts';
 import { offerFromStart } from './command-offer.ts';
+import { createExamSession, type ExamSession } from './exam/exam-session.ts';
 import { filteredScene, filterLessons } from './filtered-scene.ts';
 import type { ActionId } from './keymap.ts';
 import { arrange, followUp } from './lesson-order.ts';
@@ -26,6 +27,7 @@ export interface Session {
   /** The lessons in sight, in order. */
   readonly lessons: readonly LessonSummary[];
   readonly allLessons: readonly LessonSummary[];
+  readonly exam: ExamSession;
   /** Set while presenting. */
   presenter: Presenter | undefined;
   text(): Text;
@@ -178,6 +180,15 @@ export function createSession(
 
   const sayShare = (share: number) => session.sayMeanwhile(text().lesson.comingBack(Math.floor(100 * share)));
 
+  const exam = createExamSession({
+    state,
+    begin: async (plan) => options.beginExam?.(plan),
+    text,
+    draw: () => draw(false),
+    leaveShell: () => session.leaveShell(),
+    onBug: options.onBug,
+  });
+
   const session: Session = {
     options,
     state,
@@ -188,8 +199,9 @@ export function createSession(
       return run;
     },
     get shell() {
-      return shell;
+      return exam.shell ?? shell;
     },
+    exam,
     get lessons() {
       return shownLessons();
     },
@@ -210,6 +222,7 @@ export function createSession(
         lessons: session.lessons,
         allLessons: lessons,
         lesson: run?.view(state.language),
+        exam: exam.run,
         progressPath: options.progressPath,
         savedMoments: () => savedMoments(files, sandboxDirectory(options.progressPath)),
       }),
@@ -294,7 +307,7 @@ export function createSession(
     leaveShell() {
       state.areLettersKeys = true;
       state.terminal.longestOutput = 0;
-      if (state.focus === 'shell') state.focus = run ? 'lesson' : 'cluster';
+      if (state.focus === 'shell') state.focus = run || exam.shell ? 'lesson' : 'cluster';
     },
     setLanguage(language) {
       state.language = language;

@@ -1,6 +1,7 @@
 /** Creates the tutor on any platform: lessons, clusters, shells and saved progress. */
 
 import { readBuildOutput } from '../lessons/build-output.ts';
+import type { ExamPlan } from '../lessons/exam-plan.ts';
 import { openLessons } from '../lessons/open-lessons.ts';
 import type { Files } from '../platform/files.ts';
 import type { OutsideEditor } from '../platform/outside-editor.ts';
@@ -52,6 +53,8 @@ export interface TutorOpening {
   readonly talk?: Pick<Talk, 'lessons' | 'link' | 'minutes' | 'resumed'> | undefined;
   /** Start in the sandbox with this world. */
   readonly world?: World | undefined;
+  /** Start on the page before this practice exam. */
+  readonly exam?: ExamPlan | undefined;
   /** True for a saved world, which need not boot. */
   readonly isOld?: boolean;
   /** Set if another version saved the world. */
@@ -125,6 +128,11 @@ export async function setUpTutor(
       else provider.pass(0, bootBeforeFirstFrameMs);
       return provider;
     },
+    async beginExam(plan) {
+      const { beginExamRun } = await import('./exam/exam-run.ts');
+      return beginExamRun(plan, { lessons: lessons(), shellOptions, speed: speed ?? 1 });
+    },
+    exam: opening.exam,
     progressPath: path,
     message: aboutProgress(loaded, language) || complaint || aboutWorld(opening, language),
     lessonId: opening.lessonId,

@@ -2,6 +2,7 @@
 
 import { type CommandOffer, offerFromStart } from './command-offer.ts';
 import { createEditor } from './editor.ts';
+import { createExamState, type ExamState } from './exam/exam-state.ts';
 import { createFind, type FindState } from './find.ts';
 import type { ActionId } from './keymap.ts';
 import type { Arrangement } from './lesson-order.ts';
@@ -16,7 +17,8 @@ import type { WhyLineView } from './view.ts';
 import { createXRayPlace, type XRayPlace } from './xray/place.ts';
 
 export type PaneId = 'lesson' | 'cluster' | 'shell' | 'trace';
-export type Screen = 'home' | 'lesson' | 'map' | 'menu' | 'timeline' | 'why' | 'xray';
+type ExamScreen = 'exam' | 'examResult' | 'examStart';
+export type Screen = ExamScreen | 'home' | 'lesson' | 'map' | 'menu' | 'timeline' | 'why' | 'xray';
 export type Overlay = 'glossary' | 'help' | 'settings';
 
 /** State of a presentation. */
@@ -84,6 +86,11 @@ export interface UiState {
   timeline: TimelineState;
   why: WhyState;
   menu: MenuState;
+  readonly exam: ExamState;
+}
+
+export function isExamScreen(screen: Screen): screen is ExamScreen {
+  return screen === 'exam' || screen === 'examResult' || screen === 'examStart';
 }
 
 /** The smallest terminal in which the tutor works. */
@@ -122,5 +129,6 @@ export function createState(language: Language, message: string): UiState {
     timeline: { spanUs: undefined, isComparing: false, wasRunning: false },
     why: { name: '', lines: [], row: 0 },
     menu: { kind: 'sandbox', path: [], row: 0 },
+    exam: createExamState(),
   };
 }

@@ -1,4 +1,5 @@
 /** The tutor's main loop: handles keys, updates the state, draws frames and advances the cluster. */
+import type { ExamPlan } from '../lessons/exam-plan.ts';
 import type { EditorProblem } from '../platform/outside-editor.ts';
 import type { Platform } from '../platform/platform.ts';
 import type { Device } from '../platform/terminal.ts';
@@ -7,6 +8,7 @@ import { createActions } from './actions/actions.ts';
 import { clearFilters, pasteFind, typeFind } from './actions/find.ts';
 import { autoplay } from './autoplay.ts';
 import { crashText } from './crash-report.ts';
+import type { ExamRun } from './exam/exam-state.ts';
 import { createFrameGate } from './frame-gate.ts';
 import { createGoalWatch, describeGoals } from './goal-watch.ts';
 import { listenForKeys } from './key-input.ts';
@@ -37,6 +39,10 @@ export interface TutorOptions {
   readonly lessons: LessonProvider;
   /** Creates a cluster for the first screen and the sandbox. */
   readonly openCluster: (world?: World, isOld?: boolean) => ClusterProvider;
+  /** Starts the clock of a practice exam. */
+  readonly beginExam?: (plan: ExamPlan) => Promise<ExamRun>;
+  /** Start on the page before this exam. */
+  readonly exam?: ExamPlan | undefined;
   /** Start in the sandbox. */
   readonly isSandbox?: boolean;
   readonly progressPath: string;
@@ -104,7 +110,7 @@ export function createTutor(options: TutorOptions): Tutor {
     const { asking } = state.find;
     if (name === 'esc' && !asking && clearFilters(session)) return;
     const place = asking ? (asking.kind === 'palette' ? 'palette' : 'filter') : placeOf(session.scene());
-    if (place === 'shell') {
+    if (place === 'shell' || place === 'examShell') {
       state.areLettersKeys = false;
       if (session.shell?.isSearching && session.shell.press(name, typed)) return;
     }
@@ -143,7 +149,10 @@ export function createTutor(options: TutorOptions): Tutor {
         session.say(session.text().shell.pasteTooLong(megabytes(item.size), megabytes(pasteLimit)));
       } else if (state.find.asking) {
         pasteFind(session, item.text);
-      } else if (state.screen === 'lesson' && !['overlay', 'presented'].includes(placeOf(session.scene()))) {
+      } else if (
+        ['lesson', 'exam'].includes(state.screen) &&
+        !['overlay', 'presented'].includes(placeOf(session.scene()))
+      ) {
         // Pasted text always goes to the shell, never to shortcuts.
         state.focus = 'shell';
         session.shell?.paste(item.text);
@@ -152,6 +161,10 @@ export function createTutor(options: TutorOptions): Tutor {
     draw(true);
   };
 
+  if (options.exam) {
+    state.exam.plan = options.exam;
+    session.exam.show();
+  }
   if (options.isSandbox) session.begin(undefined);
   if (options.lessonId !== undefined)
     session.begin(options.lessonId === 'next' ? session.lessons.find(({ isNext }) => isNext)?.id : options.lessonId);
@@ -201,7 +214,8 @@ export function createTutor(options: TutorOptions): Tutor {
         const now = performance.now();
         // While a lesson is being opened, the cluster on the screen stands still, so that the new one boots as fast as possible.
         // After a suspend (Ctrl-Z, a sleeping laptop), do not catch up.
-        if (!session.isPreparing) session.cluster.pass(Math.min(now - passedAt, 4 * passEveryMs), passBudgetMs);
+        const running = state.screen === 'exam' ? session.exam : session.cluster;
+        if (!session.isPreparing) running.pass(Math.min(now - passedAt, 4 * passEveryMs), passBudgetMs);
         passedAt = now;
         void session.run
           ?.observe()

@@ -2,6 +2,7 @@
 import { FAULTS } from '../../src/sim/world.ts';
 import { offerFromStart } from '../../src/ui/command-offer.ts';
 import { createEditor } from '../../src/ui/editor.ts';
+import { createExamState } from '../../src/ui/exam/exam-state.ts';
 import { createFind } from '../../src/ui/find.ts';
 import { arrange } from '../../src/ui/lesson-order.ts';
 import type { Hop, TrafficView } from '../../src/ui/map/traffic-view.ts';
@@ -508,6 +509,7 @@ export function fakeState(changes: Partial<UiState> = {}): UiState {
     commandOffer: offerFromStart(createEditor()),
     timeline: { spanUs: undefined, isComparing: false, wasRunning: false },
     why: { name: '', lines: fakeWhy, row: 2 },
+    exam: createExamState(),
     menu: { kind: 'faults', path: [], row: 2 },
     ...changes,
   };

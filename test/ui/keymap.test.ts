@@ -36,6 +36,13 @@ test('a letter has the same action everywhere, except while presenting, where re
     toRoot: 'timeline',
     tab: 'number',
     answer: 'number',
+    examClose: 'leave',
+    examEnd: 'leave',
+    examLonger: 'more',
+    examShorter: 'less',
+    examNext: 'nextStep',
+    examPrevious: 'previousStep',
+    examOther: 'certificate',
   };
   const meanings = new Map<string, Set<string>>();
   for (const { action, keys } of keymap.filter(({ places }) => !places.includes('presented')))
@@ -84,6 +91,7 @@ test('letters at a prompt are never shortcuts; digits answer an open question', 
       .flatMap((binding) => binding.keys)
       .filter((key) => key.length === 1 || ['space', 'backspace', 'delete'].includes(key));
   expect(typedIn('shell')).toEqual([]);
+  expect(typedIn('examShell')).toEqual([]);
   expect(typedIn('reading')).toEqual([]);
   expect(typedIn('question').join('')).toBe('123456789');
 });
@@ -102,7 +110,7 @@ test('function keys do the same inside and outside the shell', () => {
 });
 
 test('the footer shows the help key wherever nothing is typed', () => {
-  const typing: readonly Place[] = ['anywhere', 'filter', 'palette', 'question', 'reading', 'shell'];
+  const typing: readonly Place[] = ['anywhere', 'examShell', 'filter', 'palette', 'question', 'reading', 'shell'];
   for (const place of places.filter((place) => !typing.includes(place))) {
     expect([place, footerBindings(place)[0]?.action]).toEqual([place, 'help']);
   }
@@ -158,6 +166,10 @@ test('docs/KEYS.md matches the keymap', () => {
     'presented',
     'why',
     'menu',
+    'examStart',
+    'examShell',
+    'exam',
+    'examResult',
     'overlay',
     'filter',
     'palette',

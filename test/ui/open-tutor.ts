@@ -7,6 +7,7 @@ import { createOutsideEditor } from '../../src/node/outside-editor.ts';
 import { createNodePlatform } from '../../src/node/platform.ts';
 import type { Input } from '../../src/ui/keys.ts';
 import type { Scene } from '../../src/ui/screens/scene.ts';
+import type { TutorOpening } from '../../src/ui/set-up.ts';
 import type { Language } from '../../src/ui/text/language.ts';
 import { createTutor } from '../../src/ui/tutor.ts';
 import { frameOf } from './render.tsx';
@@ -27,7 +28,11 @@ export interface OpenTutor {
 }
 
 /** @param speed  simulated seconds per real second in lessons */
-export async function openTutor(speed: number, language: Language = 'en'): Promise<OpenTutor> {
+export async function openTutor(
+  speed: number,
+  language: Language = 'en',
+  opening: TutorOpening = {},
+): Promise<OpenTutor> {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-tutor-'));
   const environment = { XDG_STATE_HOME: home, KUBE_EDITOR: 'true' };
   const settled = {
@@ -45,7 +50,7 @@ export async function openTutor(speed: number, language: Language = 'en'): Promi
     ...(await setUp(
       settled,
       { environment, platform: createNodePlatform(environment) },
-      {},
+      opening,
       createOutsideEditor(home, environment),
     )),
     onQuit: () => quits++,

@@ -4,6 +4,7 @@ import type { Session } from '../session.ts';
 import { attachActions } from './attach.ts';
 import { clockActions } from './clock.ts';
 import { copyActions } from './copy.ts';
+import { examActions } from './exam.ts';
 import { findActions } from './find.ts';
 import { learningActions } from './learning.ts';
 import { lessonActions } from './lesson.ts';
@@ -25,6 +26,7 @@ export function createActions(session: Session, write: (sequence: string) => voi
     ...attachActions(session),
     ...clockActions(session),
     ...copyActions(session, write),
+    ...examActions(session),
     ...findActions(session, (action, key) => actions[action](key)),
     ...learningActions(session),
     ...lessonActions(session),

@@ -53,6 +53,8 @@ export function findActions(session: Session, run: (action: ActionId, key: strin
   return {
     palette() {
       if (find.asking?.kind === 'palette') find.asking = undefined;
+      // It would lead out of the exam, to the lessons that its tasks come from.
+      else if (state.screen === 'exam') session.say(session.text().exam.noSearch);
       else startAsking(find, 'palette');
     },
     filter() {

@@ -7,6 +7,7 @@ import { glossaryLines } from '../parts/glossary.ts';
 import { helpRows, placeBelow } from '../parts/help.ts';
 import { inside } from '../parts/pane.ts';
 import type { Session } from '../session.ts';
+import { isExamScreen } from '../state.ts';
 import { leavePath, openPath } from './learning.ts';
 import { markNext, markTowards } from './map.ts';
 import { leaveOpened, nextSubject, openMarked, readOn } from './xray.ts';
@@ -38,6 +39,8 @@ export function placeActions(session: Session) {
       state.homeRow = Math.max(0, Math.min(last, state.homeRow + rows));
     } else if (state.screen === 'map') markTowards(session, rows > 0 ? 'down' : 'up');
     else if (state.screen === 'xray') readOn(session, rows);
+    else if (isExamScreen(state.screen) && placeBelow(session.scene()) !== 'examShell')
+      state.exam.top = Math.max(0, state.exam.top + rows);
     else if (state.focus === 'shell') session.shell?.scroll(-rows);
     else if (state.focus === 'trace') scrollTrace(session.scene(), rows);
     else state.scroll.lesson = scrollOn(state, rows);
@@ -89,14 +92,15 @@ export function placeActions(session: Session) {
       if (state.screen === 'xray') return openMarked(session);
       const choice = homeChoices(session)[state.homeRow];
       if (choice?.kind === 'path') openPath(session, choice.path);
+      else if (choice?.kind === 'exam') session.exam.show();
       else session.begin(choice?.kind === 'lesson' ? choice.lesson.id : undefined);
     },
     quit(key: string) {
-      const { present, quitAgain } = session.text();
+      const { exam, present, quitAgain } = session.text();
       if (key === 'q' && state.screen === 'home' && state.arrangement !== 'start') return leavePath(session);
-      const isAtOnce = !state.isPresented && key === 'ctrl+q';
-      if (isAtOnce || session.confirms('quit', state.isPresented ? present.quitAgain : quitAgain))
-        session.options.onQuit(0);
+      const warning = state.isPresented ? present.quitAgain : state.screen === 'exam' ? exam.quitAgain : undefined;
+      const isAtOnce = warning === undefined && key === 'ctrl+q';
+      if (isAtOnce || session.confirms('quit', warning ?? quitAgain)) session.options.onQuit(0);
     },
   };
 }

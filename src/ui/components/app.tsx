@@ -2,6 +2,7 @@
 import { Box } from 'ink';
 import { type ComponentType, useSyncExternalStore } from 'react';
 import { SceneContext, useScene } from '../hooks/use-scene.ts';
+import { ExamResultScreen, ExamScreen, ExamStartScreen } from '../screens/exam-screen.tsx';
 import { GlossaryScreen } from '../screens/glossary-screen.tsx';
 import { HelpScreen } from '../screens/help-screen.tsx';
 import { HomeScreen } from '../screens/home-screen.tsx';
@@ -41,6 +42,9 @@ export function App({ store }: { readonly store: SceneStore }) {
 }
 
 const screens: Readonly<Record<Overlay | Screen, ComponentType>> = {
+  exam: ExamScreen,
+  examResult: ExamResultScreen,
+  examStart: ExamStartScreen,
   glossary: GlossaryScreen,
   help: HelpScreen,
   home: HomeScreen,

@@ -20,6 +20,10 @@ const placeOrder: readonly Place[] = [
   'presented',
   'why',
   'menu',
+  'examStart',
+  'examShell',
+  'exam',
+  'examResult',
   'anywhere',
 ];
 const legendOrder: readonly Health[] = ['good', 'working', 'warning', 'broken', 'off', 'unknown', 'untold'];

@@ -30,14 +30,16 @@ export function homePanes(scene: Scene): HomePanes {
   const clusterHeight = isTiny ? 0 : Math.min(Math.max(6, Math.floor(height / 3)), nodes.length + 4, 14);
   const listHeight = height - 2 - clusterHeight;
   const listWidth = isTiny && width < 64 ? width : Math.floor(width * 0.55);
+  const choices = homeChoices(scene);
   return {
-    list: listPane(scene, listWidth, listHeight),
-    about: listWidth < width ? aboutPane(scene, width - listWidth, listHeight) : undefined,
+    list: listPane(scene, choices, listWidth, listHeight),
+    about:
+      listWidth < width ? aboutPane(scene, choices[scene.state.homeRow], width - listWidth, listHeight) : undefined,
     cluster: isTiny ? undefined : clusterPane(scene, width, clusterHeight),
   };
 }
 
-function listPane(scene: Scene, width: number, height: number): PaneView {
+function listPane(scene: Scene, choices: readonly HomeChoice[], width: number, height: number): PaneView {
   const { state, theme, text, lessons, allLessons } = scene;
   const room = inside(width, height);
   const lines: string[] = [];
@@ -46,7 +48,7 @@ function listPane(scene: Scene, width: number, height: number): PaneView {
   const title = text.learning.arrangements[state.arrangement];
   // Search results are sorted by relevance, not grouped.
   const isFiltered = (state.find.filters.lessons ?? '') !== '';
-  for (const [row, choice] of homeChoices(scene).entries()) {
+  for (const [row, choice] of choices.entries()) {
     const itsHeading = isFiltered ? '' : headingOf(choice, text);
     if (itsHeading !== '' && itsHeading !== heading && itsHeading !== title) {
       heading = itsHeading;
@@ -71,7 +73,7 @@ function listPane(scene: Scene, width: number, height: number): PaneView {
 
 function headingOf(choice: HomeChoice, text: Text): string {
   if (choice.kind === 'path') return text.learning.paths;
-  if (choice.kind === 'sandbox') return '';
+  if (choice.kind !== 'lesson') return '';
   const { heading, track } = choice.lesson;
   return heading ?? text.tracks[track] ?? track;
 }
@@ -89,17 +91,17 @@ function choiceLine(choice: HomeChoice, isMarked: boolean, width: number, theme:
       return lessonLine(choice.lesson, isMarked, width, theme, text);
     case 'path':
       return pathLine(choice, isMarked, width, theme, text);
-    case 'sandbox':
-      return isMarked
-        ? theme.paint('selected', toWidth(` ▸ ${text.home.sandbox}`, width))
-        : toWidth(`   ${text.home.sandbox}`, width);
+    case 'exam':
+    case 'sandbox': {
+      const name = choice.kind === 'exam' ? text.exam.title : text.home.sandbox;
+      return isMarked ? theme.paint('selected', toWidth(` ▸ ${name}`, width)) : toWidth(`   ${name}`, width);
+    }
   }
 }
 
-function aboutPane(scene: Scene, width: number, height: number): PaneView {
-  const { state, theme, text, allLessons } = scene;
+function aboutPane(scene: Scene, choice: HomeChoice | undefined, width: number, height: number): PaneView {
+  const { theme, text, allLessons } = scene;
   const room = inside(width, height);
-  const choice = homeChoices(scene)[state.homeRow];
   const [heading, facts, about] = describeChoice(choice, text);
   const lines = wrap(heading, room.width).map((line) => theme.paint('heading', line));
   if (facts !== '') lines.push('', theme.paint('dim', facts));
@@ -126,6 +128,7 @@ function describeChoice(choice: HomeChoice | undefined, text: Text): [string, st
     const covers = competences ? ` ${learning.covers(competences.covered, competences.all)}` : '';
     return [learning.arrangements[choice.path], facts, `${learning.about[choice.path]}${covers}`];
   }
+  if (choice?.kind === 'exam') return [text.exam.title, '', text.exam.about];
   return [home.sandbox, '', home.sandboxAbout];
 }
 

@@ -16,8 +16,7 @@ const signs: Readonly<Record<Standing, readonly [string, Style]>> = {
 
 /** @returns the name of a group with a symbol for each of its lessons */
 export function groupLine(name: string, lessons: readonly LessonSummary[], width: number, theme: Theme): string {
-  const known = lessons.filter(({ standing }) => standing === 'solved' || standing === 'mastered').length;
-  const right = `${signsOf(lessons, theme)} ${theme.paint('dim', `${known}/${lessons.length}`)}`;
+  const right = `${signsOf(lessons, theme)} ${theme.paint('dim', `${progressIn(lessons).done}/${lessons.length}`)}`;
   return ends(theme.paint('bold', toWidth(name, Math.min(cells(name), width - cells(right) - 1))), right, width);
 }
 

@@ -1,4 +1,5 @@
 /** The read-only data from which screens are drawn. */
+import type { ExamRun } from '../exam/exam-state.ts';
 import type { Place } from '../keymap.ts';
 import type { SavedMoment } from '../sandbox-files.ts';
 import type { UiState } from '../state.ts';
@@ -16,6 +17,8 @@ export interface Scene {
   readonly allLessons: readonly LessonSummary[];
   /** The open lesson; undefined on the first screen and in the sandbox. */
   readonly lesson: LessonView | undefined;
+  /** The practice exam, from its start until its result is closed. */
+  readonly exam?: ExamRun | undefined;
   readonly progressPath: string;
   /** @returns the clusters saved in the sandbox */
   savedMoments(): readonly SavedMoment[];
@@ -24,6 +27,7 @@ export interface Scene {
 /** @returns the place in the keymap that currently applies */
 export function placeOf({ state, lesson }: Pick<Scene, 'state' | 'lesson'>): Place {
   if (state.overlay) return 'overlay';
+  if (state.screen === 'exam' && state.focus === 'shell') return 'examShell';
   if (state.screen !== 'lesson') return state.screen;
   if (state.focus === 'shell') return 'shell';
   if (state.isPresented && lesson) return 'presented';
@@ -33,5 +37,5 @@ export function placeOf({ state, lesson }: Pick<Scene, 'state' | 'lesson'>): Pla
 
 /** @returns whether typed text goes to the shell */
 export function isShellListening(place: Place): boolean {
-  return place === 'shell' || place === 'reading' || place === 'question';
+  return place === 'shell' || place === 'examShell' || place === 'reading' || place === 'question';
 }

@@ -1,29 +1,48 @@
 /** Texts of the practice exam. */
 export const examEnglish = {
-  intro: (name: string, tasks: number, minutes: number) =>
-    `Practice for ${name}: ${tasks} tasks, ${minutes} minutes. This is not the real exam, and its tasks are our own.\nEach task has its own cluster. Nothing tells you how you are doing until the end.`,
-  commands: 'exam lists the tasks · exam next · exam 3 · exam flag · exam task shows the text again · exam end',
+  title: 'Practice exam',
+  about:
+    'Tasks for CKA or CKAD against the clock, without titles or hints. At the end you get a score and an explanation of each task. It is practice, not the real exam.',
+  practiceFor: (name: string) => `Practice for ${name}`,
+  size: (name: string, tasks: number, minutes: number) =>
+    `Practice for ${name}: ${tasks === 1 ? '1 task' : `${tasks} tasks`}, ${minutes} min`,
+  isPractice: 'This is not the real exam, and its tasks are our own.',
+  rules:
+    'Each task has its own cluster. Solve them in any order, and flag those that you want to come back to. A task that is partly solved earns part of its points. Nothing tells you how you are doing until the end.',
+  pressToBegin: (key: string) => `${key} starts the clock. It cannot be paused.`,
+  weights: 'The tasks follow the weights of the exam:',
+  commands: 'Type exam (list) · exam next · exam 3 · exam flag · exam task · exam end',
   preparing: 'The cluster of this task is starting …',
+  tasks: 'Tasks',
   task: (number: number, count: number) => `Task ${number} of ${count}`,
+  taskNumber: (number: number) => `Task ${number}`,
+  context: (number: number, context: string) => `Cluster ${number} · context ${context === '' ? 'not set' : context}`,
   lately: 'Changed lately:',
   wanted: 'In the end:',
   left: (minutes: number) => `${minutes} min left`,
+  clock: (time: string) => `${time} left`,
   state: { new: 'not begun', open: 'begun', flagged: 'flagged' },
   flagged: 'Flagged: exam shows it.',
   unflagged: 'No longer flagged.',
-  noTask: (count: number) => `There are tasks 1 to ${count}. Say exam 3, exam next, exam flag, exam task or exam end.`,
-  endAgain: (untouched: number) =>
-    untouched === 0
-      ? 'This ends the exam. Say exam end again to see your result.'
-      : `${untouched === 1 ? 'One task is' : `${untouched} tasks are`} not begun. Say exam end again to end all the same.`,
+  noTask: (count: number) => `There are tasks 1 to ${count}. Type exam 3, exam next, exam flag, exam task or exam end.`,
+  noAid: 'why, trace and fault are not available in an exam, because no real cluster has them.',
+  noSearch: 'The search is not available in an exam.',
+  /** @param how  the key or command that was used */
+  endAgain: (untouched: number, flagged: number, how: string) =>
+    `${untouched + flagged > 0 ? `Not begun: ${untouched}. Flagged: ${flagged}. ` : ''}${how} again ends the exam.`,
+  quitAgain: 'The exam is not saved. Press again to quit.',
   timeIsUp: 'Time is up.',
   grading: 'Grading …',
+  score: 'Result',
   result: (percent: number, needed: number) =>
     `${percent} %. The real exam asks for ${needed} %. Practice says how you do here, not how you would do there.`,
   byDomain: 'By domain:',
+  byCompetence: 'By competence, weakest first:',
   unmet: 'Not reached:',
   shortCut: 'A short cut that the task does not allow.',
   notBegun: 'Not begun.',
   repeat: 'To repeat:',
-  again: (command: string) => `The same exam again: ${command}`,
+  chooseTask: 'Choose a task with → first.',
+  closeAgain: (key: string) => `The result is not saved. ${key} again closes it.`,
+  again: 'The same exam again:',
 };

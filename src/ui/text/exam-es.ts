@@ -1,31 +1,48 @@
 import type { examEnglish } from './exam-en.ts';
 
 export const examSpanish: typeof examEnglish = {
-  intro: (name, tasks, minutes) =>
-    `Práctica para ${name}: ${tasks} tareas, ${minutes} minutos. No es el examen real, y las tareas son nuestras.\nCada tarea tiene su propio clúster. Hasta el final, nada te dice cómo vas.`,
-  commands:
-    'exam muestra las tareas · exam next · exam 3 · exam flag (marcar) · exam task repite el texto · exam end (terminar)',
+  title: 'Examen de práctica',
+  about:
+    'Tareas para CKA o CKAD contra el reloj, sin títulos ni pistas. Al final recibes una puntuación y la explicación de cada tarea. Es una práctica, no el examen real.',
+  practiceFor: (name) => `Práctica para ${name}`,
+  size: (name, tasks, minutes) =>
+    `Práctica para ${name}: ${tasks === 1 ? '1 tarea' : `${tasks} tareas`}, ${minutes} min`,
+  isPractice: 'No es el examen real, y las tareas son nuestras.',
+  rules:
+    'Cada tarea tiene su propio clúster. Resuélvelas en el orden que quieras y marca las que quieras retomar. Una tarea resuelta en parte da parte de sus puntos. Hasta el final, nada te dice cómo vas.',
+  pressToBegin: (key) => `${key} pone en marcha el reloj. No se puede pausar.`,
+  weights: 'Las tareas siguen los pesos del examen:',
+  commands: 'Usa exam (lista) · exam next · exam 3 · exam flag · exam task · exam end',
   preparing: 'El clúster de esta tarea está arrancando …',
+  tasks: 'Tareas',
   task: (number, count) => `Tarea ${number} de ${count}`,
+  taskNumber: (number) => `Tarea ${number}`,
+  context: (number, context) => `Clúster ${number} · contexto ${context === '' ? 'sin definir' : context}`,
   lately: 'Cambios recientes:',
   wanted: 'Al final:',
   left: (minutes) => `quedan ${minutes} min`,
+  clock: (time) => `quedan ${time}`,
   state: { new: 'sin empezar', open: 'empezada', flagged: 'marcada' },
   flagged: 'Marcada: la verás con exam.',
   unflagged: 'Ya no está marcada.',
   noTask: (count) => `Hay tareas de la 1 a la ${count}. Escribe exam 3, exam next, exam flag, exam task o exam end.`,
-  endAgain: (untouched) =>
-    untouched === 0
-      ? 'Esto termina el examen. Para ver tu resultado, escribe exam end otra vez.'
-      : `${untouched === 1 ? 'Hay una tarea' : `Hay ${untouched} tareas`} sin empezar. Para terminar de todos modos, escribe exam end otra vez.`,
+  noAid: 'why, trace y fault no están disponibles en un examen, porque ningún clúster real los tiene.',
+  noSearch: 'La búsqueda no está disponible en un examen.',
+  endAgain: (untouched, flagged, how) =>
+    `${untouched + flagged > 0 ? `Sin empezar: ${untouched}. Marcadas: ${flagged}. ` : ''}${how} otra vez termina el examen.`,
+  quitAgain: 'El examen no se guarda. Pulsa otra vez para salir.',
   timeIsUp: 'Se acabó el tiempo.',
   grading: 'Calificando …',
+  score: 'Resultado',
   result: (percent, needed) =>
     `${percent} %. El examen real pide un ${needed} %. Esta práctica dice cómo te va aquí, no cómo te iría allí.`,
   byDomain: 'Por dominio:',
+  byCompetence: 'Por competencia, de peor a mejor:',
   unmet: 'Sin lograr:',
   shortCut: 'Un atajo que la tarea no permite.',
   notBegun: 'Sin empezar.',
   repeat: 'Para repetir:',
-  again: (command) => `El mismo examen otra vez: ${command}`,
+  chooseTask: 'Primero elige una tarea con →.',
+  closeAgain: (key) => `El resultado no se guarda. ${key} otra vez lo cierra.`,
+  again: 'El mismo examen otra vez:',
 };

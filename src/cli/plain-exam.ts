@@ -1,0 +1,107 @@
+/** A practice exam in the interactive shell, for pipes, screen readers and `--json`. */
+import type { ExamPlan } from '../lessons/exam-plan.ts';
+import { type ExamResult, type GradedTask, resultOf } from '../lessons/exam-result.ts';
+import { beginSitting, gradeAll, type Sitting } from '../lessons/exam-sitting.ts';
+import { openLessons } from '../lessons/open-lessons.ts';
+import type { World } from '../sim/world.ts';
+import { examWordOf, isForbiddenAid } from '../ui/exam/exam-commands.ts';
+import { debriefLines, endQuestion, type PageLook, scoreLines, taskLines, taskListLines } from '../ui/exam/pages.ts';
+import { type Language, textFor } from '../ui/text/language.ts';
+import { createTheme } from '../ui/theme.ts';
+import { type CommandContext, exitStatus } from './command.ts';
+import { runInteractiveShell, type ShellHost } from './interactive-shell.ts';
+
+export interface PlainExamOptions {
+  readonly language: Language;
+  readonly lessonFolders: readonly string[];
+  readonly isJson: boolean;
+}
+
+interface Output {
+  readonly language: Language;
+  readonly look: PageLook;
+  readonly say: (...lines: readonly string[]) => void;
+}
+
+export async function runPlainExam(
+  plan: ExamPlan,
+  { language, lessonFolders, isJson }: PlainExamOptions,
+  context: CommandContext,
+): Promise<number> {
+  const text = textFor(language);
+  const { lessons } = await openLessons(context.platform.files, lessonFolders);
+  const sitting = beginSitting(lessons(), plan, () => Date.now());
+  // With --json, stdout is for the result alone.
+  const talk: CommandContext = isJson
+    ? { ...context, stdout: { isTTY: context.stdout.isTTY, write: (words) => context.stderr.write(words) } }
+    : context;
+  const say = (...lines: readonly string[]) => talk.stdout.write(`${lines.join('\n')}\n`);
+  const look = { width: 80, theme: createTheme({ hasColour: false, isAscii: false, isPlain: true }), text };
+  const { commands, grading, isPractice, rules, size } = text.exam;
+  say(`${size(plan.certificate, sitting.tasks.length, sitting.minutes)}. ${isPractice}`, rules, '', commands);
+  const host = createHost(sitting, { language, look, say });
+  const first = await host.open(0);
+  if (first !== undefined)
+    await runInteractiveShell(first, talk, { ...host, output: isJson ? process.stderr : process.stdout });
+  say(grading);
+  const result = resultOf(sitting, await gradeAll(sitting), language);
+  if (isJson) context.stdout.write(`${JSON.stringify(result, undefined, 2)}\n`);
+  else say(...reportLines(result, look));
+  return exitStatus.good;
+}
+
+/** Answers the command `exam`, and switches between the clusters. */
+function createHost({ leftMs, tasks }: Sitting, { language, look, say }: Output) {
+  const text = look.text.exam;
+  let at = 0;
+  let isEnding = false;
+  const timeLeft = () => text.left(Math.ceil(leftMs() / 60_000));
+  const open = async (index: number): Promise<World | undefined> => {
+    const task = tasks[index];
+    if (task === undefined) return undefined;
+    at = index;
+    if (!task.isBegun) say('', text.preparing);
+    const { world } = await task.open();
+    const heading = `── ${text.task(at + 1, tasks.length)} · ${timeLeft()} ${'─'.repeat(30)}`;
+    say('', heading, ...taskLines(task.lesson, language, look));
+    return world;
+  };
+  const obey = async (word: string): Promise<World | undefined> => {
+    const task = tasks[at];
+    if (word === '') say(...taskListLines(tasks, at, look.text), timeLeft());
+    else if (word === 'end') say(endQuestion(tasks, 'exam end', look.text));
+    else if (word === 'task') return open(at);
+    else if (word === 'flag' && task) {
+      task.isFlagged = !task.isFlagged;
+      say(task.isFlagged ? text.flagged : text.unflagged);
+    } else if (word === 'next') return open((at + 1) % tasks.length);
+    else if (tasks[Number(word) - 1]) return open(Number(word) - 1);
+    else say(text.noTask(tasks.length));
+    return undefined;
+  };
+  const stay = async () => (await tasks[at]!.open()).world;
+  return {
+    open,
+    take(line) {
+      const word = examWordOf(line);
+      const isTimeUp = leftMs() === 0;
+      if (isTimeUp) say(text.timeIsUp);
+      if (isTimeUp || (word === 'end' && isEnding)) return Promise.resolve('leave' as const);
+      isEnding = word === 'end';
+      if (word !== undefined) return obey(word).then((next) => next ?? stay());
+      if (!isForbiddenAid(line)) return undefined;
+      say(text.noAid);
+      return stay();
+    },
+  } satisfies Pick<ShellHost, 'take'> & { open: typeof open };
+}
+
+function reportLines(result: ExamResult, look: PageLook): string[] {
+  const debriefs = result.tasks.flatMap((task) => [
+    '',
+    `── ${look.text.exam.task(task.task, result.tasks.length)}: ${task.title} · ${Math.round(100 * task.credit)} % ${'─'.repeat(20)}`,
+    ...debriefLines(task, look),
+  ]);
+  const howToRepeat = ({ lesson, title }: GradedTask) => `k8s-descompuesto learn ${lesson} (${title})`;
+  return [...debriefs, '', ...scoreLines(result, howToRepeat, look)];
+}

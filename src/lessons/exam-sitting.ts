@@ -1,0 +1,74 @@
+/** A practice exam that is under way: its clock, its tasks and their clusters. The plain shell and the tutor's screen both use it. */
+import type { ShellOptions } from '../shell/shell.ts';
+import { composeExam, type ExamTask, type Grade, grade, unmetGoals } from './exam.ts';
+import { type ExamPlan, minutesOf } from './exam-plan.ts';
+import type { Lesson } from './lesson.ts';
+import { type Prepared, prepare } from './prepare.ts';
+
+export interface SittingTask extends ExamTask {
+  /** The learner wants to come back to it. */
+  isFlagged: boolean;
+  isBegun: boolean;
+  /** Starts its cluster on the first call. */
+  open(): Promise<Prepared>;
+  /** @returns undefined if the task was never opened */
+  grade(): Promise<Grade | undefined>;
+}
+
+export interface Sitting {
+  readonly certificate: ExamPlan['certificate'];
+  readonly seed: number;
+  readonly minutes: number;
+  readonly tasks: readonly SittingTask[];
+  /** Real time that is left; 0 when it is up. */
+  leftMs(): number;
+}
+
+/** @param nowMs  the real clock, in epoch milliseconds */
+export function beginSitting(
+  lessons: readonly Lesson[],
+  plan: ExamPlan,
+  nowMs: () => number,
+  shellOptions: ShellOptions = {},
+): Sitting {
+  const { certificate, seed = nowMs() % 1_000_000 } = plan;
+  const minutes = minutesOf(plan);
+  const endsAtMs = nowMs() + minutes * 60_000;
+  return {
+    certificate,
+    seed,
+    minutes,
+    tasks: composeExam(lessons, certificate, plan.tasks, seed).map((task) => sittingTask(task, shellOptions)),
+    leftMs: () => Math.max(0, endsAtMs - nowMs()),
+  };
+}
+
+function sittingTask(task: ExamTask, shellOptions: ShellOptions): SittingTask {
+  const { lesson, seed } = task;
+  let opening: Promise<Prepared> | undefined;
+  let unmetAtStart: readonly string[] = [];
+  const start = async () => {
+    const prepared = await prepare(lesson, seed, shellOptions);
+    unmetAtStart = await unmetGoals(prepared.world, lesson);
+    return prepared;
+  };
+  const sat: SittingTask = {
+    ...task,
+    isFlagged: false,
+    isBegun: false,
+    open() {
+      sat.isBegun = true;
+      opening ??= start();
+      return opening;
+    },
+    grade: async () => opening && grade((await opening).world, lesson, unmetAtStart),
+  };
+  return sat;
+}
+
+/** Grades one task after the other. */
+export async function gradeAll({ tasks }: Sitting): Promise<(Grade | undefined)[]> {
+  const grades: (Grade | undefined)[] = [];
+  for (const task of tasks) grades.push(await task.grade());
+  return grades;
+}

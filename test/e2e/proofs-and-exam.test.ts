@@ -1,0 +1,33 @@
+/** `verify` and `exam` in the built program: worker threads and a piped stdin exist only there. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+
+const program = join(import.meta.dirname, '../../bin/k8s-descompuesto.cjs');
+
+function run(line: string, input = '') {
+  const env = { XDG_STATE_HOME: mkdtempSync(join(tmpdir(), 'k8sd-')) };
+  return spawnSync(process.execPath, [program, ...line.split(' ')], { env, input, encoding: 'utf8' });
+}
+
+test('verify prints the same with one thread and with two', () => {
+  const [one, two] = [1, 2].map((jobs) => run(`verify first-look --seeds 2 --json --jobs ${jobs}`));
+  expect(JSON.parse(one!.stdout)).toMatchObject({ ok: true, lessons: [{ id: 'first-look' }] });
+  expect([two!.status, two!.stdout]).toEqual([0, one!.stdout]);
+}, 600_000);
+
+test('exam reads commands from a pipe, and prints only the result to stdout', () => {
+  const { status, stderr, stdout } = run('exam ckad --tasks 2 --seed 1 --json', 'why\nexam flag\nexam end\nexam end\n');
+  expect(stderr).toContain('not available in an exam');
+  expect(stderr).toContain('Not begun: 1. Flagged: 1.');
+  expect(JSON.parse(stdout)).toMatchObject({
+    certificate: 'CKAD',
+    minutes: 15,
+    percent: 0,
+    competences: expect.arrayContaining([expect.objectContaining({ percent: 0 })]),
+    tasks: [{ isBegun: true }, { isBegun: false }],
+  });
+  expect(status).toBe(0);
+}, 600_000);
