@@ -8,7 +8,7 @@ import { createTheme } from '../../src/ui/theme.ts';
 import { createTutor } from '../../src/ui/tutor.ts';
 import type { LessonView } from '../../src/ui/view.ts';
 import { memoryPlatform } from '../memory-platform.ts';
-import { fakeLesson, fakeLessonProvider, fakeProvider } from './fake-cluster.ts';
+import { fakeLesson, fakeLessonProvider, fakeProvider, fakeQuestion } from './fake-cluster.ts';
 import { frameOf } from './render.tsx';
 
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
@@ -151,4 +151,12 @@ test('after the last step, the footer begins with the way back', async () => {
 test('a long title does not touch the clock', async () => {
   const tutor = await open({ ...fakeLesson, title: 'What happens when you press Enter' });
   expect(tutor.screen().split('\n')[0]).toMatch(/Enter .* {2}[▸■]/);
+});
+
+test('the verdict on an earlier answer does not stand between a question and its options', () => {
+  const verdicts = [{ isPrediction: true, chosen: 'It waits', answer: 'It waits', isRight: true, seen: '' }];
+  const view: LessonView = { ...fakeQuestion, text: 'What is missing?', verdicts };
+  const { lines } = composeLessonText(view, 0, 60, 40, theme, textFor('en'));
+  expect(lines.slice(0, 4)).toEqual(['You expected: It waits', '✓ That is what happened.', '', 'What is missing?']);
+  expect(lines[5]).toMatch(/^ +1 /);
 });

@@ -45,8 +45,9 @@ export function composeLessonText(
   const linesOf = (asked: QuestionView) =>
     stage ? roomQuestionLines(asked, stage, width, theme, text) : questionLines(asked, width, theme, text, place);
   const verdicts = lesson.verdicts.flatMap((verdict) => ['', ...earlierLines(verdict, width, theme, text)]);
-  // Verdicts on earlier answers come before the next question, but below the goals, so that those do not move.
-  if (lesson.question) lines.push(...verdicts.splice(0), '', ...linesOf(lesson.question));
+  // Verdicts on earlier answers come above the text of a question, or they would read as its answer. Otherwise they come below the goals, so that those do not move.
+  if (lesson.question && verdicts.length > 0) lines.unshift(...verdicts.splice(0).slice(1), '');
+  if (lesson.question) lines.push('', ...linesOf(lesson.question));
   if (lesson.goals.length > 0)
     lines.push(
       '',
