@@ -36,7 +36,7 @@ steps:
 goals:
   api: { apiWritable: true, stableFor: 5s }
   brain: { podsReady: { namespace: kube-system, selector: tier=control-plane, count: 4 }, stableFor: 5s }
-  cellar: { podsReady: { namespace: default, selector: app=cellar, count: 2 }, stableFor: 5s }
+  cellar: { containers: { pods: default/cellar-, count: 2 }, stableFor: 5s }
 hints:
   - { when: { goal: api, met: true }, say: twice }
   - { when: { notRun: "etc/kubernetes/manifests" }, say: etcd }
