@@ -17,7 +17,7 @@ world:
     - { at: 5s, run: "kubectl create namespace kitchen && kubectl delete -f db.yaml && kubectl apply -n kitchen -f db.yaml" }
     - { at: 22s, clock: "08:05" }
 changeLog:
-  - { en: "07:50 kitchen: tidied up, everything that belongs to it is in one place now", es: "07:50 cocina: orden general, ahora todo lo suyo está en un solo sitio" }
+  - { en: "07:50 kitchen: tidied up, everything that belongs to it is in one place now", es: "07:50 cocina: limpieza general, ahora todo lo suyo está en un solo sitio" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [gone, dns, elsewhere], answer: elsewhere, evidence: ["kitchen db", "default.svc.cluster.local svc.cluster.local"], observeAt: search } }

@@ -19,7 +19,7 @@ world:
     - { at: 2s, clock: "Fri 17:50", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, find: "    - --enable-admission-plugins=NodeRestriction", replace: "    - --disable-admission-plugins=ServiceAccount\n    - --enable-admission-plugins=NodeRestriction" }
     - { at: 45s, clock: "Mon 09:10", run: "kubectl scale deployment search --replicas=4" }
 changeLog:
-  - { en: "Fri 17:50 API server: workaround for an import that was refused", es: "vie 17:50 API server: apaño para una importación que se rechazaba" }
+  - { en: "Fri 17:50 API server: workaround for an import that was refused", es: "vie 17:50 API server: arreglo provisional para una importación que se rechazaba" }
   - { en: "Mon 09:10 search: four pods instead of two, school holidays", es: "lun 09:10 search: cuatro pods y no dos, vacaciones escolares" }
 steps:
   - { id: look, show: [cluster, shell] }

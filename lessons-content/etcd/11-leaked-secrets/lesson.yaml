@@ -18,7 +18,7 @@ world:
     - { at: 2s, clock: "Mon 16:00", run: "ssh cp-1 sed -i -e s/--client-cert-auth=true/--client-cert-auth=false/ -e /--trusted-ca-file/d /etc/kubernetes/manifests/etcd.yaml" }
     - { at: 50s, clock: "Thu 21:40" }
 changeLog:
-  - { en: "Mon 16:00 etcd: the new backup script needs no certificate any more", es: "lun 16:00 etcd: el nuevo script de copias ya no necesita certificado" }
+  - { en: "Mon 16:00 backups: the new script works at last", es: "lun 16:00 copias de seguridad: el nuevo script por fin funciona" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: who, ask: { options: [rights, guess, store, network], answer: store, evidence: ["/registry/secrets/quiz/final"], observeAt: fix } }
