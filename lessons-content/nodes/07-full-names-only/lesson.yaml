@@ -17,7 +17,7 @@ world:
     - { at: 5s, clock: "03:20", run: "kubectl rollout restart deployment counter oven" }
     - { at: 25s, clock: "03:30" }
 changeLog:
-  - { en: "03:10 node-2: new machine for the bakehouse, set up by the bakery's own IT", es: "03:10 node-2: máquina nueva para el obrador, configurada por la informática de la panadería" }
+  - { en: "03:10 node-2: new machine for the bakehouse, set up by the bakery's own IT", es: "03:10 node-2: máquina nueva para la sala del horno, configurada por el técnico de la panadería" }
   - { en: "03:20 counter, oven: restarted", es: "03:20 counter, oven: reiniciados" }
 steps:
   - { id: look, show: [cluster, shell] }

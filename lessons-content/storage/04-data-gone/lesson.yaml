@@ -18,7 +18,7 @@ world:
     - { at: 2s, clock: "10:00", run: "kubectl delete -f photos.yaml; kubectl apply -n archive -f photos.yaml" }
     - { at: 12s, clock: "10:20" }
 changeLog:
-  - { en: "10:00 photos: moved from the namespace default to archive; letters will follow", es: "10:00 photos: mudanza del namespace default a archive; después van letters" }
+  - { en: "10:00 photos: moved from the namespace default to archive; letters will follow", es: "10:00 photos: mudanza del namespace default a archive; después le toca a letters" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [hidden, deleted, mixed], answer: deleted, evidence: ["Delete Bound"], observeAt: fix } }
