@@ -29,7 +29,7 @@ function allowed(spec: NetworkPolicy['spec'], direction = 'ingress'): string[] {
     metadata: { name: 'p', namespace: 'default' },
     spec: { podSelector: { matchLabels: { name: 'web' } }, ...spec },
   };
-  const chains = policyChains(KUBE_ROUTER_STYLE, { node: 'node-1', policies: [policy], pods, namespaces });
+  const chains = policyChains(KUBE_ROUTER_STYLE, { node: 'node-1', family: 4, policies: [policy], pods, namespaces });
   const read = (chain: string): string[] =>
     (chains.get(chain) ?? []).flatMap((rule) => {
       const text = rule.replace(/-m comment --comment "[^"]*" ?/, '').replace(/ ?-j MARK .*/, '');
@@ -73,7 +73,9 @@ describe('a network policy', () => {
   });
 
   it('is enforced on the nodes of its pods', () => {
-    const on = (node: string) => [...policyChains(KUBE_ROUTER_STYLE, { node, policies: [], pods, namespaces }).keys()];
+    const on = (node: string) => [
+      ...policyChains(KUBE_ROUTER_STYLE, { node, family: 4, policies: [], pods, namespaces }).keys(),
+    ];
     expect(on('node-1').filter((name) => name.startsWith('KUBE-POD-FW-'))).toHaveLength(1);
     expect(on('node-2').filter((name) => name.startsWith('KUBE-POD-FW-'))).toHaveLength(2);
   });

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { joinHostPort } from '../../src/sim/api/address.ts';
 import { newNetfilter } from '../../src/sim/host/iptables.ts';
 import { newPacket, type Packet } from '../../src/sim/host/net-packet.ts';
 import { nft } from '../../src/sim/host/nft/command.ts';
@@ -19,7 +20,7 @@ function applied(input: string, before?: Ruleset): Ruleset {
 }
 
 describe('in nftables mode, packets reach the same endpoints as in iptables mode', () => {
-  for (const test of oracle().filter(({ node }) => node.ipFamily === 'IPv4')) {
+  for (const test of oracle()) {
     const config = { ...configOf(test.node), localhostNodePorts: false };
     const set = newRuleSet(config);
     for (const each of servicesOf(test)) putService(set, each);
@@ -28,7 +29,7 @@ describe('in nftables mode, packets reach the same endpoints as in iptables mode
     // NodePorts are not open on 127.0.0.1.
     for (const flow of test.flows.filter(({ to }) => !to.startsWith('127.')))
       it(`${test.id}: ${flow.from} to ${flow.to}`, () => {
-        const [, ip = '', port = '', protocol = ''] = /^(.*):(\d+)\/(\w+)$/.exec(flow.to) ?? [];
+        const [, ip = '', port = '', protocol = ''] = /^\[?(.*?)\]?:(\d+)\/(\w+)$/.exec(flow.to) ?? [];
         const outcomes = new Set<string>();
         let isMasqueraded = false;
         for (let draw = 0; draw < 40; draw++) {
@@ -60,7 +61,7 @@ function walk(ruleset: Ruleset, localIPs: readonly string[], packet: Packet, ran
   const hook = localIPs.includes(packet.destination) ? 'input' : 'forward';
   const after = run(ruleset, localIPs, packet, 'filter', hook, random);
   if (after.verdict !== 'ACCEPT') return after.verdict;
-  return nat.verdict === 'DNAT' ? `${nat.ip}:${nat.port}` : 'NO_MATCH';
+  return nat.verdict === 'DNAT' ? joinHostPort(nat.ip, nat.port!) : 'NO_MATCH';
 }
 
 function run(
@@ -131,8 +132,14 @@ describe('the table of kube-proxy', () => {
     for (const each of [...changed.services.values()].slice(1)) deleteService(changed, each);
     putSlice(changed, slice('plain', ['10.244.1.9']));
     const now = contentOf(changed);
-    ruleset = applied(partialTransaction(old, now), ruleset);
-    ruleset = applied(deleteChains([...old.chains.keys()].filter((chain) => !now.chains.has(chain))), ruleset);
+    ruleset = applied(partialTransaction(old, now, 'IPv4'), ruleset);
+    ruleset = applied(
+      deleteChains(
+        [...old.chains.keys()].filter((chain) => !now.chains.has(chain)),
+        'IPv4',
+      ),
+      ruleset,
+    );
     const list = (of: Ruleset) =>
       nft({ ruleset: of, iptables: new Map(), nowUs: 0 }, ['list', 'ruleset'], '').stdout.split('\n').sort();
     expect(list(ruleset)).toEqual(list(applied(fullTransaction(now, CONFIG, ['10.96.0.0/12'], []))));

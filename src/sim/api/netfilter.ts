@@ -14,8 +14,9 @@ export type NetfilterTable = 'filter' | 'nat' | 'mangle';
 /** Rules without `-A CHAIN`. Compared by reference: the same array means the same rules. */
 export type RuleLines = readonly string[];
 
-/** The table of kube-proxy's nftables mode. */
+/** The tables of kube-proxy's nftables mode. */
 export const NFT_TABLE = 'ip kube-proxy';
+export const NFT_IPV6_TABLE = 'ip6 kube-proxy';
 
 /** One atomic run of iptables-restore --noflush, with the `iptables` and `sysctl` calls that go with it. */
 export interface NetfilterChange {
@@ -24,7 +25,7 @@ export interface NetfilterChange {
   readonly jumps?: readonly Jump[] | undefined;
   /** Jumps to delete first. */
   readonly unlink?: readonly Jump[] | undefined;
-  /** Delete the table of nftables mode, if it exists. */
+  /** Delete the tables of nftables mode, if they exist. */
   readonly withoutNftables?: boolean | undefined;
   readonly sysctls?: Readonly<Record<string, number>> | undefined;
   /** The same for ip6tables. */

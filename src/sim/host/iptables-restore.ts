@@ -1,5 +1,5 @@
 /** iptables-restore: replaces whole tables, from text or from data passed by kube-proxy. */
-import { type Jump, type NetfilterChange, type NetfilterTable, NFT_TABLE } from '../api/netfilter.ts';
+import { type Jump, type NetfilterChange, type NetfilterTable, NFT_IPV6_TABLE, NFT_TABLE } from '../api/netfilter.ts';
 import {
   deleteRuleAt,
   findRule,
@@ -25,8 +25,9 @@ const TABLES: readonly NetfilterTable[] = ['mangle', 'filter', 'nat'];
 export function applyChange(network: HostNetwork, change: NetfilterChange): Refusal {
   const { netfilter, ipv6Netfilter } = network;
   for (const [name, value] of Object.entries(change.sysctls ?? {})) setSysctl(network, name, value);
-  if (change.withoutNftables === true && netfilter.nftables?.tables.delete(NFT_TABLE) === true)
-    netfilter.isPlain = undefined;
+  if (change.withoutNftables === true)
+    for (const table of [NFT_TABLE, NFT_IPV6_TABLE])
+      if (netfilter.nftables?.tables.delete(table) === true) netfilter.isPlain = undefined;
   const refusal =
     changeRules(netfilter, change) ?? (change.ipv6 === undefined ? undefined : changeRules(ipv6Netfilter, change.ipv6));
   if (refusal !== undefined) return refusal;

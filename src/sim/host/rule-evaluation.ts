@@ -1,5 +1,5 @@
 /** Evaluates the iptables rules of a host for one packet, as the kernel does. */
-import { contains, formatIp, isLoopback } from '../api/address.ts';
+import { contains, formatIp, isIpv6, isLoopback } from '../api/address.ts';
 import type { Chain, Netfilter, TableName } from './iptables.ts';
 import type { Match, NameMatch, NetMatch, PortMatch, RecentMatch, Rule, TypeMatch } from './iptables-rule.ts';
 import { ipOf, type Packet } from './net-packet.ts';
@@ -180,7 +180,7 @@ function counterKey(table: TableName, chain: string): string {
 }
 
 function matches(context: EvaluationContext, rule: Rule, packet: Packet): boolean {
-  if (rule.protocol !== undefined && (rule.protocol.name === packet.protocol) === rule.protocol.not) return false;
+  if (rule.protocol !== undefined && (rule.protocol.name === protocolOf(packet)) === rule.protocol.not) return false;
   if (rule.destination !== undefined && !inNet(rule.destination, packet.destination)) return false;
   if (rule.source !== undefined && !inNet(rule.source, packet.source)) return false;
   if (rule.inInterface !== undefined && !isInterface(rule.inInterface, packet.inInterface)) return false;
@@ -357,4 +357,9 @@ function onlyPort(rule: Rule): number | undefined {
     if (port !== undefined && !port.not && port.low === port.high) return port.low;
   }
   return undefined;
+}
+
+/** IPv6 has its own ICMP, with another protocol number. */
+function protocolOf({ protocol, destination }: Packet): string {
+  return protocol === 'icmp' && isIpv6(destination) ? 'ipv6-icmp' : protocol;
 }

@@ -135,6 +135,7 @@ function daemonSet(version: string): KubeObject {
       { name: 'CALICO_IPV4POOL_VXLAN', value: 'Never' },
       setting('FELIX_IPINIPMTU', 'veth_mtu'),
       setting('FELIX_VXLANMTU', 'veth_mtu'),
+      { name: 'FELIX_IPV6SUPPORT', value: 'false' },
       { name: 'FELIX_HEALTHENABLED', value: 'true' },
     ],
     securityContext: { privileged: true },

@@ -3,7 +3,8 @@
 import { contains, parseIp } from '../api/address.ts';
 import { chainHash } from '../api/chain-hash.ts';
 import { type CategorizedEndpoints, categorizeEndpoints, type EndpointInfo } from './endpoints.ts';
-import type { LocalDetector, ProxyNodeConfig } from './node-config.ts';
+import { NFT_FAMILIES, type NftFamily } from './nft-family.ts';
+import type { ProxyNodeConfig } from './node-config.ts';
 import {
   externallyAccessible,
   rangeText,
@@ -33,6 +34,7 @@ export interface NftPort {
 export function nftPort(port: ServicePortInfo, all: readonly EndpointInfo[], config: ProxyNodeConfig): NftPort {
   const endpoints = categorizeEndpoints(all, port, config);
   const names = namesOf(port);
+  const family = NFT_FAMILIES[config.ipFamily];
   const elements = elementsOf(port, endpoints, names);
   for (const { ip, port: target, nodeName } of endpoints.reachable)
     if (nodeName === config.nodeName)
@@ -43,7 +45,7 @@ export function nftPort(port: ServicePortInfo, all: readonly EndpointInfo[], con
   if (hasFirewall(port)) chains.set(names.firewall, [firewallRule(port, config)]);
   const affinitySets = new Map<string, number>();
   const spread = (members: readonly EndpointInfo[]) =>
-    port.stickySeconds > 0 ? affinityRules(port, members) : [translation(port, members)];
+    port.stickySeconds > 0 ? affinityRules(port, members, family) : [translation(port, members, family)];
   if (endpoints.cluster.length > 0 && usesClusterEndpoints(port)) chains.set(names.cluster, spread(endpoints.cluster));
   if (endpoints.local.length > 0 && usesLocalEndpoints(port)) chains.set(names.local, spread(endpoints.local));
   if (port.stickySeconds > 0)
@@ -51,7 +53,7 @@ export function nftPort(port: ServicePortInfo, all: readonly EndpointInfo[], con
       const name = endpointName(port, endpoint);
       affinitySets.set(`affinity-${name}`, port.stickySeconds);
       chains.set(`endpoint-${name}`, [
-        `update @affinity-${name} { ip saddr }`,
+        `update @affinity-${name} { ${family.ip} saddr }`,
         `meta l4proto ${port.protocol} dnat to ${endpoint.name}`,
       ]);
     }
@@ -80,8 +82,9 @@ function pathOf({ service, name, protocol }: ServicePortInfo): string {
   return `${service}/${protocol}/${name.slice(service.length + 1)}`;
 }
 
+/** Names of chains cannot contain the colons of an IPv6 address. */
 function endpointName(port: ServicePortInfo, endpoint: EndpointInfo): string {
-  return hashed(`${pathOf(port)}__${endpoint.ip}/${endpoint.port}`);
+  return hashed(`${pathOf(port)}__${endpoint.ip.replaceAll(':', '.')}/${endpoint.port}`);
 }
 
 function hashed(name: string): string {
@@ -132,7 +135,7 @@ function externalRules(
 ): readonly string[] {
   const masquerade = masqueradeRule(config);
   if (!port.externalPolicyLocal) return [`${masquerade} comment "masquerade"`, `goto ${names.cluster}`];
-  const local = localMatch(config.localDetector, true);
+  const local = localMatch(config, true);
   return [
     ...(local === undefined ? [] : [`${local} goto ${names.cluster} comment "short-circuit pod traffic"`]),
     `fib saddr type local ${masquerade} comment "masquerade local traffic"`,
@@ -146,13 +149,13 @@ export function masqueradeRule({ masqueradeMark }: ProxyNodeConfig): string {
 }
 
 /** Matches traffic from local pods, or from elsewhere; undefined when it cannot be detected. */
-export function localMatch(detector: LocalDetector, local: boolean): string | undefined {
+export function localMatch({ localDetector: detector, ipFamily }: ProxyNodeConfig, local: boolean): string | undefined {
   const not = local ? '' : '!= ';
   switch (detector.by) {
     case 'none':
       return undefined;
     case 'cidr':
-      return `ip saddr ${not}${detector.cidr}`;
+      return `${NFT_FAMILIES[ipFamily].ip} saddr ${not}${detector.cidr}`;
     case 'bridge':
       return `iifname ${not}${detector.interface}`;
     case 'interfaceNamePrefix':
@@ -165,21 +168,21 @@ function firewallRule({ sourceRanges, loadBalancerVIPs }: ServicePortInfo, confi
   const nodeIp = parseIp(config.nodeIP);
   const isNodeAllowed = nodeIp !== undefined && sourceRanges.some((range) => contains(range, nodeIp));
   const sources = [...sourceRanges.map(rangeText), ...(isNodeAllowed ? loadBalancerVIPs : [])];
-  return `ip saddr != { ${sources.join(' , ')} } drop`;
+  return `${NFT_FAMILIES[config.ipFamily].ip} saddr != { ${sources.join(' , ')} } drop`;
 }
 
 /** Chooses an endpoint at random. */
-function translation({ protocol }: ServicePortInfo, members: readonly EndpointInfo[]): string {
+function translation({ protocol }: ServicePortInfo, members: readonly EndpointInfo[], family: NftFamily): string {
   const targets = members.map(({ ip, port }, i) => `${i} : ${ip} . ${port}`).join(' , ');
-  return `meta l4proto ${protocol} dnat ip addr . port to numgen random mod ${members.length} map { ${targets} }`;
+  return `meta l4proto ${protocol} dnat ${family.ip} addr . port to numgen random mod ${members.length} map { ${targets} }`;
 }
 
 /** A known client returns to its endpoint, others are spread at random. */
-function affinityRules(port: ServicePortInfo, members: readonly EndpointInfo[]): readonly string[] {
+function affinityRules(port: ServicePortInfo, members: readonly EndpointInfo[], family: NftFamily): readonly string[] {
   const names = members.map((endpoint) => endpointName(port, endpoint));
   const targets = names.map((name, i) => `${i} : goto endpoint-${name}`).join(' , ');
   return [
-    ...names.map((name) => `ip saddr @affinity-${name} goto endpoint-${name}`),
+    ...names.map((name) => `${family.ip} saddr @affinity-${name} goto endpoint-${name}`),
     `numgen random mod ${members.length} vmap { ${targets} }`,
   ];
 }

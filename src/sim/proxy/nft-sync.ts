@@ -3,6 +3,7 @@
  * `nft flush ruleset` they return only when a change fails, or with the next full sync.
  */
 
+import { isIpv6 } from '../api/address.ts';
 import type { ServiceCIDR } from '../api/kinds/servicecidrs.ts';
 import type { NetfilterChange } from '../api/netfilter.ts';
 import { defineInformers, type InformerSet } from '../client/informer.ts';
@@ -10,8 +11,11 @@ import { klog } from '../client/klog.ts';
 import type { Io } from '../kernel/io.ts';
 import type { KernelEvent } from '../kernel/queue.ts';
 import { SECOND } from '../kernel/units.ts';
-import type { KubeProxy } from './memory.ts';
+import { type KubeProxy, ruleSets } from './memory.ts';
+import { NFT_FAMILIES } from './nft-family.ts';
 import { contentOf, deleteChains, EMPTY, fullTransaction, type NftContent, partialTransaction } from './nft-table.ts';
+import type { ProxyNodeConfig } from './node-config.ts';
+import type { IpFamily } from './service-port.ts';
 
 /** In nftables mode kube-proxy drops traffic to unallocated addresses of these ranges. */
 export const serviceRanges = defineInformers({
@@ -20,6 +24,10 @@ export const serviceRanges = defineInformers({
 
 export interface NftState {
   readonly ranges: InformerSet<'servicecidrs'>;
+  readonly tables: Readonly<Record<IpFamily, TableState>>;
+}
+
+interface TableState {
   /** What the last successful transaction has written. */
   written: NftContent;
   /** Written when the running transaction succeeds. */
@@ -29,7 +37,8 @@ export interface NftState {
 }
 
 export function newNftState(): NftState {
-  return { ranges: serviceRanges.create(), written: EMPTY, next: EMPTY, stale: new Map() };
+  const table = (): TableState => ({ written: EMPTY, next: EMPTY, stale: new Map() });
+  return { ranges: serviceRanges.create(), tables: { IPv4: table(), IPv6: table() } };
 }
 
 const LOG = 'kube-proxy-nft';
@@ -37,18 +46,24 @@ const LIST = 'nft-list';
 
 /** @param change  what kube-proxy changes by other means than `nft`: sysctls, conntrack entries, rules of iptables mode */
 export function syncNftables(me: KubeProxy, io: Io, change: NetfilterChange, full: boolean): void {
-  const { nft, rules } = me;
-  if (nft === undefined || rules === undefined) return;
-  nft.next = contentOf(rules);
+  const { nft } = me;
+  if (nft === undefined) return;
+  const sets = ruleSets(me);
+  for (const rules of sets) nft.tables[rules.config.ipFamily].next = contentOf(rules);
   if (full) {
-    run(me, io, ['list', 'chains', 'ip'], '', LIST, change);
+    run(me, io, ['list', 'chains'], '', LIST, change);
     return;
   }
-  const old = [...nft.stale].filter(([, since]) => since < io.now - SECOND).map(([chain]) => chain);
-  for (const chain of old) nft.stale.delete(chain);
+  const transactions = sets.map(({ config: { ipFamily } }) => changesOf(nft.tables[ipFamily], ipFamily, io));
+  run(me, io, ['-f', '-'], transactions.join(''), 'restore', change);
+}
+
+function changesOf({ written, next, stale }: TableState, ipFamily: IpFamily, io: Io): string {
+  const old = [...stale].filter(([, since]) => since < io.now - SECOND).map(([chain]) => chain);
+  for (const chain of old) stale.delete(chain);
   if (old.length > 0)
-    klog(io, 'I', 'proxier.go:1126', `"Deleting stale nftables chains" ipFamily="IPv4" numChains=${old.length}`);
-  run(me, io, ['-f', '-'], deleteChains(old) + partialTransaction(nft.written, nft.next), 'restore', change);
+    klog(io, 'I', 'proxier.go:1126', `"Deleting stale nftables chains" ipFamily="${ipFamily}" numChains=${old.length}`);
+  return deleteChains(old, ipFamily) + partialTransaction(written, next, ipFamily);
 }
 
 function run(
@@ -77,30 +92,40 @@ export function nftEnded(
   io: Io,
   event: KernelEvent,
 ): { readonly error: string } | 'written' | undefined {
-  const { nft, rules } = me;
-  if (nft === undefined || rules === undefined) return undefined;
+  const { nft } = me;
+  if (nft === undefined) return undefined;
   const output = io.readLog(LOG).map(({ text }) => text);
   io.removeLog(LOG);
   if (event['exitCode'] !== 0) return { error: output.join('\n') };
   if (event['tag'] === LIST) {
-    const ranges = [...nft.ranges.servicecidrs.objects.values()].flatMap(
-      (range) => (range as ServiceCIDR).spec?.cidrs ?? [],
-    );
-    const leftovers = chainsIn(output).filter((chain) => !nft.next.chains.has(chain));
-    for (const chain of leftovers) nft.stale.set(chain, io.now);
-    const isIpv4 = (cidr: string) => !cidr.includes(':');
-    run(me, io, ['-f', '-'], fullTransaction(nft.next, rules.config, ranges.filter(isIpv4), leftovers), 'restore');
+    const transactions = ruleSets(me).map(({ config }) => wholeTable(nft, config, output, io));
+    run(me, io, ['-f', '-'], transactions.join(''), 'restore');
     return undefined;
   }
-  for (const chain of nft.written.chains.keys()) if (!nft.next.chains.has(chain)) nft.stale.set(chain, io.now);
-  for (const chain of nft.next.chains.keys()) nft.stale.delete(chain);
-  nft.written = nft.next;
+  for (const table of Object.values(nft.tables)) {
+    const { written, next, stale } = table;
+    for (const chain of written.chains.keys()) if (!next.chains.has(chain)) stale.set(chain, io.now);
+    for (const chain of next.chains.keys()) stale.delete(chain);
+    table.written = next;
+  }
   return 'written';
 }
 
-/** The chains of services in kube-proxy's table. */
-function chainsIn(lines: readonly string[]): string[] {
-  const from = lines.indexOf('table ip kube-proxy {');
+/** @param listed  the output of `nft list chains` */
+function wholeTable(nft: NftState, config: ProxyNodeConfig, listed: readonly string[], io: Io): string {
+  const { ipFamily } = config;
+  const { next, stale } = nft.tables[ipFamily];
+  const ranges = [...nft.ranges.servicecidrs.objects.values()]
+    .flatMap((range) => (range as ServiceCIDR).spec?.cidrs ?? [])
+    .filter((cidr) => isIpv6(cidr) === (ipFamily === 'IPv6'));
+  const leftovers = chainsIn(listed, NFT_FAMILIES[ipFamily].table).filter((chain) => !next.chains.has(chain));
+  for (const chain of leftovers) stale.set(chain, io.now);
+  return fullTransaction(next, config, ranges, leftovers);
+}
+
+/** The chains of services in a table of kube-proxy. */
+function chainsIn(lines: readonly string[], table: string): string[] {
+  const from = lines.indexOf(`table ${table} {`);
   const to = lines.indexOf('}', from);
   return from < 0 ? [] : lines.slice(from, to).flatMap((line) => /^\tchain (\S+\/\S+) \{$/.exec(line)?.[1] ?? []);
 }

@@ -1,10 +1,11 @@
-/** The nftables table `ip kube-proxy`: what it should contain, and the transactions that bring it there. */
+/** The nftables tables `ip kube-proxy` and `ip6 kube-proxy`: what they should contain, and the transactions that bring them there. */
 import type { EndpointSlice, Service } from '../api/types.ts';
 import { endpointsByPort } from './endpoints.ts';
+import { NFT_FAMILIES, type NftFamily } from './nft-family.ts';
 import { localMatch, masqueradeRule, type NftElement, type NftPort, nftPort } from './nft-port.ts';
 import { nodePortAddresses, type ProxyNodeConfig } from './node-config.ts';
 import type { RuleSet } from './rules.ts';
-import { servicePorts } from './service-port.ts';
+import { type IpFamily, servicePorts } from './service-port.ts';
 
 /** What all Services need together. */
 export interface NftContent {
@@ -64,8 +65,6 @@ function portsOf(set: RuleSet, name: string, cache: Map<string, Known>): readonl
   return ports;
 }
 
-const TABLE = 'ip kube-proxy';
-
 /**
  * Writes the whole table.
  * @param serviceCidrs  the ranges of all ServiceCIDRs
@@ -77,44 +76,48 @@ export function fullTransaction(
   serviceCidrs: readonly string[],
   leftovers: Iterable<string>,
 ): string {
+  const family = NFT_FAMILIES[config.ipFamily];
+  const { table } = family;
   const commands = [...baseCommands(config, serviceCidrs)];
-  for (const container of CONTAINERS.keys()) commands.push(`flush ${container.replace(' ', ` ${TABLE} `)}`);
-  commands.push(...changes(EMPTY, content));
-  for (const chain of leftovers) commands.push(`flush chain ${TABLE} ${chain}`);
+  for (const [container] of containersOf(family)) commands.push(`flush ${container.replace(' ', ` ${table} `)}`);
+  commands.push(...changes(EMPTY, content, family));
+  for (const chain of leftovers) commands.push(`flush chain ${table} ${chain}`);
   return lines(commands);
 }
 
 /** Writes only the differences. Chains that nobody needs are emptied, and deleted a moment later. */
-export function partialTransaction(old: NftContent, now: NftContent): string {
-  const commands = changes(old, now);
-  for (const chain of old.chains.keys()) if (!now.chains.has(chain)) commands.push(`flush chain ${TABLE} ${chain}`);
+export function partialTransaction(old: NftContent, now: NftContent, ipFamily: IpFamily): string {
+  const { table } = NFT_FAMILIES[ipFamily];
+  const commands = changes(old, now, NFT_FAMILIES[ipFamily]);
+  for (const chain of old.chains.keys()) if (!now.chains.has(chain)) commands.push(`flush chain ${table} ${chain}`);
   for (const name of old.affinitySets.keys())
-    if (!now.affinitySets.has(name)) commands.push(`delete set ${TABLE} ${name}`);
+    if (!now.affinitySets.has(name)) commands.push(`delete set ${table} ${name}`);
   return lines(commands);
 }
 
-export function deleteChains(chains: Iterable<string>): string {
-  return lines([...chains].map((chain) => `delete chain ${TABLE} ${chain}`));
+export function deleteChains(chains: Iterable<string>, ipFamily: IpFamily): string {
+  const { table } = NFT_FAMILIES[ipFamily];
+  return lines([...chains].map((chain) => `delete chain ${table} ${chain}`));
 }
 
 function lines(commands: readonly string[]): string {
   return commands.map((command) => `${command}\n`).join('');
 }
 
-function changes(old: NftContent, now: NftContent): string[] {
+function changes(old: NftContent, now: NftContent, { table, address }: NftFamily): string[] {
   const commands: string[] = [];
   const changed = [...now.chains].filter(([chain, rules]) => !isSame(old.chains.get(chain), rules));
-  for (const [chain] of changed) commands.push(`add chain ${TABLE} ${chain}`, `flush chain ${TABLE} ${chain}`);
+  for (const [chain] of changed) commands.push(`add chain ${table} ${chain}`, `flush chain ${table} ${chain}`);
   for (const [name, seconds] of now.affinitySets)
     if (!old.affinitySets.has(name))
-      commands.push(`add set ${TABLE} ${name} { type ipv4_addr ; flags dynamic,timeout ; timeout ${seconds}s ; }`);
-  for (const [chain, rules] of changed) for (const rule of rules) commands.push(`add rule ${TABLE} ${chain} ${rule}`);
+      commands.push(`add set ${table} ${name} { type ${address} ; flags dynamic,timeout ; timeout ${seconds}s ; }`);
+  for (const [chain, rules] of changed) for (const rule of rules) commands.push(`add rule ${table} ${chain} ${rule}`);
   for (const [key, element] of old.elements) {
     const value = now.elements.get(key)?.value;
-    if (value !== element.value) commands.push(elementCommand('delete', element));
+    if (value !== element.value) commands.push(elementCommand('delete', table, element));
   }
   for (const [key, element] of now.elements)
-    if (old.elements.get(key)?.value !== element.value) commands.push(elementCommand('add', element));
+    if (old.elements.get(key)?.value !== element.value) commands.push(elementCommand('add', table, element));
   return commands;
 }
 
@@ -122,26 +125,29 @@ function isSame(old: readonly string[] | undefined, now: readonly string[]): boo
   return old === now || (old?.length === now.length && now.every((rule, i) => rule === old[i]));
 }
 
-function elementCommand(verb: 'add' | 'delete', { container, key, value, comment }: NftElement): string {
+function elementCommand(verb: 'add' | 'delete', table: string, { container, key, value, comment }: NftElement): string {
   const name = container.slice(container.indexOf(' ') + 1);
-  if (verb === 'delete') return `delete element ${TABLE} ${name} { ${key} }`;
+  if (verb === 'delete') return `delete element ${table} ${name} { ${key} }`;
   const note = comment === '' ? '' : ` comment "${comment}"`;
-  return `add element ${TABLE} ${name} { ${key}${note}${value === '' ? '' : ` : ${value}`} }`;
+  return `add element ${table} ${name} { ${key}${note}${value === '' ? '' : ` : ${value}`} }`;
 }
 
-const SERVICE = 'ipv4_addr . inet_proto . inet_service : verdict';
-const NODE_PORT = 'inet_proto . inet_service : verdict';
-
-/** The shared sets and maps: type and comment. */
-const CONTAINERS: ReadonlyMap<string, readonly [type: string, comment: string]> = new Map([
-  ['set cluster-ips', ['ipv4_addr', 'Active ClusterIPs']],
-  ['set hairpin-connections', ['ipv4_addr . ipv4_addr . inet_proto . inet_service', 'service hairpin connections']],
-  ['map no-endpoint-services', [SERVICE, 'vmap to drop or reject packets to services with no endpoints']],
-  ['map no-endpoint-nodeports', [NODE_PORT, 'vmap to drop or reject packets to service nodeports with no endpoints']],
-  ['map firewall-ips', [SERVICE, 'destinations that are subject to LoadBalancerSourceRanges']],
-  ['map service-ips', [SERVICE, 'ClusterIP, ExternalIP and LoadBalancer IP traffic']],
-  ['map service-nodeports', [NODE_PORT, 'NodePort traffic']],
-] as const);
+/** The shared sets and maps. */
+function containersOf({
+  address,
+}: NftFamily): readonly (readonly [container: string, type: string, comment: string])[] {
+  const nodePort = 'inet_proto . inet_service : verdict';
+  const service = `${address} . ${nodePort}`;
+  return [
+    ['set cluster-ips', address, 'Active ClusterIPs'],
+    ['set hairpin-connections', `${address} . ${address} . inet_proto . inet_service`, 'service hairpin connections'],
+    ['map no-endpoint-services', service, 'vmap to drop or reject packets to services with no endpoints'],
+    ['map no-endpoint-nodeports', nodePort, 'vmap to drop or reject packets to service nodeports with no endpoints'],
+    ['map firewall-ips', service, 'destinations that are subject to LoadBalancerSourceRanges'],
+    ['map service-ips', service, 'ClusterIP, ExternalIP and LoadBalancer IP traffic'],
+    ['map service-nodeports', nodePort, 'NodePort traffic'],
+  ];
+}
 
 /** Chains that netfilter calls: name, type, hook, priority. */
 const BASE_CHAINS = [
@@ -182,29 +188,31 @@ const JUMPS = [
 
 /** @source pkg/proxy/nftables/proxier.go setupNFTables */
 function baseCommands(config: ProxyNodeConfig, serviceCidrs: readonly string[]): readonly string[] {
-  const commands = [`add table ${TABLE} { comment "rules for kube-proxy" ; }`];
+  const family = NFT_FAMILIES[config.ipFamily];
+  const { table, address } = family;
+  const commands = [`add table ${table} { comment "rules for kube-proxy" ; }`];
   for (const [name, type, hook, priority] of BASE_CHAINS)
     commands.push(
-      `add chain ${TABLE} ${name} { type ${type} hook ${hook} priority ${priority} ; }`,
-      `flush chain ${TABLE} ${name}`,
+      `add chain ${table} ${name} { type ${type} hook ${hook} priority ${priority} ; }`,
+      `flush chain ${table} ${name}`,
     );
   for (const name of CHAINS) {
     const comment =
       name === 'reject-chain' ? ' { comment "helper for @no-endpoint-services / @no-endpoint-nodeports" ; }' : '';
-    commands.push(`add chain ${TABLE} ${name}${comment}`, `flush chain ${TABLE} ${name}`);
+    commands.push(`add chain ${table} ${name}${comment}`, `flush chain ${table} ${name}`);
   }
-  for (const [container, [type, comment]] of CONTAINERS)
-    commands.push(`add ${container.replace(' ', ` ${TABLE} `)} { type ${type} ; comment "${comment}" ; }`);
+  for (const [container, type, comment] of containersOf(family))
+    commands.push(`add ${container.replace(' ', ` ${table} `)} { type ${type} ; comment "${comment}" ; }`);
   const addresses = nodePortAddresses(config);
   if (addresses !== 'all') {
     commands.push(
-      `add set ${TABLE} nodeport-ips { type ipv4_addr ; comment "IPs that accept NodePort traffic" ; }`,
-      `flush set ${TABLE} nodeport-ips`,
-      ...addresses.map((ip) => `add element ${TABLE} nodeport-ips { ${ip} }`),
+      `add set ${table} nodeport-ips { type ${address} ; comment "IPs that accept NodePort traffic" ; }`,
+      `flush set ${table} nodeport-ips`,
+      ...addresses.map((ip) => `add element ${table} nodeport-ips { ${ip} }`),
     );
   }
   for (const [chain, rule] of [...JUMPS, ...sharedRules(config, serviceCidrs, addresses === 'all')])
-    commands.push(`add rule ${TABLE} ${chain} ${rule}`);
+    commands.push(`add rule ${table} ${chain} ${rule}`);
   return commands;
 }
 
@@ -213,12 +221,13 @@ function sharedRules(
   serviceCidrs: readonly string[],
   onAllAddresses: boolean,
 ): readonly (readonly [chain: string, rule: string])[] {
+  const { ip, loopback } = NFT_FAMILIES[config.ipFamily];
   const mark = config.masqueradeMark;
-  const service = 'ip daddr . meta l4proto . th dport vmap';
-  const notLocalhost = 'ip daddr != 127.0.0.0/8';
+  const service = `${ip} daddr . meta l4proto . th dport vmap`;
+  const notLocalhost = `${ip} daddr != ${loopback}`;
   const nodePort = (match: string) =>
-    `${onAllAddresses ? match : 'ip daddr @nodeport-ips'} meta l4proto . th dport vmap`;
-  const isForeign = config.masqueradeAll ? '' : localMatch(config.localDetector, false);
+    `${onAllAddresses ? match : `${ip} daddr @nodeport-ips`} meta l4proto . th dport vmap`;
+  const isForeign = config.masqueradeAll ? '' : localMatch(config, false);
   const why = config.masqueradeAll
     ? 'masquerade all clusterIP traffic'
     : 'masquerade clusterIP traffic from outside cluster';
@@ -226,15 +235,15 @@ function sharedRules(
     ['masquerading', `mark and ${mark} != 0 mark set mark xor ${mark} masquerade fully-random`],
     [
       'masquerading',
-      'ct status dnat ip saddr . ip daddr . meta l4proto . th dport @hairpin-connections masquerade fully-random',
+      `ct status dnat ${ip} saddr . ${ip} daddr . meta l4proto . th dport @hairpin-connections masquerade fully-random`,
     ],
-    ['cluster-ips-check', 'ip daddr @cluster-ips reject comment "Reject traffic to invalid ports of ClusterIPs"'],
+    ['cluster-ips-check', `${ip} daddr @cluster-ips reject comment "Reject traffic to invalid ports of ClusterIPs"`],
     ...(serviceCidrs.length === 0
       ? []
       : [
           [
             'cluster-ips-check',
-            `ip daddr { ${serviceCidrs.join(',')} } drop comment "Drop traffic to unallocated ClusterIPs"`,
+            `${ip} daddr { ${serviceCidrs.join(',')} } drop comment "Drop traffic to unallocated ClusterIPs"`,
           ] as const,
         ]),
     ['reject-chain', 'reject'],
@@ -243,7 +252,7 @@ function sharedRules(
     ['firewall-check', `${service} @firewall-ips`],
     ...(isForeign === undefined
       ? []
-      : [['services', `ip daddr @cluster-ips ${isForeign} ${masqueradeRule(config)} comment "${why}"`] as const]),
+      : [['services', `${ip} daddr @cluster-ips ${isForeign} ${masqueradeRule(config)} comment "${why}"`] as const]),
     ['services', `${service} @service-ips`],
     ['services', `${nodePort(`fib daddr type local ${notLocalhost}`)} @service-nodeports`],
   ];

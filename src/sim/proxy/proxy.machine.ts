@@ -3,7 +3,6 @@
  * iptables-restore or nft. When it stops, the rules stay. Models cmd/kube-proxy/app and pkg/proxy/{iptables,nftables}.
  */
 import { setup } from 'xstate';
-import { isIpv6 } from '../api/address.ts';
 import type { EndpointSlice, Service } from '../api/types.ts';
 import {
   type ApiClient,
@@ -256,9 +255,7 @@ function createProxier({ context: { me, io } }: Args): void {
       '"Detect-local-mode set to ClusterCIDR, but no cluster CIDR specified for primary IP family" ipFamily="IPv4" clusterCIDRs=null',
     );
   me.rules = newRuleSet(config);
-  if (isDualStack && me.nft === undefined) me.ipv6Rules = newRuleSet(configOf(me, io, 'IPv6'));
-  if (me.nft !== undefined && isIpv6(me.configuration?.clusterCIDR ?? ''))
-    io.log('not simulated: rules for IPv6 in nftables mode');
+  if (isDualStack) me.ipv6Rules = newRuleSet(configOf(me, io, 'IPv6'));
 }
 
 /** Handles all other events: watch events, health checks, API responses. */

@@ -3,6 +3,7 @@
  * The network is in `bird.machine.ts`. Models projectcalico/calico v3.
  */
 import { createApiClient, inClusterConfig } from '../../client/api-client.ts';
+import { hostLinks } from '../../client/netlink.ts';
 import type { Io } from '../../kernel/io.ts';
 import { BGP_PORT } from '../bgp-sessions.ts';
 import { usedCniConfig } from '../cni-directory.ts';
@@ -40,6 +41,7 @@ export const calicoNodeProgram = defineEnforcer({
     }
     me.node = me.env['NODENAME'] ?? io.host;
     me.syncPeriodMs = 90_000;
+    me.filtersIpv6 = me.env['FELIX_IPV6SUPPORT'] !== 'false' && hostLinks(io).ipv6Interfaces.size > 0;
     io.listen(HEALTH_PORT);
     if (connectsPods(me.env, io)) startBird(me.env, io);
     else io.listen(BGP_PORT);

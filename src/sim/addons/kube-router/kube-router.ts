@@ -31,7 +31,7 @@ export const kubeRouterProgram = defineEnforcer({
       io.exit(read.status);
       return undefined;
     }
-    const { kubeconfig, hostname, syncPeriodMs, healthPort, runsFirewall, runsRouter } = read.options;
+    const { kubeconfig, hostname, syncPeriodMs, healthPort, runsFirewall, runsRouter, hasIpv6 } = read.options;
     const found =
       kubeconfig === ''
         ? inClusterConfig(io, me.env, 'kube-router')
@@ -43,6 +43,7 @@ export const kubeRouterProgram = defineEnforcer({
     }
     me.node = me.env['NODE_NAME'] ?? (hostname || io.host);
     me.syncPeriodMs = syncPeriodMs;
+    me.filtersIpv6 = hasIpv6;
     io.listen(healthPort);
     const cniFile = me.env['KUBE_ROUTER_CNI_CONF_FILE'] ?? '/etc/cni/net.d/10-kuberouter.conf';
     if (runsRouter && usedCniConfig(io, CNI_DIRECTORY).includes('"kube-bridge"'))

@@ -4,6 +4,7 @@ import { type FlagTable, flagBool, flagMs, flagText, parseFlags } from '../../cl
 export interface Options {
   readonly runsFirewall: boolean;
   readonly runsRouter: boolean;
+  readonly hasIpv6: boolean;
   readonly kubeconfig: string;
   readonly hostname: string;
   readonly syncPeriodMs: number;
@@ -19,6 +20,7 @@ const flagTable: FlagTable = {
   'run-firewall': { type: 'bool', default: 'true' },
   'run-router': { type: 'bool', default: 'true' },
   'run-service-proxy': { type: 'bool', default: 'true' },
+  'enable-ipv6': { type: 'bool', default: 'false' },
   'netpol-default-deny': { type: 'bool', default: 'false' },
   'use-nftables-for-netpol': { type: 'bool', default: 'false' },
   kubeconfig: { type: 'string', default: '' },
@@ -44,6 +46,7 @@ export function readOptions(
   const options = {
     runsFirewall: flagBool(flags, 'run-firewall'),
     runsRouter: flagBool(flags, 'run-router'),
+    hasIpv6: flagBool(flags, 'enable-ipv6'),
     kubeconfig: flagText(flags, 'kubeconfig'),
     hostname: flagText(flags, 'hostname-override'),
     syncPeriodMs: flagMs(flags, 'iptables-sync-period'),

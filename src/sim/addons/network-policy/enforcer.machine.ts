@@ -4,7 +4,7 @@
  */
 import { setup } from 'xstate';
 import type { AppRequest } from '../../api/http.ts';
-import type { Jump } from '../../api/netfilter.ts';
+import type { Jump, NetfilterChange } from '../../api/netfilter.ts';
 import type { NetworkPolicy, Pod } from '../../api/types.ts';
 import { type ApiClient, apiClientEvent } from '../../client/api-client.ts';
 import { type Delta, defineInformers, type InformerSet } from '../../client/informer.ts';
@@ -23,6 +23,8 @@ export interface Enforcer {
   /** Name of the node whose pods it protects. */
   node: string;
   syncPeriodMs: number;
+  /** It writes rules for ip6tables too. Otherwise no policy applies to IPv6 traffic. */
+  filtersIpv6: boolean;
   readonly caches: InformerSet<'pods' | 'namespaces' | 'policies'>;
   /** iptables-restore is running. */
   isWriting: boolean;
@@ -99,6 +101,7 @@ export function defineEnforcer(definition: EnforcerDefinition): Program {
       client: undefined,
       node: '',
       syncPeriodMs: 300_000,
+      filtersIpv6: false,
       caches: informers.create(),
       isWriting: false,
       isBehind: false,
@@ -118,17 +121,22 @@ function sync(definition: EnforcerDefinition, me: Enforcer, io: Io): void {
   }
   const { name, style } = definition;
   const { pods, namespaces, policies } = me.caches;
-  const chains = policyChains(style, {
-    node: me.node,
-    policies: policies.objects.values() as Iterable<NetworkPolicy>,
-    pods: pods.objects.values() as Iterable<Pod>,
-    namespaces: namespaces.objects.values(),
-  });
+  const tablesOf = (family: 4 | 6): NetfilterChange['tables'] => {
+    const chains = policyChains(style, {
+      node: me.node,
+      family,
+      policies: policies.objects.values() as Iterable<NetworkPolicy>,
+      pods: pods.objects.values() as Iterable<Pod>,
+      namespaces: namespaces.objects.values(),
+    });
+    return { filter: { chains, deletedUnlessGiven: ownChains(style) } };
+  };
   const jumps = HOOKS.map((hook): Jump => {
     const to = `${style.hook}${hook}`;
     return { table: 'filter', from: hook, to, rule: `-m comment --comment "${name} netpol" -j ${to}` };
   });
-  const change = { tables: { filter: { chains, deletedUnlessGiven: ownChains(style) } }, jumps };
+  const ipv6 = me.filtersIpv6 ? { tables: tablesOf(6), jumps } : undefined;
+  const change: NetfilterChange = { tables: tablesOf(4), jumps, ipv6 };
   const started = io.spawn({
     name: `${io.self.slice(io.host.length + 1)}/iptables-restore`,
     program: 'iptables-restore',

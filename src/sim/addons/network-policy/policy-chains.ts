@@ -4,6 +4,7 @@
  * kube-router and Calico use ipsets; here every address is its own rule.
  * @source pkg/controllers/netpol/{pod,policy,npc_iptables}.go of cloudnativelabs/kube-router v2
  */
+import { isIpv6 } from '../../api/address.ts';
 import { chainHash } from '../../api/chain-hash.ts';
 import type { RuleLines } from '../../api/netfilter.ts';
 import { EVERYTHING, matchesSelector, selectorOf } from '../../api/selector.ts';
@@ -16,8 +17,12 @@ import type {
   Pod,
 } from '../../api/types.ts';
 
+type Family = 4 | 6;
+
 export interface PolicyInput {
   readonly node: string;
+  /** 6: rules for ip6tables. */
+  readonly family: Family;
   readonly policies: Iterable<NetworkPolicy>;
   readonly pods: Iterable<Pod>;
   readonly namespaces: Iterable<KubeObject>;
@@ -56,9 +61,9 @@ interface Selecting {
 
 export function policyChains(
   style: PolicyStyle,
-  { node, policies, pods, namespaces }: PolicyInput,
+  { node, family, policies, pods, namespaces }: PolicyInput,
 ): ReadonlyMap<string, RuleLines> {
-  const known = [...pods].filter(hasOwnAddress);
+  const known = [...pods].filter((pod) => hasOwnAddress(pod) && addressOf(pod, family) !== undefined);
   const labels = new Map([...namespaces].map(({ metadata }) => [metadata.name, metadata.labels]));
   const select = (peer: Pick<NetworkPolicyPeer, 'podSelector' | 'namespaceSelector'>, home: string | undefined) =>
     known.filter(({ metadata }) => {
@@ -76,21 +81,36 @@ export function policyChains(
     });
   });
   const chains = new Map<string, RuleLines>([
-    [`${style.policy}COMMON`, COMMON_RULES],
+    [`${style.policy}COMMON`, [...COMMON_RULES, PING_RULES[family]]],
     [`${style.policy}DEFAULT`, [`-m comment --comment "rule to mark traffic matching a network policy" ${ALLOW}`]],
   ]);
-  for (const one of selecting) addPolicy(style, chains, one, select);
+  for (const one of selecting) addPolicy(style, family, chains, one, select);
   const local = known.filter(({ spec }) => spec.nodeName === node);
-  for (const pod of local) chains.set(chainOfPod(style, pod), firewallOf(style, pod, selecting));
-  for (const hook of HOOKS) chains.set(`${style.hook}${hook}`, hookRules(style, hook, local));
+  for (const pod of local) chains.set(chainOfPod(style, pod), firewallOf(style, family, pod, selecting));
+  for (const hook of HOOKS) chains.set(`${style.hook}${hook}`, hookRules(style, family, hook, local));
   return chains;
 }
 
 const COMMON_RULES: RuleLines = [
   '-m comment --comment "rule to drop invalid state for pod" -m conntrack --ctstate INVALID -j DROP',
   '-m comment --comment "rule for stateful firewall for pod" -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT',
-  '-p icmp -m comment --comment "allow icmp echo requests" -m icmp --icmp-type echo-request -j ACCEPT',
 ];
+
+const PING_RULES: Readonly<Record<Family, string>> = {
+  4: '-p icmp -m comment --comment "allow icmp echo requests" -m icmp --icmp-type echo-request -j ACCEPT',
+  6: '-p ipv6-icmp -m comment --comment "allow icmp echo requests" -j ACCEPT',
+};
+
+/** The pod's address of this family, as a network: `10.244.1.2/32`. */
+function addressOf({ status }: Pod, family: Family): string | undefined {
+  const ips = status?.podIPs?.map(({ ip }) => ip) ?? [status?.podIP];
+  const ip = ips.find((each) => each !== undefined && isOfFamily(each, family));
+  return ip === undefined ? undefined : `${ip}/${family === 6 ? 128 : 32}`;
+}
+
+function isOfFamily(address: string, family: Family): boolean {
+  return isIpv6(address) === (family === 6);
+}
 
 /** False for host-network pods, which policies cannot distinguish from the node. */
 function hasOwnAddress({ spec, status }: Pod): boolean {
@@ -107,27 +127,32 @@ function directionsOf({ spec }: NetworkPolicy): Direction[] {
   return (['ingress', 'egress'] as const).filter((direction) => types.some((type) => type.toLowerCase() === direction));
 }
 
-function hookRules(style: PolicyStyle, hook: (typeof HOOKS)[number], pods: readonly Pod[]): RuleLines {
+function hookRules(style: PolicyStyle, family: Family, hook: (typeof HOOKS)[number], pods: readonly Pod[]): RuleLines {
   const rules = pods.flatMap((pod) => {
-    const [ip, chain] = [pod.status?.podIP, chainOfPod(style, pod)];
-    const inwards = `-d ${ip}/32 ${comment(pod, 'in')} -j ${chain}`;
-    const outwards = `-s ${ip}/32 ${comment(pod, 'out')} -j ${chain}`;
+    const [ip, chain] = [addressOf(pod, family), chainOfPod(style, pod)];
+    const inwards = `-d ${ip} ${comment(pod, 'in')} -j ${chain}`;
+    const outwards = `-s ${ip} ${comment(pod, 'out')} -j ${chain}`;
     return hook === 'INPUT' ? [outwards] : [inwards, outwards];
   });
   const accept = `-m comment --comment "rule to explicitly ACCEPT traffic that comply to network policies"`;
   return [...rules, `${accept} -m mark --mark ${PASSED} -j ACCEPT`];
 }
 
-function firewallOf({ policy: prefix, refusal }: PolicyStyle, pod: Pod, selecting: readonly Selecting[]): RuleLines {
-  const ip = pod.status?.podIP;
+function firewallOf(
+  { policy: prefix, refusal }: PolicyStyle,
+  family: Family,
+  pod: Pod,
+  selecting: readonly Selecting[],
+): RuleLines {
+  const ip = addressOf(pod, family);
   const own = selecting.filter(({ pods }) => pods.has(pod));
-  const endOf = (direction: Direction) => `${direction === 'ingress' ? '-d' : '-s'} ${ip}/32`;
+  const endOf = (direction: Direction) => `${direction === 'ingress' ? '-d' : '-s'} ${ip}`;
   const unrestricted = (['egress', 'ingress'] as const).filter(
     (one) => !own.some(({ direction }) => direction === one),
   );
   return [
     `-m comment --comment "common netpol rules" -j ${prefix}COMMON`,
-    `-d ${ip}/32 -m comment --comment "from local node" -m addrtype --src-type LOCAL -j ACCEPT`,
+    `-d ${ip} -m comment --comment "from local node" -m addrtype --src-type LOCAL -j ACCEPT`,
     ...unrestricted.map(
       (direction) => `${endOf(direction)} -m comment --comment "default ${direction}" -j ${prefix}DEFAULT`,
     ),
@@ -141,6 +166,7 @@ function firewallOf({ policy: prefix, refusal }: PolicyStyle, pod: Pod, selectin
 /** Adds the chain of a policy, and one for each ipBlock with exceptions. */
 function addPolicy(
   style: PolicyStyle,
+  family: Family,
   chains: Map<string, RuleLines>,
   { policy, direction, chain, pods }: Selecting,
   select: (peer: NetworkPolicyPeer, home: string | undefined) => Pod[],
@@ -153,7 +179,7 @@ function addPolicy(
   const rules: string[] = [];
   for (const { peers, ports } of parts) {
     const allow = (end: string, kind: string, others: readonly Pod[] = []) =>
-      (isIngress ? portsInto(ports, pods) : portsOf(ports, others)).map((port) =>
+      (isIngress ? portsInto(ports, pods, family) : portsOf(ports, others)).map((port) =>
         [end, port, comment(policy, `${direction} ${kind}`), ALLOW].filter((part) => part !== '').join(' '),
       );
     if (peers.length === 0) rules.push(...allow('', 'any'));
@@ -161,7 +187,8 @@ function addPolicy(
       const { cidr = '', except } = peer.ipBlock ?? {};
       if (!peer.ipBlock)
         for (const pod of select(peer, policy.metadata.namespace))
-          rules.push(...allow(`${flag} ${pod.status?.podIP}/32`, 'pods', [pod]));
+          rules.push(...allow(`${flag} ${addressOf(pod, family)}`, 'pods', [pod]));
+      else if (!isOfFamily(cidr, family)) continue;
       else if (!except?.length) rules.push(...allow(`${flag} ${cidr}`, 'cidr'));
       else {
         const block = `${style.policy}${chainHash(`${chain}${cidr}${except.join()}`)}`;
@@ -192,8 +219,8 @@ function portsOf(ports: readonly NetworkPolicyPort[], targets: Iterable<Pod>, pr
 }
 
 /** A named port may be a different number in each selected pod. */
-function portsInto(ports: readonly NetworkPolicyPort[], pods: Iterable<Pod>): string[] {
-  return portsOf(ports, pods, ({ status }) => `-d ${status?.podIP}/32 `);
+function portsInto(ports: readonly NetworkPolicyPort[], pods: Iterable<Pod>, family: Family): string[] {
+  return portsOf(ports, pods, (pod) => `-d ${addressOf(pod, family)} `);
 }
 
 function chainOfPod({ pod: prefix }: PolicyStyle, { metadata }: Pod): string {

@@ -1,5 +1,5 @@
 /** Evaluates the nftables ruleset of a host for one packet, as the kernel does. */
-import { contains, parseCidr } from '../../api/address.ts';
+import { contains, isIpv6, parseCidr } from '../../api/address.ts';
 import { ipOf, type Packet } from '../net-packet.ts';
 import type { EvaluationContext, Verdict } from '../rule-evaluation.ts';
 import { type Among, compileRule, type NatTarget, type Statement } from './rule.ts';
@@ -23,11 +23,14 @@ export function evaluateRuleset(
   { from, to }: Priorities,
   packet: Packet,
 ): Verdict {
-  const called = [...tables.values()].flatMap((table) =>
-    baseChainsOf(table).filter(
-      ({ base }) => base.type === type && base.hook === hook && base.priority >= from && base.priority < to,
-    ),
-  );
+  const otherFamily = isIpv6(packet.destination) ? 'ip' : 'ip6';
+  const called = [...tables.values()]
+    .filter(({ family }) => family !== otherFamily)
+    .flatMap((table) =>
+      baseChainsOf(table).filter(
+        ({ base }) => base.type === type && base.hook === hook && base.priority >= from && base.priority < to,
+      ),
+    );
   if (called.length > 1) called.sort((a, b) => a.base.priority - b.base.priority);
   for (const { table, name, chain, base } of called) {
     const verdict = walk({ context, table, packet }, name, chain, 0) ?? (base.policy === 'drop' ? DROP : ACCEPT);
@@ -49,12 +52,9 @@ const baseChains = new WeakMap<Table['chains'], readonly Called[]>();
 function baseChainsOf(table: Table): readonly Called[] {
   let found = baseChains.get(table.chains);
   if (found === undefined) {
-    found =
-      table.family === 'ip6'
-        ? []
-        : [...table.chains].flatMap(([name, chain]) =>
-            chain.base === undefined ? [] : [{ table, name, chain, base: chain.base }],
-          );
+    found = [...table.chains].flatMap(([name, chain]) =>
+      chain.base === undefined ? [] : [{ table, name, chain, base: chain.base }],
+    );
     baseChains.set(table.chains, found);
   }
   return found;
@@ -169,6 +169,8 @@ function find(
   const [first = ''] = keys;
   const needed = /^(tcp|udp|icmp) /.exec(first)?.[1];
   if (needed !== undefined && packet.protocol !== needed) return undefined;
+  // In a table of the family inet, `ip saddr` matches no IPv6 packet, even if it is negated.
+  if (first.startsWith(isIpv6(packet.destination) ? 'ip ' : 'ip6 ')) return undefined;
   const found =
     mask === undefined
       ? lookUp(context, table, among, keys.map((key) => fieldOf(context, key, packet)).join(' . '))
@@ -219,8 +221,10 @@ function numberOf(text: string): number {
 function fieldOf(context: EvaluationContext, selector: string, packet: Packet): string {
   switch (selector) {
     case 'ip saddr':
+    case 'ip6 saddr':
       return packet.source;
     case 'ip daddr':
+    case 'ip6 daddr':
       return packet.destination;
     case 'ip protocol':
     case 'meta l4proto':

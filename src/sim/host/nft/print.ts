@@ -101,9 +101,9 @@ function setText(name: string, set: ElementSet, options: PrintOptions): string {
   return `\t${set.kind} ${name} {${handle(set.handle, options)}\n${lines.map((line) => `\t\t${line}\n`).join('')}\t}\n`;
 }
 
-/** Two plain values a line, one of all others. */
+/** Two short values a line, one of all others. */
 function joined({ type, timeoutSeconds }: ElementSet, elements: readonly string[]): string {
-  const perLine = /[.:]/.test(type) || timeoutSeconds > 0 ? 1 : 2;
+  const perLine = /[.:]|ipv6/.test(type) || timeoutSeconds > 0 ? 1 : 2;
   let text = '';
   elements.forEach((element, i) => {
     if (i > 0) text += i % perLine === 0 ? ',\n\t\t\t     ' : ', ';
@@ -152,8 +152,8 @@ function inOrder(a: string, b: string): number {
 
 function bytesOf(key: string): readonly number[] {
   return key.split(' . ').flatMap((part) => {
-    const ip = part.includes('.') ? parseIp(part.split(/[/-]/)[0] ?? '') : undefined;
-    if (ip !== undefined) return part.split(/[/-]/)[0]!.split('.').map(Number);
+    const ip = parseIp(part.split(/[/-]/)[0] ?? '');
+    if (ip !== undefined) return ip.words.flatMap((word) => [24, 16, 8, 0].map((shift) => (word >>> shift) & 0xff));
     const number = PROTOCOLS.get(part) ?? (Number(part) || 0);
     return [number >> 8, number & 0xff];
   });

@@ -1,5 +1,5 @@
 /** Parses the rules of nftables, as far as kube-proxy and people who look for faults write them. */
-import { parseCidr, parseIp } from '../../api/address.ts';
+import { canonicalIp, parseCidr, parseIp, splitHostPort } from '../../api/address.ts';
 import { PORT_NAMES } from '../iptables-rule.ts';
 import { NftError, type Token, Words } from './tokens.ts';
 
@@ -158,19 +158,19 @@ function parseNat(words: Words): Parsed {
     const port = words.takes('to') ? Number(words.take().text.replace(':', '')) : 0;
     return [port === 0 ? 'redirect' : `redirect to :${port}`, { does: 'nat', to: { kind, port } }];
   }
-  const isPair = words.takes('ip');
+  const family = ['ip', 'ip6'].find((name) => words.takes(name));
   if (words.takes('addr')) {
     words.expect('.');
     words.expect('port');
   }
   words.expect('to');
-  if (words.next.text === 'numgen') return parseSpread(words, `${kind} ip to`);
+  if (words.next.text === 'numgen') return parseSpread(words, `${kind} ${family ?? 'ip'} to`);
   const token = words.take();
-  const [, ip = '', port] = /^([\d.]*)(?::(\d+))?$/.exec(token.text) ?? [];
-  if (ip !== '' ? parseIp(ip) === undefined : port === undefined)
+  const { host: ip, port } = splitHostPort(token.text);
+  if (Number.isNaN(port) || (ip !== '' ? parseIp(ip) === undefined : port === undefined))
     throw new NftError(`not simulated: nft: ${kind} to ${token.text}`, token, true);
-  const to = { kind, ip, port: port === undefined ? undefined : Number(port) };
-  return [`${kind}${isPair ? ' ip' : ''} to ${token.text}${flag()}`, { does: 'nat', to }];
+  const to = { kind, ip: canonicalIp(ip) ?? ip, port };
+  return [`${kind}${family === undefined ? '' : ` ${family}`} to ${token.text}${flag()}`, { does: 'nat', to }];
 }
 
 function parseSpread(words: Words, start: string): Parsed {
@@ -223,6 +223,7 @@ function parseMatch(words: Words): Parsed {
 /** Number of words that follow the first one of a selector. */
 const SELECTORS: Readonly<Record<string, readonly string[]>> = {
   ip: ['saddr', 'daddr', 'protocol'],
+  ip6: ['saddr', 'daddr'],
   meta: ['l4proto', 'mark', 'iifname', 'oifname'],
   th: ['dport', 'sport'],
   tcp: ['dport', 'sport', 'flags'],
@@ -244,7 +245,7 @@ function parseSelector(words: Words): string {
   const seconds = Object.hasOwn(SELECTORS, first) ? SELECTORS[first] : undefined;
   if (seconds === undefined) {
     if (!/^[a-z]\w*$/.test(first)) throw words.unexpected();
-    const isReal = ['limit', 'ip6', 'ether', 'vlan', 'socket', 'quota', 'queue', 'notrack', 'tproxy', 'dup', 'fwd'];
+    const isReal = ['limit', 'ether', 'vlan', 'socket', 'quota', 'queue', 'notrack', 'tproxy', 'dup', 'fwd'];
     words.take();
     if (isReal.includes(first)) throw new NftError(`not simulated: nft: ${first}`, token, true);
     throw words.unexpected();
@@ -317,11 +318,12 @@ function parseValue(words: Words, selector: string): string {
   if (words.isStatementOver) throw words.unexpected();
   const token = words.take();
   const { text } = token;
-  if (/^ip .addr$/.test(selector)) {
+  if (/^ip6? .addr$/.test(selector)) {
     const parts = text.split('-');
     if (parts.some((part) => (part.includes('/') ? parseCidr(part) : parseIp(part)) === undefined))
       throw new NftError('Could not resolve hostname: Name or service not known', token);
-    return text.replace(/\/32$/, '');
+    const address = text.replace(selector.startsWith('ip6') ? /\/128$/ : /\/32$/, '');
+    return canonicalIp(address) ?? address;
   }
   if (/port$/.test(selector) && !/^\d+(-\d+)?$/.test(text)) {
     const port = [...PORT_NAMES].find(([, name]) => name === text)?.[0];

@@ -11,8 +11,8 @@ export interface Token {
   readonly to: number;
 }
 
-/** A colon is a word of its own only before a space: `0 : accept`, but `10.0.0.1:80`. */
-const TOKEN = /"([^"\n]*)"|#[^\n]*|\n|[{},;]|:(?=\s)|[^\s{},;"#]+?(?=:\s|[\s{},;"#]|$)/g;
+/** A colon is a word of its own only before a space: `0 : accept`, but `10.0.0.1:80` and `fd00:: `. */
+const TOKEN = /"([^"\n]*)"|#[^\n]*|\n|[{},;]|:(?=\s)|[^\s{},;"#]+?(?=(?<!:):\s|[\s{},;"#]|$)/g;
 
 export function tokensOf(input: string): readonly Token[] {
   const tokens: Token[] = [];
