@@ -2,11 +2,20 @@
 
 import { NETWORK, setRoute } from './client/netlink.ts';
 import { networkOf, simulateConnection } from './host/connection-routing.ts';
-import { addRoutes, DEFAULT_ROUTE, enableIpv6, newHostNetwork, peerRoute, UPLINK } from './host/net-host.ts';
+import {
+  addRoutes,
+  DEFAULT_ROUTE,
+  enableIpv6,
+  type HostNetwork,
+  newHostNetwork,
+  peerRoute,
+  subnetOf,
+  UPLINK,
+} from './host/net-host.ts';
 import type { RouteOutcome } from './host/network.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { Process } from './kernel/state.ts';
-import { CLOUD_IP, clustersOf, hostsOf } from './spec/hosts.ts';
+import { CLOUD_IP, clustersOf, hostsOf, LAPTOP_IP } from './spec/hosts.ts';
 import type { ClusterSpec } from './spec.ts';
 
 export { isFiltered, routeConnection } from './host/connection-routing.ts';
@@ -42,12 +51,14 @@ function wireCluster(kernel: Kernel, spec: ClusterSpec, only: string | undefined
     [name, peerRoute(podCidr, ip)] as const,
     ...(ipv6 === undefined || ipv6.podCidr === '' ? [] : [[name, peerRoute(ipv6.podCidr, ipv6.ip)] as const]),
   ]);
+  const subnets = new Set(hosts.map(({ ip }) => subnetOf(ip)));
   for (const { name, ip, podCidr, ipv6 } of hosts) {
     if (only !== undefined && only !== name) continue;
     const host = kernel.state.hosts.get(name);
     if (host === undefined) continue;
     const network = newHostNetwork(name, ip, podCidr === '' ? undefined : podCidr);
     host.linux.set(NETWORK, network);
+    if (subnets.size > 1) joinSubnets(network, ip, subnets);
     if (ipv6 !== undefined) {
       enableIpv6(network, ipv6.ip, ipv6.podCidr, spec.machines !== 'bare');
       kernel.state.hostByIp.set(ipv6.ip, name);
@@ -59,7 +70,13 @@ function wireCluster(kernel: Kernel, spec: ClusterSpec, only: string | undefined
     }
     addRoutes(
       network,
-      peers.flatMap(([node, route]) => (node === name ? [] : [route])),
+      peers.filter(([node]) => node !== name).map(([, route]) => route),
     );
   }
+}
+
+/** The machines of a large cluster need several subnets. All are on one link, and share the gateway of the first. */
+function joinSubnets(network: HostNetwork, ip: string, subnets: ReadonlySet<string>): void {
+  for (const to of subnets) if (to !== subnetOf(ip)) setRoute(network, { to, dev: UPLINK });
+  setRoute(network, { to: DEFAULT_ROUTE, via: LAPTOP_IP, dev: UPLINK });
 }

@@ -123,6 +123,6 @@ function gatewayOf(ip: string): string {
   return `${ip.slice(0, ip.lastIndexOf('.'))}.1`;
 }
 
-function subnetOf(ip: string): string {
+export function subnetOf(ip: string): string {
   return `${ip.slice(0, ip.lastIndexOf('.'))}.0/24`;
 }
