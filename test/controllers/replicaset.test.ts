@@ -87,4 +87,18 @@ describe('a ReplicaSet', () => {
     c.run(10);
     expect(status(c)?.terminatingReplicas).toBe(0);
   });
+
+  it('handles the changes of its pods together when it is large', () => {
+    const c = createCluster();
+    c.create(replicaSet(250));
+    c.until(() => status(c)?.readyReplicas === 250, 120);
+    const queue = c.manager.queues.get('replicaset-controller')!;
+    const before = queue.adds;
+    for (const pod of c.pods().slice(0, 20)) c.patch(`pod/${pod.metadata.name}`, { metadata: { labels: { x: 'y' } } });
+    c.run(1);
+    expect(queue.adds - before).toBeGreaterThan(0);
+    expect(queue.adds - before).toBeLessThan(20);
+    c.setReady(c.pods()[0]!.metadata.name, false);
+    c.until(() => status(c)?.readyReplicas === 249, 5);
+  });
 });

@@ -23,6 +23,10 @@ export function tooDeep(object: unknown): Status | undefined {
 function hasLevels(value: unknown, count: number): boolean {
   if (typeof value !== 'object' || value === null) return false;
   if (count === 0) return true;
+  if (Array.isArray(value)) {
+    for (const item of value) if (hasLevels(item, count - 1)) return true;
+    return false;
+  }
   const parts = value as Readonly<Record<string, unknown>>;
   for (const key in parts) if (hasLevels(parts[key], count - 1)) return true;
   return false;

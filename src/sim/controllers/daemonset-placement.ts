@@ -13,11 +13,10 @@ export interface Placement {
 
 const NOWHERE: Placement = Object.freeze({ shouldRun: false, mayStay: false });
 
-export function placementOn(set: DaemonSet, node: Node): Placement {
+export function placementOn(set: DaemonSet, node: Node, tolerations = daemonTolerations(set)): Placement {
   const { spec } = set.spec.template;
   if ((spec.nodeName ?? '') !== '' && spec.nodeName !== node.metadata.name) return NOWHERE;
   if (!matchesRequiredNodeAffinity(spec, node)) return NOWHERE;
-  const tolerations = daemonTolerations(set);
   const untolerated = (node.spec?.taints ?? []).filter((taint) => !tolerations.some((one) => tolerates(one, taint)));
   return {
     shouldRun: !untolerated.some(({ effect }) => effect === 'NoSchedule' || effect === 'NoExecute'),

@@ -21,6 +21,7 @@ import {
   rollOut,
   TEMPLATE_GENERATION,
 } from './daemonset-update.ts';
+import { collectingMs } from './large-sets.ts';
 import { controllerOf, isAvailable, isReady, podFromTemplate } from './pods.ts';
 import { collectionPath, objectPath } from './resources.ts';
 import { historyOf, truncate } from './revisions.ts';
@@ -47,6 +48,10 @@ export const daemonSetController: Controller = {
       return [...view.list('daemonsets')].map(keyOf);
     }
     return [...controllerKeys(delta, 'DaemonSet'), ...adopters(delta, view)];
+  },
+  delayMs(resource, key, view) {
+    const set = resource === 'daemonsets' ? undefined : (view.get('daemonsets', key) as DaemonSet | undefined);
+    return collectingMs(set?.status?.desiredNumberScheduled ?? 0);
   },
   reconcile,
 };
@@ -109,10 +114,12 @@ function daemonsOf(set: DaemonSet, hash: string, pods: readonly Pod[], view: Vie
     else here.push(pod);
   }
   const nodes: NodePods[] = [];
+  const tolerations = daemonTolerations(set);
   for (const object of view.list('nodes')) {
     const node = object as Node;
     const { name } = node.metadata;
-    nodes.push({ name, pods: byNode.get(name) ?? [], ...placementOn(set, node) });
+    const { shouldRun, mayStay } = placementOn(set, node, tolerations);
+    nodes.push({ name, pods: byNode.get(name) ?? [], shouldRun, mayStay });
     byNode.delete(name);
   }
   // Pending pods pinned to nodes that no longer exist: no other controller would delete them.

@@ -10,6 +10,7 @@ import { referenceTo } from '../client/event-recorder.ts';
 import { type Delta, keyOf } from '../client/informer.ts';
 import { claim, controllerKeys } from './claim.ts';
 import { type Controller, NOTHING_TO_DO, type Outcome, type View, type Write } from './controller.ts';
+import { collectingMs } from './large-sets.ts';
 import {
   byDeletionOrder,
   controllerOf,
@@ -63,11 +64,15 @@ export const replicationController: Controller = {
   workersFlag: 'concurrent-rc-syncs',
 };
 
-function common(flavour: Flavour): Pick<Controller, 'watches' | 'workers' | 'keysOf' | 'reconcile'> {
+function common(flavour: Flavour): Pick<Controller, 'watches' | 'workers' | 'keysOf' | 'delayMs' | 'reconcile'> {
   return {
     watches: [flavour.resource, 'pods'],
     workers: 5,
     keysOf: (resource, delta, view) => (resource === 'pods' ? keysOfPod(flavour, delta, view) : [delta.key]),
+    delayMs(resource, key, view) {
+      const set = resource === 'pods' ? (view.get(flavour.resource, key) as ReplicaSet | undefined) : undefined;
+      return collectingMs(set?.status?.replicas ?? 0);
+    },
     reconcile: (key, view) => reconcile(flavour, key, view),
   };
 }

@@ -296,10 +296,12 @@ function cniConfig({ podCidr, ipv6 }: HostSpec): string {
   return `${JSON.stringify(config, undefined, 2)}\n`;
 }
 
+const MOST_IN_HOSTS_FILE = 20;
+
 function hostsFile(spec: ClusterSpec, host: HostSpec): string {
   const lines = [`127.0.0.1 localhost`, `::1 localhost ip6-localhost ip6-loopback`, `127.0.1.1 ${host.name}`];
   // Small clusters resolve host names by this file, large ones by DNS.
-  const hosts = allHostsOf(spec);
-  if (hosts.length <= 20) for (const other of hosts) lines.push(`${other.ip} ${other.name}`);
+  const hosts = spec.workers > MOST_IN_HOSTS_FILE ? [] : allHostsOf(spec);
+  if (hosts.length <= MOST_IN_HOSTS_FILE) for (const other of hosts) lines.push(`${other.ip} ${other.name}`);
   return `${lines.join('\n')}\n`;
 }
