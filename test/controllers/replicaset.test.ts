@@ -98,7 +98,7 @@ describe('a ReplicaSet', () => {
     c.run(1);
     expect(queue.adds - before).toBeGreaterThan(0);
     expect(queue.adds - before).toBeLessThan(20);
-    c.setReady(c.pods()[0]!.metadata.name, false);
+    c.setReady(`default/${c.pods()[0]?.metadata.name}`, false);
     c.until(() => status(c)?.readyReplicas === 249, 5);
   });
 });

@@ -97,8 +97,10 @@ export function deleteRange(mvcc: Mvcc, txn: WriteTxn, key: string, rangeEnd: st
   return deleted;
 }
 
+/** How many revisions a member may lag and still share records; a thousand kubelets write at the same moment. */
+const SHARED_REVISIONS = 4_096;
 /** The latest records by revision. All members apply the same changes, so they share the record that the first one created. */
-const newest: (StoredKeyValue | undefined)[] = new Array<undefined>(256).fill(undefined);
+const newest: (StoredKeyValue | undefined)[] = new Array<undefined>(SHARED_REVISIONS).fill(undefined);
 
 function record(
   key: string,
@@ -108,7 +110,7 @@ function record(
   value: EtcdValue,
   lease: EtcdId,
 ): StoredKeyValue {
-  const known = newest[modRevision & 255];
+  const known = newest[modRevision % SHARED_REVISIONS];
   if (
     known !== undefined &&
     known.modRevision === modRevision &&
@@ -133,7 +135,7 @@ function record(
     sizeBytes: RECORD_OVERHEAD_BYTES + key.length + measure.sizeBytes,
     hash: (hash ^ (hash >>> 16)) >>> 0,
   });
-  newest[modRevision & 255] = stored;
+  newest[modRevision % SHARED_REVISIONS] = stored;
   return stored;
 }
 

@@ -44,11 +44,11 @@ export interface NodeInfo {
 }
 
 /** Cache of recent results: several schedulers of one cluster receive the same pods. */
-const latest: (PodInfo | undefined)[] = new Array<undefined>(64).fill(undefined);
+const latest: (PodInfo | undefined)[] = new Array<undefined>(1_024).fill(undefined);
 
 export function podInfoOf(pod: Pod): PodInfo {
   if (!Object.isFrozen(pod)) return newPodInfo(pod);
-  const place = Number(pod.metadata.resourceVersion) & 63;
+  const place = Number(pod.metadata.resourceVersion) & 1_023;
   const known = latest[place];
   if (known?.pod === pod) return known;
   const info = newPodInfo(pod);

@@ -80,19 +80,21 @@ export function cachedOnNode(me: ApiServer, prefix: string, node: string): reado
   return [...keys].sort().map((key) => resource.objects.get(key)!);
 }
 
+/** How many revisions an API server may lag and still share objects. */
+const SHARED_REVISIONS = 4_096;
 /** Recently decoded objects by revision, shared by all API servers so that each object exists once. */
 const shown: ({ readonly kv: EtcdKeyValue; readonly object: KubeObject } | undefined)[] = new Array<undefined>(
-  256,
+  SHARED_REVISIONS,
 ).fill(undefined);
 
 /** An object as the API shows it: the stored value, with the revision of its last change as resourceVersion. */
 export function decodeStored(kv: EtcdKeyValue): KubeObject {
-  const known = shown[kv.modRevision & 255];
+  const known = shown[kv.modRevision % SHARED_REVISIONS];
   if (known?.kv === kv) return known.object;
   const value = kv.value as KubeObject;
   const stored = value.metadata?.managedFields === undefined ? value : withReadLedger(aboutOf(value), value);
   const object = withRevision(stored, kv.modRevision);
-  shown[kv.modRevision & 255] = { kv, object };
+  shown[kv.modRevision % SHARED_REVISIONS] = { kv, object };
   return object;
 }
 

@@ -43,17 +43,9 @@ function balance(
   wanted: readonly number[],
   withPod: boolean,
 ): number {
-  /** Used share of a resource; −1 = ignored. */
-  const share = (i: number): number => {
-    const { name } = resources[i]!;
-    const want = wanted[i] ?? 0;
-    const capacity = capacityOf(node, name);
-    if (capacity === 0 || !counts(resources[i]!, want)) return -1;
-    return Math.min(1, (requestedOf(node, name, 'as zero') + (withPod ? want : 0)) / capacity);
-  };
   let [first, last, total, count] = [0, 0, 0, 0];
   for (let i = 0; i < resources.length; i++) {
-    const own = share(i);
+    const own = shareOf(node, resources[i]!, wanted[i] ?? 0, withPod);
     if (own < 0) continue;
     if (count++ === 0) first = own;
     last = own;
@@ -65,10 +57,17 @@ function balance(
     const mean = total / count;
     let sum = 0;
     for (let i = 0; i < resources.length; i++) {
-      const own = share(i);
+      const own = shareOf(node, resources[i]!, wanted[i] ?? 0, withPod);
       if (own >= 0) sum += (own - mean) * (own - mean);
     }
     deviation = Math.sqrt(sum / count);
   }
   return Math.trunc((1 - deviation) * MAX_NODE_SCORE);
+}
+
+/** Used share of a resource; −1 = ignored. */
+function shareOf(node: NodeInfo, resource: ResourceSpec, want: number, withPod: boolean): number {
+  const capacity = capacityOf(node, resource.name);
+  if (capacity === 0 || !counts(resource, want)) return -1;
+  return Math.min(1, (requestedOf(node, resource.name, 'as zero') + (withPod ? want : 0)) / capacity);
 }

@@ -11,8 +11,10 @@ import { type NodeInfo, type PodInfo, podKey } from '../node-info.ts';
 import { unresolvable, unschedulable } from '../status.ts';
 import {
   type Constraint,
+  type Counts,
   constraintsOf,
   countByNode,
+  countOf,
   hasAllKeys,
   isIncluded,
   isSystemDefaulted,
@@ -34,7 +36,7 @@ interface SoftSpread {
   readonly constraints: readonly Constraint[];
   /** Nodes without one of the topology keys; they score 0. */
   readonly ignored: ReadonlySet<string>;
-  readonly counts: readonly ReadonlyMap<string, number>[];
+  readonly counts: readonly Counts[];
   readonly weights: readonly number[];
 }
 
@@ -80,7 +82,7 @@ export function podTopologySpread(args: PodTopologySpreadArgs): Plugin<HardSprea
         const { topologyKey, maxSkew } = state.constraints[i]!;
         const domain = labels?.[topologyKey];
         if (domain === undefined) continue;
-        const count = state.counts[i]?.get(topologyKey === HOSTNAME ? node.name : domain) ?? 0;
+        const count = countOf(state.counts[i]!, topologyKey === HOSTNAME ? node.name : domain);
         score += count * (state.weights[i] ?? 0) + (maxSkew - 1);
       }
       return Math.round(score);
@@ -131,7 +133,7 @@ function countDomains(cycle: Cycle, pod: PodInfo, constraints: readonly Constrai
       if (!isIncluded(constraint, pod, info.node, gates.TaintTolerationComparisonOperators)) return;
       const domain = info.node.metadata.labels?.[constraint.topologyKey] ?? '';
       const own = counts[i];
-      own?.set(domain, (own.get(domain) ?? 0) + (byNode[i]?.get(info.name) ?? 0));
+      own?.set(domain, (own.get(domain) ?? 0) + countOf(byNode[i]!, info.name));
     });
   }
   return { constraints, counts, smallest: constraints.map(() => undefined) };
@@ -183,21 +185,22 @@ function prepareScores(
   }
   // The default constraints all have the same selector, so count once.
   let selector: Selector | undefined;
-  let byNode: ReadonlyMap<string, number> = new Map();
+  let byNode: Counts = [];
   const counts = constraints.map((constraint, i) => {
     if (constraint.selector !== selector) byNode = countByNode(cluster, pod.namespace, constraint.selector);
     selector = constraint.selector;
     if (constraint.topologyKey === HOSTNAME) return byNode;
     const byDomain = domains[i] ?? new Map<string, number>();
-    for (const [name, count] of byNode) {
-      const node = cluster.nodes.get(name)?.node;
-      if (node === undefined || (needsAllKeys && !hasAllKeys(node, constraints))) continue;
-      if (!isIncluded(constraint, pod, node, gates.TaintTolerationComparisonOperators)) continue;
-      const domain = node.metadata.labels?.[constraint.topologyKey] ?? '';
-      const known = byDomain.get(domain);
-      if (known !== undefined) byDomain.set(domain, known + count);
-    }
-    return byDomain;
+    for (const part of byNode)
+      for (const [name, count] of part) {
+        const node = cluster.nodes.get(name)?.node;
+        if (node === undefined || (needsAllKeys && !hasAllKeys(node, constraints))) continue;
+        if (!isIncluded(constraint, pod, node, gates.TaintTolerationComparisonOperators)) continue;
+        const domain = node.metadata.labels?.[constraint.topologyKey] ?? '';
+        const known = byDomain.get(domain);
+        if (known !== undefined) byDomain.set(domain, known + count);
+      }
+    return [byDomain];
   });
   const weights = constraints.map(({ topologyKey }, i) => {
     const size = topologyKey === HOSTNAME ? feasible.length - ignored.size : (domains[i]?.size ?? 0);

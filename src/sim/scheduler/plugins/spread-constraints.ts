@@ -62,23 +62,38 @@ export function isIncluded(constraint: Constraint, pod: PodInfo, node: Node, com
   return !constraint.honorsTaints || firstUntoleratedTaint(node, pod.pod.spec.tolerations, comparison) === undefined;
 }
 
-/** Matching pods of a namespace by node, without terminating ones; nodes with none are left out. */
-export function countByNode(cluster: ClusterCache, namespace: string, selector: Selector): ReadonlyMap<string, number> {
-  const families: PodFamily[] = [];
-  if (!selector.nothing && selector.requirements.length > 0) {
-    for (const family of cluster.families.get(namespace)?.values() ?? [])
-      if (matchesSelector(selector, family.example.pod.metadata.labels)) families.push(family);
-  }
-  const [first] = families;
-  if (families.length === 1 && first?.terminatingByNode.size === 0) return first.byNode;
-  const counts = new Map<string, number>();
-  for (const { byNode, terminatingByNode } of families) {
-    for (const [node, count] of byNode) {
-      const live = count - (terminatingByNode.get(node) ?? 0);
-      if (live > 0) counts.set(node, (counts.get(node) ?? 0) + live);
-    }
-  }
-  return counts;
+/** Numbers of pods by node or domain, in several parts that add up. Merging them would cost more than looking at each. */
+export type Counts = readonly ReadonlyMap<string, number>[];
+
+export function countOf(counts: Counts, name: string): number {
+  let sum = 0;
+  for (const part of counts) sum += part.get(name) ?? 0;
+  return sum;
+}
+
+/** Matching pods of a namespace by node, without terminating ones; a part for each family of pods. */
+export function countByNode(cluster: ClusterCache, namespace: string, selector: Selector): Counts {
+  if (selector.nothing || selector.requirements.length === 0) return [];
+  const counts: ReadonlyMap<string, number>[] = [];
+  for (const family of cluster.families.get(namespace)?.values() ?? [])
+    if (matchesSelector(selector, family.example.pod.metadata.labels)) counts.push(liveByNode(family));
+  return counts.length <= MOST_PARTS ? counts : [merged(counts)];
+}
+
+/** Each pod of a StatefulSet is a family of its own, and then merging is cheaper. */
+const MOST_PARTS = 8;
+
+function merged(counts: Counts): ReadonlyMap<string, number> {
+  const sums = new Map<string, number>();
+  for (const part of counts) for (const [node, count] of part) sums.set(node, (sums.get(node) ?? 0) + count);
+  return sums;
+}
+
+function liveByNode({ byNode, terminatingByNode }: PodFamily): ReadonlyMap<string, number> {
+  if (terminatingByNode.size === 0) return byNode;
+  const live = new Map(byNode);
+  for (const [node, count] of terminatingByNode) live.set(node, (live.get(node) ?? 0) - count);
+  return live;
 }
 
 function select(constraints: readonly TopologySpreadConstraint[], pod: PodInfo, action: Action): Constraint[] {
