@@ -4,6 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
+import { buildPage, inkHost, workerFiles } from './build-page.mjs';
 import { thirdPartyLicenses } from './licenses.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -23,6 +24,7 @@ const options = {
   platform: 'node',
   target: 'node20.19',
   jsx: 'automatic',
+  plugins: [inkHost(root)],
   // Ink's developer tools, which are imported only if DEV is set.
   external: ['react-devtools-core'],
   legalComments: 'none',
@@ -34,9 +36,9 @@ const options = {
     K8SD_VERSION: JSON.stringify(version),
     K8SD_SIMULATOR: JSON.stringify(simulatorId()),
   },
-  // CommonJS packages load Node's built-in modules with `require`.
+  // CommonJS packages load Node's built-in modules with `require`. A browser has no `process`, and loads none of those packages.
   banner: {
-    js: "import { createRequire as requireFrom } from 'node:module';\nconst require = requireFrom(import.meta.url);",
+    js: "const require = globalThis.process?.getBuiltinModule('module').createRequire(import.meta.url);",
   },
 };
 
@@ -44,10 +46,15 @@ rmSync(outdir, { recursive: true, force: true });
 mkdirSync(outdir, { recursive: true });
 const { metafile } = await build({
   ...options,
-  entryPoints: { main: process.env.K8SD_ENTRY ?? 'src/cli/main.ts' },
+  // The page's Web Worker shares its chunks with the terminal, so that the package contains the tutor once.
+  entryPoints: { main: process.env.K8SD_ENTRY ?? 'src/cli/main.ts', worker: 'src/web/worker/worker.ts' },
 });
-for (const [name, content] of Object.entries(await precomputed())) writeFileSync(join(outdir, name), content);
-writeFileSync(join(process.env.K8SD_OUT ?? root, 'THIRD_PARTY_LICENSES'), thirdPartyLicenses(root, metafile));
+const page = await buildPage(root, outdir);
+const data = await precomputed();
+data['page-files.json'] = JSON.stringify(['page.js', 'style.css', ...workerFiles(metafile), ...Object.keys(data)]);
+for (const [name, content] of Object.entries(data)) writeFileSync(join(outdir, name), content);
+const bundled = { outputs: { ...metafile.outputs, ...page.outputs } };
+writeFileSync(join(process.env.K8SD_OUT ?? root, 'THIRD_PARTY_LICENSES'), thirdPartyLicenses(root, bundled));
 
 /** Runs scripts/precompute.ts, bundled in the same way as the program. */
 async function precomputed() {

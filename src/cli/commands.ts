@@ -19,6 +19,14 @@ const lessonFolders: Flag = {
   isList: true,
   about: 'folder with more lessons (repeatable)',
 };
+const listening: readonly Flag[] = [
+  {
+    name: 'host',
+    value: 'ADDRESS',
+    about: 'address to listen on (default 127.0.0.1); 0.0.0.0 lets your whole network in',
+  },
+  { name: 'port', value: 'N', about: 'port to listen on (default 8036, or the next free one)' },
+];
 /** Flags of every command that opens the tutor. */
 const screen: readonly Flag[] = [
   { name: 'no-alt-screen', about: "do not switch to the terminal's alternate screen" },
@@ -60,6 +68,17 @@ export const commands: readonly Command[] = [
         about: 'with --present: length of the talk in minutes; `notes` shows the time left',
       },
       { name: 'link', value: 'URL', about: 'with --present: URL to show on the last slide, with its QR code' },
+      {
+        name: 'room',
+        about: 'with --present: the audience follows in their browsers, each with a cluster of their own',
+      },
+      ...listening,
+      {
+        name: 'export',
+        value: 'FORMAT',
+        choices: ['html', 'md'],
+        about: 'print the played lessons as one file: texts, commands, output, map and solution',
+      },
       { name: 'record', value: 'FILE', about: 'record the terminal as an asciicast; never overwrites a file' },
       language,
       speed,
@@ -87,6 +106,21 @@ export const commands: readonly Command[] = [
     operandLimit: 1,
     example: 'k8s-descompuesto exam cka --tasks 4',
     load: async () => (await import('./exam.ts')).runExam,
+  },
+  {
+    name: 'web',
+    about: 'serve the tutor as a web page; its cluster runs in the browser',
+    operands: '',
+    flags: [
+      ...listening,
+      { name: 'lesson', value: 'ID', about: 'lesson that the page opens first' },
+      { name: 'out', value: 'DIR', about: 'write the page as static files for any web server, instead of serving it' },
+      { ...language, about: "language (default: that of the visitor's browser)" },
+      lessonFolders,
+    ],
+    operandLimit: 0,
+    example: 'k8s-descompuesto web --lesson first-look',
+    load: async () => (await import('./web.ts')).runWeb,
   },
   {
     name: 'notes',

@@ -1,10 +1,9 @@
 /** `handout`: prints lessons as a single HTML file without dependencies, for the phones of an audience. */
-import { Marked } from 'marked';
 import type { Lesson } from '../lessons/lesson.ts';
 import { openLessons } from '../lessons/open-lessons.ts';
-import { plainText } from '../lessons/plain-text.ts';
 import { decideLanguage, type Language, textFor } from '../ui/text/language.ts';
 import { type CommandRun, complain, exitStatus } from './command.ts';
+import { escaped, html, htmlPage, inline } from './export/html.ts';
 import { ownRoots } from './lesson-roots.ts';
 import { noSuchLesson } from './no-such-lesson.ts';
 
@@ -29,21 +28,8 @@ export const runHandout: CommandRun = async (parsed, context) => {
   return exitStatus.good;
 };
 
-const style = `body{font:17px/1.5 system-ui,sans-serif;max-width:44rem;margin:auto;padding:1rem;color-scheme:light dark}
-pre{overflow-x:auto;padding:.7rem;border-radius:.4rem;background:#8882}code{font-size:.9em}
-h1{margin-top:3rem}h2{font-size:1rem;opacity:.6;margin-top:2rem}li.answer{font-weight:bold}`;
-
 export function handoutPage(lessons: readonly Lesson[], language: Language): string {
-  const title = lessons.map(({ texts }) => texts[language].title).join(' · ');
-  return `<!doctype html>
-<html lang="${language}">
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width">
-<title>${escaped(title)}</title>
-<style>${style}</style>
-${lessons.map((lesson) => lessonSection(lesson, language)).join('\n')}
-</html>
-`;
+  return htmlPage(lessons, language, lessons.map((lesson) => lessonSection(lesson, language)).join('\n'));
 }
 
 function lessonSection(lesson: Lesson, language: Language): string {
@@ -72,26 +58,4 @@ function lessonSection(lesson: Lesson, language: Language): string {
 
 function commands(lines: readonly string[]): string {
   return `<pre><code>${lines.map((line) => `$ ${escaped(line)}`).join('\n')}</code></pre>`;
-}
-
-/** Lessons may come from untrusted authors, so HTML, images and non-http links are escaped. */
-const markdown = new Marked({
-  renderer: {
-    html: ({ text }) => escaped(text),
-    link: ({ href, text }) =>
-      /^https?:/.test(href) ? `<a href="${escaped(href)}">${escaped(text)}</a>` : escaped(text),
-    image: ({ text }) => escaped(text),
-  },
-});
-
-function html(source: string): string {
-  return markdown.parse(plainText(source), { async: false });
-}
-
-function inline(source: string): string {
-  return markdown.parseInline(plainText(source), { async: false });
-}
-
-function escaped(text: string): string {
-  return plainText(text).replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }

@@ -16,6 +16,10 @@ import { forgetTalk, readTalk, type SavedTalk } from '../ui/present/saved-talk.t
 import { type Language, textFor } from '../ui/text/language.ts';
 import { createTheme } from '../ui/theme.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from './command.ts';
+import { exportLessons } from './export/export.ts';
+import { waitUntilMet } from './export/played-lesson.ts';
+import type { Parsed } from './flags.ts';
+import { listeningFrom } from './listening.ts';
 import { noSuchLesson } from './no-such-lesson.ts';
 import { wholeNumber } from './numbers.ts';
 import { openTutor, settle } from './tutor.ts';
@@ -36,6 +40,18 @@ export const runLearn: CommandRun = async (parsed, context) => {
     // The lesson may exist but fail to load: then the load error helps more.
     if (complaint !== '') return complain(context, complaint, exitStatus.failed);
     return complain(context, noSuchLesson(unknown, lessons), exitStatus.usage);
+  }
+  const chosen = ids.flatMap((each) => lessons.filter((lesson) => lesson.id === each));
+  const misuse = misuseOfRoomOrExport(parsed);
+  const listening = misuse ?? listeningFrom(parsed);
+  if (typeof listening === 'string') return complain(context, listening, exitStatus.usage);
+  const format = parsed.values.get('export');
+  if (format === 'html' || format === 'md') {
+    const { text, isSolved } = await exportLessons(chosen, settled.language, format);
+    context.stdout.write(text);
+    return isSolved
+      ? exitStatus.good
+      : complain(context, 'the solution does not meet the goals: see what verify says.', exitStatus.failed);
   }
   const isAuto = parsed.switches.has('auto');
   const isPresented = parsed.switches.has('present');
@@ -62,9 +78,24 @@ export const runLearn: CommandRun = async (parsed, context) => {
     const recording = parsed.values.get('record');
     const problem = recording === undefined ? undefined : whyNotRecord(recording);
     if (problem !== undefined) return complain(context, problem, exitStatus.usage);
+    if (parsed.switches.has('room') && settled.isPlain)
+      return complain(context, '--room needs the full-screen tutor: leave out --screen-reader.', exitStatus.usage);
     const isWatched = parsed.switches.has('watch');
     const resumed = isPresented && !isAuto ? await talkToResume(ids, lessons, settled.language, context) : undefined;
-    const talk = isPresented ? { lessons: ids, link, minutes, resumed } : undefined;
+    const { language, lessonFolders } = settled;
+    const roomOptions = {
+      listening,
+      language,
+      presented: chosen,
+      lessons: lessonFolders.length > 0 ? lessons : undefined,
+    };
+    const opened = parsed.switches.has('room')
+      ? await (await import('./room.ts')).startRoom(roomOptions, context)
+      : undefined;
+    if (typeof opened === 'string') return complain(context, opened, exitStatus.failed);
+    const talk = isPresented
+      ? { lessons: ids, link: link ?? opened?.link, minutes, resumed, room: opened?.room }
+      : undefined;
     return openTutor(settled, context, {
       lessonId: resumed?.lesson ?? id ?? 'next',
       isAuto,
@@ -81,6 +112,17 @@ export const runLearn: CommandRun = async (parsed, context) => {
   if (!played) return complain(context, 'there are no lessons.', exitStatus.failed);
   return transcribe(played, settled.language, context);
 };
+
+function misuseOfRoomOrExport({ operands, switches, values }: Parsed): string | undefined {
+  if (switches.has('room') && !switches.has('present')) return '--room belongs to a talk: add --present.';
+  if ((values.has('host') || values.has('port')) && !switches.has('room'))
+    return '--host and --port are those of a room: add --present --room.';
+  if (!values.has('export')) return undefined;
+  if (operands.length === 0) return 'say which lesson to export: learn LESSON --export html.';
+  if (switches.has('present'))
+    return '--export prints a file and presents nothing: leave out --present. With --room, the last slide links to that file.';
+  return undefined;
+}
 
 /** Called before the tutor takes over the screen. @returns why the file cannot be used; an existing recording is never overwritten */
 function whyNotRecord(path: string): string | undefined {
@@ -165,7 +207,7 @@ async function transcribe(lesson: Lesson, language: Language, context: CommandCo
       say(`  ✓ ${wordsOf(step.ask.answer)}`);
       if (seen !== undefined) say(`    ${text.learning.youSaw} ${seen}`);
     }
-    if (step.goals.length > 0 && !isSolved) isSolved = await waitUntilMet(run);
+    if (step.goals.length > 0 && !isSolved) isSolved = await waitUntilMet(run, solutionTimeoutSeconds);
     for (const goal of step.goals) {
       const isMet = run.state.goals[goal]?.met === true;
       say(
@@ -182,14 +224,4 @@ async function play(run: Run, line: string, context: CommandContext): Promise<vo
   context.stdout.write(`${shell.prompt()}${line}\n`);
   await shell.run(line, (output) => context.stdout.write(output), new AbortController().signal);
   world.advance(readingSeconds * 1_000_000);
-}
-
-async function waitUntilMet(run: Run): Promise<boolean> {
-  const { world } = run.prepared;
-  for (let second = 0; second < solutionTimeoutSeconds; second++) {
-    await run.observe();
-    if (run.isStepDone()) return true;
-    world.advance(1_000_000);
-  }
-  return false;
 }

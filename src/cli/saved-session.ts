@@ -6,13 +6,13 @@ import { type SavedSession, type SessionProblem, sessionFromText } from '../shel
 import { formatMoment } from '../ui/parts/clock.ts';
 import { readRecording } from '../ui/player.ts';
 
-/** Shared text is accepted in place of a file name, but it cannot be saved to. */
+/** Shared text, or a link of the web page with it, is accepted in place of a file name, but it cannot be saved to. */
 export function isSharedText(given: string): boolean {
-  return /^\W*k8sd\d+\./.test(given);
+  return /^\W*(https?:\S*moment=)?k8sd\d+\./.test(given);
 }
 
 /** @returns the session, or an error message */
-export function readSession(given: string, brotli: Brotli): SavedSession | string {
+export function readSession(given: string, brotli: Brotli | undefined): SavedSession | string {
   const isText = isSharedText(given);
   const name = isText ? 'the shared text' : given;
   let content = given;

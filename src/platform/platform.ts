@@ -1,6 +1,6 @@
 /**
  * Everything that lessons, shell and UI need from the platform. `src/node` implements it for Node; the entry point creates it once and
- * passes it on. Another platform, such as a browser, needs nothing else.
+ * passes it on. `src/web/worker` implements it for a browser.
  */
 import type { Files } from './files.ts';
 import type { Conversation, ConversationOptions, Device, DeviceOptions } from './terminal.ts';
@@ -8,8 +8,10 @@ import type { Conversation, ConversationOptions, Device, DeviceOptions } from '.
 export interface Platform {
   readonly files: Files;
   readonly program: Program;
-  /** Compression for shared sessions. */
-  readonly brotli: Brotli;
+  /** Compression for shared sessions; without it, as in a browser, they are compressed with deflate. */
+  readonly brotli?: Brotli;
+  /** Hands a file to the user, on a platform whose own files they cannot reach. */
+  readonly download?: (name: string, text: string) => void;
   /** False if the terminal is known to ignore OSC 52 (copy to clipboard). */
   readonly canCopy: boolean;
   /**

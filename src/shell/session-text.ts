@@ -1,7 +1,8 @@
 /**
- * A session as one line of text for a chat: `k8sd2.<checksum>.<session>`, the session as JSON, compressed, base64url. Its images contain only the
- * differences from a fresh cluster (docs/FORMATS.md).
+ * A session as one line of text for a chat: `k8sd2.<checksum>.<session>`, the session as JSON, compressed with Brotli, base64url. Browsers cannot write
+ * Brotli, so theirs begins with `k8sd3` and is compressed with deflate. The images contain only the differences from a fresh cluster (docs/FORMATS.md).
  */
+import { deflateText, inflateUpTo } from '../platform/deflate.ts';
 import type { Brotli } from '../platform/platform.ts';
 import type { FirstSession } from '../released/simulator-0.1.0.js';
 import { base64ToBytes, bytesToBase64Url, decodeBase64, textOfUtf8 } from '../sim/api/base64.ts';
@@ -12,6 +13,7 @@ import { applyDifference, differenceOf } from './json-difference.ts';
 
 const FORMAT = 'k8sd';
 const VERSION = 2;
+const DEFLATED_VERSION = 3;
 /** Limit for decompression, larger than any session, so that a few bytes cannot expand to gigabytes. */
 const LARGEST_BYTES = 256 * 1024 * 1024;
 
@@ -36,7 +38,7 @@ export type ReadSession =
   | { readonly ok: true; readonly session: SavedSession }
   | { readonly ok: false; readonly problem: SessionProblem };
 
-export async function sessionToText(session: Session, brotli: Brotli): Promise<string> {
+export async function sessionToText(session: Session, brotli: Brotli | undefined): Promise<string> {
   // The JSON round trip copies frozen objects that the world shares, and drops undefined fields before the comparison.
   const { origin, image, ...rest } = JSON.parse(JSON.stringify(session)) as Session;
   const fresh = await freshImage(session.spec, session.seed);
@@ -46,8 +48,9 @@ export async function sessionToText(session: Session, brotli: Brotli): Promise<s
     ...(origin && { origin: differenceOf(fresh, origin) }),
     image: differenceOf(fresh, image),
   };
-  const packed = bytesToBase64Url(brotli.pack(withoutCredentials(shared)));
-  return `${FORMAT}${VERSION}.${checksum(packed)}.${packed}`;
+  const json = withoutCredentials(shared);
+  const packed = bytesToBase64Url(brotli ? brotli.pack(json) : deflateText(json));
+  return `${FORMAT}${brotli ? VERSION : DEFLATED_VERSION}.${checksum(packed)}.${packed}`;
 }
 
 /** Reconstructs an image of a saved session from its difference. */
@@ -68,17 +71,25 @@ async function freshImage(spec: ClusterSpec, seed: number): Promise<unknown> {
   return JSON.parse(JSON.stringify(released.freshImage(spec, seed)));
 }
 
-/** @param text  output of `sessionToText`, with any line breaks that a terminal or chat has added, or the JSON of a saved file */
-export function sessionFromText(text: string, brotli: Brotli): ReadSession {
+/** Whether `sessionFromText` needs Brotli to read this text. */
+export function needsBrotli(text: string): boolean {
+  return !text.trimStart().startsWith('{') && /k8sd[12]\./.test(withoutBreaks(text));
+}
+
+const withoutBreaks = (text: string) => text.replace(/[^\w.-]/g, '');
+
+/** @param text  output of `sessionToText`, with any line breaks that a terminal or chat has added; a link that ends with it; or the JSON of a saved file */
+export function sessionFromText(text: string, brotli: Pick<Brotli, 'unpack'> | undefined): ReadSession {
   if (text.trimStart().startsWith('{')) return sessionFromJson(text);
-  const clean = text.replace(/[^\w.-]/g, '');
+  const clean = withoutBreaks(text);
   const [, version, sum, packed = ''] = /k8sd(\d+)\.([0-9a-f]{8})\.([\w-]*)/.exec(clean) ?? [];
   if (version === undefined) return { ok: false, problem: clean.startsWith(FORMAT) ? 'damaged' : 'foreign' };
-  if (Number(version) > VERSION) return { ok: false, problem: 'newer' };
+  if (Number(version) > DEFLATED_VERSION) return { ok: false, problem: 'newer' };
   if (checksum(packed) !== sum) return { ok: false, problem: 'damaged' };
   try {
-    const json = brotli.unpack(base64ToBytes(packed) ?? new Uint8Array(), LARGEST_BYTES);
-    const read = sessionFromJson(textOfUtf8(json) ?? '');
+    const unpack = Number(version) === DEFLATED_VERSION ? inflateUpTo : brotli?.unpack;
+    const json = unpack?.(base64ToBytes(packed) ?? new Uint8Array(), LARGEST_BYTES);
+    const read = sessionFromJson((json && textOfUtf8(json)) ?? '');
     // In sessions of the first format, placeholders refer to credentials of the first simulator; `openSession` replaces them.
     if (!read.ok || read.session.version === 1) return read;
     return { ok: true, session: withCredentials(read.session, credentialsOf(read.session.spec)) };

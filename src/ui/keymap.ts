@@ -66,6 +66,7 @@ export type ActionId =
   | 'fork'
   | 'help'
   | 'hint'
+  | 'invite'
   | 'language'
   | 'large'
   | 'leaveShell'

@@ -14,6 +14,7 @@ import { partsInOrder } from './parts/cluster-map.ts';
 import { describeUndone } from './parts/lesson-text.ts';
 import { composeMarkdown } from './parts/markdown.ts';
 import { composeTab } from './parts/xray/compose-tab.ts';
+import type { Remote } from './remote.ts';
 import type { VerdictView } from './task-view.ts';
 import { type Language, textFor } from './text/language.ts';
 import type { TutorOptions } from './tutor.ts';
@@ -32,11 +33,20 @@ const tableWidth = 80;
 
 export type PlainOptions = Pick<
   TutorOptions,
-  'isSandbox' | 'language' | 'lessonId' | 'lessons' | 'message' | 'onBug' | 'openCluster' | 'platform' | 'theme'
+  | 'isOnlyLesson'
+  | 'isSandbox'
+  | 'language'
+  | 'lessonId'
+  | 'lessons'
+  | 'message'
+  | 'onBug'
+  | 'openCluster'
+  | 'platform'
+  | 'theme'
 >;
 
 /** Exits the process when the user quits. */
-export async function startPlainTutor(options: PlainOptions): Promise<void> {
+export async function startPlainTutor(options: PlainOptions): Promise<Remote> {
   let language: Language = options.language;
   let cluster: ClusterProvider = options.openCluster();
   let run: LessonRun | undefined;
@@ -54,13 +64,13 @@ export async function startPlainTutor(options: PlainOptions): Promise<void> {
   const text = () => textFor(language);
   /** Input is read while a command runs, for Ctrl-C; lines typed meanwhile are queued here. */
   let work = Promise.resolve();
+  const inTurn = (action: () => void | Promise<void>) => {
+    work = work.then(action).then(ask).catch(options.onBug);
+    return work;
+  };
+  const typed: string[] = [];
   const conversation = await options.platform.openConversation({
-    onLine(line) {
-      work = work
-        .then(() => (shell ? inLesson(line) : atHome(line.trim())))
-        .then(ask)
-        .catch(options.onBug);
-    },
+    onLine: (line) => void inTurn(() => (shell ? inLesson(line) : atHome(line.trim()))),
     onInterrupt() {
       if (running) running.abort();
       else conversation.end();
@@ -86,6 +96,7 @@ export async function startPlainTutor(options: PlainOptions): Promise<void> {
     return all.filter(({ kind }) => kind !== 'exam');
   };
   const home = () => {
+    if (options.isOnlyLesson) return say(text().lesson.onlyLesson);
     run = undefined;
     shell = undefined;
     say(text().plain.intro);
@@ -344,6 +355,7 @@ export async function startPlainTutor(options: PlainOptions): Promise<void> {
       run?.answer(option.id);
       tellAnswer();
     } else if (shell) {
+      typed.push(line);
       running = new AbortController();
       let last = '\n';
       const write = (output: string) => {
@@ -389,6 +401,23 @@ export async function startPlainTutor(options: PlainOptions): Promise<void> {
     else home();
     ask();
   } else {
-    void openLesson(options.lessonId).then(ask).catch(options.onBug);
+    const { lessonId } = options;
+    void inTurn(() => openLesson(lessonId));
   }
+  return {
+    language: () => language,
+    run: () => run,
+    cluster: () => cluster,
+    isInSandbox: () => shell !== undefined && run === undefined,
+    typed: () => typed,
+    open: (id) => inTurn(() => (run?.view(language).id === id ? undefined : openLesson(id))),
+    turn: (direction) => void commands[direction]?.(''),
+    type(line) {
+      running?.abort();
+      return inTurn(() => {
+        say(`$ ${neutralise(line)}`);
+        return inLesson(line);
+      });
+    },
+  };
 }

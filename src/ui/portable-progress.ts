@@ -1,5 +1,5 @@
 /** Exports progress as one line of text, and merges it with the progress on another machine. */
-import { deflate, Inflate } from 'pako';
+import { deflateText, inflateUpTo } from '../platform/deflate.ts';
 import { base64ToBytes, bytesToBase64Url, textOfUtf8 } from '../sim/api/base64.ts';
 import { type LessonProgress, type Progress, parseProgress, progressVersion } from './progress-file.ts';
 
@@ -8,7 +8,7 @@ const prefix = 'k8sd-progress-';
 const maxBytes = 1_000_000;
 
 export function packProgress(progress: Progress): string {
-  return `${prefix}${progressVersion}.${bytesToBase64Url(deflate(JSON.stringify(progress), { level: 9 }))}`;
+  return `${prefix}${progressVersion}.${bytesToBase64Url(deflateText(JSON.stringify(progress)))}`;
 }
 
 /** Also accepts the content of a progress file. */
@@ -18,25 +18,9 @@ export function unpackProgress(text: string): Progress | 'damaged' | 'newer' {
   const [, version, packed] = /^k8sd-progress-(\d+)\.([\w-]+)$/.exec(trimmed) ?? [];
   if (version === undefined || packed === undefined) return 'damaged';
   if (Number(version) > progressVersion) return 'newer';
-  const content = unpacked(base64ToBytes(packed) ?? new Uint8Array());
+  const bytes = inflateUpTo(base64ToBytes(packed) ?? new Uint8Array(), maxBytes);
+  const content = bytes && textOfUtf8(bytes);
   return content === undefined ? 'damaged' : parseProgress(content);
-}
-
-/** @returns undefined if it is damaged or too long */
-function unpacked(bytes: Uint8Array): string | undefined {
-  const inflate = new Inflate();
-  let size = 0;
-  inflate.onData = (piece) => {
-    size += piece.length;
-    if (size > maxBytes) throw new RangeError('longer than any progress');
-    inflate.chunks.push(piece);
-  };
-  try {
-    inflate.push(bytes, true);
-  } catch {
-    return undefined;
-  }
-  return inflate.err === 0 && inflate.ended ? textOfUtf8(inflate.result) : undefined;
 }
 
 /** Merges two progress records; for each lesson, the better result is kept. */

@@ -22,15 +22,15 @@ export function saveMoment(files: Files, directory: string, name: string, text: 
 }
 
 /** File name of the session saved automatically when the user leaves the sandbox. */
-const last = 'last-cluster';
+export const lastMoment = 'last-cluster';
 
 /** Replaces the automatically saved session. */
 export function keepLastMoment(files: Files, directory: string, text: string): void {
-  files.save(joinPath(directory, `${last}${ending}`), `${text}\n`);
+  files.save(joinPath(directory, `${lastMoment}${ending}`), `${text}\n`);
 }
 
 export function hasLastMoment(files: Files, directory: string): boolean {
-  return files.look(joinPath(directory, `${last}${ending}`)) !== undefined;
+  return files.look(joinPath(directory, `${lastMoment}${ending}`)) !== undefined;
 }
 
 /** @returns the lesson's folder, or the problem if saving failed */

@@ -154,6 +154,7 @@ export function createSession(
     state.areLettersKeys = false;
   };
   const goHome = () => {
+    if (options.isOnlyLesson) return session.say(text().lesson.onlyLesson);
     const left = run?.view(state.language).id;
     shell?.interrupt();
     options.lessons.keep();
@@ -252,6 +253,7 @@ export function createSession(
     },
     begin(id) {
       if (isPreparing) return;
+      if (options.isOnlyLesson && run) return session.say(text().lesson.onlyLesson);
       if (id === undefined) {
         const isLastKept =
           !sandboxShell && !options.isSandbox && hasLastMoment(files, sandboxDirectory(options.progressPath));

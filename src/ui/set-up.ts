@@ -39,6 +39,8 @@ export interface TutorSettings {
   readonly isLarge?: boolean | undefined;
   /** The user's own editor; absent in a browser. */
   readonly outside?: OutsideEditor | undefined;
+  /** The editor of a browser. */
+  readonly edit?: OutsideEditor['edit'];
   /** Gives the user's own kubectl access to a cluster; absent in a browser. */
   readonly attach?: Attach | undefined;
 }
@@ -50,7 +52,7 @@ export interface TutorOpening {
   readonly lessonId?: string | undefined;
   readonly isAuto?: boolean;
   /** Lessons to present to an audience. */
-  readonly talk?: Pick<Talk, 'lessons' | 'link' | 'minutes' | 'resumed'> | undefined;
+  readonly talk?: Pick<Talk, 'lessons' | 'link' | 'minutes' | 'resumed' | 'room'> | undefined;
   /** Start in the sandbox with this world. */
   readonly world?: World | undefined;
   /** Start on the page before this practice exam. */
@@ -73,7 +75,7 @@ export async function setUpTutor(
   const { heads, lessons, complaint } = await openLessons(files, settings.lessonFolders, opening.isWatched);
   let { language } = settings;
   if (outside) outside.aboutVi = () => textFor(language).outsideEditor.aboutVi;
-  const shellOptions = { brotli, edit: outside?.edit, language: () => language };
+  const shellOptions = { brotli, edit: settings.edit ?? outside?.edit, language: () => language };
   /** The cluster of an interrupted talk, used once: if its lesson is opened again, it starts with a new cluster. */
   let resumed = opening.talk?.resumed;
   return {
@@ -166,7 +168,7 @@ async function watchIn(files: Files): Promise<Watch> {
 }
 
 /** @returns undefined if the saved session cannot be read */
-async function worldOf({ session }: SavedTalk, brotli: Brotli): Promise<World | undefined> {
+async function worldOf({ session }: SavedTalk, brotli: Brotli | undefined): Promise<World | undefined> {
   const read = (await import('../shell/session-text.ts')).sessionFromText(session, brotli);
   return read.ok ? (await openSession(read.session)).world : undefined;
 }

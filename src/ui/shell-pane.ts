@@ -107,9 +107,10 @@ export function createShellPane(
     const { line, cursor } = terminal.editor;
     const tooLate = new Promise<undefined>((resolve) => {
       stopCompleting = () => resolve(undefined);
-      setTimeout(stopCompleting, completionLimitMs).unref();
     });
+    const timer = setTimeout(stopCompleting, completionLimitMs);
     const found = await Promise.race([session.complete(line, cursor).catch(() => undefined), tooLate]);
+    clearTimeout(timer);
     isCompleting = false;
     if (found) offer(found.from, found.candidates);
     catchUp();

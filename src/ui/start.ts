@@ -1,6 +1,6 @@
 /** Runs the tutor on the real terminal until the user quits. */
 import type { OutsideEditor } from '../platform/outside-editor.ts';
-import type { Platform } from '../platform/platform.ts';
+import type { Platform, Program } from '../platform/platform.ts';
 import type { Painter } from './mount.tsx';
 import { plainFrame } from './plain-frame.ts';
 import type { Tutor, TutorOptions } from './tutor.ts';
@@ -19,20 +19,30 @@ export interface StartOptions {
 }
 
 /** Exit status after a bug of the tutor itself. */
-const bugStatus = 70;
+export const bugStatus = 70;
 
-/** Never returns: exits the process after restoring the terminal. */
-export async function startTutor({ platform, outside, ...options }: StartOptions): Promise<void> {
+/**
+ * @param repro  returns what is needed to reproduce the bug, once the tutor runs
+ * @returns a function that reports a bug and exits
+ */
+export function bugReporter(program: Program, repro: () => string | undefined): (error: unknown) => void {
+  return (error) => {
+    const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
+    program.complain(
+      `k8s-descompuesto: this is our bug, sorry: ${message}\nPlease report it with what makes it happen again: ${repro() ?? 'the start'}\nYour progress is saved.\n`,
+    );
+    program.exit(bugStatus);
+  };
+}
+
+/** Resolves when the tutor runs. When the user quits, it restores the terminal and exits the program. */
+export async function startTutor({ platform, outside, ...options }: StartOptions): Promise<Tutor> {
   const { program } = platform;
   let tutor: Tutor | undefined;
   let leave = () => {};
   const fail = (error: unknown) => {
     leave();
-    const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    program.complain(
-      `k8s-descompuesto: this is our bug, sorry: ${message}\nPlease report it with what makes it happen again: ${tutor?.repro() ?? 'the start'}\nYour progress is saved.\n`,
-    );
-    program.exit(bugStatus);
+    bugReporter(program, () => tutor?.repro())(error);
   };
   program.onBug(fail);
 
@@ -66,4 +76,5 @@ export async function startTutor({ platform, outside, ...options }: StartOptions
   created.resize(device.width, device.height);
   painter = mountApp(device, created.scene(), fail);
   created.start(device, painter);
+  return created;
 }

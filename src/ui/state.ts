@@ -27,9 +27,11 @@ export interface StageState {
   readonly pane: PaneId;
   /** Votes of the audience, by option. */
   readonly votes: Readonly<Record<string, number>>;
+  /** Guesses from the audience's browsers, by number of the option, from 0. */
+  readonly guesses?: readonly number[];
   /** The right option, once revealed. */
   readonly answer: string | undefined;
-  /** Covers the lesson with a black screen, so that the audience looks at the speaker, or with the last slide. */
+  /** Covers the lesson with a black screen, so that the audience looks at the speaker, or with a slide that shows a link. */
   readonly cover: 'black' | LastSlide | undefined;
 }
 

@@ -6,6 +6,7 @@ import type { Device } from '../platform/terminal.ts';
 import type { World } from '../sim/world.ts';
 import { createActions } from './actions/actions.ts';
 import { clearFilters, pasteFind, typeFind } from './actions/find.ts';
+import { createPointer, type Pointer } from './actions/pointer.ts';
 import { autoplay } from './autoplay.ts';
 import { crashText } from './crash-report.ts';
 import type { ExamRun } from './exam/exam-state.ts';
@@ -18,8 +19,10 @@ import { isTextInSight } from './lesson-layout.ts';
 import type { Painter } from './mount.tsx';
 import { ofLessons } from './parts/frame-ends.ts';
 import type { Talk } from './present/talk.ts';
+import type { Remote } from './remote.ts';
 import { isShellListening, placeOf, type Scene } from './screens/scene.ts';
 import { createSession } from './session.ts';
+import { remoteOf } from './session-remote.ts';
 import { smallestScreen } from './state.ts';
 import type { Language } from './text/language.ts';
 import type { Theme } from './theme.ts';
@@ -50,6 +53,8 @@ export interface TutorOptions {
   readonly message: string;
   /** Start in this lesson. */
   readonly lessonId?: string | undefined;
+  /** The learner cannot leave that lesson, as in a course page. */
+  readonly isOnlyLesson?: boolean;
   /** Large print for a projector. */
   readonly isLarge?: boolean;
   /** Play the lesson automatically. */
@@ -68,6 +73,8 @@ export interface Tutor {
   /** Connects the terminal and starts the clock. @returns a function that stops the clock */
   start(device: Device, painter: Painter): () => void;
   input(inputs: readonly Input[]): void;
+  readonly pointer: Pointer;
+  readonly remote: Remote;
   /** Shows why the user's own editor changed nothing. */
   tellOfEditor(problem: EditorProblem, command: string): void;
   /** @returns what is needed to reproduce a bug */
@@ -176,6 +183,8 @@ export function createTutor(options: TutorOptions): Tutor {
       state.height = height;
     },
     input,
+    pointer: createPointer(session, actions, input),
+    remote: remoteOf(session, () => draw(true)),
     tellOfEditor(problem, command) {
       session.say(session.text().outsideEditor[problem](command));
     },

@@ -48,9 +48,7 @@ const fork: ShellCommand = {
 const share: ShellCommand = {
   name: 'share',
   async run(_args, io) {
-    const { brotli } = io.memory;
-    if (brotli === undefined) return fail(io, 'share: a text to share cannot be made here');
-    io.stdout(`${await sessionToText(io.gateway.world.save(), brotli)}\n`);
+    io.stdout(`${await sessionToText(io.gateway.world.save(), io.memory.brotli)}\n`);
     return 0;
   },
 };

@@ -25,21 +25,6 @@ export function lessonActions(session: Session) {
     const isOpen = view.kind === 'do' && !view.isStepDone && view.goals.some((goal) => /open|failed/.test(goal.state));
     return isOpen ? skipTask(key) : '';
   };
-  const step = (direction: 'back' | 'next') => {
-    const { run } = session;
-    if (!run) return;
-    run[direction]();
-    state.scroll.lesson = 0;
-    if (run.saveProblem) session.say(session.text().save.problem(run.saveProblem));
-    // Focus the text of the new step; typed letters go to the shell again.
-    if (state.focus === 'shell') state.focus = 'lesson';
-    state.areLettersKeys = false;
-    state.commandOffer = offerFromStart(state.terminal.editor);
-    state.terminal.longestOutput = 0;
-    // For a step about the trace, scroll the trace to the learner's last change.
-    const isAboutTrace = run.view(state.language).show.includes('trace');
-    state.scroll.trace = isAboutTrace ? lastChange(session.cluster) : undefined;
-  };
   /** When this reveals a solution, offer its commands from the first one. */
   const help = (run: LessonRun, ask: () => void) => {
     const before = run.view(state.language).solution.length;
@@ -86,9 +71,9 @@ export function lessonActions(session: Session) {
     },
     nextStep(key: string) {
       const question = whyStay(shownAs(key));
-      if (question === '' || session.confirms('nextStep', question)) step('next');
+      if (question === '' || session.confirms('nextStep', question)) turnPage(session, 'next');
     },
-    previousStep: () => step('back'),
+    previousStep: () => turnPage(session, 'back'),
     restart(key: string) {
       if (isMeant('restart', session.text().learning.ask.restart(shownAs(key)))) session.restart();
     },
@@ -104,4 +89,20 @@ export function lessonActions(session: Session) {
       state.focus = 'shell';
     },
   };
+}
+
+export function turnPage(session: Session, direction: 'back' | 'next'): void {
+  const { run, state } = session;
+  if (!run) return;
+  run[direction]();
+  state.scroll.lesson = 0;
+  if (run.saveProblem) session.say(session.text().save.problem(run.saveProblem));
+  // Focus the text of the new step; typed letters go to the shell again.
+  if (state.focus === 'shell') state.focus = 'lesson';
+  state.areLettersKeys = false;
+  state.commandOffer = offerFromStart(state.terminal.editor);
+  state.terminal.longestOutput = 0;
+  // For a step about the trace, scroll the trace to the learner's last change.
+  const isAboutTrace = run.view(state.language).show.includes('trace');
+  state.scroll.trace = isAboutTrace ? lastChange(session.cluster) : undefined;
 }

@@ -10,7 +10,7 @@ import type { Session } from '../session.ts';
 
 export function menuActions(session: Session) {
   const { state } = session;
-  const { brotli, files } = session.options.platform;
+  const { brotli, download, files } = session.options.platform;
   let wasRunning = false;
   const directory = () => sandboxDirectory(session.options.progressPath);
   const open = (kind: MenuKind) => {
@@ -57,7 +57,12 @@ export function menuActions(session: Session) {
   const makeLesson = async () => {
     const { sandbox, save } = session.text();
     const id = `my-lesson-${timeNow()}`;
-    const folder = saveLesson(files, directory(), id, await session.cluster.lesson(id));
+    const lesson = await session.cluster.lesson(id);
+    if (download) {
+      for (const [name, text] of Object.entries(lesson)) download(name, text);
+      return session.say(sandbox.lessonDownloaded(id));
+    }
+    const folder = saveLesson(files, directory(), id, lesson);
     session.say(typeof folder === 'string' ? sandbox.lessonMade(id, folder) : save.problem(folder));
   };
   const proposedName = () => `${session.cluster.cluster().name}-${timeNow()}`;
@@ -71,13 +76,15 @@ export function menuActions(session: Session) {
   const save = () =>
     askForName(state.find, proposedName(), (typed) => {
       const path = saveAs(fileName(typed) || proposedName());
-      if (path !== undefined) session.say(session.text().sandbox.saved(path));
+      const { saved, savedInBrowser } = session.text().sandbox;
+      if (path !== undefined) session.say(download ? savedInBrowser : saved(path));
     });
   const share = () => {
     const path = saveAs(proposedName());
     if (path === undefined) return;
     type('share', true);
-    session.say(session.text().sandbox.shared(path));
+    const { shared, sharedInBrowser } = session.text().sandbox;
+    session.say(download ? sharedInBrowser : shared(path));
   };
   const openText = async (text: string) => {
     const { sessionFromText } = await import('../../shell/session-text.ts');

@@ -10,6 +10,7 @@ export function presentActions(session: Session) {
     beatBack: () => session.presenter?.back(),
     checkpoint: () => session.presenter?.jump(),
     vote: (key: string) => session.presenter?.vote(Number(key) - 1),
+    invite: () => (session.presenter?.invite ? session.presenter.invite() : session.say(session.text().present.noRoom)),
     blank() {
       state.stage = { ...state.stage, cover: state.stage.cover ? undefined : 'black' };
     },

@@ -25,6 +25,8 @@ export interface Presentation {
   readonly stepAtMs: number;
   /** Time already spent on this step earlier. */
   readonly stepSeconds: number;
+  /** The audience in the room, if there is one; `solved` is absent on steps without goals. */
+  readonly room?: { readonly followers: number; readonly solved?: number | undefined } | undefined;
   /** Planned time; undefined before the first rehearsal. */
   readonly plan?: Plan | undefined;
 }

@@ -45,6 +45,7 @@ export const presenterKeys: readonly Binding[] = [
     shown: '1–9',
   },
   { keys: ['f'], action: 'faults', places: ['presented'], label: 'faults', shown: 'f', footer: 5 },
+  { keys: ['r'], action: 'invite', places: ['presented'], label: 'invite', shown: 'r' },
   // Sent by the black-screen button of presentation remotes.
   { keys: ['b', '.'], action: 'blank', places: ['presented'], label: 'blank', shown: 'b' },
   { keys: ['up'], action: 'up', places: ['presented'], label: 'up', shown: '↑' },

@@ -1,10 +1,12 @@
-/** Draws the last slide of a talk, with a link as text and QR code. */
+/** Draws a slide with a link as text and QR code: the last one of a talk, or the one that invites the audience to its room. */
 import { beside, toWidth, wrap } from '../line.ts';
 import type { Text } from '../text/en.ts';
 import type { Theme } from '../theme.ts';
 
 export interface LastSlide {
   readonly link: string;
+  /** Set on the invitation: how many have joined. */
+  readonly followers?: number;
   /** Rows of the link's QR code; true is a dark module. */
   readonly code: readonly (readonly boolean[])[];
 }
@@ -13,7 +15,7 @@ export interface LastSlide {
 const margin = 3;
 
 export function composeLastSlide(
-  { link, code }: LastSlide,
+  { link, code, followers }: LastSlide,
   width: number,
   height: number,
   theme: Theme,
@@ -23,9 +25,9 @@ export function composeLastSlide(
   const hasCode = !theme.isAscii && side / 2 <= height && side + 24 <= width;
   const wordWidth = hasCode ? width - side - 6 : width - 4;
   const words = [
-    theme.paint('heading', present.tryIt),
+    theme.paint('heading', followers === undefined ? present.tryIt : present.join),
     '',
-    theme.paint('key', 'npx k8s-descompuesto'),
+    followers === undefined ? theme.paint('key', 'npx k8s-descompuesto') : present.followers(followers),
     '',
     ...wrap(link, wordWidth).map((line) => theme.paint('accent', line)),
   ].map((line) => toWidth(`  ${line}`, wordWidth + 4));

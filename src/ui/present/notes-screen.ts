@@ -24,7 +24,7 @@ export function composeNotes(board: Presentation | undefined, nowMs: number, roo
   const inner = inside(width, 3).width;
   const next = wrap(neutralise(board.next), inner).slice(0, 2);
   const nextHeight = next.length + 2;
-  const clock = clockLines(board, nowMs, room, inner);
+  const clock = [...clockLines(board, nowMs, room, inner), ...audienceLines(board, room)];
   const notesHeight = height - 2 - nextHeight - (clock.length + 2);
   const notes =
     board.notes === '' ? [theme.paint('dim', text.present.noNotes)] : composeMarkdown(board.notes, inner, theme);
@@ -44,6 +44,14 @@ export function composeNotes(board: Presentation | undefined, nowMs: number, roo
     width,
     height,
   );
+}
+
+function audienceLines({ room }: Presentation, { theme, text: { present } }: NotesRoom): string[] {
+  if (!room) return [];
+  const { followers, solved } = room;
+  return [
+    theme.paint('accent', solved === undefined ? present.followers(followers) : present.solvedBy(solved, followers)),
+  ];
 }
 
 function clockLines(board: Presentation, nowMs: number, { theme, text }: NotesRoom, width: number): string[] {

@@ -49,6 +49,8 @@ export interface Presenter {
   vote(option: number): void;
   /** Call before the presenter types or injects a fault by hand. @returns false while a scripted command is running */
   interrupt(): boolean;
+  /** Shows or hides the address of the room; absent without one. */
+  invite?(): void;
   /** Call every `tickMs`. @returns whether the screen changed */
   tick(): boolean;
 }

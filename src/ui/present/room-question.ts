@@ -4,16 +4,20 @@ import { composeMarkdown } from '../parts/markdown.ts';
 import type { StageState } from '../state.ts';
 import type { QuestionView } from '../task-view.ts';
 import type { Text } from '../text/en.ts';
-import type { Theme } from '../theme.ts';
+import type { Style, Theme } from '../theme.ts';
+
+const longestBar = 30;
 
 export function roomQuestionLines(
   { options }: QuestionView,
-  { answer, votes }: StageState,
+  { answer, guesses = [], votes: hands }: StageState,
   width: number,
   theme: Theme,
   { present: words }: Text,
 ): string[] {
-  const counts = Object.values(votes);
+  const votes = Object.fromEntries(options.map(({ id }, index) => [id, (hands[id] ?? 0) + (guesses[index] ?? 0)]));
+  const hasBars = guesses.some((count) => count > 0);
+  const counts = Object.values(votes).filter((count) => count > 0);
   const most = Math.max(0, ...counts);
   // A single press may mean the whole audience, so show no count.
   const isCounted = counts.length > 1 || most > 1;
@@ -24,11 +28,12 @@ export function roomQuestionLines(
     const sign = isAnswer ? theme.paint('good', '✓') : isWrong ? theme.paint('bad', '✗') : ' ';
     const rows = composeMarkdown(text, width - 5, theme).map((row) => (isAnswer ? theme.paint('bold', row) : row));
     const count = votes[id] ?? 0;
-    if (count > 0) {
-      const hands = theme.paint('warn', `◂ ${isCounted ? words.hands(count) : words.theRoom}`);
+    if (hasBars) rows.push(bar(count, most, Math.min(longestBar, width - 10), isAnswer ? 'good' : 'accent', theme));
+    else if (count > 0) {
+      const mark = theme.paint('warn', `◂ ${isCounted ? words.hands(count) : words.theRoom}`);
       const last = rows.pop() ?? '';
-      if (cells(last) + 1 + cells(hands) > width - 5) rows.push(last, hands);
-      else rows.push(`${last} ${hands}`);
+      if (cells(last) + 1 + cells(mark) > width - 5) rows.push(last, mark);
+      else rows.push(`${last} ${mark}`);
     }
     const number = `${sign} ${theme.paint('key', `${index + 1}`)}  `;
     return rows.map((row, at) => toWidth(`${at === 0 ? number : '     '}${row}`, width));
@@ -39,4 +44,9 @@ export function roomQuestionLines(
   const isRight = options[said]?.id === answer;
   const verdict = isRight ? words.roomWasRight : words.roomSaid(said + 1);
   return [...lines, '', theme.paint(isRight ? 'good' : 'warn', verdict)];
+}
+
+function bar(count: number, most: number, width: number, style: Style, theme: Theme): string {
+  const filled = Math.ceil((width * count) / most);
+  return `${theme.paint(style, '█'.repeat(filled))}${theme.paint('dim', '░'.repeat(width - filled))} ${count}`;
 }

@@ -6,8 +6,10 @@ import type { Session } from '../session.ts';
 import type { Text } from '../text/en.ts';
 import type { Language } from '../text/language.ts';
 import { type Beat, type Script, scriptOf } from './beats.ts';
-import { keepRehearsal, rehearsalOf, writeBoard } from './board.ts';
+import { keepRehearsal, type Presentation, rehearsalOf, writeBoard } from './board.ts';
 import { createPresenter, type Presenter } from './presenter.ts';
+import type { Room } from './room.ts';
+import { withRoom } from './room-stage.ts';
 import { forgetTalk, type SavedTalk, saveTalk } from './saved-talk.ts';
 import { createTalkClock, isRehearsal, planFor } from './talk-clock.ts';
 
@@ -20,6 +22,8 @@ export interface Talk {
   readonly minutes?: number | undefined;
   /** URL for the last slide (default: that of this program). */
   readonly link?: string | undefined;
+  /** The browsers of the audience. */
+  readonly room?: Room | undefined;
   readonly isAuto: boolean;
   /** Also finds lessons outside the talk, which the presenter may open from the list. */
   readonly lessonOf: (id: string) => Lesson | undefined;
@@ -47,6 +51,10 @@ export function present(session: Session, talk: Talk): Presenter {
   let toResume = resumed;
   let last: { readonly script: Script; readonly beat: number } | undefined;
 
+  let board: Presentation | undefined;
+  let audience: Presentation['room'];
+  const updateBoard = () => board && writeBoard(files, directory, { ...board, room: audience });
+
   const keepRehearsals = () => {
     const spent = clock.spent();
     for (const id of ended) {
@@ -71,7 +79,7 @@ export function present(session: Session, talk: Talk): Presenter {
       const each = lessonOf(id);
       return each ? [{ lesson: each, rehearsedSeconds: rehearsed.get(id) ?? [] }] : [];
     });
-    writeBoard(files, directory, {
+    board = {
       version: 2,
       pid: platform.program.id,
       language: state.language,
@@ -86,7 +94,8 @@ export function present(session: Session, talk: Talk): Presenter {
       stepAtMs: clock.stepAtMs,
       stepSeconds: (clock.spent()[lesson.id]?.[step] ?? 0) - Math.round((now() - clock.stepAtMs) / 1_000),
       plan: planFor(planned, talk.minutes, { lesson: lesson.id, step }),
-    });
+    };
+    updateBoard();
   };
   const lessonAfter = (id: string) => program[program.indexOf(id) + 1];
   const nextWords = (lesson: Lesson, beat: Beat | undefined): string => {
@@ -103,7 +112,7 @@ export function present(session: Session, talk: Talk): Presenter {
   // Also record the last step's time, however the program exits.
   platform.program.onExit(keepRehearsals);
 
-  return createPresenter(session, {
+  const presenter = createPresenter(session, {
     scriptOf(id) {
       const lesson = lessonOf(id);
       if (lesson && !scripts.has(id)) scripts.set(id, scriptOf(lesson, state.language));
@@ -140,6 +149,14 @@ export function present(session: Session, talk: Talk): Presenter {
       toResume = undefined;
       if (before) state.terminal.scrollback.lines.splice(0, Number.POSITIVE_INFINITY, ...before.screen);
       return before?.progress;
+    },
+  });
+  if (!talk.room) return presenter;
+  return withRoom(presenter, session, talk.room, {
+    isResumed: resumed !== undefined,
+    onAudience(counted) {
+      audience = counted;
+      updateBoard();
     },
   });
 }

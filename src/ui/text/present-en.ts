@@ -2,6 +2,12 @@
 export const presentEnglish = {
   busy: 'The command is still running. Should it never end: the same key again stops it.',
   tryIt: 'Now you',
+  join: 'Follow along in your browser',
+  followers: (count: number) => `${count} in the room`,
+  solvedBy: (solved: number, count: number) => `${solved} of ${count} in the room have solved this step`,
+  roomIsPublic: 'Everybody on this network can join, read the step and send a guess.',
+  roomIsLocal: 'Only this machine can join. For an audience, add --host 0.0.0.0.',
+  noRoom: 'This talk has no room. Start it with --room, and the audience can follow in their browsers.',
   wentBack: 'The cluster and the shell are as they were before this beat.',
   beginning: 'This is the beginning of the lesson.',
   cameBack: 'Back in the script: the cluster and the shell are as they were before the question.',

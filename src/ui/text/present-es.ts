@@ -3,6 +3,12 @@ import type { PresentText } from './present-en.ts';
 export const presentSpanish: PresentText = {
   busy: 'El comando sigue en marcha. Si no termina nunca, la misma tecla otra vez lo detiene.',
   tryIt: 'Ahora tú',
+  join: 'Sigue la charla en tu navegador',
+  followers: (count) => `${count} en la sala`,
+  solvedBy: (solved, count) => `Paso resuelto por ${solved} de ${count} en la sala`,
+  roomIsPublic: 'Cualquiera en esta red puede entrar, leer el paso y enviar su respuesta.',
+  roomIsLocal: 'Solo esta máquina puede entrar. Para tu público, añade --host 0.0.0.0.',
+  noRoom: 'Esta charla no tiene sala. Iníciala con --room, y el público podrá seguirla en su navegador.',
   wentBack: 'El clúster y la terminal están como antes de este compás.',
   beginning: 'Este es el principio de la lección.',
   cameBack: 'De vuelta en el guion: el clúster y la terminal están como antes de la pregunta.',

@@ -1,0 +1,60 @@
+/** `learn --export`: played lessons as one HTML or Markdown file to read offline or to print. */
+import type { Lesson } from '../../lessons/lesson.ts';
+import { plainText } from '../../lessons/plain-text.ts';
+import type { Language } from '../../ui/text/language.ts';
+import { escaped, html, htmlPage, inline } from './html.ts';
+import { type Block, playLesson } from './played-lesson.ts';
+
+export async function exportLessons(
+  lessons: readonly Lesson[],
+  language: Language,
+  format: 'html' | 'md',
+): Promise<{ readonly text: string; readonly isSolved: boolean }> {
+  const played = [];
+  for (const lesson of lessons) played.push(await playLesson(lesson, language));
+  const blocks = played.flatMap((each) => each.blocks);
+  const text =
+    format === 'html'
+      ? htmlPage(lessons, language, blocks.map(asHtml).join('\n'))
+      : `${plainText(blocks.map(asMarkdown).join('\n\n'))}\n`;
+  return { text, isSolved: played.every(({ isSolved }) => isSolved) };
+}
+
+function asHtml(block: Block): string {
+  switch (block.kind) {
+    case 'title':
+      return `<h1>${inline(block.text)}</h1>`;
+    case 'heading':
+      return `<h2>${escaped(block.text)}</h2>`;
+    case 'label':
+      return `<h3>${escaped(block.text)}</h3>`;
+    case 'markdown':
+      return html(block.text);
+    case 'list':
+      return `<ul>${block.items.map((item) => `<li>${inline(item)}</li>`).join('')}</ul>`;
+    case 'terminal':
+    case 'map':
+      return `<pre class="${block.kind}">${escaped(block.text)}</pre>`;
+  }
+}
+
+function asMarkdown(block: Block): string {
+  switch (block.kind) {
+    case 'title':
+      return `# ${block.text}`;
+    case 'heading':
+      return `## ${block.text}`;
+    case 'label':
+      return `### ${block.text}`;
+    case 'markdown':
+      return block.text;
+    case 'list':
+      return block.items.map((item) => `- ${item}`).join('\n');
+    case 'terminal':
+    case 'map': {
+      // The fence is longer than any run of backticks in the output.
+      const fence = '`'.repeat(Math.max(2, ...(block.text.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
+      return `${fence}${block.kind === 'map' ? 'text' : 'console'}\n${block.text}\n${fence}`;
+    }
+  }
+}

@@ -1,0 +1,103 @@
+/** Plays a lesson as a presenter does, and records what was said, typed and shown. */
+import { demonstrationOf, readingSeconds } from '../../lessons/demonstration.ts';
+import type { Lesson } from '../../lessons/lesson.ts';
+import { prepare } from '../../lessons/prepare.ts';
+import { createRun, type Run } from '../../lessons/run.ts';
+import { createClusterLook } from '../../ui/cluster-view.ts';
+import { neutralise, withoutColours } from '../../ui/line.ts';
+import { composePicture } from '../../ui/map/picture.ts';
+import type { TrafficView } from '../../ui/map/traffic-view.ts';
+import { type Language, textFor } from '../../ui/text/language.ts';
+import { createTheme } from '../../ui/theme.ts';
+
+export type Block =
+  | { readonly kind: 'title' | 'heading' | 'label'; readonly text: string }
+  | { readonly kind: 'markdown'; readonly text: string }
+  /** Items are Markdown. */
+  | { readonly kind: 'list'; readonly items: readonly string[] }
+  | { readonly kind: 'terminal' | 'map'; readonly text: string };
+
+export interface PlayedLesson {
+  readonly blocks: readonly Block[];
+  /** False if the solution did not meet the goals. */
+  readonly isSolved: boolean;
+}
+
+/** Simulated time after which a solution that has not met the goals counts as failed. */
+const solutionTimeoutSeconds = 1_200;
+const noTraffic: TrafficView = { flying: [], progress: 0, arrived: [], busy: new Set() };
+const mapSize = { width: 76, height: 20 };
+
+export async function playLesson(lesson: Lesson, language: Language): Promise<PlayedLesson> {
+  const text = textFor(language);
+  const words = lesson.texts[language];
+  const run = createRun(lesson, await prepare(lesson, undefined, { language: () => language }));
+  const commands = demonstrationOf(lesson, language);
+  const repair = lesson.steps.findIndex(({ goals }) => goals.length > 0);
+  const blocks: Block[] = [
+    { kind: 'title', text: words.title },
+    { kind: 'markdown', text: words.summary },
+    { kind: 'terminal', text: `$ npx k8s-descompuesto learn ${lesson.id} --lang ${language}` },
+  ];
+  const add = (label: string, block: Block) => blocks.push({ kind: 'label', text: label }, block);
+  let isSolved = true;
+  for (const [index, { id, ask, goals }] of lesson.steps.entries()) {
+    blocks.push({ kind: 'heading', text: text.lesson.step(index + 1, lesson.steps.length) });
+    blocks.push({ kind: 'markdown', text: words.steps[id] ?? '' });
+    if (index === 0 && lesson.changeLog.length > 0)
+      add(text.lesson.changeLog, { kind: 'list', items: lesson.changeLog.map((entry) => entry[language]) });
+    if (index === 0) add(text.panes.cluster, mapOf(run, language));
+    const shown = await runLines(run, commands[index] ?? []);
+    if (shown !== '')
+      add(index === repair ? text.learning.solution : text.panes.shell, { kind: 'terminal', text: shown });
+    if (ask) {
+      const option = (name: string) => words.options[`${id}/${name}`] ?? name;
+      blocks.push({
+        kind: 'list',
+        items: ask.options.map((name) => `${name === ask.answer ? '✓ ' : ''}${option(name)}`),
+      });
+      run.answer(ask.answer);
+    }
+    if (goals.length > 0) {
+      isSolved = (await waitUntilMet(run, solutionTimeoutSeconds)) && isSolved;
+      const line = (goal: string) => `${run.state.goals[goal]?.met ? '✓' : '✗'} ${words.goals[goal] ?? goal}`;
+      blocks.push({ kind: 'list', items: goals.map(line) });
+      add(text.panes.cluster, mapOf(run, language));
+    }
+    run.next();
+  }
+  return { blocks, isSolved };
+}
+
+/** Lets time pass until the goals of the step are met. @returns false if they are not met in time */
+export async function waitUntilMet(run: Run, seconds: number): Promise<boolean> {
+  for (let second = 0; second < seconds; second++) {
+    await run.observe();
+    if (run.isStepDone()) return true;
+    run.prepared.world.advance(1_000_000);
+  }
+  return false;
+}
+
+/** @returns the prompts, commands and output */
+async function runLines({ prepared: { shell, world } }: Run, lines: readonly string[]): Promise<string> {
+  let shown = '';
+  for (const line of lines) {
+    shown += `${shell.prompt()}${line}\n`;
+    const write = (output: string) => {
+      shown += output;
+    };
+    await shell.run(line, write, new AbortController().signal);
+    if (!shown.endsWith('\n')) shown += '\n';
+    world.advance(readingSeconds * 1_000_000);
+  }
+  return withoutColours(neutralise(shown, true)).trimEnd();
+}
+
+function mapOf({ prepared: { world } }: Run, language: Language): Block {
+  const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
+  const options = { ...mapSize, theme, text: textFor(language), marked: '', isLarge: false };
+  const { lines } = composePicture(createClusterLook(() => world)(), noTraffic, options);
+  const text = lines.map((line) => line.trimEnd()).join('\n');
+  return { kind: 'map', text: text.replace(/^\n+|\n+$/g, '') };
+}

@@ -1,0 +1,23 @@
+/** Compression in zlib's format, which works on every platform. */
+import { deflate, Inflate } from 'pako';
+
+export function deflateText(text: string): Uint8Array {
+  return deflate(text, { level: 9 });
+}
+
+/** @returns undefined if the data is damaged, or if the result would exceed `mostBytes` */
+export function inflateUpTo(bytes: Uint8Array, mostBytes: number): Uint8Array | undefined {
+  const inflate = new Inflate();
+  let size = 0;
+  inflate.onData = (piece) => {
+    size += piece.length;
+    if (size > mostBytes) throw new RangeError('too long');
+    inflate.chunks.push(piece);
+  };
+  try {
+    inflate.push(bytes, true);
+  } catch {
+    return undefined;
+  }
+  return inflate.err === 0 && inflate.ended ? inflate.result : undefined;
+}

@@ -1,0 +1,114 @@
+/**
+ * Keeps a follower's own lesson at the speaker's step. Leaving a step runs the speaker's commands that the follower has not typed, so that both
+ * clusters are alike. Followers who turn pages themselves, or are still working on a repair, stay where they are until they ask to catch up.
+ */
+import { demonstrationOf, readingSeconds } from '../../lessons/demonstration.ts';
+import type { Lesson } from '../../lessons/lesson.ts';
+import { type Remote, until } from '../remote.ts';
+import type { LessonRun } from '../view.ts';
+import type { FollowerReport, SpeakerPlace } from './room.ts';
+
+export interface Follower {
+  /** Resolves when the follower has arrived, or at once if they stay behind. */
+  speakerAt(place: SpeakerPlace): Promise<void>;
+  catchUp(): Promise<void>;
+  isFollowing(): boolean;
+  /** @returns undefined while the follower is at another step */
+  report(): FollowerReport | undefined;
+}
+
+/** Simulated seconds per real second while catching up. */
+const catchUpSpeed = 100;
+/** Give up on a goal after this virtual time: controllers retry after at most 1000 s. */
+const goalLimitUs = 1_200_000_000;
+
+export function createFollower(remote: Remote, lessonOf: (id: string) => Lesson | undefined): Follower {
+  let speaker: SpeakerPlace | undefined;
+  let moving: Promise<void> | undefined;
+  /** Length of the shell's history when the follower came to the step. */
+  let typedBefore = 0;
+  /** The first step of each run whose commands have not been run yet. */
+  const reached = new WeakMap<object, number>();
+
+  const view = () => remote.run()?.view(remote.language());
+  const isAt = (place: SpeakerPlace | undefined) => view()?.id === place?.lesson && view()?.stepIndex === place?.step;
+  const typedHere = () => remote.typed().slice(typedBefore);
+  const isRepairing = () => view()?.kind === 'do' && view()?.isStepDone === false && typedHere().length > 0;
+
+  const letPass = (run: LessonRun, us: number, isEnough = () => false) => {
+    const { cluster } = run;
+    const endUs = cluster.clock().atUs + us;
+    return until(() => {
+      const { atUs, isPaused } = cluster.clock();
+      return atUs >= endUs || isPaused || remote.cluster() !== cluster || isEnough();
+    });
+  };
+  const doStep = async (run: LessonRun, lesson: Lesson) => {
+    const { stepIndex, isStepDone } = run.view(remote.language());
+    const hasGoals = (lesson.steps[stepIndex]?.goals.length ?? 0) > 0;
+    if (hasGoals && isStepDone) return;
+    const lines = demonstrationOf(lesson, remote.language())[stepIndex] ?? [];
+    const typed = typedHere();
+    // The speaker's solution is help, like one that the learner asks for.
+    if (hasGoals) run.peek();
+    for (const line of hasGoals ? lines : lines.slice(lines.findLastIndex((each) => typed.includes(each)) + 1)) {
+      if (remote.run() !== run) return;
+      await remote.type(line);
+      await letPass(run, readingSeconds * 1_000_000);
+    }
+    if (hasGoals) await letPass(run, goalLimitUs, () => run.view(remote.language()).isStepDone);
+  };
+  const leaveStep = async (run: LessonRun, lesson: Lesson, step: number) => {
+    const { cluster } = run;
+    if (step >= (reached.get(cluster) ?? 0)) {
+      const { speed } = cluster.clock();
+      cluster.setSpeed(catchUpSpeed);
+      cluster.setPaused(false);
+      await doStep(run, lesson);
+      cluster.setSpeed(speed);
+      reached.set(cluster, step + 1);
+    }
+    if (remote.run() === run && view()?.stepIndex === step) remote.turn('next');
+  };
+  /** The speaker may move on meanwhile, so the target is read again for each page. */
+  const travel = async () => {
+    while (speaker && !isAt(speaker)) {
+      const lesson = lessonOf(speaker.lesson);
+      const [run, here] = [remote.run(), view()];
+      if (!lesson || speaker.step >= lesson.steps.length) return;
+      if (!run || here?.id !== lesson.id) await remote.open(lesson.id);
+      else if (here.stepIndex > speaker.step) remote.turn('back');
+      else await leaveStep(run, lesson, here.stepIndex);
+      typedBefore = remote.typed().length;
+      if (view()?.id === here?.id && view()?.stepIndex === here?.stepIndex) return;
+    }
+  };
+  const catchUp = () => {
+    moving ??= travel().finally(() => {
+      moving = undefined;
+    });
+    return moving;
+  };
+
+  return {
+    async speakerAt(place) {
+      const comesAlong = speaker === undefined || (isAt(speaker) && !isRepairing());
+      speaker = place;
+      await (comesAlong ? catchUp() : moving);
+    },
+    catchUp,
+    isFollowing: () => moving !== undefined || isAt(speaker),
+    report() {
+      const here = view();
+      if (!here || !isAt(speaker) || moving) return undefined;
+      const { question, goals, isStepDone } = here;
+      const guess = question?.options.findIndex(({ id }) => id === question.chosen) ?? -1;
+      return {
+        lesson: here.id,
+        step: here.stepIndex,
+        guess: guess < 0 ? undefined : guess,
+        isSolved: goals.length > 0 && isStepDone,
+      };
+    },
+  };
+}

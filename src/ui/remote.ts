@@ -1,0 +1,26 @@
+/** What a program around the tutor, such as the web page, can see and do. Both the full-screen tutor and the plain one offer it. */
+import type { Language } from './text/language.ts';
+import type { ClusterProvider, LessonRun } from './view.ts';
+
+export interface Remote {
+  language(): Language;
+  /** Undefined on the first screen and in the sandbox. */
+  run(): LessonRun | undefined;
+  cluster(): ClusterProvider;
+  isInSandbox(): boolean;
+  /** The lines typed into the shell, oldest first. */
+  typed(): readonly string[];
+  /** Opens a lesson; resolves when it is on the screen. */
+  open(id: string): Promise<void>;
+  /** Turns the page of the lesson without asking. */
+  turn(direction: 'back' | 'next'): void;
+  /** Types a line into the shell; resolves when it has run. */
+  type(line: string): Promise<void>;
+}
+
+const pollMs = 20;
+
+/** Resolves as soon as the condition holds. */
+export async function until(holds: () => boolean): Promise<void> {
+  while (!holds()) await new Promise((resolve) => setTimeout(resolve, pollMs));
+}

@@ -1,0 +1,146 @@
+/** Sets up the tutor for the page: opens what the link names, and keeps the page informed of where the learner is. */
+import { builtInLessonHeads, builtInLessons } from '../../lessons/build-output.ts';
+import { similarTo } from '../../lessons/did-you-mean.ts';
+import { openSession } from '../../shell/open-session.ts';
+import { createFollower } from '../../ui/present/follow.ts';
+import { progressPath } from '../../ui/progress-file.ts';
+import type { Remote } from '../../ui/remote.ts';
+import { keepLastMoment, lastMoment, sandboxDirectory, savedMoments } from '../../ui/sandbox-files.ts';
+import { setUpTutor, type TutorOpening, type TutorSettings } from '../../ui/set-up.ts';
+import { bugStatus } from '../../ui/start.ts';
+import { textFor } from '../../ui/text/language.ts';
+import { pageText } from '../../ui/text/page.ts';
+import type { TutorOptions } from '../../ui/tutor.ts';
+import type { Link } from '../link.ts';
+import type { Start, ToPage } from '../messages.ts';
+import { onMessage, send } from './scope.ts';
+import { handleTransfers, readMoment } from './transfer.ts';
+
+export interface PageTutor {
+  readonly options: Omit<TutorOptions, 'onBug' | 'onQuit'>;
+  /** Call when the tutor runs. @returns the listener for its exit */
+  connect(remote: Remote): (status: number) => void;
+}
+
+const reportEveryMs = 200;
+const keepEveryMs = 1_000;
+
+export async function setUpPageTutor(settings: TutorSettings, { link, isEmbedded }: Start): Promise<PageTutor> {
+  const opened = await openLink(link, settings);
+  const opening = typeof opened === 'string' ? {} : opened;
+  if (typeof opened === 'string') send({ type: 'notice', text: opened });
+  const options = await setUpTutor({ ...settings, edit }, opening);
+  return {
+    options: { ...options, isOnlyLesson: isEmbedded && opening.lessonId !== undefined },
+    connect(remote) {
+      const sandbox = watchSandbox(remote, settings, opening.world ? link : {});
+      const keep = () => {
+        options.lessons.keep();
+        sandbox.keep();
+      };
+      onMessage('keep', keep);
+      handleTransfers(remote, settings);
+      reportPlace(remote, sandbox.link);
+      followSpeaker(remote, settings);
+      // After a bug the cluster may be in a broken state, so keep what was saved before.
+      return (status) => (status === bugStatus ? undefined : keep());
+    },
+  };
+}
+
+/** @returns what to open, or why the link leads nowhere */
+async function openLink(link: Link, { platform, directory, language }: TutorSettings): Promise<TutorOpening | string> {
+  const { files } = platform;
+  const words = pageText[language];
+  if (link.lesson !== undefined) {
+    const ids = (builtInLessonHeads(files) ?? []).map(({ id }) => id);
+    if (ids.includes(link.lesson)) return { lessonId: link.lesson };
+    const id = link.lesson.slice(0, 60);
+    return words.noLesson(id, similarTo(id, ids));
+  }
+  if (link.moment === undefined && link.saved === undefined) return {};
+  const saved = savedMoments(files, sandboxDirectory(progressPath(directory))).find(({ name }) => name === link.saved);
+  const text = link.moment ?? (saved && files.read(saved.path));
+  if (text === undefined) return words.notSavedHere;
+  const { problems } = textFor(language).sandbox;
+  const read = await readMoment(text);
+  if (!read.ok) return problems[read.problem];
+  return openSession(read.session).then(
+    (session) => ({ ...session, isOld: true }),
+    () => problems.damaged,
+  );
+}
+
+/** `kubectl edit` and vi open a text box in the page. */
+function edit(text: string, path: string): Promise<string | undefined> {
+  send({ type: 'edit', path, text });
+  return new Promise((resolve) => onMessage('edited', (message) => resolve(message.text)));
+}
+
+/** A tab can be reloaded or closed at any time, so the sandbox is saved after each command. */
+function watchSandbox(remote: Remote, { platform, directory }: TutorSettings, opened: Link) {
+  let link = opened;
+  let seen = { cluster: remote.cluster(), inputs: remote.cluster().moment().inputs };
+  let isChanged = false;
+  const keep = () => {
+    if (!remote.isInSandbox() || !isChanged) return;
+    keepLastMoment(platform.files, sandboxDirectory(progressPath(directory)), remote.cluster().save());
+    link = { saved: lastMoment };
+  };
+  setInterval(() => {
+    const cluster = remote.cluster();
+    const { inputs } = cluster.moment();
+    const hasNewInput = remote.isInSandbox() && (inputs !== seen.inputs || (cluster !== seen.cluster && inputs > 0));
+    seen = { cluster, inputs };
+    isChanged ||= hasNewInput;
+    if (hasNewInput) keep();
+  }, keepEveryMs);
+  return { keep, link: () => link };
+}
+
+/** @returns a function that sends a message unless it repeats the previous one */
+function createSender(): (message: ToPage) => void {
+  let last = '';
+  return (message) => {
+    const text = JSON.stringify(message);
+    if (text !== last) send(message);
+    last = text;
+  };
+}
+
+function reportPlace(remote: Remote, sandboxLink: () => Link): void {
+  const [sendPlace, sendEvent] = [createSender(), createSender()];
+  let announced: unknown;
+  const report = () => {
+    const language = remote.language();
+    const run = remote.run();
+    const view = run?.view(language);
+    const link = view ? { lesson: view.id } : remote.isInSandbox() ? sandboxLink() : {};
+    sendPlace({ type: 'place', link: { ...link, lang: language }, language, title: view?.title ?? '' });
+    if (view && run !== announced) sendEvent({ type: 'opened', lesson: view.id });
+    if (view?.isSolved || view?.isFinished) sendEvent({ type: 'solved', lesson: view.id });
+    announced = run;
+  };
+  setInterval(report, reportEveryMs);
+}
+
+function followSpeaker(remote: Remote, { platform }: TutorSettings): void {
+  let lessons: ReturnType<typeof builtInLessons>;
+  const follower = createFollower(remote, (id) => {
+    lessons ??= builtInLessons(platform.files);
+    return lessons?.find((lesson) => lesson.id === id);
+  });
+  const [sendFollowing, sendReport] = [createSender(), createSender()];
+  let isReporting = false;
+  onMessage('catchUp', () => void follower.catchUp());
+  onMessage('speaker', ({ place }) => {
+    void follower.speakerAt(place);
+    if (isReporting) return;
+    isReporting = true;
+    setInterval(() => {
+      sendFollowing({ type: 'following', isFollowing: follower.isFollowing() });
+      const report = follower.report();
+      if (report) sendReport({ type: 'report', report });
+    }, reportEveryMs);
+  });
+}

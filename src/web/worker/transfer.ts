@@ -1,0 +1,52 @@
+/** Moves progress and saved moments into and out of the browser, in the formats of the terminal. */
+import type { Files } from '../../platform/files.ts';
+import { fileNameOf } from '../../platform/path.ts';
+import { needsBrotli, type ReadSession, sessionFromText, sessionToText } from '../../shell/session-text.ts';
+import { joinProgress, packProgress, unpackProgress } from '../../ui/portable-progress.ts';
+import { loadProgress, progressPath, saveProgress } from '../../ui/progress-file.ts';
+import type { Remote } from '../../ui/remote.ts';
+import { sandboxDirectory, saveMoment } from '../../ui/sandbox-files.ts';
+import type { TutorSettings } from '../../ui/set-up.ts';
+import { type Language, textFor } from '../../ui/text/language.ts';
+import { pageText } from '../../ui/text/page.ts';
+import type { ToPage } from '../messages.ts';
+import { onMessage, send } from './scope.ts';
+
+export function handleTransfers(remote: Remote, { platform: { files }, directory }: TutorSettings): void {
+  const path = progressPath(directory);
+  onMessage('exportProgress', () => {
+    const { progress } = loadProgress(files, path, { putAside: false });
+    send({ type: 'download', name: 'k8s-descompuesto-progress.txt', text: `${packProgress(progress)}\n` });
+  });
+  onMessage('exportMoment', () => send({ type: 'download', name: 'moment.k8sd', text: remote.cluster().save() }));
+  onMessage('shareMoment', async () => {
+    const moment = await sessionToText(JSON.parse(remote.cluster().save()), undefined);
+    send({ type: 'shared', link: { moment } });
+  });
+  onMessage('import', async ({ text }) => send(await importText(text, files, path, remote.language())));
+}
+
+async function importText(text: string, files: Files, path: string, language: Language): Promise<ToPage> {
+  const progress = unpackProgress(text);
+  if (typeof progress !== 'string') {
+    saveProgress(files, path, joinProgress(loadProgress(files, path).progress, progress));
+    return { type: 'reopen', link: { lang: language } };
+  }
+  const words = pageText[language];
+  if (text.includes('k8sd-progress-')) return { type: 'notice', text: words.badProgress[progress] };
+  const read = await readMoment(text);
+  if (!read.ok) {
+    const notice = read.problem === 'foreign' ? words.notImportable : textFor(language).sandbox.problems[read.problem];
+    return { type: 'notice', text: notice };
+  }
+  const saved = saveMoment(files, sandboxDirectory(path), 'imported', JSON.stringify(read.session));
+  if (typeof saved !== 'string') return { type: 'notice', text: textFor(language).save.problem(saved) };
+  return { type: 'reopen', link: { saved: fileNameOf(saved).replace(/\.k8sd$/, ''), lang: language } };
+}
+
+/** Texts from the terminal need a Brotli decoder, which is loaded only for them. */
+export async function readMoment(text: string): Promise<ReadSession> {
+  if (!needsBrotli(text)) return sessionFromText(text, undefined);
+  const { decompress } = await import('brotli/decompress');
+  return sessionFromText(text, { unpack: (packed) => decompress(packed) });
+}

@@ -1,0 +1,51 @@
+/** Entry point of the page's Web Worker: shows the first frame, then loads and starts the tutor. */
+import { Buffer } from 'buffer/';
+import { soon } from '../../platform/next-turn.ts';
+import type { Platform } from '../../platform/platform.ts';
+import { describeWith } from '../../sim/api/description-source.ts';
+import { firstFrame } from '../../ui/first-frame.ts';
+import type { Remote } from '../../ui/remote.ts';
+import { bugReporter, startTutor } from '../../ui/start.ts';
+import { createTheme } from '../../ui/theme.ts';
+import type { Start } from '../messages.ts';
+import { createWorkerPlatform } from './platform.ts';
+import { onMessage } from './scope.ts';
+
+// The shell and Ink expect these two globals of Node.
+Object.assign(globalThis, { Buffer, setImmediate: soon });
+
+const directory = '/browser';
+
+onMessage('start', (start) => void run(start));
+
+async function run(start: Start): Promise<void> {
+  const platform = createWorkerPlatform(start);
+  const { files, program } = platform;
+  const { language, link, isPlain } = start;
+  describeWith(() => files.asset('descriptions') ?? '');
+  const theme = createTheme({ hasColour: !isPlain, isAscii: false, isPlain });
+  const loading = import('./page-tutor.ts').then(({ setUpPageTutor }) =>
+    setUpPageTutor({ platform, directory, theme, language, lessonFolders: [] }, start),
+  );
+  if (isPlain) return runPlain(platform, loading);
+  const opensList = link.lesson === undefined && link.moment === undefined && link.saved === undefined;
+  const tutor = await startTutor({
+    platform,
+    hasAlternateScreen: true,
+    first: (width, height) => (opensList ? firstFrame({ files, directory, theme, language }, width, height) : []),
+    setUp: async () => (await loading).options,
+  });
+  onMessage('tap', tutor.pointer.tap);
+  onMessage('scroll', ({ rows }) => tutor.pointer.scroll(rows));
+  program.onExit((await loading).connect(tutor.remote));
+}
+
+type PageTutor = Awaited<ReturnType<typeof import('./page-tutor.ts').setUpPageTutor>>;
+
+async function runPlain(platform: Platform, loading: Promise<PageTutor>): Promise<void> {
+  const onBug = bugReporter(platform.program, () => undefined);
+  platform.program.onBug(onBug);
+  const [{ options, connect }, { startPlainTutor }] = await Promise.all([loading, import('../../ui/plain.ts')]);
+  const remote: Remote = await startPlainTutor({ ...options, onBug });
+  platform.program.onExit(connect(remote));
+}
