@@ -11,3 +11,6 @@ const isWhole = turn === undefined || process.env['K8SD_PLAY'] === 'all';
 export function isInSample(index: number): boolean {
   return isWhole || (index + Number(turn)) % PARTS === 0;
 }
+
+/** True in `npm test`, which leaves the tests in a browser to CI. */
+export const isSampled = !isWhole;

@@ -15,6 +15,8 @@ export interface Benchmark {
   readonly name: string;
   /** What is measured and why; `bench --help` prints it. */
   readonly what: string;
+  /** @returns the program that it needs and that this machine does not have; it is then skipped */
+  readonly lacks?: () => string | undefined;
   run(): Promise<BenchResult>;
 }
 

@@ -5,6 +5,7 @@ import { etcdGrpcBenchmarks } from './etcd-grpc.ts';
 import { firstFrameBenchmarks } from './first-frame.ts';
 import { frameBenchmarks } from './frame.ts';
 import { idleBenchmarks } from './idle.ts';
+import { pageBenchmarks } from './page.ts';
 import { requestBenchmarks } from './requests.ts';
 import { savingBenchmarks } from './saving.ts';
 import { serveBenchmarks } from './serve.ts';
@@ -17,6 +18,7 @@ export const benchmarks: readonly Benchmark[] = [
   ...frameBenchmarks,
   ...idleBenchmarks,
   ...tutorBenchmarks,
+  ...pageBenchmarks,
   ...simulationBenchmarks,
   ...savingBenchmarks,
   ...shellBenchmarks,

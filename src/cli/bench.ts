@@ -20,6 +20,11 @@ export const runBench: CommandRun = async (parsed, context) => {
   const results: BenchResult[] = [];
   for (const benchmark of benchmarks) {
     if (parsed.operands.length > 0 && !parsed.operands.some((asked) => isAsked(benchmark.name, asked))) continue;
+    const lacking = benchmark.lacks?.();
+    if (lacking !== undefined) {
+      context.stderr.write(`${benchmark.name} is skipped: it needs ${lacking}.\n`);
+      continue;
+    }
     const result = await benchmark.run();
     results.push(result);
     if (json) continue;

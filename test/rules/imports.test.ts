@@ -74,8 +74,9 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   shell: ['platform', 'released', 'why'],
   lessons: ['platform', 'shell'],
   fuzz: ['lessons', 'shell'],
-  serve: ['node', 'platform', 'shell'],
+  serve: ['lessons', 'node', 'platform', 'shell', 'ui'],
   ui: ['lessons', 'platform', 'shell', 'why'],
+  web: ['lessons', 'platform', 'shell', 'ui'],
   bench: ['fuzz', 'lessons', 'node', 'platform', 'serve', 'shell', 'ui'],
   cli: ['bench', 'fuzz', 'lessons', 'node', 'platform', 'released', 'serve', 'shell', 'ui'],
 };

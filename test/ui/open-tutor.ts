@@ -9,7 +9,7 @@ import type { Input } from '../../src/ui/keys.ts';
 import type { Scene } from '../../src/ui/screens/scene.ts';
 import type { TutorOpening } from '../../src/ui/set-up.ts';
 import type { Language } from '../../src/ui/text/language.ts';
-import { createTutor } from '../../src/ui/tutor.ts';
+import { createTutor, type Tutor } from '../../src/ui/tutor.ts';
 import { frameOf } from './render.tsx';
 
 export interface OpenTutor {
@@ -20,6 +20,7 @@ export interface OpenTutor {
   /** The first unexpected error. */
   bug(): unknown;
   input(inputs: readonly Input[]): void;
+  readonly pointer: Tutor['pointer'];
   resize(width: number, height: number): void;
   /** Redraws everything, as after Ctrl-Z and `fg`. */
   resume(): void;
@@ -99,6 +100,7 @@ export async function openTutor(
     quits: () => quits,
     bug: () => bug,
     input: app.input,
+    pointer: app.pointer,
     resize(newWidth, newHeight) {
       [width, height] = [newWidth, newHeight];
       onResize();

@@ -26,7 +26,7 @@ export interface PlayedLesson {
 /** Simulated time after which a solution that has not met the goals counts as failed. */
 const solutionTimeoutSeconds = 1_200;
 const noTraffic: TrafficView = { flying: [], progress: 0, arrived: [], busy: new Set() };
-const mapSize = { width: 76, height: 20 };
+const mapSize = { width: 76, height: 19 };
 
 export async function playLesson(lesson: Lesson, language: Language): Promise<PlayedLesson> {
   const text = textFor(language);
@@ -98,6 +98,10 @@ function mapOf({ prepared: { world } }: Run, language: Language): Block {
   const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
   const options = { ...mapSize, theme, text: textFor(language), marked: '', isLarge: false };
   const { lines } = composePicture(createClusterLook(() => world)(), noTraffic, options);
-  const text = lines.map((line) => line.trimEnd()).join('\n');
+  // The last line is about messages in transit, which a still picture does not show.
+  const text = lines
+    .slice(0, -1)
+    .map((line) => line.trimEnd())
+    .join('\n');
   return { kind: 'map', text: text.replace(/^\n+|\n+$/g, '') };
 }

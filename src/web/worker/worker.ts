@@ -1,5 +1,5 @@
 /** Entry point of the page's Web Worker: shows the first frame, then loads and starts the tutor. */
-import { Buffer } from 'buffer/';
+import { Buffer } from 'buffer/index.js';
 import { soon } from '../../platform/next-turn.ts';
 import type { Platform } from '../../platform/platform.ts';
 import { describeWith } from '../../sim/api/description-source.ts';

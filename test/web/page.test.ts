@@ -1,0 +1,202 @@
+/** The web page in a real Chromium. Every test also fails if the page breaks its Content-Security-Policy or talks to another host. */
+import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { extname, join } from 'node:path';
+import { expect, onTestFinished } from 'vitest';
+import { bin } from '../e2e/terminal.ts';
+import { playByScreen } from '../ui/screen-player.ts';
+import { inBrowser, phone, serveWeb, sharedBrowser, visitorOf } from './browser.ts';
+
+const visit = sharedBrowser();
+const folder = () => mkdtempSync(join(tmpdir(), 'k8sd-page-'));
+const run = (args: string[], home = folder()) =>
+  execFileSync(process.execPath, [bin, ...args], { encoding: 'utf8', env: { ...process.env, XDG_STATE_HOME: home } });
+
+/** A plain static server. */
+async function serveFiles(read: (path: string) => string | Buffer) {
+  const types: Record<string, string> = { '.js': 'text/javascript', '.css': 'text/css', '.html': 'text/html' };
+  const server = createServer(({ url = '' }, response) => {
+    const path = url.replace(/\?.*/, '').replace(/\/$/, '/index.html');
+    try {
+      const content = read(path);
+      response
+        .writeHead(200, { 'content-type': types[extname(path)] ?? 'text/plain', 'cache-control': 'no-store' })
+        .end(content);
+    } catch {
+      response.writeHead(404).end();
+    }
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const stop = () => void server.close().closeAllConnections();
+  onTestFinished(stop);
+  return { address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, stop };
+}
+
+inBrowser('a lesson is solved with keys, survives a reload, and its progress goes to the terminal', async () => {
+  const learner = await visit(await serveWeb());
+  await learner.sees('For you now');
+  await learner.press('Enter');
+  await learner.sees('step 1 of 6');
+  await learner.page.keyboard.type('kubectl get deploym');
+  await learner.press('Tab');
+  await learner.sees('~$ kubectl get deployments');
+  await learner.page.keyboard.type(' oops');
+  await learner.press('Control+Backspace');
+  await learner.enters('web');
+  await learner.sees('0/0');
+  await learner.enters('kubectl create configmap before-reload');
+  await learner.sees('configmap/before-reload created');
+  await learner.press('F6');
+  await learner.sees('step 2 of 6');
+  await expect.poll(() => learner.page.url()).toContain('#lesson=first-look');
+  // The cluster is saved once the tutor has time for it.
+  await learner.page.waitForTimeout(3_000);
+  await learner.page.reload();
+  await learner.sees('step 2 of 6');
+  await learner.enters('kubectl get configmap before-reload -o name');
+  await learner.sees('│ configmap/before-reload ');
+
+  await learner.enters('kubectl edit deployment web');
+  const editor = learner.page.locator('dialog textarea');
+  await editor.fill((await editor.inputValue()).replace('replicas: 0', 'replicas: 3'));
+  await learner.page.getByRole('button', { name: 'Save' }).click();
+  await learner.sees('deployment.apps/web edited');
+  await learner.sees(/solved/i);
+
+  const downloading = learner.page.waitForEvent('download');
+  await learner.chooses('Export progress');
+  expect(run(['progress', 'import', await (await downloading).path()])).toContain('1 lesson is solved');
+});
+
+inBrowser('a lesson is solved with taps on a phone', async () => {
+  const learner = await visit(await serveWeb(), { ...phone, locale: 'es-MX' });
+  const enter = () => learner.page.getByRole('button', { name: '⏎' }).tap();
+  await learner.sees('Menú');
+  await learner.taps('empieza aquí');
+  await learner.taps('$ kubectl get deployment web');
+  await learner.sees('~$ kubectl get');
+  await enter();
+  await learner.sees('0/0');
+  await learner.taps('F6 ');
+  await learner.sees('paso 2 de 6');
+  await learner.taps('nadie está pidiendo');
+  await learner.sees('✓ 2');
+  await learner.page.getByRole('button', { name: 'F6' }).tap();
+  await learner.sees('paso 3 de 6');
+  await learner.taps('2  ');
+  await learner.taps('→ ');
+  await learner.sees('paso 4 de 6');
+  await learner.taps('$ kubectl scale');
+  await learner.sees('~$ kubectl scale');
+  await enter();
+  await learner.sees('deployment.apps/web scaled');
+  await learner.taps('1 Lección');
+  await learner.sees('● cumplido');
+});
+
+inBrowser('the files of --out work in a folder of any static server, and offline after the first visit', async () => {
+  const out = folder();
+  run(['web', '--out', join(out, 'course')]);
+  const { address, stop } = await serveFiles((path) => readFileSync(join(out, path)));
+  const learner = await visit(`${address}course/`, { serviceWorkers: 'allow' });
+  await learner.sees('For you now');
+  await learner.page.evaluate('navigator.serviceWorker.ready.then(() => {})');
+  stop();
+  await learner.page.goto('about:blank');
+  await learner.page.goto(`${address}course/#lesson=first-look`);
+  await learner.sees('step 1 of 6');
+  await learner.enters('kubectl explain pod.spec.hostname | awk "/Specifies/ { print toupper(\\$1) }"');
+  await learner.sees('SPECIFIES');
+});
+
+inBrowser('a shared moment goes from the terminal to the page and back', async () => {
+  const text = run(['shell', '-c', 'kubectl create configmap from-terminal >/dev/null; share']).trim();
+  const address = await serveWeb();
+  const reader = await visit(`${address}#moment=${text}`);
+  await reader.sees('Sandbox');
+  await reader.enters('kubectl create configmap from-page && kubectl get configmaps -o name');
+  await reader.sees('configmap/from-terminal');
+  await reader.chooses('Link to this moment');
+  const link = await reader.page.locator('dialog textarea').inputValue();
+  expect(link).toContain('#moment=k8sd3.');
+  expect(run(['shell', '--state', link, '-c', 'kubectl get configmaps -o name'])).toMatch(/from-page\n.*from-terminal/);
+
+  await expect.poll(() => reader.page.url()).toContain('#saved=');
+  await reader.page.reload();
+  await reader.sees('Sandbox');
+  await reader.enters('kubectl get configmaps -o name');
+  await reader.sees('configmap/from-page');
+});
+
+inBrowser('a bad link or import gets one sentence, and the tutor goes on', async () => {
+  const address = await serveWeb();
+  const learner = await visit(`${address}#lesson=first-lok`);
+  const close = () => learner.page.getByRole('button', { name: 'Close' }).click();
+  const imports = async (text: string) => {
+    await learner.chooses('Import progress');
+    await learner.page.locator('dialog textarea').fill(text);
+    await learner.page.getByRole('button', { name: 'OK' }).click();
+  };
+  await learner.sees('There is no lesson “first-lok”. Did you mean “first-look”?');
+  await close();
+  await imports('<b>hello</b>');
+  await learner.sees('neither exported progress nor a saved moment');
+  await close();
+  await imports('{"version":1,"lessons":{"first-look":{"step":0,"done":true,"unaided":[1]}}}');
+  await learner.sees(/ 1\/1\d\d /);
+  await learner.page.goto(`${address}#moment=k8sd3.00000000.AAAA`);
+  await learner.sees('This moment is damaged');
+});
+
+inBrowser('an embedded lesson tells its course page when it is opened and solved, and cannot be left', async () => {
+  const tutor = await serveWeb();
+  const course = await serveFiles(
+    () => `<iframe src="${tutor}?embed#lesson=first-look" width="1000" height="700"></iframe>
+<script>heard = []; onmessage = ({ data }) => heard.push(data)</script>`,
+  );
+  const { page } = await visit(course.address);
+  const learner = visitorOf(page, page.frames()[1]);
+  await learner.sees('step 1 of 6');
+  await page.locator('iframe').click({ position: { x: 900, y: 20 } });
+  await learner.enters('kubectl scale deployment web --replicas=3');
+  await expect
+    .poll(() => page.evaluate('heard'), { timeout: 120_000 })
+    .toEqual(['opened', 'solved'].map((type) => ({ source: 'k8s-descompuesto', type, lesson: 'first-look' })));
+  await learner.press('Escape');
+  await learner.sees('q ');
+  await learner.press('q');
+  await learner.sees('This page has only this lesson.');
+});
+
+inBrowser('a screen reader gets plain sentences in a live region', async () => {
+  const learner = await visit(await serveWeb('--lesson', 'first-look'));
+  await learner.sees('step 1 of 6');
+  await learner.press('F10');
+  await learner.press('Enter');
+  await learner.sees('Nobody home, step 1 of 6.');
+  await learner.enters('kubectl get deployment web');
+  await learner.enters(':next');
+  await learner.sees('step 2 of 6.');
+  expect(await learner.page.getByRole('log').textContent()).toMatch(/0\/0[\s\S]*2\. nobody is asking for pods/);
+});
+
+for (const [lesson, language] of [
+  ['first-rollout', 'en'],
+  ['service-selector', 'es'],
+  ['quiet-crash', 'en'],
+] as const)
+  inBrowser(
+    `${lesson} can be finished in the page with only what the screen shows`,
+    async () => {
+      const address = `${await serveWeb()}#lesson=${lesson}&lang=${language}`;
+      const learner = await visit(address, { viewport: { width: 1400, height: 1500 } });
+      await learner.sees(/(step|paso) 1 /);
+      const type = (text: string) => learner.page.keyboard.type(text);
+      await playByScreen({ screen: learner.screen, press: learner.press, type, reactionMs: 400 }, language);
+    },
+    400_000,
+  );
