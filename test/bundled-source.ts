@@ -11,12 +11,12 @@ import type { Plugin } from 'vitest/config';
 const root = dirname(import.meta.dirname);
 const source = join(root, 'src');
 const bundle = join(root, 'node_modules/.cache/source-for-tests.js');
-/** Starts the program when it is loaded. */
-const entry = 'cli/main.ts';
+/** These start the program when they are loaded, or need a browser. */
+const apart = /^(cli\/main\.ts|web\/(page|worker)\/)/;
 
 export function bundledSource(): Plugin {
   const paths = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter(
-    (path) => /\.tsx?$/.test(path) && path !== entry,
+    (path) => /\.tsx?$/.test(path) && !apart.test(path),
   );
   let isWatching = false;
   let modules: ReturnType<typeof bundleOf> | undefined;
