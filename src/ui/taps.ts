@@ -41,6 +41,8 @@ function inFooter(scene: Scene, { rows, row, column }: Tap): Tapped | undefined 
     const words = ` ${shown} ${scene.text.keys[label]} `;
     const at = `${rows[row]} `.indexOf(words);
     if (at < 0 || column < at || column >= at + words.length) continue;
+    // `1–9` names no single key.
+    if (/[–…]/.test(shown)) return undefined;
     // Of two keys such as `← →`, the second one is meant unless the first one is hit.
     const isSecond = shown.includes(' ') && column > at + 1 + shown.indexOf(' ');
     return { kind: 'key', name: keys[isSecond ? 1 : 0] ?? '' };

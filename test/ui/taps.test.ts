@@ -22,7 +22,7 @@ test('taps open a lesson, take its commands, press the keys of the footer, confi
   await sees('~$ kubectl get p');
   tutor.input([{ type: 'key', name: 'ctrl+u', text: '' }]);
   await tap('F6 next step');
-  await sees('step 2 of 6');
+  await sees('2/6 Nobody home');
   await tap('next step');
   await tap('▲');
   await tap('somebody chooses');

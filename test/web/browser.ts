@@ -56,7 +56,7 @@ export function sharedBrowser(): (address: string, options?: BrowserContextOptio
   };
 }
 
-const timeoutMs = 120_000;
+const timeoutMs = 60_000;
 
 /** @param frame  the frame that has the tutor */
 export function visitorOf(page: Page, frame: Frame = page.mainFrame()): Visitor {

@@ -82,14 +82,14 @@ inBrowser('a lesson is solved with taps on a phone', async () => {
   await enter();
   await learner.sees('0/0');
   await learner.taps('F6 ');
-  await learner.sees('paso 2 de 6');
+  await learner.sees('2/6 No hay');
   await learner.taps('nadie está pidiendo');
   await learner.sees('✓ 2');
   await learner.page.getByRole('button', { name: 'F6' }).tap();
-  await learner.sees('paso 3 de 6');
-  await learner.taps('2  ');
+  await learner.sees('3/6 No hay');
+  await learner.taps('aparecen tres pods');
   await learner.taps('→ ');
-  await learner.sees('paso 4 de 6');
+  await learner.sees('4/6 No hay');
   await learner.taps('$ kubectl scale');
   await learner.sees('~$ kubectl scale');
   await enter();

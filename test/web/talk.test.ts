@@ -27,7 +27,7 @@ inBrowser(
     const address = /http:\S+/.exec(invitation)![0];
     const [first, second] = [await visit(address), await visit(address, phone)];
     await speaker.sees('2 in the room', slowMs);
-    await Promise.all([first.sees('Nobody home step 1 of 6'), second.sees('Nobody home step 1 of 6')]);
+    await Promise.all([first.sees('Nobody home step 1 of 6'), second.sees('1/6 Nobody home')]);
 
     await toStep('step 2 of 6');
     // The commands of the first step ran for them.
@@ -42,12 +42,12 @@ inBrowser(
     await first.sees('Nobody home step 4 of 6');
     await first.enters('kubectl scale deployment web --replicas=3');
     await notes.sees('1 of 2 in the room have solved this step', slowMs);
-    expect(await second.sees('Speaker: step 4 of 6')).toContain('Nobody home step 1 of 6');
+    expect(await second.sees('Speaker: step 4 of 6')).toContain('1/6 Nobody home');
 
     await toStep('step 5 of 6');
     await second.sees('Speaker: step 5 of 6');
     await second.page.getByRole('button', { name: 'Catch up' }).tap();
-    await second.sees('Nobody home step 5 of 6');
+    await second.sees('5/6 Nobody home');
     await second.taps('4 Shell');
     await second.enters('kubectl get deployment web');
     await second.sees('3/3');

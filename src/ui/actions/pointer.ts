@@ -28,7 +28,8 @@ export function createPointer(session: Session, actions: Actions, input: (inputs
   return {
     tap(tap) {
       if (session.isPreparing) return;
-      const isOnMessage = state.message !== '' && tap.row === state.height - 1;
+      const messageTop = tap.rows.findLastIndex((line) => line.startsWith(' ▲ '));
+      const isOnMessage = state.message !== '' && messageTop >= 0 && tap.row >= messageTop;
       // A message covers the footer: a tap confirms its question, or removes it.
       if (isOnMessage && state.asking && lastKey !== '') return press(lastKey);
       const tapped = isOnMessage ? undefined : tappedOn(session.scene(), tap);

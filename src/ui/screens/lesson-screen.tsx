@@ -13,26 +13,34 @@ import { cells } from '../line.ts';
 import type { PaneSize } from '../parts/pane.ts';
 import { composeLastSlide } from '../present/last-slide.ts';
 import type { PaneId, UiState } from '../state.ts';
+import type { Scene } from './scene.ts';
 
 /** Above this width, the shell beside the text is still wide enough for kubectl's output. */
 const widestStack = 150;
 /** Maximum line length for comfortable reading; above it, another pane is shown beside the text. */
 const maxReadingWidth = 100;
+const phoneWidth = 60;
 
 export function LessonScreen() {
-  const { lesson, state, text, theme } = useScene();
+  const scene = useScene();
+  const { lesson, state } = scene;
   if (lesson && state.isPresented && state.stage.cover) return <Cover />;
-  const title = lesson
-    ? `${lesson.title} ${theme.paint('dim', text.lesson.step(lesson.stepIndex + 1, lesson.stepCount))}`
-    : text.home.sandbox;
   const Panes = layoutFor(state);
   return (
     <>
-      <Header title={title} />
+      <Header title={titleOf(scene)} />
       <Panes width={state.width} height={state.height - 2} />
       <Footer />
     </>
   );
+}
+
+function titleOf({ lesson, state, text, theme }: Scene): string {
+  if (!lesson) return text.home.sandbox;
+  const { stepIndex, stepCount, title } = lesson;
+  // On a phone the end of the title is cut off, so the step comes first.
+  if (state.width < phoneWidth) return `${theme.paint('dim', `${stepIndex + 1}/${stepCount}`)} ${title}`;
+  return `${title} ${theme.paint('dim', text.lesson.step(stepIndex + 1, stepCount))}`;
 }
 
 function layoutFor(state: UiState) {
