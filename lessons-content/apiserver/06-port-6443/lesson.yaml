@@ -20,7 +20,7 @@ changeLog:
   - { en: "07:25 Events are now kept for three days, not one hour", es: "07:25 los Events se guardan ahora tres días, no una hora" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: refused, ask: { options: [network, nobody, rights], answer: nobody, evidence: ["Exited", "unknown flag"], observeAt: machine } }
+  - { id: refused, ask: { options: [network, nobody, rights], answer: nobody, evidence: ["was refused", "Exited", "unknown flag"], observeAt: machine } }
   - { id: machine }
   - { id: fix, goals: [writable] }
   - { id: debrief }
