@@ -124,7 +124,8 @@ function excerptWith(line: string, text: string): string | undefined {
   const at = whole.indexOf(wanted);
   if (at < 0 || whole.length <= excerptLength) return at < 0 ? undefined : whole;
   const around = Math.max(0, Math.floor((excerptLength - wanted.length) / 2));
-  const start = at <= around ? 0 : whole.indexOf(' ', at - around) + 1;
+  const firstBlank = whole.indexOf(' ', at - around);
+  const start = at <= around ? 0 : firstBlank < 0 ? at : firstBlank + 1;
   const lastBlank = whole.lastIndexOf(' ', at + wanted.length + around);
   const end = lastBlank > at + wanted.length ? lastBlank : at + wanted.length;
   const from = Math.min(start, at);

@@ -42,3 +42,10 @@ test('a command that ran before a prediction must run again to show its outcome'
   witness.ran('curl http://web/');
   expect(witness.hasRun('curl http://web/')).toBe(true);
 });
+
+test('a very long line is also shortened if no space follows the text, as in compact JSON', () => {
+  const witness = createEvidenceRecorder(lessonAsking('/var/log/tickets.log'));
+  const fields = '"name":"tickets",'.repeat(20);
+  witness.hear(`{"command":"mkdir -p logs",${fields}"value":"/var/log/tickets.log",${fields}}\n`);
+  expect(witness.seen(['/var/log/tickets.log'])).toBe('… /var/log/tickets.log …');
+});
