@@ -16,7 +16,7 @@ world:
   files: [health-only.yaml]
   timeline:
     - { at: 2s, clock: "14:00", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, find: "    - --authorization-mode", replace: "    - --anonymous-auth=false\n    - --authorization-mode" }
-    - { at: 265s, clock: "14:30" }
+    - { at: 265s, clock: "14:05" }
 changeLog:
   - { en: "14:00 API server: first finding of the security audit settled", es: "14:00 API server: resuelto el primer punto de la auditoría de seguridad" }
 steps:

@@ -38,7 +38,7 @@ hints:
   - { say: rule }
   - { say: field }
 solutions:
-  - ["kubectl patch deployment flowers -p '{\"spec\":{\"template\":{\"spec\":{\"topologySpreadConstraints\":[{\"maxSkew\":1,\"topologyKey\":\"kubernetes.io/hostname\",\"whenUnsatisfiable\":\"DoNotSchedule\",\"labelSelector\":{\"matchLabels\":{\"app\":\"flowers\"}}}]}}}}'"]
+  - ["kubectl patch deployment flowers -p '{\"spec\":{\"template\":{\"spec\":{\"topologySpreadConstraints\":[{\"maxSkew\":1,\"topologyKey\":\"kubernetes.io/hostname\",\"whenUnsatisfiable\":\"DoNotSchedule\",\"nodeTaintsPolicy\":\"Honor\",\"labelSelector\":{\"matchLabels\":{\"app\":\"flowers\"}}}]}}}}'"]
   - ["ssh cp-1 sed -i s/MostAllocated/LeastAllocated/ /etc/kubernetes/scheduler.yaml", "ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'", "sleep 20", "kubectl rollout restart deployment flowers"]
 decoys:
   - ["kubectl rollout restart deployment flowers"]
