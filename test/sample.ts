@@ -1,16 +1,18 @@
 /**
- * Slow, independent cases take turns in `npm test`: each run tests a third of them, and the next commit another third. CI and `npx vitest run FILE`
- * test all.
+ * Slow, independent cases take turns in `npm test`: each run tests an eighth of them, and the next commit another eighth. CI and
+ * `npx vitest run FILE` test all.
  */
-const PARTS = 3;
-/** Set by `vitest run --mode sample`: the number of commits. */
-const turn = process.env['K8SD_TURN'];
-const isWhole = turn === undefined || process.env['K8SD_PLAY'] === 'all';
+export const PARTS = 8;
 
-/** @param index  of the case in its table */
-export function isInSample(index: number): boolean {
-  return isWhole || (index + Number(turn)) % PARTS === 0;
+/**
+ * @param index  of the case in its table
+ * @param turn   the number of commits, which `vitest run --mode sample` sets; undefined in other runs
+ */
+export function isInSample(index: number, turn = process.env['K8SD_TURN']): boolean {
+  return isWhole(turn) || (index + Number(turn)) % PARTS === 0;
 }
 
-/** True in `npm test`, which leaves the tests in a browser to CI. */
-export const isSampled = !isWhole;
+/** Whether this run tests all cases. */
+export function isWhole(turn = process.env['K8SD_TURN']): boolean {
+  return turn === undefined || process.env['K8SD_PLAY'] === 'all';
+}

@@ -5,14 +5,10 @@ import { commandsIn } from '../../src/lessons/commands-in.ts';
 import { TRACKS } from '../../src/lessons/lesson.ts';
 import { lessonSchema } from '../../src/lessons/lesson-schema.ts';
 import { readLessonYaml } from '../../src/lessons/lesson-yaml.ts';
-import { formatComplaint, loadLessons } from '../../src/lessons/load.ts';
+import { formatComplaint } from '../../src/lessons/load.ts';
 import { verifyLesson } from '../../src/lessons/verify.ts';
 import type { Complaint } from '../../src/lessons/yaml-place.ts';
-import { nodeFiles } from '../../src/node/files.ts';
-
-const { lessons, complaints } = loadLessons(nodeFiles, [
-  fileURLToPath(new URL('../../lessons-content', import.meta.url)),
-]);
+import { complaints, lessons } from './all-lessons.ts';
 
 describe('the lessons', () => {
   it('load without errors in both languages', () => {

@@ -1,12 +1,9 @@
 /** The lessons teach every bullet of the talk that this program comes from, and the competences of CKA and CKAD at least twice. */
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { CERTIFICATES, curricula } from '../../src/lessons/certificates.ts';
-import { loadLessons } from '../../src/lessons/load.ts';
-import { nodeFiles } from '../../src/node/files.ts';
+import { lessons } from './all-lessons.ts';
 
-const { lessons } = loadLessons(nodeFiles, [fileURLToPath(new URL('../../lessons-content', import.meta.url))]);
 const bullets = readFileSync(new URL('talk.txt', import.meta.url), 'utf8')
   .trimEnd()
   .split('\n');

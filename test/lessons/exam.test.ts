@@ -1,11 +1,7 @@
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { composeExam, grade, unmetGoals } from '../../src/lessons/exam.ts';
-import { loadLessons } from '../../src/lessons/load.ts';
 import { prepare } from '../../src/lessons/prepare.ts';
-import { nodeFiles } from '../../src/node/files.ts';
-
-const { lessons } = loadLessons(nodeFiles, [fileURLToPath(new URL('../../lessons-content', import.meta.url))]);
+import { lessons } from './all-lessons.ts';
 
 test('an exam follows the weights of the domains, without a lesson twice', () => {
   const tasks = composeExam(lessons, 'CKA', 10, 7);

@@ -1,13 +1,11 @@
 /** Verifies a few lessons with their own seed. The next commit verifies others. */
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { loadLessons } from '../../src/lessons/load.ts';
 import { createVerifier, verifyLesson } from '../../src/lessons/verify.ts';
-import { nodeFiles } from '../../src/node/files.ts';
+import { isInSample, isWhole } from '../sample.ts';
+import { lessons } from './all-lessons.ts';
 
-const PARTS = 25;
+const PARTS = isWhole() ? 25 : 100;
 const turn = Number(process.env['K8SD_TURN'] ?? 0);
-const { lessons } = loadLessons(nodeFiles, [fileURLToPath(new URL('../../lessons-content', import.meta.url))]);
 
 test.each(lessons.filter((_, index) => (index + turn) % PARTS === 0))('$id is proved', async (lesson) => {
   const { checks } = await verifyLesson(lesson, 1);
@@ -16,7 +14,7 @@ test.each(lessons.filter((_, index) => (index + turn) % PARTS === 0))('$id is pr
 
 const quick = lessons.find(({ id }) => id === 'service-selector')!;
 
-test('a trial has the same result whatever the verifier ran before', async () => {
+test.runIf(isInSample(0))('a trial has the same result whatever the verifier ran before', async () => {
   const lesson = { ...quick, weak: [], decoys: quick.solutions.slice(0, 1), solutions: quick.solutions.slice(0, 1) };
   const verify = createVerifier();
   const first = await verify({ lesson, seed: 5, withTexts: false });
@@ -24,7 +22,7 @@ test('a trial has the same result whatever the verifier ran before', async () =>
   expect(await verify({ lesson, seed: 5, withTexts: false })).toEqual(first);
 });
 
-test('a solution that waits forever fails instead of hanging', async () => {
+test.runIf(isInSample(1))('a solution that waits forever fails instead of hanging', async () => {
   const solutions = [['kubectl wait --for=delete node/node-1 --timeout=1000h']];
   const lesson = { ...quick, steps: [], weak: [], decoys: [], solutions };
   const checks = await createVerifier()({ lesson, seed: 5, withTexts: false });

@@ -1,14 +1,10 @@
 /** Messages about answers, fixes and goals are true for what this learner has seen, and appear only when it can be seen. */
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { loadLessons } from '../../src/lessons/load.ts';
 import { prepare } from '../../src/lessons/prepare.ts';
 import { createRun, type Run } from '../../src/lessons/run.ts';
-import { nodeFiles } from '../../src/node/files.ts';
 import { viewOf } from '../../src/ui/lesson-view.ts';
 import { guardWhy } from '../../src/ui/why-guard.ts';
-
-const { lessons } = loadLessons(nodeFiles, [fileURLToPath(new URL('../../lessons-content', import.meta.url))]);
+import { lessons } from './all-lessons.ts';
 
 async function open(id: string) {
   const lesson = lessons.find((candidate) => candidate.id === id)!;

@@ -1,10 +1,7 @@
 /** The map does not reveal the cause before the learner has answered, and never says that all is well while the task is open. */
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { loadLessons } from '../../src/lessons/load.ts';
 import { prepare } from '../../src/lessons/prepare.ts';
 import { createRun } from '../../src/lessons/run.ts';
-import { nodeFiles } from '../../src/node/files.ts';
 import { createClusterLook } from '../../src/ui/cluster-view.ts';
 import { describeCluster } from '../../src/ui/cluster-words.ts';
 import { taskOf } from '../../src/ui/lesson-view.ts';
@@ -12,8 +9,8 @@ import { composePicture } from '../../src/ui/map/picture.ts';
 import { clusterRemark } from '../../src/ui/parts/cluster-map.ts';
 import { textFor } from '../../src/ui/text/language.ts';
 import { createTheme } from '../../src/ui/theme.ts';
+import { lessons } from '../lessons/all-lessons.ts';
 
-const { lessons } = loadLessons(nodeFiles, [fileURLToPath(new URL('../../lessons-content', import.meta.url))]);
 const text = textFor('en');
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
 const quiet = { flying: [], progress: 1, arrived: [], busy: new Set<string>() };

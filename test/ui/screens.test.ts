@@ -6,6 +6,7 @@ import type { Scene } from '../../src/ui/screens/scene.ts';
 import type { UiState } from '../../src/ui/state.ts';
 import type { Language } from '../../src/ui/text/language.ts';
 import { asciiLine, createTheme } from '../../src/ui/theme.ts';
+import { isInSample } from '../sample.ts';
 import { fakeLesson, fakeQuestion, fakeScene } from './fake-cluster.ts';
 import { expectGolden, onTerminal } from './golden.ts';
 import { frameOf } from './render.tsx';
@@ -37,8 +38,11 @@ const screens: Readonly<Record<string, readonly [Partial<UiState>, Partial<Scene
   settings: [{ overlay: 'settings' }, {}],
 };
 
+/** Ink needs a tenth of a second to draw a frame from scratch, so the screens take turns. */
+const sampled = Object.entries(screens).filter((_, index) => isInSample(index));
+
 describe('each screen matches its golden file at each size', () => {
-  for (const [name, [state, scene]] of Object.entries(screens)) {
+  for (const [name, [state, scene]] of sampled) {
     // The help changes with every new key; docs/KEYS.md already tests its content.
     if (name === 'help') continue;
     for (const [width, height] of sizes) {
@@ -53,7 +57,7 @@ describe('each screen matches its golden file at each size', () => {
 });
 
 test('every frame has as many rows as the terminal, and none is wider', () => {
-  for (const [state, scene] of Object.values(screens)) {
+  for (const [, [state, scene]] of sampled) {
     for (let width = 1; width <= 200; width += 13) {
       const height = 1 + ((width * 7) % 60);
       const lines = frameOf(fakeScene({ ...state, width, height }, scene));
@@ -96,7 +100,7 @@ test('below 40×10 the screen shows the required size', () => {
 
 test('no information depends on colours alone', () => {
   const coloured = createTheme({ hasColour: true, isAscii: false });
-  for (const [name, [state, scene]] of Object.entries(screens)) {
+  for (const [name, [state, scene]] of sampled) {
     if (name === 'settings') continue;
     const strip = (lines: readonly string[]) => lines.map((line) => line.replace(/\x1b\[[0-9;]*m/g, ''));
     const plain = frameOf(fakeScene({ ...state, width: 100, height: 30 }, scene));
