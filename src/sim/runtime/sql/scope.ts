@@ -1,4 +1,5 @@
 /** Names that the expressions of a statement can use. */
+import { editDistance } from '../../api/edit-distance.ts';
 import { ambiguousColumn, unknownColumn, unknownSource } from './errors.ts';
 import type { Session } from './session.ts';
 import type { ColumnDefinition, ColumnType, Expression, Query, Value } from './syntax.ts';
@@ -71,25 +72,11 @@ function similarColumn({ sources }: Scope, table: string | undefined, name: stri
   for (const { alias, fields } of sources) {
     if (table !== undefined && !sameName(alias, table)) continue;
     for (const field of fields) {
-      const distance = editDistance(field.name, name);
+      const distance = editDistance(field.name, name, false);
       if (distance >= least || distance > name.length / 2) continue;
       least = distance;
       best = `${alias}.${field.name}`;
     }
   }
   return best;
-}
-
-/** Levenshtein distance. */
-function editDistance(from: string, to: string): number {
-  let row = Array.from({ length: to.length + 1 }, (_, index) => index);
-  for (let i = 1; i <= from.length; i++) {
-    const next = [i];
-    for (let j = 1; j <= to.length; j++) {
-      const change = row[j - 1]! + (from[i - 1] === to[j - 1] ? 0 : 1);
-      next.push(Math.min(change, row[j]! + 1, next[j - 1]! + 1));
-    }
-    row = next;
-  }
-  return row[to.length]!;
 }
