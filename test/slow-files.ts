@@ -47,6 +47,7 @@ export const SLOW_FILES = [
   'lessons/predict-goals',
   'lessons/demonstration',
   'lessons/story-clock',
+  'runtime/busybox',
   'sim/wrong-texts',
   'ui/saved-lesson',
   'serve/etcd',
@@ -79,4 +80,5 @@ export const SLOW_FILES = [
   'lessons/from-session',
   'ui/xray/frames',
   'cli/serve',
+  'ui/typing',
 ].map(pathOf);
