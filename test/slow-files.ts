@@ -16,6 +16,8 @@ export const SAMPLING_FILES = [
 /** These take turns in `npm test` as whole files; see sample.ts. */
 export const SLOW_FILES = [
   'ui/holding',
+  'web/page',
+  'web/talk',
   'ui/monkey',
   'fuzz/fuzzer',
   'golden/golden',
@@ -31,6 +33,10 @@ export const SLOW_FILES = [
   'released/files',
   'e2e/talk',
   'fuzz/etcd-fuzzer',
+  'e2e/proofs-and-exam',
+  'ui/exam',
+  'web/commands',
+  'ui/taps',
   'why/why',
   'e2e/monkey',
   'e2e/sandbox',
