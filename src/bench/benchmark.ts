@@ -17,6 +17,8 @@ export interface Benchmark {
   readonly what: string;
   /** @returns the program that it needs and that this machine does not have; it is then skipped */
   readonly lacks?: () => string | undefined;
+  /** It takes so long that it runs only when it is asked for by its whole name. */
+  readonly onlyWhenNamed?: true;
   run(): Promise<BenchResult>;
 }
 

@@ -27,3 +27,11 @@ export const benchmarks: readonly Benchmark[] = [
   ...etcdGrpcBenchmarks,
   ...etcdBenchmarks,
 ];
+
+/** @param asked  names, or their beginnings such as `etcd`; none = all */
+export function benchmarksFor(asked: readonly string[]): readonly Benchmark[] {
+  return benchmarks.filter(({ name, onlyWhenNamed }) => {
+    if (asked.includes(name)) return true;
+    return onlyWhenNamed !== true && (asked.length === 0 || asked.some((start) => name.startsWith(`${start}-`)));
+  });
+}

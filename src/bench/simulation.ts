@@ -3,7 +3,7 @@ import { fuzzSeed } from '../fuzz/fuzzer.ts';
 import { asAdmin, look } from '../lessons/goals.ts';
 import { bootUntilReady, enter } from '../lessons/prepare.ts';
 import { createGateway } from '../shell/gateway.ts';
-import { createWorld, NAMED_CLUSTERS, type World } from '../sim/world.ts';
+import { type ClusterSpec, createWorld, NAMED_CLUSTERS, type World } from '../sim/world.ts';
 import { createWorldProvider } from '../ui/provider.ts';
 import type { ShellSession } from '../ui/view.ts';
 import { atLeast, atMost, type Benchmark, cpuMs, median } from './benchmark.ts';
@@ -24,6 +24,21 @@ const bootHa: Benchmark = {
       );
     }
     return atMost('boot-ha', median(times), 'ms CPU', 150);
+  },
+};
+
+const bootLab: Benchmark = {
+  name: 'boot-lab',
+  what: 'CPU time to boot the cluster `lab` until its nodes are Ready and CoreDNS runs, relative to `small`; medians of 15 boots in turns.',
+  async run() {
+    const small: number[] = [];
+    const lab: number[] = [];
+    for (let seed = 1; seed <= 15; seed++) {
+      small.push(await cpuMs(() => bootUntilReady(createWorld(NAMED_CLUSTERS.small, seed))));
+      lab.push(await cpuMs(() => bootUntilReady(createWorld(NAMED_CLUSTERS.lab, seed))));
+    }
+    const result = atMost('boot-lab', median(lab) / median(small), '×', 2);
+    return { ...result, peer: { name: 'ms for small', value: Math.round(median(small)) }, ratio: result.value };
   },
 };
 
@@ -94,12 +109,47 @@ async function runDeployment(world: World, pods: number): Promise<void> {
   if (answer?.status !== 201) throw new Error('the Deployment was not accepted');
   const goal = { kind: 'podsReady', namespace: 'default', selector: 'app=bench', count: pods } as const;
   for (let second = 0; second < 600 && !look(world, goal).met; second += 2) world.advance(2 * SECOND);
+  if (!look(world, goal).met) throw new Error('the pods did not become ready');
 }
 
 const deploy1000: Benchmark = {
   name: 'deploy-1000',
   what: 'CPU time until a Deployment of 1,000 pods is ready on the 100 nodes of the cluster `big`; median of three.',
   run: async () => atMost('deploy-1000', (await deployPods(1_000)) / 1_000, 's CPU', 5),
+};
+
+/** With the default of 20 requests per second, creating the pods alone would take more than eight minutes. */
+const FASTER_CLIENT = { 'kube-api-qps': '500', 'kube-api-burst': '500' };
+
+const THOUSAND_NODES: ClusterSpec = {
+  ...NAMED_CLUSTERS.big,
+  workers: 1_000,
+  cidrs: { ...NAMED_CLUSTERS.big.cidrs, pods: '10.128.0.0/12' },
+  flags: { 'kube-controller-manager': FASTER_CLIENT, 'kube-scheduler': FASTER_CLIENT },
+};
+
+const MOST_MEGABYTES = 2_048;
+
+const deploy10000: Benchmark = {
+  name: 'deploy-10000',
+  what: 'CPU time and peak memory to boot 1,000 nodes and start 10,000 pods, with --kube-api-qps=500 for the controller manager and the scheduler, as in real clusters of that size. Runs only when named.',
+  onlyWhenNamed: true,
+  async run() {
+    const ms = await cpuMs(async () => {
+      const world = createWorld(THOUSAND_NODES, 1);
+      await bootUntilReady(world);
+      await runDeployment(world, 10_000);
+    });
+    const megabytes = Math.round(process.resourceUsage().maxRSS / 1_024);
+    const time = atMost('deploy-10000', ms / 1_000, 's CPU', 60);
+    const peer = { name: 'MB of memory', value: megabytes };
+    return {
+      ...time,
+      peer,
+      goal: `${time.goal} and ≤ ${MOST_MEGABYTES} MB`,
+      ok: time.ok && megabytes <= MOST_MEGABYTES,
+    };
+  },
 };
 
 const deployScaling: Benchmark = {
@@ -146,9 +196,11 @@ const fuzzRate: Benchmark = {
 
 export const simulationBenchmarks: readonly Benchmark[] = [
   bootHa,
+  bootLab,
   idleHa,
   rewindMinutes,
   deploy1000,
+  deploy10000,
   deployScaling,
   podMemory,
   fuzzRate,

@@ -1,14 +1,13 @@
 /** `bench`: runs the benchmarks and compares each result with its goal. */
 import { cpus } from 'node:os';
 import type { BenchResult } from '../bench/benchmark.ts';
-import { benchmarks } from '../bench/benchmarks.ts';
+import { benchmarks, benchmarksFor } from '../bench/benchmarks.ts';
 import { didYouMean } from '../lessons/did-you-mean.ts';
 import { type CommandRun, complain, exitStatus } from './command.ts';
 
 export const runBench: CommandRun = async (parsed, context) => {
   const names = benchmarks.map(({ name }) => name);
-  const isAsked = (name: string, asked: string) => name === asked || name.startsWith(`${asked}-`);
-  const unknown = parsed.operands.find((asked) => !names.some((name) => isAsked(name, asked)));
+  const unknown = parsed.operands.find((asked) => benchmarksFor([asked]).length === 0);
   if (unknown !== undefined) {
     return complain(
       context,
@@ -18,8 +17,7 @@ export const runBench: CommandRun = async (parsed, context) => {
   }
   const json = parsed.switches.has('json');
   const results: BenchResult[] = [];
-  for (const benchmark of benchmarks) {
-    if (parsed.operands.length > 0 && !parsed.operands.some((asked) => isAsked(benchmark.name, asked))) continue;
+  for (const benchmark of benchmarksFor(parsed.operands)) {
     const lacking = benchmark.lacks?.();
     if (lacking !== undefined) {
       context.stderr.write(`${benchmark.name} is skipped: it needs ${lacking}.\n`);
