@@ -1,6 +1,6 @@
 /** Data that the build computes once to make every start faster: parsed lessons, the first cluster, the field descriptions. */
-import { basename, join } from 'node:path';
-import { splitLesson } from '../src/lessons/lesson.ts';
+import { join } from 'node:path';
+import { lessonAssets } from '../src/lessons/build-output.ts';
 import { formatComplaint, loadLessons } from '../src/lessons/load.ts';
 import { readPlacement } from '../src/lessons/placement.ts';
 import { nodeFiles } from '../src/node/files.ts';
@@ -16,11 +16,8 @@ export function precompute(root: string): Record<string, string> {
   const complaints = [...found];
   const placement = readPlacement(nodeFiles, join(folder, 'placement'), complaints);
   if (complaints.length > 0) throw new Error(complaints.map(formatComplaint).join('\n'));
-  // The build machine's paths are useless later; only the folder name is needed, for sorting.
-  const kept = lessons.map((lesson) => splitLesson({ ...lesson, folder: basename(lesson.folder) }));
   return {
-    'lesson-heads.json': JSON.stringify(kept.map(([head]) => head)),
-    'lessons.json': JSON.stringify(kept.map(([, body]) => body)),
+    ...lessonAssets(lessons),
     'placement.json': JSON.stringify(placement),
     // The files of kubeadm, because signing their certificates takes a while.
     'small-cluster.json': JSON.stringify(Object.fromEntries(kubeadmFiles(NAMED_CLUSTERS.small))),

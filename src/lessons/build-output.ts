@@ -1,6 +1,7 @@
 /** Data that the build precomputes and ships with the program. */
 import type { Files } from '../platform/files.ts';
-import { joinLesson, type Lesson, type LessonBody, type LessonHead } from './lesson.ts';
+import { fileNameOf } from '../platform/path.ts';
+import { joinLesson, type Lesson, type LessonBody, type LessonHead, splitLesson } from './lesson.ts';
 
 /** @returns the document; undefined in a source tree without a build, where it is computed at run time */
 export function readBuildOutput(files: Files, name: string): unknown {
@@ -15,8 +16,21 @@ export function builtInLessonHeads(files: Files): readonly LessonHead[] | undefi
 
 /** @returns the built-in lessons, parsed and checked */
 export function builtInLessons(files: Files): readonly Lesson[] | undefined {
-  const heads = builtInLessonHeads(files);
-  return (readBuildOutput(files, 'lessons.json') as readonly LessonBody[] | undefined)?.map((body, i) =>
-    joinLesson(heads![i]!, body),
-  );
+  return builtInLessonHeads(files)?.map((head) => builtInLesson(files, head));
 }
+
+export function builtInLesson(files: Files, head: LessonHead): Lesson {
+  return joinLesson(head, readBuildOutput(files, bodyName(head.id)) as LessonBody);
+}
+
+/** @returns the files from which the functions above read these lessons, by name. Each lesson has its own, so that a browser loads only the one it opens */
+export function lessonAssets(lessons: readonly Lesson[]): Record<string, string> {
+  // The author's paths are useless later; only the folder name is needed, for sorting.
+  const split = lessons.map((lesson) => splitLesson({ ...lesson, folder: fileNameOf(lesson.folder) }));
+  return {
+    'lesson-heads.json': JSON.stringify(split.map(([head]) => head)),
+    ...Object.fromEntries(split.map(([{ id }, body]) => [bodyName(id), JSON.stringify(body)])),
+  };
+}
+
+const bodyName = (id: string) => `lesson.${id}.json`;

@@ -1,32 +1,38 @@
 /** Loads the lessons for the UI, fast enough for the first frame. */
 import type { Files } from '../platform/files.ts';
-import { builtInLessonHeads, builtInLessons } from './build-output.ts';
+import { builtInLesson, builtInLessonHeads } from './build-output.ts';
 import { headOf, type Lesson, type LessonHead } from './lesson.ts';
+
+export interface OpenedLessons {
+  readonly heads: readonly LessonHead[];
+  readonly lessons: () => readonly Lesson[];
+  /** Reads only this lesson. */
+  readonly lessonOf: (id: string) => Lesson | undefined;
+  /** The first error in the additional lessons; empty if there is none. */
+  readonly complaint: string;
+}
 
 /**
  * Uses lessons prepared by the build, because parsing them would be the slowest part of the first frame. The data for the list is stored
  * separately, because the first frame needs only that.
  * @param extra    additional lesson folders
  * @param isFresh  reads the lessons from source, for authors who edit them
- * @returns the list, the lessons, and the first error in the additional ones
  */
-export async function openLessons(
-  files: Files,
-  extra: readonly string[],
-  isFresh = false,
-): Promise<{ heads: readonly LessonHead[]; lessons: () => readonly Lesson[]; complaint: string }> {
+export async function openLessons(files: Files, extra: readonly string[], isFresh = false): Promise<OpenedLessons> {
   if (extra.length === 0 && !isFresh) {
     const heads = builtInLessonHeads(files);
-    let kept: readonly Lesson[] | undefined;
-    const lessons = () => {
-      kept ??= builtInLessons(files) ?? [];
-      return kept;
+    const kept = new Map<string, Lesson>();
+    const lessonOf = (id: string) => {
+      const head = heads?.find((each) => each.id === id);
+      if (head && !kept.has(id)) kept.set(id, builtInLesson(files, head));
+      return kept.get(id);
     };
-    if (heads) return { heads, lessons, complaint: '' };
+    if (heads) return { heads, lessons: () => heads.flatMap(({ id }) => lessonOf(id) ?? []), lessonOf, complaint: '' };
   }
   const [{ loadLibrary }, { formatComplaint }] = await Promise.all([import('./library.ts'), import('./load.ts')]);
   const { lessons, complaints } = loadLibrary(files, extra);
   const builtIn = builtInLessonHeads(files)?.map(({ id }) => id);
   const heads = lessons.map((lesson) => ({ ...headOf(lesson), isFromPack: builtIn?.includes(lesson.id) === false }));
-  return { heads, lessons: () => lessons, complaint: complaints[0] ? formatComplaint(complaints[0]) : '' };
+  const lessonOf = (id: string) => lessons.find((lesson) => lesson.id === id);
+  return { heads, lessons: () => lessons, lessonOf, complaint: complaints[0] ? formatComplaint(complaints[0]) : '' };
 }

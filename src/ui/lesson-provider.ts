@@ -19,8 +19,9 @@ export interface LessonProviderOptions {
   readonly files: Files;
   /** Metadata for the list of lessons. */
   readonly heads: readonly LessonHead[];
-  /** The full lessons, loaded only when one is opened. */
+  /** The full lessons, loaded only when they are needed. */
   readonly lessons: () => readonly Lesson[];
+  readonly lessonOf: (id: string) => Lesson | undefined;
   readonly progress: Progress;
   readonly progressPath: string;
   /** False for presentations: every lesson starts from the beginning, and nothing is saved. */
@@ -82,7 +83,7 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
     },
     list: (language) => listLessons(options.heads, progress, language, Date.parse(options.now())),
     async start(id, onShare = () => {}) {
-      const lesson = options.lessons().find((candidate) => candidate.id === id);
+      const lesson = options.lessonOf(id);
       if (!lesson) return undefined;
       open?.keep();
       open = await openLesson(lesson, {

@@ -72,7 +72,7 @@ export async function setUpTutor(
   const { brotli, files } = platform;
   const path = progressPath(directory);
   const loaded = opening.talk ? freshProgress : loadProgress(files, path);
-  const { heads, lessons, complaint } = await openLessons(files, settings.lessonFolders, opening.isWatched);
+  const { heads, lessons, lessonOf, complaint } = await openLessons(files, settings.lessonFolders, opening.isWatched);
   let { language } = settings;
   if (outside) outside.aboutVi = () => textFor(language).outsideEditor.aboutVi;
   const shellOptions = { brotli, edit: settings.edit ?? outside?.edit, language: () => language };
@@ -90,6 +90,7 @@ export async function setUpTutor(
       attach,
       heads,
       lessons,
+      lessonOf,
       progress: loaded.progress,
       progressPath: path,
       keepsProgress: opening.talk === undefined,
@@ -142,7 +143,7 @@ export async function setUpTutor(
     talk: opening.talk && {
       ...opening.talk,
       isAuto: opening.isAuto === true,
-      lessonOf: (id) => lessons().find((lesson) => lesson.id === id),
+      lessonOf,
       directory,
       now: () => Date.now(),
     },

@@ -28,9 +28,10 @@ export function tappedOn(scene: Scene, tap: Tap): Tapped | undefined {
   const labels = listOn(scene);
   if (labels) return inList(labels, paneText(tap));
   if (state.screen === 'xray') return tap.row <= 2 ? numberedTab(tap, '') : undefined;
-  if (state.screen !== 'lesson') return undefined;
+  const prompt = state.terminal.prompt.trimEnd();
+  if (prompt !== '' && paneText(tap).startsWith(prompt)) return { kind: 'prompt' };
+  if (state.screen !== 'lesson') return namedKey(tap);
   if (hasOnePane(state) && tap.row === 1) return numberedTab(tap, 'alt+');
-  if (paneText(tap).startsWith(state.terminal.prompt.trimEnd())) return { kind: 'prompt' };
   return inCommand(scene, tap) ?? namedKey(tap) ?? inOption(scene, tap);
 }
 
@@ -77,7 +78,8 @@ function listOn(scene: Scene): readonly string[] | undefined {
   if (state.screen !== 'home') return undefined;
   return homeChoices(scene).map((choice) => {
     if (choice.kind === 'lesson') return choice.lesson.title;
-    return choice.kind === 'path' ? text.learning.arrangements[choice.path] : text.home.sandbox;
+    if (choice.kind === 'path') return text.learning.arrangements[choice.path];
+    return choice.kind === 'exam' ? text.exam.title : text.home.sandbox;
   });
 }
 

@@ -32,9 +32,21 @@ test('a shared text restores the same session, and a damaged one is reported', a
   expect(other.broken()).toEqual(world.broken());
 
   expect(sessionFromText(text.slice(0, -4), brotli)).toEqual({ ok: false, problem: 'damaged' });
-  expect(sessionFromText(text.replace('k8sd2', 'k8sd3'), brotli)).toEqual({ ok: false, problem: 'newer' });
+  expect(sessionFromText(text.replace('k8sd2', 'k8sd4'), brotli)).toEqual({ ok: false, problem: 'newer' });
   expect(sessionFromText('hello there', brotli)).toEqual({ ok: false, problem: 'foreign' });
   expect(sessionFromText(JSON.stringify(world.save()), brotli).ok).toBe(true);
+});
+
+test('a browser, which has no Brotli, writes a text that opens everywhere, also as a link', async () => {
+  const world = createWorld(NAMED_CLUSTERS.single, 8);
+  world.advance(30_000_000);
+  const text = await sessionToText(world.save(), undefined);
+  expect(text).toMatch(/^k8sd3\./);
+  for (const decoder of [brotli, undefined]) {
+    const read = sessionFromText(`https://example.org/tutor/#lang=es&moment=${text}`, decoder);
+    if (!read.ok) throw new Error(read.problem);
+    expect((await openSession(read.session)).world.hashState()).toBe(world.hashState());
+  }
 });
 
 test.each(['single', 'small', 'ha'] as const)('the text of a fresh cluster (%s) is short', async (name) => {

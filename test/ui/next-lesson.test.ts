@@ -22,6 +22,7 @@ test('the first screen selects the most recent lesson, not the first', async () 
       files: nodeFiles,
       heads: lessons.map(headOf),
       lessons: () => lessons,
+      lessonOf: (id) => lessons.find((lesson) => lesson.id === id),
       progress,
       progressPath,
       speed: 1,

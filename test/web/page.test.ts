@@ -9,12 +9,23 @@ import { extname, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { bin } from '../e2e/terminal.ts';
 import { playByScreen } from '../ui/screen-player.ts';
-import { inBrowser, phone, serveWeb, sharedBrowser, visitorOf } from './browser.ts';
+import { inBrowser, phone, serveWeb, sharedBrowser, type Visitor, visitorOf } from './browser.ts';
 
 const visit = sharedBrowser();
 const folder = () => mkdtempSync(join(tmpdir(), 'k8sd-page-'));
 const run = (args: string[], home = folder()) =>
   execFileSync(process.execPath, [bin, ...args], { encoding: 'utf8', env: { ...process.env, XDG_STATE_HOME: home } });
+
+/** Skips to the task of `first-look`; a question takes two presses. */
+async function toTask(learner: Visitor): Promise<void> {
+  for (let now = await learner.screen(); !now.includes('step 4 of 6'); now = await learner.screen()) {
+    await learner.press('F6');
+    await expect
+      .poll(async () => stepAndFooter(await learner.screen()), { timeout: 60_000 })
+      .not.toBe(stepAndFooter(now));
+  }
+}
+const stepAndFooter = (screen: string) => `${/step \d/.exec(screen)} ${screen.includes(' ▲ ')}`;
 
 /** A plain static server. */
 async function serveFiles(read: (path: string) => string | Buffer) {
@@ -60,12 +71,13 @@ inBrowser('a lesson is solved with keys, survives a reload, and its progress goe
   await learner.enters('kubectl get configmap before-reload -o name');
   await learner.sees('│ configmap/before-reload ');
 
+  await toTask(learner);
   await learner.enters('kubectl edit deployment web');
   const editor = learner.page.locator('dialog textarea');
   await editor.fill((await editor.inputValue()).replace('replicas: 0', 'replicas: 3'));
   await learner.page.getByRole('button', { name: 'Save' }).click();
   await learner.sees('deployment.apps/web edited');
-  await learner.sees(/solved/i);
+  await learner.sees('● met');
 
   const downloading = learner.page.waitForEvent('download');
   await learner.chooses('Export progress');
@@ -162,6 +174,7 @@ inBrowser('an embedded lesson tells its course page when it is opened and solved
   const learner = visitorOf(page, page.frames()[1]);
   await learner.sees('step 1 of 6');
   await page.locator('iframe').click({ position: { x: 900, y: 20 } });
+  await toTask(learner);
   await learner.enters('kubectl scale deployment web --replicas=3');
   await expect
     .poll(() => page.evaluate('heard'), { timeout: 120_000 })

@@ -1,6 +1,7 @@
 /** The static files of the web page. They are the package's own files: the Web Worker runs the same bundle as the terminal. */
 import { createHash } from 'node:crypto';
-import { type Lesson, splitLesson } from '../../lessons/lesson.ts';
+import { lessonAssets } from '../../lessons/build-output.ts';
+import type { Lesson } from '../../lessons/lesson.ts';
 import type { Files } from '../../platform/files.ts';
 
 /** File contents by relative path. */
@@ -32,14 +33,10 @@ export function createSite(files: Files, options: SiteOptions): Site {
   const names: readonly string[] = JSON.parse(asset('page-files.json'));
   const app = new Map([
     ...names.map((name) => [name, asset(name)] as const),
+    ...Object.entries(options.lessons ? lessonAssets(options.lessons) : {}),
     ['icon.svg', icon],
     ['THIRD_PARTY_LICENSES.txt', asset('../THIRD_PARTY_LICENSES')],
   ]);
-  if (options.lessons) {
-    const split = options.lessons.map((lesson) => splitLesson({ ...lesson, folder: lesson.id }));
-    app.set('lesson-heads.json', JSON.stringify(split.map(([head]) => head)));
-    app.set('lessons.json', JSON.stringify(split.map(([, body]) => body)));
-  }
   // Each version has a folder of its own, so that browsers may cache it for ever and never mix two versions.
   const hash = createHash('sha256');
   for (const text of app.values()) hash.update(text);

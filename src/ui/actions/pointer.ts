@@ -47,7 +47,7 @@ export function createPointer(session: Session, actions: Actions, input: (inputs
       const key = rows > 0 ? 'down' : 'up';
       for (let row = 0; row < Math.abs(rows); row++) {
         // In the shell, the arrow keys would go through the history.
-        if (state.screen === 'lesson') actions[key](key);
+        if (state.screen === 'lesson' || state.screen === 'exam') actions[key](key);
         else press(key);
       }
       input([]);

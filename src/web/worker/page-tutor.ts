@@ -1,6 +1,7 @@
 /** Sets up the tutor for the page: opens what the link names, and keeps the page informed of where the learner is. */
-import { builtInLessonHeads, builtInLessons } from '../../lessons/build-output.ts';
+
 import { similarTo } from '../../lessons/did-you-mean.ts';
+import { type OpenedLessons, openLessons } from '../../lessons/open-lessons.ts';
 import { openSession } from '../../shell/open-session.ts';
 import { createFollower } from '../../ui/present/follow.ts';
 import { progressPath } from '../../ui/progress-file.ts';
@@ -26,7 +27,8 @@ const reportEveryMs = 200;
 const keepEveryMs = 1_000;
 
 export async function setUpPageTutor(settings: TutorSettings, { link, isEmbedded }: Start): Promise<PageTutor> {
-  const opened = await openLink(link, settings);
+  const lessons = await openLessons(settings.platform.files, []);
+  const opened = await openLink(link, lessons, settings);
   const opening = typeof opened === 'string' ? {} : opened;
   if (typeof opened === 'string') send({ type: 'notice', text: opened });
   const options = await setUpTutor({ ...settings, edit }, opening);
@@ -41,7 +43,7 @@ export async function setUpPageTutor(settings: TutorSettings, { link, isEmbedded
       onMessage('keep', keep);
       handleTransfers(remote, settings);
       reportPlace(remote, sandbox.link);
-      followSpeaker(remote, settings);
+      followSpeaker(remote, lessons);
       // After a bug the cluster may be in a broken state, so keep what was saved before.
       return (status) => (status === bugStatus ? undefined : keep());
     },
@@ -49,11 +51,15 @@ export async function setUpPageTutor(settings: TutorSettings, { link, isEmbedded
 }
 
 /** @returns what to open, or why the link leads nowhere */
-async function openLink(link: Link, { platform, directory, language }: TutorSettings): Promise<TutorOpening | string> {
+async function openLink(
+  link: Link,
+  { heads }: OpenedLessons,
+  { platform, directory, language }: TutorSettings,
+): Promise<TutorOpening | string> {
   const { files } = platform;
   const words = pageText[language];
   if (link.lesson !== undefined) {
-    const ids = (builtInLessonHeads(files) ?? []).map(({ id }) => id);
+    const ids = heads.map(({ id }) => id);
     if (ids.includes(link.lesson)) return { lessonId: link.lesson };
     const id = link.lesson.slice(0, 60);
     return words.noLesson(id, similarTo(id, ids));
@@ -124,12 +130,8 @@ function reportPlace(remote: Remote, sandboxLink: () => Link): void {
   setInterval(report, reportEveryMs);
 }
 
-function followSpeaker(remote: Remote, { platform }: TutorSettings): void {
-  let lessons: ReturnType<typeof builtInLessons>;
-  const follower = createFollower(remote, (id) => {
-    lessons ??= builtInLessons(platform.files);
-    return lessons?.find((lesson) => lesson.id === id);
-  });
+function followSpeaker(remote: Remote, { lessonOf }: OpenedLessons): void {
+  const follower = createFollower(remote, lessonOf);
   const [sendFollowing, sendReport] = [createSender(), createSender()];
   let isReporting = false;
   onMessage('catchUp', () => void follower.catchUp());
