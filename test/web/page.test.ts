@@ -180,7 +180,7 @@ inBrowser('an embedded lesson tells its course page when it is opened and solved
     .poll(() => page.evaluate('heard'), { timeout: 120_000 })
     .toEqual(['opened', 'solved'].map((type) => ({ source: 'k8s-descompuesto', type, lesson: 'first-look' })));
   await learner.press('Escape');
-  await learner.sees('q ');
+  await learner.sees('type in the shell');
   await learner.press('q');
   await learner.sees('This page has only this lesson.');
 });
