@@ -224,7 +224,7 @@ export function createSession(
         allLessons: lessons,
         lesson: run?.view(state.language),
         exam: exam.run,
-        progressPath: options.progressPath,
+        progressPath: options.platform.download ? text().settings.browser : options.progressPath,
         savedMoments: () => savedMoments(files, sandboxDirectory(options.progressPath)),
       }),
     say(sentence) {

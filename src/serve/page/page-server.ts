@@ -89,8 +89,8 @@ function createHandler(site: Site): (request: IncomingMessage, response: ServerR
       'content-length': body?.length,
       ...(encoding !== 'identity' && { 'content-encoding': encoding }),
       'cache-control': path.startsWith('app-') ? 'max-age=31536000, immutable' : 'no-cache',
-      // A worker follows the policy of its own response, not that of the page. Pages state their own.
-      ...(path.endsWith('.js') && { 'content-security-policy': contentSecurityPolicy }),
+      // A worker follows the policy of its own response, not that of the page. Exported lessons state their own.
+      ...((path === 'index.html' || path.endsWith('.js')) && { 'content-security-policy': contentSecurityPolicy }),
       'x-content-type-options': 'nosniff',
       vary: 'accept-encoding',
     });

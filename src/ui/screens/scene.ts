@@ -19,6 +19,7 @@ export interface Scene {
   readonly lesson: LessonView | undefined;
   /** The practice exam, from its start until its result is closed. */
   readonly exam?: ExamRun | undefined;
+  /** Where progress is kept, as shown in the settings. */
   readonly progressPath: string;
   /** @returns the clusters saved in the sandbox */
   savedMoments(): readonly SavedMoment[];

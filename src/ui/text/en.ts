@@ -352,6 +352,7 @@ export const en = {
     language: 'Language',
     colours: 'Colours',
     progress: 'Progress is kept in',
+    browser: 'this browser',
     on: 'on',
     off: 'off (NO_COLOR)',
   },

@@ -340,6 +340,7 @@ export const es: Text = {
     language: 'Idioma',
     colours: 'Colores',
     progress: 'El progreso se guarda en',
+    browser: 'este navegador',
     on: 'sí',
     off: 'no (NO_COLOR)',
   },
