@@ -32,6 +32,8 @@ export function tappedOn(scene: Scene, tap: Tap): Tapped | undefined {
   if (prompt !== '' && paneText(tap).startsWith(prompt)) return { kind: 'prompt' };
   if (state.screen !== 'lesson') return namedKey(tap);
   if (hasOnePane(state) && tap.row === 1) return numberedTab(tap, 'alt+');
+  const { doneNext, readNext } = scene.text.lesson;
+  if ([doneNext('→'), readNext('→')].includes(paneText(tap))) return { kind: 'key', name: 'right' };
   return inCommand(scene, tap) ?? namedKey(tap) ?? inOption(scene, tap);
 }
 

@@ -100,7 +100,7 @@ inBrowser('a lesson is solved with taps on a phone', async () => {
   await learner.page.getByRole('button', { name: 'F6' }).tap();
   await learner.sees('3/6 No hay');
   await learner.taps('aparecen tres pods');
-  await learner.taps('→ ');
+  await learner.taps('→ para seguir');
   await learner.sees('4/6 No hay');
   await learner.taps('$ kubectl scale');
   await learner.sees('~$ kubectl scale');

@@ -27,6 +27,8 @@ async function run(start: Start): Promise<void> {
   const loading = import('./page-tutor.ts').then(({ setUpPageTutor }) =>
     setUpPageTutor({ platform, directory, theme, language, lessonFolders: [] }, start),
   );
+  // The shell loads beside the simulator instead of after it.
+  if (link.lesson !== undefined) void Promise.all([import('../../lessons/prepare.ts'), import('just-bash')]);
   if (isPlain) return runPlain(platform, loading);
   const opensList = link.lesson === undefined && link.moment === undefined && link.saved === undefined;
   const tutor = await startTutor({
