@@ -25,11 +25,12 @@ import { collect, type Info, queryOf, select } from './resources.ts';
 import { applyOnServer } from './server-side-apply.ts';
 import type { Session } from './session.ts';
 import { threeWayPatch } from './strategic.ts';
+import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import type { Task } from './task.ts';
 import { deadlineAfter, waitDeleted } from './waiting.ts';
 import { toYaml } from './yaml.ts';
 
-export function* apply(session: Session): Task<undefined> {
+function* apply(session: Session): Task<undefined> {
   const { flags } = session;
   if (flags.args.length > 0) throw usageError(session.command, `Unexpected args: [${flags.args.join(' ')}]`);
   if (flags.list('filename').length === 0) throw new KubectlError('must specify one of -f and -k');
@@ -220,7 +221,7 @@ export function originalOf(live: JsonObject): JsonObject {
 }
 
 /** `kubectl apply view-last-applied`. */
-export function* viewLastApplied(session: Session): Task<undefined> {
+function* viewLastApplied(session: Session): Task<undefined> {
   const output = session.flags.text('output') || 'yaml';
   if (output !== 'yaml' && output !== 'json') {
     throw usageError(
@@ -244,7 +245,7 @@ export function* viewLastApplied(session: Session): Task<undefined> {
 }
 
 /** `kubectl apply set-last-applied`. */
-export function* setLastApplied(session: Session): Task<undefined> {
+function* setLastApplied(session: Session): Task<undefined> {
   const print = yield* resultPrinter(session);
   const { infos, errors } = yield* select(session, queryOf(session, []));
   throwAll(errors);
@@ -273,3 +274,50 @@ export function* setLastApplied(session: Session): Task<undefined> {
   if (infos.length === 0) throw new RawExit('error: no objects passed to set-last-applied');
   return undefined;
 }
+
+const applySetLastAppliedCommand: Subcommand = {
+  name: 'set-last-applied',
+  short: 'Set the last-applied-configuration annotation on a live object to match the contents of a file',
+  usage: 'kubectl apply set-last-applied -f FILENAME [options]',
+  flags: [...PRINT_FLAGS, 'create-annotation=false', "dry-run='none'", 'f filename=[]'],
+  run: setLastApplied,
+};
+
+const applyViewLastAppliedCommand: Subcommand = {
+  name: 'view-last-applied',
+  short: 'View the latest last-applied-configuration annotations of a resource/object',
+  usage: 'kubectl apply view-last-applied (TYPE [NAME | -l label] | TYPE/NAME | -f FILENAME) [options]',
+  flags: [...FILE_FLAGS, 'all=false', "o output='yaml'", "l selector=''"],
+  run: viewLastApplied,
+};
+
+export const applyCommand: Subcommand = {
+  name: 'apply',
+  short: 'Apply a configuration to a resource by file name or stdin',
+  usage: 'kubectl apply (-f FILENAME | -k DIRECTORY) [options]',
+  examples: ['kubectl apply -f ./pod.yaml', 'cat pod.yaml | kubectl apply -f -'],
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    'all=false',
+    "cascade='background'",
+    "dry-run='none'",
+    "field-manager='kubectl-client-side-apply'",
+    'force=false',
+    'force-conflicts=false',
+    'grace-period=-1',
+    'openapi-patch=true',
+    'overwrite=true',
+    'prune=false',
+    'prune-allowlist=[]',
+    "l selector=''",
+    'server-side=false',
+    "subresource=''",
+    'timeout=0s',
+    "validate='strict'",
+    'wait=false',
+    '!record=false',
+  ],
+  run: apply,
+  subcommands: [applySetLastAppliedCommand, applyViewLastAppliedCommand],
+};

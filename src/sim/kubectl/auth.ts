@@ -6,7 +6,9 @@ import { KubectlError, RawExit } from './errors.ts';
 import { objects, record, sortedEntries, text, texts } from './fields.ts';
 import { outputPrinter } from './printers.ts';
 import { compactRules, ruleCells } from './rbac-rules.ts';
+import { authReconcileCommand } from './reconcile.ts';
 import type { Session } from './session.ts';
+import { PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import { alignTabs } from './tabwriter.ts';
 import type { Task } from './task.ts';
 
@@ -31,7 +33,7 @@ const resourceVerbs = [
 ];
 const urlVerbs = ['get', 'put', 'post', 'head', 'options', 'delete', 'patch', '*'];
 
-export function* canI(session: Session): Task<number> {
+function* canI(session: Session): Task<number> {
   const { flags } = session;
   if (flags.is('list')) {
     if (flags.args.length > 0) throw new KubectlError('list option must be specified with no arguments');
@@ -117,7 +119,7 @@ function* accessList(session: Session): Task<number> {
   return 0;
 }
 
-export function* whoAmI(session: Session): Task<undefined> {
+function* whoAmI(session: Session): Task<undefined> {
   const body = { kind: 'SelfSubjectReview', apiVersion: 'authentication.k8s.io/v1', metadata: {} };
   const answer = yield* session.object({
     method: 'POST',
@@ -139,3 +141,27 @@ export function* whoAmI(session: Session): Task<undefined> {
   session.out(`${alignTabs(rows.join('\n'))}\n`);
   return undefined;
 }
+
+const authCanICommand: Subcommand = {
+  name: 'can-i',
+  short: 'Check whether an action is allowed',
+  usage: 'kubectl auth can-i VERB [TYPE | TYPE/NAME | NONRESOURCEURL] [options]',
+  flags: ['A all-namespaces=false', 'list=false', 'no-headers=false', 'q quiet=false', "subresource=''"],
+  completes: 'verb',
+  run: canI,
+};
+
+const authWhoamiCommand: Subcommand = {
+  name: 'whoami',
+  short: 'Experimental: Check self subject attributes',
+  usage: 'kubectl auth whoami [options]',
+  flags: [...PRINT_FLAGS],
+  run: whoAmI,
+};
+
+export const authCommand: Subcommand = {
+  name: 'auth',
+  short: 'Inspect authorization',
+  usage: 'kubectl auth [flags] [options]',
+  subcommands: [authCanICommand, authReconcileCommand, authWhoamiCommand],
+};

@@ -10,9 +10,10 @@ import { KubectlError, throwAll } from './errors.ts';
 import { objects, record, text } from './fields.ts';
 import { collect, queryOf, select } from './resources.ts';
 import type { Session } from './session.ts';
+import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import type { Task } from './task.ts';
 
-export function approve(session: Session): Task<undefined> {
+function approve(session: Session): Task<undefined> {
   return decide(session, {
     type: 'Approved',
     reason: 'KubectlApprove',
@@ -20,7 +21,7 @@ export function approve(session: Session): Task<undefined> {
   });
 }
 
-export function deny(session: Session): Task<undefined> {
+function deny(session: Session): Task<undefined> {
   return decide(session, {
     type: 'Denied',
     reason: 'KubectlDeny',
@@ -61,3 +62,28 @@ function* decide(session: Session, decision: { type: string; reason: string; mes
   if (infos.length === 0 && failures.length === 0) session.err('No resources found\n');
   return undefined;
 }
+
+const certificateApproveCommand: Subcommand = {
+  name: 'approve',
+  short: 'Approve a certificate signing request',
+  usage: 'kubectl certificate approve (-f FILENAME | NAME) [options]',
+  flags: [...PRINT_FLAGS, ...FILE_FLAGS, 'force=false'],
+  completes: { namesOf: 'certificatesigningrequests' },
+  run: approve,
+};
+
+const certificateDenyCommand: Subcommand = {
+  name: 'deny',
+  short: 'Deny a certificate signing request',
+  usage: 'kubectl certificate deny (-f FILENAME | NAME) [options]',
+  flags: [...PRINT_FLAGS, ...FILE_FLAGS, 'force=false'],
+  completes: { namesOf: 'certificatesigningrequests' },
+  run: deny,
+};
+
+export const certificateCommand: Subcommand = {
+  name: 'certificate',
+  short: 'Modify certificate resources',
+  usage: 'kubectl certificate SUBCOMMAND [options]',
+  subcommands: [certificateApproveCommand, certificateDenyCommand],
+};

@@ -10,6 +10,7 @@ import { isObject, nameOf, objects, text } from './fields.ts';
 import { resolvePath } from './paths.ts';
 import { outputPrinter } from './printers.ts';
 import type { Session } from './session.ts';
+import type { Subcommand } from './subcommand.ts';
 import { rescue, type Task } from './task.ts';
 
 /** Files for each namespace, in the order in which they are written. */
@@ -23,7 +24,7 @@ const types = {
   pods: 'pods',
 };
 
-export function* clusterInfoDump(session: Session): Task<undefined> {
+function* clusterInfoDump(session: Session): Task<undefined> {
   const { flags, context } = session;
   const print = yield* outputPrinter(session, { typed: true });
   const output = flags.text('output');
@@ -78,3 +79,20 @@ function* logOf(session: Session, namespace: string, pod: string, container: str
   });
   return `${frame('START')}${typeof log === 'string' ? log : ''}${frame('END')}`;
 }
+
+export const clusterInfoDumpCommand: Subcommand = {
+  name: 'dump',
+  short: 'Dump relevant information for debugging and diagnosis',
+  usage: 'kubectl cluster-info dump [flags] [options]',
+  flags: [
+    'allow-missing-template-keys=true',
+    "o output='json'",
+    'show-managed-fields=false',
+    "template=''",
+    'A all-namespaces=false',
+    'namespaces=[]',
+    "output-directory=''",
+    'pod-running-timeout=20s',
+  ],
+  run: clusterInfoDump,
+};

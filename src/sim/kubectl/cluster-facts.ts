@@ -1,11 +1,13 @@
 /** `kubectl version`, `cluster-info`, `api-resources`, `api-versions`. */
 import type { JsonObject } from './client.ts';
+import { clusterInfoDumpCommand } from './cluster-dump.ts';
 import { apiVersionOf, groupVersionsOf, pathOf, type Resource } from './discovery.ts';
 import { KubectlError, UnreachableError, usageError } from './errors.ts';
 import { compareText, list, nameOf, namespaceOf, objects, text } from './fields.ts';
 import { sortByPath } from './get.ts';
 import { outputPrinter } from './printers.ts';
 import type { Session } from './session.ts';
+import type { Subcommand } from './subcommand.ts';
 import { alignTabs } from './tabwriter.ts';
 import type { Task } from './task.ts';
 import { toYaml } from './yaml.ts';
@@ -29,7 +31,7 @@ function clientVersionOf({ context: { version: gitVersion = newestClient.gitVers
   return { ...newestClient, minor: gitVersion.split('.')[1] ?? '', gitVersion };
 }
 
-export function* version(session: Session): Task<undefined> {
+function* version(session: Session): Task<undefined> {
   const { flags } = session;
   const clientVersion = clientVersionOf(session);
   const output = flags.text('output');
@@ -67,7 +69,7 @@ function skewWarning(session: Session, clientVersion: ClientVersion, server: Jso
 
 const hint = "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n";
 
-export function* clusterInfo(session: Session): Task<undefined> {
+function* clusterInfo(session: Session): Task<undefined> {
   const { connection } = session;
   const namespace = session.flags.text('namespace') || 'kube-system';
   try {
@@ -98,7 +100,7 @@ function serviceLine(server: string, service: JsonObject): string {
   return `${title} is running at ${server}/api/v1/namespaces/${namespaceOf(service)}/services/${name}/proxy\n`;
 }
 
-export function* apiVersions(session: Session): Task<undefined> {
+function* apiVersions(session: Session): Task<undefined> {
   if (session.flags.args.length > 0)
     throw usageError(session.command, `unexpected arguments: [${session.flags.args.join(' ')}]`);
   try {
@@ -115,7 +117,7 @@ export function* apiVersions(session: Session): Task<undefined> {
   return undefined;
 }
 
-export function* apiResources(session: Session): Task<undefined> {
+function* apiResources(session: Session): Task<undefined> {
   const { flags } = session;
   if (flags.args.length > 0) throw usageError(session.command, `unexpected arguments: [${flags.args.join(' ')}]`);
   const output = flags.text('output');
@@ -181,3 +183,50 @@ function documentOf(resource: Resource): JsonObject {
     ...(categories.length === 0 ? {} : { categories }),
   };
 }
+
+export const apiResourcesCommand: Subcommand = {
+  name: 'api-resources',
+  short: 'Print the supported API resources on the server',
+  usage: 'kubectl api-resources [flags] [options]',
+  flags: [
+    "api-group=''",
+    'cached=false',
+    'categories=[]',
+    'namespaced=true',
+    'no-headers=false',
+    "o output=''",
+    'show-managed-fields=false',
+    "sort-by=''",
+    'verbs=[]',
+  ],
+  flagHelp: {
+    'api-group': 'Only resources in this API group.',
+    namespaced: 'true: only namespaced resources; false: only the others.',
+    verbs: 'Only resources that support these verbs.',
+  },
+  run: apiResources,
+};
+
+export const apiVersionsCommand: Subcommand = {
+  name: 'api-versions',
+  short: 'Print the supported API versions on the server, in the form of "group/version"',
+  usage: 'kubectl api-versions [options]',
+  run: apiVersions,
+};
+
+export const clusterInfoCommand: Subcommand = {
+  name: 'cluster-info',
+  short: 'Display cluster information',
+  usage: 'kubectl cluster-info [flags] [options]',
+  run: clusterInfo,
+  subcommands: [clusterInfoDumpCommand],
+};
+
+export const versionCommand: Subcommand = {
+  name: 'version',
+  short: 'Print the client and server version information',
+  usage: 'kubectl version [flags] [options]',
+  flags: ['client=false', "o output=''"],
+  flagHelp: { client: 'Only the version of the client; asks no server.' },
+  run: version,
+};

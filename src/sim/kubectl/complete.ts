@@ -1,6 +1,6 @@
 /** Completion for kubectl command lines: commands, flags, kinds, names. */
 import type { CommandContext } from './client.ts';
-import { commandFacts, resolveCommand, subcommandsOf } from './command-facts.ts';
+import { commandAt, flagsOf, resolveCommand, subcommandsOf } from './commands.ts';
 import { pathOf } from './discovery.ts';
 import { KubectlError } from './errors.ts';
 import { fieldPaths } from './explain.ts';
@@ -9,26 +9,6 @@ import { globalFlags, parseFlags, parseSpecs } from './flags.ts';
 import { Session } from './session.ts';
 import { containersOf } from './target-pod.ts';
 import type { Task } from './task.ts';
-
-const takesPods = ['logs', 'exec', 'attach', 'port-forward', 'debug'];
-const takesNodes = ['cordon', 'uncordon', 'drain'];
-const takesTypes = [
-  'get',
-  'describe',
-  'delete',
-  'edit',
-  'label',
-  'annotate',
-  'patch',
-  'scale',
-  'autoscale',
-  'expose',
-  'wait',
-  'explain',
-  'taint',
-]
-  .concat(['rollout status', 'rollout history', 'rollout undo', 'rollout restart', 'rollout pause', 'rollout resume'])
-  .concat(['set image', 'set env', 'set resources', 'set selector', 'set serviceaccount']);
 
 /**
  * Candidates for the word under the cursor.
@@ -42,7 +22,7 @@ export function* complete(argv: readonly string[], context: CommandContext): Tas
   const matching = (candidates: readonly string[]): string[] =>
     [...new Set(candidates)].filter((each) => each.startsWith(word) && !given.has(each)).sort();
   if (word.startsWith('-')) {
-    const specs = parseSpecs(`${commandFacts(path)?.flags ?? ''} ${globalFlags}`).filter((spec) => !spec.hidden);
+    const specs = [...flagsOf(path), ...parseSpecs(globalFlags)].filter((spec) => !spec.hidden);
     return matching(specs.flatMap((spec) => [`--${spec.name}`, ...(spec.short === '' ? [] : [`-${spec.short}`])]));
   }
   const children = subcommandsOf(path);
@@ -72,7 +52,7 @@ function commandIn(words: readonly string[]): { path: string; rest: readonly str
 
 const verbs = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'];
 
-/** Values that do not depend on the cluster. A key `COMMAND FLAG` takes precedence over `FLAG`. */
+/** Values that do not depend on the cluster. A command's `flagValues` take precedence. */
 const fixedValues: Readonly<Record<string, readonly string[]>> = {
   output: ['custom-columns=', 'go-template=', 'json', 'jsonpath=', 'kyaml', 'name', 'wide', 'yaml'],
   'dry-run': ['client', 'none', 'server'],
@@ -84,9 +64,6 @@ const fixedValues: Readonly<Record<string, readonly string[]>> = {
   'field-selector': ['metadata.name=', 'metadata.namespace=', 'spec.nodeName=', 'status.phase='],
   'field-selector=status.phase': ['Failed', 'Pending', 'Running', 'Succeeded', 'Unknown'],
   'sort-by': ['.metadata.creationTimestamp', '.metadata.name', '.spec.nodeName', '.status.startTime'],
-  'patch type': ['json', 'merge', 'strategic'],
-  'expose type': ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort'],
-  'run restart': ['Always', 'Never', 'OnFailure'],
 };
 
 function* fromCluster(
@@ -95,7 +72,7 @@ function* fromCluster(
   before: readonly string[],
   word: string,
 ): Task<readonly string[]> {
-  const specs = [...parseSpecs(commandFacts(path)?.flags ?? ''), ...parseSpecs(globalFlags)];
+  const specs = [...flagsOf(path), ...parseSpecs(globalFlags)];
   // In `--for=condition=Rea`, complete the part after the last `=`; the flag is before the first.
   const [previous = '', inner = ''] = (before.at(-1) ?? '').split('=');
   const named = specs.find(
@@ -108,15 +85,13 @@ function* fromCluster(
   const session = yield* Session.open(context, flags, `kubectl ${path}`);
   if (valued !== '') return yield* valuesOf(session, path, inner === '' ? valued : `${valued}=${inner}`);
   const [type] = flags.args;
-  if (path === 'config use-context' || path === 'config delete-context') return entries(session, 'contexts');
-  if (takesNodes.includes(path)) return yield* namesOf(session, 'nodes');
-  if (takesPods.includes(path))
-    return word.includes('/') ? yield* slashNames(session, word) : yield* namesOf(session, 'pods');
-  if (path === 'top pod' || path === 'top node') return yield* namesOf(session, `${path.slice(4)}s`);
-  if (path.startsWith('certificate ')) return yield* namesOf(session, 'certificatesigningrequests');
-  if (path === 'auth can-i' && type === undefined) return verbs;
-  if (path === 'explain' && word.includes('.')) return yield* fieldPaths(session, word);
-  if (!takesTypes.includes(path) && path !== 'auth can-i') return [];
+  const operand = commandAt(path)?.completes;
+  if (operand === undefined) return [];
+  if (typeof operand === 'object') return yield* namesOf(session, operand.namesOf);
+  if (operand === 'context') return entries(session, 'contexts');
+  if (operand === 'pod') return word.includes('/') ? yield* slashNames(session, word) : yield* namesOf(session, 'pods');
+  if (operand === 'verb' && type === undefined) return verbs;
+  if (operand === 'field' && word.includes('.')) return yield* fieldPaths(session, word);
   if (word.includes('/')) return yield* slashNames(session, word);
   if (type === undefined) {
     const before = word.slice(0, word.lastIndexOf(',') + 1);
@@ -129,7 +104,7 @@ function* fromCluster(
 
 /** Candidates for a flag's value. */
 function* valuesOf(session: Session, path: string, flag: string): Task<readonly string[]> {
-  const fixed = fixedValues[`${path} ${flag}`] ?? fixedValues[flag];
+  const fixed = commandAt(path)?.flagValues?.[flag] ?? fixedValues[flag];
   if (fixed) return fixed;
   switch (flag) {
     case 'namespace':

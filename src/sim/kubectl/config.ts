@@ -4,13 +4,13 @@
  */
 import { encodeBase64 } from '../api/base64.ts';
 import type { JsonObject } from './client.ts';
-import { KubectlError, throwAll, usageError } from './errors.ts';
+import { ErrorWithHelp, KubectlError, throwAll, usageError } from './errors.ts';
 import { compareText, isObject, objects, record, text, withField } from './fields.ts';
-import { commandHelp } from './help.ts';
 import { saveKubeconfig } from './kubeconfig.ts';
 import { resolvePath } from './paths.ts';
 import { outputPrinter } from './printers.ts';
 import type { Session } from './session.ts';
+import type { Subcommand } from './subcommand.ts';
 import { alignTabs } from './tabwriter.ts';
 import type { Task } from './task.ts';
 import { toYaml } from './yaml.ts';
@@ -52,20 +52,18 @@ function oneArgument(session: Session): string {
   return name;
 }
 
-/** The error for unexpected arguments, after printing the command's help. */
 function wrongArguments(session: Session): KubectlError {
-  session.out(commandHelp(session.command.replace('kubectl ', '')));
-  return new KubectlError(`Unexpected args: [${session.flags.args.join(' ')}]`);
+  return new ErrorWithHelp(`Unexpected args: [${session.flags.args.join(' ')}]`);
 }
 
-export function currentContext(session: Session): undefined {
+function currentContext(session: Session): undefined {
   const name = text(configOf(session), 'current-context');
   if (name === '') throw new KubectlError('current-context is not set');
   session.out(`${name}\n`);
   return undefined;
 }
 
-export function* useContext(session: Session): Task<undefined> {
+function* useContext(session: Session): Task<undefined> {
   const name = oneArgument(session);
   if (entryOf(configOf(session), 'contexts', name) === undefined)
     throw new KubectlError(`no context exists with the name: "${name}"`);
@@ -74,7 +72,7 @@ export function* useContext(session: Session): Task<undefined> {
   return undefined;
 }
 
-export function getContexts(session: Session): undefined {
+function getContexts(session: Session): undefined {
   const { flags } = session;
   const config = configOf(session);
   const wanted = flags.args.length === 0 ? names(config, 'contexts') : flags.args;
@@ -109,10 +107,10 @@ function listNames(session: Session, list: ListName): undefined {
   return undefined;
 }
 
-export const getClusters = (session: Session): undefined => listNames(session, 'clusters');
-export const getUsers = (session: Session): undefined => listNames(session, 'users');
+const getClusters = (session: Session): undefined => listNames(session, 'clusters');
+const getUsers = (session: Session): undefined => listNames(session, 'users');
 
-export function* setContext(session: Session): Task<undefined> {
+function* setContext(session: Session): Task<undefined> {
   const { flags } = session;
   const config = configOf(session);
   const name = flags.is('current') ? text(config, 'current-context') : (flags.args[0] ?? '');
@@ -145,7 +143,7 @@ function* embedded(session: Session, flag: string): Task<JsonObject> {
   return { [`${flag}-data`]: encodeBase64(yield* session.context.fs.readFile(resolved)), [flag]: undefined };
 }
 
-export function* setCluster(session: Session): Task<undefined> {
+function* setCluster(session: Session): Task<undefined> {
   const { flags } = session;
   const name = oneArgument(session);
   const config = configOf(session);
@@ -174,7 +172,7 @@ function written(value: JsonObject): JsonObject {
   return Object.fromEntries(Object.entries(value).filter(([, each]) => each !== undefined));
 }
 
-export function* setCredentials(session: Session): Task<undefined> {
+function* setCredentials(session: Session): Task<undefined> {
   const { flags } = session;
   const name = oneArgument(session);
   const config = configOf(session);
@@ -245,15 +243,12 @@ function pairsOf(session: Session, flag: string): { set: Record<string, string>;
     const equals = pair.indexOf('=');
     if (equals > 0) set[pair.slice(0, equals)] = pair.slice(equals + 1);
     else if (equals < 0 && pair.length > 1 && pair.endsWith('-')) removed.push(pair.slice(0, -1));
-    else {
-      session.out(commandHelp(session.command.replace('kubectl ', '')));
-      throw new KubectlError(`invalid ${flag} format: ${pair}`);
-    }
+    else throw new ErrorWithHelp(`invalid ${flag} format: ${pair}`);
   }
   return { set, removed };
 }
 
-export function* deleteContext(session: Session): Task<undefined> {
+function* deleteContext(session: Session): Task<undefined> {
   if (session.flags.args[0] === text(configOf(session), 'current-context')) {
     session.err(
       'warning: this removed your active context, use "kubectl config use-context" to select a different one\n',
@@ -262,11 +257,11 @@ export function* deleteContext(session: Session): Task<undefined> {
   return yield* remove(session, 'contexts', 'context');
 }
 
-export function* deleteCluster(session: Session): Task<undefined> {
+function* deleteCluster(session: Session): Task<undefined> {
   return yield* remove(session, 'clusters', 'cluster');
 }
 
-export function* deleteUser(session: Session): Task<undefined> {
+function* deleteUser(session: Session): Task<undefined> {
   if (session.flags.args.length === 0) throw usageError(session.command, 'user to delete is required');
   return yield* remove(session, 'users', 'user');
 }
@@ -282,7 +277,7 @@ function* remove(session: Session, list: ListName, word: string): Task<undefined
   return undefined;
 }
 
-export function* renameContext(session: Session): Task<undefined> {
+function* renameContext(session: Session): Task<undefined> {
   const [from, to, ...more] = session.flags.args;
   if (from === undefined || to === undefined || more.length > 0) throw wrongArguments(session);
   const config = configOf(session);
@@ -300,7 +295,7 @@ export function* renameContext(session: Session): Task<undefined> {
 }
 
 /** `contexts.NAME.namespace`, `clusters.NAME.server`, `current-context`. */
-export function* setProperty(session: Session): Task<undefined> {
+function* setProperty(session: Session): Task<undefined> {
   const [property, value, ...more] = session.flags.args;
   if (property === undefined || value === undefined || more.length > 0) throw wrongArguments(session);
   yield* save(session, changedProperty(session, property, value));
@@ -308,7 +303,7 @@ export function* setProperty(session: Session): Task<undefined> {
   return undefined;
 }
 
-export function* unsetProperty(session: Session): Task<undefined> {
+function* unsetProperty(session: Session): Task<undefined> {
   const property = oneArgument(session);
   yield* save(session, changedProperty(session, property, undefined));
   session.out(`Property "${property}" unset.\n`);
@@ -351,7 +346,7 @@ function valueFor({ flags }: Session, field: string, written: string): string | 
   throw new KubectlError(`strconv.ParseBool: parsing ${JSON.stringify(written)}: invalid syntax`);
 }
 
-export function* view(session: Session): Task<undefined> {
+function* view(session: Session): Task<undefined> {
   const { flags } = session;
   if (flags.args.length > 0) throw usageError(session.command, `unexpected arguments: [${flags.args.join(' ')}]`);
   const chosen = flags.is('minify') ? minified(session) : configOf(session);
@@ -418,3 +413,175 @@ function redacted(value: JsonObject): JsonObject {
   }
   return hidden;
 }
+
+const configCurrentContextCommand: Subcommand = {
+  name: 'current-context',
+  short: 'Display the current-context',
+  usage: 'kubectl config current-context [flags] [options]',
+  run: currentContext,
+};
+
+const configDeleteClusterCommand: Subcommand = {
+  name: 'delete-cluster',
+  short: 'Delete the specified cluster from the kubeconfig',
+  usage: 'kubectl config delete-cluster NAME [options]',
+  run: deleteCluster,
+};
+
+const configDeleteContextCommand: Subcommand = {
+  name: 'delete-context',
+  short: 'Delete the specified context from the kubeconfig',
+  usage: 'kubectl config delete-context NAME [options]',
+  completes: 'context',
+  run: deleteContext,
+};
+
+const configDeleteUserCommand: Subcommand = {
+  name: 'delete-user',
+  short: 'Delete the specified user from the kubeconfig',
+  usage: 'kubectl config delete-user NAME [options]',
+  run: deleteUser,
+};
+
+const configGetClustersCommand: Subcommand = {
+  name: 'get-clusters',
+  short: 'Display clusters defined in the kubeconfig',
+  usage: 'kubectl config get-clusters [flags] [options]',
+  run: getClusters,
+};
+
+const configGetContextsCommand: Subcommand = {
+  name: 'get-contexts',
+  short: 'Describe one or many contexts',
+  usage: 'kubectl config get-contexts [(-o|--output=)name)] [options]',
+  flags: ['no-headers=false', "o output=''"],
+  run: getContexts,
+};
+
+const configGetUsersCommand: Subcommand = {
+  name: 'get-users',
+  short: 'Display users defined in the kubeconfig',
+  usage: 'kubectl config get-users [flags] [options]',
+  run: getUsers,
+};
+
+const configRenameContextCommand: Subcommand = {
+  name: 'rename-context',
+  short: 'Rename a context from the kubeconfig file',
+  usage: 'kubectl config rename-context CONTEXT_NAME NEW_NAME [options]',
+  run: renameContext,
+};
+
+const configSetCommand: Subcommand = {
+  name: 'set',
+  short: 'Set an individual value in a kubeconfig file',
+  usage: 'kubectl config set PROPERTY_NAME PROPERTY_VALUE [options]',
+  flags: ['set-raw-bytes=false'],
+  run: setProperty,
+};
+
+const configSetClusterCommand: Subcommand = {
+  name: 'set-cluster',
+  short: 'Set a cluster entry in kubeconfig',
+  usage:
+    'kubectl config set-cluster NAME [--server=server] [--certificate-authority=path/to/certificate/authority] [--insecure-skip-tls-verify=true] [--tls-server-name=example.com] [options]',
+  flags: [
+    "certificate-authority=''",
+    'embed-certs=false',
+    'insecure-skip-tls-verify=false',
+    "proxy-url=''",
+    "server=''",
+    "tls-server-name=''",
+  ],
+  run: setCluster,
+};
+
+const configSetContextCommand: Subcommand = {
+  name: 'set-context',
+  short: 'Set a context entry in kubeconfig',
+  usage:
+    'kubectl config set-context [NAME | --current] [--cluster=cluster_nickname] [--user=user_nickname] [--namespace=namespace] [options]',
+  flags: ["cluster=''", 'current=false', "n namespace=''", "user=''"],
+  run: setContext,
+};
+
+const configSetCredentialsCommand: Subcommand = {
+  name: 'set-credentials',
+  short: 'Set a user entry in kubeconfig',
+  usage:
+    'kubectl config set-credentials NAME [--client-certificate=path/to/certfile] [--client-key=path/to/keyfile] [--token=bearer_token] [--username=basic_user] [--password=basic_password] [--auth-provider=provider_name] [--auth-provider-arg=key=value] [--exec-command=exec_command] [--exec-api-version=exec_api_version] [--exec-arg=arg] [--exec-env=key=value] [options]',
+  flags: [
+    "auth-provider=''",
+    'auth-provider-arg=[]',
+    "client-certificate=''",
+    "client-key=''",
+    'embed-certs=false',
+    "exec-api-version=''",
+    'exec-arg=[]',
+    "exec-command=''",
+    'exec-env=[]',
+    "exec-interactive-mode=''",
+    'exec-provide-cluster-info=false',
+    "password=''",
+    "token=''",
+    "username=''",
+  ],
+  run: setCredentials,
+};
+
+const configUnsetCommand: Subcommand = {
+  name: 'unset',
+  short: 'Unset an individual value in a kubeconfig file',
+  usage: 'kubectl config unset PROPERTY_NAME [options]',
+  run: unsetProperty,
+};
+
+const configUseContextCommand: Subcommand = {
+  name: 'use-context',
+  aliases: ['use'],
+  short: 'Set the current-context in a kubeconfig file',
+  usage: 'kubectl config use-context CONTEXT_NAME [options]',
+  completes: 'context',
+  run: useContext,
+};
+
+const configViewCommand: Subcommand = {
+  name: 'view',
+  short: 'Display merged kubeconfig settings or a specified kubeconfig file',
+  usage: 'kubectl config view [flags] [options]',
+  flags: [
+    'allow-missing-template-keys=true',
+    'flatten=false',
+    'merge=true',
+    'minify=false',
+    "o output='yaml'",
+    'raw=false',
+    'show-managed-fields=false',
+    "template=''",
+  ],
+  flagHelp: { minify: 'Only what the current context uses.' },
+  run: view,
+};
+
+export const configCommand: Subcommand = {
+  name: 'config',
+  short: 'Modify kubeconfig files',
+  usage: 'kubectl config SUBCOMMAND [options]',
+  subcommands: [
+    configCurrentContextCommand,
+    configDeleteClusterCommand,
+    configDeleteContextCommand,
+    configDeleteUserCommand,
+    configGetClustersCommand,
+    configGetContextsCommand,
+    configGetUsersCommand,
+    configRenameContextCommand,
+    configSetCommand,
+    configSetClusterCommand,
+    configSetContextCommand,
+    configSetCredentialsCommand,
+    configUnsetCommand,
+    configUseContextCommand,
+    configViewCommand,
+  ],
+};

@@ -9,6 +9,7 @@ import { pathOf } from './discovery.ts';
 import { KubectlError, RawExit, StatusError, UnreachableError } from './errors.ts';
 import { resolvePath } from './paths.ts';
 import type { Session } from './session.ts';
+import type { Subcommand } from './subcommand.ts';
 import { containerFor } from './target-pod.ts';
 import { settled, type Task } from './task.ts';
 
@@ -19,7 +20,7 @@ interface Place {
   readonly path: string;
 }
 
-export function* cp(session: Session): Task<undefined> {
+function* cp(session: Session): Task<undefined> {
   const { args } = session.flags;
   if (args.length !== 2) throw new KubectlError('source and destination are required');
   const [from, to] = [placeOf(session, args[0] ?? ''), placeOf(session, args[1] ?? '')];
@@ -133,3 +134,11 @@ function* run(session: Session, { namespace, pod: name }: Place, command: readon
   const refused = new StatusError(result.status);
   throw refused.reason === 'InternalError' ? new KubectlError(refused.message) : refused;
 }
+
+export const cpCommand: Subcommand = {
+  name: 'cp',
+  short: 'Copy files and directories to and from containers',
+  usage: 'kubectl cp <file-spec-src> <file-spec-dest> [options]',
+  flags: ["c container=''", 'no-preserve=false', 'retries=0'],
+  run: cp,
+};

@@ -10,6 +10,7 @@ import { KubectlError } from './errors.ts';
 import { compareText, nameOf } from './fields.ts';
 import { resolvePath } from './paths.ts';
 import type { Session } from './session.ts';
+import { CREATE_FLAGS, type ObjectGenerator, PRINT_FLAGS } from './subcommand.ts';
 import type { Task } from './task.ts';
 
 /** The parts of a session that a generator uses. */
@@ -202,3 +203,61 @@ export function* envFile(session: Source, file: string): Task<[string, string][]
   }
   return found;
 }
+
+export const configmapGenerator: ObjectGenerator = {
+  name: 'configmap',
+  aliases: ['cm'],
+  short: 'Create a config map from a local file, directory or literal value',
+  usage:
+    'kubectl create configmap NAME [--from-file=[key=]source] [--from-literal=key1=value1] [--dry-run=server|client|none] [options]',
+  flags: [...PRINT_FLAGS, ...CREATE_FLAGS, 'append-hash=false', 'from-env-file=[]', 'from-file=[]', 'from-literal=[]'],
+  failureName: 'configmap:',
+  generate: configMapOf,
+};
+
+export const secretDockerRegistryGenerator: ObjectGenerator = {
+  name: 'docker-registry',
+  short: 'Create a secret for use with a Docker registry',
+  usage:
+    'kubectl create secret docker-registry NAME --docker-username=user --docker-password=password --docker-email=email [--docker-server=string] [--from-file=[key=]source] [--dry-run=server|client|none] [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    ...CREATE_FLAGS,
+    'append-hash=false',
+    "docker-email=''",
+    "docker-password=''",
+    "docker-server='https://index.docker.io/v1/'",
+    "docker-username=''",
+    'from-file=[]',
+  ],
+  failureName: 'secret',
+  generate: secretOf,
+};
+
+export const secretGenericGenerator: ObjectGenerator = {
+  name: 'generic',
+  short: 'Create a secret from a local file, directory, or literal value',
+  usage:
+    'kubectl create secret generic NAME [--type=string] [--from-file=[key=]source] [--from-literal=key1=value1] [--dry-run=server|client|none] [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    ...CREATE_FLAGS,
+    'append-hash=false',
+    'from-env-file=[]',
+    'from-file=[]',
+    'from-literal=[]',
+    "type=''",
+  ],
+  failureName: 'secret',
+  generate: secretOf,
+};
+
+export const secretTlsGenerator: ObjectGenerator = {
+  name: 'tls',
+  short: 'Create a TLS secret',
+  usage:
+    'kubectl create secret tls NAME --cert=path/to/cert/file --key=path/to/key/file [--dry-run=server|client|none] [options]',
+  flags: [...PRINT_FLAGS, ...CREATE_FLAGS, 'append-hash=false', "cert=''", "key=''"],
+  failureName: 'secret',
+  generate: secretOf,
+};

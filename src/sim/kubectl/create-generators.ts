@@ -6,47 +6,10 @@ import { isDnsSubdomain, isPortName, isPortNumber } from '../api/names.ts';
 import { parseQuantity } from '../api/quantity.ts';
 import { parseSelector } from '../api/selector.ts';
 import type { JsonObject } from './client.ts';
-import { configMapOf, secretOf } from './create-data.ts';
-import { ingressOf } from './create-ingress.ts';
-import { clusterRoleOf, roleBindingOf, roleOf } from './create-rbac.ts';
-import { cronJobOf, deploymentOf, jobOf } from './create-workloads.ts';
 import { KubectlError } from './errors.ts';
 import { objects, text, texts } from './fields.ts';
 import type { Session } from './session.ts';
-import { settled, type Task } from './task.ts';
-
-type Generator = (session: Session, name: string, command: readonly string[]) => Task<JsonObject> | JsonObject;
-
-const generators: Readonly<Record<string, Generator>> = {
-  deployment: deploymentOf,
-  job: jobOf,
-  cronjob: cronJobOf,
-  configmap: configMapOf,
-  'secret generic': secretOf,
-  'secret docker-registry': secretOf,
-  'secret tls': secretOf,
-  role: roleOf,
-  clusterrole: clusterRoleOf,
-  rolebinding: roleBindingOf,
-  clusterrolebinding: roleBindingOf,
-  ingress: ingressOf,
-  'service clusterip': serviceOf,
-  'service nodeport': serviceOf,
-  'service loadbalancer': serviceOf,
-  'service externalname': serviceOf,
-  namespace: (_session, name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name }, spec: {}, status: {} }),
-  serviceaccount: (_session, name) => ({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name } }),
-  quota: quotaOf,
-  poddisruptionbudget: budgetOf,
-  priorityclass: priorityClassOf,
-};
-
-/** @throws KubectlError with the generator's message about invalid flags. */
-export function* generate(session: Session, kind: string, name: string, command: readonly string[]): Task<JsonObject> {
-  const generator = generators[kind];
-  if (generator === undefined) throw new KubectlError(`unknown generator ${kind}`);
-  return yield* settled(generator(session, name, command));
-}
+import { CREATE_FLAGS, type ObjectGenerator, PRINT_FLAGS } from './subcommand.ts';
 
 function serviceOf(session: Session, name: string): JsonObject {
   const { flags } = session;
@@ -208,3 +171,107 @@ function priorityClassOf({ flags }: Session, name: string): JsonObject {
     preemptionPolicy: flags.text('preemption-policy'),
   };
 }
+
+export const namespaceGenerator: ObjectGenerator = {
+  name: 'namespace',
+  aliases: ['ns'],
+  short: 'Create a namespace with the specified name',
+  usage: 'kubectl create namespace NAME [--dry-run=server|client|none] [options]',
+  flags: [...PRINT_FLAGS, ...CREATE_FLAGS],
+  isClusterWide: true,
+  generate: (_session, name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name }, spec: {}, status: {} }),
+};
+
+export const poddisruptionbudgetGenerator: ObjectGenerator = {
+  name: 'poddisruptionbudget',
+  aliases: ['pdb'],
+  short: 'Create a pod disruption budget with the specified name',
+  usage:
+    'kubectl create poddisruptionbudget NAME --selector=SELECTOR --min-available=N [--dry-run=server|client|none] [options]',
+  flags: [...PRINT_FLAGS, ...CREATE_FLAGS, "max-unavailable=''", "min-available=''", "selector=''"],
+  flagHelp: {
+    'max-unavailable': 'Maximum number or percentage of unavailable pods.',
+    'min-available': 'Minimum number or percentage of available pods.',
+  },
+  failureName: 'poddisruptionbudgets:',
+  generate: budgetOf,
+};
+
+export const priorityclassGenerator: ObjectGenerator = {
+  name: 'priorityclass',
+  aliases: ['pc'],
+  short: 'Create a priority class with the specified name',
+  usage:
+    'kubectl create priorityclass NAME --value=VALUE --global-default=BOOL [--dry-run=server|client|none] [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    ...CREATE_FLAGS,
+    "description=''",
+    'global-default=false',
+    "preemption-policy='PreemptLowerPriority'",
+    'value=0',
+  ],
+  failureName: 'priorityclass:',
+  isClusterWide: true,
+  generate: priorityClassOf,
+};
+
+export const quotaGenerator: ObjectGenerator = {
+  name: 'quota',
+  aliases: ['resourcequota'],
+  short: 'Create a quota with the specified name',
+  usage:
+    'kubectl create quota NAME [--hard=key1=value1,key2=value2] [--scopes=Scope1,Scope2] [--dry-run=server|client|none] [options]',
+  flags: [...PRINT_FLAGS, ...CREATE_FLAGS, "hard=''", "scopes=''"],
+  flagHelp: { hard: 'A comma-delimited set of resource=quantity pairs.' },
+  failureName: 'quota:',
+  generate: quotaOf,
+};
+
+export const serviceClusteripGenerator: ObjectGenerator = {
+  name: 'clusterip',
+  short: 'Create a ClusterIP service',
+  usage: 'kubectl create service clusterip NAME [--tcp=<port>:<targetPort>] [--dry-run=server|client|none] [options]',
+  flags: [...PRINT_FLAGS, ...CREATE_FLAGS, "clusterip=''", 'tcp=[]'],
+  failureName: 'ClusterIP service:',
+  generate: serviceOf,
+};
+
+export const serviceExternalnameGenerator: ObjectGenerator = {
+  name: 'externalname',
+  short: 'Create an ExternalName service',
+  usage:
+    'kubectl create service externalname NAME --external-name external.name [--dry-run=server|client|none] [options]',
+  flags: [...PRINT_FLAGS, ...CREATE_FLAGS, "external-name=''", 'tcp=[]'],
+  requiredFlags: ['external-name'],
+  failureName: 'ExternalName service:',
+  generate: serviceOf,
+};
+
+export const serviceLoadbalancerGenerator: ObjectGenerator = {
+  name: 'loadbalancer',
+  short: 'Create a LoadBalancer service',
+  usage: 'kubectl create service loadbalancer NAME [--tcp=port:targetPort] [--dry-run=server|client|none] [options]',
+  flags: [...PRINT_FLAGS, ...CREATE_FLAGS, 'tcp=[]'],
+  failureName: 'LoadBalancer service:',
+  generate: serviceOf,
+};
+
+export const serviceNodeportGenerator: ObjectGenerator = {
+  name: 'nodeport',
+  short: 'Create a NodePort service',
+  usage: 'kubectl create service nodeport NAME [--tcp=port:targetPort] [--dry-run=server|client|none] [options]',
+  flags: [...PRINT_FLAGS, ...CREATE_FLAGS, 'node-port=0', 'tcp=[]'],
+  failureName: 'NodePort service:',
+  generate: serviceOf,
+};
+
+export const serviceaccountGenerator: ObjectGenerator = {
+  name: 'serviceaccount',
+  aliases: ['sa'],
+  short: 'Create a service account with the specified name',
+  usage: 'kubectl create serviceaccount NAME [--dry-run=server|client|none] [options]',
+  flags: [...PRINT_FLAGS, ...CREATE_FLAGS],
+  failureName: 'serviceaccount:',
+  generate: (_session, name) => ({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name } }),
+};

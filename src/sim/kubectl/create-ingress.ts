@@ -2,6 +2,7 @@
 import type { JsonObject } from './client.ts';
 import { KubectlError } from './errors.ts';
 import type { Session } from './session.ts';
+import { CREATE_FLAGS, type ObjectGenerator, PRINT_FLAGS } from './subcommand.ts';
 
 const ruleForm =
   /^(?<host>[\w*\-.]*)(?<path>\/[^=]*)=(?<service>[\w-]+):(?<port>[\w-]+)(?<tls>,tls(=(?<secret>[\w-.]+))?)?$/;
@@ -11,7 +12,7 @@ interface HostRule {
   http: { paths: JsonObject[] };
 }
 
-export function ingressOf({ flags }: Session, name: string): JsonObject {
+function ingressOf({ flags }: Session, name: string): JsonObject {
   const rules = flags.list('rule');
   const fallback = flags.text('default-backend');
   if (rules.length === 0 && fallback === '') {
@@ -92,3 +93,17 @@ function tlsOf(rules: readonly string[]): JsonObject[] {
   }
   return found.map((each) => ({ ...each }));
 }
+
+export const ingressGenerator: ObjectGenerator = {
+  name: 'ingress',
+  aliases: ['ing'],
+  short: 'Create an ingress with the specified name',
+  usage: 'kubectl create ingress NAME --rule=host/path=service:port[,tls[=secret]]  [options]',
+  flags: [...PRINT_FLAGS, ...CREATE_FLAGS, 'annotation=[]', "class=''", "default-backend=''", 'rule=[]'],
+  flagHelp: {
+    annotation: 'Annotation to put on the ingress object, in the format annotation=value.',
+    rule: 'Rule in format host/path=service:port[,tls=secretname]; a path ending in * is a prefix.',
+  },
+  failureName: 'ingress:',
+  generate: ingressOf,
+};

@@ -3,6 +3,7 @@ import type { JsonObject } from './client.ts';
 import { KubectlError, RawExit } from './errors.ts';
 import { labelsIn } from './generated-parts.ts';
 import type { Session } from './session.ts';
+import { CREATE_FLAGS, type ObjectGenerator, PRINT_FLAGS } from './subcommand.ts';
 import { rescue, type Task } from './task.ts';
 
 const rbac = 'rbac.authorization.k8s.io';
@@ -85,7 +86,7 @@ function warnOfVerbs(session: Session, verbs: readonly string[]): void {
     if (!RESOURCE_VERBS.includes(verb)) session.warn(`'${verb}' is not a standard resource verb`);
 }
 
-export function* roleOf(session: Session, name: string): Task<JsonObject> {
+function* roleOf(session: Session, name: string): Task<JsonObject> {
   const verbs = verbsOf(session);
   const wanted = resourcesOf(session);
   if (verbs.length === 0) throw new KubectlError('at least one verb must be specified');
@@ -94,7 +95,7 @@ export function* roleOf(session: Session, name: string): Task<JsonObject> {
   return { apiVersion: `${rbac}/v1`, kind: 'Role', metadata: { name }, rules: yield* rulesOf(session, verbs, wanted) };
 }
 
-export function* clusterRoleOf(session: Session, name: string): Task<JsonObject> {
+function* clusterRoleOf(session: Session, name: string): Task<JsonObject> {
   const { flags } = session;
   const verbs = verbsOf(session);
   const wanted = resourcesOf(session);
@@ -128,7 +129,7 @@ export function* clusterRoleOf(session: Session, name: string): Task<JsonObject>
   return { ...base, rules: urls.length === 0 ? rules : [...rules, { verbs, nonResourceURLs: urls }] };
 }
 
-export function roleBindingOf(session: Session, name: string): JsonObject {
+function roleBindingOf(session: Session, name: string): JsonObject {
   const { flags } = session;
   const cluster = session.command.endsWith('clusterrolebinding');
   const role = flags.text('role');
@@ -156,3 +157,51 @@ export function serviceAccount(written: string): JsonObject {
     throw new KubectlError('serviceaccount must be <namespace>:<name>');
   return { kind: 'ServiceAccount', name, namespace };
 }
+
+export const clusterroleGenerator: ObjectGenerator = {
+  name: 'clusterrole',
+  short: 'Create a cluster role',
+  usage:
+    'kubectl create clusterrole NAME --verb=verb --resource=resource.group [--resource-name=resourcename] [--dry-run=server|client|none] [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    ...CREATE_FLAGS,
+    'aggregation-rule=',
+    'non-resource-url=[]',
+    'resource=[]',
+    'resource-name=[]',
+    'verb=[]',
+  ],
+  isClusterWide: true,
+  generate: clusterRoleOf,
+};
+
+export const clusterrolebindingGenerator: ObjectGenerator = {
+  name: 'clusterrolebinding',
+  short: 'Create a cluster role binding for a particular cluster role',
+  usage:
+    'kubectl create clusterrolebinding NAME --clusterrole=NAME [--user=username] [--group=groupname] [--serviceaccount=namespace:serviceaccountname] [--dry-run=server|client|none] [options]',
+  flags: [...PRINT_FLAGS, ...CREATE_FLAGS, "clusterrole=''", 'group=[]', 'serviceaccount=[]', 'user=[]'],
+  failureName: 'clusterrolebinding:',
+  isClusterWide: true,
+  generate: roleBindingOf,
+};
+
+export const roleGenerator: ObjectGenerator = {
+  name: 'role',
+  short: 'Create a role with single rule',
+  usage:
+    'kubectl create role NAME --verb=verb --resource=resource.group/subresource [--resource-name=resourcename] [--dry-run=server|client|none] [options]',
+  flags: [...PRINT_FLAGS, ...CREATE_FLAGS, 'resource=[]', 'resource-name=[]', 'verb=[]'],
+  generate: roleOf,
+};
+
+export const rolebindingGenerator: ObjectGenerator = {
+  name: 'rolebinding',
+  short: 'Create a role binding for a particular role or cluster role',
+  usage:
+    'kubectl create rolebinding NAME --clusterrole=NAME|--role=NAME [--user=username] [--group=groupname] [--serviceaccount=namespace:serviceaccountname] [--dry-run=server|client|none] [options]',
+  flags: [...PRINT_FLAGS, ...CREATE_FLAGS, "clusterrole=''", 'group=[]', "role=''", 'serviceaccount=[]', 'user=[]'],
+  failureName: 'rolebinding:',
+  generate: roleBindingOf,
+};

@@ -5,9 +5,10 @@ import { nameOf, record, text } from './fields.ts';
 import { containerOf } from './generated-parts.ts';
 import { generatedSuffix } from './generated-suffix.ts';
 import type { Session } from './session.ts';
+import { CREATE_FLAGS, type ObjectGenerator, PRINT_FLAGS } from './subcommand.ts';
 import type { Task } from './task.ts';
 
-export function deploymentOf({ flags }: Session, name: string, command: readonly string[]): JsonObject {
+function deploymentOf({ flags }: Session, name: string, command: readonly string[]): JsonObject {
   const images = flags.list('image');
   if (images.length > 1 && command.length > 0)
     throw new KubectlError('cannot specify multiple --image options and command');
@@ -39,7 +40,7 @@ function containerName(image: string): string {
   return /[_.]/.test(name) ? `${name.replace(/[_.]/g, '-')}-${generatedSuffix(image)}` : name;
 }
 
-export function* jobOf(session: Session, name: string, command: readonly string[]): Task<JsonObject> {
+function* jobOf(session: Session, name: string, command: readonly string[]): Task<JsonObject> {
   const { flags } = session;
   const image = flags.text('image');
   const from = flags.text('from');
@@ -92,7 +93,7 @@ function jobTemplate(name: string, image: string, command: readonly string[], re
   return { metadata: {}, spec: { containers: [containerOf(name, image, command)], restartPolicy } };
 }
 
-export function cronJobOf({ flags }: Session, name: string, command: readonly string[]): JsonObject {
+function cronJobOf({ flags }: Session, name: string, command: readonly string[]): JsonObject {
   const template = jobTemplate(name, flags.text('image'), command, flags.text('restart') || 'OnFailure');
   return {
     apiVersion: 'batch/v1',
@@ -102,3 +103,35 @@ export function cronJobOf({ flags }: Session, name: string, command: readonly st
     status: {},
   };
 }
+
+export const cronjobGenerator: ObjectGenerator = {
+  name: 'cronjob',
+  aliases: ['cj'],
+  short: 'Create a cron job with the specified name',
+  usage: "kubectl create cronjob NAME --image=image --schedule='0/5 * * * ?' -- [COMMAND] [args...] [flags] [options]",
+  flags: [...PRINT_FLAGS, ...CREATE_FLAGS, "image=''", "restart=''", "schedule=''"],
+  flagHelp: { schedule: 'A schedule in the Cron format the job should be run with.' },
+  requiredFlags: ['image', 'schedule'],
+  failureName: 'cronjob:',
+  generate: cronJobOf,
+};
+
+export const deploymentGenerator: ObjectGenerator = {
+  name: 'deployment',
+  aliases: ['deploy'],
+  short: 'Create a deployment with the specified name',
+  usage: 'kubectl create deployment NAME --image=image -- [COMMAND] [args...] [options]',
+  flags: [...PRINT_FLAGS, ...CREATE_FLAGS, 'image=[]', 'port=-1', 'r replicas=1'],
+  requiredFlags: ['image'],
+  failureName: 'deployment:',
+  generate: deploymentOf,
+};
+
+export const jobGenerator: ObjectGenerator = {
+  name: 'job',
+  short: 'Create a job with the specified name',
+  usage: 'kubectl create job NAME --image=image [--from=cronjob/name] -- [COMMAND] [args...] [options]',
+  flags: [...PRINT_FLAGS, ...CREATE_FLAGS, "from=''", "image=''"],
+  failureName: 'job:',
+  generate: jobOf,
+};

@@ -13,8 +13,32 @@ import {
   writeQuery,
 } from './changes.ts';
 import type { JsonObject } from './client.ts';
-import { withContentHash } from './create-data.ts';
-import { generate } from './create-generators.ts';
+import {
+  configmapGenerator,
+  secretDockerRegistryGenerator,
+  secretGenericGenerator,
+  secretTlsGenerator,
+  withContentHash,
+} from './create-data.ts';
+import {
+  namespaceGenerator,
+  poddisruptionbudgetGenerator,
+  priorityclassGenerator,
+  quotaGenerator,
+  serviceaccountGenerator,
+  serviceClusteripGenerator,
+  serviceExternalnameGenerator,
+  serviceLoadbalancerGenerator,
+  serviceNodeportGenerator,
+} from './create-generators.ts';
+import { ingressGenerator } from './create-ingress.ts';
+import {
+  clusterrolebindingGenerator,
+  clusterroleGenerator,
+  rolebindingGenerator,
+  roleGenerator,
+} from './create-rbac.ts';
+import { cronjobGenerator, deploymentGenerator, jobGenerator } from './create-workloads.ts';
 import { builtinResource, pathOf } from './discovery.ts';
 import { asOne, KubectlError, throwAll, usageError, withSource } from './errors.ts';
 import { namespaceOf, text, withField } from './fields.ts';
@@ -23,6 +47,7 @@ import { outputPrinter } from './printers.ts';
 import { sendRaw } from './raw.ts';
 import { collect, queryOf, select } from './resources.ts';
 import type { Session } from './session.ts';
+import { CREATE_FLAGS, FILE_FLAGS, type ObjectGenerator, PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import { settled, type Task } from './task.ts';
 import { toYaml } from './yaml.ts';
 
@@ -76,33 +101,14 @@ export function* post(
   }
 }
 
-/** Prefix of a generator's error message; '' prints the server's message alone. */
-const failureNames: Readonly<Record<string, string>> = {
-  clusterrolebinding: 'clusterrolebinding:',
-  configmap: 'configmap:',
-  cronjob: 'cronjob:',
-  deployment: 'deployment:',
-  ingress: 'ingress:',
-  job: 'job:',
-  poddisruptionbudget: 'poddisruptionbudgets:',
-  priorityclass: 'priorityclass:',
-  quota: 'quota:',
-  rolebinding: 'rolebinding:',
-  'secret generic': 'secret',
-  'secret docker-registry': 'secret',
-  'secret tls': 'secret',
-  'service clusterip': 'ClusterIP service:',
-  'service nodeport': 'NodePort service:',
-  'service loadbalancer': 'LoadBalancer service:',
-  'service externalname': 'ExternalName service:',
-  serviceaccount: 'serviceaccount:',
-};
+/** Turns a generator into a subcommand of `kubectl create`. */
+function generated(generator: ObjectGenerator): Subcommand {
+  return { ...generator, run: (session) => createGenerated(session, generator) };
+}
 
-/** `kubectl create deployment …` and the other generators. */
-export function* createGenerated(session: Session): Task<undefined> {
-  const kind = session.command.replace(/^kubectl create /, '');
+function* createGenerated(session: Session, generator: ObjectGenerator): Task<undefined> {
   const { flags } = session;
-  for (const required of requiredFlags[kind] ?? []) {
+  for (const required of generator.requiredFlags ?? []) {
     if (!flags.changed(required)) throw new KubectlError(`required flag(s) "${required}" not set`);
   }
   const before = flags.argsBeforeDash === -1 ? flags.args.length : flags.argsBeforeDash;
@@ -110,27 +116,20 @@ export function* createGenerated(session: Session): Task<undefined> {
     throw usageError(session.command, `exactly one NAME is required, got ${flags.args.slice(0, before).length}`);
   }
   validationOf(session);
-  const generated = yield* generate(session, kind, flags.args[0] ?? '', flags.args.slice(1));
-  const named =
-    flags.find('append-hash') !== undefined && flags.is('append-hash') ? withContentHash(generated) : generated;
-  const clusterWide = ['namespace', 'clusterrole', 'clusterrolebinding', 'priorityclass'].includes(kind);
+  const made = yield* settled(generator.generate(session, flags.args[0] ?? '', flags.args.slice(1)));
+  const named = flags.find('append-hash') !== undefined && flags.is('append-hash') ? withContentHash(made) : made;
+  const clusterWide = generator.isClusterWide === true;
   const dryRun = dryRunOf(session);
   let object = !clusterWide && session.explicitNamespace ? inNamespace(named, session.namespace) : named;
   if (flags.is('save-config')) object = withLastMade(object);
   const print = yield* resultPrinter(session, true);
   if (dryRun !== 'client') {
     const target = clusterWide ? '' : namespaceOf(object) || session.namespace;
-    object = yield* posted(session, object, target, failureNames[kind] ?? '');
+    object = yield* posted(session, object, target, generator.failureName ?? '');
   }
   print(object, 'created');
   return undefined;
 }
-
-const requiredFlags: Readonly<Record<string, readonly string[]>> = {
-  deployment: ['image'],
-  cronjob: ['image', 'schedule'],
-  'service externalname': ['external-name'],
-};
 
 /** Puts the namespace right after the name, in the order of the API's struct. */
 function inNamespace(object: JsonObject, namespace: string): JsonObject {
@@ -172,7 +171,7 @@ function checkTokenFlags({ flags }: Session, seconds: number, kind: string): voi
 }
 
 /** `kubectl create token`: prints the token itself. */
-export function* createToken(session: Session): Task<undefined> {
+function* createToken(session: Session): Task<undefined> {
   const { flags } = session;
   if (flags.args.length !== 1)
     throw usageError(session.command, `exactly one NAME is required, got ${flags.args.length}`);
@@ -209,3 +208,79 @@ export function* createToken(session: Session): Task<undefined> {
   }
   return undefined;
 }
+
+const createSecretCommand: Subcommand = {
+  name: 'secret',
+  short: 'Create a secret using a specified subcommand',
+  usage: 'kubectl create secret (docker-registry | generic | tls) [options]',
+  subcommands: [
+    generated(secretDockerRegistryGenerator),
+    generated(secretGenericGenerator),
+    generated(secretTlsGenerator),
+  ],
+};
+
+const createServiceCommand: Subcommand = {
+  name: 'service',
+  aliases: ['svc'],
+  short: 'Create a service using a specified subcommand',
+  usage: 'kubectl create service [flags] [options]',
+  subcommands: [
+    generated(serviceClusteripGenerator),
+    generated(serviceExternalnameGenerator),
+    generated(serviceLoadbalancerGenerator),
+    generated(serviceNodeportGenerator),
+  ],
+};
+
+const createTokenCommand: Subcommand = {
+  name: 'token',
+  short: 'Request a service account token',
+  usage: 'kubectl create token SERVICE_ACCOUNT_NAME [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    'audience=[]',
+    "bound-object-kind=''",
+    "bound-object-name=''",
+    "bound-object-uid=''",
+    'duration=0s',
+  ],
+  run: createToken,
+};
+
+export const createCommand: Subcommand = {
+  name: 'create',
+  short: 'Create a resource from a file or from stdin',
+  usage: 'kubectl create -f FILENAME [options]',
+  examples: ['kubectl create -f ./pod.yaml', 'kubectl create deployment web --image=nginx'],
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    ...CREATE_FLAGS,
+    'edit=false',
+    "raw=''",
+    "l selector=''",
+    'windows-line-endings=false',
+    '!record=false',
+  ],
+  run: create,
+  subcommands: [
+    generated(clusterroleGenerator),
+    generated(clusterrolebindingGenerator),
+    generated(configmapGenerator),
+    generated(cronjobGenerator),
+    generated(deploymentGenerator),
+    generated(ingressGenerator),
+    generated(jobGenerator),
+    generated(namespaceGenerator),
+    generated(poddisruptionbudgetGenerator),
+    generated(priorityclassGenerator),
+    generated(quotaGenerator),
+    generated(roleGenerator),
+    generated(rolebindingGenerator),
+    createSecretCommand,
+    createServiceCommand,
+    generated(serviceaccountGenerator),
+    createTokenCommand,
+  ],
+};

@@ -14,6 +14,7 @@ import { type Info, select } from './resources.ts';
 import { isImageName } from './run.ts';
 import type { Session } from './session.ts';
 import { twoWayPatch } from './strategic.ts';
+import type { Subcommand } from './subcommand.ts';
 import { containersOf } from './target-pod.ts';
 import type { Task } from './task.ts';
 import { deadlineAfter, waitFor } from './waiting.ts';
@@ -24,7 +25,7 @@ interface Debugged {
   readonly container: string;
 }
 
-export function* debug(session: Session): Task<number> {
+function* debug(session: Session): Task<number> {
   const { flags } = session;
   const before = flags.argsBeforeDash === -1 ? flags.args.length : flags.argsBeforeDash;
   const targets = flags.args.slice(0, before);
@@ -236,3 +237,38 @@ function debugContainer(
 function pairs(written: readonly string[]): [string, string][] {
   return written.map((each) => [each.slice(0, each.indexOf('=')), each.slice(each.indexOf('=') + 1)]);
 }
+
+export const debugCommand: Subcommand = {
+  name: 'debug',
+  short: 'Create debugging sessions for troubleshooting workloads and nodes',
+  usage: 'kubectl debug (POD | TYPE[[.VERSION].GROUP]/NAME) [ -- COMMAND [args...] ] [options]',
+  flags: [
+    'arguments-only=false',
+    'attach=false',
+    "c container=''",
+    "copy-to=''",
+    "custom=''",
+    'env=[]',
+    'f filename=[]',
+    "image=''",
+    "image-pull-policy=''",
+    'keep-annotations=false',
+    'keep-init-containers=true',
+    'keep-labels=false',
+    'keep-liveness=false',
+    'keep-readiness=false',
+    'keep-startup=false',
+    "profile='legacy'",
+    'q quiet=false',
+    'replace=false',
+    'same-node=false',
+    'set-image=[]',
+    'share-processes=true',
+    'i stdin=false',
+    "target=''",
+    't tty=false',
+  ],
+  flagHelp: { target: 'Container whose process namespace the debugging container joins.' },
+  completes: 'pod',
+  run: debug,
+};

@@ -10,6 +10,7 @@ import { text } from './fields.ts';
 import { printRaw, rawTarget } from './raw.ts';
 import { collect, type Info, queryOf, select } from './resources.ts';
 import type { Session } from './session.ts';
+import { FILE_FLAGS, type Subcommand } from './subcommand.ts';
 import { rescue, type Task } from './task.ts';
 import { deadlineAfter, waitDeleted } from './waiting.ts';
 
@@ -20,7 +21,7 @@ export interface DeleteOptions {
   readonly dryRun: DryRun;
 }
 
-export function* deleteCommand(session: Session): Task<undefined> {
+function* deleteObjects(session: Session): Task<undefined> {
   const { flags } = session;
   const options = optionsOf(session);
   const selecting = flags.is('all') || flags.changed('selector') || flags.changed('field-selector');
@@ -160,3 +161,31 @@ function* confirmed(session: Session, infos: readonly Info[]): Task<boolean> {
   session.out('Do you want to continue? (y/N): ');
   return (yield* session.context.readStdin()).trim().toLowerCase() === 'y';
 }
+
+export const deleteCommand: Subcommand = {
+  name: 'delete',
+  short: 'Delete resources by file names, stdin, resources and names, or by resources and label selector',
+  usage: 'kubectl delete ([-f FILENAME] | [-k DIRECTORY] | TYPE [(NAME | -l label | --all)]) [options]',
+  examples: ['kubectl delete -f ./pod.yaml', 'kubectl delete pod web --now'],
+  flags: [
+    ...FILE_FLAGS,
+    'all=false',
+    'A all-namespaces=false',
+    "cascade='background'",
+    "dry-run='none'",
+    "field-selector=''",
+    'force=false',
+    'grace-period=-1',
+    'ignore-not-found=false',
+    'i interactive=false',
+    'now=false',
+    "o output=''",
+    "raw=''",
+    "l selector=''",
+    'timeout=0s',
+    'wait=true',
+  ],
+  flagHelp: { now: 'Ask for immediate shutdown (as --grace-period=1).' },
+  completes: 'resource',
+  run: deleteObjects,
+};

@@ -47,6 +47,7 @@ import { KubectlError, StatusError, throwAll } from './errors.ts';
 import { nameOf } from './fields.ts';
 import { type Info, queryOf, type Selection, select } from './resources.ts';
 import type { Session } from './session.ts';
+import { FILE_FLAGS, type Subcommand } from './subcommand.ts';
 import { settled, type Task } from './task.ts';
 
 /** Key: `kind.group`. */
@@ -89,7 +90,7 @@ const describers: Readonly<Record<string, Describer>> = {
   'ClusterRoleBinding.rbac.authorization.k8s.io': describeBinding,
 };
 
-export function* describe(session: Session): Task<undefined> {
+function* describe(session: Session): Task<undefined> {
   const { flags } = session;
   if (flags.args.length === 0 && flags.list('filename').length === 0) {
     throw new KubectlError(
@@ -132,3 +133,14 @@ function* describeOne(session: Session, info: Info): Task<string> {
   yield* settled((describers[`${info.resource.kind}.${info.resource.group}`] ?? describeGeneric)(subject));
   return subject.w.finish();
 }
+
+export const describeCommand: Subcommand = {
+  name: 'describe',
+  short: 'Show details of a specific resource or group of resources',
+  usage: 'kubectl describe (-f FILENAME | TYPE [NAME_PREFIX | -l label] | TYPE/NAME) [options]',
+  examples: ['kubectl describe nodes node-1', 'kubectl describe pods/nginx'],
+  flags: [...FILE_FLAGS, 'A all-namespaces=false', 'chunk-size=500', "l selector=''", 'show-events=true'],
+  flagHelp: { 'show-events': 'Show the events about the object.' },
+  completes: 'resource',
+  run: describe,
+};

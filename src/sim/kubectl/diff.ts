@@ -15,11 +15,12 @@ import { withoutManagedFields } from './printers.ts';
 import { type Info, queryOf, select } from './resources.ts';
 import type { Session } from './session.ts';
 import { threeWayPatch } from './strategic.ts';
+import { FILE_FLAGS, type Subcommand } from './subcommand.ts';
 import type { Task } from './task.ts';
 import { toYaml } from './yaml.ts';
 
 /** @returns 0 without differences, 1 with differences; errors exit with a status above 1 */
-export function* diff(session: Session): Task<number> {
+function* diff(session: Session): Task<number> {
   try {
     return yield* run(session);
   } catch (error) {
@@ -105,3 +106,21 @@ function* mergedOf(session: Session, info: Info, live: JsonObject | undefined): 
     ? live
     : yield* patchObject(session, info.resource, info, { kind, body, query });
 }
+
+export const diffCommand: Subcommand = {
+  name: 'diff',
+  short: 'Diff the live version against a would-be applied version',
+  usage: 'kubectl diff -f FILENAME [options]',
+  flags: [
+    ...FILE_FLAGS,
+    'concurrency=1',
+    "field-manager='kubectl-client-side-apply'",
+    'force-conflicts=false',
+    'prune=false',
+    'prune-allowlist=[]',
+    "l selector=''",
+    'server-side=false',
+    'show-managed-fields=false',
+  ],
+  run: diff,
+};

@@ -12,15 +12,16 @@ import { KubectlError, lineFor, ManyErrors, RawExit, StatusError, usageError } f
 import { at, has, nameOf, namespaceOf, objects, text } from './fields.ts';
 import { type Info, selectAll } from './resources.ts';
 import type { Session } from './session.ts';
+import type { Subcommand } from './subcommand.ts';
 import type { Task } from './task.ts';
 import { goDuration } from './time-text.ts';
 
-export function* cordon(session: Session): Task<undefined> {
+function* cordon(session: Session): Task<undefined> {
   yield* setUnschedulable(session, yield* nodesOf(session), true);
   return undefined;
 }
 
-export function* uncordon(session: Session): Task<undefined> {
+function* uncordon(session: Session): Task<undefined> {
   yield* setUnschedulable(session, yield* nodesOf(session), false);
   return undefined;
 }
@@ -67,7 +68,7 @@ function* setUnschedulable(session: Session, nodes: readonly Info[], desired: bo
   }
 }
 
-export function* drain(session: Session): Task<undefined> {
+function* drain(session: Session): Task<undefined> {
   if (!parseSelector(session.flags.text('pod-selector')).ok)
     throw new KubectlError('--pod-selector=<pod_selector> must be a valid label selector');
   const nodes = yield* nodesOf(session);
@@ -262,3 +263,48 @@ function* waitGone(
   session.out(`pod/${nameOf(pod)} ${deleting ? 'deleted' : 'evicted'}\n`);
   return false;
 }
+
+export const cordonCommand: Subcommand = {
+  name: 'cordon',
+  short: 'Mark node as unschedulable',
+  usage: 'kubectl cordon NODE [options]',
+  flags: ["dry-run='none'", "l selector=''"],
+  completes: { namesOf: 'nodes' },
+  run: cordon,
+};
+
+export const drainCommand: Subcommand = {
+  name: 'drain',
+  short: 'Drain node in preparation for maintenance',
+  usage: 'kubectl drain NODE [options]',
+  examples: ['kubectl drain node-1 --ignore-daemonsets'],
+  flags: [
+    'chunk-size=500',
+    'delete-emptydir-data=false',
+    'disable-eviction=false',
+    "dry-run='none'",
+    'force=false',
+    'grace-period=-1',
+    'ignore-daemonsets=false',
+    "pod-selector=''",
+    "l selector=''",
+    'skip-wait-for-delete-timeout=0',
+    'timeout=0s',
+  ],
+  flagHelp: {
+    'delete-emptydir-data': 'Go on even where pods use emptyDir (their data is deleted with them).',
+    'disable-eviction': 'Delete pods rather than evict them; PodDisruptionBudgets are not asked.',
+    'ignore-daemonsets': 'Leave pods managed by DaemonSets where they are.',
+  },
+  completes: { namesOf: 'nodes' },
+  run: drain,
+};
+
+export const uncordonCommand: Subcommand = {
+  name: 'uncordon',
+  short: 'Mark node as schedulable',
+  usage: 'kubectl uncordon NODE [options]',
+  flags: ["dry-run='none'", "l selector=''"],
+  completes: { namesOf: 'nodes' },
+  run: uncordon,
+};

@@ -18,6 +18,9 @@ export class KubectlError extends Error {
 /** Printed without the prefix `error: `; may be empty. */
 export class RawExit extends KubectlError {}
 
+/** Printed after the command's help. */
+export class ErrorWithHelp extends KubectlError {}
+
 /** A Status returned by the server. */
 export class StatusError extends KubectlError {
   readonly status: JsonObject;

@@ -9,6 +9,7 @@ import { KubectlError } from './errors.ts';
 import { objects, text } from './fields.ts';
 import { outputPrinter } from './printers.ts';
 import type { Session } from './session.ts';
+import { PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import { alignTabs, terminalSafe } from './tabwriter.ts';
 import { follow, type Task } from './task.ts';
 
@@ -106,3 +107,21 @@ function line(session: Session, w: DescribeWriter, event: JsonObject): string {
   if (session.flags.is('all-namespaces')) cells.unshift(text(event, 'metadata', 'namespace'));
   return cells.map((cell) => terminalSafe(cell)).join('\t');
 }
+
+export const eventsCommand: Subcommand = {
+  name: 'events',
+  short: 'List events',
+  usage:
+    'kubectl events [(-o|--output=)json|yaml|kyaml|name|go-template|go-template-file|template|templatefile|jsonpath|jsonpath-as-json|jsonpath-file] [--for TYPE/NAME] [--watch] [--types=Normal,Warning] [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    'A all-namespaces=false',
+    'chunk-size=500',
+    "for=''",
+    'no-headers=false',
+    'types=[]',
+    'w watch=false',
+  ],
+  flagHelp: { types: 'Only events of these types.' },
+  run: events,
+};

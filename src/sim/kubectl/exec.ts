@@ -7,6 +7,7 @@ import { pathOf } from './discovery.ts';
 import { KubectlError, RawExit, StatusError, UnreachableError, usageError } from './errors.ts';
 import { nameOf, namespaceOf, objects, record, text } from './fields.ts';
 import type { Session } from './session.ts';
+import type { Subcommand } from './subcommand.ts';
 import { containerFor, containersOf, isFinished, oneObject, podFor } from './target-pod.ts';
 import type { Task } from './task.ts';
 
@@ -165,3 +166,29 @@ function reattachMessage(session: Session, pod: JsonObject, container: string, e
     ? `Session ended, the ephemeral container will not be restarted but may be reattached using ${command} if it is still running\n`
     : `Session ended, resume using ${command} command\n`;
 }
+
+export const attachCommand: Subcommand = {
+  name: 'attach',
+  short: 'Attach to a running container',
+  usage: 'kubectl attach (POD | TYPE/NAME) -c CONTAINER [options]',
+  flags: ["c container=''", 'pod-running-timeout=1m0s', 'q quiet=false', 'i stdin=false', 't tty=false'],
+  completes: 'pod',
+  run: attach,
+};
+
+export const execCommand: Subcommand = {
+  name: 'exec',
+  short: 'Execute a command in a container',
+  usage: 'kubectl exec (POD | TYPE/NAME) [-c CONTAINER] [flags] -- COMMAND [args...] [options]',
+  examples: ['kubectl exec mypod -- date', 'kubectl exec mypod -c web -it -- sh'],
+  flags: [
+    "c container=''",
+    'f filename=[]',
+    'pod-running-timeout=1m0s',
+    'q quiet=false',
+    'i stdin=false',
+    't tty=false',
+  ],
+  completes: 'pod',
+  run: exec,
+};

@@ -9,6 +9,7 @@ import { explainPlain } from './explain-plain.ts';
 import { at, dereferenced, entries, properties, structOf, typeText, within } from './explain-schema.ts';
 import { objects, text, texts } from './fields.ts';
 import type { Session } from './session.ts';
+import type { Subcommand } from './subcommand.ts';
 import { rescue, type Task } from './task.ts';
 
 const OLD = 'plaintext-openapiv2';
@@ -184,3 +185,15 @@ function indented(lines: string, amount: number): string {
   const pad = ' '.repeat(amount);
   return pad + lines.replaceAll('\n', `\n${pad}`);
 }
+
+export const explainCommand: Subcommand = {
+  name: 'explain',
+  short: 'Get documentation for a resource',
+  usage:
+    'kubectl explain TYPE [--recursive=FALSE|TRUE] [--api-version=api-version-group] [-o|--output=plaintext|plaintext-openapiv2] [options]',
+  examples: ['kubectl explain pods', 'kubectl explain pods.spec.containers'],
+  flags: ["api-version=''", "o output='plaintext'", 'recursive=false'],
+  flagHelp: { 'api-version': 'Explain the resource in this API version (group/version).' },
+  completes: 'field',
+  run: explain,
+};

@@ -11,6 +11,7 @@ import { labelsIn } from './generated-parts.ts';
 import { collect, type Info, queryOf, select } from './resources.ts';
 import { createObject, overridden } from './run.ts';
 import type { Session } from './session.ts';
+import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import type { Task } from './task.ts';
 
 interface Port {
@@ -18,7 +19,7 @@ interface Port {
   readonly protocol: string;
 }
 
-export function* expose(session: Session): Task<undefined> {
+function* expose(session: Session): Task<undefined> {
   const { flags } = session;
   const print = yield* resultPrinter(session, true);
   const { selector: _ignored, ...query } = queryOf(session, flags.args);
@@ -133,3 +134,38 @@ function portsOf(info: Info): Port[] {
     })),
   );
 }
+
+export const exposeCommand: Subcommand = {
+  name: 'expose',
+  short: 'Take a replication controller, service, deployment or pod and expose it as a new Kubernetes service',
+  usage:
+    'kubectl expose (-f FILENAME | TYPE NAME) [--port=port] [--protocol=TCP|UDP|SCTP] [--target-port=number-or-name] [--name=name] [--external-ip=external-ip-of-service] [--type=type] [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    "cluster-ip=''",
+    "dry-run='none'",
+    "external-ip=''",
+    "field-manager='kubectl-expose'",
+    "l labels=''",
+    "load-balancer-ip=''",
+    "name=''",
+    "override-type='merge'",
+    "overrides=''",
+    "port=''",
+    "protocol=''",
+    'save-config=false',
+    "selector=''",
+    "session-affinity=''",
+    "target-port=''",
+    "type=''",
+    '!record=false',
+  ],
+  flagHelp: {
+    'cluster-ip': "ClusterIP for the service; empty picks one, 'None' makes it headless.",
+    protocol: 'Network protocol of the service; TCP by default.',
+  },
+  flagValues: { type: ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort'] },
+  completes: 'resource',
+  run: expose,
+};

@@ -1,6 +1,6 @@
 /**
  * Parses flags like pflag and cobra: long and short, with `=` or a space, repeated, and none after `--`.
- * The flags come from `command-facts.ts`; the error messages are those of pflag.
+ * The flags come from each `Subcommand`; the error messages are those of pflag.
  */
 import { badGoDuration } from '../api/time.ts';
 import { durationMs } from '../client/flags.ts';

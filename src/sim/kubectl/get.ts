@@ -14,11 +14,12 @@ import { outputPrinter } from './printers.ts';
 import { printRaw, rawTarget, rawText } from './raw.ts';
 import { type Info, type Query, queryOf, select } from './resources.ts';
 import type { Session } from './session.ts';
+import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import { isTable, type TableOptions, TablePrinter } from './table.ts';
 import { follow, type Task } from './task.ts';
 import { naturalOrder } from './yaml.ts';
 
-export function* get(session: Session): Task<number> {
+function* get(session: Session): Task<number> {
   const { flags } = session;
   if (flags.text('raw') !== '') {
     if (flags.args.length > 0) throw new KubectlError('arguments may not be passed when --raw is specified');
@@ -286,3 +287,45 @@ function* followChanges(session: Session, query: Query, resource: Resource, what
     return undefined;
   });
 }
+
+export const getCommand: Subcommand = {
+  name: 'get',
+  short: 'Display one or many resources',
+  usage:
+    'kubectl get [(-o|--output=)json|yaml|kyaml|name|go-template|go-template-file|template|templatefile|jsonpath|jsonpath-as-json|jsonpath-file|custom-columns|custom-columns-file|wide] (TYPE[.VERSION][.GROUP] [NAME | -l label] | TYPE[.VERSION][.GROUP]/NAME ...) [flags] [options]',
+  examples: [
+    'kubectl get pods -o wide',
+    'kubectl get deployments,services -n kube-system',
+    'kubectl get pods -l app=web -o jsonpath={.items[*].metadata.name}',
+  ],
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    'A all-namespaces=false',
+    'chunk-size=500',
+    "field-selector=''",
+    'ignore-not-found=false',
+    'L label-columns=[]',
+    'no-headers=false',
+    'output-watch-events=false',
+    "raw=''",
+    "l selector=''",
+    'server-print=true',
+    'show-kind=false',
+    'show-labels=false',
+    "sort-by=''",
+    "subresource=''",
+    'w watch=false',
+    'watch-only=false',
+  ],
+  flagHelp: {
+    'label-columns': 'Labels to show as columns of their own (comma-separated, may be repeated).',
+    'output-watch-events': 'Print the kind of each watch event.',
+    'server-print': 'Let the server make the table.',
+    'show-kind': 'Put the resource type before each name.',
+    'show-labels': 'Show all labels in a last column.',
+    'watch-only': 'Watch for changes, list nothing first.',
+  },
+  completes: 'resource',
+  run: get,
+};

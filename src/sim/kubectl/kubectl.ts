@@ -3,10 +3,9 @@
  * It learns about the cluster only from the API server.
  */
 import type { CommandContext } from './client.ts';
-import { commandFacts, resolveCommand, subcommandsOf } from './command-facts.ts';
-import { handlers } from './commands.ts';
+import { commandAt, flagsOf, resolveCommand, subcommandsOf } from './commands.ts';
 import { didYouMean } from './did-you-mean.ts';
-import { errorText, KubectlError, notSimulated, RawExit, usageError } from './errors.ts';
+import { ErrorWithHelp, errorText, KubectlError, notSimulated, RawExit, usageError } from './errors.ts';
 import { type Flags, globalFlags, parseFlags, parseSpecs } from './flags.ts';
 import { commandHelp, optionsHelp, rootHelp } from './help.ts';
 import { buildKustomization } from './kustomize.ts';
@@ -22,6 +21,7 @@ export function* runKubectl(argv: readonly string[], context: CommandContext): T
     return yield* dispatch(argv, context);
   } catch (error) {
     if (!(error instanceof KubectlError)) throw error;
+    if (error instanceof ErrorWithHelp) context.stdout(commandHelp(findCommand(argv).path));
     // After Ctrl-C, kubectl exits without an error message.
     if (context.signal?.aborted !== true) context.stderr(errorText(error));
     return error.exitCode;
@@ -44,11 +44,10 @@ function* dispatch(argv: readonly string[], given: CommandContext): Task<number>
     context.stdout(commandHelp(helpPath(rest)));
     return 0;
   }
-  const facts = commandFacts(path);
-  const handler = handlers[path];
+  const handler = commandAt(path)?.run;
   let flags: Flags;
   try {
-    flags = parseFlags([...parseSpecs(facts?.flags ?? ''), ...parseSpecs(globalFlags)], rest);
+    flags = parseFlags([...flagsOf(path), ...parseSpecs(globalFlags)], rest);
   } catch (error) {
     if (!(error instanceof KubectlError)) throw error;
     throw new KubectlError(`${error.message}\nSee 'kubectl ${path} --help' for usage.`);
@@ -129,7 +128,7 @@ function findCommand(argv: readonly string[]): FoundCommand {
 /** Whether the flag takes the next word as its value, needed to tell values from command names. */
 function takesNext(word: string, path: string): boolean {
   if (word.includes('=')) return false;
-  const specs = [...parseSpecs(commandFacts(path)?.flags ?? ''), ...globals];
+  const specs = [...flagsOf(path), ...globals];
   const spec = word.startsWith('--')
     ? specs.find((each) => each.name === word.slice(2))
     : specs.find((each) => each.short === word.slice(1));

@@ -14,7 +14,9 @@ import { compareText, isObject, nameOf, objects, record, text, texts, withField 
 import { Flags, parseSpecs } from './flags.ts';
 import { parseManifests } from './manifest.ts';
 import { resolvePath } from './paths.ts';
+import type { Session } from './session.ts';
 import { applyLocally } from './strategic.ts';
+import type { Subcommand } from './subcommand.ts';
 import { rescue, type Task } from './task.ts';
 import { toYaml } from './yaml.ts';
 import { parseYaml } from './yaml-values.ts';
@@ -432,3 +434,17 @@ function renamed(items: readonly Item[], spec: JsonObject): Item[] {
     ),
   }));
 }
+
+function* kustomize(session: Session): Task<undefined> {
+  const { args } = session.flags;
+  if (args.length > 1) throw new KubectlError('specify one path to kustomization.yaml');
+  session.out(yield* buildKustomization(session.context, args[0] ?? '.'));
+}
+
+export const kustomizeCommand: Subcommand = {
+  name: 'kustomize',
+  short: 'Build a kustomization target from a directory or URL',
+  usage: 'kubectl kustomize DIR [flags] [options]',
+  flags: ["o output=''"],
+  run: kustomize,
+};

@@ -9,6 +9,7 @@ import { KubectlError, throwAll } from './errors.ts';
 import { record, text, withField } from './fields.ts';
 import { collect, type Info, queryOf, select } from './resources.ts';
 import type { Session } from './session.ts';
+import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import type { Task } from './task.ts';
 
 interface Edit {
@@ -22,7 +23,7 @@ interface Outcome {
   readonly removed: number;
 }
 
-export function* label(session: Session): Task<undefined> {
+function* label(session: Session): Task<undefined> {
   return yield* run(session, 'labels', parseEdit(session, 'label'), (outcome) => {
     if (outcome.added > 0 && outcome.removed > 0) return 'modified';
     if (outcome.added > 0) return 'labeled';
@@ -30,7 +31,7 @@ export function* label(session: Session): Task<undefined> {
   });
 }
 
-export function* annotate(session: Session): Task<undefined> {
+function* annotate(session: Session): Task<undefined> {
   return yield* run(session, 'annotations', parseEdit(session, 'annotation'), () => 'annotated');
 }
 
@@ -164,3 +165,52 @@ function* send(session: Session, info: Info, object: JsonObject): Task<JsonObjec
   const body = createMergePatch(before, object);
   return yield* patchObject(session, info.resource, info, { kind: 'merge', body, query: writeQuery(session) });
 }
+
+export const annotateCommand: Subcommand = {
+  name: 'annotate',
+  short: 'Update the annotations on a resource',
+  usage:
+    'kubectl annotate [--overwrite] (-f FILENAME | TYPE NAME) KEY_1=VAL_1 ... KEY_N=VAL_N [--resource-version=version] [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    'all=false',
+    'A all-namespaces=false',
+    "dry-run='none'",
+    "field-manager='kubectl-annotate'",
+    "field-selector=''",
+    'list=false',
+    'local=false',
+    'overwrite=false',
+    "resource-version=''",
+    "l selector=''",
+    '!record=false',
+  ],
+  completes: 'resource',
+  run: annotate,
+};
+
+export const labelCommand: Subcommand = {
+  name: 'label',
+  short: 'Update the labels on a resource',
+  usage:
+    'kubectl label [--overwrite] (-f FILENAME | TYPE NAME) KEY_1=VAL_1 ... KEY_N=VAL_N [--resource-version=version] [options]',
+  examples: ['kubectl label pods web unhealthy=true', 'kubectl label pods web unhealthy-'],
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    'all=false',
+    'A all-namespaces=false',
+    "dry-run='none'",
+    "field-manager='kubectl-label'",
+    "field-selector=''",
+    'list=false',
+    'local=false',
+    'overwrite=false',
+    "resource-version=''",
+    "l selector=''",
+    '!record=false',
+  ],
+  completes: 'resource',
+  run: label,
+};

@@ -9,6 +9,7 @@ import { KubectlError, StatusError, throwAll, UnreachableError, usageError } fro
 import { nameOf, namespaceOf } from './fields.ts';
 import { select } from './resources.ts';
 import { refusal, type Session } from './session.ts';
+import type { Subcommand } from './subcommand.ts';
 import { containerFor, containersOf, podSelector, podsOf } from './target-pod.ts';
 import { follow, type Task, together } from './task.ts';
 
@@ -180,3 +181,40 @@ function linePrinter(session: Session, prefix: string): (chunk: string) => void 
     session.out(output);
   };
 }
+
+export const logsCommand: Subcommand = {
+  name: 'logs',
+  short: 'Print the logs for a container in a pod',
+  usage: 'kubectl logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER] [options]',
+  examples: ['kubectl logs nginx', 'kubectl logs -f --tail=20 deploy/web'],
+  flags: [
+    'all-containers=false',
+    'all-pods=false',
+    "c container=''",
+    'f follow=false',
+    'ignore-errors=false',
+    'insecure-skip-tls-verify-backend=false',
+    'limit-bytes=0',
+    'max-log-requests=5',
+    'pod-running-timeout=20s',
+    'prefix=false',
+    'p previous=false',
+    "l selector=''",
+    'since=0s',
+    "since-time=''",
+    'tail=-1',
+    'timestamps=false',
+  ],
+  flagHelp: {
+    'all-containers': 'Get the logs of all containers in the pod(s).',
+    'all-pods': 'Get the logs of all the pods. Sets --prefix to true.',
+    follow: 'Stream the log as it grows.',
+    previous: 'The log of the previous instance of the container.',
+    since: 'Only lines newer than this (5s, 2m, 3h).',
+    'since-time': 'Only lines after this time (RFC3339).',
+    tail: 'Lines of the end of the log to show; -1 is all.',
+    timestamps: 'Put the time before each line.',
+  },
+  completes: 'pod',
+  run: logs,
+};

@@ -12,11 +12,12 @@ import { outputPrinter, typeAndName } from './printers.ts';
 import { collect, type Info, queryOf, select } from './resources.ts';
 import type { Session } from './session.ts';
 import { applyLocally } from './strategic.ts';
+import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import type { Task } from './task.ts';
 import { YamlComplaint } from './yaml-cursor.ts';
 import { parseYaml } from './yaml-values.ts';
 
-export function* patch(session: Session): Task<undefined> {
+function* patch(session: Session): Task<undefined> {
   const { flags } = session;
   const inline = flags.text('patch');
   const file = flags.text('patch-file');
@@ -99,3 +100,26 @@ function badLocalPatch(kind: PatchKind, written: string): KubectlError {
   if (kind === 'json') return new KubectlError(jsonComplaint(written)?.message ?? '');
   return new KubectlError(kind === 'merge' ? 'Invalid JSON Patch' : 'invalid JSON document');
 }
+
+export const patchCommand: Subcommand = {
+  name: 'patch',
+  short: 'Update fields of a resource',
+  usage: 'kubectl patch (-f FILENAME | TYPE NAME) [-p PATCH|--patch-file FILE] [options]',
+  examples: ['kubectl patch node node-1 -p \'{"spec":{"unschedulable":true}}\''],
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    "dry-run='none'",
+    "field-manager='kubectl-patch'",
+    'local=false',
+    "p patch=''",
+    "patch-file=''",
+    "subresource=''",
+    "type='strategic'",
+    '!record=false',
+  ],
+  flagHelp: { patch: 'The patch to be applied to the resource, as JSON or YAML.' },
+  flagValues: { type: ['json', 'merge', 'strategic'] },
+  completes: 'resource',
+  run: patch,
+};

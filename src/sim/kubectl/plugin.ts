@@ -2,12 +2,15 @@
  * `kubectl plugin list`: programs in $PATH whose names start with `kubectl-`.
  * @source staging/src/k8s.io/kubectl/pkg/cmd/plugin/plugin.go
  */
-import { commandFacts } from './command-facts.ts';
 import { KubectlError } from './errors.ts';
 import type { Session } from './session.ts';
+import type { Subcommand } from './subcommand.ts';
 import { settled, type Task } from './task.ts';
 
-export function* listPlugins(session: Session): Task<undefined> {
+/** Whether kubectl has a command of this name. It is a parameter because the list of commands imports this file. */
+type IsBuiltIn = (name: string) => boolean;
+
+function* listPlugins(session: Session, isBuiltIn: IsBuiltIn): Task<undefined> {
   const { fs, env } = session.context;
   const seen = new Map<string, string>();
   let warnings = 0;
@@ -25,7 +28,7 @@ export function* listPlugins(session: Session): Task<undefined> {
       if (!name.startsWith('kubectl-') || (yield* fs.isDirectory(path))) continue;
       if (seen.size === 0) session.out('The following compatible plugins are available:\n\n');
       session.out(`${session.flags.is('name-only') ? name : path}\n`);
-      const problems = warningsOf(name, path, seen.get(name));
+      const problems = warningsOf(name, path, seen.get(name), isBuiltIn);
       if ((yield* settled(fs.isExecutable?.(path))) === false)
         problems.unshift(`${path} identified as a kubectl plugin, but it is not executable`);
       for (const warning of problems) {
@@ -41,9 +44,24 @@ export function* listPlugins(session: Session): Task<undefined> {
   return undefined;
 }
 
-function warningsOf(name: string, path: string, before: string | undefined): string[] {
+function warningsOf(name: string, path: string, before: string | undefined, isBuiltIn: IsBuiltIn): string[] {
   const warnings = before === undefined ? [] : [`${path} is overshadowed by a similarly named plugin: ${before}`];
   const [command = ''] = name.split('-').slice(1);
-  if (commandFacts(command) !== undefined) warnings.push(`${name} overwrites existing command: "kubectl ${command}"`);
+  if (isBuiltIn(command)) warnings.push(`${name} overwrites existing command: "kubectl ${command}"`);
   return warnings;
 }
+
+const pluginListCommand = (isBuiltIn: IsBuiltIn): Subcommand => ({
+  name: 'list',
+  short: "List all visible plugin executables on a user's PATH",
+  usage: 'kubectl plugin list [flags] [options]',
+  flags: ['name-only=false'],
+  run: (session) => listPlugins(session, isBuiltIn),
+});
+
+export const pluginCommand = (isBuiltIn: IsBuiltIn): Subcommand => ({
+  name: 'plugin',
+  short: 'Provides utilities for interacting with plugins',
+  usage: 'kubectl plugin [flags] [options]',
+  subcommands: [pluginListCommand(isBuiltIn)],
+});

@@ -7,10 +7,11 @@ import { pathOf } from './discovery.ts';
 import { KubectlError, notSimulated, usageError } from './errors.ts';
 import { nameOf, namespaceOf, objects, text } from './fields.ts';
 import type { Session } from './session.ts';
+import type { Subcommand } from './subcommand.ts';
 import { oneObject, podFor } from './target-pod.ts';
 import type { Task } from './task.ts';
 
-export function* portForward(session: Session): Task<number> {
+function* portForward(session: Session): Task<number> {
   const { flags, connection } = session;
   const [target = '', ...wanted] = flags.args;
   if (wanted.length === 0)
@@ -108,3 +109,12 @@ function addressesOf(written: readonly string[]): string[] {
   }
   return [...addresses].sort();
 }
+
+export const portForwardCommand: Subcommand = {
+  name: 'port-forward',
+  short: 'Forward one or more local ports to a pod',
+  usage: 'kubectl port-forward TYPE/NAME [options] [LOCAL_PORT:]REMOTE_PORT [...[LOCAL_PORT_N:]REMOTE_PORT_N]',
+  flags: ['address=[localhost]', 'pod-running-timeout=1m0s'],
+  completes: 'pod',
+  run: portForward,
+};

@@ -3,9 +3,10 @@ import { goPattern } from '../api/go-pattern.ts';
 import { KubectlError, notSimulated, RawExit } from './errors.ts';
 import { logPrefix } from './request-log.ts';
 import type { Session } from './session.ts';
+import type { Subcommand } from './subcommand.ts';
 import type { Task } from './task.ts';
 
-export function* proxy(session: Session): Task<number> {
+function* proxy(session: Session): Task<number> {
   const { flags, connection } = session;
   if (flags.text('www') !== '') throw notSimulated('proxy --www');
   if (flags.text('unix-socket') !== '') throw notSimulated('proxy --unix-socket');
@@ -38,3 +39,25 @@ export function* proxy(session: Session): Task<number> {
   if (problem !== undefined) throw new KubectlError(problem);
   return 0;
 }
+
+export const proxyCommand: Subcommand = {
+  name: 'proxy',
+  short: 'Run a proxy to the Kubernetes API server',
+  usage: 'kubectl proxy [--port=PORT] [--www=static-dir] [--www-prefix=prefix] [--api-prefix=prefix] [options]',
+  flags: [
+    "accept-hosts='^localhost$,^127\\.0\\.0\\.1$,^\\[::1\\]$'",
+    "accept-paths='^.*'",
+    "address='127.0.0.1'",
+    "api-prefix='/'",
+    'append-server-path=false',
+    'disable-filter=false',
+    'keepalive=0s',
+    'p port=8001',
+    "reject-methods='^$'",
+    "reject-paths='^/api/.*/pods/.*/exec,^/api/.*/pods/.*/attach'",
+    "u unix-socket=''",
+    "w www=''",
+    "P www-prefix='/static/'",
+  ],
+  run: proxy,
+};

@@ -12,6 +12,7 @@ import { outputPrinter, typeAndName } from './printers.ts';
 import { ruleOf, ruleText, uncoveredRules } from './rbac-rules.ts';
 import { type Info, queryOf, select } from './resources.ts';
 import type { Session } from './session.ts';
+import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import { rescue, type Task } from './task.ts';
 
 interface Plan {
@@ -22,7 +23,7 @@ interface Plan {
   readonly extra: readonly string[];
 }
 
-export function* reconcile(session: Session): Task<undefined> {
+function* reconcile(session: Session): Task<undefined> {
   const { flags } = session;
   if (flags.list('filename').length === 0 && flags.text('kustomize') === '')
     throw new KubectlError('must specify one of -f and -k');
@@ -167,3 +168,17 @@ function explain(
   tell(`missing ${what} added`, missing);
   tell(`extra ${what} removed`, extra);
 }
+
+export const authReconcileCommand: Subcommand = {
+  name: 'reconcile',
+  short: 'Reconciles rules for RBAC role, role binding, cluster role, and cluster role binding objects',
+  usage: 'kubectl auth reconcile -f FILENAME [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    "dry-run='none'",
+    'remove-extra-permissions=false',
+    'remove-extra-subjects=false',
+  ],
+  run: reconcile,
+};

@@ -23,11 +23,12 @@ import { sendRaw } from './raw.ts';
 import { collect, type Info, queryOf, select } from './resources.ts';
 import type { Session } from './session.ts';
 import { twoWayPatch } from './strategic.ts';
+import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import { settled, type Task } from './task.ts';
 import { deadlineAfter, waitDeleted } from './waiting.ts';
 import { toYaml } from './yaml.ts';
 
-export function* replace(session: Session): Task<undefined> {
+function* replace(session: Session): Task<undefined> {
   const { flags } = session;
   if (flags.list('filename').length === 0) throw new KubectlError('must specify one of -f and -k');
   if (flags.text('raw') !== '') return yield* sendRaw(session, 'PUT');
@@ -95,7 +96,7 @@ const editHeader = `# Please edit the object below. Lines beginning with a '#' w
 #
 `;
 
-export function* edit(session: Session): Task<undefined> {
+function* edit(session: Session): Task<undefined> {
   const { flags } = session;
   const { infos, errors } = yield* select(session, {
     ...queryOf(session, flags.args),
@@ -201,3 +202,45 @@ function* send(
     throw error;
   }
 }
+
+export const editCommand: Subcommand = {
+  name: 'edit',
+  short: 'Edit a resource on the server',
+  usage: 'kubectl edit (RESOURCE/NAME | -f FILENAME) [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    "field-manager='kubectl-edit'",
+    'output-patch=false',
+    'save-config=false',
+    "subresource=''",
+    "validate='strict'",
+    'windows-line-endings=false',
+    '!record=false',
+  ],
+  completes: 'resource',
+  run: edit,
+};
+
+export const replaceCommand: Subcommand = {
+  name: 'replace',
+  short: 'Replace a resource by file name or stdin',
+  usage: 'kubectl replace -f FILENAME [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    "cascade='background'",
+    "dry-run='none'",
+    "field-manager='kubectl-replace'",
+    'force=false',
+    'grace-period=-1',
+    "raw=''",
+    'save-config=false',
+    "subresource=''",
+    'timeout=0s',
+    "validate='strict'",
+    'wait=false',
+    '!record=false',
+  ],
+  run: replace,
+};

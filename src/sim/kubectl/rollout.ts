@@ -20,6 +20,7 @@ import {
 } from './rollout-history.ts';
 import { daemonSetStatus, deploymentStatus, type RolloutStatus, statefulSetStatus } from './rollout-status.ts';
 import type { Session } from './session.ts';
+import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import type { Task } from './task.ts';
 import { deadlineAfter, waitFor } from './waiting.ts';
 
@@ -40,7 +41,7 @@ const statusViewers: Readonly<Record<string, (object: JsonObject, revision: numb
   StatefulSet: statefulSetStatus,
 };
 
-export function* rolloutStatus(session: Session): Task<undefined> {
+function* rolloutStatus(session: Session): Task<undefined> {
   const { flags } = session;
   yield* targets(session, function* (info) {
     const viewer = statusViewers[info.resource.kind];
@@ -58,7 +59,7 @@ export function* rolloutStatus(session: Session): Task<undefined> {
   return undefined;
 }
 
-export function* rolloutHistory(session: Session): Task<undefined> {
+function* rolloutHistory(session: Session): Task<undefined> {
   const revision = session.flags.number('revision');
   if (revision < 0) throw new KubectlError(`revision must be a positive integer: ${revision}`);
   const printer = yield* outputPrinter(session);
@@ -76,7 +77,7 @@ export function* rolloutHistory(session: Session): Task<undefined> {
   return undefined;
 }
 
-export function* rolloutUndo(session: Session): Task<undefined> {
+function* rolloutUndo(session: Session): Task<undefined> {
   const print = yield* resultPrinter(session);
   const toRevision = session.flags.number('to-revision');
   yield* targets(session, function* (info) {
@@ -110,7 +111,7 @@ export function* rolloutUndo(session: Session): Task<undefined> {
   return undefined;
 }
 
-export function* rolloutRestart(session: Session): Task<undefined> {
+function* rolloutRestart(session: Session): Task<undefined> {
   const print = yield* resultPrinter(session);
   const restartedAt = formatTime(session.connection.now());
   yield* targets(session, function* (info) {
@@ -137,11 +138,11 @@ export function* rolloutRestart(session: Session): Task<undefined> {
   return undefined;
 }
 
-export function* rolloutPause(session: Session): Task<undefined> {
+function* rolloutPause(session: Session): Task<undefined> {
   return yield* setPaused(session, true);
 }
 
-export function* rolloutResume(session: Session): Task<undefined> {
+function* rolloutResume(session: Session): Task<undefined> {
   return yield* setPaused(session, false);
 }
 
@@ -178,3 +179,73 @@ function* send(
   });
   print(patched, operation, info.resource);
 }
+
+const rolloutHistoryCommand: Subcommand = {
+  name: 'history',
+  short: 'View rollout history',
+  usage: 'kubectl rollout history (TYPE NAME | TYPE/NAME) [flags] [options]',
+  flags: [...PRINT_FLAGS, ...FILE_FLAGS, 'revision=0', "l selector=''"],
+  completes: 'resource',
+  run: rolloutHistory,
+};
+
+const rolloutPauseCommand: Subcommand = {
+  name: 'pause',
+  short: 'Mark the provided resource as paused',
+  usage: 'kubectl rollout pause RESOURCE [options]',
+  flags: [...PRINT_FLAGS, ...FILE_FLAGS, "field-manager='kubectl-rollout'", "l selector=''"],
+  completes: 'resource',
+  run: rolloutPause,
+};
+
+const rolloutRestartCommand: Subcommand = {
+  name: 'restart',
+  short: 'Restart a resource',
+  usage: 'kubectl rollout restart RESOURCE [options]',
+  flags: [...PRINT_FLAGS, ...FILE_FLAGS, "field-manager='kubectl-rollout'", "l selector=''"],
+  completes: 'resource',
+  run: rolloutRestart,
+};
+
+const rolloutResumeCommand: Subcommand = {
+  name: 'resume',
+  short: 'Resume a paused resource',
+  usage: 'kubectl rollout resume RESOURCE [options]',
+  flags: [...PRINT_FLAGS, ...FILE_FLAGS, "field-manager='kubectl-rollout'", "l selector=''"],
+  completes: 'resource',
+  run: rolloutResume,
+};
+
+const rolloutStatusCommand: Subcommand = {
+  name: 'status',
+  short: 'Show the status of the rollout',
+  usage: 'kubectl rollout status (TYPE NAME | TYPE/NAME) [flags] [options]',
+  flags: [...FILE_FLAGS, 'revision=0', "l selector=''", 'timeout=0s', 'w watch=true'],
+  completes: 'resource',
+  run: rolloutStatus,
+};
+
+const rolloutUndoCommand: Subcommand = {
+  name: 'undo',
+  short: 'Undo a previous rollout',
+  usage: 'kubectl rollout undo (TYPE NAME | TYPE/NAME) [flags] [options]',
+  flags: [...PRINT_FLAGS, ...FILE_FLAGS, "dry-run='none'", "l selector=''", 'to-revision=0'],
+  flagHelp: { 'to-revision': 'The revision to roll back to; 0 is the one before.' },
+  completes: 'resource',
+  run: rolloutUndo,
+};
+
+export const rolloutCommand: Subcommand = {
+  name: 'rollout',
+  short: 'Manage the rollout of a resource',
+  usage: 'kubectl rollout SUBCOMMAND [options]',
+  examples: ['kubectl rollout undo deployment/web', 'kubectl rollout status daemonset/agent'],
+  subcommands: [
+    rolloutHistoryCommand,
+    rolloutPauseCommand,
+    rolloutRestartCommand,
+    rolloutResumeCommand,
+    rolloutStatusCommand,
+    rolloutUndoCommand,
+  ],
+};

@@ -14,12 +14,13 @@ import { isObject, nameOf, objects, record, text, withField } from './fields.ts'
 import { labelsIn } from './generated-parts.ts';
 import type { Session } from './session.ts';
 import { applyLocally } from './strategic.ts';
+import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import { isFinished, isReady } from './target-pod.ts';
 import type { Task } from './task.ts';
 import { deadlineAfter, waitDeleted, waitFor } from './waiting.ts';
 import { parseYaml } from './yaml-values.ts';
 
-export function* run(session: Session): Task<number> {
+function* run(session: Session): Task<number> {
   const { flags } = session;
   if (!flags.changed('image')) throw new KubectlError('required flag(s) "image" not set');
   const [name, ...args] = flags.args;
@@ -218,3 +219,50 @@ function* removePod(session: Session, created: JsonObject): Task<void> {
     if (!(error instanceof KubectlError)) throw error;
   }
 }
+
+export const runCommand: Subcommand = {
+  name: 'run',
+  short: 'Run a particular image on the cluster',
+  usage:
+    'kubectl run NAME --image=image [--env="key=value"] [--port=port] [--dry-run=server|client] [--overrides=inline-json] [--command] -- [COMMAND] [args...] [options]',
+  examples: ['kubectl run nginx --image=nginx', 'kubectl run -i --tty busybox --image=busybox -- sh'],
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    'annotations=[]',
+    'attach=false',
+    "cascade='background'",
+    'command=false',
+    "dry-run='none'",
+    'env=[]',
+    'expose=false',
+    "field-manager='kubectl-run'",
+    'force=false',
+    'grace-period=-1',
+    "image=''",
+    "image-pull-policy=''",
+    "l labels=''",
+    'leave-stdin-open=false',
+    "override-type='merge'",
+    "overrides=''",
+    'pod-running-timeout=1m0s',
+    "port=''",
+    'privileged=false',
+    'q quiet=false',
+    "restart='Always'",
+    'rm=false',
+    'save-config=false',
+    'i stdin=false',
+    'timeout=0s',
+    't tty=false',
+    'wait=false',
+    '!record=false',
+  ],
+  flagHelp: {
+    command: 'Take what follows -- as the command, not as its arguments.',
+    expose: 'Also make a ClusterIP service for the pod. Needs --port.',
+    rm: 'Delete the pod after it exits. Only with --attach or --stdin.',
+  },
+  flagValues: { restart: ['Always', 'Never', 'OnFailure'] },
+  run,
+};

@@ -10,10 +10,11 @@ import { KubectlError, throwAll } from './errors.ts';
 import { integer, text } from './fields.ts';
 import { collect, type Info, queryOf, select } from './resources.ts';
 import type { Session } from './session.ts';
+import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import type { Task } from './task.ts';
 import { deadlineAfter, waitFor } from './waiting.ts';
 
-export function* scale(session: Session): Task<undefined> {
+function* scale(session: Session): Task<undefined> {
   const { flags } = session;
   if (!flags.changed('replicas')) throw new KubectlError('required flag(s) "replicas" not set');
   const replicas = flags.number('replicas');
@@ -74,7 +75,7 @@ function* scaleOne(session: Session, info: Info, replicas: number, current: numb
   if (result === 'timeout') throw new KubectlError(`timed out waiting for "${info.name}" to be synced`);
 }
 
-export function* autoscale(session: Session): Task<undefined> {
+function* autoscale(session: Session): Task<undefined> {
   const { flags } = session;
   if (!flags.changed('max')) throw new KubectlError('required flag(s) "max" not set');
   const max = flags.number('max');
@@ -167,3 +168,55 @@ function autoscalerOf(
     status: { currentMetrics: null, desiredReplicas: 0 },
   };
 }
+
+export const autoscaleCommand: Subcommand = {
+  name: 'autoscale',
+  short: 'Auto-scale a deployment, replica set, stateful set, or replication controller',
+  usage:
+    'kubectl autoscale (-f FILENAME | TYPE NAME | TYPE/NAME) [--min=MINPODS] --max=MAXPODS [--cpu=CPU] [--memory=MEMORY] [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    "cpu=''",
+    "dry-run='none'",
+    "field-manager='kubectl-autoscale'",
+    'max=-1',
+    "memory=''",
+    'min=-1',
+    "name=''",
+    'save-config=false',
+    '!cpu-percent=-1',
+    '!record=false',
+  ],
+  flagHelp: {
+    cpu: 'Target for CPU: a percentage of the request or a quantity.',
+    max: 'Upper bound of the number of pods. Required.',
+    memory: 'Target for memory: a percentage of the request or a quantity.',
+    min: 'Lower bound of the number of pods.',
+  },
+  completes: 'resource',
+  run: autoscale,
+};
+
+export const scaleCommand: Subcommand = {
+  name: 'scale',
+  short: 'Set a new size for a deployment, replica set, or replication controller',
+  usage:
+    'kubectl scale [--resource-version=version] [--current-replicas=count] --replicas=COUNT (-f FILENAME | TYPE NAME) [options]',
+  examples: ['kubectl scale --replicas=3 deployment/web'],
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    'all=false',
+    'current-replicas=-1',
+    "dry-run='none'",
+    'replicas=0',
+    "resource-version=''",
+    "l selector=''",
+    'timeout=0s',
+    '!record=false',
+  ],
+  flagHelp: { 'current-replicas': 'Scale only when the resource has this many replicas now.' },
+  completes: 'resource',
+  run: scale,
+};

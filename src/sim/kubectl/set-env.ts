@@ -10,6 +10,7 @@ import { at, has, objects, record, sortedEntries, text, withField } from './fiel
 import { type Info, queryOf, selectAll } from './resources.ts';
 import type { Session } from './session.ts';
 import { changeEach, matchesContainer, podSpecPath, withContainers } from './set.ts';
+import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import type { Task } from './task.ts';
 
 interface Changes {
@@ -17,7 +18,7 @@ interface Changes {
   readonly remove: readonly string[];
 }
 
-export function* setEnv(session: Session): Task<undefined> {
+function* setEnv(session: Session): Task<undefined> {
   const { flags } = session;
   const resources: string[] = [];
   const pairs: string[] = [];
@@ -162,3 +163,29 @@ function* variableLine(session: Session, info: Info, variable: JsonObject): Task
   const { containerName, resource } = record(from, 'resourceFieldRef');
   return `# ${name} from resource field ${containerName === undefined ? '' : `${containerName}/`}${resource}\n`;
 }
+
+export const setEnvCommand: Subcommand = {
+  name: 'env',
+  short: 'Update environment variables on a pod template',
+  usage: 'kubectl set env RESOURCE/NAME KEY_1=VAL_1 ... KEY_N=VAL_N [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    'all=false',
+    "c containers='*'",
+    "dry-run='none'",
+    'e env=[]',
+    "field-manager='kubectl-set'",
+    "from=''",
+    'keys=[]',
+    'list=false',
+    'local=false',
+    'overwrite=true',
+    "prefix=''",
+    'resolve=false',
+    "l selector=''",
+    '!record=false',
+  ],
+  completes: 'resource',
+  run: setEnv,
+};

@@ -11,6 +11,7 @@ import { at, objects, record, sameValue, text, withField } from './fields.ts';
 import { collect, type Info, queryOf, select } from './resources.ts';
 import type { Session } from './session.ts';
 import { twoWayPatch } from './strategic.ts';
+import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import { settled, type Task } from './task.ts';
 import { withEmptyStructures } from './typed-fields.ts';
 
@@ -122,7 +123,7 @@ export function matchesContainer(pattern: string, name: string): boolean {
   ).test(name);
 }
 
-export function* setImage(session: Session): Task<undefined> {
+function* setImage(session: Session): Task<undefined> {
   const { resources, pairs } = splitPairs(session.flags.args, 'image');
   const images = new Map(pairs.map((pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)]));
   if (resources.length > 0 || session.flags.list('filename').length > 0) {
@@ -155,7 +156,7 @@ export function* setImage(session: Session): Task<undefined> {
   return yield* changeEach(session, resources, 'image updated', change, failure, said);
 }
 
-export function* setResources(session: Session): Task<undefined> {
+function* setResources(session: Session): Task<undefined> {
   const { flags } = session;
   const limits = resourceList(flags.text('limits'));
   const requests = resourceList(flags.text('requests'));
@@ -180,7 +181,7 @@ export function* setResources(session: Session): Task<undefined> {
   return yield* changeEach(session, flags.args, 'resource requirements updated', change, failure, said);
 }
 
-export function* setServiceAccount(session: Session): Task<undefined> {
+function* setServiceAccount(session: Session): Task<undefined> {
   const { args } = session.flags;
   const name = args.at(-1);
   if (name === undefined) throw new KubectlError('serviceaccount is required');
@@ -201,7 +202,7 @@ export function* setServiceAccount(session: Session): Task<undefined> {
 }
 
 /** The last argument is always the selector. */
-export function* setSelector(session: Session): Task<undefined> {
+function* setSelector(session: Session): Task<undefined> {
   const { args } = session.flags;
   const written = args.at(-1);
   if (written === undefined) throw new KubectlError('one selector is required');
@@ -217,7 +218,7 @@ export function* setSelector(session: Session): Task<undefined> {
   return yield* changeEach(session, args.slice(0, -1), 'selector updated', change, '');
 }
 
-export function* setSubject(session: Session): Task<undefined> {
+function* setSubject(session: Session): Task<undefined> {
   const { flags } = session;
   const group = 'rbac.authorization.k8s.io';
   const wanted: JsonObject[] = [
@@ -250,3 +251,104 @@ export function* setSubject(session: Session): Task<undefined> {
 function sameSubject(a: JsonObject, b: JsonObject): boolean {
   return ['kind', 'name', 'namespace'].every((field) => text(a, field) === text(b, field));
 }
+
+export const setImageCommand: Subcommand = {
+  name: 'image',
+  short: 'Update the image of a pod template',
+  usage:
+    'kubectl set image (-f FILENAME | TYPE NAME) CONTAINER_NAME_1=CONTAINER_IMAGE_1 ... CONTAINER_NAME_N=CONTAINER_IMAGE_N [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    'all=false',
+    "dry-run='none'",
+    "field-manager='kubectl-set'",
+    'local=false',
+    "l selector=''",
+    '!record=false',
+  ],
+  completes: 'resource',
+  run: setImage,
+};
+
+export const setResourcesCommand: Subcommand = {
+  name: 'resources',
+  short: 'Update resource requests/limits on objects with pod templates',
+  usage: 'kubectl set resources (-f FILENAME | TYPE NAME)  ([--limits=LIMITS & --requests=REQUESTS] [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    'all=false',
+    "c containers='*'",
+    "dry-run='none'",
+    "field-manager='kubectl-set'",
+    "limits=''",
+    'local=false',
+    "requests=''",
+    "l selector=''",
+    '!record=false',
+  ],
+  flagHelp: {
+    limits: 'Resource limits for the container (cpu=100m,memory=256Mi).',
+    requests: 'Resource requests for the container (cpu=100m,memory=256Mi).',
+  },
+  completes: 'resource',
+  run: setResources,
+};
+
+export const setSelectorCommand: Subcommand = {
+  name: 'selector',
+  short: 'Set the selector on a resource',
+  usage: 'kubectl set selector (-f FILENAME | TYPE NAME) EXPRESSIONS [--resource-version=version] [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    'all=false',
+    "dry-run='none'",
+    "field-manager='kubectl-set'",
+    'f filename=[]',
+    'local=false',
+    'R recursive=true',
+    "resource-version=''",
+    '!record=false',
+  ],
+  completes: 'resource',
+  run: setSelector,
+};
+
+export const setServiceaccountCommand: Subcommand = {
+  name: 'serviceaccount',
+  aliases: ['sa'],
+  short: 'Update the service account of a resource',
+  usage: 'kubectl set serviceaccount (-f FILENAME | TYPE NAME) SERVICE_ACCOUNT [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    'all=false',
+    "dry-run='none'",
+    "field-manager='kubectl-set'",
+    'local=false',
+    '!record=false',
+  ],
+  completes: 'resource',
+  run: setServiceAccount,
+};
+
+export const setSubjectCommand: Subcommand = {
+  name: 'subject',
+  short: 'Update the user, group, or service account in a role binding or cluster role binding',
+  usage:
+    'kubectl set subject (-f FILENAME | TYPE NAME) [--user=username] [--group=groupname] [--serviceaccount=namespace:serviceaccountname] [--dry-run=server|client|none] [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    'all=false',
+    "dry-run='none'",
+    "field-manager='kubectl-set'",
+    'group=[]',
+    'local=false',
+    "l selector=''",
+    'serviceaccount=[]',
+    'user=[]',
+  ],
+  run: setSubject,
+};

@@ -10,6 +10,7 @@ import { outputPrinter, typeAndName } from './printers.ts';
 import { collect, select } from './resources.ts';
 import type { Session } from './session.ts';
 import { twoWayPatch } from './strategic.ts';
+import { PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import type { Task } from './task.ts';
 
 interface Wanted {
@@ -18,7 +19,7 @@ interface Wanted {
   readonly effect: string;
 }
 
-export function* taint(session: Session): Task<undefined> {
+function* taint(session: Session): Task<undefined> {
   const { flags } = session;
   const isTaint = (arg: string): boolean => arg.includes('=') || arg.includes(':') || arg.endsWith('-');
   const resources: string[] = [];
@@ -158,3 +159,21 @@ function notFound(wanted: Wanted): KubectlError {
     wanted.effect === '' ? `taint "${wanted.key}" not found` : `taint "${wanted.key}:${wanted.effect}" not found`,
   );
 }
+
+export const taintCommand: Subcommand = {
+  name: 'taint',
+  short: 'Update the taints on one or more nodes',
+  usage: 'kubectl taint NODE NAME KEY_1=VAL_1:TAINT_EFFECT_1 ... KEY_N=VAL_N:TAINT_EFFECT_N [options]',
+  examples: ['kubectl taint nodes node-1 dedicated=special-user:NoSchedule', 'kubectl taint nodes node-1 dedicated-'],
+  flags: [
+    ...PRINT_FLAGS,
+    'all=false',
+    "dry-run='none'",
+    "field-manager='kubectl-taint'",
+    'overwrite=false',
+    "l selector=''",
+    "validate='strict'",
+  ],
+  completes: 'resource',
+  run: taint,
+};

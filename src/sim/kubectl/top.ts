@@ -7,6 +7,7 @@ import type { JsonObject } from './client.ts';
 import { KubectlError } from './errors.ts';
 import { compareText, nameOf, namespaceOf, objects, record, text } from './fields.ts';
 import type { Session } from './session.ts';
+import type { Subcommand } from './subcommand.ts';
 import { alignTabs } from './tabwriter.ts';
 import type { Task } from './task.ts';
 
@@ -52,7 +53,7 @@ function sortRows<T extends { readonly usage: Usage; readonly name: string }>(se
   });
 }
 
-export function* topPods(session: Session): Task<undefined> {
+function* topPods(session: Session): Task<undefined> {
   checkOrder(session);
   const { flags } = session;
   const namespace = flags.is('all-namespaces') ? '' : session.namespace;
@@ -95,7 +96,7 @@ export function* topPods(session: Session): Task<undefined> {
   return undefined;
 }
 
-export function* topNodes(session: Session): Task<undefined> {
+function* topNodes(session: Session): Task<undefined> {
   checkOrder(session);
   const { flags } = session;
   const found = yield* metrics(session, 'nodes', '', flags.args[0] ?? '');
@@ -130,3 +131,47 @@ function print(session: Session, header: readonly string[], rows: readonly (read
 function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0);
 }
+
+const topNodeCommand: Subcommand = {
+  name: 'node',
+  aliases: ['nodes', 'no'],
+  short: 'Display resource (CPU/memory) usage of nodes',
+  usage: 'kubectl top node [NAME | -l label] [options]',
+  flags: [
+    'no-headers=false',
+    "l selector=''",
+    'show-capacity=false',
+    'show-swap=false',
+    "sort-by=''",
+    'use-protocol-buffers=true',
+  ],
+  completes: { namesOf: 'nodes' },
+  run: topNodes,
+};
+
+const topPodCommand: Subcommand = {
+  name: 'pod',
+  aliases: ['pods', 'po'],
+  short: 'Display resource (CPU/memory) usage of pods',
+  usage: 'kubectl top pod [NAME | -l label] [options]',
+  flags: [
+    'A all-namespaces=false',
+    'containers=false',
+    "field-selector=''",
+    'no-headers=false',
+    "l selector=''",
+    'show-swap=false',
+    "sort-by=''",
+    'sum=false',
+    'use-protocol-buffers=true',
+  ],
+  completes: { namesOf: 'pods' },
+  run: topPods,
+};
+
+export const topCommand: Subcommand = {
+  name: 'top',
+  short: 'Display resource (CPU/memory) usage',
+  usage: 'kubectl top [flags] [options]',
+  subcommands: [topNodeCommand, topPodCommand],
+};

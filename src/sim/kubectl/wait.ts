@@ -11,6 +11,7 @@ import { KubectlError, StatusError, throwAll } from './errors.ts';
 import { at, integer, isObject, objects, text } from './fields.ts';
 import { collect, type Info, type Query, queryOf, select } from './resources.ts';
 import type { Session } from './session.ts';
+import { PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import type { Task } from './task.ts';
 import { timedOut, type Verdict, waitDeleted, waitFor } from './waiting.ts';
 
@@ -19,7 +20,7 @@ type Condition =
   | { readonly kind: 'create' }
   | { readonly kind: 'met'; readonly check: (object: JsonObject) => boolean };
 
-export function* wait(session: Session): Task<undefined> {
+function* wait(session: Session): Task<undefined> {
   const { flags } = session;
   const conditions = flags.list('for').map(parseCondition);
   if (conditions.length === 0) throw new KubectlError('unrecognized condition: ""');
@@ -154,3 +155,25 @@ function splitOnSingleEquals(written: string): string[] {
   }
   return parts;
 }
+
+export const waitCommand: Subcommand = {
+  name: 'wait',
+  short: 'Wait for a specific condition on one or many resources',
+  usage:
+    "kubectl wait ([-f FILENAME] | resource.group/resource.name | resource.group [(-l label | --all)]) [--for=create|--for=delete|--for condition=available|--for=jsonpath='{}'[=value]] [options]",
+  examples: ['kubectl wait --for=condition=Ready pod/web', 'kubectl wait --for=delete pod/web --timeout=60s'],
+  flags: [
+    ...PRINT_FLAGS,
+    'all=false',
+    'A all-namespaces=false',
+    "field-selector=''",
+    'f filename=[]',
+    "for=''",
+    'local=false',
+    'R recursive=true',
+    "l selector=''",
+    'timeout=30s',
+  ],
+  completes: 'resource',
+  run: wait,
+};
