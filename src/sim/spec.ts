@@ -2,6 +2,7 @@
  * Specification of a cluster: number and size of machines, networks, latencies, flags.
  * Some clusters have names (spec/named-clusters.ts); any other is a YAML file of the same shape (spec/parse.ts).
  */
+import type { OptionalAddon } from './kubeadm/optional-addons.ts';
 
 /** Amounts are Kubernetes quantities. */
 export interface HostCapacity {
@@ -109,27 +110,6 @@ export interface HostSpec {
   readonly isSpare?: boolean;
 }
 
-/** Add-ons that a cluster file can install, besides kubeadm's own. */
-export const OPTIONAL_ADDONS = [
-  'calico',
-  'cloudController',
-  'cloudDisks',
-  'clusterAutoscaler',
-  'externalDns',
-  'csiHostPath',
-  'csiNfs',
-  'flannel',
-  'ingressNginx',
-  'kubeRouter',
-  'localPath',
-  'longhorn',
-  'metallb',
-  'metricsServer',
-  'prometheus',
-  'snapshots',
-  'traefik',
-] as const;
-export type OptionalAddon = (typeof OPTIONAL_ADDONS)[number];
 /** Add-ons that connect pods. */
 const NETWORK_ADDONS = ['calico', 'flannel', 'kubeRouter'] as const;
 

@@ -3,6 +3,7 @@
  * @source projectcalico/calico manifests/calico.yaml
  */
 import type { KubeObject } from '../api/types.ts';
+import { type Addon, RAW_GITHUB } from './addon.ts';
 import { accountSubject, binding, configMap, serviceAccount } from './rbac.ts';
 
 const NODE = 'calico-node';
@@ -236,3 +237,14 @@ function controllers(version: string): KubeObject {
     },
   };
 }
+
+export const calicoAddon: Addon<'calico'> = {
+  option: { name: 'calico', objects: () => calicoObjects('v3.31.3') },
+  published: [
+    {
+      urls: [`${RAW_GITHUB}/projectcalico/calico/VERSION/manifests/calico.yaml`],
+      newest: 'v3.31.3',
+      objects: calicoObjects,
+    },
+  ],
+};

@@ -3,6 +3,7 @@
  * @source kubernetes/website:content/en/examples/admin/cloud/ccm-example.yaml, cloud-provider-aws:manifests/base
  */
 import type { KubeObject } from '../api/types.ts';
+import type { Addon } from './addon.ts';
 import { binding } from './rbac.ts';
 
 const NAME = 'cloud-controller-manager';
@@ -78,3 +79,10 @@ function daemonSet(podCidr: string): KubeObject {
     },
   };
 }
+
+export const cloudControllerAddon: Addon<'cloudController'> = {
+  option: { name: 'cloudController', objects: ({ cidrs }) => cloudControllerObjects(cidrs.pods) },
+  published: [
+    { urls: ['http://cloud/cloud-controller-manager.yaml'], newest: '', objects: () => cloudControllerObjects() },
+  ],
+};

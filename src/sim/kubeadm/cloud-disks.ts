@@ -3,6 +3,7 @@
  * @source kubernetes-sigs/aws-ebs-csi-driver:deploy/kubernetes/base
  */
 import type { KubeObject } from '../api/types.ts';
+import type { Addon } from './addon.ts';
 import { sidecarRules } from './csi-host-path.ts';
 import { accountSubject, binding, serviceAccount } from './rbac.ts';
 
@@ -117,3 +118,8 @@ function node(): KubeObject {
   };
   return workload('DaemonSet', NODE, {}, spec);
 }
+
+export const cloudDisksAddon: Addon<'cloudDisks'> = {
+  option: { name: 'cloudDisks', objects: () => cloudDiskObjects() },
+  published: [{ urls: ['http://cloud/cloud-disks.yaml'], newest: '', objects: () => cloudDiskObjects() }],
+};

@@ -3,6 +3,7 @@
  * @source autoscaler:cluster-autoscaler/cloudprovider/{aws,hetzner}/examples/cluster-autoscaler-run-on-*.yaml
  */
 import type { KubeObject } from '../api/types.ts';
+import type { Addon } from './addon.ts';
 import { accountSubject, binding } from './rbac.ts';
 
 const NAME = 'cluster-autoscaler';
@@ -88,3 +89,10 @@ function deployment(): KubeObject {
     },
   };
 }
+
+export const clusterAutoscalerAddon: Addon<'clusterAutoscaler'> = {
+  option: { name: 'clusterAutoscaler', objects: () => clusterAutoscalerObjects() },
+  published: [
+    { urls: ['http://cloud/cluster-autoscaler.yaml'], newest: '', objects: () => clusterAutoscalerObjects() },
+  ],
+};

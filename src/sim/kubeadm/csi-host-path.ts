@@ -4,6 +4,7 @@
  * @source kubernetes-csi/csi-driver-host-path:deploy/kubernetes-1.34/hostpath, examples; kubernetes-csi/external-*:deploy/kubernetes
  */
 import type { KubeObject, StringMap } from '../api/types.ts';
+import { type Addon, type Published, RAW_GITHUB } from './addon.ts';
 import { binding } from './rbac.ts';
 
 const DRIVER = 'hostpath.csi.k8s.io';
@@ -227,3 +228,31 @@ function plugin(version: string): KubeObject {
 }
 
 const REGISTRAR = 'node-driver-registrar';
+
+function hostPathObjects(version: string): KubeObject[] {
+  const rights = (['provisioner', 'attacher', 'resizer', 'snapshotter'] as const).flatMap(sidecarRights);
+  const driver = ['driverinfo', 'plugin', 'snapshotclass'].flatMap((file) => hostPathDriver(version, file));
+  return [...rights, ...driver, ...hostPathClass()];
+}
+
+const HOST_PATH = `${RAW_GITHUB}/kubernetes-csi/csi-driver-host-path/VERSION`;
+
+/** The sidecars of storage drivers publish their rights separately. */
+function rightsOf(sidecar: Sidecar, file: string): Published {
+  const urls = [`${RAW_GITHUB}/kubernetes-csi/external-${sidecar}/VERSION/deploy/kubernetes/${file}.yaml`];
+  return { urls, newest: 'main', objects: () => sidecarRights(sidecar) };
+}
+
+export const csiHostPathAddon: Addon<'csiHostPath'> = {
+  option: { name: 'csiHostPath', objects: () => hostPathObjects('v1.17.1') },
+  published: [
+    {
+      urls: [`${HOST_PATH}/deploy/kubernetes-(?:latest|[\\d.]+)/hostpath/csi-hostpath-VARIANT.yaml`],
+      newest: 'v1.17.1',
+      objects: hostPathDriver,
+    },
+    { urls: [`${HOST_PATH}/examples/csi-storageclass.yaml`], newest: 'v1.17.1', objects: hostPathClass },
+    ...(['provisioner', 'attacher', 'resizer'] as const).map((sidecar) => rightsOf(sidecar, 'rbac')),
+    rightsOf('snapshotter', 'csi-snapshotter/rbac-csi-snapshotter'),
+  ],
+};

@@ -3,6 +3,7 @@
  * @source kubernetes-csi/csi-driver-nfs:deploy
  */
 import type { KubeObject } from '../api/types.ts';
+import { type Addon, RAW_GITHUB } from './addon.ts';
 import { accountSubject, binding, serviceAccount } from './rbac.ts';
 
 const DRIVER = 'nfs.csi.k8s.io';
@@ -246,3 +247,24 @@ export function nfsClass(): KubeObject[] {
     },
   ];
 }
+
+/** The driver, and a server for it. */
+function nfsObjects(version: string): KubeObject[] {
+  const driver = [...nfsRights(), ...nfsDriverInfo(), ...nfsController(version), ...nfsNode(version)];
+  return [...driver, ...nfsServer(), ...nfsClass()];
+}
+
+/** Releases have a directory of their own, which repeats the version. */
+const NFS = `${RAW_GITHUB}/kubernetes-csi/csi-driver-nfs/VERSION/deploy/(?:v[^/]+/)?`;
+
+export const csiNfsAddon: Addon<'csiNfs'> = {
+  option: { name: 'csiNfs', objects: () => nfsObjects('v4.13.4') },
+  published: [
+    { urls: [`${NFS}rbac-csi-nfs.yaml`], newest: 'v4.13.4', objects: nfsRights },
+    { urls: [`${NFS}csi-nfs-driverinfo.yaml`], newest: 'v4.13.4', objects: nfsDriverInfo },
+    { urls: [`${NFS}csi-nfs-controller.yaml`], newest: 'v4.13.4', objects: nfsController },
+    { urls: [`${NFS}csi-nfs-node.yaml`], newest: 'v4.13.4', objects: nfsNode },
+    { urls: [`${NFS}example/nfs-provisioner/nfs-server.yaml`], newest: 'v4.13.4', objects: nfsServer },
+    { urls: [`${NFS}storageclass.yaml`], newest: 'v4.13.4', objects: nfsClass },
+  ],
+};

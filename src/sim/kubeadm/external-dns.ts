@@ -3,6 +3,7 @@
  * @source external-dns:kustomize, docs/tutorials/webhook-provider.md
  */
 import type { KubeObject } from '../api/types.ts';
+import type { Addon } from './addon.ts';
 import { accountSubject, binding, serviceAccount } from './rbac.ts';
 
 const NAME = 'external-dns';
@@ -63,3 +64,14 @@ function deployment(owner: string): KubeObject {
     },
   };
 }
+
+export const externalDnsAddon: Addon<'externalDns'> = {
+  option: {
+    name: 'externalDns',
+    objects: ({ name, hostPrefix, secondCluster }) => {
+      const isOneOfTwo = hostPrefix !== undefined || secondCluster !== undefined;
+      return externalDnsObjects(isOneOfTwo ? name : undefined);
+    },
+  },
+  published: [{ urls: ['http://cloud/external-dns.yaml'], newest: '', objects: () => externalDnsObjects() }],
+};

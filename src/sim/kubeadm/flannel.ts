@@ -3,6 +3,7 @@
  * @source flannel-io/flannel Documentation/kube-flannel.yml
  */
 import type { KubeObject } from '../api/types.ts';
+import { type Addon, RAW_GITHUB } from './addon.ts';
 import { binding, configMap } from './rbac.ts';
 
 const NAME = 'flannel';
@@ -139,3 +140,19 @@ function daemonSet(version: string): KubeObject {
     },
   };
 }
+
+export const flannelAddon: Addon<'flannel'> = {
+  option: { name: 'flannel', objects: ({ cidrs }) => flannelObjects('v0.28.9', cidrs.pods) },
+  published: [
+    {
+      urls: [
+        'https://github.com/flannel-io/flannel/releases/download/VERSION/kube-flannel.yml',
+        'https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml',
+        `${RAW_GITHUB}/flannel-io/flannel/VERSION/Documentation/kube-flannel.yml`,
+        `${RAW_GITHUB}/coreos/flannel/VERSION/Documentation/kube-flannel.yml`,
+      ],
+      newest: 'v0.28.9',
+      objects: (version) => flannelObjects(version),
+    },
+  ],
+};

@@ -3,6 +3,7 @@
  * @source kubernetes-sigs/gateway-api config/crd/standard
  */
 import type { KubeObject } from '../api/types.ts';
+import { type Addon, KUBERNETES_SIGS } from './addon.ts';
 
 const GROUP = 'gateway.networking.k8s.io';
 const text = { type: 'string' };
@@ -254,3 +255,16 @@ function resource(
     },
   };
 }
+
+export const gatewayApiAddon: Addon = {
+  published: [
+    {
+      urls: [
+        `${KUBERNETES_SIGS}/gateway-api/releases/download/VERSION/standard-install.yaml`,
+        `${KUBERNETES_SIGS}/gateway-api/releases/latest/download/standard-install.yaml`,
+      ],
+      newest: 'v1.4.1',
+      objects: gatewayApiObjects,
+    },
+  ],
+};

@@ -3,6 +3,7 @@
  * @source kubernetes/ingress-nginx deploy/static/provider
  */
 import type { KubeObject } from '../api/types.ts';
+import { type Addon, RAW_GITHUB } from './addon.ts';
 import { binding } from './rbac.ts';
 
 export type Provider = 'cloud' | 'baremetal' | 'kind';
@@ -276,3 +277,24 @@ function webhookConfiguration(): KubeObject {
     ],
   };
 }
+
+function isProvider(variant: string): variant is Provider {
+  return variant === 'cloud' || variant === 'baremetal' || variant === 'kind';
+}
+
+export const ingressNginxAddon: Addon<'ingressNginx'> = {
+  option: {
+    name: 'ingressNginx',
+    objects: ({ addons }) => ingressNginxObjects(addons.metallb === true ? 'cloud' : 'baremetal', 'v1.15.1'),
+  },
+  published: [
+    {
+      urls: [
+        `${RAW_GITHUB}/kubernetes/ingress-nginx/controller-VERSION/deploy/static/provider/VARIANT/deploy.yaml`,
+        `${RAW_GITHUB}/kubernetes/ingress-nginx/VERSION/deploy/static/provider/VARIANT/deploy.yaml`,
+      ],
+      newest: 'v1.15.1',
+      objects: (version, variant) => (isProvider(variant) ? ingressNginxObjects(variant, version) : []),
+    },
+  ],
+};

@@ -3,6 +3,7 @@
  * @source daemonset/kubeadm-kuberouter.yaml of cloudnativelabs/kube-router
  */
 import type { KubeObject } from '../api/types.ts';
+import { type Addon, RAW_GITHUB } from './addon.ts';
 import { accountSubject, binding, configMap, serviceAccount } from './rbac.ts';
 
 const NAME = 'kube-router';
@@ -103,3 +104,14 @@ function clusterRole(): KubeObject {
     ],
   };
 }
+
+export const kubeRouterAddon: Addon<'kubeRouter'> = {
+  option: { name: 'kubeRouter', objects: () => kubeRouterObjects() },
+  published: [
+    {
+      urls: [`${RAW_GITHUB}/cloudnativelabs/kube-router/VERSION/daemonset/kubeadm-kuberouter.yaml`],
+      newest: 'v2.6.3',
+      objects: kubeRouterObjects,
+    },
+  ],
+};

@@ -4,6 +4,7 @@
  * @source local-path-provisioner:deploy/local-path-storage.yaml
  */
 import type { KubeObject } from '../api/types.ts';
+import { type Addon, RAW_GITHUB } from './addon.ts';
 import { binding, configMap } from './rbac.ts';
 
 const NAMESPACE = 'local-path-storage';
@@ -120,3 +121,25 @@ spec:
 `,
   };
 }
+
+function standardClass(): KubeObject {
+  return {
+    apiVersion: 'storage.k8s.io/v1',
+    kind: 'StorageClass',
+    metadata: { name: 'standard', annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } },
+    provisioner: 'rancher.io/local-path',
+    volumeBindingMode: 'WaitForFirstConsumer',
+    reclaimPolicy: 'Delete',
+  };
+}
+
+export const localPathAddon: Addon<'localPath'> = {
+  option: { name: 'localPath', objects: () => [...localPathObjects('v0.0.37'), standardClass()] },
+  published: [
+    {
+      urls: [`${RAW_GITHUB}/rancher/local-path-provisioner/VERSION/deploy/local-path-storage.yaml`],
+      newest: 'v0.0.37',
+      objects: localPathObjects,
+    },
+  ],
+};

@@ -3,6 +3,7 @@
  * @source longhorn/longhorn:deploy/longhorn.yaml
  */
 import type { KubeObject } from '../api/types.ts';
+import { type Addon, RAW_GITHUB } from './addon.ts';
 import { binding, configMap } from './rbac.ts';
 
 const NAMESPACE = 'longhorn-system';
@@ -337,3 +338,14 @@ function userInterface(version: string): KubeObject {
   const spec = { serviceAccountName: 'longhorn-ui-service-account', containers: [container] };
   return workload('Deployment', 'longhorn-ui', spec, { replicas: 2 });
 }
+
+export const longhornAddon: Addon<'longhorn'> = {
+  option: { name: 'longhorn', objects: () => longhornObjects('v1.12.1') },
+  published: [
+    {
+      urls: [`${RAW_GITHUB}/longhorn/longhorn/VERSION/deploy/longhorn.yaml`],
+      newest: 'v1.12.1',
+      objects: longhornObjects,
+    },
+  ],
+};

@@ -3,6 +3,7 @@
  * @source metallb/metallb config/manifests/metallb-native.yaml
  */
 import type { KubeObject } from '../api/types.ts';
+import { type Addon, RAW_GITHUB } from './addon.ts';
 import { binding, configMap } from './rbac.ts';
 
 const NAMESPACE = 'metallb-system';
@@ -330,3 +331,34 @@ function webhooks(): KubeObject {
     ],
   };
 }
+
+/** Addresses for load balancers, in the machines' network. */
+const ADDRESSES = '192.168.56.240-192.168.56.250';
+const SECOND_ADDRESSES = '192.168.56.251-192.168.56.254';
+
+function addressPool(addresses: string): KubeObject[] {
+  const made = (kind: string, spec: object): KubeObject => ({
+    apiVersion: 'metallb.io/v1beta1',
+    kind,
+    metadata: { name: 'machines', namespace: 'metallb-system' },
+    spec,
+  });
+  return [made('IPAddressPool', { addresses: [addresses] }), made('L2Advertisement', {})];
+}
+
+export const metallbAddon: Addon<'metallb'> = {
+  option: {
+    name: 'metallb',
+    objects: ({ hostPrefix }) => [
+      ...metallbObjects('v0.15.3'),
+      ...addressPool(hostPrefix === undefined ? ADDRESSES : SECOND_ADDRESSES),
+    ],
+  },
+  published: [
+    {
+      urls: [`${RAW_GITHUB}/metallb/metallb/VERSION/config/manifests/metallb-native.yaml`],
+      newest: 'v0.15.3',
+      objects: metallbObjects,
+    },
+  ],
+};

@@ -4,6 +4,7 @@
  * @source manifests/{base,components/release} of kubernetes-sigs/metrics-server
  */
 import type { KubeObject } from '../api/types.ts';
+import { type Addon, KUBERNETES_SIGS } from './addon.ts';
 import { accountSubject, binding, serviceAccount } from './rbac.ts';
 
 const NAME = 'metrics-server';
@@ -133,3 +134,17 @@ function podSpec(insecureKubelets: boolean): object {
     volumes: [{ emptyDir: {}, name: 'tmp-dir' }],
   };
 }
+
+export const metricsServerAddon: Addon<'metricsServer'> = {
+  option: { name: 'metricsServer', objects: () => metricsServerObjects(true) },
+  published: [
+    {
+      urls: [
+        `${KUBERNETES_SIGS}/metrics-server/releases/download/VERSION/components.yaml`,
+        `${KUBERNETES_SIGS}/metrics-server/releases/latest/download/components.yaml`,
+      ],
+      newest: 'v0.8.1',
+      objects: () => metricsServerObjects(false),
+    },
+  ],
+};

@@ -3,6 +3,7 @@
  * @source kubernetes-csi/external-snapshotter:client/config/crd, deploy/kubernetes/snapshot-controller
  */
 import type { KubeObject } from '../api/types.ts';
+import { type Addon, RAW_GITHUB } from './addon.ts';
 import { accountSubject, binding, serviceAccount } from './rbac.ts';
 
 const GROUP = 'snapshot.storage.k8s.io';
@@ -220,3 +221,31 @@ export function snapshotController(version: string): KubeObject[] {
     },
   ];
 }
+
+function snapshotObjects(): KubeObject[] {
+  const kinds = ['volumesnapshotclasses', 'volumesnapshotcontents', 'volumesnapshots'];
+  return [...kinds.flatMap(snapshotDefinition), ...snapshotRights(), ...snapshotController('v8.6.0')];
+}
+
+const SNAPSHOTTER = `${RAW_GITHUB}/kubernetes-csi/external-snapshotter/VERSION`;
+
+export const snapshotsAddon: Addon<'snapshots'> = {
+  option: { name: 'snapshots', neededBy: 'csiHostPath', objects: snapshotObjects },
+  published: [
+    {
+      urls: [`${SNAPSHOTTER}/client/config/crd/snapshot.storage.k8s.io_VARIANT.yaml`],
+      newest: 'v8.6.0',
+      objects: (_version, plural) => snapshotDefinition(plural),
+    },
+    {
+      urls: [`${SNAPSHOTTER}/deploy/kubernetes/snapshot-controller/rbac-snapshot-controller.yaml`],
+      newest: 'v8.6.0',
+      objects: snapshotRights,
+    },
+    {
+      urls: [`${SNAPSHOTTER}/deploy/kubernetes/snapshot-controller/setup-snapshot-controller.yaml`],
+      newest: 'v8.6.0',
+      objects: snapshotController,
+    },
+  ],
+};

@@ -3,6 +3,7 @@
  * @source projectcalico/calico manifests/tigera-operator.yaml, operator-crds.yaml, custom-resources.yaml
  */
 import type { KubeObject } from '../api/types.ts';
+import { type Addon, RAW_GITHUB } from './addon.ts';
 import { calicoDefinitions, calicoObjects } from './calico.ts';
 import { binding } from './rbac.ts';
 
@@ -143,3 +144,23 @@ function deployment(): KubeObject {
     },
   };
 }
+
+export const tigeraOperatorAddon: Addon = {
+  published: [
+    {
+      urls: [`${RAW_GITHUB}/projectcalico/calico/VERSION/manifests/operator-crds.yaml`],
+      newest: 'v3.31.3',
+      objects: operatorDefinitions,
+    },
+    {
+      urls: [`${RAW_GITHUB}/projectcalico/calico/VERSION/manifests/tigera-operator.yaml`],
+      newest: 'v3.31.3',
+      objects: operatorObjects,
+    },
+    {
+      urls: [`${RAW_GITHUB}/projectcalico/calico/VERSION/manifests/custom-resources.yaml`],
+      newest: 'v3.31.3',
+      objects: operatorSettings,
+    },
+  ],
+};

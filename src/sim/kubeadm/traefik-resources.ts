@@ -3,6 +3,7 @@
  * @source traefik/traefik docs/content/reference/dynamic-configuration/kubernetes-crd-{definition-v1,rbac}.yml
  */
 import type { KubeObject } from '../api/types.ts';
+import { type Addon, RAW_GITHUB } from './addon.ts';
 import { binding } from './rbac.ts';
 
 const GROUP = 'traefik.io';
@@ -182,3 +183,20 @@ export function traefikRights(): KubeObject[] {
     binding('ClusterRole', name, name, [{ kind: 'ServiceAccount', name, namespace: 'default' }]),
   ];
 }
+
+const TRAEFIK = `${RAW_GITHUB}/traefik/traefik/VERSION/docs/content/reference/dynamic-configuration`;
+
+export const traefikResourcesAddon: Addon = {
+  published: [
+    {
+      urls: [`${TRAEFIK}/kubernetes-crd-definition-v1.yml`],
+      newest: 'v3.7',
+      objects: traefikResources,
+    },
+    {
+      urls: [`${TRAEFIK}/kubernetes-crd-rbac.yml`],
+      newest: 'v3.7',
+      objects: traefikRights,
+    },
+  ],
+};

@@ -1,5 +1,7 @@
 /** Traefik for Ingresses, its own resources and the Gateway API, with the objects of its chart. */
 import type { KubeObject } from '../api/types.ts';
+import type { Addon } from './addon.ts';
+import { gatewayApiObjects } from './gateway-api.ts';
 import { binding } from './rbac.ts';
 import { OWN_RESOURCES, traefikResources } from './traefik-resources.ts';
 
@@ -93,3 +95,7 @@ function deployment(): KubeObject {
     },
   };
 }
+
+export const traefikAddon: Addon<'traefik'> = {
+  option: { name: 'traefik', objects: () => [...gatewayApiObjects('v1.4.1'), ...traefikObjects()] },
+};

@@ -1,7 +1,9 @@
 /** Reads and validates the YAML file that specifies a cluster. */
+
 import { load } from 'js-yaml';
 import { formatCidr, isIpv6, parseCidr } from '../api/address.ts';
 import { parseQuantity, quantityMilliValue, quantityValue } from '../api/quantity.ts';
+import { OPTIONAL_ADDONS } from '../kubeadm/optional-addons.ts';
 import { KUBERNETES_VERSION, RELEASES } from '../kubeadm/releases.ts';
 import {
   type CloudSpec,
@@ -10,7 +12,6 @@ import {
   type FlaggedComponent,
   type HostCapacity,
   type MachineGroup,
-  OPTIONAL_ADDONS,
 } from '../spec.ts';
 import { allHostsOf, IPV6_NODE_MASK, MOST_WORKERS_OF_TWO } from './hosts.ts';
 import { CONTROL_PLANE, NAMED_CLUSTERS, SMALL, WORKER } from './named-clusters.ts';

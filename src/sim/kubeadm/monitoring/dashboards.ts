@@ -3,6 +3,7 @@
  * @source aio/deploy/recommended.yaml of kubernetes/dashboard; kubernetes-headlamp.yaml and charts/headlamp of kubernetes-sigs/headlamp
  */
 import type { KubeObject } from '../../api/types.ts';
+import { type Addon, RAW_GITHUB } from '../addon.ts';
 import { binding } from '../rbac.ts';
 import { type Place, placed, probe, service, workload } from './objects.ts';
 
@@ -108,3 +109,20 @@ export function headlampObjects(): KubeObject[] {
   };
   return [service(place, [{ port: 80, targetPort: 4_466 }]), workload('Deployment', place, pod)];
 }
+
+export const dashboardsAddon: Addon = {
+  published: [
+    {
+      urls: [`${RAW_GITHUB}/kubernetes/dashboard/VERSION/aio/deploy/recommended.yaml`],
+      newest: 'v2.7.0',
+      objects: dashboardObjects,
+    },
+    {
+      urls: ['kubernetes-sigs', 'kinvolk', 'headlamp-k8s'].map(
+        (owner) => `${RAW_GITHUB}/${owner}/headlamp/VERSION/kubernetes-headlamp.yaml`,
+      ),
+      newest: 'v0.45.0',
+      objects: headlampObjects,
+    },
+  ],
+};

@@ -3,6 +3,7 @@
  * @source examples/standard of kubernetes/kube-state-metrics; charts/{kube-state-metrics,prometheus-node-exporter} of prometheus-community/helm-charts
  */
 import type { KubeObject } from '../../api/types.ts';
+import { type Addon, RAW_GITHUB } from '../addon.ts';
 import { account, CLOSED, NOBODY, type Place, probe, rule, service, workload } from './objects.ts';
 
 const SCRAPED = { 'prometheus.io/scrape': 'true' };
@@ -96,3 +97,13 @@ export function nodeExporterObjects(place: Place, version: string): KubeObject[]
     workload('DaemonSet', place, pod),
   ];
 }
+
+export const stateMetricsAddon: Addon = {
+  published: [
+    {
+      urls: [`${RAW_GITHUB}/kubernetes/kube-state-metrics/VERSION/examples/standard/VARIANT.yaml`],
+      newest: 'v2.20.0',
+      objects: stateMetricsFile,
+    },
+  ],
+};

@@ -3,6 +3,7 @@
  * @source prometheus-operator/prometheus-operator:bundle.yaml
  */
 import type { KubeObject } from '../../api/types.ts';
+import { type Addon, RAW_GITHUB } from '../addon.ts';
 import { account, CLOSED, type Place, rule, service, workload } from './objects.ts';
 
 const GROUP = 'monitoring.coreos.com';
@@ -155,3 +156,17 @@ function columns(replicas: string): readonly object[] {
     { name: 'Paused', type: 'boolean', jsonPath: '.status.paused', priority: 1 },
   ];
 }
+
+export const prometheusOperatorAddon: Addon = {
+  published: [
+    {
+      urls: [
+        'https://github.com/prometheus-operator/prometheus-operator/releases/download/VERSION/bundle.yaml',
+        'https://github.com/prometheus-operator/prometheus-operator/releases/latest/download/bundle.yaml',
+        `${RAW_GITHUB}/prometheus-operator/prometheus-operator/VERSION/bundle.yaml`,
+      ],
+      newest: 'v0.93.1',
+      objects: prometheusOperatorObjects,
+    },
+  ],
+};

@@ -3,6 +3,7 @@
  * @source charts/{prometheus,alertmanager,prometheus-pushgateway} of prometheus-community/helm-charts
  */
 import type { KubeObject } from '../../api/types.ts';
+import type { Addon } from '../addon.ts';
 import { configMap } from '../rbac.ts';
 import { yamlOf } from '../yaml.ts';
 import { nodeExporterObjects, stateMetricsObjects } from './exporters.ts';
@@ -175,3 +176,7 @@ export function prometheusObjects(): KubeObject[] {
     ...alertmanagerObjects(place('prometheus-alertmanager', 'alertmanager')),
   ];
 }
+
+export const prometheusAddon: Addon<'prometheus'> = {
+  option: { name: 'prometheus', objects: () => prometheusObjects() },
+};
