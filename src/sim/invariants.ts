@@ -22,6 +22,7 @@ import { etcdDiskOf, isOver, objectsOf, truth } from './observe.ts';
 import { checkAnswer, type OpenRequests, recordRequest } from './request-invariants.ts';
 import { checkDecision } from './rollout-invariants.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from './runtime/containerd-state.ts';
+import { checkGeneration, checkPodUpdate, checkStillDeleted } from './update-invariants.ts';
 import { checkVolumes } from './volume-invariants.ts';
 
 export interface Violation {
@@ -115,7 +116,14 @@ function findMembers(laws: InvariantState, state: KernelState): void {
   laws.lives = state.nextLife;
 }
 
-/** K2, K4, K9: compares an object before and after a change. */
+/** Invariants of every update of a stored object. */
+const UPDATE_CHECKS: readonly ((key: string, before: KubeObject, after: KubeObject) => Violation[])[] = [
+  checkStillDeleted,
+  checkGeneration,
+  checkPodUpdate,
+];
+
+/** Compares an object before and after a change. */
 function checkChanges(laws: InvariantState, store: Mvcc, changes: readonly StoredKeyValue[]): Violation[] {
   const violations: Violation[] = [];
   for (const change of changes) {
@@ -128,45 +136,22 @@ function checkChanges(laws: InvariantState, store: Mvcc, changes: readonly Store
       continue;
     }
     if (after.metadata?.uid !== before.metadata.uid) continue;
-    if (before.metadata.deletionTimestamp !== undefined) {
-      if (after.metadata.deletionTimestamp === undefined)
-        violations.push({ law: 'K9', detail: `${change.key} was undeleted` });
-      const known = new Set(before.metadata.finalizers ?? []);
-      // A second delete may still change the propagation policy.
-      const added = (after.metadata.finalizers ?? []).filter(
-        (finalizer) => !known.has(finalizer) && finalizer !== 'foregroundDeletion' && finalizer !== 'orphan',
-      );
-      if (added.length > 0)
-        violations.push({ law: 'K9', detail: `${change.key} got a finalizer while it was being deleted` });
-    }
-    if ((after.metadata.generation ?? 0) < (before.metadata.generation ?? 0))
-      violations.push({ law: 'K2', detail: `${change.key} went back to generation ${after.metadata.generation}` });
-    if (change.key.startsWith('/registry/pods/')) checkPodChange(change.key, before as Pod, after as Pod, violations);
+    for (const check of UPDATE_CHECKS) violations.push(...check(change.key, before, after));
   }
   return violations;
 }
 
-/** K4: a pod is bound to a node only once. K17: a finished pod stays finished, and restart counts never decrease. */
-function checkPodChange(key: string, before: Pod, after: Pod, violations: Violation[]): void {
-  const [old, now] = [before.spec.nodeName ?? '', after.spec.nodeName ?? ''];
-  if (old !== '' && old !== now)
-    violations.push({ law: 'K4', detail: `${key} moved from ${old} to ${now === '' ? 'nowhere' : now}` });
-  const [oldPhase, phase] = [before.status?.phase, after.status?.phase];
-  if ((oldPhase === 'Succeeded' || oldPhase === 'Failed') && phase !== oldPhase)
-    violations.push({ law: 'K17', detail: `${key} was ${oldPhase} and is ${phase}` });
-  // A mirror pod outlives its static pod if the manifest is removed and added again while no API server responds; its restart counts then
-  // start again.
-  if (after.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined) return;
-  for (const { name, restartCount } of before.status?.containerStatuses ?? []) {
-    const count = after.status?.containerStatuses?.find((status) => status.name === name)?.restartCount;
-    if (count !== undefined && count < restartCount)
-      violations.push({ law: 'K17', detail: `${key}: ${name} went from ${restartCount} restarts back to ${count}` });
-  }
-}
+/** Invariants that hold at any moment, also during faults. */
+const MOMENT_CHECKS: readonly ((state: KernelState) => Violation[])[] = [
+  checkUnique,
+  checkIdentities,
+  checkCapacity,
+  checkVolumes,
+];
 
 /** Checks that read the whole state; call them now and then. */
 export function checkMoment(state: KernelState): Violation[] {
-  return [...checkUnique(state), ...checkIdentities(state), ...checkCapacity(state), ...checkVolumes(state)];
+  return MOMENT_CHECKS.flatMap((check) => check(state));
 }
 
 /** K7: only one pod of a name runs at a time, on any node: a StatefulSet creates a replacement only after the old pod has ended. */
