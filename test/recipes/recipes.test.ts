@@ -1,5 +1,5 @@
 /** Follows the recipes of CONTRIBUTING.md in a copy of the sources: a new file, its import, and a line where its like are listed. */
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, relative } from 'node:path';
@@ -15,6 +15,8 @@ interface Recipe {
   /** The list, and the entry after which the new one goes. */
   readonly list: string;
   readonly after: string;
+  /** The new entry, if it is not just the exported name. */
+  readonly entry?: string;
 }
 
 const recipes: readonly Recipe[] = [
@@ -77,12 +79,83 @@ const recipes: readonly Recipe[] = [
         run(args, io) { io.stdout(args.join(' ').toUpperCase() + '\\n'); return 0; },
       };`,
   },
+  {
+    file: 'src/sim/kubectl/greet.ts',
+    exports: 'greetCommand',
+    list: 'src/sim/kubectl/commands.ts',
+    after: '      configCommand,',
+    text: `
+      export const greetCommand = {
+        name: 'greet', aliases: ['hi'], short: 'Greet a node', usage: 'kubectl greet NODE [options]',
+        examples: ['kubectl greet node-1'], flags: ["w word='hello'"], flagHelp: { word: 'What to say.' },
+        run(session) { session.out(session.flags.text('word') + ' ' + session.flags.args[0] + '\\n'); },
+      };`,
+  },
+  {
+    file: 'src/sim/runtime/tools/host-id.ts',
+    exports: 'hostid',
+    list: 'src/sim/runtime/tools/tools.ts',
+    after: '      grep,',
+    text: `
+      import { write } from '../shell/streams.ts';
+      export const hostid = { start(run) { write(run, 'id of ' + run.io.hostname + '\\n'); return 0; } };`,
+  },
+  {
+    file: 'src/sim/runtime/cni/picky.ts',
+    exports: 'attachToPicky',
+    list: 'src/sim/runtime/cni/chain.ts',
+    after: '  flannel: attachToFlannel,',
+    entry: 'picky: attachToPicky',
+    text: `
+      export const attachToPicky = (io, network, config) => ({ ok: false, error: network + ' wants ' + config.wants });`,
+  },
+  {
+    file: 'src/sim/greeting-invariants.ts',
+    exports: 'checkGreetings',
+    list: 'src/sim/invariants.ts',
+    after: '  checkVolumes,',
+    text: `
+      import { objectsOf } from './observe.ts';
+      export const checkGreetings = (state) => objectsOf(state, 'nodes')
+        .filter(({ metadata }) => metadata.annotations?.greeted === 'yes')
+        .map(({ metadata }) => ({ law: 'K99', detail: metadata.name + ' was greeted' }));`,
+  },
+  {
+    file: 'src/sim/addons/beacon.machine.ts',
+    exports: 'beaconProgram',
+    list: 'src/sim/programs.ts',
+    after: '  birdProgram,',
+    text: `
+      import { createMachine } from 'xstate';
+      import { givenByKernel } from '../kernel/run-machine.ts';
+      const machine = createMachine({
+        id: 'beacon', context: givenByKernel, initial: 'Running',
+        states: { Running: { entry: 'shine' } },
+      }, { actions: { shine: ({ context: { io } }) => io.log('shining') } });
+      export const beaconProgram = { name: 'beacon', machine, init: () => ({}) };`,
+  },
+  {
+    file: 'src/sim/kubeadm/beacon.ts',
+    exports: 'beaconAddon',
+    list: 'src/sim/kubeadm/optional-addons.ts',
+    after: '  prometheusAddon,',
+    text: `
+      const objects = (version) => [{
+        apiVersion: 'v1', kind: 'Pod', metadata: { name: 'beacon', namespace: 'default' },
+        spec: { containers: [{ name: 'beacon', image: 'example/beacon:' + version }] },
+      }];
+      export const beaconAddon = {
+        option: { name: 'beacon', objects: () => objects('v1.0') },
+        published: [{ urls: ['https://beacon.example/VERSION/beacon.yaml'], newest: 'v1.0', objects }],
+      };`,
+  },
 ];
 
-const image = `
+const images = `
+  'docker.io/example/beacon': { tags: 'v1.0', megabytes: 5, memoryMegabytes: 5, cmd: ['beacon'], programs: { beacon: 'beacon' } },
   'docker.io/example/lamp': { tags: '1.0', megabytes: 5, memoryMegabytes: 5, cmd: ['lamp'] },`;
 
-function add({ file, exports, text, list, after }: Recipe): void {
+function add({ file, exports, text, list, after, entry = exports }: Recipe): void {
   writeFileSync(join(copy, file), text);
   const path = join(copy, list);
   const listed = readFileSync(path, 'utf8');
@@ -90,16 +163,15 @@ function add({ file, exports, text, list, after }: Recipe): void {
   const from = relative(dirname(list), dirname(file));
   writeFileSync(
     path,
-    `import { ${exports} } from './${join(from, basename(file))}';\n${listed.replace(`\n${after}\n`, `\n${after}\n  ${exports},\n`)}`,
+    `import { ${exports} } from './${join(from, basename(file))}';\n${listed.replace(`\n${after}\n`, `\n${after}\n  ${entry},\n`)}`,
   );
 }
 
-function shell(script: string): string {
-  const args = [join(copy, 'bin/k8s-descompuesto.cjs'), 'shell', '--cluster', 'single', '-c', script];
-  return execFileSync(process.execPath, args, {
-    encoding: 'utf8',
-    env: { ...process.env, XDG_CACHE_HOME: copy, XDG_STATE_HOME: copy },
-  });
+const program = join(copy, 'bin/k8s-descompuesto.cjs');
+const options = { encoding: 'utf8', env: { ...process.env, XDG_CACHE_HOME: copy, XDG_STATE_HOME: copy } } as const;
+
+function shell(script: string, cluster = 'single'): string {
+  return execFileSync(process.execPath, [program, 'shell', '--cluster', cluster, '-c', script], options);
 }
 
 beforeAll(() => {
@@ -120,7 +192,7 @@ beforeAll(() => {
   const tools = join(copy, 'src/sim/runtime/images/tools.ts');
   writeFileSync(
     tools,
-    readFileSync(tools, 'utf8').replace('(): Images => ({', (start) => start + image),
+    readFileSync(tools, 'utf8').replace('(): Images => ({', (start) => start + images),
   );
   execFileSync(process.execPath, ['scripts/build.mjs'], { cwd: copy });
 }, 120_000);
@@ -147,4 +219,40 @@ test('a new image can be pulled', () => {
 
 test('a new command of the shell answers', () => {
   expect(shell('shout good morning')).toBe('GOOD MORNING\n');
+});
+
+test('a new subcommand of kubectl runs, and has its help', () => {
+  const output = shell('kubectl hi node-1 -w hola; kubectl greet --help; kubectl --help');
+  expect(output).toMatch(/^hola node-1\nGreet a node\.\n/);
+  expect(output).toContain('Examples:\n  kubectl greet node-1\n');
+  expect(output).toContain("-w, --word='hello':\n\tWhat to say.\n");
+  expect(output).toMatch(/Other Commands:[^:]*\n {2}greet +Greet a node\n/);
+});
+
+test('a new tool runs in a container', () => {
+  const run = 'kubectl run box --image=busybox -- sleep 1000; kubectl wait --for=condition=Ready pod/box';
+  expect(shell(`{ ${run}; } >/dev/null; kubectl exec box -- hostid`)).toBe('id of box\n');
+});
+
+test('a new CNI plugin is called when a pod starts', () => {
+  const config = JSON.stringify({ cniVersion: '1.0.0', name: 'lan', plugins: [{ type: 'picky', wants: 'tea' }] });
+  const script = `
+    echo '${config}' | ssh node-1 sudo tee /etc/cni/net.d/00-picky.conflist
+    ssh node-1 sudo touch /opt/cni/bin/picky
+    sleep 10; kubectl run web --image=nginx; sleep 10; kubectl describe pod web`;
+  expect(shell(script)).toContain('plugin type="picky" failed (add): lan wants tea');
+});
+
+test('the fuzzer checks a new invariant, which the new controller violates', () => {
+  const { status, stdout } = spawnSync(process.execPath, [program, 'fuzz', '--seeds', '1..1'], options);
+  expect(stdout).toMatch(/K99.* was greeted/);
+  expect(status).toBe(1);
+});
+
+test('a new add-on is installed by a cluster file and from its URL', () => {
+  const file = join(copy, 'beacon.yaml');
+  writeFileSync(file, 'name: beacon\ncontrolPlanes: 1\nworkers: 1\naddons: { beacon: true }\n');
+  const logs = 'kubectl wait --for=condition=Ready pod/beacon >/dev/null; kubectl logs beacon';
+  const again = 'kubectl delete pod beacon >/dev/null; kubectl apply -f https://beacon.example/main/beacon.yaml';
+  expect(shell(`${logs}; ${again}; ${logs}`, file)).toBe('shining\npod/beacon created\nshining\n');
 });
