@@ -1,6 +1,6 @@
 /**
  * Fixes a lesson and presses random keys while its goal still has to hold: the lesson must be solved all the same. K8SD_MONKEY_SEED sets the random seed.
- * K8SD_PLAY=all tests a quarter of the lessons, because each takes ten seconds; four seeds in a row test all of them.
+ * K8SD_PLAY=all tests an eighth of the lessons, because each takes ten seconds; eight seeds in a row test all of them.
  */
 import { afterAll, expect, test } from 'vitest';
 import { openLessons } from '../../src/lessons/open-lessons.ts';
@@ -52,9 +52,9 @@ async function until(what: string, is: () => boolean): Promise<void> {
 const page = () => /step (\d+) of (\d+)/.exec(screen())?.slice(1).map(Number) ?? [];
 
 for (const [index, lesson] of lessons.entries()) {
-  const isInQuarter = (index + seed) % 4 === 0;
+  const isInTurn = (index + seed) % 8 === 0;
   const isPlayed =
-    wish === undefined ? usual.includes(lesson.id) : lesson.id === wish || (wish === 'all' && isInQuarter);
+    wish === undefined ? usual.includes(lesson.id) : lesson.id === wish || (wish === 'all' && isInTurn);
   test.runIf(isPlayed)(
     `${lesson.id}: is solved, whatever keys are pressed while the goal has to hold`,
     async () => {
