@@ -53,8 +53,7 @@ const page = () => /step (\d+) of (\d+)/.exec(screen())?.slice(1).map(Number) ??
 
 for (const [index, lesson] of lessons.entries()) {
   const isInTurn = (index + seed) % 8 === 0;
-  const isPlayed =
-    wish === undefined ? usual.includes(lesson.id) : lesson.id === wish || (wish === 'all' && isInTurn);
+  const isPlayed = wish === undefined ? usual.includes(lesson.id) : lesson.id === wish || (wish === 'all' && isInTurn);
   test.runIf(isPlayed)(
     `${lesson.id}: is solved, whatever keys are pressed while the goal has to hold`,
     async () => {
