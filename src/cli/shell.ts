@@ -1,12 +1,13 @@
 /** `shell`: runs bash on the simulated laptop without the tutor. Prints only the output of the commands. */
 import { readFileSync } from 'node:fs';
-import { bootUntilReady, enter } from '../lessons/prepare.ts';
+import { bootedWorld } from '../lessons/booted-world.ts';
+import { enter } from '../lessons/prepare.ts';
 import { saveFile } from '../node/save-file.ts';
 import { progressDirectory } from '../node/state-folder.ts';
 import { explainSaveProblem } from '../platform/save-problem.ts';
 import { openSession } from '../shell/open-session.ts';
 import type { Shell } from '../shell/shell.ts';
-import { createWorld, type World } from '../sim/world.ts';
+import type { World } from '../sim/world.ts';
 import { reportCrashes } from '../ui/crash-report.ts';
 import { decideLanguage } from '../ui/text/language.ts';
 import { clusterFor } from './clusters.ts';
@@ -72,9 +73,7 @@ async function worldOf({ values }: Parsed, { platform, stderr }: CommandContext)
   if (seed === undefined) return `--seed takes a whole number, not ${JSON.stringify(values.get('seed'))}.`;
   const spec = clusterFor(values.get('cluster') ?? 'small');
   if (typeof spec === 'string') return spec;
-  const world = createWorld(spec, seed);
-  await bootUntilReady(world);
-  return world;
+  return bootedWorld(spec, seed, platform.files);
 }
 
 async function runScript(shell: Shell, script: string, context: CommandContext): Promise<number> {
