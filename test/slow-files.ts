@@ -28,6 +28,7 @@ export const SLOW_FILES = [
   'recipes/recipes',
   'e2e/keys',
   'serve/parity',
+  'runtime/own-images',
   'serve/helm-parity',
   'e2e/fake-tutor',
   'released/files',

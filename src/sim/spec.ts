@@ -2,6 +2,7 @@
  * Specification of a cluster: number and size of machines, networks, latencies, flags.
  * Some clusters have names (spec/named-clusters.ts); any other is a YAML file of the same shape (spec/parse.ts).
  */
+import type { OwnImages } from './api/own-image.ts';
 import type { OptionalAddon } from './kubeadm/optional-addons.ts';
 
 /** Amounts are Kubernetes quantities. */
@@ -85,6 +86,8 @@ export interface ClusterSpec {
    * are called `<name>-cp-1`, `<name>-node-1`, ….
    */
   readonly secondCluster?: string | undefined;
+  /** The user's own images, which every node can pull. */
+  readonly images?: OwnImages | undefined;
   /** Set for the second cluster: the beginning of its machines' names. */
   readonly hostPrefix?: string | undefined;
 }

@@ -233,6 +233,7 @@ function createWorldFrom(
     route: routeConnection,
     isFiltered,
     handshake,
+    published: spec.images,
     changeMachine: (on, host, change) => changeMachine(on, spec, host, change),
     external: (_process: Process, event) => {
       if (event.type === 'REPLY' || event.type === 'STREAM') listeners.get(event['call'] as CallId)?.(event);
@@ -389,5 +390,6 @@ export { rememberKubeadmFiles } from './kubeadm/files.ts';
 export type { Session } from './session.ts';
 export { allHostsOf } from './spec/hosts.ts';
 export { NAMED_CLUSTERS } from './spec/named-clusters.ts';
+export { parseOwnImages } from './spec/own-images.ts';
 export { parseClusterSpec } from './spec/parse.ts';
 export type { ClusterSpec } from './spec.ts';

@@ -71,7 +71,7 @@ describe('the registries', () => {
 
   it('report an unknown image as not simulated, because it may exist', () => {
     expect(errorOf('ghcr.io/acme/shop:1.0')).toBe(
-      'code = Unknown desc = not simulated: image ghcr.io/acme/shop:1.0. `k8s-descompuesto images` lists those that can be pulled',
+      'code = Unknown desc = not simulated: image ghcr.io/acme/shop:1.0. `k8s-descompuesto images` lists those that can be pulled; describe your own under `images` in the cluster file',
     );
   });
 

@@ -46,7 +46,12 @@ export function openImage(spec: ClusterSpec, seed: number, saved: ClusterImage):
   const clusters = new Map(allHostsOf(spec).map(({ name, cluster }) => [name, cluster]));
   for (const [name, host] of Object.entries(image.hosts))
     restoreHost(state, addHost(state, name, host.ip, host.zone, clusters.get(name)), host);
-  const kernel = createKernel(state, programs, { route: routeConnection, isFiltered, handshake });
+  const kernel = createKernel(state, programs, {
+    route: routeConnection,
+    isFiltered,
+    handshake,
+    published: spec.images,
+  });
   const running = [...state.hosts.values()].filter(({ powered }) => powered);
   const [nodes, others] = [true, false].map((isNode) =>
     running.filter(({ name }) => (image.hosts[name]?.runtime !== undefined) === isNode),

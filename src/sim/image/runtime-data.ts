@@ -127,7 +127,7 @@ export function startContainers(kernel: Kernel, host: Host, wanted: (process: st
         readFile: (path) => host.files.get(path)?.content,
         readNode: (path) => host.nodes.get(path),
       };
-      const spec = taskSpec(files, disk, container, sandbox);
+      const spec = taskSpec(files, disk, container, sandbox, kernel.io.published());
       if (typeof spec !== 'string') {
         container.memoryBytes = spec.memoryBytes;
         return [Object.freeze({ ...spec, names: [container.process.slice(host.name.length + 1)] })];

@@ -73,6 +73,8 @@ export interface KernelHooks {
   ): string | undefined;
   /** Implements `Io.changeMachine`. */
   changeMachine?(kernel: Kernel, host: string, change: MachineChange): void;
+  /** Implements `Io.published`. */
+  readonly published?: unknown;
   /** Receives the events for processes of program `external`: they leave the simulation here. */
   external?(process: Process, event: KernelEvent): void;
   /**
@@ -345,6 +347,7 @@ export function createKernel(
     unlisten: (port, ip) => kernel.calls.unlisten(running(), port, ip),
     listenAt: (path) => kernel.calls.listenAt(running(), path),
     forwardTo: (port, addresses, ip) => kernel.calls.forwardTo(running(), port, addresses, ip),
+    published: <T>() => kernel.hooks.published as T | undefined,
     changeMachine: (host, change) => kernel.hooks.changeMachine?.(kernel, host, change),
     connect: (address, options) => kernel.calls.connect(running(), address, options ?? {}),
     spawn: (options: SpawnOptions) => kernel.processes.spawn(running().host, options, running()),

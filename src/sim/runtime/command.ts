@@ -30,7 +30,8 @@ export function resolveCommand(image: ImageConfig, argv: readonly string[]): Com
     const started = argv.slice(argv.indexOf('--') + 1 || 1);
     if (started.length > 0) return resolveCommand(image, started);
   }
-  const program = hasProgram(image, name) ? image.binaries[name] : unlistedProgram(image, first, name);
+  const isListed = hasProgram(image, name) && !(image.own !== undefined && isOutsidePath(first));
+  const program = isListed ? image.binaries[name] : unlistedProgram(image, first, name);
   if (program === undefined) {
     const why = first.includes('/') ? `stat ${first}: no such file or directory` : 'executable file not found in $PATH';
     return { ok: false, error: `exec: "${first}": ${why}` };
@@ -43,9 +44,20 @@ export function resolveCommand(image: ImageConfig, argv: readonly string[]): Com
     if (program === 'busybox') return resolveCommand(image, ['curl', ...argv.slice(1)]);
   }
   const args = argv.slice(1);
-  if (program === 'stand-in') return { ok: true, program, args: [image.name, name, ...args] };
+  if (program === 'stand-in')
+    return { ok: true, program: image.own === undefined ? program : 'own-program', args: [image.name, name, ...args] };
   // These programs expect their own name as the first argument, because busybox is one binary with many names.
   return { ok: true, program, args: ['busybox', 'kubectl'].includes(program) ? [name, ...args] : args };
+}
+
+/** Whether a program replaces one that is not simulated. Its first argument is the name of the image. */
+export function isStandIn(program: string): boolean {
+  return program === 'stand-in' || program === 'own-program';
+}
+
+/** `/app/sync` is the user's program, although busybox has a command of that name. */
+function isOutsidePath(path: string): boolean {
+  return path.includes('/') && !/^(\/usr(\/local)?)?\/s?bin\/[^/]+$/.test(path);
 }
 
 function hasProgram(image: ImageConfig, name: string): boolean {
@@ -55,6 +67,6 @@ function hasProgram(image: ImageConfig, name: string): boolean {
 /** The file list of an image that is not simulated is incomplete, so a program given by its path is assumed to exist. */
 function unlistedProgram(image: ImageConfig, path: string, name: string): string | undefined {
   if (image.standIn.isUnlisted === true && !SHELLS.has(name)) return 'stand-in';
-  const isStandIn = Object.values(image.binaries).includes('stand-in');
-  return isStandIn && path.includes('/') && !SHELLS.has(name) ? 'stand-in' : undefined;
+  const hasStandIn = Object.values(image.binaries).includes('stand-in');
+  return hasStandIn && path.includes('/') && !SHELLS.has(name) ? 'stand-in' : undefined;
 }

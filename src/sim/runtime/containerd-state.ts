@@ -149,11 +149,11 @@ export function newId(io: Io): string {
 
 /** The USER of an unlisted image is unknown. A non-root user is assumed, so that `runAsNonRoot` passes. */
 function userNameOf({ user, standIn }: ImageConfig): string {
-  return standIn.isUnlisted === true ? '65532' : (user.split(':')[0] ?? '');
+  return standIn.isUnlisted === true && user === '' ? '65532' : (user.split(':')[0] ?? '');
 }
 
-export function imageOf(image: StoredImage): CriImage {
-  const found = lookUpImage(image.name);
+export function imageOf(io: Io, image: StoredImage): CriImage {
+  const found = lookUpImage(image.name, io.published());
   return {
     id: image.id,
     repoTags: [...image.tags],

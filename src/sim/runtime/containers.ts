@@ -73,7 +73,7 @@ export function createContainer(io: Io, call: CallId, sandboxId: string, config:
     message: '',
     process: '',
     memoryBytes: 0,
-    user: containerUser(disk, config),
+    user: containerUser(io, disk, config),
   };
   disk.containers.set(container.id, container);
   let siblings = disk.bySandbox.get(sandboxId);
@@ -101,9 +101,9 @@ export function startContainer(me: ContainerdMemory, io: Io, call: CallId, id: s
     failed(io, call, 'Unknown', `sandbox container "${sandbox.id}" is not running`);
     return;
   }
-  const image = lookUpImage(findImage(disk, container.config.imageRef)?.name ?? '');
+  const image = lookUpImage(findImage(disk, container.config.imageRef)?.name ?? '', io.published());
   const problem = image.ok ? mountProblem(io, container, image.image) : undefined;
-  const spec = problem ?? taskSpec(io, disk, container, sandbox);
+  const spec = problem ?? taskSpec(io, disk, container, sandbox, io.published());
   if (typeof spec !== 'string') container.memoryBytes = spec.memoryBytes;
   if (typeof spec === 'string') {
     startFailed(me, io, container, call, `${RUNC}: ${spec}: unknown`);
@@ -321,8 +321,8 @@ function ended(
   stopSandboxIfEmpty(me, io, container.sandboxId);
 }
 
-function containerUser(disk: ContainerdDisk, { imageRef, user }: ContainerConfig): ContainerUser {
-  const found = lookUpImage(findImage(disk, imageRef)?.name ?? '');
+function containerUser(io: Io, disk: ContainerdDisk, { imageRef, user }: ContainerConfig): ContainerUser {
+  const found = lookUpImage(findImage(disk, imageRef)?.name ?? '', io.published());
   if (!found.ok) return userOf('', user, () => undefined);
   const { files, user: own } = found.image;
   return userOf(own, user, (path) => {

@@ -1,6 +1,7 @@
 /** Handles each method of the CRI. */
 
 import type { ContainerStats, CriRequest, CriRequestOf, RuntimeCondition } from '../api/cri.ts';
+import { formatImageReference, parseImageReference } from '../api/image-reference.ts';
 import type { CallId, Io } from '../kernel/io.ts';
 import { SECOND } from '../kernel/units.ts';
 import type { ContainerdMemory } from './containerd.machine.ts';
@@ -16,7 +17,6 @@ import {
 import { createContainer, removeContainer, startContainer, stopContainer, updateContainer } from './containers.ts';
 import { failed, ok } from './cri-answer.ts';
 import { attach, exec } from './exec.ts';
-import { formatImageReference, parseImageReference } from './image-reference.ts';
 import { pullImage } from './pulls.ts';
 import { removeSandbox, runSandbox, stopSandbox } from './sandboxes.ts';
 
@@ -95,11 +95,11 @@ export function answerCri(me: ContainerdMemory, io: Io, call: CallId, request: C
       return;
     case 'ImageStatus': {
       const image = findImage(disk, fullName(request.image));
-      ok(io, call, { image: image === undefined ? undefined : imageOf(image) });
+      ok(io, call, { image: image === undefined ? undefined : imageOf(io, image) });
       return;
     }
     case 'ListImages':
-      ok(io, call, { images: [...disk.images.values()].map(imageOf) });
+      ok(io, call, { images: [...disk.images.values()].map((image) => imageOf(io, image)) });
       return;
     case 'RemoveImage': {
       const image = findImage(disk, fullName(request.image));

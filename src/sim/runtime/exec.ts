@@ -43,7 +43,7 @@ export function exec(
     return;
   }
   const stored = findImage(disk, container.config.imageRef);
-  const found = stored === undefined ? undefined : lookUpImage(stored.name);
+  const found = stored === undefined ? undefined : lookUpImage(stored.name, io.published());
   const [name = ''] = command;
   const resolved =
     found?.ok !== true

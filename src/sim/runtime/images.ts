@@ -1,12 +1,14 @@
 /** Simulated registries: which images exist, their size, and the programs and files in them. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8Bytes } from '../api/base64.ts';
+import { formatImageReference, type ImageReference, parseImageReference } from '../api/image-reference.ts';
+import type { OwnImage, OwnImages } from '../api/own-image.ts';
 import { isWithin } from '../kernel/paths.ts';
-import { formatImageReference, type ImageReference, parseImageReference } from './image-reference.ts';
 import { passwdRow } from './image-user.ts';
 import { filesOf, PROCESS_TOOLS, toolsOf } from './images/base-systems.ts';
 import { findImageData, isNearlyKnown } from './images/catalogue.ts';
 import type { Base, ImageData, ImageFile, StandIn } from './images/image-data.ts';
+import { describedBy, hasOwnImagesIn, ownImageData } from './images/own-images.ts';
 import { forTag, hasTag, namedTags, versionOf } from './images/tags.ts';
 
 export interface ImageConfig {
@@ -30,6 +32,8 @@ export interface ImageConfig {
   readonly standIn: StandIn;
   /** Full version of its tag: `1.24` is 1.24.0. */
   readonly version: string;
+  /** Its description in the cluster file, if it is the user's own. */
+  readonly own?: OwnImage;
 }
 
 export interface RegistryImage extends ImageConfig {
@@ -63,17 +67,56 @@ const REGISTRIES = [
   'registry.istio.io', 'codeberg.org', 'registry.rocket.chat', 'upbound.io', 'registry.example.org',
 ]; // biome-ignore format: a list of names reads best as running text
 
-const found = new Map<string, LookupResult>();
+const NO_IMAGES: OwnImages = {};
+/** Results of `lookUpImage`, for each cluster's own images. */
+const caches = new WeakMap<OwnImages, Map<string, LookupResult>>();
 
 /** Looks up an image by tag or digest. */
-export function lookUpImage(image: string): LookupResult {
+export function lookUpImage(image: string, own: OwnImages = NO_IMAGES): LookupResult {
+  let found = caches.get(own);
+  if (found === undefined) {
+    found = new Map();
+    caches.set(own, found);
+  }
   let result = found.get(image);
   if (result === undefined) {
-    result = lookUp(image);
+    result = own === NO_IMAGES ? lookUp(image) : lookUpWithOwn(image, own);
     if (found.size > 2_000) found.clear();
     found.set(image, result);
   }
   return result;
+}
+
+function lookUpWithOwn(image: string, images: OwnImages): LookupResult {
+  const published = lookUpImage(image);
+  const parsed = parseImageReference(image);
+  if (!parsed.ok) return published;
+  const { reference } = parsed;
+  const { named, wildcard } = describedBy(images, reference);
+  const own = named ?? (published.ok ? undefined : wildcard);
+  if (own !== undefined) {
+    const repository = `${reference.registry}/${reference.repository}`;
+    const { tag, digest } = reference;
+    return { ok: true, image: { ...imageOf(repository, ownImageData(repository, own), tag, tag, digest), own } };
+  }
+  return published.ok || !isOwnPlace(images, reference) ? published : notFound(formatImageReference(reference));
+}
+
+/** Whether the user's images show that this repository exists, or this private registry. */
+function isOwnPlace(images: OwnImages, { registry, repository }: ImageReference): boolean {
+  return hasOwnImagesIn(images, registry, isPublic(registry) ? repository : undefined);
+}
+
+function isPublic(registry: string): boolean {
+  return REGISTRIES.some((known) => registry === known || registry.endsWith(`.${known}`));
+}
+
+function pullFailed(name: string): string {
+  return `failed to pull and unpack image "${name}": failed to resolve reference "${name}"`;
+}
+
+function notFound(name: string): LookupResult {
+  return { ok: false, error: `code = NotFound desc = ${pullFailed(name)}: ${name}: not found` };
 }
 
 function lookUp(image: string): LookupResult {
@@ -85,9 +128,9 @@ function lookUp(image: string): LookupResult {
     };
   const { reference } = parsed;
   const name = formatImageReference(reference);
-  const failed = `failed to pull and unpack image "${name}": failed to resolve reference "${name}"`;
+  const failed = pullFailed(name);
   const { registry } = reference;
-  if (!REGISTRIES.some((known) => registry === known || registry.endsWith(`.${known}`))) {
+  if (!isPublic(registry)) {
     const host = registry.split(':')[0]!;
     const url = `https://${registry}/v2/${reference.repository}/manifests/${reference.digest || reference.tag}`;
     return {
@@ -99,7 +142,7 @@ function lookUp(image: string): LookupResult {
   const data = findImageData(repository);
   if (data === undefined) return { ok: false, error: unknownRepository(repository, name, failed) };
   const described = describe(repository, data, reference);
-  if (described === undefined) return { ok: false, error: `code = NotFound desc = ${failed}: ${name}: not found` };
+  if (described === undefined) return notFound(name);
   if (data.os === 'windows') {
     const error = `failed to pull and unpack image "${name}": no match for platform in manifest: not found`;
     return { ok: false, error: `code = NotFound desc = ${error}` };
@@ -113,8 +156,8 @@ type MountedFiles = Readonly<Record<string, string>>;
 const mountedFiles = new WeakMap<ImageConfig['files'], Map<string, MountedFiles>>();
 
 /** Files of an image volume, by path below the mount; or the reason why it cannot be mounted. */
-export function imageFiles(image: string, subPath: string): MountedFiles | string {
-  const result = lookUpImage(image);
+export function imageFiles(image: string, subPath: string, own: OwnImages | undefined): MountedFiles | string {
+  const result = lookUpImage(image, own);
   if (!result.ok) return `image "${image}": not found`;
   const { files } = result.image;
   let known = mountedFiles.get(files);
@@ -141,7 +184,7 @@ export function imageFiles(image: string, subPath: string): MountedFiles | strin
  */
 function unknownRepository(repository: string, name: string, failed: string): string {
   if (!repository.startsWith('docker.io/library/') && !isNearlyKnown(repository))
-    return `code = Unknown desc = not simulated: image ${name}. \`k8s-descompuesto images\` lists those that can be pulled`;
+    return `code = Unknown desc = not simulated: image ${name}. \`k8s-descompuesto images\` lists those that can be pulled; describe your own under \`images\` in the cluster file`;
   switch (repository.split('/')[0]) {
     case 'docker.io':
       return `code = Unknown desc = ${failed}: pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed`;

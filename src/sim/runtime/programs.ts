@@ -6,6 +6,7 @@ import { certManagerProgram } from './programs/cert-manager.machine.ts';
 import { kubectlProgram } from './programs/kubectl.machine.ts';
 import { nginxProgram } from './programs/nginx.machine.ts';
 import { nodeProgram } from './programs/node.machine.ts';
+import { ownProgram } from './programs/own-program.machine.ts';
 import { perlProgram } from './programs/perl.machine.ts';
 import { pythonProgram } from './programs/python.machine.ts';
 import { bitnamiRedisProgram, redisClientProgram, redisServerProgram } from './programs/redis.machine.ts';
@@ -21,6 +22,7 @@ export const runtimePrograms: readonly Program[] = [
   kubectlProgram,
   nginxProgram,
   nodeProgram,
+  ownProgram,
   perlProgram,
   pythonProgram,
   ...serverPrograms,

@@ -17,7 +17,7 @@ export function pullImage(me: ContainerdMemory, io: Io, call: CallId, image: str
     return;
   }
   me.pulls.set(image, [call]);
-  const found = lookUpImage(image);
+  const found = lookUpImage(image, io.published());
   let delayUs = RESOLVE_US;
   if (found.ok && !containerdDisk(io).images.has(found.image.id))
     delayUs += Math.round((found.image.sizeBytes / me.registryBytesPerSecond) * SECOND);
@@ -27,7 +27,7 @@ export function pullImage(me: ContainerdMemory, io: Io, call: CallId, image: str
 export function pulled(me: ContainerdMemory, io: Io, image: string): void {
   const calls = me.pulls.get(image) ?? [];
   me.pulls.delete(image);
-  const found = lookUpImage(image);
+  const found = lookUpImage(image, io.published());
   if (!found.ok) {
     log(io, 'error', `PullImage "${image}" failed: ${found.error.replace(/^.*? desc = /, '')}`);
     for (const call of calls) io.reply(call, { ok: false, error: `rpc error: ${found.error}` });
@@ -40,5 +40,5 @@ export function pulled(me: ContainerdMemory, io: Io, image: string): void {
   }
   const stored = storeImage(containerdDisk(io), found.image);
   log(io, 'info', `PullImage "${image}" returns image reference "${stored.id}"`);
-  for (const call of calls) ok(io, call, { imageRef: stored.id, image: imageOf(stored) });
+  for (const call of calls) ok(io, call, { imageRef: stored.id, image: imageOf(io, stored) });
 }

@@ -2,7 +2,7 @@
 import type { ContainerConfig } from '../api/cri.ts';
 import type { Io } from '../kernel/io.ts';
 import { normalPath, parentOf } from '../kernel/paths.ts';
-import { type CommandResult, resolveCommand } from './command.ts';
+import { type CommandResult, isStandIn, resolveCommand } from './command.ts';
 import { rootfs } from './containerd-state.ts';
 import type { ImageConfig } from './images.ts';
 import { installedName, startInstalled } from './installed-program.ts';
@@ -29,7 +29,7 @@ export function resolveIn(disk: Disk, container: Place, image: ImageConfig, argv
     const name = installed.find((one) => one !== undefined);
     if (name !== undefined) return startInstalled(name, args);
   }
-  if ((resolved.ok && resolved.program !== 'stand-in') || !path.startsWith('/')) return resolved;
+  if ((resolved.ok && !isStandIn(resolved.program)) || !path.startsWith('/')) return resolved;
   const onMachine = machinePath(container, path);
   const mounted = disk.readFile(onMachine);
   const own = image.files[path];

@@ -1,5 +1,6 @@
 /** Builds the specification of a container's main process from its configuration and image. */
 import type { ContainerConfig, ContainerLimits, ContainerUser } from '../api/cri.ts';
+import type { OwnImages } from '../api/own-image.ts';
 import type { CpuShare } from '../kernel/cpu.ts';
 import type { Mount } from '../kernel/io.ts';
 import { commandOf } from './command.ts';
@@ -26,10 +27,11 @@ export function taskSpec(
   disk: ContainerdDisk,
   container: StoredContainer,
   sandbox: StoredSandbox,
+  own: OwnImages | undefined,
 ): TaskSpec | string {
   const { config } = container;
   const stored = findImage(disk, config.imageRef);
-  const found = stored === undefined ? undefined : lookUpImage(stored.name);
+  const found = stored === undefined ? undefined : lookUpImage(stored.name, own);
   if (found === undefined || !found.ok) return `image "${config.imageRef}": not found`;
   const { image } = found;
   const line = commandOf(config, image);
@@ -41,7 +43,7 @@ export function taskSpec(
   if (config.readOnlyRoot === true)
     for (const path of image.volumes) mounts.push({ path, source: `${rootfs(container.id)}${path}` });
   for (const { containerPath, hostPath, readOnly, image: shown } of config.mounts) {
-    const files = shown && imageFiles(findImage(disk, shown.id)?.name ?? '', shown.subPath);
+    const files = shown && imageFiles(findImage(disk, shown.id)?.name ?? '', shown.subPath, own);
     if (typeof files === 'string') return files;
     if (files === undefined) mounts.push({ path: containerPath, source: hostPath, ...(readOnly ? { readOnly } : {}) });
     else mounts.push({ path: containerPath, files, readOnly: true });

@@ -13,8 +13,10 @@ import {
   type HostCapacity,
   type MachineGroup,
 } from '../spec.ts';
+import { type Fields, fields, wholeNumber } from './fields.ts';
 import { allHostsOf, IPV6_NODE_MASK, MOST_WORKERS_OF_TWO } from './hosts.ts';
 import { CONTROL_PLANE, NAMED_CLUSTERS, SMALL, WORKER } from './named-clusters.ts';
+import { readOwnImages } from './own-images.ts';
 
 export type SpecResult =
   | { readonly ok: true; readonly spec: ClusterSpec }
@@ -39,8 +41,6 @@ export function parseClusterSpec(text: string): SpecResult {
   return errors.length > 0 ? { ok: false, errors } : { ok: true, spec };
 }
 
-type Fields = Record<string, unknown>;
-
 function readSpec(document: unknown, errors: string[]): ClusterSpec {
   const root = fields(document, 'the file', errors, [
     'name',
@@ -58,6 +58,7 @@ function readSpec(document: unknown, errors: string[]): ClusterSpec {
     'addons',
     'cloud',
     'secondCluster',
+    'images',
   ]);
   const capacity = fields(root['capacity'], 'capacity', errors, ['controlPlane', 'worker', 'hosts']);
   const cidrs = fields(root['cidrs'], 'cidrs', errors, ['pods', 'services', 'nodeMask']);
@@ -109,6 +110,7 @@ function readSpec(document: unknown, errors: string[]): ClusterSpec {
     ...(root['secondCluster'] === undefined
       ? {}
       : { secondCluster: nameOf(root['secondCluster'], errors, 'secondCluster') }),
+    ...(root['images'] === undefined ? {} : { images: readOwnImages(root['images'], errors) }),
   };
   if (errors.length === 0) checkTogether(spec, errors);
   return spec;
@@ -283,31 +285,4 @@ function nameOf(value: unknown, errors: string[], where = 'name'): string {
   if (typeof value === 'string' && /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(value)) return value;
   errors.push(`${where}: must be lower-case letters, digits and dashes`);
   return 'kubernetes';
-}
-
-function wholeNumber(
-  value: unknown,
-  where: string,
-  low: number,
-  high: number,
-  fallback: number,
-  errors: string[],
-): number {
-  if (value === undefined) return fallback;
-  if (typeof value === 'number' && Number.isInteger(value) && value >= low && value <= high) return value;
-  errors.push(`${where}: must be a whole number from ${low} to ${high}, not ${JSON.stringify(value)}`);
-  return fallback;
-}
-
-function fields(value: unknown, where: string, errors: string[], known?: readonly string[]): Fields {
-  if (value === undefined || value === null) return {};
-  if (typeof value !== 'object' || Array.isArray(value)) {
-    errors.push(`${where}: must be a mapping of names to values`);
-    return {};
-  }
-  const prefix = where === 'the file' ? '' : `${where}.`;
-  for (const name of Object.keys(value))
-    if (known !== undefined && !known.includes(name))
-      errors.push(`${prefix}${name}: unknown; known are ${known.join(', ')}`);
-  return value as Fields;
 }

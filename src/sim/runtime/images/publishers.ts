@@ -166,7 +166,8 @@ export function publishedImage(repository: string): ImageData | undefined {
   return isWhole && known.has(account) ? unlisted(repository) : undefined;
 }
 
-function unlisted(repository: string): ImageData {
+/** An image of which only the name is known. */
+export function unlisted(repository: string): ImageData {
   return {
     tags: '*',
     megabytes: 90,

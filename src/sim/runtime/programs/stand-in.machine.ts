@@ -10,7 +10,6 @@ import type { AppRequest, AppResponse } from '../../api/http.ts';
 import { apiRequest, createApiClient, inClusterConfig, inClusterNamespace } from '../../client/api-client.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
-import { writePipe } from '../../kernel/pipe.ts';
 import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
 import { SECOND } from '../../kernel/units.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../container-process.ts';
@@ -19,6 +18,7 @@ import type { Page, StandIn } from '../images/image-data.ts';
 import { lookUpImage, type RegistryImage } from '../images.ts';
 import { askServer, type Outcome, problemWith, type Wanted, wantedServer } from './backend-requests.ts';
 import { routeFor } from './go-http.ts';
+import { allowReview, contentTypeOf, exitWith, isExec, likelyPorts, NOT_SIMULATED } from './stand-in.ts';
 
 interface StandInMemory {
   /** Image name: `docker.io/library/mysql:8.4`. */
@@ -93,9 +93,6 @@ function imageOf(me: StandInMemory): RegistryImage | undefined {
   return found.ok ? found.image : undefined;
 }
 
-/** Exit status for features that are not simulated. */
-const NOT_SIMULATED = 64;
-
 /** What the program does, depending on its command line. */
 type Behaviour =
   | { readonly k: 'ends'; readonly status: number; readonly text: string }
@@ -161,11 +158,6 @@ const ALIVE: Behaviour = { k: 'ends', status: 0, text: '' };
 /** Whether it runs in an init container, for which the pod's other containers wait. */
 function isInitializing({ config }: StandInMemory, io: Io): boolean {
   return config?.expected?.ends === 'init' && !isExec(io);
-}
-
-/** Whether it was started by `kubectl exec` instead of the container itself. */
-function isExec(io: Io): boolean {
-  return /\/exec-\d+(\/|$)/.test(io.self);
 }
 
 function start(me: StandInMemory, io: Io): void {
@@ -240,9 +232,9 @@ function addPodEvent({ config }: StandInMemory, io: Io, message: string): void {
 
 function answer({ context: { me, io }, event }: Args<'REQUEST'>): void {
   const { call, port, body } = event;
-  const allowed = body?.method === 'POST' ? allowReview(body.body) : undefined;
+  const allowed = allowReview(body);
   if (allowed !== undefined) {
-    io.reply(call, { status: 200, headers: { 'Content-Type': 'application/json' }, body: allowed });
+    io.reply(call, allowed);
     return;
   }
   const image = imageOf(me);
@@ -270,8 +262,7 @@ function askForPage(me: StandInMemory, io: Io, waiting: Omit<Waiting, 'wanted'>)
 function responseOf(me: StandInMemory, io: Io, page: string | Page): AppResponse {
   const { status, type, location, text = '' } = typeof page === 'string' ? { text: page } : page;
   const body = fill(me, io, text);
-  const looks = body.startsWith('<') ? 'text/html' : /^[[{]/.test(body) ? 'application/json' : 'text/plain';
-  const headers = { 'Content-Type': type ?? `${looks}; charset=utf-8`, ...(location && { Location: location }) };
+  const headers = { 'Content-Type': type ?? contentTypeOf(body), ...(location && { Location: location }) };
   return { status: status ?? (location === undefined ? 200 : 302), headers, body };
 }
 
@@ -343,17 +334,6 @@ function answered({ context: { me, io }, event }: Args<'CONNECTED' | 'REPLY'>): 
   else io.setTimer('retry', RETRY_SECONDS * SECOND, { type: 'RETRY' });
 }
 
-/** An admission webhook that is not simulated allows everything. Otherwise it would block the creation of objects. */
-function allowReview(text = ''): string | undefined {
-  const uid = /"uid":"([\w-]+)"/.exec(text)?.[1];
-  if (!text.includes('"kind":"AdmissionReview"') || uid === undefined) return undefined;
-  return JSON.stringify({
-    apiVersion: 'admission.k8s.io/v1',
-    kind: 'AdmissionReview',
-    response: { uid, allowed: true },
-  });
-}
-
 /** Ports of the image, and those in arguments (`--metrics-bind-address=:8443`) or variables (`PORT`). */
 function portsOf({ command, env, config }: StandInMemory, image: RegistryImage | undefined) {
   const { http: usual = expectedPorts(config, image), tcp = [] } = image?.standIn ?? {};
@@ -366,23 +346,14 @@ function portsOf({ command, env, config }: StandInMemory, image: RegistryImage |
   return { tcp, all: [...new Set([...tcp, ...http, ...others.filter(isPort)])] };
 }
 
-/** Ports of an unlisted image: those that the pod declares or probes, else common ones. */
 function expectedPorts(
   config: ContainerProcessConfig | undefined,
   image: RegistryImage | undefined,
 ): readonly number[] {
-  if (image?.standIn.isUnlisted !== true) return [];
-  const ports = config?.expected?.ports ?? [];
-  return ports.length > 0 ? ports : USUAL_PORTS;
+  return image?.standIn.isUnlisted === true ? likelyPorts(config) : [];
 }
 
-const USUAL_PORTS = [80, 443, 3000, 5000, 8000, 8080, 8443, 9090];
-
 function end(me: StandInMemory, io: Io, status: number, text: string): void {
-  const { config } = me;
   if (status === NOT_SIMULATED) addPodEvent(me, io, text);
-  const stream = status === 0 ? 'stdout' : 'stderr';
-  if (config?.output !== undefined) writePipe(io, config.output, { stream, text: text === '' ? '' : `${text}\n` });
-  else if (text !== '') for (const line of text.split('\n')) io.log(line);
-  io.exit(status);
+  exitWith(io, me.config, status, text);
 }

@@ -1,6 +1,8 @@
 /** The processes that a container sees in its PID namespace, as `ps`, `kill` and `/proc` need them. */
+
 import type { Io, ProcessInfo, ProcessPart } from '../../kernel/io.ts';
 import { hasCapability } from '../capabilities.ts';
+import { isStandIn } from '../command.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../container-process.ts';
 import { uidOf } from '../server-user.ts';
 import { isReplaced } from './frames.ts';
@@ -48,7 +50,7 @@ const PAUSE: ProcessRow = {
 function rowsOf({ id, program, args, startedAt, parts }: ProcessInfo, config: ContainerProcessConfig): ProcessRow[] {
   const pid = config.pid ?? 1;
   // These programs get their own name as an argument, a stand-in after that of its image.
-  const words = program === 'busybox' ? args : program === 'stand-in' ? args.slice(1) : [program, ...args];
+  const words = program === 'busybox' ? args : isStandIn(program) ? args.slice(1) : [program, ...args];
   const listed = parts ?? [{ pid, parent: 0, command: words.join(' '), startedAt }];
   return listed.map((part) => ({ uid: uidOf(program, config), ...part, owner: part.pid, isTool: '', process: id }));
 }

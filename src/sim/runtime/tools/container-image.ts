@@ -26,7 +26,10 @@ export function imageOf(run: Pick<Run, 'me' | 'io'>): ImageConfig {
   const disk = run.io.machineDisk<ContainerdDisk>(CONTAINERD_DISK);
   const container = containerOf(run);
   const stored = disk === undefined || container === undefined ? undefined : findImage(disk, container.config.imageRef);
-  const found = lookUpImage(run.me.config?.image ?? stored?.name ?? 'docker.io/library/busybox:latest');
+  const found = lookUpImage(
+    run.me.config?.image ?? stored?.name ?? 'docker.io/library/busybox:latest',
+    run.io.published(),
+  );
   if (!found.ok) throw new Error(found.error);
   return found.image;
 }

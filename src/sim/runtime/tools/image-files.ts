@@ -44,7 +44,7 @@ interface Place {
 function placeOf(run: TaskContext, path: string): Place {
   const [root] = /^\/proc\/\d+\/root(?=\/|$)/.exec(path) ?? [];
   if (root === undefined) return { root: '', path, image: imageOf(run) };
-  const found = lookUpImage(imageNameAt(run, run.io.sourceOf(root)) ?? '');
+  const found = lookUpImage(imageNameAt(run, run.io.sourceOf(root)) ?? '', run.io.published());
   return { root, path: path.slice(root.length) || '/', image: found.ok ? found.image : undefined };
 }
 

@@ -47,3 +47,20 @@ export function parseImageReference(image: string): ReferenceResult {
 export function formatImageReference({ registry, repository, tag, digest }: ImageReference): string {
   return `${registry}/${repository}${tag === '' ? '' : `:${tag}`}${digest === '' ? '' : `@${digest}`}`;
 }
+
+/**
+ * Full form of a name that stands for images: `shop` is `docker.io/library/shop` with any tag, `team/*` is `docker.io/team/*`. A digest replaces the tag.
+ * @returns undefined if it is not such a name
+ */
+export function parseImagePattern(pattern: string): string | undefined {
+  if (pattern === '*') return pattern;
+  const isWildcard = pattern.endsWith('/*');
+  // Two components, so that `docker.io/*` is not taken for the official images only.
+  const parsed = parseImageReference(isWildcard ? `${pattern.slice(0, -1)}x/x` : pattern);
+  if (!parsed.ok) return undefined;
+  const { registry, repository, tag, digest } = parsed.reference;
+  const name = `${registry}/${repository}`;
+  if (isWildcard) return digest === '' ? `${name.slice(0, -'x/x'.length)}*` : undefined;
+  if (digest !== '') return `${name}@${digest}`;
+  return pattern.endsWith(`:${tag}`) ? `${name}:${tag}` : name;
+}

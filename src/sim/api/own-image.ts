@@ -1,0 +1,49 @@
+/** Images that the user describes in the cluster file, because the simulator cannot run their programs. Durations are texts such as `1m30s`. */
+
+/**
+ * By name. `registry.example/shop:1.2` is one tag and `registry.example/shop` all of them; both replace an image of the catalogue.
+ * `registry.example/*` and `*` stand for every image below them that cannot be pulled otherwise.
+ */
+export type OwnImages = Readonly<Record<string, OwnImage>>;
+
+export interface OwnImage extends OwnProgram {
+  /** Memory in use, as a quantity. Default: 8M. */
+  readonly memory?: string;
+  /** Size of the download, as a quantity. Default: 90M. */
+  readonly size?: string;
+  /** As in USER of the Dockerfile. Default: unknown, so that `runAsNonRoot` passes. */
+  readonly user?: number | string;
+  /** Whether it has a shell and the usual tools. Default: true. */
+  readonly shell?: boolean;
+  /** What differs for command lines that contain a word: `{ migrate: { exits: { after: '5s' } } }`. */
+  readonly commands?: Readonly<Record<string, OwnProgram>>;
+}
+
+/** What the image's program does. All times count from its start. */
+export interface OwnProgram {
+  /** TCP ports, which answer HTTP and gRPC health checks. Default: those that the pod declares or probes. */
+  readonly listens?: readonly number[];
+  /** Time until it listens and exec probes pass. Default: 1s. */
+  readonly readyAfter?: string;
+  /** From then on, HTTP requests get status 500, and gRPC and exec probes fail. */
+  readonly unhealthyAfter?: string;
+  /** Default: it runs until SIGTERM; in a Job or an init container it exits with 0. `after` defaults to `readyAfter`. */
+  readonly exits?: { readonly code?: number; readonly after?: string };
+  /** Time from SIGTERM to its exit. Default: none. */
+  readonly stopsAfter?: string;
+  /** Status, body or both, by path; a path that ends in a slash covers everything below it. Other paths get status 200. */
+  readonly http?: Readonly<Record<string, number | string | OwnResponse>>;
+  /** Lines that it prints at its start. */
+  readonly logs?: readonly string[];
+  /** Environment variables without which it exits with 1. */
+  readonly needs?: readonly string[];
+  /** Files that it writes when it is ready, by path. */
+  readonly writes?: Readonly<Record<string, string>>;
+  /** CPU in use, as a quantity. Default: almost none. */
+  readonly cpu?: string;
+}
+
+export interface OwnResponse {
+  readonly status?: number;
+  readonly body?: string;
+}
