@@ -118,9 +118,12 @@ function checkSandboxes(state: KernelState, pods: readonly Pod[]): Violation[] {
         violations.push({ law: 'L4', detail: `pod ${config.name} says it has ${pod.status?.podIP}, and has ${ip}` });
     }
   }
-  for (const { id, log } of state.processes.values())
-    if (log.startsWith('/var/log/pods/') && !running.has(id))
+  for (const { id, log, parent } of state.processes.values()) {
+    // A process that a container's program has started, such as Calico's bird, writes to the log of its parent.
+    const isChild = state.processes.get(parent)?.log === log;
+    if (log.startsWith('/var/log/pods/') && !running.has(id) && !isChild)
       violations.push({ law: 'L4', detail: `${id} runs although its container has ended` });
+  }
   return violations;
 }
 

@@ -35,3 +35,25 @@ kubectl wait --for=condition=Ready pod second --timeout=60s`,
   expect(await say(other, 'kubectl exec second -- cat /data/log')).toBe('precious');
   expect(again.crashes).toEqual([]);
 });
+
+it('Longhorn completes a volume whose creation was interrupted', async () => {
+  const { shell } = openStage({ cluster: '{"workers":1,"addons":{"longhorn":true}}', seed: 1, bootSeconds: 80 });
+  // The API server has stored Longhorn's Volume, but its answer was lost: the volume has neither replicas nor a status.
+  await say(
+    shell,
+    `kubectl -n longhorn-system scale deployment csi-provisioner --replicas=0; sleep 40
+kubectl apply -f - <<END
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+END
+name=pvc-$(kubectl get pvc data -o jsonpath='{.metadata.uid}')
+kubectl apply -f - <<END
+{apiVersion: longhorn.io/v1beta2, kind: Volume, metadata: {name: $name, namespace: longhorn-system}, spec: {size: "1073741824", numberOfReplicas: 3, accessMode: rwo}}
+---
+${podWith('first')}
+END
+kubectl -n longhorn-system scale deployment csi-provisioner --replicas=1`,
+  );
+  expect(await say(shell, 'kubectl wait --for=condition=Ready pod first --timeout=120s')).toBe(
+    'pod/first condition met',
+  );
+});

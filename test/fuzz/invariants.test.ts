@@ -88,3 +88,10 @@ it('K18 detects a volume that is mounted on two nodes', () => {
   expect(moveVolume()).toEqual({ laws: [], phase: 'Running' });
   expect(moveVolume(neverUnmounts).laws).toEqual(['K18']);
 });
+
+it("L4 counts Calico's bird as part of the container that started it", () => {
+  const { single } = NAMED_CLUSTERS;
+  const { kernel } = testCluster({ ...single, network: 'none', addons: { ...single.addons, calico: true } }).world;
+  expect([...kernel.state.processes.keys()].filter((id) => id.endsWith('/bird'))).toHaveLength(2);
+  expect(checkQuiet(kernel).filter(({ law }) => law === 'L4')).toEqual([]);
+});

@@ -7,7 +7,7 @@ import type { CsiError, VolumeRequest } from '../../api/csi.ts';
 import { fnv32a } from '../../api/hash.ts';
 import type { KubeList } from '../../api/types.ts';
 import { copyTree } from '../../client/copy-tree.ts';
-import { api, apiObject, atOnce, known, type Steps, sleep } from '../../client/steps.ts';
+import { api, apiObject, atOnce, known, type Steps, StepsFailed, sleep } from '../../client/steps.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { HostMount } from '../../kernel/mounts.ts';
 import { failure, type Handlers } from '../csi/driver.ts';
@@ -30,18 +30,19 @@ export const longhornDriver: Handlers = {
 
   *CreateVolume(request, { io }) {
     const bytes = Math.ceil(Math.max(request.sizeBytes, SMALLEST_BYTES) / STEP_BYTES) * STEP_BYTES;
-    const nodes = yield* usableNodes();
     const wanted = Number(request.parameters['numberOfReplicas'] ?? 3);
     const source = yield* sourceOf(request);
     if (source !== undefined && 'code' in source) return { error: source };
     const body = volumeObject(request, bytes, wanted);
     const made = yield* api({ method: 'POST', path: longhornPath(NAMESPACE, 'volumes'), body });
     if (!made.ok && made.status !== 409) return failure('Internal', made.error);
-    if (made.ok) {
+    // An earlier call may have created the volume and failed before it was complete. The status is written last.
+    const existing = made.ok ? undefined : yield* volumeNamed(request.name);
+    if (existing?.status?.state === undefined) {
+      const nodes = yield* usableNodes();
       for (const node of nodes.slice(0, wanted)) yield* addReplica(request.name, node);
-      const robustness = 'unknown';
       const conditions = [{ type: 'Schedulable', status: nodes.length > 0 ? 'True' : 'False' }];
-      yield* setStatus(request.name, { state: 'detached', robustness, currentNodeID: '', conditions });
+      yield* setStatus(request.name, { state: 'detached', robustness: 'unknown', currentNodeID: '', conditions });
     }
     const [replica] = yield* replicasOf(request.name);
     if (source !== undefined && replica !== undefined)
@@ -211,11 +212,14 @@ function* addReplica(volume: string, node: string): Steps<void> {
   const spec = { volumeName: volume, nodeID: node, dataDirectoryName: name.replace('-r-', '-'), dataEngine: 'v1' };
   const metadata = { name, namespace: NAMESPACE, labels: { [VOLUME_LABEL]: volume } };
   const body = { apiVersion: 'longhorn.io/v1beta2', kind: 'Replica', metadata, spec };
-  yield* apiObject({ method: 'POST', path: longhornPath(NAMESPACE, 'replicas'), body });
+  const made = yield* api({ method: 'POST', path: longhornPath(NAMESPACE, 'replicas'), body });
+  if (!made.ok && made.status !== 409) throw new StepsFailed(made.error);
 }
 
+/** @returns undefined only if the volume does not exist; any other error fails the call, so that the caller repeats it */
 function* volumeNamed(name: string): Steps<LonghornVolume | undefined> {
   const found = yield* api({ method: 'GET', path: longhornPath(NAMESPACE, 'volumes', name) });
+  if (!found.ok && found.status !== 404) throw new StepsFailed(found.error);
   return found.ok ? (found.body as LonghornVolume) : undefined;
 }
 
