@@ -4,6 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
+import { minify } from 'rolldown/utils';
 import { buildPage, inkHost, workerFiles } from './build-page.mjs';
 import { thirdPartyLicenses } from './licenses.mjs';
 
@@ -16,7 +17,7 @@ const options = {
   absWorkingDir: root,
   outdir,
   bundle: true,
-  // Identifiers are not minified, so that stack traces in bug reports are readable.
+  // esbuild would also shorten the names of functions; see shortenVariables.
   minifyWhitespace: true,
   minifySyntax: true,
   splitting: true,
@@ -49,12 +50,21 @@ const { metafile } = await build({
   // The page's Web Worker shares its chunks with the terminal, so that the package contains the tutor once.
   entryPoints: { main: process.env.K8SD_ENTRY ?? 'src/cli/main.ts', worker: 'src/web/worker/worker.ts' },
 });
+await Promise.all(Object.keys(metafile.outputs).map((path) => shortenVariables(join(root, path))));
 const page = await buildPage(root, outdir);
 const data = await precomputed();
 data['page-files.json'] = JSON.stringify(['page.js', 'style.css', ...workerFiles(metafile), ...Object.keys(data)]);
 for (const [name, content] of Object.entries(data)) writeFileSync(join(outdir, name), content);
 const bundled = { outputs: { ...metafile.outputs, ...page.outputs } };
 writeFileSync(join(process.env.K8SD_OUT ?? root, 'THIRD_PARTY_LICENSES'), thirdPartyLicenses(root, bundled));
+
+/** Functions and classes keep their names, because stack traces, profiles and the X-ray show them. */
+async function shortenVariables(path) {
+  const mangle = { toplevel: true, keepNames: { function: true, class: true } };
+  const { code, errors } = await minify(path, readFileSync(path, 'utf8'), { module: true, compress: false, mangle });
+  if (errors.length > 0) throw new Error(`${path} cannot be minified: ${errors[0].message}`);
+  writeFileSync(path, code);
+}
 
 /** Runs scripts/precompute.ts, bundled in the same way as the program. */
 async function precomputed() {
