@@ -71,7 +71,7 @@ async function precomputed() {
   const place = join(outdir, 'build');
   await build({ ...options, entryPoints: ['scripts/precompute.ts'], outdir: place });
   const { precompute } = await import(pathToFileURL(join(place, 'precompute.js')).href);
-  const files = precompute(root);
+  const files = await precompute(root);
   rmSync(place, { recursive: true });
   return files;
 }

@@ -1,5 +1,6 @@
-/** Data that the build computes once to make every start faster: parsed lessons, the first cluster, the field descriptions. */
+/** Data that the build computes once to make every start faster: parsed lessons, the first cluster, a booted cluster, the field descriptions. */
 import { join } from 'node:path';
+import { bootImages } from '../src/lessons/booted-world.ts';
 import { lessonAssets } from '../src/lessons/build-output.ts';
 import { formatComplaint, loadLessons } from '../src/lessons/load.ts';
 import { readPlacement } from '../src/lessons/placement.ts';
@@ -10,7 +11,7 @@ import { createClusterLook } from '../src/ui/cluster-view.ts';
 import { kubernetesDescriptions } from './descriptions.ts';
 
 /** @returns file contents by name; throws if a lesson has errors */
-export function precompute(root: string): Record<string, string> {
+export async function precompute(root: string): Promise<Record<string, string>> {
   const folder = join(root, 'lessons-content');
   const { lessons, complaints: found } = loadLessons(nodeFiles, [folder]);
   const complaints = [...found];
@@ -18,6 +19,7 @@ export function precompute(root: string): Record<string, string> {
   if (complaints.length > 0) throw new Error(complaints.map(formatComplaint).join('\n'));
   return {
     ...lessonAssets(lessons),
+    ...(await bootImages()),
     'placement.json': JSON.stringify(placement),
     // The files of kubeadm, because signing their certificates takes a while.
     'small-cluster.json': JSON.stringify(Object.fromEntries(kubeadmFiles(NAMED_CLUSTERS.small))),

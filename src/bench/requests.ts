@@ -1,9 +1,9 @@
 /** CPU cost of requests to the simulated API server, without a real network. */
 
-import { bootUntilReady } from '../lessons/prepare.ts';
+import { bootedWorld } from '../lessons/booted-world.ts';
 import type { HttpRequest, HttpResponse } from '../sim/api/http.ts';
 import { configFromKubeconfig } from '../sim/client/api-client.ts';
-import { createWorld, NAMED_CLUSTERS, type World } from '../sim/world.ts';
+import { NAMED_CLUSTERS, type World } from '../sim/world.ts';
 import { atLeast, type Benchmark, cpuMs } from './benchmark.ts';
 
 const IN_FLIGHT = 64;
@@ -37,8 +37,7 @@ function administrator(world: World): (requests: readonly HttpRequest[]) => void
 
 /** @returns requests per second of CPU in the fastest batch, which other programs on the machine disturb least */
 async function rateOf(request: (index: number) => HttpRequest): Promise<number> {
-  const world = createWorld(NAMED_CLUSTERS.single, 1);
-  await bootUntilReady(world);
+  const world = await bootedWorld(NAMED_CLUSTERS.single, 1);
   const send = administrator(world);
   let sent = 0;
   const wave = () => send(Array.from({ length: IN_FLIGHT }, () => request(sent++)));

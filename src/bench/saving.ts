@@ -2,18 +2,18 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { bootUntilReady, enter } from '../lessons/prepare.ts';
+import { bootedWorld } from '../lessons/booted-world.ts';
+import { enter } from '../lessons/prepare.ts';
 import { createNodePlatform } from '../node/platform.ts';
 import { saveFile } from '../node/save-file.ts';
 import { sessionToText } from '../shell/session-text.ts';
-import { createWorld, NAMED_CLUSTERS, worldFromImage } from '../sim/world.ts';
+import { NAMED_CLUSTERS, worldFromImage } from '../sim/world.ts';
 import { atMost, type Benchmark, cpuMs, median } from './benchmark.ts';
 
 const ROUNDS = 15;
 
 async function clusterWithPods(pods: number) {
-  const world = createWorld(NAMED_CLUSTERS.small, 1);
-  await bootUntilReady(world);
+  const world = await bootedWorld(NAMED_CLUSTERS.small, 1);
   await enter(world).shell.runScript(`kubectl create deployment web --image=nginx:1.27 --replicas=${pods}; sleep 60`);
   return world;
 }
@@ -49,8 +49,7 @@ const share: Benchmark = {
   name: 'share-text',
   what: 'Length of the shared text of a new cluster `small`; it must fit into a chat message.',
   async run() {
-    const world = createWorld(NAMED_CLUSTERS.small, 1);
-    await bootUntilReady(world);
+    const world = await bootedWorld(NAMED_CLUSTERS.small, 1);
     return atMost(
       'share-text',
       (await sessionToText(world.save(), createNodePlatform({}).brotli)).length,

@@ -1,8 +1,8 @@
 /** Speed of the shell in containers. */
-import { bootUntilReady } from '../lessons/prepare.ts';
+import { bootedWorld } from '../lessons/booted-world.ts';
 import { createGateway } from '../shell/gateway.ts';
 import { createShell } from '../shell/shell.ts';
-import { createWorld, NAMED_CLUSTERS } from '../sim/world.ts';
+import { NAMED_CLUSTERS } from '../sim/world.ts';
 import { atMost, type Benchmark, cpuMs, median } from './benchmark.ts';
 
 const warmUpRounds = 50;
@@ -12,8 +12,7 @@ const shellLines: Benchmark = {
   name: 'shell-lines',
   what: 'CPU time to run a script of 1,000 lines in a container with `kubectl exec`; median of 15 different scripts, after V8 has compiled the interpreter.',
   async run() {
-    const world = createWorld(NAMED_CLUSTERS.single, 1);
-    await bootUntilReady(world);
+    const world = await bootedWorld(NAMED_CLUSTERS.single, 1);
     const shell = createShell(createGateway(world));
     await shell.runScript(
       'kubectl run box --image=busybox:1.36 -- sleep 1d; kubectl wait --for=condition=Ready pod/box',

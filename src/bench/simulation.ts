@@ -1,7 +1,8 @@
 import { serialize } from 'node:v8';
 import { fuzzSeed } from '../fuzz/fuzzer.ts';
+import { bootUntilReady } from '../lessons/booted-world.ts';
 import { asAdmin, look } from '../lessons/goals.ts';
-import { bootUntilReady, enter } from '../lessons/prepare.ts';
+import { enter } from '../lessons/prepare.ts';
 import { createGateway } from '../shell/gateway.ts';
 import { type ClusterSpec, createWorld, NAMED_CLUSTERS, type World } from '../sim/world.ts';
 import { createWorldProvider } from '../ui/provider.ts';

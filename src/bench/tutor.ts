@@ -1,6 +1,6 @@
 /** Delay between a keypress and its frame while the cluster is busy. */
-import { bootUntilReady } from '../lessons/prepare.ts';
-import { createWorld, NAMED_CLUSTERS } from '../sim/world.ts';
+import { bootedWorld } from '../lessons/booted-world.ts';
+import { NAMED_CLUSTERS } from '../sim/world.ts';
 import { passBudgetMs, passEveryMs } from '../ui/tutor.ts';
 import { atMost, type Benchmark, cpuMs } from './benchmark.ts';
 import { openTutor } from './open-tutor.ts';
@@ -22,8 +22,7 @@ export const tutorBenchmarks: readonly Benchmark[] = [
 
 async function measureKeys(): Promise<number[]> {
   let written = () => {};
-  const world = createWorld(NAMED_CLUSTERS.small, 1);
-  await bootUntilReady(world);
+  const world = await bootedWorld(NAMED_CLUSTERS.small, 1);
   const { app, cluster, stop } = openTutor(world, 100, () => written());
   // From here on only `cluster.pass` advances the cluster.
   stop();

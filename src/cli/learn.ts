@@ -178,7 +178,7 @@ async function transcribe(lesson: Lesson, language: Language, context: CommandCo
   const show = (markdown: string) => {
     for (const line of composeMarkdown(markdown, transcriptWidth, theme)) say(line.trimEnd());
   };
-  const run = createRun(lesson, await prepare(lesson));
+  const run = createRun(lesson, await prepare(lesson, undefined, {}, context.platform.files));
   show(`# ${words.title}\n\n${words.summary}`);
   let isSolved = Object.keys(lesson.goals).length === 0;
   const typed = new Set<string>();

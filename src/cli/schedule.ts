@@ -1,6 +1,7 @@
 /** `schedule`: explains where a pod, or each pod of a workload, would be scheduled, with the result of every filter and score plugin for every node. */
 import { readFileSync } from 'node:fs';
-import { bootUntilReady } from '../lessons/prepare.ts';
+import { bootedWorld } from '../lessons/booted-world.ts';
+import { nodeFiles } from '../node/files.ts';
 import { decisionText } from '../shell/decision-text.ts';
 import { decodeObject } from '../sim/api/decode.ts';
 import { SYSTEM_CLASSES } from '../sim/api/kinds/priorityclasses.ts';
@@ -17,7 +18,6 @@ import {
 } from '../sim/scheduler/configuration.ts';
 import { type Explanation, explain, snapshotOf } from '../sim/scheduler/explain.ts';
 import { parseConfiguration } from '../sim/scheduler/startup.ts';
-import { createWorld } from '../sim/world.ts';
 import { clusterFor } from './clusters.ts';
 import { type CommandRun, complain, exitStatus } from './command.ts';
 import { createdFor, withReplicaSet } from './workload-pods.ts';
@@ -107,8 +107,7 @@ function configurationIn(file: string | undefined): SchedulerConfiguration {
 async function clusterObjects(name: string): Promise<readonly KubeObject[]> {
   const spec = clusterFor(name);
   if (typeof spec === 'string') throw new KubectlError(spec.replace(/\.$/, ''));
-  const world = createWorld(spec, 1);
-  await bootUntilReady(world);
+  const world = await bootedWorld(spec, 1, nodeFiles);
   return KINDS.flatMap((kind) => objectsOf(world.kernel.state, kind));
 }
 

@@ -1,6 +1,6 @@
 /** `serve`: runs a cluster in real time for real kubectl, helm and client libraries. */
 import { join, resolve } from 'node:path';
-import { bootUntilReady } from '../lessons/prepare.ts';
+import { bootUntilReady } from '../lessons/booted-world.ts';
 import { progressDirectory } from '../node/state-folder.ts';
 import { runInRealTime } from '../serve/live-world.ts';
 import { type Endpoint, type ServedEtcd, serve, tidyUp } from '../serve/serve.ts';

@@ -1,7 +1,7 @@
 /** Verifies lessons on several cores. Each worker thread runs this file too, and answers one trial after the other. */
 import { once } from 'node:events';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
-import { type Check, createVerifier, type Trial } from '../lessons/verify.ts';
+import { type Check, runTrial, type Trial } from '../lessons/verify.ts';
 import { nodeFiles } from '../node/files.ts';
 import { describeWith } from '../sim/api/description-source.ts';
 
@@ -19,7 +19,7 @@ export function openVerifiers(count: number): Verifiers {
   const hasWorkers = count > 1 && import.meta.url.endsWith('.js');
   const start = () => new Worker(new URL(import.meta.url), { workerData: ROLE });
   const workers = hasWorkers ? Array.from({ length: count }, start) : [];
-  const free = hasWorkers ? workers.map(verifierIn) : [createVerifier()];
+  const free = hasWorkers ? workers.map(verifierIn) : [runTrial];
   const waiting: ((verifier: Verifiers['verify']) => void)[] = [];
   return {
     async verify(trial) {
@@ -47,6 +47,5 @@ function verifierIn(worker: Worker): Verifiers['verify'] {
 
 if (workerData === ROLE) {
   describeWith(() => nodeFiles.asset('descriptions') ?? '');
-  const verify = createVerifier();
-  parentPort?.on('message', async (trial: Trial) => parentPort?.postMessage(await verify(trial)));
+  parentPort?.on('message', async (trial: Trial) => parentPort?.postMessage(await runTrial(trial)));
 }

@@ -1,31 +1,114 @@
-/** Provides clusters that are ready for use. */
+/** Provides clusters that are ready for use: from the build's image, from an earlier boot in this process, or by booting them. */
 import type { Files } from '../platform/files.ts';
-import { type ClusterSpec, createWorld, type World } from '../sim/world.ts';
-import { bootUntilReady } from './prepare.ts';
+import { nextTurn } from '../platform/next-turn.ts';
+import { isTrue, objectsOf } from '../sim/observe.ts';
+import { lacksPodNetwork } from '../sim/spec.ts';
+import {
+  type Booted,
+  type ClusterSpec,
+  createWorld,
+  NAMED_CLUSTERS,
+  readBootImage,
+  type World,
+  worldAfterBoot,
+  writeBootImage,
+} from '../sim/world.ts';
 
-/** Number of booted clusters that the process keeps. */
-const MOST_KEPT = 8;
-/** By seed and spec. The one that was used longest ago comes first. */
-const kept = new Map<string, World>();
+/** The default of every command, of the library and of lessons. An image takes about 180 kB of the package, so no other cluster has one. */
+const IMAGE = { file: 'small-booted.json', spec: NAMED_CLUSTERS.small, seed: 1 };
+/** Machines in all booted clusters that the process keeps; each takes about 1 MB. */
+const MOST_KEPT_HOSTS = 160;
+const SECOND = 1_000_000;
+const PIECE_US = 250_000;
+const BOOT_LIMIT_SECONDS = 300;
+
+/** By `keyOf`. The one that was used longest ago comes first. */
+const kept = new Map<string, Booted>();
+
+const keyOf = (spec: ClusterSpec, seed: number) => `${seed} ${JSON.stringify(spec)}`;
 
 /**
- * A new world in the state that `bootUntilReady` leaves. Each spec and seed boots once in a process; later calls get a copy.
- * @param _files  where the build's images of booted clusters are
- * @throws        if the cluster does not come up
+ * A new world in exactly the state that `bootUntilReady` leaves.
+ * @param files  the package's files; without them, the first world of each spec and seed is booted
+ * @throws       if the cluster does not come up
  */
-export async function bootedWorld(spec: ClusterSpec, seed: number, _files?: Pick<Files, 'asset'>): Promise<World> {
-  const key = `${seed} ${JSON.stringify(spec)}`;
-  const world = kept.get(key) ?? (await boot(spec, seed));
-  // A copy would not report the crashes.
-  if (world.crashes.length > 0) return world;
-  kept.delete(key);
-  kept.set(key, world);
-  for (const old of [...kept.keys()].slice(0, -MOST_KEPT)) kept.delete(old);
-  return world.fork();
+export async function bootedWorld(spec: ClusterSpec, seed: number, files?: Pick<Files, 'asset'>): Promise<World> {
+  const key = keyOf(spec, seed);
+  let booted = kept.get(key) ?? (key === keyOf(IMAGE.spec, IMAGE.seed) ? imageIn(files) : undefined);
+  if (booted === undefined) {
+    const world = createWorld(spec, seed);
+    await bootUntilReady(world);
+    // A copy would not report the crashes.
+    if (world.crashes.length > 0) return world;
+    booted = { state: world.kernel.state, trace: world.kernel.trace };
+  }
+  keep(key, booted);
+  return worldAfterBoot(spec, seed, booted);
 }
 
-async function boot(spec: ClusterSpec, seed: number): Promise<World> {
-  const world = createWorld(spec, seed);
+function imageIn(files: Pick<Files, 'asset'> | undefined): Booted | undefined {
+  const text = files?.asset(IMAGE.file);
+  return text === undefined ? undefined : readBootImage(text);
+}
+
+function keep(key: string, booted: Booted): void {
+  kept.delete(key);
+  kept.set(key, booted);
+  let hosts = [...kept.values()].reduce((sum, { state }) => sum + state.hosts.size, 0);
+  for (const [oldest, { state }] of kept) {
+    if (hosts <= MOST_KEPT_HOSTS) return;
+    kept.delete(oldest);
+    hosts -= state.hosts.size;
+  }
+}
+
+/** For the build. @returns the images that `bootedWorld` reads, by file name */
+export async function bootImages(): Promise<Record<string, string>> {
+  const world = createWorld(IMAGE.spec, IMAGE.seed);
   await bootUntilReady(world);
-  return world;
+  const [crash] = world.crashes;
+  if (crash !== undefined) throw new Error(`${crash.process} crashed during the boot: ${crash.error}`);
+  return { [IMAGE.file]: writeBootImage(world.kernel) };
+}
+
+/**
+ * Runs the cluster until every node is Ready and CoreDNS responds; without a pod network, until every node has registered. Bare machines
+ * have nothing to wait for.
+ */
+export async function bootUntilReady(world: World): Promise<void> {
+  for (let second = 0; second < BOOT_LIMIT_SECONDS; second++) {
+    await advanceInPieces(world, SECOND);
+    if (hasBooted(world)) return;
+  }
+  const ready = objectsOf(world.kernel.state, 'nodes').length;
+  throw new Error(
+    `the cluster ${world.spec.name} did not come up within ${BOOT_LIMIT_SECONDS} s (${ready} nodes; seed ${world.seed})`,
+  );
+}
+
+function hasBooted({ spec, kernel: { state } }: World): boolean {
+  if (spec.machines === 'bare') return true;
+  const nodes = objectsOf(state, 'nodes');
+  const wanted = spec.controlPlanes + spec.workers;
+  if (lacksPodNetwork(spec)) {
+    const canRunPods = objectsOf(state, 'serviceaccounts').some(({ metadata }) => metadata.namespace === 'default');
+    return canRunPods && nodes.length >= wanted && !state.processes.has('cp-1/kubeadm');
+  }
+  if (nodes.filter((node) => isTrue(node, 'Ready')).length < wanted) return false;
+  const dns = objectsOf(state, 'pods', 'kube-system').filter(
+    (pod) =>
+      pod.metadata.labels?.['k8s-app'] === 'kube-dns' &&
+      pod.metadata.deletionTimestamp === undefined &&
+      isTrue(pod, 'Ready'),
+  );
+  return spec.addons.coredns === false || dns.length >= spec.addons.coredns.replicas;
+}
+
+/** Advances virtual time in steps, so that the UI stays responsive. */
+export async function advanceInPieces(world: World, us: number): Promise<void> {
+  const end = world.now + us;
+  while (world.now < end) {
+    world.advance(Math.min(PIECE_US, end - world.now));
+    await nextTurn();
+  }
 }

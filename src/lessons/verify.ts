@@ -12,7 +12,7 @@ import { check } from './goals.ts';
 import { firstShortCut, stableSeconds, unmetIn } from './goals-in-copy.ts';
 import { weakFixRemarks } from './hints.ts';
 import { LANGUAGES, type Lesson, type LessonLanguage } from './lesson.ts';
-import { boot, enter, type Prepared, stage } from './prepare.ts';
+import { enter, type Prepared, prepare } from './prepare.ts';
 
 export interface Check {
   readonly name: string;
@@ -37,8 +37,6 @@ const PATIENCE_SECONDS = 600;
 const WATCH_SECONDS = 120;
 /** A command that still runs after this time is interrupted, as with Ctrl-C. */
 const LONGEST_COMMAND_SECONDS = 3_600;
-/** Number of booted clusters that a verifier keeps. */
-const MOST_BOOTED = 32;
 
 /** One lesson with one seed. Trials do not depend on each other. */
 export interface Trial {
@@ -60,37 +58,20 @@ export function proofOf({ id }: Lesson, checks: readonly Check[]): LessonProof {
 }
 
 export async function verifyLesson(lesson: Lesson, seeds: number | readonly number[]): Promise<LessonProof> {
-  const verify = createVerifier();
   const checks: Check[] = [];
-  for (const trial of trialsOf(lesson, seeds)) checks.push(...(await verify(trial)));
+  for (const trial of trialsOf(lesson, seeds)) checks.push(...(await runTrial(trial)));
   return proofOf(lesson, checks);
 }
 
-/** Most lessons use the same cluster, so a verifier boots it once for each seed and gives every trial a copy. */
-export function createVerifier(): (trial: Trial) => Promise<readonly Check[]> {
-  /** The one that was used longest ago comes first. */
-  const booted = new Map<string, World>();
-  const bootOnce: typeof boot = async (cluster, seed) => {
-    const key = `${seed} ${cluster}`;
-    const world = booted.get(key) ?? (await boot(cluster, seed));
-    booted.delete(key);
-    booted.set(key, world);
-    for (const old of [...booted.keys()].slice(0, -MOST_BOOTED)) booted.delete(old);
-    return world;
-  };
-  return (trial) => runTrial(trial, bootOnce);
-}
-
-async function runTrial({ lesson, seed, withTexts }: Trial, bootOnce: typeof boot): Promise<Check[]> {
+export async function runTrial({ lesson, seed, withTexts }: Trial): Promise<readonly Check[]> {
   const checks: Check[] = [];
   const say = (name: string, ok: boolean, detail = '', lang: Check['lang'] = '') =>
     checks.push({ name, seed, lang, ok, detail });
   const worlds: World[] = [];
   let start: Prepared;
   try {
-    const booted = await bootOnce(lesson.world.cluster, seed);
-    start = await stage(lesson, booted.fork());
-    worlds.push(booted, start.world);
+    start = await prepare(lesson, seed);
+    worlds.push(start.world);
   } catch (problem) {
     say('starts', false, problem instanceof Error ? problem.message : String(problem));
     return checks;

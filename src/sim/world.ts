@@ -6,6 +6,7 @@
 import { type ActiveFault, activeFaults } from './active-faults.ts';
 import { handshake } from './api/certificate.ts';
 import { savedInput } from './as-saved.ts';
+import type { Booted } from './boot-image.ts';
 import type { ClusterImage } from './image/cluster-image.ts';
 import { openImage } from './image/open-image.ts';
 import { applyInput, type Input, type InputResult, type LoggedInput } from './inputs.ts';
@@ -99,6 +100,22 @@ const MOST_CRASHES = 20;
 
 export function createWorld(spec: ClusterSpec, seed = 1): World {
   return createWorldFrom(Object.freeze(spec), seed, initialState(spec, seed), []);
+}
+
+/**
+ * Continues a copy of a world that has this spec and seed and has had no input.
+ * @param booted  becomes the first keyframe, so it must not change any more; many worlds may share it
+ */
+export function worldAfterBoot(spec: ClusterSpec, seed: number, booted: Booted): World {
+  const { state, size } = cloneState(booted.state);
+  return createWorldFrom(
+    Object.freeze(spec),
+    seed,
+    state,
+    [],
+    [{ ...booted, size, inputs: 0 }],
+    copyTrace(booted.trace),
+  );
 }
 
 /** Creates a world from an image. `lost`: processes that had to end because this simulator cannot run them. */
@@ -265,6 +282,13 @@ function createWorldFrom(
     if (sinceThen >= KEYFRAME_STEPS && sinceThen >= 4 * last.size) takeKeyframe();
   }
 
+  /** A world that began after its boot gets the keyframe of time 0 only when it is needed. */
+  function reachBackTo(time: Us): void {
+    if (origin !== undefined || time >= keyframes[0]!.state.now || keyframes[0]!.state.now === 0) return;
+    const { state, size } = cloneState(initialState(spec, seed));
+    keyframes.unshift({ state, size, inputs: 0, trace: createTrace(TRACE_ROWS, isWorthKeeping) });
+  }
+
   function restore(keyframe: Keyframe): void {
     kernel = createKernel(cloneState(keyframe.state).state, programs, hooks, copyTrace(keyframe.trace));
     inputs = inputs.slice(0, keyframe.inputs);
@@ -331,6 +355,7 @@ function createWorldFrom(
     rewind(time, count = inputsBefore(inputs, time)) {
       const { steps } = kernel.state;
       const lived = inputs;
+      reachBackTo(time);
       const isAfter = ({ state, inputs: known }: Keyframe) => state.now > time || known > count;
       while (keyframes.length > 1 && isAfter(keyframes.at(-1)!)) keyframes.pop();
       const keyframe = keyframes.at(-1)!;
@@ -352,6 +377,7 @@ function createWorldFrom(
           origin,
         );
       }
+      reachBackTo(time);
       const count = inputsBefore(inputs, time);
       const earlier = keyframes.filter(({ state, inputs: known }) => state.now <= time && known <= count);
       const last = earlier.at(-1) ?? keyframes[0]!;
@@ -381,6 +407,7 @@ function createWorldFrom(
 }
 
 export { type ActiveFault, activeFaults } from './active-faults.ts';
+export { type Booted, readBootImage, writeBootImage } from './boot-image.ts';
 export type { Fault } from './faults.ts';
 export { describeFault, FAULTS } from './faults.ts';
 export type { ClusterImage } from './image/cluster-image.ts';

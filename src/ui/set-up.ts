@@ -108,7 +108,10 @@ export async function setUpTutor(
         }
         const before = resumed?.lesson === lesson.id ? await worldOf(resumed, brotli) : undefined;
         resumed = undefined;
-        return createRun(lesson, before ? enter(before, shellOptions) : await prepare(lesson, seed, shellOptions));
+        return createRun(
+          lesson,
+          before ? enter(before, shellOptions) : await prepare(lesson, seed, shellOptions, files),
+        );
       },
       openShell: (_gateway, prepared) => laptopShell(async () => prepared.shell),
       now: () => new Date().toISOString(),

@@ -5,8 +5,10 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeAll, expect, test } from 'vitest';
+import { bootedWorld } from '../../src/lessons/booted-world.ts';
+import { hashPlain } from '../../src/sim/kernel/hash.ts';
 import { kubeadmFiles } from '../../src/sim/kubeadm/files.ts';
-import { NAMED_CLUSTERS } from '../../src/sim/world.ts';
+import { NAMED_CLUSTERS, readBootImage } from '../../src/sim/world.ts';
 import { openTerminal, type TerminalUser } from './terminal.ts';
 
 const root = join(import.meta.dirname, '..', '..');
@@ -32,9 +34,11 @@ function open(
   return person;
 }
 
-test('data precomputed by the build is up to date', () => {
+test('data precomputed by the build is up to date', async () => {
   const files = JSON.parse(readFileSync(join(root, 'dist/small-cluster.json'), 'utf8'));
   expect(files).toEqual(Object.fromEntries(kubeadmFiles({ ...NAMED_CLUSTERS.small })));
+  const image = readBootImage(readFileSync(join(root, 'dist/small-booted.json'), 'utf8'));
+  expect(hashPlain(image.state)).toBe((await bootedWorld(NAMED_CLUSTERS.small, 1)).hashState());
 });
 
 test('the learner fixes the first lesson, and progress is saved', async () => {

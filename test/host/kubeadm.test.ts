@@ -1,6 +1,6 @@
 import { load } from 'js-yaml';
 import { describe, expect, it } from 'vitest';
-import { bootUntilReady } from '../../src/lessons/prepare.ts';
+import { bootUntilReady } from '../../src/lessons/booted-world.ts';
 import { parseCertificates, verify } from '../../src/sim/api/certificate.ts';
 import type { Node } from '../../src/sim/api/types.ts';
 import { configFromKubeconfig } from '../../src/sim/client/api-client.ts';

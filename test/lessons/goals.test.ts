@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import { bootedWorld } from '../../src/lessons/booted-world.ts';
 import { check } from '../../src/lessons/goals.ts';
-import { bootUntilReady, enter } from '../../src/lessons/prepare.ts';
-import { createWorld, NAMED_CLUSTERS } from '../../src/sim/world.ts';
+import { enter } from '../../src/lessons/prepare.ts';
+import { NAMED_CLUSTERS } from '../../src/sim/world.ts';
 
 const pods = `kubectl create deployment web --image=nginx:1.27 && kubectl expose deployment web --port=80
 kubectl run near --image=busybox:1.36 -- sleep 1000
@@ -10,8 +11,7 @@ kubectl run told --image=busybox:1.36 --overrides='{"spec":{"hostAliases":[{"ip"
 kubectl wait --for=condition=Ready pod --all --timeout=60s`;
 
 test('a pod reaches a name only if its resolv.conf and hosts file resolve it', async () => {
-  const world = createWorld(NAMED_CLUSTERS.single, 1);
-  await bootUntilReady(world);
+  const world = await bootedWorld(NAMED_CLUSTERS.single, 1);
   const { shell } = enter(world);
   expect((await shell.runScript(pods)).exitCode).toBe(0);
   const reach = (from: string, to = 'http://web/') => check(world, { kind: 'reach', from, to, status: 200 });
@@ -28,8 +28,7 @@ test('a pod reaches a name only if its resolv.conf and hosts file resolve it', a
 });
 
 test('a path of the API server that leads to a kubelet is answered only if its port is open', async () => {
-  const world = createWorld(NAMED_CLUSTERS.single, 1);
-  await bootUntilReady(world);
+  const world = await bootedWorld(NAMED_CLUSTERS.single, 1);
   const path = '/api/v1/nodes/node-1/proxy/healthz';
   expect((await check(world, { kind: 'answers', path })).met).toBe(true);
   await enter(world).shell.runScript('ssh node-1 iptables -A INPUT -p tcp --dport 10250 -j DROP');
@@ -40,8 +39,7 @@ test('a path of the API server that leads to a kubelet is answered only if its p
 });
 
 test('an unmet goal does not print the setting that the learner has to find', async () => {
-  const world = createWorld(NAMED_CLUSTERS.single, 1);
-  await bootUntilReady(world);
+  const world = await bootedWorld(NAMED_CLUSTERS.single, 1);
   await enter(world).shell.runScript('kubectl create configmap press --from-literal=paper=A4');
   const field = await check(world, { kind: 'object', target: 'configmap/press', path: 'data.paper', equals: 'A3' });
   expect(field.detail).toEqual({

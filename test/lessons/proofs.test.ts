@@ -1,6 +1,6 @@
 /** Verifies a few lessons with their own seed. The next commit verifies others. */
 import { expect, test } from 'vitest';
-import { createVerifier, verifyLesson } from '../../src/lessons/verify.ts';
+import { runTrial, verifyLesson } from '../../src/lessons/verify.ts';
 import { isInSample, isWhole } from '../sample.ts';
 import { lessons } from './all-lessons.ts';
 
@@ -14,18 +14,17 @@ test.each(lessons.filter((_, index) => (index + turn) % PARTS === 0))('$id is pr
 
 const quick = lessons.find(({ id }) => id === 'service-selector')!;
 
-test.runIf(isInSample(0))('a trial has the same result whatever the verifier ran before', async () => {
+test.runIf(isInSample(0))('a trial has the same result whatever ran before', async () => {
   const lesson = { ...quick, weak: [], decoys: quick.solutions.slice(0, 1), solutions: quick.solutions.slice(0, 1) };
-  const verify = createVerifier();
-  const first = await verify({ lesson, seed: 5, withTexts: false });
+  const first = await runTrial({ lesson, seed: 5, withTexts: false });
   expect(first.filter(({ ok }) => !ok).map(({ name }) => name)).toEqual(['decoy 1 does not pass']);
-  expect(await verify({ lesson, seed: 5, withTexts: false })).toEqual(first);
+  expect(await runTrial({ lesson, seed: 5, withTexts: false })).toEqual(first);
 });
 
 test.runIf(isInSample(1))('a solution that waits forever fails instead of hanging', async () => {
   const solutions = [['kubectl wait --for=delete node/node-1 --timeout=1000h']];
   const lesson = { ...quick, steps: [], weak: [], decoys: [], solutions };
-  const checks = await createVerifier()({ lesson, seed: 5, withTexts: false });
+  const checks = await runTrial({ lesson, seed: 5, withTexts: false });
   expect(checks.filter(({ ok }) => !ok)).toMatchObject([
     { name: 'solution 1 passes', detail: expect.stringContaining('exit 130') },
   ]);

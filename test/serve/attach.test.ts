@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { bootUntilReady } from '../../src/lessons/prepare.ts';
+import { bootedWorld } from '../../src/lessons/booted-world.ts';
 import { attach } from '../../src/serve/attach.ts';
-import { createWorld, NAMED_CLUSTERS } from '../../src/sim/world.ts';
+import { NAMED_CLUSTERS } from '../../src/sim/world.ts';
 import { createWorldProvider } from '../../src/ui/provider.ts';
 import { runReal } from './real-tools.ts';
 import { wordsOf } from './served-cluster.ts';
@@ -13,8 +13,7 @@ const directory = mkdtempSync(join(tmpdir(), 'k8sd-attach-'));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 it("lets the learner's own kubectl use the tutor's cluster, even while it is paused and after a rewind", async () => {
-  const world = createWorld(NAMED_CLUSTERS.single, 1);
-  await bootUntilReady(world);
+  const world = await bootedWorld(NAMED_CLUSTERS.single, 1);
   const openShell = () => ({
     prompt: () => '',
     run: async () => 0,

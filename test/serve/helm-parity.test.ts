@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { bootUntilReady, enter } from '../../src/lessons/prepare.ts';
+import { bootedWorld, bootUntilReady } from '../../src/lessons/booted-world.ts';
+import { enter } from '../../src/lessons/prepare.ts';
 import { attach } from '../../src/serve/attach.ts';
 import type { Gateway } from '../../src/shell/gateway.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../src/sim/world.ts';
@@ -69,8 +70,7 @@ it('prints the same as the real helm', async () => {
 }, 300_000);
 
 it('shares releases with the real helm', async () => {
-  const world = createWorld(NAMED_CLUSTERS.single, 1);
-  await bootUntilReady(world);
+  const world = await bootedWorld(NAMED_CLUSTERS.single, 1);
   const { shell, gateway } = enter(world);
   layCharts(gateway);
   const directory = mkdtempSync(join(tmpdir(), 'k8sd-helm-'));

@@ -2,7 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { bootUntilReady, enter } from '../../src/lessons/prepare.ts';
+import { bootUntilReady } from '../../src/lessons/booted-world.ts';
+import { enter } from '../../src/lessons/prepare.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../src/sim/world.ts';
 import { inOrder } from '../in-order.ts';
 import { COMMANDS, EXPLAINED, FILES } from './parity-commands.ts';

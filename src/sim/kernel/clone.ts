@@ -17,6 +17,10 @@ export function listOfFrozen<Item>(list: Item[]): Item[] {
   return list;
 }
 
+export function isListOfFrozen(list: readonly unknown[]): boolean {
+  return listsOfFrozen.has(list);
+}
+
 /**
  * Deep copy of the kernel's state. Queue rows and log lines are immutable, so only the lists that hold them are copied.
  * @returns the copy, and the number of objects copied, which predicts the cost of the next copy

@@ -49,6 +49,13 @@ export function createTrace(
   return { capacity, rows: [], sifted: 0, links: new Float64Array(MOST_LINKS), tells };
 }
 
+/** A trace with these rows, as `record` has left them. */
+export function restoreTrace({ capacity, rows, sifted, tells }: Omit<Trace, 'links'>): Trace {
+  const trace = { ...createTrace(capacity, tells), rows: rows.slice(0, sifted), sifted };
+  for (const row of rows.slice(sifted)) record(trace, row);
+  return trace;
+}
+
 export function record(trace: Trace, traced: TraceRow): void {
   const { rows, sifted, links } = trace;
   const link = (rows.length - sifted) * LINK;

@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest';
+import { bootedWorld, bootUntilReady } from '../../src/lessons/booted-world.ts';
+import { createWorld, NAMED_CLUSTERS } from '../../src/sim/world.ts';
+
+it('gives each caller a world of its own, in the state of a boot with this spec and seed', async () => {
+  const spec = NAMED_CLUSTERS.single;
+  const expected = createWorld(spec, 2);
+  await bootUntilReady(expected);
+  const first = await bootedWorld(spec, 2);
+  first.inject({ type: 'fault', fault: { kind: 'power', host: 'node-1' }, heal: false });
+  first.advance(5_000_000);
+  const second = await bootedWorld({ ...spec }, 2);
+  expect([second.hashState(), second.inputs]).toEqual([expected.hashState(), []]);
+  expect((await bootedWorld(spec, 1)).hashChain()).not.toBe(expected.hashChain());
+});
