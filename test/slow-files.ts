@@ -62,6 +62,7 @@ export const SLOW_FILES = [
   'serve/etcdctl-parity',
   'serve/helm',
   'sim/rewind',
+  'sim/boot-image',
   'node/interrupted-save',
   'shell/shell',
   'serve/protocol',

@@ -25,8 +25,6 @@ const BOOT_LIMIT_SECONDS = 300;
 /** By `keyOf`. The one that was used longest ago comes first. */
 const kept = new Map<string, Booted>();
 
-const keyOf = (spec: ClusterSpec, seed: number) => `${seed} ${JSON.stringify(spec)}`;
-
 /**
  * A new world in exactly the state that `bootUntilReady` leaves.
  * @param files  the package's files; without them, the first world of each spec and seed is booted
@@ -44,6 +42,16 @@ export async function bootedWorld(spec: ClusterSpec, seed: number, files?: Pick<
   }
   keep(key, booted);
   return worldAfterBoot(spec, seed, booted);
+}
+
+/** Equal for clusters that boot in the same way. */
+function keyOf(spec: ClusterSpec, seed: number): string {
+  const { images = {}, ...others } = spec;
+  // Without optional add-ons, a boot pulls only from this registry, so the user's images elsewhere cannot change it.
+  const isPlain =
+    JSON.stringify(spec.addons) === JSON.stringify(NAMED_CLUSTERS.small.addons) &&
+    !Object.keys(images).some((name) => name.startsWith('registry.k8s.io'));
+  return `${seed} ${JSON.stringify(isPlain ? others : spec)}`;
 }
 
 function imageIn(files: Pick<Files, 'asset'> | undefined): Booted | undefined {

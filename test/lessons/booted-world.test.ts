@@ -13,3 +13,15 @@ it('gives each caller a world of its own, in the state of a boot with this spec 
   expect([second.hashState(), second.inputs]).toEqual([expected.hashState(), []]);
   expect((await bootedWorld(spec, 1)).hashChain()).not.toBe(expected.hashChain());
 });
+
+it.each([
+  { 'registry.example/shop': { listens: [80] }, nginx: { exits: { code: 1 } }, '*': {} },
+  { 'registry.k8s.io/coredns/coredns': { readyAfter: '20s' } },
+])('is the same as a boot with own images: %j', async (images) => {
+  await bootedWorld(NAMED_CLUSTERS.single, 1);
+  const spec = { ...NAMED_CLUSTERS.single, images };
+  const expected = createWorld(spec, 1);
+  await bootUntilReady(expected);
+  const world = await bootedWorld(spec, 1);
+  expect([world.hashState(), world.spec]).toEqual([expected.hashState(), spec]);
+});
