@@ -1,6 +1,6 @@
 // Builds dist/: the sources as ES modules without dependencies, and data that is computed now to make every start faster.
 import { createHash } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
@@ -47,10 +47,17 @@ rmSync(outdir, { recursive: true, force: true });
 mkdirSync(outdir, { recursive: true });
 const { metafile } = await build({
   ...options,
-  // The page's Web Worker shares its chunks with the terminal, so that the package contains the tutor once.
-  entryPoints: { main: process.env.K8SD_ENTRY ?? 'src/cli/main.ts', worker: 'src/web/worker/worker.ts' },
+  // The page's Web Worker and the library share their chunks with the terminal, so that the package contains the tutor once.
+  entryPoints: {
+    main: process.env.K8SD_ENTRY ?? 'src/cli/main.ts',
+    worker: 'src/web/worker/worker.ts',
+    library: 'src/library/index.ts',
+  },
 });
 await Promise.all(Object.keys(metafile.outputs).map((path) => shortenVariables(join(root, path))));
+copyFileSync(join(root, 'src/library/require.cjs'), join(outdir, 'library.cjs'));
+for (const types of ['library.d.ts', 'library.d.cts'])
+  copyFileSync(join(root, 'src/library/api.ts'), join(outdir, types));
 const page = await buildPage(root, outdir);
 const data = await precomputed();
 data['page-files.json'] = JSON.stringify(['page.js', 'style.css', ...workerFiles(metafile), ...Object.keys(data)]);

@@ -1,5 +1,6 @@
 /** Timeline entries of a lesson: a command, or a fault with its own fields. */
 import { type FaultDefinition, type FaultField, host } from '../sim/faults/define.ts';
+import { definitionOf } from '../sim/faults.ts';
 import { FAULTS, type Fault } from '../sim/world.ts';
 import type { TimelineEntry } from './lesson.ts';
 import {
@@ -12,12 +13,14 @@ import {
   optional,
   readAll,
   type Shape,
+  type Shapes,
   seconds,
   text,
   turned,
   variants,
 } from './shape.ts';
 import { CLOCK } from './story-clock.ts';
+import type { Place } from './yaml-place.ts';
 
 const at = seconds('When, after the manifests have settled: 5s, 2m', 0);
 /** A time of day in the lesson's story. */
@@ -50,8 +53,23 @@ function shapeOf({ is, about, from = 0, to = 1 }: FaultField): Shape<unknown> {
   }
 }
 
-function entryOf({ kind, fields: told }: FaultDefinition): Shape<TimelineEntry> {
-  const shapes = Object.fromEntries(Object.entries(told).map(([name, field]) => [name, shapeOf(field)]));
+function shapesOf({ fields: told }: FaultDefinition): Shapes {
+  return Object.fromEntries(Object.entries(told).map(([name, field]) => [name, shapeOf(field)]));
+}
+
+/** Reads a fault outside a lesson: `{ kind: 'power', host: 'node-1' }`. @returns undefined if there is no such kind */
+export function readFault(place: Place): Fault | undefined {
+  const kinds = FAULTS.map(({ kind }) => kind);
+  const kind = choice('What breaks', kinds).read(place.at('kind'));
+  if (kind !== place.fields['kind']) return undefined;
+  const shapes = shapesOf(definitionOf(kind));
+  onlyKnown(place, ['kind', ...Object.keys(shapes)]);
+  return { kind, ...readAll(shapes, place) } as unknown as Fault;
+}
+
+function entryOf(definition: FaultDefinition): Shape<TimelineEntry> {
+  const { kind } = definition;
+  const shapes = shapesOf(definition);
   const { schema } = fields('Something breaks', { at, clock: hour, fault: choice('What breaks', [kind]), ...shapes });
   return {
     schema,

@@ -17,6 +17,13 @@ export const soon: (action: () => void) => void =
         port2.postMessage(undefined);
       };
 
+/** Node's scheduler also works while a test that uses the library has replaced `setImmediate` by a fake one. */
+const scheduler = (globalThis as NodeGlobals).process?.getBuiltinModule?.('node:timers/promises').scheduler;
+
+interface NodeGlobals {
+  readonly process?: { getBuiltinModule?(name: 'node:timers/promises'): { scheduler: { yield(): Promise<void> } } };
+}
+
 export function nextTurn(): Promise<void> {
-  return new Promise((resolve) => soon(resolve));
+  return scheduler?.yield() ?? new Promise((resolve) => soon(resolve));
 }

@@ -4,6 +4,7 @@
  */
 import { createHash, generateKeyPairSync, type KeyObject, randomBytes, sign } from 'node:crypto';
 import { isIPv4 } from 'node:net';
+import { realNowMs } from '../node/real-time.ts';
 import { bits, explicit, identifier, implicit, integer, octets, sequence, set, text, time, yes } from './der.ts';
 
 export interface Subject {
@@ -44,7 +45,7 @@ export function makeCertificates(
   authorityName: string,
   { server: cn, client }: { readonly server: string; readonly client: Subject },
 ): Certificates {
-  const life = { notBefore: Date.now() - 300_000, notAfter: Date.now() + 365 * DAY_MS };
+  const life = { notBefore: realNowMs() - 300_000, notAfter: realNowMs() + 365 * DAY_MS };
   const authority = makeCertificate({ subject: { cn: authorityName }, usage: 'authority', ...life });
   const names = ['localhost', 'kubernetes', '127.0.0.1'];
   const server = makeCertificate({ subject: { cn }, usage: 'server', names, ...life }, authority);

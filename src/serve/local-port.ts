@@ -42,6 +42,8 @@ export interface LocalPort {
   close(): void;
 }
 
+type ServerOptions = Omit<LocalPortOptions, 'port'>;
+
 export interface LocalPortOptions {
   readonly live: LiveWorld;
   readonly identities: Identities;
@@ -54,7 +56,7 @@ export interface LocalPortOptions {
 }
 
 /** Listen on loopback only, under names that no foreign web page can have. */
-const HOST = '127.0.0.1';
+export const HOST = '127.0.0.1';
 const HOST_NAMES = /^(127\.0\.0\.1|localhost)(:\d+)?$/i;
 /** Allowed origins: pages served by this machine, such as those of `kubectl proxy`, and client libraries that send the server as origin. */
 const OWN_ORIGINS = /^https?:\/\/(127\.0\.0\.1|localhost)(:\d+)?$/i;
@@ -65,7 +67,12 @@ const MOST_HEADER_BYTES = 1 << 20;
 const SESSION_MEGABYTES = 4_096;
 
 /** @throws the error of listen(), when the port is in use or not permitted */
-export async function openLocalPort(options: LocalPortOptions): Promise<LocalPort> {
+export function openLocalPort(options: LocalPortOptions): Promise<LocalPort> {
+  return listenLocally(createLocalServer(options), options.port);
+}
+
+/** A server that does not listen yet. */
+export function createLocalServer(options: ServerOptions): Server {
   const { tls } = options;
   const server = createSecureServer({
     allowHTTP1: true,
@@ -98,14 +105,16 @@ export async function openLocalPort(options: LocalPortOptions): Promise<LocalPor
         refuse(socket, failed(error));
       }
   });
-  return listenLocally(server, options.port);
+  return server;
 }
 
-/**
- * Listens and keeps track of every connection.
- * @throws the error of listen()
- */
+/** @throws the error of listen() */
 export async function listenLocally(server: Server, wantedPort: number): Promise<LocalPort> {
+  return localPortOf(server, await listen(server, wantedPort));
+}
+
+/** Keeps track of every connection to a server that has just started to listen. */
+export function localPortOf(server: Server, port: number): LocalPort {
   server.maxConnections = MOST_CONNECTIONS;
   const sockets = new Set<Socket>();
   server.on('connection', (socket: Socket) => {
@@ -114,7 +123,6 @@ export async function listenLocally(server: Server, wantedPort: number): Promise
     socket.on('close', () => sockets.delete(socket));
     socket.on('error', () => socket.destroy());
   });
-  const port = await listen(server, wantedPort);
   let isOpen = true;
   const closeConnections = () => {
     for (const socket of sockets) socket.destroy();
@@ -161,7 +169,7 @@ function failed(error: unknown): HttpResponse {
   return { status: 500, body: internalError(`this is a bug in k8s-descompuesto, please report it: ${what}`) };
 }
 
-async function serve(options: LocalPortOptions, request: Request, response: Response): Promise<void> {
+async function serve(options: ServerOptions, request: Request, response: Response): Promise<void> {
   response.setHeader('audit-id', auditIdOf(request));
   const answer = (refusal: HttpResponse) => answerPlainly(response, refusal);
   const wrong = foreignRequestError(request);

@@ -47,7 +47,7 @@ export interface Served {
 }
 
 /** The user of real clients that present no certificate of their own. */
-const ADMIN: Subject = { cn: 'kubernetes-admin', o: ['kubeadm:cluster-admins'] };
+export const ADMIN: Subject = { cn: 'kubernetes-admin', o: ['kubeadm:cluster-admins'] };
 const KUBECONFIG = 'kubeconfig';
 const DAY_MS = 86_400_000;
 const ETCD_CLIENT: Subject = { cn: 'kube-etcd-healthcheck-client' };
@@ -179,7 +179,7 @@ function isRunning(pid: number): boolean {
   }
 }
 
-function isReached({ role }: { readonly role: string }): boolean {
+export function isReached({ role }: { readonly role: string }): boolean {
   return role === 'balancer' || role === 'controlPlane';
 }
 

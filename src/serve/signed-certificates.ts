@@ -2,6 +2,7 @@
  * The certificates that the simulated cluster signs are data. In the answers to real clients, those for real keys are replaced by X.509
  * certificates of our real CA, with which the client can log in.
  */
+import { realNowMs } from '../node/real-time.ts';
 import { parseCertificates } from '../sim/api/certificate.ts';
 import { publicKeyIn } from '../sim/api/signing-request-der.ts';
 import type { CertificateSigningRequest } from '../sim/api/types.ts';
@@ -21,7 +22,7 @@ export function certificateTranslator(authority: RealPair): (body: unknown) => u
     if (certificate === undefined || key === undefined) return request;
     let real = issued.get(known);
     if (real === undefined) {
-      const notBefore = Date.now() - BACKDATE_MS;
+      const notBefore = realNowMs() - BACKDATE_MS;
       const wish = {
         subject: certificate.subject,
         usage: certificate.usages.includes('client auth') ? 'client' : 'server',

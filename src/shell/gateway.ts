@@ -33,6 +33,15 @@ export interface Pace {
   turn(): Promise<void>;
 }
 
+/** Code outside the simulation that must keep in step with it, such as a test's clients. */
+export interface Outside {
+  /** Whether virtual time must stand still until `catchUp` has resolved. */
+  isDue(): boolean;
+  /** Virtual time at which it is due at the latest. */
+  nextUs(): number;
+  catchUp(): Promise<void>;
+}
+
 export interface Gateway {
   /** Undefined: as fast as possible, for scripts. The tutor sets it to follow its clock. */
   pace: Pace | undefined;
@@ -75,15 +84,16 @@ interface Shared {
   pace: Pace | undefined;
   readonly alarms: Set<{ readonly atUs: number; readonly ring: () => void }>;
   readonly tasks: ShellTasks;
+  readonly outside: Outside | undefined;
 }
 
-export function createGateway(world: World): Gateway {
-  return gatewayOf({ world, pace: undefined, alarms: new Set(), tasks: createShellTasks() }, undefined);
+export function createGateway(world: World, outside?: Outside): Gateway {
+  return gatewayOf({ world, pace: undefined, alarms: new Set(), tasks: createShellTasks(), outside }, undefined);
 }
 
 /** @param mine  the task that waits through this gateway */
 function gatewayOf(shared: Shared, mine: ShellTask | undefined): Gateway {
-  const { world, alarms, tasks } = shared;
+  const { world, alarms, tasks, outside } = shared;
 
   /** @returns a function that ends the wait */
   function begin(wait: Wait): () => void {
@@ -141,6 +151,10 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined): Gateway {
         alarm.ring();
       }
       if (signal?.aborted === true) return false;
+      if (outside?.isDue() === true) {
+        await outside.catchUp();
+        continue;
+      }
       if (tasks.isHeld(world.now, mine)) {
         await nextTurn();
         continue;
@@ -151,11 +165,19 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined): Gateway {
         await pace.turn();
         continue;
       }
-      const next = Math.min(limit, tasks.nextUs(mine), ...[...alarms].map(({ atUs }) => atUs));
+      const next = Math.min(
+        limit,
+        outside?.nextUs() ?? limit,
+        tasks.nextUs(mine),
+        ...[...alarms].map(({ atUs }) => atUs),
+      );
       const sliceEnd = performance.now() + SLICE_MS;
       let count = 0;
       const isOver = () =>
-        done() || tasks.isHeld(world.now, mine) || ((++count & 63) === 0 && performance.now() > sliceEnd);
+        done() ||
+        tasks.isHeld(world.now, mine) ||
+        outside?.isDue() === true ||
+        ((++count & 63) === 0 && performance.now() > sliceEnd);
       world.runUntil(next, isOver);
       if (!done() && world.now < next) await nextTurn();
     }
@@ -249,7 +271,7 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined): Gateway {
         end();
       }
     },
-    waitOutside: (outside) => outside.finally(begin({ until: Number.MAX_SAFE_INTEGER, done: () => false })),
+    waitOutside: (promise) => promise.finally(begin({ until: Number.MAX_SAFE_INTEGER, done: () => false })),
     alarm(atUs, ring) {
       const alarm = { atUs, ring };
       alarms.add(alarm);

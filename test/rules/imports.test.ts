@@ -77,8 +77,9 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   serve: ['lessons', 'node', 'platform', 'shell', 'ui'],
   ui: ['lessons', 'platform', 'shell', 'why'],
   web: ['lessons', 'platform', 'shell', 'ui'],
-  bench: ['fuzz', 'lessons', 'node', 'platform', 'serve', 'shell', 'ui'],
-  cli: ['bench', 'fuzz', 'lessons', 'node', 'platform', 'released', 'serve', 'shell', 'ui'],
+  library: ['cli', 'lessons', 'node', 'platform', 'serve', 'shell'],
+  bench: ['fuzz', 'lessons', 'library', 'node', 'platform', 'serve', 'shell', 'ui'],
+  cli: ['bench', 'fuzz', 'lessons', 'library', 'node', 'platform', 'released', 'serve', 'shell', 'ui'],
 };
 
 function importsOf(file: string): Import[] {

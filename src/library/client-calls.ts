@@ -1,0 +1,177 @@
+/**
+ * The calls of real clients. Requests and responses wait here until the clock exchanges them, so that the moment at which a request enters the
+ * cluster does not depend on the speed of this machine.
+ */
+import type { Asking, LiveWorld } from '../serve/live-world.ts';
+import { reportOpenedStreams } from '../serve/opened-streams.ts';
+import type { HttpRequest } from '../sim/api/http.ts';
+import { expired } from '../sim/api/status.ts';
+import type { CallId } from '../sim/kernel/io.ts';
+import type { KernelEvent } from '../sim/kernel/queue.ts';
+import type { Us } from '../sim/kernel/units.ts';
+import type { World } from '../sim/world.ts';
+
+export interface ClientCalls {
+  /** For the server. The IDs that it gets are not those of the world, which do not exist yet. */
+  readonly live: LiveWorld;
+  hasRequests(): boolean;
+  hasResponses(): boolean;
+  /** Passes what clients have sent to the cluster. */
+  admit(): void;
+  /** Passes what the cluster has sent to the clients. */
+  deliver(): void;
+  /** How many responses and watch events clients have got. */
+  delivered(): number;
+  /** Whether a watch waits to be accepted, which no event announces. */
+  isOpening(): boolean;
+  /** When the newest call that waits for its answer began; undefined if none waits. */
+  askedAt(): Us | undefined;
+  /** When a client last got an answer or sent something. */
+  spokeAt(): Us | undefined;
+  /** The world's IDs of all open calls. */
+  ids(): CallId[];
+  /** Ends all calls, before the world is replaced. */
+  endAll(): void;
+}
+
+interface Call {
+  readonly asking: Asking;
+  readonly hear: (event: KernelEvent) => void;
+  /** Undefined until it is admitted. */
+  id?: CallId;
+  askedAt?: Us;
+  stopListening?: () => void;
+  /** Only for streams. */
+  tellOpen?: () => void;
+}
+
+/** @param onRequest  called whenever a client sends something */
+export function createClientCalls(world: World, onRequest: () => void): ClientCalls {
+  const calls = new Map<CallId, Call>();
+  const awaited = new Set<CallId>();
+  const opening = new Map<CallId, () => void>();
+  const movers: ((isElsewhere: boolean) => void)[] = [];
+  let asked: CallId[] = [];
+  let followUps: { readonly ticket: CallId; readonly act: (id: CallId) => void }[] = [];
+  const responses: (() => void)[] = [];
+  let tickets = 0;
+  let delivered = 0;
+  let spokeAt: Us | undefined;
+
+  function open(ticket: CallId, call: Call): void {
+    const result = world.inject(call.asking);
+    if (!result.ok || result.call === undefined) {
+      respond(ticket, call, BROKEN);
+      return;
+    }
+    call.id = result.call;
+    call.askedAt = world.now;
+    call.stopListening = world.onAnswer(call.id, (event) => respond(ticket, call, event));
+    awaited.add(call.id);
+    if (call.tellOpen !== undefined) opening.set(call.id, call.tellOpen);
+  }
+
+  function respond(ticket: CallId, call: Call, event: KernelEvent): void {
+    if (event.type === 'REPLY') forget(ticket);
+    responses.push(() => call.hear(event));
+  }
+
+  function forget(ticket: CallId): void {
+    const { id, stopListening } = calls.get(ticket) ?? {};
+    calls.delete(ticket);
+    stopListening?.();
+    if (id === undefined) return;
+    awaited.delete(id);
+    opening.delete(id);
+    spokeAt = world.now;
+  }
+
+  function followUp(ticket: CallId, act: (id: CallId) => void): void {
+    followUps.push({ ticket, act });
+    onRequest();
+  }
+
+  const live: LiveWorld = {
+    world,
+    isShown: () => true,
+    ask(asking, hear) {
+      calls.set(++tickets, { asking, hear });
+      asked.push(tickets);
+      onRequest();
+      return tickets;
+    },
+    feed: (ticket, item) => followUp(ticket, (call) => world.inject({ type: 'feed', call, item })),
+    whenOpen(ticket, tell) {
+      const call = calls.get(ticket);
+      if (call === undefined) return;
+      call.tellOpen = () => {
+        spokeAt = world.now;
+        responses.push(tell);
+      };
+    },
+    closeConnections: (ticket) =>
+      followUp(ticket, (call) => {
+        forget(ticket);
+        world.inject({ type: 'cancel', call });
+      }),
+    onMove: (listener) => movers.push(listener),
+    stop() {},
+  };
+
+  return {
+    live,
+    hasRequests: () => asked.length > 0 || followUps.length > 0,
+    hasResponses: () => responses.length > 0,
+    admit() {
+      // Concurrent requests arrive in any order.
+      for (const [ticket, call] of sorted(asked, calls)) open(ticket, call);
+      const idOf = (ticket: CallId) => calls.get(ticket)?.id;
+      for (const { ticket, act } of followUps.sort((a, b) => (idOf(a.ticket) ?? 0) - (idOf(b.ticket) ?? 0))) {
+        const id = idOf(ticket);
+        if (id === undefined) continue;
+        act(id);
+        spokeAt = world.now;
+      }
+      [asked, followUps] = [[], []];
+    },
+    delivered: () => delivered,
+    deliver() {
+      delivered += responses.length;
+      for (const respond of responses.splice(0)) respond();
+      for (const listener of movers) listener(false);
+    },
+    isOpening() {
+      reportOpenedStreams(world, opening, awaited);
+      return opening.size > 0;
+    },
+    askedAt: () => [...calls.values()].findLast(({ id }) => id !== undefined && awaited.has(id))?.askedAt,
+    spokeAt: () => spokeAt,
+    ids: () => [...calls.values()].flatMap(({ id }) => id ?? []),
+    endAll() {
+      for (const [ticket, call] of calls) {
+        if (call.id !== undefined) for (const event of lastEventsOf(call)) respond(ticket, call, event);
+      }
+      spokeAt = undefined;
+    },
+  };
+}
+
+const BROKEN: KernelEvent = { type: 'REPLY', ok: false, error: 'connection reset by peer' };
+
+/** A watch ends as it does when etcd has compacted its revision, which makes informers list again. */
+function lastEventsOf({ asking, tellOpen }: Call): KernelEvent[] {
+  if (tellOpen === undefined || (asking.body as HttpRequest).path.endsWith('/log')) return [BROKEN];
+  const item = [{ type: 'ERROR', object: expired('the cluster was restored from a snapshot') }];
+  return [
+    { type: 'STREAM', item },
+    { type: 'REPLY', ok: true },
+  ];
+}
+
+function sorted(tickets: readonly CallId[], calls: ReadonlyMap<CallId, Call>): [CallId, Call][] {
+  const keyed = tickets.map((ticket) => {
+    const call = calls.get(ticket)!;
+    return { ticket, call, key: tickets.length > 1 ? JSON.stringify(call.asking.body) : '' };
+  });
+  return keyed.sort((a, b) => Number(a.key > b.key) - Number(a.key < b.key)).map(({ ticket, call }) => [ticket, call]);
+}

@@ -1,0 +1,132 @@
+/** Keeps everything outside a cluster in step with it: real clients, and the test's fake timers. The cluster's time stands still meanwhile. */
+import { realNowMs, realSleep } from '../node/real-time.ts';
+import { nextTurn } from '../platform/next-turn.ts';
+import type { Outside } from '../shell/gateway.ts';
+import type { Us } from '../sim/kernel/units.ts';
+import type { World } from '../sim/world.ts';
+import { type ClientCalls, createClientCalls } from './client-calls.ts';
+import type { Connections } from './connections.ts';
+import { type Endpoint, openEndpoint } from './endpoint.ts';
+import type { FakeClock } from './fake-clock.ts';
+import { hasOperations, silence } from './silence.ts';
+
+export interface Clients extends Outside {
+  readonly calls: ClientCalls;
+  /** Undefined until the kubeconfig has been read. */
+  connections(): Connections | undefined;
+  kubeconfig(): string;
+  /** Makes the next `catchUp` wait for this process, because the test may have given a client work. */
+  expectWork(): void;
+  /** Sets the date of the fake timers to the cluster's. */
+  setDate(): void;
+  close(): void;
+}
+
+export interface ClientsOptions {
+  readonly fakeClock: FakeClock | undefined;
+  /** Called when a client connects or sends something. */
+  readonly onActivity: () => void;
+  /** Whether time passes faster than on the wall, so that other processes need a pause to react. */
+  readonly isFast: () => boolean;
+}
+
+/** How often to look whether a watch has been accepted. */
+const OPENING_STEP_US = 5_000;
+/** How often fake timers follow, and the port opens or closes with the API server. */
+const STEP_US = 100_000;
+/** Real time that another process gets to react to a message. */
+const REACTION_MS = 100;
+
+export function createClients(world: World, { fakeClock, onActivity, isFast }: ClientsOptions): Clients {
+  const calls = createClientCalls(world, noteActivity);
+  let endpoint: Endpoint | undefined;
+  let catchingUp: Promise<void> | undefined;
+  /** Whether code in this process may have work to do. */
+  let mayHaveWork = false;
+  let nextUs: Us = 0;
+  /** The cluster's time that the fake timers have reached. */
+  let fakeMs = 0;
+
+  function noteActivity(): void {
+    if (endpoint?.connections.hasInsider() === true) mayHaveWork = true;
+    onActivity();
+  }
+
+  async function moveTimers(): Promise<void> {
+    const ms = Math.floor(world.now / 1_000) - fakeMs;
+    if (fakeClock === undefined || ms <= 0) return;
+    fakeMs += ms;
+    if (!(await fakeClock.advance(ms)) || endpoint === undefined) return;
+    // Waiting for silence at every step would be slow. A client that a timer woke shows itself within two turns.
+    await nextTurn();
+    await nextTurn();
+    if (hasOperations()) mayHaveWork = true;
+  }
+
+  async function waitForInsiders(connections: Connections): Promise<void> {
+    mayHaveWork = false;
+    await silence(async () => {
+      // Fake timers also hold back `setImmediate` and `nextTick`.
+      await fakeClock?.advance(0);
+      const wasActive = mayHaveWork;
+      mayHaveWork = false;
+      return wasActive || connections.isConnecting();
+    });
+  }
+
+  async function waitForOutsiders(connections: Connections): Promise<void> {
+    const endMs = realNowMs() + REACTION_MS;
+    while (!calls.hasRequests() && connections.hasOutsider() && realNowMs() < endMs) await realSleep(1);
+  }
+
+  async function exchange(): Promise<void> {
+    await moveTimers();
+    calls.isOpening();
+    const hasSpoken = calls.hasResponses();
+    const connections = endpoint?.connections;
+    if (hasSpoken && connections?.hasInsider() === true) mayHaveWork = true;
+    calls.deliver();
+    if (connections !== undefined && hasSpoken && isFast()) await waitForOutsiders(connections);
+    if (connections !== undefined && mayHaveWork) await waitForInsiders(connections);
+    mayHaveWork = false;
+    calls.admit();
+    const stepUs = calls.isOpening() ? OPENING_STEP_US : STEP_US;
+    const isAlone = endpoint === undefined && fakeClock === undefined;
+    nextUs = isAlone ? Number.MAX_SAFE_INTEGER : (Math.floor(world.now / stepUs) + 1) * stepUs;
+  }
+
+  return {
+    calls,
+    isDue: () =>
+      catchingUp !== undefined || mayHaveWork || world.now >= nextUs || calls.hasResponses() || calls.hasRequests(),
+    nextUs: () => nextUs,
+    catchUp() {
+      catchingUp ??= exchange().finally(() => {
+        catchingUp = undefined;
+      });
+      return catchingUp;
+    },
+    connections: () => endpoint?.connections,
+    kubeconfig() {
+      endpoint ??= openEndpoint(calls.live, noteActivity);
+      return endpoint.kubeconfig;
+    },
+    expectWork() {
+      mayHaveWork = true;
+    },
+    setDate() {
+      fakeMs = Math.floor(world.now / 1_000);
+      nextUs = 0;
+      fakeClock?.setDate(dateOf(world).getTime());
+    },
+    close() {
+      endpoint?.close();
+      endpoint = undefined;
+    },
+  };
+}
+
+/** The clock of a machine that has the right time. */
+export function dateOf({ kernel: { state } }: World): Date {
+  return new Date(state.startMs + Math.floor(state.now / 1_000));
+}

@@ -1,0 +1,54 @@
+/** Reads the options of `createCluster` and boots the cluster. */
+import { clusterFor } from '../cli/clusters.ts';
+import { bootedWorld } from '../lessons/booted-world.ts';
+import { didYouMean } from '../lessons/did-you-mean.ts';
+import { nodeFiles } from '../node/files.ts';
+import { describeWith, descriptionSource } from '../sim/api/description-source.ts';
+import { type ClusterSpec, parseClusterSpec } from '../sim/world.ts';
+import type { Cluster, ClusterOptions } from './api.ts';
+import { isRecord, shown } from './arguments.ts';
+import { clusterOf } from './cluster.ts';
+import { fakeClockOf } from './fake-clock.ts';
+
+const OPTIONS = ['cluster', 'seed', 'images', 'timers'];
+
+const described = descriptionSource();
+describeWith(() => nodeFiles.asset('descriptions') ?? described());
+
+export async function createCluster(options: ClusterOptions = {}): Promise<Cluster> {
+  checkNames(options);
+  const { cluster = 'small', seed = 1, images, timers } = options;
+  if (!Number.isSafeInteger(seed) || seed < 0)
+    throw new Error(`createCluster: seed must be a whole number, not ${shown(seed)}.`);
+  const fakeClock = timers === undefined ? undefined : fakeClockOf(timers);
+  const spec = withImages(specOf(cluster), images);
+  return clusterOf(await bootedWorld(spec, seed, nodeFiles), fakeClock);
+}
+
+function checkNames(options: unknown): void {
+  if (!isRecord(options))
+    throw new Error(`createCluster takes options such as { cluster: 'small' }, not ${shown(options)}.`);
+  const unknown = Object.keys(options).find((name) => !OPTIONS.includes(name));
+  if (unknown === undefined) return;
+  const hint = didYouMean(unknown, OPTIONS) || `; there are ${OPTIONS.join(', ')}.`;
+  throw new Error(`createCluster has no option ${shown(unknown)}${hint}`);
+}
+
+function specOf(cluster: unknown): ClusterSpec {
+  if (isRecord(cluster)) return parsed(cluster);
+  if (typeof cluster !== 'string')
+    throw new Error(`createCluster: cluster must be a name, the path of a file or an object, not ${shown(cluster)}.`);
+  const spec = clusterFor(cluster);
+  if (typeof spec === 'string') throw new Error(`createCluster: ${spec}`);
+  return spec;
+}
+
+function withImages(spec: ClusterSpec, images: ClusterOptions['images']): ClusterSpec {
+  return images === undefined ? spec : { ...spec, images: { ...spec.images, ...parsed({ images }).images } };
+}
+
+function parsed(fields: object): ClusterSpec {
+  const result = parseClusterSpec(JSON.stringify(fields));
+  if (!result.ok) throw new Error(`createCluster: ${result.errors.join('; ')}.`);
+  return result.spec;
+}

@@ -1,0 +1,80 @@
+/** Reads objects from etcd for `get` and `list`, in the form that the API server sends. */
+import { didYouMean } from '../lessons/did-you-mean.ts';
+import type { Kind } from '../sim/api/kind.ts';
+import type { CustomResourceDefinition } from '../sim/api/kinds/customresourcedefinitions.ts';
+import { allKinds, findKind } from '../sim/api/kinds.ts';
+import { matchesSelector, parseSelector } from '../sim/api/selector.ts';
+import { currentValue, type Mvcc, visitKeys } from '../sim/etcd/mvcc.ts';
+import { deepFreeze } from '../sim/kernel/clone.ts';
+import { endOfPrefix, objectsOf, truth } from '../sim/observe.ts';
+import type { World } from '../sim/world.ts';
+import type { KubernetesObject } from './api.ts';
+import { isRecord, shown } from './arguments.ts';
+
+type StoredKind = Pick<Kind, 'storagePrefix' | 'namespaced'> & Partial<Pick<Kind, 'apiVersion' | 'kind'>>;
+
+/** By etcd's entry, because conditions read the same objects again and again. */
+const converted = new WeakMap<object, KubernetesObject>();
+
+export function getObject(world: World, target: unknown, namespace = 'default'): KubernetesObject | undefined {
+  const [kindName = '', name = '', ...rest] = typeof target === 'string' ? target.split('/') : [];
+  if (name === '' || rest.length > 0)
+    throw new Error(`get takes a kind and a name, as in get('deployment/web', 'default'), not ${shown(target)}.`);
+  const kind = kindNamed('get', world, kindName);
+  const store = truth(world.kernel.state);
+  return store && objectAt(store, kind, `${prefixOf(kind, namespace)}${name}`);
+}
+
+export function listObjects(world: World, kindName: string, namespace = '', selector = ''): KubernetesObject[] {
+  const kind = kindNamed('list', world, String(kindName));
+  const parsed = parseSelector(selector);
+  if (!parsed.ok) throw new Error(`list: ${shown(selector)} is not a label selector: ${parsed.error}`);
+  const store = truth(world.kernel.state);
+  if (store === undefined) return [];
+  const objects: KubernetesObject[] = [];
+  const prefix = prefixOf(kind, namespace);
+  visitKeys(store, prefix, endOfPrefix(prefix), ({ key }) => {
+    const object = objectAt(store, kind, key);
+    if (object !== undefined && matchesSelector(parsed.selector, object.metadata.labels)) objects.push(object);
+    return true;
+  });
+  return objects;
+}
+
+function prefixOf({ storagePrefix, namespaced }: StoredKind, namespace: string): string {
+  return namespaced && namespace !== '' ? `${storagePrefix}/${namespace}/` : `${storagePrefix}/`;
+}
+
+function objectAt(store: Mvcc, { apiVersion, kind }: StoredKind, key: string): KubernetesObject | undefined {
+  const entry = currentValue(store, key);
+  if (entry === undefined) return undefined;
+  const known = converted.get(entry);
+  if (known !== undefined) return known;
+  const value: unknown = entry.value;
+  if (!isRecord(value) || !isRecord(value['metadata']))
+    throw new Error(`etcd's value of ${key} is encrypted or damaged; read it with run('kubectl get …').`);
+  const metadata = { ...value['metadata'], resourceVersion: String(entry.modRevision) };
+  const object: KubernetesObject = deepFreeze(JSON.parse(JSON.stringify({ apiVersion, kind, ...value, metadata })));
+  converted.set(entry, object);
+  return object;
+}
+
+function kindNamed(method: string, world: World, name: string): StoredKind {
+  const builtIn = findKind(name);
+  if (builtIn !== undefined) return builtIn;
+  const definitions = objectsOf(world.kernel.state, 'customresourcedefinitions') as CustomResourceDefinition[];
+  const found = definitions.find((definition) => namesOf(definition).includes(name.toLowerCase()))?.spec;
+  if (found !== undefined)
+    return {
+      storagePrefix: `/registry/${found.group}/${found.names.plural}`,
+      namespaced: found.scope === 'Namespaced',
+    };
+  const known = [...allKinds.flatMap(({ plural, singular }) => [plural, singular]), ...definitions.flatMap(namesOf)];
+  const hint = didYouMean(name.toLowerCase(), known) || '; a custom kind needs its CustomResourceDefinition first.';
+  throw new Error(`${method}: the cluster has no kind ${shown(name)}${hint}`);
+}
+
+function namesOf({ spec: { group, names } }: CustomResourceDefinition): string[] {
+  const short = [names.plural, names.singular ?? '', names.kind.toLowerCase(), ...(names.shortNames ?? [])];
+  return short.flatMap((name) => [name, `${name}.${group}`]);
+}

@@ -1,0 +1,102 @@
+/** `run` and `apply`: scripts in the simulated shell. */
+import { quote } from '../shell/bash-text.ts';
+import type { Shell } from '../shell/shell.ts';
+import type { Us } from '../sim/kernel/units.ts';
+import { isTrue, objectsOf } from '../sim/observe.ts';
+import type { Applied, RunResult } from './api.ts';
+import { isRecord, shown } from './arguments.ts';
+import { type Clock, ECHO_US } from './clock.ts';
+import { durationText } from './until.ts';
+
+export interface Script {
+  readonly text: string;
+  readonly stdin: string | undefined;
+  readonly timeoutUs: Us;
+}
+
+export const USUAL_TIMEOUT_US = 600_000_000;
+/** How long new definitions may take to be served. */
+const ESTABLISH_US = 10_000_000;
+const LAST_OUTPUT = 500;
+
+/** The shell is loaded on first use, because a test with its own client does not need it. */
+export async function openShell({ gateway }: Clock): Promise<Shell> {
+  const [{ createShell }, { loadBash }] = await Promise.all([
+    import('../shell/shell.ts'),
+    import('../shell/machine-shell.ts'),
+  ]);
+  await loadBash();
+  return createShell(gateway);
+}
+
+/** @throws if the script has not ended within its timeout */
+export function runScript(clock: Clock, shell: Promise<Shell>, { text, stdin, timeoutUs }: Script): Promise<RunResult> {
+  return clock.drive(async (gateway) => {
+    const opened = await shell;
+    const interrupt = new AbortController();
+    const stop = () => interrupt.abort();
+    const cancelAlarm = gateway.alarm(gateway.world.now + timeoutUs, stop);
+    const forget = clock.onClose(stop);
+    const options = { signal: interrupt.signal, ...(stdin !== undefined && { stdin }) };
+    const result = await gateway.waitOutside(opened.runScript(text, options)).finally(() => {
+      cancelAlarm();
+      forget();
+    });
+    if (interrupt.signal.aborted && !clock.signal.aborted) throw new Error(timeoutText(text, timeoutUs, result));
+    if (clock.clients.calls.ids().length > 0) await gateway.sleep(ECHO_US / 1_000, clock.signal);
+    return result;
+  });
+}
+
+function timeoutText(script: string, timeoutUs: Us, { stdout, stderr }: RunResult): string {
+  const output = `${stdout}${stderr}`.trim().slice(-LAST_OUTPUT);
+  const text = `run: ${shown(script)} has not ended after ${durationText(timeoutUs)} of the cluster's time; pass a longer timeout if it needs more.`;
+  return output === '' ? text : `${text} Its last output:\n${output}`;
+}
+
+export async function applyManifests(
+  clock: Clock,
+  shell: Promise<Shell>,
+  manifests: unknown,
+  namespace: string | undefined,
+): Promise<Applied> {
+  const text = `kubectl apply -f -${namespace === undefined ? '' : ` --namespace=${quote(namespace)}`}`;
+  const script = { text, stdin: textOf(manifests), timeoutUs: USUAL_TIMEOUT_US };
+  const attempt = async () => {
+    const result = await runScript(clock, shell, script);
+    const definesKinds = /^customresourcedefinition\.\S+ (created|configured)$/m.test(result.stdout);
+    if (definesKinds) await awaitDefinitions(clock);
+    return { ...result, definesKinds };
+  };
+  let result = await attempt();
+  // kubectl looks up all kinds first, so it does not know those that the same manifests define.
+  if (result.definesKinds && result.stderr.includes('no matches for kind')) result = await attempt();
+  const lines = result.stderr.trim().split('\n');
+  const isWarning = (line: string) => line.startsWith('Warning: ');
+  if (result.exitCode !== 0) throw new Error(`apply: ${lines.filter((line) => !isWarning(line)).join('\n')}`);
+  return { warnings: lines.filter(isWarning).map((line) => line.slice('Warning: '.length)) };
+}
+
+function awaitDefinitions(clock: Clock): Promise<void> {
+  return clock.drive(async (gateway) => {
+    const { world } = gateway;
+    const endUs = world.now + ESTABLISH_US;
+    const areEstablished = () =>
+      objectsOf(world.kernel.state, 'customresourcedefinitions').every((each) => isTrue(each, 'Established'));
+    for (let isDone = false; !isDone && world.now < endUs && !clock.signal.aborted; ) {
+      isDone = areEstablished();
+      // The API servers learn of it from their watches.
+      await gateway.sleep(ECHO_US / 1_000, clock.signal);
+    }
+  });
+}
+
+function textOf(manifests: unknown): string {
+  if (typeof manifests === 'string' && /^\S+\.(ya?ml|json)$/.test(manifests))
+    throw new Error(`apply takes YAML text or objects, not a path; read ${shown(manifests)} with readFileSync first.`);
+  if (typeof manifests === 'string') return manifests;
+  const objects: readonly unknown[] = Array.isArray(manifests) ? manifests : [manifests];
+  const wrong = objects.findIndex((object) => !isRecord(object) || ArrayBuffer.isView(object));
+  if (wrong >= 0) throw new Error(`apply takes YAML text or objects, not ${shown(objects[wrong])}.`);
+  return objects.map((object) => `---\n${JSON.stringify(object)}\n`).join('');
+}
