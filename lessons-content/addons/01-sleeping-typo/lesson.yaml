@@ -11,7 +11,6 @@ sources:
   - "Zalando, total DNS outage of 2019-01-07"
 world:
   cluster: small
-  seed: 47
   manifests: [web.yaml, client.yaml]
   files: [coredns.yaml]
   timeline:

@@ -13,7 +13,6 @@ sources:
   - "Reddit, outage of 2023-03-14"
 world:
   cluster: small
-  seed: 53
   manifests: [labels.yaml]
   files: [plain.yaml, host.yaml]
   timeline:

@@ -11,7 +11,6 @@ sources:
   - "talk 76: RBAC is the way to go, but is alpha"
 world:
   cluster: small
-  seed: 9
   manifests: [shop.yaml]
   timeline:
     - { at: 5s, clock: "16:45", run: "kubectl delete rolebinding robot-reads-pods -n shop" }

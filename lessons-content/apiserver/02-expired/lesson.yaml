@@ -13,7 +13,6 @@ sources:
   - "kubernetes/kubernetes#68924: kubeadm generates certificates for one year only"
 world:
   cluster: small
-  seed: 31
   manifests: [web.yaml]
   settle: 40s
   timeline:

@@ -11,7 +11,6 @@ sources:
   - "scenario A3: a webhook with failurePolicy Fail whose pods are gone"
 world:
   cluster: small
-  seed: 71
   manifests: [guard.yaml, web.yaml]
   files: [rules.yaml]
   settle: 30s

@@ -11,7 +11,6 @@ sources:
   - "scenario A7: an audit log that fills its disk"
 world:
   cluster: small
-  seed: 74
   files: [enable-audit.sh]
   settle: 70s
   timeline:

@@ -11,7 +11,6 @@ sources:
   - "openshift/cluster-kube-apiserver-operator#1347: unknown flag: --insecure-port"
 world:
   cluster: small
-  seed: 46
   manifests: [timetable.yaml]
   timeline:
     - { at: 2s, clock: "07:25", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, find: "    - --secure-port=6443", replace: "    - --event-tll=72h\n    - --secure-port=6443" }

@@ -11,7 +11,6 @@ sources:
   - "kubernetes/k8s.io#801: allow a user to see the logs of a pod"
 world:
   cluster: small
-  seed: 51
   manifests: [paper.yaml]
   timeline:
     - { at: 2s, clock: "16:10", run: "kubectl create role night-editor -n paper --verb=get,list,watch --resource=pods" }

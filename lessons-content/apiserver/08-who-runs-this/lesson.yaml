@@ -9,7 +9,6 @@ mode: faded
 sources: ["kubernetes-sigs/external-dns#4003: container has runAsNonRoot and image will run as root"]
 world:
   cluster: small
-  seed: 113
   manifests: [orders.yaml]
   timeline:
     - { at: 2s, clock: "18:30", run: "kubectl patch deployment orders -p '{\"spec\":{\"template\":{\"spec\":{\"securityContext\":{\"runAsNonRoot\":true}}}}}'" }

@@ -12,7 +12,6 @@ sources:
   - "kubernetes-client/java#2110: handling of token expiration"
 world:
   cluster: small
-  seed: 78
   manifests: [zoo.yaml]
   files: [gate.yaml]
   timeline:

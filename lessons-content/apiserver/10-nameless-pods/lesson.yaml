@@ -12,7 +12,6 @@ sources:
   - "kubernetes/kubernetes#27973: serviceaccount/token: No such file or directory"
 world:
   cluster: small
-  seed: 59
   settle: 30s
   manifests: [library.yaml]
   timeline:

@@ -12,7 +12,6 @@ sources:
   - "kubernetes/kubernetes#100581: kube-apiserver probes failing"
 world:
   cluster: small
-  seed: 67
   files: [health-only.yaml]
   timeline:
     - { at: 2s, clock: "14:00", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, find: "    - --authorization-mode", replace: "    - --anonymous-auth=false\n    - --authorization-mode" }

@@ -13,7 +13,6 @@ sources:
   - "kubernetes-sigs/kubespray#6560: can not connect k8s cluster from out side"
 world:
   cluster: small
-  seed: 62
   files: [new-certificate.sh]
   timeline:
     - { at: 2s, clock: "11:40", run: "scp -q new-certificate.sh cp-1:/root/ && ssh cp-1 'cd /root && bash new-certificate.sh 2> /dev/null && cp api.crt /etc/kubernetes/pki/apiserver.crt'" }

@@ -11,7 +11,6 @@ sources:
   - "kubernetes-retired/contrib#700: incorrect endpoint IP of the kubernetes service"
 world:
   cluster: small
-  seed: 54
   settle: 25s
   manifests: [kiosk.yaml]
   timeline:

@@ -11,7 +11,6 @@ sources:
   - "kubernetes-sigs/kubespray#1485: how to enable CronJob?"
 world:
   cluster: small
-  seed: 61
   clock: "Tue 23:02"
   manifests: [cheese.yaml]
   settle: 20s

@@ -12,7 +12,6 @@ sources:
   - "charmed-kubernetes/bundle#219: kubelet authentication disabled by default"
 world:
   cluster: small
-  seed: 19
   manifests: [museum.yaml]
   files: [enable-audit.sh, open-figures.sh]
   timeline:

@@ -12,7 +12,6 @@ sources:
   - "talk 100: --leader-elect"
 world:
   cluster: small
-  seed: 13
   manifests: [web.yaml]
   timeline:
     - { at: 5s, clock: "22:07", run: "ssh cp-1 systemctl stop kubelet" }

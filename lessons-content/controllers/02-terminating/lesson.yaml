@@ -10,7 +10,6 @@ sources:
   - "kubernetes/kubernetes#19317, #60807: namespace stuck at Terminating"
 world:
   cluster: small
-  seed: 43
   manifests: [trial.yaml]
   timeline:
     - { at: 5s, clock: "Tue 10:00", run: "kubectl delete namespace trial --wait=false" }

@@ -11,7 +11,6 @@ sources:
   - "talk 103: --service-account-private-key"
 world:
   cluster: small
-  seed: 73
   manifests: [web.yaml]
   settle: 45s
   timeline:

@@ -10,7 +10,6 @@ sources:
   - "talk 15: Etcd operator"
 world:
   cluster: small
-  seed: 47
   settle: 15s
   timeline:
     - { at: 0s, run: "kubectl apply -f /usr/share/doc/etcd-operator/examples/operator.yaml" }

@@ -9,7 +9,6 @@ mode: fix
 sources: ["tektoncd/operator#3228"]
 world:
   cluster: small
-  seed: 47
   clock: "18:40"
   settle: 12s
   manifests: [menu.yaml, guests.yaml]

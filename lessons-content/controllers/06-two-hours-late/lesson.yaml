@@ -9,7 +9,6 @@ mode: fix
 sources: ["digitalocean/DOKS#12", "kubernetes/kubernetes#47202"]
 world:
   cluster: small
-  seed: 53
   clock: "Thu 20:00"
   settle: 2s
   manifests: [bread.yaml]

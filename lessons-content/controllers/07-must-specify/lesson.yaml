@@ -9,7 +9,6 @@ mode: fix
 sources: ["jupyterhub/kubespawner#669", "redhat-developer/gitops-operator#92"]
 world:
   cluster: small
-  seed: 67
   clock: "Fri 17:50"
   settle: 5s
   manifests: [songs.yaml]

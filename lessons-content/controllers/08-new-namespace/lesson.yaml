@@ -9,7 +9,6 @@ mode: fix
 sources: ["talk 104: --root-ca-file", "kubernetes/kubernetes#96197"]
 world:
   cluster: small
-  seed: 103
   clock: "08:00"
   settle: 4s
   manifests: [hamlet.yaml]

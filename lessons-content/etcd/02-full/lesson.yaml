@@ -10,7 +10,6 @@ sources:
   - "talk 9: Multiversion"
 world:
   cluster: small
-  seed: 41
   manifests: [web.yaml]
   timeline:
     - { at: 0s, fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/etcd.yaml, find: "    - --snapshot-count", replace: "    - --quota-backend-bytes=8388608\n    - --snapshot-count" }

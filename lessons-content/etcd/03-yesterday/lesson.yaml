@@ -10,7 +10,6 @@ sources:
   - "talk 73: Backup etcd"
 world:
   cluster: small
-  seed: 61
   manifests: [shop.yaml]
   timeline:
     - { at: 5s, clock: "13:45", run: "ssh cp-1 etcdctl snapshot save /root/etcd.db" }

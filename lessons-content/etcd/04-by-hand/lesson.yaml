@@ -13,7 +13,6 @@ sources:
   - "talk 14: Discovery: reverse DNS"
 world:
   cluster: small
-  seed: 71
   timeline:
     - at: 0s
       run: |

@@ -9,7 +9,6 @@ mode: fix
 sources: []
 world:
   cluster: small
-  seed: 91
   timeline:
     - { at: 3s, clock: "10:00", run: "ssh cp-1 etcdctl snapshot save /root/etcd.db" }
     - { at: 10s, clock: "10:05", run: "ssh cp-1 etcdctl member add cp-2 --peer-urls=https://192.168.56.12:2380" }

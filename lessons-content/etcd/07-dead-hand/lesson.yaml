@@ -10,7 +10,6 @@ sources:
   - "talk 8: TTL – Leases"
 world:
   cluster: small
-  seed: 101
   timeline:
     - at: 3s
       clock: "Sun 06:00"

@@ -10,7 +10,6 @@ sources:
   - "talk 7: Watch"
 world:
   cluster: small
-  seed: 111
   timeline:
     - at: 3s
       clock: "Fri 17:00"

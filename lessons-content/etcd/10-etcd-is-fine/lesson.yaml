@@ -13,7 +13,6 @@ sources:
   - "kubernetes-sigs/kubespray#4078: etcd endpoint not updated when etcd node replaced"
 world:
   cluster: small
-  seed: 55
   files: [etcd-gateway.service]
   timeline:
     - { at: 2s, clock: "03:00", run: "scp -q etcd-gateway.service cp-1:/etc/systemd/system/ && ssh cp-1 'systemctl daemon-reload; systemctl enable --now etcd-gateway 2> /dev/null; sed -i s#--etcd-servers=.*#--etcd-servers=https://127.0.0.1:23790# /etc/kubernetes/manifests/kube-apiserver.yaml'" }

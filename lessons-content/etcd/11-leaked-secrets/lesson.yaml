@@ -12,7 +12,6 @@ sources:
   - "thenewstack.io/heres-why-you-should-secure-your-etcd-deployment: 2,284 open etcds"
 world:
   cluster: small
-  seed: 35
   manifests: [quiz.yaml]
   timeline:
     - { at: 2s, clock: "Mon 16:00", run: "ssh cp-1 sed -i -e s/--client-cert-auth=true/--client-cert-auth=false/ -e /--trusted-ca-file/d /etc/kubernetes/manifests/etcd.yaml" }

@@ -11,7 +11,6 @@ sources:
   - "talk 41: proxy-mode=iptables"
 world:
   cluster: small
-  seed: 17
   manifests: [web.yaml, client.yaml]
   timeline:
     - { at: 5s, clock: "13:40", run: "kubectl -n kube-system patch daemonset kube-proxy -p '{\"spec\":{\"template\":{\"spec\":{\"nodeSelector\":{\"kubernetes.io/os\":\"linus\"}}}}}'" }

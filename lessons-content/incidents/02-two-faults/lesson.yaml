@@ -12,7 +12,6 @@ sources:
   - "talk 49: Kubelet interaction"
 world:
   cluster: small
-  seed: 19
   manifests: [web.yaml]
   timeline:
     - { at: 5s, clock: "06:30", run: "ssh node-2 systemctl stop kubelet" }

@@ -9,7 +9,6 @@ mode: incident
 sources: []
 world:
   cluster: small
-  seed: 43
   manifests: [web.yaml, client.yaml]
   timeline:
     - { at: 5s, clock: "Fri 16:05", run: "kubectl label service kube-dns -n kube-system k8s-app=coredns --overwrite; kubectl patch service kube-dns -n kube-system -p '{\"spec\":{\"selector\":{\"k8s-app\":\"coredns\"}}}'" }

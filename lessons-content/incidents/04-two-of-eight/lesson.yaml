@@ -11,7 +11,6 @@ sources:
   - "GitHub availability report, July 2020"
 world:
   cluster: small
-  seed: 59
   manifests: [cart.yaml]
   timeline:
     - { at: 5s, clock: "08:10", run: "kubectl create quota fair-share --hard=pods=5 -n shop" }

@@ -11,7 +11,6 @@ sources:
   - "coredns/coredns#5495"
 world:
   cluster: small
-  seed: 61
   manifests: [web.yaml, client.yaml]
   timeline:
     - { at: 5s, clock: "10:30", run: "kubectl patch clusterrole system:coredns --type=json -p '[{\"op\":\"remove\",\"path\":\"/rules/1\"}]'" }

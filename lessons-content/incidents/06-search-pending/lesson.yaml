@@ -9,7 +9,6 @@ mode: incident
 sources: ["Universe 2017: search and reporting outage", "Zalando 2019: CronJobs"]
 world:
   cluster: small
-  seed: 83
   clock: "Sat 07:59"
   manifests: [search.yaml, index.yaml]
   settle: 10s

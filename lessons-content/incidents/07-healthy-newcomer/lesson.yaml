@@ -9,7 +9,6 @@ mode: incident
 sources: ["Grafana 2019: how a production outage was caused using Kubernetes pod priorities", "SREGym priority_preemption_cascade"]
 world:
   cluster: small
-  seed: 73
   clock: "09:00"
   manifests: [tickets.yaml]
   files: [tickets.yaml, quiz.yaml, classes.yaml]

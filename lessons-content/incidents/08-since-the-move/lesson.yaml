@@ -9,7 +9,6 @@ mode: incident
 sources: ["talk 24: kubeconfig=", "talk 40: kubeconfig=", "kubernetes/kubeadm#338", "kubernetes/kubernetes#57144"]
 world:
   cluster: small
-  seed: 101
   clock: "13:00"
   settle: 8s
   manifests: [museum.yaml]

@@ -9,7 +9,6 @@ mode: incident
 sources: ["talk 25: allow-privileged", "talk 56: storage-backend", "talk 57: allow-privileged", "talk 86: algorithm-provider=", "Azure/aks-engine#1368", "kubernetes-retired/contrib#2830"]
 world:
   cluster: small
-  seed: 109
   clock: "Sat 15:50"
   settle: 8s
   manifests: [board.yaml]

@@ -9,7 +9,6 @@ mode: incident
 sources: ["Datadog 2023: multi-region infrastructure connectivity issue", "Heroku 2025: summary of the June 10 outage"]
 world:
   cluster: small
-  seed: 113
   clock: "02:50"
   settle: 8s
   manifests: [cabin.yaml]

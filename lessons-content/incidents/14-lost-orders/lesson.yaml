@@ -9,7 +9,6 @@ mode: incident
 sources: ["Gravitational 2018: running PostgreSQL on Kubernetes", "kubernetes.io: force delete StatefulSet pods"]
 world:
   cluster: small
-  seed: 107
   clock: "13:00"
   settle: 5s
   files: [orders.yaml]

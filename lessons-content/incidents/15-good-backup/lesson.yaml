@@ -14,7 +14,6 @@ sources:
   - "rancher/rke2#2602"
 world:
   cluster: small
-  seed: 74
   clock: "10:00"
   manifests: [theatre.yaml]
   timeline:

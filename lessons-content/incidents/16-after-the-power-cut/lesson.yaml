@@ -14,7 +14,6 @@ sources:
   - "kubernetes/kubernetes#30065"
 world:
   cluster: small
-  seed: 23
   clock: "Tue 10:30"
   manifests: [cellar.yaml]
   files: [move.sh]

@@ -9,7 +9,6 @@ mode: incident
 sources: ["talk 110: Dashboard", "JW Player 2018: a cryptocurrency miner on internal clusters"]
 world:
   cluster: small
-  seed: 97
   clock: "Mon 17:20"
   manifests: [orders.yaml]
   files: [parcel.json]

@@ -11,7 +11,6 @@ sources:
   - "Preply, outage of February 2020"
 world:
   cluster: small
-  seed: 451
   clock: "13:00"
   manifests: [weather.yaml]
   timeline:

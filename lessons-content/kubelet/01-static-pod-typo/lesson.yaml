@@ -12,7 +12,6 @@ sources:
   - "talk 47: Coordinator: scheduler"
 world:
   cluster: small
-  seed: 5
   manifests: [web.yaml]
   timeline:
     - { at: 5s, clock: "09:15", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-scheduler.yaml, find: "kind: Pod", replace: "kind: Pdo" }

@@ -9,7 +9,6 @@ mode: fix
 sources: []
 world:
   cluster: small
-  seed: 23
   clock: "06:00"
   settle: 45s
   manifests: [shop.yaml]

@@ -11,7 +11,6 @@ sources:
   - "talk 33: Files at /var/lib/kubelet"
 world:
   cluster: small
-  seed: 29
   manifests: [web.yaml, agent.yaml]
   timeline:
     - { at: 5s, clock: "08:10", fault: edit-file, host: node-2, path: /var/lib/kubelet/config.yaml, find: "10.96.0.10", replace: "10.32.0.10" }

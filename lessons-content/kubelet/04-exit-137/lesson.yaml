@@ -9,7 +9,6 @@ mode: fix
 sources: ["operator-framework/operator-sdk-samples#156"]
 world:
   cluster: small
-  seed: 29
   clock: "09:30"
   settle: 30s
   manifests: [recipes.yaml]

@@ -9,7 +9,6 @@ mode: fix
 sources: ["concourse/concourse-chart#289"]
 world:
   cluster: small
-  seed: 31
   clock: "05:30"
   settle: 12s
   manifests: [payment.yaml, bakery.yaml]

@@ -9,7 +9,6 @@ mode: fix
 sources: ["kubernetes/website#492"]
 world:
   cluster: small
-  seed: 43
   clock: "08:55"
   settle: 25s
   manifests: [db.yaml, secret.yaml, loans.yaml]

@@ -9,7 +9,6 @@ mode: fix
 sources: ["apache/airflow#11979"]
 world:
   cluster: small
-  seed: 47
   clock: "19:20"
   settle: 20s
   manifests: [orchestra.yaml, opera.yaml]

@@ -9,7 +9,6 @@ mode: fix
 sources: ["kubernetes/kubernetes#50345"]
 world:
   cluster: small
-  seed: 59
   clock: "11:00"
   settle: 12s
   manifests: [menu.yaml, restaurant.yaml]

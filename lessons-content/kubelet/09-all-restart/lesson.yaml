@@ -9,7 +9,6 @@ mode: fix
 sources: ["mozmeao/infra#660"]
 world:
   cluster: small
-  seed: 73
   clock: "13:30"
   settle: 45s
   manifests: [orders.yaml, cafe.yaml]

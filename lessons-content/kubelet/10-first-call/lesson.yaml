@@ -9,7 +9,6 @@ mode: fix
 sources: ["istio/istio#11130"]
 world:
   cluster: small
-  seed: 79
   clock: "16:00"
   settle: 25s
   manifests: [payroll.yaml]

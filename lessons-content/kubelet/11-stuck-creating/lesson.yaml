@@ -9,7 +9,6 @@ mode: fix
 sources: ["talk 34: --serialize-image-pulls=false", "kubernetes/kubernetes#109673", "kubernetes/kubernetes#83471"]
 world:
   cluster: small
-  seed: 89
   clock: "09:40"
   settle: 8s
   timeline:

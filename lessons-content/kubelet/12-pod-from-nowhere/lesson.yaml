@@ -9,7 +9,6 @@ mode: fix
 sources: ["talk 18: Creates pods: remote endpoint", "Microsoft's threat matrix, MS-TA9017"]
 world:
   cluster: small
-  seed: 101
   clock: "Mon 17:00"
   settle: 25s
   manifests: [wiki.yaml]

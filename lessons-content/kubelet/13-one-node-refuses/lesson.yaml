@@ -9,7 +9,6 @@ mode: fix
 sources: ["talk 113: Seccomp", "DataDog/helm-charts#774"]
 world:
   cluster: small
-  seed: 103
   clock: "10:00"
   settle: 15s
   files: [guide.json, guide.yaml]

@@ -9,7 +9,6 @@ mode: fix
 sources: ["kubernetes/kubernetes#21613", "kubernetes/kubernetes#33798"]
 world:
   cluster: small
-  seed: 9
   clock: "Mon 09:00"
   settle: 12s
   manifests: [taxi.yaml]

@@ -9,7 +9,6 @@ mode: faded
 sources: ["talk 22: Deployment: init system", "talk 33: Files at /var/lib/kubelet", "rancher/rke2#3063"]
 world:
   cluster: small
-  seed: 7
   manifests: [gauge.yaml]
   settle: 10s
   timeline:

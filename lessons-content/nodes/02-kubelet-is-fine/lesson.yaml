@@ -9,7 +9,6 @@ mode: fix
 sources: ["openebs/openebs#308"]
 world:
   cluster: small
-  seed: 12
   manifests: [tickets.yaml]
   clock: "18:48"
   settle: 10s

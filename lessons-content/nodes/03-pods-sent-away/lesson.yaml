@@ -9,7 +9,6 @@ mode: fix
 sources: ["SREGym/SREGym#537"]
 world:
   cluster: small
-  seed: 31
   manifests: [radio.yaml]
   settle: 10s
   timeline:

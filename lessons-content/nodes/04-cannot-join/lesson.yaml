@@ -9,7 +9,6 @@ mode: faded
 sources: ["kubernetes/kubeadm#668", "kubernetes/kubeadm#630"]
 world:
   cluster: small
-  seed: 19
   settle: 5s
   timeline:
     - { at: 1s, clock: "Mon 09:00", run: "ssh cp-1 kubeadm token create --print-join-command > new-machine.txt" }

@@ -9,7 +9,6 @@ mode: fix
 sources: ["talk 32: --hostname-override", "kubernetes/kubernetes#47695"]
 world:
   cluster: small
-  seed: 41
   settle: 5s
   timeline:
     - { at: 1s, clock: "07:28", run: "ssh node-1 \"echo 'KUBELET_EXTRA_ARGS=--hostname-override=node-1 --max-pods=150' > /etc/default/kubelet; systemctl restart kubelet\"" }

@@ -9,7 +9,6 @@ mode: fix
 sources: ["talk 50: Fetch pod logs through kubelet", "MicrosoftDocs/azure-docs#37918"]
 world:
   cluster: small
-  seed: 26
   manifests: [ferry.yaml]
   settle: 10s
   timeline:

@@ -9,7 +9,6 @@ mode: fix
 sources: ["talk 27: cluster-domain=", "kubernetes/minikube#1674"]
 world:
   cluster: small
-  seed: 33
   manifests: [bakery.yaml]
   settle: 15s
   timeline:

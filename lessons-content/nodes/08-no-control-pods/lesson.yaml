@@ -14,7 +14,6 @@ sources:
   - "mmumshad/kubernetes-the-hard-way#206"
 world:
   cluster: small
-  seed: 52
   manifests: [grades.yaml]
   settle: 10s
   timeline:

@@ -9,7 +9,6 @@ mode: fix
 sources: ["talk 105: --insecure-experimental-approve-all-kubelet-csrs-for-group", "kubernetes/kubeadm#747"]
 world:
   cluster: small
-  seed: 64
   settle: 5s
   timeline:
     - { at: 1s, clock: "Fri 17:30", run: "kubectl delete clusterrolebinding kubeadm:node-autoapprove-bootstrap" }

@@ -9,7 +9,6 @@ mode: fix
 sources: ["helm/helm#8987", "helm/helm#10599"]
 world:
   cluster: small
-  seed: 4
   clock: "17:05"
   settle: 12s
   files: [Chart.yaml, values.yaml, website.yaml, premiere.yaml]

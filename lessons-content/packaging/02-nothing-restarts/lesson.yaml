@@ -9,7 +9,6 @@ mode: fix
 sources: ["kubernetes/kubernetes#22368"]
 world:
   cluster: small
-  seed: 40
   clock: "08:00"
   settle: 12s
   files: [kustomization.yaml, pool.yaml]

@@ -9,7 +9,6 @@ mode: fix
 sources: ["kubernetes-sigs/kustomize#1009"]
 world:
   cluster: small
-  seed: 51
   clock: "16:00"
   settle: 12s
   files: [kustomization.yaml, aquarium.yaml]

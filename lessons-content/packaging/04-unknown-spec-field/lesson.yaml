@@ -9,7 +9,6 @@ mode: fix
 sources: ["seaweedfs/seaweedfs-operator#203", "mogenius/renovate-operator#136"]
 world:
   cluster: small
-  seed: 62
   clock: "10:00"
   settle: 12s
   files: [Chart.yaml, hive-kind.yaml, roof.yaml]

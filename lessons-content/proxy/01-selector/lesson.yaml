@@ -11,7 +11,6 @@ sources:
   - "talk 41: proxy-mode=iptables"
 world:
   cluster: small
-  seed: 7
   manifests: [web.yaml, client.yaml]
   timeline:
     - { at: 5s, clock: "11:30", run: "kubectl patch service web -p '{\"spec\":{\"selector\":{\"app\":\"wbe\"}}}'" }

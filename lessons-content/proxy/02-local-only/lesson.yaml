@@ -11,7 +11,6 @@ sources:
   - "talk 37: NodePorts"
 world:
   cluster: small
-  seed: 31
   manifests: [shop.yaml]
   timeline:
     - { at: 5s, clock: "15:10", run: "kubectl patch service shop -p '{\"spec\":{\"externalTrafficPolicy\":\"Local\"}}'" }

@@ -10,7 +10,6 @@ sources:
   - "talk 35: Routing: pods to Services"
 world:
   cluster: small
-  seed: 37
   manifests: [web.yaml, client.yaml]
   files: [new.yaml]
   timeline:

@@ -9,7 +9,6 @@ mode: fix
 sources: ["talk 31: --hairpin-mode", "kubernetes/kubernetes#20475"]
 world:
   cluster: small
-  seed: 71
   clock: "08:30"
   settle: 20s
   files: [desk.yaml]

@@ -9,7 +9,6 @@ mode: fix
 sources: ["talk 44: --cleanup-iptables", "kubernetes/kubernetes#28465", "kubernetes/kubernetes#119265"]
 world:
   cluster: small
-  seed: 73
   clock: "09:00"
   settle: 4s
   manifests: [lottery.yaml]

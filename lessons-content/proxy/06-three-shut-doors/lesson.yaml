@@ -9,7 +9,6 @@ mode: fix
 sources: ["talk 43: hostname-override=", "cloudfoundry-incubator/kubo-release#277"]
 world:
   cluster: small
-  seed: 89
   clock: "07:30"
   settle: 4s
   manifests: [museum.yaml]

@@ -9,7 +9,6 @@ mode: fix
 sources: ["talk 42: cluster-cidr=", "projectcalico/calico#683"]
 world:
   cluster: small
-  seed: 107
   clock: "07:00"
   settle: 20s
   manifests: [archive.yaml, readers.yaml]

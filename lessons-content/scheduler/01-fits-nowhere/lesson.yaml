@@ -12,7 +12,6 @@ sources:
   - "talk 91: Predicates filter"
 world:
   cluster: small
-  seed: 11
   manifests: [report.yaml]
   timeline:
     - { at: 5s, clock: "08:20", run: "kubectl set resources deployment report --requests=cpu=6,memory=256Mi" }

@@ -12,7 +12,6 @@ sources:
   - "iconik, outage of 2019-09-05"
 world:
   cluster: small
-  seed: 37
   clock: "10:00"
   manifests: [web.yaml]
   timeline:

@@ -11,7 +11,6 @@ sources:
   - "talk 89: --scheduler-name"
 world:
   cluster: small
-  seed: 41
   files: [report.yaml]
   timeline:
     - { at: 5s, clock: "17:30", run: "kubectl apply -f report.yaml" }

@@ -9,7 +9,6 @@ mode: fix
 sources: ["talk 82: Policies aware", "dell/csm#319"]
 world:
   cluster: small
-  seed: 43
   clock: "Sun 09:00"
   settle: 5s
   files: [gallery.yaml]

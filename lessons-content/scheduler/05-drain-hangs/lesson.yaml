@@ -9,7 +9,6 @@ mode: fix
 sources: ["kubernetes/kubernetes#66811"]
 world:
   cluster: small
-  seed: 59
   clock: "Fri 15:00"
   settle: 15s
   manifests: [radio.yaml]

@@ -9,7 +9,6 @@ mode: fix
 sources: ["talk 90: Customization", "talk 92: Priorities rank", "updates.moonlightwork.com/outage-post-mortem-87370"]
 world:
   cluster: small
-  seed: 97
   clock: "Mon 08:00"
   settle: 4s
   files: [flowers.yaml, scheduler.yaml]

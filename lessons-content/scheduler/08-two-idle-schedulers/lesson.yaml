@@ -9,7 +9,6 @@ mode: fix
 sources: ["talk 84: Deployment: Deployment", "talk 87: --leader-elect", "pingcap/tidb-operator#1413"]
 world:
   cluster: small
-  seed: 101
   clock: "21:00"
   settle: 4s
   files: [star-scheduler.yaml, nebula.yaml]

@@ -9,7 +9,6 @@ mode: fix
 sources: ["talk 109: Volumes", "kubernetes/kubernetes#123743"]
 world:
   cluster: small
-  seed: 12
   clock: "08:30"
   settle: 10s
   manifests: [shelf.yaml, choir.yaml]

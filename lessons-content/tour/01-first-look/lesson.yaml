@@ -11,7 +11,6 @@ sources:
   - "talk 94: Lifecycle of items"
 world:
   cluster: small
-  seed: 1
   manifests: [web.yaml]
   timeline:
     - { at: 5s, clock: "03:10", run: "kubectl scale deployment web --replicas=0" }

@@ -10,7 +10,6 @@ sources:
   - "talk 77: Operate with kubectl"
 world:
   cluster: small
-  seed: 2
   manifests: [web.yaml]
   files: [new.yaml]
   timeline:

@@ -12,7 +12,6 @@ sources:
   - "talk 79: Assigns pods to nodes"
 world:
   cluster: small
-  seed: 77
   files: [web.yaml]
   timeline:
     - { at: 5s, run: "kubectl cordon node-1 node-2 node-3" }

@@ -9,7 +9,6 @@ mode: faded
 sources: ["stackoverflow.com/questions/41604499"]
 world:
   cluster: small
-  seed: 41
   clock: "17:10"
   settle: 38s
   manifests: [lighthouse.yaml]

@@ -9,7 +9,6 @@ mode: fix
 sources: ["kubernetes/kubernetes#8235"]
 world:
   cluster: small
-  seed: 53
   clock: "08:40"
   settle: 25s
   manifests: [parrot.yaml, sailor.yaml]

@@ -9,7 +9,6 @@ mode: fix
 sources: ["kubernetes/dashboard#1393", "stackoverflow.com/questions/44673957"]
 world:
   cluster: small
-  seed: 67
   clock: "17:00"
   settle: 5s
   manifests: [press.yaml]

@@ -9,7 +9,6 @@ mode: fix
 sources: ["go-gitea/gitea#8050"]
 world:
   cluster: small
-  seed: 71
   clock: "19:30"
   settle: 20s
   manifests: [tickets.yaml]

@@ -9,7 +9,6 @@ mode: fix
 sources: ["hetznercloud/hcloud-cloud-controller-manager#24", "helm/helm#7219"]
 world:
   cluster: small
-  seed: 83
   clock: "Mon 07:40"
   settle: 5s
   files: [bell.yaml]

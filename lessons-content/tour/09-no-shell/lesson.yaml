@@ -9,7 +9,6 @@ mode: fix
 sources: ["kubernetes/website#7281"]
 world:
   cluster: small
-  seed: 97
   clock: "10:15"
   settle: 12s
   manifests: [oracle.yaml, pilgrim.yaml]
