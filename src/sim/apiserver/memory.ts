@@ -50,6 +50,8 @@ export interface ApiServer {
   /** Post-start hooks that have finished. */
   readonly hooks: Set<string>;
   readonly identity: Identity;
+  /** An Event has said that the ServiceCIDR `kubernetes` differs from --service-cluster-ip-range. */
+  hasReportedOtherRange: boolean;
   readonly flow: FlowControl;
   readonly counts: RequestCounts;
   /** Availability and resources of aggregated APIs (served by a Service in the cluster), by APIService name. */
@@ -370,6 +372,7 @@ export function createMemory(start: ProcessStart, options: Options): ApiServer {
     waiting: [],
     hooks: new Set(),
     identity: { name: '', masterLease: '0', masterRegistered: false, compactRevision: 0, compactVersion: 0 },
+    hasReportedOtherRange: false,
     flow: createFlowControl(),
     counts: createRequestCounts(),
     aggregated: new Map(),

@@ -17,6 +17,7 @@ import { requestSelf, SELF } from '../serving.ts';
 import { askEtcd, readEtcd } from '../store/etcd-connection.ts';
 import { cached, MASTER_LEASES } from '../watch/watch-cache.ts';
 import { kubernetesService } from './bootstrap.ts';
+import { reviewDefaultRange } from './default-service-range.ts';
 
 const PERIOD_US = 10 * SECOND;
 /** Deadline for etcd's answers, after which it counts as unreachable. */
@@ -25,7 +26,7 @@ const MASTER_TTL_SECONDS = 15;
 const IDENTITY_SECONDS = 3_600;
 const COMPACT_KEY = 'compact_rev_key';
 
-/** Every ten seconds: renew the entry in the list of servers and the identity Lease. */
+/** Every ten seconds: renew the entry in the list of servers and the identity Lease, and check the default ServiceCIDR. */
 export function identityTick(server: Server): undefined {
   const { me, io } = server;
   io.setTimer('identity', PERIOD_US, { type: 'IDENTITY_TICK' });
@@ -45,6 +46,7 @@ export function identityTick(server: Server): undefined {
     );
   }
   if (me.etcd.error === '') renewIdentity(server);
+  reviewDefaultRange(server);
 }
 
 export function identityAnswered(server: Server, event: KernelEvent): undefined {

@@ -12,9 +12,8 @@ import { MILLISECOND, SECOND } from '../../kernel/units.ts';
 import type { ApiServer, Server } from '../memory.ts';
 import { requestSelf, SELF } from '../serving.ts';
 import { cachedIn } from '../watch/watch-cache.ts';
-import { ADDRESSES, FINALIZER, isHeld, serviceRanges } from './service-ranges.ts';
+import { ADDRESSES, FINALIZER, isHeld, RANGES_PATH, serviceRanges } from './service-ranges.ts';
 
-const PATH = '/apis/networking.k8s.io/v1/servicecidrs';
 /** Allocators must have noticed the deletion before the range disappears. */
 const GRACE_MS = 10_000;
 
@@ -66,13 +65,13 @@ function isNeeded(me: ApiServer, range: ServiceCIDR): boolean {
 
 function setFinalizers(server: Server, range: ServiceCIDR, finalizers: readonly string[]): undefined {
   const body = { ...range, metadata: { ...range.metadata, finalizers } };
-  requestSelf(server, { method: 'PUT', path: `${PATH}/${range.metadata.name}`, body }, SELF);
+  requestSelf(server, { method: 'PUT', path: `${RANGES_PATH}/${range.metadata.name}`, body }, SELF);
 }
 
 function setReady(server: Server, range: ServiceCIDR, condition: Omit<Condition, 'lastTransitionTime'>): undefined {
   const known = findCondition(range.status?.conditions ?? [], 'Ready');
   if (known?.status === condition.status && known.reason === condition.reason) return;
   const conditions = [{ ...condition, lastTransitionTime: formatTime(server.io.wallMs()) }];
-  const path = `${PATH}/${range.metadata.name}/status`;
+  const path = `${RANGES_PATH}/${range.metadata.name}/status`;
   requestSelf(server, { method: 'PUT', path, body: { ...range, status: { conditions } } }, SELF);
 }
