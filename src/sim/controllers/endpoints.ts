@@ -6,6 +6,7 @@ import { type Controller, NOTHING_TO_DO, type Outcome, type View } from './contr
 import { affectedServices, findPort, HEADLESS, podIpOf, selectedPods, syncTimeMs } from './endpointslice.ts';
 import { isReady } from './pods.ts';
 import { collectionPath, objectPath } from './resources.ts';
+import { firstChangeTime, type TriggerTimes, withTriggerTime } from './trigger-time.ts';
 
 const MANAGED_BY = 'endpoints.kubernetes.io/managed-by';
 const OVER_CAPACITY = 'endpoints.kubernetes.io/over-capacity';
@@ -24,6 +25,7 @@ export const endpointsController: Controller = {
   watches: ['services', 'pods', 'endpoints'],
   workers: 5,
   workersFlag: 'concurrent-endpoint-syncs',
+  createOwn: (): TriggerTimes => new Map(),
   delayMs(resource, key, view) {
     if (resource !== 'pods') return 0;
     const known = view.get('endpoints', key) as Endpoints | undefined;
@@ -40,11 +42,14 @@ function reconcile(key: string, view: View): Outcome {
   const service = view.get('services', key) as Service | undefined;
   const existing = view.get('endpoints', key) as Endpoints | undefined;
   if (service === undefined) {
+    (view.own as TriggerTimes).delete(key);
     if (existing?.metadata.labels?.[MANAGED_BY] === undefined) return NOTHING_TO_DO;
     return { writes: [{ request: { method: 'DELETE', path: objectPath('endpoints', existing) }, tolerate: [404] }] };
   }
   if (service.spec.selector === undefined || service.spec.type === 'ExternalName') return NOTHING_TO_DO;
-  const subsets = subsetsOf(service, view);
+  const pods = selectedPods(service, view);
+  const triggerTime = firstChangeTime(view.own as TriggerTimes, key, service, pods);
+  const subsets = subsetsOf(service, pods);
   const truncated = truncate(subsets);
   const { name, namespace } = service.metadata;
   const labels: Record<string, string> = { ...service.metadata.labels, [MANAGED_BY]: 'endpoint-controller' };
@@ -58,8 +63,9 @@ function reconcile(key: string, view: View): Outcome {
     ...(notReady.length === 0 ? {} : { notReadyAddresses: notReady }),
     ...(ports.length === 0 ? {} : { ports }),
   }));
+  const written = { labels, annotations: withTriggerTime(annotations, triggerTime) };
   if (existing === undefined) {
-    const metadata = { name, namespace, labels, ...(truncated ? { annotations } : {}) };
+    const metadata = { name, namespace, ...written };
     const body = { apiVersion: 'v1', kind: 'Endpoints', metadata, subsets: content };
     return { writes: [{ request: { method: 'POST', path: collectionPath('endpoints', namespace), body } }] };
   }
@@ -68,15 +74,15 @@ function reconcile(key: string, view: View): Outcome {
     semanticEqual(existing.metadata.labels, labels) &&
     semanticEqual(existing.metadata.annotations, annotations);
   if (same) return NOTHING_TO_DO;
-  const body = { ...existing, metadata: { ...existing.metadata, labels, annotations }, subsets: content };
+  const body = { ...existing, metadata: { ...existing.metadata, ...written }, subsets: content };
   return { writes: [{ request: { method: 'PUT', path: objectPath('endpoints', existing), body }, tolerate: [404] }] };
 }
 
 /** One subset per set of ports, with ready and not-ready addresses, sorted by IP. */
-function subsetsOf(service: Service, view: View): Subset[] {
+function subsetsOf(service: Service, pods: readonly Pod[]): Subset[] {
   const groups = new Map<string, Subset>();
   const everybody = service.spec.publishNotReadyAddresses === true;
-  for (const pod of selectedPods(service, view)) {
+  for (const pod of pods) {
     if (pod.metadata.deletionTimestamp !== undefined && !everybody) continue;
     const ip = podIpOf(pod, service.spec.ipFamilies?.[0] ?? 'IPv4');
     if (ip === undefined) continue;

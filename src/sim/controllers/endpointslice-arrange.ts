@@ -7,6 +7,7 @@ import type { Endpoint, EndpointSlice, KubeObject, StringMap } from '../api/type
 import type { Write } from './controller.ts';
 import { ownerReference } from './pods.ts';
 import { collectionPath, objectPath } from './resources.ts';
+import { withTriggerTime } from './trigger-time.ts';
 
 export type SlicePorts = NonNullable<EndpointSlice['ports']>;
 
@@ -26,12 +27,9 @@ export interface SliceOwner {
   readonly triggerTime?: string;
 }
 
-const TRIGGER_TIME = 'endpoints.kubernetes.io/last-change-trigger-time';
-
 function annotationsOf({ triggerTime }: SliceOwner, before: StringMap | undefined): { annotations?: StringMap } {
   if (triggerTime === undefined) return before === undefined ? {} : { annotations: before };
-  const { [TRIGGER_TIME]: _last, ...rest } = before ?? {};
-  const annotations = triggerTime === '' ? rest : { ...rest, [TRIGGER_TIME]: triggerTime };
+  const annotations = withTriggerTime(before, triggerTime);
   return Object.keys(annotations).length === 0 ? {} : { annotations };
 }
 

@@ -3,6 +3,7 @@
  * Models pkg/controller/endpointslice and staging/src/k8s.io/endpointslice.
  */
 import { isIpv6 } from '../api/address.ts';
+import { semanticEqual } from '../api/equal.ts';
 import { fnv128a } from '../api/hash.ts';
 import type { Endpoint, EndpointSlice, Node, Pod, Service } from '../api/types.ts';
 import { durationMs } from '../client/flags.ts';
@@ -11,6 +12,7 @@ import { type Controller, NOTHING_TO_DO, type Outcome, type View } from './contr
 import { arrangeSlices, endpointKey, type PortGroup, type SlicePorts } from './endpointslice-arrange.ts';
 import { isReady } from './pods.ts';
 import { objectPath } from './resources.ts';
+import { firstChangeTime, type TriggerTimes } from './trigger-time.ts';
 
 export const SERVICE_NAME = 'kubernetes.io/service-name';
 export const MANAGED_BY = 'endpointslice.kubernetes.io/managed-by';
@@ -21,8 +23,11 @@ const ZONE = 'topology.kubernetes.io/zone';
 const SLICE_DELAY_MS = 1_000;
 /** Retry delay for a pod whose node is not in the cache yet. */
 const NODE_RETRY_MS = 1_000;
-/** By Service: its creation time and its pods' last Ready transitions, as seen in the last sync. */
-type Own = Map<string, ReadonlyMap<string, string>>;
+interface Own {
+  readonly triggerTimes: TriggerTimes;
+  /** By Service: the slices of its last sync that the cache has not shown yet. */
+  readonly written: Map<string, EndpointSlice[]>;
+}
 const CLOSE: ReadonlySet<string> = new Set(['PreferClose', 'PreferSameZone', 'PreferSameNode']);
 
 export const endpointSliceController: Controller = {
@@ -32,7 +37,7 @@ export const endpointSliceController: Controller = {
   watches: ['services', 'pods', 'endpointslices'],
   workers: 5,
   workersFlag: 'concurrent-service-endpoint-syncs',
-  createOwn: (): Own => new Map(),
+  createOwn: (): Own => ({ triggerTimes: new Map(), written: new Map() }),
   delayMs(resource, key, view) {
     const batchMs = durationMs(view.flag('endpointslice-updates-batch-period')) ?? 0;
     if (resource === 'endpointslices') return Math.max(SLICE_DELAY_MS, batchMs);
@@ -46,10 +51,24 @@ export const endpointSliceController: Controller = {
     if (resource === 'pods') return affectedServices(delta, view);
     const { labels, namespace } = delta.object.metadata;
     const name = labels?.[SERVICE_NAME];
-    return labels?.[MANAGED_BY] === US && name !== undefined ? [`${namespace}/${name}`] : [];
+    if (labels?.[MANAGED_BY] !== US || name === undefined) return [];
+    const key = `${namespace}/${name}`;
+    return isOwnWrite((view.own as Own).written.get(key) ?? [], delta) ? [] : [key];
   },
   reconcile,
 };
+
+/**
+ * Whether the change is one of `written`, which is then removed. Only other clients' changes of a slice trigger a sync.
+ * @source staging/src/k8s.io/endpointslice/util/endpointslice_tracker.go ShouldSync
+ */
+function isOwnWrite(written: EndpointSlice[], { type, object }: Delta): boolean {
+  if (type === 'deleted' || object.metadata.deletionTimestamp !== undefined) return false;
+  const contentOf = ({ metadata, ports, endpoints }: EndpointSlice) => ({ labels: metadata.labels, ports, endpoints });
+  const index = written.findIndex((slice) => semanticEqual(contentOf(slice), contentOf(object as EndpointSlice)));
+  if (index >= 0) written.splice(index, 1);
+  return index >= 0;
+}
 
 /** Models the time one sync of that many endpoints takes; changes meanwhile are handled in the next one. */
 export function syncTimeMs(endpoints: number): number {
@@ -69,7 +88,10 @@ export function affectedServices({ type, object, old }: Delta, view: View): read
   return keys;
 }
 
-/** True if the pod change can affect an endpoint. */
+/**
+ * True if the pod change triggers a sync. A new phase does not, so a finished pod stays listed as not ready until the next sync.
+ * @source staging/src/k8s.io/endpointslice/util/controller_utils.go podEndpointsChanged
+ */
 function matters(old: Pod, pod: Pod): boolean {
   return (
     old.metadata.uid !== pod.metadata.uid ||
@@ -77,9 +99,7 @@ function matters(old: Pod, pod: Pod): boolean {
     old.status?.podIPs?.length !== pod.status?.podIPs?.length ||
     isReady(old) !== isReady(pod) ||
     old.metadata.deletionTimestamp !== pod.metadata.deletionTimestamp ||
-    old.metadata.labels !== pod.metadata.labels ||
-    old.status?.phase !== pod.status?.phase ||
-    old.spec.nodeName !== pod.spec.nodeName ||
+    !semanticEqual(old.metadata.labels, pod.metadata.labels) ||
     old.spec.hostname !== pod.spec.hostname ||
     old.spec.subdomain !== pod.spec.subdomain
   );
@@ -104,8 +124,10 @@ export function selectedPods(service: Service, view: View): Pod[] {
 
 function reconcile(key: string, view: View): Outcome {
   const service = view.get('services', key) as Service | undefined;
+  const { triggerTimes, written } = view.own as Own;
+  written.delete(key);
   if (service === undefined) {
-    (view.own as Own).delete(key);
+    triggerTimes.delete(key);
     return NOTHING_TO_DO;
   }
   if (service.spec.selector === undefined || service.spec.type === 'ExternalName') return NOTHING_TO_DO;
@@ -113,7 +135,7 @@ function reconcile(key: string, view: View): Outcome {
     ({ metadata }) => metadata.labels?.[MANAGED_BY] === US && metadata.deletionTimestamp === undefined,
   );
   const pods = selectedPods(service, view);
-  const triggerTime = firstChangeTime(view.own as Own, key, service, pods);
+  const triggerTime = firstChangeTime(triggerTimes, key, service, pods);
   const families = service.spec.ipFamilies ?? ['IPv4'];
   const outcomes = families.map((family) => {
     const known = ours.filter(({ addressType }) => addressType === family);
@@ -124,8 +146,11 @@ function reconcile(key: string, view: View): Outcome {
     request: { method: 'DELETE', path: objectPath('endpointslices', slice) } as const,
     tolerate: [404],
   }));
+  const writes = outcomes.flatMap((outcome) => outcome.writes);
+  const slices = writes.flatMap(({ request }) => (request.body as EndpointSlice | undefined) ?? []);
+  if (slices.length > 0) written.set(key, slices);
   return {
-    writes: [...outcomes.flatMap(({ writes }) => writes), ...deletions],
+    writes: [...writes, ...deletions],
     requeueAfterMs: outcomes.find(({ requeueAfterMs }) => requeueAfterMs !== undefined)?.requeueAfterMs,
   };
 }
@@ -169,22 +194,6 @@ function reconcileFamily(
 export function podIpOf({ status }: Pod, family: string): string | undefined {
   const ips = status?.podIPs?.map(({ ip }) => ip) ?? [status?.podIP ?? ''];
   return ips.find((ip) => ip !== undefined && isIpv6(ip) === (family === 'IPv6'));
-}
-
-/** Time of the earliest change since the last sync; '' when there is none. */
-function firstChangeTime(own: Own, key: string, service: Service, pods: readonly Pod[]): string {
-  const times = new Map([['', service.metadata.creationTimestamp ?? '']]);
-  for (const { metadata, status } of pods) {
-    const ready = status?.conditions?.find(({ type }) => type === 'Ready');
-    if (ready?.lastTransitionTime) times.set(metadata.name, ready.lastTransitionTime);
-  }
-  const before = own.get(key);
-  own.set(key, times);
-  let first = '';
-  for (const [name, time] of times) {
-    if (time > (before?.get(name) ?? '') && (first === '' || time < first)) first = time;
-  }
-  return first;
 }
 
 function labelsFor(service: Service): Record<string, string> {

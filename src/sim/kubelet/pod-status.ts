@@ -51,10 +51,12 @@ export function podStatus(worker: PodWorker, view: StatusView): PodStatus {
   if (before === 'Failed' || before === 'Succeeded') phase = before;
   // The scheduler counts a pod as gone once its phase is Failed or Succeeded, so a deleted pod keeps its phase until the kubelet has freed its resources.
   else if (before !== undefined && worker.state === 'Terminating' && !isTerminal) phase = before;
+  const conditions = conditionsOf(worker, all, phase, old?.conditions ?? [], view.nowMs, generation);
+  // A pod whose containers have finished is no longer Ready, but keeps its phase until its sidecars and its sandbox have stopped.
+  if (worker.finished && worker.verdict === undefined && worker.state !== 'Terminated') phase = old?.phase ?? phase;
   const keeps = old?.phase === phase ? old : undefined;
   const reason = worker.verdict?.reason ?? keeps?.reason;
   const message = worker.verdict?.message ?? keeps?.message;
-  const conditions = conditionsOf(worker, all, phase, old?.conditions ?? [], view.nowMs, generation);
   const toIps = (addresses: readonly string[]) => addresses.map((ip) => ({ ip }));
   const [hostIP = ''] = view.hostIps;
   const podIps = pod.spec.hostNetwork === true ? view.hostIps : [worker.ip, ...worker.additionalIps];
