@@ -5,7 +5,7 @@
 import type { Kind } from './kind.ts';
 import { amountTexts, podLimits, podRequests } from './pod-resources.ts';
 import { canonicalQuantity } from './quantity.ts';
-import type { KubeObject, PersistentVolumeClaim, Pod, Service } from './types.ts';
+import type { KubeObject, PersistentVolumeClaim, Pod, ResourceQuota, Service } from './types.ts';
 
 /** Usage by the quota's resource names: `pods`, `requests.cpu`, `count/deployments.apps`, … */
 export function usageOf(kind: Kind, object: KubeObject): Readonly<Record<string, string>> {
@@ -66,21 +66,50 @@ function podUsage(pod: Pod, usage: Record<string, string>): Readonly<Record<stri
   return usage;
 }
 
-/** Whether a quota with these scopes counts the object. */
-export function inScope(scopes: readonly string[], kind: Kind, object: KubeObject): boolean {
-  if (scopes.length === 0) return true;
-  if (kind.plural !== 'pods') return false;
-  const pod = object as Pod;
-  const bestEffort = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].every(
+/** Whether a quota counts the object: all its `scopes` and the expressions of its `scopeSelector` must match. */
+export function inScope(spec: ResourceQuota['spec'], kind: Kind, object: KubeObject): boolean {
+  const wanted = [
+    ...(spec?.scopes ?? []).map((scopeName) => ({ scopeName, operator: 'Exists', values: [] })),
+    ...(spec?.scopeSelector?.matchExpressions ?? []),
+  ];
+  return wanted.every(({ scopeName, operator, values }) => {
+    const value = scopeValue(scopeName, kind, object);
+    if (value === undefined) return false;
+    const isMatched = operator.endsWith('In') ? (values ?? []).includes(value) : value !== '';
+    return isMatched === (operator === 'In' || operator === 'Exists');
+  });
+}
+
+/** The name of the object's class, or for other scopes any text if it is in that scope. '': it has none; undefined: the scope is for another kind. */
+function scopeValue(scope: string, kind: Kind, object: KubeObject): string | undefined {
+  if (kind.group !== '') return undefined;
+  if (scope === 'VolumeAttributesClass')
+    return kind.plural === 'persistentvolumeclaims'
+      ? String((object as PersistentVolumeClaim).spec['volumeAttributesClassName'] ?? '')
+      : undefined;
+  if (kind.plural !== 'pods') return undefined;
+  const { spec } = object as Pod;
+  if (scope === 'PriorityClass') return spec.priorityClassName ?? '';
+  const bestEffort = [...spec.containers, ...(spec.initContainers ?? [])].every(
     ({ resources }) =>
       Object.keys(resources?.requests ?? {}).length + Object.keys(resources?.limits ?? {}).length === 0,
   );
-  const terminating = pod.spec.activeDeadlineSeconds !== undefined;
+  const terminating = spec.activeDeadlineSeconds !== undefined;
   const holds: Readonly<Record<string, boolean>> = {
     BestEffort: bestEffort,
     NotBestEffort: !bestEffort,
     Terminating: terminating,
     NotTerminating: !terminating,
+    CrossNamespacePodAffinity: looksAcrossNamespaces(spec),
   };
-  return scopes.every((scope) => holds[scope] !== false);
+  return holds[scope] === true ? scope : '';
+}
+
+function looksAcrossNamespaces({ affinity }: Pod['spec']): boolean {
+  return [affinity?.podAffinity, affinity?.podAntiAffinity]
+    .flatMap((rules) => [
+      ...(rules?.requiredDuringSchedulingIgnoredDuringExecution ?? []),
+      ...(rules?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(({ podAffinityTerm }) => podAffinityTerm),
+    ])
+    .some(({ namespaces, namespaceSelector }) => (namespaces ?? []).length > 0 || namespaceSelector != null);
 }

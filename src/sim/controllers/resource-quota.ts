@@ -7,16 +7,11 @@ import type { Kind } from '../api/kind.ts';
 import { kindOf } from '../api/kinds.ts';
 import { addQuantities } from '../api/quantity.ts';
 import { inScope, usageOf } from '../api/quota-usage.ts';
-import type { KubeObject, Pod, ResourceList } from '../api/types.ts';
+import type { KubeObject, Pod, ResourceQuota } from '../api/types.ts';
 import { keyOf } from '../client/informer.ts';
 import { type Controller, NOTHING_TO_DO, type Outcome, type View } from './controller.ts';
 import { cacheOf, customKinds } from './custom-resources.ts';
 import { objectPath, type ResourceName } from './resources.ts';
-
-interface ResourceQuota extends KubeObject {
-  readonly spec?: { readonly hard?: ResourceList; readonly scopes?: readonly string[] };
-  readonly status?: { readonly hard?: ResourceList; readonly used?: ResourceList };
-}
 
 /** Resources counted by quotas that this process watches. */
 const COUNTED: readonly ResourceName[] = [
@@ -67,7 +62,7 @@ function reconcile(key: string, view: View): Outcome {
   for (const name of Object.keys(hard)) used[name] = '0';
   const namespace = quota.metadata.namespace ?? '';
   const count = (kind: Kind | undefined, object: KubeObject): void => {
-    if (kind === undefined || !inScope(quota.spec?.scopes ?? [], kind, object)) return;
+    if (kind === undefined || !inScope(quota.spec, kind, object)) return;
     const usage = usageOf(kind, object);
     for (const name of Object.keys(hard)) {
       const amount = usage[name];

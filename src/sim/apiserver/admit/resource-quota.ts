@@ -7,7 +7,7 @@ import type { Kind } from '../../api/kind.ts';
 import { addQuantities, compareQuantities, subtractQuantities } from '../../api/quantity.ts';
 import { inScope, usageOf } from '../../api/quota-usage.ts';
 import { conflict, forbidden } from '../../api/status.ts';
-import type { KubeObject, Pod, ResourceList } from '../../api/types.ts';
+import type { KubeObject, Pod, ResourceList, ResourceQuota } from '../../api/types.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { isDryRun, kindOfChange, refuse } from '../request.ts';
 import { askEtcd, type EtcdAnswer, etcdFailure } from '../store/etcd-connection.ts';
@@ -16,11 +16,6 @@ import { cachedIn, decodeStored } from '../watch/watch-cache.ts';
 
 const QUOTAS = '/registry/resourcequotas';
 const MAX_TRIES = 5;
-
-interface ResourceQuota extends KubeObject {
-  readonly spec?: { readonly hard?: ResourceList; readonly scopes?: readonly string[] };
-  readonly status?: { readonly hard?: ResourceList; readonly used?: ResourceList };
-}
 
 /** Updates the quotas' usage in etcd (the request waits for the transaction), or refuses the request when one would be exceeded. */
 export function chargeQuotas(server: Server, request: ApiRequest, quotas?: readonly ResourceQuota[]): undefined {
@@ -36,7 +31,7 @@ export function chargeQuotas(server: Server, request: ApiRequest, quotas?: reado
   const charges: { quota: ResourceQuota; used: ResourceList }[] = [];
   for (const quota of known) {
     const hard = quota.status?.hard ?? quota.spec?.hard ?? {};
-    if (!inScope(quota.spec?.scopes ?? [], kind, change.object)) continue;
+    if (!inScope(quota.spec, kind, change.object)) continue;
     const names = Object.keys(hard).filter((name) => usage[name] !== undefined);
     const refused = (detail: string) => {
       const status = forbidden({ group: kind.group, resource: kind.plural }, change.object.metadata.name, detail);
