@@ -14,6 +14,7 @@ import { resolvePath } from './paths.ts';
 import { rescue, type Task } from './task.ts';
 import { notValid } from './validation.ts';
 import { YamlComplaint } from './yaml-cursor.ts';
+import { MAX_DEPTH } from './yaml-nodes.ts';
 import { parseYaml } from './yaml-values.ts';
 
 export interface Manifest {
@@ -146,6 +147,7 @@ function* documentsOf(content: string, source: string): Generator<unknown> {
   const looksLikeJson = /^\s*\{/.test(content);
   const values = looksLikeJson ? jsonDocuments(content) : undefined;
   if (values !== undefined) {
+    if (isDeeperThan(MAX_DEPTH, values)) throw new KubectlError(`error parsing ${source}: json: exceeded max depth`);
     yield* values;
     return;
   }
@@ -161,6 +163,11 @@ function* documentsOf(content: string, source: string): Generator<unknown> {
       throw new KubectlError(`error parsing ${source}: ${problem === undefined ? yaml : json}`);
     }
   }
+}
+
+function isDeeperThan(depth: number, value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return depth < 0 || Object.values(value).some((item) => isDeeperThan(depth - 1, item));
 }
 
 /** Splits at `---` lines. Line numbers in errors are counted per document. */

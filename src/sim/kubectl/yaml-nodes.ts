@@ -8,8 +8,17 @@ import { type TokenKind, YamlTokens } from './yaml-tokens.ts';
 export type YamlNode = (
   | { readonly kind: 'scalar'; readonly text: string; readonly plain: boolean }
   | { readonly kind: 'sequence'; readonly items: readonly YamlNode[] }
-  | { readonly kind: 'mapping'; readonly entries: readonly (readonly [YamlNode, YamlNode])[] }
+  | {
+      readonly kind: 'mapping';
+      readonly entries: readonly (readonly [YamlNode, YamlNode])[] /** From 0. */;
+      readonly line?: number;
+    }
 ) & { /** Tag as written: `!!str`; '' for none. */ readonly tag: string };
+
+/** Go's parser allows 10,000 levels, for which JavaScript's stack is too small. */
+export const MAX_DEPTH = 200;
+/** Aliases of aliases make billions of nodes out of a few lines. */
+const MAX_ALIASED_NODES = 400_000;
 
 const empty: YamlNode = { kind: 'scalar', text: '', plain: true, tag: '' };
 
@@ -26,7 +35,11 @@ export function readYaml(text: string): YamlNode {
 
 class Reader {
   private readonly tokens: YamlTokens;
-  private readonly anchors = new Map<string, YamlNode>();
+  private readonly anchors = new Map<string, { readonly node: YamlNode; readonly size: number }>();
+  private depth = 0;
+  /** Nodes so far, with aliases expanded; and those of them that aliases stand for. */
+  private nodes = 0;
+  private aliased = 0;
 
   constructor(tokens: YamlTokens) {
     this.tokens = tokens;
@@ -54,12 +67,8 @@ class Reader {
 
   private node(block: boolean, indentless: boolean): YamlNode {
     const { line } = this.tokens.peek();
-    if (this.isNext('alias')) {
-      const { text } = this.tokens.next();
-      const node = this.anchors.get(text);
-      if (node === undefined) throw new YamlComplaint(`unknown anchor '${text}' referenced`, 0);
-      return node;
-    }
+    if (this.isNext('alias')) return this.alias();
+    const before = this.nodes++;
     let tag = '';
     let anchor = '';
     while (this.isNext('anchor', 'tag')) {
@@ -68,14 +77,26 @@ class Reader {
       else tag = mark.text;
       if (/^!\w+!/.test(tag)) throw new YamlComplaint('found undefined tag handle', mark.line);
     }
+    if (++this.depth > MAX_DEPTH) throw new YamlComplaint(`exceeded max depth of ${MAX_DEPTH}`, 0);
     const content = this.content(block, indentless);
+    this.depth--;
     if (content === undefined && tag === '' && anchor === '') {
       const token = this.tokens.peek();
       throw new YamlComplaint('did not find expected node content', token.line === 0 ? line : token.line);
     }
     const node = tag === '' ? (content ?? empty) : { ...(content ?? empty), tag };
-    if (anchor !== '') this.anchors.set(anchor, node);
+    if (anchor !== '') this.anchors.set(anchor, { node, size: this.nodes - before });
     return node;
+  }
+
+  private alias(): YamlNode {
+    const { text } = this.tokens.next();
+    const anchored = this.anchors.get(text);
+    if (anchored === undefined) throw new YamlComplaint(`unknown anchor '${text}' referenced`, 0);
+    this.nodes += anchored.size;
+    this.aliased += anchored.size;
+    if (this.aliased > MAX_ALIASED_NODES) throw new YamlComplaint('document contains excessive aliasing', 0);
+    return anchored.node;
   }
 
   private content(block: boolean, indentless: boolean): YamlNode | undefined {
@@ -131,7 +152,7 @@ class Reader {
       entries.push([key, this.isNext('value') ? half() : empty]);
     }
     this.close('block end', 'did not find expected key', line);
-    return { kind: 'mapping', entries, tag: '' };
+    return { kind: 'mapping', entries, line, tag: '' };
   }
 
   private flowSequence(): YamlNode {
@@ -156,7 +177,7 @@ class Reader {
       entries.push(this.isNext('key') ? this.flowPair('flow mapping end') : [this.node(false, false), empty]);
     }
     this.tokens.next();
-    return { kind: 'mapping', entries, tag: '' };
+    return { kind: 'mapping', entries, line, tag: '' };
   }
 
   private flowPair(end: TokenKind): [YamlNode, YamlNode] {
