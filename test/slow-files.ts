@@ -29,6 +29,7 @@ export const SLOW_FILES = [
   'e2e/keys',
   'serve/parity',
   'runtime/own-images',
+  'check/check',
   'serve/helm-parity',
   'e2e/fake-tutor',
   'released/files',

@@ -215,6 +215,37 @@ export const commands: readonly Command[] = [
     load: async () => (await import('./serve.ts')).runServe,
   },
   {
+    name: 'check',
+    about: 'tell which manifests the API server would refuse, given the policies and quotas among them',
+    operands: '-f FILE|DIR…',
+    flags: [
+      {
+        name: 'file',
+        short: 'f',
+        value: 'FILE|DIR',
+        isList: true,
+        about: 'manifests and policies in any order; a folder with its subfolders; - for stdin (repeatable)',
+      },
+      {
+        name: 'namespace',
+        short: 'n',
+        value: 'NAME',
+        about: 'namespace for objects without one; it is created if the files lack it (default: default)',
+      },
+      cluster,
+      {
+        name: 'output',
+        short: 'o',
+        value: 'FORMAT',
+        choices: ['json', 'junit'],
+        about: 'print one JSON or JUnit XML document and nothing else',
+      },
+    ],
+    operandLimit: 0,
+    example: 'k8s-descompuesto check -f policies/ -f manifests/',
+    load: async () => (await import('./check.ts')).runCheck,
+  },
+  {
     name: 'schedule',
     about: 'explain where a pod would be scheduled: filters and scores of each node',
     operands: '-f FILE… [POD]',

@@ -1,5 +1,6 @@
 /** `schedule`: explains where a pod, or each pod of a workload, would be scheduled, with the result of every filter and score plugin for every node. */
 import { readFileSync } from 'node:fs';
+import { createdFor, withReplicaSet } from '../check/workload-pods.ts';
 import { bootedWorld } from '../lessons/booted-world.ts';
 import { nodeFiles } from '../node/files.ts';
 import { decisionText } from '../shell/decision-text.ts';
@@ -20,7 +21,6 @@ import { type Explanation, explain, snapshotOf } from '../sim/scheduler/explain.
 import { parseConfiguration } from '../sim/scheduler/startup.ts';
 import { clusterFor } from './clusters.ts';
 import { type CommandRun, complain, exitStatus } from './command.ts';
-import { createdFor, withReplicaSet } from './workload-pods.ts';
 
 /** The resources that the scheduler watches. */
 const KINDS = [

@@ -73,13 +73,14 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   released: [],
   shell: ['platform', 'released', 'why'],
   lessons: ['platform', 'shell'],
+  check: ['shell', 'why'],
   fuzz: ['lessons', 'shell'],
   serve: ['lessons', 'node', 'platform', 'shell', 'ui'],
   ui: ['lessons', 'platform', 'shell', 'why'],
   web: ['lessons', 'platform', 'shell', 'ui'],
   library: ['cli', 'lessons', 'node', 'platform', 'serve', 'shell'],
   bench: ['fuzz', 'lessons', 'library', 'node', 'platform', 'serve', 'shell', 'ui'],
-  cli: ['bench', 'fuzz', 'lessons', 'library', 'node', 'platform', 'released', 'serve', 'shell', 'ui'],
+  cli: ['bench', 'check', 'fuzz', 'lessons', 'library', 'node', 'platform', 'released', 'serve', 'shell', 'ui'],
 };
 
 function importsOf(file: string): Import[] {

@@ -141,10 +141,11 @@ function jobName(cronJob: CronJob, atMs: number): string {
   return `${cronJob.metadata.name}-${Math.floor(atMs / 60_000)}`;
 }
 
-function create(cronJob: CronJob, name: string, atMs: number): Write {
+/** The Job for the start at this time. */
+export function jobOf(cronJob: CronJob, atMs: number, name = jobName(cronJob, atMs)) {
   const { metadata, spec } = cronJob.spec.jobTemplate;
   const { namespace } = cronJob.metadata;
-  const body = {
+  return {
     apiVersion: 'batch/v1',
     kind: 'Job',
     metadata: {
@@ -156,6 +157,11 @@ function create(cronJob: CronJob, name: string, atMs: number): Write {
     },
     spec,
   };
+}
+
+function create(cronJob: CronJob, name: string, atMs: number): Write {
+  const { namespace } = cronJob.metadata;
+  const body = jobOf(cronJob, atMs, name);
   const about = referenceTo(cronJob);
   return {
     request: { method: 'POST', path: collectionPath('jobs', namespace), body },

@@ -98,26 +98,15 @@ function inherited(deployment: Deployment): Record<string, string> {
   return Object.fromEntries(entries.filter(([name]) => !NOT_INHERITED.has(name)));
 }
 
-/** Creates the ReplicaSet of the current template. After a failed attempt it first reports the reason, or avoids a name collision. */
-export function createNewSet(rollout: Rollout, view: View): Outcome {
-  const { deployment, old, sets } = rollout;
+/** The ReplicaSet of the current template. */
+export function newSetOf({ deployment, old, sets }: Pick<Rollout, 'deployment' | 'old' | 'sets'>) {
   const { metadata, spec, status } = deployment;
   const hash = templateHash(spec.template, status?.collisionCount);
   const name = `${metadata.name.slice(0, MAX_NAME - 1 - hash.length)}-${hash}`;
-  const path = collectionPath('replicasets', metadata.namespace);
-  const failure = view.failure?.method === 'POST' && view.failure.path === path ? view.failure : undefined;
-  if (failure?.reason === 'AlreadyExists') {
-    const other = view.get('replicasets', `${metadata.namespace}/${name}`);
-    if (other !== undefined && controllerOf(other)?.uid !== metadata.uid) {
-      const collisionCount = (status?.collisionCount ?? 0) + 1;
-      return { writes: [statusWith(deployment, { ...status, collisionCount })] };
-    }
-  }
   const labels = { ...spec.template.metadata?.labels, [HASH]: hash };
   const replicas = newReplicas(deployment, sets, 0);
   const revision = String(Math.max(0, ...old.map(revisionOf)) + 1);
-  const about = referenceTo(deployment);
-  const body = {
+  return {
     apiVersion: 'apps/v1',
     kind: 'ReplicaSet',
     metadata: {
@@ -134,6 +123,25 @@ export function createNewSet(rollout: Rollout, view: View): Outcome {
       template: { ...spec.template, metadata: { ...spec.template.metadata, labels } },
     },
   };
+}
+
+/** Creates the ReplicaSet of the current template. After a failed attempt it first reports the reason, or avoids a name collision. */
+export function createNewSet(rollout: Rollout, view: View): Outcome {
+  const { deployment } = rollout;
+  const { metadata, status } = deployment;
+  const body = newSetOf(rollout);
+  const { name, annotations } = body.metadata;
+  const { replicas } = body.spec;
+  const path = collectionPath('replicasets', metadata.namespace);
+  const failure = view.failure?.method === 'POST' && view.failure.path === path ? view.failure : undefined;
+  if (failure?.reason === 'AlreadyExists') {
+    const other = view.get('replicasets', `${metadata.namespace}/${name}`);
+    if (other !== undefined && controllerOf(other)?.uid !== metadata.uid) {
+      const collisionCount = (status?.collisionCount ?? 0) + 1;
+      return { writes: [statusWith(deployment, { ...status, collisionCount })] };
+    }
+  }
+  const about = referenceTo(deployment);
   const message = `Scaled up replica set ${name} from 0 to ${replicas}`;
   const failed = `Failed to create new replica set "${name}": {error}`;
   const creation: Write = {
@@ -157,7 +165,7 @@ export function createNewSet(rollout: Rollout, view: View): Outcome {
     } as const;
     const before = status?.conditions ?? [];
     const conditions = hasProgressDeadline(deployment) ? withCondition(before, said, view.nowMs) : before;
-    writes.push(statusWith(deployment, { ...status, conditions }, revision));
+    writes.push(statusWith(deployment, { ...status, conditions }, annotations[REVISION]));
   }
   return { writes };
 }

@@ -42,13 +42,12 @@ export function templateOf(revision: ControllerRevision): PodTemplateSpec {
   return template;
 }
 
-/** Creates the pod's missing claims, then the pod. */
-export function createPod(set: StatefulSet, revision: ControllerRevision, ordinal: number, view: View): Write[] {
+/** @param revision  name of the ControllerRevision with this template */
+export function podOf(set: StatefulSet, template: PodTemplateSpec, revision: string, ordinal: number): object {
   const name = podName(set, ordinal);
-  const template = templateOf(revision);
   const labels = {
     ...template.metadata?.labels,
-    [REVISION_LABEL]: revision.metadata.name,
+    [REVISION_LABEL]: revision,
     [POD_NAME]: name,
     [POD_INDEX]: String(ordinal),
   };
@@ -68,6 +67,12 @@ export function createPod(set: StatefulSet, revision: ControllerRevision, ordina
     subdomain: set.spec.serviceName,
     ...(claimed.length + others.length === 0 ? {} : { volumes: [...claimed, ...others] }),
   };
+  return podFromTemplate({ metadata: { ...template.metadata, labels }, spec }, set, name);
+}
+
+/** Creates the pod's missing claims, then the pod. */
+export function createPod(set: StatefulSet, revision: ControllerRevision, ordinal: number, view: View): Write[] {
+  const name = podName(set, ordinal);
   const about = referenceTo(set);
   const said = `Create Pod ${name} in StatefulSet ${set.metadata.name}`;
   return [
@@ -76,12 +81,27 @@ export function createPod(set: StatefulSet, revision: ControllerRevision, ordina
       request: {
         method: 'POST',
         path: collectionPath('pods', set.metadata.namespace),
-        body: podFromTemplate({ metadata: { ...template.metadata, labels }, spec }, set, name),
+        body: podOf(set, templateOf(revision), revision.metadata.name, ordinal),
       },
       event: { about, type: 'Normal', reason: 'SuccessfulCreate', message: `${said} successful` },
       failureEvent: { about, type: 'Warning', reason: 'FailedCreate', message: `${said} failed error: {error}` },
     },
   ];
+}
+
+export function claimOf(set: StatefulSet, template: PersistentVolumeClaim, ordinal: number) {
+  return {
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: {
+      name: claimName(set, template, ordinal),
+      namespace: set.metadata.namespace,
+      labels: { ...template.metadata.labels, ...set.spec.selector.matchLabels },
+      ...(template.metadata.annotations === undefined ? {} : { annotations: template.metadata.annotations }),
+      ...(retention(set, 'whenDeleted') === 'Delete' ? { ownerReferences: [ownerReference(set)] } : {}),
+    },
+    spec: template.spec,
+  };
 }
 
 /** Creates the missing claims of a pod. */
@@ -90,18 +110,7 @@ export function createClaims(set: StatefulSet, ordinal: number, view: View): Wri
   return (set.spec.volumeClaimTemplates ?? []).flatMap((template): Write[] => {
     const name = claimName(set, template, ordinal);
     if (view.get('persistentvolumeclaims', `${namespace}/${name}`) !== undefined) return [];
-    const body = {
-      apiVersion: 'v1',
-      kind: 'PersistentVolumeClaim',
-      metadata: {
-        name,
-        namespace,
-        labels: { ...template.metadata.labels, ...set.spec.selector.matchLabels },
-        ...(template.metadata.annotations === undefined ? {} : { annotations: template.metadata.annotations }),
-        ...(retention(set, 'whenDeleted') === 'Delete' ? { ownerReferences: [ownerReference(set)] } : {}),
-      },
-      spec: template.spec,
-    };
+    const body = claimOf(set, template, ordinal);
     const about = referenceTo(set);
     const [pod, parent] = [podName(set, ordinal), set.metadata.name];
     return [

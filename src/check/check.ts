@@ -1,0 +1,171 @@
+/** Asks the API server of a simulated cluster about the user's objects, with the policies, quotas and webhooks among them in force. */
+import type { JsonObject } from '../sim/kubectl/client.ts';
+import { nameOf, namespaceOf, record, text, withField } from '../sim/kubectl/fields.ts';
+import type { World } from '../sim/world.ts';
+import { type Api, type Applied, connect } from './api.ts';
+import { checkDependents } from './dependents.ts';
+import type { Found } from './documents.ts';
+import { inOrder, POLICY_KINDS, parametersAmong, SETTING_KINDS } from './order.ts';
+import type { Answer, Given, Report, Result } from './verdict.ts';
+import { replaceAbsentWebhooks, serversAmong, WEBHOOK_KINDS, waitForServers, withoutMarker } from './webhooks.ts';
+
+interface Run {
+  readonly api: Api;
+  /** For objects without one. */
+  readonly namespace: string;
+  /** What has not been sent yet. */
+  readonly waiting: Set<Given>;
+  readonly results: Map<Given, Result>;
+  /** The last definition of each object, by uid. */
+  readonly seen: Map<string, Given>;
+}
+
+/** Time for the API server's caches, and for controllers to create a namespace's account and a quota's status. */
+const SETTLING_SECONDS = 2;
+
+/**
+ * @param world      a booted cluster, which this changes
+ * @param namespace  for objects without one; it is created if the files lack it
+ */
+export async function check(world: World, found: readonly Found[], namespace = 'default'): Promise<Report> {
+  const given = found.filter((each) => 'object' in each);
+  const run: Run = {
+    api: await connect(world),
+    namespace,
+    waiting: new Set(given),
+    results: new Map(),
+    seen: new Map(),
+  };
+  const ofKinds = (kinds: readonly string[]) =>
+    [...run.waiting].filter(({ object }) => kinds.includes(text(object, 'kind')));
+  if (!ofKinds(['Namespace']).some(({ object }) => nameOf(object) === namespace))
+    await run.api.create({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } });
+
+  const early = await sendAll(run, ofKinds(['CustomResourceDefinition']));
+  early.push(...(await sendPrerequisites(run)));
+  await sendAll(run, ofKinds(WEBHOOK_KINDS));
+  const notes = await replaceAbsentWebhooks(run.api);
+  await sendAll(run, ofKinds(POLICY_KINDS));
+  for (const each of early) await askAgain(run, each);
+  await sendAll(run, ofKinds(SETTING_KINDS));
+  stopControllers(run.api);
+  for (const each of inOrder([...run.waiting])) await sendWithDependents(run, each);
+
+  const results = found.flatMap((each) => ('object' in each ? (run.results.get(each) ?? []) : each));
+  const count = (verdict: Result['verdict']) => results.filter((result) => result.verdict === verdict).length;
+  const warnings = results.flatMap((result) => (result.verdict === 'skipped' ? [] : result.warnings)).length;
+  const counts = { accepted: count('accepted'), refused: count('refused'), skipped: count('skipped'), warnings };
+  return { ok: counts.refused === 0, counts, notes, results };
+}
+
+/** Sends what policies and webhooks need in order to work: parameters, servers, and their Namespaces. */
+async function sendPrerequisites(run: Run): Promise<Given[]> {
+  const placed = new Map<JsonObject, Given>();
+  for (const each of run.waiting) placed.set(await inNamespace(run, each.object), each);
+  const all = [...placed.keys()];
+  const needed = new Set([...parametersAmong(all), ...serversAmong(all, run.api.world)]);
+  const namespaces = new Set([...needed].map(namespaceOf));
+  const first = all.filter(
+    (object) => needed.has(object) || (object['kind'] === 'Namespace' && namespaces.has(nameOf(object))),
+  );
+  const sent = await sendAll(
+    run,
+    first.flatMap((object) => placed.get(object) ?? []),
+  );
+  waitForServers(run.api, first.filter((object) => WEBHOOK_KINDS.includes(text(object, 'kind'))).map(nameOf));
+  return sent;
+}
+
+/** @returns those that are new in the cluster */
+async function sendAll(run: Run, given: readonly Given[]): Promise<Given[]> {
+  const created: Given[] = [];
+  for (const each of inOrder(given)) {
+    const { stored, old } = await send(run, each);
+    if (stored !== undefined && old === undefined) created.push(each);
+  }
+  if (given.length > 0) run.api.wait(SETTLING_SECONDS);
+  return created;
+}
+
+async function send(run: Run, given: Given): Promise<Applied> {
+  run.waiting.delete(given);
+  const object = await inNamespace(run, given.object);
+  const applied = await run.api.apply(object);
+  const earlier = applied.old && run.seen.get(text(applied.old, 'metadata', 'uid'));
+  if (applied.stored !== undefined) run.seen.set(text(applied.stored, 'metadata', 'uid'), given);
+  const twice =
+    earlier === undefined
+      ? []
+      : [`it is also defined at ${earlier.file}:${earlier.line}, and was checked as an update of that`];
+  const { file, line } = given;
+  const [apiVersion, kind] = [text(object, 'apiVersion'), text(object, 'kind')];
+  const name = nameOf(object) || text(object, 'metadata', 'generateName');
+  run.results.set(given, {
+    file,
+    line,
+    apiVersion,
+    kind,
+    namespace: namespaceOf(object),
+    name,
+    verdict: 'accepted',
+    warnings: twice,
+  });
+  addAnswer(run, given, applied);
+  return applied;
+}
+
+async function sendWithDependents(run: Run, given: Given): Promise<void> {
+  const { stored, old } = await send(run, given);
+  if (stored !== undefined) addAnswer(run, given, await checkDependents(run.api, stored, old));
+}
+
+/** Objects that came before the policies must pass them too. Admission runs before the API server finds that the object exists. */
+async function askAgain(run: Run, given: Given): Promise<void> {
+  const object = await inNamespace(run, given.object);
+  const { refusal, warnings } = await run.api.create(object, { isDryRun: true });
+  // A Service's own addresses and ports are taken by now.
+  const isAdmitted =
+    refusal === undefined || refusal.reason === 'AlreadyExists' || /already allocated/.test(refusal.message);
+  addAnswer(run, given, isAdmitted ? { warnings } : { refusal, warnings });
+  const stored = isAdmitted ? await run.api.get(object) : undefined;
+  if (stored !== undefined)
+    addAnswer(run, given, await checkDependents(run.api, stored, withField(stored, ['spec', 'template'], {})));
+}
+
+function addAnswer({ results }: Run, given: Given, { refusal, warnings }: Answer): void {
+  const result = results.get(given);
+  if (result === undefined) return;
+  // The object is converted for storage after it has passed admission and validation.
+  const lacksConverter = refusal !== undefined && /conversion webhook for .* failed/.test(refusal.message);
+  const more = lacksConverter
+    ? ['not simulated: the conversion webhook of its CustomResourceDefinition has no program here']
+    : [];
+  results.set(given, {
+    ...result,
+    ...(refusal !== undefined && !lacksConverter && { verdict: 'refused', refusal }),
+    warnings: [...new Set([...result.warnings, ...warnings.map(withoutMarker), ...more])],
+  });
+}
+
+/** The object with the namespace that kubectl would give it. */
+async function inNamespace({ api, namespace }: Run, object: JsonObject): Promise<JsonObject> {
+  const resource = await api.resourceOf(object);
+  if (resource === undefined) return object;
+  const { namespace: _, ...metadata } = record(object, 'metadata');
+  return {
+    ...object,
+    metadata: resource.namespaced ? { ...metadata, namespace: namespaceOf(object) || namespace } : metadata,
+  };
+}
+
+/** From here on `checkDependents` creates the pods, and none of them needs to run. Without its manifest, the kubelet stops a component for good. */
+function stopControllers(api: Api): void {
+  const { world } = api;
+  const running = () =>
+    [...world.kernel.state.processes.values()].filter(({ program }) =>
+      ['kube-controller-manager', 'kube-scheduler'].includes(program),
+    );
+  for (const { host, program } of running())
+    world.inject({ type: 'remove-file', host, path: `/etc/kubernetes/manifests/${program}.yaml` });
+  for (let second = 0; second < 60 && running().length > 0; second++) api.wait(1);
+}

@@ -1,0 +1,107 @@
+/** Finds the objects in the text of a file, each with its line. A document that cannot be read does not hide those after it. */
+import { baseName } from '../sim/kernel/paths.ts';
+import { KubectlError } from '../sim/kubectl/errors.ts';
+import { has, isObject, text } from '../sim/kubectl/fields.ts';
+import { parseManifests } from '../sim/kubectl/manifest.ts';
+import { YamlComplaint } from '../sim/kubectl/yaml-cursor.ts';
+import { readYaml, type YamlNode } from '../sim/kubectl/yaml-nodes.ts';
+import { parseYaml } from '../sim/kubectl/yaml-values.ts';
+import type { Given, Place, Result } from './verdict.ts';
+
+export interface SourceFile {
+  readonly file: string;
+  readonly text: string;
+  /** It was found in a folder, where other YAML files may be beside the manifests. */
+  readonly isFound: boolean;
+}
+
+/** An object, or already the result for a document that is none. */
+export type Found = Given | Result;
+
+const NO_OBJECT = { apiVersion: '', kind: '', namespace: '', name: '' };
+
+export function objectsIn(source: SourceFile): Found[] {
+  return documentsOf(source.text).flatMap(({ content, line }) => {
+    const place = { file: source.file, line };
+    const reason =
+      source.isFound || isKustomization(source.file, content) ? notAManifest(source.file, content) : undefined;
+    if (reason === undefined) return read(content, place);
+    return [{ ...place, ...NO_OBJECT, verdict: 'skipped', warnings: [reason] }];
+  });
+}
+
+/** Splits at `---`, and between JSON objects that follow each other. */
+function documentsOf(whole: string): { readonly content: string; readonly line: number }[] {
+  const isJson = /^\s*\{\s*"/.test(whole);
+  const documents = [{ lines: [] as string[], line: 1 }];
+  let previous = '';
+  whole.split(/\r\n|\r|\n/).forEach((line, index) => {
+    if (/^---\s*(#.*)?$/.test(line)) documents.push({ lines: [], line: index + 2 });
+    else if (isJson && line.startsWith('{') && previous.endsWith('}'))
+      documents.push({ lines: [line], line: index + 1 });
+    else documents.at(-1)?.lines.push(line);
+    previous = line.trimEnd() || previous;
+  });
+  return documents.map(({ lines, line }) => ({ content: lines.join('\n'), line }));
+}
+
+function read(content: string, { file, line }: Place): Found[] {
+  try {
+    const manifests = parseManifests(content, file, true);
+    const lines = manifests.length === 0 ? [] : linesOfObjects(content);
+    return manifests.map(({ object }, index) => ({ file, line: line + (lines[index] ?? 0), object }));
+  } catch (error) {
+    if (!(error instanceof KubectlError)) throw error;
+    // kubectl counts lines from the start of the document, names the file again, and advises a flag that `check` lacks.
+    const within = /yaml: line (\d+): /.exec(error.message)?.[1];
+    const message = error.message
+      .replace(/^(error parsing|error validating|unable to decode) .*?: (error validating data: )?/, '')
+      .replace(/yaml: (line \d+: )?/, '')
+      .replace(/; if you choose to ignore .*/, '');
+    const hint = /\{\{.*\}\}/.test(content) && {
+      hint: 'if this is a Helm template: helm template CHART | k8s-descompuesto check -f -',
+    };
+    const at = within === undefined ? line + (linesOfObjects(content)[0] ?? 0) : line + Number(within) - 1;
+    const refusal = { code: 0, reason: 'Unreadable', message, ...hint };
+    return [{ file, line: at, ...NO_OBJECT, verdict: 'refused', refusal, warnings: [] }];
+  }
+}
+
+/** The line of the document's object, or those of the items of a List; from 0. */
+function linesOfObjects(content: string): number[] {
+  const linesOf = (node: YamlNode): number[] => {
+    if (node.kind !== 'mapping') return [];
+    const field = (name: string) => node.entries.find(([key]) => key.kind === 'scalar' && key.text === name)?.[1];
+    const [kind, items] = [field('kind'), field('items')];
+    const isList = kind?.kind === 'scalar' && kind.text.endsWith('List') && items?.kind === 'sequence';
+    return isList ? items.items.flatMap(linesOf) : [node.line ?? 0];
+  };
+  return unlessBroken(() => linesOf(readYaml(content))) ?? [];
+}
+
+function isKustomization(file: string, content: string): boolean {
+  return /^kustomization\.ya?ml$/.test(baseName(file)) || /^apiVersion: *kustomize\.config\.k8s\.io/m.test(content);
+}
+
+/** @returns why a document is not meant for the API server; undefined if it is, or may be */
+function notAManifest(file: string, content: string): string | undefined {
+  const value = unlessBroken(() => parseYaml(content));
+  if (value === undefined || value === null) return undefined;
+  if (isKustomization(file, content))
+    return 'a kustomization is not built here; to check its result: kubectl kustomize DIR | k8s-descompuesto check -f -';
+  const items = [value].flat();
+  const isChart = baseName(file) === 'Chart.yaml' && text(value, 'kind') === '';
+  const looksLikeOne = items.some(
+    (item) => isObject(item) && ['apiVersion', 'kind', 'metadata'].some((name) => has(item, name)),
+  );
+  return looksLikeOne && !isChart ? undefined : 'it has no kind, so it is not a Kubernetes object';
+}
+
+function unlessBroken<T>(parse: () => T): T | undefined {
+  try {
+    return parse();
+  } catch (error) {
+    if (error instanceof YamlComplaint) return undefined;
+    throw error;
+  }
+}

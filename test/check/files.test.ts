@@ -1,0 +1,150 @@
+/** How `check` reads files and prints its report. */
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { objectsIn } from '../../src/check/documents.ts';
+import { runWords } from '../../src/cli/main.ts';
+import { readManifestFiles } from '../../src/cli/manifest-files.ts';
+import { createNodePlatform } from '../../src/node/platform.ts';
+import { nameOf } from '../../src/sim/kubectl/fields.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'k8sd-check-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+function write(name: string, content: string | Buffer): string {
+  const path = join(root, name);
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, content);
+  return path;
+}
+
+async function run(...words: string[]) {
+  let [out, errors] = ['', ''];
+  const status = await runWords(['check', ...words], {
+    platform: createNodePlatform({}),
+    environment: { XDG_STATE_HOME: root },
+    stdin: { isTTY: true },
+    stdout: { isTTY: false, write: (text) => (out += text) },
+    stderr: { write: (text) => (errors += text) },
+  });
+  return { status, out: out.replaceAll(`${root}/`, ''), errors };
+}
+
+const map = (name: string) => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`;
+const json = (name: string) => `{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"${name}"}}`;
+const found = (text: string, file = 'a.yaml', isFound = false) =>
+  objectsIn({ file, text, isFound }).map(
+    (each) => `${each.line} ${'object' in each ? nameOf(each.object) : (each.refusal?.message ?? each.verdict)}`,
+  );
+
+describe('the objects of a file', () => {
+  it('have the line where they start, also in Lists and JSON', () => {
+    expect(found(`# first\n\n${map('a')}--- # second\n---\n${map('b')}...\n`)).toEqual(['3 a', '9 b']);
+    expect(found(`apiVersion: v1\nitems:\n- ${json('a')}\n\n- ${json('b')}\nkind: List\n`)).toEqual(['3 a', '5 b']);
+    expect(found(`${json('a')}\n\n${json('b')}\n`)).toEqual(['1 a', '3 b']);
+    expect(found(`{\n\t"apiVersion": "v1",\n\t"kind": "List",\n\t"items": [\n${json('a')},\n${json('b')}\n]}`)).toEqual(
+      ['5 a', '6 b'],
+    );
+  });
+
+  it('are still read after a broken document', () => {
+    expect(found(`${map('a')}---\n${map('b')}   x: y\n---\nkind: Pod\n---\n${map('c')}`)).toEqual([
+      '1 a',
+      '10 error converting YAML to JSON: mapping values are not allowed in this context',
+      '12 apiVersion not set',
+      '14 c',
+    ]);
+  });
+
+  it('may not be nested or multiplied without limit', () => {
+    const aliases = Array.from({ length: 30 }, (_, i) => `a${i + 1}: &a${i + 1} [*a${i}, *a${i}]`);
+    expect(found(`a0: &a0 x\n${aliases.join('\n')}`)).toEqual([expect.stringContaining('excessive aliasing')]);
+    for (const start of ['a: ', '{"a":'])
+      expect(found(`${start}${'['.repeat(20_000)}${']'.repeat(20_000)}}`)).toEqual([
+        expect.stringContaining('exceeded max depth'),
+      ]);
+  });
+
+  it('are told from other YAML files only in a folder', () => {
+    expect(found('replicas: 3', 'values.yaml', true)).toEqual(['1 skipped']);
+    expect(found('apiVersion: v2\nname: shop', 'shop/Chart.yaml', true)).toEqual(['1 skipped']);
+    expect(found('resources: [a.yaml]', 'base/kustomization.yaml')).toEqual(['1 skipped']);
+    expect(found('apiVersion: v1\nknd: Pod', 'a.yaml', true)).toEqual(['1 kind not set']);
+    expect(found('replicas: 3')).toEqual(['1 [apiVersion not set, kind not set]']);
+  });
+});
+
+describe('the files', () => {
+  it('may have a byte order mark, UTF-16 and any line ends', async () => {
+    const text = `${map('niño')}---\n${map('b')}`;
+    const utf16 = Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le');
+    const forms = [
+      `\uFEFF${text.replace('---\n', '---\n\uFEFF')}`,
+      utf16,
+      Buffer.from(utf16).swap16(),
+      text.replaceAll('\n', '\r'),
+    ];
+    const files = await readManifestFiles(forms.map((form, i) => write(`forms/${i}.yaml`, form)));
+    expect([files].flat().map((file) => typeof file !== 'string' && found(file.text))).toEqual(
+      forms.map(() => ['1 niño', '6 b']),
+    );
+  });
+
+  it('are found in subfolders, each once, except the hidden ones', async () => {
+    const paths = ['a.YML', 'deep/er/b.json', 'notes.txt', '.git/c.yaml'].map((name) => write(`tree/${name}`, ''));
+    symlinkSync(join(root, 'tree'), join(root, 'tree/loop'));
+    expect(await readManifestFiles([join(root, 'tree'), ...paths.slice(0, 1)])).toMatchObject(
+      paths.slice(0, 2).map((file) => ({ file })),
+    );
+  });
+});
+
+describe('the command', () => {
+  const bad = () => write('bad.yaml', `${map('good')}---\n${map('"<b>&\\e"')}`);
+
+  it('exits with 0 if all is accepted', async () => {
+    expect(await run('-f', write('good.yaml', map('a')))).toEqual({
+      status: 0,
+      out: '1 accepted, 0 refused\n',
+      errors: '',
+    });
+  });
+
+  it('prints JSON', async () => {
+    const { status, out } = await run('-f', bad(), '-o', 'json');
+    const place = { file: 'bad.yaml', apiVersion: 'v1', kind: 'ConfigMap', namespace: 'default', warnings: [] };
+    const refusal = { code: 422, reason: 'Invalid', message: expect.stringContaining('RFC 1123') };
+    expect(status).toBe(1);
+    expect(JSON.parse(out)).toEqual({
+      ok: false,
+      counts: { accepted: 1, refused: 1, skipped: 0, warnings: 0 },
+      notes: [],
+      results: [
+        { ...place, line: 1, name: 'good', verdict: 'accepted' },
+        { ...place, line: 6, name: '<b>&\u001b', verdict: 'refused', refusal },
+      ],
+    });
+  });
+
+  it('prints JUnit XML, in which names stay text', async () => {
+    const { out } = await run('-f', bad(), '-o', 'junit');
+    expect(out).toContain('<testsuite name="bad.yaml" tests="2" failures="1" errors="0" skipped="0">');
+    expect(out).toMatch(
+      /<testcase name="ConfigMap default\/&#60;b&#62;&#38;\^\[" [^>]* line="6">\n +<failure type="Invalid" /,
+    );
+  });
+
+  it.each([
+    [[], 'check needs manifests'],
+    [['-f', 'no-such-folder/'], 'no-such-folder/ does not exist.'],
+    [['-f', 'https://example.org/a.yaml'], 'check reads no URLs'],
+    [['-f', '-'], 'standard input is a terminal'],
+    [['-f', write('empty.yaml', '# nothing\n')], 'there is no Kubernetes object in'],
+    [['-f', 'a.yaml', '-n', 'My Shop'], '--namespace takes'],
+    [['-f', 'a.yaml', '--cluster', 'bare'], 'no API server'],
+    [['-f', 'a.yaml', '-o', 'yaml'], '--output takes json or junit'],
+  ])('%j is bad usage', async (words, sentence) => {
+    expect(await run(...words)).toEqual({ status: 2, out: '', errors: expect.stringContaining(sentence) });
+  });
+});
