@@ -39,6 +39,12 @@ hints:
 solutions:
   - ["kubectl patch deployment flowers -p '{\"spec\":{\"template\":{\"spec\":{\"topologySpreadConstraints\":[{\"maxSkew\":1,\"topologyKey\":\"kubernetes.io/hostname\",\"whenUnsatisfiable\":\"DoNotSchedule\",\"nodeTaintsPolicy\":\"Honor\",\"labelSelector\":{\"matchLabels\":{\"app\":\"flowers\"}}}]}}}}'"]
   - ["ssh cp-1 sed -i s/MostAllocated/LeastAllocated/ /etc/kubernetes/scheduler.yaml", "ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'", "sleep 20", "kubectl rollout restart deployment flowers"]
+weak:
+  - say: stuck
+    when:
+      - { object: { target: deployment/flowers, path: "spec.template.spec.topologySpreadConstraints[0].maxSkew", equals: 1 } }
+      - { object: { target: deployment/flowers, path: status.replicas, equals: 4 } }
+    run: ["kubectl patch deployment flowers -p '{\"spec\":{\"template\":{\"spec\":{\"topologySpreadConstraints\":[{\"maxSkew\":1,\"topologyKey\":\"kubernetes.io/hostname\",\"whenUnsatisfiable\":\"DoNotSchedule\",\"labelSelector\":{\"matchLabels\":{\"app\":\"flowers\"}}}]}}}}'"]
 decoys:
   - ["kubectl rollout restart deployment flowers"]
   - ["kubectl cordon $(kubectl get pods -l app=flowers -o jsonpath='{.items[0].spec.nodeName}')", "kubectl rollout restart deployment flowers"]
