@@ -59,7 +59,11 @@ copyFileSync(join(root, 'src/library/require.cjs'), join(outdir, 'library.cjs'))
 for (const types of ['library.d.ts', 'library.d.cts'])
   copyFileSync(join(root, 'src/library/api.ts'), join(outdir, types));
 const page = await buildPage(root, outdir);
-const data = await precomputed();
+const data = await precomputed().catch((error) => {
+  // Node would also print the line that threw, which is very long in a bundle.
+  console.error(error.stack);
+  process.exit(1);
+});
 data['page-files.json'] = JSON.stringify(['page.js', 'style.css', ...workerFiles(metafile), ...Object.keys(data)]);
 for (const [name, content] of Object.entries(data)) writeFileSync(join(outdir, name), content);
 const bundled = { outputs: { ...metafile.outputs, ...page.outputs } };

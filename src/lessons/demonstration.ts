@@ -5,6 +5,8 @@ import type { Lesson, LessonLanguage } from './lesson.ts';
 
 /** Pause between two commands, for reading the output. */
 export const readingSeconds = 3;
+/** Give up on a goal after this virtual time: controllers retry after at most 1000 s. */
+export const goalLimitUs = 1_200_000_000;
 
 /** @returns the first solution at the step with goals, otherwise the commands in the step's text */
 export function commandsAt(lesson: Lesson, index: number, language: LessonLanguage): readonly string[] {

@@ -1,5 +1,5 @@
 /** Plays a lesson as a presenter does, and records what was said, typed and shown. */
-import { demonstrationOf, readingSeconds } from '../../lessons/demonstration.ts';
+import { demonstrationOf, goalLimitUs, readingSeconds } from '../../lessons/demonstration.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { prepare } from '../../lessons/prepare.ts';
 import { createRun, type Run } from '../../lessons/run.ts';
@@ -23,8 +23,6 @@ export interface PlayedLesson {
   readonly isSolved: boolean;
 }
 
-/** Simulated time after which a solution that has not met the goals counts as failed. */
-const solutionTimeoutSeconds = 1_200;
 const noTraffic: TrafficView = { flying: [], progress: 0, arrived: [], busy: new Set() };
 const mapSize = { width: 76, height: 19 };
 
@@ -59,7 +57,7 @@ export async function playLesson(lesson: Lesson, language: Language): Promise<Pl
       run.answer(ask.answer);
     }
     if (goals.length > 0) {
-      isSolved = (await waitUntilMet(run, solutionTimeoutSeconds)) && isSolved;
+      isSolved = (await waitUntilMet(run, goalLimitUs / 1_000_000)) && isSolved;
       const line = (goal: string) => `${run.state.goals[goal]?.met ? '✓' : '✗'} ${words.goals[goal] ?? goal}`;
       blocks.push({ kind: 'list', items: goals.map(line) });
       add(text.panes.cluster, mapOf(run, language));

@@ -2,7 +2,7 @@
  * Keeps a follower's own lesson at the speaker's step. Leaving a step runs the speaker's commands that the follower has not typed, so that both
  * clusters are alike. Followers who turn pages themselves, or are still working on a repair, stay where they are until they ask to catch up.
  */
-import { demonstrationOf, readingSeconds } from '../../lessons/demonstration.ts';
+import { demonstrationOf, goalLimitUs, readingSeconds } from '../../lessons/demonstration.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { type Remote, until } from '../remote.ts';
 import type { LessonRun } from '../view.ts';
@@ -19,8 +19,6 @@ export interface Follower {
 
 /** Simulated seconds per real second while catching up. */
 const catchUpSpeed = 100;
-/** Give up on a goal after this virtual time: controllers retry after at most 1000 s. */
-const goalLimitUs = 1_200_000_000;
 
 export function createFollower(remote: Remote, lessonOf: (id: string) => Lesson | undefined): Follower {
   let speaker: SpeakerPlace | undefined;

@@ -3,7 +3,7 @@
  * presenter speaks. A command is typed at typing speed and runs on the next keypress; then a few seconds pass, in which the audience sees its effect.
  * Going back, or continuing after an improvised change, restores the cluster and shell of that beat.
  */
-import { readingSeconds } from '../../lessons/demonstration.ts';
+import { goalLimitUs, readingSeconds } from '../../lessons/demonstration.ts';
 import { clear } from '../scrollback.ts';
 import type { Session } from '../session.ts';
 import type { PaneId } from '../state.ts';
@@ -65,8 +65,6 @@ const lookingTicks = 50;
 const watchedUs = readingSeconds * 1_000_000;
 /** Speed while waiting for goals, in simulated seconds per real second. */
 const fastForwardSpeed = 100;
-/** Give up on a goal after this virtual time: controllers retry after at most 1000 s. */
-const goalLimitUs = 1_200_000_000;
 
 /** The pane and scroll position for each kind of beat; the answer and the goals are below the text. */
 const inSight: Readonly<Record<Beat['kind'], { readonly pane: PaneId; readonly scroll: number | 'goals' }>> = {

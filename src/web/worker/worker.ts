@@ -8,6 +8,7 @@ import type { Remote } from '../../ui/remote.ts';
 import { bugReporter, startTutor } from '../../ui/start.ts';
 import { createTheme } from '../../ui/theme.ts';
 import type { Start } from '../messages.ts';
+import type { PageTutor } from './page-tutor.ts';
 import { createWorkerPlatform } from './platform.ts';
 import { onMessage } from './scope.ts';
 
@@ -41,8 +42,6 @@ async function run(start: Start): Promise<void> {
   onMessage('scroll', ({ rows }) => tutor.pointer.scroll(rows));
   program.onExit((await loading).connect(tutor.remote));
 }
-
-type PageTutor = Awaited<ReturnType<typeof import('./page-tutor.ts').setUpPageTutor>>;
 
 async function runPlain(platform: Platform, loading: Promise<PageTutor>): Promise<void> {
   const onBug = bugReporter(platform.program, () => undefined);
