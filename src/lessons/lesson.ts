@@ -1,6 +1,7 @@
 /** Data types of a lesson: `lesson.yaml` and its texts. */
 import type { Fault } from '../sim/world.ts';
 import { commandsIn } from './commands-in.ts';
+import { termsIn } from './terms.ts';
 
 export const TRACKS = [
   'tour',
@@ -236,6 +237,8 @@ export interface LessonHead
   extends Pick<Lesson, 'id' | 'track' | 'level' | 'minutes' | 'certs' | 'concepts' | 'mode' | 'sources'> {
   /** The commands of its texts and solutions, for searches. */
   readonly commands: readonly string[];
+  /** The glossary's terms in its steps, by their English names. */
+  readonly glossaryTerms: readonly string[];
   /** It comes from a folder that the user named. */
   readonly isFromPack?: boolean;
   readonly texts: Readonly<Record<LessonLanguage, Pick<LessonText, 'title' | 'summary'>>>;
@@ -253,6 +256,7 @@ export function headOf(lesson: Lesson): LessonHead {
   const commands = new Set([...shown, ...solutions.flat()].map(withoutArguments));
   return {
     ...{ id, track, level, minutes, certs, concepts, mode, sources, commands: [...commands] },
+    glossaryTerms: termsIn(Object.values(texts.en.steps).join('\n')),
     texts: { en: ofList(texts.en), es: ofList(texts.es) },
   };
 }
@@ -271,7 +275,7 @@ export function splitLesson(lesson: Lesson): [LessonHead, LessonBody] {
 }
 
 export function joinLesson(
-  { commands: _commands, isFromPack: _isFromPack, ...head }: LessonHead,
+  { commands: _commands, glossaryTerms: _terms, isFromPack: _isFromPack, ...head }: LessonHead,
   { texts: { en, es }, ...body }: LessonBody,
 ): Lesson {
   return { ...head, ...body, texts: { en: { ...head.texts.en, ...en }, es: { ...head.texts.es, ...es } } };

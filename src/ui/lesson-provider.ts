@@ -65,6 +65,7 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
     // The most recent lesson comes last.
     return write({ ...progress, lessons: { ...others, [id]: { ...before, ...change } } });
   };
+  const isKnown = ({ id }: LessonHead) => progress.lessons[id]?.done === true || progress.placed?.includes(id);
   return {
     async placement(cluster) {
       const [{ loadPlacement }, { createPlacementRun }] = await Promise.all([
@@ -89,6 +90,7 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
       open = await openLesson(lesson, {
         ...options,
         onShare,
+        knownTerms: new Set(options.heads.filter(isKnown).flatMap(({ glossaryTerms }) => glossaryTerms)),
         known: () => progress.lessons[id],
         save: (change) => save(id, change),
       });

@@ -4,6 +4,7 @@ import { commandsBeforeAnswer } from '../lessons/demonstration.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { afterSuccess } from '../lessons/review.ts';
 import type { Run } from '../lessons/run.ts';
+import { newTermsByStep } from '../lessons/terms.ts';
 import type { SaveProblem } from '../platform/save-problem.ts';
 import { hashText } from '../sim/kernel/hash.ts';
 import { isChange } from '../sim/world.ts';
@@ -23,6 +24,8 @@ export interface OpenLessonOptions extends LessonProviderOptions {
   readonly onShare: (share: number) => void;
   /** @returns the saved progress of this lesson */
   readonly known: () => LessonProgress | undefined;
+  /** The glossary's terms in the lessons that the learner has solved or may skip. */
+  readonly knownTerms: ReadonlySet<string>;
   /** @returns the problem if saving failed */
   readonly save: (change: Partial<LessonProgress>) => SaveProblem | undefined;
 }
@@ -143,6 +146,7 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
   };
   keepProgress();
 
+  const newTerms = newTermsByStep(first, options.knownTerms);
   const lessonRun: LessonRun = {
     arrival: left ? 'back' : opened === 'lost' || resumeAt > 0 ? 'lost' : 'new',
     typedBefore: left?.lesson.run.typed ?? [],
@@ -157,7 +161,8 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
     },
     view(language) {
       spoken = language;
-      return rewriting.remark(viewOf(run, run.state.farthest, language), language);
+      const view = viewOf(run, run.state.farthest, language);
+      return rewriting.remark({ ...view, newTerms: newTerms[view.stepIndex] ?? [] }, language);
     },
     next() {
       run.next();

@@ -205,6 +205,8 @@ export interface LessonView {
   readonly changeLog: readonly string[];
   /** The hints shown so far, Markdown. */
   readonly hints: readonly string[];
+  /** Terms of the glossary that the learner meets for the first time in this step. */
+  readonly newTerms?: readonly string[];
   /** Commands of the solution, once shown. */
   readonly solution: readonly string[];
   /** Commands to offer for the shell, in order: those of the text or, once shown, of the solution. */

@@ -6,7 +6,7 @@ import { listLessons } from '../../src/ui/lesson-list.ts';
 const head = (id: string): LessonHead => {
   const words = { title: id, summary: '' };
   return {
-    ...{ id, level: 1, minutes: 5, certs: [], concepts: [], commands: [], mode: 'fix', sources: [] },
+    ...{ id, level: 1, minutes: 5, certs: [], concepts: [], commands: [], glossaryTerms: [], mode: 'fix', sources: [] },
     track: id.startsWith('etcd') ? 'etcd' : 'tour',
     texts: { en: words, es: words },
   };

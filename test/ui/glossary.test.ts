@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { glossaryLines, mentions } from '../../src/ui/parts/glossary.ts';
+import { mentions } from '../../src/lessons/terms.ts';
+import { glossaryLines } from '../../src/ui/parts/glossary.ts';
+import { composeLessonText } from '../../src/ui/parts/lesson-text.ts';
 import { fakeLesson, fakeScene } from './fake-cluster.ts';
 
 const linesOf = (scene: Parameters<typeof glossaryLines>[0]) =>
@@ -21,4 +23,21 @@ test('the words of the open page come first, and can be searched in both languag
   expect(linesOf(spanish)).toContain('nodo');
   spanish.state.find.filters.help = 'zzz';
   expect(linesOf(spanish)).toHaveLength(1);
+});
+
+test('a step explains its new words below the text, and does not ask the learner to scroll to them', () => {
+  const { text, theme } = fakeScene({ language: 'es' });
+  const lesson = {
+    ...fakeLesson,
+    kind: 'read' as const,
+    text: 'Un nodo.',
+    goals: [],
+    changeLog: [],
+    hints: [],
+    newTerms: ['node'],
+  };
+  const drawn = (height: number) => composeLessonText(lesson, 0, 60, height, theme, text).lines.join('\n');
+  expect(drawn(20)).toMatch(/Palabras nuevas[^·]*· nodo: /);
+  expect(drawn(4)).toContain('Un nodo.');
+  expect(drawn(4)).not.toContain('↓');
 });

@@ -10,7 +10,7 @@ import { prepare } from '../../src/lessons/prepare.ts';
 import { createRun } from '../../src/lessons/run.ts';
 import { nodeFiles } from '../../src/node/files.ts';
 import { createLessonProvider } from '../../src/ui/lesson-provider.ts';
-import { loadProgress } from '../../src/ui/progress-file.ts';
+import { loadProgress, type Progress } from '../../src/ui/progress-file.ts';
 
 test('the first screen selects the most recent lesson, not the first', async () => {
   const { lessons } = loadLessons(nodeFiles, [fileURLToPath(new URL('../../lessons-content/tour', import.meta.url))]);
@@ -42,4 +42,9 @@ test('the first screen selects the most recent lesson, not the first', async () 
   expect(heard).toEqual(['a key']);
   expect(next(provider)).toBe('press-enter');
   expect(next(open())).toBe('press-enter');
+  // Terms are explained until the learner has solved a lesson that uses them.
+  const newTerms = async (lessons: Progress['lessons']) =>
+    (await open({ version: 1, lessons }).start('first-look'))?.view('en').newTerms;
+  expect(await newTerms({})).toContain('node');
+  expect(await newTerms({ 'first-look': { ...started, done: true } })).toEqual([]);
 }, 60_000);

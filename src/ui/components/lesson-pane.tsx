@@ -36,7 +36,7 @@ export function LessonPane({ lesson, ...frame }: PaneFrame & { readonly lesson: 
 
 /** A presentation shows questions and answers only at their own step. */
 function onStage(lesson: LessonView): LessonView {
-  return { ...lesson, question: lesson.kind === 'predict' ? lesson.question : undefined, verdicts: [] };
+  return { ...lesson, question: lesson.kind === 'predict' ? lesson.question : undefined, verdicts: [], newTerms: [] };
 }
 
 function nextOnStage({ focus }: UiState, text: Text): string {

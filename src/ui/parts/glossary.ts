@@ -1,4 +1,5 @@
 /** Terms and their explanations: those of the lesson's page first, then all others. */
+import { mentions } from '../../lessons/terms.ts';
 import { wrap } from '../line.ts';
 import { holds } from '../matching.ts';
 import type { Scene } from '../screens/scene.ts';
@@ -30,15 +31,4 @@ export function glossaryLines({ lesson, state, text, theme }: Scene, width: numb
     ),
   ];
   return lines.length > 0 ? lines : [theme.paint('dim', text.find.none)];
-}
-
-/** @returns whether the text contains the term as a word, also in the plural */
-export function mentions(text: string, term: string): boolean {
-  const letters = text.toLowerCase();
-  const word = term.toLowerCase();
-  for (let at = letters.indexOf(word); at >= 0; at = letters.indexOf(word, at + 1)) {
-    const after = letters.slice(at + word.length).replace(/^e?s/, '');
-    if (!/[\p{L}\d-]$/u.test(letters.slice(0, at)) && !/^[\p{L}\d]/u.test(after)) return true;
-  }
-  return false;
 }

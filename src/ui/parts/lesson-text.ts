@@ -76,18 +76,32 @@ export function composeLessonText(
     const commands = `\`\`\`sh\n${lesson.solution.map((command) => `$ ${command}`).join('\n')}\n\`\`\``;
     lines.push('', theme.paint('warn', `▪ ${text.learning.solution}`), ...composeMarkdown(commands, width, theme));
   }
+  // The explanations may be skipped, so the learner is not asked to scroll to them.
+  const mustRead = lines.length;
+  const words = newWordLines(lesson.newTerms ?? [], width, theme, text);
   const sentences = stage ? [stage.next] : nextSentences(lesson, text, place);
   const next = inAccent(sentences, width, theme);
-  if (lines.length + 1 + next.length <= height) return { lines: [...lines, '', ...next], first: 0, remark: '' };
+  if (lines.length + 1 + next.length + words.length <= height)
+    return { lines: [...lines, '', ...next, ...words], first: 0, remark: '' };
+  lines.push(...words);
   // Always show what to do next, however long the text is.
   const pinned = (hasMore: boolean) =>
     inAccent(hasMore ? [readOn(text, place), ...sentences] : sentences, width, theme);
-  const room = Math.max(1, height - pinned(true).length);
+  const room = Math.max(1, height - pinned(mustRead + next.length > height).length);
   const wanted = scroll === 'goals' ? goalsEnd - room : scroll;
   const first = Math.max(0, Math.min(wanted, lines.length - room));
   const below = lines.length - first - room;
   const seen = Array.from({ length: room }, (_, row) => lines[first + row] ?? '');
-  return { lines: [...seen, ...pinned(below > 0)], first, remark: below > 0 ? `↓ ${below}` : '' };
+  return { lines: [...seen, ...pinned(mustRead > first + room)], first, remark: below > 0 ? `↓ ${below}` : '' };
+}
+
+function newWordLines(terms: readonly string[], width: number, theme: Theme, { glossary }: Text): string[] {
+  if (terms.length === 0) return [];
+  const entries = terms.map((term) => `${glossary.nameOf(term)}: ${glossary.explanations[term]}`);
+  const lines = entries.flatMap((entry) =>
+    wrap(entry, width - 2).map((line, row) => `${row === 0 ? '·' : ' '} ${line}`),
+  );
+  return ['', ...[glossary.newWords, ...lines].map((line) => theme.paint('dim', line))];
 }
 
 function inAccent(sentences: readonly string[], width: number, theme: Theme): string[] {

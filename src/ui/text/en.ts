@@ -1,7 +1,7 @@
+import { glossaryEnglish } from '../../lessons/glossary-en.ts';
 import { explainSaveProblem } from '../../platform/save-problem.ts';
 import { whyEnglish } from '../../why/words-en.ts';
 import { examEnglish } from './exam-en.ts';
-import { glossaryEnglish } from './glossary-en.ts';
 import { learningEnglish } from './learning-en.ts';
 import { mapEnglish } from './map-en.ts';
 import { presentEnglish } from './present-en.ts';
@@ -343,6 +343,7 @@ export const en = {
     title: 'Words',
     onThisPage: 'On this page',
     others: 'All words',
+    newWords: 'New words',
     explanations: glossaryEnglish as Readonly<Record<string, string>>,
     /** Some terms have a word of their own in Spanish. */
     nameOf: (term: string) => term,

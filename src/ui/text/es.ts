@@ -1,9 +1,9 @@
+import { glossarySpanish, spanishNames } from '../../lessons/glossary-es.ts';
 import type { SaveCause } from '../../platform/save-problem.ts';
 import { traceInSpanish } from '../../why/trace-es.ts';
 import { whySpanish } from '../../why/words-es.ts';
 import { en, type Text } from './en.ts';
 import { examSpanish } from './exam-es.ts';
-import { glossarySpanish, spanishNames } from './glossary-es.ts';
 import { learningSpanish } from './learning-es.ts';
 import { mapSpanish } from './map-es.ts';
 import { presentSpanish } from './present-es.ts';
@@ -332,6 +332,7 @@ export const es: Text = {
     title: 'Palabras',
     onThisPage: 'En esta página',
     others: 'Todas las palabras',
+    newWords: 'Palabras nuevas',
     explanations: glossarySpanish,
     nameOf: (term) => spanishNames[term] ?? term,
   },
