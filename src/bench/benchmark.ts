@@ -6,6 +6,8 @@ export interface BenchResult {
   readonly unit: string;
   readonly peer?: { readonly name: string; readonly value: number } | undefined;
   readonly ratio?: number | undefined;
+  /** Why there is no peer. */
+  readonly note?: string;
   /** For example `≤ 150` or `≥ 1000`. */
   readonly goal: string;
   readonly ok: boolean;

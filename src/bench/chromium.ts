@@ -1,11 +1,12 @@
 /** Drives a headless Chromium through its DevTools protocol on a pipe, so that the package needs no library for it. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 import { remove } from '../node/remove.ts';
+import { findProgram } from './real-servers.ts';
 
 export interface Tab {
   call<Result>(method: string, params?: object): Promise<Result>;
@@ -27,9 +28,8 @@ export const quietFlags = [
 
 /** @returns the path in CHROMIUM, else that of Chromium or Chrome in PATH */
 export function findChromium(): string | undefined {
-  const folders = (process.env['PATH'] ?? '').split(delimiter);
   const names = ['chromium', 'chromium-browser', 'google-chrome'];
-  return process.env['CHROMIUM'] ?? names.flatMap((name) => folders.map((each) => join(each, name))).find(existsSync);
+  return process.env['CHROMIUM'] ?? names.map(findProgram).find((path) => path !== undefined);
 }
 
 /** Runs `work` in a tab of a new browser with an empty profile. */

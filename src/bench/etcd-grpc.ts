@@ -1,14 +1,10 @@
 /** etcd over gRPC: the simulated member compared with Debian's etcd, using the same client at the same time. */
-import { spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { type ClientHttp2Session, connect } from 'node:http2';
-import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { makeCertificates } from '../serve/certificate.ts';
 import { type Rpc, rpcs } from '../serve/etcd/schema.ts';
 import { encode } from '../serve/etcd/wire.ts';
 import { type Benchmark, type BenchResult, median } from './benchmark.ts';
+import { startRealEtcd } from './real-servers.ts';
 import { startServe } from './serve.ts';
 
 const IN_FLIGHT = 64;
@@ -32,41 +28,8 @@ async function ourMember(): Promise<Member> {
 
 /** @returns undefined where etcd is not installed */
 async function realMember(): Promise<Member | undefined> {
-  const program = (process.env['PATH'] ?? '')
-    .split(':')
-    .map((folder) => join(folder, 'etcd'))
-    .find(existsSync);
-  if (program === undefined) return undefined;
-  const directory = mkdtempSync(join(tmpdir(), 'k8sd-etcd-'));
-  const { authority, server, client } = makeCertificates('etcd-ca', { server: 'etcd', client: { cn: 'bench' } });
-  const file = (name: string, content: string) => {
-    writeFileSync(join(directory, name), content);
-    return join(directory, name);
-  };
-  const [own, peer] = [`https://127.0.0.1:${await freePort()}`, `http://127.0.0.1:${await freePort()}`];
-  const flags = {
-    'data-dir': join(directory, 'data'),
-    'listen-client-urls': own,
-    'advertise-client-urls': own,
-    'listen-peer-urls': peer,
-    'initial-advertise-peer-urls': peer,
-    'initial-cluster': `default=${peer}`,
-    'trusted-ca-file': file('ca.crt', authority.certificate),
-    'cert-file': file('server.crt', server.certificate),
-    'key-file': file('server.key', server.key),
-    'client-cert-auth': 'true',
-  };
-  const words = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
-  const child = spawn(program, words, { stdio: ['ignore', 'ignore', 'pipe'] });
-  await new Promise<void>((resolve, reject) => {
-    child.stderr.on('data', (text) => /serving client|ready to serve/.test(String(text)) && resolve());
-    child.on('close', () => reject(new Error('etcd ended before it was ready')));
-  });
-  return memberAt(own, { ca: authority.certificate, cert: client.certificate, key: client.key }, () => {
-    // It may still write there until it has exited.
-    child.once('exit', () => rmSync(directory, { recursive: true, force: true }));
-    child.kill('SIGKILL');
-  });
+  const real = await startRealEtcd();
+  return real && memberAt(real.url, real.tls, real.end);
 }
 
 function memberAt(url: string, tls: Parameters<typeof connect>[1], endServer: () => void): Member {
@@ -76,15 +39,6 @@ function memberAt(url: string, tls: Parameters<typeof connect>[1], endServer: ()
     endServer();
   };
   return { session, end };
-}
-
-function freePort(): Promise<number> {
-  return new Promise((resolve) => {
-    const server = createServer().listen(0, '127.0.0.1', () => {
-      const address = server.address();
-      server.close(() => resolve(typeof address === 'object' && address !== null ? address.port : 0));
-    });
-  });
 }
 
 function call({ session }: Member, { path, request }: Rpc, message: object): Promise<void> {

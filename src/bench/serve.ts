@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { load } from 'js-yaml';
 import { atLeast, atMost, type Benchmark, type BenchResult, median } from './benchmark.ts';
+import { startRealApiServer } from './real-servers.ts';
 
 const IN_FLIGHT = 64;
 const WINDOWS = 7;
@@ -14,8 +15,6 @@ const PODS = 1_000;
 
 interface Client {
   readonly session: ClientHttp2Session;
-  /** Milliseconds from process start until it printed that it is ready. */
-  readonly readyMs: number;
   readonly tls: Readonly<Record<'ca' | 'cert' | 'key', Buffer>>;
   end(): void;
 }
@@ -23,6 +22,7 @@ interface Client {
 export interface Apart {
   readonly directory: string;
   readonly kubeconfig: string;
+  /** Milliseconds from process start until it printed that it is ready. */
   readonly readyMs: number;
   /** What it printed when it was ready. */
   readonly said: string;
@@ -59,7 +59,7 @@ export async function startServe(cluster: string, ...more: readonly string[]): P
 
 /** Serves a cluster and connects to it with the kubeconfig that `serve` writes. */
 async function serveApart(cluster: string): Promise<Client> {
-  const { kubeconfig, readyMs, end: endServer } = await startServe(cluster);
+  const { kubeconfig, end: endServer } = await startServe(cluster);
   const config = load(readFileSync(kubeconfig, 'utf8')) as {
     clusters: [{ cluster: Record<string, string> }];
     users: [{ user: Record<string, string> }];
@@ -77,7 +77,7 @@ async function serveApart(cluster: string): Promise<Client> {
     session.destroy();
     endServer();
   };
-  return { session, readyMs, tls, end };
+  return { session, tls, end };
 }
 
 function untilReady(child: ChildProcess): Promise<string> {
@@ -105,26 +105,59 @@ function ask(session: ClientHttp2Session, headers: Record<string, string>, body?
   });
 }
 
-/** @returns requests per second with IN_FLIGHT concurrent: the median of WINDOWS windows, after one to warm up */
-async function rateOf(request: (index: number) => Promise<[number, number]>): Promise<number> {
-  let done = 0;
-  let isOver = false;
-  const lane = async () => {
-    while (!isOver) {
-      const [status] = await request(done++);
-      if (status >= 300) throw new Error(`answered ${status}`);
-    }
+type Request = (session: ClientHttp2Session, index: number) => Promise<[number, number]>;
+
+/** @returns a function that measures the requests per second in one window, with IN_FLIGHT concurrent */
+function rateMeter(session: ClientHttp2Session, request: Request): () => Promise<number> {
+  let sent = 0;
+  return async () => {
+    const [before, from] = [sent, performance.now()];
+    const lane = async () => {
+      while (performance.now() - from < WINDOW_MS) {
+        const [status] = await request(session, sent++);
+        if (status >= 300) throw new Error(`answered ${status}`);
+      }
+    };
+    await Promise.all(Array.from({ length: IN_FLIGHT }, lane));
+    return ((sent - before) * 1_000) / (performance.now() - from);
   };
-  const lanes = Array.from({ length: IN_FLIGHT }, lane);
-  const rates: number[] = [];
-  for (let window = 0; window <= WINDOWS; window++) {
-    const [before, from] = [done, performance.now()];
-    await new Promise((resolve) => setTimeout(resolve, WINDOW_MS));
-    if (window > 0) rates.push(((done - before) * 1_000) / (performance.now() - from));
-  }
-  isOver = true;
-  await Promise.all(lanes);
-  return median(rates);
+}
+
+/** Our figure and the real API server's, or the reason why there is none. */
+interface Figures {
+  readonly ours: number;
+  readonly real: number | string;
+}
+
+/** Measures in turns, so that other load on the machine affects both equally. @returns the medians, without a first round that warms up */
+async function inTurns(rounds: number, measure: () => Promise<Figures>): Promise<Figures> {
+  await measure();
+  const figures: Figures[] = [];
+  for (let round = 0; round < rounds; round++) figures.push(await measure());
+  const reals = figures.map(({ real }) => real);
+  const problem = reals.find((real) => typeof real === 'string');
+  return { ours: median(figures.map(({ ours }) => ours)), real: problem ?? median(reals.map(Number)) };
+}
+
+async function ratesOf(request: Request): Promise<Figures> {
+  const client = await serveApart('small');
+  const server = await startRealApiServer();
+  const ours = rateMeter(client.session, request);
+  if (typeof server === 'string')
+    return inTurns(WINDOWS, async () => ({ ours: await ours(), real: server })).finally(client.end);
+  const session = connect(server.url, server.tls);
+  const real = rateMeter(session, request);
+  return inTurns(WINDOWS, async () => ({ ours: await ours(), real: await real() })).finally(() => {
+    client.end();
+    session.destroy();
+    server.end();
+  });
+}
+
+function withPeer(result: BenchResult, { ours, real }: Figures): BenchResult {
+  if (typeof real === 'string') return { ...result, note: `not compared: ${real}` };
+  const peer = { name: 'kube-apiserver', value: Math.round(real) };
+  return { ...result, peer, ratio: Math.round((100 * ours) / real) / 100 };
 }
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
@@ -133,25 +166,21 @@ const TABLE = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json';
 
 const httpsGets: Benchmark = {
   name: 'https-gets',
-  what: 'GETs of one object per second over HTTPS, 64 concurrent, including authentication, RBAC and etcd. A real API server: 1,055.',
+  what: 'GETs of one object per second over HTTPS, 64 concurrent, including authentication, RBAC and etcd. Compared with the real kube-apiserver, if it and etcd are in PATH.',
   async run() {
-    const { session, end } = await serveApart('small');
-    const rate = await rateOf(() => ask(session, { ':path': '/api/v1/namespaces/default' }));
-    end();
-    return atLeast('https-gets', rate, 'GETs/s', 2_000);
+    const rates = await ratesOf((session) => ask(session, { ':path': '/api/v1/namespaces/default' }));
+    return withPeer(atLeast('https-gets', rates.ours, 'GETs/s', 2_000), rates);
   },
 };
 
 const httpsCreates: Benchmark = {
   name: 'https-creates',
-  what: 'ConfigMaps created per second over HTTPS, 64 concurrent, including admission, validation and etcd. A real API server: 770.',
+  what: 'ConfigMaps created per second over HTTPS, 64 concurrent, including admission, validation and etcd. Compared in the same way.',
   async run() {
-    const { session, end } = await serveApart('small');
-    const rate = await rateOf((index) =>
+    const rates = await ratesOf((session, index) =>
       ask(session, { ':path': MAPS, ...POST }, `{"metadata":{"name":"bench-${index}"},"data":{"a":"1"}}`),
     );
-    end();
-    return atLeast('https-creates', rate, 'creates/s', 1_500);
+    return withPeer(atLeast('https-creates', rates.ours, 'creates/s', 1_500), rates);
   },
 };
 
@@ -211,17 +240,22 @@ async function timeOf(work: () => Promise<unknown>): Promise<number> {
   return performance.now() - from;
 }
 
+/** Ends the server. */
+function readyMsOf({ readyMs, end }: Pick<Apart, 'readyMs' | 'end'>): number {
+  end();
+  return readyMs;
+}
+
 const serveReady: Benchmark = {
   name: 'serve-ready',
-  what: 'Time from process start until `serve` answers requests to a running cluster; median of 5.',
+  what: 'Time from process start until `serve` answers requests to a running cluster; median of 5. Compared with the time until a real etcd and kube-apiserver are ready, without nodes, if they are in PATH.',
   async run() {
-    const times: number[] = [];
-    for (let round = 0; round < 6; round++) {
-      const { readyMs, end } = await serveApart('small');
-      if (round > 0) times.push(readyMs);
-      end();
-    }
-    return atMost('serve-ready', median(times), 'ms', 1_000);
+    const times = await inTurns(5, async () => {
+      const ours = readyMsOf(await startServe('small'));
+      const real = await startRealApiServer();
+      return { ours, real: typeof real === 'string' ? real : readyMsOf(real) };
+    });
+    return withPeer(atMost('serve-ready', times.ours, 'ms', 1_000), times);
   },
 };
 

@@ -39,6 +39,7 @@ export const runBench: CommandRun = async (parsed, context) => {
   return results.every(({ ok }) => ok) ? exitStatus.good : exitStatus.failed;
 };
 
-function against({ peer, ratio }: BenchResult): string {
+function against({ peer, ratio, note }: BenchResult): string {
+  if (note !== undefined) return ` (${note})`;
   return peer === undefined ? '' : ` (${peer.name}: ${peer.value}${ratio === undefined ? '' : `, ${ratio} ×`})`;
 }
