@@ -111,6 +111,7 @@ export function createClock(world: World, fakeClock: FakeClock | undefined): Clo
     clients,
     signal,
     onClose(listener) {
+      if (signal.aborted) listener();
       closers.add(listener);
       return () => closers.delete(listener);
     },

@@ -56,5 +56,7 @@ export function trackConnections(server: Server, onConnection: () => void): Conn
 function isFromThisProcess({ localPort, remotePort }: Socket): boolean {
   const { _getActiveHandles } = process as { _getActiveHandles?(): readonly (Partial<Socket> | undefined)[] };
   const handles = _getActiveHandles?.call(process);
-  return handles?.some((other) => other?.localPort === remotePort && other?.remotePort === localPort) ?? true;
+  const isOtherEnd = (other: Partial<Socket> | undefined) =>
+    other?.localPort === remotePort && (other?.connecting === true || other?.remotePort === localPort);
+  return handles?.some(isOtherEnd) ?? true;
 }

@@ -1,4 +1,4 @@
-/** Reads objects from etcd for `get` and `list`, in the form that the API server sends. */
+/** Reads objects from etcd for `get` and `list`, as `kubectl get -o json` prints them. */
 import { didYouMean } from '../lessons/did-you-mean.ts';
 import type { Kind } from '../sim/api/kind.ts';
 import type { CustomResourceDefinition } from '../sim/api/kinds/customresourcedefinitions.ts';
@@ -53,7 +53,7 @@ function objectAt(store: Mvcc, { apiVersion, kind }: StoredKind, key: string): K
   const value: unknown = entry.value;
   if (!isRecord(value) || !isRecord(value['metadata']))
     throw new Error(`etcd's value of ${key} is encrypted or damaged; read it with run('kubectl get …').`);
-  const metadata = { ...value['metadata'], resourceVersion: String(entry.modRevision) };
+  const metadata = { ...value['metadata'], managedFields: undefined, resourceVersion: String(entry.modRevision) };
   const object: KubernetesObject = deepFreeze(JSON.parse(JSON.stringify({ apiVersion, kind, ...value, metadata })));
   converted.set(entry, object);
   return object;

@@ -1,6 +1,7 @@
 /** `run` and `apply`: scripts in the simulated shell. */
 import { quote } from '../shell/bash-text.ts';
 import type { Shell } from '../shell/shell.ts';
+import type { KubeObject } from '../sim/api/types.ts';
 import type { Us } from '../sim/kernel/units.ts';
 import { isTrue, objectsOf } from '../sim/observe.ts';
 import type { Applied, RunResult } from './api.ts';
@@ -64,9 +65,9 @@ export async function applyManifests(
   const script = { text, stdin: textOf(manifests), timeoutUs: USUAL_TIMEOUT_US };
   const attempt = async () => {
     const result = await runScript(clock, shell, script);
-    const definesKinds = /^customresourcedefinition\.\S+ (created|configured)$/m.test(result.stdout);
-    if (definesKinds) await awaitDefinitions(clock);
-    return { ...result, definesKinds };
+    const defined = [...result.stdout.matchAll(/^customresourcedefinition\.\S+\/(\S+)/gm)].map(([, name]) => name);
+    await awaitEffect(clock, defined);
+    return { ...result, definesKinds: defined.length > 0 };
   };
   let result = await attempt();
   // kubectl looks up all kinds first, so it does not know those that the same manifests define.
@@ -77,17 +78,16 @@ export async function applyManifests(
   return { warnings: lines.filter(isWarning).map((line) => line.slice('Warning: '.length)) };
 }
 
-function awaitDefinitions(clock: Clock): Promise<void> {
-  return clock.drive(async (gateway) => {
+/** Waits until these definitions are established, and then until the API servers have learnt of all changes from their watches. */
+function awaitEffect({ drive, signal }: Clock, definitions: readonly (string | undefined)[]): Promise<void> {
+  return drive(async (gateway) => {
     const { world } = gateway;
     const endUs = world.now + ESTABLISH_US;
-    const areEstablished = () =>
-      objectsOf(world.kernel.state, 'customresourcedefinitions').every((each) => isTrue(each, 'Established'));
-    for (let isDone = false; !isDone && world.now < endUs && !clock.signal.aborted; ) {
-      isDone = areEstablished();
-      // The API servers learn of it from their watches.
-      await gateway.sleep(ECHO_US / 1_000, clock.signal);
-    }
+    const isPending = (object: KubeObject) =>
+      definitions.includes(object.metadata.name) && !isTrue(object, 'Established');
+    const hasPending = () => objectsOf(world.kernel.state, 'customresourcedefinitions').some(isPending);
+    while (hasPending() && world.now < endUs && !signal.aborted) await gateway.sleep(ECHO_US / 1_000, signal);
+    await gateway.sleep(ECHO_US / 1_000, signal);
   });
 }
 

@@ -1,0 +1,43 @@
+/** The built package, as another program loads it. */
+import { execFile } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { expect, it } from 'vitest';
+
+const root = join(import.meta.dirname, '../..');
+const node = (...args: string[]) => promisify(execFile)(process.execPath, args, { cwd: root, timeout: 60_000 });
+
+it('can be required, changes nothing global, prints nothing, and lets the process end without close', async () => {
+  const { stdout, stderr } = await node(
+    '--eval',
+    `const globals = () => JSON.stringify([Reflect.ownKeys(globalThis), process.eventNames()]);
+    const before = globals();
+    require('k8s-descompuesto').createCluster().then(async (cluster) => {
+      await cluster.run('kubectl get nodes');
+      const other = cluster.fork();
+      cluster.kubeconfig;
+      await cluster.close();
+      process.stdout.write(JSON.stringify([globals() === before, other.kubeconfig]));
+    });`,
+  );
+  const [isUnchanged, kubeconfig] = JSON.parse(stdout);
+  expect([isUnchanged, existsSync(kubeconfig), stderr]).toEqual([true, false, '']);
+});
+
+it('can be imported, and keeps its package.json reachable', async () => {
+  const { stdout } = await node(
+    '--input-type=module',
+    '--eval',
+    `console.log(Object.keys(await import('k8s-descompuesto')), import.meta.resolve('k8s-descompuesto/package.json'))`,
+  );
+  expect(stdout).toMatch(/^\[ 'createCluster' \] file:.*\/package.json\n$/);
+});
+
+it('has types that import nothing', () => {
+  for (const name of ['library.d.ts', 'library.d.cts']) {
+    const types = readFileSync(join(root, 'dist', name), 'utf8');
+    expect(types).toContain('export declare function createCluster');
+    expect(types).not.toMatch(/^import|import\(|<reference/m);
+  }
+});
