@@ -5,6 +5,7 @@ import { etcdGrpcBenchmarks } from './etcd-grpc.ts';
 import { firstFrameBenchmarks } from './first-frame.ts';
 import { frameBenchmarks } from './frame.ts';
 import { idleBenchmarks } from './idle.ts';
+import { libraryBenchmarks } from './library.ts';
 import { pageBenchmarks } from './page.ts';
 import { requestBenchmarks } from './requests.ts';
 import { savingBenchmarks } from './saving.ts';
@@ -24,6 +25,7 @@ export const benchmarks: readonly Benchmark[] = [
   ...shellBenchmarks,
   ...requestBenchmarks,
   ...serveBenchmarks,
+  ...libraryBenchmarks,
   ...etcdGrpcBenchmarks,
   ...etcdBenchmarks,
 ];
