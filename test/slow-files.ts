@@ -90,4 +90,6 @@ export const SLOW_FILES = [
   'ui/xray/frames',
   'cli/serve',
   'ui/typing',
+  'library/clients',
+  'library/examples',
 ].map(pathOf);

@@ -8,6 +8,7 @@ import { type ClientCalls, createClientCalls } from './client-calls.ts';
 import type { Connections } from './connections.ts';
 import { type Endpoint, openEndpoint } from './endpoint.ts';
 import type { FakeClock } from './fake-clock.ts';
+import { watchShortTimers } from './short-timers.ts';
 import { hasOperations, silence } from './silence.ts';
 
 export interface Clients extends Outside {
@@ -26,7 +27,7 @@ export interface ClientsOptions {
   readonly fakeClock: FakeClock | undefined;
   /** Called when a client connects or sends something. */
   readonly onActivity: () => void;
-  /** Whether time passes faster than on the wall, so that other processes need a pause to react. */
+  /** Whether the test lets time pass, which is faster than real time. */
   readonly isFast: () => boolean;
 }
 
@@ -65,13 +66,16 @@ export function createClients(world: World, { fakeClock, onActivity, isFast }: C
 
   async function waitForInsiders(connections: Connections): Promise<void> {
     mayHaveWork = false;
+    // At other moments they are the test's own, which may be polling for the very answer that is held back.
+    const timers = isFast() && fakeClock === undefined ? watchShortTimers() : undefined;
     await silence(async () => {
       // Fake timers also hold back `setImmediate` and `nextTick`.
       await fakeClock?.advance(0);
       const wasActive = mayHaveWork;
       mayHaveWork = false;
-      return wasActive || connections.isConnecting();
+      return timers?.werePending() === true || wasActive || connections.isConnecting();
     });
+    timers?.stop();
   }
 
   async function waitForOutsiders(connections: Connections): Promise<void> {

@@ -20,14 +20,19 @@ export const USUAL_TIMEOUT_US = 600_000_000;
 const ESTABLISH_US = 10_000_000;
 const LAST_OUTPUT = 500;
 
+let loading: ReturnType<typeof loadShell> | undefined;
+
 /** The shell is loaded on first use, because a test with its own client does not need it. */
 export async function openShell({ gateway }: Clock): Promise<Shell> {
-  const [{ createShell }, { loadBash }] = await Promise.all([
-    import('../shell/shell.ts'),
-    import('../shell/machine-shell.ts'),
-  ]);
-  await loadBash();
-  return createShell(gateway);
+  loading ??= loadShell();
+  return (await loading).createShell(gateway);
+}
+
+/** One import after the other, because Jest fails on concurrent imports that share a module. */
+async function loadShell() {
+  const shell = await import('../shell/shell.ts');
+  await (await import('../shell/machine-shell.ts')).loadBash();
+  return shell;
 }
 
 /** @throws if the script has not ended within its timeout */

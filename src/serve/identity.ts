@@ -8,7 +8,10 @@ import { issue } from '../sim/api/certificate.ts';
 import type { ClientTls } from '../sim/kernel/io.ts';
 import { wallMs } from '../sim/kernel/kernel.ts';
 import type { World } from '../sim/world.ts';
+import type { Subject } from './certificate.ts';
 
+/** The user of real clients that present no certificate of their own. */
+export const ADMIN: Subject = { cn: 'kubernetes-admin', o: ['kubeadm:cluster-admins'] };
 /** The CAs of the cluster and of its etcd. */
 const AUTHORITIES = { kubernetes: '/etc/kubernetes/pki/ca', etcd: '/etc/kubernetes/pki/etcd/ca' } as const;
 const YEAR_MS = 365 * 24 * 3_600_000;

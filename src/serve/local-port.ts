@@ -144,6 +144,11 @@ export function localPortOf(server: Server, port: number): LocalPort {
   };
 }
 
+/** Whether clients reach the API at this machine. */
+export function isReached({ role }: { readonly role: string }): boolean {
+  return role === 'balancer' || role === 'controlPlane';
+}
+
 function listen(server: Server, port: number): Promise<number> {
   return new Promise((resolve, reject) => {
     server.once('error', reject);

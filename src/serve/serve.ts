@@ -7,10 +7,10 @@ import { explainSaveProblem } from '../platform/save-problem.ts';
 import { API_PORT, hostsOf } from '../sim/spec/hosts.ts';
 import { type Certificates, makeCertificates, type Subject } from './certificate.ts';
 import { etcdctlSettings, openEtcdPorts, urlOf } from './etcd/serve.ts';
-import { exchangeIdentities } from './identity.ts';
+import { ADMIN, exchangeIdentities } from './identity.ts';
 import { ENTRY_NAME, retireKubeconfig, type WrittenKubeconfig, writeKubeconfig } from './kubeconfig.ts';
 import type { LiveWorld } from './live-world.ts';
-import { type LocalPort, openLocalPort } from './local-port.ts';
+import { isReached, type LocalPort, openLocalPort } from './local-port.ts';
 import { certificateTranslator } from './signed-certificates.ts';
 
 export interface ServeOptions {
@@ -46,8 +46,6 @@ export interface Served {
   close(): void;
 }
 
-/** The user of real clients that present no certificate of their own. */
-export const ADMIN: Subject = { cn: 'kubernetes-admin', o: ['kubeadm:cluster-admins'] };
 const KUBECONFIG = 'kubeconfig';
 const DAY_MS = 86_400_000;
 const ETCD_CLIENT: Subject = { cn: 'kube-etcd-healthcheck-client' };
@@ -177,10 +175,6 @@ function isRunning(pid: number): boolean {
     // The process exists but belongs to another user.
     return codeOf(error) === 'EPERM';
   }
-}
-
-export function isReached({ role }: { readonly role: string }): boolean {
-  return role === 'balancer' || role === 'controlPlane';
 }
 
 function codeOf(error: unknown): string {

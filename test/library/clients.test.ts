@@ -51,7 +51,9 @@ it('a slow client gives the same cluster as a fast one', async () => {
       await nextTurn();
     }
   };
-  expect(await play(slowly)).toEqual(await play(async () => {}));
+  const atOnce = await play(async () => {});
+  expect(await play(slowly)).toEqual(atOnce);
+  expect(await play((index) => sleep(30 * index))).toEqual(atOnce);
 });
 
 it('time passes for an answer and its watch event, and then stands still', async () => {
