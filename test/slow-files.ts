@@ -30,6 +30,8 @@ export const SLOW_FILES = [
   'serve/parity',
   'runtime/own-images',
   'check/check',
+  'cli/examples',
+  'cli/serve-control',
   'serve/helm-parity',
   'e2e/fake-tutor',
   'released/files',

@@ -209,6 +209,11 @@ export const commands: readonly Command[] = [
       },
       speed,
       seed,
+      {
+        ...json,
+        about:
+          'for tests: use free ports, print one JSON line when ready, accept control requests, and end when stdin closes',
+      },
     ],
     operandLimit: 0,
     example: 'k8s-descompuesto serve --cluster ha',

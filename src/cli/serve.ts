@@ -1,24 +1,28 @@
 /** `serve`: runs a cluster in real time for real kubectl, helm and client libraries. */
 import { join, resolve } from 'node:path';
+import { finished } from 'node:stream';
 import { bootUntilReady } from '../lessons/booted-world.ts';
 import { progressDirectory } from '../node/state-folder.ts';
 import { runInRealTime } from '../serve/live-world.ts';
-import { type Endpoint, type ServedEtcd, serve, tidyUp } from '../serve/serve.ts';
+import { type Endpoint, type Served, type ServedEtcd, serve, tidyUp } from '../serve/serve.ts';
+import { steerWorld } from '../serve/steered-world.ts';
 import { quote } from '../shell/bash-text.ts';
 import { createWorld } from '../sim/world.ts';
 import { reportCrashes } from '../ui/crash-report.ts';
 import { clusterFor } from './clusters.ts';
 import { type CommandRun, complain, exitStatus } from './command.ts';
 import { wholeNumber } from './numbers.ts';
+import { type Control, openControl } from './serve-control.ts';
 
 const DEFAULT_PORT = 16_443;
 /** Age of the cluster when it starts to serve: the time it takes to boot. */
 const BOOT_MS = 60_000;
 
 export const runServe: CommandRun = async ({ values, switches }, context) => {
+  const isForProgram = switches.has('json');
   const numbers: Record<string, number> = {};
   for (const [name, low, high, usual] of [
-    ['port', 0, 65_000, DEFAULT_PORT],
+    ['port', 0, 65_000, isForProgram ? 0 : DEFAULT_PORT],
     ['speed', 1, 1_000, 1],
     ['seed', 0, Number.MAX_SAFE_INTEGER, 1],
   ] as const) {
@@ -49,26 +53,21 @@ export const runServe: CommandRun = async ({ values, switches }, context) => {
     etcd: switches.has('etcd'),
   };
   tidyUp(folders);
-  const ended = new Promise<void>((done) => {
-    // SIGHUP: the terminal was closed.
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => done());
-  });
-  let served = await serve({ ...options, live: runInRealTime(world, speed), port });
+  const { ended, release } = waitForEnd(isForProgram);
+  const start = async (first: number) => {
+    const realTime = runInRealTime(world, speed);
+    const steered = isForProgram ? steerWorld(realTime) : undefined;
+    return { steered, served: await serve({ ...options, live: steered ?? realTime, port: first }) };
+  };
+  let { steered, served } = await start(port);
   // The port was not chosen by the user, so pick another one.
-  if (typeof served === 'string' && !values.has('port'))
-    served = await serve({ ...options, live: runInRealTime(world, speed), port: 0 });
-  if (typeof served === 'string') return complain(context, served, exitStatus.failed);
-  const { kubeconfig, endpoints, etcd, close } = served;
-  context.stdout.write(
-    `The cluster ${spec.name} is ready:
-${listOf(endpoints)}${etcd === undefined ? '' : `Its etcd:\n${listOf(etcd.endpoints)}`}
-In another terminal:
-  export KUBECONFIG=${quote(kubeconfig)}
-  kubectl get nodes
-${etcd === undefined ? '' : forEtcdctl(etcd)}
-Ctrl-C ends it.
-`,
-  );
+  if (typeof served === 'string' && !values.has('port')) ({ steered, served } = await start(0));
+  if (typeof served === 'string') {
+    release();
+    return complain(context, served, exitStatus.failed);
+  }
+  const control = steered && (await openControl(steered));
+  context.stdout.write(control === undefined ? greeting(spec.name, served) : readyLine(served, control, directory));
   let isReported = false;
   served.live.onMove(() => {
     if (isReported || world.crashes.length === 0) return;
@@ -76,9 +75,40 @@ Ctrl-C ends it.
     context.stderr.write(reportCrashes(world, progressDirectory(context.environment), context.platform));
   });
   await ended;
-  close();
+  release();
+  control?.close();
+  served.close();
   return exitStatus.good;
 };
+
+/** @param followsInput  also end when standard input closes, which it does however the parent process ends */
+function waitForEnd(followsInput: boolean): { readonly ended: Promise<void>; release(): void } {
+  const ended = new Promise<void>((done) => {
+    // SIGHUP: the terminal was closed.
+    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => done());
+    if (followsInput) finished(process.stdin.resume(), { writable: false }, () => done());
+  });
+  // An open pipe would keep the process alive.
+  return { ended, release: () => void (followsInput && process.stdin.destroy()) };
+}
+
+function greeting(name: string, { kubeconfig, endpoints, etcd }: Served): string {
+  return `The cluster ${name} is ready:
+${listOf(endpoints)}${etcd === undefined ? '' : `Its etcd:\n${listOf(etcd.endpoints)}`}
+In another terminal:
+  export KUBECONFIG=${quote(kubeconfig)}
+  kubectl get nodes
+${etcd === undefined ? '' : forEtcdctl(etcd)}
+Ctrl-C ends it.
+`;
+}
+
+/** docs/FORMATS.md promises its fields. */
+function readyLine({ kubeconfig, endpoints, etcd }: Served, { address, token }: Control, directory: string): string {
+  const [ca, certificate, key] = ['ca.crt', 'client.crt', 'client.key'].map((name) => join(directory, name));
+  const server = endpoints[0]?.server;
+  return `${JSON.stringify({ kubeconfig, control: address, token, server, ca, certificate, key, etcd: etcd?.settings })}\n`;
+}
 
 function listOf(endpoints: readonly Endpoint[]): string {
   return endpoints.map(({ name, server }) => `  ${name.padEnd(6)} ${server}\n`).join('');

@@ -2,10 +2,10 @@
  * The calls of real clients. Requests and responses wait here until the clock exchanges them, so that the moment at which a request enters the
  * cluster does not depend on the speed of this machine.
  */
+
+import { BROKEN, lastEventsOf } from '../serve/last-events.ts';
 import type { Asking, LiveWorld } from '../serve/live-world.ts';
 import { reportOpenedStreams } from '../serve/opened-streams.ts';
-import type { HttpRequest } from '../sim/api/http.ts';
-import { expired } from '../sim/api/status.ts';
 import type { CallId } from '../sim/kernel/io.ts';
 import type { KernelEvent } from '../sim/kernel/queue.ts';
 import type { Us } from '../sim/kernel/units.ts';
@@ -149,23 +149,12 @@ export function createClientCalls(world: World, onRequest: () => void): ClientCa
     ids: () => [...calls.values()].flatMap(({ id }) => id ?? []),
     endAll() {
       for (const [ticket, call] of calls) {
-        if (call.id !== undefined) for (const event of lastEventsOf(call)) respond(ticket, call, event);
+        if (call.id !== undefined)
+          for (const event of lastEventsOf(call.asking, call.tellOpen !== undefined)) respond(ticket, call, event);
       }
       spokeAt = undefined;
     },
   };
-}
-
-const BROKEN: KernelEvent = { type: 'REPLY', ok: false, error: 'connection reset by peer' };
-
-/** A watch ends as it does when etcd has compacted its revision, which makes informers list again. */
-function lastEventsOf({ asking, tellOpen }: Call): KernelEvent[] {
-  if (tellOpen === undefined || (asking.body as HttpRequest).path.endsWith('/log')) return [BROKEN];
-  const item = [{ type: 'ERROR', object: expired('the cluster was restored from a snapshot') }];
-  return [
-    { type: 'STREAM', item },
-    { type: 'REPLY', ok: true },
-  ];
 }
 
 function sorted(tickets: readonly CallId[], calls: ReadonlyMap<CallId, Call>): [CallId, Call][] {

@@ -43,7 +43,8 @@ export function exchangeIdentities(world: World, of: keyof typeof AUTHORITIES = 
     const request = {
       subject,
       keyId,
-      notBefore: nowMs - 300_000,
+      // It must stay valid if an earlier snapshot is restored.
+      notBefore: Math.min(nowMs, world.kernel.state.startMs) - 300_000,
       notAfter: nowMs + YEAR_MS,
       usages: ['client auth'],
     } as const;

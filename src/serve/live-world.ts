@@ -26,6 +26,11 @@ export interface LiveWorld {
   stop(): void;
 }
 
+export interface RealTimeWorld extends LiveWorld {
+  /** Call it after the world was moved or replaced from outside: the clock goes on from the world's time. */
+  setClock(): void;
+}
+
 /** How far the world may run ahead for a response, in virtual microseconds. Slower responses arrive in real time. */
 const LEAD_US = 500_000;
 /** How long the simulation runs before the event loop handles connections. */
@@ -35,7 +40,7 @@ const LONGEST_ABSENCE_MS = 120_000;
 const LONGEST_REST_MS = 100;
 
 /** @param speed  simulated seconds per real second */
-export function runInRealTime(world: World, speed: number): LiveWorld {
+export function runInRealTime(world: World, speed: number): RealTimeWorld {
   const awaited = new Set<CallId>();
   const opening = new Map<CallId, () => void>();
   const movers: ((isElsewhere: boolean) => void)[] = [];
@@ -118,6 +123,13 @@ export function runInRealTime(world: World, speed: number): LiveWorld {
       wake();
     },
     onMove: (listener) => movers.push(listener),
+    setClock() {
+      originMs = performance.now();
+      originUs = world.now;
+      reportOpenedStreams(world, opening, awaited);
+      for (const listener of movers) listener(false);
+      wake();
+    },
     stop() {
       isStopped = true;
       clearTimeout(rest);

@@ -156,15 +156,24 @@ export function tidyUp(parent: string): void {
   for (const name of existsSync(parent) ? readdirSync(parent) : []) {
     const directory = join(parent, name);
     if (!/^\d+$/.test(name) || isRunning(Number(name))) continue;
-    const kubeconfig = join(directory, KUBECONFIG);
-    const { mtimeMs } = statSync(existsSync(kubeconfig) ? kubeconfig : directory);
-    if (!existsSync(kubeconfig) || Date.now() - mtimeMs > DAY_MS) {
-      rmSync(directory, { recursive: true, force: true });
-      continue;
+    try {
+      tidyFolder(directory);
+    } catch (error) {
+      // Parallel tests start several servers at once, and another one has removed the folder.
+      if (codeOf(error) !== 'ENOENT') throw error;
     }
-    if (existsSync(join(directory, 'client.key'))) retireKubeconfig(kubeconfig);
-    removeKeys(directory);
   }
+}
+
+function tidyFolder(directory: string): void {
+  const kubeconfig = join(directory, KUBECONFIG);
+  const { mtimeMs } = statSync(existsSync(kubeconfig) ? kubeconfig : directory);
+  if (!existsSync(kubeconfig) || Date.now() - mtimeMs > DAY_MS) {
+    rmSync(directory, { recursive: true, force: true });
+    return;
+  }
+  if (existsSync(join(directory, 'client.key'))) retireKubeconfig(kubeconfig);
+  removeKeys(directory);
 }
 
 function isRunning(pid: number): boolean {
