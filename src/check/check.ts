@@ -1,6 +1,7 @@
 /** Asks the API server of a simulated cluster about the user's objects, with the policies, quotas and webhooks among them in force. */
 import type { JsonObject } from '../sim/kubectl/client.ts';
 import { nameOf, namespaceOf, record, text, withField } from '../sim/kubectl/fields.ts';
+import { objectsOf } from '../sim/observe.ts';
 import type { World } from '../sim/world.ts';
 import { type Api, type Applied, connect } from './api.ts';
 import { checkDependents } from './dependents.ts';
@@ -45,7 +46,8 @@ export async function check(world: World, found: readonly Found[], namespace = '
   early.push(...(await sendPrerequisites(run)));
   await sendAll(run, ofKinds(WEBHOOK_KINDS));
   const notes = await replaceAbsentWebhooks(run.api);
-  await sendAll(run, ofKinds(POLICY_KINDS));
+  const policies = await sendAll(run, ofKinds(POLICY_KINDS));
+  for (const each of policies) addAnswer(run, each, { warnings: idlePolicyWarnings(world, each.object) });
   for (const each of early) await askAgain(run, each);
   await sendAll(run, ofKinds(SETTING_KINDS));
   stopControllers(run.api);
@@ -145,6 +147,20 @@ function addAnswer({ results }: Run, given: Given, { refusal, warnings }: Answer
     ...(refusal !== undefined && !lacksConverter && { verdict: 'refused', refusal }),
     warnings: [...new Set([...result.warnings, ...warnings.map(withoutMarker), ...more])],
   });
+}
+
+/** The API server accepts a policy without a binding, and a binding without its policy, in silence; then everything would pass. */
+function idlePolicyWarnings({ kernel: { state } }: World, object: JsonObject): string[] {
+  const kind = text(object, 'kind');
+  if (kind.endsWith('Binding')) {
+    const name = text(object, 'spec', 'policyName');
+    const exists = objectsOf(state, kind.replace(/Binding$/, '')).some((policy) => nameOf(policy) === name);
+    return exists ? [] : [`it has no effect, because there is no policy ${name}`];
+  }
+  const isBound = objectsOf(state, `${kind}Binding`).some(
+    (binding) => text(binding, 'spec', 'policyName') === nameOf(object),
+  );
+  return isBound ? [] : [`it has no effect, because no ${kind}Binding names it`];
 }
 
 /** The object with the namespace that kubectl would give it. */

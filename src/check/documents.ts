@@ -1,7 +1,7 @@
 /** Finds the objects in the text of a file, each with its line. A document that cannot be read does not hide those after it. */
 import { baseName } from '../sim/kernel/paths.ts';
 import { KubectlError } from '../sim/kubectl/errors.ts';
-import { has, isObject, text } from '../sim/kubectl/fields.ts';
+import { has, isObject, list, text } from '../sim/kubectl/fields.ts';
 import { parseManifests } from '../sim/kubectl/manifest.ts';
 import { YamlComplaint } from '../sim/kubectl/yaml-cursor.ts';
 import { readYaml, type YamlNode } from '../sim/kubectl/yaml-nodes.ts';
@@ -52,6 +52,10 @@ function read(content: string, { file, line }: Place): Found[] {
     return manifests.map(({ object }, index) => ({ file, line: line + (lines[index] ?? 0), object }));
   } catch (error) {
     if (!(error instanceof KubectlError)) throw error;
+    const items = itemsOf(content);
+    const lines = linesOfObjects(content);
+    if (items.length > 0)
+      return items.flatMap((item, i) => read(JSON.stringify(item), { file, line: line + (lines[i] ?? 0) }));
     // kubectl counts lines from the start of the document, names the file again, and advises a flag that `check` lacks.
     const within = /yaml: line (\d+): /.exec(error.message)?.[1];
     const message = error.message
@@ -61,16 +65,22 @@ function read(content: string, { file, line }: Place): Found[] {
     const hint = /\{\{.*\}\}/.test(content) && {
       hint: 'if this is a Helm template: helm template CHART | k8s-descompuesto check -f -',
     };
-    const at = within === undefined ? line + (linesOfObjects(content)[0] ?? 0) : line + Number(within) - 1;
+    const at = within === undefined ? line + (lines[0] ?? 0) : line + Number(within) - 1;
     const refusal = { code: 0, reason: 'Unreadable', message, ...hint };
     return [{ file, line: at, ...NO_OBJECT, verdict: 'refused', refusal, warnings: [] }];
   }
 }
 
+/** The items of a List, so that a broken one does not hide the others. */
+function itemsOf(content: string): readonly unknown[] {
+  const value = unlessBroken(() => parseYaml(content));
+  return text(value, 'kind').endsWith('List') && text(value, 'apiVersion') !== '' ? list(value, 'items') : [];
+}
+
 /** The line of the document's object, or those of the items of a List; from 0. */
 function linesOfObjects(content: string): number[] {
   const linesOf = (node: YamlNode): number[] => {
-    if (node.kind !== 'mapping') return [];
+    if (node.kind !== 'mapping') return [0];
     const field = (name: string) => node.entries.find(([key]) => key.kind === 'scalar' && key.text === name)?.[1];
     const [kind, items] = [field('kind'), field('items')];
     const isList = kind?.kind === 'scalar' && kind.text.endsWith('List') && items?.kind === 'sequence';

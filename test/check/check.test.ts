@@ -152,6 +152,7 @@ describe('policies and custom resources', () => {
       ...policy('no-secrets', rule('secrets'), 'false', {}, { validationActions: ['Warn'] }),
       ...policy('no-bare-pods', rule('pods'), "request.userInfo.username.endsWith(':replicaset-controller')"),
       pod('bare'),
+      ...policy('unbound', rule('pods'), 'false', {}, { policyName: 'misspelt' }),
       object('v1', 'ConfigMap', 'rules/limits', { data: { most: '5' } }),
       object('v1', 'Namespace', 'rules'),
       object('v1', 'Namespace', 'ownerless'),
@@ -173,6 +174,13 @@ describe('policies and custom resources', () => {
 
   it('also apply to the objects that had to be created before them', () => {
     for (const name of ['rules', 'ownerless']) expect(said(name)).toMatch(/^refused .*denied request: owner$/);
+  });
+
+  it('get a warning if they have no effect', () => {
+    expect(report.results.filter(({ name }) => name === 'unbound').flatMap(({ warnings }) => warnings)).toEqual([
+      'it has no effect, because there is no policy misspelt',
+      'it has no effect, because no ValidatingAdmissionPolicyBinding names it',
+    ]);
   });
 
   it('see a controller as the user who creates its pods', () => {

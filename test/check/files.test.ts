@@ -57,6 +57,14 @@ describe('the objects of a file', () => {
     ]);
   });
 
+  it('are still read beside a broken item of a List', () => {
+    expect(found(`apiVersion: v1\nkind: List\nitems:\n- ${json('a')}\n- {kind: Pod}\n- ${json('b')}`)).toEqual([
+      '4 a',
+      '5 apiVersion not set',
+      '6 b',
+    ]);
+  });
+
   it('may not be nested or multiplied without limit', () => {
     const aliases = Array.from({ length: 30 }, (_, i) => `a${i + 1}: &a${i + 1} [*a${i}, *a${i}]`);
     expect(found(`a0: &a0 x\n${aliases.join('\n')}`)).toEqual([expect.stringContaining('excessive aliasing')]);
