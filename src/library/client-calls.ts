@@ -30,7 +30,7 @@ export interface ClientCalls {
   spokeAt(): Us | undefined;
   /** The world's IDs of all open calls. */
   ids(): CallId[];
-  /** Ends all calls, before the world is replaced. */
+  /** Ends all calls after the world was replaced. It has forgotten their listeners, and uses their IDs again. */
   endAll(): void;
 }
 
@@ -40,7 +40,7 @@ interface Call {
   /** Undefined until it is admitted. */
   id?: CallId;
   askedAt?: Us;
-  stopListening?: () => void;
+  stopListening?: (() => void) | undefined;
   /** Only for streams. */
   tellOpen?: () => void;
 }
@@ -149,6 +149,7 @@ export function createClientCalls(world: World, onRequest: () => void): ClientCa
     ids: () => [...calls.values()].flatMap(({ id }) => id ?? []),
     endAll() {
       for (const [ticket, call] of calls) {
+        call.stopListening = undefined;
         if (call.id !== undefined)
           for (const event of lastEventsOf(call.asking, call.tellOpen !== undefined)) respond(ticket, call, event);
       }

@@ -18,8 +18,8 @@ export interface Clients extends Outside {
   kubeconfig(): string;
   /** Makes the next `catchUp` wait for this process, because the test may have given a client work. */
   expectWork(): void;
-  /** Sets the date of the fake timers to the cluster's. */
-  setDate(): void;
+  /** If the world was restored or rewound: ends the open calls, and sets the date of the fake timers. */
+  followJump(): void;
   close(): void;
 }
 
@@ -47,6 +47,18 @@ export function createClients(world: World, { fakeClock, onActivity, isFast }: C
   let nextUs: Us = 0;
   /** The cluster's time that the fake timers have reached. */
   let fakeMs = 0;
+  /** A restore or rewind replaces it. */
+  let kernel: World['kernel'] | undefined;
+  followJump();
+
+  function followJump(): void {
+    if (kernel === world.kernel) return;
+    ({ kernel } = world);
+    calls.endAll();
+    fakeMs = Math.floor(world.now / 1_000);
+    nextUs = 0;
+    fakeClock?.setDate(dateOf(world).getTime());
+  }
 
   function noteActivity(): void {
     if (endpoint?.connections.hasInsider() === true) mayHaveWork = true;
@@ -84,6 +96,7 @@ export function createClients(world: World, { fakeClock, onActivity, isFast }: C
   }
 
   async function exchange(): Promise<void> {
+    followJump();
     await moveTimers();
     calls.isOpening();
     const hasSpoken = calls.hasResponses();
@@ -102,7 +115,12 @@ export function createClients(world: World, { fakeClock, onActivity, isFast }: C
   return {
     calls,
     isDue: () =>
-      catchingUp !== undefined || mayHaveWork || world.now >= nextUs || calls.hasResponses() || calls.hasRequests(),
+      catchingUp !== undefined ||
+      kernel !== world.kernel ||
+      mayHaveWork ||
+      world.now >= nextUs ||
+      calls.hasResponses() ||
+      calls.hasRequests(),
     nextUs: () => nextUs,
     catchUp() {
       catchingUp ??= exchange().finally(() => {
@@ -118,11 +136,7 @@ export function createClients(world: World, { fakeClock, onActivity, isFast }: C
     expectWork() {
       mayHaveWork = true;
     },
-    setDate() {
-      fakeMs = Math.floor(world.now / 1_000);
-      nextUs = 0;
-      fakeClock?.setDate(dateOf(world).getTime());
-    },
+    followJump,
     close() {
       endpoint?.close();
       endpoint = undefined;

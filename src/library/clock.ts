@@ -53,7 +53,6 @@ export function createClock(world: World, fakeClock: FakeClock | undefined): Clo
   const clients = createClients(world, { fakeClock, onActivity: answerSoon, isFast: isTestWaiting });
   const gateway = createGateway(world, clients);
   const hasOutsider = () => clients.connections()?.hasOutsider() === true;
-  clients.setDate();
 
   function wallUs(): Us {
     origin ??= { realMs: realNowMs(), us: world.now };

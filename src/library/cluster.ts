@@ -14,6 +14,7 @@ import { waitUntil } from './until.ts';
 const snapshots = new WeakMap<Snapshot, World>();
 
 export function clusterOf(world: World, fakeClock?: FakeClock): Cluster {
+  world.stopKeyframes();
   const clock = createClock(world, fakeClock);
   const { clients, signal } = clock;
   let opened: Promise<Shell> | undefined;
@@ -82,10 +83,9 @@ export function clusterOf(world: World, fakeClock?: FakeClock): Cluster {
       checkOpen('restore');
       const saved = savedWorld(snapshot, world);
       if (clock.isDriven()) throw new Error('restore: an apply, run, advance or until has not ended; await it first.');
-      clients.calls.endAll();
       world.become(saved.fork());
       opened = undefined;
-      clients.setDate();
+      clients.followJump();
       clock.wake();
     },
     fork: () => clusterOf(copy('fork'), fakeClock),

@@ -49,6 +49,8 @@ export interface World {
   onAnswer(call: CallId, listener: (event: KernelEvent) => void): () => void;
   /** Saves a keyframe, which makes rewinding to this moment fast. */
   keyframe(): void;
+  /** Stops saving keyframes as time passes. That saves memory and time; a rewind then runs everything again. */
+  stopKeyframes(): void;
   /**
    * Rewinds to `time` and discards everything later.
    * @param inputs  how many inputs to keep; by default none at exactly `time` or later
@@ -259,6 +261,7 @@ function createWorldFrom(
   let kernel = createKernel(firstOrKept, programs, hooks, trace);
   let inputs = keptInputs;
   let keyframes: Keyframe[] = [...earlier];
+  let savesKeyframes = true;
   if (earlier.length === 0) takeKeyframe();
 
   function crashed(process: string, error: unknown): void {
@@ -279,7 +282,7 @@ function createWorldFrom(
   function keep(): void {
     const last = keyframes.at(-1)!;
     const sinceThen = kernel.state.steps - last.state.steps;
-    if (sinceThen >= KEYFRAME_STEPS && sinceThen >= 4 * last.size) takeKeyframe();
+    if (savesKeyframes && sinceThen >= KEYFRAME_STEPS && sinceThen >= 4 * last.size) takeKeyframe();
   }
 
   /** A world that began after its boot gets the keyframe of time 0 only when it is needed. */
@@ -352,6 +355,9 @@ function createWorldFrom(
       return () => listeners.delete(call);
     },
     keyframe: takeKeyframe,
+    stopKeyframes() {
+      savesKeyframes = false;
+    },
     rewind(time, count = inputsBefore(inputs, time)) {
       const { steps } = kernel.state;
       const lived = inputs;

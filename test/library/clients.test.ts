@@ -79,7 +79,7 @@ it('time passes until a command in a container has ended', async () => {
   expect([status.status, String(output.read())]).toEqual(['Success', 'a\nb\n']);
 });
 
-it('an informer follows a restore', async () => {
+it('an informer follows a restore and a rewind', async () => {
   const { cluster, informer } = await connect();
   await informer.start();
   const clean = cluster.snapshot();
@@ -88,6 +88,8 @@ it('an informer follows a restore', async () => {
   cluster.restore(clean);
   await cluster.run('kubectl create configmap after');
   expect(informer.list().map(({ metadata }) => metadata?.name)).toEqual(['kube-root-ca.crt', 'after']);
+  await cluster.run('sleep 2; kubectl delete configmap after; rewind 1s; kubectl create configmap again');
+  expect(informer.list().map(({ metadata }) => metadata?.name)).toEqual(['kube-root-ca.crt', 'after', 'again']);
 });
 
 it('the port is closed while the API server is down, and after close', async () => {

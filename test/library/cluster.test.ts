@@ -208,6 +208,11 @@ describe('copies', () => {
     expect(await play()).toEqual(first);
   });
 
+  it('the shell can still rewind', async () => {
+    await cluster.run('sleep 2; kubectl create configmap late; sleep 1; rewind 2s');
+    expect([cluster.get('cm/late'), Math.floor(passedMs() / 1_000)]).toEqual([undefined, 1]);
+  });
+
   it('restore refuses while time passes', async () => {
     const advancing = cluster.advance('1s');
     expect(() => cluster.restore(clean)).toThrow('await it first');
