@@ -1,7 +1,7 @@
 /** Keeps track of the connections to a cluster's port: whether they have asked yet, and whether they come from this process. */
+import type { ChildProcess } from 'node:child_process';
 import type { Server, Socket } from 'node:net';
 import { realNowMs } from '../node/real-time.ts';
-import { countChildProcesses } from './silence.ts';
 
 export interface Connections {
   /** Whether a client in this process has connected and not sent a request yet. */
@@ -26,7 +26,7 @@ const LONGEST_HANDSHAKE_MS = 5_000;
 export function trackConnections(server: Server, onConnection: () => void): Connections {
   /** By the client's port. */
   const open = new Map<number | undefined, Connection>();
-  const childrenBefore = countChildProcesses();
+  const childrenBefore = childProcessIds();
   server.on('connection', (socket: Socket) => {
     const { remotePort } = socket;
     open.set(remotePort, { isInsider: isFromThisProcess(socket), openedAtMs: realNowMs(), hasAsked: false });
@@ -48,15 +48,24 @@ export function trackConnections(server: Server, onConnection: () => void): Conn
       ),
     hasInsider: () => some(({ isInsider }) => isInsider),
     hasOutsider: () => some(({ isInsider, hasAsked }) => !isInsider && hasAsked),
-    expectsOutsider: () => countChildProcesses() > childrenBefore,
+    expectsOutsider: () => childProcessIds().some((pid) => !childrenBefore.includes(pid)),
   };
 }
 
-/** Looks for the other end among the sockets of this thread. Node has no documented way to list them. */
 function isFromThisProcess({ localPort, remotePort }: Socket): boolean {
-  const { _getActiveHandles } = process as { _getActiveHandles?(): readonly (Partial<Socket> | undefined)[] };
-  const handles = _getActiveHandles?.call(process);
-  const isOtherEnd = (other: Partial<Socket> | undefined) =>
-    other?.localPort === remotePort && (other?.connecting === true || other?.remotePort === localPort);
-  return handles?.some(isOtherEnd) ?? true;
+  // The other end may not know yet that it is connected.
+  return activeHandles().some(
+    (other) => other?.localPort === remotePort && (other?.connecting === true || other?.remotePort === localPort),
+  );
+}
+
+function childProcessIds(): number[] {
+  return activeHandles().flatMap((handle) => handle?.pid ?? []);
+}
+
+type Handle = Partial<Socket & Pick<ChildProcess, 'pid'>> | undefined;
+
+/** The sockets and child processes that keep this thread alive. The documented `getActiveResourcesInfo` gives only their types. */
+function activeHandles(): readonly Handle[] {
+  return (process as NodeJS.Process & { _getActiveHandles(): readonly Handle[] })._getActiveHandles();
 }

@@ -26,7 +26,3 @@ export async function silence(hasWork: () => Promise<boolean>): Promise<void> {
 export function hasOperations(): boolean {
   return process.getActiveResourcesInfo().some((resource) => OPERATION.test(resource));
 }
-
-export function countChildProcesses(): number {
-  return process.getActiveResourcesInfo().filter((resource) => resource === 'ProcessWrap').length;
-}
