@@ -16,6 +16,7 @@ export const SAMPLING_FILES = [
 /** These take turns in `npm test` as whole files; see sample.ts. */
 export const SLOW_FILES = [
   'ui/holding',
+  'copy/copy',
   'web/page',
   'web/talk',
   'ui/monkey',

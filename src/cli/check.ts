@@ -6,18 +6,19 @@ import type { Report } from '../check/verdict.ts';
 import { bootedWorld } from '../lessons/booted-world.ts';
 import { progressDirectory } from '../node/state-folder.ts';
 import { reportCrashes } from '../ui/crash-report.ts';
-import { clusterFor } from './clusters.ts';
+import { clusterFromFlags } from './cluster-flags.ts';
 import { type CommandRun, complain, exitStatus } from './command.ts';
 import { readManifestFiles } from './manifest-files.ts';
 
-export const runCheck: CommandRun = async ({ lists, values }, context) => {
+export const runCheck: CommandRun = async (parsed, context) => {
+  const { lists, values } = parsed;
   const misuse = (sentence: string) => complain(context, sentence, exitStatus.usage);
   const paths = lists.get('file') ?? [];
   if (paths.length === 0) return misuse('check needs manifests: check -f policies/ -f manifests/');
   const namespace = values.get('namespace');
   if (namespace !== undefined && !/^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(namespace))
     return misuse(`--namespace takes lower-case letters, digits and dashes, not ${JSON.stringify(namespace)}.`);
-  const spec = clusterFor(values.get('cluster') ?? 'small');
+  const spec = clusterFromFlags(parsed, context);
   if (typeof spec === 'string') return misuse(spec);
   if (spec.machines === 'bare') return misuse('bare machines have no API server to ask; name another cluster.');
   if (paths.includes('-') && context.stdin.isTTY)

@@ -1,20 +1,36 @@
-/** Reads the value of `--cluster`: a name or a YAML file. */
+/** Reads the value of `--cluster`: a name, a cluster file, or the dump of a real cluster. */
 import { readFileSync } from 'node:fs';
 import { didYouMean } from '../lessons/did-you-mean.ts';
+import { type CopyOptions, copyCluster } from '../sim/copy/copy-cluster.ts';
+import { isDump } from '../sim/copy/read-dump.ts';
 import { type ClusterSpec, NAMED_CLUSTERS, parseClusterSpec } from '../sim/world.ts';
 
+export interface DumpOptions extends CopyOptions {
+  /** Gets the short notice about what the copy lacks. */
+  readonly onNotice?: (notice: string) => void;
+}
+
 /** @returns the cluster, or an error message */
-export function clusterFor(nameOrFile: string): ClusterSpec | string {
+export function clusterFor(nameOrFile: string, options: DumpOptions = {}): ClusterSpec | string {
   const names = Object.keys(NAMED_CLUSTERS);
   if (names.includes(nameOrFile)) return specOf(nameOrFile, nameOrFile);
   let text: string;
   try {
-    text = readFileSync(nameOrFile, 'utf8');
+    text = textOf(readFileSync(nameOrFile));
   } catch {
     const hint = didYouMean(nameOrFile, names);
     return `there is no cluster and no file ${JSON.stringify(nameOrFile)}${hint || `; clusters are ${names.join(', ')}.`}`;
   }
-  return specOf(text, nameOrFile);
+  if (!isDump(text)) return specOf(text, nameOrFile);
+  const copy = copyCluster(text, options);
+  if (!copy.ok) return `${nameOrFile}: ${copy.errors.join('; ')}.`;
+  options.onNotice?.(copy.notice);
+  return copy.spec;
+}
+
+/** Windows PowerShell writes the output of a command as UTF-16, with a byte order mark. */
+function textOf(bytes: Uint8Array): string {
+  return new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8').decode(bytes);
 }
 
 function specOf(text: string, name: string): ClusterSpec | string {

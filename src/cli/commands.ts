@@ -11,8 +11,9 @@ const language: Flag = {
 const json: Flag = { name: 'json', about: 'print one JSON document and nothing else' };
 const seed: Flag = { name: 'seed', value: 'N', about: 'random seed (default 1)' };
 const speed: Flag = { name: 'speed', value: 'N', about: 'simulated seconds per real second (1–1000)' };
-const clusters = 'single, small, ha, big, lab, bare, cloud, pair, or a YAML file';
+const clusters = 'single, small, ha, big, lab, bare, cloud, pair, a cluster file, or a dump (kubectl get … -A -o yaml)';
 const cluster: Flag = { name: 'cluster', value: 'NAME|FILE', about: `${clusters} (default small)` };
+const withSecrets: Flag = { name: 'with-secrets', about: 'with a dump as --cluster: keep the values of its Secrets' };
 const lessonFolders: Flag = {
   name: 'lessons',
   value: 'DIR',
@@ -43,6 +44,7 @@ export const tutorCommand: Command = {
     language,
     lessonFolders,
     { ...cluster, about: `start in a sandbox with this cluster: ${clusters}` },
+    withSecrets,
     { name: 'state', value: 'FILE', about: 'start in a sandbox from a saved session or a shared text' },
     ...screen,
   ],
@@ -183,6 +185,7 @@ export const commands: readonly Command[] = [
     flags: [
       { name: 'c', short: 'c', value: 'SCRIPT', about: 'script to run' },
       cluster,
+      withSecrets,
       seed,
       { name: 'state', value: 'FILE', about: 'saved session to continue; it is saved again at the end' },
     ],
@@ -196,6 +199,7 @@ export const commands: readonly Command[] = [
     operands: '',
     flags: [
       cluster,
+      withSecrets,
       { name: 'etcd', about: 'also serve the etcd members (gRPC and JSON over HTTPS)' },
       {
         name: 'kubeconfig',
@@ -238,6 +242,7 @@ export const commands: readonly Command[] = [
         about: 'namespace for objects without one; it is created if the files lack it (default: default)',
       },
       cluster,
+      withSecrets,
       {
         name: 'output',
         short: 'o',
@@ -262,7 +267,10 @@ export const commands: readonly Command[] = [
         isList: true,
         about: 'manifests of the pod or workload, and of other objects in the cluster (repeatable)',
       },
-      { ...cluster, about: `cluster to use when the files contain no nodes: ${clusters} (default small)` },
+      {
+        ...cluster,
+        about: `cluster to use when the files contain no nodes; without -f, POD is one of its pods: ${clusters} (default small)`,
+      },
       { name: 'config', value: 'FILE', about: 'file with a KubeSchedulerConfiguration' },
       { name: 'no-validate', about: 'use the objects without validation and defaulting' },
       { name: 'output', short: 'o', value: 'FORMAT', choices: ['json'], about: json.about },

@@ -1,18 +1,23 @@
 /** Creates the tutor's first cluster for `--cluster` and `--state`. */
+import { bootedWorld } from '../lessons/booted-world.ts';
 import { openSession } from '../shell/open-session.ts';
 import { createWorld } from '../sim/world.ts';
 import type { TutorOpening } from '../ui/set-up.ts';
 import { type Language, textFor } from '../ui/text/language.ts';
-import { clusterFor } from './clusters.ts';
+import { clusterFromFlags } from './cluster-flags.ts';
 import type { CommandContext } from './command.ts';
+import type { Parsed } from './flags.ts';
 import { readSession } from './saved-session.ts';
 
 const defaultSeed = 1;
 
 /** @returns an error message when there is no such cluster */
-export function openNamed(cluster: string): TutorOpening | string {
-  const spec = clusterFor(cluster);
-  return typeof spec === 'string' ? spec : { world: createWorld(spec, defaultSeed) };
+export async function openNamed(parsed: Parsed, context: CommandContext): Promise<TutorOpening | string> {
+  const spec = clusterFromFlags(parsed, context);
+  if (typeof spec === 'string') return spec;
+  // The boot of a copy never happened in the original, so it is not shown.
+  if (spec.copy !== undefined) return { world: await bootedWorld(spec, defaultSeed), isOld: true, isRunning: true };
+  return { world: createWorld(spec, defaultSeed) };
 }
 
 /** @returns an error message when the file cannot be opened */

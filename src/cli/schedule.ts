@@ -19,7 +19,8 @@ import {
 } from '../sim/scheduler/configuration.ts';
 import { type Explanation, explain, snapshotOf } from '../sim/scheduler/explain.ts';
 import { parseConfiguration } from '../sim/scheduler/startup.ts';
-import { clusterFor } from './clusters.ts';
+import type { ClusterSpec } from '../sim/world.ts';
+import { clusterFromFlags } from './cluster-flags.ts';
 import { type CommandRun, complain, exitStatus } from './command.ts';
 
 /** The resources that the scheduler watches. */
@@ -40,7 +41,8 @@ const KINDS = [
 
 export const runSchedule: CommandRun = async (parsed, context) => {
   const files = parsed.lists.get('file') ?? [];
-  if (files.length === 0) return complain(context, 'schedule needs a pod: schedule -f pod.yaml', exitStatus.usage);
+  if (files.length === 0 && !parsed.values.has('cluster'))
+    return complain(context, 'schedule needs a pod: schedule -f pod.yaml', exitStatus.usage);
   try {
     const given = files.flatMap(objectsIn);
     const isChecked = !parsed.switches.has('no-validate');
@@ -48,9 +50,12 @@ export const runSchedule: CommandRun = async (parsed, context) => {
     const configuration = configurationIn(parsed.values.get('config'));
     // Without nodes in the files, use the objects of a simulated cluster.
     const isWhole = objects.some(({ kind }) => kind === 'Node');
-    const around = isWhole ? [] : await clusterObjects(parsed.values.get('cluster') ?? 'small');
-    const pods = pendingPods(objects, around, parsed.operands[0]);
-    const others = [...around, ...objects.filter((object) => !pods.includes(object as Pod))];
+    const around = isWhole ? [] : await clusterObjects(clusterFromFlags(parsed, context));
+    const [name] = parsed.operands;
+    const pods = files.length === 0 ? [podOfCluster(around, name)] : pendingPods(objects, around, name);
+    const isExplained = ({ kind, metadata }: KubeObject) =>
+      kind === 'Pod' && pods.some((pod) => pod.metadata === metadata);
+    const others = [...around, ...objects].filter((object) => !isExplained(object));
     const explained = pods.flatMap((object) => {
       if (object.kind !== 'Pod') others.push(object);
       if (object.kind !== 'Pod') return [];
@@ -104,11 +109,24 @@ function configurationIn(file: string | undefined): SchedulerConfiguration {
   return resolved.configuration;
 }
 
-async function clusterObjects(name: string): Promise<readonly KubeObject[]> {
-  const spec = clusterFor(name);
+async function clusterObjects(spec: ClusterSpec | string): Promise<readonly KubeObject[]> {
   if (typeof spec === 'string') throw new KubectlError(spec.replace(/\.$/, ''));
   const world = await bootedWorld(spec, 1, nodeFiles);
   return KINDS.flatMap((kind) => objectsOf(world.kernel.state, kind));
+}
+
+/** @returns the cluster's pod `name` or `namespace/name`, as if it had no node yet; without a name, the first one that waits for a node */
+function podOfCluster(objects: readonly KubeObject[], name: string | undefined): Pod {
+  const pods = objects.filter((object): object is Pod => object.kind === 'Pod');
+  const found = pods.find(({ metadata, spec }) =>
+    name === undefined ? !spec.nodeName : [metadata.name, `${metadata.namespace}/${metadata.name}`].includes(name),
+  );
+  if (found !== undefined) return { ...found, spec: { ...found.spec, nodeName: undefined } };
+  throw new KubectlError(
+    name === undefined
+      ? 'no pod in this cluster waits for a node: name a pod, or give one with -f pod.yaml'
+      : `this cluster has no pod ${name}`,
+  );
 }
 
 /** @returns the named pod or the first one without a node; otherwise the pods of the workloads, with their claims */

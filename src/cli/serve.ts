@@ -9,7 +9,7 @@ import { steerWorld } from '../serve/steered-world.ts';
 import { quote } from '../shell/bash-text.ts';
 import { createWorld } from '../sim/world.ts';
 import { reportCrashes } from '../ui/crash-report.ts';
-import { clusterFor } from './clusters.ts';
+import { clusterFromFlags } from './cluster-flags.ts';
 import { type CommandRun, complain, exitStatus } from './command.ts';
 import { wholeNumber } from './numbers.ts';
 import { type Control, openControl } from './serve-control.ts';
@@ -18,7 +18,8 @@ const DEFAULT_PORT = 16_443;
 /** Age of the cluster when it starts to serve: the time it takes to boot. */
 const BOOT_MS = 60_000;
 
-export const runServe: CommandRun = async ({ values, switches }, context) => {
+export const runServe: CommandRun = async (parsed, context) => {
+  const { values, switches } = parsed;
   const isForProgram = switches.has('json');
   const numbers: Record<string, number> = {};
   for (const [name, low, high, usual] of [
@@ -37,7 +38,7 @@ export const runServe: CommandRun = async ({ values, switches }, context) => {
     numbers[name] = value;
   }
   const { port = 0, speed = 1, seed = 1 } = numbers;
-  const spec = clusterFor(values.get('cluster') ?? 'small');
+  const spec = clusterFromFlags(parsed, context);
   if (typeof spec === 'string') return complain(context, spec, exitStatus.usage);
   const startMs = Date.now() - BOOT_MS;
   const world = createWorld({ ...spec, startMs }, seed);

@@ -10,7 +10,7 @@ import type { Shell } from '../shell/shell.ts';
 import type { World } from '../sim/world.ts';
 import { reportCrashes } from '../ui/crash-report.ts';
 import { decideLanguage } from '../ui/text/language.ts';
-import { clusterFor } from './clusters.ts';
+import { clusterFromFlags } from './cluster-flags.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from './command.ts';
 import type { Parsed } from './flags.ts';
 import { runInteractiveShell } from './interactive-shell.ts';
@@ -60,7 +60,9 @@ async function scriptOf(
 }
 
 /** Opens the session of `--state`, or creates a cluster and boots it. @returns an error message when that fails */
-async function worldOf({ values }: Parsed, { platform, stderr }: CommandContext): Promise<World | string> {
+async function worldOf(parsed: Parsed, context: CommandContext): Promise<World | string> {
+  const { values } = parsed;
+  const { platform, stderr } = context;
   const state = values.get('state');
   const saved = state === undefined ? undefined : readSession(state, platform.brotli);
   if (saved !== undefined && typeof saved !== 'string') {
@@ -71,7 +73,7 @@ async function worldOf({ values }: Parsed, { platform, stderr }: CommandContext)
   if (typeof saved === 'string' && !saved.endsWith('there is no such file.')) return saved;
   const seed = wholeNumber(values.get('seed') ?? '1', 0, Number.MAX_SAFE_INTEGER);
   if (seed === undefined) return `--seed takes a whole number, not ${JSON.stringify(values.get('seed'))}.`;
-  const spec = clusterFor(values.get('cluster') ?? 'small');
+  const spec = clusterFromFlags(parsed, context);
   if (typeof spec === 'string') return spec;
   return bootedWorld(spec, seed, platform.files);
 }

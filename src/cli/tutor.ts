@@ -50,7 +50,9 @@ export const runTutor: CommandRun = async (parsed, context) => {
   const [state, cluster] = [parsed.values.get('state'), parsed.values.get('cluster')];
   if (state === undefined && cluster === undefined) return openTutor(settled, context, {});
   const { openMoment, openNamed } = await import('./sandbox-world.ts');
-  const opened = state === undefined ? openNamed(cluster ?? '') : await openMoment(state, settled.language, context);
+  const opened = await (state === undefined
+    ? openNamed(parsed, context)
+    : openMoment(state, settled.language, context));
   if (typeof opened !== 'string') return openTutor(settled, context, opened);
   return complain(context, opened, state === undefined ? exitStatus.usage : exitStatus.failed);
 };

@@ -1,6 +1,7 @@
 /** Provides clusters that are ready for use: from the build's image, from an earlier boot in this process, or by booting them. */
 import type { Files } from '../platform/files.ts';
 import { nextTurn } from '../platform/next-turn.ts';
+import { watchForRest } from '../sim/copy/rest.ts';
 import { isTrue, objectsOf } from '../sim/observe.ts';
 import { lacksPodNetwork } from '../sim/spec.ts';
 import {
@@ -49,6 +50,7 @@ function keyOf(spec: ClusterSpec, seed: number): string {
   const { images = {}, ...others } = spec;
   // Without optional add-ons, a boot pulls only from this registry, so the user's images elsewhere cannot change it.
   const isPlain =
+    spec.copy === undefined &&
     JSON.stringify(spec.addons) === JSON.stringify(NAMED_CLUSTERS.small.addons) &&
     !Object.keys(images).some((name) => name.startsWith('registry.k8s.io'));
   return `${seed} ${JSON.stringify(isPlain ? others : spec)}`;
@@ -81,12 +83,13 @@ export async function bootImages(): Promise<Record<string, string>> {
 
 /**
  * Runs the cluster until every node is Ready and CoreDNS responds; without a pod network, until every node has registered. Bare machines
- * have nothing to wait for.
+ * have nothing to wait for. The copy of a real cluster runs until its pods are back.
  */
 export async function bootUntilReady(world: World): Promise<void> {
+  const isAtRest = world.spec.copy && watchForRest(world.spec.copy);
   for (let second = 0; second < BOOT_LIMIT_SECONDS; second++) {
     await advanceInPieces(world, SECOND);
-    if (hasBooted(world)) return;
+    if (isAtRest?.(world.kernel.state) ?? hasBooted(world)) return;
   }
   const ready = objectsOf(world.kernel.state, 'nodes').length;
   throw new Error(

@@ -23,6 +23,8 @@ export interface ClusterOptions {
   readonly images?: Readonly<Record<string, Image>> | undefined;
   /** Fake timers that follow the cluster's time: `vi`, `jest`, or `mock.timers` of node:test. Enable them first. Their date is set to the cluster's. */
   readonly timers?: FakeTimers | undefined;
+  /** Keeps the values of the Secrets in a dump. Default: each value is `left-out`. */
+  readonly withSecrets?: boolean | undefined;
 }
 
 export interface Cluster {
@@ -75,6 +77,8 @@ export interface Cluster {
 
   /** Path of a kubeconfig with admin rights, for any client. A port on 127.0.0.1 opens when it is first read. */
   readonly kubeconfig: string;
+  /** For the copy of a dump: what was left out and what stands in. Empty for other clusters. */
+  readonly notice: string;
   /** Closes the port and deletes the kubeconfig. Calls that are still waiting reject. */
   close(): Promise<void>;
 }

@@ -89,6 +89,7 @@ export function clusterOf(world: World, fakeClock?: FakeClock): Cluster {
       clock.wake();
     },
     fork: () => clusterOf(copy('fork'), fakeClock),
+    notice: world.spec.copy?.notice ?? '',
     get kubeconfig() {
       checkOpen('kubeconfig');
       return clients.kubeconfig();

@@ -1,5 +1,5 @@
 /** Reads the options of `createCluster` and boots the cluster. */
-import { clusterFor } from '../cli/clusters.ts';
+import { clusterFor, type DumpOptions } from '../cli/clusters.ts';
 import { bootedWorld } from '../lessons/booted-world.ts';
 import { didYouMean } from '../lessons/did-you-mean.ts';
 import { nodeFiles } from '../node/files.ts';
@@ -10,18 +10,19 @@ import { isRecord, shown } from './arguments.ts';
 import { clusterOf } from './cluster.ts';
 import { fakeClockOf } from './fake-clock.ts';
 
-const OPTIONS = ['cluster', 'seed', 'images', 'timers'];
+const OPTIONS = ['cluster', 'seed', 'images', 'timers', 'withSecrets'];
 
 const described = descriptionSource();
 describeWith(() => nodeFiles.asset('descriptions') ?? described());
 
 export async function createCluster(options: ClusterOptions = {}): Promise<Cluster> {
   checkNames(options);
-  const { cluster = 'small', seed = 1, images, timers } = options;
+  const { cluster = 'small', seed = 1, images, timers, withSecrets } = options;
   if (!Number.isSafeInteger(seed) || seed < 0)
     throw new Error(`createCluster: seed must be a whole number, not ${shown(seed)}.`);
   const fakeClock = timers === undefined ? undefined : fakeClockOf(timers);
-  const spec = withImages(specOf(cluster), images);
+  const own = images === undefined ? undefined : parsed({ images }).images;
+  const spec = withImages(specOf(cluster, { images: own, withSecrets: withSecrets === true }), own);
   return clusterOf(await bootedWorld(spec, seed, nodeFiles), fakeClock);
 }
 
@@ -34,17 +35,17 @@ function checkNames(options: unknown): void {
   throw new Error(`createCluster has no option ${shown(unknown)}${hint}`);
 }
 
-function specOf(cluster: unknown): ClusterSpec {
+function specOf(cluster: unknown, options: DumpOptions): ClusterSpec {
   if (isRecord(cluster)) return parsed(cluster);
   if (typeof cluster !== 'string')
     throw new Error(`createCluster: cluster must be a name, the path of a file or an object, not ${shown(cluster)}.`);
-  const spec = clusterFor(cluster);
+  const spec = clusterFor(cluster, options);
   if (typeof spec === 'string') throw new Error(`createCluster: ${spec}`);
   return spec;
 }
 
-function withImages(spec: ClusterSpec, images: ClusterOptions['images']): ClusterSpec {
-  return images === undefined ? spec : { ...spec, images: { ...spec.images, ...parsed({ images }).images } };
+function withImages(spec: ClusterSpec, images: ClusterSpec['images']): ClusterSpec {
+  return images === undefined ? spec : { ...spec, images: { ...spec.images, ...images } };
 }
 
 function parsed(fields: object): ClusterSpec {

@@ -7,6 +7,7 @@ import { load } from 'js-yaml';
 import { issue } from '../sim/api/certificate.ts';
 import type { ClientTls } from '../sim/kernel/io.ts';
 import { wallMs } from '../sim/kernel/kernel.ts';
+import { firstControlPlane } from '../sim/spec/hosts.ts';
 import type { World } from '../sim/world.ts';
 import type { Subject } from './certificate.ts';
 
@@ -23,10 +24,11 @@ export interface Identities {
 
 export function exchangeIdentities(world: World, of: keyof typeof AUTHORITIES = 'kubernetes'): Identities {
   const path = AUTHORITIES[of];
+  const controlPlane = firstControlPlane(world.spec);
   const known = new Map<string, ClientTls>();
 
   function trusted(): string | undefined {
-    return fileOf(world, of === 'etcd' ? 'cp-1' : 'laptop', `${path}.crt`);
+    return fileOf(world, of === 'etcd' ? controlPlane : 'laptop', `${path}.crt`);
   }
 
   function exchange(certificate: PeerCertificate, isOurs: boolean): ClientTls {
@@ -37,8 +39,8 @@ export function exchangeIdentities(world: World, of: keyof typeof AUTHORITIES = 
     const nowMs = wallMs(world.kernel.state, 'laptop');
     const keyId = certificate.fingerprint256.replaceAll(':', '').toLowerCase().slice(0, 16);
     const authority = {
-      certificate: fileOf(world, 'cp-1', `${path}.crt`) ?? '',
-      key: fileOf(world, 'cp-1', `${path}.key`) ?? '',
+      certificate: fileOf(world, controlPlane, `${path}.crt`) ?? '',
+      key: fileOf(world, controlPlane, `${path}.key`) ?? '',
     };
     const request = {
       subject,

@@ -10,7 +10,7 @@ import { SWAPS, swapsOf } from './kernel/swap.ts';
 import { sysctlFiles, sysctlSettings } from './kernel/sysctl-files.ts';
 import { kubeadmFiles } from './kubeadm/files.ts';
 import { wireNetwork } from './routing.ts';
-import { clustersOf } from './spec/hosts.ts';
+import { clustersOf, firstControlPlane } from './spec/hosts.ts';
 import type { ClusterSpec } from './spec.ts';
 
 const UNITS = ['kubelet.service', 'haproxy.service', 'dnsmasq.service', 'cloud-api.service'];
@@ -35,7 +35,7 @@ export function powerOn(kernel: Kernel, host: string): void {
 /** Runs `kubeadm init` on the first control plane of each cluster. */
 export function startKubeadm(kernel: Kernel, spec: ClusterSpec): void {
   for (const config of clustersOf(spec))
-    kernel.processes.spawn(`${config.hostPrefix ?? ''}cp-1`, {
+    kernel.processes.spawn(firstControlPlane(config), {
       name: 'kubeadm',
       program: 'kubeadm',
       args: ['init'],

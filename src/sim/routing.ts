@@ -1,9 +1,11 @@
 /** Finds where a connection to an address ends, using the hosts' routes and netfilter rules. */
 
-import { NETWORK, setRoute } from './client/netlink.ts';
+import { contains, parseCidr, parseIp } from './api/address.ts';
+import { NETWORK, type Route, setRoute } from './client/netlink.ts';
 import { networkOf, simulateConnection } from './host/connection-routing.ts';
 import {
   addRoutes,
+  BRIDGE,
   DEFAULT_ROUTE,
   enableIpv6,
   type HostNetwork,
@@ -51,6 +53,7 @@ function wireCluster(kernel: Kernel, spec: ClusterSpec, only: string | undefined
     [name, peerRoute(podCidr, ip)] as const,
     ...(ipv6 === undefined || ipv6.podCidr === '' ? [] : [[name, peerRoute(ipv6.podCidr, ipv6.ip)] as const]),
   ]);
+  const foreign = foreignPodRoutes(spec);
   const subnets = new Set(hosts.map(({ ip }) => subnetOf(ip)));
   for (const { name, ip, podCidr, ipv6 } of hosts) {
     if (only !== undefined && only !== name) continue;
@@ -72,7 +75,21 @@ function wireCluster(kernel: Kernel, spec: ClusterSpec, only: string | undefined
       network,
       peers.filter(([node]) => node !== name).map(([, route]) => route),
     );
+    if (foreign.length > 0)
+      addRoutes(
+        network,
+        foreign.map(([node, route]) => (node === name ? { to: route.to, dev: BRIDGE } : route)),
+      );
   }
+}
+
+/** Routes to the pods of a copied cluster whose addresses lie outside of their node's range, as with Calico or on EKS; each with its node. */
+function foreignPodRoutes({ copy }: ClusterSpec): (readonly [node: string, Route])[] {
+  return (copy?.machines ?? []).flatMap(({ name, ip, podCidr, podIps }) =>
+    Object.values(podIps)
+      .filter((podIp) => !contains(parseCidr(podCidr)!, parseIp(podIp)!))
+      .map((podIp) => [name, peerRoute(`${podIp}/32`, ip)] as const),
+  );
 }
 
 /** The machines of a large cluster need several subnets. All are on one link, and share the gateway of the first. */

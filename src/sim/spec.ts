@@ -4,6 +4,7 @@
  */
 import type { OwnImages } from './api/own-image.ts';
 import type { OptionalAddon } from './kubeadm/optional-addons.ts';
+import type { ClusterCopy } from './spec/copy.ts';
 
 /** Amounts are Kubernetes quantities. */
 export interface HostCapacity {
@@ -90,6 +91,8 @@ export interface ClusterSpec {
   readonly images?: OwnImages | undefined;
   /** Set for the second cluster: the beginning of its machines' names. */
   readonly hostPrefix?: string | undefined;
+  /** Set for the copy of a real cluster. */
+  readonly copy?: ClusterCopy | undefined;
 }
 
 export type HostRole = 'laptop' | 'balancer' | 'cloud' | 'controlPlane' | 'worker';

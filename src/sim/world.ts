@@ -7,6 +7,7 @@ import { type ActiveFault, activeFaults } from './active-faults.ts';
 import { handshake } from './api/certificate.ts';
 import { savedInput } from './as-saved.ts';
 import type { Booted } from './boot-image.ts';
+import { installCopy } from './copy/install.ts';
 import type { ClusterImage } from './image/cluster-image.ts';
 import { openImage } from './image/open-image.ts';
 import { applyInput, type Input, type InputResult, type LoggedInput } from './inputs.ts';
@@ -165,9 +166,10 @@ function initialState(spec: ClusterSpec, seed: number): KernelState {
     if (isSpare === true) host.powered = false;
     else installFiles(state, spec, name);
   }
+  if (spec.copy !== undefined) installCopy(state, spec.copy);
   const kernel = createKernel(state, programs);
   wireNetwork(kernel, spec);
-  for (const { name, isSpare } of hosts) if (isSpare !== true) powerOn(kernel, name);
+  for (const { name, powered } of state.hosts.values()) if (powered) powerOn(kernel, name);
   if (spec.machines !== 'bare') startKubeadm(kernel, spec);
   return state;
 }

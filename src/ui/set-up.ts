@@ -59,6 +59,8 @@ export interface TutorOpening {
   readonly exam?: ExamPlan | undefined;
   /** True for a saved world, which need not boot. */
   readonly isOld?: boolean;
+  /** A world that need not boot starts paused, unless this is set. */
+  readonly isRunning?: boolean;
   /** Set if another version saved the world. */
   readonly continued?: OpenedSession['continued'];
 }
@@ -130,7 +132,7 @@ export async function setUpTutor(
         speed: speed ?? homeSpeed,
         earliestUs: 0,
       });
-      if (isOld) provider.setPaused(true);
+      if (isOld) provider.setPaused(world !== opening.world || opening.isRunning !== true);
       else provider.pass(0, bootBeforeFirstFrameMs);
       return provider;
     },
@@ -161,7 +163,8 @@ function aboutProgress(loaded: LoadedProgress, language: Language): string {
   return loaded.state === 'newer' ? save.newer(loaded.keptAs) : '';
 }
 
-function aboutWorld({ continued }: TutorOpening, language: Language): string {
+function aboutWorld({ continued, world }: TutorOpening, language: Language): string {
+  if (continued === undefined && world?.spec.copy !== undefined) return textFor(language).sandbox.copy;
   return continued === undefined ? '' : textFor(language).sandbox.continued(continued.lost);
 }
 

@@ -7,7 +7,7 @@ import { KubectlError } from '../../sim/kubectl/errors.ts';
 import { objects, record, text } from '../../sim/kubectl/fields.ts';
 import type { CommandIo } from '../command.ts';
 import { formatDate } from '../date-format.ts';
-import { machineOf } from '../machine-state.ts';
+import { machineOf, processesOf } from '../machine-state.ts';
 import { renewCertificate } from './certs.ts';
 import type { ClusterClient } from './cluster-client.ts';
 import { writeFile } from './node-files.ts';
@@ -53,7 +53,9 @@ export async function upgradeStaticPods(run: UpgradeRun): Promise<void> {
 async function replace({ io, client, node, flags }: UpgradeRun, name: string, manifest: string, backup: string) {
   const path = `${MANIFESTS}/${name}.yaml`;
   const pod = `${PODS}/${name}-${node.name}`;
-  const before = await hashOf(client, pod);
+  const isNode = io.gateway.world.spec.copy?.machines.find((each) => each.name === io.host)?.isHidden !== true;
+  const instance = () => (isNode ? hashOf(client, pod) : processOf(io, client, name));
+  const before = await instance();
   if (flags.is('certificate-renewal')) {
     for (const certificate of CERTIFICATES[name] ?? []) {
       io.stdout(`[upgrade/staticpods] Renewing ${certificate} certificate\n`);
@@ -72,14 +74,14 @@ async function replace({ io, client, node, flags }: UpgradeRun, name: string, ma
   io.stdout(
     '[upgrade/staticpods] Waiting for the kubelet to restart the component\n[upgrade/staticpods] This can take up to 5m0s\n',
   );
-  const isNew = async () => isSame || ![undefined, before].includes(await hashOf(client, pod).catch(() => undefined));
+  const isNew = async () => isSame || ![undefined, before].includes(await instance().catch(() => undefined));
   if ((await until(io, PATIENCE_MS, RETRY_MS, isNew)) === undefined) {
     writeFile(io, path, old);
     throw new KubectlError(
       `couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: static Pod hash for component ${name} on Node ${node.name} did not change after 5m0s: context deadline exceeded`,
     );
   }
-  await waitForPods(io, client, name);
+  if (isNode) await waitForPods(io, client, name);
   io.stdout(`[upgrade/staticpods] Component "${name}" upgraded successfully!\n`);
 }
 
@@ -87,6 +89,14 @@ async function replace({ io, client, node, flags }: UpgradeRun, name: string, ma
 async function hashOf(client: ClusterClient, path: string): Promise<string | undefined> {
   const pod = await client.request({ method: 'GET', path });
   return text(record(pod, 'metadata', 'annotations'), 'kubernetes.io/config.hash');
+}
+
+/** The control plane of a copied managed cluster is no node, and has no mirror pods. Its process tells the same, once the API answers. */
+async function processOf(io: CommandIo, client: ClusterClient, name: string): Promise<string | undefined> {
+  await client.request({ method: 'GET', path: PODS, query: { limit: '1' } });
+  return processesOf(io)
+    .find((process) => process.name === name)
+    ?.life.toString();
 }
 
 async function waitForPods(io: CommandIo, client: ClusterClient, name: string): Promise<void> {

@@ -15,7 +15,9 @@ import { runtimeImage } from './runtime-data.ts';
 const OWN_PROGRAMS: ReadonlySet<string> = new Set(['systemd', 'kubeadm', EXTERNAL]);
 
 export function takeImage({ state }: Kernel, faults: readonly ActiveFault[]): ClusterImage {
-  const isInitializing = state.processes.has('cp-1/kubeadm');
+  const isInitializing = [...state.hosts.values()].some(
+    ({ name, cluster }) => cluster === undefined && state.processes.has(`${name}/kubeadm`),
+  );
   return {
     atUs: state.now,
     hosts: Object.fromEntries([...state.hosts].map(([name, host]) => [name, hostImage(state, host)])),

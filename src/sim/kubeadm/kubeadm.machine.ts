@@ -5,7 +5,7 @@
  */
 import { setup } from 'xstate';
 import type { HttpRequest } from '../api/http.ts';
-import { findKind } from '../api/kinds.ts';
+import { findKind, mustKindOf, storageKey } from '../api/kinds.ts';
 import { formatApiPath, parseApiVersion } from '../api/path.ts';
 import type { KubeObject } from '../api/types.ts';
 import { type ApiClient, apiRequest, configFromKubeconfig, createApiClient, readReply } from '../client/api-client.ts';
@@ -13,6 +13,7 @@ import type { Io } from '../kernel/io.ts';
 import type { Program } from '../kernel/kernel.ts';
 import type { KernelEvent } from '../kernel/queue.ts';
 import { type Context, givenByKernel } from '../kernel/run-machine.ts';
+import type { ClusterCopy } from '../spec/copy.ts';
 import type { ClusterSpec } from '../spec.ts';
 import { addonManifests, controlPlaneMarks } from './addons.ts';
 import { optionalAddons } from './optional-addons.ts';
@@ -106,6 +107,8 @@ function requests(spec: ClusterSpec): HttpRequest[] {
     path: pathOf(object, plurals),
     body: object,
   });
+  // The nodes of a copy have their labels and taints already.
+  if (spec.copy !== undefined) return addonManifests(spec).filter(isMissingIn(spec.copy.store)).map(create);
   const marks = controlPlaneMarks(spec).map(
     ({ node, patch }): HttpRequest => ({
       method: 'PATCH',
@@ -115,6 +118,11 @@ function requests(spec: ClusterSpec): HttpRequest[] {
     }),
   );
   return [...addonManifests(spec).map(create), ...marks, ...optional.map(create)];
+}
+
+function isMissingIn(store: ClusterCopy['store']): (object: KubeObject) => boolean {
+  return (object) =>
+    store[storageKey(mustKindOf(object), object.metadata.namespace, object.metadata.name)] === undefined;
 }
 
 /** Kind and plural of a custom resource. */

@@ -51,7 +51,7 @@ export function bareNodeFiles(spec: ClusterSpec, host: HostSpec): Record<string,
 function preparedFiles(spec: ClusterSpec, host: HostSpec): Record<string, string> {
   return {
     ...machineFiles(spec, host),
-    ...unitFiles(spec),
+    ...unitFiles(spec, host),
     '/etc/hosts': hostsFile(spec, host),
     '/etc/resolv.conf': 'nameserver 192.168.56.1\noptions edns0 trust-ad\nsearch .\n',
     '/run/systemd/resolve/resolv.conf': 'nameserver 192.168.56.1\nsearch .\n',
@@ -156,8 +156,9 @@ function kubeletFlags({ cloud }: ClusterSpec, host: HostSpec): string[] {
   return flags;
 }
 
-function unitFiles(spec: ClusterSpec): Record<string, string> {
-  const extra = Object.entries(spec.flags.kubelet ?? {}).map(([name, value]) => `--${name}=${value}`);
+function unitFiles(spec: ClusterSpec, host: HostSpec): Record<string, string> {
+  const copied = spec.copy?.machines.find(({ name }) => name === host.name)?.kubeletFlags;
+  const extra = Object.entries({ ...spec.flags.kubelet, ...copied }).map(([name, value]) => `--${name}=${value}`);
   return {
     '/usr/lib/systemd/system/kubelet.service': `[Unit]
 Description=kubelet: The Kubernetes Node Agent

@@ -18,6 +18,7 @@ import { isSwapOn, SWAPS } from '../kernel/swap.ts';
 import { answered } from './answers.ts';
 import { accessOf, bootstrapEvent, ensureServingCertificate, requestCertificate } from './bootstrap.ts';
 import { type KubeletConfig, readConfig } from './config.ts';
+import { readCopiedNode } from './copied-pods.ts';
 import { isPluginFile, pluginChanged, watchPlugins } from './csi-registration.ts';
 import { hookDone } from './hook-results.ts';
 import type { HookTag } from './hooks.ts';
@@ -100,6 +101,8 @@ function configure(me: KubeletMemory, io: Io): void {
     return;
   }
   me.machine = readMachine(io);
+  const copy = readCopiedNode(io);
+  if (copy !== undefined) me.copy = copy;
   klog(io, 'I', 'server.go:525', `"Kubelet version" kubeletVersion="${me.machine.kubeletVersion}"`);
   if (config.kubeconfig === '') {
     klog(io, 'I', 'kubelet.go:410', '"Kubelet is running in standalone mode, will skip API server sync"');

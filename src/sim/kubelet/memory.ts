@@ -1,4 +1,5 @@
 /** The kubelet's memory, as plain data. */
+import type { CopiedNode } from '../api/copied-node.ts';
 import type { CriContainer, CriImage, RuntimeCondition, Sandbox } from '../api/cri.ts';
 import type { Condition, KubeObject, Node } from '../api/types.ts';
 import type { ApiClient } from '../client/api-client.ts';
@@ -82,6 +83,8 @@ export interface KubeletMemory {
   /** Incremented with each new list of images. */
   imagesVersion: number;
   node: Node | undefined;
+  /** Set in the copy of a real cluster. */
+  copy?: CopiedNode;
   registered: boolean;
   registering: boolean;
   registerFailures: number;

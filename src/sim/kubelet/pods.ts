@@ -8,6 +8,7 @@ import type { Delta } from '../client/informer.ts';
 import { klog } from '../client/klog.ts';
 import type { Io } from '../kernel/io.ts';
 import { admit } from './admission.ts';
+import { continueCopiedPod, makeClaimDirectories, withStandIns } from './copied-pods.ts';
 import { forgetPod } from './forget-pod.ts';
 import type { KubeletMemory } from './memory.ts';
 import { mirrorChanged, mirrorGone, reconcileMirror, removeMirror } from './mirrors.ts';
@@ -39,8 +40,11 @@ export function podDelta(me: KubeletMemory, io: Io, delta: Delta): void {
   const worker = me.pods.get(pod.metadata.uid ?? '');
   if (delta.type === 'deleted') {
     if (worker !== undefined) removed(me, io, worker);
-  } else if (worker === undefined) addPod(me, io, pod, false);
-  else changed(me, io, worker, pod);
+    return;
+  }
+  const runnable = me.copy === undefined ? pod : withStandIns(me.copy, pod);
+  if (worker === undefined) addPod(me, io, runnable, false);
+  else changed(me, io, worker, runnable);
 }
 
 /** Admits or rejects a pod, adopts its running containers, and starts its statechart. */
@@ -54,7 +58,9 @@ export function addPod(me: KubeletMemory, io: Io, pod: Pod, isStatic: boolean): 
   const adopted = me.adopted?.get(worker.uid);
   me.adopted?.delete(worker.uid);
   const isOver = pod.status?.phase === 'Failed' || pod.status?.phase === 'Succeeded';
-  if (!isOver && adopted === undefined && pod.metadata.deletionTimestamp === undefined) {
+  if (me.copy !== undefined) makeClaimDirectories(io, pod);
+  const isAdmitted = adopted !== undefined || (me.copy !== undefined && continueCopiedPod(me.copy, worker));
+  if (!isOver && !isAdmitted && pod.metadata.deletionTimestamp === undefined) {
     const verdict = admit(me, worker);
     if (verdict !== undefined) {
       worker.verdict = { phase: 'Failed', reason: verdict.reason, message: `Pod was rejected: ${verdict.message}` };

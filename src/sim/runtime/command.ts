@@ -1,4 +1,5 @@
 /** Resolves a container's command line to the simulated program that runs it. */
+import { STAND_IN_COMMAND } from '../api/copied-node.ts';
 import type { ContainerConfig } from '../api/cri.ts';
 import type { ImageConfig } from './images.ts';
 
@@ -25,6 +26,7 @@ export function commandOf(config: Pick<ContainerConfig, 'command' | 'args'>, ima
 export function resolveCommand(image: ImageConfig, argv: readonly string[]): CommandResult {
   const first = argv[0];
   if (first === undefined || first === '') return { ok: false, error: 'no command specified' };
+  if (first === STAND_IN_COMMAND) return { ok: true, program: 'copy-stand-in', args: argv.slice(1) };
   const name = first.slice(first.lastIndexOf('/') + 1);
   if (INITS.has(name) && hasProgram(image, name)) {
     const started = argv.slice(argv.indexOf('--') + 1 || 1);

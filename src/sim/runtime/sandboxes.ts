@@ -1,8 +1,10 @@
 /** Lifecycle of pod sandboxes: each has a shim and a network namespace with an address. */
+import { COPIED_NODE_FILE } from '../api/copied-node.ts';
 import type { SandboxConfig } from '../api/cri.ts';
 import type { CallId, Io } from '../kernel/io.ts';
 import { MILLISECOND } from '../kernel/units.ts';
 import { addToNetwork, removeFromNetwork } from './cni/chain.ts';
+import { passReservation } from './cni/host-local.ts';
 import type { ContainerdMemory } from './containerd.machine.ts';
 import { containerdDisk, newId, type StoredSandbox, sandboxOf } from './containerd-state.ts';
 import { containerLost, removeContainer } from './containers.ts';
@@ -23,6 +25,7 @@ export function runSandbox(me: ContainerdMemory, io: Io, call: CallId, config: S
   const id = newId(io);
   let ips: readonly string[] = [];
   if (!config.hostNetwork) {
+    if (io.readFile(COPIED_NODE_FILE) !== undefined) passReservation(io, config.uid, id);
     const address = addToNetwork(io, me.cni, id);
     if (!address.ok) {
       failed(io, call, 'Unknown', `failed to setup network for sandbox "${id}": ${address.error}`);

@@ -62,6 +62,7 @@ function ipv4HostsOf(spec: ClusterSpec): HostSpec[] {
   if (spec.controlPlanes > 1)
     hosts.push({ name: `${hostPrefix}lb`, role: 'balancer', ip: isFirst ? BALANCER_IP : SECOND_BALANCER_IP, ...none });
   if (spec.cloud !== undefined && isFirst) hosts.push({ name: 'cloud', role: 'cloud', ip: CLOUD_IP, ...none });
+  if (spec.copy !== undefined) return [...hosts, ...spec.copy.machines];
   let index = 0;
   const add = (role: 'controlPlane' | 'worker', count: number, prefix: string, firstIp: number) => {
     for (let n = 1; n <= count; n++) {
@@ -99,7 +100,13 @@ function ipv4HostsOf(spec: ClusterSpec): HostSpec[] {
 export function controlPlaneEndpoint(spec: ClusterSpec): string {
   const isFirst = spec.hostPrefix === undefined;
   const balancer = isFirst ? BALANCER_IP : SECOND_BALANCER_IP;
-  return `${spec.controlPlanes > 1 ? balancer : hostIp(isFirst ? 11 : 11 + SECOND_OFFSET)}:${API_PORT}`;
+  const single = spec.copy?.machines[0]?.ip ?? hostIp(isFirst ? 11 : 11 + SECOND_OFFSET);
+  return `${spec.controlPlanes > 1 ? balancer : single}:${API_PORT}`;
+}
+
+/** Name of the machine on which `kubeadm init` runs. */
+export function firstControlPlane({ copy, hostPrefix = '' }: ClusterSpec): string {
+  return copy?.machines[0]?.name ?? `${hostPrefix}cp-1`;
 }
 
 /** The n-th address of a service network, of the first one in a list: 1 is `kubernetes`, 10 is `kube-dns`. */
@@ -120,7 +127,7 @@ export function nodeCidr(pods: string, mask: number, index: number): string {
 }
 
 /** 192.168.56.n; continues with 192.168.57.1 after .254. */
-function hostIp(n: number): string {
+export function hostIp(n: number): string {
   if (n <= 254) return `192.168.56.${n}`;
   const past = n - 255;
   return `192.168.${57 + Math.floor(past / 254)}.${1 + (past % 254)}`;

@@ -40,6 +40,7 @@ export const sandboxEnglish = {
   opened: (time: string) => `This is the moment that was saved: ${time}. Space lets time run on.`,
   continued: (lost: readonly string[]) =>
     `Another version saved this moment: it continues from there, and nothing before can be rewound.${lost.length === 0 ? '' : ` Not carried over: ${lost.join(', ')}.`}`,
+  copy: 'A copy of your cluster. What stands in or is left out: cat copy.txt',
   failed: (reason: string) => `That did not work: ${reason}`,
   problems: {
     foreign: 'This is not a saved moment.',

@@ -38,6 +38,7 @@ export const sandboxSpanish: SandboxText = {
   opened: (time) => `Este es el momento guardado: ${time}. Con espacio el tiempo sigue.`,
   continued: (lost) =>
     `Otra versión guardó este momento: sigue desde ahí, y no se puede rebobinar más atrás.${lost.length === 0 ? '' : ` No se pudo conservar: ${lost.join(', ')}.`}`,
+  copy: 'Una copia de tu clúster. Qué se sustituyó u omitió: cat copy.txt',
   failed: (reason) => `No funcionó: ${reason}`,
   problems: {
     foreign: 'Esto no es un momento guardado.',

@@ -3,7 +3,7 @@
  * @source plugin/pkg/admission/serviceaccount/admission.go
  */
 import { randomLetters } from '../../api/names.ts';
-import type { Container, KubeObject, Pod, Volume } from '../../api/types.ts';
+import type { Container, KubeObject, Pod, PodSpec, Volume } from '../../api/types.ts';
 import { cached } from '../watch/watch-cache.ts';
 import { type Admission, type AdmissionResult, forbid, isNewPod } from './admission-plugin.ts';
 
@@ -65,6 +65,12 @@ function withToken({ server }: Admission, pod: Pod): Pod {
   // A pod copied from another one already has the volume.
   const present = pod.spec.volumes?.find((volume) => volume.name.startsWith('kube-api-access-'));
   const name = present?.name ?? `kube-api-access-${randomLetters(5, (n) => Math.floor(server.io.random() * n))}`;
+  return { ...pod, spec: withTokenVolume(pod.spec, name) };
+}
+
+/** Mounts the volume with the token in all containers, and adds it unless the pod has one of this name. */
+export function withTokenVolume(spec: PodSpec, name: string): PodSpec {
+  const { volumes = [] } = spec;
   const mount = (container: Container): Container =>
     hasMount(container)
       ? container
@@ -73,13 +79,10 @@ function withToken({ server }: Admission, pod: Pod): Pod {
           volumeMounts: [...(container.volumeMounts ?? []), { name, readOnly: true, mountPath: TOKEN_PATH }],
         };
   return {
-    ...pod,
-    spec: {
-      ...pod.spec,
-      volumes: [...(pod.spec.volumes ?? []), ...(present === undefined ? [{ name, ...TOKEN_VOLUME }] : [])],
-      ...(pod.spec.initContainers !== undefined && { initContainers: pod.spec.initContainers.map(mount) }),
-      containers: pod.spec.containers.map(mount),
-    },
+    ...spec,
+    volumes: [...volumes, ...(volumes.some((volume) => volume.name === name) ? [] : [{ name, ...TOKEN_VOLUME }])],
+    ...(spec.initContainers !== undefined && { initContainers: spec.initContainers.map(mount) }),
+    containers: spec.containers.map(mount),
   };
 }
 

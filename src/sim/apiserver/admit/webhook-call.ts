@@ -6,7 +6,7 @@ import { decodeBase64 } from '../../api/base64.ts';
 import { goQuote } from '../../api/field-error.ts';
 import type { AppResponse } from '../../api/http.ts';
 import type { Webhook } from '../../api/validation/webhook-validation.ts';
-import { clusterAddress } from '../aggregate/service-address.ts';
+import { serviceAddress } from '../aggregate/aggregation-proxy.ts';
 import type { Server } from '../memory.ts';
 
 export type Hook = Pick<Webhook, 'clientConfig' | 'timeoutSeconds'>;
@@ -54,9 +54,9 @@ export function httpProblem({ status, body }: AppResponse): string | undefined {
     : `an error on the server (${goQuote(body)}) has prevented the request from succeeding`;
 }
 
-function addressOf({ me }: Server, { clientConfig }: Hook): string | { readonly error: string } {
+function addressOf(server: Server, { clientConfig }: Hook): string | { readonly error: string } {
   const { service, url } = clientConfig;
-  if (service !== undefined) return clusterAddress(me, { ...service, port: service.port ?? 443 });
+  if (service !== undefined) return serviceAddress(server, { ...service, port: service.port ?? 443 });
   const host = /^https:\/\/([^/]+)/.exec(url ?? '')?.[1] ?? '';
   return host.includes(':') ? host : `${host}:443`;
 }

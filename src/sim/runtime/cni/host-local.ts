@@ -80,6 +80,11 @@ export function reserveAddress(
   const state = io.disk(ipamDisk(network), freshIpam);
   const size = last - first + 1;
   const isV4 = cidr.family === 4;
+  const given = (ip: string): AddressResult => ({
+    ok: true,
+    address: { ip, gateway: addressAt(cidr, gateway), subnet: formatCidr(cidr) },
+  });
+  if (index === 0) for (const [ip, owner] of state.reserved) if (owner === sandbox) return given(ip);
   const previous = isV4 ? state.last - cidr.words[0]! : (state.lastIpv6 ?? 0);
   const from = previous >= first && previous <= last ? previous - first : -1;
   for (let step = 1; step <= size; step++) {
@@ -89,13 +94,19 @@ export function reserveAddress(
     state.reserved.set(ip, sandbox);
     if (isV4) state.last = cidr.words[0]! + candidate;
     else state.lastIpv6 = candidate;
-    return { ok: true, address: { ip, gateway: addressAt(cidr, gateway), subnet: formatCidr(cidr) } };
+    return given(ip);
   }
   const set = `${addressAt(cidr, first)}-${addressAt(cidr, last)}`;
   return {
     ok: false,
     error: `failed to allocate for range ${index}: no IP addresses available in range set: ${set}`,
   };
+}
+
+/** In the copy of a real cluster, a pod's address is reserved under its uid until its first sandbox takes it. */
+export function passReservation(io: Io, podUid: string, sandbox: string): void {
+  const { reserved } = io.disk(IPAM_DISK, freshIpam);
+  for (const [ip, owner] of reserved) if (owner === podUid) reserved.set(ip, sandbox);
 }
 
 export function releaseReservation(io: Io, network: string, ip: string): void {

@@ -8,6 +8,7 @@ import { databaseServers } from '../databases/servers.ts';
 import { AGNHOST, agnhostCommand } from './agnhost.ts';
 import { bookinfo } from './bookinfo.ts';
 import { configReloader } from './config-reloader.ts';
+import { copyStandIn } from './copy-stand-in.ts';
 import { ealenEcho, echoserver, jmallocEcho } from './echo-servers.ts';
 import { httpEcho } from './http-echo.ts';
 import { goHttpbin, httpbin } from './httpbin.ts';
@@ -46,6 +47,7 @@ const SERVERS: Readonly<Record<string, Server>> = {
   ...databaseServers,
   ...pageServers,
   ...bookinfo,
+  'copy-stand-in': copyStandIn,
   'ealen-echo-server': ealenEcho,
   'go-httpbin': goHttpbin,
   'http-echo': httpEcho,

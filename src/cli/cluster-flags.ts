@@ -1,0 +1,18 @@
+/** Reads `--cluster` and `--with-secrets`. */
+import type { ClusterSpec } from '../sim/world.ts';
+import { decideLanguage } from '../ui/text/language.ts';
+import { clusterFor } from './clusters.ts';
+import type { CommandContext } from './command.ts';
+import type { Parsed } from './flags.ts';
+
+/** For a dump, prints to stderr what its copy lacks. @returns the cluster, or an error message */
+export function clusterFromFlags(
+  { values, switches }: Parsed,
+  { environment, stderr }: CommandContext,
+): ClusterSpec | string {
+  return clusterFor(values.get('cluster') ?? 'small', {
+    withSecrets: switches.has('with-secrets'),
+    language: decideLanguage(values.get('lang'), environment),
+    onNotice: (notice) => stderr.write(notice),
+  });
+}

@@ -1,0 +1,160 @@
+/**
+ * Turns the dump of a real cluster into the specification of a copy. The objects are put into etcd before the first boot, because the API
+ * server would give them new uids and drop their status.
+ */
+import { standInKeys } from '../api/copied-node.ts';
+import type { OwnImages } from '../api/own-image.ts';
+import type { Container, Node, Pod, Service } from '../api/types.ts';
+import { SECOND } from '../kernel/units.ts';
+import { KUBERNETES_VERSION, minorOf, RELEASES, versionsOf } from '../kubeadm/releases.ts';
+import { text } from '../kubectl/fields.ts';
+import type { ClusterCopy } from '../spec/copy.ts';
+import { SMALL } from '../spec/named-clusters.ts';
+import type { ClusterSpec } from '../spec.ts';
+import { createWorld } from '../world.ts';
+import { defineCustomResources } from './custom-resources.ts';
+import { all, containersOf, type Dump, everything, find, nameOf, note, put } from './dump.ts';
+import { leaveOutControlPlane } from './left-out.ts';
+import { machinesOf } from './machines.ts';
+import { addMissingNodes, isApiServer } from './nodes.ts';
+import { type NoticeLanguage, noticeOf } from './notice.ts';
+import { addMissingOwners } from './owners.ts';
+import { clusterIpsOf, kubeadmSetting, leaveOutIpv6, serviceRange } from './ranges.ts';
+import { createDump, readObjects } from './read-dump.ts';
+import { addMissingReferences } from './references.ts';
+import { podsThatFail, watchForRest } from './rest.ts';
+import { addCurrentRevisions } from './revisions.ts';
+import { leaveOutSecrets } from './secrets.ts';
+import { chooseStandIns, statusOf } from './stand-ins.ts';
+import { storeOf } from './store.ts';
+import { runSystemPods, systemAppOf } from './system-pods.ts';
+import { standInVolumes } from './volumes.ts';
+import { disarmWebhooks } from './webhooks.ts';
+
+export interface CopyOptions {
+  /** Keeps the values of Secrets. */
+  readonly withSecrets?: boolean | undefined;
+  /** Of the notice. Default: English. */
+  readonly language?: NoticeLanguage | undefined;
+  /** Descriptions of images, which then need no stand-in. */
+  readonly images?: OwnImages | undefined;
+}
+
+export type CopyResult =
+  | { readonly ok: true; readonly spec: ClusterSpec; readonly notice: string }
+  | { readonly ok: false; readonly errors: readonly string[] };
+
+/** Machines that every cluster has. */
+const TAKEN_NAMES = ['laptop', 'lb'];
+/** A container that starts only after another one can fail only in a later trial. */
+const MOST_TRIALS = 3;
+
+/**
+ * Boots the copy on trial: a simulated program that worked in the original may fail here, because its data or the servers it calls are
+ * missing. Such containers get a stand-in.
+ * @param content  output of `kubectl get … -A -o yaml` or `-o json`
+ */
+export function copyCluster(content: string, options: CopyOptions = {}): CopyResult {
+  const objects = readObjects(content);
+  if (typeof objects === 'string') return { ok: false, errors: [objects] };
+  const failed = new Set<string>();
+  for (let trial = 1; ; trial++) {
+    const dump = createDump(objects);
+    const spec = specOf(dump, options, failed);
+    const taken = spec.copy.machines.find(({ name }) => TAKEN_NAMES.includes(name));
+    if (taken !== undefined)
+      return {
+        ok: false,
+        errors: [`the simulation has its own machine "${taken.name}"; rename that node in the dump`],
+      };
+    const failing = tryOut(spec);
+    const more = failing.flatMap(failedKeys).filter((key) => !failed.has(key) && !(key in spec.copy.standIns));
+    for (const key of more) failed.add(key);
+    if (more.length > 0 && trial < MOST_TRIALS) continue;
+    for (const pod of failing) note(dump, 'failing', nameOf(pod));
+    const counts = { nodes: all(dump, 'Node').length, pods: all(dump, 'Pod').length, objects: everything(dump).length };
+    const notice = (isShort: boolean) => noticeOf(counts, dump.notes, options.language ?? 'en', isShort);
+    return { ok: true, spec: { ...spec, copy: { ...spec.copy, notice: notice(false) } }, notice: notice(true) };
+  }
+}
+
+type CopySpec = ClusterSpec & { readonly copy: ClusterCopy };
+
+function specOf(dump: Dump, { withSecrets = false, images = {} }: CopyOptions, failed: ReadonlySet<string>): CopySpec {
+  const dumped = new Set(dump.objects.keys());
+  const base = clusterOf(dump);
+  const mirrors = leaveOutControlPlane(dump, base.copy.machines);
+  leaveOutSecrets(dump, withSecrets);
+  defineCustomResources(dump);
+  addMissingOwners(dump);
+  const addons = runSystemPods(dump, base, failed);
+  addCurrentRevisions(dump);
+  const volumes = standInVolumes(dump);
+  addMissingReferences(dump, dumped);
+  const { standIns, images: unknown } = chooseStandIns(dump, failed, images);
+  disarmWebhooks(dump, standIns, withSecrets);
+  for (const mirror of mirrors) put(dump, mirror);
+  return {
+    ...base,
+    addons,
+    images: { ...Object.fromEntries(unknown.map((name) => [name, {}])), ...images },
+    copy: { ...base.copy, ...volumes, standIns, store: storeOf(dump, base.cidrs.services) },
+  };
+}
+
+/** The machines, networks and version of the copy, without its objects. */
+function clusterOf(dump: Dump): CopySpec {
+  const services = serviceRange(dump);
+  leaveOutIpv6(dump);
+  addMissingNodes(dump);
+  const { machines, podRange } = machinesOf(dump, services);
+  const controlPlanes = machines.filter(({ role }) => role === 'controlPlane').length;
+  const [dns] = clusterIpsOf(find<Service>(dump, 'Service', 'kube-system/kube-dns'));
+  return {
+    ...SMALL,
+    name: 'copy',
+    controlPlanes,
+    workers: machines.length - controlPlanes,
+    cidrs: { ...SMALL.cidrs, pods: podRange, services },
+    domain: kubeadmSetting(dump, 'dnsDomain') ?? SMALL.domain,
+    ...versionOf(dump),
+    flags: {
+      ...(dns !== undefined && { kubelet: { 'cluster-dns': dns } }),
+      // A control plane that is no node has no kube-proxy, and so cannot reach cluster IPs.
+      ...(machines[0]?.isHidden && { 'kube-apiserver': { 'enable-aggregator-routing': 'true' } }),
+    },
+    startMs: dump.takenMs + 1_000,
+    copy: { machines, store: {}, standIns: {}, claims: [], hostPaths: [], notice: '' },
+  };
+}
+
+/** The version of the API server, else of the kubelets, if it is simulated; else the nearest one. */
+function versionOf(dump: Dump): Pick<ClusterSpec, 'kubernetesVersion'> {
+  const server = all<Pod>(dump, 'Pod').find(isApiServer)?.spec.containers[0]?.image;
+  const kubelets = all<Node>(dump, 'Node').map((node) => text(node, 'status', 'nodeInfo', 'kubeletVersion'));
+  const [given] = /v1\.\d+\.\d+/.exec([server, ...kubelets].join()) ?? [];
+  if (given === undefined) return {};
+  const nearest = Object.values(RELEASES).find((release) => minorOf(release) >= minorOf(given)) ?? KUBERNETES_VERSION;
+  const version = versionsOf(minorOf(given)).includes(given) ? given : nearest;
+  if (version !== given) note(dump, 'version', `${given} → ${version}`);
+  return version === KUBERNETES_VERSION ? {} : { kubernetesVersion: version };
+}
+
+/** @returns the pods that do not become ready again */
+function tryOut(spec: CopySpec): Pod[] {
+  const world = createWorld(spec);
+  const isAtRest = watchForRest(spec.copy);
+  do world.advance(SECOND);
+  while (!isAtRest(world.kernel.state));
+  return podsThatFail(world.kernel.state, spec.copy);
+}
+
+/** The pod's system app, or the keys of its containers that are not ready. */
+function failedKeys(pod: Pod): string[] {
+  const { namespace = '' } = pod.metadata;
+  const app = systemAppOf({ namespace, metadata: pod.metadata });
+  if (app !== undefined) return [app];
+  const unready = containersOf(pod.spec).filter(({ name }) => statusOf(pod, name)?.ready !== true);
+  const hasStarted = ({ name }: Container) => statusOf(pod, name)?.state?.waiting?.reason !== 'PodInitializing';
+  return unready.filter(hasStarted).map((container) => standInKeys(namespace, container)[0]);
+}

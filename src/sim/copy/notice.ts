@@ -1,0 +1,105 @@
+/** The text that tells what a copy lacks, in English and Spanish. */
+
+export type NoticeLanguage = 'en' | 'es';
+
+/** Each line begins with one of these texts and goes on with names. In the order of the notice. */
+const NOTES = {
+  controlPlane: [
+    'The control plane stands in, on a machine that is no node',
+    'El control plane es un sustituto, en una máquina que no es un nodo',
+  ],
+  version: [
+    'The Kubernetes version is the nearest simulated one',
+    'La versión de Kubernetes es la más cercana de las simuladas',
+  ],
+  nodes: [
+    'Nodes that the dump lacks stand in, with a guessed size',
+    'Los nodos que faltan en el volcado son sustitutos, de tamaño estimado',
+  ],
+  stoppedNodes: ['Nodes that were not ready are switched off', 'Los nodos que no estaban listos están apagados'],
+  images: ['Unknown images run a stand-in', 'Las imágenes desconocidas ejecutan un sustituto'],
+  programs: [
+    'Programs that fail without their data run a stand-in',
+    'Los programas que fallan sin sus datos ejecutan un sustituto',
+  ],
+  network: [
+    'The network plugin stands in, and NetworkPolicies are not enforced',
+    'El plugin de red es un sustituto, y las NetworkPolicies no se aplican',
+  ],
+  systemPods: ['Added as kubeadm installs them', 'Se añadieron como los instala kubeadm'],
+  systemPrograms: [
+    "System pods that run kubeadm's container and configuration",
+    'Pods del sistema que ejecutan el contenedor y la configuración de kubeadm',
+  ],
+  secrets: [
+    'Values of Secrets are left out (--with-secrets keeps them)',
+    'Se omitieron los valores de los Secrets (--with-secrets los conserva)',
+  ],
+  volumes: ['Volumes are empty', 'Los volúmenes están vacíos'],
+  webhooks: [
+    'Webhooks without a program are skipped (failurePolicy: Ignore)',
+    'Los webhooks sin programa se omiten (failurePolicy: Ignore)',
+  ],
+  conversions: ['Conversion webhooks are left out', 'Se omitieron los webhooks de conversión'],
+  apis: ['Aggregated APIs without a program are left out', 'Se omitieron las API agregadas sin programa'],
+  definitions: [
+    'Missing CustomResourceDefinitions stand in, without a schema',
+    'Las CustomResourceDefinitions que faltan son sustitutos, sin esquema',
+  ],
+  owners: ['Missing owners are derived from their pods', 'Los dueños que faltan se dedujeron de sus pods'],
+  orphans: ['References to missing owners are removed', 'Se quitaron las referencias a dueños que faltan'],
+  references: ['Missing objects stand in, empty', 'Los objetos que faltan son sustitutos vacíos'],
+  staticPods: ['Static pods are left out', 'Se omitieron los pods estáticos'],
+  ipv6: ['IPv6 addresses are left out', 'Se omitieron las direcciones IPv6'],
+  unknownKinds: ['Kinds that are not simulated are left out', 'Se omitieron los tipos que no se simulan'],
+  invalid: ['Invalid objects are left out', 'Se omitieron los objetos no válidos'],
+  failing: ['Ready in the dump, but not in the copy', 'Listos en el volcado, pero no en la copia'],
+} as const;
+
+export type NoteKind = keyof typeof NOTES;
+
+/** Each of them changes what the API server allows, so all are named. */
+const ALWAYS_WHOLE: readonly NoteKind[] = ['webhooks'];
+const MOST_NAMES = 3;
+
+export interface Counts {
+  readonly nodes: number;
+  readonly pods: number;
+  readonly objects: number;
+}
+
+const WORDS = {
+  en: {
+    title: ({ nodes, pods, objects }: Counts) =>
+      `A copy of your cluster (nodes: ${nodes}, pods: ${pods}, objects: ${objects}).`,
+    more: (count: number) => ` and ${count} more`,
+    whole: 'All names: cat ~/copy.txt in its shell.',
+  },
+  es: {
+    title: ({ nodes, pods, objects }: Counts) =>
+      `Una copia de tu clúster (nodos: ${nodes}, pods: ${pods}, objetos: ${objects}).`,
+    more: (count: number) => ` y ${count} más`,
+    whole: 'Todos los nombres: cat ~/copy.txt en su shell.',
+  },
+};
+
+/** @param isShort  names only the first few of each kind */
+export function noticeOf(
+  counts: Counts,
+  notes: ReadonlyMap<NoteKind, ReadonlySet<string>>,
+  language: NoticeLanguage,
+  isShort: boolean,
+): string {
+  const words = WORDS[language];
+  let isCut = false;
+  const lines = (Object.keys(NOTES) as NoteKind[]).flatMap((kind) => {
+    const names = [...(notes.get(kind) ?? [])].map((name) => name.replace(/\p{Cc}/gu, ' '));
+    if (names.length === 0) return [];
+    const shown =
+      isShort && names.length > MOST_NAMES + 1 && !ALWAYS_WHOLE.includes(kind) ? names.slice(0, MOST_NAMES) : names;
+    const rest = names.length - shown.length;
+    isCut ||= rest > 0;
+    return [`- ${NOTES[kind][language === 'en' ? 0 : 1]}: ${shown.join(', ')}${rest > 0 ? words.more(rest) : ''}.`];
+  });
+  return `${[words.title(counts), ...lines, ...(isCut ? [words.whole] : [])].join('\n')}\n`;
+}
