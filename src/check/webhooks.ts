@@ -80,7 +80,7 @@ function hasProgram({ kernel: { state } }: World, { clientConfig: { service } }:
   const isIn = (process: string, { metadata }: KubeObject) =>
     process.startsWith(`${metadata.namespace}/${metadata.name}/`);
   return [...state.processes.values()].some(
-    ({ name, program }) => !isStandIn(program) && pods.some((pod) => isIn(name, pod)),
+    ({ name, program }) => !isStandIn(program) && program !== 'copy-stand-in' && pods.some((pod) => isIn(name, pod)),
   );
 }
 

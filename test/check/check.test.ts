@@ -5,14 +5,19 @@ import { objectsIn } from '../../src/check/documents.ts';
 import type { Report } from '../../src/check/verdict.ts';
 import { bootedWorld } from '../../src/lessons/booted-world.ts';
 import { knownUrl } from '../../src/shell/known-urls.ts';
-import { NAMED_CLUSTERS } from '../../src/sim/world.ts';
+import { copyCluster } from '../../src/sim/copy/copy-cluster.ts';
+import { type ClusterSpec, NAMED_CLUSTERS } from '../../src/sim/world.ts';
 
 let report: Report;
 
-function checking(documents: readonly (object | string)[], namespace?: string): void {
+function checking(
+  documents: readonly (object | string)[],
+  namespace?: string,
+  cluster = (): ClusterSpec => NAMED_CLUSTERS.small,
+): void {
   beforeAll(async () => {
     const text = documents.map((each) => (typeof each === 'string' ? each : JSON.stringify(each))).join('\n---\n');
-    const world = await bootedWorld(NAMED_CLUSTERS.small, 1);
+    const world = await bootedWorld(cluster(), 1);
     report = await check(world, objectsIn({ file: 'all.yaml', text, isFound: false }), namespace);
     expect(world.crashes).toEqual([]);
   });
@@ -239,5 +244,41 @@ describe('webhooks', () => {
       'accepted | its Pod: not simulated: the webhook inject.example.com has no program here; it could change or refuse this object',
     );
     expect(said('outside')).toBe('accepted');
+  });
+});
+
+describe('the dump of a cluster', () => {
+  const labels = { app: 'guard' };
+  const hook = {
+    name: 'guard.example.com',
+    clientConfig: { service: { namespace: 'default', name: 'guard' } },
+    rules: [rule('secrets')],
+    sideEffects: 'None',
+    admissionReviewVersions: ['v1'],
+  };
+  const items = [
+    workload('Deployment', 'default/guard', {
+      selector: { matchLabels: labels },
+      template: { ...template(), metadata: { labels } },
+    }),
+    object('v1', 'Service', 'default/guard', { spec: { selector: labels, ports: [{ port: 443 }] } }),
+    object(ADMISSION, 'ValidatingWebhookConfiguration', 'guard', { webhooks: [hook] }),
+    workload('Deployment', 'default/web', { replicas: 2 }),
+    quota('default/four', { pods: '4' }),
+  ];
+  checking(
+    [workload('Deployment', 'web', { replicas: 3 }), pod('fifth'), object('v1', 'Secret', 'guarded')],
+    undefined,
+    () => {
+      const copy = copyCluster(JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
+      if (!copy.ok) throw new Error(copy.errors.join());
+      return copy.spec;
+    },
+  );
+
+  it('brings its quotas with their usage, and its webhooks, whose stand-ins are no programs', () => {
+    expect(said('web')).toBe('accepted');
+    expect(said('fifth')).toMatch(/^refused .*used: pods=4, limited: pods=4$/);
+    expect(said('guarded')).toMatch(/^accepted \| not simulated: the webhook guard.example.com/);
   });
 });
