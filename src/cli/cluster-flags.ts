@@ -1,7 +1,8 @@
 /** Reads `--cluster` and `--with-secrets`. */
+
+import { clusterFor } from '../library/cluster-for.ts';
 import type { ClusterSpec } from '../sim/world.ts';
 import { decideLanguage } from '../ui/text/language.ts';
-import { clusterFor } from './clusters.ts';
 import type { CommandContext } from './command.ts';
 import type { Parsed } from './flags.ts';
 

@@ -1,5 +1,5 @@
 /** Reads the options of `createCluster` and boots the cluster. */
-import { clusterFor, type DumpOptions } from '../cli/clusters.ts';
+
 import { bootedWorld } from '../lessons/booted-world.ts';
 import { didYouMean } from '../lessons/did-you-mean.ts';
 import { nodeFiles } from '../node/files.ts';
@@ -8,6 +8,7 @@ import { type ClusterSpec, parseClusterSpec } from '../sim/world.ts';
 import type { Cluster, ClusterOptions } from './api.ts';
 import { isRecord, shown } from './arguments.ts';
 import { clusterOf } from './cluster.ts';
+import { clusterFor, type DumpOptions } from './cluster-for.ts';
 import { fakeClockOf } from './fake-clock.ts';
 
 const OPTIONS = ['cluster', 'seed', 'images', 'timers', 'withSecrets'];

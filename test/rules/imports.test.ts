@@ -89,7 +89,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   serve: ['lessons', 'node', 'platform', 'shell', 'ui'],
   ui: ['lessons', 'platform', 'shell', 'why'],
   web: ['lessons', 'platform', 'shell', 'ui'],
-  library: ['cli', 'lessons', 'node', 'platform', 'serve', 'shell'],
+  library: ['lessons', 'node', 'platform', 'serve', 'shell'],
   bench: ['fuzz', 'lessons', 'library', 'node', 'platform', 'serve', 'shell', 'ui'],
   cli: ['bench', 'check', 'fuzz', 'lessons', 'library', 'node', 'platform', 'released', 'serve', 'shell', 'ui'],
 };

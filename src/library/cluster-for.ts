@@ -1,4 +1,4 @@
-/** Reads the value of `--cluster`: a name, a cluster file, or the dump of a real cluster. */
+/** Reads the value of `--cluster` and of the option `cluster`: a name, a cluster file, or the dump of a real cluster. */
 import { readFileSync } from 'node:fs';
 import { didYouMean } from '../lessons/did-you-mean.ts';
 import { type CopyOptions, copyCluster } from '../sim/copy/copy-cluster.ts';
