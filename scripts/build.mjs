@@ -72,7 +72,9 @@ writeFileSync(join(process.env.K8SD_OUT ?? root, 'THIRD_PARTY_LICENSES'), thirdP
 /** Functions and classes keep their names, because stack traces, profiles and the X-ray show them. */
 async function shortenVariables(path) {
   const mangle = { toplevel: true, keepNames: { function: true, class: true } };
-  const { code, errors } = await minify(path, readFileSync(path, 'utf8'), { module: true, compress: false, mangle });
+  // A file with only ASCII is read faster and takes half the memory.
+  const settings = { module: true, compress: false, mangle, codegen: { asciiOnly: true } };
+  const { code, errors } = await minify(path, readFileSync(path, 'utf8'), settings);
   if (errors.length > 0) throw new Error(`${path} cannot be minified: ${errors[0].message}`);
   writeFileSync(path, code);
 }
