@@ -35,15 +35,17 @@ async function work(world: World): Promise<string> {
     kubectl -n kube-system scale deployment coredns --replicas=3
     kubectl rollout status deployment web
     kubectl run client --image=busybox --restart=Never --rm -i -- wget -qO- web`);
+  // The restart discards the caches of the control plane.
+  const beforeRestart = world.hashState();
   world.inject({ type: 'fault', fault: { kind: 'power', host: 'cp-1' }, heal: false });
   world.advance(10 * SECOND);
   world.inject({ type: 'fault', fault: { kind: 'power', host: 'cp-1' }, heal: true });
   world.advance(60 * SECOND);
   const second = await shell.runScript(`
     kubectl get nodes,deployments,pods,clusterroles -A -o yaml --show-managed-fields
-    ssh node-1 'iptables-save; journalctl -u kubelet'`);
+    ssh node-1 'iptables-save -c; journalctl -u kubelet'`);
   expect([first.exitCode, second.exitCode, world.crashes]).toEqual([0, 0, []]);
-  return first.stdout + second.stdout;
+  return first.stdout + beforeRestart + second.stdout;
 }
 
 describe('a world from the image of a booted one', () => {

@@ -204,7 +204,7 @@ export interface ChainTexts {
 const chainsByText = new WeakMap<readonly string[], Chain>();
 
 /**
- * Replaces these chains like `iptables-restore --noflush`: either all or none.
+ * Replaces these chains like `iptables-restore --noflush`: either all or none. Unchanged chains keep their counters.
  * @returns the error, or undefined
  */
 export function restoreChains(netfilter: Netfilter, name: TableName, texts: ChainTexts): Refusal {
@@ -222,7 +222,7 @@ export function restoreChains(netfilter: Netfilter, name: TableName, texts: Chai
       chain = Object.freeze({ rules: Object.freeze(rules), policy: undefined });
       chainsByText.set(lines, chain);
     }
-    if (table.chains.get(key) !== chain) changed.push([key, chain]);
+    if (!sameChain(table.chains.get(key), chain)) changed.push([key, chain]);
   }
   const exists = (chain: string) => table.chains.has(chain) || texts.chains.has(chain);
   for (const [, chain] of changed)
@@ -248,6 +248,13 @@ function setRules(netfilter: Netfilter, table: TableName, name: string, rules: r
   if (policy !== undefined) netfilter.isPlain = undefined;
   chains.set(name, Object.freeze({ rules: Object.freeze(rules), policy }));
   if (rules.length === 0) netfilter.counters.delete(`${table} ${name}`);
+}
+
+/** By content: whether equal chains are one object depends on what else the process has run. */
+function sameChain(a: Chain | undefined, b: Chain): boolean {
+  if (a === b) return true;
+  if (a === undefined || a.policy !== b.policy || a.rules.length !== b.rules.length) return false;
+  return a.rules.every((rule, i) => sameRule(rule, b.rules[i]!));
 }
 
 function sameRule(a: Rule, b: Rule): boolean {

@@ -19,8 +19,8 @@ export interface FlowControl {
   /** By matching precedence; undefined after a change, until they are sorted again. */
   schemas: readonly FlowSchema[] | undefined;
   readonly levels: Map<string, PriorityLevel>;
-  /** Cache: user → request attributes → flow. */
-  readonly known: Map<User, Map<string, Flow>>;
+  /** Cache: `identityOf` the user → request attributes → flow. */
+  readonly known: Map<string, Map<string, Flow>>;
   /** Metrics by schema and level; kept when the configuration changes. */
   readonly counts: Map<string, FlowCounts>;
 }
@@ -213,11 +213,12 @@ function flowOf(me: ApiServer, { attributes, http }: ApiRequest): Flow {
   if (me.flow.schemas === undefined) configureLevels(me);
   const { impersonate } = http;
   if (impersonate !== undefined) return classify(me, impersonated(impersonate), attributes);
-  let flows = me.flow.known.get(user);
+  const identity = identityOf(user);
+  let flows = me.flow.known.get(identity);
   if (flows === undefined) {
     flows = new Map();
     if (me.flow.known.size > MOST_USERS) me.flow.known.clear();
-    me.flow.known.set(user, flows);
+    me.flow.known.set(identity, flows);
   }
   const key = path === '' ? `${verb} ${group}/${resource}/${subresource} ${namespace}` : `${verb} ${path}`;
   let flow = flows.get(key);
@@ -228,6 +229,18 @@ function flowOf(me: ApiServer, { attributes, http }: ApiRequest): Flow {
     flows.set(key, flow);
   }
   return flow;
+}
+
+const identities = new WeakMap<User, string>();
+
+/** What classifies a user. Whether two equal users are one object depends on what else the process has run, and the state must not. */
+function identityOf(user: User): string {
+  let identity = identities.get(user);
+  if (identity === undefined) {
+    identity = JSON.stringify([user.name, user.groups]);
+    identities.set(user, identity);
+  }
+  return identity;
 }
 
 function classify(me: ApiServer, asker: Pick<User, 'name' | 'groups'>, attributes: ApiRequest['attributes']): Flow {
