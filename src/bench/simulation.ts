@@ -116,7 +116,7 @@ async function runDeployment(world: World, pods: number): Promise<void> {
 const deploy1000: Benchmark = {
   name: 'deploy-1000',
   what: 'CPU time until a Deployment of 1,000 pods is ready on the 100 nodes of the cluster `big`; median of three.',
-  run: async () => atMost('deploy-1000', (await deployPods(1_000)) / 1_000, 's CPU', 5),
+  run: async () => atMost('deploy-1000', (await deployPods(1_000)) / 1_000, 's CPU', 3),
 };
 
 /** With the default of 20 requests per second, creating the pods alone would take more than eight minutes. */

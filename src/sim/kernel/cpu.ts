@@ -46,7 +46,7 @@ const USUAL_NEED: CpuNeed = { idleMillis: 0, eventUs: 200 };
 const USUAL_SHARE: CpuShare = { limitMillis: 0, weight: 1_000 };
 
 export function createCpu(now: Us, need: CpuNeed = USUAL_NEED, share: CpuShare = USUAL_SHARE): ProcessCpu {
-  return { ...need, ...share, joined: [], usedUs: START_US, wants: 0, gets: 0, since: now, busyUntil: now };
+  return { joined: [], usedUs: START_US, wants: 0, gets: 0, since: now, busyUntil: now, ...need, ...share };
 }
 
 /** The CPU functions of Io. */
