@@ -19,7 +19,7 @@ export function openVerifiers(count: number): Verifiers {
   const hasWorkers = count > 1 && import.meta.url.endsWith('.js');
   const start = () => new Worker(new URL(import.meta.url), { workerData: ROLE });
   const workers = hasWorkers ? Array.from({ length: count }, start) : [];
-  const free = hasWorkers ? workers.map(verifierIn) : [runTrial];
+  const free = hasWorkers ? workers.map(verifierIn) : [(trial: Trial) => runTrial(trial, nodeFiles)];
   const waiting: ((verifier: Verifiers['verify']) => void)[] = [];
   return {
     async verify(trial) {
@@ -47,5 +47,5 @@ function verifierIn(worker: Worker): Verifiers['verify'] {
 
 if (workerData === ROLE) {
   describeWith(() => nodeFiles.asset('descriptions') ?? '');
-  parentPort?.on('message', async (trial: Trial) => parentPort?.postMessage(await runTrial(trial)));
+  parentPort?.on('message', async (trial: Trial) => parentPort?.postMessage(await runTrial(trial, nodeFiles)));
 }

@@ -66,5 +66,3 @@ export function enter(world: World, options: ShellOptions = {}): Prepared {
   const gateway = createGateway(world);
   return { world, gateway, shell: createShell(gateway, options) };
 }
-
-export { bootUntilReady } from './booted-world.ts';

@@ -2,6 +2,7 @@
  * Verifies a lesson: the goals are unmet at the start and stay so without action; every solution meets them without a forbidden shortcut,
  * no decoy does; weak fixes work and trigger their remarks; all commands in the texts run.
  */
+import type { Files } from '../platform/files.ts';
 import type { Gateway } from '../shell/gateway.ts';
 import type { World } from '../sim/world.ts';
 import { commandsIn } from './commands-in.ts';
@@ -63,14 +64,15 @@ export async function verifyLesson(lesson: Lesson, seeds: number | readonly numb
   return proofOf(lesson, checks);
 }
 
-export async function runTrial({ lesson, seed, withTexts }: Trial): Promise<readonly Check[]> {
+/** @param files  see `bootedWorld` */
+export async function runTrial({ lesson, seed, withTexts }: Trial, files?: Files): Promise<readonly Check[]> {
   const checks: Check[] = [];
   const say = (name: string, ok: boolean, detail = '', lang: Check['lang'] = '') =>
     checks.push({ name, seed, lang, ok, detail });
   const worlds: World[] = [];
   let start: Prepared;
   try {
-    start = await prepare(lesson, seed);
+    start = await prepare(lesson, seed, {}, files);
     worlds.push(start.world);
   } catch (problem) {
     say('starts', false, problem instanceof Error ? problem.message : String(problem));

@@ -1,8 +1,10 @@
 /** Plays a lesson as a presenter does, and records what was said, typed and shown. */
+
 import { demonstrationOf, goalLimitUs, readingSeconds } from '../../lessons/demonstration.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { prepare } from '../../lessons/prepare.ts';
 import { createRun, type Run } from '../../lessons/run.ts';
+import { nodeFiles } from '../../node/files.ts';
 import { createClusterLook } from '../../ui/cluster-view.ts';
 import { neutralise, withoutColours } from '../../ui/line.ts';
 import { composePicture } from '../../ui/map/picture.ts';
@@ -29,7 +31,7 @@ const mapSize = { width: 76, height: 19 };
 export async function playLesson(lesson: Lesson, language: Language): Promise<PlayedLesson> {
   const text = textFor(language);
   const words = lesson.texts[language];
-  const run = createRun(lesson, await prepare(lesson, undefined, { language: () => language }));
+  const run = createRun(lesson, await prepare(lesson, undefined, { language: () => language }, nodeFiles));
   const commands = demonstrationOf(lesson, language);
   const repair = lesson.steps.findIndex(({ goals }) => goals.length > 0);
   const blocks: Block[] = [
