@@ -61,6 +61,11 @@ export const commands: readonly Command[] = [
     flags: [
       { name: 'auto', about: 'play the first solution automatically; without a terminal, print a transcript' },
       {
+        name: 'on',
+        value: 'CONTEXT',
+        about: 'run the lesson on the real cluster of this kubeconfig context, in a namespace of its own; asks first',
+      },
+      {
         name: 'present',
         about: 'present one or more lessons step by step, from the start; your progress does not change',
       },

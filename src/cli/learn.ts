@@ -42,6 +42,8 @@ export const runLearn: CommandRun = async (parsed, context) => {
     return complain(context, noSuchLesson(unknown, lessons), exitStatus.usage);
   }
   const chosen = ids.flatMap((each) => lessons.filter((lesson) => lesson.id === each));
+  if (parsed.values.has('on'))
+    return (await import('./on-cluster/learn-on.ts')).learnOn(parsed, lessons, settled.language, context);
   const misuse = misuseOfRoomOrExport(parsed);
   const listening = misuse ?? listeningFrom(parsed);
   if (typeof listening === 'string') return complain(context, listening, exitStatus.usage);

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import type { SourceFile } from '../check/documents.ts';
+import { decodeText } from '../node/decode-text.ts';
 
 const PROBLEMS: Readonly<Record<string, string>> = { ENOENT: 'does not exist', EACCES: 'may not be read' };
 
@@ -12,10 +13,10 @@ export async function readManifestFiles(paths: readonly string[]): Promise<Sourc
   const files: SourceFile[] = [];
   for (const path of new Set(paths)) {
     try {
-      if (path === '-') files.push({ file: 'STDIN', text: textOf(await buffer(process.stdin)), isFound: false });
+      if (path === '-') files.push({ file: 'STDIN', text: decodeText(await buffer(process.stdin)), isFound: false });
       else
         for (const file of filesAt(path, seen))
-          files.push({ file, text: textOf(readFileSync(file)), isFound: file !== path });
+          files.push({ file, text: decodeText(readFileSync(file)), isFound: file !== path });
     } catch (error) {
       const { code = '', path: failed = path } = error as NodeJS.ErrnoException;
       if (/^https?:\/\//.test(path))
@@ -39,11 +40,4 @@ function filesAt(path: string, seen: Set<string>): string[] {
     .map((name) => join(path, name))
     .filter((child) => /\.(ya?ml|json)$/i.test(child) || statSync(child, { throwIfNoEntry: false })?.isDirectory())
     .flatMap((child) => filesAt(child, seen));
-}
-
-/** Windows PowerShell's `>` writes UTF-16. The decoder drops the byte order mark; files joined by `cat` have more of them. */
-function textOf(bytes: Uint8Array): string {
-  const mark = ((bytes[0] ?? 0) << 8) | (bytes[1] ?? 0);
-  const encoding = mark === 0xfffe ? 'utf-16le' : mark === 0xfeff ? 'utf-16be' : 'utf-8';
-  return new TextDecoder(encoding).decode(bytes).replace(/^\uFEFF/gm, '');
 }

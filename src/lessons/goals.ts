@@ -49,11 +49,8 @@ export async function checkByRequest(trial: Gateway, predicate: Predicate): Prom
     case 'canI': {
       const allowed = await canI(trial, predicate);
       if (allowed === undefined) return missing(localized((words) => words.serverSilent));
-      const { as, verb, resource, namespace } = predicate;
-      const who = shortUser(as);
-      return allowed === predicate.allowed
-        ? found
-        : missing(localized((words) => (allowed ? words.may : words.mayNot)(who, verb, resource, namespace)));
+      const lack = accessLack(allowed, predicate);
+      return lack === undefined ? found : missing(lack);
     }
     case 'apiWritable':
       return apiWritable(trial);
@@ -72,21 +69,8 @@ export function look(world: World, predicate: PassivePredicate): Finding {
 function findMissing(world: World, predicate: PassivePredicate): LocalizedText | undefined {
   const { state } = world.kernel;
   switch (predicate.kind) {
-    case 'podsReady': {
-      const parsed = parseSelector(predicate.selector);
-      const selector = parsed.ok ? parsed.selector : undefined;
-      const pods = (objectsOf(state, 'pods', predicate.namespace) as Pod[]).filter(
-        (pod) =>
-          selector !== undefined &&
-          matchesSelector(selector, pod.metadata.labels) &&
-          pod.metadata.deletionTimestamp === undefined,
-      );
-      const ready = pods.filter(isReady);
-      const { count, nodes: wanted = 0 } = predicate;
-      if (ready.length < count) return localized((words) => words.podsReady(ready.length, count));
-      const nodes = new Set(ready.map(({ spec }) => spec.nodeName)).size;
-      return nodes >= wanted ? undefined : localized((words) => words.spread(nodes, wanted));
-    }
+    case 'podsReady':
+      return podsLack(objectsOf(state, 'pods', predicate.namespace) as Pod[], predicate);
     case 'nodesReady': {
       const ready = (objectsOf(state, 'nodes') as Node[]).filter(isReady).length;
       return ready >= predicate.count ? undefined : localized((words) => words.nodesReady(ready, predicate.count));
@@ -167,19 +151,53 @@ export async function violation(world: World, forbidden: Forbidden): Promise<Loc
     const { target } = forbidden;
     return objectNamed(state, target) ? undefined : localized((words) => words.gone(target));
   }
-  if (forbidden.kind === 'orphans') {
-    // A pod with a generated name was created by a controller; removing its labels orphans it.
-    const orphan = objectsOf(state, 'pods', forbidden.namespace).find(
-      ({ metadata }) => metadata.generateName !== undefined && (metadata.ownerReferences ?? []).length === 0,
-    );
-    return orphan && localized((words) => words.orphans(orphan.metadata.name));
-  }
-  const { as, verb, resource, namespace } = forbidden;
-  const allowed = await canI(createGateway(world.fork()), forbidden);
-  return allowed === true ? localized((words) => words.tooMuch(shortUser(as), verb, resource, namespace)) : undefined;
+  if (forbidden.kind === 'orphans') return orphanAmong(objectsOf(state, 'pods', forbidden.namespace));
+  return (await canI(createGateway(world.fork()), forbidden)) === true ? tooMuchAccess(forbidden) : undefined;
 }
 
-function fieldLack(
+/** A pod with a generated name was created by a controller; removing its labels orphans it. */
+export function orphanAmong(pods: readonly KubeObject[]): LocalizedText | undefined {
+  const orphan = pods.find(
+    ({ metadata }) => metadata.generateName !== undefined && (metadata.ownerReferences ?? []).length === 0,
+  );
+  return orphan && localized((words) => words.orphans(orphan.metadata.name));
+}
+
+type Access = Readonly<Record<'as' | 'verb' | 'resource' | 'namespace', string>>;
+
+export function tooMuchAccess({ as, verb, resource, namespace }: Access): LocalizedText {
+  return localized((words) => words.tooMuch(shortUser(as), verb, resource, namespace));
+}
+
+export function accessLack(
+  isAllowed: boolean,
+  wanted: Extract<Predicate, { kind: 'canI' }>,
+): LocalizedText | undefined {
+  const { as, verb, resource, namespace } = wanted;
+  if (isAllowed === wanted.allowed) return undefined;
+  return localized((words) => (isAllowed ? words.may : words.mayNot)(shortUser(as), verb, resource, namespace));
+}
+
+/** @param pods  those of the predicate's namespace */
+export function podsLack(
+  pods: readonly Pod[],
+  predicate: Extract<Predicate, { kind: 'podsReady' }>,
+): LocalizedText | undefined {
+  const parsed = parseSelector(predicate.selector);
+  const ready = pods.filter(
+    (pod) =>
+      parsed.ok &&
+      matchesSelector(parsed.selector, pod.metadata.labels) &&
+      pod.metadata.deletionTimestamp === undefined &&
+      isReady(pod),
+  );
+  const { count, nodes: wanted = 0 } = predicate;
+  if (ready.length < count) return localized((words) => words.podsReady(ready.length, count));
+  const nodes = new Set(ready.map(({ spec }) => spec.nodeName)).size;
+  return nodes >= wanted ? undefined : localized((words) => words.spread(nodes, wanted));
+}
+
+export function fieldLack(
   object: KubeObject | undefined,
   { target, path, equals }: Extract<PassivePredicate, { kind: 'object' }>,
 ): LocalizedText | undefined {
@@ -319,10 +337,14 @@ function placeOf(world: World, from: string): Place | undefined {
   return { host, ip, read: (path) => read(host, own.get(path) ?? path) };
 }
 
-async function canI(
-  gateway: Gateway,
-  asked: { as: string; verb: string; resource: string; namespace: string },
-): Promise<boolean | undefined> {
+async function canI(gateway: Gateway, asked: Access): Promise<boolean | undefined> {
+  const answer = await asAdmin(gateway, accessReview(asked));
+  if (answer === undefined || answer.status >= 400) return undefined;
+  return (answer.body as { status?: { allowed?: boolean } }).status?.allowed === true;
+}
+
+/** The request that asks the API server whether it would allow something. */
+export function accessReview(asked: Access): HttpRequest {
   const [path = '', group = ''] = asked.resource.split('.');
   const [resource = '', subresource = ''] = path.split('/');
   const groups = asked.as.startsWith('system:serviceaccount:')
@@ -334,13 +356,7 @@ async function canI(
     resourceAttributes: { verb: asked.verb, resource, subresource, group, namespace: asked.namespace },
   };
   const body = { apiVersion: 'authorization.k8s.io/v1', kind: 'SubjectAccessReview', metadata: { name: '' }, spec };
-  const answer = await asAdmin(gateway, {
-    method: 'POST',
-    path: '/apis/authorization.k8s.io/v1/subjectaccessreviews',
-    body,
-  });
-  if (answer === undefined || answer.status >= 400) return undefined;
-  return (answer.body as { status?: { allowed?: boolean } }).status?.allowed === true;
+  return { method: 'POST', path: '/apis/authorization.k8s.io/v1/subjectaccessreviews', body };
 }
 
 /** Creates and deletes a ConfigMap. */

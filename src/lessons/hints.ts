@@ -4,16 +4,27 @@
  */
 import type { World } from '../sim/world.ts';
 import { check, look } from './goals.ts';
-import type { Hint, HintCondition, Lesson, WeakCondition } from './lesson.ts';
+import type { Hint, HintCondition, Lesson, PassivePredicate, Predicate, WeakCondition } from './lesson.ts';
 
 /** State that hint conditions can use. */
 export interface Situation {
   /** Keys of the hints shown so far. */
   readonly given: readonly string[];
-  readonly world: World;
+  /** Whether a predicate holds in the cluster. */
+  finds(predicate: PassivePredicate): boolean;
+  /** The same for any predicate, which may need requests. */
+  tries(predicate: Predicate): Promise<boolean>;
   /** Commands the learner has typed. */
   readonly typed: readonly string[];
   isMet(goal: string): boolean;
+}
+
+/** The part of a situation that a simulated cluster gives. */
+export function findingIn(world: World): Pick<Situation, 'finds' | 'tries'> {
+  return {
+    finds: (predicate) => look(world, predicate).met,
+    tries: async (predicate) => (await check(world, predicate)).met,
+  };
 }
 
 /** @returns the next hint; undefined when only the solution is left */
@@ -42,12 +53,10 @@ export async function weakFixRemarks({ weak }: Lesson, situation: Situation): Pr
 }
 
 async function isTrue(condition: WeakCondition, situation: Situation): Promise<boolean> {
-  return condition.kind === 'tried'
-    ? (await check(situation.world, condition.predicate)).met
-    : holds(condition, situation);
+  return condition.kind === 'tried' ? situation.tries(condition.predicate) : holds(condition, situation);
 }
 
-function holds(condition: HintCondition, { world, typed, isMet }: Situation): boolean {
+function holds(condition: HintCondition, { finds, typed, isMet }: Situation): boolean {
   switch (condition.kind) {
     case 'run':
       return typed.some((line) => hasParts(line, condition.text));
@@ -56,7 +65,7 @@ function holds(condition: HintCondition, { world, typed, isMet }: Situation): bo
     case 'goal':
       return isMet(condition.goal) === condition.met;
     case 'world':
-      return look(world, condition.predicate).met === condition.met;
+      return finds(condition.predicate) === condition.met;
   }
 }
 

@@ -4,7 +4,7 @@ import type { Shell } from '../shell/shell.ts';
 import { createEvidenceRecorder, type EvidenceRecorder, type SavedEvidence } from './evidence.ts';
 import { type LocalizedText, localized } from './findings.ts';
 import { check, type Finding, violation } from './goals.ts';
-import { nextHint, unaskedHints, weakFixRemarks } from './hints.ts';
+import { findingIn, nextHint, unaskedHints, weakFixRemarks } from './hints.ts';
 import { isPassive, type Lesson, type Question } from './lesson.ts';
 import { isOnlyMirror } from './mirror-pod.ts';
 import { lookAhead } from './predict-goals.ts';
@@ -138,7 +138,7 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
   };
   const unsolved = () => Object.keys(lesson.goals).filter((goal) => !state.solved.includes(goal));
   const isMet = (goal: string) => state.goals[goal]?.met === true && state.shortCut === undefined;
-  const situation = () => ({ given: state.hints, world: prepared.world, typed: typed(), isMet });
+  const situation = () => ({ given: state.hints, ...findingIn(prepared.world), typed: typed(), isMet });
   /** Solved goals that are no longer checked → virtual time since when. They are checked again after a rewind to before that. */
   const settled = new Map(state.solved.map((goal) => [goal, prepared.world.now]));
 

@@ -11,7 +11,7 @@ import { commandsAt, readingSeconds } from './demonstration.ts';
 import { createEvidenceRecorder } from './evidence.ts';
 import { check } from './goals.ts';
 import { firstShortCut, stableSeconds, unmetIn } from './goals-in-copy.ts';
-import { weakFixRemarks } from './hints.ts';
+import { findingIn, weakFixRemarks } from './hints.ts';
 import { LANGUAGES, type Lesson, type LessonLanguage } from './lesson.ts';
 import { enter, type Prepared, prepare } from './prepare.ts';
 
@@ -210,7 +210,7 @@ async function metWithin(prepared: Prepared, lesson: Lesson, seconds: number): P
 
 /** Keys of the remarks that this fix triggers. */
 function leftBehind({ world }: Prepared, lesson: Lesson, typed: readonly string[]): Promise<readonly string[]> {
-  return weakFixRemarks(lesson, { given: [], world, typed, isMet: () => true });
+  return weakFixRemarks(lesson, { given: [], ...findingIn(world), typed, isMet: () => true });
 }
 
 async function unmet({ world }: Prepared, lesson: Lesson): Promise<string> {

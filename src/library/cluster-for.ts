@@ -1,6 +1,7 @@
 /** Reads the value of `--cluster` and of the option `cluster`: a name, a cluster file, or the dump of a real cluster. */
 import { readFileSync } from 'node:fs';
 import { didYouMean } from '../lessons/did-you-mean.ts';
+import { decodeText } from '../node/decode-text.ts';
 import { type CopyOptions, copyCluster } from '../sim/copy/copy-cluster.ts';
 import { isDump } from '../sim/copy/read-dump.ts';
 import { type ClusterSpec, NAMED_CLUSTERS, parseClusterSpec } from '../sim/world.ts';
@@ -16,7 +17,7 @@ export function clusterFor(nameOrFile: string, options: DumpOptions = {}): Clust
   if (names.includes(nameOrFile)) return specOf(nameOrFile, nameOrFile);
   let text: string;
   try {
-    text = textOf(readFileSync(nameOrFile));
+    text = decodeText(readFileSync(nameOrFile));
   } catch {
     const hint = didYouMean(nameOrFile, names);
     return `there is no cluster and no file ${JSON.stringify(nameOrFile)}${hint || `; clusters are ${names.join(', ')}.`}`;
@@ -26,11 +27,6 @@ export function clusterFor(nameOrFile: string, options: DumpOptions = {}): Clust
   if (!copy.ok) return `${nameOrFile}: ${copy.errors.join('; ')}.`;
   options.onNotice?.(copy.notice);
   return copy.spec;
-}
-
-/** Windows PowerShell writes the output of a command as UTF-16, with a byte order mark. */
-function textOf(bytes: Uint8Array): string {
-  return new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8').decode(bytes);
 }
 
 function specOf(text: string, name: string): ClusterSpec | string {

@@ -1,0 +1,55 @@
+/** Follows the goals of a lesson on a real cluster. */
+import type { LocalizedText } from '../../lessons/findings.ts';
+import type { Lesson } from '../../lessons/lesson.ts';
+import { type Kubectl, lackOn, violationOn } from '../../lessons/real/real-goals.ts';
+
+export interface GoalWatch {
+  /** Checks all goals once. Calls that overlap run one after the other. */
+  observe(): Promise<void>;
+  /** What was missing at the last check; undefined if the goal held. */
+  lackOf(goal: string): LocalizedText | undefined;
+  /** Whether it has held as long as the lesson demands. */
+  isMet(goal: string): boolean;
+  shortCut(): LocalizedText | undefined;
+  /** Whether all goals were met together, without a shortcut. That stays so. */
+  isSolved(): boolean;
+}
+
+export function watchGoals({ goals, forbid }: Lesson, kubectl: Kubectl): GoalWatch {
+  const lacks = new Map<string, LocalizedText | undefined>();
+  const heldSinceMs = new Map<string, number>();
+  const met = new Set<string>();
+  let shortCut: LocalizedText | undefined;
+  let isSolved = false;
+  let observing = Promise.resolve();
+  // A cluster that does not answer meets no goal.
+  const failure = ({ message }: Error): LocalizedText => ({ en: message, es: message });
+
+  async function observe(): Promise<void> {
+    if (isSolved) return;
+    for (const [id, { predicate, stableForSeconds }] of Object.entries(goals)) {
+      const lack = await lackOn(kubectl, predicate).catch(failure);
+      const nowMs = performance.now();
+      lacks.set(id, lack);
+      if (lack !== undefined) heldSinceMs.delete(id);
+      else if (!heldSinceMs.has(id)) heldSinceMs.set(id, nowMs);
+      if (nowMs - (heldSinceMs.get(id) ?? Number.POSITIVE_INFINITY) >= stableForSeconds * 1_000) met.add(id);
+      else met.delete(id);
+    }
+    let taken: LocalizedText | undefined;
+    for (const forbidden of forbid) taken ??= await violationOn(kubectl, forbidden).catch(failure);
+    shortCut = taken;
+    isSolved = taken === undefined && met.size === Object.keys(goals).length;
+  }
+
+  return {
+    observe: () => {
+      observing = observing.then(observe);
+      return observing;
+    },
+    lackOf: (goal) => lacks.get(goal),
+    isMet: (goal) => met.has(goal) && shortCut === undefined,
+    shortCut: () => shortCut,
+    isSolved: () => isSolved,
+  };
+}

@@ -1,0 +1,76 @@
+/** Checks a lesson's goals on a real cluster, with the same findings as in the simulation. It stores nothing there. */
+import type { KubeObject, Pod } from '../../sim/api/types.ts';
+import { at, objects } from '../../sim/kubectl/fields.ts';
+import { type LocalizedText, localized } from '../findings.ts';
+import { accessLack, accessReview, fieldLack, orphanAmong, podsLack, tooMuchAccess } from '../goals.ts';
+import type { Forbidden, Predicate } from '../lesson.ts';
+import { placeOf } from './real-lesson.ts';
+
+/** Runs kubectl in the lesson's context and namespace. @returns its output @throws with its message if it fails */
+export type Kubectl = (words: readonly string[], stdin?: string) => Promise<string>;
+
+/** Prints the HTTP status of the URL in `$0`, with the client that the image has. */
+const FETCH = `if command -v curl >/dev/null; then curl -s -o /dev/null -m 3 -w 'HTTP/1.1 %{http_code}' "$0"; else wget -S -T 3 -O /dev/null "$0" 2>&1; fi; true`;
+
+/** @returns what is missing; undefined if the predicate holds */
+export async function lackOn(kubectl: Kubectl, predicate: Predicate): Promise<LocalizedText | undefined> {
+  switch (predicate.kind) {
+    case 'podsReady':
+      return podsLack(await podsOn(kubectl), predicate);
+    case 'exists':
+      return (await objectOn(kubectl, predicate.target))
+        ? undefined
+        : localized((words) => words.absent(predicate.target));
+    case 'object':
+      return fieldLack(await objectOn(kubectl, predicate.target), predicate);
+    case 'canI':
+      return accessLack(await isAllowed(kubectl, predicate), predicate);
+    case 'reach':
+      return reachLack(kubectl, predicate);
+    case 'log':
+      return logLack(kubectl, predicate);
+    default:
+      throw new Error(`a goal of the kind ${predicate.kind} cannot be checked with kubectl`);
+  }
+}
+
+/** Describes a forbidden shortcut that was taken; undefined if none was. */
+export async function violationOn(kubectl: Kubectl, forbidden: Forbidden): Promise<LocalizedText | undefined> {
+  if (forbidden.kind === 'orphans') return orphanAmong(await podsOn(kubectl));
+  if (forbidden.kind === 'canI') return (await isAllowed(kubectl, forbidden)) ? tooMuchAccess(forbidden) : undefined;
+  return (await objectOn(kubectl, forbidden.target)) ? undefined : localized((words) => words.gone(forbidden.target));
+}
+
+export async function podsOn(kubectl: Kubectl): Promise<Pod[]> {
+  return objects(JSON.parse(await kubectl(['get', 'pods', '-o', 'json'])), 'items') as unknown as Pod[];
+}
+
+async function objectOn(kubectl: Kubectl, target: string): Promise<KubeObject | undefined> {
+  const { kind, name } = placeOf(target);
+  const found = await kubectl(['get', `${kind}/${name}`, '--ignore-not-found', '-o', 'json']);
+  return found.trim() === '' ? undefined : (JSON.parse(found) as KubeObject);
+}
+
+async function isAllowed(kubectl: Kubectl, asked: Parameters<typeof accessReview>[0]): Promise<boolean> {
+  const { path, body } = accessReview(asked);
+  return (
+    at(JSON.parse(await kubectl(['create', '--raw', path, '-f', '-'], JSON.stringify(body))), 'status', 'allowed') ===
+    true
+  );
+}
+
+async function reachLack(kubectl: Kubectl, { from, to, status }: Extract<Predicate, { kind: 'reach' }>) {
+  const output = await kubectl(['exec', `pod/${placeOf(from).name}`, '--', 'sh', '-c', FETCH, to]);
+  const seen = Number(/HTTP\/[\d.]+ (\d{3})/.exec(output)?.[1] ?? 0);
+  if (seen === status) return undefined;
+  return localized((words) => (seen === 0 ? words.silent(to) : words.answered(to, seen)));
+}
+
+async function logLack(kubectl: Kubectl, { pods, has }: Extract<Predicate, { kind: 'log' }>) {
+  const running = (await podsOn(kubectl)).filter(
+    ({ metadata, status }) => `${metadata.namespace}/${metadata.name}`.startsWith(pods) && status?.phase === 'Running',
+  );
+  for (const { metadata } of running)
+    if ((await kubectl(['logs', `pod/${metadata.name}`, '--all-containers'])).includes(has)) return undefined;
+  return localized((words) => words.logLacks(pods, has));
+}

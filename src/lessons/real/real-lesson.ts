@@ -1,0 +1,184 @@
+/**
+ * Derives from a lesson's data whether it can run on a real cluster, and what has to be done there. It can if its fault, its solution and its
+ * goals lie in API objects of one namespace.
+ */
+import { dump, loadAll } from 'js-yaml';
+import { kindOf } from '../../sim/api/kinds.ts';
+import { at, isObject, objects, record, text } from '../../sim/kubectl/fields.ts';
+import { SMALL } from '../../sim/spec/named-clusters.ts';
+import { parseClusterSpec } from '../../sim/spec/parse.ts';
+import { commandsIn } from '../commands-in.ts';
+import type { Forbidden, Lesson, Predicate } from '../lesson.ts';
+import { isContainedChange, isContainedKind, isReading, type Scope, simulatedCommandIn, wordsOf } from './commands.ts';
+import { renamed } from './renamed.ts';
+
+/** Why a lesson needs the simulation. */
+export type Obstacle = 'machines' | 'cluster' | 'outside' | 'nodes' | 'script' | 'images' | 'goals';
+
+export interface RealLesson {
+  /** With the new namespace in its goals, commands and texts. */
+  readonly lesson: Lesson;
+  readonly namespace: string;
+  /** Those of the lesson's own Namespace object, such as for pod security. */
+  readonly namespaceLabels: Readonly<Record<string, unknown>>;
+  /** The manifests and the learner's files: name → text. */
+  readonly files: Readonly<Record<string, string>>;
+  /** Every object in them: `Deployment/web`. */
+  readonly objects: readonly string[];
+  /** Arguments of kubectl that create the objects and the fault, in order. */
+  readonly steps: readonly (readonly string[])[];
+}
+
+/** Fields and values that reach out of the namespace, or that would keep it from being deleted. */
+const OUTSIDE =
+  /\b(host(Path|Network|PID|IPC|Port)|privileged|finalizers|LoadBalancer|NodePort|externalIPs|priorityClassName|volumeClaimTemplates)\b/i;
+/** Fields whose effect depends on the number and names of the nodes. */
+const NODE_BOUND = /\b(nodeName|nodeSelector|nodeAffinity|podAntiAffinity|topologySpreadConstraints)\b/;
+/** Registries that exist only in the simulation. */
+const MADE_UP_IMAGE = /\bimage"?: *"?[\w.]*\bexample(\.\w+)?\//;
+
+/** @param namespace  a new name for the lesson's namespace */
+export function realLessonOf(given: Lesson, namespace: string): RealLesson | Obstacle {
+  const { cluster, timeline } = given.world;
+  const solution = given.solutions[0] ?? [];
+  const needsMachines = [...timeline.map(({ run = '' }) => run), ...solution].some((line) =>
+    /\b(ssh|cloud) /.test(line),
+  );
+  if (needsMachines || timeline.some(({ fault }) => fault !== undefined)) return 'machines';
+  if (!isPlainCluster(cluster)) return 'cluster';
+  const own = documentsOf(given)?.find((object) => text(object, 'kind') === 'Namespace');
+  const lesson = renamed(given, text(own, 'metadata', 'name') || 'default', namespace);
+  const documents = documentsOf(lesson);
+  if (documents === undefined) return 'script';
+  const created = documents.filter((object) => text(object, 'kind') !== 'Namespace');
+  const files = Object.fromEntries(filesOf(lesson).map(([name, content]) => [name, withoutNamespace(content)]));
+  const scope = { namespace, files: Object.keys(files) };
+  const commands = lesson.world.timeline.flatMap(({ run }) => (run === undefined ? [] : [wordsOf(run)]));
+  const changes = commands.filter((words): words is string[] => words !== undefined && !isReading(words));
+  // Parsed, so that no spelling hides a field.
+  const content = JSON.stringify([created, changes]).replace(/\\\\u([\da-f]{4})/gi, (_, code) =>
+    String.fromCharCode(Number.parseInt(code, 16)),
+  );
+  if (documents.length - created.length > 1 || !created.every((object) => isContained(object, namespace)))
+    return 'outside';
+  if (commands.includes(undefined) || changes.some(([program]) => program !== 'kubectl')) return 'script';
+  if (OUTSIDE.test(content) || !changes.every((words) => isContainedChange(words, scope))) return 'outside';
+  if (NODE_BOUND.test(content)) return 'nodes';
+  if (!shownCommands(lesson).every((line) => staysInside(line, scope))) return 'outside';
+  if (MADE_UP_IMAGE.test(content)) return 'images';
+  if (!hasRealGoals(lesson, namespace)) return 'goals';
+  const applied = lesson.world.manifests
+    .filter(({ name }) => files[name] !== '')
+    .map(({ name }) => ['apply', '-f', name]);
+  return {
+    lesson,
+    namespace,
+    namespaceLabels: record(own, 'metadata', 'labels'),
+    files,
+    objects: [...new Set(created.map((object) => `${text(object, 'kind')}/${text(object, 'metadata', 'name')}`))],
+    steps: [...applied, ...changes.map((words) => words.slice(1))],
+  };
+}
+
+/** Whether the lesson's cluster has nothing that any real one lacks. The number of workers does not count. */
+function isPlainCluster(cluster: string): boolean {
+  const parsed = parseClusterSpec(cluster);
+  const shape = (spec: object) => dump({ ...spec, name: '', workers: 0 }, { sortKeys: true, noRefs: true });
+  return parsed.ok && shape(parsed.spec) === shape(SMALL);
+}
+
+function filesOf({ world }: Lesson): (readonly [name: string, content: string])[] {
+  return [...Object.entries(world.files), ...world.manifests.map(({ name, text }) => [name, text] as const)];
+}
+
+/** The objects in all files; undefined if one is no manifest, or does not lie directly in the learner's folder. */
+function documentsOf(lesson: Lesson): readonly unknown[] | undefined {
+  if (!filesOf(lesson).every(([name]) => /^\w[\w.-]*$/.test(name))) return undefined;
+  try {
+    const documents = filesOf(lesson).flatMap(([, content]) => documentsIn(content));
+    return documents.every((object) => text(object, 'metadata', 'name') !== '') ? documents : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function documentsIn(content: string): unknown[] {
+  return loadAll(content, { maxAliases: 100 }).filter((document) => document !== null);
+}
+
+/** The tutor creates the namespace itself. Other files keep their text, because learners edit them. */
+function withoutNamespace(content: string): string {
+  const documents = documentsIn(content);
+  const others = documents.filter((object) => text(object, 'kind') !== 'Namespace');
+  return others.length === documents.length ? content : others.map((object) => dump(object)).join('---\n');
+}
+
+function isContained(object: unknown, namespace: string): boolean {
+  const kind = kindOf(text(object, 'apiVersion'), text(object, 'kind'));
+  const isOwn = (named: unknown) => (at(named, 'namespace') ?? namespace) === namespace;
+  return (
+    isObject(object) &&
+    !('items' in object) &&
+    kind !== undefined &&
+    isContainedKind(kind.plural) &&
+    [object['metadata'], ...objects(object, 'subjects')].every(isOwn)
+  );
+}
+
+/** The commands that the texts and the first solution suggest to the learner. */
+function shownCommands({ texts, solutions }: Lesson): string[] {
+  const pages = Object.values(texts).flatMap(({ steps, hints }) => [...Object.values(steps), ...Object.values(hints)]);
+  return [
+    ...pages.flatMap(commandsIn).filter((line) => simulatedCommandIn(line) === undefined),
+    ...(solutions[0] ?? []),
+  ];
+}
+
+/** Whether each kubectl in a line only reads, works inside a pod, or makes a contained change. */
+function staysInside(line: string, scope: Scope): boolean {
+  const calls = Array.from(
+    line.matchAll(/\bkubectl (?:'[^']*'|"[^"]*"|[^|;&)<>'"])*/g),
+    ([call]) => wordsOf(call) ?? call.trim().split(/ +/),
+  );
+  const isInPod = (words: readonly string[]) => words[1] === 'exec' && !words.includes('kube-system');
+  return (
+    simulatedCommandIn(line) === undefined &&
+    !/\bhelm /.test(line) &&
+    calls.every((words) => isReading(words) || isInPod(words) || isContainedChange(words, scope))
+  );
+}
+
+function hasRealGoals({ goals, forbid }: Lesson, namespace: string): boolean {
+  const conditions = [...Object.values(goals).map(({ predicate }) => predicate), ...forbid];
+  return Object.keys(goals).length > 0 && conditions.every((condition) => isObservable(condition, namespace));
+}
+
+/** Whether kubectl can check it from what lies in the namespace. */
+export function isObservable(condition: Predicate | Forbidden, namespace: string): boolean {
+  const isOwn = (target: string) => {
+    const { kind, namespace: own } = placeOf(target);
+    return isContainedKind(kind) && own === namespace;
+  };
+  switch (condition.kind) {
+    case 'podsReady':
+      return condition.namespace === namespace && (condition.nodes ?? 0) <= 1;
+    case 'orphans':
+      return condition.namespace === namespace;
+    case 'object':
+    case 'exists':
+    case 'deleted':
+      return isOwn(condition.target);
+    case 'reach':
+      return isOwn(condition.from) && /^http:\/\/[a-z][a-z\d-]*(:\d+)?(\/|$)/.test(condition.to);
+    case 'log':
+      return condition.pods.startsWith(`${namespace}/`);
+    default:
+      return condition.kind === 'canI';
+  }
+}
+
+/** The parts of `deployment/shop/web`, or of `deployment/web` in `default`. */
+export function placeOf(target: string): Readonly<Record<'kind' | 'namespace' | 'name', string>> {
+  const [kind = '', second = '', third] = target.split('/');
+  return third === undefined ? { kind, namespace: 'default', name: second } : { kind, namespace: second, name: third };
+}

@@ -1,0 +1,29 @@
+/** Moves a lesson into another namespace: its files, commands, goals and texts. */
+import { isObject } from '../../sim/kubectl/fields.ts';
+import type { Lesson } from '../lesson.ts';
+
+export function renamed(lesson: Lesson, from: string, to: string): Lesson {
+  const old = from.replace(/[^\w-]/g, '');
+  // Only where the word means the namespace, because a Deployment may have the same name.
+  const inText = RegExp(
+    `(?<=\\B-n |--namespace[ =]|\\bnamespace"?: ?"?|serviceaccount[:=])${old}(?![\\w-])|(?<=\\.)${old}(?=\\.svc\\b)`,
+    'g',
+  );
+  const inProse = RegExp(`(?<=\\b(?:namespace\\W{0,3}|in|en) \`)${old}(?=\`)|(?<=\`)${old}(?=:[\\w-]+\`)`, 'g');
+  const inField = (field: string, value: string): string => {
+    if (field === 'namespace') return value === old ? to : value;
+    if (field === 'pods') return value.replace(RegExp(`^${old}/`), `${to}/`);
+    if (field !== 'target' && field !== 'from') return value.replace(inText, to).replace(inProse, to);
+    const [kind, ...rest] = value.split('/');
+    const [name, namespace = 'default'] = rest.reverse();
+    return name !== undefined && namespace === old ? `${kind}/${to}/${name}` : value;
+  };
+  return mapStrings(lesson, '', inField) as Lesson;
+}
+
+function mapStrings(value: unknown, field: string, change: (field: string, value: string) => string): unknown {
+  if (typeof value === 'string') return change(field, value);
+  if (Array.isArray(value)) return value.map((item) => mapStrings(item, field, change));
+  if (!isObject(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, mapStrings(each, name, change)]));
+}
