@@ -7,6 +7,7 @@ import { runInRealTime } from '../serve/live-world.ts';
 import { type Endpoint, type Served, type ServedEtcd, serve, tidyUp } from '../serve/serve.ts';
 import { steerWorld } from '../serve/steered-world.ts';
 import { quote } from '../shell/bash-text.ts';
+import { afterTrial } from '../sim/copy/trial.ts';
 import { createWorld } from '../sim/world.ts';
 import { reportCrashes } from '../ui/crash-report.ts';
 import { clusterFromFlags } from './cluster-flags.ts';
@@ -40,7 +41,7 @@ export const runServe: CommandRun = async (parsed, context) => {
   const { port = 0, speed = 1, seed = 1 } = numbers;
   const spec = clusterFromFlags(parsed, context);
   if (typeof spec === 'string') return complain(context, spec, exitStatus.usage);
-  const startMs = Date.now() - BOOT_MS;
+  const startMs = Date.now() - Math.max(BOOT_MS, (afterTrial(spec)?.state.now ?? 0) / 1_000);
   const world = createWorld({ ...spec, startMs }, seed);
   await bootUntilReady(world);
   // Clients compute ages from their own clock, so the cluster's clock must match it.

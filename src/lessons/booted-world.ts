@@ -2,6 +2,7 @@
 import type { Files } from '../platform/files.ts';
 import { nextTurn } from '../platform/next-turn.ts';
 import { watchForRest } from '../sim/copy/rest.ts';
+import { afterTrial, TRIAL_SEED } from '../sim/copy/trial.ts';
 import { isTrue, objectsOf } from '../sim/observe.ts';
 import { lacksPodNetwork } from '../sim/spec.ts';
 import {
@@ -33,7 +34,8 @@ const kept = new Map<string, Booted>();
  */
 export async function bootedWorld(spec: ClusterSpec, seed: number, files?: Pick<Files, 'asset'>): Promise<World> {
   const key = keyOf(spec, seed);
-  let booted = kept.get(key) ?? (key === keyOf(IMAGE.spec, IMAGE.seed) ? imageIn(files) : undefined);
+  const tried = seed === TRIAL_SEED ? afterTrial(spec) : undefined;
+  let booted = kept.get(key) ?? tried ?? (key === keyOf(IMAGE.spec, IMAGE.seed) ? imageIn(files) : undefined);
   if (booted === undefined) {
     const world = createWorld(spec, seed);
     await bootUntilReady(world);

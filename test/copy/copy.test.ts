@@ -2,10 +2,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { runWords } from '../../src/cli/main.ts';
 import { bootedWorld } from '../../src/lessons/booted-world.ts';
 import { enter } from '../../src/lessons/prepare.ts';
 import { clusterFor } from '../../src/library/cluster-for.ts';
 import { createCluster } from '../../src/library/create-cluster.ts';
+import { createNodePlatform } from '../../src/node/platform.ts';
 import { openSession } from '../../src/shell/open-session.ts';
 import type { KubeObject, Node, Pod } from '../../src/sim/api/types.ts';
 import { copyCluster } from '../../src/sim/copy/copy-cluster.ts';
@@ -165,6 +167,40 @@ describe('a dump', () => {
     writeFileSync(join(directory, 'dump.yaml'), content);
     return join(directory, 'dump.yaml');
   };
+
+  it('keeps a node down that was not ready, and `schedule` explains one of its pods', async () => {
+    const node = (name: string, status: string) => ({
+      apiVersion: 'v1',
+      kind: 'Node',
+      metadata: { name },
+      status: { conditions: [{ type: 'Ready', status }] },
+    });
+    const spec = { nodeName: 'down', containers: [{ name: 'web', image: 'nginx' }] };
+    const file = fileWith(
+      listOf([
+        node('down', 'Unknown'),
+        node('up', 'True'),
+        { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec },
+      ]),
+    );
+    const printed = { stdout: '', stderr: '' };
+    const to = (stream: keyof typeof printed) => ({
+      isTTY: false,
+      write(text: string) {
+        printed[stream] += text;
+      },
+    });
+    const context = {
+      platform: createNodePlatform({}),
+      environment: {},
+      stdin: { isTTY: false },
+      stdout: to('stdout'),
+      stderr: to('stderr'),
+    };
+    expect(await runWords(['schedule', '--cluster', file, 'default/web'], context)).toBe(0);
+    expect(printed.stdout).toMatch(/^default\/web: to up\n[\s\S]*^down +✗ TaintToleration/m);
+    expect(printed.stderr).toContain('Nodes that were not ready are switched off: down.');
+  });
 
   it('opens in the library, also as UTF-16, with Secrets if they are asked for', async () => {
     const dump = `\ufeffapiVersion: v1\nkind: Secret\nmetadata: {name: s}\ndata: {key: ${btoa(PASSWORD)}}\n---\napiVersion: v1\nkind: Pod\nmetadata: {name: p}\n`;

@@ -5,13 +5,11 @@
 import { standInKeys } from '../api/copied-node.ts';
 import type { OwnImages } from '../api/own-image.ts';
 import type { Container, Node, Pod, Service } from '../api/types.ts';
-import { SECOND } from '../kernel/units.ts';
 import { KUBERNETES_VERSION, minorOf, RELEASES, versionsOf } from '../kubeadm/releases.ts';
 import { text } from '../kubectl/fields.ts';
 import type { ClusterCopy } from '../spec/copy.ts';
 import { SMALL } from '../spec/named-clusters.ts';
 import type { ClusterSpec } from '../spec.ts';
-import { createWorld } from '../world.ts';
 import { defineCustomResources } from './custom-resources.ts';
 import { all, containersOf, type Dump, everything, find, nameOf, note, put } from './dump.ts';
 import { leaveOutControlPlane } from './left-out.ts';
@@ -22,12 +20,12 @@ import { addMissingOwners } from './owners.ts';
 import { clusterIpsOf, kubeadmSetting, leaveOutIpv6, serviceRange } from './ranges.ts';
 import { createDump, readObjects } from './read-dump.ts';
 import { addMissingReferences } from './references.ts';
-import { podsThatFail, watchForRest } from './rest.ts';
 import { addCurrentRevisions } from './revisions.ts';
 import { leaveOutSecrets } from './secrets.ts';
 import { chooseStandIns, statusOf } from './stand-ins.ts';
 import { storeOf } from './store.ts';
 import { runSystemPods, systemAppOf } from './system-pods.ts';
+import { tryOut } from './trial.ts';
 import { standInVolumes } from './volumes.ts';
 import { disarmWebhooks } from './webhooks.ts';
 
@@ -60,22 +58,29 @@ export function copyCluster(content: string, options: CopyOptions = {}): CopyRes
   const failed = new Set<string>();
   for (let trial = 1; ; trial++) {
     const dump = createDump(objects);
-    const spec = specOf(dump, options, failed);
-    const taken = spec.copy.machines.find(({ name }) => TAKEN_NAMES.includes(name));
+    const untold = specOf(dump, options, failed);
+    const taken = untold.copy.machines.find(({ name }) => TAKEN_NAMES.includes(name));
     if (taken !== undefined)
       return {
         ok: false,
         errors: [`the simulation has its own machine "${taken.name}"; rename that node in the dump`],
       };
-    const failing = tryOut(spec);
-    const more = failing.flatMap(failedKeys).filter((key) => !failed.has(key) && !(key in spec.copy.standIns));
+    const copy = withNotice(untold, dump, options);
+    const failing = tryOut(copy.spec);
+    if (failing.length === 0) return copy;
+    const more = failing.flatMap(failedKeys).filter((key) => !failed.has(key) && !(key in untold.copy.standIns));
     for (const key of more) failed.add(key);
     if (more.length > 0 && trial < MOST_TRIALS) continue;
     for (const pod of failing) note(dump, 'failing', nameOf(pod));
-    const counts = { nodes: all(dump, 'Node').length, pods: all(dump, 'Pod').length, objects: everything(dump).length };
-    const notice = (isShort: boolean) => noticeOf(counts, dump.notes, options.language ?? 'en', isShort);
-    return { ok: true, spec: { ...spec, copy: { ...spec.copy, notice: notice(false) } }, notice: notice(true) };
+    return withNotice(untold, dump, options);
   }
+}
+
+/** The spec has the notice with all names, and the result the short one. */
+function withNotice(spec: CopySpec, dump: Dump, { language = 'en' }: CopyOptions) {
+  const counts = { nodes: all(dump, 'Node').length, pods: all(dump, 'Pod').length, objects: everything(dump).length };
+  const notice = (isShort: boolean) => noticeOf(counts, dump.notes, language, isShort);
+  return { ok: true, spec: { ...spec, copy: { ...spec.copy, notice: notice(false) } }, notice: notice(true) } as const;
 }
 
 type CopySpec = ClusterSpec & { readonly copy: ClusterCopy };
@@ -138,15 +143,6 @@ function versionOf(dump: Dump): Pick<ClusterSpec, 'kubernetesVersion'> {
   const version = versionsOf(minorOf(given)).includes(given) ? given : nearest;
   if (version !== given) note(dump, 'version', `${given} → ${version}`);
   return version === KUBERNETES_VERSION ? {} : { kubernetesVersion: version };
-}
-
-/** @returns the pods that do not become ready again */
-function tryOut(spec: CopySpec): Pod[] {
-  const world = createWorld(spec);
-  const isAtRest = watchForRest(spec.copy);
-  do world.advance(SECOND);
-  while (!isAtRest(world.kernel.state));
-  return podsThatFail(world.kernel.state, spec.copy);
 }
 
 /** The pod's system app, or the keys of its containers that are not ready. */

@@ -7,7 +7,7 @@ import { isOver, isTrue, objectsOf } from '../observe.ts';
 import type { ClusterCopy } from '../spec/copy.ts';
 
 /** Pods that are not ready by then are not waited for. */
-export const REST_LIMIT_US = 280 * SECOND;
+const REST_LIMIT_US = 280 * SECOND;
 /** Time for the controllers to react to the last change of a pod. */
 const QUIET_US = 3 * SECOND;
 const PASSING_REASONS = ['ContainerCreating', 'PodInitializing'];
@@ -28,7 +28,7 @@ export function podsThatFail(state: KernelState, copy: ClusterCopy): Pod[] {
   );
 }
 
-export function originalOf({ metadata }: Pod, { store }: ClusterCopy): Pod | undefined {
+function originalOf({ metadata }: Pod, { store }: ClusterCopy): Pod | undefined {
   const found = store[`/registry/pods/${metadata.namespace}/${metadata.name}`];
   return found?.metadata.uid === metadata.uid ? (found as Pod) : undefined;
 }
@@ -67,6 +67,6 @@ function runningPods(state: KernelState, { machines }: ClusterCopy): Pod[] {
 }
 
 /** It waits after an error. A single crash is no failure yet: the server that it needs may start later. */
-export function hasFailed({ state }: ContainerStatus): boolean {
+function hasFailed({ state }: ContainerStatus): boolean {
   return state?.waiting !== undefined && !PASSING_REASONS.includes(state.waiting.reason ?? '');
 }
