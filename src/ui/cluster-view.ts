@@ -62,8 +62,11 @@ export function createClusterLook(shown: () => World, taskNow: () => TaskView = 
       // The control plane on the map is that of the first cluster.
       const role = cluster !== undefined && ownRole === 'controlPlane' ? 'worker' : ownRole;
       const isPowered = state.hosts.get(name)?.powered !== false;
+      // The control plane of a copied managed cluster is no node, so it has no kube-proxy.
+      const isHidden = world.spec.copy?.machines.find((machine) => machine.name === name)?.isHidden === true;
+      const ownParts = nodeParts.filter((program) => !isHidden || program !== 'kube-proxy');
       const expected =
-        role === 'balancer' ? balancerParts : role === 'worker' ? nodeParts : [...controlPlaneParts, ...nodeParts];
+        role === 'balancer' ? balancerParts : role === 'worker' ? nodeParts : [...controlPlaneParts, ...ownParts];
       // On a bare machine, nothing starts before kubeadm has configured its kubelet.
       const isExpected =
         world.spec.machines !== 'bare' || state.hosts.get(name)?.files.has('/var/lib/kubelet/config.yaml') === true;
@@ -76,7 +79,9 @@ export function createClusterLook(shown: () => World, taskNow: () => TaskView = 
         return { ...part, isLeader: isPowered && leads(program, name, part, store) };
       });
       const health =
-        role === 'balancer' ? balancerHealth(isPowered, isSecret) : nodeHealth(nodes.get(name), isPowered || isSecret);
+        role === 'balancer' || isHidden
+          ? balancerHealth(isPowered, isSecret)
+          : nodeHealth(nodes.get(name), isPowered || isSecret);
       const view: NodeView = { name, role: role === 'worker' ? 'worker' : 'control-plane', ...health, parts };
       const before = last?.nodes[index];
       return before && isSameNode(before, view) ? before : view;
