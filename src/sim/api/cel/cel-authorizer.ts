@@ -2,7 +2,8 @@
  * The CEL authorizer library: `authorizer.group('').resource('pods').namespace('x').check('create').allowed()` checks a permission.
  * @source staging/src/k8s.io/apiserver/pkg/cel/library/authz.go
  */
-import type { Environment } from '@marcbachmann/cel-js';
+import { fail, Opaque } from './cel-values.ts';
+import { type Overload, overload } from './library/overload.ts';
 
 /** The attributes of a permission check, as far as the expression has set them. */
 export interface Asked {
@@ -21,44 +22,42 @@ export interface Verdict {
   readonly reason: string;
 }
 
-/** One class for all steps of the chain, because they differ only in which attributes are set. */
-export class Authorizer {
-  readonly judge: (asked: Asked, verb: string) => Verdict;
+export type Judge = (asked: Asked, verb: string) => Verdict;
+
+/** One type for all steps of the chain, because they differ only in which attributes are set. */
+interface Check {
+  readonly judge: Judge;
   readonly asked: Asked;
-  readonly verdict: Verdict | undefined;
-  /** `authorizer.requestResource`: preset with the resource of the request. */
-  readonly requestResource: Authorizer | undefined;
-  constructor(judge: Authorizer['judge'], asked: Asked = {}, own?: Asked, verdict?: Verdict) {
-    this.judge = judge;
-    this.asked = asked;
-    this.verdict = verdict;
-    this.requestResource = own && new Authorizer(judge, own);
-  }
 }
 
-export function withAuthorizer(environment: Environment): Environment {
-  environment.registerType('Authorizer', Authorizer);
-  for (const field of ['path', 'group', 'resource', 'subresource', 'namespace', 'name'] as const) {
-    const isNeeded = field === 'path' || field === 'resource';
-    environment.registerFunction(`Authorizer.${field}(string): Authorizer`, (from: Authorizer, value: string) => {
-      if (isNeeded && value.trim() === '') throw new Error(`${field} must not be empty`);
-      return new Authorizer(from.judge, { ...from.asked, [field]: value });
-    });
-  }
-  for (const selector of ['fieldSelector', 'labelSelector'])
-    environment.registerFunction(`Authorizer.${selector}(string): Authorizer`, (from: Authorizer) => from);
-  return environment
-    .registerFunction(
-      'Authorizer.serviceAccount(string, string): Authorizer',
-      ({ judge, asked }: Authorizer, namespace: string, name: string) =>
-        new Authorizer(judge, { ...asked, account: { namespace, name } }),
-    )
-    .registerFunction(
-      'Authorizer.check(string): Authorizer',
-      ({ judge, asked }: Authorizer, verb: string) => new Authorizer(judge, asked, undefined, judge(asked, verb)),
-    )
-    .registerFunction('Authorizer.allowed(): bool', ({ verdict }: Authorizer) => verdict?.allowed === true)
-    .registerFunction('Authorizer.reason(): string', ({ verdict }: Authorizer) => verdict?.reason ?? '')
-    .registerFunction('Authorizer.errored(): bool', () => false)
-    .registerFunction('Authorizer.error(): string', () => '');
+/**
+ * The variables `authorizer` and `authorizer.requestResource`.
+ * @param request  the resource of the request
+ */
+export function authorizerVariables(judge: Judge, request: Asked): Readonly<Record<string, unknown>> {
+  const checkOf = (asked: Asked) => new Opaque('authorizer', { judge, asked });
+  return { authorizer: checkOf({}), 'authorizer.requestResource': checkOf(request) };
+}
+
+export function authorization(): readonly Overload[] {
+  const narrowed = ({ judge, asked }: Check, more: Asked): Check => ({ judge, asked: { ...asked, ...more } });
+  return [
+    ...['path', 'group', 'resource', 'subresource', 'namespace', 'name'].map((field) =>
+      overload(`authorizer ${field}(string): authorizer`, (from: Check, value: string) => {
+        if ((field === 'path' || field === 'resource') && value.trim() === '') fail(`${field} must not be empty`);
+        return narrowed(from, { [field]: value });
+      }),
+    ),
+    ...['field', 'label'].map((kind) =>
+      overload(`authorizer ${kind}Selector(string): authorizer`, (from: Check) => from),
+    ),
+    overload('authorizer serviceAccount(string, string): authorizer', (from: Check, namespace: string, name: string) =>
+      narrowed(from, { account: { namespace, name } }),
+    ),
+    overload('authorizer check(string): decision', ({ judge, asked }: Check, verb: string) => judge(asked, verb)),
+    overload('decision allowed(): bool', ({ allowed }: Verdict) => allowed),
+    overload('decision reason(): string', ({ reason }: Verdict) => reason),
+    overload('decision errored(): bool', () => false),
+    overload('decision error(): string', () => ''),
+  ];
 }

@@ -1,17 +1,28 @@
 /**
- * Error messages of CEL's compiler for syntax errors and unknown variables.
- * @source github.com/google/cel-go/common/errors.go; syntax errors are worded by its ANTLR parser
+ * Compiles CEL expressions, with the error messages of the real compiler.
+ * @source github.com/google/cel-go/common/errors.go
  */
-import { Environment, type ParseError } from '@marcbachmann/cel-js';
+import { type Checked, checkTypes } from './cel-check.ts';
+import { type Expression, type Problem, parseCel } from './cel-syntax.ts';
+import { type CelType, DYN, isDynamic, typeText } from './cel-types.ts';
 
-const OPERAND =
-  "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}";
-const CLOSING: Readonly<Record<string, string>> = { RPAREN: ')', RBRACKET: ']', RBRACE: '}' };
-const UNKNOWN = 'Unknown variable: ';
+export interface Compiled extends Pick<Checked, 'types' | 'used'> {
+  readonly tree: Expression;
+  readonly type: CelType;
+}
 
-const environments = new Map<string, Environment>();
+/** @returns the error as a text, if there is one */
+export function compileCel(expression: string, variables: ReadonlyMap<string, CelType>): Compiled | string {
+  const parsed = parseCel(expression);
+  if (!('tree' in parsed)) return failed(expression, [parsed]);
+  const { tree } = parsed;
+  const { types, used, problems, literalProblems } = checkTypes(tree, variables);
+  const found = problems.length > 0 ? problems : literalProblems;
+  return found.length > 0 ? failed(expression, found) : { tree, types, used, type: types.get(tree) ?? DYN };
+}
 
 /**
+ * The error of an expression whose variables have no static types.
  * @param variables  the variables that are defined
  * @param wanted     the allowed result types; empty: any
  */
@@ -20,52 +31,22 @@ export function celError(
   variables: readonly string[],
   wanted: readonly string[] = [],
 ): string | undefined {
-  const environment = environmentOf(variables);
-  try {
-    environment.parse(expression);
-  } catch (error) {
-    const { message, node } = error as ParseError;
-    const at = node?.pos ?? 0;
-    return failed(expression, at, `Syntax error: ${syntaxProblem(expression, message, at, node?.end ?? at)}`);
-  }
-  const { error, type = 'dyn' } = environment.check(expression);
-  const name = error?.message.startsWith(UNKNOWN) ? error.message.slice(UNKNOWN.length).split('\n')[0] : undefined;
-  if (name !== undefined) {
-    return failed(expression, error?.node?.pos ?? 0, `undeclared reference to '${name}' (in container '')`);
-  }
-  if (error !== undefined || type === 'dyn' || wanted.length === 0 || wanted.includes(type)) return undefined;
+  const compiled = compileCel(expression, new Map(variables.map((name) => [name, DYN])));
+  if (typeof compiled === 'string') return compiled;
+  if (isDynamic(compiled.type) || wanted.length === 0 || wanted.includes(compiled.type.name)) return undefined;
   const types = wanted.length === 1 ? wanted[0] : `one of [${wanted.join(' ').replace('null', 'null_type')}]`;
-  return `must evaluate to ${types} but got ${type.replace('<', '(').replace('>', ')')}`;
+  return `must evaluate to ${types} but got ${typeText(compiled.type)}`;
 }
 
-function syntaxProblem(expression: string, message: string, at: number, end: number): string {
-  const token = at >= expression.length ? '<EOF>' : expression.slice(at, end);
-  const closing = CLOSING[/^Expected (\w+), got EOF/.exec(message)?.[1] ?? ''];
-  if (closing !== undefined) return `missing '${closing}' at '${token}'`;
-  // CEL allows a trailing comma in a list.
-  if (token === '<EOF>' && /\[[^\]]*,\s*$/.test(expression)) return `missing ']' at '${token}'`;
-  if (message.startsWith('Expected IDENTIFIER'))
-    return `no viable alternative at input '.${token === '<EOF>' ? '' : token}'`;
-  if (message.startsWith('Unexpected character'))
-    return `${end >= expression.trimEnd().length ? 'extraneous' : 'mismatched'} input '${token}' expecting <EOF>`;
-  return `${token === '<EOF>' ? 'mismatched' : 'extraneous'} input '${token}' expecting ${OPERAND}`;
-}
-
-/** The error with its line, and a mark below the column. */
-function failed(expression: string, at: number, problem: string): string {
-  const before = expression.slice(0, at).split('\n');
-  const column = before.at(-1)?.length ?? 0;
-  const line = expression.split('\n')[before.length - 1] ?? '';
-  return `compilation failed: ERROR: <input>:${before.length}:${column + 1}: ${problem}\n | ${line}\n | ${'.'.repeat(column)}^`;
-}
-
-function environmentOf(variables: readonly string[]): Environment {
-  const key = variables.join();
-  let environment = environments.get(key);
-  if (environment === undefined) {
-    environment = new Environment({ homogeneousAggregateLiterals: false, enableOptionalTypes: true });
-    for (const name of variables) environment.registerVariable(name, 'dyn');
-    environments.set(key, environment);
-  }
-  return environment;
+/** Each error with its line, and a mark below the column. */
+function failed(expression: string, problems: readonly Problem[]): string {
+  const errors = problems
+    .toSorted((a, b) => a.at - b.at)
+    .map(({ at, text }) => {
+      const before = expression.slice(0, at).split('\n');
+      const column = before.at(-1)?.length ?? 0;
+      const line = expression.split('\n')[before.length - 1] ?? '';
+      return `ERROR: <input>:${before.length}:${column + 1}: ${text}\n | ${line}\n | ${'.'.repeat(column)}^`;
+    });
+  return `compilation failed: ${errors.join('\n')}`;
 }

@@ -1,70 +1,209 @@
 /**
- * Evaluates CEL (Common Expression Language) with the list and string functions that Kubernetes adds.
- * @source staging/src/k8s.io/apiserver/pkg/cel/library
+ * Evaluates CEL (Common Expression Language).
+ * @source github.com/google/cel-go/interpreter
  */
-import { Environment } from '@marcbachmann/cel-js';
-import { withAuthorizer } from './cel-authorizer.ts';
+import { type Expression, type ExpressionOf, parseCel } from './cel-syntax.ts';
+import { type CelType, isParameter } from './cel-types.ts';
+import {
+  compare,
+  entriesOf,
+  fail,
+  isMap,
+  isOptional,
+  mapOf,
+  Opaque,
+  optional,
+  typeNameOf,
+  unwrapped,
+  valueIn,
+} from './cel-values.ts';
+import { overloadsOf, TYPE_NAMES } from './library/library.ts';
+import { COST_EXCEEDED, COST_LIMIT } from './library/lists.ts';
 
 export type CelResult = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly error: string };
 
-let environment: Environment | undefined;
+interface Scope {
+  readonly variables: Readonly<Record<string, unknown>>;
+  /** Shared by all scopes of one evaluation. */
+  readonly work: { steps: number };
+}
 
-/** Evaluates an expression. Integers must be passed as bigint, doubles as number. */
+export const NO_OVERLOAD = 'no such overload';
+
+/** Evaluates an expression. `cel-values.ts` describes the values of the variables and of the result. */
 export function evaluateCel(expression: string, variables: Readonly<Record<string, unknown>>): CelResult {
-  environment ??= kubernetesEnvironment();
+  const parsed = parseCel(expression);
+  if (!('tree' in parsed)) return { ok: false, error: parsed.text };
   try {
-    return { ok: true, value: environment.evaluate(expression, variables) };
+    return { ok: true, value: evaluate(parsed.tree, { variables, work: { steps: 0 } }) };
   } catch (error) {
-    return { ok: false, error: firstLine(error) };
+    return { ok: false, error: error instanceof Error ? error.message : String(error) };
   }
 }
 
-function firstLine(error: unknown): string {
-  return error instanceof Error ? (error.message.split('\n')[0] ?? '') : String(error);
+function evaluate(node: Expression, scope: Scope): unknown {
+  if (node.is !== 'literal' && ++scope.work.steps > COST_LIMIT) fail(COST_EXCEEDED);
+  switch (node.is) {
+    case 'literal':
+      return node.value;
+    case 'name':
+      if (Object.hasOwn(scope.variables, node.name)) return scope.variables[node.name];
+      return new Opaque('type', TYPE_NAMES.get(node.name) ?? fail(`no such attribute(s): ${node.name}`));
+    case 'select': {
+      // The name of a variable can have a dot: `authorizer.requestResource`.
+      const qualified = node.operand.is === 'name' ? scope.variables[`${node.operand.name}.${node.field}`] : undefined;
+      return qualified ?? member(evaluate(node.operand, scope), node.field, false);
+    }
+    case 'optionalSelect':
+      return member(evaluate(node.operand, scope), node.field, true);
+    case 'has':
+      return unwrapped(member(evaluate(node.operand, scope), node.field, true)) !== undefined;
+    case 'list':
+    case 'map': {
+      const entries = node.entries.flatMap(({ key, value, isOptional: mayLack }) => {
+        const item = mayLack ? unwrapped(evaluate(value, scope)) : evaluate(value, scope);
+        return item === undefined ? [] : [[key && evaluate(key, scope), item] as const];
+      });
+      return node.is === 'map' ? mapOf(entries) : entries.map(([, item]) => item);
+    }
+    case 'call':
+      return call(node, scope);
+    case 'loop':
+      return loop(node, scope);
+  }
 }
 
-function kubernetesEnvironment(): Environment {
-  const lists = new Environment({
-    unlistedVariablesAreDyn: true,
-    homogeneousAggregateLiterals: false,
-    enableOptionalTypes: true,
-  });
-  return withAuthorizer(lists)
-    .registerFunction('list.sum(): dyn', (list: readonly (bigint | number)[]) =>
-      list.reduce(
-        (sum, item) => (typeof sum === 'bigint' && typeof item === 'bigint' ? sum + item : Number(sum) + Number(item)),
-        0n,
-      ),
-    )
-    .registerFunction('list.min(): dyn', (list: readonly Comparable[]) => extreme(list, -1))
-    .registerFunction('list.max(): dyn', (list: readonly Comparable[]) => extreme(list, 1))
-    .registerFunction('list.isSorted(): bool', (list: readonly Comparable[]) =>
-      list.every((item, i) => i === 0 || compare(list[i - 1] ?? item, item) <= 0),
-    )
-    .registerFunction('list.indexOf(dyn): int', (list: readonly unknown[], item: unknown) => BigInt(list.indexOf(item)))
-    .registerFunction('list.lastIndexOf(dyn): int', (list: readonly unknown[], item: unknown) =>
-      BigInt(list.lastIndexOf(item)),
-    )
-    .registerFunction('string.find(string): string', (text: string, pattern: string) =>
-      String(new RegExp(pattern, 'u').exec(text)?.[0] ?? ''),
-    )
-    .registerFunction('string.findAll(string): list', (text: string, pattern: string) => [
-      ...(text.match(new RegExp(pattern, 'gu')) ?? []),
-    ])
-    .registerFunction('string.replace(string, string): string', (text: string, from: string, to: string) =>
-      text.replaceAll(from, to),
-    )
-    .registerFunction('string.charAt(int): string', (text: string, index: bigint) => text.charAt(Number(index)));
+/** A field of a map or an item of a list. A member of an optional is optional too. */
+function member(container: unknown, key: unknown, mayLack: boolean): unknown {
+  if (isOptional(container)) return container.value === undefined ? container : member(container.value, key, true);
+  const index = unwrapped(key);
+  const isIndex = Array.isArray(container) && typeof index !== 'string';
+  const found = isIndex ? container[Number(index)] : isMap(container) ? valueIn(container, key) : undefined;
+  if (mayLack) return optional(found);
+  return found !== undefined ? found : fail(`${isIndex ? 'index out of bounds' : 'no such key'}: ${index}`);
 }
 
-type Comparable = bigint | number | string;
-
-function compare(left: Comparable, right: Comparable): number {
-  return left < right ? -1 : left === right ? 0 : 1;
+function call({ name, isMethod, args }: ExpressionOf<'call'>, scope: Scope): unknown {
+  const argument = (i: number) => evaluate(args[i] ?? fail(NO_OVERLOAD), scope);
+  if (name === '_||_' || name === '_&&_') return decided(args, name === '_||_', (arg) => evaluate(arg, scope), scope);
+  if (name === '_?_:_') return argument(truth(argument(0)) ? 1 : 2);
+  if (name === '_[_]' || name === '_[?_]') return member(argument(0), argument(1), name === '_[?_]');
+  const values: unknown[] = [];
+  for (const arg of args) {
+    const [first] = values;
+    if ((name === 'or' || name === 'orValue') && isOptional(first) && first.value !== undefined)
+      return name === 'or' ? first : first.value;
+    values.push(evaluate(arg, scope));
+  }
+  const found = overloadsOf(name).find(
+    (each) =>
+      each.isMethod === isMethod &&
+      each.params.length === values.length &&
+      each.params.every((type, i) => isOfType(values[i], type)),
+  );
+  if (found === undefined) return fail(NO_OVERLOAD);
+  const contents = values.map((value, i) => (isOpaque(found.params[i]) ? unwrapped(value) : value));
+  const result: unknown = Reflect.apply(found.run, undefined, contents);
+  return isOpaque(found.result) ? new Opaque(found.result.name, result) : result;
 }
 
-function extreme(list: readonly Comparable[], side: 1 | -1): Comparable {
-  const [first, ...rest] = list;
-  if (first === undefined) throw new Error('no values in list');
-  return rest.reduce((best, item) => (compare(item, best) * side > 0 ? item : best), first);
+function isOfType(value: unknown, type: CelType): boolean {
+  if (isParameter(type) || type.name === 'dyn') return true;
+  if (type.name !== typeNameOf(value)) return false;
+  const [itemType] = type.params;
+  return !Array.isArray(value) || value.length === 0 || itemType === undefined || isOfType(value[0], itemType);
+}
+
+const NATIVE: ReadonlySet<string> = new Set('dyn bool int double string bytes list map'.split(' '));
+
+function isOpaque(type: CelType | undefined): boolean {
+  return type !== undefined && !isParameter(type) && !NATIVE.has(type.name);
+}
+
+function truth(value: unknown): boolean {
+  return typeof value === 'boolean' ? value : fail(NO_OVERLOAD);
+}
+
+/** `||` and `exists` are decided by one true, `&&` and `all` by one false. Errors of the other parts then do not count. */
+function decided<Part>(
+  parts: readonly Part[],
+  deciding: boolean,
+  test: (part: Part) => unknown,
+  { work }: Scope,
+): boolean {
+  let firstError: unknown;
+  for (const part of parts) {
+    try {
+      if (truth(test(part)) === deciding) return deciding;
+    } catch (error) {
+      if (work.steps > COST_LIMIT) throw error;
+      firstError ??= error;
+    }
+  }
+  if (firstError !== undefined) throw firstError;
+  return !deciding;
+}
+
+/** One pass of a loop. */
+interface Turn {
+  /** An index or a key. */
+  readonly key: unknown;
+  /** The value of the loop's last variable. */
+  readonly item: unknown;
+}
+
+function loop(node: ExpressionOf<'loop'>, scope: Scope): unknown {
+  const { macro, variables, filter } = node;
+  const [first = '', second = first] = variables;
+  const inTurn = (part: Expression, { key, item }: Turn) => {
+    scope.work.steps++;
+    return evaluate(part, { variables: { ...scope.variables, [first]: key, [second]: item }, work: scope.work });
+  };
+  const body = (turn: Turn) => inTurn(node.body, turn);
+  const range = evaluate(node.range, scope);
+  if (macro === 'optMap' || macro === 'optFlatMap') {
+    if (!isOptional(range)) return fail(NO_OVERLOAD);
+    if (range.value === undefined) return range;
+    const value = body({ key: undefined, item: range.value });
+    return macro === 'optMap' ? optional(value) : value;
+  }
+  const turns = turnsOf(range, variables.length).filter((turn) => filter === undefined || truth(inTurn(filter, turn)));
+  switch (macro) {
+    case 'all':
+    case 'exists':
+      return decided(turns, macro === 'exists', body, scope);
+    case 'exists_one':
+    case 'existsOne':
+      return turns.filter((turn) => truth(body(turn))).length === 1;
+    case 'filter':
+      return turns.filter((turn) => truth(body(turn))).map(({ item }) => item);
+    case 'map':
+    case 'transformList':
+      return turns.map(body);
+    case 'sortBy':
+      return turns
+        .map((turn) => ({ ...turn, key: body(turn) }))
+        .sort((a, b) => compare(a.key, b.key))
+        .map(({ item }) => item);
+    case 'transformMap':
+      return mapOf(turns.map((turn) => [turn.key, body(turn)]));
+    case 'transformMapEntry':
+      return mergedMaps(turns.map(body));
+  }
+}
+
+/** A single variable takes the items of a list, but the keys of a map. */
+function turnsOf(range: unknown, variables: number): readonly Turn[] {
+  if (Array.isArray(range)) return range.map((item: unknown, i) => ({ key: BigInt(i), item }));
+  if (!isMap(range)) return fail(`got '${typeNameOf(range)}', expected iterable type`);
+  return entriesOf(range).map(([key, value]) => ({ key, item: variables === 1 ? key : value }));
+}
+
+function mergedMaps(maps: readonly unknown[]): unknown {
+  const merged = new Map<unknown, unknown>();
+  for (const [key, value] of maps.flatMap((map) => (isMap(map) ? entriesOf(map) : fail(NO_OVERLOAD)))) {
+    if (merged.has(key)) fail(`insert failed: key ${key} already exists`);
+    merged.set(key, value);
+  }
+  return mapOf([...merged]);
 }

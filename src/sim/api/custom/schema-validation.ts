@@ -13,6 +13,7 @@ import {
   tooLong,
   tooMany,
 } from '../field-error.ts';
+import { hasFormat } from './string-formats.ts';
 import { type Fields, isFields, type Schema } from './structural-schema.ts';
 
 /** All schema violations of a value. @param path  `spec.size`; empty for the whole object */
@@ -92,21 +93,10 @@ function checkText(errors: FieldError[], schema: Schema, value: string, path: st
   } else if (pattern !== undefined && pattern !== '' && !matches(pattern, value)) {
     errors.push(invalid(path, value, `${path} in body should match '${pattern}'`));
   }
-  const known = format === undefined ? undefined : FORMATS[format];
-  if (known !== undefined && !known.test(value)) {
+  if (format !== undefined && !hasFormat(format, value)) {
     errors.push(typeError(path, value, `${path} in body must be of type ${format}: ${JSON.stringify(value)}`));
   }
 }
-
-const FORMATS: Readonly<Record<string, RegExp>> = {
-  'date-time': /^\d{4}-\d\d-\d\d[Tt]\d\d:\d\d:\d\d(\.\d+)?([Zz]|[+-]\d\d:\d\d)$/,
-  date: /^\d{4}-\d\d-\d\d$/,
-  uuid: /^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$/i,
-  ipv4: /^((25[0-5]|2[0-4]\d|1?\d?\d)(\.|$)){4}$/,
-  email: /^[^@\s]+@[^@\s]+$/,
-  duration: /^(\d+(\.\d+)?\s*(ns|us|µs|ms|s|m|h|d|w|hours?|minutes?|seconds?|days?|weeks?))+$/,
-  byte: /^[A-Za-z0-9+/]*={0,2}$/,
-};
 
 const patterns = new Map<string, RegExp | undefined>();
 

@@ -117,3 +117,21 @@ export function complete(schema: Schema, value: unknown): unknown {
   }
   return completed;
 }
+
+/**
+ * The schema of the field at a path such as `.spec.labels['a.b']`, or why there is none.
+ * @source staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go ValidFieldPath
+ */
+export function schemaAt(root: Schema, path: string, allowsBrackets = true): Schema | string {
+  let schema = root;
+  for (const [step, plain, quoted] of path.matchAll(/\.([^.[\]]+)|\['((?:[^'\\]|\\.)*)'\]|[^.[\]]+|./gs)) {
+    if (step.startsWith('[') && !allowsBrackets) return 'array notation is not allowed';
+    const name = plain ?? quoted?.replace(/\\(.)/g, '$1');
+    if (name === undefined) return step === '.' ? 'unexpected end of JSON path' : `expected [ or . but got: ${step}`;
+    const { properties, additionalProperties } = schema;
+    const inner = properties === undefined ? additionalProperties : Object.hasOwn(properties, name) && properties[name];
+    if (typeof inner !== 'object') return 'does not refer to a valid field';
+    schema = inner;
+  }
+  return schema;
+}

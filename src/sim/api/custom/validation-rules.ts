@@ -2,8 +2,11 @@
  * Validation rules of custom resources (`x-kubernetes-validations`): CEL expressions about a value.
  * @source staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go
  */
-import { evaluateCel } from '../cel/cel.ts';
+import { evaluateCel, NO_OVERLOAD } from '../cel/cel.ts';
+import { optional } from '../cel/cel-values.ts';
+import { COST_EXCEEDED } from '../cel/library/lists.ts';
 import { type FieldError, type FieldErrorType, goValue, invalid } from '../field-error.ts';
+import { celValue } from './rule-variables.ts';
 import { isFields, type Schema, type ValidationRule } from './structural-schema.ts';
 
 /** Whether the schema has any rule, at any depth. */
@@ -64,12 +67,17 @@ function broken(
 ): FieldError | undefined {
   const aboutChange = /\boldSelf\b/.test(rule.rule);
   if (aboutChange && old === undefined && rule.optionalOldSelf !== true) return undefined;
-  const variables = { self: celValue(schema, value), ...(aboutChange && { oldSelf: celValue(schema, old) }) };
+  const before = aboutChange ? celValue(schema, old) : undefined;
+  const variables = {
+    self: celValue(schema, value),
+    oldSelf: rule.optionalOldSelf === true ? optional(before) : before,
+  };
   const result = evaluateCel(rule.rule, variables);
   if (result.ok && result.value === true) return undefined;
   const field = `${path}${rule.fieldPath ?? ''}`.replace(/^\./, '') || '<nil>';
   const type = schema.type ?? 'object';
-  if (!result.ok) return invalid(field, type, `${result.error} evaluating rule: ${rule.message ?? rule.rule}`);
+  if (!result.ok)
+    return invalid(path || '<nil>', type, `${failureText(result.error)}: ${(rule.message || rule.rule).trim()}`);
   const written = rule.messageExpression === undefined ? undefined : evaluateCel(rule.messageExpression, variables);
   const own = written?.ok === true && typeof written.value === 'string' ? written.value : rule.message;
   const detail = own ?? `failed rule: ${rule.rule.trim()}`;
@@ -84,33 +92,10 @@ function broken(
   return { type: reason, field, body: body ?? `Invalid value${shown}: ${detail}` };
 }
 
-/** Converts a value for CEL: integers become bigints, and field names are escaped to valid identifiers. */
-function celValue(schema: Schema, value: unknown): unknown {
-  const { properties = {}, items, additionalProperties } = schema;
-  if (typeof value === 'number') return schema.type === 'number' || !Number.isInteger(value) ? value : BigInt(value);
-  if (Array.isArray(value)) return value.map((item: unknown) => celValue(items ?? {}, item));
-  if (!isFields(value)) return value;
-  return Object.fromEntries(
-    Object.entries(value).map(([name, item]) => {
-      const own = Object.hasOwn(properties, name);
-      const inner = own ? properties[name] : additionalProperties;
-      return [own ? celIdentifier(name) : name, celValue(typeof inner === 'object' ? inner : {}, item)];
-    }),
-  );
+function failureText(error: string): string {
+  if (error === NO_OVERLOAD)
+    return `'${error}': call arguments did not match a supported operator, function or macro signature for rule`;
+  if (error === COST_EXCEEDED)
+    return `'${error}': no further validation rules will be run due to call cost exceeds limit for rule`;
+  return `${error} evaluating rule`;
 }
-
-/** `x-kubernetes-y` → `x__dash__kubernetes__dash__y` */
-function celIdentifier(name: string): string {
-  if (RESERVED.has(name)) return `__${name}__`;
-  return name
-    .replaceAll('__', '__underscores__')
-    .replaceAll('.', '__dot__')
-    .replaceAll('-', '__dash__')
-    .replaceAll('/', '__slash__');
-}
-
-const RESERVED: ReadonlySet<string> = new Set(
-  'true false null in as break const continue else for function if import let loop package namespace return var void while'.split(
-    ' ',
-  ),
-);

@@ -2,7 +2,11 @@ import type { Schema } from '../custom/structural-schema.ts';
 import { defineKind, specChanged } from '../kind.ts';
 import { withFields } from '../map-same.ts';
 import type { Condition, KubeObject } from '../types.ts';
-import { validateCustomResourceDefinition, validateDefinitionUpdate } from '../validation/definition-validation.ts';
+import {
+  definitionWarnings,
+  validateCustomResourceDefinition,
+  validateDefinitionUpdate,
+} from '../validation/definition-validation.ts';
 import { defaultClient, type Webhook } from '../validation/webhook-validation.ts';
 
 export interface PrinterColumn {
@@ -102,6 +106,7 @@ export const customresourcedefinitions = defineKind<CustomResourceDefinition>({
   validate: validateCustomResourceDefinition,
   revalidateOnUpdate: false,
   validateUpdate: validateDefinitionUpdate,
+  warnings: definitionWarnings,
 });
 
 /** Adds the storage version to status.storedVersions. Versions stay listed until an administrator has migrated their objects and removes them. */

@@ -3,14 +3,17 @@
  * The real server internally moves values shared by all versions to the top of the spec, and its error messages name those fields.
  * @source staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go
  */
+import { schemaAt } from '../custom/structural-schema.ts';
 import { semanticEqual } from '../equal.ts';
 import {
+  duplicate,
   type FieldError,
   forbiddenField,
   goQuote,
   invalid,
   notSupported,
   required,
+  tooMany,
   validateChoice,
 } from '../field-error.ts';
 import type {
@@ -23,7 +26,7 @@ import { immutableFields, pushComplaints } from '../metadata.ts';
 import { isDns1035Label, isDnsSubdomain } from '../names.ts';
 import { isConditionTrue } from '../table.ts';
 import type { Condition } from '../types.ts';
-import { validateSchema } from './schema-validation.ts';
+import { unknownFormats, validateSchema } from './schema-validation.ts';
 
 const COLUMN_TYPES = ['boolean', 'date', 'integer', 'number', 'string'];
 const COLUMN_FORMATS = ['byte', 'date', 'date-time', 'double', 'float', 'int32', 'int64', 'password'];
@@ -46,7 +49,7 @@ export function validateDefinitionUpdate(
   old: CustomResourceDefinition,
 ): readonly FieldError[] {
   const errors: FieldError[] = [];
-  validateSpec(errors, definition);
+  validateSpec(errors, definition, old.spec.versions);
   const isEstablished = isConditionTrue(old.status?.conditions ?? undefined, 'Established');
   const fixed = [...(isEstablished ? ['spec.scope', 'spec.names.kind'] : []), 'spec.group', 'spec.names.plural'];
   errors.push(...immutableFields(...fixed)(definition, old));
@@ -54,7 +57,11 @@ export function validateDefinitionUpdate(
   return errors;
 }
 
-function validateSpec(errors: FieldError[], { spec }: CustomResourceDefinition): void {
+function validateSpec(
+  errors: FieldError[],
+  { spec }: CustomResourceDefinition,
+  stored: readonly DefinedVersion[] = [],
+): void {
   const { group = '', names, scope = '' } = spec;
   const versions = spec.versions ?? [];
   if (group === '') errors.push(required('spec.group'));
@@ -75,11 +82,12 @@ function validateSpec(errors: FieldError[], { spec }: CustomResourceDefinition):
     ['schema', 'validation', validateVersionSchema],
     ['subresources', 'subresources', validateSubresources],
     ['additionalPrinterColumns', 'additionalPrinterColumns', validateColumns],
+    ['selectableFields', 'selectableFields', validateSelectableFields],
   ] as const;
   versions.forEach((version, i) => {
     const at = `spec.versions[${i}]`;
     pushComplaints(errors, `${at}.name`, version.name ?? '', isDns1035Label(version.name ?? ''));
-    for (const [field, , validate] of parts) if (!alike(field)) validate(errors, version, `${at}.${field}`);
+    for (const [field, , validate] of parts) if (!alike(field)) validate(errors, version, `${at}.${field}`, stored);
   });
   const shown = spec.versions
     ? versions.map(({ name, served, storage }) => ({ ...UNSET, Name: name, Served: served, Storage: storage }))
@@ -93,7 +101,7 @@ function validateSpec(errors: FieldError[], { spec }: CustomResourceDefinition):
   validateNames(errors, names);
   const [first] = versions;
   for (const [field, place, validate] of parts)
-    if (first !== undefined && alike(field)) validate(errors, first, `spec.${place}`);
+    if (first !== undefined && alike(field)) validate(errors, first, `spec.${place}`, stored);
   validateConversion(errors, spec.conversion ?? {});
 }
 
@@ -129,9 +137,60 @@ function validateNames(errors: FieldError[], names: CustomResourceDefinition['sp
   each('categories');
 }
 
-function validateVersionSchema(errors: FieldError[], { schema, subresources }: DefinedVersion, field: string): void {
-  if (schema?.openAPIV3Schema)
-    validateSchema(errors, schema.openAPIV3Schema, `${field}.openAPIV3Schema`, subresources?.status !== undefined);
+function validateVersionSchema(
+  errors: FieldError[],
+  { schema, subresources }: DefinedVersion,
+  field: string,
+  stored: readonly DefinedVersion[],
+): void {
+  if (!schema?.openAPIV3Schema) return;
+  const isStored = stored.some((version) => semanticEqual(version.schema, schema));
+  validateSchema(
+    errors,
+    schema.openAPIV3Schema,
+    `${field}.openAPIV3Schema`,
+    subresources?.status !== undefined,
+    isStored,
+  );
+}
+
+const MOST_SELECTABLE_FIELDS = 8;
+
+function validateSelectableFields(
+  errors: FieldError[],
+  { schema, selectableFields }: DefinedVersion,
+  field: string,
+): void {
+  const paths = new Set<string>();
+  for (const [i, { jsonPath = '' }] of (selectableFields ?? []).entries()) {
+    const at = `${field}[${i}].jsonPath`;
+    const found = schemaAt(schema?.openAPIV3Schema ?? {}, jsonPath, false);
+    if (jsonPath === '' || typeof found === 'string') {
+ errors.push(jsonPath === '' ? required(at) : invalid(at, jsonPath, `is an invalid path: ${found}`));
+ continue; }
+    if (/^\.metadata(\.|$)/.test(jsonPath)) errors.push(invalid(at, jsonPath, 'must not point to fields in metadata'));
+    if (!['string', 'boolean', 'integer'].includes(found.type ?? '')) {
+      const detail =
+        'must point to a field of type string, boolean or integer. Enum string fields and strings with formats are allowed.';
+      errors.push(invalid(at, jsonPath, detail));
+    }
+    if (paths.has(jsonPath)) errors.push(duplicate(at, jsonPath));
+    paths.add(jsonPath);
+  }
+  if (paths.size > MOST_SELECTABLE_FIELDS) errors.push(tooMany(field, paths.size, MOST_SELECTABLE_FIELDS));
+}
+
+/** Warns about unknown formats, unless the old definition had them too. */
+export function definitionWarnings(
+  definition: CustomResourceDefinition,
+  old?: CustomResourceDefinition,
+): readonly string[] {
+  const formatsOf = (of: CustomResourceDefinition | undefined) =>
+    (of?.spec.versions ?? []).flatMap(({ schema }) => unknownFormats(schema?.openAPIV3Schema ?? {}));
+  const known = formatsOf(old);
+  return [...new Set(formatsOf(definition))]
+    .filter((format) => !known.includes(format))
+    .map((format) => `unrecognized format ${goQuote(format)}`);
 }
 
 function validateSubresources(errors: FieldError[], { subresources }: DefinedVersion, field: string): void {

@@ -3,7 +3,7 @@
  * @source staging/src/k8s.io/apiserver/pkg/admission/plugin/{cel/filter.go,webhook/matchconditions/matcher.go}
  */
 import { type CelResult, evaluateCel } from '../../api/cel/cel.ts';
-import { Authorizer } from '../../api/cel/cel-authorizer.ts';
+import { authorizerVariables, type Judge } from '../../api/cel/cel-authorizer.ts';
 import type { KubeObject } from '../../api/types.ts';
 import { serviceAccountUser } from '../authenticate/authentication.ts';
 import { impersonated } from '../authenticate/impersonation.ts';
@@ -36,13 +36,13 @@ export function celVariables(admission: Admission, object: KubeObject | undefine
       operation,
       userInfo: { username: user.name, uid: user.uid, groups: user.groups, extra: user.extra },
     },
-    authorizer: authorizerOf(admission),
+    ...authorizerOf(admission),
   };
 }
 
 /** The CEL `authorizer`: checks permissions of the requesting user or of a service account. */
-function authorizerOf({ server, user, kind, subresource, namespace, name }: Admission): Authorizer {
-  const judge: Authorizer['judge'] = ({ account, ...asked }, verb) => {
+function authorizerOf({ server, user, kind, subresource, namespace, name }: Admission): Variables {
+  const judge: Judge = ({ account, ...asked }, verb) => {
     const nothing = {
       group: '',
       version: '*',
@@ -57,7 +57,7 @@ function authorizerOf({ server, user, kind, subresource, namespace, name }: Admi
       account === undefined ? user : impersonated({ user: serviceAccountUser(account.namespace, account.name) });
     return authorize(server.me, { ...nothing, ...asked, user: who, verb });
   };
-  return new Authorizer(judge, {}, { group: kind.group, resource: kind.plural, subresource, namespace, name });
+  return authorizerVariables(judge, { group: kind.group, resource: kind.plural, subresource, namespace, name });
 }
 
 /** True when all conditions hold, false when one does not, or the error of the first that fails to evaluate. */
