@@ -226,6 +226,13 @@ export const commands: readonly Command[] = [
     ],
     operandLimit: 0,
     example: 'k8s-descompuesto serve --cluster ha',
+    more: {
+      title: 'Addresses in the cluster exist only in the simulation. To reach',
+      rows: async () => [
+        ['a Service', 'kubectl port-forward service/NAME 8080:80'],
+        ['a NodePort', 'kubectl get --raw /api/v1/nodes/NODE:PORT/proxy/'],
+      ],
+    },
     load: async () => (await import('./serve.ts')).runServe,
   },
   {

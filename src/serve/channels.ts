@@ -1,6 +1,8 @@
 /** The streams of an exec or attach, over websocket channels or SPDY streams. */
 import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
+import { type HttpRequest, isOn } from '../sim/api/http.ts';
+import { isFailure } from '../sim/api/status.ts';
 import type { SpdyStream } from './spdy.ts';
 
 export interface Channels {
@@ -31,34 +33,69 @@ function tellSize(data: Buffer, listener: (size: TerminalSize) => void): void {
     listener({ rows: Number(height), columns: Number(width) });
 }
 
-/** v5.channel.k8s.io and v4.channel.k8s.io: the first byte of a message is its channel. */
-export function websocketChannels(socket: WebSocket): Channels {
-  const send = (channel: number, bytes: Uint8Array) => {
-    if (socket.readyState === socket.OPEN) socket.send(Buffer.concat([Buffer.of(channel), bytes]));
+/** The numbered channels of a websocket. */
+export interface Frames {
+  send(channel: number, bytes: Uint8Array): void;
+  onFrame(listener: (channel: number | undefined, bytes: Buffer) => void): void;
+  close(): void;
+  onGone(listener: () => void): void;
+}
+
+const ZERO = '0'.charCodeAt(0);
+
+/**
+ * The first byte of a message is its channel. In the base64 protocols, a message is text: a digit, and then base64.
+ * @source staging/src/k8s.io/streaming/pkg/httpstream/wsstream/conn.go
+ */
+export function framesOf(socket: WebSocket, protocol = ''): Frames {
+  const isText = protocol.includes('base64');
+  return {
+    send(channel, bytes) {
+      if (socket.readyState !== socket.OPEN) return;
+      if (isText) socket.send(String.fromCharCode(ZERO + channel) + Buffer.from(bytes).toString('base64'));
+      else socket.send(Buffer.concat([Buffer.of(channel), bytes]));
+    },
+    onFrame(listener) {
+      socket.on('message', (data: Buffer) => {
+        if (isText) listener((data[0] ?? 0) - ZERO, Buffer.from(data.toString('latin1', 1), 'base64'));
+        else listener(data[0], data.subarray(1));
+      });
+    },
+    close: () => socket.close(1000),
+    onGone: (listener) => socket.on('close', listener),
   };
-  // Tells the client that it is connected.
-  send(CHANNEL.stdout, new Uint8Array());
+}
+
+/** @param wanted  which of the output streams the client has asked for */
+export function websocketChannels(frames: Frames, protocol: string, wanted: HttpRequest['query']): Channels {
+  // An empty message on the first channel that the client reads tells it that it is connected.
+  frames.send(
+    CHANNEL[(['stdout', 'stderr'] as const).find((name) => isOn(wanted, name)) ?? 'status'],
+    new Uint8Array(),
+  );
   return {
     onInput(listener) {
-      socket.on('message', (data: Buffer) => {
-        if (data[0] === CHANNEL.stdin) listener(data.subarray(1));
-        else if (data[0] === CLOSE && data[1] === CHANNEL.stdin) listener(undefined);
+      frames.onFrame((channel, bytes) => {
+        if (channel === CHANNEL.stdin) listener(bytes);
+        else if (channel === CLOSE && bytes[0] === CHANNEL.stdin) listener(undefined);
       });
     },
     onResize(listener) {
-      socket.on('message', (data: Buffer) => {
-        if (data[0] === CHANNEL.resize) tellSize(data.subarray(1), listener);
+      frames.onFrame((channel, bytes) => {
+        if (channel === CHANNEL.resize) tellSize(bytes, listener);
       });
     },
     out(bytes, stream = 'stdout') {
       for (let at = 0; at < bytes.length; at += LARGEST_PIECE)
-        send(CHANNEL[stream], bytes.subarray(at, at + LARGEST_PIECE));
+        frames.send(CHANNEL[stream], bytes.subarray(at, at + LARGEST_PIECE));
     },
     end(status) {
-      send(CHANNEL.status, Buffer.from(JSON.stringify(status)));
-      socket.close(1000);
+      // Before v4 there is no Status, only the message of a failure.
+      const text = /^v[45]\./.test(protocol) ? JSON.stringify(status) : isFailure(status) ? status.message : undefined;
+      if (text) frames.send(CHANNEL.status, Buffer.from(text));
+      frames.close();
     },
-    onGone: (listener) => socket.on('close', listener),
+    onGone: frames.onGone,
   };
 }
 

@@ -1,6 +1,6 @@
 /** Port-forwarding over SPDY (pairs of streams) and websockets (pairs of channels). */
 import { Duplex } from 'node:stream';
-import type { WebSocket } from 'ws';
+import type { Frames } from './channels.ts';
 import { type ForwardOptions, forwardConnection } from './port-forward.ts';
 import type { SpdyStream } from './spdy.ts';
 
@@ -27,10 +27,8 @@ export function forwardSpdyStreams(options: Forwarding): (stream: SpdyStream) =>
 }
 
 /** Channel 2n carries the data of the n-th port, channel 2n + 1 its errors; both start with the port number. */
-export function forwardWebsocket(socket: WebSocket, ports: readonly number[], options: Forwarding): void {
-  const send = (channel: number, data: Uint8Array) => {
-    if (socket.readyState === socket.OPEN) socket.send(Buffer.concat([Buffer.of(channel), data]));
-  };
+export function forwardWebsocket(frames: Frames, ports: readonly number[], options: Forwarding): void {
+  const { send } = frames;
   const connections = ports.map((port, index) => {
     const number = Buffer.alloc(2);
     number.writeUInt16LE(port);
@@ -48,8 +46,8 @@ export function forwardWebsocket(socket: WebSocket, ports: readonly number[], op
     forwardConnection(connection, { ...options, port, complain });
     return connection;
   });
-  socket.on('message', (data: Buffer) => connections[(data[0] ?? 0) / 2]?.push(data.subarray(1)));
-  socket.on('close', () => {
+  frames.onFrame((channel = 0, bytes) => connections[channel / 2]?.push(bytes));
+  frames.onGone(() => {
     for (const connection of connections) connection.destroy();
   });
 }

@@ -5,12 +5,12 @@
  */
 import { type IncomingMessage, STATUS_CODES } from 'node:http';
 import type { Duplex } from 'node:stream';
-import { createWebSocketStream, WebSocketServer } from 'ws';
+import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
 import { askedBy } from '../shell/http/convert-request.ts';
 import { PLAIN_FORM, wireOf } from '../shell/http/reply.ts';
 import { type HttpRequest, type HttpResponse, isOn } from '../sim/api/http.ts';
 import { badRequest, serviceUnavailable } from '../sim/api/status.ts';
-import { spdyChannels, websocketChannels } from './channels.ts';
+import { framesOf, spdyChannels, websocketChannels } from './channels.ts';
 import { runExec } from './exec.ts';
 import type { Asking, LiveWorld } from './live-world.ts';
 import { forwardSpdyStreams, forwardWebsocket } from './port-forward-streams.ts';
@@ -24,9 +24,18 @@ export interface UpgradeOptions {
 
 const TUNNEL = 'SPDY/3.1+portforward.k8s.io';
 const WEBSOCKET_PROTOCOLS = {
-  exec: ['v5.channel.k8s.io', 'v4.channel.k8s.io'],
-  portforward: [TUNNEL, 'v4.channel.k8s.io'],
+  exec: [
+    'v5.channel.k8s.io',
+    'v4.channel.k8s.io',
+    'v4.base64.channel.k8s.io',
+    'channel.k8s.io',
+    'base64.channel.k8s.io',
+    '',
+  ],
+  portforward: [TUNNEL, 'v4.channel.k8s.io', 'v4.base64.channel.k8s.io', ''],
 } as const;
+/** Browsers cannot set headers on a websocket. @source staging/src/k8s.io/apiserver/pkg/authentication/request/websocket/protocol.go */
+const TOKEN_PROTOCOL = 'base64url.bearer.authorization.k8s.io.';
 const SPDY_PROTOCOLS = { exec: ['v4.channel.k8s.io'], portforward: ['portforward.k8s.io'] } as const;
 const LONGEST_MESSAGE = 4 * 1024 * 1024;
 
@@ -35,7 +44,7 @@ const agreed = new WeakMap<IncomingMessage, string>();
 const websockets = new WebSocketServer({ noServer: true, maxPayload: LONGEST_MESSAGE, perMessageDeflate: false });
 websockets.on('headers', (headers, request) => {
   const protocol = agreed.get(request);
-  if (protocol !== undefined) headers.push(`Sec-WebSocket-Protocol: ${protocol}`);
+  if (protocol) headers.push(`Sec-WebSocket-Protocol: ${protocol}`);
 });
 
 export function serveUpgrade(options: UpgradeOptions, request: IncomingMessage, socket: Duplex, head: Buffer): void {
@@ -43,9 +52,11 @@ export function serveUpgrade(options: UpgradeOptions, request: IncomingMessage, 
   const url = request.url ?? '/';
   const action = /\/pods\/[^/?]+\/(exec|attach|portforward)(?:\?|$)/.exec(url)?.[1];
   const isWebsocket = request.headers.upgrade?.toLowerCase() === 'websocket';
-  const whole = askedBy(request.method ?? 'GET', url, request.headers);
+  const { offered, token } = offeredProtocols(request, isWebsocket);
+  const headers = token === undefined ? request.headers : { authorization: `Bearer ${token}`, ...request.headers };
+  const whole = askedBy(request.method ?? 'GET', url, headers);
   if (isWebsocket && whole?.streams === 'events') {
-    serveWatch(options, whole, socket, (begin) => websockets.handleUpgrade(request, socket, head, begin));
+    serveWatch(options, whole, socket, (begin) => openWebsocket(offered[0], request, socket, head, begin));
     return;
   }
   const asked = whole?.request;
@@ -54,9 +65,8 @@ export function serveUpgrade(options: UpgradeOptions, request: IncomingMessage, 
     return;
   }
   const kind = action === 'portforward' ? 'portforward' : 'exec';
-  const offered = offeredProtocols(request, isWebsocket);
   const accepted: readonly string[] = (isWebsocket ? WEBSOCKET_PROTOCOLS : SPDY_PROTOCOLS)[kind];
-  const protocol = accepted.find((name) => offered.includes(name));
+  const protocol = offered.find((name) => accepted.includes(name));
   if (protocol === undefined) {
     const why = `unable to upgrade: unable to negotiate protocol: client supports [${offered.join(' ')}], server accepts [${accepted.join(' ')}]`;
     refuse(socket, { status: 400, body: badRequest(why) });
@@ -108,21 +118,48 @@ export function serveUpgrade(options: UpgradeOptions, request: IncomingMessage, 
       }
       return;
     }
-    agreed.set(request, protocol ?? '');
-    delete request.headers['sec-websocket-protocol'];
-    websockets.handleUpgrade(request, socket, head, (websocket) => {
-      websocket.on('error', () => websocket.terminate());
-      if (kind === 'exec') runExec(exec, websocketChannels(websocket));
+    openWebsocket(protocol, request, socket, head, (websocket) => {
+      if (kind === 'exec')
+        runExec(exec, websocketChannels(framesOf(websocket, protocol), protocol ?? '', exec.request.query));
       else if (protocol === TUNNEL)
         serveSpdy(createWebSocketStream(websocket), forwardSpdyStreams({ ...options, request: opening }));
-      else forwardWebsocket(websocket, query.getAll('ports').map(Number), { ...options, request: opening });
+      else
+        forwardWebsocket(
+          framesOf(websocket, protocol),
+          query.getAll('ports').flatMap((list) => list.split(',').map(Number)),
+          { ...options, request: opening },
+        );
     });
   }
 }
 
-function offeredProtocols({ headers }: IncomingMessage, isWebsocket: boolean): string[] {
+function openWebsocket(
+  protocol: string | undefined,
+  request: IncomingMessage,
+  socket: Duplex,
+  head: Buffer,
+  begin: (websocket: WebSocket) => void,
+): void {
+  agreed.set(request, protocol ?? '');
+  delete request.headers['sec-websocket-protocol'];
+  websockets.handleUpgrade(request, socket, head, (websocket) => {
+    websocket.on('error', () => websocket.terminate());
+    begin(websocket);
+  });
+}
+
+/** The client's protocols in its order, and the token among them. No protocol at all counts as the empty name. */
+function offeredProtocols(
+  { headers }: IncomingMessage,
+  isWebsocket: boolean,
+): { offered: string[]; token: string | undefined } {
   const given = headers[isWebsocket ? 'sec-websocket-protocol' : 'x-stream-protocol-version'];
-  return [given ?? ''].flat().flatMap((text) => text.split(',').map((name) => name.trim()));
+  const names = [given ?? ''].flat().flatMap((text) => text.split(',').map((name) => name.trim()));
+  const encoded = names.find((name) => isWebsocket && name.startsWith(TOKEN_PROTOCOL))?.slice(TOKEN_PROTOCOL.length);
+  return {
+    offered: names.filter((name) => !name.startsWith(TOKEN_PROTOCOL)),
+    token: encoded && Buffer.from(encoded, 'base64url').toString(),
+  };
 }
 
 /** Waits until the client has opened all streams that it needs. */

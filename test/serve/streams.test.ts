@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
+import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { join } from 'node:path';
@@ -86,6 +87,62 @@ it('sends watch events over a websocket, one message per event', async () => {
   const refused = open('/api/v1/secrets?watch=true');
   const error = await new Promise<Error>((resolve) => refused.on('error', resolve));
   expect(error.message).toBe('Unexpected server response: 403');
+});
+
+it('speaks the older and the base64 protocols of exec, and takes a token as a subprotocol', async () => {
+  await cluster.kubectl('create serviceaccount browser');
+  await cluster.kubectl('create clusterrolebinding browser --clusterrole=admin --serviceaccount=default:browser');
+  const token = Buffer.from((await cluster.kubectl('create token browser')).stdout.trim()).toString('base64url');
+  const command = ['sh', '-c', 'read a; echo $a; exit 3']
+    .map((word) => `command=${encodeURIComponent(word)}`)
+    .join('&');
+  const url = `${cluster.endpoints[0]?.server.replace('https', 'wss')}/api/v1/namespaces/default/pods/box/exec?stdin=True&stdout=True&${command}`;
+  const run = async (protocol: string) => {
+    const isText = protocol.includes('base64');
+    const socket =
+      protocol === ''
+        ? new WebSocket(url, {
+            rejectUnauthorized: false,
+            headers: { authorization: `Bearer ${Buffer.from(token, 'base64url')}` },
+          })
+        : new WebSocket(url, [`base64url.bearer.authorization.k8s.io.${token}`, protocol], {
+            rejectUnauthorized: false,
+          });
+    const frames: string[] = [];
+    socket.on('open', () => socket.send(isText ? `0${btoa('hi\n')}` : Buffer.from('\0hi\n')));
+    socket.on('message', (data: Buffer) =>
+      frames.push(
+        isText
+          ? `${data.toString('latin1', 0, 1)}${atob(data.toString('latin1', 1))}`
+          : `${data[0]}${data.subarray(1)}`,
+      ),
+    );
+    await once(socket, 'close');
+    return [socket.protocol, ...frames];
+  };
+  for (const protocol of ['', 'channel.k8s.io', 'base64.channel.k8s.io'])
+    expect(await run(protocol)).toEqual([protocol, '1', '1hi\n', expect.stringMatching(/^3command terminated .* 3$/)]);
+  expect(await run('v4.base64.channel.k8s.io')).toEqual([
+    'v4.base64.channel.k8s.io',
+    '1',
+    '1hi\n',
+    expect.stringMatching(/^3\{.*"NonZeroExitCode"/),
+  ]);
+});
+
+it('passes requests on to any port of a node', async () => {
+  const raw = async (port: string, path = '') => {
+    const { stdout, stderr } = await cluster.kubectl(`get --raw /api/v1/nodes/cp-1:${port}/proxy/${path}`);
+    return stdout + stderr;
+  };
+  await cluster.kubectl('expose pod web --port=80 --type=NodePort');
+  const { stdout: nodePort } = await cluster.kubectl('get service web -o jsonpath={.spec.ports[0].nodePort}');
+  await expect.poll(() => raw(nodePort), { timeout: 10_000 }).toContain('Welcome to nginx!');
+  expect(await raw('10256', 'healthz')).toContain('"nodeEligible":true');
+  expect(await raw('10250', 'healthz')).toBe('ok');
+  expect(await raw('1')).toContain(
+    'error trying to reach service: dial tcp 192.168.56.11:1: connect: connection refused',
+  );
 });
 
 it('follows a log, and shows earlier lines', async () => {

@@ -17,24 +17,33 @@ const TIMEOUT_MS = 30_000;
 
 export function proxyToApp(server: Server, request: ApiRequest): undefined {
   const { resource, namespace } = request.attributes;
-  // `web`, `web:80`, `https:web:443`
-  const parts = request.attributes.name.split(':');
-  const [scheme, name = '', port = ''] = parts.length === 3 ? parts : ['http', ...parts];
+  const { name, port } = targetOf(request);
   const address =
     resource === 'pods'
       ? podAddress(server, request, `${namespace}/${name}`, name, port)
       : serviceAddress(server, request, namespace, name, port);
-  if (address === undefined) return;
+  if (address !== undefined) proxyToAddress(server, request, address);
+}
+
+/** Splits the name in a proxy request: `web`, `web:80`, `https:web:443`. */
+export function targetOf({ attributes }: ApiRequest): { scheme: string; name: string; port: string } {
+  const parts = attributes.name.split(':');
+  const [scheme = '', name = '', port = ''] = parts.length === 3 ? parts : ['http', ...parts];
+  return { scheme, name, port };
+}
+
+/** Passes the request on without credentials. */
+export function proxyToAddress(server: Server, request: ApiRequest, address: string): undefined {
   const path = parseApiPath(request.http.path);
   const { body, method } = request.http;
   const call: AppRequest = {
-    method,
+    method: request.http.isHead === true ? 'HEAD' : method,
     path: `/${path.type === 'resource' ? path.rest : ''}${queryText(request.http.query)}`,
     headers: { 'X-Forwarded-For': request.fromIp, 'User-Agent': request.http.userAgent ?? '' },
     ...(body !== undefined && { body: typeof body === 'string' ? body : JSON.stringify(body) }),
   };
   const tag: KubeletTag = { for: 'kubelet', request: request.call, url: '', subresource: 'proxy' };
-  const tls = scheme === 'https' ? { insecureSkipVerify: true } : undefined;
+  const tls = targetOf(request).scheme === 'https' ? { insecureSkipVerify: true } : undefined;
   request.wait = { state: 'proxying', call: server.io.request(address, call, { tag, timeoutMs: TIMEOUT_MS, tls }) };
 }
 

@@ -24,7 +24,7 @@ import { forwardedAnswer } from '../aggregate/aggregation-proxy.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { answer, refuse } from '../request.ts';
 import { cached } from '../watch/watch-cache.ts';
-import { proxyToApp } from './app-proxy.ts';
+import { proxyToAddress, proxyToApp, targetOf } from './app-proxy.ts';
 
 export interface KubeletTag {
   readonly for: 'kubelet';
@@ -41,7 +41,7 @@ export function proxyRequest(server: Server, request: ApiRequest): undefined {
   if (resource === 'nodes') {
     const path = parseApiPath(request.http.path);
     const rest = path.type === 'resource' ? path.rest : '';
-    return toKubelet(server, request, name, request.http.method, `/${rest}`);
+    return toKubelet(server, request, targetOf(request).name, request.http.method, `/${rest}`);
   }
   if (subresource === 'proxy') return proxyToApp(server, request);
   const pod = cached(server.me, '/registry/pods', `${namespace}/${name}`) as Pod | undefined;
@@ -125,6 +125,9 @@ function toKubelet(
     );
   }
   const port = node.status?.daemonEndpoints?.kubeletEndpoint?.Port ?? 10_250;
+  // `nodes/NAME:PORT/proxy` also reaches kube-proxy, NodePorts and other ports of the node.
+  const wanted = request.attributes.resource === 'nodes' ? targetOf(request).port : '';
+  if (wanted !== '' && wanted !== String(port)) return proxyToAddress(server, request, `${address}:${wanted}`);
   const { query, body } = request.http;
   const call: HttpRequest = {
     method,
