@@ -52,7 +52,7 @@ export function answerCall(
         response.end('');
         return;
       }
-      response.writeHead(status, { ...headers, 'content-length': String(content.length) });
+      response.writeHead(status, status === 304 ? headers : { ...headers, 'content-length': String(content.length) });
       response.end(content);
     }
   };

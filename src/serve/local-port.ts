@@ -14,6 +14,7 @@ import type { ClientTls } from '../sim/kernel/io.ts';
 import { answerCall } from './answer.ts';
 import type { Identities } from './identity.ts';
 import type { LiveWorld } from './live-world.ts';
+import { HANDSHAKE_TIMEOUT_MS, refusePlainHttp } from './plain-http.ts';
 import { takeBody } from './take-body.ts';
 import { refuse, serveUpgrade } from './upgrade.ts';
 
@@ -81,12 +82,13 @@ export function createLocalServer(options: ServerOptions): Server {
     ca: tls.ca,
     requestCert: true,
     rejectUnauthorized: false,
-    handshakeTimeout: 10_000,
+    handshakeTimeout: HANDSHAKE_TIMEOUT_MS,
     maxSessionMemory: SESSION_MEGABYTES,
     settings: { maxConcurrentStreams: 1_000, initialWindowSize: 1 << 20, maxHeaderListSize: MOST_HEADER_BYTES },
   });
   // The HTTP/1.1 part of the server has no option for this.
   Object.assign(server, { maxHeaderSize: MOST_HEADER_BYTES });
+  refusePlainHttp(server);
   server.on('sessionError', () => undefined);
   server.on('request', (request, response) => {
     serve(options, request, response).catch((error: unknown) => {

@@ -32,6 +32,14 @@ function events({ kernel }: World): AuditEvent[] {
     .map((line) => JSON.parse(line) as AuditEvent);
 }
 
+test('the audit event of a deletion has the Status of the answer', () => {
+  const world = auditedWorld(POLICY);
+  world.post(CMS, { metadata: { name: 'a' } });
+  world.delete(`${CMS}/a`);
+  const details = { name: 'a', kind: 'configmaps', uid: expect.any(String) };
+  expect(events(world).at(-1)?.responseStatus).toEqual({ metadata: {}, status: 'Success', details, code: 200 });
+});
+
 test('the audit log has the requests that the policy selects', () => {
   const world = auditedWorld(POLICY);
   world.post(CMS, { metadata: { name: 'a' }, data: { k: 'v' } });

@@ -6,12 +6,12 @@ const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
 
 it('finds duplicate fields at any depth, and reports no others', () => {
   const containers = '[{"name":"a","args":["x","x"]},{"name":"b","name":"c","image":"{\\"name\\":1,\\"name\\":2}"}]';
-  expect(repeatedFields(`{"spec":{"containers":${containers}},"a":1,"b":"a","a" : {}}`)).toEqual([
+  expect(repeatedFields(`{"spec":{"containers":${containers}},"a":1,"b":"a","a" : {}}`).complaints).toEqual([
     'duplicate field "spec.containers[1].name"',
     'duplicate field "a"',
   ]);
-  expect(repeatedFields('[{"op":"add","op":"test"}]')).toEqual(['duplicate field "[0].op"']);
-  expect(repeatedFields('{"a":{"x":1},"b":{"x":1}}')).toEqual([]);
+  expect(repeatedFields('[{"op":"add","op":"test"}]').complaints).toEqual(['duplicate field "[0].op"']);
+  expect(repeatedFields('{"a":{"x":1},"b":{"x":1}}')).toEqual({});
 });
 
 it('keeps the last value of a duplicate field, and reports the duplicate', () => {

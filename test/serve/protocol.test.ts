@@ -38,6 +38,7 @@ GET ~/configmaps/c?resourceVersion=x | 500 resourceVersion: Invalid value: "x": 
 GET /api/v1/configmaps/c | 404 the server could not find the requested resource
 GET /apis/apps/v2/deployments | 404 the server could not find the requested resource
 GET /apis/foo.com/v1 | 404 404 page not found
+GET ~/configmaps?timeout=abc | 400 invalid timeout specified in the request URL - time: invalid duration "abc"
 GET ~/jobs | 404 the server could not find the requested resource
 POST ~/configmaps {bad | 400 the object provided is unrecognized (must be of type ConfigMap): couldn't get version/kind; json parse error: invalid character 'b' looking for beginning of object key string ({bad)
 POST ~/configmaps {"metadata":{"name":"x"}} trailing | 400 the object provided is unrecognized (must be of type ConfigMap): couldn't get version/kind; json parse error: invalid character 't' after top-level value ({"metadata":{"name":"x"}} trai ...)
@@ -101,6 +102,10 @@ it('accepts YAML, including maps with many keys, but not exponential aliases (a 
   expect(await post(`metadata: {name: wide}\ndata:\n${wide}\n`, yaml)).toBe('201 wide');
   const bomb = `a: &a [x,x]\n${Array.from({ length: 30 }, (_, i) => `b${i}: &b${i} [*${i === 0 ? 'a' : `b${i - 1}`},*a]`).join('\n')}`;
   expect(await post(bomb.repeat(3), yaml)).toMatch(/^400 /);
+  const levels = Array.from({ length: 9 }, (_, i) => `a${i + 1}: &a${i + 1} [${`*a${i},`.repeat(9)}]`);
+  expect(await post(['a0: &a0 [x]', ...levels].join('\n'), yaml)).toMatch(
+    /^400 .*document contains excessive aliasing/,
+  );
 });
 
 it('rejects unsupported methods, response formats and patches', async () => {
@@ -119,6 +124,78 @@ it('rejects unsupported methods, response formats and patches', async () => {
   );
   const doubling = Array.from({ length: 40 }, (_, index) => ({ op: 'copy', from: '/data', path: `/data/${index}` }));
   expect(await patch('application/json-patch+json', JSON.stringify(doubling))).toMatch(/^422 the server rejected/);
+});
+
+it('reads YAML as version 1.1, and only its first document', async () => {
+  const yaml = { 'Content-Type': 'application/yaml' };
+  expect(await post('metadata: {name: y}\n', yaml)).toMatch(/^400 .*cannot unmarshal bool/);
+  expect(await post('metadata: {name: a}\ndata: {x: yes}', yaml)).toMatch(
+    /^400 .*cannot unmarshal bool into Go struct field ConfigMap.data/,
+  );
+  expect(await post('metadata: {name: first}\n---\nmetadata: {name: second}', yaml)).toBe('201 first');
+});
+
+it('writes YAML with sorted keys and double quotes, but not for a watch', async () => {
+  const headers = { Accept: 'application/yaml' };
+  const { text } = await ask(server, '/api/v1/namespaces/default', { headers, client });
+  expect(text).toMatch(/^apiVersion: v1\nkind: Namespace\nmetadata:\n {2}creationTimestamp: "/);
+  expect(await say(`${MAPS}?watch=1`, { headers })).toMatch(/^406 .*application\/json;stream=watch/s);
+});
+
+it('reports duplicate and unknown fields in the order of the text', async () => {
+  const body = '{"z":1,"metadata":{"name":"x","labels":{},"x":1,"labels":{}},"a":1}';
+  expect(await say(`${MAPS}?fieldValidation=Strict`, { method: 'POST', headers: json, body })).toMatch(
+    /error: unknown field "z", unknown field "metadata.x", duplicate field "metadata.labels", unknown field "a"$/,
+  );
+});
+
+it('allows HEAD for health checks, but not for built-in APIs', async () => {
+  const statusOf = async (path: string) => (await ask(server, path, { method: 'HEAD', client })).status;
+  expect(await Promise.all(['/api/v1/namespaces', '/apis/apps/v1', '/version', '/healthz'].map(statusOf))).toEqual([
+    405, 405, 405, 200,
+  ]);
+});
+
+it('serves tables in v1beta1, without objects, and with the descriptions of the fields', async () => {
+  const headers = { Accept: 'application/json;as=Table;v=v1beta1;g=meta.k8s.io' };
+  const table = async (query: string) =>
+    JSON.parse((await ask(server, `/api/v1/nodes${query}`, { headers, client })).text);
+  const { apiVersion, rows, columnDefinitions } = await table('');
+  expect([apiVersion, rows[0].object.apiVersion]).toEqual(['meta.k8s.io/v1beta1', 'meta.k8s.io/v1beta1']);
+  expect(columnDefinitions[0].description).toMatch(/^Name must be unique within a namespace/);
+  expect(columnDefinitions[4].description).toBe('Kubelet Version reported by the node.');
+  expect((await table('?includeObject=None')).rows[0].object).toBeNull();
+  expect((await table('?includeObject=x')).code).toBe(400);
+});
+
+it('lets clients cache aggregated discovery', async () => {
+  const Accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
+  const { headers } = await ask(server, '/api', { headers: { Accept }, client });
+  expect(headers).toMatchObject({
+    'cache-control': 'public',
+    vary: 'Accept',
+    etag: expect.stringMatching(/^"[0-9A-F]{128}"$/),
+  });
+  const again = (path: string) =>
+    ask(server, path, { headers: { Accept, 'If-None-Match': headers.etag ?? '' }, client });
+  expect([(await again('/api')).status, (await again('/apis')).status]).toEqual([304, 200]);
+});
+
+it('leaves the apiVersion out of the resource list of the core group only', async () => {
+  expect(await say('/api/v1')).toMatch(/^200 \{"kind":"APIResourceList","groupVersion"/);
+  expect(await say('/apis/apps/v1')).toMatch(/^200 \{"kind":"APIResourceList","apiVersion":"v1"/);
+});
+
+it('tells browsers not to guess the type of a denial', async () => {
+  expect(await ask(server, '/api/v1/nodes')).toMatchObject({
+    status: 403,
+    headers: { 'x-content-type-options': 'nosniff' },
+  });
+});
+
+it('tells a client that speaks plain HTTP to use HTTPS', async () => {
+  const answer = await fetch(server.replace('https', 'http'));
+  expect([answer.status, await answer.text()]).toEqual([400, 'Client sent an HTTP request to an HTTPS server.\n']);
 });
 
 it('rejects foreign web pages and host names', async () => {

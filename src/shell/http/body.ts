@@ -1,15 +1,16 @@
 /** Parses a request body by its Content-Type. */
-import { CORE_SCHEMA, load, YAMLException } from 'js-yaml';
 import { jsonComplaint } from '../../sim/api/go-json.ts';
-import type { HttpRequest } from '../../sim/api/http.ts';
+import { type HttpRequest, YAML_COMPLAINTS } from '../../sim/api/http.ts';
 import type { Kind } from '../../sim/api/kind.ts';
 import { parseApiPath } from '../../sim/api/path.ts';
 import { decodeProtobuf } from '../../sim/api/protobuf.ts';
 import { badRequest, unsupportedMediaType } from '../../sim/api/status.ts';
 import type { Status } from '../../sim/api/types.ts';
-import { goYamlProblem } from '../../sim/api/yaml-problem.ts';
 import { builtInKind } from '../../sim/apiserver/resources.ts';
-import { repeatedFields } from './repeated-fields.ts';
+import { YamlComplaint } from '../../sim/kubectl/yaml-cursor.ts';
+import { readYaml } from '../../sim/kubectl/yaml-nodes.ts';
+import { toValue } from '../../sim/kubectl/yaml-values.ts';
+import { repeatedFields, repeatedKeys } from './repeated-fields.ts';
 
 export const BODY_LIMIT = 3 * 1024 * 1024;
 /** Maximum nesting: deeper than any Kubernetes object, but safe for the JavaScript stack. */
@@ -17,7 +18,8 @@ const DEPTH_LIMIT = 1_000;
 const UNKNOWN_FORMAT =
   'the body of the request was in an unknown format - accepted media types include: application/json, application/yaml, application/vnd.kubernetes.protobuf';
 
-export type ReadBody = Pick<HttpRequest, 'body' | 'complaints'> | { readonly problem: Status };
+type ParsedBody = Pick<HttpRequest, 'body' | 'complaints' | 'fieldsBefore'>;
+export type ReadBody = ParsedBody | { readonly problem: Status };
 
 /** Parses the body. @returns the API server's error Status if it is invalid */
 export function readBody(bytes: Buffer, contentType: string, method: HttpRequest['method'], path: string): ReadBody {
@@ -76,39 +78,30 @@ function readPatch(bytes: Buffer, type: string): ReadBody {
   return { problem: badRequest(`${where ?? 'error decoding patch: '}${read.complaint}`) };
 }
 
-function readText(
-  bytes: Buffer,
-  isYaml: boolean,
-): Pick<HttpRequest, 'body' | 'complaints'> | { readonly complaint: string } {
+function readText(bytes: Buffer, isYaml: boolean): ParsedBody | { readonly complaint: string } {
   // Like Go, replaces invalid UTF-8 by U+FFFD.
   const text = bytes.toString('utf8');
-  if (!isYaml && isTooDeep(text)) return { complaint: 'exceeded max depth' };
+  const json = isYaml && !text.startsWith('{"') ? undefined : readJson(text);
+  // kubectl sends JSON where the type says YAML, and JSON is parsed much faster.
+  if (json !== undefined && (!isYaml || ('body' in json && json.complaints === undefined))) return json;
   try {
-    if (isYaml) return readYaml(text);
-    const body: unknown = JSON.parse(text);
-    const complaints = repeatedFields(text);
-    return complaints.length === 0 ? { body } : { body, complaints };
+    const tree = readYaml(text);
+    const repeated = repeatedKeys(tree);
+    const complaints = repeated.length === 0 ? {} : { complaints: [[YAML_COMPLAINTS, ...repeated].join('\n  ')] };
+    return { body: toValue(tree), ...complaints };
   } catch (error) {
-    if (isYaml)
-      return {
-        complaint: `yaml: ${error instanceof YAMLException ? goYamlProblem(error) : String(error)}`,
-      };
-    return { complaint: jsonComplaint(text, true)?.message ?? '' };
+    if (!(error instanceof YamlComplaint)) throw error;
+    return { complaint: `yaml: ${error.message}` };
   }
 }
 
-const YAML_RULES = { schema: CORE_SCHEMA, maxDepth: 100, maxAliases: 100 };
-
-/** The last value of a duplicate key counts. With strict validation, the first duplicate is reported with the message of Go's YAML parser. */
-function readYaml(text: string): Pick<HttpRequest, 'body' | 'complaints'> {
+function readJson(text: string): ParsedBody | { readonly complaint: string } {
+  if (isTooDeep(text)) return { complaint: 'exceeded max depth' };
   try {
-    return { body: load(text, YAML_RULES) };
-  } catch (error) {
-    if (!(error instanceof YAMLException) || error.reason !== 'duplicated mapping key') throw error;
-    const { line = 0 } = error.mark ?? {};
-    const key = /^[\s-]*(.*?)\s*:/.exec(text.split('\n')[line] ?? '')?.[1] ?? '';
-    const complaint = `yaml: unmarshal errors:\n  line ${line + 1}: key ${JSON.stringify(key)} already set in map`;
-    return { body: load(text, { ...YAML_RULES, json: true }), complaints: [complaint] };
+    const body: unknown = JSON.parse(text);
+    return { body, ...repeatedFields(text) };
+  } catch {
+    return { complaint: jsonComplaint(text, true)?.message ?? '' };
   }
 }
 

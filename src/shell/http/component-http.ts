@@ -3,7 +3,7 @@ import type { HttpRequest, HttpResponse } from '../../sim/api/http.ts';
 import { methodNotAllowed, requestEntityTooLarge } from '../../sim/api/status.ts';
 import { BODY_LIMIT, readBody } from './body.ts';
 import { type Asked, askedBy } from './convert-request.ts';
-import { eventLine, STREAM_HEADERS, wireOf } from './reply.ts';
+import { eventLine, PLAIN_FORM, STREAM_HEADERS, wireOf } from './reply.ts';
 
 export interface ComponentCall {
   /** Undefined if no component supports the method; the response is then already known. */
@@ -29,7 +29,7 @@ export function componentCall(
   body: string | undefined,
 ): ComponentCall {
   const asked = askedBy(method, url, headers);
-  const { form, isPretty } = asked ?? { form: { accept: 'json', isPartial: false, writing: 'json' }, isPretty: true };
+  const { form, isPretty } = asked ?? { form: PLAIN_FORM, isPretty: true };
   return {
     request: asked === undefined ? undefined : withBody(asked, headers['content-type'] ?? '', body),
     streams: asked?.streams !== undefined,

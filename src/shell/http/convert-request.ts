@@ -9,6 +9,7 @@ import { PLAIN_FORM } from './reply.ts';
 export interface RequestHeaders {
   readonly accept?: string | undefined;
   readonly authorization?: string | undefined;
+  readonly 'if-none-match'?: string | undefined;
   readonly upgrade?: string | undefined;
   readonly 'user-agent'?: string | undefined;
   readonly [name: string]: string | string[] | undefined;
@@ -24,10 +25,11 @@ export interface Asked {
 
 const METHODS: ReadonlySet<string> = new Set(['GET', 'POST', 'PUT', 'PATCH', 'DELETE']);
 const TYPES = 'application/json, application/yaml, application/vnd.kubernetes.protobuf';
+const WATCH_TYPES = 'application/json;stream=watch, application/vnd.kubernetes.protobuf;stream=watch';
 
 /** Cache of parsed requests. Clients repeat requests and every input is kept in the log, so equal requests share one object. */
 const known = new Map<string, Asked>();
-const HEADERS = ['accept', 'authorization', 'user-agent'] as const;
+const HEADERS = ['accept', 'authorization', 'user-agent', 'if-none-match'] as const;
 const MOST_KNOWN = 2_000;
 
 /** @returns undefined for a method that API servers do not support */
@@ -52,7 +54,9 @@ function read(method: string, url: string, headers: RequestHeaders): Asked | und
   const query = mark < 0 ? undefined : Object.fromEntries(new URLSearchParams(url.slice(mark + 1)));
   const found = acceptedForm(headers.accept);
   const isResource = path.startsWith('/api/v1/') || /^\/apis\/[^/]+\/[^/]+\/./.test(path);
-  const form = typeof found === 'string' ? PLAIN_FORM : found;
+  const knownTag = headers['if-none-match'];
+  const form = { ...(typeof found === 'string' ? PLAIN_FORM : found), ...(knownTag !== undefined && { knownTag }) };
+  const streams = streamsOf({ method: verb, path, query });
   const token = /^Bearer\s+(.+)$/i.exec(headers.authorization ?? '')?.[1];
   const impersonate = wantedUser(headers);
   // exec, attach and port-forward need a protocol upgrade (WebSocket or SPDY).
@@ -64,10 +68,13 @@ function read(method: string, url: string, headers: RequestHeaders): Asked | und
       ? unacceptable(found)
       : plain
         ? badRequest('Upgrade request required')
-        : undefined;
+        : streams === 'events' && form.writing === 'yaml'
+          ? notAcceptable(`only the following media types are accepted: ${WATCH_TYPES}`)
+          : undefined;
   const request: HttpRequest = {
     method: verb,
     path,
+    ...(method === 'HEAD' && { isHead: true }),
     ...(query !== undefined && { query }),
     accept: form.accept,
     ...(token !== undefined && { token }),
@@ -79,7 +86,7 @@ function read(method: string, url: string, headers: RequestHeaders): Asked | und
     request,
     form,
     isPretty: isForPeople(headers['user-agent'], query?.['pretty']),
-    streams: streamsOf(request),
+    streams,
   };
 }
 

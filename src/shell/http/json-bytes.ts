@@ -5,7 +5,7 @@ import { builtInType, escaped, inGoOrder, itemInGoOrder, listedType } from '../.
 /** Row of a table. */
 interface Row {
   readonly cells: unknown;
-  readonly object: object;
+  readonly object: object | null;
 }
 
 /** Encoded list items, each with a leading comma. Items of built-in types have no kind there. */
@@ -75,7 +75,9 @@ const rowBytes = new WeakMap<object, Buffer>();
 function rowInList(row: Row): Buffer {
   let bytes = rowBytes.get(row);
   if (bytes === undefined) {
-    bytes = Buffer.from(`,${escaped(JSON.stringify({ cells: row.cells, object: inGoOrder(row.object) }))}`);
+    bytes = Buffer.from(
+      `,${escaped(JSON.stringify({ cells: row.cells, object: row.object && inGoOrder(row.object) }))}`,
+    );
     rowBytes.set(row, bytes);
   }
   return bytes;

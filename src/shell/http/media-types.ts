@@ -3,14 +3,18 @@ import type { HttpRequest } from '../../sim/api/http.ts';
 
 export interface AcceptedForm {
   readonly accept: NonNullable<HttpRequest['accept']>;
-  /** Return only metadata (`as=PartialObjectMetadata`). */
-  readonly isPartial: boolean;
+  /** Return only the metadata of an object or a list (`as=PartialObjectMetadata`, `as=PartialObjectMetadataList`). */
+  readonly partial?: 'object' | 'list';
+  /** Tables and metadata are asked for in meta.k8s.io/v1beta1. */
+  readonly isBeta?: boolean;
+  /** The client's If-None-Match. */
+  readonly knownTag?: string;
   readonly writing: 'json' | 'openapi' | 'yaml';
 }
 
 /** Supported by OpenAPI v2 only. */
 const OPENAPI_TYPE = 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf';
-const JSON_FORM: AcceptedForm = { accept: 'json', isPartial: false, writing: 'json' };
+const JSON_FORM: AcceptedForm = { accept: 'json', writing: 'json' };
 const known = new Map<string, AcceptedForm | 'not acceptable' | 'unknown form'>();
 
 /** The first supported format in an Accept header. Clients that prefer protobuf also accept JSON. */
@@ -36,9 +40,12 @@ function negotiate(header: string): AcceptedForm | 'not acceptable' | 'unknown f
     const as = parameters.find((parameter) => parameter.startsWith('as='))?.slice(3);
     const version = parameters.find((parameter) => parameter.startsWith('v='))?.slice(2);
     if (as === undefined) return { ...JSON_FORM, writing };
-    if (as === 'table' && version === 'v1') return { accept: 'table', isPartial: false, writing };
-    if (as === 'apigroupdiscoverylist' && version === 'v2') return { accept: 'discovery', isPartial: false, writing };
-    if (as.startsWith('partialobjectmetadata') && version === 'v1') return { accept: 'json', isPartial: true, writing };
+    if (as === 'apigroupdiscoverylist' && version === 'v2') return { accept: 'discovery', writing };
+    if (version !== 'v1' && version !== 'v1beta1') continue;
+    const meta = { writing, isBeta: version === 'v1beta1' } as const;
+    if (as === 'table') return { ...meta, accept: 'table' };
+    if (as === 'partialobjectmetadata') return { ...meta, accept: 'json', partial: 'object' };
+    if (as === 'partialobjectmetadatalist') return { ...meta, accept: 'json', partial: 'list' };
   }
   return isKnownType ? 'unknown form' : 'not acceptable';
 }

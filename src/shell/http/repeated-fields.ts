@@ -1,4 +1,6 @@
-/** Finds duplicate fields in JSON: the last value counts, and strict validation reports them. */
+/** Finds duplicate fields in JSON and YAML: the last value counts, and strict validation reports them. */
+import type { HttpRequest } from '../../sim/api/http.ts';
+import type { YamlNode } from '../../sim/kubectl/yaml-nodes.ts';
 
 interface Place {
   /** Undefined inside an array. */
@@ -9,11 +11,36 @@ interface Place {
 
 /**
  * @param json  well-formed
- * @returns messages of the API server: `duplicate field "spec.containers[0].name"`
+ * @returns messages of the API server, such as `duplicate field "spec.containers[0].name"`; nothing if there are no duplicates
  * @source sigs.k8s.io/json, decode
  */
-export function repeatedFields(json: string): string[] {
-  const found = new Set<string>();
+export function repeatedFields(json: string): Pick<HttpRequest, 'complaints' | 'fieldsBefore'> {
+  const found = new Map<string, number>();
+  let count = 0;
+  visitFields(json, (places, isRepeated) => {
+    const complaint = isRepeated ? `duplicate field "${pathTo(places)}"` : '';
+    if (!isRepeated) count++;
+    else if (!found.has(complaint)) found.set(complaint, count);
+  });
+  return found.size === 0 ? {} : { complaints: [...found.keys()], fieldsBefore: [...found.values()] };
+}
+
+/** Messages of Go's YAML parser: `line 5: key "x" already set in map`. It names the line of the value. */
+export function repeatedKeys(node: YamlNode): string[] {
+  if (node.kind !== 'mapping') return node.kind === 'sequence' ? node.items.flatMap(repeatedKeys) : [];
+  const seen = new Set<string>();
+  return node.entries.flatMap(([key, value]) => {
+    const inner = repeatedKeys(value);
+    if (key.kind !== 'scalar' || key.text === '<<') return inner;
+    const isRepeated = seen.has(key.text);
+    seen.add(key.text);
+    if (!isRepeated) return inner;
+    const line = ('line' in value ? value.line : undefined) ?? key.line ?? 0;
+    return [...inner, `line ${line + 1}: key ${JSON.stringify(key.text)} already set in map`];
+  });
+}
+
+function visitFields(json: string, visit: (places: readonly Place[], isRepeated: boolean) => void): void {
   const places: Place[] = [];
   let text = '';
   for (let i = 0; i < json.length; i++) {
@@ -40,12 +67,11 @@ export function repeatedFields(json: string): string[] {
       case ':': {
         const place = places.at(-1)!;
         place.key = JSON.parse(text) as string;
-        if (place.keys?.has(place.key)) found.add(`duplicate field "${pathTo(places)}"`);
+        visit(places, place.keys?.has(place.key) === true);
         place.keys?.add(place.key);
       }
     }
   }
-  return [...found];
 }
 
 function endOfString(json: string, start: number): number {

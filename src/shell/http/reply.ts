@@ -1,8 +1,9 @@
 /** Encodes responses of the API server with Go's formatting. */
-import { dump } from 'js-yaml';
+import { sha512 } from '@noble/hashes/sha2.js';
 import { escaped, inGoOrder } from '../../sim/api/encode.ts';
 import type { HttpResponse } from '../../sim/api/http.ts';
-import { isFailure } from '../../sim/api/status.ts';
+import { isFailure, notAcceptable } from '../../sim/api/status.ts';
+import { toYaml } from '../../sim/kubectl/yaml.ts';
 import { jsonBytes } from './json-bytes.ts';
 import type { AcceptedForm } from './media-types.ts';
 import { openApiProtobuf } from './openapi-protobuf.ts';
@@ -13,7 +14,7 @@ export interface Wire {
   readonly content: Buffer;
 }
 
-export const PLAIN_FORM: AcceptedForm = { accept: 'json', isPartial: false, writing: 'json' };
+export const PLAIN_FORM: AcceptedForm = { accept: 'json', writing: 'json' };
 const DISCOVERY_TYPE = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
 const COMMON = { 'cache-control': 'no-cache, private' } as const;
 
@@ -24,23 +25,46 @@ export function wireOf(
   isPretty: boolean,
 ): Wire {
   const headers: Record<string, string | string[]> = { ...COMMON, ...headersOf(body), ...given };
-  // Clients detect aggregated discovery by this content type.
-  if (isKind(body, 'APIGroupDiscoveryList')) headers['content-type'] = DISCOVERY_TYPE;
   if (warnings.length > 0) headers['warning'] = warnings.map(warningHeader);
   if (typeof body === 'string' || body === undefined) return { status, headers, content: Buffer.from(body ?? '') };
-  const shown = form.isPartial && status < 400 ? partialOf(body) : body;
+  const mismatch = status < 400 ? partialMismatch(body, form) : undefined;
+  if (mismatch !== undefined) return wireOf({ status: 406, body: notAcceptable(mismatch) }, form, true);
+  const shown = inForm(body, form);
   if (form.writing === 'yaml') {
     headers['content-type'] = 'application/yaml';
-    return { status, headers, content: Buffer.from(dump(shown)) };
+    return { status, headers, content: Buffer.from(toYaml(JSON.parse(jsonBytes(shown).toString()))) };
   }
   if (form.writing === 'openapi' && hasField(shown, 'definitions')) {
     headers['content-type'] = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf';
     return { status, headers, content: Buffer.from(openApiProtobuf(shown)) };
   }
-  if (isPretty || isWrittenForPeople(shown))
-    return { status, headers, content: Buffer.from(escaped(JSON.stringify(inGoOrder(shown), undefined, 2))) };
-  // Go's encoder ends API objects with a newline; documents without a kind do not have one.
-  return { status, headers, content: jsonBytes(shown, hasField(shown, 'kind') ? '\n' : '') };
+  const content =
+    isPretty || isWrittenForPeople(shown)
+      ? Buffer.from(escaped(JSON.stringify(inGoOrder(shown), undefined, 2)))
+      : // Go's encoder ends API objects with a newline; documents without a kind do not have one.
+        jsonBytes(shown, hasField(shown, 'kind') ? '\n' : '');
+  const wire = { status, headers, content };
+  return isKind(body, 'APIGroupDiscoveryList') ? asDiscovery(wire, form) : wire;
+}
+
+/** The tags of the last documents, because hashing takes longer than comparing. */
+const tags: { readonly content: Buffer; readonly etag: string }[] = [];
+
+/**
+ * Clients detect aggregated discovery by its content type, and may cache it.
+ * @source staging/src/k8s.io/apiserver/pkg/endpoints/discovery/aggregated/etag.go
+ */
+function asDiscovery({ status, headers: given, content }: Wire, { knownTag }: AcceptedForm): Wire {
+  let etag = tags.find((known) => known.content.equals(content))?.etag;
+  if (etag === undefined) {
+    etag = `"${Buffer.from(sha512(content)).toString('hex').toUpperCase()}"`;
+    tags.unshift({ content, etag });
+    tags.splice(4);
+  }
+  const { 'content-type': _type, ...others } = given;
+  const headers = { ...others, 'cache-control': 'public', vary: 'Accept', etag };
+  if (knownTag === etag) return { status: 304, headers, content: Buffer.alloc(0) };
+  return { status, headers: { ...headers, 'content-type': DISCOVERY_TYPE }, content };
 }
 
 /** `/version` and the list of paths at `/` are always indented. */
@@ -53,12 +77,8 @@ function hasField<N extends string>(body: unknown, name: N): body is Readonly<Re
 }
 
 /** One event of a watch, as a line. */
-export function eventLine(
-  event: { readonly type: string; readonly object: unknown },
-  { isPartial }: AcceptedForm,
-): Buffer {
-  const isWhole = !isPartial || event.type === 'ERROR';
-  const object = jsonBytes(isWhole ? event.object : partialOf(event.object));
+export function eventLine(event: { readonly type: string; readonly object: unknown }, form: AcceptedForm): Buffer {
+  const object = jsonBytes(inForm(event.object, form));
   return Buffer.concat([Buffer.from(`{"type":"${event.type}","object":`), object, Buffer.from('}\n')]);
 }
 
@@ -82,15 +102,35 @@ function isKind(body: unknown, kind: string): boolean {
   return hasField(body, 'kind') && body.kind === kind;
 }
 
-function partialOf(body: unknown): unknown {
-  if (typeof body !== 'object' || body === null) return body;
-  const apiVersion = 'meta.k8s.io/v1';
-  if ('items' in body && Array.isArray(body.items))
-    return {
-      kind: 'PartialObjectMetadataList',
-      apiVersion,
-      metadata: 'metadata' in body ? body.metadata : {},
-      items: body.items.map(partialOf),
-    };
-  return { kind: 'PartialObjectMetadata', apiVersion, metadata: 'metadata' in body ? body.metadata : {} };
+function isList(body: unknown): body is { readonly items: readonly unknown[] } {
+  return hasField(body, 'items') && Array.isArray(body.items);
+}
+
+function partialMismatch(body: unknown, { partial }: AcceptedForm): string | undefined {
+  if (partial === undefined || isKind(body, 'Status') || isList(body) === (partial === 'list')) return undefined;
+  const kind = hasField(body, 'kind') ? body.kind : '';
+  return partial === 'list'
+    ? `you requested PartialObjectMetadataList, but the requested object is not a list (${kind})`
+    : `you requested PartialObjectMetadata, but the requested object is a list (${kind})`;
+}
+
+/** Reduces objects to their metadata, and gives tables the version that the client asked for. */
+function inForm(body: unknown, form: AcceptedForm): unknown {
+  if ((form.partial === undefined && form.isBeta !== true) || isKind(body, 'Status')) return body;
+  const apiVersion = `meta.k8s.io/${form.isBeta === true ? 'v1beta1' : 'v1'}`;
+  if (hasField(body, 'rows') && Array.isArray(body.rows) && form.partial === undefined) {
+    const rows = body.rows.map((row: { readonly object: object }) =>
+      isKind(row.object, 'PartialObjectMetadata') ? { ...row, object: { ...row.object, apiVersion } } : row,
+    );
+    return { ...body, apiVersion, rows };
+  }
+  if (form.partial === undefined) return body;
+  const metadata = hasField(body, 'metadata') ? body.metadata : {};
+  if (!isList(body)) return { kind: 'PartialObjectMetadata', apiVersion, metadata };
+  return {
+    kind: 'PartialObjectMetadataList',
+    apiVersion,
+    metadata,
+    items: body.items.map((item) => inForm(item, form)),
+  };
 }

@@ -10,6 +10,10 @@ export interface HttpRequest {
   readonly body?: unknown;
   /** Problems of the JSON text that the parsed object no longer shows, for strict validation: `duplicate field "spec.replicas"`. */
   readonly complaints?: readonly string[] | undefined;
+  /** For each complaint about JSON: how many different fields come before it in the text. */
+  readonly fieldsBefore?: readonly number[] | undefined;
+  /** The method was HEAD, which is served like GET. */
+  readonly isHead?: boolean | undefined;
   /** Type of the body. For patches: `application/json-patch+json`, `application/merge-patch+json`, `application/strategic-merge-patch+json`,
    *  `application/apply-patch+yaml`. Default `application/json`. */
   readonly contentType?: string | undefined;
@@ -27,6 +31,9 @@ export interface HttpRequest {
   /** The error for a body that cannot be parsed or an unsupported response format; returned once the request is authorized. */
   readonly problem?: Status | undefined;
 }
+
+/** The first line of a complaint about YAML. Each further line names one duplicate key. */
+export const YAML_COMPLAINTS = 'yaml: unmarshal errors:';
 
 /** The user to impersonate, from the `Impersonate-…` headers; headers not sent are absent. */
 export interface WantedUser {

@@ -104,6 +104,8 @@ export interface Converter {
 }
 
 export interface ScaleAccess<T extends KubeObject = KubeObject> {
+  /** Where the wanted number is, if not at `spec.replicas`. */
+  readonly path?: readonly string[];
   replicas(object: T): number;
   statusReplicas(object: T): number;
   /** As a string: `app=web`. */

@@ -13,16 +13,11 @@ export interface Column {
   /** `string`, `integer`, `number`, `boolean` or `date` */
   readonly type: string;
   readonly format: string;
+  /** Empty: the API server uses the description of the field that the column shows. */
   readonly description: string;
   /** 0: always shown; 1: only with `-o wide`. */
   readonly priority: number;
 }
-
-const DESCRIPTIONS: Readonly<Record<string, string>> = {
-  Name: 'The name of the object, unique within its namespace.',
-  Age: 'How long ago the object was created.',
-  'Created At': 'When the object was created.',
-};
 
 /**
  * Defines columns in a short notation: names separated by commas; those after `|` are only shown with `-o wide`; `#` before a
@@ -42,14 +37,14 @@ function columnsOf(list: string, priority: 0 | 1): readonly Column[] {
       const type = item.startsWith('#') ? 'integer' : item.startsWith('?') ? 'boolean' : 'string';
       const name = type === 'string' ? item : item.slice(1);
       const format = name === 'Name' ? 'name' : '';
-      return { name, type, format, description: DESCRIPTIONS[name] ?? '', priority };
+      return { name, type, format, description: '', priority };
     });
 }
 
 /** Columns of kinds without a printer of their own. */
 export const createdAtColumns: readonly Column[] = [
   ...columns('Name'),
-  { name: 'Created At', type: 'date', format: '', description: DESCRIPTIONS['Created At'] ?? '', priority: 0 },
+  { name: 'Created At', type: 'date', format: '', description: '', priority: 0 },
 ];
 
 export function createdAtRow(object: KubeObject): readonly Cell[] {

@@ -17,6 +17,7 @@ import type { AnonymousAccess } from './authenticate/anonymous-access.ts';
 import type { Conversion } from './convert/conversion.ts';
 import { createFlowControl, type Flow, type FlowControl } from './fairness/flow-control.ts';
 import { createRequestCounts, type RequestCounts } from './monitor/request-counts.ts';
+import type { Included } from './read/tables.ts';
 import type { Options } from './start/options.ts';
 import type { Wait } from './wait.ts';
 
@@ -202,7 +203,7 @@ export interface Watcher {
   readonly fields: FieldSelector;
   readonly bookmarks: boolean;
   readonly table: boolean;
-  readonly wholeObject: boolean;
+  readonly included: Included;
   readonly shownAs: ShownAs | undefined;
   readonly trimmed: boolean;
   /** Times out before the first periodic bookmark, so it gets one at its end. */

@@ -12,6 +12,7 @@ export function readPlainRequest(given: HttpRequest | AppRequest): HttpRequest {
   const request: HttpRequest = {
     method: (given.method === 'HEAD' ? 'GET' : given.method) as HttpRequest['method'],
     path: mark < 0 ? given.path : given.path.slice(0, mark),
+    ...(given.method === 'HEAD' && { isHead: true }),
     ...(mark >= 0 && { query: readQuery(given.path.slice(mark + 1)) }),
     ...(token !== undefined && { token }),
     ...(impersonate !== undefined && { impersonate }),

@@ -4,6 +4,7 @@
  */
 import { setup } from 'xstate';
 import { internalError, unauthorized } from '../api/status.ts';
+import type { Status } from '../api/types.ts';
 import { givenByKernel } from '../kernel/run-machine.ts';
 import { admissionOf } from './admit/admission.ts';
 import { quotaAnswered } from './admit/resource-quota.ts';
@@ -27,7 +28,9 @@ import { connect, connectAnswered } from './proxy/connect-admission.ts';
 import { type KubeletTag, kubeletAnswered } from './proxy/kubelet-proxy.ts';
 import { type ComponentTag, componentAnswered } from './read/component-status.ts';
 import { listRead, objectRead, read, readConverted, readFresh, revisionRead } from './read/reads.ts';
+import { wrongTableOptions } from './read/tables.ts';
 import { isProxied, isRead, kindOf, refuse } from './request.ts';
+import { wrongHead, wrongTimeout } from './request-checks.ts';
 import { isServed } from './resources.ts';
 import { type EtcdAnswer, etcdFailure } from './store/etcd-connection.ts';
 import { answerConverted, store, stored } from './store/storing.ts';
@@ -263,6 +266,8 @@ function authenticateRequest(server: Server, request: ApiRequest): undefined {
   // Requests of the server itself already have a user.
   if (request.call < 0) return;
   const { http } = request;
+  const wrong = wrongTimeout(request);
+  if (wrong !== undefined) return refuse(request, wrong);
   const result = authenticate(server, request.certificate, http.token, http.path);
   if (!result.ok) {
     logRefusal(server, result.errors);
@@ -280,17 +285,23 @@ function authorizeRequest(server: Server, request: ApiRequest): undefined {
   const wanted = request.http.impersonate;
   if (wanted !== undefined) {
     const other = impersonate(server.me, wanted, request.attributes);
-    if ('refusal' in other) return refuse(request, other.refusal);
+    if ('refusal' in other) return deny(request, other.refusal);
     request.attributes = { ...request.attributes, user: other.user };
     auditImpersonation(request, other.constraint);
   }
   const decision = authorize(server.me, request.attributes);
   auditDecision(request, decision.allowed, decision.reason);
   if (decision.allowed) {
-    if (request.http.problem !== undefined) refuse(request, request.http.problem);
+    const problem = wrongHead(request) ?? request.http.problem ?? wrongTableOptions(request.http);
+    if (problem !== undefined) refuse(request, problem);
     return;
   }
   const status = forbiddenStatus(request.attributes, decision.reason);
   server.io.note(`denied by ${server.me.options.authorizationModes.join(',')}: ${status.message}`);
-  refuse(request, status);
+  deny(request, status);
+}
+
+/** The message repeats parts of the path, so browsers must not take it for HTML. */
+function deny(request: ApiRequest, status: Status): undefined {
+  request.answer = { status: status.code, body: status, headers: { 'x-content-type-options': 'nosniff' } };
 }

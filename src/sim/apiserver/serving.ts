@@ -228,7 +228,8 @@ function respond(server: Server, request: ApiRequest): undefined {
     const whole = http.trimmed === true || answer === undefined ? answer : withAllManagedFields(answer);
     const shown = whole && answerAs(kindOf(server, request), whole);
     const { flow } = request;
-    io.reply(request.call, flow === undefined || http.trimmed === true ? shown : { ...shown, headers: flow.headers });
+    const hasFlow = flow !== undefined && http.trimmed !== true;
+    io.reply(request.call, hasFlow ? { ...shown, headers: { ...shown?.headers, ...flow.headers } } : shown);
     return;
   }
   const { parent } = request;

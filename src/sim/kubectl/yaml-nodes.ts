@@ -6,7 +6,7 @@ import { YamlComplaint } from './yaml-cursor.ts';
 import { type TokenKind, YamlTokens } from './yaml-tokens.ts';
 
 export type YamlNode = (
-  | { readonly kind: 'scalar'; readonly text: string; readonly plain: boolean }
+  | { readonly kind: 'scalar'; readonly text: string; readonly plain: boolean; readonly line?: number }
   | { readonly kind: 'sequence'; readonly items: readonly YamlNode[] }
   | {
       readonly kind: 'mapping';
@@ -102,8 +102,8 @@ class Reader {
   private content(block: boolean, indentless: boolean): YamlNode | undefined {
     switch (this.tokens.peek().kind) {
       case 'scalar': {
-        const { text, plain } = this.tokens.next();
-        return { kind: 'scalar', text, plain, tag: '' };
+        const { text, plain, line } = this.tokens.next();
+        return { kind: 'scalar', text, plain, line, tag: '' };
       }
       case 'flow sequence':
         return this.flowSequence();

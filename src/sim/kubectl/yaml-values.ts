@@ -14,7 +14,8 @@ export function parseYaml(text: string): unknown {
   return toValue(readYaml(text));
 }
 
-function toValue(node: YamlNode): unknown {
+/** @throws YamlComplaint */
+export function toValue(node: YamlNode): unknown {
   switch (node.kind) {
     case 'scalar':
       return scalarValue(node.text, node.plain, node.tag);

@@ -165,6 +165,7 @@ type ScalePaths = NonNullable<NonNullable<Version['subresources']>['scale']>;
 
 function scaleBy({ specReplicasPath, statusReplicasPath, labelSelectorPath }: ScalePaths): ScaleAccess {
   return {
+    path: steps(specReplicasPath),
     replicas: (object) => numberAt(object, specReplicasPath),
     statusReplicas: (object) => numberAt(object, statusReplicasPath),
     selector: (object) => (labelSelectorPath === undefined ? '' : textAt(object, labelSelectorPath)),
@@ -201,11 +202,10 @@ function withValue(object: unknown, path: readonly string[], value: unknown): un
   return { ...fields, [step]: withValue(fields[step], rest, value) };
 }
 
-/** The value at a JSON path; undefined when there is none. */
+/** The first value at a JSON path; undefined when there is none. */
 function valueAt(object: KubeObject, path: string): unknown {
   try {
-    const found = findResults(`{${path}}`, object, true)[0] ?? [];
-    return found.length > 1 ? found.map(sprint).join(',') : found[0];
+    return findResults(`{${path}}`, object, true)[0]?.[0];
   } catch {
     return undefined;
   }
@@ -222,19 +222,15 @@ function textAt(object: KubeObject, path: string): string {
 }
 
 /** The column of a definition without additionalPrinterColumns. */
-const AGE: PrinterColumn = {
-  name: 'Age',
-  type: 'date',
-  description: 'How long ago the object was created.',
-  jsonPath: '.metadata.creationTimestamp',
-};
+const AGE: PrinterColumn = { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' };
 
 function columnsOf(own: readonly PrinterColumn[]): readonly Column[] {
   return [
     ...columns('Name'),
-    ...own.map(({ name, type, format = '', description = '', priority = 0, jsonPath }) => {
+    ...own.map((column) => {
+      const { name, type, format = '', description = '', priority = 0, jsonPath } = column;
       const text = description || `Custom resource definition column (in JSONPath format): ${jsonPath}`;
-      return { name, type, format, description: text, priority };
+      return { name, type, format, description: column === AGE ? '' : text, priority };
     }),
   ];
 }

@@ -1,5 +1,6 @@
 /** Kinds served in a second version: the same stored objects in another form. */
 import type { Kind } from '../kind.ts';
+import { EVENT_FIELDS } from '../managed-fields/versions.ts';
 import type { Condition, HorizontalPodAutoscaler, KubeEvent, KubeObject, MetricSpec, MetricStatus } from '../types.ts';
 import { events } from './events.ts';
 import { horizontalpodautoscalers } from './horizontalpodautoscalers.ts';
@@ -16,17 +17,6 @@ export const eventsV1: Kind<KubeEvent> = {
     fromStored: (event) => renamed(event, 'events.k8s.io/v1', 0, 1),
   },
 };
-
-/** Field names in the core group and in events.k8s.io. */
-const EVENT_FIELDS: readonly (readonly [core: string, events: string])[] = [
-  ['involvedObject', 'regarding'],
-  ['message', 'note'],
-  ['source', 'deprecatedSource'],
-  ['firstTimestamp', 'deprecatedFirstTimestamp'],
-  ['lastTimestamp', 'deprecatedLastTimestamp'],
-  ['count', 'deprecatedCount'],
-  ['reportingComponent', 'reportingController'],
-];
 
 function renamed(event: KubeObject, apiVersion: string, from: 0 | 1, to: 0 | 1): KubeObject {
   const converted: KubeObject = { ...event, apiVersion };

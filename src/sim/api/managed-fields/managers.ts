@@ -7,6 +7,7 @@ import type { ManagedFieldsEntry } from '../types.ts';
 import { compare } from './compare.ts';
 import { difference, type FieldSet, fromFieldsV1, isEmptySet, setOf, toFieldsV1, union } from './field-set.ts';
 import type { Shape } from './shape.ts';
+import { toServedFields, toStoredFields } from './versions.ts';
 
 /** Identity of a manager: an entry of `metadata.managedFields` without its fields. */
 export interface Writer {
@@ -48,7 +49,7 @@ export function readManagers(entries: readonly ManagedFieldsEntry[]): Managers |
   for (const { manager, operation, apiVersion, subresource = '', time, fieldsType, fieldsV1 } of entries) {
     if ((operation !== 'Apply' && operation !== 'Update') || !apiVersion || fieldsType !== 'FieldsV1') return undefined;
     const writer = { manager: manager ?? '', operation, apiVersion, subresource };
-    managers.set(identityOf(writer), { writer, set: fromFieldsV1(fieldsV1), time });
+    managers.set(identityOf(writer), { writer, set: toStoredFields(fromFieldsV1(fieldsV1), apiVersion), time });
   }
   return managers;
 }
@@ -61,7 +62,7 @@ export function writeManagers(managers: Managers): readonly ManagedFieldsEntry[]
     apiVersion: writer.apiVersion,
     ...(time !== undefined && { time }),
     fieldsType: 'FieldsV1',
-    fieldsV1: toFieldsV1(set),
+    fieldsV1: toFieldsV1(toServedFields(set, writer.apiVersion)),
     ...(writer.subresource !== '' && { subresource: writer.subresource }),
   })) as readonly ManagedFieldsEntry[];
 }

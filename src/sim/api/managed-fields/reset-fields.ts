@@ -47,7 +47,8 @@ export function writingOf(written: Written, subresource: string): Writing {
 }
 
 function filterOf(kind: Written, subresource: string): Writing['filter'] {
-  const only = ONLY[subresource];
+  // A custom resource can have its number of replicas anywhere in the spec.
+  const only = subresource === 'scale' && kind.custom !== undefined ? [SPEC] : ONLY[subresource];
   if (only !== undefined) return (set: FieldSet) => below(set, only);
   const reset = setOf(...resetFields(kind, subresource));
   return (set) => without(set, reset);

@@ -3,7 +3,6 @@
  * @source staging/src/k8s.io/apiserver/pkg/endpoints/filters/{audit,authn_audit}.go, pkg/audit/request.go
  */
 import { type HttpResponse, queryText } from '../../api/http.ts';
-import { isFailure } from '../../api/status.ts';
 import { formatMicroTime } from '../../api/time.ts';
 import type { KubeObject } from '../../api/types.ts';
 import type { ApiRequest, Server, User } from '../memory.ts';
@@ -116,9 +115,9 @@ export function auditCompleted(server: Server, request: ApiRequest, answer: Http
   const { audit } = server.me;
   if (audit === undefined || request.audit === undefined) return;
   const body = answer?.body;
-  const status = isFailure(body)
-    ? { ...body, kind: undefined, apiVersion: undefined }
-    : { metadata: {}, code: answer?.status ?? 200 };
+  const code = answer?.status ?? 200;
+  const isStatus = typeof body === 'object' && body !== null && 'kind' in body && body.kind === 'Status';
+  const status = isStatus ? { ...body, kind: undefined, apiVersion: undefined, code } : { metadata: {}, code };
   record(server, audit, request, 'ResponseComplete', status, body);
 }
 

@@ -4,7 +4,7 @@ import type { Kind } from '../../api/kind.ts';
 import type { KubeObject } from '../../api/types.ts';
 
 interface TableRow {
-  readonly object: KubeObject;
+  readonly object: KubeObject | null;
 }
 
 /** An answer whose object, list items or table rows are converted to the version of `kind`. */
@@ -23,7 +23,7 @@ export function shown(kind: Pick<Kind, 'kind' | 'conversion'> | undefined, objec
   const rows = object.kind === 'Table' ? (object['rows'] as readonly TableRow[]) : undefined;
   return rows === undefined
     ? object
-    : { ...object, rows: rows.map((row) => ({ ...row, object: shown(kind, row.object) })) };
+    : { ...object, rows: rows.map((row) => ({ ...row, object: row.object && shown(kind, row.object) })) };
 }
 
 function isObject(body: unknown): body is KubeObject {

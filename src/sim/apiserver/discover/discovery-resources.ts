@@ -70,7 +70,9 @@ export function apiResourceList(server: Server, group: string, version: string):
     ...kind.subresources.map((name) => subresource(kind, name)),
   ]);
   resources.sort((a, b) => (a.name < b.name ? -1 : 1));
-  return { kind: 'APIResourceList', apiVersion: 'v1', groupVersion: formatApiVersion(group, version), resources };
+  // The core group's list is older than this field.
+  const type = group === '' ? { kind: 'APIResourceList' } : { kind: 'APIResourceList', apiVersion: 'v1' };
+  return { ...type, groupVersion: formatApiVersion(group, version), resources };
 }
 
 function mainResource(kind: Kind) {

@@ -9,7 +9,7 @@ import { unknownError } from '../../api/status.ts';
 import type { KubeObject } from '../../api/types.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { answer, refuse } from '../request.ts';
-import { tableOf } from './tables.ts';
+import { includedBy, tableOf } from './tables.ts';
 
 export interface ComponentTag {
   readonly for: 'component';
@@ -54,11 +54,11 @@ export function componentAnswered(
   if (errors.size <= PORTS.size) return;
   const components = ['etcd-0', ...PORTS.keys()].map((name) => componentStatus(name, errors.get(name) ?? ''));
   const { name } = request.attributes;
-  const { accept, query } = request.http;
-  const whole = query?.['includeObject'] === 'Object';
+  const { http } = request;
   const found = name === '' ? components : components.filter(({ metadata }) => metadata.name === name);
   if (found.length === 0) return refuse(request, unknownError(`Component not found: ${name}`));
-  if (accept === 'table') return answer(request, 200, tableOf(kind, found, {}, server.io.wallMs(), whole));
+  if (http.accept === 'table')
+    return answer(request, 200, tableOf(kind, found, {}, server.io.wallMs(), includedBy(http)));
   if (name !== '') return answer(request, 200, found[0]);
   answer(request, 200, { kind: kind.listKind, apiVersion: kind.apiVersion, metadata: {}, items: found });
 }

@@ -33,7 +33,7 @@ import {
   parseContinue,
   parseRevision,
 } from './list-options.ts';
-import { tableOf } from './tables.ts';
+import { includedBy, tableOf } from './tables.ts';
 
 /** How long a list waits for the watch cache to reach the revision it needs. */
 export const FRESH_TIMEOUT_US = 3_000_000;
@@ -148,7 +148,6 @@ function showObject(server: Server, request: ApiRequest, kind: Kind, found: Kube
   const shown = isScale ? scaleOf(kind, object) : object;
   if (http.accept !== 'table') answer(request, 200, shown);
   else {
-    const whole = http.query?.['includeObject'] === 'Object';
     answer(
       request,
       200,
@@ -157,7 +156,7 @@ function showObject(server: Server, request: ApiRequest, kind: Kind, found: Kube
         [shown],
         { resourceVersion: object.metadata.resourceVersion },
         server.io.wallMs(),
-        whole,
+        includedBy(http),
       ),
     );
   }
@@ -272,8 +271,7 @@ function showList(
       meta = { ...meta, remainingItemCount: objects.length - items.length };
   }
   if (request.http.accept === 'table') {
-    const whole = request.http.query?.['includeObject'] === 'Object';
-    answer(request, 200, tableOf(kind, items, meta, server.io.wallMs(), whole));
+    answer(request, 200, tableOf(kind, items, meta, server.io.wallMs(), includedBy(request.http)));
   } else answer(request, 200, { kind: kind.listKind, apiVersion: kind.apiVersion, metadata: meta, items });
 }
 
@@ -314,7 +312,7 @@ function watchNow(server: Server, request: ApiRequest, kind: Kind): undefined {
     bookmarks: isOn(query, 'allowWatchBookmarks'),
     timeoutMs: Math.round(seconds * 1_000),
     table: http.accept === 'table',
-    wholeObject: query['includeObject'] === 'Object',
+    included: includedBy(http),
     shownAs: kind.conversion === undefined && kind.custom === undefined ? undefined : attributes,
     trimmed: http.trimmed === true,
   });

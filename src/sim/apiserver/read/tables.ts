@@ -1,12 +1,31 @@
 /** Renders objects as a server-side Table, which `kubectl get` prints. */
+import { fieldErrorText, invalid } from '../../api/field-error.ts';
+import type { HttpRequest } from '../../api/http.ts';
 import type { Kind } from '../../api/kind.ts';
 import { withManagedFields } from '../../api/managed-fields/ledger.ts';
+import { badRequest } from '../../api/status.ts';
 import type { Cell } from '../../api/table.ts';
-import type { KubeObject, ListMeta, ObjectMeta } from '../../api/types.ts';
+import type { KubeObject, ListMeta, ObjectMeta, Status } from '../../api/types.ts';
+import { describedColumns } from './column-descriptions.ts';
+
+/** How much of its object a row contains. */
+export type Included = 'Metadata' | 'Object' | 'None';
+
+export function includedBy({ query }: HttpRequest): Included {
+  const given = query?.['includeObject'];
+  return given === 'Object' || given === 'None' ? given : 'Metadata';
+}
+
+/** The refusal of a table with an unknown `includeObject`. */
+export function wrongTableOptions(http: HttpRequest): Status | undefined {
+  const given = http.query?.['includeObject'];
+  if (http.accept !== 'table' || !given || given === includedBy(http)) return undefined;
+  const error = invalid('includeObject', given, "must be 'Metadata', 'Object', 'None', or empty");
+  return badRequest(`Unable to convert to Table as requested: ${fieldErrorText(error)}`);
+}
 
 /**
  * A meta.k8s.io/v1 Table.
- * @param wholeObject  rows contain the whole object instead of only its metadata
  * @param withColumns  false for later events of a watch, because the client already has the columns
  */
 export function tableOf(
@@ -14,7 +33,7 @@ export function tableOf(
   objects: readonly KubeObject[],
   metadata: ListMeta,
   nowMs: number,
-  wholeObject: boolean,
+  included: Included,
   withColumns = true,
 ): KubeObject {
   const { resourceVersion, continue: next, remainingItemCount } = metadata;
@@ -29,8 +48,8 @@ export function tableOf(
     kind: 'Table',
     apiVersion: 'meta.k8s.io/v1',
     metadata: listMetadata as Partial<ObjectMeta> as ObjectMeta,
-    columnDefinitions: withColumns ? kind.columns : null,
-    rows: rowsOf(kind, inOrder, nowMs, wholeObject),
+    columnDefinitions: withColumns ? describedColumns(kind) : null,
+    rows: rowsOf(kind, inOrder, nowMs, included),
   };
 }
 
@@ -44,50 +63,47 @@ const lastLists = new WeakMap<
   Kind,
   {
     readonly second: number;
-    readonly wholeObject: boolean;
+    readonly included: Included;
     readonly objects: readonly KubeObject[];
     rows: readonly Row[];
   }
 >();
 
-function rowsOf(kind: Kind, objects: readonly KubeObject[], nowMs: number, wholeObject: boolean): readonly Row[] {
+function rowsOf(kind: Kind, objects: readonly KubeObject[], nowMs: number, included: Included): readonly Row[] {
   const second = Math.floor(nowMs / 1_000);
   const last = lastLists.get(kind);
-  const isSame = last?.second === second && last.wholeObject === wholeObject && last.objects.length === objects.length;
+  const isSame = last?.second === second && last.included === included && last.objects.length === objects.length;
   if (isSame && last.objects.every((object, i) => object === objects[i])) return last.rows;
-  const rows = Object.freeze(objects.map((object) => rowOf(kind, object, nowMs, wholeObject)));
+  const rows = Object.freeze(objects.map((object) => rowOf(kind, object, nowMs, included)));
   // Not for events: their times have microseconds.
-  if (kind.plural !== 'events') lastLists.set(kind, { second, wholeObject, objects, rows });
+  if (kind.plural !== 'events') lastLists.set(kind, { second, included, objects, rows });
   return rows;
 }
 
 interface LastRow {
   readonly kind: Kind;
   readonly second: number;
-  readonly wholeObject: boolean;
+  readonly included: Included;
   readonly row: Row;
 }
 
 /** Cache of table rows by object, valid for one second like `lastLists`; shared by all clients. */
 const lastRows = new WeakMap<KubeObject, LastRow>();
 
-function rowOf(kind: Kind, object: KubeObject, nowMs: number, wholeObject: boolean): Row {
-  if (kind.plural === 'events') return newRow(kind, object, nowMs, wholeObject);
+function rowOf(kind: Kind, object: KubeObject, nowMs: number, included: Included): Row {
+  if (kind.plural === 'events') return newRow(kind, object, nowMs, included);
   const second = Math.floor(nowMs / 1_000);
   const last = lastRows.get(object);
-  if (last !== undefined && last.kind === kind && last.second === second && last.wholeObject === wholeObject)
-    return last.row;
-  const row = newRow(kind, object, nowMs, wholeObject);
-  lastRows.set(object, { kind, second, wholeObject, row });
+  if (last !== undefined && last.kind === kind && last.second === second && last.included === included) return last.row;
+  const row = newRow(kind, object, nowMs, included);
+  lastRows.set(object, { kind, second, included, row });
   return row;
 }
 
-function newRow(kind: Kind, object: KubeObject, nowMs: number, wholeObject: boolean): Row {
+function newRow(kind: Kind, object: KubeObject, nowMs: number, included: Included): Row {
+  const cells = kind.row(object, nowMs);
+  if (included === 'None') return Object.freeze({ cells, object: null });
   const shown = withManagedFields(object);
-  return Object.freeze({
-    cells: kind.row(object, nowMs),
-    object: wholeObject
-      ? shown
-      : { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata: shown.metadata },
-  });
+  const partial = { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata: shown.metadata };
+  return Object.freeze({ cells, object: included === 'Object' ? shown : partial });
 }

@@ -16,7 +16,7 @@ import { type ConversionTag, callConverter, findConverted, receiveConversion } f
 import { shown } from '../convert/served-version.ts';
 import type { ApiServer, CacheEvent, ResourceCache, Server, ShownAs, Watcher } from '../memory.ts';
 import { countWatch } from '../monitor/request-counts.ts';
-import { tableOf } from '../read/tables.ts';
+import { type Included, tableOf } from '../read/tables.ts';
 import { kindByPrefix, kindOfResource } from '../resources.ts';
 import { cachedIn, cachedOnNode, firstEventAfter, nodeOf, resourceCache, withRevision } from './watch-cache.ts';
 import { addTo, placeOfWatcher, removeFrom } from './watcher-index.ts';
@@ -33,7 +33,7 @@ export interface WatchOptions {
   readonly bookmarks: boolean;
   readonly timeoutMs: number;
   readonly table: boolean;
-  readonly wholeObject: boolean;
+  readonly included: Included;
   /** The version to show objects in, if it may differ from the stored one. */
   readonly shownAs: ShownAs | undefined;
   /** Leave out managedFields. */
@@ -65,7 +65,7 @@ export function openWatch(server: Server, call: CallId, options: WatchOptions): 
     fields: options.fields,
     bookmarks: options.bookmarks,
     table: options.table,
-    wholeObject: options.wholeObject,
+    included: options.included,
     shownAs: options.shownAs,
     trimmed: options.trimmed,
     isShort: options.timeoutMs > 2_000 && options.timeoutMs < 60_000,
@@ -344,7 +344,7 @@ function converted(kind: Kind, batch: readonly WatchEvent[]): WatchEvent[] {
 
 function asTable(kind: Kind | undefined, watcher: Watcher, event: WatchEvent, nowMs: number): WatchEvent {
   if (kind === undefined || event.type === 'ERROR' || event.type === 'BOOKMARK') return event;
-  const table = tableOf(kind, [event.object], event.object.metadata, nowMs, watcher.wholeObject, !watcher.sentColumns);
+  const table = tableOf(kind, [event.object], event.object.metadata, nowMs, watcher.included, !watcher.sentColumns);
   watcher.sentColumns = true;
   return { type: event.type, object: table };
 }

@@ -27,6 +27,7 @@ import {
 } from '../../api/managed-fields/managers.ts';
 import { type Written, writingOf, writtenOf } from '../../api/managed-fields/reset-fields.ts';
 import { schemaErrors } from '../../api/managed-fields/validate.ts';
+import { toServedFields, toStoredFields } from '../../api/managed-fields/versions.ts';
 import { badRequest, unknownError } from '../../api/status.ts';
 import { formatTime } from '../../api/time.ts';
 import type { KubeObject, ManagedFieldsEntry, Status } from '../../api/types.ts';
@@ -108,11 +109,19 @@ export type Application =
 export function applied(server: Server, request: ApiRequest, kind: Kind, live: KubeObject | undefined): Application {
   const managers = live === undefined ? NOBODY : managersBefore(server, request, kind, live);
   const object = live === undefined ? (emptyObject(kind.schema) as KubeObject) : shown(kind, live);
-  const result = applyTo(server, request, kind, object, managers);
+  const result = applyTo(server, request, kind, object, converted(managers, kind, toServedFields));
   if (!result.ok) return result;
-  const same = live !== undefined && deepEqual(writeManagers(result.managers), managedFieldsOf(live) ?? []);
-  const ledger = same ? ledgerOf(live) : ledgerWith(writtenOf(storedKind(server, kind)), result.managers);
+  const after = converted(result.managers, kind, toStoredFields);
+  const same = live !== undefined && deepEqual(writeManagers(after), managedFieldsOf(live) ?? []);
+  const ledger = same ? ledgerOf(live) : ledgerWith(writtenOf(storedKind(server, kind)), after);
   return { ok: true, object: result.object as KubeObject, ledger };
+}
+
+function converted(managers: Managers, kind: Kind, convert: typeof toStoredFields): Managers {
+  if (kind.conversion === undefined) return managers;
+  return new Map(
+    [...managers].map(([id, managed]) => [id, { ...managed, set: convert(managed.set, kind.apiVersion) }]),
+  );
 }
 
 /**

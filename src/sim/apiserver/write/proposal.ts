@@ -5,7 +5,7 @@
  */
 
 import { decodeAs } from '../../api/custom/custom-kind.ts';
-import { cannotBeHandled, type DecodeResult, strictDecodingError, unknownField } from '../../api/decode.ts';
+import { cannotBeHandled, type DecodeResult, strictDecodingError } from '../../api/decode.ts';
 import { goQuote, invalid } from '../../api/field-error.ts';
 import type { Kind } from '../../api/kind.ts';
 import { withManagedFields } from '../../api/managed-fields/ledger.ts';
@@ -15,11 +15,12 @@ import { patchedText, unconvertible } from '../../api/patch/patch-errors.ts';
 import { badRequest, conflict, invalidObject, notFound, unknownError, unsupportedMediaType } from '../../api/status.ts';
 import { formatTime } from '../../api/time.ts';
 import type { KubeObject, ObjectMeta, Status } from '../../api/types.ts';
-import { wrongType } from '../../api/wrong-type.ts';
+import { wrongCustomType, wrongType } from '../../api/wrong-type.ts';
 import { shown } from '../convert/served-version.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { newUid, refuse, storageKey } from '../request.ts';
 import { cached } from '../watch/watch-cache.ts';
+import { asWarnings, fieldComplaints } from './field-complaints.ts';
 import { type Application, applied, ledgerAfterWrite } from './managed-fields.ts';
 import { patchObject } from './patching.ts';
 import { isApply } from './write-options.ts';
@@ -146,6 +147,8 @@ export function decodeBody(
     return { ok: false, status: badRequest(text) };
   }
   const given = body as Readonly<Record<string, unknown>>;
+  const other = wrongCustomType(kind, given);
+  if (other !== undefined) return { ok: false, status: other };
   const apiVersion = String(given['apiVersion'] || kind.apiVersion);
   const name = String(given['kind'] || kind.kind);
   const version = apiVersion.slice(apiVersion.indexOf('/') + 1);
@@ -170,13 +173,9 @@ function accepted(
   const { unknownFields, value } = decoded;
   const mode = request.http.query?.['fieldValidation'] ?? 'Warn';
   if (mode !== 'Ignore' && (unknownFields.length > 0 || request.http.complaints !== undefined)) {
-    // An unknown field is not also reported as duplicate.
-    const repeated = (request.http.complaints ?? []).filter(
-      (text) => !unknownFields.some((name) => text.endsWith(` "${name}"`)),
-    );
-    const complaints = [...unknownFields.map(unknownField), ...repeated];
+    const complaints = fieldComplaints(request.http, unknownFields);
     if (mode === 'Strict') return { ok: false, status: refused(strictDecodingError(complaints)) };
-    request.warnings.push(...complaints.filter((text) => !request.warnings.includes(text)));
+    request.warnings.push(...asWarnings(complaints).filter((text) => !request.warnings.includes(text)));
   }
   const isNamed = value.kind === kind.kind && value.apiVersion === kind.apiVersion;
   const object = isNamed ? value : named(kind, value);
@@ -242,6 +241,8 @@ export function patchedObject(request: ApiRequest, kind: Type, old: KubeObject, 
     const text = patchedText(type, withManagedFields(before), body, kind.schema);
     return invalidObject({ group: '', kind: '' }, '', [invalid('patch', text, error)]);
   };
+  const other = wrongCustomType(kind, patched.object);
+  if (other !== undefined) return { ok: false, status: other };
   // A strategic merge patch is converted to the typed struct without checking apiVersion and kind.
   const { apiVersion, kind: name } = type === 'strategic' ? kind : patched.object;
   const wrong = wrongType(kind, String(apiVersion || kind.apiVersion), String(name || kind.kind));

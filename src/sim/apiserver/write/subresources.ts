@@ -81,12 +81,12 @@ function scale(server: Server, request: ApiRequest, kind: Kind): undefined {
   let decoded: Decoded;
   if (isApply(http)) {
     const managers = managersBefore(server, request, kind, old);
-    const result = applyTo(server, request, SCALE, before, managersOfScale(managers));
+    const result = applyTo(server, request, SCALE, before, managersOfScale(managers, kind));
     if (!result.ok) return refuse(request, result.status);
     decoded = decodeBody(request, SCALE, result.object, SCALE.schema);
-    ledger = ledgerWith(writtenOf(kind), managersAfterScale(managers, result.managers, kind.apiVersion));
+    ledger = ledgerWith(writtenOf(kind), managersAfterScale(managers, result.managers, kind));
   } else if (http.method === 'PATCH') {
-    const managers = ledgerWith(SCALE, managersOfScale(managersOf(old), SCALE.apiVersion));
+    const managers = ledgerWith(SCALE, managersOfScale(managersOf(old), kind));
     decoded = patchedObject(request, SCALE, { ...before, [LEDGER]: managers });
   } else decoded = decodeBody(request, SCALE, http.body, SCALE.schema);
   if (!decoded.ok) return refuse(request, decoded.status);
