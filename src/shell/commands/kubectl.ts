@@ -78,6 +78,12 @@ export function contextOf(io: CommandIo, userAgent?: string): CommandContext {
           : {}),
       }),
     edit: asTask((text, path) => edited(io, text, path)),
+    run: asTask(async (words, env) => {
+      const settings = Object.entries(env).map(([name, value]) => `${name}=${value}`);
+      const output = await io.run(['env', ...settings, ...words].map(quote).join(' '));
+      io.stderr(output.stderr);
+      return output;
+    }),
     download: knownUrl,
     version: versionOf(io, 'kubectl'),
     signal,

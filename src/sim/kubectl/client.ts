@@ -148,6 +148,11 @@ export interface CommandContext {
   connect(target: ConnectionTarget): ApiConnection;
   /** Opens a file in $EDITOR and returns the new text. Absent: the text stays unchanged. */
   edit?(text: string, path: string): Task<string>;
+  /** Runs a program with more environment variables, and passes its standard error on. Absent in containers. */
+  run?(
+    words: readonly string[],
+    env: Readonly<Record<string, string>>,
+  ): Task<{ readonly stdout: string; readonly exitCode: number }>;
   /** Aborted by Ctrl-C. */
   readonly signal?: { readonly aborted: boolean };
   /** Content of a URL outside the cluster; undefined if the simulation does not have it. */

@@ -4,7 +4,7 @@
  */
 import { decodeBase64 } from '../api/base64.ts';
 import type { CommandContext, ConnectionTarget, JsonObject } from './client.ts';
-import { credentialProblem, execProblems, tokenOf } from './credentials.ts';
+import { execProblems, providerProblem, tokenOf } from './credentials.ts';
 import { KubectlError, RawExit } from './errors.ts';
 import { at, record, text, texts } from './fields.ts';
 import type { Flags } from './flags.ts';
@@ -17,6 +17,8 @@ export interface Choice {
   readonly target: ConnectionTarget;
   readonly namespace: string;
   readonly contextName: string;
+  /** The user's credential plugin; empty if there is none. */
+  readonly exec: JsonObject;
   /** `Impersonate-…` headers, from flags and kubeconfig. */
   readonly headers: Readonly<Record<string, string>>;
   /** The configuration error that prevents any request. */
@@ -60,7 +62,7 @@ export function* choose(context: CommandContext, { config }: Kubeconfig, flags: 
     together(problems) ??
     missing.problem(userName) ??
     targetProblem(server, target, flags) ??
-    (typeof token === 'object' ? token : yield* credentialProblem(context, user)) ??
+    (typeof token === 'object' ? token : providerProblem(user)) ??
     (text(cluster, 'proxy-url') === '' ? undefined : new RawExit('not simulated: proxy-url of a cluster', 64));
   const own = problem === undefined ? yield* inCluster(context) : undefined;
   return {
@@ -68,6 +70,7 @@ export function* choose(context: CommandContext, { config }: Kubeconfig, flags: 
     target: own !== undefined && isDefault(target, flags, wanted) ? own.target : target,
     namespace: text(chosen, 'namespace') || (own?.namespace ?? 'default'),
     contextName,
+    exec: record(user, 'exec'),
     headers: wanted,
     problem,
   };

@@ -5,6 +5,7 @@
 import { durationMs } from '../client/flags.ts';
 import type { ApiConnection, CommandContext, HttpRequest, HttpResponse, JsonObject } from './client.ts';
 import { isFailure } from './client.ts';
+import { withPluginCredentials } from './credentials.ts';
 import {
   builtinResource,
   Discovery,
@@ -57,8 +58,10 @@ export class Session {
   static *open(context: CommandContext, flags: Flags, command: string): Task<Session> {
     const kubeconfig = yield* loadKubeconfig(context, flags, command.startsWith('kubectl config '));
     const choice = yield* choose(context, kubeconfig, flags);
-    if (choice.problem !== undefined && !isOffline(command, flags)) throw choice.problem;
-    return new Session(context, flags, command, kubeconfig, choice);
+    if (isOffline(command, flags)) return new Session(context, flags, command, kubeconfig, choice);
+    if (choice.problem !== undefined) throw choice.problem;
+    const target = yield* withPluginCredentials(context, choice.exec, choice.target);
+    return new Session(context, flags, command, kubeconfig, { ...choice, target });
   }
 
   get namespace(): string {
