@@ -1,8 +1,8 @@
 /** etcd over gRPC: the simulated member compared with Debian's etcd, using the same client at the same time. */
 import { readFileSync } from 'node:fs';
 import { type ClientHttp2Session, connect } from 'node:http2';
-import { type Rpc, rpcs } from '../serve/etcd/schema.ts';
 import { encode } from '../serve/etcd/wire.ts';
+import { type Rpc, rpcs } from '../shell/etcd-messages/schema.ts';
 import { type Benchmark, type BenchResult, median } from './benchmark.ts';
 import { startRealEtcd } from './real-servers.ts';
 import { startServe } from './serve.ts';

@@ -1,11 +1,13 @@
 /** One HTTP request from a machine, for curl and wget: name lookup, connection, response. */
 import { joinHostPort } from '../sim/api/address.ts';
-import type { AppResponse, HttpResponse } from '../sim/api/http.ts';
+import type { AppResponse } from '../sim/api/http.ts';
 import type { Answer } from '../sim/kubectl/connection.ts';
 import type { CommandIo } from './command.ts';
 import { formatDate } from './date-format.ts';
+import { isGatewayPath } from './etcd-messages/json-gateway.ts';
 import type { CallOptions } from './gateway.ts';
 import { type ComponentCall, componentCall, UNKNOWN_VERB } from './http/component-http.ts';
+import { etcdGatewayCall } from './http/etcd-http.ts';
 import { knownUrl } from './known-urls.ts';
 import { type ListenerResult, listenerAt } from './listener.ts';
 import { addressesFor } from './resolver.ts';
@@ -59,9 +61,10 @@ const ANSWER_LIMIT_MS = 300_000;
 /** Address of the Internet's servers, from a range for documentation. */
 const PUBLISHER = '203.0.113.10';
 /** Programs that serve an API over HTTPS, or forward to one. */
+const ETCD_METRICS_PORT = 2381;
 const COMPONENTS = /^(kube-|kubelet|kubectl proxy|etcd|haproxy|metrics-server)/;
 /** HTTP ports of Kubernetes components. */
-const COMPONENT_PORTS = [2379, 2381, 6443, 10_248, 10_249, 10_250, 10_256, 10_257, 10_259];
+const COMPONENT_PORTS = [2379, ETCD_METRICS_PORT, 6443, 10_248, 10_249, 10_250, 10_256, 10_257, 10_259];
 
 export function parseUrl(text: string): Url | undefined {
   const match = /^(?:(\w+):\/\/)?(?:[^/@]*@)?(\[[^\]]*\]|[^/:?#]+)(?::(\d+))?([/?][^#]*)?/.exec(text);
@@ -124,7 +127,7 @@ async function fetchFrom(
   });
   const connectTimeoutMs = options.connectTimeoutMs || TCP_CONNECT_TIMEOUT_MS;
   const found = listenerAt(io.gateway, io.host, ip, url.port);
-  const component = isComponent(io, url, found) ? componentOf(url, options) : undefined;
+  const component = isComponent(io, url, found) ? componentOf(url, options, found) : undefined;
   // Streamed responses may never end.
   const timeoutMs = options.maxTimeMs || (component?.streams ? 0 : Math.max(connectTimeoutMs, ANSWER_LIMIT_MS));
   const tls =
@@ -172,9 +175,11 @@ function isComponent({ gateway, host }: CommandIo, { scheme, port }: Url, found:
   return gateway.world.kernel.state.listeners.get(`${host}@127.0.0.1:${port}`)?.process.program === 'kubectl proxy';
 }
 
-function componentOf(url: Url, { method, headers, body }: FetchOptions): ComponentCall {
+function componentOf(url: Url, { method, headers, body }: FetchOptions, found: ListenerResult): ComponentCall {
   const small = Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
-  return componentCall(method, url.path, small, body);
+  const isEtcd = found.outcome === 'delivered' && found.listener?.process.program.startsWith('etcd') === true;
+  const isGateway = isEtcd && url.port !== ETCD_METRICS_PORT && isGatewayPath(url.path);
+  return (isGateway ? etcdGatewayCall : componentCall)(method, url.path, small, body);
 }
 
 /** Sends the request and reads the response to its end. */
@@ -200,7 +205,7 @@ async function exchange(
 }
 
 function componentAnswer(io: CommandIo, component: ComponentCall, body: unknown, pieces: string): HttpAnswer {
-  const answer = component.answerOf(body as HttpResponse);
+  const answer = component.answerOf(body);
   const date = `${formatDate(io.gateway.now(io.host), '%a, %d %b %Y %H:%M:%S')} GMT`;
   return { ...answer, headers: { ...answer.headers, date }, body: pieces + answer.body };
 }

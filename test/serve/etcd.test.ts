@@ -123,6 +123,7 @@ describe('JSON over HTTP', () => {
     });
     expect((await curl('/v3/kv/range', '{"key":')).status).toBe(400);
     expect((await curl('/v3/kv/range', { key: 7 })).text).toContain('invalid value for bytes field key: 7');
+    expect((await curl('/v3/kv/lease/leases', {})).status).toBe(200);
     expect((await curl('/v3/kv/nothing', {})).status).toBe(404);
     expect((await curl('/v3/kv/range')).status).toBe(501);
     expect((await curl('/v3/lock/lock', {})).status).toBe(404);

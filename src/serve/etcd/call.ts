@@ -1,7 +1,10 @@
 /** Translates a real client's gRPC call into simulated requests to an etcd member, and their responses back. */
+
+import { completed } from '../../shell/etcd-messages/json-gateway.ts';
+import type { Rpc } from '../../shell/etcd-messages/schema.ts';
 import type { EtcdMember } from '../../sim/api/etcd-maintenance.ts';
 import { ask, type Call, type Caller, type Line, notSimulated } from './caller.ts';
-import type { Rpc } from './schema.ts';
+import { rememberPassword } from './passwords.ts';
 import { keepAlive, takeSnapshot } from './streams.ts';
 import { watch } from './watch.ts';
 
@@ -18,6 +21,7 @@ export function openCall(rpc: Rpc, caller: Caller, line: Line): Call {
       }
       closeConnections = ask(caller, request, (heard) => {
         if ('item' in heard) return;
+        if (heard.ok) rememberPassword(caller.live, request);
         if (heard.ok) line.send(asClientsSee(heard.body, caller));
         line.end(heard.ok ? undefined : heard.error);
       });
@@ -29,11 +33,7 @@ export function openCall(rpc: Rpc, caller: Caller, line: Line): Call {
 
 /** Replaces what differs outside the simulation. */
 function asClientsSee(body: object, { reachable }: Caller): object {
-  if ('downgradeTarget' in body) {
-    const { downgradeTarget: targetVersion } = body;
-    return { ...body, downgradeInfo: { enabled: targetVersion !== '', targetVersion } };
-  }
-  if (!('members' in body)) return body;
+  if (!('members' in body)) return completed(body);
   // Clients that sync their endpoints with the member list must get local addresses.
   const ofMember = (member: EtcdMember) => ({ ...member, clientUrls: member.clientUrls.map(reachable) });
   return { ...body, members: (body.members as readonly EtcdMember[]).map(ofMember) };

@@ -1,10 +1,11 @@
 /** The client of an etcd member, and how its requests enter the simulation. */
+
+import type { GrpcError } from '../../shell/etcd-messages/codes.ts';
+import type { Fields } from '../../shell/etcd-messages/fields.ts';
 import { type EtcdError, type EtcdRequest, type EtcdResult, etcdErrors } from '../../sim/api/etcd.ts';
 import type { ClientTls } from '../../sim/kernel/io.ts';
 import type { KernelEvent } from '../../sim/kernel/queue.ts';
 import type { LiveWorld } from '../live-world.ts';
-import type { GrpcError } from './codes.ts';
-import type { Fields } from './wire.ts';
 
 export interface Caller {
   readonly live: LiveWorld;
@@ -13,6 +14,7 @@ export interface Caller {
   readonly tls: ClientTls;
   /** Token from `Authenticate`. */
   readonly token?: string | undefined;
+  readonly isGateway?: boolean;
   /** The client wants an error instead of responses from a member without a leader. */
   readonly requiresLeader: boolean;
   /** Maps a client URL of the cluster to its local address. */
@@ -38,8 +40,12 @@ export type Heard = { readonly item: object } | EtcdResult;
 
 /** Sends a request to the member. @returns a function that cancels it */
 export function ask(caller: Caller, request: Fields, hear: (heard: Heard) => void): () => void {
-  const { live, address, tls, token } = caller;
-  const body = (token === undefined ? request : { ...request, token }) as unknown as EtcdRequest;
+  const { live, address, tls, token, isGateway } = caller;
+  const body = {
+    ...request,
+    ...(token !== undefined && { token }),
+    ...(isGateway && { isGateway }),
+  } as unknown as EtcdRequest;
   let isOver = false;
   const call = live.ask({ type: 'request', host: 'laptop', address, tls, body, timeoutMs: 0 }, (event) => {
     if (event.type === 'STREAM') hear({ item: event['item'] as object });

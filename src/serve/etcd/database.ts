@@ -1,11 +1,16 @@
 /** Converts a member's store into etcd's database file. @source etcd:server/storage/schema, etcd:server/storage/mvcc/revision.go */
+
+import { messageOf } from '../../shell/etcd-messages/schema.ts';
 import type { EtcdKeyValue } from '../../sim/api/etcd.ts';
-import type { EtcdSnapshotBlob } from '../../sim/api/etcd-maintenance.ts';
+import type { EtcdSnapshotAuth, EtcdSnapshotBlob } from '../../sim/api/etcd-maintenance.ts';
+import { createAuthStore, type EtcdUser, savedAuth } from '../../sim/etcd/auth.ts';
 import { boltFile, type Item } from './bolt.ts';
-import { messageOf } from './schema.ts';
 import { encode } from './wire.ts';
 
-export function databaseOf({ kvs, leases, compactRevision }: EtcdSnapshotBlob): Buffer {
+type HashOf = (name: string, user: EtcdUser) => string;
+
+/** @param hashOf  the hash of a user's password, as a real etcd stores it */
+export function databaseOf({ kvs, leases, compactRevision, auth }: EtcdSnapshotBlob, hashOf: HashOf): Buffer {
   const compacted = revisionKey(compactRevision, 0);
   const meta: Item[] = [
     { key: Buffer.from('consistent_index'), value: number(1) },
@@ -17,9 +22,7 @@ export function databaseOf({ kvs, leases, compactRevision }: EtcdSnapshotBlob): 
   const nothing: Item[] = [];
   return boltFile({
     alarm: nothing,
-    auth: nothing,
-    authRoles: nothing,
-    authUsers: nothing,
+    ...authBuckets(auth ?? savedAuth(createAuthStore()), hashOf),
     cluster: nothing,
     key: changes(kvs),
     lease: leases
@@ -32,6 +35,27 @@ export function databaseOf({ kvs, leases, compactRevision }: EtcdSnapshotBlob): 
     members_removed: nothing,
     meta: compactRevision > 0 ? meta : meta.filter(({ value }) => value !== compacted),
   });
+}
+
+function authBuckets({ enabled, revision, users, roles }: EtcdSnapshotAuth, hashOf: HashOf): Record<string, Item[]> {
+  const byName = (message: string, entries: readonly { readonly name: string }[]) =>
+    entries
+      .map((entry) => ({ key: Buffer.from(entry.name), value: encode(entry, messageOf(message)) }))
+      .sort((a, b) => Buffer.compare(a.key, b.key));
+  return {
+    auth: [
+      { key: Buffer.from('authEnabled'), value: Buffer.of(Number(enabled)) },
+      { key: Buffer.from('authRevision'), value: number(revision) },
+    ],
+    authRoles: byName(
+      'Role',
+      roles.map(([name, keyPermission]) => ({ name, keyPermission })),
+    ),
+    authUsers: byName(
+      'User',
+      users.map(([name, user]) => ({ name, password: hashOf(name, user), roles: user.roles, options: user })),
+    ),
+  };
 }
 
 /** Entries of the `key` bucket: by revision, with sub-revisions within a transaction. */

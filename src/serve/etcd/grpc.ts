@@ -8,11 +8,12 @@ import {
   type ServerUnaryCall,
   type sendUnaryData,
 } from '@grpc/grpc-js';
+import { GRPC_CODES, type GrpcError } from '../../shell/etcd-messages/codes.ts';
+import type { Fields } from '../../shell/etcd-messages/fields.ts';
+import { type Rpc, rpcs } from '../../shell/etcd-messages/schema.ts';
 import { openCall } from './call.ts';
 import type { Caller } from './caller.ts';
-import { GRPC_CODES, type GrpcError } from './codes.ts';
-import { type Rpc, rpcs } from './schema.ts';
-import { decode, encode, type Fields } from './wire.ts';
+import { decode, encode } from './wire.ts';
 
 export interface GrpcServer {
   /** Serves a connection that is ready for HTTP/2. */

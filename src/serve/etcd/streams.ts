@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import type { SnapshotResponse } from '../../sim/api/etcd-maintenance.ts';
 import { ask, type Call, type Caller, type Line } from './caller.ts';
 import { databaseOf } from './database.ts';
+import { realHashOf } from './passwords.ts';
 
 /** Answers every request until the client closes the stream. */
 export function keepAlive(caller: Caller, line: Line): Call {
@@ -40,7 +41,7 @@ export function takeSnapshot(caller: Caller, line: Line): Call {
   return {
     take() {
       closeConnections = ask(caller, { method: 'Snapshot' }, (heard) => {
-        if ('item' in heard) sendPieces(line, heard.item as SnapshotResponse);
+        if ('item' in heard) sendPieces(caller, line, heard.item as SnapshotResponse);
         else line.end(heard.ok ? undefined : heard.error);
       });
     },
@@ -49,8 +50,8 @@ export function takeSnapshot(caller: Caller, line: Line): Call {
   };
 }
 
-function sendPieces(line: Line, { header, blob, version }: SnapshotResponse): void {
-  const file = databaseOf(blob);
+function sendPieces({ live }: Caller, line: Line, { header, blob, version }: SnapshotResponse): void {
+  const file = databaseOf(blob, (name, user) => realHashOf(live, name, user));
   for (let at = 0; at < file.length; at += PIECE_BYTES) {
     const piece = file.subarray(at, at + PIECE_BYTES);
     line.send({ header, remainingBytes: file.length - at - piece.length, blob: piece, version });

@@ -1,10 +1,9 @@
 /** Converts between Protobuf and the simulation's requests and responses. */
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
+import { bytesOf, textOf } from '../../shell/etcd-messages/bytes.ts';
+import { DEEPEST, emptyOf, type Fields, isZero } from '../../shell/etcd-messages/fields.ts';
+import type { Field, Message } from '../../shell/etcd-messages/schema.ts';
 import type { EtcdValue } from '../../sim/api/etcd.ts';
-import { bytesOf, textOf } from './bytes.ts';
-import type { Field, Message } from './schema.ts';
-
-export type Fields = Record<string, unknown>;
 
 /**
  * @param method  the request's method name in the simulation
@@ -13,9 +12,6 @@ export type Fields = Record<string, unknown>;
 export function decode(bytes: Uint8Array, message: Message, method?: string): unknown {
   return readMessage(new BinaryReader(bytes), bytes.length, message, method, 0);
 }
-
-/** Limit for nested transactions, above the number of operations that a transaction may have. */
-export const DEEPEST = 500;
 
 /** Shared by all messages, so that its buffer grows only once. */
 const shared = new BinaryWriter();
@@ -28,21 +24,6 @@ export function encode(value: unknown, message: Message): Buffer {
     throw error;
   }
   return Buffer.from(shared.finish().buffer);
-}
-
-/** A message with the default value of every field. */
-export function emptyOf({ fields }: Message, method?: string): Fields {
-  const empty: Fields = method === undefined ? {} : { method };
-  for (const { ours, type, isList, isAlwaysThere } of fields)
-    if (isAlwaysThere) empty[ours] = isList ? [] : zeroOf(type);
-  return empty;
-}
-
-export function zeroOf(type: Field['type']): unknown {
-  if (typeof type === 'object') return 'form' in type ? emptyOf(type) : type[0];
-  if (type === 'bool') return false;
-  if (type === 'int' || type === 'uint32') return 0;
-  return type === 'text' || type === 'bytes' ? '' : '0';
 }
 
 function readMessage(
@@ -115,12 +96,6 @@ function writeMessage(writer: BinaryWriter, value: unknown, { form, fields }: Me
     if (field.isList) for (const item of (content ?? []) as readonly unknown[]) writeField(writer, field, item);
     else if (!isZero(content, field.type)) writeField(writer, field, content);
   }
-}
-
-/** Default values are not sent. Some numbers are kept as strings, so `'0'` is a default only for number fields. */
-export function isZero(value: unknown, type: Field['type']): boolean {
-  if (value === '0') return type !== 'text' && type !== 'bytes';
-  return value === undefined || value === '' || value === 0 || value === false;
 }
 
 function writeField(writer: BinaryWriter, { number, type }: Field, value: unknown): void {

@@ -7,8 +7,9 @@ import { eventLine, PLAIN_FORM, STREAM_HEADERS, wireOf } from './reply.ts';
 
 export interface ComponentCall {
   /** Undefined if no component supports the method; the response is then already known. */
-  readonly request: HttpRequest | undefined;
-  answerOf(response: HttpResponse): ComponentAnswer;
+  readonly request: object | undefined;
+  /** @param reply  the component's reply to `request` */
+  answerOf(reply: unknown): ComponentAnswer;
   /** Formats one item of a streamed response. */
   pieceOf(item: unknown): string;
   readonly streams: boolean;
@@ -33,9 +34,9 @@ export function componentCall(
   return {
     request: asked === undefined ? undefined : withBody(asked, headers['content-type'] ?? '', body),
     streams: asked?.streams !== undefined,
-    answerOf(response) {
+    answerOf(reply) {
       const isForPeople = isPretty || asked?.request.path === '/version';
-      const { status, headers: given, content } = wireOf(response, form, isForPeople);
+      const { status, headers: given, content } = wireOf(reply as HttpResponse, form, isForPeople);
       const text = content.toString();
       if (asked?.streams !== undefined && status === 200 && text === '')
         return { status, headers: STREAM_HEADERS, body: '' };

@@ -74,6 +74,10 @@ export const etcdErrors = {
   rootUserNotExist: { code: 'FailedPrecondition', message: 'etcdserver: root user does not exist' },
   rootRoleNotExist: { code: 'FailedPrecondition', message: 'etcdserver: root user does not have root role' },
   userExists: { code: 'FailedPrecondition', message: 'etcdserver: user name already exists' },
+  commonNameAtGateway: {
+    code: 'InvalidArgument',
+    message: 'CommonName of client sending a request against gateway will be ignored and not used as expected',
+  },
   userEmpty: { code: 'InvalidArgument', message: 'etcdserver: user name is empty' },
   userNotFound: { code: 'FailedPrecondition', message: 'etcdserver: user name not found' },
   roleExists: { code: 'FailedPrecondition', message: 'etcdserver: role name already exists' },

@@ -291,6 +291,8 @@ export type EtcdResponses = { readonly [M in EtcdMethod]: EtcdCalls[M][1] };
 export interface CallMetadata {
   /** From `Authenticate`; without it, the client certificate identifies the user, if there is one. */
   readonly token?: string;
+  /** The request came through the JSON gateway, which cannot pass on the client's certificate. */
+  readonly isGateway?: boolean;
 }
 export type EtcdRequest = EtcdRequests[EtcdMethod] & CallMetadata;
 export type EtcdResponse = EtcdResponses[EtcdMethod];

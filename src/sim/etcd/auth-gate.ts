@@ -42,6 +42,16 @@ function identify(server: Server, io: Io, token: string | undefined, certificate
   return { username, authRevision };
 }
 
+/** With authentication, the gateway refuses a client certificate that names a user. @source etcd:server/embed/serve.go accessController */
+export function isNamedAtGateway(
+  server: Server,
+  io: Io,
+  request: EtcdRequest,
+  certificate: string | undefined,
+): boolean {
+  return request.isGateway === true && (identify(server, io, undefined, certificate)?.username ?? '') !== '';
+}
+
 /** Whether this member must wait before it can check a token: a token contains the index of the log entry that created it. */
 export function mustWaitForToken(server: Server, { token }: EtcdRequest): boolean {
   return token !== undefined && Number(token.split('.')[1]) > server.raft.log.applied;

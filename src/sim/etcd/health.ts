@@ -32,6 +32,8 @@ export function handleHttp(server: Server, request: HttpRequest, nowUs: number):
       return server.ready ? healthResponse(asksForAll(request) ? 'SERVING' : undefined) : { status: 503, body: '' };
     case 'metrics':
       return { status: 200, body: metrics(server) };
+    case 'v3':
+      return { status: 501, body: 'not simulated: the JSON gateway of etcd for clients in containers\n' };
     default:
       return { status: 404, body: '404 page not found\n' };
   }

@@ -4,7 +4,7 @@ import type { EtcdSnapshotBlob, HashKvRequest, MoveLeaderRequest, StatusResponse
 import type { CallId, Io } from '../kernel/io.ts';
 import type { AuthInfo } from './auth.ts';
 import { savedAuth } from './auth.ts';
-import { authenticateRequest, mustWaitForToken, proposeAuth, withHash } from './auth-gate.ts';
+import { authenticateRequest, isNamedAtGateway, mustWaitForToken, proposeAuth, withHash } from './auth-gate.ts';
 import {
   checkDelete,
   checkPut,
@@ -46,6 +46,10 @@ export function handleRequest(server: Server, io: Io, asked: ReceivedRequest): v
   const request = asked.body as EtcdRequest;
   if (!server.disk.store.auth.enabled) {
     serveRequest(server, io, call, from, request);
+    return;
+  }
+  if (isNamedAtGateway(server, io, request, clientCertificate)) {
+    refuse(io, call, etcdErrors.commonNameAtGateway);
     return;
   }
   if (mustWaitForToken(server, request)) {

@@ -223,6 +223,14 @@ Permission
 1 permType READ|WRITE|READWRITE!
 2 key bytes!
 3 range_end bytes
+User
+1 name text
+2 password text
+3 roles text*
+4 options UserAddOptions
+Role
+1 name text
+2 keyPermission Permission*
 AuthStatusResponse
 1 header ResponseHeader
 2 enabled bool

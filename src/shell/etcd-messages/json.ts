@@ -1,8 +1,8 @@
 /** Messages as JSON, as in etcd's gateway: 64-bit numbers as strings, bytes as base64, without fields that are zero. */
 import type { EtcdValue } from '../../sim/api/etcd.ts';
 import { bytesOf, textOf } from './bytes.ts';
+import { DEEPEST, emptyOf, type Fields, isZero } from './fields.ts';
 import { camelCase, type Field, type Message } from './schema.ts';
-import { DEEPEST, emptyOf, type Fields, isZero } from './wire.ts';
 
 export function toJson(value: unknown, { form, fields }: Message): Fields {
   const json: Fields = {};

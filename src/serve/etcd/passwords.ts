@@ -1,0 +1,22 @@
+/**
+ * The passwords that real clients have set or used. The simulation keeps only fast hashes, but the database file of a snapshot needs bcrypt's.
+ */
+import { randomBytes } from 'node:crypto';
+import type { Fields } from '../../shell/etcd-messages/fields.ts';
+import { type EtcdUser, isPasswordOf } from '../../sim/etcd/auth.ts';
+import type { LiveWorld } from '../live-world.ts';
+import { bcrypt } from './bcrypt.ts';
+
+const known = new WeakMap<LiveWorld, Map<unknown, string>>();
+
+/** @param request  one that has succeeded */
+export function rememberPassword(live: LiveWorld, { name, password }: Fields): void {
+  if (typeof password === 'string') known.set(live, (known.get(live) ?? new Map()).set(name, password));
+}
+
+/** A user whose password no real client has sent gets a hash that no password matches. */
+export function realHashOf(live: LiveWorld, name: string, user: EtcdUser): string {
+  const password = known.get(live)?.get(name);
+  if (user.noPassword || password === undefined || !isPasswordOf(user, password)) return user.password;
+  return bcrypt(password, randomBytes(16));
+}
