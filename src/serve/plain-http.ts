@@ -3,9 +3,10 @@
  * @source go:net/http/server.go tlsRecordHeaderLooksLikeHTTP
  */
 import type { Server, Socket } from 'node:net';
+import { NOT_HTTPS } from '../shell/http/reply.ts';
 
 export const HANDSHAKE_TIMEOUT_MS = 10_000;
-const REFUSAL = 'HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n';
+const REFUSAL = `HTTP/1.0 400 Bad Request\r\n\r\n${NOT_HTTPS}`;
 
 /** Reads the first bytes of each connection before TLS does. @param server  a TLS server without other listeners for connections */
 export function refusePlainHttp(server: Server): void {

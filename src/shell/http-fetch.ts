@@ -8,6 +8,7 @@ import { isGatewayPath } from './etcd-messages/json-gateway.ts';
 import type { CallOptions } from './gateway.ts';
 import { type ComponentCall, componentCall, UNKNOWN_VERB } from './http/component-http.ts';
 import { etcdGatewayCall } from './http/etcd-http.ts';
+import { NOT_HTTPS } from './http/reply.ts';
 import { knownUrl } from './known-urls.ts';
 import { type ListenerResult, listenerAt } from './listener.ts';
 import { addressesFor } from './resolver.ts';
@@ -127,6 +128,8 @@ async function fetchFrom(
   });
   const connectTimeoutMs = options.connectTimeoutMs || TCP_CONNECT_TIMEOUT_MS;
   const found = listenerAt(io.gateway, io.host, ip, url.port);
+  if (url.scheme === 'http' && wantsHttps(found))
+    return { ok: true, answer: { status: 400, headers: {}, body: NOT_HTTPS }, ip, tookMs: tookMs() };
   const component = isComponent(io, url, found) ? componentOf(url, options, found) : undefined;
   // Streamed responses may never end.
   const timeoutMs = options.maxTimeMs || (component?.streams ? 0 : Math.max(connectTimeoutMs, ANSWER_LIMIT_MS));
@@ -165,6 +168,12 @@ async function fetchFrom(
   if (error.includes('deadline exceeded')) return failed('timeout', error, ip, true);
   if (/tls:|x509:/.test(error)) return failed('tls', error, ip, true);
   return failed('reset', error, ip, true);
+}
+
+/** Whether it is a Kubernetes component that speaks only TLS on this port. */
+function wantsHttps(found: ListenerResult): boolean {
+  const listener = found.outcome === 'delivered' ? found.listener : undefined;
+  return listener?.tls !== undefined && listener.process.program.startsWith('kube');
 }
 
 /** Whether the server is a Kubernetes component, not an application in a pod. */

@@ -1,6 +1,7 @@
 import { defineKind } from '../kind.ts';
 import { age, columns } from '../table.ts';
 import type { ServiceAccount } from '../types.ts';
+import { accountWarnings } from '../validation/warnings.ts';
 
 /** @source pkg/registry/core/serviceaccount/strategy.go */
 export const serviceaccounts = defineKind<ServiceAccount>({
@@ -10,6 +11,7 @@ export const serviceaccounts = defineKind<ServiceAccount>({
   namespaced: true,
   subresources: ['token'],
   schema: 'core.ServiceAccount',
+  warnings: accountWarnings,
   columns: columns('Name,Age'),
   row: (account, nowMs) => [account.metadata.name, age(account, nowMs)],
 });

@@ -11,6 +11,7 @@ import type {
   PersistentVolumeClaim,
   Secret,
   Service,
+  ServiceAccount,
   StorageClass,
   StringMap,
 } from '../types.ts';
@@ -102,6 +103,15 @@ export function ingressWarnings({ metadata, spec }: Ingress, old?: Ingress): rea
   const key = 'kubernetes.io/ingress.class';
   if (old !== undefined || metadata.annotations?.[key] === undefined || spec.ingressClassName !== undefined) return [];
   return [`annotation "${key}" is deprecated, please use 'spec.ingressClassName' instead`];
+}
+
+/** Only when the annotation is new. */
+export function accountWarnings({ metadata }: ServiceAccount, old?: ServiceAccount): readonly string[] {
+  const key = 'kubernetes.io/enforce-mountable-secrets';
+  if (metadata.annotations?.[key] === undefined || old?.metadata.annotations?.[key] !== undefined) return [];
+  return [
+    `metadata.annotations[${key}]: deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets`,
+  ];
 }
 
 export function secretWarnings({ type, data }: Secret): readonly string[] {
