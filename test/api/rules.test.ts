@@ -19,10 +19,15 @@ function answerTo(rule: string): string {
   const compiled = compileCel(rule, new Map([['self', self]]));
   if (errors.length > 0 || typeof compiled === 'string')
     return (errors[0]?.body ?? '')
-      .replace(/^Invalid value: \{.*"OptionalOldSelf":null\}: |\n \| .*|compilation failed: |ERROR: <input>:| \(try simpl.*/g, '')
+      .replace(
+        /^Invalid value: \{.*"OptionalOldSelf":null\}: |\n \| .*|compilation failed: |ERROR: <input>:| \(try simpl.*/g,
+        '',
+      )
       .replaceAll('\n', '; ');
   const failure = validateRules(schema, EXAMPLE_VALUE, undefined)[0]?.body;
-  const result = failure?.includes('failed rule') ? 'false' : failure?.replace('Invalid value: "object": ', '').replace(`: ${rule}`, '');
+  const result = failure?.includes('failed rule')
+    ? 'false'
+    : failure?.replace('Invalid value: "object": ', '').replace(`: ${rule}`, '');
   return `${result ?? 'true'}, cost ${estimateCost(compiled, self)}`;
 }
 
@@ -47,6 +52,12 @@ describe('a validation rule', () => {
     const passes = (value: number, old?: number) =>
       validateRules({ type: 'integer', 'x-kubernetes-validations': rules }, value, old).length === 0;
     expect([passes(2), passes(3), passes(2, 1), passes(4, 5)]).toEqual([false, true, true, false]);
+  });
+
+  it('is refused if it has too many levels for the call stack', () => {
+    const chain = (length: number) => Array.from({ length }, () => 'self.i > 0').join(' && ');
+    expect(answerTo(chain(490))).toMatch(/^true,/);
+    expect(answerTo(chain(5_000))).toContain('not simulated: expressions of more than 500 levels');
   });
 
   it('is cancelled when it takes too many steps', () => {

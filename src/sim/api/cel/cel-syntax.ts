@@ -69,6 +69,8 @@ export const parseCel = memoByText(2_000, (text): { readonly tree: Expression } 
   try {
     return { tree: converted(parser.parse(withoutOptionalMarks(text)).ast, text) };
   } catch (error) {
+    if (error instanceof RangeError)
+      return { at: 0, text: `not simulated: expressions of more than ${MAX_DEPTH} levels` };
     const { message, node } = error as ParseError;
     const at = node?.pos ?? 0;
     return { at, text: `Syntax error: ${syntaxProblem(text, message, at, node?.end ?? at)}` };
@@ -83,8 +85,12 @@ function withoutOptionalMarks(text: string): string {
   return text.replace(STRING_OR_MARK, (whole, before?: string) => (before === undefined ? whole : `${before} `));
 }
 
-function converted(node: ASTNode, text: string): Expression {
-  const inner = (part: ASTNode) => converted(part, text);
+/** Recursive functions walk the tree, and the call stack must suffice on every machine. */
+const MAX_DEPTH = 500;
+
+function converted(node: ASTNode, text: string, depth = 0): Expression {
+  if (depth > MAX_DEPTH) throw new RangeError();
+  const inner = (part: ASTNode) => converted(part, text, depth + 1);
   // The next token after an operand, which may be in parentheses.
   const after = ({ end }: ASTNode) => end + text.slice(end).search(/[^\s)]/);
   const operator = (name: string, at: number, args: readonly ASTNode[]): Expression => ({
@@ -125,7 +131,11 @@ function converted(node: ASTNode, text: string): Expression {
     case '!_':
     case '-_':
       // A negative number is one literal.
-      if (node.op === '-_' && node.args.op === 'value' && (typeof node.args.args === 'bigint' || typeof node.args.args === 'number'))
+      if (
+        node.op === '-_' &&
+        node.args.op === 'value' &&
+        (typeof node.args.args === 'bigint' || typeof node.args.args === 'number')
+      )
         return { is: 'literal', at: node.start, value: -node.args.args };
       return operator(node.op, node.start, [node.args]);
     default:
