@@ -9,7 +9,7 @@ export function renamed(lesson: Lesson, from: string, to: string): Lesson {
     `(?<=\\B-n |--namespace[ =]|\\bnamespace"?: ?"?|serviceaccount[:=])${old}(?![\\w-])|(?<=\\.)${old}(?=\\.svc\\b)`,
     'g',
   );
-  const inProse = RegExp(`(?<=\\b(?:namespace\\W{0,3}|in|en) \`)${old}(?=\`)|(?<=\`)${old}(?=:[\\w-]+\`)`, 'g');
+  const inProse = RegExp(`(?<=\\b(?:namespace\\W{0,3}|in|of|en|de) \`)${old}(?=\`)|(?<=\`)${old}(?=:[\\w-]+\`)`, 'g');
   const inField = (field: string, value: string): string => {
     if (field === 'namespace') return value === old ? to : value;
     if (field === 'pods') return value.replace(RegExp(`^${old}/`), `${to}/`);
