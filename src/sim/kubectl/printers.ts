@@ -186,7 +186,9 @@ function customColumns(session: Session, spec: string, format: string): Printer 
       session.out(table(headers));
       throw error instanceof JsonPathError ? new KubectlError(error.message) : error;
     }
-    return table([...headers, ...items.map((item) => columns.map(([, path]) => columnText(item, path)).join('\t'))]);
+    const rows = items.map((item) => columns.map(([, path]) => columnText(item, path)).join('\t'));
+    // A watch prints the headers only once.
+    return table([...headers.splice(0), ...rows]);
   };
 }
 
