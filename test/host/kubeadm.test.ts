@@ -37,7 +37,7 @@ describe('a cluster spec', () => {
       'workers: many\nnodes: 3\ncidrs: {pods: 10.0.0.0/99}\ncapacity: {worker: {cpu: lots}}',
     );
     expect(bad.ok ? [] : bad.errors).toEqual([
-      'nodes: unknown; known are name, controlPlanes, workers, capacity, zones, cidrs, network, machines, kubernetesVersion, domain, latencies, flags, addons, cloud, secondCluster',
+      'nodes: unknown; known are name, controlPlanes, workers, capacity, zones, cidrs, network, machines, kubernetesVersion, domain, latencies, flags, addons, cloud, secondCluster, images',
       'capacity.worker.cpu: "lots" is not a positive quantity such as "4" or "8Gi"',
       'workers: must be a whole number from 0 to 5000, not "many"',
       'cidrs.pods: "10.0.0.0/99" is not an IPv4 network from /8 to /24 such as "10.244.0.0/16"',

@@ -1,7 +1,9 @@
 /** Presses random keys in the tutor. K8SD_MONKEY=100000 sets the number of keys. */
 import { expect, onTestFinished, test } from 'vitest';
+import { LANGUAGES } from '../../src/lessons/lesson.ts';
 import { createKeyReader } from '../../src/ui/keys.ts';
 import { cells } from '../../src/ui/line.ts';
+import { textFor } from '../../src/ui/text/language.ts';
 import { bytesOf, createMonkey, createWanderer, type MonkeyAction } from './monkey.ts';
 import { openTutor } from './open-tutor.ts';
 
@@ -28,13 +30,16 @@ test(name, { timeout: timeoutMs }, async () => {
   const actions: MonkeyAction[] = [];
   let size = { width: 80, height: 24 };
   const story = () => JSON.stringify(actions.slice(-30));
+  const isPreparing = () =>
+    tutor.frame().some((line) => LANGUAGES.some((language) => line.includes(textFor(language).lesson.preparing)));
   const leave = async () => {
     size = { width: 100, height: 30 };
     tutor.resize(size.width, size.height);
     type('\x1b[201~');
     const before = tutor.quits();
     for (let press = 0; tutor.quits() === before; press++) {
-      // A lesson opens only once its cluster has booted.
+      // Keys wait while a lesson's cluster boots.
+      while (isPreparing()) await breathe();
       if (press > politePresses)
         throw new Error(
           `no way out after ${story()}:\n${tutor

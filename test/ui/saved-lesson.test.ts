@@ -51,9 +51,10 @@ async function type({ cluster }: LessonRun, line: string): Promise<string> {
 async function live(run: LessonRun, seconds: number): Promise<void> {
   for (let passed = 0; passed < seconds; passed++) {
     await type(run, 'sleep 1');
-    // The tutor waits in real time between two checks.
-    await new Promise((resolve) => setTimeout(resolve, 50));
+    const startMs = performance.now();
     await run.observe();
+    // After a check, the tutor rests four times as long as it took.
+    await new Promise((resolve) => setTimeout(resolve, 50 + 5 * (performance.now() - startMs)));
   }
 }
 
