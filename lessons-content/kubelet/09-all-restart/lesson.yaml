@@ -23,7 +23,7 @@ steps:
   - { id: fix, goals: [open, moving] }
   - { id: debrief }
 goals:
-  open: { podsReady: { namespace: default, selector: app=cafe, count: 3 }, stableFor: 20s }
+  open: { podsReady: { namespace: default, selector: app=cafe, count: 3 }, stableFor: 35s }
   moving: { object: { target: deployment/orders, path: spec.replicas, equals: "0" }, stableFor: 0s }
 forbid: [{ deleted: deployment/orders }, { deleted: deployment/cafe }]
 hints:
