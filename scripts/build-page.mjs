@@ -30,6 +30,7 @@ export function inkHost(root) {
     name: 'ink-host',
     setup({ onResolve }) {
       onResolve({ filter: /^(signal-exit|patch-console|terminal-size)$/ }, () => own('unused-package.ts'));
+      onResolve({ filter: /^string-width$/ }, () => own('string-width.ts'));
       onResolve({ filter: /^(node:|module$)/ }, ({ importer, path }) =>
         OF_INK.test(importer) ? own(path === 'node:process' ? 'process.ts' : 'node-modules.ts') : undefined,
       );
