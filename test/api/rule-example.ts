@@ -23,7 +23,11 @@ export const EXAMPLE_SCHEMA: Schema = {
     words: { type: 'array', maxItems: 10, items: text, 'x-kubernetes-list-type': 'set' },
     many: { type: 'array', items: { type: 'string' } },
     labels: { type: 'object', maxProperties: 5, additionalProperties: text },
-    ports: { type: 'array', maxItems: 5, items: { type: 'object', properties: { name: text, port: { type: 'integer' } } } },
+    ports: {
+      type: 'array',
+      maxItems: 5,
+      items: { type: 'object', properties: { name: text, port: { type: 'integer' } } },
+    },
     free: { 'x-kubernetes-preserve-unknown-fields': true },
   },
 };

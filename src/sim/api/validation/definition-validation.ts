@@ -166,8 +166,9 @@ function validateSelectableFields(
     const at = `${field}[${i}].jsonPath`;
     const found = schemaAt(schema?.openAPIV3Schema ?? {}, jsonPath, false);
     if (jsonPath === '' || typeof found === 'string') {
- errors.push(jsonPath === '' ? required(at) : invalid(at, jsonPath, `is an invalid path: ${found}`));
- continue; }
+      errors.push(jsonPath === '' ? required(at) : invalid(at, jsonPath, `is an invalid path: ${found}`));
+      continue;
+    }
     if (/^\.metadata(\.|$)/.test(jsonPath)) errors.push(invalid(at, jsonPath, 'must not point to fields in metadata'));
     if (!['string', 'boolean', 'integer'].includes(found.type ?? '')) {
       const detail =
