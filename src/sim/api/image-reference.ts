@@ -49,8 +49,8 @@ export function formatImageReference({ registry, repository, tag, digest }: Imag
 }
 
 /**
- * Full form of a name that stands for images: `shop` is `docker.io/library/shop` with any tag, `team/*` is `docker.io/team/*`. A digest replaces the tag.
- * @returns undefined if it is not such a name
+ * Expands an image pattern: `shop` becomes `docker.io/library/shop` and matches any tag, `team/*` becomes `docker.io/team/*`. A digest replaces the tag.
+ * @returns undefined if the pattern is invalid
  */
 export function parseImagePattern(pattern: string): string | undefined {
   if (pattern === '*') return pattern;

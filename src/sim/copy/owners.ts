@@ -1,6 +1,6 @@
 /**
- * Adds the owners that the dump lacks. Without them the garbage collector would delete their pods, and nobody would replace a pod after
- * an eviction.
+ * Adds the owners that the dump lacks. Without them the garbage collector would delete their pods, and no controller would replace
+ * an evicted pod.
  */
 import { kindOf } from '../api/kinds.ts';
 import type { Deployment, KubeObject, OwnerReference, Pod, PodTemplateSpec, StringMap } from '../api/types.ts';
