@@ -5,6 +5,7 @@ import { reportJunit, reportText } from '../check/report-text.ts';
 import type { Report } from '../check/verdict.ts';
 import { bootedWorld } from '../lessons/booted-world.ts';
 import { progressDirectory } from '../node/state-folder.ts';
+import { isDnsLabel } from '../sim/api/names.ts';
 import { reportCrashes } from '../ui/crash-report.ts';
 import { clusterFromFlags } from './cluster-flags.ts';
 import { type CommandRun, complain, exitStatus } from './command.ts';
@@ -16,7 +17,7 @@ export const runCheck: CommandRun = async (parsed, context) => {
   const paths = lists.get('file') ?? [];
   if (paths.length === 0) return misuse('check needs manifests: check -f policies/ -f manifests/');
   const namespace = values.get('namespace');
-  if (namespace !== undefined && !/^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(namespace))
+  if (namespace !== undefined && isDnsLabel(namespace).length > 0)
     return misuse(`--namespace takes lower-case letters, digits and dashes, not ${JSON.stringify(namespace)}.`);
   const spec = clusterFromFlags(parsed, context);
   if (typeof spec === 'string') return misuse(spec);

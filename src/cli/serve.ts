@@ -1,6 +1,5 @@
 /** `serve`: runs a cluster in real time for real kubectl, helm and client libraries. */
 import { join, resolve } from 'node:path';
-import { finished } from 'node:stream';
 import { bootUntilReady } from '../lessons/booted-world.ts';
 import { progressDirectory } from '../node/state-folder.ts';
 import { runInRealTime } from '../serve/live-world.ts';
@@ -14,6 +13,7 @@ import { clusterFromFlags } from './cluster-flags.ts';
 import { type CommandRun, complain, exitStatus } from './command.ts';
 import { wholeNumber } from './numbers.ts';
 import { type Control, openControl } from './serve-control.ts';
+import { waitForEnd } from './wait-for-end.ts';
 
 const DEFAULT_PORT = 16_443;
 /** Age of the cluster when it starts to serve: the time it takes to boot. */
@@ -82,17 +82,6 @@ export const runServe: CommandRun = async (parsed, context) => {
   served.close();
   return exitStatus.good;
 };
-
-/** @param followsInput  also end when standard input closes, which it does however the parent process ends */
-function waitForEnd(followsInput: boolean): { readonly ended: Promise<void>; release(): void } {
-  const ended = new Promise<void>((done) => {
-    // SIGHUP: the terminal was closed.
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => done());
-    if (followsInput) finished(process.stdin.resume(), { writable: false }, () => done());
-  });
-  // An open pipe would keep the process alive.
-  return { ended, release: () => void (followsInput && process.stdin.destroy()) };
-}
 
 function greeting(name: string, { kubeconfig, endpoints, etcd }: Served): string {
   return `The cluster ${name} is ready:

@@ -8,6 +8,7 @@ import { type CommandContext, type CommandRun, complain, exitStatus } from './co
 import { ownRoots } from './lesson-roots.ts';
 import { listeningFrom } from './listening.ts';
 import { noSuchLesson } from './no-such-lesson.ts';
+import { waitForEnd } from './wait-for-end.ts';
 
 export const runWeb: CommandRun = async (parsed, context) => {
   const { values, lists } = parsed;
@@ -30,9 +31,7 @@ export const runWeb: CommandRun = async (parsed, context) => {
   });
   if (out !== undefined) return writeSite(site, out, context);
 
-  const ended = new Promise((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, resolve);
-  });
+  const { ended } = waitForEnd(false);
   const served = await servePage(site, listening);
   if (typeof served === 'string') return complain(context, served, exitStatus.failed);
   const isMoved = listening.port === undefined && !served.address.endsWith(`:${usualPort}/`);

@@ -13,10 +13,6 @@ export function durationUs(method: string, duration: unknown): Us {
   throw new Error(`${method}: ${shown(duration)} is not a duration; use '90s', '5m' or a number of milliseconds.`);
 }
 
-export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
 /** A value for an error message, on one line. */
 export function shown(value: unknown): string {
   return inspect(value, { depth: 1, breakLength: Number.POSITIVE_INFINITY, maxStringLength: 80, maxArrayLength: 5 });

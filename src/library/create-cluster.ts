@@ -4,9 +4,10 @@ import { bootedWorld } from '../lessons/booted-world.ts';
 import { didYouMean } from '../lessons/did-you-mean.ts';
 import { nodeFiles } from '../node/files.ts';
 import { describeWith, descriptionSource } from '../sim/api/description-source.ts';
+import { isObject } from '../sim/kubectl/fields.ts';
 import { type ClusterSpec, parseClusterSpec } from '../sim/world.ts';
 import type { Cluster, ClusterOptions } from './api.ts';
-import { isRecord, shown } from './arguments.ts';
+import { shown } from './arguments.ts';
 import { clusterOf } from './cluster.ts';
 import { clusterFor, type DumpOptions } from './cluster-for.ts';
 import { fakeClockOf } from './fake-clock.ts';
@@ -28,7 +29,7 @@ export async function createCluster(options: ClusterOptions = {}): Promise<Clust
 }
 
 function checkNames(options: unknown): void {
-  if (!isRecord(options))
+  if (!isObject(options))
     throw new Error(`createCluster takes options such as { cluster: 'small' }, not ${shown(options)}.`);
   const unknown = Object.keys(options).find((name) => !OPTIONS.includes(name));
   if (unknown === undefined) return;
@@ -37,7 +38,7 @@ function checkNames(options: unknown): void {
 }
 
 function specOf(cluster: unknown, options: DumpOptions): ClusterSpec {
-  if (isRecord(cluster)) return parsed(cluster);
+  if (isObject(cluster)) return parsed(cluster);
   if (typeof cluster !== 'string')
     throw new Error(`createCluster: cluster must be a name, the path of a file or an object, not ${shown(cluster)}.`);
   const spec = clusterFor(cluster, options);

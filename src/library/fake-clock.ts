@@ -1,6 +1,7 @@
 /** One interface to the fake timers of Vitest, Jest and node:test. */
+
+import { isObject } from '../sim/kubectl/fields.ts';
 import type { FakeTimers } from './api.ts';
-import { isRecord } from './arguments.ts';
 
 export interface FakeClock {
   /** Sets the date without firing timers. */
@@ -10,7 +11,7 @@ export interface FakeClock {
 }
 
 export function fakeClockOf(timers: FakeTimers): FakeClock {
-  if (!isRecord(timers) || !('advanceTimersByTimeAsync' in timers || 'tick' in timers))
+  if (!isObject(timers) || !('advanceTimersByTimeAsync' in timers || 'tick' in timers))
     throw new Error('createCluster: timers must be vi, jest (29.5 or newer) or mock.timers of node:test.');
   if ('tick' in timers) {
     return {

@@ -2,12 +2,13 @@
 import { readFault } from '../lessons/fault-shapes.ts';
 import { type Complaint, Place } from '../lessons/yaml-place.ts';
 import { isLasting } from '../sim/faults.ts';
+import { isObject } from '../sim/kubectl/fields.ts';
 import { describeFault, type Fault, type World } from '../sim/world.ts';
-import { isRecord, shown } from './arguments.ts';
+import { shown } from './arguments.ts';
 
 /** @returns the fault, or a sentence that says what is wrong with it */
 export function parseFault(given: unknown): Fault | string {
-  if (!isRecord(given)) return `a fault is an object such as { kind: 'power', host: 'node-1' }, not ${shown(given)}.`;
+  if (!isObject(given)) return `a fault is an object such as { kind: 'power', host: 'node-1' }, not ${shown(given)}.`;
   const complaints: Complaint[] = [];
   const fault = readFault(new Place(given, { file: '', lines: [], complaints }));
   if (fault !== undefined && complaints.length === 0) return fault;

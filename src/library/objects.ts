@@ -6,10 +6,11 @@ import { allKinds, findKind } from '../sim/api/kinds.ts';
 import { matchesSelector, parseSelector } from '../sim/api/selector.ts';
 import { currentValue, type Mvcc, visitKeys } from '../sim/etcd/mvcc.ts';
 import { deepFreeze } from '../sim/kernel/clone.ts';
+import { isObject } from '../sim/kubectl/fields.ts';
 import { endOfPrefix, objectsOf, truth } from '../sim/observe.ts';
 import type { World } from '../sim/world.ts';
 import type { KubernetesObject } from './api.ts';
-import { isRecord, shown } from './arguments.ts';
+import { shown } from './arguments.ts';
 
 type StoredKind = Pick<Kind, 'storagePrefix' | 'namespaced'> & Partial<Pick<Kind, 'apiVersion' | 'kind'>>;
 
@@ -51,7 +52,7 @@ function objectAt(store: Mvcc, { apiVersion, kind }: StoredKind, key: string): K
   const known = converted.get(entry);
   if (known !== undefined) return known;
   const value: unknown = entry.value;
-  if (!isRecord(value) || !isRecord(value['metadata']))
+  if (!isObject(value) || !isObject(value['metadata']))
     throw new Error(`etcd's value of ${key} is encrypted or damaged; read it with run('kubectl get …').`);
   const metadata = { ...value['metadata'], managedFields: undefined, resourceVersion: String(entry.modRevision) };
   const object: KubernetesObject = deepFreeze(JSON.parse(JSON.stringify({ apiVersion, kind, ...value, metadata })));

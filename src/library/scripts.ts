@@ -3,9 +3,10 @@ import { quote } from '../shell/bash-text.ts';
 import type { Shell } from '../shell/shell.ts';
 import type { KubeObject } from '../sim/api/types.ts';
 import type { Us } from '../sim/kernel/units.ts';
+import { isObject } from '../sim/kubectl/fields.ts';
 import { isTrue, objectsOf } from '../sim/observe.ts';
 import type { Applied, RunResult } from './api.ts';
-import { isRecord, shown } from './arguments.ts';
+import { shown } from './arguments.ts';
 import { type Clock, ECHO_US } from './clock.ts';
 import { durationText } from './until.ts';
 
@@ -101,7 +102,7 @@ function textOf(manifests: unknown): string {
     throw new Error(`apply takes YAML text or objects, not a path; read ${shown(manifests)} with readFileSync first.`);
   if (typeof manifests === 'string') return manifests;
   const objects: readonly unknown[] = Array.isArray(manifests) ? manifests : [manifests];
-  const wrong = objects.findIndex((object) => !isRecord(object) || ArrayBuffer.isView(object));
+  const wrong = objects.findIndex((object) => !isObject(object) || ArrayBuffer.isView(object));
   if (wrong >= 0) throw new Error(`apply takes YAML text or objects, not ${shown(objects[wrong])}.`);
   return objects.map((object) => `---\n${JSON.stringify(object)}\n`).join('');
 }
