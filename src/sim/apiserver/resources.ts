@@ -11,11 +11,13 @@ export const DEFINITIONS = '/registry/apiextensions.k8s.io/customresourcedefinit
 
 const byPrefix = new Map<string, Kind>();
 const byResource = new Map<string, Kind>();
+const byName = new Map<string, Kind>();
 const builtInVersions = new Map<string, readonly Kind[]>();
 const groupVersions = new Set<string>();
 for (const kind of [...allKinds, ...otherVersions, ...previewVersions]) {
   if (kind.stored && !byPrefix.has(kind.storagePrefix)) byPrefix.set(kind.storagePrefix, kind);
   byResource.set(`${kind.apiVersion}/${kind.plural}`, kind);
+  byName.set(`${kind.apiVersion}/${kind.kind}`, kind);
   builtInVersions.set(kind.storagePrefix, [...(builtInVersions.get(kind.storagePrefix) ?? []), kind]);
   groupVersions.add(kind.apiVersion);
 }
@@ -87,7 +89,15 @@ export function kindOfObject(object: { readonly apiVersion: string; readonly kin
 
 /** Like `kindOfObject`, with custom resources and all versions. */
 export function servedKind(me: ApiServer, apiVersion: string, name: string): Kind | undefined {
-  return servedKinds(me).find((kind) => kind.kind === name && kind.apiVersion === apiVersion);
+  const builtIn = byName.get(`${apiVersion}/${name}`);
+  if (builtIn !== undefined) return isEnabled(me.options, builtIn.group, builtIn.version) ? builtIn : undefined;
+  for (const object of me.cache.resources.get(DEFINITIONS)?.objects.values() ?? []) {
+    const definition = object as CustomResourceDefinition;
+    if (definition.spec.names.kind !== name) continue;
+    const custom = kindsOfDefinition(definition).find((kind) => kind.apiVersion === apiVersion);
+    if (custom !== undefined) return custom;
+  }
+  return undefined;
 }
 
 /** All versions of the same resource. */

@@ -118,9 +118,10 @@ function specOf(dump: Dump, { withSecrets = false, images = {} }: CopyOptions, f
 function clusterOf(dump: Dump): CopySpec {
   leaveOutIpv6(dump);
   addMissingNodes(dump);
-  const services = serviceRange(dump, addressesInUse(dump));
+  const inUse = addressesInUse(dump);
+  const services = serviceRange(dump, inUse);
   correctAddresses(dump, services);
-  const { machines, podRange } = machinesOf(dump, services);
+  const { machines, podRange } = machinesOf(dump, services, new Set(inUse));
   const controlPlanes = machines.filter(({ role }) => role === 'controlPlane').length;
   return {
     ...SMALL,

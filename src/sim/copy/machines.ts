@@ -33,8 +33,11 @@ export interface Machines {
   readonly podRange: string;
 }
 
-/** Also writes the addresses and ranges that it had to choose into the Node objects. */
-export function machinesOf(dump: Dump, serviceRange: string): Machines {
+/**
+ * Also writes the addresses and ranges that it had to choose into the Node objects.
+ * @param inUse  the result of `addressesInUse`
+ */
+export function machinesOf(dump: Dump, serviceRange: string, inUse: ReadonlySet<string>): Machines {
   const pods = podsByNode(dump);
   const nodes = all<Node>(dump, 'Node');
   const podsOn = ({ metadata }: Node) => pods.get(metadata.name) ?? [];
@@ -48,14 +51,13 @@ export function machinesOf(dump: Dump, serviceRange: string): Machines {
   const usable = (node: Node) =>
     addressesOf(node).filter((ip) => !controlPlanes.includes(node) || !isIn(serviceRange, ip));
   const ownIps = new Map(nodes.map((node) => [node, usable(node).find(takeAddress)]));
-  const inUse = new Set(addressesInUse(dump));
-  const freeAddresses = addressesIn((ip) => !isIn(serviceRange, ip) && !inUse.has(ip) && takeAddress(ip));
+  const spareIps = addressesIn((ip) => !isIn(serviceRange, ip) && !inUse.has(ip) && takeAddress(ip));
   // Without a majority of its control planes, the copy would not start.
   const isStopped = (node: Node) => !controlPlanes.includes(node) && isNotReady(node);
 
   const machines = [...controlPlanes, ...nodes.filter((node) => !controlPlanes.includes(node))].map((node) => {
     const { name } = node.metadata;
-    const ip = ownIps.get(node) ?? freeAddresses.next().value;
+    const ip = ownIps.get(node) ?? spareIps.next().value;
     const podCidr = ownRanges.get(name) ?? freeRanges.next().value;
     put(dump, withAddresses(node, ip, podCidr));
     if (ownIps.get(node) === undefined && internalAddressesOf(node).length > 0) note(dump, 'addresses', `Node ${name}`);
@@ -77,7 +79,7 @@ export function machinesOf(dump: Dump, serviceRange: string): Machines {
     } satisfies CopiedMachine;
   });
   if (controlPlanes.length > 0) return { machines, podRange: range };
-  const hidden = hiddenControlPlane(machines, freeAddresses.next().value, freeRanges.next().value);
+  const hidden = hiddenControlPlane(machines, spareIps.next().value, freeRanges.next().value);
   note(dump, 'controlPlane', hidden.name);
   return { machines: [hidden, ...machines], podRange: range };
 }

@@ -5,14 +5,12 @@ import { all, type Dump, type PodSource, put } from './dump.ts';
 
 /** The Services that select one of these pods or templates. */
 export function servicesOf(dump: Dump, sources: readonly PodSource[]): Service[] {
-  return all<Service>(dump, 'Service').filter(({ metadata, spec: { selector } }) =>
-    sources.some(
-      (source) =>
-        source.namespace === metadata.namespace &&
-        selector !== undefined &&
-        matchesSelector(selectorOfMap(selector), source.metadata?.labels),
-    ),
-  );
+  return all<Service>(dump, 'Service').filter((service) => sources.some((source) => selects(service, source)));
+}
+
+export function selects({ metadata, spec: { selector } }: Service, source: PodSource): boolean {
+  if (source.namespace !== metadata.namespace || selector === undefined) return false;
+  return matchesSelector(selectorOfMap(selector), source.metadata?.labels);
 }
 
 /** The original program may have listened on other ports, or given them other names. */

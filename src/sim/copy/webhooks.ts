@@ -1,12 +1,12 @@
 /** Keeps webhooks and aggregated APIs without a program from blocking the API server. */
 import { standInKeys } from '../api/copied-node.ts';
-import { matchesSelector, selectorOfMap } from '../api/selector.ts';
 import type { Container, Service } from '../api/types.ts';
 import { objects, record, text } from '../kubectl/fields.ts';
 import { commandOf, isSimulatedProgram, resolveCommand } from '../runtime/command.ts';
 import { lookUpImage } from '../runtime/images.ts';
 import type { ClusterCopy } from '../spec/copy.ts';
-import { all, type Dump, find, nameOf, note, type PodSource, podSources, put, remove } from './dump.ts';
+import { all, type Dump, find, nameOf, note, podSources, put, remove } from './dump.ts';
+import { selects } from './system-services.ts';
 
 /** @param hasSecrets  a webhook's certificate is in a Secret, so it cannot be called without its value */
 export function disarmWebhooks(dump: Dump, standIns: ClusterCopy['standIns'], hasSecrets: boolean): void {
@@ -32,9 +32,8 @@ export function disarmWebhooks(dump: Dump, standIns: ClusterCopy['standIns'], ha
 /** Whether a simulated program runs behind a Service. */
 function hasProgram(dump: Dump, reference: unknown, standIns: ClusterCopy['standIns']): boolean {
   const namespace = text(reference, 'namespace');
-  const selector = find<Service>(dump, 'Service', `${namespace}/${text(reference, 'name')}`)?.spec.selector;
-  const isSelected = ({ namespace: own, metadata }: PodSource) =>
-    own === namespace && selector !== undefined && matchesSelector(selectorOfMap(selector), metadata?.labels);
+  const service = find<Service>(dump, 'Service', `${namespace}/${text(reference, 'name')}`);
+  if (service === undefined) return false;
   const isSimulated = (container: Container) => {
     const found = lookUpImage(container.image ?? '');
     if (!found.ok || standInKeys(namespace, container)[0] in standIns) return false;
@@ -42,5 +41,5 @@ function hasProgram(dump: Dump, reference: unknown, standIns: ClusterCopy['stand
     const resolved = resolveCommand(found.image, commandOf({ command, args }, found.image));
     return resolved.ok && isSimulatedProgram(resolved.program);
   };
-  return podSources(dump).some((source) => isSelected(source) && source.spec.containers.some(isSimulated));
+  return podSources(dump).some((source) => selects(service, source) && source.spec.containers.some(isSimulated));
 }

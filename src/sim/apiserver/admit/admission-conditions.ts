@@ -11,9 +11,9 @@ import { serviceAccountUser } from '../authenticate/authentication.ts';
 import { impersonated } from '../authenticate/impersonation.ts';
 import { authorize } from '../authorize/authorization.ts';
 import { cached } from '../watch/watch-cache.ts';
-import type { Review } from './admission-match.ts';
 import type { Admission } from './admission-plugin.ts';
 import { admissionRequest } from './admission-review.ts';
+import type { Review } from './reviewed-request.ts';
 
 export type Variables = Readonly<Record<string, unknown>>;
 

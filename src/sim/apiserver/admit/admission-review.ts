@@ -9,8 +9,8 @@ import type { Kind } from '../../api/kind.ts';
 import type { Status } from '../../api/types.ts';
 import { subresourceInfo } from '../discover/discovery-resources.ts';
 import { isDryRun } from '../request.ts';
-import { namespaceOf, operationOf, type Review, requestedVersion, subresourceOf } from './admission-match.ts';
 import type { Admission } from './admission-plugin.ts';
+import { namespaceOf, operationOf, type Review, requestedVersion, subresourceOf } from './reviewed-request.ts';
 import { httpProblem } from './webhook-call.ts';
 
 export interface AdmissionResponse {

@@ -4,10 +4,10 @@
  */
 import type { KubeObject, Status } from '../../api/types.ts';
 import { celVariables, conditionsHold, withOwnVariables } from './admission-conditions.ts';
-import { fromVersion, inVersion, reviewOf } from './admission-match.ts';
 import { type Admission, type AdmissionResult, forbid } from './admission-plugin.ts';
 import { type Invocation, ignoresFailures, invocationsFor, type PolicyProblem } from './policy-bindings.ts';
 import { mutate } from './policy-mutation.ts';
+import { fromVersion, inVersion, reviewOf } from './reviewed-request.ts';
 
 export function mutatingPolicies(admission: Admission, object: KubeObject): AdmissionResult {
   const { request, isReinvoked } = admission;

@@ -51,20 +51,21 @@ export function podSecurity(admission: Admission, object: KubeObject | undefined
   if (subresource !== '' && !(isPod && subresource === 'ephemeralcontainers')) return undefined;
   const settings = settingsOf(admission);
   const exempt = exemptionOf(admission, settings);
-  if (exempt !== undefined) return note(admission, 'exempt', exempt);
+  if (exempt !== undefined) return annotate(admission, `${LABEL}exempt`, exempt);
   const labels = cached(admission.server.me, '/registry/namespaces', admission.namespace)?.metadata.labels;
   const { enforce, audit, warn } = policyOf(labels ?? {}, settings);
   const isLoose = warn.level === 'privileged' && audit.level === 'privileged';
   if ((!isPod || enforce.level === 'privileged') && isLoose)
-    return isPod ? note(admission, 'enforce-policy', textOf(enforce)) : undefined;
+    return isPod ? annotate(admission, `${LABEL}enforce-policy`, textOf(enforce)) : undefined;
   if (isPod && operation === 'UPDATE' && sameImages(object as Pod, admission.old as Pod | undefined)) return undefined;
   const judged = judgedOf(object);
   if (judged === undefined) return undefined;
   if (settings.exempt.runtimeClasses.includes(String(judged.spec['runtimeClassName'])))
-    return note(admission, 'exempt', 'runtimeClass');
-  if (isPod) note(admission, 'enforce-policy', textOf(enforce));
+    return annotate(admission, `${LABEL}exempt`, 'runtimeClass');
+  if (isPod) annotate(admission, `${LABEL}enforce-policy`, textOf(enforce));
   const audited = wordsOf(violations(judged, audit.level));
-  if (audited !== '') note(admission, 'audit-violations', `would violate PodSecurity "${textOf(audit)}": ${audited}`);
+  if (audited !== '')
+    annotate(admission, `${LABEL}audit-violations`, `would violate PodSecurity "${textOf(audit)}": ${audited}`);
   const refusal = isPod ? wordsOf(violations(judged, enforce.level)) : '';
   if (refusal !== '') return forbid(admission, `violates PodSecurity "${textOf(enforce)}": ${refusal}`);
   const warning = wordsOf(violations(judged, warn.level));
@@ -77,11 +78,6 @@ const settingsOf = ({ server }: Admission): PodSecuritySettings => server.me.pod
 function exemptionOf({ namespace, user }: Admission, { exempt }: PodSecuritySettings): string | undefined {
   if (exempt.namespaces.includes(namespace)) return 'namespace';
   return exempt.usernames.includes(user.name) ? 'user' : undefined;
-}
-
-/** Adds an annotation to the request's audit events. */
-function note(admission: Admission, name: string, text: string): undefined {
-  annotate(admission, LABEL + name, text);
 }
 
 /** Invalid labels are refused; existing pods that violate the new level only cause a warning. */

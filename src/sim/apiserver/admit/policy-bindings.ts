@@ -12,15 +12,9 @@ import type { AdmissionPolicy, AdmissionPolicyBinding, MatchResources } from '..
 import { shown } from '../convert/served-version.ts';
 import { servedKind } from '../resources.ts';
 import { cached, cachedIn } from '../watch/watch-cache.ts';
-import {
-  isExempt,
-  matchesSelectors,
-  matchingVersion,
-  namespaceOf,
-  requestedVersion,
-  reviewOf,
-} from './admission-match.ts';
+import { isExempt, matchesSelectors, matchingVersion } from './admission-match.ts';
 import type { Admission } from './admission-plugin.ts';
+import { namespaceOf, requestedVersion, reviewOf } from './reviewed-request.ts';
 
 /** One run of a policy. */
 export interface Invocation {

@@ -5,9 +5,9 @@
 import type { KubeObject, Status } from '../../api/types.ts';
 import type { Validation } from '../../api/validation/admission-policy.ts';
 import { celVariables, conditionsHold, evaluated, type Variables, withOwnVariables } from './admission-conditions.ts';
-import { reviewOf } from './admission-match.ts';
 import { type Admission, annotate, forbid } from './admission-plugin.ts';
 import { type Invocation, ignoresFailures, invocationsFor, type PolicyProblem } from './policy-bindings.ts';
+import { reviewOf } from './reviewed-request.ts';
 
 /** A validation that is false or cannot be evaluated. */
 interface Failure {

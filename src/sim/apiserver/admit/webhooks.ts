@@ -17,9 +17,10 @@ import type { ApiRequest, Server } from '../memory.ts';
 import { isDryRun, newUid } from '../request.ts';
 import { cachedIn } from '../watch/watch-cache.ts';
 import { celVariables, conditionsHold } from './admission-conditions.ts';
-import { fromVersion, inVersion, isExempt, matchesSelectors, matchingVersion, reviewOf } from './admission-match.ts';
+import { isExempt, matchesSelectors, matchingVersion } from './admission-match.ts';
 import { type Admission, forbid } from './admission-plugin.ts';
 import { type AdmissionResponse, admissionReview, readReview } from './admission-review.ts';
+import { fromVersion, inVersion, reviewOf } from './reviewed-request.ts';
 import { callHook, urlOf } from './webhook-call.ts';
 
 export type HookPhase = 'mutating' | 'validating';

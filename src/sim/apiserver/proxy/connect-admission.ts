@@ -66,12 +66,11 @@ function isOpen({ http }: ApiRequest): boolean {
 
 function admissionOf(server: Server, request: ApiRequest, kind: Kind): Admission {
   const { user, subresource, namespace, name } = request.attributes;
-  const shown = { ...kind, kind: subresourceInfo(kind, subresource).kind };
   return {
     server,
     request,
     user,
-    kind: shown,
+    kind,
     operation: 'CONNECT',
     subresource,
     namespace,
@@ -82,11 +81,12 @@ function admissionOf(server: Server, request: ApiRequest, kind: Kind): Admission
 }
 
 /** The connect options that webhooks review, such as `PodExecOptions`. */
-function optionsOf({ http }: ApiRequest, { kind }: Admission): KubeObject {
+function optionsOf({ http }: ApiRequest, admission: Admission): KubeObject {
+  const { kind } = subresourceInfo(admission.kind, admission.subresource);
   const { container, command, stdin, tty } = { ...http.query, ...(http.body as Readonly<Record<string, unknown>>) };
   const isOn = (value: unknown) => (value === undefined || value === 'false' ? undefined : true);
   const options = {
-    kind: kind.kind,
+    kind,
     apiVersion: 'v1',
     stdin: isOn(stdin),
     stdout: true,
@@ -96,5 +96,5 @@ function optionsOf({ http }: ApiRequest, { kind }: Admission): KubeObject {
     command: typeof command === 'string' ? [command] : command,
   };
   // These options are the only objects without metadata.
-  return (kind.kind.startsWith('Pod') ? options : { kind: kind.kind, apiVersion: 'v1' }) as unknown as KubeObject;
+  return (kind.startsWith('Pod') ? options : { kind, apiVersion: 'v1' }) as unknown as KubeObject;
 }
