@@ -207,7 +207,7 @@ async function transcribe(lesson: Lesson, language: Language, context: CommandCo
       const seen = run.seen(step.ask);
       run.answer(step.ask.answer);
       say(`  ✓ ${wordsOf(step.ask.answer)}`);
-      if (seen !== undefined) say(`    ${text.learning.youSaw} ${seen}`);
+      if (seen !== undefined) say(`    ${text.learning.inOutput} ${seen}`);
     }
     if (step.goals.length > 0 && !isSolved) isSolved = await waitUntilMet(run, solutionTimeoutSeconds);
     for (const goal of step.goals) {

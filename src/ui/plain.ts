@@ -141,7 +141,7 @@ export async function startPlainTutor(options: PlainOptions): Promise<Remote> {
     else if (seen === '') say(learning.noWitness);
     else if (seen !== undefined) say(learning.doubt);
     if (question.explanation !== '' && answer !== undefined) show(question.explanation);
-    if (seen) say(neutralise(answer === undefined ? seen : `${learning.youSaw} ${seen}`));
+    if (seen) say(neutralise(answer === undefined ? seen : `${learning.inOutput} ${seen}`));
   };
   /** Prints the verdicts not yet reported on this page. */
   const tellVerdicts = () => {
@@ -155,7 +155,7 @@ export async function startPlainTutor(options: PlainOptions): Promise<Remote> {
     say(
       `${isPrediction ? learning.expected : learning.suspected} ${chosen}. ${isRight ? right : `${wrong} ${answer}.`}`,
     );
-    if (seen !== '') say(neutralise(`${learning.youSaw} ${seen}`));
+    if (seen !== '') say(neutralise(`${learning.inOutput} ${seen}`));
   };
   const tellGoals = () => {
     for (const goal of run?.view(language).goals ?? [])

@@ -16,10 +16,12 @@ export interface Scrollback {
   column: number;
   /** Width of visible tables beyond the pane, in cells; 0 or less if they fit. */
   cutCells: number;
+  /** Width of the pane when it was last drawn. */
+  width: number;
 }
 
 export function createScrollback(): Scrollback {
-  return { lines: [''], offset: 0, column: 0, cutCells: 0 };
+  return { lines: [''], offset: 0, column: 0, cutCells: 0, width: Number.POSITIVE_INFINITY };
 }
 
 /** Adds output. A clear-screen sequence clears; other control characters are made visible. */
@@ -69,12 +71,23 @@ export function visibleRows(
     inSight.unshift(line);
     count += rowsOf(line, width).length;
   }
+  scrollback.width = width;
   scrollback.cutCells = widestTable(inSight) - width;
   scrollback.column = Math.max(0, Math.min(scrollback.column, scrollback.cutCells));
   const rows = [...inSight.flatMap((line) => rowsOf(line, width, scrollback.column)), ...below];
   scrollback.offset = Math.max(0, Math.min(scrollback.offset, rows.length - height));
   const end = rows.length - scrollback.offset;
   return rows.slice(Math.max(0, end - height), end);
+}
+
+/** Whether a part of the quote lies beyond the right edge of the pane. @param quote  from one line; `…` marks a shortened end */
+export function cutsOff({ lines, width }: Scrollback, quote: string): boolean {
+  const wanted = quote.replace(/[\s…]+/g, '');
+  const has = (output: string) =>
+    withoutColours(output)
+      .replace(/[\s…]+/g, '')
+      .includes(wanted);
+  return lines.some((line) => line.length > width && has(line) && !has(rowsOf(line, width).join('')));
 }
 
 function cutLong(line: string): string {

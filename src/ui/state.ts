@@ -70,7 +70,7 @@ export interface UiState {
   isZoomed: boolean;
   /** Scroll positions in rows. */
   readonly scroll: {
-    lesson: number | 'goals';
+    lesson: number | LessonPart;
     trace: TraceTop | undefined;
     /** What the last frame showed: the first row of the text, and the number of rows of the trace. */
     readonly drawn: { lessonTop: number; traceRows: number };
@@ -134,3 +134,6 @@ export function createState(language: Language, message: string): UiState {
     exam: createExamState(),
   };
 }
+
+/** What the lesson pane can scroll to: the goals, the reply to this step's answer, the verdicts on earlier answers, or the newest hint. */
+export type LessonPart = 'goals' | 'reply' | 'verdicts' | 'help';

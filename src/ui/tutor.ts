@@ -27,6 +27,7 @@ import { smallestScreen } from './state.ts';
 import type { Language } from './text/language.ts';
 import type { Theme } from './theme.ts';
 import { createTypedAhead } from './typed-ahead.ts';
+import { createVerdictWatch } from './verdict-watch.ts';
 import type { ClusterProvider, LessonProvider } from './view.ts';
 
 /** The cluster runs every `passEveryMs` for at most `passBudgetMs`; the rest of the time is for keys and drawing. */
@@ -88,10 +89,18 @@ export interface Tutor {
 export function createTutor(options: TutorOptions): Tutor {
   let painter: Painter | undefined;
   let device: Device | undefined;
-  const draw = createFrameGate(
-    () => painter?.show(session.scene()),
-    () => session.cluster.clock().speed < 1,
-  );
+  const newVerdict = createVerdictWatch();
+  const show = () => {
+    if (!painter) return;
+    const scene = session.scene();
+    const part = newVerdict(scene.lesson);
+    if (part !== undefined && !state.isPresented) {
+      state.scroll.lesson = part;
+      if (!isTextInSight(state)) session.say(scene.text.learning.newVerdict);
+    }
+    painter.show(scene);
+  };
+  const draw = createFrameGate(show, () => session.cluster.clock().speed < 1);
   const session = createSession(options, draw, () => input(typedAhead.release()));
   const typedAhead = createTypedAhead(session);
   const actions = createActions(session, (sequence) => device?.write(sequence));

@@ -207,6 +207,8 @@ export interface LessonView {
   readonly hints: readonly string[];
   /** Terms of the glossary that the learner meets for the first time in this step. */
   readonly newTerms?: readonly string[];
+  /** Those quotes of the output, in the question and the verdicts, that the shell pane cuts off. */
+  readonly cutQuotes?: readonly string[];
   /** Commands of the solution, once shown. */
   readonly solution: readonly string[];
   /** Commands to offer for the shell, in order: those of the text or, once shown, of the solution. */

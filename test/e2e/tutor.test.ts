@@ -58,7 +58,7 @@ test('the learner fixes the first lesson, and progress is saved', async () => {
   await app.sees('nothing that your shell has printed');
   app.type('kubectl get deployment web');
   app.press('enter');
-  await app.sees('You saw it:', 15_000);
+  await app.sees('In the output:', 15_000);
   await app.escape();
   app.press('n');
   await app.sees('step 3 of 6');

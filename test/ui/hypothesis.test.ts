@@ -39,7 +39,7 @@ describe('a hypothesis', () => {
     run.answer('wanted');
     expect(reads(run)).toContain('nothing that your shell has printed speaks for it yet');
     await type(run, 'kubectl get deployment web');
-    expect(reads(run)).toMatch(/Right\.\nYou saw it:\n {2}web 0\/0 0 0/);
+    expect(reads(run)).toMatch(/Right\.\nIn the output:\n {2}web 0\/0 0 0/);
     expect(viewOf(run, 1, 'en').question?.isOpen).toBe(false);
   });
 
@@ -47,7 +47,7 @@ describe('a hypothesis', () => {
     const run = atTheQuestion();
     await type(run, 'kubectl get deployment web');
     run.answer('nodes');
-    expect(reads(run)).toMatch(/you also saw this\. Does it fit\?.*\n {2}web 0\/0/);
+    expect(reads(run)).toMatch(/the output also has this\. Does it fit\?.*\n {2}web 0\/0/);
     expect(reads(run)).not.toContain('✓');
     run.answer('wanted');
     expect(reads(run)).toContain('✓');

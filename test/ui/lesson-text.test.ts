@@ -160,3 +160,12 @@ test('the verdict on an earlier answer does not stand between a question and its
   expect(lines.slice(0, 4)).toEqual(['You expected: It waits', '✓ That is what happened.', '', 'What is missing?']);
   expect(lines[5]).toMatch(/^ +1 /);
 });
+
+test('the pane shows a new hint or reply from its start, even above long explanations', () => {
+  const newTerms = ['namespace', 'pod', 'node'];
+  const shown = (view: LessonView, part: 'help' | 'reply') =>
+    composeLessonText({ ...view, text: paragraphs, newTerms }, part, 40, 6, theme, textFor('en')).lines.join('\n');
+  expect(shown({ ...fakeLesson, hints: ['Older.', `Newest.\n\n${paragraphs}`] }, 'help')).toMatch(/^.*\nNewest\./);
+  const question = fakeQuestion.question && { ...fakeQuestion.question, chosen: 'dns', answer: 'dns' };
+  expect(shown({ ...fakeQuestion, question }, 'reply')).toContain('That is what happened.');
+});

@@ -29,6 +29,7 @@ export function lessonActions(session: Session) {
   const help = (run: LessonRun, ask: () => void) => {
     const before = run.view(state.language).solution.length;
     ask();
+    state.scroll.lesson = 'help';
     if (run.view(state.language).solution.length !== before) state.commandOffer = offerFromStart(state.terminal.editor);
   };
   return {
@@ -36,8 +37,7 @@ export function lessonActions(session: Session) {
       const option = session.run?.view(state.language).question?.options[Number(key) - 1];
       if (!option) return;
       session.run?.answer(option.id);
-      // The tutor's response is at the end of the text.
-      state.scroll.lesson = Number.MAX_SAFE_INTEGER;
+      state.scroll.lesson = 'reply';
     },
     hint() {
       const { run } = session;
@@ -46,8 +46,6 @@ export function lessonActions(session: Session) {
       const { hintPause, noHint } = session.text().lesson;
       if (!canHint) return session.say(hintInSeconds === undefined ? noHint : hintPause(hintInSeconds));
       help(run, run.hint);
-      // Scroll to the new hint at the end.
-      state.scroll.lesson = Number.MAX_SAFE_INTEGER;
     },
     peek(key: string) {
       const { run } = session;
@@ -57,7 +55,6 @@ export function lessonActions(session: Session) {
       if (isSolved && kind !== 'do') return session.say(otherWay(shownKey('previousStep', 'lesson')));
       if (!isSolved && solution.length === 0 && !isMeant('peek', ask.peek(shownAs(key)))) return;
       help(run, run.peek);
-      state.scroll.lesson = Number.MAX_SAFE_INTEGER;
       if (!isSolved) session.say(peeked);
     },
     undo() {

@@ -5,6 +5,7 @@ import { shownKey } from '../keymap.ts';
 import { composeLessonText } from '../parts/lesson-text.ts';
 import { inside, type PaneFrame } from '../parts/pane.ts';
 import { placeOf } from '../screens/scene.ts';
+import { cutsOff } from '../scrollback.ts';
 import type { UiState } from '../state.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonView } from '../view.ts';
@@ -16,7 +17,7 @@ export function LessonPane({ lesson, ...frame }: PaneFrame & { readonly lesson: 
   const { isLarge, isPresented, scroll, stage } = state;
   const room = inside(frame.width, frame.height);
   const { lines, first, remark } = composeLessonText(
-    isPresented ? onStage(lesson) : lesson,
+    isPresented ? onStage(lesson) : withCutQuotes(lesson, state),
     scroll.lesson,
     room.width,
     room.height,
@@ -32,6 +33,11 @@ export function LessonPane({ lesson, ...frame }: PaneFrame & { readonly lesson: 
   // In large print, separate lines by empty ones if there is space.
   const isSpread = isLarge && lines.length * 2 <= room.height + 1;
   return <Pane {...frame} remark={remark} lines={isSpread ? lines.flatMap((line) => [line, '']) : lines} />;
+}
+
+function withCutQuotes(lesson: LessonView, { terminal }: UiState): LessonView {
+  const quotes = [lesson.question, ...lesson.verdicts].flatMap((each) => each?.seen || []);
+  return { ...lesson, cutQuotes: quotes.filter((quote) => cutsOff(terminal.scrollback, quote)) };
 }
 
 /** A presentation shows questions and answers only at their own step. */

@@ -2,7 +2,7 @@
 import { type Place, shownKey } from '../keymap.ts';
 import { cells, neutralise, toWidth, wrap } from '../line.ts';
 import { roomQuestionLines } from '../present/room-question.ts';
-import type { StageState } from '../state.ts';
+import type { LessonPart, StageState } from '../state.ts';
 import type { GoalView, QuestionView, VerdictView } from '../task-view.ts';
 import type { Text } from '../text/en.ts';
 import { glyphs, type Theme } from '../theme.ts';
@@ -20,13 +20,13 @@ export interface LessonText {
 }
 
 /**
- * @param scroll  rows scrolled down, or `goals` to scroll to the goals
+ * @param scroll  rows scrolled down, or the part to scroll to
  * @param place   the current place, to name the keys that work there
  * @param stage   in a presentation: the audience's votes and what the presenter can do next
  */
 export function composeLessonText(
   lesson: LessonView,
-  scroll: number | 'goals',
+  scroll: number | LessonPart,
   width: number,
   height: number,
   theme: Theme,
@@ -34,48 +34,7 @@ export function composeLessonText(
   place: Place = 'reading',
   stage?: StageState & { readonly next: string },
 ): LessonText {
-  const lines = (lesson.kind === 'debrief' ? composeDebrief : composeMarkdown)(lesson.text, width, theme);
-  const remarks = lesson.remarks.flatMap((remark) => [
-    '',
-    theme.paint('warn', `▪ ${text.learning.remark}`),
-    ...composeMarkdown(remark, width, theme),
-  ]);
-  // The debrief is long, so remarks about the learner's own fix come first.
-  if (lesson.kind === 'debrief' && remarks.length > 0) lines.unshift(...remarks.splice(0).slice(1), '');
-  const linesOf = (asked: QuestionView) =>
-    stage ? roomQuestionLines(asked, stage, width, theme, text) : questionLines(asked, width, theme, text, place);
-  const verdicts = lesson.verdicts.flatMap((verdict) => ['', ...earlierLines(verdict, width, theme, text)]);
-  // Verdicts on earlier answers come above the text of a question, or they would read as its answer. Otherwise they come below the goals, so that those do not move.
-  if (lesson.question && verdicts.length > 0) lines.unshift(...verdicts.splice(0).slice(1), '');
-  if (lesson.question) lines.push('', ...linesOf(lesson.question));
-  if (lesson.goals.length > 0)
-    lines.push(
-      '',
-      theme.paint('bold', text.lesson.goals),
-      ...lesson.goals.flatMap((goal) => goalLines(goal, width, theme, text)),
-    );
-  if (lesson.shortCut !== '') {
-    const sentence = `✗ ${neutralise(lesson.shortCut)} ${text.lesson.shortCut(shownKey('undo', 'lesson'))}`;
-    lines.push('', ...wrap(sentence, width).map((line) => theme.paint('bad', line)));
-  }
-  lines.push(...remarks.splice(0));
-  const goalsEnd = lines.length;
-  lines.push(...verdicts);
-  if (lesson.changeLog.length > 0)
-    lines.push(
-      '',
-      theme.paint('bold', text.lesson.changeLog),
-      ...lesson.changeLog.flatMap((entry) =>
-        wrap(neutralise(entry), width - 2).map((line, row) => `${row === 0 ? '·' : ' '} ${line}`),
-      ),
-    );
-  for (const hint of lesson.hints) {
-    lines.push('', theme.paint('warn', `▪ ${text.lesson.hint}`), ...composeMarkdown(hint, width, theme));
-  }
-  if (lesson.solution.length > 0) {
-    const commands = `\`\`\`sh\n${lesson.solution.map((command) => `$ ${command}`).join('\n')}\n\`\`\``;
-    lines.push('', theme.paint('warn', `▪ ${text.learning.solution}`), ...composeMarkdown(commands, width, theme));
-  }
+  const { lines, parts } = requiredText(lesson, width, theme, text, place, stage);
   // The explanations may be skipped, so the learner is not asked to scroll to them.
   const mustRead = lines.length;
   const words = newWordLines(lesson.newTerms ?? [], width, theme, text);
@@ -88,27 +47,107 @@ export function composeLessonText(
   const pinned = (hasMore: boolean) =>
     inAccent(hasMore ? [readOn(text, place), ...sentences] : sentences, width, theme);
   const room = Math.max(1, height - pinned(mustRead + next.length > height).length);
-  const wanted = scroll === 'goals' ? goalsEnd - room : scroll;
+  // A part ends at the bottom of the pane, unless its start would then be hidden.
+  const wanted = typeof scroll === 'number' ? scroll : Math.min(parts[scroll].start, parts[scroll].end - room);
   const first = Math.max(0, Math.min(wanted, lines.length - room));
   const below = lines.length - first - room;
   const seen = Array.from({ length: room }, (_, row) => lines[first + row] ?? '');
   return { lines: [...seen, ...pinned(mustRead > first + room)], first, remark: below > 0 ? `↓ ${below}` : '' };
 }
 
+/** Rows of the text, without the end. */
+interface Rows {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Everything that the learner should read, and where its parts are. */
+function requiredText(
+  lesson: LessonView,
+  width: number,
+  theme: Theme,
+  text: Text,
+  place: Place,
+  stage: StageState | undefined,
+): { readonly lines: string[]; readonly parts: Readonly<Record<LessonPart, Rows>> } {
+  const lines: string[] = [];
+  const add = (more: readonly string[]): Rows => ({ start: lines.length, end: lines.push(...more) });
+  const addBlock = (more: readonly string[]): Rows => {
+    if (more.length > 0 && lines.length > 0) lines.push('');
+    return add(more);
+  };
+  const titled = (title: string, markdown: string) => [
+    theme.paint('warn', `▪ ${title}`),
+    ...composeMarkdown(markdown, width, theme),
+  ];
+  const quote = (seen: string) => quoteLines(seen, lesson.cutQuotes?.includes(seen) === true, width, theme, text);
+  const { question, kind } = lesson;
+  const earlier = lesson.verdicts
+    .flatMap((verdict) => ['', ...earlierLines(verdict, quote(verdict.seen), width, theme, text)])
+    .slice(1);
+  const remarks = lesson.remarks.flatMap((remark) => ['', ...titled(text.learning.remark, remark)]).slice(1);
+  // Verdicts on earlier answers come above the text of a question, or they would read as its answer. Otherwise they come below the goals, so that those do not move.
+  const above = question && add(earlier);
+  // The debrief is long, so remarks about the learner's own fix come first.
+  if (kind === 'debrief') addBlock(remarks);
+  addBlock((kind === 'debrief' ? composeDebrief : composeMarkdown)(lesson.text, width, theme));
+  if (question)
+    addBlock(
+      stage ? roomQuestionLines(question, stage, width, theme, text) : optionLines(question, width, theme, text),
+    );
+  const reply = addBlock(
+    question && !stage ? replyLines(question, quote(question.seen ?? ''), width, theme, text, place) : [],
+  );
+  addBlock(taskLines(lesson, width, theme, text));
+  const { end } = addBlock(kind === 'debrief' ? [] : remarks);
+  const verdicts = above ?? addBlock(earlier);
+  let help = addBlock(changeLogLines(lesson.changeLog, width, theme, text));
+  for (const hint of lesson.hints) help = addBlock(titled(text.lesson.hint, hint));
+  const commands = lesson.solution.map((command) => `$ ${command}`).join('\n');
+  if (commands !== '') help = addBlock(titled(text.learning.solution, `\`\`\`sh\n${commands}\n\`\`\``));
+  return { lines, parts: { goals: { start: end, end }, reply, verdicts, help } };
+}
+
+/** The goals, and the forbidden short cut if the learner took one. */
+function taskLines({ goals, shortCut }: LessonView, width: number, theme: Theme, text: Text): string[] {
+  const lines = goals.flatMap((goal) => goalLines(goal, width, theme, text));
+  if (lines.length > 0) lines.unshift(theme.paint('bold', text.lesson.goals));
+  if (shortCut === '') return lines;
+  const sentence = `✗ ${neutralise(shortCut)} ${text.lesson.shortCut(shownKey('undo', 'lesson'))}`;
+  return [
+    ...lines,
+    ...(lines.length > 0 ? [''] : []),
+    ...wrap(sentence, width).map((line) => theme.paint('bad', line)),
+  ];
+}
+
+function changeLogLines(entries: readonly string[], width: number, theme: Theme, text: Text): string[] {
+  return entries.length === 0
+    ? []
+    : [
+        theme.paint('bold', text.lesson.changeLog),
+        ...bullets(
+          entries.map((entry) => neutralise(entry)),
+          width,
+        ),
+      ];
+}
+
+function bullets(entries: readonly string[], width: number): string[] {
+  return entries.flatMap((entry) => wrap(entry, width - 2).map((line, row) => `${row === 0 ? '·' : ' '} ${line}`));
+}
+
 function newWordLines(terms: readonly string[], width: number, theme: Theme, { glossary }: Text): string[] {
   if (terms.length === 0) return [];
   const entries = terms.map((term) => `${glossary.nameOf(term)}: ${glossary.explanations[term]}`);
-  const lines = entries.flatMap((entry) =>
-    wrap(entry, width - 2).map((line, row) => `${row === 0 ? '·' : ' '} ${line}`),
-  );
-  return ['', ...[glossary.newWords, ...lines].map((line) => theme.paint('dim', line))];
+  return ['', ...[glossary.newWords, ...bullets(entries, width)].map((line) => theme.paint('dim', line))];
 }
 
 function inAccent(sentences: readonly string[], width: number, theme: Theme): string[] {
   return sentences.length === 0 ? [] : wrap(sentences.join(' '), width).map((line) => theme.paint('accent', line));
 }
 
-function questionLines(question: QuestionView, width: number, theme: Theme, text: Text, place: Place): string[] {
+function optionLines(question: QuestionView, width: number, theme: Theme, text: Text): string[] {
   const lines: string[] = [];
   for (const [index, option] of question.options.entries()) {
     const isChosen = option.id === question.chosen;
@@ -129,15 +168,31 @@ function questionLines(question: QuestionView, width: number, theme: Theme, text
     const number = `${sign} ${theme.paint('key', `${index + 1}`)}  `;
     lines.push(...rows.map((row, at) => toWidth(`${at === 0 ? number : '     '}${row}`, width)));
   }
-  lines.push(
-    '',
-    ...(question.seen === undefined ? verdictLines : hypothesisLines)(question, width, theme, text, place),
-  );
   return lines;
 }
 
+/** What the tutor says below the options. @param quote  the evidence for the answer */
+function replyLines(
+  question: QuestionView,
+  quote: readonly string[],
+  width: number,
+  theme: Theme,
+  text: Text,
+  place: Place,
+): string[] {
+  return question.seen === undefined
+    ? verdictLines(question, width, theme, text, place)
+    : hypothesisLines(question, quote, width, theme, text, place);
+}
+
 /** @returns the earlier answer, whether it was right, and the output that shows it */
-function earlierLines(verdict: VerdictView, width: number, theme: Theme, text: Text): string[] {
+function earlierLines(
+  verdict: VerdictView,
+  quote: readonly string[],
+  width: number,
+  theme: Theme,
+  text: Text,
+): string[] {
   const { isPrediction, chosen, answer, isRight, seen } = verdict;
   const { learning, lesson } = text;
   const [right, wrong] = isPrediction ? [lesson.wasRight, lesson.wasWrong] : [learning.right, learning.wrong];
@@ -146,13 +201,17 @@ function earlierLines(verdict: VerdictView, width: number, theme: Theme, text: T
     ...composeMarkdown(`${isPrediction ? learning.expected : learning.suspected} ${chosen}`, width, theme),
     ...wrap(words, width).map((line) => theme.paint(isRight ? 'good' : 'warn', line)),
     ...(isRight ? [] : composeMarkdown(`✓ ${answer}`, width, theme)),
-    ...(seen === '' ? [] : [learning.youSaw, ...witnessLines(seen, width, theme)]),
+    ...(seen === '' ? [] : [learning.inOutput, ...quote]),
   ];
 }
 
-/** @returns a quoted line of output from the learner's shell */
-function witnessLines(seen: string, width: number, theme: Theme): string[] {
-  return wrap(neutralise(seen).replace(/\s+/g, ' '), width - 2).map((line) => `  ${theme.paint('code', line)}`);
+/** A line of output from the learner's shell. @param isCut  the shell pane is too narrow to show it */
+function quoteLines(seen: string, isCut: boolean, width: number, theme: Theme, { learning }: Text): string[] {
+  const note = isCut ? wrap(learning.cutOff(shownKey('sideways', 'shell')), width) : [];
+  return [
+    ...wrap(neutralise(seen).replace(/\s+/g, ' '), width - 2).map((line) => `  ${theme.paint('code', line)}`),
+    ...note.map((line) => theme.paint('dim', line)),
+  ];
 }
 
 function verdictLines(question: QuestionView, width: number, theme: Theme, text: Text, place: Place): string[] {
@@ -167,7 +226,14 @@ function verdictLines(question: QuestionView, width: number, theme: Theme, text:
 }
 
 /** Shows the evidence for the answer; if there is none yet, asks the learner to look first. */
-function hypothesisLines(question: QuestionView, width: number, theme: Theme, text: Text, place: Place): string[] {
+function hypothesisLines(
+  question: QuestionView,
+  quote: readonly string[],
+  width: number,
+  theme: Theme,
+  text: Text,
+  place: Place,
+): string[] {
   const { chosen, answer, seen = '' } = question;
   const { learning } = text;
   const accent = (sentence: string) => wrap(sentence, width).map((line) => theme.paint('accent', line));
@@ -175,15 +241,14 @@ function hypothesisLines(question: QuestionView, width: number, theme: Theme, te
     return accent(
       `${learning.choose(numberKeys(question, place))}${question.isTest || place !== 'question' ? '' : ` ${learning.mayLook}`}`,
     );
-  const witness = witnessLines(seen, width, theme);
   if (answer === undefined && seen === '')
     return accent(`${learning.noWitness} ${learning.lookFirst('⏎', shownKey('nextStep', place))}`);
-  if (answer === undefined) return [...accent(learning.doubt), ...witness];
+  if (answer === undefined) return [...accent(learning.doubt), ...quote];
   const isRight = chosen === answer;
   return [
     theme.paint(isRight ? 'good' : 'warn', isRight ? learning.right : learning.wrong),
     ...composeMarkdown(question.explanation, width, theme),
-    ...(seen === '' ? [] : [learning.youSaw, ...witness]),
+    ...(seen === '' ? [] : [learning.inOutput, ...quote]),
   ];
 }
 
