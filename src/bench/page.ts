@@ -26,6 +26,7 @@ const probe = `
     look();
   });
   window.firstScreen = sees('For you now');
+  window.lessonText = sees('A fresh cluster is coming up');
   window.lesson = sees('step 1 of');`;
 const lessonLink = '#lesson=first-look&lang=en';
 /** A browser that has just started is still busy with itself. */
@@ -41,6 +42,12 @@ export const pageBenchmarks: readonly Benchmark[] = [
     what: 'Real time from navigation to the first screen of the web page.',
     lacks,
     run: async () => atMost('page-first-screen', await timeUntil('firstScreen', '#lang=en'), 'ms', 1_500),
+  },
+  {
+    name: 'page-lesson-text',
+    what: 'Real time from navigation until the first step of a linked lesson can be read.',
+    lacks,
+    run: async () => atMost('page-lesson-text', await timeUntil('lessonText', lessonLink), 'ms', 1_500),
   },
   {
     name: 'page-lesson-open',
@@ -102,7 +109,7 @@ function inPage<Result>(link: string, work: (tab: Tab) => Promise<Result>, onReq
   );
 }
 
-async function timeUntil(promise: 'firstScreen' | 'lesson', link: string): Promise<number> {
+async function timeUntil(promise: 'firstScreen' | 'lessonText' | 'lesson', link: string): Promise<number> {
   const times: number[] = [];
   for (let run = 0; run < runs; run++) times.push(await inPage(link, (tab) => tab.evaluate<number>(promise)));
   return median(times);

@@ -7,6 +7,8 @@ import type { LessonView } from './view.ts';
 
 /** Rows for the border, the command and the next prompt. */
 const rowsAroundOutput = 4;
+/** From this width on, the shell beside the text is still wide enough for kubectl's output. */
+export const widestStack = 150;
 
 /** @returns the scroll position `rows` below the visible one */
 export function scrollOn({ scroll }: UiState, rows: number): number {
@@ -32,6 +34,14 @@ export function openPanes(scene: Pick<Scene, 'lesson'>): readonly PaneId[] {
 /** Whether only the pane in use fits on the screen. */
 export function hasOnePane({ height, isZoomed, width }: UiState): boolean {
   return width < 76 || height < 20 || isZoomed;
+}
+
+/** @returns the width of the pane with the lesson's text, except for a debrief or in large print */
+export function lessonTextWidth(state: UiState): number {
+  const { width } = state;
+  if (hasOnePane(state)) return width;
+  if (width >= widestStack) return Math.min(72, Math.floor(width * 0.38));
+  return Math.floor(width * (width >= 110 ? 0.46 : 0.54));
 }
 
 /** @returns whether the lesson text with its goals is visible */

@@ -14,6 +14,8 @@ export interface StartOptions {
   readonly outside?: OutsideEditor | undefined;
   /** @returns the frame to show while the tutor is loading */
   readonly first: (width: number, height: number) => readonly string[];
+  /** Whether that frame stays until the lesson with which the tutor starts is open. Keys wait meanwhile. */
+  readonly waitsForLesson?: boolean;
   /** Loads the simulator and creates the tutor, which takes a moment. */
   readonly setUp: () => Promise<Omit<TutorOptions, 'onBug' | 'onQuit'>>;
 }
@@ -73,6 +75,7 @@ export async function startTutor({ platform, outside, ...options }: StartOptions
     outside.handOver = (action) => device.handOver(action);
     outside.tell = created.tellOfEditor;
   }
+  if (options.waitsForLesson && settings.lessonId !== undefined) await created.remote.open(settings.lessonId);
   created.resize(device.width, device.height);
   painter = mountApp(device, created.scene(), fail);
   created.start(device, painter);

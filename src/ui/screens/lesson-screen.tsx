@@ -8,15 +8,23 @@ import { MapPane } from '../components/map-pane.tsx';
 import { TerminalPane } from '../components/terminal-pane.tsx';
 import { TracePane } from '../components/trace-pane.tsx';
 import { useScene } from '../hooks/use-scene.ts';
-import { hasOnePane, isReading, lowerPane, openPanes, paneInUse, paneTitle, shellRows } from '../lesson-layout.ts';
+import {
+  hasOnePane,
+  isReading,
+  lessonTextWidth,
+  lowerPane,
+  openPanes,
+  paneInUse,
+  paneTitle,
+  shellRows,
+  widestStack,
+} from '../lesson-layout.ts';
 import { cells } from '../line.ts';
 import type { PaneSize } from '../parts/pane.ts';
 import { composeLastSlide } from '../present/last-slide.ts';
 import type { PaneId, UiState } from '../state.ts';
 import type { Scene } from './scene.ts';
 
-/** Above this width, the shell beside the text is still wide enough for kubectl's output. */
-const widestStack = 150;
 /** Maximum line length for comfortable reading; above it, another pane is shown beside the text. */
 const maxReadingWidth = 100;
 const phoneWidth = 60;
@@ -91,8 +99,8 @@ function LargePanes({ width, height }: PaneSize) {
 
 /** For wide terminals: the text at full height beside the other panes. */
 function ColumnOfText({ width, height }: PaneSize) {
-  const { lesson } = useScene();
-  const textWidth = lesson ? Math.min(72, Math.floor(width * 0.38)) : 0;
+  const { lesson, state } = useScene();
+  const textWidth = lesson ? lessonTextWidth(state) : 0;
   const shellHeight = Math.max(12, Math.floor(height * 0.42));
   return (
     <Box>
@@ -114,7 +122,7 @@ function StackOfPanes({ width, height }: PaneSize) {
   const topHeight = height - lowerHeight;
   if (lowerHeight === 0 && isReading(scene, 'debrief') && width < maxReadingWidth)
     return <NamedPane id="lesson" width={width} height={height} />;
-  const textWidth = lesson ? Math.floor(width * (width >= 110 ? 0.46 : 0.54)) : 0;
+  const textWidth = lesson ? lessonTextWidth(scene.state) : 0;
   const side = { width: width - textWidth, height: topHeight };
   return (
     <>

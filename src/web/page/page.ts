@@ -33,7 +33,6 @@ const main = element('main');
 readerButton.className = 'for-readers';
 readerButton.hidden = isPlain;
 document.body.classList.toggle('embedded', isEmbedded);
-document.body.classList.toggle('waiting', isEmbedded && link.lesson !== undefined);
 document.body.append(element('header', {}, readerButton, room?.element ?? loading, menuButton), main);
 showLanguage();
 fitAboveKeyboard();
@@ -87,7 +86,6 @@ function handle(message: ToPage): unknown {
     case 'reopen':
       return reopen(location.search + formatLink(message.link));
     case 'notice':
-      document.body.classList.remove('waiting');
       return showNotice(message.text, words());
     case 'following':
       return room?.setFollowing(message.isFollowing);
@@ -103,7 +101,6 @@ function handle(message: ToPage): unknown {
 function showPlace(place: Extract<ToPage, { type: 'place' }>): void {
   if (loading.textContent !== '') keepForOffline();
   loading.textContent = '';
-  if (place.link.lesson !== undefined) document.body.classList.remove('waiting');
   history.replaceState(null, '', formatLink(place.link));
   document.title = [place.title, 'k8s-descompuesto'].filter((part) => part !== '').join(' · ');
   if (place.language !== language) setPreference('language', place.language);
@@ -173,7 +170,6 @@ function showLink(address: string): void {
 function end(sentence: string, details = ''): void {
   hasEnded = true;
   worker.terminate();
-  document.body.classList.remove('waiting');
   const again = button(words().again, () => void reopen(location.href));
   main.replaceChildren(
     element('section', { role: 'alert' }, element('p', {}, sentence), element('pre', {}, details), again),

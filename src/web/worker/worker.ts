@@ -3,10 +3,12 @@ import { Buffer } from 'buffer/index.js';
 import { soon } from '../../platform/next-turn.ts';
 import type { Platform } from '../../platform/platform.ts';
 import { describeWith } from '../../sim/api/description-source.ts';
-import { firstFrame } from '../../ui/first-frame.ts';
+import { type FirstFrame, firstFrame } from '../../ui/first-frame.ts';
+import { lessonPreview } from '../../ui/lesson-preview.ts';
 import type { Remote } from '../../ui/remote.ts';
 import { bugReporter, startTutor } from '../../ui/start.ts';
 import { createTheme } from '../../ui/theme.ts';
+import type { Link } from '../link.ts';
 import type { Start } from '../messages.ts';
 import type { PageTutor } from './page-tutor.ts';
 import { createWorkerPlatform } from './platform.ts';
@@ -31,16 +33,21 @@ async function run(start: Start): Promise<void> {
   // The shell loads beside the simulator instead of after it.
   if (link.lesson !== undefined) void Promise.all([import('../../lessons/prepare.ts'), import('just-bash')]);
   if (isPlain) return runPlain(platform, loading);
-  const opensList = link.lesson === undefined && link.moment === undefined && link.saved === undefined;
   const tutor = await startTutor({
     platform,
     hasAlternateScreen: true,
-    first: (width, height) => (opensList ? firstFrame({ files, directory, theme, language }, width, height) : []),
+    first: (width, height) => firstFrameFor(link, { files, directory, theme, language }, width, height),
+    waitsForLesson: true,
     setUp: async () => (await loading).options,
   });
   onMessage('tap', tutor.pointer.tap);
   onMessage('scroll', ({ rows }) => tutor.pointer.scroll(rows));
   program.onExit((await loading).connect(tutor.remote));
+}
+
+function firstFrameFor({ lesson, moment, saved }: Link, options: FirstFrame, width: number, height: number): string[] {
+  if (lesson !== undefined) return lessonPreview(lesson, options, width, height);
+  return moment === undefined && saved === undefined ? firstFrame(options, width, height) : [];
 }
 
 async function runPlain(platform: Platform, loading: Promise<PageTutor>): Promise<void> {

@@ -1,0 +1,38 @@
+/**
+ * The frame shown while a linked lesson is being opened: the text of its first step, so that the learner reads while the simulator loads and the
+ * cluster starts. Like the first frame, it is plain ANSI text.
+ */
+import { builtInLesson, builtInLessonHeads } from '../lessons/build-output.ts';
+import type { FirstFrame } from './first-frame.ts';
+import { lessonTextWidth } from './lesson-layout.ts';
+import { wrap } from './line.ts';
+import { headerLine } from './parts/frame-ends.ts';
+import { composeMarkdown } from './parts/markdown.ts';
+import { inside, plainPane } from './parts/pane.ts';
+import { loadProgress, progressPath } from './progress-file.ts';
+import { createState, smallestScreen } from './state.ts';
+import { textFor } from './text/language.ts';
+
+/** @returns the lines of the frame; none for an unknown lesson, or in a terminal that is too small */
+export function lessonPreview(id: string, options: FirstFrame, width: number, height: number): string[] {
+  const { files, directory, theme, language } = options;
+  const head = builtInLessonHeads(files)?.find((each) => each.id === id);
+  if (!head || width < smallestScreen.width || height < smallestScreen.height) return [];
+  const { steps, texts } = builtInLesson(files, head);
+  const text = textFor(language);
+  const { progress } = loadProgress(files, progressPath(directory), { putAside: false });
+  const isResumed = (progress.lessons[id]?.step ?? 0) > 0;
+  const markdown = isResumed ? '' : (texts[language].steps[steps[0]?.id ?? ''] ?? '');
+  const footer = wrap(text.lesson.preparing, width - 2).map((line) => ` ${theme.paint('dim', line)}`);
+  const size = {
+    // As wide as in the lesson, so that the lines do not change under the reader's eyes.
+    width: lessonTextWidth({ ...createState(language, ''), width, height }),
+    height: height - 1 - footer.length,
+  };
+  const lines = composeMarkdown(markdown, inside(size.width, size.height).width, theme);
+  return [
+    headerLine(texts[language].title, '', width, theme),
+    ...plainPane({ ...size, title: text.panes.lesson, isFocused: true, lines }, theme),
+    ...footer,
+  ];
+}
