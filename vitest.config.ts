@@ -40,6 +40,7 @@ export default defineConfig(({ mode }) => {
   return {
     test: {
       maxWorkers: 2,
+      globalSetup: 'test/environment.ts',
       sequence: { sequencer: SlowFirst },
       projects: [
         // Loading the simulation anew for each file would take minutes.

@@ -1,0 +1,14 @@
+/** The environment of all tests and of the programs that they start: a folder for temporary files, which is deleted at the end. */
+import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+export function setup(): () => void {
+  const folder = mkdtempSync(join(tmpdir(), 'k8sd-'));
+  // Some tests run programs as another user.
+  chmodSync(folder, 0o755);
+  process.env['TMPDIR'] = folder;
+  // The tests reach only their own servers, and Node would read these certificates at each of several hundred starts.
+  delete process.env['NODE_EXTRA_CA_CERTS'];
+  return () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+}
