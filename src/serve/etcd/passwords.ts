@@ -1,11 +1,13 @@
 /**
  * The passwords that real clients have set or used. The simulation keeps only fast hashes, but the database file of a snapshot needs bcrypt's.
  */
-import { randomBytes } from 'node:crypto';
+import { hashSync } from 'bcryptjs';
 import type { Fields } from '../../shell/etcd-messages/fields.ts';
 import { type EtcdUser, isPasswordOf } from '../../sim/etcd/auth.ts';
 import type { LiveWorld } from '../live-world.ts';
-import { bcrypt } from './bcrypt.ts';
+
+/** The lowest that bcrypt allows. */
+const COST = 4;
 
 const known = new WeakMap<LiveWorld, Map<unknown, string>>();
 
@@ -18,5 +20,5 @@ export function rememberPassword(live: LiveWorld, { name, password }: Fields): v
 export function realHashOf(live: LiveWorld, name: string, user: EtcdUser): string {
   const password = known.get(live)?.get(name);
   if (user.noPassword || password === undefined || !isPasswordOf(user, password)) return user.password;
-  return bcrypt(password, randomBytes(16));
+  return hashSync(password, COST);
 }
