@@ -3,11 +3,11 @@
 import { closeSync, existsSync, openSync, statSync } from 'node:fs';
 import { join, parse } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { commandsBeforeAnswer, readingSeconds } from '../lessons/demonstration.ts';
+import { commandsBeforeAnswer, demonstrate } from '../lessons/demonstration.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { openLessons } from '../lessons/open-lessons.ts';
 import { prepare } from '../lessons/prepare.ts';
-import { createRun, type Run } from '../lessons/run.ts';
+import { createRun } from '../lessons/run.ts';
 import { progressDirectory } from '../node/state-folder.ts';
 import { systemReason } from '../platform/save-problem.ts';
 import { composeMarkdown } from '../ui/parts/markdown.ts';
@@ -201,7 +201,7 @@ async function transcribe(lesson: Lesson, language: Language, context: CommandCo
       if (step.ask && run.seen(step.ask) !== undefined) break;
       if (step.goals.length === 0 && typed.has(line)) continue;
       typed.add(line);
-      await play(run, line, context);
+      await demonstrate(run.prepared, line, (output) => context.stdout.write(output));
     }
     if (step.ask) {
       const seen = run.seen(step.ask);
@@ -219,11 +219,4 @@ async function transcribe(lesson: Lesson, language: Language, context: CommandCo
     run.next();
   }
   return isSolved ? exitStatus.good : exitStatus.failed;
-}
-
-async function play(run: Run, line: string, context: CommandContext): Promise<void> {
-  const { shell, world } = run.prepared;
-  context.stdout.write(`${shell.prompt()}${line}\n`);
-  await shell.run(line, (output) => context.stdout.write(output), new AbortController().signal);
-  world.advance(readingSeconds * 1_000_000);
 }

@@ -2,11 +2,23 @@
 
 import { commandsIn } from './commands-in.ts';
 import type { Lesson, LessonLanguage } from './lesson.ts';
+import type { Prepared } from './prepare.ts';
 
 /** Pause between two commands, for reading the output. */
 export const readingSeconds = 3;
 /** Give up on a goal after this virtual time: controllers retry after at most 1000 s. */
 export const goalLimitUs = 1_200_000_000;
+
+/** Runs a command in the lesson's shell, then lets the time pass in which a person reads its output. @param write  gets the prompt, the command and the output */
+export async function demonstrate(
+  { shell, world }: Prepared,
+  line: string,
+  write: (text: string) => void,
+): Promise<void> {
+  write(`${shell.prompt()}${line}\n`);
+  await shell.run(line, write, new AbortController().signal);
+  world.advance(readingSeconds * 1_000_000);
+}
 
 /** @returns the first solution at the step with goals, otherwise the commands in the step's text */
 export function commandsAt(lesson: Lesson, index: number, language: LessonLanguage): readonly string[] {

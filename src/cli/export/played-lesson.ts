@@ -1,6 +1,6 @@
 /** Plays a lesson as a presenter does, and records what was said, typed and shown. */
 
-import { demonstrationOf, goalLimitUs, readingSeconds } from '../../lessons/demonstration.ts';
+import { demonstrate, demonstrationOf, goalLimitUs } from '../../lessons/demonstration.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { prepare } from '../../lessons/prepare.ts';
 import { createRun, type Run } from '../../lessons/run.ts';
@@ -80,16 +80,13 @@ export async function waitUntilMet(run: Run, seconds: number): Promise<boolean> 
 }
 
 /** @returns the prompts, commands and output */
-async function runLines({ prepared: { shell, world } }: Run, lines: readonly string[]): Promise<string> {
+async function runLines({ prepared }: Run, lines: readonly string[]): Promise<string> {
   let shown = '';
   for (const line of lines) {
-    shown += `${shell.prompt()}${line}\n`;
-    const write = (output: string) => {
+    await demonstrate(prepared, line, (output) => {
       shown += output;
-    };
-    await shell.run(line, write, new AbortController().signal);
+    });
     if (!shown.endsWith('\n')) shown += '\n';
-    world.advance(readingSeconds * 1_000_000);
   }
   return withoutColours(neutralise(shown, true)).trimEnd();
 }
