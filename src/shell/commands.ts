@@ -18,6 +18,7 @@ import { gpg } from './commands/gpg.ts';
 import { haproxy } from './commands/haproxy.ts';
 import { helm } from './commands/helm.ts';
 import { helpCommands } from './commands/help.ts';
+import { hexdump } from './commands/hexdump.ts';
 import { jobCommands } from './commands/jobs.ts';
 import { journalctl } from './commands/journalctl.ts';
 import { kubeadm } from './commands/kubeadm.ts';
@@ -76,6 +77,7 @@ const all: readonly ShellCommand[] = [
   ...smallTools,
   tail,
   bc,
+  hexdump,
   ...jobCommands,
   fault,
   trace,

@@ -680,8 +680,9 @@ function resultOfError(
   ) {
     return failed(2, syntaxMessage(error as Error));
   }
-  // RangeError occurs when JavaScript call stack is exceeded (deep recursion)
-  if (error instanceof RangeError) return failed(1, error.message);
+  // RangeError (in Firefox InternalError) occurs when JavaScript call stack is exceeded (deep recursion)
+  if (error instanceof Error && /^(Range|Internal)Error$/.test(error.name))
+    return failed(1, error.message);
   throw error;
 }
 

@@ -1,3 +1,4 @@
+import { compareText } from "../utils/compare-text.js";
 import type { CommandExecutionBudget } from "../execution-scope.js";
 import {
   ExecutionAbortedError,
@@ -400,7 +401,7 @@ export async function traverseFileTree(
     });
     const names = await options.fs.readdir(item.path);
     budget.checkpoint();
-    names.sort((a, b) => a.localeCompare(b));
+    names.sort((a, b) => compareText(a, b));
     for (let index = names.length - 1; index >= 0; index--) {
       stack.push({
         kind: "enter",

@@ -246,8 +246,23 @@ export class GlobExpander {
       results = await this.expandSimple(normalizedPattern);
     }
 
+    if (pattern.endsWith("/") && this.hasGlobChars(pattern))
+      results = await this.onlyDirectories(results);
+
     // Apply GLOBIGNORE filtering
     return this.filterGlobignore(results);
+  }
+
+  /** A pattern that ends with a slash matches only directories, which keep the slash. */
+  private async onlyDirectories(paths: string[]): Promise<string[]> {
+    const found: string[] = [];
+    for (const path of paths) {
+      const stat = await this.fs
+        .stat(this.fs.resolvePath(this.cwd, path))
+        .catch(() => undefined);
+      if (stat?.isDirectory) found.push(path.replace(/\/?$/, "/"));
+    }
+    return found;
   }
 
   /**

@@ -161,16 +161,23 @@ export function readSpokenDate(text: string, nowMs: number): number | undefined 
   take(/ (today|now|yesterday|tomorrow)(?= )/g, ([, word]) => {
     offsetMs += word === 'yesterday' ? -86_400_000 : word === 'tomorrow' ? 86_400_000 : 0;
   });
-  take(/ (next |last |this )?(sun|mon|tue|wed|thu|fri|sat)[a-z]*(?= )/g, ([, which = '', name = '']) => {
+  take(/ (next |last |this )?(sun|mon|tue|wed|thu|fri|sat)[a-z]*,?(?= )/g, ([, which = '', name = '']) => {
     weekday =
       DAYS.findIndex((day) => day.toLowerCase().startsWith(name)) +
       (which === 'next ' ? 7 : which === 'last ' ? -7 : 0);
   });
-  const given = rest.replace(/\b(utc|gmt)\b/g, ' ').replace(/(\d)t(\d)/, '$1 $2').replace(/(\d)z(?= )/, '$1').trim(); // biome-ignore format: one expression
-  const base = given === '' ? nowMs : (readDate(given.replace(/\.\d+$/, ''), nowMs) ?? readOther(given, nowMs));
+  const given = rest
+    .replace(/\b(utc|gmt)\b/g, ' ')
+    .replace(/(\d)t(\d)/, '$1 $2')
+    .replace(/(?<=\d)(\.\d+)?z?(?= |[-+]\d\d:?\d\d )/g, '')
+    .replace(/(?<=:\d\d)(?=[-+])/, ' ')
+    .replace(/ +/g, ' ')
+    .trim();
+  const base = given === '' ? nowMs : (readDate(given, nowMs) ?? readOther(given, nowMs));
   if (base === undefined) return undefined;
   let result = addMonths(base, months) + offsetMs;
-  if (weekday !== undefined) {
+  // Beside a date, the name of its day has no effect.
+  if (weekday !== undefined && !/\d{4}/.test(given)) {
     const midnight = Math.floor(result / 86_400_000) * 86_400_000;
     const today = (Math.floor(result / 86_400_000) + 4) % 7;
     const wanted = ((weekday % 7) + 7) % 7;
@@ -182,7 +189,7 @@ export function readSpokenDate(text: string, nowMs: number): number | undefined 
 }
 
 function readOther(text: string, nowMs: number): number | undefined {
-  for (const form of ['%Y/%m/%d', '%Y/%m/%d %T', '%Y%m%d', '%Y%m%d %T', '%Y%m%d %R', '%d %b %Y', '%b %d %Y', '%b %d, %Y', '%d %b %Y %T', '%a %b %d %T %Y', '%a, %d %b %Y %T %z', '%m/%d/%Y']) {
+  for (const form of ['%Y/%m/%d', '%Y/%m/%d %T', '%Y%m%d', '%Y%m%d %T', '%Y%m%d %R', '%d %b %Y', '%b %d %Y', '%b %d, %Y', '%d %b %Y %T', '%d %b %Y %T %z', '%m/%d/%Y']) {
     const found = readDateBy(text, form, nowMs);
     if (found !== undefined) return found;
   } // biome-ignore format: a list of forms

@@ -158,10 +158,13 @@ const hexdump = whole(
   (run, { kind, showsAll, format, most, skips }, text) => {
     const bytes = bytesOf(text).subarray(skips, skips + most);
     if (format !== '') return dumpBy(run, format, bytes);
-    const offset = (at: number) => (at + skips).toString(16).padStart(kind === 'C' ? 8 : 7, '0');
+    if (kind === 'C') {
+      write(run, canonicalDump(bytes, showsAll, skips));
+      return 0;
+    }
+    const offset = (at: number) => (at + skips).toString(16).padStart(7, '0');
     for (const [at, row] of rowsOf(bytes, 16, showsAll)) {
       if (row === undefined) write(run, '*\n');
-      else if (kind === 'C') write(run, `${offset(at)}  ${canonical(row)}\n`);
       else {
         const [form, width] = DUMPS[kind]!;
         const cells = cellsOf(row, form).match(new RegExp(` .{${WIDTHS[form.kind]?.[form.size] ?? 3}}`, 'gs')) ?? [];
@@ -174,6 +177,13 @@ const hexdump = whole(
   },
   ({ most, skips }) => most + skips,
 );
+
+/** The output of `hexdump -C`. @param first  the offset of the first byte */
+export function canonicalDump(bytes: Uint8Array, showsAll: boolean, first = 0): string {
+  const offset = (at: number) => (first + at).toString(16).padStart(8, '0');
+  const rows = rowsOf(bytes, 16, showsAll).map(([at, row]) => (row ? `${offset(at)}  ${canonical(row)}\n` : '*\n'));
+  return bytes.length === 0 ? '' : `${rows.join('')}${offset(bytes.length)}\n`;
+}
 
 function canonical(row: readonly number[]): string {
   const cells = Array.from({ length: 16 }, (_, index) => row[index]?.toString(16).padStart(2, '0') ?? '  ');

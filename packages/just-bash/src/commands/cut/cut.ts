@@ -11,6 +11,7 @@ import type {
   RuntimeCommandContext,
 } from "../../types.js";
 import { readAndConcat } from "../../utils/file-reader.js";
+import { splitOptions } from "../../utils/split-options.js";
 import { hasHelpFlag, showHelp, unknownOption } from "../help.js";
 import { inputPieces, PieceOutput } from "../pieces.js";
 
@@ -103,49 +104,26 @@ export const cutCommand: RuntimeCommand = {
     const files: string[] = [];
 
     // Parse arguments
+    args = splitOptions(args, {
+      valued: "bcdf",
+      long: { bytes: "b", characters: "c", delimiter: "d", fields: "f" },
+    });
     for (let i = 0; i < args.length; i++) {
       const arg = args[i];
       if (arg === "-d") {
         delimiter = args[++i] || "\t";
-      } else if (arg.startsWith("-d")) {
-        delimiter = arg.slice(2);
       } else if (arg === "-f") {
         fieldSpec = args[++i];
-      } else if (arg.startsWith("-f")) {
-        fieldSpec = arg.slice(2);
-      } else if (arg === "-c") {
+      } else if (arg === "-c" || arg === "-b") {
         charSpec = args[++i];
-      } else if (arg.startsWith("-c")) {
-        charSpec = arg.slice(2);
-      } else if (arg === "-b" || /^-b./.test(arg)) {
-        charSpec = arg === "-b" ? args[++i] : arg.slice(2);
-      } else if (/^--(delimiter|fields|characters|bytes)=/.test(arg)) {
-        const value = arg.slice(arg.indexOf("=") + 1);
-        if (arg.startsWith("--delimiter")) delimiter = value;
-        else if (arg.startsWith("--fields")) fieldSpec = value;
-        else charSpec = value;
       } else if (arg === "--complement") {
         isComplement = true;
       } else if (arg.startsWith("--output-delimiter=")) {
         outputDelimiter = arg.slice(arg.indexOf("=") + 1);
       } else if (arg === "-s" || arg === "--only-delimited") {
         suppressNoDelim = true;
-      } else if (arg.startsWith("--")) {
+      } else if (arg.startsWith("-") && arg !== "-") {
         return unknownOption("cut", arg);
-      } else if (arg.startsWith("-")) {
-        // Check for combined short options like -sf1
-        let unknown = false;
-        for (const c of arg.slice(1)) {
-          if (c === "s") {
-            suppressNoDelim = true;
-          } else if (!"dfc".includes(c)) {
-            unknown = true;
-            break;
-          }
-        }
-        if (unknown) {
-          return unknownOption("cut", arg);
-        }
       } else {
         files.push(arg);
       }

@@ -1,3 +1,4 @@
+import { compareText } from "../../utils/compare-text.js";
 import { decodeBytesToUtf8 } from "../../encoding.js";
 import { rethrowFatalExecutionError } from "../../fatal-execution-error.js";
 import { ExecutionLimitError } from "../../interpreter/errors.js";
@@ -8,6 +9,7 @@ import type {
   RuntimeCommandContext,
 } from "../../types.js";
 import { matchGlob } from "../../utils/glob.js";
+import { splitOptions } from "../../utils/split-options.js";
 import { showHelp, unknownOption } from "../help.js";
 import { inputPieces, PieceOutput } from "../pieces.js";
 import {
@@ -210,6 +212,18 @@ export const grepCommand: RuntimeCommand = {
     let parseOptions = true;
 
     // Parse arguments
+    args = splitOptions(args, {
+      valued: "ABCefm",
+      number: "C",
+      long: {
+        "after-context": "A",
+        "before-context": "B",
+        context: "C",
+        file: "f",
+        "max-count": "m",
+        regexp: "e",
+      },
+    });
     for (let i = 0; i < args.length; i++) {
       const arg = args[i];
 
@@ -223,12 +237,6 @@ export const grepCommand: RuntimeCommand = {
       }
 
       if (parseOptions && arg.startsWith("-") && arg !== "-") {
-        // Handle --file=FILE (can be specified multiple times)
-        if (arg.startsWith("--file=")) {
-          patternFiles.push(arg.slice("--file=".length));
-          continue;
-        }
-
         // Handle --include=pattern (can be specified multiple times)
         if (arg.startsWith("--include=")) {
           includePatterns.push(arg.slice("--include=".length));
@@ -247,33 +255,8 @@ export const grepCommand: RuntimeCommand = {
           continue;
         }
 
-        // Handle --max-count=N
-        if (arg.startsWith("--max-count=")) {
-          maxCount = parseInt(arg.slice("--max-count=".length), 10);
-          continue;
-        }
-
-        // Handle -m N or -mN
-        const maxCountMatch = arg.match(/^-m(\d+)$/);
-        if (maxCountMatch) {
-          maxCount = parseInt(maxCountMatch[1], 10);
-          continue;
-        }
         if (arg === "-m" && i + 1 < args.length) {
           maxCount = parseInt(args[++i], 10);
-          continue;
-        }
-
-        // Handle -A, -B, -C with numbers
-        const contextMatch = arg.match(/^-([ABC])(\d+)$/);
-        if (contextMatch) {
-          const num = parseInt(contextMatch[2], 10);
-          if (contextMatch[1] === "A") afterContext = num;
-          else if (contextMatch[1] === "B") beforeContext = num;
-          else if (contextMatch[1] === "C") {
-            beforeContext = num;
-            afterContext = num;
-          }
           continue;
         }
 
@@ -359,11 +342,11 @@ export const grepCommand: RuntimeCommand = {
           else if (flag === "s" || flag === "--no-messages") noMessages = true;
           else if (flag === "--no-group-separator") groupSeparator = "";
           // Ignored: output is never coloured, and input is always text
-          else if (/^(a|U|--text|--colou?r(=.*)?)$/.test(flag)) continue;
+          else if (/^(a|I|U|--text|--colou?r(=.*)?)$/.test(flag)) continue;
           else if (flag.startsWith("--")) {
-            return unknownOption("grep", flag);
+            return { ...unknownOption("grep", flag), exitCode: 2 };
           } else if (flag.length === 1) {
-            return unknownOption("grep", `-${flag}`);
+            return { ...unknownOption("grep", `-${flag}`), exitCode: 2 };
           }
         }
       } else {
@@ -1012,7 +995,7 @@ async function expandGlobPatternWithTypes(
     // Directory doesn't exist - return empty
   }
 
-  return result.sort((a, b) => a.path.localeCompare(b.path));
+  return result.sort((a, b) => compareText(a.path, b.path));
 }
 
 /**
@@ -1104,7 +1087,6 @@ async function expandRecursiveWithTypes(
       const entries = await ctx.fs.readdirWithFileTypes(fullPath);
       for (const entry of entries) {
         useTraversalOperation(budget);
-        if (entry.name.startsWith(".")) continue; // Skip hidden files
 
         const entryPath = path === "." ? entry.name : `${path}/${entry.name}`;
         await expandRecursiveWithTypes(
@@ -1124,7 +1106,6 @@ async function expandRecursiveWithTypes(
       const entries = await ctx.fs.readdir(fullPath);
       for (const entry of entries) {
         useTraversalOperation(budget);
-        if (entry.startsWith(".")) continue; // Skip hidden files
 
         const entryPath = path === "." ? entry : `${path}/${entry}`;
         await expandRecursiveWithTypes(

@@ -1,3 +1,4 @@
+import { compareText } from "../../utils/compare-text.js";
 import { minimatch } from "minimatch";
 import { BoundedStringBuilder } from "../../bounded-builder.js";
 import { utf8ByteLength } from "../../encoding.js";
@@ -644,7 +645,7 @@ async function listPath(
       }
 
       // Sort directory entries to maintain order
-      dirEntries.sort((a, b) => a.name.localeCompare(b.name));
+      dirEntries.sort((a, b) => compareText(a.name, b.name));
       if (reverse) {
         dirEntries.reverse();
       }
@@ -682,7 +683,7 @@ async function listPath(
       }
 
       // Sort results to maintain consistent order
-      subResults.sort((a, b) => a.name.localeCompare(b.name));
+      subResults.sort((a, b) => compareText(a.name, b.name));
       if (reverse) {
         subResults.reverse();
       }

@@ -146,7 +146,7 @@ function processContent(
         );
       }
       const padding = " ".repeat(options.width);
-      const outputLine = `${padding}${options.separator}${line}`;
+      const outputLine = `${padding}${" ".repeat(options.separator.length)}${line}`;
       resultLines.push(outputLine);
       outputBytes += prospectiveBytes;
     }

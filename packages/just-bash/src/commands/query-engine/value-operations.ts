@@ -4,6 +4,7 @@
  * Utility functions for working with jq/query values.
  */
 
+import { compareText } from "../../utils/compare-text.js";
 import { ExecutionLimitError } from "../../interpreter/errors.js";
 import {
   asQueryRecord,
@@ -36,7 +37,7 @@ export function deepEqual(a: QueryValue, b: QueryValue): boolean {
  */
 export function compare(a: QueryValue, b: QueryValue): number {
   if (typeof a === "number" && typeof b === "number") return a - b;
-  if (typeof a === "string" && typeof b === "string") return a.localeCompare(b);
+  if (typeof a === "string" && typeof b === "string") return compareText(a, b);
   return 0;
 }
 
@@ -198,7 +199,7 @@ export function compareJq(a: QueryValue, b: QueryValue): number {
   if (ta !== tb) return ta - tb;
 
   if (typeof a === "number" && typeof b === "number") return a - b;
-  if (typeof a === "string" && typeof b === "string") return a.localeCompare(b);
+  if (typeof a === "string" && typeof b === "string") return compareText(a, b);
   if (typeof a === "boolean" && typeof b === "boolean")
     return (a ? 1 : 0) - (b ? 1 : 0);
   if (Array.isArray(a) && Array.isArray(b)) {
@@ -216,7 +217,7 @@ export function compareJq(a: QueryValue, b: QueryValue): number {
     const bKeys = Object.keys(bObj).sort();
     // First compare keys
     for (let i = 0; i < Math.min(aKeys.length, bKeys.length); i++) {
-      const keyCmp = aKeys[i].localeCompare(bKeys[i]);
+      const keyCmp = compareText(aKeys[i], bKeys[i]);
       if (keyCmp !== 0) return keyCmp;
     }
     if (aKeys.length !== bKeys.length) return aKeys.length - bKeys.length;

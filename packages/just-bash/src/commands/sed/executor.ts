@@ -262,8 +262,13 @@ function isInRangeInternal(
           rangeState.startLine = lineNum;
           rangeStates.set(rangeKey, rangeState);
 
-          // Check if end also matches on the same line
-          if (matchesAddress(end, lineNum, totalLines, line, state)) {
+          // A pattern ends the range on a later line, except in `0,/re/`; a line that has passed ends it now
+          const endsHere =
+            typeof end === "number"
+              ? lineNum >= end
+              : (!hasPatternEnd || start === 0) &&
+                matchesAddress(end, lineNum, totalLines, line, state);
+          if (endsHere) {
             rangeState.active = false;
             // Mark as completed for numeric start ranges
             if (typeof start === "number") {

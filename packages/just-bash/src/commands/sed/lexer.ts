@@ -599,7 +599,7 @@ export class SedLexer {
     if (this.peek() !== delimiter) {
       return {
         type: SedTokenType.ERROR,
-        value: "unterminated substitution pattern",
+        value: "unterminated `s' command",
         line: startLine,
         column: startColumn,
       };
@@ -643,9 +643,13 @@ export class SedLexer {
       }
     }
 
-    // Closing delimiter is optional for last part
-    if (this.peek() === delimiter) {
-      this.advance();
+    if (this.advance() !== delimiter) {
+      return {
+        type: SedTokenType.ERROR,
+        value: "unterminated `s' command",
+        line: startLine,
+        column: startColumn,
+      };
     }
 
     // Read flags
@@ -796,6 +800,8 @@ export class SedLexer {
           this.advance();
           continue;
         }
+        // `\ ` is a blank and `\\` a backslash
+        if (next === " " || next === "\\") this.advance();
       }
 
       text += this.advance();

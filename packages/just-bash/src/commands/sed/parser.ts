@@ -212,7 +212,7 @@ class SedParser {
         return { command: null };
 
       case SedTokenType.ERROR:
-        return { command: null, error: `invalid command: ${token.value}` };
+        return { command: null, error: String(token.value).startsWith("unterminated") ? String(token.value) : `invalid command: ${token.value}` };
 
       default:
         // Address with no recognized command is an error

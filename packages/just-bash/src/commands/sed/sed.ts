@@ -14,6 +14,7 @@ import type {
   RuntimeCommand,
   RuntimeCommandContext,
 } from "../../types.js";
+import { splitOptions } from "../../utils/split-options.js";
 import { hasHelpFlag, showHelp, unknownOption } from "../help.js";
 import { inputPieces, PieceOutput } from "../pieces.js";
 import {
@@ -417,21 +418,26 @@ export const sedCommand: RuntimeCommand = {
     const scriptFiles: string[] = [];
     let silent = false;
     let inPlace = false;
+    let backupSuffix = "";
     let extendedRegex = false;
     let unbuffered = false;
     const files: string[] = [];
 
     // Parse arguments
+    args = splitOptions(args, {
+      valued: "ef",
+      attached: "i",
+      long: { expression: "e", file: "f", "in-place": "i" },
+    });
     for (let i = 0; i < args.length; i++) {
       const arg = args[i];
       if (arg === "-n" || arg === "--quiet" || arg === "--silent") {
         silent = true;
       } else if (arg === "-u" || arg === "--unbuffered") {
         unbuffered = true;
-      } else if (arg === "-i" || arg === "--in-place") {
-        inPlace = true;
       } else if (arg.startsWith("-i")) {
         inPlace = true;
+        backupSuffix = arg.slice(2);
       } else if (arg === "-E" || arg === "-r" || arg === "--regexp-extended") {
         extendedRegex = true;
       } else if (arg === "-e") {
@@ -448,31 +454,7 @@ export const sedCommand: RuntimeCommand = {
         // "-" is stdin marker, treat as a file
         files.push(arg);
       } else if (arg.startsWith("-") && arg.length > 1) {
-        for (const c of arg.slice(1)) {
-          if (
-            c !== "n" &&
-            c !== "e" &&
-            c !== "f" &&
-            c !== "i" &&
-            c !== "E" &&
-            c !== "r"
-          ) {
-            return unknownOption("sed", `-${c}`);
-          }
-        }
-        if (arg.includes("n")) silent = true;
-        if (arg.includes("i")) inPlace = true;
-        if (arg.includes("E") || arg.includes("r")) extendedRegex = true;
-        if (arg.includes("e") && !arg.includes("n") && !arg.includes("i")) {
-          if (i + 1 < args.length) {
-            scripts.push(args[++i]);
-          }
-        }
-        if (arg.includes("f") && !arg.includes("e")) {
-          if (i + 1 < args.length) {
-            scriptFiles.push(args[++i]);
-          }
-        }
+        return unknownOption("sed", arg);
       } else if (
         !arg.startsWith("-") &&
         scripts.length === 0 &&
@@ -575,6 +557,8 @@ export const sedCommand: RuntimeCommand = {
               exitCode: result.exitCode ?? 1,
             };
           }
+          if (backupSuffix !== "")
+            await ctx.fs.writeFile(filePath + backupSuffix, fileContent);
           await withDefenseContext("in-place output write", () =>
             ctx.fs.writeFile(filePath, result.output),
           );

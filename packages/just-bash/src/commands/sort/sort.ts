@@ -4,11 +4,11 @@ import type {
   RuntimeCommand,
   RuntimeCommandContext,
 } from "../../types.js";
-import { readAndConcat } from "../../utils/file-reader.js";
+import { compareText } from "../../utils/compare-text.js";
+import { readFiles } from "../../utils/file-reader.js";
+import { splitOptions } from "../../utils/split-options.js";
 import { hasHelpFlag, showHelp, unknownOption } from "../help.js";
-import { createComparator, filterUnique } from "./comparator.js";
-import { parseKeySpec } from "./parser.js";
-import type { SortOptions } from "./types.js";
+import { compareByKeys, type Key, parseKey } from "./comparator.js";
 
 const sortHelp = {
   name: "sort",
@@ -18,6 +18,7 @@ const sortHelp = {
     "-b, --ignore-leading-blanks  ignore leading blanks",
     "-d, --dictionary-order  consider only blanks and alphanumeric characters",
     "-f, --ignore-case    fold lower case to upper case characters",
+    "-g, --general-numeric-sort  compare according to general numerical value",
     "-h, --human-numeric-sort  compare human readable numbers (e.g., 2K 1G)",
     "-M, --month-sort     compare (unknown) < 'JAN' < ... < 'DEC'",
     "-n, --numeric-sort   compare according to string numerical value",
@@ -29,20 +30,73 @@ const sortHelp = {
     "-u, --unique         output only unique lines",
     "-k, --key=KEYDEF     sort via a key; KEYDEF gives location and type",
     "-t, --field-separator=SEP  use SEP as field separator",
+    "-z, --zero-terminated  line delimiter is NUL, not newline",
     "    --help           display this help and exit",
   ],
   description: `KEYDEF is F[.C][OPTS][,F[.C][OPTS]]
   F is a field number (1-indexed)
   C is a character position within the field (1-indexed)
-  OPTS can be: b d f h M n r V (per-key modifiers)
+  OPTS can be: b d f g h M n r V (per-key modifiers)
 
 Examples:
-  -k1        sort by first field
+  -k2        sort by the line from its second field on
   -k2,2      sort by second field only
   -k1.3      sort by first field starting at 3rd character
   -k1,2n     sort by fields 1-2 numerically
   -k2 -k1    sort by field 2, then by field 1`,
 };
+
+const SWITCHES = new Map([
+  ["--ignore-leading-blanks", "-b"],
+  ["--check", "-c"],
+  ["--dictionary-order", "-d"],
+  ["--ignore-case", "-f"],
+  ["--general-numeric-sort", "-g"],
+  ["--human-numeric-sort", "-h"],
+  ["--month-sort", "-M"],
+  ["--numeric-sort", "-n"],
+  ["--reverse", "-r"],
+  ["--stable", "-s"],
+  ["--unique", "-u"],
+  ["--version-sort", "-V"],
+  ["--zero-terminated", "-z"],
+]);
+
+interface SortOptions {
+  letters: string;
+  keys: Key[];
+  files: string[];
+  delimiter?: string;
+  output?: string;
+}
+
+function failure(message: string, exitCode = 2): ExecResult {
+  return { stdout: "", stderr: `sort: ${message}\n`, exitCode };
+}
+
+function readOptions(args: string[]): SortOptions | ExecResult {
+  const options: SortOptions = { letters: "", keys: [], files: [] };
+  const long = { key: "k", output: "o", "field-separator": "t" };
+  const words = splitOptions(args, { valued: "kot", long });
+  for (let word = words.shift(); word !== undefined; word = words.shift()) {
+    word = SWITCHES.get(word) ?? word;
+    if (/^-[kot]$/.test(word) && words.length === 0)
+      return failure(`option requires an argument -- '${word[1]}'`);
+    if (word === "-k") {
+      const text = words.shift() ?? "";
+      const key = parseKey(text);
+      if (!key) return failure(`invalid field specification '${text}'`);
+      options.keys.push(key);
+    } else if (word === "-o") options.output = words.shift();
+    else if (word === "-t") options.delimiter = words.shift();
+    else if (word === "--") options.files.push(...words.splice(0));
+    else if (/^-[bcdfghMnrsuVz]$/.test(word)) options.letters += word[1];
+    else if (/^-./.test(word))
+      return { ...unknownOption("sort", word), exitCode: 2 };
+    else options.files.push(word);
+  }
+  return options;
+}
 
 export const sortCommand: RuntimeCommand = {
   name: "sort",
@@ -50,172 +104,44 @@ export const sortCommand: RuntimeCommand = {
     args: string[],
     ctx: RuntimeCommandContext,
   ): Promise<ExecResult> {
-    if (hasHelpFlag(args)) {
-      return showHelp(sortHelp);
+    if (hasHelpFlag(args)) return showHelp(sortHelp);
+    const options = readOptions(args);
+    if ("exitCode" in options) return options;
+    const { letters, keys, files, delimiter, output } = options;
+    const read = await readFiles(ctx, files, {
+      cmdName: "sort",
+      stopOnError: true,
+    });
+    if (read.exitCode !== 0)
+      return { stdout: "", stderr: read.stderr, exitCode: 2 };
+
+    const end = letters.includes("z") ? "\0" : "\n";
+    let lines = read.files.flatMap(({ content }) => {
+      const own = decodeBytesToUtf8(content).split(end);
+      return own.at(-1) === "" ? own.slice(0, -1) : own;
+    });
+    const byKeys = compareByKeys(keys, letters, delimiter);
+    // Lines with equal keys are sorted as a whole, unless -s or -u keeps their order.
+    const sign = /[su]/.test(letters) ? 0 : letters.includes("r") ? -1 : 1;
+    const compare = (a: string, b: string) =>
+      byKeys(a, b) || sign * compareText(a, b);
+
+    if (letters.includes("c")) {
+      const at = lines.findIndex(
+        (line, i) => i > 0 && compare(lines[i - 1], line) > 0,
+      );
+      if (at < 0) return { stdout: "", stderr: "", exitCode: 0 };
+      return failure(`${files[0] ?? "-"}:${at + 1}: disorder: ${lines[at]}`, 1);
     }
 
-    const options: SortOptions = {
-      reverse: false,
-      numeric: false,
-      unique: false,
-      ignoreCase: false,
-      humanNumeric: false,
-      versionSort: false,
-      dictionaryOrder: false,
-      monthSort: false,
-      ignoreLeadingBlanks: false,
-      stable: false,
-      checkOnly: false,
-      outputFile: null,
-      keys: [],
-      fieldDelimiter: null,
-    };
-    const files: string[] = [];
-
-    // Parse arguments
-    for (let i = 0; i < args.length; i++) {
-      const arg = args[i];
-      if (arg === "-r" || arg === "--reverse") {
-        options.reverse = true;
-      } else if (arg === "-n" || arg === "--numeric-sort") {
-        options.numeric = true;
-      } else if (arg === "-u" || arg === "--unique") {
-        options.unique = true;
-      } else if (arg === "-f" || arg === "--ignore-case") {
-        options.ignoreCase = true;
-      } else if (arg === "-h" || arg === "--human-numeric-sort") {
-        options.humanNumeric = true;
-      } else if (arg === "-V" || arg === "--version-sort") {
-        options.versionSort = true;
-      } else if (arg === "-d" || arg === "--dictionary-order") {
-        options.dictionaryOrder = true;
-      } else if (arg === "-M" || arg === "--month-sort") {
-        options.monthSort = true;
-      } else if (arg === "-b" || arg === "--ignore-leading-blanks") {
-        options.ignoreLeadingBlanks = true;
-      } else if (arg === "-s" || arg === "--stable") {
-        options.stable = true;
-      } else if (arg === "-c" || arg === "--check") {
-        options.checkOnly = true;
-      } else if (arg === "-o" || arg === "--output") {
-        options.outputFile = args[++i] || null;
-      } else if (arg.startsWith("-o")) {
-        options.outputFile = arg.slice(2) || null;
-      } else if (arg.startsWith("--output=")) {
-        options.outputFile = arg.slice(9) || null;
-      } else if (arg === "-t" || arg === "--field-separator") {
-        options.fieldDelimiter = args[++i] || null;
-      } else if (arg.startsWith("-t")) {
-        options.fieldDelimiter = arg.slice(2) || null;
-      } else if (arg.startsWith("--field-separator=")) {
-        options.fieldDelimiter = arg.slice(18) || null;
-      } else if (arg === "-k" || arg === "--key") {
-        const keyArg = args[++i];
-        if (keyArg) {
-          const keySpec = parseKeySpec(keyArg);
-          if (keySpec) {
-            options.keys.push(keySpec);
-          }
-        }
-      } else if (arg.startsWith("-k")) {
-        const keySpec = parseKeySpec(arg.slice(2));
-        if (keySpec) {
-          options.keys.push(keySpec);
-        }
-      } else if (arg.startsWith("--key=")) {
-        const keySpec = parseKeySpec(arg.slice(6));
-        if (keySpec) {
-          options.keys.push(keySpec);
-        }
-      } else if (arg.startsWith("--")) {
-        return unknownOption("sort", arg);
-      } else if (arg.startsWith("-") && !arg.startsWith("--")) {
-        // Handle combined flags like -rn
-        let hasUnknown = false;
-        for (const char of arg.slice(1)) {
-          if (char === "r") options.reverse = true;
-          else if (char === "n") options.numeric = true;
-          else if (char === "u") options.unique = true;
-          else if (char === "f") options.ignoreCase = true;
-          else if (char === "h") options.humanNumeric = true;
-          else if (char === "V") options.versionSort = true;
-          else if (char === "d") options.dictionaryOrder = true;
-          else if (char === "M") options.monthSort = true;
-          else if (char === "b") options.ignoreLeadingBlanks = true;
-          else if (char === "s") options.stable = true;
-          else if (char === "c") options.checkOnly = true;
-          else {
-            hasUnknown = true;
-            break;
-          }
-        }
-        if (hasUnknown) {
-          return unknownOption("sort", arg);
-        }
-      } else {
-        files.push(arg);
-      }
-    }
-
-    // Read from files or stdin. sort's comparator uses `localeCompare`,
-    // which on byte-encoded UTF-8 returns 0 for many byte pairs (treating
-    // continuation bytes as equal control chars). We need real Unicode
-    // codepoints for stable ordering. Case-fold / dictionary-order paths
-    // additionally run `.toLowerCase()` and `[^a-zA-Z0-9\s]` regex that
-    // would corrupt the latin1 byte view. Always decode for processing,
-    // then re-encode the joined output back to bytes for the byte-shaped
-    // pipeline.
-    const readResult = await readAndConcat(ctx, files, { cmdName: "sort" });
-    if (!readResult.ok) return readResult.error;
-    const content = decodeBytesToUtf8(readResult.content);
-
-    // Split into lines (preserve empty lines at the end for sorting)
-    let lines = content.split("\n");
-
-    // Remove last empty element if content ends with newline
-    if (lines.length > 0 && lines[lines.length - 1] === "") {
-      lines.pop();
-    }
-
-    // Create comparator
-    const comparator = createComparator(options);
-
-    // Check mode: verify if already sorted
-    if (options.checkOnly) {
-      const checkFile = files.length > 0 ? files[0] : "-";
-      for (let i = 1; i < lines.length; i++) {
-        if (comparator(lines[i - 1], lines[i]) > 0) {
-          return {
-            stdout: "",
-            stderr: `sort: ${checkFile}:${i + 1}: disorder: ${lines[i]}\n`,
-            exitCode: 1,
-          };
-        }
-      }
-      return { stdout: "", stderr: "", exitCode: 0 };
-    }
-
-    // Sort lines using the comparator
-    lines.sort(comparator);
-
-    // Remove duplicates if -u
-    if (options.unique) {
-      lines = filterUnique(lines, options);
-    }
-
-    const output = lines.length > 0 ? `${lines.join("\n")}\n` : "";
-
-    // sort emits text; the pipeline handles encoding.
-    if (options.outputFile) {
-      const outPath = ctx.fs.resolvePath(ctx.cwd, options.outputFile);
-      await ctx.fs.writeFile(outPath, output);
-      return { stdout: "", stderr: "", exitCode: 0 };
-    }
-
-    return {
-      stdout: output,
-      stderr: "",
-      exitCode: 0,
-    };
+    lines.sort(compare);
+    if (letters.includes("u"))
+      lines = lines.filter(
+        (line, i, all) => i === 0 || byKeys(all[i - 1], line) !== 0,
+      );
+    const text = lines.map((line) => line + end).join("");
+    if (output === undefined) return { stdout: text, stderr: "", exitCode: 0 };
+    await ctx.fs.writeFile(ctx.fs.resolvePath(ctx.cwd, output), text);
+    return { stdout: "", stderr: "", exitCode: 0 };
   },
 };

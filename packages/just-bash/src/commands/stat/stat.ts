@@ -90,8 +90,9 @@ export const statCommand: RuntimeCommand = {
             ["%U", "user"],
             ["%g", "1000"],
             ["%G", "group"],
+            ["%Y", String(Math.floor(stat.mtime.getTime() / 1000))],
           ]);
-          const output = format.replace(/%[nNsFaAuUgG]/g, (directive) => {
+          const output = format.replace(/%[nNsFaAuUgGY]/g, (directive) => {
             return replacements.get(directive) ?? directive;
           });
           appendStdout(`${output}\n`);

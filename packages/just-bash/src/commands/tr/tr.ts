@@ -118,7 +118,11 @@ function expandRange(
     // Handle escape sequences
     if (set[i] === "\\" && i + 1 < set.length) {
       const next = set[i + 1];
-      if (next === "n") {
+      const [octal] = /^[0-7]{1,3}/.exec(set.slice(i + 1, i + 4)) ?? [];
+      if (octal) {
+        append(String.fromCharCode(Number.parseInt(octal, 8)));
+        i += octal.length - 1;
+      } else if (next === "n") {
         append("\n");
       } else if (next === "t") {
         append("\t");

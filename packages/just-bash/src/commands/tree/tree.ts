@@ -1,3 +1,4 @@
+import { compareText } from "../../utils/compare-text.js";
 import type {
   ExecResult,
   RuntimeCommand,
@@ -175,7 +176,7 @@ async function buildTree(
       }
       return true;
     });
-    filteredEntries.sort((a, b) => a.name.localeCompare(b.name));
+    filteredEntries.sort((a, b) => compareText(a.name, b.name));
 
     // Process entries in order (required for tree output format)
     for (let i = 0; i < filteredEntries.length; i++) {
@@ -280,7 +281,7 @@ async function buildTreeRecursive(
       }
       return true;
     });
-    filteredEntries.sort((a, b) => a.name.localeCompare(b.name));
+    filteredEntries.sort((a, b) => compareText(a.name, b.name));
 
     // Process entries in order (required for tree output format)
     for (let i = 0; i < filteredEntries.length; i++) {

@@ -8,6 +8,7 @@ import type {
   RuntimeCommand,
   RuntimeCommandContext,
 } from "../../types.js";
+import { splitOptions } from "../../utils/split-options.js";
 import { hasHelpFlag, showHelp, unknownOption } from "../help.js";
 import { utf8ByteLength } from "../printf/escapes.js";
 
@@ -18,6 +19,7 @@ const xargsHelp = {
   options: [
     "-I REPLACE   replace occurrences of REPLACE with input",
     "-d DELIM     use DELIM as input delimiter (e.g., -d '\\n' for newline)",
+    "-L NUM       use at most NUM input lines per command line",
     "-n NUM       use at most NUM arguments per command line",
     "-P NUM       run at most NUM processes at a time",
     "-0, --null   items are separated by null, not whitespace",
@@ -123,6 +125,7 @@ export const xargsCommand: RuntimeCommand = {
     let replaceStr: string | null = null;
     let delimiter: string | null = null;
     let maxArgs: number | null = null;
+    let maxLines: number | null = null;
     let maxProcs: number | null = null;
     let nullSeparator = false;
     let verbose = false;
@@ -130,14 +133,16 @@ export const xargsCommand: RuntimeCommand = {
     let commandStart = 0;
 
     // Parse xargs options
+    args = splitOptions(args, {
+      valued: "IdLnP",
+      attached: "i",
+      long: { delimiter: "d", "max-args": "n", "max-procs": "P", replace: "i" },
+      isInOrder: true,
+    });
     for (let i = 0; i < args.length; i++) {
-      // `-n1` is `-n 1`
-      const [, option, value] = /^(-[IdnP])(.+)$/s.exec(args[i]) ?? [];
-      if (option)
-        args = [...args.slice(0, i), option, value, ...args.slice(i + 1)];
       const arg = args[i];
-      if (/^(-i|--replace=?)/.test(arg)) {
-        replaceStr = arg.replace(/^(-i|--replace=?)/, "") || "{}";
+      if (arg.startsWith("-i")) {
+        replaceStr = arg.slice(2) || "{}";
         commandStart = i + 1;
       } else if (arg === "-I" && i + 1 < args.length) {
         replaceStr = args[++i];
@@ -152,7 +157,7 @@ export const xargsCommand: RuntimeCommand = {
           .replace(/\\0/g, "\0")
           .replace(/\\\\/g, "\\");
         commandStart = i + 1;
-      } else if (arg === "-n" && i + 1 < args.length) {
+      } else if (/^-[nL]$/.test(arg) && i + 1 < args.length) {
         const value = args[++i];
         const parsedNumber = Number(value);
         if (
@@ -162,11 +167,12 @@ export const xargsCommand: RuntimeCommand = {
         ) {
           return {
             stdout: "",
-            stderr: `xargs: invalid number for -n: '${value}'\n`,
+            stderr: `xargs: invalid number for ${arg}: '${value}'\n`,
             exitCode: 1,
           };
         }
-        maxArgs = parsedNumber;
+        if (arg === "-n") maxArgs = parsedNumber;
+        else maxLines = parsedNumber;
         commandStart = i + 1;
       } else if (arg === "-P" && i + 1 < args.length) {
         const value = args[++i];
@@ -189,20 +195,11 @@ export const xargsCommand: RuntimeCommand = {
       } else if (arg === "-r" || arg === "--no-run-if-empty") {
         noRunIfEmpty = true;
         commandStart = i + 1;
-      } else if (arg.startsWith("--")) {
-        return unknownOption("xargs", arg);
-      } else if (arg.startsWith("-") && arg.length > 1) {
-        // Check for unknown short options (only boolean flags allowed in combined form)
-        for (const c of arg.slice(1)) {
-          if (!"0tr".includes(c)) {
-            return unknownOption("xargs", `-${c}`);
-          }
-        }
-        // Handle combined short options
-        if (arg.includes("0")) nullSeparator = true;
-        if (arg.includes("t")) verbose = true;
-        if (arg.includes("r")) noRunIfEmpty = true;
+      } else if (arg === "--") {
         commandStart = i + 1;
+        break;
+      } else if (arg.startsWith("-") && arg.length > 1) {
+        return unknownOption("xargs", arg);
       } else if (!arg.startsWith("-")) {
         commandStart = i;
         break;
@@ -440,6 +437,16 @@ export const xargsCommand: RuntimeCommand = {
       const cmdArgsList = items.map((item) =>
         command.map((c) => replaceBounded(c, item)),
       );
+      await runCommands(cmdArgsList);
+    } else if (maxLines !== null) {
+      const lines =
+        nullSeparator || delimiter !== null
+          ? items.map((item) => [item])
+          : stdinText.split("\n").map((line) => splitWords(line, false) ?? []);
+      const filled = lines.filter((words) => words.length > 0);
+      const cmdArgsList: string[][] = [];
+      for (let i = 0; i < filled.length; i += maxLines)
+        cmdArgsList.push([...command, ...filled.slice(i, i + maxLines).flat()]);
       await runCommands(cmdArgsList);
     } else if (maxArgs !== null) {
       // -n mode: batch items

@@ -5,6 +5,7 @@
  * BASHOPTS is a colon-separated list of enabled bash-specific options from `shopt`.
  */
 
+import { compareText } from "../../utils/compare-text.js";
 import type {
   InterpreterContext,
   ShellOptions,
@@ -46,7 +47,7 @@ export function buildShellopts(options: ShellOptions): string {
   const allOptions = [
     ...ALWAYS_ON_OPTIONS.map((opt) => ({ name: opt, enabled: true })),
     ...SHELLOPTS_OPTIONS.map((opt) => ({ name: opt, enabled: options[opt] })),
-  ].sort((a, b) => a.name.localeCompare(b.name));
+  ].sort((a, b) => compareText(a.name, b.name));
 
   for (const opt of allOptions) {
     if (opt.enabled) {
