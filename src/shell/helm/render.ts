@@ -3,6 +3,7 @@
  * @source helm pkg/engine/engine.go
  */
 
+import { isStackOverflow } from '../../sim/api/stack-overflow.ts';
 import type { JsonObject } from '../../sim/kubectl/client.ts';
 import { compareText } from '../../sim/kubectl/fields.ts';
 import { builtins, type Functions } from '../../sim/kubectl/go-template/builtins.ts';
@@ -189,7 +190,7 @@ function including(given: TemplateSet, active: Map<string, number>): TemplateSet
     try {
       return executeTemplate(set, name, data);
     } catch (error) {
-      throw error instanceof RangeError ? endless(name) : error;
+      throw isStackOverflow(error) ? endless(name) : error;
     } finally {
       active.set(name, count);
     }

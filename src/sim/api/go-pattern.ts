@@ -17,13 +17,8 @@ const CLASSES: Readonly<Record<string, string>> = {
   xdigit: '0-9A-Fa-f',
 };
 
-/** Parts of JavaScript's error messages, and Go's messages for them. */
-const PROBLEMS = [
-  ['Unterminated group', 'missing closing )'],
-  ['Unmatched', 'unexpected )'],
-  ['character class', 'missing closing ]'],
-  ['Nothing to repeat', 'missing argument to repetition operator'],
-] as const;
+/** An escaped character, a character class with its closing bracket if it has one, or any other character. */
+const TOKEN = /\\.|\[(?:\\.|[^\]])*(\]?)|./gs;
 
 /** Expands classes such as `[:alpha:]`, and turns leading flags such as `(?i)` into JavaScript flags. */
 export function withoutClasses(pattern: string): { readonly source: string; readonly flags: string } {
@@ -37,9 +32,23 @@ export function goPattern(pattern: string, flags = ''): RegExp {
   try {
     const ours = withoutInlineFlags(source).replaceAll('(?P<', '(?<').replaceAll('\\A', '^').replaceAll('\\z', '$');
     return new RegExp(ours, `${flags}${own}`);
-  } catch (error) {
-    const problem =
-      PROBLEMS.find(([words]) => String(error).includes(words))?.[1] ?? 'invalid or unsupported Perl syntax';
-    throw new Error(`error parsing regexp: ${problem}: \`${pattern}\``);
+  } catch {
+    throw new Error(`error parsing regexp: ${problemIn(source)}: \`${pattern}\``);
   }
+}
+
+/** Go's message for an invalid pattern. JavaScript's own message is of no help, because each browser has another one. */
+function problemIn(pattern: string): string {
+  let depth = 0;
+  let before = '|';
+  for (const [token, closing] of pattern.matchAll(TOKEN)) {
+    if (closing === '') return 'missing closing ]';
+    if (token === '(') depth++;
+    if (token === ')' && --depth < 0) return 'unexpected )';
+    if ('*+?'.includes(token) && '|('.includes(before) && `${before}${token}` !== '(?')
+      return 'missing argument to repetition operator';
+    if ('*+'.includes(token) && '*+?'.includes(before)) return 'invalid nested repetition operator';
+    before = token;
+  }
+  return depth > 0 ? 'missing closing )' : 'invalid or unsupported Perl syntax';
 }

@@ -1,4 +1,5 @@
 /** Parses requests from plain HTTP clients, such as curl in a pod, whose headers and body are still text. */
+import { jsonComplaint } from '../api/go-json.ts';
 import { type AppRequest, type HttpRequest, readQuery } from '../api/http.ts';
 import { badRequest } from '../api/status.ts';
 
@@ -22,7 +23,8 @@ export function readPlainRequest(given: HttpRequest | AppRequest): HttpRequest {
   if (typeof given.body !== 'string' || given.body === '') return request;
   try {
     return { ...request, body: JSON.parse(given.body) };
-  } catch (error) {
-    return { ...request, problem: badRequest(`couldn't get version/kind; json parse error: ${String(error)}`) };
+  } catch {
+    const reason = jsonComplaint(given.body, true)?.message;
+    return { ...request, problem: badRequest(`couldn't get version/kind; json parse error: ${reason}`) };
   }
 }

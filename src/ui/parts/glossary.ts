@@ -10,7 +10,7 @@ export function glossaryLines({ lesson, state, text, theme }: Scene, width: numb
   const entries = Object.entries(explanations)
     .map(([term, about]) => ({ name: nameOf(term), term, about }))
     .filter(({ name, term, about }) => holds(`${name} ${term} ${about}`, query))
-    .sort((a, b) => a.name.localeCompare(b.name));
+    .sort((a, b) => a.name.localeCompare(b.name, 'en'));
   const isHere = ({ name }: { readonly name: string }) => lesson !== undefined && mentions(lesson.text, name);
   const section = (title: string, some: typeof entries) =>
     some.length === 0

@@ -2,8 +2,10 @@
  * Parses CEL into the tree that the type checker, the cost estimate and the evaluation share.
  * @source github.com/google/cel-go/parser; syntax errors are worded by its ANTLR parser
  */
+
 import { type ASTNode, Environment, type ParseError } from '@marcbachmann/cel-js';
 import { memoByText } from '../memo.ts';
+import { isStackOverflow } from '../stack-overflow.ts';
 import { Opaque } from './cel-values.ts';
 
 /** `at` is the offset that error messages point to. */
@@ -70,8 +72,7 @@ export const parseCel = memoByText(2_000, (text): { readonly tree: Expression } 
   try {
     return { tree: converted(parser.parse(forParser(text)).ast, text) };
   } catch (error) {
-    if (error instanceof RangeError)
-      return { at: 0, text: `not simulated: expressions of more than ${MAX_DEPTH} levels` };
+    if (isStackOverflow(error)) return { at: 0, text: `not simulated: expressions of more than ${MAX_DEPTH} levels` };
     const { message, node } = error as ParseError;
     const at = node?.pos ?? 0;
     return { at, text: `Syntax error: ${syntaxProblem(text, message, at, node?.end ?? at)}` };

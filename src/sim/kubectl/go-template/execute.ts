@@ -2,7 +2,9 @@
  * Executes templates like Go's text/template, with its error messages.
  * @source text/template/exec.go
  */
+
 import { byteLength } from '../../api/bytes.ts';
+import { isStackOverflow } from '../../api/stack-overflow.ts';
 import { compareText } from '../fields.ts';
 import { goQuote } from '../json.ts';
 import { builtins, type Functions } from './builtins.ts';
@@ -298,7 +300,7 @@ class Execution {
     } catch (error) {
       if (!(error instanceof Error) || error instanceof Interruption) throw error;
       this.place = node;
-      const message = error instanceof RangeError ? 'stack overflow' : error.message;
+      const message = isStackOverflow(error) ? 'stack overflow' : error.message;
       return this.fail(`error calling ${name}: ${message}`, error);
     }
   }

@@ -14,3 +14,13 @@ test.each([
 ])('the Go pattern %s has flags in its middle', (pattern, matching, other) => {
   expect([goPattern(pattern).test(matching), goPattern(pattern).test(other)]).toEqual([true, false]);
 });
+
+test.each([
+  ['(a|b', 'missing closing )'],
+  ['a[(]\\()', 'unexpected )'],
+  ['(?:[a-z)', 'missing closing ]'],
+  ['a|*', 'missing argument to repetition operator'],
+  ['a**', 'invalid nested repetition operator'],
+])('the invalid pattern %s gets the message of Go: %s', (pattern, problem) => {
+  expect(() => goPattern(pattern)).toThrow(`error parsing regexp: ${problem}:`);
+});
