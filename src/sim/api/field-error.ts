@@ -68,7 +68,12 @@ export function forbiddenField(field: string, detail: string): FieldError {
 
 /** `Too long: may not be more than N bytes` */
 export function tooLong(field: string, maxBytes: number): FieldError {
-  return fieldError('FieldValueTooLong', field, 'Too long', `may not be more than ${maxBytes} bytes`);
+  return fieldError(
+    'FieldValueTooLong',
+    field,
+    'Too long',
+    `may not be more than ${maxBytes} ${maxBytes === 1 ? 'byte' : 'bytes'}`,
+  );
 }
 
 /** `Too many: N: must have at most M items` */

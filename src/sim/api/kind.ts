@@ -35,6 +35,10 @@ export interface Kind<T extends KubeObject = KubeObject> {
   readonly conversion?: Conversion | undefined;
   /** Schema of a custom resource; absent for built-in kinds. */
   readonly custom?: Schema | undefined;
+  /** The schemas of all versions of a custom resource, by apiVersion. */
+  readonly customVersions?: ReadonlyMap<string, Schema> | undefined;
+  /** The definition of this custom resource is being deleted, so no object can be created. */
+  readonly isTerminating?: boolean | undefined;
   /** The conversion webhook of a custom resource; absent when versions differ only in `apiVersion`. */
   readonly converter?: Converter | undefined;
   /** `/registry/pods`; followed by `/namespace/name` or `/name`. */
@@ -58,9 +62,12 @@ export interface Kind<T extends KubeObject = KubeObject> {
   prepareStatusUpdate(object: T, old: T, now: string): T;
   /** All errors of a new object, including its metadata. */
   validate(object: T): readonly FieldError[];
-  /** All errors of an update, including changes of immutable fields. */
-  validateUpdate(object: T, old: T): readonly FieldError[];
-  validateStatusUpdate(object: T, old: T): readonly FieldError[];
+  /**
+   * All errors of an update, including changes of immutable fields.
+   * @param warn  receives the errors that are tolerated because the old object had them too
+   */
+  validateUpdate(object: T, old: T, warn?: (text: string) => void): readonly FieldError[];
+  validateStatusUpdate(object: T, old: T, warn?: (text: string) => void): readonly FieldError[];
   /** Texts of `Warning:` headers. @param sent  the new object before `prepareCreate` */
   warnings(object: T, old?: T, sent?: T): readonly string[];
   /** The warning for every request to a deprecated API. */
@@ -111,6 +118,8 @@ export interface ScaleAccess<T extends KubeObject = KubeObject> {
   /** As a string: `app=web`. */
   selector(object: T): string;
   withReplicas(object: T, replicas: number): T;
+  /** Why the Scale of this object cannot be read; undefined if it can. */
+  unreadable?(object: T): string | undefined;
 }
 
 /** What a file under `kinds/` defines; everything else has a default. */

@@ -3,7 +3,7 @@ import { exactFieldValue, type FieldSelector, parseFieldSelector } from '../api/
 import { type HttpRequest, isOn } from '../api/http.ts';
 import type { Kind } from '../api/kind.ts';
 import { type ApiPath, parseApiPath, type ResourcePath } from '../api/path.ts';
-import { notSimulated } from '../api/status.ts';
+import { notFound, notSimulated, resourceNotFound } from '../api/status.ts';
 import type { Status } from '../api/types.ts';
 import type { Us } from '../kernel/units.ts';
 import { ANONYMOUS } from './authenticate/authentication.ts';
@@ -161,6 +161,11 @@ export function kindOf({ me }: Server, { attributes }: ApiRequest): Kind | undef
 export function kindOfChange(server: Server, request: ApiRequest, { prefix }: Pick<Change, 'prefix'>): Kind {
   const asked = kindOf(server, request);
   return asked?.custom !== undefined && asked.storagePrefix === prefix ? asked : mustKind(server.me, prefix);
+}
+
+/** For a subresource that the kind does not have. A custom resource reports that the object is missing, even if it exists. */
+export function noSubresource({ attributes }: ApiRequest, { custom, group, plural }: Kind): Status {
+  return custom === undefined ? resourceNotFound() : notFound({ group, resource: plural }, attributes.name);
 }
 
 interface Options {

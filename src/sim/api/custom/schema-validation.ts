@@ -3,27 +3,26 @@
  * @source k8s.io/kube-openapi/pkg/validation/{validate,errors}, apiextensions-apiserver/pkg/apiserver/validation/validation.go
  */
 import { deepEqual } from '../equal.ts';
-import {
-  duplicate,
-  type FieldError,
-  goJson,
-  invalid,
-  notSupported,
-  required,
-  tooLong,
-  tooMany,
-} from '../field-error.ts';
+import { type FieldError, goJson, invalid, notSupported, required, tooLong, tooMany } from '../field-error.ts';
+import { isUnchanged, oldField, oldItem } from './ratcheting.ts';
 import { hasFormat } from './string-formats.ts';
-import { type Fields, isFields, type Schema } from './structural-schema.ts';
+import { type Fields, fieldSchema, isFields, type Schema } from './structural-schema.ts';
 
-/** All schema violations of a value. @param path  `spec.size`; empty for the whole object */
-export function validateValue(schema: Schema, value: unknown, path: string): readonly FieldError[] {
+/** The field of errors that are about no single field. */
+export const NO_FIELD = '<nil>';
+
+/**
+ * All schema violations of a value, except those in parts that an update leaves unchanged.
+ * @param path  `spec.size`; empty for the whole object
+ * @param old   the value before the update
+ */
+export function validateValue(schema: Schema, value: unknown, path: string, old?: unknown): readonly FieldError[] {
   const errors: FieldError[] = [];
-  check(errors, schema, value, path);
-  return errors;
+  check(errors, schema, value, path, old);
+  return errors.length > 0 && old !== undefined && isUnchanged(schema, value, old) ? [] : errors;
 }
 
-function check(errors: FieldError[], schema: Schema, value: unknown, path: string): void {
+function check(errors: FieldError[], schema: Schema, value: unknown, path: string, old: unknown): void {
   const wrongType = typeMismatch(schema, value, path);
   if (wrongType !== undefined) {
     errors.push(wrongType);
@@ -33,13 +32,13 @@ function check(errors: FieldError[], schema: Schema, value: unknown, path: strin
   checkParts(errors, schema, value, path);
   if (typeof value === 'string') checkText(errors, schema, value, path);
   else if (typeof value === 'number') checkNumber(errors, schema, value, path);
-  else if (Array.isArray(value)) checkList(errors, schema, value, path);
+  else if (Array.isArray(value)) checkList(errors, schema, value, path, old);
   const { enum: choices } = schema;
   if (choices !== undefined && !choices.some((choice) => deepEqual(choice, value))) {
     const values = choices.map((choice) => (typeof choice === 'string' ? choice : goJson(choice)));
     errors.push(notSupported(path, value, values));
   }
-  if (isFields(value)) checkFields(errors, schema, value, path);
+  if (isFields(value)) checkFields(errors, schema, value, path, old);
 }
 
 function typesOf(schema: Schema): readonly string[] {
@@ -69,19 +68,32 @@ function jsonType(value: unknown): string {
   return typeof value;
 }
 
+/** These checks get no old value, so they apply to unchanged fields of a changed value too. */
 function checkParts(errors: FieldError[], schema: Schema, value: unknown, path: string): void {
-  const passes = (part: Schema): boolean => validateValue(part, value, path).length === 0;
-  const composite = (words: string): void => void errors.push(invalid(path, '', `"${path}" must validate ${words}`));
-  for (const part of schema.allOf ?? []) check(errors, part, value, path);
-  if (schema.anyOf !== undefined && !schema.anyOf.some(passes)) composite('at least one schema (anyOf)');
-  if (schema.oneOf !== undefined) {
-    const count = schema.oneOf.filter(passes).length;
-    if (count === 0) composite('one and only one schema (oneOf). Found none valid');
-    else if (count > 1) composite(`one and only one schema (oneOf). Found ${count} valid alternatives`);
+  const { allOf, anyOf, oneOf, not } = schema;
+  const errorsOf = (part: Schema) => validateValue(part, value, path);
+  const complain = (words: string, reasons: readonly FieldError[] = []): void =>
+    void errors.push(invalid(NO_FIELD, '', `"${path}" must ${words}`), ...reasons);
+  /** How many parts accept the value, and the errors of the part that fits best. */
+  const tryAll = (parts: readonly Schema[]) => {
+    const results = parts.map(errorsOf).sort((a, b) => a.length - b.length);
+    return { passed: results.filter(({ length }) => length === 0).length, best: results[0], all: results.flat() };
+  };
+  if (anyOf?.length) {
+    const { passed, best } = tryAll(anyOf);
+    if (passed === 0) complain('validate at least one schema (anyOf)', best);
   }
-  if (schema.not !== undefined && passes(schema.not)) {
-    errors.push(invalid(path, '', `"${path}" must not validate the schema (not)`));
+  if (oneOf?.length) {
+    const { passed, best } = tryAll(oneOf);
+    const found = passed === 0 ? 'none valid' : `${passed} valid alternatives`;
+    if (passed !== 1) complain(`validate one and only one schema (oneOf). Found ${found}`, best);
   }
+  if (allOf?.length) {
+    const { passed, all } = tryAll(allOf);
+    errors.push(...all);
+    if (all.length > 0) complain(`validate all the schemas (allOf)${passed === 0 ? '. None validated' : ''}`);
+  }
+  if (not !== undefined && errorsOf(not).length === 0) complain('not validate the schema (not)');
 }
 
 function checkText(errors: FieldError[], schema: Schema, value: string, path: string): void {
@@ -122,7 +134,7 @@ function checkNumber(errors: FieldError[], schema: Schema, value: number, path: 
   const { maximum, minimum, exclusiveMaximum, exclusiveMinimum, multipleOf } = schema;
   const complain = (words: string): void =>
     void errors.push(invalid(path, value, `${path} in body should be ${words}`));
-  if (multipleOf !== undefined && !Number.isInteger(value / multipleOf)) complain(`a multiple of ${multipleOf}`);
+  if (multipleOf !== undefined && !isMultiple(value, multipleOf)) complain(`a multiple of ${multipleOf}`);
   if (maximum !== undefined && (exclusiveMaximum === true ? value >= maximum : value > maximum)) {
     complain(`less than ${exclusiveMaximum === true ? '' : 'or equal to '}${maximum}`);
   }
@@ -131,11 +143,19 @@ function checkNumber(errors: FieldError[], schema: Schema, value: number, path: 
   }
 }
 
-function checkList(errors: FieldError[], schema: Schema, value: readonly unknown[], path: string): void {
+/** Tolerates rounding errors: 0.3 is a multiple of 0.1. */
+function isMultiple(value: number, factor: number): boolean {
+  const times = value / factor;
+  return Number.isInteger(factor)
+    ? Number.isInteger(times)
+    : Math.abs(times - Math.round(times)) <= Math.abs(times) * 1e-9;
+}
+
+function checkList(errors: FieldError[], schema: Schema, value: readonly unknown[], path: string, old: unknown): void {
   const { items, maxItems, minItems, uniqueItems } = schema;
   if (items !== undefined) {
     value.forEach((item, i) => {
-      check(errors, items, item, `${path}[${i}]`);
+      errors.push(...validateValue(items, item, `${path}[${i}]`, oldItem(schema, item, old)));
     });
   }
   if (minItems !== undefined && value.length < minItems) {
@@ -145,31 +165,19 @@ function checkList(errors: FieldError[], schema: Schema, value: readonly unknown
   if (uniqueItems === true && value.some((item, i) => value.slice(0, i).some((other) => deepEqual(item, other)))) {
     errors.push(invalid(path, '', `${path} in body shouldn't contain duplicates`));
   }
-  const listType = schema['x-kubernetes-list-type'];
-  if (listType !== 'set' && listType !== 'map') return;
-  const keys = schema['x-kubernetes-list-map-keys'] ?? [];
-  const identity = (item: unknown): string =>
-    listType === 'set'
-      ? goJson(item)
-      : goJson(Object.fromEntries(keys.map((key) => [key, isFields(item) ? item[key] : undefined])));
-  const seen = new Set<string>();
-  value.forEach((item, i) => {
-    const key = identity(item);
-    if (seen.has(key)) errors.push(duplicate(`${path}[${i}]`, JSON.parse(key)));
-    seen.add(key);
-  });
 }
 
-function checkFields(errors: FieldError[], schema: Schema, value: Fields, path: string): void {
-  const { properties = {}, additionalProperties, maxProperties, minProperties } = schema;
+function checkFields(errors: FieldError[], schema: Schema, value: Fields, path: string, old: unknown): void {
+  const { maxProperties, minProperties } = schema;
   const count = Object.keys(value).length;
   if (minProperties !== undefined && count < minProperties) {
     errors.push(invalid(path, count, `${path} in body should have at least ${minProperties} properties`));
   }
   if (maxProperties !== undefined && count > maxProperties) errors.push(tooMany(path, count, maxProperties));
   for (const name of Object.keys(value).sort()) {
-    const inner = Object.hasOwn(properties, name) ? properties[name] : additionalProperties;
-    if (typeof inner === 'object') check(errors, inner, value[name], path === '' ? name : `${path}.${name}`);
+    const inner = fieldSchema(schema, name);
+    const at = path === '' ? name : `${path}.${name}`;
+    if (inner !== undefined) errors.push(...validateValue(inner, value[name], at, oldField(old, name)));
   }
   for (const name of schema.required ?? []) {
     if (!Object.hasOwn(value, name)) errors.push(required(path === '' ? name : `${path}.${name}`));

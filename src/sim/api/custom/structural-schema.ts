@@ -2,7 +2,7 @@
  * Applies the schema of a custom resource to an object: prunes unknown fields and fills in defaults.
  * @source staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/{pruning,defaulting}
  */
-import { setKey } from '../decode.ts';
+import { decodeObject, setKey } from '../decode.ts';
 
 /** A type instead of an interface, so that it can be passed as an OpenAPI schema, which allows further fields. */
 export type Schema = {
@@ -57,6 +57,18 @@ export function isFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+/** The schema of a field of an object, or of an entry of a map. */
+export function fieldSchema({ properties, additionalProperties }: Schema, name: string): Schema | undefined {
+  if (properties !== undefined && Object.hasOwn(properties, name)) return properties[name];
+  return typeof additionalProperties === 'object' ? additionalProperties : undefined;
+}
+
+/** `spec.size` for a field of an object, `spec.limits[cpu]` for an entry of a map. */
+export function fieldPath({ properties = {} }: Schema, path: string, name: string): string {
+  if (!Object.hasOwn(properties, name)) return `${path}[${name}]`;
+  return path === '' ? name : `${path}.${name}`;
+}
+
 /** Fields of every object, which pruning leaves alone. */
 const OF_OBJECTS: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata']);
 
@@ -73,46 +85,51 @@ export function prune(schema: Schema, value: unknown, isObject: boolean, path: s
   }
   if (!isFields(value)) return value;
   const preserves = schema['x-kubernetes-preserve-unknown-fields'] === true;
-  const { properties, additionalProperties } = schema;
   const kept: Record<string, unknown> = {};
   for (const name of Object.keys(value)) {
     const at = path === '' ? name : `${path}.${name}`;
-    const known = properties !== undefined && Object.hasOwn(properties, name) ? properties[name] : undefined;
-    const inner = known ?? (typeof additionalProperties === 'object' ? additionalProperties : undefined);
-    if (isObject && OF_OBJECTS.has(name)) setKey(kept, name, value[name]);
+    const inner = fieldSchema(schema, name);
+    if (isObject && name === 'metadata' && path !== '') setKey(kept, name, pruneMetadata(value[name], at, unknown));
+    else if (isObject && OF_OBJECTS.has(name)) setKey(kept, name, value[name]);
     else if (inner !== undefined) setKey(kept, name, prune(inner, value[name], isEmbedded(inner), at, unknown));
-    else if (preserves || additionalProperties === true) setKey(kept, name, value[name]);
+    else if (preserves || schema.additionalProperties === true) setKey(kept, name, value[name]);
     else unknown.push(at);
   }
   return kept;
 }
 
-function isEmbedded(schema: Schema): boolean {
+/** Of an embedded object. Metadata that cannot be decoded stays, and validation reports it. */
+function pruneMetadata(metadata: unknown, path: string, unknown: string[]): unknown {
+  const decoded = decodeObject('meta.ObjectMeta', metadata ?? {});
+  if (!decoded.ok) return metadata;
+  unknown.push(...decoded.unknownFields.map((field) => `${path}.${field}`));
+  return decoded.value;
+}
+
+export function isEmbedded(schema: Schema): boolean {
   return schema['x-kubernetes-embedded-resource'] === true;
 }
 
-/** Fills in defaults. A null where the schema does not allow it counts as absent. */
-export function complete(schema: Schema, value: unknown): unknown {
+/**
+ * Fills in defaults. A null where the schema does not allow it becomes the default; without a default, its field is removed.
+ * @param keepsNulls  such fields stay, as in server-side apply
+ */
+export function complete(schema: Schema, value: unknown, keepsNulls = false): unknown {
+  if (value === null && schema.nullable !== true && (schema.default ?? null) !== null)
+    return complete(schema, schema.default);
   if (Array.isArray(value)) {
     const { items } = schema;
-    return items === undefined ? value : value.map((item: unknown) => complete(items, item));
+    return items === undefined ? value : value.map((item: unknown) => complete(items, item, keepsNulls));
   }
   if (!isFields(value)) return value;
-  const { properties = {}, additionalProperties } = schema;
   const completed: Record<string, unknown> = {};
   for (const name of Object.keys(value)) {
-    const inner = Object.hasOwn(properties, name)
-      ? properties[name]
-      : typeof additionalProperties === 'object'
-        ? additionalProperties
-        : undefined;
-    const given = value[name];
-    if (given === null && inner !== undefined && inner.nullable !== true) continue;
-    setKey(completed, name, inner === undefined ? given : complete(inner, given));
+    const inner = fieldSchema(schema, name);
+    const given = inner === undefined ? value[name] : complete(inner, value[name], keepsNulls);
+    if (given !== null || keepsNulls || inner === undefined || inner.nullable === true) setKey(completed, name, given);
   }
-  for (const name of Object.keys(properties)) {
-    const property = properties[name];
-    if (property?.default === undefined || Object.hasOwn(completed, name)) continue;
+  for (const [name, property] of Object.entries(schema.properties ?? {})) {
+    if (property.default === undefined || Object.hasOwn(completed, name)) continue;
     setKey(completed, name, complete(property, property.default));
   }
   return completed;

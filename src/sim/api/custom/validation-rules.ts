@@ -5,9 +5,18 @@
 import { evaluateCel, NO_OVERLOAD } from '../cel/cel.ts';
 import { optional } from '../cel/cel-values.ts';
 import { COST_EXCEEDED } from '../cel/library/lists.ts';
-import { type FieldError, type FieldErrorType, goValue, invalid } from '../field-error.ts';
+import { type FieldError, type FieldErrorType, fieldErrorText, goValue, invalid } from '../field-error.ts';
+import { isUnchanged, oldField, oldItem } from './ratcheting.ts';
 import { celValue } from './rule-variables.ts';
-import { isFields, type Schema, type ValidationRule } from './structural-schema.ts';
+import { NO_FIELD } from './schema-validation.ts';
+import {
+  type Fields,
+  fieldPath,
+  fieldSchema,
+  isFields,
+  type Schema,
+  type ValidationRule,
+} from './structural-schema.ts';
 
 /** Whether the schema has any rule, at any depth. */
 export function hasRules(schema: Schema): boolean {
@@ -17,39 +26,57 @@ export function hasRules(schema: Schema): boolean {
   return inner.some((part) => typeof part === 'object' && hasRules(part));
 }
 
-/** Errors of the rules that a value violates. @param old  the previous value, for transition rules */
-export function validateRules(schema: Schema, value: unknown, old: unknown): readonly FieldError[] {
-  const errors: FieldError[] = [];
-  check(errors, schema, value, old, '');
-  return errors;
+/** A value in an object. */
+interface Part {
+  readonly schema: Schema;
+  readonly value: unknown;
+  /** Undefined if the value is new, or cannot be matched with an old one. */
+  readonly old: unknown;
+  readonly path: string;
+  readonly parent?: Part;
 }
 
-function check(errors: FieldError[], schema: Schema, value: unknown, old: unknown, path: string): void {
-  if (value === undefined || value === null) return;
-  for (const rule of schema['x-kubernetes-validations'] ?? []) {
-    const error = broken(schema, rule, value, old, path);
-    if (error !== undefined) errors.push(error);
-  }
-  const { properties = {}, items, additionalProperties } = schema;
-  if (Array.isArray(value)) {
-    if (items === undefined) return;
-    value.forEach((item: unknown, i) => {
-      check(errors, items, item, counterpart(schema, item, old), `${path}[${i}]`);
-    });
-  } else if (isFields(value)) {
-    for (const name of Object.keys(value)) {
-      const inner = Object.hasOwn(properties, name) ? properties[name] : additionalProperties;
-      if (typeof inner !== 'object') continue;
-      check(errors, inner, value[name], isFields(old) ? old[name] : undefined, path === '' ? name : `${path}.${name}`);
-    }
-  }
+/**
+ * Errors of the rules that a value violates.
+ * @param old   the value before the update
+ * @param warn  receives the violations in parts that the update leaves unchanged, which are no errors
+ */
+export function validateRules(
+  schema: Schema,
+  value: unknown,
+  old: unknown,
+  warn?: (text: string) => void,
+): readonly FieldError[] {
+  const check = (part: Part): readonly FieldError[] => {
+    if (part.value === undefined || part.value === null) return [];
+    const own = (part.schema['x-kubernetes-validations'] ?? []).flatMap((rule) => broken(rule, part, warn) ?? []);
+    return [...own, ...partsOf(part).flatMap(check)];
+  };
+  return check({ schema, value, old, path: '' });
 }
 
-/** The item with the same map keys in the old list; undefined for other list types, whose items cannot be matched. */
-function counterpart(schema: Schema, item: unknown, old: unknown): unknown {
-  const keys = schema['x-kubernetes-list-map-keys'] ?? [];
-  if (!Array.isArray(old) || schema['x-kubernetes-list-type'] !== 'map' || !isFields(item)) return undefined;
-  return old.find((other: unknown) => isFields(other) && keys.every((key) => other[key] === item[key]));
+function partsOf(parent: Part): readonly Part[] {
+  const { schema, value, old, path } = parent;
+  const { items } = schema;
+  if (Array.isArray(value) && items !== undefined)
+    return value.map((item: unknown, i) => ({
+      schema: items,
+      value: item,
+      old: oldItem(schema, item, old),
+      path: `${path}[${i}]`,
+      parent,
+    }));
+  return (isFields(value) ? Object.entries(value) : []).flatMap(([name, field]) => {
+    const inner = fieldSchema(schema, name);
+    return inner
+      ? [{ schema: inner, value: field, old: oldField(old, name), path: fieldPath(schema, path, name), parent }]
+      : [];
+  });
+}
+
+/** An item of a list without keys has no old value; it is kept if the whole list is. */
+function isKept({ schema, value, old, parent }: Part): boolean {
+  return old === undefined ? parent !== undefined && isKept(parent) : isUnchanged(schema, value, old);
 }
 
 const REASONS: Readonly<Record<string, FieldErrorType>> = {
@@ -58,13 +85,10 @@ const REASONS: Readonly<Record<string, FieldErrorType>> = {
   FieldValueDuplicate: 'FieldValueDuplicate',
 };
 
-function broken(
-  schema: Schema,
-  rule: ValidationRule,
-  value: unknown,
-  old: unknown,
-  path: string,
-): FieldError | undefined {
+/** Ratcheting excuses neither a transition rule nor a rule that cannot be evaluated. */
+function broken(rule: ValidationRule, part: Part, warn?: (text: string) => void): FieldError | undefined {
+  const { schema, value, path } = part;
+  const old = part.old ?? undefined;
   const aboutChange = /\boldSelf\b/.test(rule.rule);
   if (aboutChange && old === undefined && rule.optionalOldSelf !== true) return undefined;
   const before = aboutChange ? celValue(schema, old) : undefined;
@@ -74,13 +98,29 @@ function broken(
   };
   const result = evaluateCel(rule.rule, variables);
   if (result.ok && result.value === true) return undefined;
-  const field = `${path}${rule.fieldPath ?? ''}`.replace(/^\./, '') || '<nil>';
+  if (!result.ok) {
+    const detail = `${failureText(result.error)}: ${(rule.message || rule.rule).trim()}`;
+    return invalid(path || NO_FIELD, schema.type ?? 'object', detail);
+  }
+  const error = violation(rule, part, messageOf(rule, variables));
+  if (aboutChange || !isKept(part)) return error;
+  warn?.(fieldErrorText(error));
+  return undefined;
+}
+
+const MAX_MESSAGE_LENGTH = 5 * 1024;
+
+/** The result of `messageExpression` counts only if it is one line of text. */
+function messageOf({ rule, message, messageExpression }: ValidationRule, variables: Fields): string {
+  const result = messageExpression === undefined ? undefined : evaluateCel(messageExpression, variables);
+  const written = result?.ok === true && typeof result.value === 'string' ? result.value.trim() : '';
+  if (written !== '' && !written.includes('\n') && written.length <= MAX_MESSAGE_LENGTH) return written;
+  return message?.trim() || `failed rule: ${rule.trim()}`;
+}
+
+function violation(rule: ValidationRule, { schema, value, path }: Part, detail: string): FieldError {
+  const field = `${path}${rule.fieldPath ?? ''}`.replace(/^\./, '') || NO_FIELD;
   const type = schema.type ?? 'object';
-  if (!result.ok)
-    return invalid(path || '<nil>', type, `${failureText(result.error)}: ${(rule.message || rule.rule).trim()}`);
-  const written = rule.messageExpression === undefined ? undefined : evaluateCel(rule.messageExpression, variables);
-  const own = written?.ok === true && typeof written.value === 'string' ? written.value : rule.message;
-  const detail = own ?? `failed rule: ${rule.rule.trim()}`;
   // The message does not include objects and lists.
   const shown = type === 'object' || type === 'array' ? '' : `: ${goValue(value)}`;
   const reason = REASONS[rule.reason ?? ''] ?? 'FieldValueInvalid';

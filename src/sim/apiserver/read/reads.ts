@@ -12,6 +12,7 @@ import {
   badRequest,
   continueExpired,
   expired,
+  internalError,
   methodNotAllowed,
   notFound,
   resourceNotFound,
@@ -20,7 +21,7 @@ import {
 import type { KubeObject, ListMeta } from '../../api/types.ts';
 import { convertTo } from '../convert/conversion.ts';
 import type { ApiRequest, Server } from '../memory.ts';
-import { answer, kindOf, refuse, storageKey, warnOfDeprecation } from '../request.ts';
+import { answer, kindOf, noSubresource, refuse, storageKey, warnOfDeprecation } from '../request.ts';
 import { askEtcd, type EtcdAnswer, etcdFailure } from '../store/etcd-connection.ts';
 import { cached, decodeStored } from '../watch/watch-cache.ts';
 import { isSelected, openWatch, selectObjects } from '../watch/watchers.ts';
@@ -112,7 +113,7 @@ function get(server: Server, request: ApiRequest, kind: Kind): undefined {
   const { attributes } = request;
   const subresource = attributes.subresource;
   if (subresource !== '' && (!kind.subresources.includes(subresource) || !READABLE.has(subresource))) {
-    refuse(request, kind.subresources.includes(subresource) ? methodNotAllowed() : resourceNotFound());
+    refuse(request, kind.subresources.includes(subresource) ? methodNotAllowed() : noSubresource(request, kind));
     return;
   }
   if (wanted === '') {
@@ -145,6 +146,8 @@ function showObject(server: Server, request: ApiRequest, kind: Kind, found: Kube
     return;
   }
   const isScale = attributes.subresource === 'scale';
+  const problem = isScale ? kind.scale?.unreadable?.(object) : undefined;
+  if (problem !== undefined) return refuse(request, internalError(problem));
   const shown = isScale ? scaleOf(kind, object) : object;
   if (http.accept !== 'table') answer(request, 200, shown);
   else {

@@ -159,7 +159,7 @@ export function decodeBody(
     const text = `the API version in the data (${apiVersion}) does not match the expected API version (${kind.apiVersion})`;
     return { ok: false, status: badRequest(text) };
   }
-  return accepted(request, kind, decodeAs(kind, schema, given), refused);
+  return accepted(request, kind, decodeAs(kind, schema, given, isApply(request.http)), refused);
 }
 
 /** The decoded object, or its refusal. Unknown and duplicate fields: Strict refuses, Warn (default) warns, Ignore ignores them. */

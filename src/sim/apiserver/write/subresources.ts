@@ -96,7 +96,8 @@ function scale(server: Server, request: ApiRequest, kind: Kind): undefined {
     return refuse(request, conflict({ group: kind.group, resource: kind.plural }, attributes.name));
   }
   const replicas = (decoded.object['spec'] as { readonly replicas?: number } | undefined)?.replicas ?? 0;
-  if (replicas < 0) {
+  // For a custom resource, the validation of the whole object reports this.
+  if (replicas < 0 && kind.custom === undefined) {
     const error = invalid('spec.replicas', replicas, 'must be greater than or equal to 0');
     return refuse(request, invalidObject({ group: 'autoscaling', kind: 'Scale' }, attributes.name, [error]));
   }

@@ -9,7 +9,7 @@ import { formatTime } from '../../api/time.ts';
 import type { KubeObject } from '../../api/types.ts';
 import { MILLISECOND } from '../../kernel/units.ts';
 import { admissionOf, runMutatingPlugins, runValidatingPlugins } from '../admit/admission.ts';
-import { isRefusal, type Refusal } from '../admit/admission-plugin.ts';
+import { forbid, isRefusal, type Refusal } from '../admit/admission-plugin.ts';
 import { privilegedContainers } from '../admit/privileged-containers.ts';
 import { chargeQuotas } from '../admit/resource-quota.ts';
 import { callWebhooks } from '../admit/webhooks.ts';
@@ -17,7 +17,7 @@ import { refuseEscalation } from '../authorize/rbac-escalation.ts';
 import { answerReview, isReview } from '../authorize/reviews.ts';
 import { convertTo } from '../convert/conversion.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
-import { isDryRun, kindOf, kindOfChange, refuse, storageKey, warnOfDeprecation } from '../request.ts';
+import { isDryRun, kindOf, kindOfChange, noSubresource, refuse, storageKey, warnOfDeprecation } from '../request.ts';
 import { askEtcd, type EtcdAnswer, etcdFailure } from '../store/etcd-connection.ts';
 import { decodeStored } from '../watch/watch-cache.ts';
 import { proposeDelete, proposeDeleteCollection } from './deletion.ts';
@@ -36,6 +36,8 @@ export function admit(server: Server, request: ApiRequest): undefined {
   if (retryFresh(server, request) || request.answer !== undefined || request.change === undefined) return;
   const change: Change = request.change;
   const admission = admissionOf(server, request, change);
+  if (change.operation === 'CREATE' && admission.kind.isTerminating)
+    return refuse(request, forbid(admission, 'create not allowed while custom resource definition is terminating'));
   if (change.operation === 'DELETE') {
     if (callWebhooks(server, request, 'mutating', admission, undefined)) webhooksAnswered(server, request);
     return;
@@ -133,6 +135,9 @@ export function validate(server: Server, request: ApiRequest): undefined {
   if (change === undefined) return;
   const kind = kindOfChange(server, request, change);
   const { subresource, old } = change;
+  const warn = (text: string) => {
+    if (!request.warnings.includes(text)) request.warnings.push(text);
+  };
   let { object } = change;
   if (change.operation === 'CREATE') {
     object = kind.prepareCreate(requestedBy(request, kind, object));
@@ -165,9 +170,9 @@ export function validate(server: Server, request: ApiRequest): undefined {
       request.change = { ...change, object, also: allocated.also };
     } else request.change = { ...change, object };
     const errors = status
-      ? kind.validateStatusUpdate(object, old)
+      ? kind.validateStatusUpdate(object, old, warn)
       : subresource === '' || subresource === 'scale'
-        ? kind.validateUpdate(object, old)
+        ? kind.validateUpdate(object, old, warn)
         : [];
     if (errors.length > 0) {
       refuse(request, invalidObject(kind, old.metadata.name, errors));
@@ -176,9 +181,7 @@ export function validate(server: Server, request: ApiRequest): undefined {
     }
   }
   if (change.operation !== 'DELETE' && (subresource === '' || subresource === 'scale')) {
-    for (const warning of kind.warnings(object, old, change.object)) {
-      if (!request.warnings.includes(warning)) request.warnings.push(warning);
-    }
+    for (const warning of kind.warnings(object, old, change.object)) warn(warning);
   }
   const escalated =
     change.remove || change.operation === 'DELETE'
@@ -226,7 +229,8 @@ function propose(server: Server, request: ApiRequest): undefined {
   if (wrong !== undefined) return refuse(request, wrong);
   if (isReview(kind))
     return verb === 'create' ? answerReview(server, request, kind) : refuse(request, methodNotAllowed());
-  if (subresource !== '' && !kind.subresources.includes(subresource)) return refuse(request, resourceNotFound());
+  if (subresource !== '' && !kind.subresources.includes(subresource))
+    return refuse(request, noSubresource(request, kind));
   if (kind.plural === 'bindings' || (subresource !== '' && subresource !== 'status')) {
     return proposeSubresource(server, request, kind);
   }
