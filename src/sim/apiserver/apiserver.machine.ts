@@ -8,6 +8,7 @@ import { klog } from '../client/klog.ts';
 import type { CallId, Io } from '../kernel/io.ts';
 import type { KernelEvent } from '../kernel/queue.ts';
 import { type Context, givenByKernel } from '../kernel/run-machine.ts';
+import { typeCheckPolicies } from './admit/policy-type-checks.ts';
 import { type CheckTag, check, receiveCheck } from './aggregate/api-service-availability.ts';
 import { reviewApiServices } from './aggregate/api-service-registration.ts';
 import { reviewDefinitions } from './convert/custom-resource-definitions.ts';
@@ -65,6 +66,7 @@ type ServerEvent =
         | 'DEFINITIONS'
         | 'API_SERVICES'
         | 'SERVICE_RANGES'
+        | 'POLICIES'
         | 'ASK_PROGRESS'
         | 'CONFIGURED';
     }
@@ -140,6 +142,7 @@ export const apiserverMachine = setup({
     SEAT: { actions: ({ context, event }) => seatRequest(context, event.request, event.isLate) },
     DEFINITIONS: { actions: ({ context }) => reviewDefinitions(context) },
     SERVICE_RANGES: { actions: ({ context }) => reviewServiceRanges(context) },
+    POLICIES: { actions: ({ context }) => typeCheckPolicies(context) },
     ASK_PROGRESS: { actions: ({ context }) => askProgress(context) },
     WATCH_TIMEOUT: { actions: ({ context, event }) => timeoutWatch(context, event.call) },
     RETRY_REQUEST: { actions: ({ context, event }) => retryRequest(context, event.request) },

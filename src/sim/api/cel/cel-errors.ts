@@ -11,6 +11,9 @@ export interface Compiled extends Pick<Checked, 'types' | 'used'> {
   readonly type: CelType;
 }
 
+/** The start of every error. */
+export const COMPILATION_FAILED = 'compilation failed: ';
+
 /** @returns the error as a text, if there is one */
 export function compileCel(expression: string, variables: ReadonlyMap<string, CelType>): Compiled | string {
   const parsed = parseCel(expression);
@@ -44,5 +47,5 @@ function failed(expression: string, problems: readonly Problem[]): string {
       const line = expression.split('\n')[before.length - 1] ?? '';
       return `ERROR: <input>:${before.length}:${column + 1}: ${text}\n | ${line}\n | ${'.'.repeat(column)}^`;
     });
-  return `compilation failed: ${errors.join('\n')}`;
+  return COMPILATION_FAILED + errors.join('\n');
 }

@@ -42,6 +42,7 @@ export interface AdmissionPolicy extends KubeObject {
     readonly mutations?: readonly Mutation[];
     readonly reinvocationPolicy?: string;
   };
+  readonly status?: { readonly observedGeneration?: number };
 }
 
 type Spec = NonNullable<AdmissionPolicy['spec']>;

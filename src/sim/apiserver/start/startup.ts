@@ -1,4 +1,5 @@
 /** Startup of kube-apiserver: flags, files, connection to etcd, loading the watch cache. */
+
 import { checkKeyPair, parseCertificates, privateKeyIdOf, publicKeyIdsOf } from '../../api/certificate.ts';
 import { prefixRangeEnd, type RangeResponse, type WatchResponse } from '../../api/etcd.ts';
 import { goQuote } from '../../api/field-error.ts';
@@ -9,6 +10,7 @@ import { SECOND } from '../../kernel/units.ts';
 import { isPluginSimulated } from '../admit/admission.ts';
 import { readAdmissionConfiguration } from '../admit/admission-configuration.ts';
 import { DEFAULT_ON } from '../admit/admission-plugins.ts';
+import { VALIDATING_POLICIES } from '../admit/policy-type-checks.ts';
 import { API_SERVICES } from '../aggregate/api-services.ts';
 import { openAudit } from '../audit/audit-log.ts';
 import { readAuthenticationConfiguration } from '../authenticate/anonymous-access.ts';
@@ -261,6 +263,7 @@ export function applyWatchResponse(server: Server, response: WatchResponse): und
   const changed = (prefix: string): boolean => changes.some(({ resource }) => resource.prefix === prefix);
   if (changed(FLOW_SCHEMAS) || changed(PRIORITY_LEVELS)) me.flow.schemas = undefined;
   if (changed(DEFINITIONS)) io.raise({ type: 'DEFINITIONS' });
+  if (changed(VALIDATING_POLICIES)) io.raise({ type: 'POLICIES' });
   if (concernsRanges(server, changed)) io.raise({ type: 'SERVICE_RANGES' });
   const servicesMatter = me.aggregated.size > 0 && (changed('/registry/services/specs') || changed(SLICES));
   if (servicesMatter || changed(DEFINITIONS) || changed(API_SERVICES)) io.raise({ type: 'API_SERVICES' });
