@@ -125,22 +125,12 @@ async function runUntilAborted(
 export type BuildExportedEnvFn = () => Record<string, string>;
 
 /**
- * Type for the function that executes user scripts
- */
-export type ExecuteUserScriptFn = (
-  scriptPath: string,
-  args: string[],
-  stdin?: string,
-) => Promise<ExecResult>;
-
-/**
  * Dispatch context containing dependencies needed for builtin dispatch
  */
 export interface BuiltinDispatchContext {
   ctx: InterpreterContext;
   runCommand: RunCommandFn;
   buildExportedEnv: BuildExportedEnvFn;
-  executeUserScript: ExecuteUserScriptFn;
 }
 
 /**
@@ -452,7 +442,7 @@ export async function executeExternalCommand(
   useDefaultPath: boolean,
   stdinRedirected: boolean,
 ): Promise<ExecResult> {
-  const { ctx, buildExportedEnv, executeUserScript } = dispatchCtx;
+  const { ctx, buildExportedEnv } = dispatchCtx;
   // The file system has no /dev/stdin; programs that read files accept `-` instead
   if (args.includes("/dev/stdin") && !SHELL_BUILTINS.has(commandName)) {
     args = args.map((word) => (word === "/dev/stdin" ? "-" : word));
@@ -490,7 +480,16 @@ export async function executeExternalCommand(
       }
       ctx.state.hashTable.set(commandName, resolved.path);
     }
-    return await executeUserScript(resolved.path, args, stdin);
+    // A new bash gets neither the options nor the unexported variables of this one
+    const script = commandName.includes("/") ? commandName : resolved.path;
+    return executeExternalCommand(
+      dispatchCtx,
+      "bash",
+      [script, ...args],
+      stdin,
+      true,
+      stdinRedirected,
+    );
   }
   const { cmd, path: cmdPath } = resolved;
   // Add to hash table for PATH caching (only for non-path commands)

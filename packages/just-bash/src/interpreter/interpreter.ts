@@ -111,7 +111,6 @@ import { deliver } from "./sinks.js";
 import {
   executeGroup as executeGroupHelper,
   executeSubshell as executeSubshellHelper,
-  executeUserScript as executeUserScriptHelper,
 } from "./subshell-group.js";
 import type {
   InterpreterContext,
@@ -410,19 +409,6 @@ export class Interpreter {
     };
   }
 
-  /**
-   * Execute a user script file found in PATH.
-   */
-  private async executeUserScript(
-    scriptPath: string,
-    args: string[],
-    stdin = "",
-  ): Promise<ExecResult> {
-    return executeUserScriptHelper(this.ctx, scriptPath, args, stdin, (ast) =>
-      this.executeScript(ast),
-    );
-  }
-
   private async executeStatement(node: StatementNode): Promise<ExecResult> {
     const turn = this.ctx.takeTurn?.();
     if (turn) await turn;
@@ -481,7 +467,16 @@ export class Interpreter {
         if (operator === "&&" && exitCode !== 0) continue;
         if (operator === "||" && exitCode === 0) continue;
 
-        const result = await this.executePipeline(pipeline);
+        // `set -e` does not apply anywhere inside a command whose status is tested
+        const { state } = this.ctx;
+        const wasInCondition = state.inCondition;
+        state.inCondition ||= pipeline.negated || i < node.pipelines.length - 1;
+        let result: ExecResult;
+        try {
+          result = await this.executePipeline(pipeline);
+        } finally {
+          state.inCondition = wasInCondition;
+        }
         // Decode each pipeline's stdout to text via its explicit `stdoutKind`
         // before concatenating, so a statement that joins text-shaped and
         // byte-shaped pipelines with && / || does not interleave raw byte and
@@ -1131,7 +1126,6 @@ export class Interpreter {
       runCommand: (name, a, qa, s, sf, udp, ssf, sr) =>
         this.runCommand(name, a, qa, s, sf, udp, ssf, sr),
       buildExportedEnv: () => this.buildExportedEnv(),
-      executeUserScript: (path, a, s) => this.executeUserScript(path, a, s),
     };
 
     // Try builtin dispatch first

@@ -1,18 +1,15 @@
 /**
- * Subshell, Group, and Script Execution
+ * Subshell and Group Execution
  *
- * Handles execution of subshells (...), groups { ...; }, and user scripts
+ * Handles execution of subshells (...) and groups { ...; }
  */
 
 import type {
   GroupNode,
-  ScriptNode,
   StatementNode,
   SubshellNode,
 } from "../ast/types.js";
 import { ExecutionOutputAccumulator } from "../execution-output.js";
-import { Parser } from "../parser/parser.js";
-import type { ParseException } from "../parser/types.js";
 import type { ExecResult } from "../types.js";
 import { withTrap } from "./builtins/trap.js";
 import {
@@ -33,7 +30,6 @@ import {
   getFdEntry,
 } from "./fd-table.js";
 import { getErrorMessage } from "./helpers/errors.js";
-import { failure, result } from "./helpers/result.js";
 import {
   type PreparedRedirections,
   withPreparedRedirections,
@@ -323,93 +319,4 @@ async function executeGroupBody(
   restoreGroupStdin();
 
   return output.build(exitCode);
-}
-
-/**
- * Type for executeScript callback
- */
-export type ExecuteScriptFn = (node: ScriptNode) => Promise<ExecResult>;
-
-/**
- * Execute a user script file found in PATH.
- * This handles executable files that don't have registered command handlers.
- * The script runs in a subshell-like environment with its own positional parameters.
- */
-export async function executeUserScript(
-  ctx: InterpreterContext,
-  scriptPath: string,
-  args: string[],
-  stdin: string,
-  executeScript: ExecuteScriptFn,
-): Promise<ExecResult> {
-  // Read the script content
-  let content: string;
-  try {
-    content = await ctx.fs.readFile(scriptPath);
-  } catch {
-    return failure(`bash: ${scriptPath}: No such file or directory\n`, 127);
-  }
-
-  // Check for shebang and skip it if present (we'll execute as bash script)
-  // Note: we don't actually support different interpreters, just bash
-  if (content.startsWith("#!")) {
-    const firstNewline = content.indexOf("\n");
-    if (firstNewline !== -1) {
-      content = content.slice(firstNewline + 1);
-    }
-  }
-
-  const parentLoopDepth = ctx.state.loopDepth;
-  const cleanup = beginIsolatedShellState(ctx.state);
-
-  // Set up subshell-like environment
-  ctx.state.parentHasLoopContext = parentLoopDepth > 0;
-  ctx.state.loopDepth = 0;
-  ctx.state.bashPid = ctx.state.nextVirtualPid++;
-  if (stdin) {
-    ctx.state.groupStdin = stdin;
-  }
-  ctx.state.currentSource = scriptPath;
-
-  // Set positional parameters ($1, $2, etc.) from args
-  // $0 should be the script path
-  ctx.state.env.set("0", scriptPath);
-  ctx.state.env.set("#", String(args.length));
-  ctx.state.env.set("@", args.join(" "));
-  ctx.state.env.set("*", args.join(" "));
-  for (let i = 0; i < args.length && i < 9; i++) {
-    ctx.state.env.set(String(i + 1), args[i]);
-  }
-  // Clear any remaining positional parameters
-  for (let i = args.length + 1; i <= 9; i++) {
-    ctx.state.env.delete(String(i));
-  }
-
-  try {
-    const parser = new Parser();
-    const ast = parser.parse(content);
-    const execResult = await executeScript(ast);
-    cleanup();
-    return execResult;
-  } catch (error) {
-    cleanup();
-
-    // Executable scripts run in a subshell-like environment, so exit only
-    // ends the script and returns its status to the surrounding command list.
-    if (error instanceof ExitError) {
-      return result(error.stdout, error.stderr, error.exitCode);
-    }
-
-    // ExecutionLimitError must always propagate
-    if (error instanceof ExecutionLimitError) {
-      throw error;
-    }
-
-    // Handle parse errors
-    if ((error as ParseException).name === "ParseException") {
-      return failure(`bash: ${scriptPath}: ${(error as Error).message}\n`);
-    }
-
-    throw error;
-  }
 }

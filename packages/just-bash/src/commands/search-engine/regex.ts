@@ -3,6 +3,7 @@
  */
 
 import { createUserRegex, type UserRegex } from "../../regex/index.js";
+import { withWordEdges } from "../../utils/word-edges.js";
 
 /** POSIX character class to JavaScript regex character range mapping (Map prevents prototype pollution) */
 const POSIX_CLASS_MAP = new Map<string, string>([
@@ -92,7 +93,7 @@ function transformPosixCharacterClasses(pattern: string): string {
       i++;
 
       // Handle negation
-      if (i < pattern.length && (pattern[i] === "^" || pattern[i] === "!")) {
+      if (i < pattern.length && pattern[i] === "^") {
         bracketExpr += "^";
         i++;
       }
@@ -209,11 +210,13 @@ export function buildRegex(
       break;
   }
 
+  if (options.mode === "basic" || options.mode === "extended")
+    regexPattern = withWordEdges(regexPattern);
+
   if (options.wholeWord) {
     // Wrap in non-capturing group to handle alternation properly
-    // e.g., min|max should become \b(?:min|max)\b, not \bmin|max\b
-    // Using \b for RE2 compatibility (RE2 doesn't support lookahead/lookbehind)
-    regexPattern = `\\b(?:${regexPattern})\\b`;
+    // \b would miss a word that starts or ends with another character, such as --flag
+    regexPattern = `(?<!\\w)(?:${regexPattern})(?!\\w)`;
   }
   if (options.lineRegexp) {
     // Wrap in a non-capturing group so alternation binds inside the anchors:
@@ -856,7 +859,7 @@ function escapeRegexForBasicGrep(str: string): string {
       result += char;
       i++;
       // Handle negation or first ] in bracket expression
-      if (i < str.length && (str[i] === "^" || str[i] === "!")) {
+      if (i < str.length && str[i] === "^") {
         result += str[i];
         i++;
       }
@@ -891,6 +894,12 @@ function escapeRegexForBasicGrep(str: string): string {
         result += "|";
         i += 2;
         atPatternStart = true; // After alternation, ^ and * rules apply at start of alternative
+        continue;
+      }
+      // GNU: \+ and \? repeat
+      if (nextChar === "+" || nextChar === "?") {
+        result += nextChar;
+        i += 2;
         continue;
       }
       // BRE: \( starts a group
@@ -975,7 +984,7 @@ function escapeRegexForBasicGrep(str: string): string {
       // Check if this is at end of pattern or followed by \)
       const isAtEnd = i === str.length - 1;
       const isBeforeGroupEnd =
-        i + 2 < str.length && str[i + 1] === "\\" && str[i + 2] === ")";
+        str[i + 1] === "\\" && (str[i + 2] === ")" || str[i + 2] === "|");
       if (isAtEnd || isBeforeGroupEnd) {
         result += "$";
       } else {

@@ -91,8 +91,10 @@ function matchesAddress(
       }
       // Convert BRE to ERE for JavaScript regex compatibility
       // Then normalize for JavaScript (e.g., {,n} → {0,n})
-      const pattern = normalizeForJs(breToEre(rawPattern));
-      const regex = createUserRegex(pattern);
+      const pattern = normalizeForJs(
+        address.isExtended ? rawPattern : breToEre(rawPattern),
+      );
+      const regex = createUserRegex(pattern, address.ignoreCase ? "i" : "");
       return regex.test(line);
     } catch {
       return false;
@@ -445,6 +447,11 @@ function processReplacement(
       else if (escaped === "u" || escaped === "l") next = escaped;
       else if (escaped === "E") all = "";
       else if (escaped === "0") append(match);
+      else if (/^x[\da-f]{2}/i.test(replacement.slice(i, i + 3))) {
+        const code = Number.parseInt(replacement.slice(i + 1, i + 3), 16);
+        append(String.fromCharCode(code));
+        i += 2;
+      }
       else if (/[1-9]/.test(escaped)) append(groups[Number(escaped) - 1] ?? "");
       else append({ n: "\n", t: "\t", r: "\r" }[escaped] ?? escaped);
     }

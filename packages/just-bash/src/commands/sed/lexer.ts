@@ -262,8 +262,8 @@ export class SedLexer {
       return this.readRelativeOffset();
     }
 
-    // Pattern address /regex/
-    if (ch === "/") {
+    // Pattern address /regex/, or \%regex% with any other delimiter
+    if (ch === "/" || ch === "\\") {
       return this.readPattern();
     }
 
@@ -335,7 +335,8 @@ export class SedLexer {
   private readPattern(): SedToken {
     const startLine = this.line;
     const startColumn = this.column;
-    this.advance(); // skip opening /
+    if (this.peek() === "\\") this.advance();
+    const delimiter = this.advance();
     let pattern = "";
     let inBracket = false;
 
@@ -343,7 +344,7 @@ export class SedLexer {
       const ch = this.peek();
 
       // Check for end of pattern (delimiter outside brackets)
-      if (ch === "/" && !inBracket) {
+      if (ch === delimiter && !inBracket) {
         break;
       }
 
@@ -373,12 +374,13 @@ export class SedLexer {
       }
     }
 
-    if (this.peek() === "/") {
-      this.advance(); // skip closing /
+    if (this.peek() === delimiter) {
+      this.advance();
     }
 
     return {
       type: SedTokenType.PATTERN,
+      flags: this.peek() === "I" ? this.advance() : "",
       value: pattern,
       pattern,
       line: startLine,
@@ -667,6 +669,15 @@ export class SedLexer {
       } else {
         break;
       }
+    }
+
+    if (this.peek() === "w") {
+      return {
+        type: SedTokenType.ERROR,
+        value: "the flag w of s (not simulated)",
+        line: startLine,
+        column: startColumn,
+      };
     }
 
     return {

@@ -442,7 +442,11 @@ class SedParser {
 
       case SedTokenType.PATTERN:
         this.advance();
-        return { pattern: token.pattern || (token.value as string) };
+        return {
+          pattern: token.pattern || (token.value as string),
+          isExtended: this.extendedRegex,
+          ignoreCase: token.flags === "I",
+        };
 
       case SedTokenType.STEP:
         this.advance();

@@ -2,6 +2,8 @@
  * Regex conversion utilities for sed command
  */
 
+import { withWordEdges } from "../../utils/word-edges.js";
+
 /** POSIX character class to JavaScript regex mapping (Map prevents prototype pollution) */
 const POSIX_CLASSES = new Map<string, string>([
   ["alnum", "a-zA-Z0-9"],
@@ -174,7 +176,9 @@ export function breToEre(pattern: string): string {
       pattern[i] === "?" ||
       pattern[i] === "|" ||
       pattern[i] === "(" ||
-      pattern[i] === ")"
+      pattern[i] === ")" ||
+      pattern[i] === "{" ||
+      pattern[i] === "}"
     ) {
       result += `\\${pattern[i]}`; // Add backslash to make it literal
       i++;
@@ -186,7 +190,7 @@ export function breToEre(pattern: string): string {
     // elsewhere, it should be treated as a literal character.
     if (pattern[i] === "^") {
       // Check if we're at the start of result OR after an opening group paren
-      const isAnchor = result === "" || result.endsWith("(");
+      const isAnchor = /(^|(?<!\\)[(|])$/.test(result);
       if (!isAnchor) {
         result += "\\^"; // Escape to make it literal in ERE
         i++;
@@ -204,7 +208,7 @@ export function breToEre(pattern: string): string {
       const beforeGroupClose =
         i + 2 < pattern.length &&
         pattern[i + 1] === "\\" &&
-        pattern[i + 2] === ")";
+        (pattern[i + 2] === ")" || pattern[i + 2] === "|");
       if (!isEnd && !beforeGroupClose) {
         result += "\\$"; // Escape to make it literal in ERE
         i++;
@@ -259,7 +263,7 @@ export function normalizeForJs(pattern: string): string {
     }
   }
 
-  return result;
+  return withWordEdges(result);
 }
 
 /**
