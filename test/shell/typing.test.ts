@@ -51,3 +51,16 @@ test('Ctrl-C runs the traps of a script', async () => {
   expect(await shell.run('bash wait.sh; echo nor here', write, controller.signal)).toBe(130);
   expect(output).toBe('go\nstopped\nbye\n2\n');
 });
+
+test('Ctrl-C in the last command of a script runs its traps too', async () => {
+  const { shell } = stage();
+  await say(shell, `printf '%s\\n' 'trap "echo bye" EXIT' 'kubectl get namespace default -o name -w' > w; chmod +x w`);
+  const controller = new AbortController();
+  let output = '';
+  const write = (text: string) => {
+    output += text;
+    controller.abort();
+  };
+  expect(await shell.run('./w', write, controller.signal)).toBe(130);
+  expect(output).toBe('namespace/default\nbye\n');
+});

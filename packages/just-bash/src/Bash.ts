@@ -612,6 +612,9 @@ async function executeToItsEnd(
   const { ctx } = interpreter;
   try {
     const result = await interpreter.executeScript(ast);
+    // If Ctrl-C has stopped the last command, no later one has noticed it.
+    if (!mayContinue && ctx.state.signal?.aborted && ctx.state.traps?.size)
+      throw new ExecutionAbortedError(result.stdout, result.stderr);
     return mayContinue && !result.exited
       ? result
       : await withTrap(ctx, "EXIT", result);
