@@ -1296,7 +1296,7 @@ export async function withRedirectedSinks(
       ? sinks.stdout
       : sink.kind === "live-stderr"
         ? sinks.stderr
-        : sink === fd1Sink
+        : pathOf(sink) === pathOf(fd1Sink)
           ? file
           : undefined;
   const stopShowing =
@@ -1326,6 +1326,13 @@ export async function withRedirectedSinks(
   } finally {
     stopShowing?.();
   }
+}
+
+/** The file that a sink writes to: after `> file 2>&1`, stderr is a descriptor of the same one. */
+function pathOf(sink: RedirectSink): string | undefined {
+  if (sink.kind === "file") return sink.path;
+  const entry = sink.kind === "descriptor" ? sink.source.entry : undefined;
+  return entry?.kind === "output" ? entry.path : undefined;
 }
 
 /** Collects output for a file until the command has ended. */
