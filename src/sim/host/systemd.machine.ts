@@ -363,10 +363,18 @@ function execute(unit: Unit, io: Io): Executed {
   if (!command.ok) return { ok: false, why: 'Failed to load environment files: No such file or directory', status: 0 };
   const program = command.binary.slice(command.binary.lastIndexOf('/') + 1);
   const name = unit.name.replace(/\.service$/, '');
-  const result = io.spawn({ name, program, args: command.args, env: command.env, log: unit.name, tag: unit.name });
-  if (result.ok) return result;
+  const request = { name, program, args: command.args, env: command.env, log: unit.name, tag: unit.name };
+  const result = isInstalled(io, command.binary, program) ? io.spawn(request) : undefined;
+  if (result?.ok === true) return result;
   const why = `Failed at step EXEC spawning ${command.binary}: No such file or directory`;
   return { ok: false, why, status: 203 };
+}
+
+/** Packages put the kubelet and containerd into /usr/bin. Other programs count as installed wherever a unit expects them. */
+function isInstalled(io: Io, binary: string, program: string): boolean {
+  if (program !== 'kubelet' && program !== 'containerd') return true;
+  const path = io.readNode(binary)?.target ?? binary;
+  return [program, `/usr/bin/${program}`, `/bin/${program}`].includes(path) || io.readFile(path) !== undefined;
 }
 
 function recordExit(io: Io, unit: Unit, event: UnitEvent): void {
@@ -377,16 +385,14 @@ function recordExit(io: Io, unit: Unit, event: UnitEvent): void {
   unit.process = '';
   unit.result = exitCode === 0 ? 'success' : signal === undefined ? 'exit-code' : 'signal';
   const how =
-    signal === undefined
-      ? `code=exited, status=${exitCode}/${exitCode === 0 ? 'SUCCESS' : exitText(exitCode)}`
-      : `code=killed, status=9/KILL`;
+    signal === undefined ? `code=exited, status=${exitCode}/${exitText(exitCode)}` : `code=killed, status=9/KILL`;
   io.log(`${unit.name}: Main process exited, ${how}`);
   if (exitCode === 0) io.log(`${unit.name}: Deactivated successfully.`);
   else io.log(`${unit.name}: Failed with result '${unit.result}'.`);
 }
 
-function exitText(code: number): string {
-  return { 1: 'FAILURE', 2: 'INVALIDARGUMENT', 203: 'EXEC', 255: 'EXCEPTION' }[code] ?? 'n/a';
+export function exitText(code: number): string {
+  return { 0: 'SUCCESS', 1: 'FAILURE', 2: 'INVALIDARGUMENT', 203: 'EXEC', 255: 'EXCEPTION' }[code] ?? 'n/a';
 }
 
 function titled(unit: Unit): string {

@@ -20,6 +20,8 @@ export interface KubeletConfig {
   readonly kubeconfig: string;
   readonly bootstrapKubeconfig: string;
   readonly certDirectory: string;
+  /** Socket of the container runtime; empty: that of containerd. */
+  readonly runtimeEndpoint: string;
   /** Directory with manifests of static pods; empty: none. */
   readonly staticPodPath: string;
   /** URL with manifests of static pods; empty: none. */
@@ -169,6 +171,7 @@ function merged(flags: ParsedFlags, file: Fields, host: string, hostIp: string):
     kubeconfig: flag('kubeconfig') ?? '',
     bootstrapKubeconfig: flag('bootstrap-kubeconfig') ?? '',
     certDirectory: flag('cert-dir') ?? '/var/lib/kubelet/pki',
+    runtimeEndpoint: text('container-runtime-endpoint', 'containerRuntimeEndpoint', ''),
     staticPodPath: text('pod-manifest-path', 'staticPodPath', '').replace(/(.)\/+$/, '$1'),
     staticPodUrl: text('manifest-url', 'staticPodURL', ''),
     fileCheckMs: durationOr(flag('file-check-frequency') ?? file['fileCheckFrequency'], 20_000),

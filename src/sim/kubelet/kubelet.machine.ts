@@ -104,6 +104,12 @@ function configure(me: KubeletMemory, io: Io): void {
   const copy = readCopiedNode(io);
   if (copy !== undefined) me.copy = copy;
   klog(io, 'I', 'server.go:525', `"Kubelet version" kubeletVersion="${me.machine.kubeletVersion}"`);
+  if (config.runtimeEndpoint !== '' && !CONTAINERD_SOCKET.test(config.runtimeEndpoint)) {
+    const problem = `dial unix ${config.runtimeEndpoint.replace('unix://', '')}: connect: no such file or directory`;
+    const error = `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: ${problem}"`;
+    fail(io, noRuntime(config.runtimeEndpoint, error));
+    return;
+  }
   if (config.kubeconfig === '') {
     klog(io, 'I', 'kubelet.go:410', '"Kubelet is running in standalone mode, will skip API server sync"');
     return;
@@ -113,6 +119,12 @@ function configure(me: KubeletMemory, io: Io): void {
   else if (config.failSwapOn && isSwapOn(io.readFile(SWAPS))) fail(io, `failed to run Kubelet: ${SWAP_IS_ON}`);
   else if ('client' in access) me.client = access.client;
   else me.bootstrap = access.bootstrap;
+}
+
+const CONTAINERD_SOCKET = /^(unix:\/\/)?(\/var)?\/run\/containerd\/containerd\.sock$/;
+
+function noRuntime(endpoint: string, error: string): string {
+  return `failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": ${error}`;
 }
 
 const SWAP_IS_ON = 'running with swap on is not supported, please disable swap or set --fail-swap-on flag to false';
@@ -131,10 +143,7 @@ function found(me: KubeletMemory, io: Io, event: KernelEvent): void {
   if (tag?.cri === 'ListPodSandbox') {
     const result = criResult<'ListPodSandbox'>(event);
     if (!result.ok) {
-      fail(
-        io,
-        `failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint "unix:///run/containerd/containerd.sock": ${result.error}`,
-      );
+      fail(io, noRuntime('unix:///run/containerd/containerd.sock', result.error));
       return;
     }
     me.adopted = sandboxesFound(io, result);
