@@ -1,4 +1,5 @@
 /** Our own commands by machine; bash's text tools are added to them. */
+
 import { allHostsOf, type World } from '../sim/world.ts';
 import type { ShellCommand } from './command.ts';
 import { securityCommands } from './commands/app-armor.ts';
@@ -29,6 +30,7 @@ import { nc } from './commands/nc.ts';
 import { networkTools } from './commands/network-tools.ts';
 import { nfsCommands } from './commands/nfs.ts';
 import { openssl } from './commands/openssl.ts';
+import { htpasswd } from './commands/openssl-passwd.ts';
 import { packageCommands } from './commands/packages.ts';
 import { ping } from './commands/ping.ts';
 import { processCommands } from './commands/processes.ts';
@@ -38,7 +40,7 @@ import { smallTools } from './commands/small-tools.ts';
 import { ssh } from './commands/ssh.ts';
 import { sshKeygen } from './commands/ssh-keygen.ts';
 import { swapCommands } from './commands/swap.ts';
-import { systemctl } from './commands/systemctl.ts';
+import { service, systemctl } from './commands/systemctl.ts';
 import { tail } from './commands/tail.ts';
 import { timeTravel } from './commands/time-travel.ts';
 import { trace } from './commands/trace.ts';
@@ -54,6 +56,7 @@ const all: readonly ShellCommand[] = [
   scp,
   sshKeygen,
   systemctl,
+  service,
   journalctl,
   crictl,
   kubeadm,
@@ -68,6 +71,7 @@ const all: readonly ShellCommand[] = [
   nc,
   ping,
   openssl,
+  htpasswd,
   ...processCommands,
   ...machineCommands,
   ...securityCommands,

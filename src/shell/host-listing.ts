@@ -15,6 +15,8 @@ const ALWAYS = [
   '/etc',
   '/etc/default',
   '/home',
+  '/media',
+  '/mnt',
   '/opt',
   '/proc/sys/net/ipv4',
   '/proc/sys/net/netfilter',

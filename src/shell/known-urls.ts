@@ -34,3 +34,15 @@ export function knownUrl(url: string): string | undefined {
     }
   return tutorialExample(url);
 }
+
+const PUBLISHERS =
+  /^(k8s\.io|kubernetes\.io|(dl|pkgs)\.k8s\.io|github\.com|raw\.githubusercontent\.com|get\.helm\.sh)$/;
+
+/**
+ * Some files of these hosts are built in, so "no such host" would be a confusing answer for the others.
+ * @returns what is not simulated; undefined for other hosts
+ */
+export function absentDownload(url: string): string | undefined {
+  const host = /^https?:\/\/([^/:]+)/.exec(url)?.[1] ?? '';
+  return PUBLISHERS.test(host) ? `the Internet. ${url} is not built in; write the file yourself` : undefined;
+}

@@ -1,6 +1,8 @@
 /** The files below https://k8s.io/examples that the security tutorials of kubernetes.io use, with the same names and settings. */
+
 import type { KubeObject } from '../sim/api/types.ts';
 import { yamlOf } from '../sim/kubeadm/yaml.ts';
+import { TASK_EXAMPLES } from './task-examples.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -125,5 +127,6 @@ export function tutorialExample(url: string): string | undefined {
   const profile = /^pods\/security\/seccomp\/profiles\/([\w-]+)\.json$/.exec(path)?.[1] ?? '';
   if (Object.hasOwn(PROFILES, profile)) return `${JSON.stringify(PROFILES[profile], null, 4)}\n`;
   const name = path.replace(/\.yaml$/, '');
+  if (name !== path && Object.hasOwn(TASK_EXAMPLES, name)) return TASK_EXAMPLES[name]?.map(yamlOf).join('---\n');
   return name !== path && Object.hasOwn(MANIFESTS, name) ? yamlOf(MANIFESTS[name]) : undefined;
 }

@@ -2,9 +2,10 @@
 
 import { isAboutUser } from '../../sim/api/wanted-user.ts';
 import { curlProblem } from '../../sim/runtime/tools/tls-problems.ts';
-import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../command.ts';
+import { type CommandIo, fail, INTERRUPTED, notSimulated, type ShellCommand } from '../command.ts';
 import { resolvePath } from '../file-content.ts';
 import { fetchUrl, type HttpAnswer, headerOf, parseUrl, reasonOf } from '../http-fetch.ts';
+import { absentDownload } from '../known-urls.ts';
 
 interface CurlOptions {
   method: string;
@@ -142,6 +143,9 @@ async function transfer(url: string, options: CurlOptions, io: CommandIo, redire
   };
   if (!result.ok) {
     const { failure, tookMs } = result;
+    const absent =
+      failure === 'resolve' ? absentDownload(`${target.scheme}://${target.host}${target.path}`) : undefined;
+    if (absent !== undefined) return notSimulated(io, absent);
     if (result.connected) connectedTo = result.ip;
     switch (failure) {
       case 'resolve':

@@ -1,15 +1,16 @@
 /** The `kubectl` command. The program itself is in src/sim/kubectl; this file connects it to a machine's files, terminal and network. */
+
 import { textOf } from '../../sim/api/bytes.ts';
 import type { KernelEvent } from '../../sim/kernel/queue.ts';
 import type { CommandContext } from '../../sim/kubectl/client.ts';
 import { complete } from '../../sim/kubectl/complete.ts';
-import { KubectlError } from '../../sim/kubectl/errors.ts';
+import { KubectlError, RawExit } from '../../sim/kubectl/errors.ts';
 import { runKubectl, unknownCommandIn } from '../../sim/kubectl/kubectl.ts';
 import { connectToApi } from '../api-connection.ts';
 import { quote } from '../bash-text.ts';
 import type { CommandIo, ShellCommand } from '../command.ts';
 import { resolvePath } from '../file-content.ts';
-import { knownUrl } from '../known-urls.ts';
+import { absentDownload, knownUrl } from '../known-urls.ts';
 import { versionOf } from '../kubeadm/installed.ts';
 import { asTask, perform } from '../perform.ts';
 import type { PodTerminal } from '../pod-terminal.ts';
@@ -84,7 +85,7 @@ export function contextOf(io: CommandIo, userAgent?: string): CommandContext {
       io.stderr(output.stderr);
       return output;
     }),
-    download: knownUrl,
+    download,
     version: versionOf(io, 'kubectl'),
     signal,
   };
@@ -109,4 +110,11 @@ function enterPod(io: CommandIo, terminal: PodTerminal): Promise<KernelEvent> {
   return io.gateway.waitOutside(
     new Promise((resolve) => void io.memory.enter?.({ kind: 'pod', terminal, ended: resolve })),
   );
+}
+
+function download(url: string): string | undefined {
+  const file = knownUrl(url);
+  const absent = file === undefined ? absentDownload(url) : undefined;
+  if (absent !== undefined) throw new RawExit(`not simulated: ${absent}`, 64);
+  return file;
 }

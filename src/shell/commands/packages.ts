@@ -23,6 +23,14 @@ const PRESENT = [
   'gpg',
   'socat',
   'conntrack',
+  'apparmor-utils',
+  'dnsutils',
+  'jq',
+  'nfs-common',
+  'nfs-kernel-server',
+  'open-iscsi',
+  'vim',
+  'wget',
 ];
 const MEGABYTES: Readonly<Record<string, number>> = { kubeadm: 12.6, kubectl: 11.6, kubelet: 13, 'cri-tools': 16.4 };
 
@@ -129,7 +137,7 @@ function update(io: CommandIo): number {
 }
 
 /** @param wanted  `kubeadm`, `kubeadm=1.36.2-1.1` or `kubeadm=1.36.2-*` */
-function install(wanted: readonly string[], args: readonly string[], io: CommandIo): number {
+async function install(wanted: readonly string[], args: readonly string[], io: CommandIo): Promise<number> {
   const isSure = args.some((word) => /^-[a-z]*y|^--yes$|^--assume-yes$/.test(word));
   io.stdout('Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n');
   const installed = readInstalled(io);
@@ -138,8 +146,10 @@ function install(wanted: readonly string[], args: readonly string[], io: Command
     const [name = '', pattern] = word.split('=');
     const old = installed.find((each) => each.name === name);
     if (old === undefined) {
-      if (!PRESENT.includes(name)) return fail(io, `E: Unable to locate package ${name}`, 100);
+      if (!PRESENT.includes(name)) return notSimulated(io, `the package ${name}`);
       io.stdout(`${name} is already the newest version.\n`);
+      // Debian starts a server when it is installed.
+      if (name === 'nfs-kernel-server') await io.run('systemctl enable --now nfs-server');
       continue;
     }
     const version = candidates(io, name).find((each) => pattern === undefined || matches(pattern, each));

@@ -1,4 +1,4 @@
-/** Small programs that scripts often use: `envsubst`, `mktemp`, `realpath`, `cmp`, `shuf`, `nohup`, `stdbuf`, `tty`. */
+/** Small programs that scripts often use: `envsubst`, `mktemp`, `realpath`, `cmp`, `shuf`, `nohup`, `stdbuf`, `tty`, `whereis`. */
 import { hashText } from '../../sim/kernel/hash.ts';
 import { quote } from '../bash-text.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
@@ -163,4 +163,18 @@ const tty: ShellCommand = {
   },
 };
 
-export const smallTools: readonly ShellCommand[] = [envsubst, mktemp, realpath, cmp, shuf, nohup, stdbuf, tty];
+/** The machines have no manuals and no sources, so it finds only programs. */
+const whereis: ShellCommand = {
+  name: 'whereis',
+  async run(args, io) {
+    for (const name of args.filter((word) => !word.startsWith('-'))) {
+      const found = [`${name}:`];
+      for (const directory of ['/usr/bin', '/usr/sbin', '/usr/local/bin'])
+        if (await io.fs.exists(`${directory}/${name}`)) found.push(`${directory}/${name}`);
+      io.stdout(`${found.join(' ')}\n`);
+    }
+    return 0;
+  },
+};
+
+export const smallTools: readonly ShellCommand[] = [envsubst, mktemp, realpath, cmp, shuf, nohup, stdbuf, tty, whereis];

@@ -1,4 +1,5 @@
 /** `systemctl`: queries and controls the machine's systemd. */
+import { exitText } from '../../sim/host/systemd.machine.ts';
 import { loadedUnits, type UnitStatus, type UnitVerb, unitStatus } from '../../sim/host/systemd-units.ts';
 import { type CommandIo, fail, notSimulated, type ShellCommand } from '../command.ts';
 import { formatDate, syslogTime } from '../date-format.ts';
@@ -98,8 +99,20 @@ export const systemctl: ShellCommand = {
   },
 };
 
+/** `service kubelet restart` */
+export const service: ShellCommand = {
+  name: 'service',
+  run([unit, verb], io) {
+    if (unit === undefined || verb === undefined)
+      return fail(io, 'Usage: service < option > | --status-all | [ service_name [ command | --full-restart ] ]');
+    return systemctl.run([verb, unit], io);
+  },
+};
+
+/** Debian has a second name for the NFS server. */
 function fullName(unit: string): string {
-  return unit.includes('.') ? unit : `${unit}.service`;
+  const name = unit.replace(/^nfs-kernel-server\b/, 'nfs-server');
+  return name.includes('.') ? name : `${name}.service`;
 }
 
 /** Starting returns when systemd has started the process; stopping returns when the process has exited. */
@@ -242,7 +255,7 @@ function statusText(status: UnitStatus, journalSize: number, io: CommandIo): str
   const process = status.process === '' ? undefined : stateOf(io).processes.get(status.process);
   const how =
     signal === ''
-      ? `code=exited, status=${exitCode}${exitCode === 0 ? '/SUCCESS' : exitCode === 1 ? '/FAILURE' : ''}`
+      ? `code=exited, status=${exitCode}${exitText(exitCode) === 'n/a' ? '' : `/${exitText(exitCode)}`}`
       : `code=killed, signal=${signal.replace('SIG', '')}`;
   if (process === undefined && pid > 0) {
     field('Process', `${pid} ExecStart=${definition.execStart} (${how})`);

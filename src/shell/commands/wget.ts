@@ -1,8 +1,10 @@
 /** GNU `wget`. */
-import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../command.ts';
+
+import { type CommandIo, fail, INTERRUPTED, notSimulated, type ShellCommand } from '../command.ts';
 import { formatDate } from '../date-format.ts';
 import { resolvePath } from '../file-content.ts';
 import { fetchUrl, headerOf, parseUrl, reasonOf } from '../http-fetch.ts';
+import { absentDownload } from '../known-urls.ts';
 
 interface WgetOptions {
   quiet: boolean;
@@ -76,6 +78,8 @@ async function download(text: string, options: WgetOptions, io: CommandIo): Prom
     maxTimeMs: options.timeoutMs,
   });
   if (!result.ok && result.failure === 'resolve') {
+    const absent = absentDownload(`${url.scheme}://${url.host}${url.path}`);
+    if (absent !== undefined) return notSimulated(io, absent);
     say(
       `Resolving ${url.host} (${url.host})... failed: Name or service not known.\nwget: unable to resolve host address '${url.host}'\n`,
     );

@@ -1,10 +1,24 @@
 /** Passwords in files of `htpasswd`. @source apr crypto/apr_md5.c */
 import { md5, sha1 } from '@noble/hashes/legacy.js';
-import { bytesToBase64 } from '../api/base64.ts';
+import { bytesToBase64, decodeBase64 } from '../api/base64.ts';
 import { bytesOf } from '../api/bytes.ts';
 
+export const OTHER_HASHES = 'passwords with this kind of hash; use htpasswd -m or openssl passwd -apr1';
+
+/**
+ * Basic authentication.
+ * @param users  lines `user:hash`
+ * @returns the user that the header `Authorization` proves; false if none; undefined for hashes that are not simulated
+ */
+export function userOf(header: string | undefined, users: readonly string[]): string | false | undefined {
+  const given = /^Basic (.+)$/i.exec(header ?? '')?.[1];
+  const [user = '', ...password] = (decodeBase64(given ?? '') ?? '').split(':');
+  const hash = users.find((line) => line.startsWith(`${user}:`))?.slice(user.length + 1);
+  return given !== undefined && hash !== undefined && isPassword(password.join(':'), hash) && user;
+}
+
 /** @returns undefined for kinds of hashes that are not simulated, such as bcrypt */
-export function isPassword(password: string, hash: string): boolean | undefined {
+function isPassword(password: string, hash: string): boolean | undefined {
   if (hash.startsWith('{SHA}')) return hash === shaHash(password);
   const salt = /^\$apr1\$([^$]*)\$/.exec(hash)?.[1];
   if (salt !== undefined) return hash === apacheHash(password, salt);

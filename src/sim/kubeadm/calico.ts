@@ -90,6 +90,11 @@ function definition(kind: string, isNamespaced: boolean): KubeObject {
   const plural = singular.replace(/y$/, 'ie').replace(/$/, 's');
   const any = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
   const schema = { type: 'object', properties: { spec: any, status: any } };
+  // The only way in which a definition can make the API server warn its clients.
+  const warning = kind.endsWith('NetworkPolicy') && {
+    deprecated: true,
+    deprecationWarning: "not simulated: Calico's own policies have no effect",
+  };
   return {
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',
@@ -98,7 +103,7 @@ function definition(kind: string, isNamespaced: boolean): KubeObject {
       group: GROUP,
       names: { kind, listKind: `${kind}List`, plural, singular },
       scope: isNamespaced ? 'Namespaced' : 'Cluster',
-      versions: [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: schema } }],
+      versions: [{ name: 'v1', served: true, storage: true, ...warning, schema: { openAPIV3Schema: schema } }],
     },
   };
 }

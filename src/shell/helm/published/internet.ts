@@ -17,10 +17,11 @@ export function publishedFile(url: string): string | undefined {
   const repository = repositories.find(({ urls }) => urls.includes(base));
   if (repository === undefined) {
     const host = /^\w+:\/\/[^/]+/.exec(url)?.[0] ?? '';
-    if (repositories.some(({ urls }) => urls.some((each) => each.startsWith(`${host}/`)))) throw missing(url);
-    if (!ABSENT.some((pattern) => pattern.test(url))) return undefined;
     const known = repositories.map(({ urls }) => urls[0]).join(', ');
-    throw new NotSimulated(`the chart repository ${base}. Built in are ${known}`);
+    if (ABSENT.some((pattern) => pattern.test(url)))
+      throw new NotSimulated(`the chart repository ${base}. Built in are ${known}`);
+    if (repositories.some(({ urls }) => urls.some((each) => each.startsWith(`${host}/`)))) throw missing(url);
+    return undefined;
   }
   if (file === 'index.yaml') return indexText(entriesOf(repository.charts), PUBLISHED_MS);
   for (const chart of repository.charts)

@@ -1,8 +1,10 @@
 /** Decides what happens to a request: the controller answers it, or a pod does. */
+
 import { contains, type Ip, parseIp } from '../../api/address.ts';
 import type { AppRequest, AppResponse } from '../../api/http.ts';
 import { nginxPage } from '../../api/nginx-page.ts';
 import type { StringMap } from '../../api/types.ts';
+import { refusalOf } from './authentication.ts';
 import type { Location, Server, Upstream } from './configuration.ts';
 import { chooseUpstream, locationFor, rewrittenPath, serverFor } from './locations.ts';
 
@@ -35,6 +37,8 @@ export function answerIngress(servers: readonly Server[], visit: Visit): Outcome
   if (request.path === '/' && rules.appRoot !== '')
     return redirect(302, `http${isSecure ? 's' : ''}://${host}${rules.appRoot}`);
   if (isForbidden(location, parseIp(fromIp))) return page(403);
+  const refusal = location.authentication && refusalOf(location.authentication, headers['authorization']);
+  if (refusal !== undefined) return { k: 'answers', response: refusal };
   if (rules.maxBodyBytes > 0 && (request.body?.length ?? 0) > rules.maxBodyBytes) return page(413);
   const upstream = chooseUpstream(location, headers, visit.random);
   if (upstream === undefined) return page(404);

@@ -2,12 +2,14 @@
  * The configuration that the controller derives from Ingresses, Services and Secrets: a server for each host, with locations for its paths.
  * @source internal/ingress/controller/controller.go getBackendServers
  */
+
 import { nameProblem, parseCertificates } from '../../api/certificate.ts';
 import type { EndpointSlice, Ingress, IngressBackend, Service, StringMap } from '../../api/types.ts';
 import { type InformerSet, indexed } from '../../client/informer.ts';
 import { portOf, readyAddresses } from '../service-endpoints.ts';
 import { type KeyPair, keyPairOf } from '../tls-secret.ts';
 import { type Canary, type Rules, rulesOf } from './annotations.ts';
+import { type Authentication, authenticationOf } from './authentication.ts';
 
 export type Caches = InformerSet<'ingresses' | 'classes' | 'services' | 'slices' | 'secrets' | 'configMaps'>;
 
@@ -24,6 +26,7 @@ export interface Location {
   readonly upstream: Upstream | undefined;
   readonly canary: { readonly upstream: Upstream; readonly when: Canary } | undefined;
   readonly rules: Rules;
+  readonly authentication?: Authentication | undefined;
   /** `namespace/name` of the Ingress. */
   readonly ingress: string;
 }
@@ -68,10 +71,13 @@ export function configure(
   const canaries: Location[] = [];
   for (const ingress of sorted) {
     const rules = rulesOf(ingress, settings);
+    const authentication = authenticationOf(ingress, caches.secrets.objects);
+    if (authentication?.k === 'denied')
+      warn('annotations.go:215', `error reading Ingress annotation: ${authentication.error}`);
     const own = rules.canary === undefined ? hosts : undefined;
     for (const [host, location] of locationsOf(caches, ingress, rules, warn)) {
       if (own === undefined) canaries.push(location);
-      else addLocation(own, host, location);
+      else addLocation(own, host, { ...location, authentication });
     }
   }
   const servers = [...hosts].map(([host, locations]) => {

@@ -35,7 +35,7 @@ import { type ClassResult, ingressClassOf } from './ingress-class.ts';
 import { type Options, readOptions } from './options.ts';
 import { type Forwarded, forwardAnswered, type HttpProxy, serveRequest } from './proxy.ts';
 
-interface IngressNginx extends HttpProxy {
+export interface IngressNginx extends HttpProxy {
   readonly args: readonly string[];
   readonly env: StringMap;
   options: Options | undefined;

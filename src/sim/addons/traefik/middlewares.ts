@@ -1,10 +1,9 @@
 /** Middlewares: what happens to a request before its Service gets it, and to the response. @source pkg/middlewares */
 import { contains, parseCidr, parseIp } from '../../api/address.ts';
-import { decodeBase64 } from '../../api/base64.ts';
 import type { AppRequest, AppResponse } from '../../api/http.ts';
 import type { StringMap } from '../../api/types.ts';
 import type { Us } from '../../kernel/units.ts';
-import { isPassword } from '../apache-password.ts';
+import { OTHER_HASHES, userOf } from '../apache-password.ts';
 import { lowerCase } from './routers.ts';
 
 export type Settings = Readonly<Record<string, unknown>>;
@@ -165,13 +164,9 @@ const STEPS: Readonly<Record<string, Step>> = {
     return { status: 429, headers, body: REASONS[429] ?? '' };
   },
   basicAuth(settings, request, _visit, { users = [] }) {
-    const given = /^Basic (.+)$/i.exec(lowerCase(request.headers ?? {})['authorization'] ?? '')?.[1];
-    const [user = '', ...password] = (decodeBase64(given ?? '') ?? '').split(':');
-    const hash = users.find((line) => line.startsWith(`${user}:`))?.slice(user.length + 1);
-    const isKnown = given !== undefined && hash !== undefined && isPassword(password.join(':'), hash);
-    if (isKnown === undefined)
-      return absent('passwords with this kind of hash; use htpasswd -m or openssl passwd -apr1');
-    if (!isKnown) {
+    const user = userOf(lowerCase(request.headers ?? {})['authorization'], users);
+    if (user === undefined) return absent(OTHER_HASHES);
+    if (user === false) {
       const realm = textOf(settings, 'realm') || 'traefik';
       return { status: 401, headers: { 'WWW-Authenticate': `Basic realm="${realm}"` }, body: '401 Unauthorized\n' };
     }
