@@ -17,7 +17,8 @@ export function whyNoCluster(the: Case): Finding | undefined {
 
 /** @returns undefined if kubeadm has configured the machine's kubelet */
 export function whyNotJoined(the: Case, host: string): Finding | undefined {
-  if (the.spec.machines !== 'bare' || machinesOf(the).some(({ name }) => name === host)) return undefined;
+  if (the.spec.machines !== 'bare' || !the.state.hosts.has(host)) return undefined;
+  if (machinesOf(the).some(({ name }) => name === host)) return undefined;
   const secrets = objectsOf(the.state, 'secrets', 'kube-system') as Secret[];
   const hasToken = secrets.some(
     ({ type, data }) => type === 'bootstrap.kubernetes.io/token' && data?.['usage-bootstrap-signing'] !== undefined,

@@ -1,9 +1,10 @@
 /** Explains PersistentVolumeClaims without a volume. */
-import type { KubeObject, PersistentVolume, PersistentVolumeClaim } from '../sim/api/types.ts';
+import { compareQuantities } from '../sim/api/quantity.ts';
+import type { KubeObject, PersistentVolume, PersistentVolumeClaim, Pod } from '../sim/api/types.ts';
 import { mismatch } from '../sim/controllers/volume-match.ts';
-import { objectsOf } from '../sim/observe.ts';
+import { objectNamed, objectsOf } from '../sim/observe.ts';
 import { whyRefusedByCloud } from './cloud.ts';
-import { type Case, type Finding, finding } from './finding.ts';
+import { type Case, type Finding, finding, remark } from './finding.ts';
 import { inputOnOwner, lastEvent } from './owners.ts';
 import { inputOnObject } from './past-inputs.ts';
 import { whyNoDriver } from './volumes.ts';
@@ -16,15 +17,36 @@ export function whyClaim(
   if (claim.status?.phase === 'Bound') return undefined;
   const newest = lastEvent(the, claim);
   if (newest.includes('waiting for first consumer')) return undefined;
-  const message = lastEvent(the, claim, ({ type }) => type === 'Warning') || newest;
+  const warning = lastEvent(the, claim, ({ type }) => type === 'Warning');
+  const [, missing] = /storageclass\S* "([^"]+)" not found/i.exec(warning) ?? [];
+  const isOutdated = missing !== undefined && objectNamed(the.state, `storageclass/${missing}`) !== undefined;
+  const message = isOutdated || warning === '' ? newest : warning;
   const name = `persistentvolumeclaim/${claim.metadata.name}`;
-  const [, missing] = /storageclass\S* "([^"]+)" not found/i.exec(message) ?? [];
   const deleted = missing && inputOnObject(the, { resource: 'storageclasses', namespace: '', name: missing });
   return finding(
     (words) => words.unbound(name, message),
     ...unfitVolumes(the, claim as PersistentVolumeClaim),
     whyNotThere(the, claim, message) ?? whyRefusedByCloud(the, message) ?? (deleted || inputOnOwner(the, claim)),
   );
+}
+
+/** A claim that asks for more than its volume has. */
+export function whyNotGrown(the: Case, claim: PersistentVolumeClaim): Finding | undefined {
+  const wanted = claim.spec.resources?.requests?.['storage'];
+  const size = (claim.status?.capacity as Readonly<Record<string, string>> | undefined)?.['storage'];
+  if (wanted === undefined || size === undefined || compareQuantities(wanted, size) <= 0) return undefined;
+  const name = `persistentvolumeclaim/${claim.metadata.name}`;
+  return finding(
+    (words) => words.notGrown(name, String(wanted), size, lastEvent(the, claim)),
+    inputOnOwner(the, claim),
+  );
+}
+
+/** The pods that keep a deleted claim from going away. */
+export function usersOf(the: Case, { metadata }: KubeObject): readonly Finding[] {
+  return (objectsOf(the.state, 'pods', metadata.namespace) as Pod[])
+    .filter(({ spec }) => spec.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === metadata.name))
+    .map((pod) => remark((words) => words.stillUses(`pod/${pod.metadata.name}`)));
 }
 
 /** The scheduler chose a node where the driver cannot create the volume. */
@@ -34,14 +56,14 @@ function whyNotThere(the: Case, { metadata }: KubeObject, message: string): Find
   return node === undefined ? undefined : whyNoDriver(the, driver, node);
 }
 
-/** Free volumes of the claim's class, and what is wrong with them: size, access mode. */
+/** Volumes without a claim, and what is wrong with them: size, access mode, or that they remember an earlier claim. */
 function unfitVolumes(the: Case, claim: PersistentVolumeClaim): Finding[] {
-  const volumes = objectsOf(the.state, 'persistentvolumes') as PersistentVolume[];
-  const free = volumes.filter(({ status, spec }) => status?.phase === 'Available' && spec.claimRef === undefined);
-  return free.flatMap((volume) => {
-    const problem = mismatch(volume, claim);
-    const name = `persistentvolume/${volume.metadata.name}`;
-    if (problem === undefined) return [];
-    return [{ says: (words) => words.volumeUnfit(name, problem), isRemark: true, because: [] } satisfies Finding];
+  return (objectsOf(the.state, 'persistentvolumes') as PersistentVolume[]).flatMap((volume) => {
+    const { metadata, spec, status } = volume;
+    const name = `persistentvolume/${metadata.name}`;
+    if (status?.phase === 'Released' && (spec.storageClassName ?? '') === (claim.spec.storageClassName ?? ''))
+      return remark((words) => words.volumeReleased(name));
+    const problem = status?.phase === 'Available' && spec.claimRef === undefined ? mismatch(volume, claim) : undefined;
+    return problem === undefined ? [] : remark((words) => words.volumeUnfit(name, problem));
   });
 }

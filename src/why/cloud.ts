@@ -6,7 +6,7 @@ import type { Node, Pod, Service } from '../sim/api/types.ts';
 import type { ClusterAutoscaler } from '../sim/cluster-autoscaler/memory.ts';
 import type { Process } from '../sim/kernel/state.ts';
 import { whyDenied } from './denied.ts';
-import { type Case, type Finding, finding } from './finding.ts';
+import { type Case, type Finding, finding, processesOf } from './finding.ts';
 import { errorIn, lastLine } from './log-lines.ts';
 import { inputOnOwner, lastEvent } from './owners.ts';
 import { inputOnCloud, inputOnHost, inputOnObject, inputOnProcess, inputOnUnit, latest } from './past-inputs.ts';
@@ -27,8 +27,8 @@ export function whyNoCloud(the: Case): Finding | undefined {
   return finding((words) => words.partGone(api), inputOnUnit(the, 'cloud', 'cloud-api') ?? inputOnProcess(the, api));
 }
 
-function running({ state }: Case, program: string): Process | undefined {
-  return [...state.processes.values()].find((each) => each.program === program && each.exitCode === undefined);
+function running(the: Case, program: string): Process | undefined {
+  return processesOf(the, program)[0];
 }
 
 /** The reason for an error that the cloud's API has given to a program. */

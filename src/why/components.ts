@@ -1,18 +1,34 @@
 /** Explains why a machine or a control plane component does not work. */
+
 import type { Node } from '../sim/api/types.ts';
 import type { Informer } from '../sim/client/informer.ts';
+import { type ControllerManager, enabledControllers } from '../sim/controllers/controller-manager.machine.ts';
+import { controllers } from '../sim/controllers/controllers.ts';
 import type { EtcdMemory } from '../sim/etcd/server-memory.ts';
+import { unitStatus } from '../sim/host/systemd-units.ts';
 import type { Process } from '../sim/kernel/state.ts';
 import type { KubeletMemory } from '../sim/kubelet/memory.ts';
 import { etcdDiskOf, objectsOf, revisionOf } from '../sim/observe.ts';
 import { whyNotJoined } from './bare-machines.ts';
 import { whyUninitialized } from './cloud.ts';
 import { whyDenied } from './denied.ts';
-import { type Case, type Finding, finding, machinesOf, once, remarking } from './finding.ts';
+import {
+  type Case,
+  type Finding,
+  finding,
+  machineOfNode,
+  machinesOf,
+  nodeOfMachine,
+  once,
+  processesOf,
+  remarking,
+  shorten,
+} from './finding.ts';
 import { errorIn, lastLine } from './log-lines.ts';
 import {
   inputOnClock,
   inputOnCloud,
+  inputOnDisabled,
   inputOnFile,
   inputOnHost,
   inputOnLink,
@@ -31,19 +47,24 @@ import { type Retired, retiredFlags } from './then-and-now.ts';
 const staticParts = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
 const MANIFESTS = '/etc/kubernetes/manifests';
 
-/** @returns undefined if the node is Ready and schedulable */
-export function whyNode(the: Case, name: string): Finding | undefined {
+/**
+ * @param asked  the name of a Node or of its machine
+ * @returns undefined if the node is Ready and schedulable
+ */
+export function whyNode(the: Case, asked: string): Finding | undefined {
+  const name = nodeOfMachine(the, asked);
+  const host = machineOfNode(the, name);
   return once(the, `node ${name}`, () => {
     const node = objectsOf(the.state, 'nodes').find(({ metadata }) => metadata.name === name) as Node | undefined;
     if (the.state.hosts.get(name)?.files.size === 0)
       return finding((words) => words.noMachine(name), inputOnCloud(the, 'machines', name));
-    const notJoined = whyNotJoined(the, name);
+    const notJoined = whyNotJoined(the, host);
     if (notJoined !== undefined) return notJoined;
     if (node === undefined)
       return finding(
         (words) => words.nodeGone(name),
         inputOnObject(the, { resource: 'nodes', namespace: '', name, isDeletion: true }) ??
-          whyPart(the, name, 'kubelet'),
+          whyPart(the, host, 'kubelet'),
       );
     const ready = node.status?.conditions?.find(({ type }) => type === 'Ready');
     if (ready?.status === 'True' && node?.spec?.unschedulable === true)
@@ -52,13 +73,13 @@ export function whyNode(the: Case, name: string): Finding | undefined {
         inputOnObject(the, { resource: 'nodes', namespace: '', name }),
       );
     if (ready?.status === 'False' && ready.message?.includes('reason:NetworkPluginNotReady') === true)
-      return finding((words) => words.nodeNotReady(name, ready.message ?? ''), whyNoPlugin(the, name));
-    const cause = whyPart(the, name, 'kubelet') ?? whyPressed(the, name, node);
+      return finding((words) => words.nodeNotReady(name, ready.message ?? ''), whyNoPlugin(the, host));
+    const cause = whyPart(the, host, 'kubelet') ?? whyPressed(the, host, node);
     if (ready?.status === 'True') return cause ?? whyUninitialized(the, node);
     const message = ready?.message ?? '';
     return finding(
       (words) => words.nodeNotReady(name, message),
-      cause ?? whyPart(the, name, 'containerd') ?? inputOnFile(the, name, (path) => path.startsWith('/etc/')),
+      cause ?? whyPart(the, host, 'containerd') ?? inputOnFile(the, host, (path) => path.startsWith('/etc/')),
     );
   });
 }
@@ -108,13 +129,16 @@ function processOf(the: Case, host: string, program: string): Process | undefine
 
 function whyNotRunning(the: Case, host: string, program: string): Finding {
   const part = `${host}/${program}`;
-  const isRegistered = objectsOf(the.state, 'nodes').some(({ metadata }) => metadata.name === host);
+  const isRegistered = objectsOf(the.state, 'nodes').some(({ metadata }) => metadata.name === nodeOfMachine(the, host));
   if (program === 'kube-proxy' && !isRegistered) return finding((words) => words.partGone(part), whyNode(the, host));
   const { files } = the.state.hosts.get(host) ?? {};
   const path = `${MANIFESTS}/${program}.yaml`;
   if (!staticParts.includes(program) || (files?.has(path) !== true && files?.has(unitFile(program)) === true)) {
     const input = inputOnUnit(the, host, program) ?? inputOnProcess(the, part);
-    return finding((words) => words.partGone(part), input ?? lastWords(the, host, program));
+    return finding(
+      (words) => words.partGone(part),
+      input ?? whyNotStarted(the, host, program) ?? lastWords(the, host, program),
+    );
   }
   const kubelet = processOf(the, host, 'kubelet');
   const input = inputOnFile(the, host, (changed) => changed === path);
@@ -130,6 +154,41 @@ function whyNotRunning(the: Case, host: string, program: string): Finding {
     (words) => words.partGone(part),
     whyIdle(the, host, 'kubelet') ?? lastWords(the, host, program) ?? latest(input, inputOnProcess(the, part)),
   );
+}
+
+/** systemd cannot execute the program, or was not told to start it at boot. */
+function whyNotStarted(the: Case, host: string, program: string): Finding | undefined {
+  const unit = unitStatus(the.kernel, host, program);
+  if (unit?.exitCode === CANNOT_EXECUTE)
+    return finding(
+      (words) => words.noBinary(unit.name, unit.definition.execStart.split(' ')[0] ?? ''),
+      inputOnFile(the, host, (path) => path.includes(`/${unit.name}`)),
+    );
+  if (unit === undefined || unit.enabled || unit.startedAtMs > 0) return undefined;
+  return finding((words) => words.notEnabled(host, program), inputOnDisabled(the, host, program));
+}
+
+/** The exit status with which systemd reports that. */
+const CANNOT_EXECUTE = 203;
+
+/**
+ * Controllers that run by default, but are left out of `--controllers`.
+ * @param among  tests their names
+ */
+export function whySwitchedOff(the: Case, among = /./): Finding | undefined {
+  for (const { host, memory } of processesOf(the, 'kube-controller-manager')) {
+    const { flags } = memory as ControllerManager;
+    if (flags === undefined) continue;
+    const enabled = enabledControllers(flags);
+    const isOff = (each: (typeof controllers)[number]) => each.onlyWhenNamed !== true && !enabled.includes(each);
+    const names = controllers.filter(isOff).flatMap(({ name }) => (among.test(name) ? name : []));
+    if (names.length > 0)
+      return finding(
+        (words) => words.switchedOff(`${host}/kube-controller-manager`, shorten(names.join(', '))),
+        inputOnFile(the, host, (path) => path.includes('/kube-controller-manager.')),
+      );
+  }
+  return undefined;
 }
 
 function unitFile(program: string): string {

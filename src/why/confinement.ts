@@ -2,7 +2,7 @@
 import type { Pod } from '../sim/api/types.ts';
 import { LOADED, loadedProfiles } from '../sim/runtime/app-armor.ts';
 import { capabilitiesOf } from '../sim/runtime/capabilities.ts';
-import { type Case, type Finding, finding } from './finding.ts';
+import { type Case, type Finding, finding, machineOfNode } from './finding.ts';
 import { inputOnOwner } from './owners.ts';
 import { inputOnFile, latest } from './past-inputs.ts';
 
@@ -19,6 +19,11 @@ type Context = Readonly<Record<string, { readonly type?: string; readonly localh
 
 /** @param said  the last line of a container that ended, or why it could not start */
 export function whyRefused(the: Case, pod: Pod, said: string): Finding | undefined {
+  const locked = pod.spec.containers.find(
+    ({ securityContext }) => securityContext?.['readOnlyRootFilesystem'] === true,
+  );
+  if (locked !== undefined && /read-only file system/i.test(said))
+    return finding((words) => words.readOnlyRoot(locked.name), inputOnOwner(the, pod));
   if (!/not permitted|permission denied|EACCES|cannot start a stopped process/i.test(said)) return undefined;
   const needed = NEEDS.find(([words]) => words.test(said))?.[1];
   const container = pod.spec.containers.find(({ securityContext }) => {
@@ -28,7 +33,17 @@ export function whyRefused(the: Case, pod: Pod, said: string): Finding | undefin
   });
   if (container !== undefined && needed !== undefined)
     return finding((words) => words.capabilityDropped(container.name, needed), inputOnOwner(the, pod));
-  return whyProfile(the, pod, said);
+  return whyProfile(the, pod, said) ?? whyOtherUser(the, pod, said);
+}
+
+/** Many images expect to start as root. */
+function whyOtherUser(the: Case, pod: Pod, said: string): Finding | undefined {
+  if (!/permission denied|EACCES/i.test(said)) return undefined;
+  for (const { name, securityContext } of pod.spec.containers) {
+    const user = Number({ ...pod.spec.securityContext, ...securityContext }['runAsUser'] ?? 0);
+    if (user !== 0) return finding((words) => words.otherUser(name, user), inputOnOwner(the, pod));
+  }
+  return undefined;
 }
 
 /** nginx stays Ready, and accepts connections, even if its workers could not start. */
@@ -49,7 +64,7 @@ function whyProfile(the: Case, pod: Pod, said: string): Finding | undefined {
       field === 'appArmorProfile' ? path === LOADED : path.endsWith(`/seccomp/${file}`);
     return finding(
       (words) => words.profileRefuses(name, file),
-      latest(inputOnFile(the, pod.spec.nodeName ?? '', isFile), inputOnOwner(the, pod)),
+      latest(inputOnFile(the, machineOfNode(the, pod.spec.nodeName), isFile), inputOnOwner(the, pod)),
     );
   }
   return undefined;
@@ -57,7 +72,7 @@ function whyProfile(the: Case, pod: Pod, said: string): Finding | undefined {
 
 /** @param message  why containerd cannot create a container */
 export function whyNoProfile(the: Case, pod: Pod, message: string): Finding | undefined {
-  const node = pod.spec.nodeName ?? '';
+  const node = machineOfNode(the, pod.spec.nodeName);
   const handler = /no runtime for \\?"([\w-]+)\\?" is configured/.exec(message)?.[1];
   if (handler !== undefined) return finding((words) => words.runtimeMissing(node, handler), inputOnOwner(the, pod));
   const file = /seccomp profile "([^"]+)": open .*no such file/.exec(message)?.[1];

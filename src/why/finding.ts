@@ -1,6 +1,8 @@
 /** A problem and its causes: a tree whose leaves are inputs, because nothing breaks by itself in the simulation. */
+import type { Node } from '../sim/api/types.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
-import type { KernelState } from '../sim/kernel/state.ts';
+import type { KernelState, Process } from '../sim/kernel/state.ts';
+import { objectNamed, objectsOf } from '../sim/observe.ts';
 import { hostsOf } from '../sim/spec/hosts.ts';
 import type { HostSpec } from '../sim/spec.ts';
 import type { ClusterSpec, LoggedInput } from '../sim/world.ts';
@@ -41,17 +43,41 @@ export function machinesOf({ spec, state }: Case): HostSpec[] {
   });
 }
 
+function addressOf(node: Node | undefined): string {
+  return node?.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '';
+}
+
+/** The machine of a Node. They have the same name, unless the node joined with `--node-name`. */
+export function machineOfNode({ state }: Case, name: string | null | undefined): string {
+  if (!name || state.hosts.has(name)) return name ?? '';
+  return state.hostByIp.get(addressOf(objectNamed(state, `node/${name}`) as Node | undefined)) ?? name;
+}
+
+/** The name of a machine's Node; that of the machine if it has none. */
+export function nodeOfMachine({ state }: Case, host: string): string {
+  if (objectNamed(state, `node/${host}`) !== undefined) return host;
+  const ip = state.hosts.get(host)?.ip;
+  return (objectsOf(state, 'nodes') as Node[]).find((node) => addressOf(node) === ip)?.metadata.name ?? host;
+}
+
+/** The running processes of a program, on all machines. */
+export function processesOf({ state }: Case, program: string): readonly Process[] {
+  return [...state.processes.values()].filter((each) => each.program === program && each.exitCode === undefined);
+}
+
 type Causes = readonly (Finding | undefined)[];
 
 export function finding(says: Finding['says'], ...because: Causes): Finding {
   return { says, because: present(because) };
 }
 
+export function remark(says: Finding['says']): Finding {
+  return { says, isRemark: true, because: [] };
+}
+
 /** Adds what replaced retired flags, fields or kinds. */
 export function remarking(found: Finding, retired: readonly Retired[]): Finding {
-  const remarks = retired.map(
-    (each): Finding => ({ says: (words) => storyOf(each, words), isRemark: true, because: [] }),
-  );
+  const remarks = retired.map((each) => remark((words) => storyOf(each, words)));
   return { ...found, because: [...found.because, ...remarks] };
 }
 

@@ -31,6 +31,7 @@ export function whyMachines(the: Case): readonly Finding[] {
         ...(fsyncUs > SLOW_SYNC_US ? [finding((words) => words.diskSlow(name, fsyncUs / 1_000), input())] : []),
         ...whyFullMounts(the, host),
         ...whyFirewall(the, name),
+        ...whyFullConntrack(the, name),
         ...[whyNoTable(the, name)].filter((each) => each !== undefined),
         ...whyRoutes(the, name),
         ...whyExpired(the, name),
@@ -57,6 +58,11 @@ function whyFirewall(the: Case, host: string): readonly Finding[] {
         for (const { text } of listed)
           if (/(^| )(drop|reject)\b/.test(text)) rules.push(`nft: ${table} ${name} ${text}`);
   return rules.map((rule) => finding((words) => words.firewall(host, rule), inputOnNetwork(the, host)));
+}
+
+function whyFullConntrack(the: Case, host: string): readonly Finding[] {
+  const { count, max } = networkOf(the.state, host).conntrack;
+  return count < max ? [] : [finding((words) => words.conntrackFull(host, max), inputOnNetwork(the, host, 'sysctl'))];
 }
 
 /** In nftables mode nobody notices when the table of kube-proxy is deleted, until a Service changes. */

@@ -1,9 +1,11 @@
 /** Explains Jobs whose pods fail, suspended CronJobs and autoscalers without metrics. */
-import type { KubeObject, Pod } from '../sim/api/types.ts';
-import { objectsOf } from '../sim/observe.ts';
+
+import type { KubeObject, Pod, Service } from '../sim/api/types.ts';
+import { objectNamed, objectsOf } from '../sim/observe.ts';
 import { type Case, distinct, type Finding, finding, once } from './finding.ts';
 import { inputOnOwner } from './owners.ts';
 import { whyPod } from './pods.ts';
+import { whyService } from './workloads.ts';
 
 interface Conditional extends KubeObject {
   readonly spec?: { readonly suspend?: boolean };
@@ -43,5 +45,18 @@ export function whyAutoscaler(the: Case, object: Conditional): Finding | undefin
   const idle = object.status?.conditions?.find(({ type, status }) => type !== 'ScalingLimited' && status === 'False');
   if (idle === undefined) return undefined;
   const name = `horizontalpodautoscaler/${object.metadata.name}`;
-  return finding((words) => words.says(name, idle.message ?? idle.type), inputOnOwner(the, object));
+  const message = idle.message ?? idle.type;
+  const cause = message.includes('resource metrics API') ? whyNoMetricsApi(the) : undefined;
+  const { kind, name: scaled } = (object.spec as { scaleTargetRef: { kind: string; name: string } }).scaleTargetRef;
+  const target = objectNamed(the.state, `${kind}/${object.metadata.namespace}/${scaled}`);
+  const blamed = message.includes('missing request') && target !== undefined ? target : object;
+  return finding((words) => words.says(name, message), cause ?? inputOnOwner(the, blamed));
+}
+
+function whyNoMetricsApi(the: Case): Finding | undefined {
+  const api = objectNamed(the.state, 'apiservice/v1beta1.metrics.k8s.io');
+  if (api === undefined) return finding((words) => words.noMetricsApi);
+  const { service } = api['spec'] as { readonly service?: { readonly namespace: string; readonly name: string } };
+  const found = objectNamed(the.state, `service/${service?.namespace}/${service?.name}`);
+  return found && whyService(the, found as Service);
 }

@@ -42,11 +42,14 @@ export function inputOnHost(the: Case, host: string): Finding | undefined {
 
 /**
  * The last change of a machine's firewall, routes or interfaces.
- * @param word  one that the command contains
+ * @param word  the program, or one of its arguments
  */
 export function inputOnNetwork(the: Case, host: string, word?: string): Finding | undefined {
   return newest(the, (input) =>
-    input.type === 'run' && input.host === host && isChange(input) && (word === undefined || input.args.includes(word))
+    input.type === 'run' &&
+    input.host === host &&
+    isChange(input) &&
+    (word === undefined || [input.program, ...input.args].includes(word))
       ? (words) => words.ran(host, [input.program, ...input.args].join(' '))
       : undefined,
   );
@@ -111,6 +114,18 @@ export function inputOnUnit(the: Case, host: string, unit: string): Finding | un
   return newest(the, (input) =>
     input === last && last.type === 'unit' && last.verb === 'stop'
       ? (words) => words.unitAsked(host, 'stop', unit)
+      : undefined,
+  );
+}
+
+/** The last `systemctl disable`. */
+export function inputOnDisabled(the: Case, host: string, unit: string): Finding | undefined {
+  return newest(the, (input) =>
+    input.type === 'unit' &&
+    input.host === host &&
+    input.verb === 'disable' &&
+    input.unit.replace(/\.service$/, '') === unit
+      ? (words) => words.unitAsked(host, 'disable', unit)
       : undefined,
   );
 }

@@ -6,8 +6,8 @@ import { networkOf } from '../sim/host/connection-routing.ts';
 import { OVERHEAD } from '../sim/host/encapsulation.ts';
 import { IP_FORWARD, UPLINK } from '../sim/host/net-host.ts';
 import { findRoute } from '../sim/host/net-routes.ts';
-import { objectsOf } from '../sim/observe.ts';
-import { type Case, type Finding, finding } from './finding.ts';
+import { isTrue, objectsOf } from '../sim/observe.ts';
+import { type Case, type Finding, finding, machineOfNode, nodeOfMachine, processesOf } from './finding.ts';
 import {
   inputOnCloud,
   inputOnFile,
@@ -46,18 +46,29 @@ export function whyRoutes(the: Case, host: string): readonly Finding[] {
   const nodes = objectsOf(the.state, 'nodes') as Node[];
   // In a cloud, the machines know only their own pods, and its router knows all.
   const isRouter = the.spec.cloud !== undefined && host === 'cloud';
-  if (!isRouter && !nodes.some(({ metadata }) => metadata.name === host)) return [];
+  const own = nodeOfMachine(the, host);
+  if (!isRouter && !nodes.some(({ metadata }) => metadata.name === own)) return [];
   const { routes, sysctls } = networkOf(the.state, host);
   if (sysctls.get(IP_FORWARD) === 0) return [finding((words) => words.noForwarding(host), inputOnNetwork(the, host))];
   const lost = nodes.flatMap((node) => {
-    if (the.spec.cloud !== undefined && !isRouter && node.metadata.name !== host) return [];
+    if (the.spec.cloud !== undefined && !isRouter && node.metadata.name !== own) return [];
     const range = node.spec?.podCIDR ?? '';
     const isDefault = range !== '' && findRoute(routes, range.replace(/\/.*/, ''))?.to === '0.0.0.0/0';
-    return isDefault && isInUse(the, node, node.metadata.name === host) ? [`${node.metadata.name} (${range})`] : [];
+    return isDefault && isInUse(the, node, node.metadata.name === own) ? [`${node.metadata.name} (${range})`] : [];
   });
-  const input = () => latest(inputOnNetwork(the, host), isRouter ? inputOnCloud(the, 'routes') : undefined);
+  const input = () => latest(inputOnNetwork(the, host, 'ip'), isRouter ? inputOnCloud(the, 'routes') : undefined);
+  // A plugin that does not run has laid no routes; its pod is explained with its DaemonSet.
+  if (lost.length > 0 && input() === undefined && agentsOf(the, own).some((pod) => !isTrue(pod, 'Ready'))) return [];
   if (lost.length > 0) return [finding((words) => words.noRoute(host, lost.join(', ')), input())];
   return isRouter ? [] : whyStrayPods(the, host);
+}
+
+/** The pods that install a network plugin on a node. */
+export function agentsOf(the: Case, node: string): readonly Pod[] {
+  return (objectsOf(the.state, 'pods') as Pod[]).filter(
+    ({ spec }) =>
+      spec.nodeName === node && spec.volumes?.some(({ hostPath }) => hostPath?.path === '/etc/cni/net.d') === true,
+  );
 }
 
 /** After a node got another range, its old pods keep addresses that lead to another node now. */
@@ -91,7 +102,8 @@ function isInUse(the: Case, { metadata, spec, status }: Node, isOwn: boolean): b
   const range = parseCidr(spec?.podCIDR ?? '');
   if (range === undefined) return false;
   const ready = status?.conditions?.find(({ type }) => type === 'Ready');
-  if (ready?.message?.includes('NetworkPluginNotReady') === true || hasCalico(the, metadata.name)) return false;
+  if (ready?.message?.includes('NetworkPluginNotReady') === true || hasCalico(the, machineOfNode(the, metadata.name)))
+    return false;
   const own = (objectsOf(the.state, 'pods') as Pod[]).flatMap((pod) => {
     const ip = pod.spec.hostNetwork === true ? undefined : parseIp(pod.status?.podIP ?? '');
     return pod.spec.nodeName === metadata.name && ip !== undefined ? [ip] : [];
@@ -152,13 +164,13 @@ export function whyNoRange(the: Case, name: string): Finding | undefined {
 }
 
 /** A NetworkPolicy has an effect only on nodes where a program enforces it. flannel and the plugin bridge have none. */
-export function whyNotEnforced({ state }: Case, subject: string): Finding | undefined {
-  const isEnforcer = (program: string) => program === 'calico-node' || program === 'kube-router';
-  const guarded = new Set(
-    [...state.processes.values()].flatMap(({ program, host }) => (isEnforcer(program) ? [host] : [])),
-  );
-  const open = (objectsOf(state, 'nodes') as Node[]).flatMap(({ metadata: { name } }) =>
-    guarded.has(name) ? [] : [name],
-  );
+export function enforcingNodes(the: Case): ReadonlySet<string> {
+  const enforcers = ['calico-node', 'kube-router'].flatMap((program) => processesOf(the, program));
+  return new Set(enforcers.map(({ host }) => nodeOfMachine(the, host)));
+}
+
+export function whyNotEnforced(the: Case, subject: string): Finding | undefined {
+  const guarded = enforcingNodes(the);
+  const open = objectsOf(the.state, 'nodes').flatMap(({ metadata: { name } }) => (guarded.has(name) ? [] : [name]));
   return open.length === 0 ? undefined : finding((words) => words.notEnforced(subject, open.join(', ')));
 }

@@ -1,18 +1,19 @@
 /** Explains why a pod does not run or is not Ready. */
 
-import type { KubeObject, Pod } from '../sim/api/types.ts';
+import type { KubeObject, PersistentVolumeClaim, Pod } from '../sim/api/types.ts';
 import { podStatusText } from '../sim/milestones.ts';
-import { objectsOf } from '../sim/observe.ts';
+import { objectNamed, objectsOf } from '../sim/observe.ts';
 import type { DecisionRecord } from '../sim/scheduler/decision-record.ts';
 import { whyClaim } from './claims.ts';
 import { whyNoMachine } from './cloud.ts';
 import { whyNode, whyNoInstance, whyPart } from './components.ts';
 import { whyNoProfile, whyNoWorkers, whyRefused } from './confinement.ts';
 import { whyDenied } from './denied.ts';
-import { type Case, distinct, type Finding, finding, once, remarking, shorten } from './finding.ts';
+import { type Case, distinct, type Finding, finding, machineOfNode, once, remarking, shorten } from './finding.ts';
+import { errorIn } from './log-lines.ts';
 import { inputOnOwner, lastEvent } from './owners.ts';
 import { inputOnFile, inputOnHost, inputOnObject, latest } from './past-inputs.ts';
-import { inputOnPlugins, whyNoRange, whyNoSession, whyOldBridge } from './pod-network.ts';
+import { agentsOf, inputOnPlugins, whyNoRange, whyNoSession, whyOldBridge } from './pod-network.ts';
 import { type Retired, retiredFlags } from './then-and-now.ts';
 import { whyVolume } from './volumes.ts';
 
@@ -25,7 +26,9 @@ export function whyPod(the: Case, pod: Pod): Finding | undefined {
   return once(the, `pod ${namespace}/${name}`, () => {
     const node = pod.spec.nodeName ?? '';
     if (node === '') return whyUnscheduled(the, pod, subject);
-    const lost = whyPart(the, node, 'kubelet');
+    if (!the.state.hosts.has(node) && objectNamed(the.state, `node/${node}`) === undefined)
+      return finding((words) => words.routeToNowhere(subject, `node/${node}`, undefined), inputOnOwner(the, pod));
+    const lost = whyPart(the, machineOfNode(the, node), 'kubelet');
     if (lost !== undefined) return finding((words) => words.podOnLostNode(subject, node), whyNode(the, node) ?? lost);
     const finalizers = pod.metadata.finalizers ?? [];
     if (pod.metadata.deletionTimestamp !== undefined && finalizers.length > 0)
@@ -60,6 +63,14 @@ function whyUnscheduled(the: Case, pod: Pod, subject: string): Finding {
     (words) => words.podUnscheduled(subject, message),
     ...(found.some(Boolean) ? found : [latest(...taints) ?? inputOnOwner(the, pod)]),
   );
+}
+
+/** A pod that names its node starts before its claim is bound. If the claim waits for the scheduler's choice, it waits forever. */
+function whyNotBound(the: Case, pod: Pod): Finding | undefined {
+  const claim = claimsOf(the, pod).find((each) => (each as PersistentVolumeClaim).status?.phase !== 'Bound');
+  if (claim === undefined) return undefined;
+  const name = `persistentvolumeclaim/${claim.metadata.name}`;
+  return whyClaim(the, claim) ?? finding((words) => words.bypassesScheduler(name), inputOnOwner(the, pod));
 }
 
 function claimsOf(the: Case, { metadata, spec }: Pod): KubeObject[] {
@@ -121,8 +132,9 @@ function whyContainers(the: Case, pod: Pod, subject: string): Finding | undefine
   if (waiting === undefined && statuses.length > 0)
     return finding(
       (words) => words.podNotReady(subject, shorten(warning)),
-      whyNoSession(the, pod.spec.nodeName ?? '', warning) ??
+      whyNoSession(the, machineOfNode(the, pod.spec.nodeName), warning) ??
         whyDenied(the, accountOf(pod), pod.metadata.namespace ?? '') ??
+        whyComplains(the, pod) ??
         inputOnDependencies(the, pod),
     );
   const reason = waiting?.reason ?? word;
@@ -135,6 +147,7 @@ function whyContainers(the: Case, pod: Pod, subject: string): Finding | undefine
     (words) => words.podWaits(subject, reason, shorten(message)),
     whyNoProfile(the, pod, message) ??
       whyVolume(the, pod, volumes) ??
+      (message.includes('PVC is not bound') ? whyNotBound(the, pod) : undefined) ??
       (missing === null
         ? undefined
         : inputOnObject(the, {
@@ -150,15 +163,11 @@ function whyContainers(the: Case, pod: Pod, subject: string): Finding | undefine
 function whyNoAddress(the: Case, { spec: { nodeName = '' } }: Pod, message: string): Finding | undefined {
   const bridge = whyOldBridge(the, nodeName, message);
   if (bridge !== undefined) return bridge;
-  const agents = (objectsOf(the.state, 'pods') as Pod[]).filter(
-    ({ spec }) =>
-      spec.nodeName === nodeName && spec.volumes?.some(({ hostPath }) => hostPath?.path === '/etc/cni/net.d') === true,
-  );
-  for (const agent of agents) {
+  for (const agent of agentsOf(the, nodeName)) {
     const found = whyPod(the, agent);
     if (found !== undefined) return found;
   }
-  return inputOnPlugins(the, nodeName);
+  return inputOnPlugins(the, machineOfNode(the, nodeName));
 }
 
 /** The flags that the Kubernetes components in a pod no longer accept. */
@@ -183,12 +192,16 @@ function inputOnDependencies(the: Case, pod: Pod): Finding | undefined {
   const isStatic = pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
   const isOfPod = (path: string) => isOfKubelet(path) || (isStatic && path.startsWith('/etc/kubernetes/'));
   const isOfKubelet = (path: string) => /^\/(var\/lib\/kubelet\/config|etc\/(cni|containerd|resolv))/.test(path);
-  return latest(inputOnOwner(the, pod), ...read, inputOnFile(the, pod.spec.nodeName ?? '', isOfPod));
+  return latest(inputOnOwner(the, pod), ...read, inputOnFile(the, machineOfNode(the, pod.spec.nodeName), isOfPod));
 }
 
-/** The newest Warning event about a pod. */
+/** The newest Warning event about a pod since it has a node. */
 function lastWarning(the: Case, pod: Pod, isMeant = (_message: string) => true): string {
-  return lastEvent(the, pod, ({ type, message = '' }) => type === 'Warning' && isMeant(message));
+  return lastEvent(
+    the,
+    pod,
+    ({ type, reason, message = '' }) => type === 'Warning' && reason !== 'FailedScheduling' && isMeant(message),
+  );
 }
 
 /** The failed probe for which the kubelet restarted a container; readiness probes never do. */
@@ -200,12 +213,21 @@ function lastProbe(the: Case, pod: Pod): string {
 const LAST_LINES = 20;
 
 function lastLog(the: Case, pod: Pod): string {
-  return (logOf(the, pod).at(-1) ?? '').slice(0, 160);
+  return shorten((logOf(the, pod).at(-1) ?? '').replace(KLOG_HEADER, ''));
+}
+
+const KLOG_HEADER = /^[EF]\d{4} [\d:.]+ +\d+ \S+\] /;
+
+/** The newest error that a running container has logged. */
+function whyComplains(the: Case, pod: Pod): Finding | undefined {
+  const line = logOf(the, pod).findLast((text) => KLOG_HEADER.test(text) || text.includes('[ERROR]'));
+  if (line === undefined) return undefined;
+  return finding((words) => words.partSays(`pod/${pod.metadata.name}`, errorIn(line)), inputOnDependencies(the, pod));
 }
 
 /** The last lines of the pod's newest container. */
-function logOf({ state }: Case, { metadata, spec }: Pod): readonly string[] {
-  const logs = state.hosts.get(spec.nodeName ?? '')?.logs;
+function logOf(the: Case, { metadata, spec }: Pod): readonly string[] {
+  const logs = the.state.hosts.get(machineOfNode(the, spec.nodeName))?.logs;
   const name = [...(logs?.keys() ?? [])].findLast((each) => each.includes(`_${metadata.name}_`));
   return (logs?.get(name ?? '') ?? []).slice(-LAST_LINES).map(({ text }) => text);
 }

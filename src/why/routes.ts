@@ -1,9 +1,13 @@
-/** Explains Ingresses, HTTPRoutes and IngressRoutes that name Services or Middlewares which do not exist. */
-import type { KubeObject, Service } from '../sim/api/types.ts';
+/** Explains Ingresses, HTTPRoutes and IngressRoutes that lead nowhere: no controller serves them, or what they name does not exist or work. */
+
+import type { Ingress, KubeObject, Service } from '../sim/api/types.ts';
 import { customObjects, objectsOf } from '../sim/observe.ts';
 import { type Case, type Finding, finding } from './finding.ts';
 import { inputOnOwner } from './owners.ts';
 import { inputOnObject, latest } from './past-inputs.ts';
+import { whyForbidden } from './policies.ts';
+import { proxyOf, whyIngress, whyNotAttached } from './route-controllers.ts';
+import { destinationsOf } from './services.ts';
 import { whyService } from './workloads.ts';
 
 export const routes = /^(Ingress|IngressRoute|HTTPRoute)$/;
@@ -26,6 +30,13 @@ function referencesIn(value: unknown, fields: readonly string[]): readonly Refer
 }
 
 export function whyRoute(the: Case, object: KubeObject): Finding | undefined {
+  const cause = whyReferences(the, object);
+  if (object.kind === 'Ingress') return cause ?? whyIngress(the, object as Ingress);
+  return object.kind === 'HTTPRoute' ? (cause ?? whyNotAttached(the, object)) : cause;
+}
+
+function whyReferences(the: Case, object: KubeObject): Finding | undefined {
+  const proxy = proxyOf(the, object);
   const subject = `${(object.kind ?? '').toLowerCase()}/${object.metadata.name}`;
   const place = ({ namespace = object.metadata.namespace ?? '', name }: Reference) => ({ namespace, name });
   for (const reference of referencesIn(object['spec'], ['service', 'services', 'backendRefs'])) {
@@ -42,7 +53,8 @@ export function whyRoute(the: Case, object: KubeObject): Finding | undefined {
         (words) => words.routeToNowhere(subject, `service/${name}`, service && String(wanted)),
         latest(inputOnObject(the, { resource: 'services', namespace, name }), inputOnOwner(the, object)),
       );
-    const cause = whyService(the, service);
+    const cause =
+      (proxy && whyForbidden(the, proxy, `service/${name}`, destinationsOf(the, service))) ?? whyService(the, service);
     if (cause !== undefined) return cause;
   }
   for (const { namespace, name } of referencesIn(object['spec'], ['middlewares']).map(place)) {

@@ -1,13 +1,16 @@
 /** Explains why a Service with Ready pods is unreachable: a wrong target port, or nodes without local endpoints. */
+
 import { type Cidr, contains, formatCidr, parseCidr, parseIp } from '../sim/api/address.ts';
 import type { ServiceCIDR } from '../sim/api/kinds/servicecidrs.ts';
+import { matchesSelector, selectorOfMap } from '../sim/api/selector.ts';
 import type { EndpointSlice, Pod, Service } from '../sim/api/types.ts';
-import { objectsOf } from '../sim/observe.ts';
+import { isTrue, objectsOf } from '../sim/observe.ts';
 import type { KubeProxy } from '../sim/proxy/memory.ts';
 import { inputOnProxy } from './components.ts';
-import { type Case, type Finding, finding, machinesOf } from './finding.ts';
+import { type Case, type Finding, finding, machineOfNode, machinesOf, nodeOfMachine, remark } from './finding.ts';
 import { inputOnOwner } from './owners.ts';
 import { inputOnFile, inputOnObject, latest } from './past-inputs.ts';
+import { type Destination, refusedClients } from './policies.ts';
 
 type Port = NonNullable<Service['spec']['ports']>[number];
 
@@ -42,10 +45,56 @@ function listens(the: Case, pod: Pod, port: number | undefined): boolean {
   return port !== undefined && portsOf(the, pod).includes(port);
 }
 
+/** The beginning of the keys of a pod's listeners. */
+function listenersOf(the: Case, { spec, status }: Pod): string {
+  return spec.hostNetwork === true ? `${status?.podIP}:` : `${machineOfNode(the, spec.nodeName)}/${status?.podIP}:`;
+}
+
+/** The ports of the ready pods to which a Service leads. */
+export function destinationsOf(the: Case, { metadata, spec }: Service): readonly Destination[] {
+  if (Object.keys(spec.selector ?? {}).length === 0) return [];
+  const selector = selectorOfMap(spec.selector);
+  return (objectsOf(the.state, 'pods', metadata.namespace) as Pod[])
+    .filter((pod) => matchesSelector(selector, pod.metadata.labels) && isTrue(pod, 'Ready'))
+    .flatMap((pod) =>
+      (spec.ports ?? []).flatMap((each) => {
+        const port = targetOf(each, pod);
+        return port === undefined ? [] : { pod, port, protocol: each.protocol ?? 'TCP' };
+      }),
+    );
+}
+
+/** Servers that do not speak UDP. */
+const ONLY_TCP = /^(nginx|httpd|redis-server|mysqld|postgres|mongod)$/;
+
+/** A Service that passes only UDP to a server of TCP. */
+export function whyWrongProtocol(the: Case, service: Service): Finding | undefined {
+  const destinations = destinationsOf(the, service);
+  const isOfTcp = ({ pod, port }: Destination) =>
+    ONLY_TCP.test(the.state.listeners.get(`${listenersOf(the, pod)}${port}`)?.process.program ?? '');
+  const [first] = destinations;
+  if (first === undefined || !destinations.every((to) => to.protocol !== 'TCP' && isOfTcp(to))) return undefined;
+  const subject = `service/${service.metadata.name}`;
+  return finding((words) => words.wrongProtocol(subject, first.protocol), inputOnOwner(the, service));
+}
+
+/** Remarks on clients that a working Service refuses on purpose. */
+export function limitsOfService(the: Case, service: Service): readonly Finding[] {
+  const { metadata, spec } = service;
+  const destinations = destinationsOf(the, service);
+  const ranges = (spec.loadBalancerSourceRanges ?? []).join(', ');
+  const nodes = [...new Set(destinations.map(({ pod }) => pod.spec.nodeName))].sort().join(', ');
+  return [
+    ...(ranges === '' ? [] : [remark((words) => words.onlyFromRanges(ranges))]),
+    ...(spec.internalTrafficPolicy === 'Local' ? [remark((words) => words.onlyFromNodes(nodes))] : []),
+    ...refusedClients(the, `service/${metadata.name}`, destinations),
+  ];
+}
+
 /** Ports on which the pod's processes listen. */
-function portsOf({ state }: Case, { spec, status }: Pod): readonly number[] {
-  const address = spec.hostNetwork === true ? `${status?.podIP}:` : `${spec.nodeName}/${status?.podIP}:`;
-  return [...state.listeners.keys()]
+function portsOf(the: Case, pod: Pod): readonly number[] {
+  const address = listenersOf(the, pod);
+  return [...the.state.listeners.keys()]
     .filter((key) => key.startsWith(address))
     .map((key) => Number(key.slice(address.length)))
     .sort((a, b) => a - b);
@@ -59,7 +108,7 @@ export function whyClosed(the: Case, { metadata, spec }: Service, ready: readonl
   if (spec.type !== 'NodePort' || spec.externalTrafficPolicy !== 'Local') return undefined;
   const misnamed = whyMisnamed(the, `service/${metadata.name}`, ready);
   if (misnamed !== undefined) return misnamed;
-  const open = new Set(ready.map((pod) => pod.spec.nodeName));
+  const open = new Set(ready.map((pod) => machineOfNode(the, pod.spec.nodeName)));
   const closed = machinesOf(the).filter(({ role, name }) => role === 'worker' && !open.has(name));
   if (closed.length === 0) return undefined;
   const { namespace = '', name } = metadata;
@@ -72,11 +121,11 @@ export function whyClosed(the: Case, { metadata, spec }: Service, ready: readonl
 
 /** A kube-proxy that believes to be on another node finds no local pods. */
 function whyMisnamed(the: Case, subject: string, ready: readonly Pod[]): Finding | undefined {
-  const hosts = new Set(ready.map(({ spec }) => spec.nodeName));
+  const hosts = new Set(ready.map(({ spec }) => machineOfNode(the, spec.nodeName)));
   for (const { host, program, memory } of the.state.processes.values()) {
     if (program !== 'kube-proxy' || !hosts.has(host)) continue;
     const { nodeName } = memory as KubeProxy;
-    if (nodeName !== host && nodeName !== '')
+    if (nodeName !== nodeOfMachine(the, host) && nodeName !== '')
       return finding((words) => words.proxyMisnamed(subject, host, nodeName), inputOnProxy(the));
   }
   return undefined;

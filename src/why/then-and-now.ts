@@ -78,7 +78,10 @@ export function retiredIn(object: KubeObject): readonly Retired[] {
   const keys = Object.keys({ ...object.metadata.annotations, ...template?.metadata?.annotations });
   const paths = pathsIn(spec, 'spec');
   const isWritten = JSON.stringify(object.metadata.annotations?.[LAST_APPLIED] ?? '').includes('\\"serviceAccount\\"');
+  const written = JSON.stringify(spec ?? '');
   return [
+    // Labels in selectors and tolerations.
+    ...others.filter(({ name }) => name.includes('kubernetes.io/') && written.includes(`"${name}"`)),
     ...apis.filter(({ name }) => name === kind || name === apiVersion),
     ...annotations.filter(({ name }) => keys.some((key) => (name.endsWith('/') ? key.startsWith(name) : key === name))),
     // The API server adds serviceAccount to every pod; only what somebody wrote is worth a remark.
@@ -117,7 +120,12 @@ export function retiredCalled(asked: string): readonly Retired[] {
   if (exact.length > 0) return exact;
   const withoutValue = allRetired.filter(({ name }) => plain(name) === word.replace(/=.*/, ''));
   if (withoutValue.length > 0) return withoutValue;
-  return allRetired.filter(({ name }) => name.split(/[ =(),]+/).some((part) => plain(part) === word));
+  return allRetired.filter(({ name }) => partsOf(name).some((part) => plain(part) === word));
+}
+
+/** The words of a name, or the last part of a field's path. */
+function partsOf(name: string): readonly string[] {
+  return name.startsWith('spec.') ? name.split('.').slice(-1) : name.split(/[ =(),]+/);
 }
 
 /** `--Some_name x` → `some-name-x` */

@@ -3,29 +3,42 @@
  * engineer would: who should have acted? Is it running? Can it reach the others? What does it log? Who changed what it reads?
  */
 import { allKinds, findKind } from '../sim/api/kinds.ts';
-import type { KubeObject, Namespace, Pod, Service } from '../sim/api/types.ts';
+import type { KubeObject, Namespace, NetworkPolicy, PersistentVolumeClaim, Pod, Service } from '../sim/api/types.ts';
 import { customObjects, objectsOf } from '../sim/observe.ts';
 import { hostsOf } from '../sim/spec/hosts.ts';
 import type { HostSpec } from '../sim/spec.ts';
 import type { World } from '../sim/world.ts';
 import { whyNoCluster } from './bare-machines.ts';
-import { whyClaim } from './claims.ts';
+import { usersOf, whyClaim, whyNotGrown } from './claims.ts';
 import { whyNoCloud } from './cloud.ts';
-import { retiredInUse, whyFull, whyNode, whyNoInstance, whyPart } from './components.ts';
+import { retiredInUse, whyFull, whyNode, whyNoInstance, whyPart, whySwitchedOff } from './components.ts';
 import { whyDenied, whyDeniedToPods } from './denied.ts';
-import { type Case, causesOf, distinct, type Finding, finding, machinesOf, present, remarking } from './finding.ts';
+import {
+  type Case,
+  causesOf,
+  distinct,
+  type Finding,
+  finding,
+  machinesOf,
+  nodeOfMachine,
+  present,
+  remarking,
+} from './finding.ts';
 import { whyMachines } from './machines.ts';
 import { whyMonitoring, whyPrometheus } from './monitoring.ts';
 import { whyMonitor } from './monitors.ts';
+import { whyNoNames } from './names.ts';
 import { whyOpenDashboard, whyOpenDashboards } from './open-dashboards.ts';
 import { whyAutoscaler, whyCronJob, whyJob } from './other-objects.ts';
 import { inputOnOwner } from './owners.ts';
-import { whyNotEnforced } from './pod-network.ts';
 import { accountOf, whyPod } from './pods.ts';
+import { limitsOf, whyNoLookups, whyPolicies, whyPolicy } from './policies.ts';
+import { GATEWAYS, whyGateway } from './route-controllers.ts';
 import { routes, whyRoute } from './routes.ts';
-import { whyNoAddress } from './services.ts';
+import { limitsOfService, whyNoAddress } from './services.ts';
 import { retiredCalled, retiredIn, storyOf } from './then-and-now.ts';
 import { whySkew } from './version-skew.ts';
+import { whyWebhook, whyWebhooks } from './webhooks.ts';
 import type { WhyWords } from './words-en.ts';
 import { inputOnNamespace, whyService, whyWorkload } from './workloads.ts';
 
@@ -65,6 +78,10 @@ export function whyAll(world: World, words: WhyWords): readonly WhyLine[] {
           ...whyOpenDashboards(the),
           ...whyDeniedToPods(the),
           whyNoAddress(the),
+          ...whyNoNames(the),
+          ...whyPolicies(the),
+          ...whyWebhooks(the),
+          whySwitchedOff(the),
         ]
       : [];
   // kube-proxy is examined with the Services.
@@ -79,7 +96,10 @@ export function whyAll(world: World, words: WhyWords): readonly WhyLine[] {
 
 /** The user's objects come first, then the nodes, then kube-system. */
 function whyObjects(the: Case): readonly (Finding | undefined)[] {
-  const objects = symptomsFirst.flatMap((kind) => objectsOf(the.state, kind)).filter((object) => !isMade(object));
+  const objects = [
+    ...symptomsFirst.flatMap((kind) => objectsOf(the.state, kind)).filter((object) => !isMade(object)),
+    ...[GATEWAYS, 'httproutes', 'ingressroutes'].flatMap((kind) => customObjects(the.state, kind)),
+  ];
   const investigateAll = (isWanted: (object: KubeObject) => boolean) =>
     objects.filter(isWanted).map((object) => whyObject(the, object));
   return [
@@ -110,6 +130,7 @@ const symptomsFirst = [
   'persistentvolumeclaims',
   'horizontalpodautoscalers',
   'namespaces',
+  'ingresses',
 ];
 
 function isOfSystem({ metadata: { namespace = '' } }: KubeObject): boolean {
@@ -137,13 +158,24 @@ function investigate(the: Case, name: string): Finding | undefined {
     return remarking(found, parts.length === 1 ? retiredInUse(the, ...first) : []);
   }
   const host = hostsOf(the.spec).find((each) => isNode(each) && each.name === name.replace(/^nodes?[ /]/, ''));
-  const object = objectCalled(the, host === undefined ? name : `node/${host.name}`);
+  const object = objectCalled(the, host === undefined ? name : `node/${nodeOfMachine(the, host.name)}`);
   if (object === undefined && host !== undefined) return whyNode(the, host.name);
   if (object === undefined) return undefined;
   const server = whyNoInstance(the, 'kube-apiserver');
   if (server !== undefined) return finding((words) => words.nobodyToAsk(nameOf(object)), server);
-  const found = whyObject(the, object) ?? finding((words) => words.well(nameOf(object)), inputOnOwner(the, object));
+  const found = whyObject(the, object) ?? whyWell(the, object);
   return remarking(found, retiredIn(object));
+}
+
+/** An object that works has no cause, only remarks: what limits it, and its last change. */
+function whyWell(the: Case, object: KubeObject): Finding {
+  const input = inputOnOwner(the, object);
+  return finding(
+    (words) => words.well(nameOf(object)),
+    ...(object.kind === 'Service' ? limitsOfService(the, object as Service) : []),
+    ...(object.kind === 'Pod' ? limitsOf(the, object as Pod) : []),
+    input && { ...input, isRemark: true },
+  );
 }
 
 const ofControlPlanes = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
@@ -164,7 +196,7 @@ function partsOf(the: Case): (readonly [host: string, program: string])[] {
 /** A component that works may still fail its probes. */
 function whyStaticPod(the: Case, host: string, program: string): Finding | undefined {
   const pod = objectsOf(the.state, 'pods', 'kube-system').find(
-    ({ metadata }) => metadata.name === `${program}-${host}`,
+    ({ metadata }) => metadata.name === `${program}-${nodeOfMachine(the, host)}`,
   );
   return pod && whyPod(the, pod as Pod);
 }
@@ -172,15 +204,22 @@ function whyStaticPod(the: Case, host: string, program: string): Finding | undef
 function whyObject(the: Case, object: KubeObject): Finding | undefined {
   const { namespace = '', name, deletionTimestamp, finalizers = [] } = object.metadata;
   if (deletionTimestamp !== undefined && finalizers.length > 0 && !/^(Pod|Namespace)$/.test(object.kind ?? ''))
-    return finding((words) => words.isGoing(nameOf(object), finalizers.join(', ')), inputOnOwner(the, object));
+    return finding(
+      (words) => words.isGoing(nameOf(object), finalizers.join(', ')),
+      ...(object.kind === 'PersistentVolumeClaim' ? usersOf(the, object) : []),
+      inputOnOwner(the, object),
+    );
   if (object.kind === 'Node') return whyNode(the, name);
   if (object.kind === 'Namespace') return whyTerminating(the, object);
   if (object.kind === 'Service') return whyService(the, object as Service);
   if (object.kind === 'Job') return whyJob(the, object);
   if (object.kind === 'CronJob') return whyCronJob(the, object);
   if (object.kind === 'HorizontalPodAutoscaler') return whyAutoscaler(the, object);
-  if (object.kind === 'PersistentVolumeClaim') return whyClaim(the, object);
-  if (object.kind === 'NetworkPolicy') return whyNotEnforced(the, nameOf(object));
+  if (object.kind === 'PersistentVolumeClaim')
+    return whyClaim(the, object) ?? whyNotGrown(the, object as PersistentVolumeClaim);
+  if (/^(Global)?NetworkPolicy$/.test(object.kind ?? '')) return whyPolicy(the, object as NetworkPolicy);
+  if (object.apiVersion?.startsWith('gateway.') === true && object.kind === 'Gateway') return whyGateway(the, object);
+  if (object.kind?.endsWith('WebhookConfiguration') === true) return whyWebhook(the, object);
   if (object.kind === 'ServiceAccount') return whyDenied(the, `system:serviceaccount:${namespace}:${name}`, namespace);
   if (/^(Pod|Service)Monitor$/.test(object.kind ?? '')) return whyMonitor(the, object);
   if (routes.test(object.kind ?? '')) return whyRoute(the, object);
@@ -189,6 +228,7 @@ function whyObject(the: Case, object: KubeObject): Finding | undefined {
   const pod = object as Pod;
   return (
     whyPod(the, pod) ??
+    whyNoLookups(the, pod) ??
     whyPrometheus(the, pod) ??
     whyOpenDashboard(the, pod) ??
     whyDenied(the, accountOf(pod), namespace)

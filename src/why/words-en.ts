@@ -20,6 +20,10 @@ export const whyEnglish = {
     `${pod}: its container ends again and again (${how})${lastLine === '' ? '' : `; the last it said: ${lastLine}`}`,
   capabilityDropped: (container: string, capability: string) =>
     `Container ${container} has dropped the capability ${capability}, which that needs.`,
+  readOnlyRoot: (container: string) =>
+    `Container ${container} has readOnlyRootFilesystem: it can write only to volumes, such as an emptyDir.`,
+  otherUser: (container: string, user: number) =>
+    `Container ${container} runs as user ${user} (runAsUser), who may not do that.`,
   routeToNowhere: (route: string, target: string, port: string | undefined) =>
     `${route} names ${target}, which ${port === undefined ? 'does not exist' : `has no port ${port}`}.`,
   noWorkers: (pod: string, line: string) => `${pod} runs, but its server has no workers and answers nobody: ${line}`,
@@ -38,6 +42,12 @@ export const whyEnglish = {
   jobFails: (job: string, failed: number) => `${job} is not done: ${failed} of its pods have failed.`,
   unbound: (claim: string, message: string) => `${claim} has no volume${message === '' ? '.' : `: ${message}`}`,
   volumeUnfit: (volume: string, problem: string) => `${volume} is free, but does not fit: ${problem}.`,
+  bypassesScheduler: (claim: string) =>
+    `${claim} waits until the scheduler chooses a node, but the pod's nodeName bypasses the scheduler. Use a nodeSelector.`,
+  volumeReleased: (volume: string) => `${volume} is Released: no claim gets it until its spec.claimRef is removed.`,
+  notGrown: (claim: string, wanted: string, size: string, message: string) =>
+    `${claim} asks for ${wanted}, but still has ${size}: ${message}`,
+  stillUses: (pod: string) => `${pod} still uses it.`,
   nfsRefuses: (server: string, reason: string) => `The NFS server ${server} does not give the directory: ${reason}.`,
   driverMissing: (driver: string, node: string) => `The storage driver ${driver} does not run on ${node}.`,
   wantsPods: (subject: string, wanted: number, ready: number) => `${subject} wants ${wanted} pods; ${ready} are ready.`,
@@ -59,6 +69,20 @@ export const whyEnglish = {
   noServerThere: (service: string, addresses: string) =>
     `${service} leads pods to ${addresses}, where no API server listens.`,
   staleEndpoints: (service: string) => `The endpoints of ${service} are not those of its pods.`,
+  noMetricsApi: 'Nothing in this cluster serves the metrics API. metrics-server does.',
+  webhookBlocks: (webhook: string, resources: string) =>
+    `The API server refuses requests for ${resources}, because it cannot reach the webhook ${webhook}.`,
+  noSelector: (service: string) =>
+    `${service} leads nowhere: it has no selector, and nobody has written an EndpointSlice for it.`,
+  wrongProtocol: (service: string, protocol: string) =>
+    `${service} passes only ${protocol}, but its pods listen for TCP.`,
+  onlyFromRanges: (ranges: string) => `Its load balancer accepts only clients in ${ranges} (loadBalancerSourceRanges).`,
+  onlyFromNodes: (nodes: string) => `Only pods on ${nodes} reach it: its internalTrafficPolicy is Local.`,
+  noIngressClass: (ingress: string, name: string, others: string) =>
+    `No controller serves ${ingress}: ${name === '' ? 'it names no class' : `there is no IngressClass ${name}`}. The cluster has ${others || 'no IngressClass'}.`,
+  classIdle: (ingress: string, name: string) => `No controller serves ${ingress}: none runs for the class ${name}.`,
+  plainRouter: (ingress: string, annotation: string) =>
+    `Traefik answers HTTPS for ${ingress} with 404, because none of its entry points has TLS. Add the annotation ${annotation}=true.`,
   neverAllowed: (user: string) => `no role has ever given ${user} that right`,
   nobodyToAsk: (subject: string) => `There is no news of ${subject}: no API server answers.`,
   denied: (message: string) => `The API server says no: ${message}`,
@@ -72,6 +96,12 @@ export const whyEnglish = {
     `${service} has no load balancer yet${message === '' ? '.' : `: ${message}`}`,
   nobodyBalances: (service: string) =>
     `${service} waits for a load balancer, and nothing in this cluster provides one. MetalLB does; a Service of type NodePort needs none.`,
+  balancerGone: (service: string, ip: string) =>
+    `${service} has the address ${ip}, but the cloud has no such load balancer. Its controller notices that when the Service changes.`,
+  notAnnounced: (service: string, ip: string) => `${service} has the address ${ip}, but no node answers for it.`,
+  notAdvertised: 'MetalLB has no L2Advertisement for the pool of this address.',
+  noAnnouncer:
+    'No node may announce it. That takes a speaker, no label node.kubernetes.io/exclude-from-external-load-balancers and, with externalTrafficPolicy Local, a ready pod.',
   recordOfOther: (service: string, name: string, owner: string) =>
     `${service} does not get the name ${name}: its DNS record belongs to ${owner === '' ? 'nobody that ExternalDNS knows' : `the owner “${owner}”`}.`,
   noRoute: (host: string, nodes: string) => `${host} has no route to the pods of ${nodes}.`,
@@ -79,6 +109,18 @@ export const whyEnglish = {
     `${node} has no network plugin: /etc/cni/net.d is empty. Install one, such as flannel or Calico.`,
   notEnforced: (policy: string, nodes: string) =>
     `${policy} has no effect on the pods of ${nodes}: nothing enforces it there. Calico and kube-router do; flannel and the bridge plugin do not.`,
+  forbidden: (pod: string, service: string, port: string, policies: string) =>
+    `${pod} may not reach ${service} (port ${port} of its pods): no rule of ${policies} allows it.`,
+  shutOut: (service: string, policies: string) =>
+    `No pod may reach ${service}: no rule of ${policies} allows any of them on its ports.`,
+  limitedBy: (policies: string) => `Its traffic is limited by ${policies}.`,
+  ofCalico: (policy: string) =>
+    `not simulated: Calico's own policies. ${policy} has no effect; a NetworkPolicy of networking.k8s.io has.`,
+  noLookups: (pod: string) => `${pod} cannot resolve names.`,
+  noNameServer: (host: string, address: string) =>
+    `The kubelet of ${host} gives its pods the name server ${address}, but no Service has that address.`,
+  unknownDomain: (host: string, domain: string) =>
+    `Pods of ${host} look for Services in ${domain}, but the plugin kubernetes of CoreDNS does not serve that domain.`,
   strayPods: (host: string, pods: string) =>
     `Nobody reaches ${pods} on ${host}: their addresses belong to another node now. Delete these pods, and they get new ones.`,
   oldBridge: (host: string, bridge: string) =>
@@ -94,6 +136,8 @@ export const whyEnglish = {
     `No address is left for new Services in ${ranges}. Another ServiceCIDR adds addresses.`,
   noTable: (host: string) =>
     `The rules of kube-proxy are gone from ${host}. In nftables mode it writes them again only after a change of a Service, or when it restarts.`,
+  conntrackFull: (host: string, max: number) =>
+    `The conntrack table of ${host} is full (nf_conntrack_max=${max}), so new connections are dropped.`,
   firewall: (host: string, rule: string) => `The firewall of ${host} drops packets: ${rule}`,
   noCluster: 'These machines are no cluster yet: `kubeadm init` makes one of them its control plane.',
   noToken: 'All bootstrap tokens have expired: `kubeadm token create --print-join-command` makes a new one.',
@@ -120,6 +164,11 @@ export const whyEnglish = {
   nodePressure: (node: string, message: string) => `${node} is short of resources: ${message}`,
   certificateExpired: (host: string, path: string) => `The certificate in ${path} on ${host} has expired.`,
   partGone: (part: string) => `${part} is not running.`,
+  switchedOff: (part: string, controllers: string) =>
+    `${part} does not run ${controllers}: see its flag --controllers.`,
+  noBinary: (unit: string, path: string) =>
+    `systemd cannot start ${unit}: its ExecStart names ${path}, which does not exist.`,
+  notEnabled: (host: string, unit: string) => `${unit} is not enabled on ${host}, so systemd did not start it at boot.`,
   partFrozen: (part: string) => `${part} is frozen: it is there and does nothing.`,
   partStalled: (part: string) => `${part} gets no news from the API server: its watches are silent.`,
   configIgnored: (part: string, problem: string) =>

@@ -21,6 +21,10 @@ export const whySpanish: WhyWords = {
     `${pod}: su contenedor acaba una y otra vez (${how})${lastLine === '' ? '' : `; lo último que dijo: ${lastLine}`}`,
   capabilityDropped: (container, capability) =>
     `El contenedor ${container} ha renunciado a la capacidad ${capability}, y eso la necesita.`,
+  readOnlyRoot: (container) =>
+    `El contenedor ${container} tiene readOnlyRootFilesystem: solo puede escribir en volúmenes, como un emptyDir.`,
+  otherUser: (container, user) =>
+    `El contenedor ${container} se ejecuta como el usuario ${user} (runAsUser), que no tiene ese permiso.`,
   routeToNowhere: (route, target, port) =>
     `${route} nombra ${target}, que no ${port === undefined ? 'existe' : `tiene el puerto ${port}`}.`,
   noWorkers: (pod, line) => `${pod} funciona, pero su servidor no tiene procesos que respondan: ${line}`,
@@ -39,6 +43,11 @@ export const whySpanish: WhyWords = {
   jobFails: (job, failed) => `${job} no ha terminado: han fallado ${failed} de sus pods.`,
   unbound: (claim, message) => `${claim} no tiene volumen${message === '' ? '.' : `: ${message}`}`,
   volumeUnfit: (volume, problem) => `${volume} está libre, pero no encaja: ${problem}.`,
+  bypassesScheduler: (claim) =>
+    `${claim} espera a que el scheduler elija un nodo, pero el nodeName del pod se salta el scheduler. Usa un nodeSelector.`,
+  volumeReleased: (volume) => `${volume} está Released: ningún claim lo recibe hasta que se quite su spec.claimRef.`,
+  notGrown: (claim, wanted, size, message) => `${claim} pide ${wanted}, pero sigue teniendo ${size}: ${message}`,
+  stillUses: (pod) => `${pod} todavía lo usa.`,
   nfsRefuses: (server, reason) => `El servidor NFS ${server} no entrega el directorio: ${reason}.`,
   driverMissing: (driver, node) => `El driver de almacenamiento ${driver} no funciona en ${node}.`,
   wantsPods: (subject, wanted, ready) => `${subject} quiere ${wanted} pods; hay ${ready} listos.`,
@@ -60,6 +69,19 @@ export const whySpanish: WhyWords = {
   noServerThere: (service, addresses) =>
     `${service} lleva a los pods a ${addresses}, donde no escucha ningún API server.`,
   staleEndpoints: (service) => `Los endpoints de ${service} no son los de sus pods.`,
+  noMetricsApi: 'Nada en este clúster sirve la API de métricas. metrics-server lo hace.',
+  webhookBlocks: (webhook, resources) =>
+    `El API server rechaza las peticiones de ${resources}, porque no llega al webhook ${webhook}.`,
+  noSelector: (service) =>
+    `${service} no lleva a ningún lado: no tiene selector y nadie le ha escrito un EndpointSlice.`,
+  wrongProtocol: (service, protocol) => `${service} solo deja pasar ${protocol}, pero sus pods escuchan en TCP.`,
+  onlyFromRanges: (ranges) => `Su balanceador solo acepta clientes de ${ranges} (loadBalancerSourceRanges).`,
+  onlyFromNodes: (nodes) => `Solo llegan a él los pods de ${nodes}: su internalTrafficPolicy es Local.`,
+  noIngressClass: (ingress, name, others) =>
+    `Ningún controlador sirve ${ingress}: ${name === '' ? 'no nombra ninguna clase' : `no existe la IngressClass ${name}`}. El clúster ${others === '' ? 'no tiene ninguna IngressClass' : `tiene ${others}`}.`,
+  classIdle: (ingress, name) => `Ningún controlador sirve ${ingress}: no hay ninguno en marcha para la clase ${name}.`,
+  plainRouter: (ingress, annotation) =>
+    `Traefik responde 404 al HTTPS de ${ingress}, porque ninguno de sus entry points tiene TLS. Añade la anotación ${annotation}=true.`,
   neverAllowed: (user) => `ningún rol le ha dado nunca ese permiso a ${user}`,
   nobodyToAsk: (subject) => `De ${subject} solo hay noticias viejas: ningún API server responde.`,
   denied: (message) => `El API server dice que no: ${message}`,
@@ -73,12 +95,30 @@ export const whySpanish: WhyWords = {
     `${service} no tiene balanceador de carga todavía${message === '' ? '.' : `: ${message}`}`,
   nobodyBalances: (service) =>
     `${service} espera un balanceador de carga, y en este clúster nada los proporciona. MetalLB sí; un Service de tipo NodePort no lo necesita.`,
+  balancerGone: (service, ip) =>
+    `${service} tiene la dirección ${ip}, pero la nube no tiene ese balanceador. Su controlador lo nota cuando cambia el Service.`,
+  notAnnounced: (service, ip) => `${service} tiene la dirección ${ip}, pero ningún nodo responde por ella.`,
+  notAdvertised: 'MetalLB no tiene ningún L2Advertisement para el pool de esta dirección.',
+  noAnnouncer:
+    'Ningún nodo puede anunciarla. Para eso necesita un speaker, no tener la etiqueta node.kubernetes.io/exclude-from-external-load-balancers y, con externalTrafficPolicy Local, un pod listo.',
   recordOfOther: (service, name, owner) =>
     `${service} no recibe el nombre ${name}: su registro DNS es de ${owner === '' ? 'nadie que conozca ExternalDNS' : `otro dueño, “${owner}”`}.`,
   noRoute: (host, nodes) => `${host} no tiene ruta a los pods de ${nodes}.`,
   noPlugin: (node) => `${node} no tiene plugin de red: /etc/cni/net.d está vacío. Instala uno, como flannel o Calico.`,
   notEnforced: (policy, nodes) =>
     `${policy} no tiene efecto en los pods de ${nodes}: nadie la aplica allí. Calico y kube-router lo hacen; flannel y el plugin bridge, no.`,
+  forbidden: (pod, service, port, policies) =>
+    `${pod} no puede llegar a ${service} (puerto ${port} de sus pods): ninguna regla de ${policies} lo permite.`,
+  shutOut: (service, policies) =>
+    `Ningún pod puede llegar a ${service}: ninguna regla de ${policies} se lo permite en sus puertos.`,
+  limitedBy: (policies) => `Su tráfico está limitado por ${policies}.`,
+  ofCalico: (policy) =>
+    `not simulated: las políticas propias de Calico. ${policy} no tiene efecto; una NetworkPolicy de networking.k8s.io sí.`,
+  noLookups: (pod) => `${pod} no puede resolver nombres.`,
+  noNameServer: (host, address) =>
+    `El kubelet de ${host} da a sus pods el servidor de nombres ${address}, pero ningún Service tiene esa dirección.`,
+  unknownDomain: (host, domain) =>
+    `Los pods de ${host} buscan los Services en ${domain}, pero el plugin kubernetes de CoreDNS no sirve ese dominio.`,
   strayPods: (host, pods) =>
     `Nadie llega a ${pods} en ${host}: sus direcciones son ahora de otro nodo. Borra estos pods y recibirán otras nuevas.`,
   oldBridge: (host, bridge) =>
@@ -92,6 +132,8 @@ export const whySpanish: WhyWords = {
   noAddress: (ranges) => `No quedan direcciones para nuevos Services en ${ranges}. Otro ServiceCIDR añade direcciones.`,
   noTable: (host) =>
     `En ${host} ya no están las reglas de kube-proxy. En modo nftables solo las vuelve a escribir cuando cambia un Service o cuando se reinicia.`,
+  conntrackFull: (host, max) =>
+    `La tabla de conntrack de ${host} está llena (nf_conntrack_max=${max}), así que las conexiones nuevas se descartan.`,
   firewall: (host, rule) => `El firewall de ${host} tira paquetes: ${rule}`,
   noCluster: 'Estas máquinas aún no son un clúster: `kubeadm init` convierte una de ellas en su plano de control.',
   noToken: 'Todos los tokens de arranque han caducado: `kubeadm token create --print-join-command` crea uno nuevo.',
@@ -115,6 +157,9 @@ export const whySpanish: WhyWords = {
   nodePressure: (node, message) => `A ${node} le faltan recursos: ${message}`,
   certificateExpired: (host, path) => `El certificado de ${path} en ${host} ha caducado.`,
   partGone: (part) => `${part} no está en marcha.`,
+  switchedOff: (part, controllers) => `${part} no ejecuta ${controllers}: mira su opción --controllers.`,
+  noBinary: (unit, path) => `systemd no puede arrancar ${unit}: su ExecStart nombra ${path}, que no existe.`,
+  notEnabled: (host, unit) => `${unit} no está habilitado en ${host}, así que systemd no lo inició al arrancar.`,
   partFrozen: (part) => `${part} está congelado: sigue ahí, pero no hace nada.`,
   partStalled: (part) => `A ${part} no le llegan noticias del API server: sus watches están mudos.`,
   configIgnored: (part, problem) =>

@@ -1,15 +1,18 @@
 /** Explains why a workload lacks pods, and why a Service is unreachable. */
+
 import { formatSelector, matchesSelector, selectorOf, selectorOfMap } from '../sim/api/selector.ts';
 import type { EndpointSlice, KubeObject, LabelSelector, Pod, Service } from '../sim/api/types.ts';
 import { objectsOf } from '../sim/observe.ts';
+import { whyNobodyAnswers } from './announcements.ts';
 import { whyNoBalancer, whyNoRecord } from './cloud.ts';
-import { whyNoInstance, whyPart } from './components.ts';
+import { whyNoInstance, whyPart, whySwitchedOff } from './components.ts';
 import { type Case, distinct, type Finding, finding, machinesOf, once } from './finding.ts';
 import { whyNoTable } from './machines.ts';
 import { inputOnOwner } from './owners.ts';
 import { inputOnObject, latest } from './past-inputs.ts';
 import { whyPod } from './pods.ts';
-import { whyClosed, whyNobodyListens, whyNoServerThere } from './services.ts';
+import { whyShutOut } from './policies.ts';
+import { destinationsOf, whyClosed, whyNobodyListens, whyNoServerThere, whyWrongProtocol } from './services.ts';
 
 /** Common fields of Deployments, ReplicaSets, StatefulSets and DaemonSets. */
 interface Workload extends KubeObject {
@@ -37,7 +40,7 @@ export function whyWorkload(the: Case, object: KubeObject): Finding | undefined 
     const ready = (isDaemon ? status.numberReady : status.readyReplicas) ?? 0;
     const input = () => inputOnOwner(the, object);
     if ((status.observedGeneration ?? 0) < Number(generation)) {
-      const manager = whyNoInstance(the, 'kube-controller-manager');
+      const manager = whyNoController(the, object.kind ?? '');
       if (manager !== undefined) return finding((words) => words.notActedUpon(subject), manager);
     }
     if (spec.paused === true && (status.updatedReplicas ?? 0) < wanted)
@@ -58,9 +61,15 @@ export function whyWorkload(the: Case, object: KubeObject): Finding | undefined 
         isRollingOut && ready >= wanted
           ? words.isRenewed(subject, wanted, status.updatedReplicas ?? 0)
           : words.wantsPods(subject, wanted, ready),
-      ...(causes.length > 0 ? causes : [whyNoInstance(the, 'kube-controller-manager') ?? input()]),
+      ...(causes.length > 0 ? causes : [whyNoController(the, object.kind ?? '') ?? input()]),
     );
   });
+}
+
+/** The controller manager does not work, or the controller of this kind is switched off. */
+function whyNoController(the: Case, kind: string): Finding | undefined {
+  const names = kind === 'Deployment' ? 'deployment|replicaset' : kind.toLowerCase();
+  return whyNoInstance(the, 'kube-controller-manager') ?? whySwitchedOff(the, new RegExp(`^(${names})-controller$`));
 }
 
 /** The error if a quota or admission plugin rejects the pods, from the ReplicaSet's ReplicaFailure condition. */
@@ -102,7 +111,7 @@ export function whyService(the: Case, service: Service): Finding | undefined {
     if (namespace === 'default' && name === 'kubernetes') return whyNoServerThere(the, service);
     const pending = whyNoBalancer(the, service);
     if (pending !== undefined) return pending;
-    if (Object.keys(service.spec.selector ?? {}).length === 0) return undefined;
+    if (Object.keys(service.spec.selector ?? {}).length === 0) return whyNoEndpoints(the, service);
     const pods = podsOf(the, namespace, selector);
     const input = inputOnObject(the, { resource: 'services', namespace, name });
     if (pods.length === 0)
@@ -120,10 +129,20 @@ export function whyService(the: Case, service: Service): Finding | undefined {
       whyNoRules(the, subject) ??
       whyStale(the, service, ready) ??
       whyNobodyListens(the, service, ready) ??
+      whyWrongProtocol(the, service) ??
+      whyShutOut(the, subject, destinationsOf(the, service)) ??
       whyClosed(the, service, ready) ??
+      whyNobodyAnswers(the, service) ??
       whyNoRecord(the, service)
     );
   });
+}
+
+/** A Service without a selector needs EndpointSlices that somebody else writes. */
+function whyNoEndpoints(the: Case, service: Service): Finding | undefined {
+  const { namespace = '', name } = service.metadata;
+  if (service.spec.type === 'ExternalName' || slicesOf(the, namespace, name).length > 0) return undefined;
+  return finding((words) => words.noSelector(`service/${name}`), inputOnOwner(the, service));
 }
 
 /** Deleting a namespace deletes everything in it. */
@@ -155,10 +174,7 @@ function whyStale(the: Case, { metadata }: Service, ready: readonly Pod[]): Find
   const slices = slicesOf(the, metadata.namespace ?? '', metadata.name);
   const known = new Set(slices.flatMap(({ endpoints }) => (endpoints ?? []).flatMap(({ addresses }) => addresses)));
   if (ready.every(({ status }) => known.has(status?.podIP ?? ''))) return undefined;
-  return finding(
-    (words) => words.staleEndpoints(`service/${metadata.name}`),
-    whyNoInstance(the, 'kube-controller-manager'),
-  );
+  return finding((words) => words.staleEndpoints(`service/${metadata.name}`), whyNoController(the, 'EndpointSlice'));
 }
 
 function slicesOf({ state }: Case, namespace: string, service: string): EndpointSlice[] {

@@ -81,6 +81,8 @@ const addFlag = (program: string, flag: string) =>
 const edit = (host: string, path: string, sed: string) => `ssh ${host} "sed -i '${sed}' ${path}"`;
 const changed = (path: string) => `somebody changed ${path} on cp-1`;
 const deadServer = 's#server: .*#server: https://192.168.56.99:6443#';
+const dropIn = '/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf';
+const kubeletFlags = '/var/lib/kubelet/kubeadm-flags.env';
 const manifests = '/etc/kubernetes/manifests';
 
 describe('why, without an object, finds the cause of', () => {
@@ -114,6 +116,51 @@ describe('why, without an object, finds the cause of', () => {
       'a kubelet with an outdated address',
       `${edit('node-1', '/etc/kubernetes/kubelet.conf', deadServer)}; ssh node-1 systemctl restart kubelet; sleep 60`,
       'somebody changed /etc/kubernetes/kubelet.conf on node-1',
+    ],
+    [
+      'a unit that names a kubelet which is not there',
+      `${edit('node-1', dropIn, 's#/usr/bin/#/usr/local/bin/#')}; ssh node-1 'systemctl daemon-reload; service kubelet restart'`,
+      `somebody changed ${dropIn} on node-1`,
+    ],
+    [
+      'a kubelet with the socket of another runtime',
+      `${edit('node-1', kubeletFlags, 's#containerd/containerd#cri-dockerd#')}; ssh node-1 systemctl restart kubelet; sleep 1`,
+      `somebody changed ${kubeletFlags} on node-1`,
+    ],
+    [
+      'a kubelet that is not enabled',
+      "ssh node-1 'systemctl disable kubelet; reboot'; sleep 40",
+      'somebody ran “systemctl disable kubelet” on node-1',
+    ],
+    [
+      'a controller that is switched off',
+      `${edit('cp-1', `${manifests}/kube-controller-manager.yaml`, 's/controllers=./&,-replicaset/')}; sleep 40`,
+      changed(`${manifests}/kube-controller-manager.yaml`),
+    ],
+    [
+      'a name server that is gone',
+      'kubectl delete service kube-dns -n kube-system',
+      'somebody deleted services/kube-dns',
+    ],
+    [
+      'a CoreDNS that serves another domain',
+      'kubectl get configmap coredns -n kube-system -o yaml | sed s/cluster.local/cluster.lokal/ | kubectl replace -f -; kubectl rollout restart deployment coredns -n kube-system; sleep 20',
+      'somebody changed configmaps/coredns: data.Corefile, metadata.name="coredns", metadata.namespace="kube-system"',
+    ],
+    [
+      'a full conntrack table',
+      'ssh node-2 "sysctl -w net.netfilter.nf_conntrack_max=1; curl -m 1 10.96.0.10:53"',
+      'somebody ran “sysctl -w net.netfilter.nf_conntrack_max=1” on node-2',
+    ],
+    [
+      'a Service of the wrong protocol',
+      `kubectl patch service web --type=json -p '[{"op":"replace","path":"/spec/ports/0/protocol","value":"UDP"}]'`,
+      'somebody changed services/web: replace /spec/ports/0/protocol "UDP"',
+    ],
+    [
+      'a pod for a node that does not exist',
+      `kubectl run lost --image=nginx --overrides='{"spec":{"nodeName":"node-9"}}'`,
+      'somebody created pods/lost',
     ],
     [
       'a webhook that nobody serves',

@@ -267,7 +267,7 @@ function exitWithError(io: Io, error: string): void {
 }
 
 /** Controllers enabled by --controllers: `*` = all that are on by default, `foo` = also foo, `-foo` = not foo. */
-function enabledControllers(flags: ParsedFlags): Controller[] {
+export function enabledControllers(flags: ParsedFlags): Controller[] {
   const list = flagList(flags, 'controllers');
   return controllers.filter(({ name, onlyWhenNamed }) => {
     const names = [name, ...(ALIASES[name] ?? [])];

@@ -108,6 +108,14 @@ export const RETIRED_PARTS: readonly Row[] = [
   ],
   ['k8s.gcr.io', 'replaced', '2023-04', 'images come from registry.k8s.io', 'las imágenes vienen de registry.k8s.io'],
   ['apt.kubernetes.io', 'retired', '2024-03', 'packages come from pkgs.k8s.io', 'los paquetes vienen de pkgs.k8s.io'],
+  ['Weave Net', 'retired', '2024', 'use Calico, Cilium or flannel', 'usa Calico, Cilium o flannel'],
+  [
+    'kubectl --record',
+    'deprecated',
+    'v1.22',
+    'set the annotation kubernetes.io/change-cause',
+    'pon la anotación kubernetes.io/change-cause',
+  ],
   ['Kubernetes Dashboard', 'retired', '2026-01', 'use Headlamp', 'usa Headlamp'],
   [
     'ingress-nginx',

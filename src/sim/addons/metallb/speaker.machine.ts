@@ -32,7 +32,7 @@ import { serviceOfSlice } from '../service-endpoints.ts';
 import { namespaceOf } from './controller.machine.ts';
 import { keyOf, poolOf, readPool } from './pools.ts';
 
-interface Speaker {
+export interface Speaker {
   readonly env: Readonly<Record<string, string>>;
   client: ApiClient | undefined;
   readonly caches: InformerSet<'services' | 'slices' | 'nodes' | 'pools' | 'advertisements'>;
@@ -244,7 +244,7 @@ interface Advertisement {
 }
 
 /** Without an L2Advertisement for its pool, no node announces an address. */
-function isAdvertised({ caches }: Speaker, node: Node, ip: string): boolean {
+export function isAdvertised({ caches }: Speaker, node: Node, ip: string): boolean {
   const objects = [...caches.pools.objects.values()];
   const pools = objects.map(readPool).filter((pool) => typeof pool !== 'string');
   const pool = objects.find(({ metadata }) => metadata.name === poolOf(pools, ip)?.name);

@@ -122,7 +122,7 @@ function selectorOrAll(selector: LabelSelector | null | undefined) {
   return selector ? selectorOf(selector) : EVERYTHING;
 }
 
-function directionsOf({ spec }: NetworkPolicy): Direction[] {
+export function directionsOf({ spec }: NetworkPolicy): Direction[] {
   const types = spec.policyTypes ?? (spec.egress ? ['Ingress', 'Egress'] : ['Ingress']);
   return (['ingress', 'egress'] as const).filter((direction) => types.some((type) => type.toLowerCase() === direction));
 }

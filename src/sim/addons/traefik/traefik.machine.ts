@@ -39,7 +39,7 @@ import {
 } from './routers.ts';
 import { statusUpdate } from './statuses.ts';
 
-interface Traefik {
+export interface Traefik {
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   options: Options | undefined;

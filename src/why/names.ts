@@ -1,0 +1,35 @@
+/** Explains why pods cannot resolve the cluster's names although CoreDNS runs. */
+import { blockFor, isInZone } from '../sim/addons/corefile.ts';
+import type { CoreDns } from '../sim/addons/dns.machine.ts';
+import type { Service } from '../sim/api/types.ts';
+import type { KubeletMemory } from '../sim/kubelet/memory.ts';
+import { objectsOf } from '../sim/observe.ts';
+import { type Case, type Finding, finding, processesOf } from './finding.ts';
+import { inputOnFile, inputOnObject, latest } from './past-inputs.ts';
+
+const isOfKubelet = (path: string) => /^\/(var\/lib\/kubelet\/(config|kubeadm-flags)|etc\/default\/kubelet)/.test(path);
+
+/** Compares what the kubelets write into the pods' resolv.conf with what exists. A cluster that was created without DNS is not broken. */
+export function whyNoNames(the: Case): readonly Finding[] {
+  const addresses = new Set((objectsOf(the.state, 'services') as Service[]).map(({ spec }) => spec.clusterIP));
+  const onService = inputOnObject(the, { resource: 'services', namespace: 'kube-system', name: 'kube-dns' });
+  const onCorefile = inputOnObject(the, { resource: 'configmaps', namespace: 'kube-system', name: 'coredns' });
+  const servers = processesOf(the, 'coredns').map(({ memory }) => memory as CoreDns);
+  return processesOf(the, 'kubelet').flatMap(({ host, memory }) => {
+    const { clusterDns = [], clusterDomain = '' } = (memory as KubeletMemory).config ?? {};
+    const onKubelet = inputOnFile(the, host, isOfKubelet);
+    const exists = (ip: string) => addresses.has(ip) || the.state.listeners.has(`${ip}:53`);
+    const [forAddress, forDomain] = [latest(onKubelet, onService), latest(onKubelet, onCorefile)];
+    if (forAddress !== undefined && clusterDns.length > 0 && !clusterDns.some(exists))
+      return finding((words) => words.noNameServer(host, clusterDns.join(', ')), forAddress);
+    if (forDomain !== undefined && servers.some((server) => !serves(server, clusterDomain)))
+      return finding((words) => words.unknownDomain(host, clusterDomain), forDomain);
+    return [];
+  });
+}
+
+function serves({ blocks }: CoreDns, domain: string): boolean {
+  const name = `kubernetes.default.svc.${domain}`;
+  const zones = blockFor(blocks, name)?.plugins.get('kubernetes')?.args;
+  return zones?.length === 0 || zones?.some((zone) => isInZone(name, zone.replace(/\.$/, ''))) === true;
+}
