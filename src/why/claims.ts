@@ -26,7 +26,10 @@ export function whyClaim(
   return finding(
     (words) => words.unbound(name, message),
     ...unfitVolumes(the, claim as PersistentVolumeClaim),
-    whyNotThere(the, claim, message) ?? whyRefusedByCloud(the, message) ?? (deleted || inputOnOwner(the, claim)),
+    whyNotThere(the, claim, message) ??
+      whyRefusedByCloud(the, message) ??
+      whyNoProvisioner(the, message) ??
+      (deleted || inputOnOwner(the, claim)),
   );
 }
 
@@ -47,6 +50,17 @@ export function usersOf(the: Case, { metadata }: KubeObject): readonly Finding[]
   return (objectsOf(the.state, 'pods', metadata.namespace) as Pod[])
     .filter(({ spec }) => spec.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === metadata.name))
     .map((pod) => remark((words) => words.stillUses(`pod/${pod.metadata.name}`)));
+}
+
+/** Provisioners run in Deployments, and their images are called so. */
+function whyNoProvisioner(the: Case, message: string): Finding | undefined {
+  if (!message.includes('by the external provisioner')) return undefined;
+  const idle = objectsOf(the.state, 'deployments').find(
+    ({ spec, status }) =>
+      /"image":"[^"]*provisioner/.test(JSON.stringify(spec)) &&
+      !(status as { readyReplicas?: number } | undefined)?.readyReplicas,
+  );
+  return idle && finding((words) => words.partGone(`deployment/${idle.metadata.name}`), inputOnOwner(the, idle));
 }
 
 /** The scheduler chose a node where the driver cannot create the volume. */

@@ -2,7 +2,7 @@
 
 import { formatSelector, matchesSelector, selectorOf, selectorOfMap } from '../sim/api/selector.ts';
 import type { EndpointSlice, KubeObject, LabelSelector, Pod, Service } from '../sim/api/types.ts';
-import { objectsOf } from '../sim/observe.ts';
+import { objectNamed, objectsOf } from '../sim/observe.ts';
 import { whyNobodyAnswers } from './announcements.ts';
 import { whyNoBalancer, whyNoRecord } from './cloud.ts';
 import { whyNoInstance, whyPart, whySwitchedOff } from './components.ts';
@@ -50,7 +50,7 @@ export function whyWorkload(the: Case, object: KubeObject): Finding | undefined 
     if (refused !== undefined) {
       return finding((words) => words.podsRefused(subject, refused), inputOnGuard(the, refused, namespace) ?? input());
     }
-    const pods = podsOf(the, namespace, selectorOf(spec.selector));
+    const pods = podsOf(the, namespace, selectorOf(spec.selector)).filter((pod) => !isOfOther(the, pod, object));
     // Evicted pods stay in the list, but others have taken their place.
     const current = ready >= wanted ? pods.filter(({ status }) => status?.phase !== 'Failed') : pods;
     const causes = distinct(current.map((pod) => whyPod(the, pod)));
@@ -64,6 +64,15 @@ export function whyWorkload(the: Case, object: KubeObject): Finding | undefined 
       ...(causes.length > 0 ? causes : [whyNoController(the, object.kind ?? '') ?? input()]),
     );
   });
+}
+
+/** Selectors may overlap, so a pod with the right labels can belong to another workload. */
+function isOfOther(the: Case, { metadata }: KubeObject, workload: KubeObject): boolean {
+  const owner = metadata.ownerReferences?.find(({ controller }) => controller === true);
+  if (owner === undefined || owner.uid === workload.metadata.uid) return false;
+  const set =
+    owner.kind === 'ReplicaSet' ? objectNamed(the.state, `replicaset/${metadata.namespace}/${owner.name}`) : undefined;
+  return set === undefined || isOfOther(the, set, workload);
 }
 
 /** The controller manager does not work, or the controller of this kind is switched off. */
