@@ -1,5 +1,7 @@
 /** `nslookup`, `dig`, `host`, `getent hosts`: DNS queries. */
+
 import { reverseName } from '../../sim/api/address.ts';
+import { dataText, digBanner, digFailure, digSections, digShort } from '../../sim/api/dig-text.ts';
 import type { DnsRecord, DnsType } from '../../sim/api/dns.ts';
 import { isAddress } from '../../sim/kernel/resolver.ts';
 import { fail, type ShellCommand } from '../command.ts';
@@ -51,10 +53,6 @@ const nslookup: ShellCommand = {
 };
 
 /** Data of a DNS record as the tools print it, with absolute names. */
-function dataText({ type, data }: DnsRecord): string {
-  return ['A', 'AAAA', 'TXT'].includes(type) || data.endsWith('.') ? data : `${data}.`;
-}
-
 function lookupText(record: DnsRecord): string {
   const { name, type } = record;
   const data = dataText(record);
@@ -101,31 +99,22 @@ const dig: ShellCommand = {
       else if (typeOf(word) !== undefined) type = typeOf(word) ?? type;
       else if (word !== 'IN') name = word;
     }
-    if (!isShort) io.stdout(`\n; <<>> DiG 9.20.11-4-Debian <<>> ${args.join(' ')}\n`);
+    if (!isShort) io.stdout(digBanner(args));
     for (const candidate of useSearch ? searchNames(io, name) : [name.replace(/\.$/, '')]) {
       const began = io.gateway.world.now;
       const found = await ask(io, server, { name: candidate, type }, port, tries);
       if (!found.ok) {
         const problem = found.error === 'refused' ? 'connection refused' : 'timed out';
-        io.stdout(
-          `${`;; communications error to ${server}#${port}: ${problem}\n`.repeat(3)}\n;; no servers could be reached\n`,
-        );
+        io.stdout(digFailure(server, port, problem));
         return 9;
       }
-      const { code, answers, authoritative } = found.answer;
+      const { code, answers } = found.answer;
       if (useSearch && code === 'NXDOMAIN') continue;
       if (isShort) {
-        io.stdout(answers.map((record) => `${dataText(record)}\n`).join(''));
+        io.stdout(digShort(found.answer));
         return 0;
       }
-      const flags = ['qr', ...(authoritative ? ['aa'] : []), 'rd', 'ra'].join(' ');
-      io.stdout(
-        `;; global options: +cmd\n;; Got answer:\n;; ->>HEADER<<- opcode: QUERY, status: ${code}, id: ${1_000 + (began % 60_000)}\n;; flags: ${flags}; QUERY: 1, ANSWER: ${answers.length}, AUTHORITY: 0, ADDITIONAL: 1\n\n;; OPT PSEUDOSECTION:\n; EDNS: version: 0, flags:; udp: 1232\n;; QUESTION SECTION:\n;${candidate}.\t\tIN\t${type}\n`,
-      );
-      if (answers.length > 0)
-        io.stdout(
-          `\n;; ANSWER SECTION:\n${answers.map((record) => `${record.name}.\t${record.ttlSeconds}\tIN\t${record.type}\t${dataText(record)}\n`).join('')}`,
-        );
+      io.stdout(digSections({ name: candidate, type }, found.answer, 1_000 + (began % 60_000)));
       io.stdout(
         `\n;; Query time: ${Math.round((io.gateway.world.now - began) / 1_000)} msec\n;; SERVER: ${server}#${port}(${server}) (UDP)\n;; WHEN: ${formatDate(io.gateway.now(io.host), '%a %b %d %H:%M:%S UTC %Y')}\n;; MSG SIZE  rcvd: ${64 + answers.length * 32}\n\n`,
       );

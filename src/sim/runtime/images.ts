@@ -239,6 +239,7 @@ function imageOf(
       ...standIns(data),
       ...(hasOwnTools(data, base) && CLIENTS),
       ...toolsOf[base],
+      ...(data.standIn?.tools?.split(' ').includes('dig') === true && { dig: 'busybox' }),
       ...opensslOf(base, data),
       ...data.programs,
     },

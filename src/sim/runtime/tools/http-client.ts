@@ -67,6 +67,8 @@ export interface Fetch {
   /** The type of record to ask for. */
   question: DnsType;
   result: FetchResult | undefined;
+  /** dig: the name server's newest answer. */
+  lastAnswer?: { readonly question: DnsQuestion; readonly answer: DnsAnswer };
   /** Names still to try. */
   readonly names: string[];
   nameserver: string;
@@ -175,6 +177,7 @@ function answered(fetch: Fetch, io: Io, event: KernelEvent): FetchResult | undef
   const answer = event['body'] as DnsAnswer;
   const name = fetch.names.shift() ?? '';
   const wanted = fetch.question;
+  if (fetch.tool === 'nslookup') fetch.lastAnswer = { question: { name, type: wanted }, answer };
   const addresses = answer.answers
     .filter(({ type, data }) => type === wanted && (type !== 'A' || isIpv4(data)))
     .map(({ data }) => data);

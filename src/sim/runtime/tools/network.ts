@@ -1,4 +1,4 @@
-/** Tools that use the network: wget, curl, nslookup, nc, telnet, ping, ifconfig. */
+/** Tools that use the network: wget, curl, nslookup, dig, nc, telnet, ping, ifconfig. */
 
 import { addressAt, formatCidr, parseCidr } from '../../api/address.ts';
 import { parseCertificates } from '../../api/certificate.ts';
@@ -12,6 +12,7 @@ import { processes, programOf } from '../shell/process-list.ts';
 import { write, writeText } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple, Tool } from '../shell/tool.ts';
+import { dig } from './dig.ts';
 import { type Fetch, type FetchResult, parseUrl, startFetch, type UrlParts } from './http-client.ts';
 import { converse, startConversation } from './netcat-client.ts';
 import { hasOldNslookup, oldNslookup } from './old-nslookup.ts';
@@ -429,6 +430,7 @@ const missing = (what: string): Tool => ({ start: (run) => notSimulated(run, wha
 export const NETWORK_TOOLS: Readonly<Record<string, Tool>> = {
   [CONNECT]: nc,
   curl,
+  dig: dig(lookUp) as Tool,
   httpd: httpd as Tool,
   ifconfig: { start: ifconfig },
   ip: { start: ipTool },
