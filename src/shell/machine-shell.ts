@@ -132,7 +132,7 @@ export function createMachineShell(options: MachineOptions): MachineShell {
         maxSedIterations: MOST_LINES,
       },
       processInfo: { pid: SHELL_PID, ppid: 1_000, uid: 0, gid: 0 },
-      now: () => gateway.world.now / 1_000,
+      now: () => gateway.now(host),
       takeTurn: createTurns(),
       terminalOf: (caller) => (caller instanceof Run ? typingTo(caller, memory) : undefined),
       afterInterrupt(caller) {

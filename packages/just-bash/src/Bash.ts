@@ -120,7 +120,7 @@ export interface BashOptions {
     uid?: number;
     gid?: number;
   };
-  /** Clock in milliseconds with any starting point, for `time` and $SECONDS. Default: real time. */
+  /** Milliseconds since 1970, for `time`, $SECONDS, jq and awk. Default: real time. */
   now?: () => number;
   /**
    * Called before each statement. Return a promise to yield to the event loop, so that a long loop of
@@ -231,7 +231,7 @@ export class Bash {
       options.executionLimitProfile,
     );
     this.fs = options.fs;
-    this.now = options.now ?? (() => performance.now());
+    this.now = options.now ?? (() => Date.now());
     this.takeTurn = options.takeTurn;
     this.terminalOf = options.terminalOf;
     this.afterInterrupt = options.afterInterrupt;

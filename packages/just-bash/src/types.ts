@@ -224,7 +224,7 @@ export interface RuntimeCommandContext {
    */
   stdout?: OutputSink;
   stderr?: OutputSink;
-  /** Clock in milliseconds with any starting point. */
+  /** Milliseconds since 1970. */
   now: () => number;
   /** `ExecOptions.caller` of the execution. */
   caller?: unknown;

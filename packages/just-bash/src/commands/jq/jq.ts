@@ -1,225 +1,36 @@
-/**
- * jq - RuntimeCommand-line JSON processor
- *
- * Full jq implementation with proper parser and evaluator.
- */
+/** jq, the command-line JSON processor. It follows jq 1.8.1. */
 
-import { decodeBytesToUtf8, latin1FromBytes } from "../../encoding.js";
-import { sanitizeErrorMessage } from "../../fs/sanitize-error.js";
-import { ExecutionLimitError } from "../../interpreter/errors.js";
-import {
-  assertDefenseContext,
-  awaitWithDefenseContext,
-} from "../../security/defense-context.js";
-import { SecurityViolationError } from "../../security/defense-in-depth-box.js";
+import { decodeBytesToUtf8 } from "../../encoding.js";
 import type {
   ExecResult,
   RuntimeCommand,
   RuntimeCommandContext,
 } from "../../types.js";
-import { readFiles } from "../../utils/file-reader.js";
-import { hasHelpFlag, showHelp, unknownOption } from "../help.js";
+import { showHelp } from "../help.js";
 import { inputPieces, PieceOutput } from "../pieces.js";
-import { utf8ByteLength } from "../printf/escapes.js";
+import { loadBuiltins } from "../query-engine/builtins/index.js";
 import {
-  type EvaluateOptions,
-  evaluate,
-  parse,
-  type QueryValue,
-} from "../query-engine/index.js";
-import { formatJsonValue } from "../query-engine/json-output.js";
-import { sanitizeParsedData } from "../query-engine/safe-object.js";
-import { getValueDepth } from "../query-engine/value-operations.js";
-
-function escapeControlChar(char: string): string {
-  switch (char) {
-    case "\b":
-      return "\\b";
-    case "\f":
-      return "\\f";
-    case "\n":
-      return "\\n";
-    case "\r":
-      return "\\r";
-    case "\t":
-      return "\\t";
-    default:
-      return `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`;
-  }
-}
-
-function sanitizeJsonControlChars(input: string): string {
-  let output = "";
-  let inString = false;
-  let isEscaped = false;
-
-  for (let i = 0; i < input.length; i++) {
-    const char = input[i];
-
-    if (isEscaped) {
-      output += char;
-      isEscaped = false;
-      continue;
-    }
-
-    if (char === "\\") {
-      output += char;
-      isEscaped = true;
-      continue;
-    }
-
-    if (char === '"') {
-      output += char;
-      inString = !inString;
-      continue;
-    }
-
-    if (inString && char.charCodeAt(0) <= 0x1f) {
-      output += escapeControlChar(char);
-      continue;
-    }
-
-    output += char;
-  }
-
-  return output;
-}
-
-function parseJsonSlice(
-  input: string,
-  startPos: number,
-  endPos: number,
-): unknown {
-  return JSON.parse(sanitizeJsonControlChars(input.slice(startPos, endPos)));
-}
-
-/**
- * Parse a JSON stream (concatenated JSON values).
- * Real jq can handle `{...}{...}` or `{...}\n{...}` or pretty-printed concatenated JSONs.
- */
-function parseJsonStream(
-  input: string,
-  limits: { maxDepth: number; maxElements: number },
-): unknown[] {
-  const results: unknown[] = [];
-  const appendResult = (value: unknown): void => {
-    if (results.length >= limits.maxElements) {
-      throw new ExecutionLimitError(
-        `query result element limit exceeded (${limits.maxElements})`,
-        "array_elements",
-      );
-    }
-    results.push(value);
-  };
-  let pos = 0;
-  const len = input.length;
-
-  while (pos < len) {
-    // Skip whitespace
-    while (pos < len && /\s/.test(input[pos])) pos++;
-    if (pos >= len) break;
-
-    const startPos = pos;
-    const char = input[pos];
-
-    if (char === "{" || char === "[") {
-      // Parse object or array by finding matching close bracket
-      const bracketStack: string[] = [char === "{" ? "}" : "]"];
-      let inString = false;
-      let isEscaped = false;
-      pos++;
-
-      while (pos < len && bracketStack.length > 0) {
-        const c = input[pos];
-        if (isEscaped) {
-          isEscaped = false;
-        } else if (c === "\\") {
-          isEscaped = true;
-        } else if (c === '"') {
-          inString = !inString;
-        } else if (!inString) {
-          if (c === "{" || c === "[") {
-            bracketStack.push(c === "{" ? "}" : "]");
-            if (bracketStack.length > limits.maxDepth) {
-              throw new ExecutionLimitError(
-                `query depth limit exceeded (${limits.maxDepth})`,
-                "recursion",
-              );
-            }
-          } else if (c === "}" || c === "]") {
-            if (bracketStack.pop() !== c) {
-              throw new Error(`Mismatched JSON delimiter at position ${pos}`);
-            }
-          }
-        }
-        pos++;
-      }
-
-      if (bracketStack.length !== 0) {
-        throw new Error(
-          `Unexpected end of JSON input at position ${pos} (unclosed ${char})`,
-        );
-      }
-
-      appendResult(
-        sanitizeParsedData(parseJsonSlice(input, startPos, pos), {
-          maxDepth: limits.maxDepth,
-          maxElements: limits.maxElements,
-        }),
-      );
-    } else if (char === '"') {
-      // Parse string
-      let isEscaped = false;
-      pos++;
-      while (pos < len) {
-        const c = input[pos];
-        if (isEscaped) {
-          isEscaped = false;
-        } else if (c === "\\") {
-          isEscaped = true;
-        } else if (c === '"') {
-          pos++;
-          break;
-        }
-        pos++;
-      }
-      appendResult(
-        sanitizeParsedData(parseJsonSlice(input, startPos, pos), limits),
-      );
-    } else if (char === "-" || (char >= "0" && char <= "9")) {
-      // Parse number
-      while (pos < len && /[\d.eE+-]/.test(input[pos])) pos++;
-      appendResult(
-        sanitizeParsedData(parseJsonSlice(input, startPos, pos), limits),
-      );
-    } else if (input.slice(pos, pos + 4) === "true") {
-      appendResult(true);
-      pos += 4;
-    } else if (input.slice(pos, pos + 5) === "false") {
-      appendResult(false);
-      pos += 5;
-    } else if (input.slice(pos, pos + 4) === "null") {
-      appendResult(null);
-      pos += 4;
-    } else {
-      // Try to provide context about what we found
-      const context = input.slice(pos, pos + 10);
-      throw new Error(
-        `Invalid JSON at position ${startPos}: unexpected '${context.split(/\s/)[0]}'`,
-      );
-    }
-  }
-
-  return results;
-}
-
-/**
- * Error result for external-argument option parsing failures.
- * jq uses exit code 2 for command-line option errors.
- */
-function jqArgError(message: string): ExecResult {
-  return { stdout: "", stderr: `jq: ${message}\n`, exitCode: 2 };
-}
+  lookUp,
+  type Process,
+  type Scope,
+  valuesOf,
+  withVariable,
+} from "../query-engine/evaluator.js";
+import { JsonReader, parseJsonValues } from "../query-engine/json-input.js";
+import { toJson, toText } from "../query-engine/json-output.js";
+import type { Node } from "../query-engine/parser-types.js";
+import { Parser } from "../query-engine/parser.js";
+import {
+  checkSize,
+  fail,
+  Halt,
+  isTruthy,
+  MOST_CHARACTERS,
+  objectOf,
+  QueryError,
+  type Value,
+} from "../query-engine/values.js";
+import { type Options, parseOptions } from "./options.js";
 
 const jqHelp = {
   name: "jq",
@@ -233,18 +44,22 @@ const jqHelp = {
     "-s, --slurp       read entire input into array",
     "-n, --null-input  don't read any input",
     "-j, --join-output don't print newlines after each output",
-    "-a, --ascii       force ASCII output",
+    "-a, --ascii-output  force ASCII output",
     "-S, --sort-keys   sort object keys",
-    "-C, --color       colorize output (ignored)",
-    "-M, --monochrome  monochrome output (ignored)",
+    "-C, --color-output  colorize output (ignored)",
+    "-M, --monochrome-output  monochrome output (ignored)",
     "    --tab         use tabs for indentation",
+    "    --indent N    use N spaces for indentation",
+    "    --raw-output0 like -r, with NUL after each output",
+    "-f, --from-file   read the filter from a file",
     "    --arg NAME VALUE      bind $NAME to the string VALUE",
     "    --argjson NAME JSON   bind $NAME to the JSON-decoded value JSON",
     "    --rawfile NAME FILE   bind $NAME to the raw contents of FILE",
     "    --slurpfile NAME FILE bind $NAME to the array of JSON values in FILE",
     "    --args        remaining arguments are string positional args ($ARGS.positional)",
     "    --jsonargs    remaining arguments are JSON positional args ($ARGS.positional)",
-    "    --help        display this help and exit",
+    "-V, --version     show the version",
+    "-h, --help        display this help and exit",
   ],
 };
 
@@ -255,476 +70,295 @@ export const jqCommand: RuntimeCommand = {
     args: string[],
     ctx: RuntimeCommandContext,
   ): Promise<ExecResult> {
-    assertDefenseContext(ctx.requireDefenseContext, "jq", "execution entry");
-    const withDefenseContext = <T>(
-      phase: string,
-      op: () => Promise<T>,
-    ): Promise<T> =>
-      awaitWithDefenseContext(ctx.requireDefenseContext, "jq", phase, op);
-
-    if (hasHelpFlag(args)) return showHelp(jqHelp);
-
-    let raw = false;
-    let rawInput = false;
-    let compact = false;
-    let exitStatus = false;
-    let slurp = false;
-    let nullInput = false;
-    let joinOutput = false;
-    let sortKeys = false;
-    let useTab = false;
-    let filter = ".";
-    let filterSet = false;
-    let positionalMode: "none" | "args" | "jsonargs" = "none";
-    const files: string[] = [];
-    const namedArgs = new Map<string, QueryValue>();
-    const positionalArgs: QueryValue[] = [];
-    const fileBindings: {
-      name: string;
-      file: string;
-      mode: "raw" | "slurp";
-    }[] = [];
-    const jsonLimits = {
-      maxDepth: ctx.limits.maxQueryDepth,
-      maxElements: ctx.limits.maxQueryElements,
-    };
-
-    for (let i = 0; i < args.length; i++) {
-      const a = args[i];
-      if (a === "-R" || a === "--raw-input") rawInput = true;
-      else if (a === "-r" || a === "--raw-output") raw = true;
-      else if (a === "-c" || a === "--compact-output") compact = true;
-      else if (a === "-e" || a === "--exit-status") exitStatus = true;
-      else if (a === "-s" || a === "--slurp") slurp = true;
-      else if (a === "-n" || a === "--null-input") nullInput = true;
-      else if (a === "-j" || a === "--join-output") joinOutput = true;
-      else if (a === "-a" || a === "--ascii") {
-        /* ignored */
-      } else if (a === "-S" || a === "--sort-keys") sortKeys = true;
-      else if (a === "-C" || a === "--color") {
-        /* ignored */
-      } else if (a === "-M" || a === "--monochrome") {
-        /* ignored */
-      } else if (a === "--tab") useTab = true;
-      else if (a === "--unbuffered") {
-        /* ignored: output for streamed input is always unbuffered */
-      } else if (a === "--arg") {
-        const name = args[i + 1];
-        const value = args[i + 2];
-        if (name === undefined || value === undefined) {
-          return jqArgError(
-            "--arg takes two parameters (e.g. --arg varname value)",
-          );
-        }
-        namedArgs.set(name, value);
-        i += 2;
-      } else if (a === "--argjson") {
-        const name = args[i + 1];
-        const json = args[i + 2];
-        if (name === undefined || json === undefined) {
-          return jqArgError(
-            "--argjson takes two parameters (e.g. --argjson varname text)",
-          );
-        }
-        let parsed: unknown[];
-        try {
-          parsed = parseJsonStream(json.trim(), jsonLimits);
-        } catch {
-          return jqArgError("invalid JSON text passed to --argjson");
-        }
-        if (parsed.length !== 1) {
-          return jqArgError("invalid JSON text passed to --argjson");
-        }
-        namedArgs.set(name, parsed[0]);
-        i += 2;
-      } else if (a === "--rawfile") {
-        const name = args[i + 1];
-        const file = args[i + 2];
-        if (name === undefined || file === undefined) {
-          return jqArgError(
-            "--rawfile takes two parameters (e.g. --rawfile varname filename)",
-          );
-        }
-        fileBindings.push({ name, file, mode: "raw" });
-        i += 2;
-      } else if (a === "--slurpfile") {
-        const name = args[i + 1];
-        const file = args[i + 2];
-        if (name === undefined || file === undefined) {
-          return jqArgError(
-            "--slurpfile takes two parameters (e.g. --slurpfile varname filename)",
-          );
-        }
-        fileBindings.push({ name, file, mode: "slurp" });
-        i += 2;
-      } else if (a === "--args") {
-        // Remaining non-option tokens (after the filter) become string
-        // positional args instead of input files.
-        positionalMode = "args";
-      } else if (a === "--jsonargs") {
-        // Remaining non-option tokens (after the filter) are JSON-parsed and
-        // become positional args instead of input files.
-        positionalMode = "jsonargs";
-      } else if (a === "-") files.push("-");
-      else if (a.startsWith("--")) return unknownOption("jq", a);
-      else if (a.startsWith("-")) {
-        for (const c of a.slice(1)) {
-          if (c === "R") rawInput = true;
-          else if (c === "r") raw = true;
-          else if (c === "c") compact = true;
-          else if (c === "e") exitStatus = true;
-          else if (c === "s") slurp = true;
-          else if (c === "n") nullInput = true;
-          else if (c === "j") joinOutput = true;
-          else if (c === "a") {
-            /* ignored */
-          } else if (c === "S") sortKeys = true;
-          else if (c === "C") {
-            /* ignored */
-          } else if (c === "M") {
-            /* ignored */
-          } else return unknownOption("jq", `-${c}`);
-        }
-      } else if (!filterSet) {
-        // The first non-option token is always the filter, even when a
-        // positional mode has already been enabled by --args/--jsonargs.
-        filter = a;
-        filterSet = true;
-      } else if (positionalMode === "args") {
-        positionalArgs.push(a);
-      } else if (positionalMode === "jsonargs") {
-        let parsed: unknown[];
-        try {
-          parsed = parseJsonStream(a.trim(), jsonLimits);
-        } catch {
-          return jqArgError("invalid JSON text passed to --jsonargs");
-        }
-        if (parsed.length !== 1) {
-          return jqArgError("invalid JSON text passed to --jsonargs");
-        }
-        positionalArgs.push(parsed[0] as QueryValue);
-      } else {
-        files.push(a);
-      }
-    }
-
-    // Read files bound via --rawfile/--slurpfile through the shared file
-    // reader so they get the same security posture as normal input files.
-    if (fileBindings.length > 0) {
-      const result = await withDefenseContext("arg file read", () =>
-        readFiles(
-          ctx,
-          fileBindings.map((b) => b.file),
-          { cmdName: "jq", stopOnError: true },
-        ),
-      );
-      if (result.exitCode !== 0) {
-        return { stdout: "", stderr: result.stderr, exitCode: 2 };
-      }
-      for (let b = 0; b < fileBindings.length; b++) {
-        const { name, mode } = fileBindings[b];
-        const text = decodeBytesToUtf8(result.files[b].content);
-        if (mode === "raw") {
-          namedArgs.set(name, text);
-        } else {
-          const trimmed = text.trim();
-          try {
-            namedArgs.set(
-              name,
-              trimmed ? parseJsonStream(trimmed, jsonLimits) : [],
-            );
-          } catch {
-            return jqArgError("invalid JSON text passed to --slurpfile");
-          }
-        }
-      }
-    }
-
-    // Build list of inputs: stdin or files. jq parses JSON, so the input
-    // bytes are decoded to UTF-8 before parsing — without this, multi-byte
-    // sequences inside string values get re-encoded twice and emit mojibake.
-    let inputs: { source: string; content: string }[] = [];
-    const readsInputs = /\binputs?\b/.test(filter);
-    if (nullInput && !readsInputs) {
-      // No input
-    } else if (files.length === 0 || (files.length === 1 && files[0] === "-")) {
-      if (ctx.input && !slurp && !readsInputs)
-        return runPiecewise(args, ctx, rawInput);
-      inputs.push({ source: "stdin", content: decodeBytesToUtf8(ctx.stdin) });
-    } else {
-      // Read all files in parallel using shared utility
-      const result = await withDefenseContext("file read", () =>
-        readFiles(ctx, files, {
-          cmdName: "jq",
-          stopOnError: true,
-        }),
-      );
-      if (result.exitCode !== 0) {
-        return {
-          stdout: "",
-          stderr: result.stderr,
-          exitCode: 2, // jq uses exit code 2 for file errors
-        };
-      }
-      inputs = result.files.map((f) => ({
-        source: f.filename || "stdin",
-        content: decodeBytesToUtf8(f.content),
-      }));
-    }
-
+    const output = new PieceOutput(ctx);
+    let run: Run | undefined;
     try {
-      const ast = parse(filter, {
-        maxDepth: ctx.limits.maxQueryDepth,
-        maxTokens: ctx.limits.maxQueryTokens,
-        maxSourceLength: ctx.limits.maxStringLength,
-      });
-      let values: QueryValue[] = [];
-
-      const evalOptions: EvaluateOptions = {
-        limits: ctx.limits
-          ? {
-              maxIterations: ctx.limits.maxJqIterations,
-              maxStringLength: ctx.limits.maxStringLength,
-              maxOutputSize: ctx.limits.maxOutputSize,
-              maxArrayElements: ctx.limits.maxQueryElements,
-              maxDepth: ctx.limits.maxQueryDepth,
-            }
-          : undefined,
-        env: new Map(Object.entries(ctx.exportedEnv ?? {})),
-        namedArgs,
-        positionalArgs,
-        coverage: ctx.coverage,
-        requireDefenseContext: ctx.requireDefenseContext,
-        budget: { operations: 0, callDepth: 0 },
-      };
-      const appendValues = (target: QueryValue[], next: QueryValue[]): void => {
-        if (next.length > ctx.limits.maxQueryElements - target.length) {
-          throw new ExecutionLimitError(
-            `query result element limit exceeded (${ctx.limits.maxQueryElements})`,
-            "array_elements",
-          );
-        }
-        for (const value of next) target.push(value);
-      };
-
-      if (readsInputs && !slurp) {
-        const pending = inputs.flatMap(({ content }): QueryValue[] =>
-          rawInput
-            ? content.replace(/\n$/, "").split("\n")
-            : (parseJsonStream(content.trim() || "", jsonLimits) as QueryValue[]),
-        );
-        evalOptions.inputs = pending;
-        if (nullInput) values = evaluate(null, ast, evalOptions);
-        while (!nullInput && pending.length > 0) {
-          appendValues(
-            values,
-            evaluate(pending.shift() as QueryValue, ast, evalOptions),
-          );
-        }
-      } else if (nullInput) {
-        values = evaluate(null, ast, evalOptions);
-      } else if (rawInput && slurp) {
-        // Raw slurp: the entire concatenated input becomes one JSON string.
-        const rawText = inputs.map(({ content }) => content).join("");
-        values = evaluate(rawText, ast, evalOptions);
-      } else if (rawInput) {
-        // Raw input: real jq concatenates all inputs into a single stream and
-        // splits on newlines, so a line can span a file boundary when a file
-        // lacks a trailing newline. Scan incrementally, carrying only the
-        // unterminated trailing fragment across inputs, instead of building the
-        // full concatenated string and a complete array of lines. A trailing
-        // newline does not yield a final empty string, but interior blank
-        // lines are preserved.
-        let remainder = "";
-        for (const { content } of inputs) {
-          const text = remainder + content;
-          let start = 0;
-          let nl = text.indexOf("\n", start);
-          while (nl !== -1) {
-            appendValues(
-              values,
-              evaluate(text.slice(start, nl), ast, evalOptions),
-            );
-            start = nl + 1;
-            nl = text.indexOf("\n", start);
-          }
-          remainder = text.slice(start);
-        }
-        if (remainder !== "") {
-          appendValues(values, evaluate(remainder, ast, evalOptions));
-        }
-      } else if (slurp) {
-        // Slurp mode: combine all inputs into single array
-        // Use JSON stream parser to handle concatenated JSON (not just NDJSON)
-        const items: QueryValue[] = [];
-        for (const { content } of inputs) {
-          const trimmed = content.trim();
-          if (trimmed) {
-            appendValues(items, parseJsonStream(trimmed, jsonLimits));
-          }
-        }
-        values = evaluate(items, ast, evalOptions);
-      } else {
-        // Process each input file separately
-        // Use JSON stream parser to handle concatenated JSON (e.g., cat file1.json file2.json | jq .)
-        for (const { content } of inputs) {
-          const trimmed = content.trim();
-          if (!trimmed) continue;
-
-          const jsonValues = parseJsonStream(trimmed, jsonLimits);
-          for (const jsonValue of jsonValues) {
-            appendValues(values, evaluate(jsonValue, ast, evalOptions));
-          }
-        }
-      }
-
-      const separator = joinOutput ? "" : "\n";
-      const maxStringLength = Math.min(
-        ctx.limits.maxStringLength,
-        ctx.limits.maxOutputSize,
-      );
-      const formatted: string[] = [];
-      let outputBytes = 0;
-      for (const value of values) {
-        const separatorBytes = formatted.length > 0 ? separator.length : 0;
-        const finalNewlineBytes = joinOutput ? 0 : 1;
-        const remainingBytes =
-          maxStringLength - outputBytes - separatorBytes - finalNewlineBytes;
-        if (remainingBytes < 0) {
-          throw new ExecutionLimitError(
-            `output size limit exceeded (${maxStringLength} bytes)`,
-            "string_length",
-          );
-        }
-        if (
-          getValueDepth(value, ctx.limits.maxQueryDepth + 1) >
-          ctx.limits.maxQueryDepth
-        ) {
-          throw new ExecutionLimitError(
-            `query depth limit exceeded (${ctx.limits.maxQueryDepth})`,
-            "recursion",
-          );
-        }
-        const text = formatJsonValue(value, remainingBytes, {
-          compact,
-          raw,
-          sortKeys,
-          useTab,
-          limitKind: "string_length",
-        });
-        const textBytes = utf8ByteLength(text);
-        if (
-          outputBytes + separatorBytes + textBytes + finalNewlineBytes >
-          maxStringLength
-        ) {
-          throw new ExecutionLimitError(
-            `output size limit exceeded (${maxStringLength} bytes)`,
-            "string_length",
-          );
-        }
-        outputBytes += separatorBytes + textBytes;
-        formatted.push(text);
-      }
-      const output = formatted.join(separator);
-
-      const exitCode =
-        exitStatus &&
-        (values.length === 0 ||
-          values.every((v) => v === null || v === undefined || v === false))
-          ? 1
-          : 0;
-
-      // jq emits text; the pipeline handles encoding.
-      const stdoutText = output ? (joinOutput ? output : `${output}\n`) : "";
-      return {
-        stdout: stdoutText,
-        stderr: "",
-        exitCode,
-      };
-    } catch (e) {
-      if (e instanceof SecurityViolationError) {
-        throw e;
-      }
-      if (e instanceof ExecutionLimitError) {
-        const message = sanitizeErrorMessage(e.message);
-        return {
-          stdout: "",
-          stderr: `jq: ${message}\n`,
-          exitCode: ExecutionLimitError.EXIT_CODE,
-        };
-      }
-      const msg = sanitizeErrorMessage((e as Error).message);
-      if (/^Cannot (index|iterate|use)|^No more inputs/.test(msg)) {
-        return {
-          stdout: "",
-          stderr: `jq: error (at <stdin>:${inputs[0]?.content.split("\n").length - 1 || 0}): ${msg}\n`,
-          exitCode: 5,
-        };
-      }
-      if (msg.includes("Unknown function")) {
-        return {
-          stdout: "",
-          stderr: `jq: error: ${msg}\n`,
-          exitCode: 3,
-        };
-      }
-      return {
-        stdout: "",
-        stderr: `jq: parse error: ${msg}\n`,
-        exitCode: 5,
-      };
+      const options = parseOptions(args);
+      if (options.flags.has("help")) return showHelp(jqHelp);
+      if (options.flags.has("version"))
+        return { stdout: "jq-1.8.1\n", stderr: "", exitCode: 0 };
+      run = new Run(options, ctx, output);
+      return output.result(await run.start(), run.stderr);
+    } catch (error) {
+      const { status, message } = asHalt(error);
+      return output.result(status, (run?.stderr ?? "") + message);
     }
   },
 };
 
-/** Runs the filter on each value of a pipe as soon as it is complete. */
-async function runPiecewise(
-  args: string[],
-  ctx: RuntimeCommandContext,
-  isText: boolean,
-): Promise<ExecResult> {
-  const output = new PieceOutput(ctx);
-  const isWhole = createValueScanner();
-  let stderr = "";
-  let exitCode = 0;
-  let text = "";
-  const run = async (): Promise<void> => {
-    const part = Object.create(ctx, {
-      input: { value: undefined },
-      stdin: { value: text },
-    });
-    text = "";
-    const result = await jqCommand.execute(args, part);
-    await output.print(result.stdout);
-    stderr += result.stderr;
-    exitCode = result.exitCode;
-  };
-  for await (const piece of inputPieces(ctx)) {
-    text += latin1FromBytes(piece);
-    if (isText || isWhole(latin1FromBytes(piece))) await run();
-    if (stderr !== "") return output.result(exitCode, stderr);
+function asHalt(error: unknown): Halt {
+  if (error instanceof Halt) return error;
+  if (error instanceof QueryError)
+    return new Halt(`jq: parse error: ${error.value}\n`, 5);
+  // Firefox reports a stack overflow as an InternalError
+  if (error instanceof Error && /^(Range|Internal)Error$/.test(error.name)) {
+    return new Halt(
+      "jq: error: the program or its data is nested too deeply\n",
+      5,
+    );
   }
-  if (text !== "") await run();
-  return output.result(exitCode, stderr);
+  throw error;
 }
 
-/**
- * @returns a function that is called with each piece of JSON and tells whether all values so far are
- * complete
- */
-function createValueScanner(): (piece: string) => boolean {
-  let depth = 0;
-  let isInString = false;
-  return (piece) => {
-    for (let i = 0; i < piece.length; i++) {
-      const char = piece[i];
-      if (isInString) {
-        if (char === "\\") i++;
-        else if (char === '"') isInString = false;
-      } else if (char === '"') isInString = true;
-      else if (char === "{" || char === "[") depth++;
-      else if (char === "}" || char === "]") depth--;
+/** A value of the input, or the parse error that ends the input. */
+interface Input {
+  value: Value | QueryError;
+  filename: string;
+  line: number;
+}
+
+class Run implements Process {
+  readonly builtins = loadBuiltins();
+  stepsLeft = 0;
+  filename: string | null = null;
+  line: number | undefined;
+  /** Messages that wait for the end, because the shell has no sink for them. */
+  stderr = "";
+  /** What the filter has printed since the last flush, in order. */
+  private printed: { text: string; isError: boolean }[] = [];
+  /** Read, but not yet given to the filter; the next one is last. */
+  private pending: Input[] = [];
+  private lastResult: Value | undefined;
+  private hasFailed = false;
+  private isFileMissing = false;
+
+  constructor(
+    private readonly options: Options,
+    private readonly ctx: RuntimeCommandContext,
+    private readonly output: PieceOutput,
+  ) {}
+
+  /** @returns the exit status */
+  async start(): Promise<number> {
+    const { flags, filter = "." } = this.options;
+    const scope = await this.variables();
+    const source = flags.has("from-file")
+      ? await this.readFile(filter, `jq: Could not open ${filter}`)
+      : filter;
+    const parser = new Parser(
+      source,
+      (name) => this.builtins.has(name) || !!lookUp(scope, name),
+    );
+    const program = parser.parse();
+    const readsInputs =
+      parser.builtinsUsed.has("input/0") || parser.builtinsUsed.has("inputs/0");
+    const needsAll = readsInputs || flags.has("slurp");
+    if (flags.has("null-input")) {
+      if (readsInputs) this.pending = (await this.readAll()).reverse();
+      await this.filter(program, null, scope);
+    } else {
+      for await (const inputs of needsAll
+        ? [await this.readAll()]
+        : this.read()) {
+        this.pending = inputs.reverse();
+        while (this.pending.length > 0)
+          await this.filter(program, this.nextInput() ?? null, scope);
+      }
     }
-    return depth <= 0 && !isInString;
-  };
+    if (this.isFileMissing) return 2;
+    if (this.hasFailed) return 5;
+    if (!flags.has("exit-status")) return 0;
+    return this.lastResult === undefined
+      ? 4
+      : isTruthy(this.lastResult)
+        ? 0
+        : 1;
+  }
+
+  now(): number {
+    return this.ctx.now() / 1000;
+  }
+
+  nextInput(): Value | undefined {
+    const input = this.pending.pop();
+    if (!input) return undefined;
+    this.filename = input.filename;
+    this.line = input.line;
+    if (input.value instanceof QueryError) throw input.value;
+    return input.value;
+  }
+
+  printError(text: string): void {
+    this.printed.push({ text, isError: true });
+  }
+
+  private async flush(): Promise<void> {
+    for (const [i, { text, isError }] of this.printed.entries()) {
+      // Results that precede a message must not stay in the buffer
+      if (!isError) await this.output.print(text, i < this.printed.length - 1);
+      else if (this.ctx.stderr) this.ctx.stderr.write(text);
+      else this.stderr += text;
+    }
+    this.printed = [];
+  }
+
+  /** Runs the program on one input. After an error, jq continues with the next input. */
+  private async filter(
+    program: Node,
+    input: Value,
+    scope: Scope,
+  ): Promise<void> {
+    this.stepsLeft = this.ctx.limits.maxJqIterations;
+    this.hasFailed = false;
+    let size = 0;
+    try {
+      for (const value of valuesOf(program, input, scope)) {
+        const text = this.format(value);
+        size += text.length;
+        checkSize(size, MOST_CHARACTERS);
+        const last = this.printed.at(-1);
+        if (last?.isError === false) last.text += text;
+        else this.printed.push({ text, isError: false });
+        this.lastResult = value;
+      }
+    } catch (error) {
+      if (!(error instanceof QueryError)) throw error;
+      const place =
+        this.filename === null ? "<unknown>" : `${this.filename}:${this.line}`;
+      const note = typeof error.value === "string" ? "" : " (not a string)";
+      this.printError(
+        `jq: error (at ${place})${note}: ${toText(error.value)}\n`,
+      );
+      this.hasFailed = true;
+    } finally {
+      await this.flush();
+    }
+  }
+
+  private format(value: Value): string {
+    const { flags, indent } = this.options;
+    const end = flags.has("raw-output0")
+      ? "\0"
+      : flags.has("join-output")
+        ? ""
+        : "\n";
+    const isRaw = end !== "\n" || flags.has("raw-output");
+    if (typeof value === "string" && isRaw && !flags.has("ascii-output")) {
+      if (end === "\0" && value.includes(end)) {
+        fail("Cannot dump a string containing NUL with --raw-output0 option");
+      }
+      return value + end;
+    }
+    const text =
+      toJson(value, { indent, sortKeys: flags.has("sort-keys") }) + end;
+    if (!flags.has("ascii-output")) return text;
+    return text.replace(
+      /[\x80-\uffff]/g,
+      (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`,
+    );
+  }
+
+  private async variables(): Promise<Scope> {
+    const { named, positional, fileVariables } = this.options;
+    for (const { option, name, file } of fileVariables) {
+      const problem = `jq: Bad JSON in ${option} ${name} ${file}`;
+      const text = await this.readFile(
+        file,
+        `${problem}: Could not open ${file}`,
+      );
+      try {
+        named.set(name, option === "--rawfile" ? text : parseJsonValues(text));
+      } catch (error) {
+        throw error instanceof QueryError
+          ? new Halt(`${problem}: ${error.value}\n`, 2)
+          : error;
+      }
+    }
+    const all = objectOf({
+      ENV: objectOf(this.ctx.exportedEnv ?? {}),
+      ARGS: objectOf({ positional, named }),
+    });
+    return [...all, ...named].reduce<Scope>(
+      (scope, [name, value]) => withVariable(scope, `$${name}`, value),
+      { process: this },
+    );
+  }
+
+  /** @throws Halt, whose message starts with `problem` */
+  private async readFile(file: string, problem: string): Promise<string> {
+    const { fs, cwd } = this.ctx;
+    try {
+      return await fs.readFile(fs.resolvePath(cwd, file));
+    } catch (error) {
+      const reason = /EISDIR/.test(String(error))
+        ? "Is a directory"
+        : "No such file or directory";
+      throw new Halt(`${problem}: ${reason}\n`, 2);
+    }
+  }
+
+  /** Yields the text of the files and of standard input as it arrives. */
+  private async *pieces(): AsyncGenerator<[text: string, filename: string]> {
+    const { files } = this.options;
+    for (const file of files.length > 0 ? files : ["-"]) {
+      if (file === "-" || file === "/dev/stdin") {
+        for await (const piece of inputPieces(this.ctx))
+          yield [decodeBytesToUtf8(piece), "<stdin>"];
+        continue;
+      }
+      try {
+        yield [
+          await this.readFile(file, `jq: error: Could not open file ${file}`),
+          file,
+        ];
+      } catch (error) {
+        this.printError(asHalt(error).message);
+        this.isFileMissing = true;
+        await this.flush();
+      }
+    }
+  }
+
+  /** Yields the inputs that each piece completes. */
+  private async *read(): AsyncGenerator<Input[]> {
+    const { flags } = this.options;
+    let reader = new JsonReader();
+    let inputs: Input[] = [];
+    let filename = "";
+    let line = 0;
+    try {
+      for await (const [text, name] of this.pieces()) {
+        if (name !== filename) {
+          reader.end();
+          [reader, filename, line] = [new JsonReader(), name, 0];
+        }
+        if (flags.has("raw-input")) {
+          for (const each of text.match(/[^\n]*\n|[^\n]+/g) ?? []) {
+            if (each.endsWith("\n")) line++;
+            inputs.push({
+              value: flags.has("slurp") ? each : each.replace("\n", ""),
+              filename,
+              line,
+            });
+          }
+        } else {
+          for (const [value, line] of reader.read(
+            text.replace(/^\ufeff/, ""),
+          )) {
+            inputs.push({ value, filename, line });
+          }
+        }
+        yield inputs;
+        inputs = [];
+      }
+      reader.end();
+    } catch (error) {
+      if (!(error instanceof QueryError)) throw error;
+      yield [...inputs, { value: error, filename, line }];
+    }
+  }
+
+  /** Reads to the end of the input; with `--slurp`, the result is one value. */
+  private async readAll(): Promise<Input[]> {
+    const { flags } = this.options;
+    const batches: Input[][] = [];
+    for await (const batch of this.read()) batches.push(batch);
+    const inputs = batches.flat();
+    if (!flags.has("slurp")) return inputs;
+    const values = inputs.map(({ value }) =>
+      value instanceof QueryError ? fail(value.value) : value,
+    );
+    const value = flags.has("raw-input") ? values.join("") : values;
+    return [{ filename: "<stdin>", line: 0, ...inputs.at(-1), value }];
+  }
 }

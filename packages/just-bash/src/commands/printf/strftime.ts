@@ -99,6 +99,17 @@ function getDatePartsInTimezone(
   second: number;
   weekday: number;
 } {
+  if (tz === "UTC") {
+    return {
+      year: date.getUTCFullYear(),
+      month: date.getUTCMonth() + 1,
+      day: date.getUTCDate(),
+      hour: date.getUTCHours(),
+      minute: date.getUTCMinutes(),
+      second: date.getUTCSeconds(),
+      weekday: date.getUTCDay(),
+    };
+  }
   const options: Intl.DateTimeFormatOptions = {
     year: "numeric",
     month: "2-digit",

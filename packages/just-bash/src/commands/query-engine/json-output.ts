@@ -1,120 +1,79 @@
-import { BoundedStringBuilder } from "../../bounded-builder.js";
-import { ExecutionLimitError } from "../../interpreter/errors.js";
-import type { QueryValue } from "./value-operations.js";
+/** Prints values as jq does. */
 
-export interface JsonOutputOptions {
-  compact?: boolean;
-  raw?: boolean;
+import {
+  checkSize,
+  MOST_CHARACTERS,
+  NumberLiteral,
+  sortedKeys,
+  typeOf,
+  type Value,
+} from "./values.js";
+
+export interface JsonStyle {
+  /** One level of indentation. Without it, the value is printed on one line. */
+  indent?: string;
   sortKeys?: boolean;
-  indent?: number;
-  useTab?: boolean;
-  limitKind?: "output_size" | "string_length";
 }
 
-/** Serialize query values directly into a bounded builder. */
-export function formatJsonValue(
-  value: QueryValue,
-  maxBytes: number,
-  options: JsonOutputOptions = {},
-): string {
-  const output = new BoundedStringBuilder(
-    maxBytes,
-    "query JSON output",
-    () =>
-      new ExecutionLimitError(
-        `output size limit exceeded (${maxBytes} bytes)`,
-        options.limitKind ?? "output_size",
-      ),
-  );
-  appendJsonValue(output, value, options, 0);
-  return output.build();
+export function toJson(value: Value, style: JsonStyle = {}): string {
+  const { indent, sortKeys } = style;
+  const colon = indent === undefined ? ":" : ": ";
+  let text = "";
+  const append = (item: Value, margin: string): void => {
+    checkSize(text.length, MOST_CHARACTERS);
+    const inner = margin + (indent ?? "");
+    if (Array.isArray(item)) {
+      text += "[";
+      item.forEach((element, i) => {
+        text += i > 0 ? `,${inner}` : inner;
+        append(element, inner);
+      });
+      text += item.length > 0 ? `${margin}]` : "]";
+    } else if (item instanceof Map) {
+      text += "{";
+      (sortKeys ? sortedKeys(item) : [...item.keys()]).forEach((key, i) => {
+        text += (i > 0 ? `,${inner}` : inner) + quote(key) + colon;
+        append(item.get(key) ?? null, inner);
+      });
+      text += item.size > 0 ? `${margin}}` : "}";
+    } else if (typeof item === "string") text += quote(item);
+    else if (typeof item === "number") text += formatNumber(item);
+    else text += item instanceof NumberLiteral ? item.text : String(item);
+  };
+  append(value, indent === undefined ? "" : "\n");
+  return text;
 }
 
-function appendJsonValue(
-  output: BoundedStringBuilder,
-  value: QueryValue,
-  options: JsonOutputOptions,
-  depth: number,
-): void {
-  if (value === null || value === undefined) {
-    output.append("null");
-    return;
-  }
-  if (typeof value === "boolean") {
-    output.append(String(value));
-    return;
-  }
-  if (typeof value === "number") {
-    output.append(Number.isFinite(value) ? String(value) : "null");
-    return;
-  }
-  if (typeof value === "string") {
-    if (options.raw && depth === 0) output.append(value);
-    else appendJsonString(output, value);
-    return;
-  }
-
-  const compact = options.compact ?? false;
-  const indentWidth = options.indent ?? 2;
-  const indentUnit = options.useTab ? "\t" : " ".repeat(indentWidth);
-  if (Array.isArray(value)) {
-    output.append("[");
-    for (let index = 0; index < value.length; index++) {
-      output.append(
-        compact ? (index === 0 ? "" : ",") : index === 0 ? "\n" : ",\n",
-      );
-      if (!compact) output.repeat(indentUnit, depth + 1);
-      appendJsonValue(output, value[index], options, depth + 1);
-    }
-    if (!compact && value.length > 0) {
-      output.append("\n").repeat(indentUnit, depth);
-    }
-    output.append("]");
-    return;
-  }
-
-  let keys = Object.keys(value as object);
-  if (options.sortKeys) keys = keys.sort();
-  output.append("{");
-  for (let index = 0; index < keys.length; index++) {
-    const key = keys[index];
-    output.append(
-      compact ? (index === 0 ? "" : ",") : index === 0 ? "\n" : ",\n",
-    );
-    if (!compact) output.repeat(indentUnit, depth + 1);
-    appendJsonString(output, key);
-    output.append(compact ? ":" : ": ");
-    appendJsonValue(
-      output,
-      // @banned-pattern-ignore: Object.keys returns own properties only.
-      (value as Record<string, QueryValue>)[key],
-      options,
-      depth + 1,
-    );
-  }
-  if (!compact && keys.length > 0) {
-    output.append("\n").repeat(indentUnit, depth);
-  }
-  output.append("}");
+function quote(text: string): string {
+  return JSON.stringify(text).replaceAll("\x7f", "\\u007f");
 }
 
-function appendJsonString(output: BoundedStringBuilder, value: string): void {
-  output.append('"');
-  let start = 0;
-  for (let index = 0; index < value.length; index++) {
-    const code = value.charCodeAt(index);
-    let escaped = "";
-    if (code === 34) escaped = '\\"';
-    else if (code === 92) escaped = "\\\\";
-    else if (code === 8) escaped = "\\b";
-    else if (code === 9) escaped = "\\t";
-    else if (code === 10) escaped = "\\n";
-    else if (code === 12) escaped = "\\f";
-    else if (code === 13) escaped = "\\r";
-    else if (code < 32) escaped = `\\u${code.toString(16).padStart(4, "0")}`;
-    if (!escaped) continue;
-    output.append(value.slice(start, index)).append(escaped);
-    start = index + 1;
-  }
-  output.append(value.slice(start)).append('"');
+export function formatNumber(number: number): string {
+  if (Number.isNaN(number)) return "null";
+  if (Object.is(number, -0)) return "-0";
+  const size = Math.min(Math.abs(number), Number.MAX_VALUE);
+  if (size === 0 || (size >= 1e-4 && size < 1e16)) return String(number);
+  const [mantissa, exponent] = size.toExponential().split("e");
+  const digits = mantissa.replace(".", "");
+  const zeros = Number(exponent) + 1 - digits.length;
+  const text =
+    size > 1 && zeros <= 15
+      ? digits + "0".repeat(zeros)
+      : `${mantissa}e${exponent[0]}${exponent.slice(1).padStart(2, "0")}`;
+  return number < 0 ? `-${text}` : text;
+}
+
+/** A string as it is, anything else as JSON. */
+export function toText(value: Value): string {
+  return typeof value === "string" ? value : toJson(value);
+}
+
+export function abbreviate(value: Value, most: number): string {
+  const text = toJson(value);
+  return text.length > most ? `${text.slice(0, most - 3)}...` : text;
+}
+
+/** A value in an error message: `string ("abc")`. */
+export function describe(value: Value): string {
+  return `${typeOf(value)} (${abbreviate(value, 14)})`;
 }

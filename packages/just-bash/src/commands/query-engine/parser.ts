@@ -1,1259 +1,415 @@
-/**
- * Query expression parser
- *
- * Tokenizes and parses jq-style filter expressions into an AST.
- * Used by jq, yq, and other query-based commands.
- */
+/** Parses a jq program, and checks that its functions, variables and labels are defined. */
 
-// Re-export types from parser-types.ts
-export type {
-  ArrayNode,
-  AstNode,
-  BinaryOpNode,
-  BreakNode,
-  CallNode,
-  CommaNode,
-  CondNode,
-  DefNode,
-  DestructurePattern,
-  FieldNode,
-  ForeachNode,
-  IdentityNode,
-  IndexNode,
-  IterateNode,
-  LabelNode,
-  LiteralNode,
-  ObjectNode,
-  OptionalNode,
-  ParenNode,
-  PipeNode,
-  RecurseNode,
-  ReduceNode,
-  SliceNode,
-  StringInterpNode,
-  Token,
-  TokenType,
-  TryNode,
-  UnaryOpNode,
-  UpdateOpNode,
-  VarBindNode,
-  VarRefNode,
-} from "./parser-types.js";
+import { parseJson, parseNumber } from "./json-input.js";
+import {
+  compileError,
+  END,
+  KEYWORD,
+  matchAt,
+  type Token,
+  tokenAt,
+} from "./lexer.js";
+import type { Definition, Node, Pattern } from "./parser-types.js";
+import { objectOf, QueryError, type Value } from "./values.js";
 
-import type {
-  AstNode,
-  BinaryOpNode,
-  CondNode,
-  DestructurePattern,
-  ObjectNode,
-  StringInterpNode,
-  Token,
-  TokenType,
-  UpdateOpNode,
-} from "./parser-types.js";
+const IDENTITY: Node = { type: "identity" };
+const STRING_TEXT = /(?:[^"\\]+|\\[^(])*/y;
 
-// ============================================================================
-// Tokenizer
-// ============================================================================
+/** From the loosest to the tightest. */
+const LEVELS = [
+  ["//"],
+  ["=", "|=", "+=", "-=", "*=", "/=", "%=", "//="],
+  ["or"],
+  ["and"],
+  ["==", "!=", "<", "<=", ">", ">="],
+  ["+", "-"],
+  ["*", "/", "%"],
+];
 
-// Use Map instead of plain object to avoid prototype pollution
-// (e.g., "__proto__" lookup returning Object.prototype.__proto__)
-const KEYWORDS: Map<string, TokenType> = new Map([
-  ["and", "AND"],
-  ["or", "OR"],
-  ["not", "NOT"],
-  ["if", "IF"],
-  ["then", "THEN"],
-  ["elif", "ELIF"],
-  ["else", "ELSE"],
-  ["end", "END"],
-  ["as", "AS"],
-  ["try", "TRY"],
-  ["catch", "CATCH"],
-  ["true", "TRUE"],
-  ["false", "FALSE"],
-  ["null", "NULL"],
-  ["reduce", "REDUCE"],
-  ["foreach", "FOREACH"],
-  ["label", "LABEL"],
-  ["break", "BREAK"],
-  ["def", "DEF"],
-]);
+const literal = (value: Value): Node => ({ type: "literal", value });
+const pipe = (left: Node, right: Node): Node => ({ type: "pipe", left, right });
+const call = (name: string, ...args: Node[]): Node => ({
+  type: "call",
+  name: `${name}/${args.length}`,
+  args,
+});
+const choose = (condition: Node, whenTrue: Node, whenFalse: Node): Node => ({
+  type: "if",
+  condition,
+  whenTrue,
+  whenFalse,
+});
 
-const KEYWORD_TOKEN_TYPES: Set<TokenType> = new Set(KEYWORDS.values());
-
-function tokenize(input: string): Token[] {
-  const tokens: Token[] = [];
-  let pos = 0;
-
-  const peek = (offset = 0) => input[pos + offset];
-  const advance = () => input[pos++];
-  const isEof = () => pos >= input.length;
-  const isDigit = (c: string) => c >= "0" && c <= "9";
-  const isAlpha = (c: string) =>
-    (c >= "a" && c <= "z") || (c >= "A" && c <= "Z") || c === "_";
-  const isAlnum = (c: string) => isAlpha(c) || isDigit(c);
-
-  while (!isEof()) {
-    const start = pos;
-    const c = advance();
-
-    // Whitespace
-    if (c === " " || c === "\t" || c === "\n" || c === "\r") {
-      continue;
-    }
-
-    // Comments
-    if (c === "#") {
-      while (!isEof() && peek() !== "\n") advance();
-      continue;
-    }
-
-    // Two-character operators
-    if (c === "." && peek() === ".") {
-      advance();
-      tokens.push({ type: "DOTDOT", pos: start });
-      continue;
-    }
-    if (c === "=" && peek() === "=") {
-      advance();
-      tokens.push({ type: "EQ", pos: start });
-      continue;
-    }
-    if (c === "!" && peek() === "=") {
-      advance();
-      tokens.push({ type: "NE", pos: start });
-      continue;
-    }
-    if (c === "<" && peek() === "=") {
-      advance();
-      tokens.push({ type: "LE", pos: start });
-      continue;
-    }
-    if (c === ">" && peek() === "=") {
-      advance();
-      tokens.push({ type: "GE", pos: start });
-      continue;
-    }
-    if (c === "/" && peek() === "/") {
-      advance();
-      if (peek() === "=") {
-        advance();
-        tokens.push({ type: "UPDATE_ALT", pos: start });
-      } else {
-        tokens.push({ type: "ALT", pos: start });
-      }
-      continue;
-    }
-    if (c === "+" && peek() === "=") {
-      advance();
-      tokens.push({ type: "UPDATE_ADD", pos: start });
-      continue;
-    }
-    if (c === "-" && peek() === "=") {
-      advance();
-      tokens.push({ type: "UPDATE_SUB", pos: start });
-      continue;
-    }
-    if (c === "*" && peek() === "=") {
-      advance();
-      tokens.push({ type: "UPDATE_MUL", pos: start });
-      continue;
-    }
-    if (c === "/" && peek() === "=") {
-      advance();
-      tokens.push({ type: "UPDATE_DIV", pos: start });
-      continue;
-    }
-    if (c === "%" && peek() === "=") {
-      advance();
-      tokens.push({ type: "UPDATE_MOD", pos: start });
-      continue;
-    }
-    if (c === "=" && peek() !== "=") {
-      tokens.push({ type: "ASSIGN", pos: start });
-      continue;
-    }
-
-    // Single-character tokens
-    if (c === ".") {
-      tokens.push({ type: "DOT", pos: start });
-      continue;
-    }
-    if (c === "|") {
-      if (peek() === "=") {
-        advance();
-        tokens.push({ type: "UPDATE_PIPE", pos: start });
-      } else {
-        tokens.push({ type: "PIPE", pos: start });
-      }
-      continue;
-    }
-    if (c === ",") {
-      tokens.push({ type: "COMMA", pos: start });
-      continue;
-    }
-    if (c === ":") {
-      tokens.push({ type: "COLON", pos: start });
-      continue;
-    }
-    if (c === ";") {
-      tokens.push({ type: "SEMICOLON", pos: start });
-      continue;
-    }
-    if (c === "(") {
-      tokens.push({ type: "LPAREN", pos: start });
-      continue;
-    }
-    if (c === ")") {
-      tokens.push({ type: "RPAREN", pos: start });
-      continue;
-    }
-    if (c === "[") {
-      tokens.push({ type: "LBRACKET", pos: start });
-      continue;
-    }
-    if (c === "]") {
-      tokens.push({ type: "RBRACKET", pos: start });
-      continue;
-    }
-    if (c === "{") {
-      tokens.push({ type: "LBRACE", pos: start });
-      continue;
-    }
-    if (c === "}") {
-      tokens.push({ type: "RBRACE", pos: start });
-      continue;
-    }
-    if (c === "?") {
-      tokens.push({ type: "QUESTION", pos: start });
-      continue;
-    }
-    if (c === "+") {
-      tokens.push({ type: "PLUS", pos: start });
-      continue;
-    }
-    if (c === "-") {
-      // Always tokenize as MINUS - let parser handle unary minus
-      tokens.push({ type: "MINUS", pos: start });
-      continue;
-    }
-    if (c === "*") {
-      tokens.push({ type: "STAR", pos: start });
-      continue;
-    }
-    if (c === "/") {
-      tokens.push({ type: "SLASH", pos: start });
-      continue;
-    }
-    if (c === "%") {
-      tokens.push({ type: "PERCENT", pos: start });
-      continue;
-    }
-    if (c === "<") {
-      tokens.push({ type: "LT", pos: start });
-      continue;
-    }
-    if (c === ">") {
-      tokens.push({ type: "GT", pos: start });
-      continue;
-    }
-
-    // Numbers
-    if (isDigit(c)) {
-      let num = c;
-      while (
-        !isEof() &&
-        (isDigit(peek()) || peek() === "." || peek() === "e" || peek() === "E")
-      ) {
-        if (
-          (peek() === "e" || peek() === "E") &&
-          (input[pos + 1] === "+" || input[pos + 1] === "-")
-        ) {
-          num += advance();
-          num += advance();
-        } else {
-          num += advance();
-        }
-      }
-      tokens.push({ type: "NUMBER", value: Number(num), pos: start });
-      continue;
-    }
-
-    // Strings
-    if (c === '"') {
-      let str = "";
-      // Track \( ... ) interpolation depth so an inner `"` (nested string
-      // literal) inside the interpolation doesn't terminate the outer string.
-      let interpDepth = 0;
-      while (!isEof()) {
-        const ch = peek();
-        if (interpDepth === 0 && ch === '"') break;
-        if (interpDepth === 0 && ch === "\\") {
-          advance();
-          if (isEof()) break;
-          const escaped = advance();
-          switch (escaped) {
-            case "n":
-              str += "\n";
-              break;
-            case "r":
-              str += "\r";
-              break;
-            case "t":
-              str += "\t";
-              break;
-            case "\\":
-              str += "\\";
-              break;
-            case '"':
-              str += '"';
-              break;
-            case "(":
-              str += "\\(";
-              interpDepth = 1;
-              break; // Keep for string interpolation
-            default:
-              str += escaped;
-          }
-          continue;
-        }
-        if (interpDepth > 0) {
-          // Inside \( ... ): preserve raw characters so the interpolation
-          // parser can re-tokenize them. Skip over nested string literals
-          // verbatim and track paren depth.
-          if (ch === '"') {
-            str += advance(); // opening quote
-            while (!isEof()) {
-              const nc = peek();
-              if (nc === "\\") {
-                str += advance(); // backslash
-                if (!isEof()) str += advance(); // escaped char
-                continue;
-              }
-              str += advance();
-              if (nc === '"') break;
-            }
-            continue;
-          }
-          if (ch === "(") interpDepth++;
-          else if (ch === ")") interpDepth--;
-          str += advance();
-          continue;
-        }
-        str += advance();
-      }
-      if (!isEof()) advance(); // closing quote
-      tokens.push({ type: "STRING", value: str, pos: start });
-      continue;
-    }
-
-    // Identifiers and keywords
-    if (isAlpha(c) || c === "$" || c === "@") {
-      let ident = c;
-      while (!isEof() && isAlnum(peek())) {
-        ident += advance();
-      }
-      const keyword = KEYWORDS.get(ident);
-      if (keyword) {
-        tokens.push({ type: keyword, value: ident, pos: start });
-      } else {
-        tokens.push({ type: "IDENT", value: ident, pos: start });
-      }
-      continue;
-    }
-
-    throw new Error(`Unexpected character '${c}' at position ${start}`);
+function binary(operator: string, left: Node, right: Node): Node {
+  const truth = choose(right, literal(true), literal(false));
+  if (operator === "and") return choose(left, truth, literal(false));
+  if (operator === "or") return choose(left, literal(true), truth);
+  if (operator === "|=" || !LEVELS[1].includes(operator)) {
+    return call(operator, left, right);
   }
-
-  tokens.push({ type: "EOF", pos: pos });
-  return tokens;
+  // The right side of other assignments sees the whole input, not the part that changes
+  const operand: Node = { type: "variable", name: "operand" };
+  const update =
+    operator === "=" ? operand : call(operator.slice(0, -1), IDENTITY, operand);
+  const body = call("|=", left, update);
+  return { type: "bind", source: right, patterns: ["operand"], body };
 }
 
-// Parser
-// ============================================================================
-
-class Parser {
-  private tokens: Token[];
-  private pos = 0;
-  private depth: number;
+export class Parser {
+  /** The builtins that the program calls. */
+  readonly builtinsUsed = new Set<string>();
+  private token: Token;
+  private readonly scope: string[] = [];
+  /** Reported at the end, because a syntax error comes first. */
+  private undefinedName?: [Token, string];
 
   constructor(
-    tokens: Token[],
-    private readonly maxDepth: number,
-    initialDepth = 0,
+    private readonly source: string,
+    private readonly isPredefined: (name: string) => boolean,
   ) {
-    this.tokens = tokens;
-    this.depth = initialDepth;
+    this.token = tokenAt(source, 0);
   }
 
-  private peek(offset = 0): Token {
-    return this.tokens[this.pos + offset] ?? { type: "EOF", pos: -1 };
+  /** @throws Halt */
+  parse(): Node {
+    if (/^(import|include|module)$/.test(this.token.kind)) {
+      throw compileError(this.source, this.token, "modules are not simulated");
+    }
+    const program = this.is(END) ? IDENTITY : this.query();
+    if (!this.is(END)) this.unexpected(`, expecting ${END}`);
+    if (this.undefinedName)
+      throw compileError(this.source, ...this.undefinedName);
+    return program;
+  }
+
+  private is(kind: string): boolean {
+    return this.token.kind === kind;
   }
 
   private advance(): Token {
-    return this.tokens[this.pos++];
+    const { token } = this;
+    this.token = tokenAt(this.source, token.at + token.text.length);
+    return token;
   }
 
-  private check(type: TokenType): boolean {
-    return this.peek().type === type;
+  private accept(kind: string): Token | undefined {
+    return this.is(kind) ? this.advance() : undefined;
   }
 
-  private match(...types: TokenType[]): Token | null {
-    for (const type of types) {
-      if (this.check(type)) {
-        return this.advance();
-      }
+  private expect(kind: string): Token {
+    return this.accept(kind) ?? this.unexpected();
+  }
+
+  private unexpected(hint = ""): never {
+    const { kind } = this.token;
+    const name = kind.length === 1 ? `'${kind}'` : kind;
+    const problem = `syntax error, unexpected ${name}${hint}`;
+    throw compileError(this.source, this.token, problem);
+  }
+
+  private resolve(name: string, token: Token): string {
+    if (this.scope.includes(name)) return name;
+    if (this.isPredefined(name)) this.builtinsUsed.add(name);
+    else this.undefinedName ??= [token, `${name} is not defined`];
+    return name;
+  }
+
+  private scoped<T>(names: string[], parse: () => T): T {
+    const { length } = this.scope;
+    this.scope.push(...names);
+    const result = parse();
+    this.scope.length = length;
+    return result;
+  }
+
+  private list<T>(separator: string, end: string, parse: () => T): T[] {
+    const items = [parse()];
+    while (this.accept(separator)) items.push(parse());
+    this.expect(end);
+    return items;
+  }
+
+  private queryUntil(end: string): Node {
+    const query = this.query();
+    this.expect(end);
+    return query;
+  }
+
+  private query(): Node {
+    let left = this.clause();
+    while (this.accept(",")) {
+      left = { type: "comma", left, right: this.clause() };
     }
-    return null;
+    return this.accept("|") ? pipe(left, this.query()) : left;
   }
 
-  private expect(type: TokenType, msg: string): Token {
-    if (!this.check(type)) {
-      throw new Error(
-        `${msg} at position ${this.peek().pos}, got ${this.peek().type}`,
+  /** An expression, or a construct that introduces names for the rest of the query. */
+  private clause(): Node {
+    if (this.accept("def")) {
+      const definition = this.definition();
+      const rest = this.scoped([definition.name], () =>
+        this.is(END) ? IDENTITY : this.query(),
       );
+      return { type: "define", definition, rest };
     }
-    return this.advance();
+    if (this.accept("label")) {
+      const name = `$*label-${this.expect("BINDING").text.slice(1)}`;
+      this.expect("|");
+      const body = this.scoped([name], () => this.query());
+      return { type: "label", name, body };
+    }
+    const source = this.expression();
+    if (!this.accept("as")) return source;
+    const names: string[] = [];
+    const patterns = this.list("?//", "|", () => this.pattern(names));
+    const body = this.scoped(names, () => this.query());
+    return { type: "bind", source, patterns, body };
   }
 
-  private withDepth<T>(parseNested: () => T): T {
-    this.depth++;
-    if (this.depth > this.maxDepth) {
-      this.depth--;
-      throw new Error(`query parse depth limit exceeded (${this.maxDepth})`);
-    }
-    try {
-      return parseNested();
-    } finally {
-      this.depth--;
-    }
-  }
-
-  private isFieldNameAfterDot(dotOffset = 0): boolean {
-    const dot = this.peek(dotOffset);
-    const next = this.peek(dotOffset + 1);
-    if (next.type === "STRING") return true;
-    if (next.type === "IDENT" || KEYWORD_TOKEN_TYPES.has(next.type)) {
-      return next.pos === dot.pos + 1;
-    }
-    return false;
-  }
-
-  private isIdentLike(): boolean {
-    const t = this.peek().type;
-    return t === "IDENT" || KEYWORD_TOKEN_TYPES.has(t);
-  }
-
-  private consumeFieldNameAfterDot(dotToken: Token): string | null {
-    const next = this.peek();
-    if (next.type === "STRING") {
-      return this.advance().value as string;
-    }
-    if (
-      (next.type === "IDENT" || KEYWORD_TOKEN_TYPES.has(next.type)) &&
-      next.pos === dotToken.pos + 1
-    ) {
-      return this.advance().value as string;
-    }
-    return null;
-  }
-
-  parse(): AstNode {
-    const expr = this.parseExpr();
-    if (!this.check("EOF")) {
-      throw new Error(
-        `Unexpected token ${this.peek().type} at position ${this.peek().pos}`,
-      );
-    }
-    return expr;
-  }
-
-  private parseExpr(): AstNode {
-    this.depth++;
-    if (this.depth > this.maxDepth) {
-      this.depth--;
-      throw new Error(`query parse depth limit exceeded (${this.maxDepth})`);
-    }
-    try {
-      return this.parsePipe();
-    } finally {
-      this.depth--;
-    }
-  }
-
-  /**
-   * Parse a destructuring pattern for variable binding
-   * Patterns can be:
-   *   $var              - simple variable
-   *   [$a, $b, ...]     - array destructuring
-   *   {key: $a, ...}    - object destructuring
-   *   {$a, ...}         - shorthand object destructuring (key same as var name)
-   */
-  private parsePattern(): DestructurePattern {
-    this.depth++;
-    if (this.depth > this.maxDepth) {
-      this.depth--;
-      throw new Error(`query parse depth limit exceeded (${this.maxDepth})`);
-    }
-    try {
-      return this.parsePatternInner();
-    } finally {
-      this.depth--;
-    }
-  }
-
-  private parsePatternInner(): DestructurePattern {
-    // Array pattern: [$a, $b, ...]
-    if (this.match("LBRACKET")) {
-      const elements: DestructurePattern[] = [];
-      if (!this.check("RBRACKET")) {
-        elements.push(this.parsePattern());
-        while (this.match("COMMA")) {
-          if (this.check("RBRACKET")) break;
-          elements.push(this.parsePattern());
-        }
-      }
-      this.expect("RBRACKET", "Expected ']' after array pattern");
-      return { type: "array", elements };
-    }
-
-    // Object pattern: {key: $a, $b, ...}
-    if (this.match("LBRACE")) {
-      const fields: { key: string | AstNode; pattern: DestructurePattern }[] =
-        [];
-      if (!this.check("RBRACE")) {
-        // Parse first field
-        fields.push(this.parsePatternField());
-        while (this.match("COMMA")) {
-          if (this.check("RBRACE")) break;
-          fields.push(this.parsePatternField());
-        }
-      }
-      this.expect("RBRACE", "Expected '}' after object pattern");
-      return { type: "object", fields };
-    }
-
-    // Simple variable: $name
-    const tok = this.expect("IDENT", "Expected variable name in pattern");
-    const name = tok.value as string;
-    if (!name.startsWith("$")) {
-      throw new Error(`Variable name must start with $ at position ${tok.pos}`);
-    }
-    return { type: "var", name };
-  }
-
-  /**
-   * Parse a single field in an object destructuring pattern
-   */
-  private parsePatternField(): {
-    key: string | AstNode;
-    pattern: DestructurePattern;
-    keyVar?: string;
-  } {
-    // Check for computed key: (expr): $pattern
-    if (this.match("LPAREN")) {
-      const keyExpr = this.parseExpr();
-      this.expect("RPAREN", "Expected ')' after computed key");
-      this.expect("COLON", "Expected ':' after computed key");
-      const pattern = this.parsePattern();
-      return { key: keyExpr, pattern };
-    }
-
-    // Check for shorthand: $name or $name:pattern
-    const tok = this.peek();
-    if (tok.type === "IDENT" || KEYWORD_TOKEN_TYPES.has(tok.type)) {
-      const name = tok.value as string;
-      if (name.startsWith("$")) {
-        this.advance();
-        // Check for $name:pattern (e.g., $b:[$c, $d] means key="b", pattern=[$c,$d], keyVar=$b)
-        if (this.match("COLON")) {
-          const pattern = this.parsePattern();
-          // Also bind $name to the whole value at this key
-          return { key: name.slice(1), pattern, keyVar: name };
-        }
-        // Shorthand: $foo is equivalent to foo: $foo
-        return { key: name.slice(1), pattern: { type: "var", name } };
-      }
-      // Regular key: name
-      this.advance();
-      if (this.match("COLON")) {
-        const pattern = this.parsePattern();
-        return { key: name, pattern };
-      }
-      // If no colon, it's a shorthand for key: $key
-      return { key: name, pattern: { type: "var", name: `$${name}` } };
-    }
-
-    throw new Error(
-      `Expected field name in object pattern at position ${tok.pos}`,
+  private definition(): Definition {
+    const word = this.expect("IDENT").text;
+    const parameter = () =>
+      (this.accept("BINDING") ?? this.expect("IDENT")).text;
+    const written = this.accept("(") ? this.list(";", ")", parameter) : [];
+    this.expect(":");
+    const name = `${word}/${written.length}`;
+    const parameters = written.map((each) => `${each.replace("$", "")}/0`);
+    const variables = written.filter((each) => each[0] === "$");
+    const body = variables.reduceRight<Node>(
+      (inner, variable) => ({
+        type: "bind",
+        source: call(variable.slice(1)),
+        patterns: [variable],
+        body: inner,
+      }),
+      this.scoped([name, ...parameters, ...variables], () =>
+        this.queryUntil(";"),
+      ),
     );
+    return { name, parameters, body };
   }
 
-  private parsePipe(): AstNode {
-    let left = this.parseComma();
-    while (this.match("PIPE")) {
-      const right = this.parseComma();
-      left = { type: "Pipe", left, right };
+  /** @param names  receives the variables of the pattern */
+  private pattern(names: string[]): Pattern {
+    if (this.accept("[")) {
+      const parts = this.list(",", "]", () => this.pattern(names));
+      return parts.map((part, at) => [literal(at), part]);
+    }
+    if (!this.accept("{")) {
+      names.push(this.expect("BINDING").text);
+      return names[names.length - 1];
+    }
+    const parts: [Node, Pattern][] = [];
+    this.list(",", "}", () => {
+      const isVariable = this.is("BINDING");
+      const key = isVariable ? literal(this.token.text.slice(1)) : this.key();
+      if (isVariable) parts.push([key, this.pattern(names)]);
+      if (this.accept(":")) parts.push([key, this.pattern(names)]);
+      else if (!isVariable) this.unexpected(", expecting ':'");
+    });
+    return parts;
+  }
+
+  private expression(level = 0): Node {
+    if (level === LEVELS.length) return this.term();
+    let left = this.expression(level + 1);
+    while (LEVELS[level].includes(this.token.kind)) {
+      left = binary(this.advance().kind, left, this.expression(level + 1));
     }
     return left;
   }
 
-  private parseComma(): AstNode {
-    let left = this.parseVarBind();
-    while (this.match("COMMA")) {
-      const right = this.parseVarBind();
-      left = { type: "Comma", left, right };
-    }
-    return left;
-  }
-
-  private parseVarBind(): AstNode {
-    const expr = this.parseUpdate();
-    if (this.match("AS")) {
-      // Parse pattern (can be $var, [$a, $b], {key: $a}, etc.)
-      const pattern = this.parsePattern();
-
-      // Check for alternative patterns: ?// PATTERN ?// PATTERN ...
-      const alternatives: DestructurePattern[] = [];
-      while (this.check("QUESTION") && this.peekAhead(1)?.type === "ALT") {
-        this.advance(); // consume QUESTION
-        this.advance(); // consume ALT
-        alternatives.push(this.parsePattern());
-      }
-
-      this.expect("PIPE", "Expected '|' after variable binding");
-      const body = this.parseExpr();
-
-      // For simple variable patterns without alternatives
-      if (pattern.type === "var" && alternatives.length === 0) {
-        return { type: "VarBind", name: pattern.name, value: expr, body };
-      }
-
-      // For complex patterns or patterns with alternatives
-      return {
-        type: "VarBind",
-        name: pattern.type === "var" ? pattern.name : "",
-        value: expr,
-        body,
-        pattern: pattern.type !== "var" ? pattern : undefined,
-        alternatives: alternatives.length > 0 ? alternatives : undefined,
+  private term(): Node {
+    if (this.accept("-")) return pipe(this.term(), call("_negate"));
+    let base = this.is("FIELD") ? IDENTITY : this.primary();
+    for (;;) {
+      const field = this.accept("FIELD");
+      const hasDot = !field && this.accept(".");
+      let key: Node | undefined;
+      if (field) key = literal(field.text.slice(1));
+      else if (this.accept("[")) key = this.subscript();
+      else if (hasDot) key = this.string();
+      else if (this.acceptQuestionMark()) {
+        base = { type: "try", body: base };
+        continue;
+      } else return base;
+      base = {
+        type: "index",
+        base,
+        key,
+        isOptional: this.acceptQuestionMark(),
       };
     }
-    return expr;
   }
 
-  /**
-   * Peek at a token N positions ahead (0 = current, 1 = next, etc.)
-   */
-  private peekAhead(
-    n: number,
-  ): { type: TokenType; pos: number; value?: unknown } | undefined {
-    const idx = this.pos + n;
-    return idx < this.tokens.length ? this.tokens[idx] : undefined;
+  private acceptQuestionMark(): boolean {
+    return this.accept("?") !== undefined;
   }
 
-  private parseUpdate(): AstNode {
-    const left = this.parseAlt();
-    // Use Map to avoid prototype pollution
-    const opMap = new Map<string, UpdateOpNode["op"]>([
-      ["ASSIGN", "="],
-      ["UPDATE_ADD", "+="],
-      ["UPDATE_SUB", "-="],
-      ["UPDATE_MUL", "*="],
-      ["UPDATE_DIV", "/="],
-      ["UPDATE_MOD", "%="],
-      ["UPDATE_ALT", "//="],
-      ["UPDATE_PIPE", "|="],
-    ]);
-    const tok = this.match(
-      "ASSIGN",
-      "UPDATE_ADD",
-      "UPDATE_SUB",
-      "UPDATE_MUL",
-      "UPDATE_DIV",
-      "UPDATE_MOD",
-      "UPDATE_ALT",
-      "UPDATE_PIPE",
-    );
-    if (tok) {
-      const value = this.withDepth(() => this.parseVarBind());
-      const op = opMap.get(tok.type);
-      if (op) {
-        return { type: "UpdateOp", op, path: left, value };
+  private subscript(): Node | undefined {
+    if (this.accept("]")) return undefined;
+    const start = this.is(":") ? literal(null) : this.query();
+    if (this.accept("]")) return start;
+    this.expect(":");
+    const end = this.accept("]") ? literal(null) : this.queryUntil("]");
+    return {
+      type: "object",
+      entries: [
+        [literal("start"), start],
+        [literal("end"), end],
+      ],
+    };
+  }
+
+  private primary(): Node {
+    if (this.is("QQSTRING_START") || this.is("FORMAT")) return this.string();
+    const token = this.advance();
+    switch (token.kind) {
+      case ".": {
+        if (!this.is("QQSTRING_START")) return IDENTITY;
+        const key = this.string();
+        const isOptional = this.acceptQuestionMark();
+        return { type: "index", base: IDENTITY, key, isOptional };
       }
-    }
-    return left;
-  }
-
-  private parseAlt(): AstNode {
-    let left = this.parseOr();
-    while (this.match("ALT")) {
-      const right = this.parseOr();
-      left = { type: "BinaryOp", op: "//", left, right };
-    }
-    return left;
-  }
-
-  private parseOr(): AstNode {
-    let left = this.parseAnd();
-    while (this.match("OR")) {
-      const right = this.parseAnd();
-      left = { type: "BinaryOp", op: "or", left, right };
-    }
-    return left;
-  }
-
-  private parseAnd(): AstNode {
-    let left = this.parseNot();
-    while (this.match("AND")) {
-      const right = this.parseNot();
-      left = { type: "BinaryOp", op: "and", left, right };
-    }
-    return left;
-  }
-
-  private parseNot(): AstNode {
-    return this.parseComparison();
-  }
-
-  private parseComparison(): AstNode {
-    let left = this.parseAddSub();
-    // Use Map to avoid prototype pollution
-    const opMap = new Map<string, BinaryOpNode["op"]>([
-      ["EQ", "=="],
-      ["NE", "!="],
-      ["LT", "<"],
-      ["LE", "<="],
-      ["GT", ">"],
-      ["GE", ">="],
-    ]);
-    const tok = this.match("EQ", "NE", "LT", "LE", "GT", "GE");
-    if (tok) {
-      const op = opMap.get(tok.type);
-      if (op) {
-        const right = this.parseAddSub();
-        left = { type: "BinaryOp", op, left, right };
-      }
-    }
-    return left;
-  }
-
-  private parseAddSub(): AstNode {
-    let left = this.parseMulDiv();
-    while (true) {
-      if (this.match("PLUS")) {
-        const right = this.parseMulDiv();
-        left = { type: "BinaryOp", op: "+", left, right };
-      } else if (this.match("MINUS")) {
-        const right = this.parseMulDiv();
-        left = { type: "BinaryOp", op: "-", left, right };
-      } else {
-        break;
-      }
-    }
-    return left;
-  }
-
-  private parseMulDiv(): AstNode {
-    let left = this.parseUnary();
-    while (true) {
-      if (this.match("STAR")) {
-        const right = this.parseUnary();
-        left = { type: "BinaryOp", op: "*", left, right };
-      } else if (this.match("SLASH")) {
-        const right = this.parseUnary();
-        left = { type: "BinaryOp", op: "/", left, right };
-      } else if (this.match("PERCENT")) {
-        const right = this.parseUnary();
-        left = { type: "BinaryOp", op: "%", left, right };
-      } else {
-        break;
-      }
-    }
-    return left;
-  }
-
-  private parseUnary(): AstNode {
-    let unaryCount = 0;
-    while (this.match("MINUS")) {
-      unaryCount++;
-      if (this.depth + unaryCount > this.maxDepth) {
-        throw new Error(`query parse depth limit exceeded (${this.maxDepth})`);
-      }
-    }
-    let operand = this.parsePostfix();
-    while (unaryCount-- > 0) {
-      operand = { type: "UnaryOp", op: "-", operand };
-    }
-    return operand;
-  }
-
-  private parsePostfix(): AstNode {
-    let expr = this.parsePrimary();
-
-    while (true) {
-      if (this.match("QUESTION")) {
-        expr = { type: "Optional", expr };
-      } else if (this.check("DOT") && this.isFieldNameAfterDot()) {
-        this.advance(); // consume DOT
-        const token = this.advance();
-        const name = token.value as string;
-        expr = { type: "Field", name, base: expr };
-      } else if (this.check("LBRACKET")) {
-        this.advance();
-        if (this.match("RBRACKET")) {
-          expr = { type: "Iterate", base: expr };
-        } else if (this.check("COLON")) {
-          this.advance();
-          const end = this.check("RBRACKET") ? undefined : this.parseExpr();
-          this.expect("RBRACKET", "Expected ']'");
-          expr = { type: "Slice", end, base: expr };
-        } else {
-          const indexExpr = this.parseExpr();
-          if (this.match("COLON")) {
-            const end = this.check("RBRACKET") ? undefined : this.parseExpr();
-            this.expect("RBRACKET", "Expected ']'");
-            expr = { type: "Slice", start: indexExpr, end, base: expr };
-          } else {
-            this.expect("RBRACKET", "Expected ']'");
-            expr = { type: "Index", index: indexExpr, base: expr };
-          }
+      case "..":
+        return call("recurse");
+      case "LITERAL":
+        return literal(parseNumber(token.text) ?? null);
+      case "BINDING":
+        return this.variable(token);
+      case "IDENT": {
+        if (/^(true|false|null)$/.test(token.text)) {
+          return literal(JSON.parse(token.text));
         }
-      } else {
-        break;
+        const args = this.accept("(")
+          ? this.list(";", ")", () => this.query())
+          : [];
+        const name = this.resolve(`${token.text}/${args.length}`, token);
+        return { type: "call", name, args };
+      }
+      case "(":
+        return this.queryUntil(")");
+      case "[":
+        return this.accept("]")
+          ? literal([])
+          : { type: "array", body: this.queryUntil("]") };
+      case "{":
+        return this.object();
+      case "if":
+        return this.conditional();
+      case "try":
+        return {
+          type: "try",
+          body: this.term(),
+          handler: this.accept("catch") && this.term(),
+        };
+      case "reduce":
+      case "foreach":
+        return this.loop(token.kind === "foreach");
+      case "break": {
+        const name = `$*label-${this.expect("BINDING").text.slice(1)}`;
+        return { type: "break", name: this.resolve(name, token) };
       }
     }
-
-    return expr;
+    this.token = token;
+    return this.unexpected();
   }
 
-  private parsePrimary(): AstNode {
-    // Recursive descent (..)
-    if (this.match("DOTDOT")) {
-      return { type: "Recurse" };
+  private variable(token: Token): Node {
+    if (token.text !== "$__loc__") {
+      return { type: "variable", name: this.resolve(token.text, token) };
     }
+    const line = this.source.slice(0, token.at).split("\n").length;
+    return literal(objectOf({ file: "<top-level>", line }));
+  }
 
-    // Identity or field access starting with dot
-    if (this.check("DOT")) {
-      const dotToken = this.advance();
-      // Check for .[] or .[n] or .[n:m]
-      if (this.check("LBRACKET")) {
-        this.advance();
-        if (this.match("RBRACKET")) {
-          return { type: "Iterate" };
-        }
-        if (this.check("COLON")) {
-          this.advance();
-          const end = this.check("RBRACKET") ? undefined : this.parseExpr();
-          this.expect("RBRACKET", "Expected ']'");
-          return { type: "Slice", end };
-        }
-        const indexExpr = this.parseExpr();
-        if (this.match("COLON")) {
-          const end = this.check("RBRACKET") ? undefined : this.parseExpr();
-          this.expect("RBRACKET", "Expected ']'");
-          return { type: "Slice", start: indexExpr, end };
-        }
-        this.expect("RBRACKET", "Expected ']'");
-        return { type: "Index", index: indexExpr };
-      }
-      // .field or ."quoted-field" (keywords like .label are valid field names)
-      const fieldName = this.consumeFieldNameAfterDot(dotToken);
-      if (fieldName !== null) {
-        return { type: "Field", name: fieldName };
-      }
-      // Just identity
-      return { type: "Identity" };
-    }
+  private conditional(): Node {
+    const condition = this.queryUntil("then");
+    const whenTrue = this.query();
+    if (this.accept("elif"))
+      return choose(condition, whenTrue, this.conditional());
+    const whenFalse = this.accept("else") ? this.query() : IDENTITY;
+    this.expect("end");
+    return choose(condition, whenTrue, whenFalse);
+  }
 
-    // Literals
-    if (this.match("TRUE")) {
-      return { type: "Literal", value: true };
-    }
-    if (this.match("FALSE")) {
-      return { type: "Literal", value: false };
-    }
-    if (this.match("NULL")) {
-      return { type: "Literal", value: null };
-    }
-    if (this.check("NUMBER")) {
-      const tok = this.advance();
-      return { type: "Literal", value: tok.value };
-    }
-    if (this.check("STRING")) {
-      const tok = this.advance();
-      const str = tok.value as string;
-      // Check for string interpolation
-      if (str.includes("\\(")) {
-        return this.parseStringInterpolation(str);
-      }
-      return { type: "Literal", value: str };
-    }
+  private loop(isForeach: boolean): Node {
+    const source = this.expression();
+    this.expect("as");
+    const names: string[] = [];
+    const pattern = this.pattern(names);
+    this.expect("(");
+    const start = this.queryUntil(";");
+    return this.scoped(names, () => {
+      const update = this.query();
+      let extract: Node | undefined;
+      if (isForeach) extract = this.accept(";") ? this.query() : IDENTITY;
+      this.expect(")");
+      return { type: "loop", source, pattern, start, update, extract };
+    });
+  }
 
-    // Array construction
-    if (this.match("LBRACKET")) {
-      if (this.match("RBRACKET")) {
-        return { type: "Array" };
-      }
-      const elements = this.parseExpr();
-      this.expect("RBRACKET", "Expected ']'");
-      return { type: "Array", elements };
+  private object(): Node {
+    const entries: [Node, Node][] = [];
+    while (!this.accept("}")) {
+      const variable = this.accept("BINDING");
+      const key = variable ? this.variable(variable) : this.key();
+      if (this.accept(":")) {
+        let value = this.expression();
+        while (this.accept("|")) value = pipe(value, this.expression());
+        entries.push([key, value]);
+      } else if (variable) entries.push([literal(variable.text.slice(1)), key]);
+      else
+        entries.push([
+          key,
+          { type: "index", base: IDENTITY, key, isOptional: false },
+        ]);
+      if (!this.is("}") && !this.accept(","))
+        this.unexpected(", expecting '}'");
     }
+    return { type: "object", entries };
+  }
 
-    // Object construction
-    if (this.match("LBRACE")) {
-      return this.parseObjectConstruction();
-    }
+  private key(): Node {
+    if (this.accept("(")) return this.queryUntil(")");
+    return this.is("IDENT") || KEYWORD.test(this.token.kind)
+      ? literal(this.advance().text)
+      : this.string();
+  }
 
-    // Parentheses
-    if (this.match("LPAREN")) {
-      const expr = this.parseExpr();
-      this.expect("RPAREN", "Expected ')'");
-      return { type: "Paren", expr };
-    }
-
-    // if-then-else
-    if (this.match("IF")) {
-      return this.parseIf();
-    }
-
-    // try-catch
-    if (this.match("TRY")) {
-      const body = this.withDepth(() => this.parsePostfix());
-      let catchExpr: AstNode | undefined;
-      if (this.match("CATCH")) {
-        catchExpr = this.withDepth(() => this.parsePostfix());
-      }
-      return { type: "Try", body, catch: catchExpr };
-    }
-
-    // reduce EXPR as $VAR (INIT; UPDATE)
-    if (this.match("REDUCE")) {
-      // Use parseAddSub to handle expressions like .[] / .[] or .[] + .[] before 'as'
-      const expr = this.parseAddSub();
-      this.expect("AS", "Expected 'as' after reduce expression");
-      const pattern = this.parsePattern();
-      this.expect("LPAREN", "Expected '(' after variable");
-      const init = this.parseExpr();
-      this.expect("SEMICOLON", "Expected ';' after init expression");
-      const update = this.parseExpr();
-      this.expect("RPAREN", "Expected ')' after update expression");
-      // For simple variable, use varName; for complex patterns, use pattern
-      const varName = pattern.type === "var" ? pattern.name : "";
-      return {
-        type: "Reduce",
-        expr,
-        varName,
-        init,
-        update,
-        pattern: pattern.type !== "var" ? pattern : undefined,
-      };
-    }
-
-    // foreach EXPR as $VAR (INIT; UPDATE) or (INIT; UPDATE; EXTRACT)
-    if (this.match("FOREACH")) {
-      // Use parseAddSub to handle expressions like .[] / .[] or .[] + .[] before 'as'
-      const expr = this.parseAddSub();
-      this.expect("AS", "Expected 'as' after foreach expression");
-      const pattern = this.parsePattern();
-      this.expect("LPAREN", "Expected '(' after variable");
-      const init = this.parseExpr();
-      this.expect("SEMICOLON", "Expected ';' after init expression");
-      const update = this.parseExpr();
-      let extract: AstNode | undefined;
-      if (this.match("SEMICOLON")) {
-        extract = this.parseExpr();
-      }
-      this.expect("RPAREN", "Expected ')' after expressions");
-      // For simple variable, use varName; for complex patterns, use pattern
-      const varName = pattern.type === "var" ? pattern.name : "";
-      return {
-        type: "Foreach",
-        expr,
-        varName,
-        init,
-        update,
-        extract,
-        pattern: pattern.type !== "var" ? pattern : undefined,
-      };
-    }
-
-    // not as a standalone filter (when used as a function, not unary operator)
-
-    // label $NAME | BODY
-    if (this.match("LABEL")) {
-      const labelToken = this.expect(
-        "IDENT",
-        "Expected label name (e.g., $out)",
+  /** A string with its interpolations, a format such as `@csv`, or a format followed by a string. */
+  private string(): Node {
+    const name = this.accept("FORMAT")?.text.slice(1);
+    const format = call("format", literal(name ?? "text"));
+    if (!this.is("QQSTRING_START")) return name ? format : this.unexpected();
+    let result: Node | undefined;
+    for (;;) {
+      // The current token is the opening quote, or the parenthesis that closes an interpolation
+      const at = this.token.at + 1;
+      const text = matchAt(STRING_TEXT, this.source, at);
+      const part = literal(this.unescape({ kind: "", text, at }));
+      result = result ? call("+", result, part) : part;
+      const end = at + text.length;
+      const isClosed = this.source[end] === '"';
+      this.token = tokenAt(
+        this.source,
+        Math.min(end + (isClosed ? 1 : 2), this.source.length),
       );
-      const labelName = labelToken.value as string;
-      if (!labelName.startsWith("$")) {
-        throw new Error(
-          `Label name must start with $ at position ${labelToken.pos}`,
-        );
+      if (isClosed) return result;
+      result = call("+", result, pipe(this.query(), format));
+      if (!this.is(")")) this.unexpected();
+    }
+  }
+
+  private unescape(token: Token): string {
+    return token.text.replace(/(?:\\u\w{0,4}|\\.)+/gs, (text, offset) => {
+      try {
+        return parseJson(`"${text}"`) as string;
+      } catch (error) {
+        if (!(error instanceof QueryError)) throw error;
+        const place = { kind: "", text, at: token.at + offset };
+        throw compileError(this.source, place, String(error.value));
       }
-      this.expect("PIPE", "Expected '|' after label name");
-      const labelBody = this.parseExpr();
-      return { type: "Label", name: labelName, body: labelBody };
-    }
-
-    // break $NAME
-    if (this.match("BREAK")) {
-      const breakToken = this.expect(
-        "IDENT",
-        "Expected label name to break to",
-      );
-      const breakLabel = breakToken.value as string;
-      if (!breakLabel.startsWith("$")) {
-        throw new Error(
-          `Break label must start with $ at position ${breakToken.pos}`,
-        );
-      }
-      return { type: "Break", name: breakLabel };
-    }
-
-    // def NAME: BODY; or def NAME(ARGS): BODY;
-    if (this.match("DEF")) {
-      const nameToken = this.expect(
-        "IDENT",
-        "Expected function name after def",
-      );
-      const funcName = nameToken.value as string;
-      const params: string[] = [];
-
-      // Check for parameters
-      if (this.match("LPAREN")) {
-        if (!this.check("RPAREN")) {
-          // Parse first parameter
-          const firstParam = this.expect("IDENT", "Expected parameter name");
-          params.push(firstParam.value as string);
-          // Parse remaining parameters (semicolon-separated)
-          while (this.match("SEMICOLON")) {
-            const param = this.expect("IDENT", "Expected parameter name");
-            params.push(param.value as string);
-          }
-        }
-        this.expect("RPAREN", "Expected ')' after parameters");
-      }
-
-      this.expect("COLON", "Expected ':' after function name");
-      const funcBody = this.parseExpr();
-      this.expect("SEMICOLON", "Expected ';' after function body");
-      const body = this.parseExpr();
-
-      return { type: "Def", name: funcName, params, funcBody, body };
-    }
-
-    if (this.match("NOT")) {
-      return { type: "Call", name: "not", args: [] };
-    }
-
-    // Variable reference or function call
-    if (this.check("IDENT")) {
-      const tok = this.advance();
-      const name = tok.value as string;
-
-      // Variable reference
-      if (name.startsWith("$")) {
-        return { type: "VarRef", name };
-      }
-
-      // Function call with args
-      if (this.match("LPAREN")) {
-        const args: AstNode[] = [];
-        if (!this.check("RPAREN")) {
-          args.push(this.parseExpr());
-          while (this.match("SEMICOLON")) {
-            args.push(this.parseExpr());
-          }
-        }
-        this.expect("RPAREN", "Expected ')'");
-        return { type: "Call", name, args };
-      }
-
-      // Builtin without parens
-      return { type: "Call", name, args: [] };
-    }
-
-    throw new Error(
-      `Unexpected token ${this.peek().type} at position ${this.peek().pos}`,
-    );
+    });
   }
-
-  private parseObjectConstruction(): ObjectNode {
-    this.depth++;
-    if (this.depth > this.maxDepth) {
-      this.depth--;
-      throw new Error(`query parse depth limit exceeded (${this.maxDepth})`);
-    }
-    try {
-      return this.parseObjectConstructionInner();
-    } finally {
-      this.depth--;
-    }
-  }
-
-  private parseObjectConstructionInner(): ObjectNode {
-    const entries: ObjectNode["entries"] = [];
-
-    if (!this.check("RBRACE")) {
-      do {
-        let key: string | AstNode;
-        let value: AstNode;
-
-        // Check for ({(.key): .value}) dynamic key
-        if (this.match("LPAREN")) {
-          key = this.parseExpr();
-          this.expect("RPAREN", "Expected ')'");
-          this.expect("COLON", "Expected ':'");
-          value = this.parseObjectValue();
-        } else if (this.isIdentLike()) {
-          const ident = this.advance().value as string;
-          if (this.match("COLON")) {
-            // {key: value}
-            key = ident;
-            value = this.parseObjectValue();
-          } else {
-            // {key} shorthand for {key: .key}
-            key = ident;
-            value = { type: "Field", name: ident };
-          }
-        } else if (this.check("STRING")) {
-          key = this.advance().value as string;
-          this.expect("COLON", "Expected ':'");
-          value = this.parseObjectValue();
-        } else {
-          throw new Error(`Expected object key at position ${this.peek().pos}`);
-        }
-
-        entries.push({ key, value });
-      } while (this.match("COMMA"));
-    }
-
-    this.expect("RBRACE", "Expected '}'");
-    return { type: "Object", entries };
-  }
-
-  // Parse object value - allows pipes but stops at comma or rbrace
-  // Uses parsePipe level to avoid consuming comma as part of expression
-  private parseObjectValue(): AstNode {
-    let left = this.parseVarBind();
-    while (this.match("PIPE")) {
-      const right = this.parseVarBind();
-      left = { type: "Pipe", left, right };
-    }
-    return left;
-  }
-
-  private parseIf(): CondNode {
-    const cond = this.parseExpr();
-    this.expect("THEN", "Expected 'then'");
-    const then = this.parseExpr();
-
-    const elifs: CondNode["elifs"] = [];
-    while (this.match("ELIF")) {
-      const elifCond = this.parseExpr();
-      this.expect("THEN", "Expected 'then' after elif");
-      const elifThen = this.parseExpr();
-      // biome-ignore lint/suspicious/noThenProperty: jq AST node
-      elifs.push({ cond: elifCond, then: elifThen });
-    }
-
-    let elseExpr: AstNode | undefined;
-    if (this.match("ELSE")) {
-      elseExpr = this.parseExpr();
-    }
-
-    this.expect("END", "Expected 'end'");
-    return { type: "Cond", cond, then, elifs, else: elseExpr };
-  }
-
-  private parseStringInterpolation(str: string): StringInterpNode {
-    const parts: (string | AstNode)[] = [];
-    let current = "";
-    let i = 0;
-
-    while (i < str.length) {
-      if (str[i] === "\\" && str[i + 1] === "(") {
-        if (current) {
-          parts.push(current);
-          current = "";
-        }
-        i += 2;
-        // Find matching paren, skipping over nested string literals so
-        // parens inside them don't affect depth counting.
-        let depth = 1;
-        let exprStr = "";
-        while (i < str.length && depth > 0) {
-          const ch = str[i];
-          if (ch === '"') {
-            exprStr += ch;
-            i++;
-            while (i < str.length) {
-              const nc = str[i];
-              if (nc === "\\") {
-                exprStr += nc;
-                i++;
-                if (i < str.length) {
-                  exprStr += str[i];
-                  i++;
-                }
-                continue;
-              }
-              exprStr += nc;
-              i++;
-              if (nc === '"') break;
-            }
-            continue;
-          }
-          if (ch === "(") depth++;
-          else if (ch === ")") depth--;
-          if (depth > 0) exprStr += ch;
-          i++;
-        }
-        const tokens = tokenize(exprStr);
-        const parser = new Parser(tokens, this.maxDepth, this.depth);
-        parts.push(parser.parse());
-      } else {
-        current += str[i];
-        i++;
-      }
-    }
-
-    if (current) {
-      parts.push(current);
-    }
-
-    return { type: "StringInterp", parts };
-  }
-}
-
-// ============================================================================
-// Convenience function
-// ============================================================================
-
-export interface QueryParseLimits {
-  maxDepth?: number;
-  maxTokens?: number;
-  maxSourceLength?: number;
-}
-
-export function parse(input: string, limits: QueryParseLimits = {}): AstNode {
-  const maxDepth = limits.maxDepth ?? 256;
-  const maxTokens = limits.maxTokens ?? 100_000;
-  const maxSourceLength = limits.maxSourceLength ?? 1_048_576;
-  if (input.length > maxSourceLength) {
-    throw new Error(
-      `query source length limit exceeded (${maxSourceLength} characters)`,
-    );
-  }
-  // A token needs at least one source character. Enforcing this before
-  // tokenization bounds the token array prospectively as well.
-  if (input.length + 1 > maxTokens) {
-    throw new Error(`query token limit exceeded (${maxTokens})`);
-  }
-  const tokens = tokenize(input);
-  const parser = new Parser(tokens, maxDepth);
-  return parser.parse();
 }

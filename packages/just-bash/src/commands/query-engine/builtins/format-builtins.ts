@@ -1,148 +1,90 @@
-/**
- * Format-related jq builtins (@ prefixed)
- *
- * Handles encoding/formatting functions like @base64, @uri, @csv, @json, etc.
- */
+/** `@csv`, `@base64` and the other formats. */
 
-import type { QueryValue } from "../value-operations.js";
-import { getValueDepth } from "../value-operations.js";
+import { encodeUtf8ToBytes, latin1FromBytes } from "../../../encoding.js";
+import { toJson, toText } from "../json-output.js";
+import { fail, type Value } from "../values.js";
+import { reject, type ValueBuiltin } from "./value-builtins.js";
 
-// Default max depth for nested structures
-const DEFAULT_MAX_JQ_DEPTH = 2000;
+const HTML: Record<string, string> = {
+  "<": "lt",
+  ">": "gt",
+  "&": "amp",
+  "'": "apos",
+  '"': "quot",
+};
 
-function bytesToBinaryString(bytes: Uint8Array): string {
-  const chunks: string[] = [];
-  const chunkSize = 32 * 1024;
-  for (let offset = 0; offset < bytes.length; offset += chunkSize) {
-    const end = Math.min(offset + chunkSize, bytes.length);
-    let chunk = "";
-    for (let i = offset; i < end; i++) {
-      chunk += String.fromCharCode(bytes[i]);
-    }
-    chunks.push(chunk);
-  }
-  return chunks.join("");
-}
+const bytesOf = (value: Value): string =>
+  latin1FromBytes(encodeUtf8ToBytes(toText(value)));
 
-function binaryStringToBytes(binary: string): Uint8Array {
-  const bytes = new Uint8Array(binary.length);
-  for (let i = 0; i < binary.length; i++) {
-    bytes[i] = binary.charCodeAt(i);
-  }
-  return bytes;
-}
-
-/**
- * Handle format builtins (those starting with @).
- * Returns null if the builtin name is not a format builtin handled here.
- */
-export function evalFormatBuiltin(
-  value: QueryValue,
+function cellsOf(
+  row: Value,
   name: string,
-  maxDepth?: number,
-): QueryValue[] | null {
-  switch (name) {
-    case "@base64":
-      if (typeof value === "string") {
-        // Use Buffer for Node.js, btoa for browser
-        if (typeof Buffer !== "undefined") {
-          return [Buffer.from(value, "utf-8").toString("base64")];
-        }
-        const bytes = new TextEncoder().encode(value);
-        return [btoa(bytesToBinaryString(bytes))];
-      }
-      return [null];
+  quote: (text: string) => string,
+): string[] {
+  if (!Array.isArray(row))
+    return reject(row, `cannot be ${name}-formatted, only array`);
+  return row.map((cell) => {
+    if (Array.isArray(cell) || cell instanceof Map)
+      return reject(cell, "is not valid in a csv row");
+    return typeof cell === "string" ? quote(cell) : toText(cell ?? "");
+  });
+}
 
-    case "@base64d":
-      if (typeof value === "string") {
-        // Use Buffer for Node.js, atob for browser
-        if (typeof Buffer !== "undefined") {
-          return [Buffer.from(value, "base64").toString("utf-8")];
-        }
-        const bytes = binaryStringToBytes(atob(value));
-        return [new TextDecoder("utf-8", { fatal: false }).decode(bytes)];
-      }
-      return [null];
+function shellWord(word: Value): string {
+  if (Array.isArray(word) || word instanceof Map)
+    return reject(word, "can not be escaped for shell");
+  return typeof word === "string"
+    ? `'${word.replaceAll("'", "'\\''")}'`
+    : toJson(word);
+}
 
-    case "@uri":
-      if (typeof value === "string") {
-        // encodeURIComponent doesn't encode !'()*~ but jq encodes !'()*
-        return [
-          encodeURIComponent(value)
-            .replace(/!/g, "%21")
-            .replace(/'/g, "%27")
-            .replace(/\(/g, "%28")
-            .replace(/\)/g, "%29")
-            .replace(/\*/g, "%2A"),
-        ];
-      }
-      return [null];
+function fromBase64(input: Value): string {
+  const text = toText(input);
+  const [digits] = text.split("=");
+  if (/[^a-z\d+/]/i.test(digits))
+    return reject(text, "is not valid base64 data");
+  if (digits.length % 4 === 1)
+    return reject(text, "trailing base64 byte found");
+  return new TextDecoder().decode(
+    Uint8Array.from(atob(digits), (char) => char.charCodeAt(0)),
+  );
+}
 
-    case "@urid":
-      if (typeof value === "string") {
-        return [decodeURIComponent(value)];
-      }
-      return [null];
-
-    case "@csv": {
-      if (!Array.isArray(value)) return [null];
-      const csvEscaped = value.map((v) => {
-        if (v === null) return "";
-        if (typeof v === "boolean") return v ? "true" : "false";
-        if (typeof v === "number") return String(v);
-        return `"${String(v).replace(/"/g, '""')}"`;
-      });
-      return [csvEscaped.join(",")];
-    }
-
-    case "@tsv": {
-      if (!Array.isArray(value)) return [null];
-      return [
-        value
-          .map((v) =>
-            String(v ?? "")
-              .replace(/\t/g, "\\t")
-              .replace(/\n/g, "\\n"),
-          )
-          .join("\t"),
-      ];
-    }
-
-    case "@json": {
-      // Check depth to avoid V8 stack overflow during JSON.stringify
-      const effectiveMaxDepth = maxDepth ?? DEFAULT_MAX_JQ_DEPTH;
-      if (getValueDepth(value, effectiveMaxDepth + 1) > effectiveMaxDepth) {
-        return [null];
-      }
-      return [JSON.stringify(value)];
-    }
-
-    case "@html":
-      if (typeof value === "string") {
-        return [
-          value
-            .replace(/&/g, "&amp;")
-            .replace(/</g, "&lt;")
-            .replace(/>/g, "&gt;")
-            .replace(/'/g, "&apos;")
-            .replace(/"/g, "&quot;"),
-        ];
-      }
-      return [null];
-
-    case "@sh":
-      if (typeof value === "string") {
-        // Shell escape: wrap in single quotes, escape any single quotes
-        return [`'${value.replace(/'/g, "'\\''")}'`];
-      }
-      return [null];
-
-    case "@text":
-      if (typeof value === "string") return [value];
-      if (value === null || value === undefined) return [""];
-      return [String(value)];
-
-    default:
-      return null;
+function fromUri(input: Value): string {
+  try {
+    return decodeURIComponent(toText(input));
+  } catch {
+    return reject(input, "is not a valid uri encoding");
   }
 }
+
+const FORMATS = new Map<Value, (input: Value) => string>(
+  Object.entries({
+    text: toText,
+    json: toJson,
+    csv: (row: Value) =>
+      cellsOf(row, "csv", (text) => `"${text.replaceAll('"', '""')}"`).join(
+        ",",
+      ),
+    tsv: (row: Value) =>
+      cellsOf(row, "tsv", (text) =>
+        text.replace(/[\\\t\r\n]/g, (char) => toJson(char).slice(1, -1)),
+      ).join("\t"),
+    html: (input: Value) =>
+      toText(input).replace(/[<>&'"]/g, (char) => `&${HTML[char]};`),
+    uri: (input: Value) =>
+      bytesOf(input).replace(
+        /[^\w.~-]/g,
+        (byte) =>
+          `%${byte.charCodeAt(0).toString(16).toUpperCase().padStart(2, "0")}`,
+      ),
+    urid: fromUri,
+    sh: (input: Value) =>
+      (Array.isArray(input) ? input : [input]).map(shellWord).join(" "),
+    base64: (input: Value) => btoa(bytesOf(input)),
+    base64d: fromBase64,
+  }),
+);
+
+export const format: ValueBuiltin = (input, name) =>
+  FORMATS.get(name)?.(input) ?? fail(`${toText(name)} is not a valid format`);

@@ -1,18 +1,67 @@
-/**
- * jq builtin functions index
- *
- * Re-exports all builtin handlers from category-specific modules.
- */
+/** The table of all builtins, by name and number of arguments. */
 
-export { evalArrayBuiltin } from "./array-builtins.js";
-export { evalControlBuiltin } from "./control-builtins.js";
-export { evalDateBuiltin } from "./date-builtins.js";
-export { evalFormatBuiltin } from "./format-builtins.js";
-export { evalIndexBuiltin } from "./index-builtins.js";
-export { evalMathBuiltin } from "./math-builtins.js";
-export { evalNavigationBuiltin } from "./navigation-builtins.js";
-export { evalObjectBuiltin } from "./object-builtins.js";
-export { evalPathBuiltin } from "./path-builtins.js";
-export { evalSqlBuiltin } from "./sql-builtins.js";
-export { evalStringBuiltin } from "./string-builtins.js";
-export { evalTypeBuiltin } from "./type-builtins.js";
+import {
+  apply,
+  type Builtin,
+  evaluate,
+  forEach,
+  type Item,
+  type Scope,
+} from "../evaluator.js";
+import { describe } from "../json-output.js";
+import { OPERATORS } from "../operators.js";
+import type { Node } from "../parser-types.js";
+import { Parser } from "../parser.js";
+import type { Value } from "../values.js";
+import { CONTROL_BUILTINS } from "./control-builtins.js";
+import { DATE_BUILTINS } from "./date-builtins.js";
+import { format } from "./format-builtins.js";
+import { PRELUDE } from "./prelude.js";
+import { between, matches } from "./regex-builtins.js";
+import { VALUE_BUILTINS, type ValueBuiltin } from "./value-builtins.js";
+
+/** Calls `compute` with each combination of the values of the arguments; the first changes fastest. */
+function combine(
+  compute: ValueBuiltin,
+  input: Value,
+  args: Node[],
+  scope: Scope,
+  known: Value[] = [],
+): Iterable<Item> {
+  const next = args.at(-1 - known.length);
+  if (!next) return [{ value: compute(input, ...known) }];
+  return forEach(evaluate(next, { value: input }, scope), ({ value }) =>
+    combine(compute, input, args, scope, [value, ...known]),
+  );
+}
+
+let table: Map<string, Builtin> | undefined;
+
+export function loadBuiltins(): ReadonlyMap<string, Builtin> {
+  if (table) return table;
+  table = new Map(Object.entries(CONTROL_BUILTINS));
+  const functions: Record<string, ValueBuiltin> = {
+    ...VALUE_BUILTINS,
+    ...DATE_BUILTINS,
+    format,
+    _matches: matches,
+    _between: between,
+    _describe: describe,
+  };
+  for (const [name, operator] of Object.entries(OPERATORS)) {
+    functions[name] = (_, left, right) => operator(left, right);
+  }
+  for (const [name, compute] of Object.entries(functions)) {
+    table.set(`${name}/${compute.length - 1}`, ({ value }, args, scope) =>
+      combine(compute, value, args, scope),
+    );
+  }
+  let node = new Parser(PRELUDE, () => true).parse();
+  for (; node.type === "define"; node = node.rest) {
+    const { definition } = node;
+    table.set(definition.name, (input, args, scope) =>
+      apply(definition, { process: scope.process }, input, args, scope),
+    );
+  }
+  return table;
+}

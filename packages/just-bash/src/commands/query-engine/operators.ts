@@ -1,0 +1,102 @@
+/** The binary operators that need both of their operands. */
+
+import { describe } from "./json-output.js";
+import {
+  checkSize,
+  compare,
+  fail,
+  type JsonObject,
+  MOST_CHARACTERS,
+  plain,
+  type Value,
+} from "./values.js";
+
+type Operator = (left: Value, right: Value) => Value;
+
+export function rejectPair(left: Value, right: Value, problem: string): never {
+  return fail(`${describe(left)} and ${describe(right)} ${problem}`);
+}
+
+/** @param apply  returns undefined for types that the operator does not accept */
+function arithmetic(
+  verb: string,
+  apply: (a: Value, b: Value) => Value | undefined,
+): Operator {
+  return (left, right) => {
+    const result = apply(plain(left), plain(right));
+    return result === undefined
+      ? rejectPair(left, right, `cannot be ${verb}`)
+      : result;
+  };
+}
+
+const addAlike = arithmetic("added", (a, b) => {
+  if (typeof a === "number" && typeof b === "number") return a + b;
+  if (typeof a === "string" && typeof b === "string") {
+    checkSize(a.length + b.length, MOST_CHARACTERS);
+    return a + b;
+  }
+  if (Array.isArray(a) && Array.isArray(b)) {
+    checkSize(a.length + b.length);
+    return a.concat(b);
+  }
+  if (a instanceof Map && b instanceof Map) return new Map([...a, ...b]);
+});
+
+export const add: Operator = (a, b) =>
+  a === null ? b : b === null ? a : addAlike(a, b);
+
+export function split(text: string, separator: string): string[] {
+  return text === "" || separator === "" ? [...text] : text.split(separator);
+}
+
+function repeat(text: string, times: number): Value {
+  if (!(times >= 0)) return null;
+  checkSize(text.length * times, MOST_CHARACTERS);
+  return text && text.repeat(times);
+}
+
+function merge(a: JsonObject, b: JsonObject): JsonObject {
+  const merged = new Map(a);
+  for (const [key, value] of b) {
+    const old = a.get(key);
+    const isNested = old instanceof Map && value instanceof Map;
+    merged.set(key, isNested ? merge(old, value) : value);
+  }
+  return merged;
+}
+
+const BY_ZERO = "because the divisor is zero";
+
+export const OPERATORS: Record<string, Operator> = {
+  "+": add,
+  "-": arithmetic("subtracted", (a, b) => {
+    if (typeof a === "number" && typeof b === "number") return a - b;
+    if (Array.isArray(a) && Array.isArray(b)) {
+      return a.filter((kept) => b.every((gone) => compare(kept, gone) !== 0));
+    }
+  }),
+  "*": arithmetic("multiplied", (a, b) => {
+    if (typeof a === "number" && typeof b === "number") return a * b;
+    if (typeof a === "string" && typeof b === "number") return repeat(a, b);
+    if (typeof a === "number" && typeof b === "string") return repeat(b, a);
+    if (a instanceof Map && b instanceof Map) return merge(a, b);
+  }),
+  "/": arithmetic("divided", (a, b) => {
+    if (typeof a === "string" && typeof b === "string") return split(a, b);
+    if (typeof a !== "number" || typeof b !== "number") return undefined;
+    return b === 0 ? rejectPair(a, b, `cannot be divided ${BY_ZERO}`) : a / b;
+  }),
+  "%": arithmetic("divided (remainder)", (a, b) => {
+    if (typeof a !== "number" || typeof b !== "number") return undefined;
+    return Math.trunc(b) === 0
+      ? rejectPair(a, b, `cannot be divided (remainder) ${BY_ZERO}`)
+      : (Math.trunc(a) % Math.trunc(b)) + 0;
+  }),
+  "==": (a, b) => compare(a, b) === 0,
+  "!=": (a, b) => compare(a, b) !== 0,
+  "<": (a, b) => compare(a, b) < 0,
+  "<=": (a, b) => compare(a, b) <= 0,
+  ">": (a, b) => compare(a, b) > 0,
+  ">=": (a, b) => compare(a, b) >= 0,
+};

@@ -1,0 +1,135 @@
+/** Reads, sets and deletes parts of a value. A key is a string, a number, or a slice `{start, end}`. */
+
+import { describe } from "./json-output.js";
+import {
+  checkSize,
+  compare,
+  fail,
+  type JsonObject,
+  plain,
+  typeOf,
+  type Value,
+} from "./values.js";
+
+export function entriesOf(value: Value): Iterable<[string | number, Value]> {
+  return Array.isArray(value) || value instanceof Map
+    ? value.entries()
+    : fail(`Cannot iterate over ${describe(value)}`);
+}
+
+export function elementsOf(value: Value): Value[] {
+  return Array.from(entriesOf(value), ([, element]) => element);
+}
+
+export function getKey(value: Value, written: Value): Value {
+  const key = plain(written);
+  if (value instanceof Map && typeof key === "string") {
+    return value.get(key) ?? null;
+  }
+  if (Array.isArray(value)) {
+    if (typeof key === "number") {
+      return Number.isNaN(key) ? null : (value.at(key) ?? null);
+    }
+    if (key instanceof Map) return value.slice(...boundsOf(key, value.length));
+    if (Array.isArray(key)) return positionsOf(value, key);
+  }
+  if (typeof value === "string" && key instanceof Map) {
+    const characters = [...value];
+    return characters.slice(...boundsOf(key, characters.length)).join("");
+  }
+  if (value === null && /string|number|object/.test(typeOf(key))) return null;
+  const name = typeof key === "string" ? ` "${key}"` : "";
+  return fail(`Cannot index ${typeOf(value)} with ${typeOf(key)}${name}`);
+}
+
+/** Where `part` occurs in `whole`. */
+export function positionsOf(whole: Value[], part: Value[]): number[] {
+  if (part.length === 0) return [];
+  return [...whole.keys()].filter(
+    (at) => compare(whole.slice(at, at + part.length), part) === 0,
+  );
+}
+
+function boundsOf(slice: JsonObject, length: number): [number, number] {
+  const bound = (name: string, otherwise: number): number => {
+    const at = plain(slice.get(name) ?? otherwise);
+    if (typeof at !== "number") {
+      return fail("Array/string slice indices must be integers");
+    }
+    if (Number.isNaN(at)) return otherwise;
+    return at < 0 ? Math.max(0, length + at) : Math.min(at, length);
+  };
+  const start = Math.floor(bound("start", 0));
+  return [start, Math.max(start, Math.ceil(bound("end", length)))];
+}
+
+function setKey(value: Value, written: Value, part: Value): Value {
+  const key = plain(written);
+  if (typeof key === "string") {
+    return new Map(value as JsonObject | null).set(key, part);
+  }
+  if (typeof value === "string") return fail("Cannot update string slices");
+  const array = [...((value as Value[] | null) ?? [])];
+  if (key instanceof Map) {
+    if (!Array.isArray(part)) {
+      return fail("A slice of an array can only be assigned another array");
+    }
+    const [start, end] = boundsOf(key, array.length);
+    checkSize(array.length + part.length);
+    return array.slice(0, start).concat(part, array.slice(end));
+  }
+  if (typeof key !== "number") {
+    return fail("Cannot update field at array index of array");
+  }
+  if (Number.isNaN(key)) return fail("Cannot set array element at NaN index");
+  const at = Math.trunc(key) + (key <= -1 ? array.length : 0);
+  if (at < 0) return fail("Out of bounds negative array index");
+  checkSize(at);
+  while (array.length < at) array.push(null);
+  array[at] = part;
+  return array;
+}
+
+export function asPath(path: Value): Value[] {
+  return Array.isArray(path)
+    ? path
+    : fail("Path must be specified as an array");
+}
+
+export function getPath(value: Value, path: Value[]): Value {
+  return path.reduce(getKey, value);
+}
+
+export function setPath(value: Value, path: Value[], part: Value): Value {
+  if (path.length === 0) return part;
+  // getKey rejects a key that does not fit the value
+  const inner = setPath(getKey(value, path[0]), path.slice(1), part);
+  return setKey(value, path[0], inner);
+}
+
+/** Deletes all paths at once, so that one deletion does not shift the indices of the next. */
+export function deletePaths(value: Value, paths: Value[][]): Value {
+  if (value === null || paths.some((path) => path.length === 0)) return null;
+  if (paths.length === 0) return value;
+  const below = new Map<Value, Value[][]>();
+  const positions = Array.isArray(value) ? [...value.keys()] : undefined;
+  const add = ([key, ...rest]: Value[]): void => {
+    getKey(value, key);
+    const target = positions ? getKey(positions, key) : key;
+    if (!Array.isArray(target)) {
+      if (!below.has(target)) below.set(target, []);
+      below.get(target)?.push(rest);
+    } else if (rest.length === 0) for (const at of target) add([at]);
+    else add([getKey(target, rest[0]) ?? Number.NaN, ...rest.slice(1)]);
+  };
+  paths.forEach(add);
+  const kept: [string | number, Value][] = [];
+  for (const [key, part] of entriesOf(value)) {
+    const inner = below.get(key);
+    if (inner?.some((path) => path.length === 0)) continue;
+    kept.push([key, inner ? deletePaths(part, inner) : part]);
+  }
+  return positions
+    ? kept.map(([, part]) => part)
+    : new Map(kept as [string, Value][]);
+}
