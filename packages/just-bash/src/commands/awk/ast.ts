@@ -170,17 +170,22 @@ export interface AwkExpressionStmt {
   expression: AwkExpr;
 }
 
+export interface AwkRedirection {
+  redirect: ">" | ">>" | "|";
+  file: AwkExpr;
+}
+
 export interface AwkPrintStmt {
   type: "print";
   args: AwkExpr[];
-  output?: { redirect: ">" | ">>"; file: AwkExpr };
+  output?: AwkRedirection;
 }
 
 export interface AwkPrintfStmt {
   type: "printf";
   format: AwkExpr;
   args: AwkExpr[];
-  output?: { redirect: ">" | ">>"; file: AwkExpr };
+  output?: AwkRedirection;
 }
 
 export interface AwkIfStmt {

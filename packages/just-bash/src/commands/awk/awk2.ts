@@ -4,13 +4,13 @@
  * This is the new implementation using proper lexer/parser/interpreter architecture.
  */
 
-import { decodeBytesToUtf8 } from "../../encoding.js";
+import { decodeBytesToUtf8, decodedTextFromResult } from "../../encoding.js";
 import { rethrowFatalExecutionError } from "../../fatal-execution-error.js";
 import {
   ExecutionAbortedError,
   ExecutionLimitError,
 } from "../../interpreter/errors.js";
-import { ConstantRegex, createUserRegex } from "../../regex/index.js";
+import { createUserRegex } from "../../regex/index.js";
 import {
   assertDefenseContext,
   awaitWithDefenseContext,
@@ -23,15 +23,20 @@ import type {
 } from "../../types.js";
 import { hasHelpFlag, showHelp, unknownOption } from "../help.js";
 import { inputPieces, PieceOutput } from "../pieces.js";
-import { utf8ByteLength } from "../printf/escapes.js";
 import type { AwkProgram } from "./ast.js";
 import {
   type AwkFileSystem,
   AwkInterpreter,
   createRuntimeContext,
 } from "./interpreter/index.js";
-import { nextLine } from "./interpreter/context.js";
-import { setVariable } from "./interpreter/variables.js";
+import { closeChannel } from "./interpreter/channels.js";
+import { type AwkRuntimeContext, nextLine } from "./interpreter/context.js";
+import { fromInput, toAwkString } from "./interpreter/type-coercion.js";
+import {
+  fillArray,
+  setArrayElement,
+  setVariable,
+} from "./interpreter/variables.js";
 import { AwkParser } from "./parser2.js";
 
 const awkHelp = {
@@ -40,6 +45,7 @@ const awkHelp = {
   usage: "awk [OPTIONS] 'PROGRAM' [FILE...]",
   options: [
     "-F FS      use FS as field separator",
+    "-f FILE    read the program from FILE",
     "-v VAR=VAL assign VAL to variable VAR",
     "    --help display this help and exit",
   ],
@@ -63,54 +69,33 @@ export const awkCommand2: RuntimeCommand = {
       return showHelp(awkHelp);
     }
 
-    let fieldSep: import("../../regex/index.js").RegexLike = new ConstantRegex(
-      /\s+/,
-    );
-    let fieldSepStr = " ";
-    // Use null-prototype to prevent prototype pollution with user-controlled -v names
-    const vars: Record<string, string | number> = Object.create(null);
-    let programIdx = 0;
-
-    // Parse options
-    for (let i = 0; i < args.length; i++) {
-      const arg = args[i];
-      if (arg === "-F" && i + 1 < args.length) {
-        fieldSepStr = processEscapes(args[++i]);
-        fieldSep = createFieldSepRegex(fieldSepStr);
-        programIdx = i + 1;
-      } else if (arg.startsWith("-F")) {
-        fieldSepStr = processEscapes(arg.slice(2));
-        fieldSep = createFieldSepRegex(fieldSepStr);
-        programIdx = i + 1;
-      } else if (arg === "-v" && i + 1 < args.length) {
-        const assignment = args[++i];
-        const eqIdx = assignment.indexOf("=");
-        if (eqIdx > 0) {
-          const varName = assignment.slice(0, eqIdx);
-          const varValue = processEscapes(assignment.slice(eqIdx + 1));
-          vars[varName] = varValue;
-        }
-        programIdx = i + 1;
-      } else if (arg.startsWith("--")) {
-        return unknownOption("awk", arg);
-      } else if (arg.startsWith("-") && arg.length > 1) {
-        const optChar = arg[1];
-        if (optChar !== "F" && optChar !== "v") {
-          return unknownOption("awk", `-${optChar}`);
-        }
-        programIdx = i + 1;
-      } else if (!arg.startsWith("-")) {
-        programIdx = i;
-        break;
-      }
+    const assignments: string[] = [];
+    const sources: string[] = [];
+    const files = [...args];
+    while (/^-./.test(files[0] ?? "")) {
+      const arg = files.shift() ?? "";
+      if (arg === "--") break;
+      if (!"Fvf".includes(arg[1]))
+        return unknownOption("awk", arg[1] === "-" ? arg : arg.slice(0, 2));
+      const value = arg.slice(2) || files.shift();
+      if (value === undefined)
+        return failure(`option requires an argument -- '${arg[1]}'`, 2);
+      if (arg[1] === "F") assignments.push(`FS=${value}`);
+      else if (arg[1] === "f") {
+        const source = await readFile(ctx, value);
+        if (source === undefined)
+          return failure(cannotOpen("source file", value), 2);
+        sources.push(source);
+      } else if (ASSIGNMENT.test(value)) assignments.push(value);
+      else
+        return failure(
+          `\`${value}' argument to \`-v' not in \`var=value' form`,
+          2,
+        );
     }
 
-    if (programIdx >= args.length) {
-      return { stdout: "", stderr: "awk: missing program\n", exitCode: 1 };
-    }
-
-    const program = args[programIdx];
-    const files = args.slice(programIdx + 1);
+    const program = sources.length > 0 ? sources.join("\n") : files.shift();
+    if (program === undefined) return failure("missing program", 1);
 
     // Parse program
     const parser = new AwkParser({
@@ -155,9 +140,22 @@ export const awkCommand2: RuntimeCommand = {
     };
 
     // Create runtime context
+    const printed = new PieceOutput(ctx);
+    let stderr = "";
+    const flush = async (isUrgent = false): Promise<void> => {
+      const { output } = runtimeCtx;
+      runtimeCtx.output = "";
+      await printed.print(output, isUrgent);
+    };
+    const printError = async (text: string): Promise<void> => {
+      if (text === "") return;
+      await flush(true);
+      if (ctx.stderr) ctx.stderr.write(text);
+      else stderr += text;
+    };
     const execFn = ctx.exec;
     const runtimeCtx = createRuntimeContext({
-      fieldSep,
+      now: ctx.now,
       maxIterations: ctx.limits.maxAwkIterations,
       maxOutputSize: Math.min(
         ctx.limits.maxStringLength,
@@ -168,185 +166,66 @@ export const awkCommand2: RuntimeCommand = {
       cwd: ctx.cwd,
       // Wrap ctx.exec to match the expected signature for command pipe getline
       exec: execFn
-        ? (cmd: string) =>
-            withDefenseContext("command pipe exec", () =>
-              execFn(cmd, { cwd: ctx.cwd, signal: ctx.signal }),
-            )
+        ? async (cmd, stdin) => {
+            await flush();
+            const result = await execFn(cmd, {
+              cwd: ctx.cwd,
+              signal: ctx.signal,
+              stdin,
+            });
+            await printError(result.stderr);
+            return {
+              stdout: decodedTextFromResult(result),
+              exitCode: result.exitCode,
+            };
+          }
         : undefined,
       coverage: ctx.coverage,
       requireDefenseContext: ctx.requireDefenseContext,
     });
-    runtimeCtx.FS = fieldSepStr;
-    // Use Object.assign with null-prototype to preserve safety
-    runtimeCtx.vars = Object.create(null);
-    for (const [name, value] of Object.entries(vars)) {
-      setVariable(runtimeCtx, name, value);
+    runtimeCtx.printError = printError;
+    Object.assign(runtimeCtx.vars, {
+      RS: "\n",
+      CONVFMT: "%.6g",
+      ARGC: files.length + 1,
+    });
+    fillArray(runtimeCtx, "ARGV", ["awk", ...files].map(fromInput), 0);
+    for (const [name, value] of Object.entries(ctx.exportedEnv ?? {})) {
+      setArrayElement(runtimeCtx, "ENVIRON", name, fromInput(value));
     }
+    const batches = readInput(ctx, runtimeCtx);
+    runtimeCtx.readMore = async () => {
+      await flush();
+      const { value, done } = await batches.next();
+      runtimeCtx.lines = done ? [] : value;
+      runtimeCtx.lineIndex = -1;
+      return !done;
+    };
 
-    // Set up ARGC/ARGV
-    // ARGV[0] is "awk", ARGV[1..n] are the input files
-    runtimeCtx.ARGC = files.length + 1;
-    // Use null-prototype to prevent prototype pollution
-    runtimeCtx.ARGV = Object.create(null);
-    runtimeCtx.ARGV["0"] = "awk";
-    for (let i = 0; i < files.length; i++) {
-      runtimeCtx.ARGV[String(i + 1)] = files[i];
-    }
-
-    // Set up ENVIRON from shell environment (null-prototype prevents prototype pollution)
-    runtimeCtx.ENVIRON = ctx.exportedEnv ?? {};
-
-    const printed = new PieceOutput(ctx);
     // Create interpreter
     const interp = new AwkInterpreter(runtimeCtx);
     interp.execute(ast);
 
-    // Check if there are main rules (non-BEGIN/END patterns)
-    const hasMainRules = ast.rules.some(
-      (rule) => rule.pattern?.type !== "begin" && rule.pattern?.type !== "end",
-    );
-    // Check if there are END blocks (need to read files to populate NR)
-    const hasEndBlocks = ast.rules.some((rule) => rule.pattern?.type === "end");
+    // A program with only BEGIN blocks reads no input
+    const readsInput = ast.rules.some((rule) => rule.pattern?.type !== "begin");
 
-    // Execute BEGIN blocks
     try {
-      await withDefenseContext("BEGIN execution", () => interp.executeBegin());
-      if (runtimeCtx.shouldExit) {
-        // exit in BEGIN still runs END blocks (AWK semantics)
-        await withDefenseContext("END execution after BEGIN exit", () =>
-          interp.executeEnd(),
-        );
-        return {
-          stdout: interp.getOutput(),
-          stderr: "",
-          exitCode: interp.getExitCode(),
-        };
-      }
-
-      // Only skip file reading if there are no main rules AND no END blocks
-      // END blocks need NR to be populated from reading files
-      if (!hasMainRules && !hasEndBlocks) {
-        // Just run END blocks (none), no input processing needed
-        return {
-          stdout: interp.getOutput(),
-          stderr: "",
-          exitCode: interp.getExitCode(),
-        };
-      }
-
-      const maxInputBytes = Math.min(
-        ctx.limits.maxInputBytes,
-        ctx.limits.maxStringLength,
-      );
-      const maxRecords = ctx.limits.maxArrayElements;
-      let aggregateInputBytes = 0;
-
-      const separator = (): string => String(runtimeCtx.vars.RS ?? "\n");
-      const linesOf = (content: string): string[] => {
-        const lines = recordsOf(content, separator());
-        if (lines.length > 0 && lines[lines.length - 1] === "") lines.pop();
-        if (lines.length > maxRecords) {
-          throw new ExecutionLimitError(
-            `record array limit exceeded (${maxRecords})`,
-            "array_elements",
-          );
-        }
-        return lines;
-      };
-
-      const processInput = async (
-        filename: string,
-        firstLines: string[],
-        readMore: () => Promise<boolean> = async () => false,
-      ): Promise<void> => {
-        runtimeCtx.FILENAME = filename;
-        runtimeCtx.FNR = 0;
-        runtimeCtx.lines = firstLines;
-        runtimeCtx.lineIndex = -1;
-        runtimeCtx.readMore = readMore;
-        runtimeCtx.shouldNextFile = false;
-
-        // getline also advances the line and may read more input
-        while (!runtimeCtx.shouldExit && !runtimeCtx.shouldNextFile) {
-          const line = await nextLine(runtimeCtx);
-          if (line === undefined) break;
-          await withDefenseContext("line execution", () =>
-            interp.executeLine(line),
-          );
-        }
-      };
-
-      if (files.length > 0) {
-        for (const file of files) {
-          let content: string;
-          try {
-            const filePath = ctx.fs.resolvePath(ctx.cwd, file);
-            const stat = await withDefenseContext("input file stat", () =>
-              ctx.fs.stat(filePath),
-            );
-            if (stat.size > maxInputBytes - aggregateInputBytes) {
-              throw new ExecutionLimitError(
-                `aggregate input size limit exceeded (${maxInputBytes} bytes)`,
-                "string_length",
-              );
-            }
-            content = await withDefenseContext("input file read", () =>
-              ctx.fs.readFile(filePath),
-            );
-          } catch (e) {
-            if (
-              e instanceof SecurityViolationError ||
-              e instanceof ExecutionLimitError
-            ) {
-              throw e;
-            }
-            return {
-              stdout: "",
-              stderr: `awk: ${file}: No such file or directory\n`,
-              exitCode: 1,
-            };
-          }
-          const contentBytes = utf8ByteLength(content);
-          if (contentBytes > maxInputBytes - aggregateInputBytes) {
-            throw new ExecutionLimitError(
-              `aggregate input size limit exceeded (${maxInputBytes} bytes)`,
-              "string_length",
-            );
-          }
-          aggregateInputBytes += contentBytes;
-          await withDefenseContext("input processing", () =>
-            processInput(file, linesOf(content)),
-          );
-          if (runtimeCtx.shouldExit) break;
-        }
-      } else {
-        // awk parses fields with regex / FS — decode bytes to UTF-8 so
-        // non-ASCII data isn't split mid-codepoint.
-        const pieces = inputPieces(ctx);
-        await withDefenseContext("stdin processing", () =>
-          processInput("", [], async () => {
-            await printed.print(runtimeCtx.output);
-            runtimeCtx.output = "";
-            const { value, done } = await pieces.next();
-            if (done) return false;
-            let text = decodeBytesToUtf8(value);
-            // A piece of input ends at a newline; records with other separators may continue in the
-            // next piece
-            if (separator() !== "\n") {
-              for await (const piece of pieces) text += decodeBytesToUtf8(piece);
-            }
-            runtimeCtx.lines = linesOf(text);
-            runtimeCtx.lineIndex = -1;
-            return true;
-          }),
-        );
+      for (const assignment of assignments) assign(runtimeCtx, assignment);
+      await interp.executeBegin();
+      while (readsInput && !runtimeCtx.shouldExit) {
+        if (runtimeCtx.shouldNextFile) runtimeCtx.lines = [];
+        const line = await nextLine(runtimeCtx);
+        if (line === undefined) break;
+        await interp.executeLine(line);
       }
 
       // Execute END blocks (always run, even after exit - AWK semantics)
-      await withDefenseContext("END execution", () => interp.executeEnd());
+      await interp.executeEnd();
+      for (const command of runtimeCtx.outputPipes.keys())
+        await closeChannel(runtimeCtx, command);
 
-      await printed.print(interp.getOutput());
-      return printed.result(interp.getExitCode());
+      await flush();
+      return printed.result(interp.getExitCode() & 255, stderr);
     } catch (e) {
       if (
         e instanceof SecurityViolationError ||
@@ -359,10 +238,77 @@ export const awkCommand2: RuntimeCommand = {
       const exitCode =
         e instanceof ExecutionLimitError ? ExecutionLimitError.EXIT_CODE : 2;
       await printed.print(interp.getOutput());
-      return printed.result(exitCode, `awk: ${msg}\n`);
+      return printed.result(exitCode, `${stderr}awk: ${msg}\n`);
     }
   },
 };
+
+const ASSIGNMENT = /^([a-z_]\w*)=(.*)$/is;
+
+function failure(message: string, exitCode: number): ExecResult {
+  return { stdout: "", stderr: `awk: ${message}\n`, exitCode };
+}
+
+function cannotOpen(kind: string, file: string): string {
+  return `fatal: cannot open ${kind} \`${file}' for reading: No such file or directory`;
+}
+
+function readFile(
+  ctx: RuntimeCommandContext,
+  file: string,
+): Promise<string | undefined> {
+  return ctx.fs
+    .readFile(ctx.fs.resolvePath(ctx.cwd, file))
+    .catch(() => undefined);
+}
+
+function assign(runtime: AwkRuntimeContext, assignment: string): void {
+  const [, name, value] = ASSIGNMENT.exec(assignment) ?? [];
+  setVariable(runtime, name, fromInput(processEscapes(value)));
+}
+
+/** Yields records as they arrive. An operand is a file, `-` for standard input, or an assignment. */
+async function* readInput(
+  ctx: RuntimeCommandContext,
+  runtime: AwkRuntimeContext,
+): AsyncGenerator<string[]> {
+  const operands = Object.values(runtime.arrays.ARGV)
+    .slice(1)
+    .map((operand) => toAwkString(operand))
+    .filter(Boolean);
+  if (operands.every((operand) => ASSIGNMENT.test(operand))) operands.push("-");
+  const separator = () => toAwkString(runtime.vars.RS);
+  const linesOf = (text: string): string[] => {
+    const lines = recordsOf(text, separator());
+    return lines.at(-1) === "" ? lines.slice(0, -1) : lines;
+  };
+  for (const operand of operands) {
+    if (ASSIGNMENT.test(operand)) {
+      assign(runtime, operand);
+      continue;
+    }
+    runtime.FILENAME = operand;
+    runtime.FNR = 0;
+    runtime.shouldNextFile = false;
+    if (operand !== "-" && operand !== "/dev/stdin") {
+      const text = await readFile(ctx, operand);
+      if (text === undefined) throw new Error(cannotOpen("file", operand));
+      yield linesOf(text);
+      continue;
+    }
+    const pieces = inputPieces(ctx);
+    for await (const piece of pieces) {
+      let text = decodeBytesToUtf8(piece);
+      // A piece of input ends at a newline; records with other separators may continue in the next
+      // piece
+      if (separator() !== "\n") {
+        for await (const more of pieces) text += decodeBytesToUtf8(more);
+      }
+      yield linesOf(text);
+      if (runtime.shouldNextFile) break;
+    }
+  }
+}
 
 /** @param separator  value of RS: a character, a regular expression, or "" for paragraphs */
 function recordsOf(content: string, separator: string): string[] {
@@ -374,40 +320,11 @@ function recordsOf(content: string, separator: string): string[] {
     : createUserRegex(separator).split(content);
 }
 
+/** An unknown escape stays as it is, so that `-F '\|'` is a regular expression. */
 function processEscapes(str: string): string {
-  return str
-    .replace(/\\t/g, "\t")
-    .replace(/\\n/g, "\n")
-    .replace(/\\r/g, "\r")
-    .replace(/\\b/g, "\b")
-    .replace(/\\f/g, "\f")
-    .replace(/\\a/g, "\x07") // bell
-    .replace(/\\v/g, "\v")
-    .replace(/\\\\/g, "\\");
-}
-
-function createFieldSepRegex(
-  sep: string,
-): import("../../regex/index.js").UserRegex {
-  if (sep === " ") {
-    return createUserRegex("\\s+");
-  }
-
-  // A single character is literal
-  if (sep.length === 1) return createUserRegex(escapeForRegex(sep));
-
-  const regexMetachars = /[[\](){}.*+?^$|\\]/;
-  if (regexMetachars.test(sep)) {
-    try {
-      return createUserRegex(sep);
-    } catch {
-      return createUserRegex(escapeForRegex(sep));
-    }
-  }
-
-  return createUserRegex(escapeForRegex(sep));
-}
-
-function escapeForRegex(str: string): string {
-  return str.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
+  return str.replace(/\\([0-7]{1,3}|[tnrbfav"\\])/g, (_, code: string) =>
+    /\d/.test(code)
+      ? String.fromCharCode(parseInt(code, 8))
+      : '\t\n\r\b\f\x07\v"\\'['tnrbfav"\\'.indexOf(code)],
+  );
 }

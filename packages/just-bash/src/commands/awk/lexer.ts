@@ -430,9 +430,7 @@ export class AwkLexer {
       }
     }
 
-    if (this.peek() === '"') {
-      this.advance(); // skip closing quote
-    }
+    if (this.advance() !== '"') throw new Error("unterminated string");
 
     return {
       type: TokenType.STRING,
@@ -449,7 +447,14 @@ export class AwkLexer {
     let pattern = "";
 
     while (this.pos < this.input.length && this.peek() !== "/") {
-      if (this.peek() === "\\") {
+      // A slash in brackets does not end the pattern
+      const brackets = /^\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\\\n])*\]/.exec(
+        this.input.slice(this.pos),
+      );
+      if (brackets) {
+        for (let i = 0; i < brackets[0].length; i++) this.advance();
+        pattern += brackets[0];
+      } else if (this.peek() === "\\") {
         pattern += this.advance();
         if (this.pos < this.input.length) {
           pattern += this.advance();
@@ -462,9 +467,7 @@ export class AwkLexer {
       }
     }
 
-    if (this.peek() === "/") {
-      this.advance(); // skip closing /
-    }
+    if (this.advance() !== "/") throw new Error("unterminated regexp");
 
     // Expand POSIX character classes
     pattern = expandPosixClasses(pattern);
@@ -481,6 +484,13 @@ export class AwkLexer {
     const startLine = this.line;
     const startColumn = this.column;
     let numStr = "";
+
+    const hex = /^0x[\da-f]+/i.exec(this.input.slice(this.pos))?.[0];
+    if (hex) {
+      const token = this.makeToken(TokenType.NUMBER, Number(hex));
+      for (let i = 0; i < hex.length; i++) this.advance();
+      return token;
+    }
 
     // Integer part
     while (this.isDigit(this.peek())) {
@@ -774,13 +784,7 @@ export class AwkLexer {
             column: startColumn,
           };
         }
-        // Single & is not valid in AWK, treat as unknown
-        return {
-          type: TokenType.IDENT,
-          value: "&",
-          line: startLine,
-          column: startColumn,
-        };
+        throw new Error("invalid char '&' in expression");
 
       case "|":
         if (next === "|") {
@@ -896,13 +900,7 @@ export class AwkLexer {
         };
 
       default:
-        // Unknown character - return as identifier to allow graceful handling
-        return {
-          type: TokenType.IDENT,
-          value: ch,
-          line: startLine,
-          column: startColumn,
-        };
+        throw new Error(`invalid char '${ch}' in expression`);
     }
   }
 

@@ -17,8 +17,9 @@ import type {
   AwkStmt,
   AwkVariable,
 } from "./ast.js";
+import { awkBuiltins } from "./builtins.js";
 import { AwkLexer, type Token, TokenType } from "./lexer.js";
-import { parsePrintfStatement, parsePrintStatement } from "./parser2-print.js";
+import { parsePrintStatement } from "./parser2-print.js";
 
 export interface AwkParserLimits {
   maxSourceLength?: number;
@@ -31,6 +32,8 @@ export class AwkParser {
   tokens: Token[] = [];
   pos = 0;
   private depth = 0;
+  /** In an argument of `print` outside parentheses, `>` and `|` redirect. */
+  private isPrinted = false;
   private operations = 0;
   private readonly limits: Required<AwkParserLimits>;
 
@@ -83,10 +86,6 @@ export class AwkParser {
 
   // ─── Helper methods ────────────────────────────────────────
 
-  setPos(newPos: number): void {
-    this.pos = newPos;
-  }
-
   current(): Token {
     return (
       this.tokens[this.pos] || {
@@ -129,15 +128,6 @@ export class AwkParser {
       return operation();
     } finally {
       this.depth--;
-    }
-  }
-
-  assertArrayLength(length: number): void {
-    if (length >= this.limits.maxTokens) {
-      throw new ExecutionLimitError(
-        `awk: AST array limit exceeded (${this.limits.maxTokens})`,
-        "array_elements",
-      );
     }
   }
 
@@ -301,7 +291,8 @@ export class AwkParser {
       }
     }
 
-    this.skipNewlines();
+    if (pattern?.type === "begin" || pattern?.type === "end")
+      this.skipNewlines();
 
     // Parse action block if present
     let action: AwkBlock;
@@ -443,13 +434,8 @@ export class AwkParser {
     }
 
     // Print
-    if (this.check(TokenType.PRINT)) {
+    if (this.match(TokenType.PRINT, TokenType.PRINTF)) {
       return parsePrintStatement(this);
-    }
-
-    // Printf
-    if (this.check(TokenType.PRINTF)) {
-      return parsePrintfStatement(this);
     }
 
     // Expression statement
@@ -492,7 +478,7 @@ export class AwkParser {
     this.expect(TokenType.DO);
     this.skipNewlines();
     const body = this.parseStatement();
-    this.skipNewlines();
+    this.skipTerminators();
     this.expect(TokenType.WHILE);
     this.expect(TokenType.LPAREN);
     const condition = this.parseExpression();
@@ -551,8 +537,12 @@ export class AwkParser {
 
   // ─── Expression parsing (precedence climbing) ──────────────
 
-  parseExpression(): AwkExpr {
-    return this.withDepth(() => this.parseAssignment());
+  parseExpression(isPrinted = false): AwkExpr {
+    const outer = this.isPrinted;
+    this.isPrinted = isPrinted;
+    const expr = this.withDepth(() => this.parseAssignment());
+    this.isPrinted = outer;
+    return expr;
   }
 
   private parseAssignment(): AwkExpr {
@@ -570,7 +560,7 @@ export class AwkParser {
       )
     ) {
       const opToken = this.advance();
-      const value = this.parseExpression();
+      const value = this.parseExpression(this.isPrinted);
 
       if (
         expr.type !== "variable" &&
@@ -598,13 +588,13 @@ export class AwkParser {
   }
 
   parseTernary(): AwkExpr {
-    let expr = this.parsePipeGetline();
+    let expr = this.parseOr();
 
     if (this.check(TokenType.QUESTION)) {
       this.advance();
       const consequent = this.parseExpression();
       this.expect(TokenType.COLON);
-      const alternate = this.parseExpression();
+      const alternate = this.parseExpression(this.isPrinted);
       expr = { type: "ternary", condition: expr, consequent, alternate };
     }
 
@@ -616,10 +606,10 @@ export class AwkParser {
    * This has lower precedence than logical OR but higher than ternary.
    */
   private parsePipeGetline(): AwkExpr {
-    const left = this.parseOr();
+    const left = this.parseConcatenation();
 
     // Check for: expr | getline [var]
-    if (this.check(TokenType.PIPE)) {
+    if (this.check(TokenType.PIPE) && !this.isPrinted) {
       this.advance();
       if (!this.check(TokenType.GETLINE)) {
         throw new Error("Expected 'getline' after '|' in expression context");
@@ -693,7 +683,7 @@ export class AwkParser {
   }
 
   private parseIn(): AwkExpr {
-    const left = this.parseConcatenation();
+    const left = this.parseMatch();
 
     if (this.check(TokenType.IN)) {
       this.advance();
@@ -704,13 +694,13 @@ export class AwkParser {
     return left;
   }
 
-  private parseConcatenation(): AwkExpr {
-    let left = this.parseMatch();
+  parseConcatenation(): AwkExpr {
+    let left = this.parseAddSub();
 
     // Concatenation is implicit - consecutive expressions without operators
     // Match (~, !~) is handled by parseMatch, so we don't check for those here
     while (this.canStartExpression() && !this.isConcatTerminator()) {
-      const right = this.parseMatch();
+      const right = this.parseAddSub();
       left = { type: "binary", operator: " ", left, right };
     }
 
@@ -730,20 +720,20 @@ export class AwkParser {
   }
 
   private parseComparison(): AwkExpr {
-    let left = this.parseAddSub();
+    let left = this.parsePipeGetline();
 
     while (
       this.match(
         TokenType.LT,
         TokenType.LE,
-        TokenType.GT,
         TokenType.GE,
         TokenType.EQ,
         TokenType.NE,
-      )
+      ) ||
+      (this.check(TokenType.GT) && !this.isPrinted)
     ) {
       const opToken = this.advance();
-      const right = this.parseAddSub();
+      const right = this.parseConcatenation();
       const opMap = new Map<string, "<" | "<=" | ">" | ">=" | "==" | "!=">([
         ["<", "<"],
         ["<=", "<="],
@@ -912,7 +902,7 @@ export class AwkParser {
       // Exponent is right-associative, and binds tighter than unary
       // So 2^3^2 = 2^(3^2) = 2^9 = 512
       // But -2^2 = -(2^2) = -4 (unary handled in parseUnary)
-      const right = this.withDepth(() => this.parsePower());
+      const right = this.withDepth(() => this.parseUnary());
       left = { type: "binary", operator: "^", left, right };
     }
 
@@ -1012,109 +1002,15 @@ export class AwkParser {
     }
 
     // Power with non-postfix base
-    return this.parseFieldIndexPower();
+    return this.parsePrimary();
   }
 
-  /**
-   * Parse power expression for field index (no postfix on base)
-   */
-  private parseFieldIndexPower(): AwkExpr {
-    let left = this.parseFieldIndexPrimary();
-
-    if (this.check(TokenType.CARET)) {
-      this.advance();
-      const right = this.withDepth(() => this.parseFieldIndexPower());
-      left = { type: "binary", operator: "^", left, right };
-    }
-
-    return left;
-  }
-
-  /**
-   * Parse primary expression for field index - like parsePrimary but returns
-   * without checking for postfix operators
-   */
-  private parseFieldIndexPrimary(): AwkExpr {
-    // Number literal
-    if (this.check(TokenType.NUMBER)) {
-      const value = this.advance().value as number;
-      return { type: "number", value };
-    }
-
-    // String literal
-    if (this.check(TokenType.STRING)) {
-      const value = this.advance().value as string;
-      return { type: "string", value };
-    }
-
-    // Nested field reference
-    if (this.check(TokenType.DOLLAR)) {
-      this.advance();
-      const index = this.parseFieldIndex();
-      return { type: "field", index };
-    }
-
-    // Parenthesized expression - allows full expression inside
-    if (this.check(TokenType.LPAREN)) {
-      this.advance();
-      const expr = this.parseExpression();
-      this.expect(TokenType.RPAREN);
-      return expr;
-    }
-
-    // Variable or function call
-    if (this.check(TokenType.IDENT)) {
-      const name = this.advance().value as string;
-      // Check for function call
-      if (this.check(TokenType.LPAREN)) {
-        this.advance();
-        const args: AwkExpr[] = [];
-        if (!this.check(TokenType.RPAREN)) {
-          args.push(this.parseExpression());
-          while (this.check(TokenType.COMMA)) {
-            this.advance();
-            args.push(this.parseExpression());
-          }
-        }
-        this.expect(TokenType.RPAREN);
-        return { type: "call", name, args };
-      }
-      // Check for array access
-      if (this.check(TokenType.LBRACKET)) {
-        this.advance();
-        const key = this.parseExpression();
-        // Handle multi-dimensional array: a[i,j] or a[i][j]
-        if (this.check(TokenType.COMMA)) {
-          const keys: AwkExpr[] = [key];
-          while (this.check(TokenType.COMMA)) {
-            this.advance();
-            keys.push(this.parseExpression());
-          }
-          this.expect(TokenType.RBRACKET);
-          // Concatenate keys with SUBSEP
-          const combinedKey = keys.reduce((acc, k) => ({
-            type: "binary" as const,
-            operator: " " as const,
-            left: {
-              type: "binary" as const,
-              operator: " " as const,
-              left: acc,
-              right: { type: "variable" as const, name: "SUBSEP" },
-            },
-            right: k,
-          }));
-          return { type: "array_access", array: name, key: combinedKey };
-        }
-        this.expect(TokenType.RBRACKET);
-        return { type: "array_access", array: name, key };
-      }
-      // `length` without parentheses is the length of $0
-      if (name === "length") return { type: "call", name, args: [] };
-      return { type: "variable", name };
-    }
-
-    throw new Error(
-      `Unexpected token in field index: ${this.current().type} at line ${this.current().line}:${this.current().column}`,
+  /** After a space, a parenthesis starts the next operand of a concatenation, except for builtins. */
+  private isCall(): boolean {
+    const { value, column } = this.tokens[this.pos - 1];
+    const name = String(value);
+    return (
+      awkBuiltins.has(name) || this.current().column === column + name.length
     );
   }
 
@@ -1188,7 +1084,7 @@ export class AwkParser {
       const name = this.advance().value as string;
 
       // Function call
-      if (this.check(TokenType.LPAREN)) {
+      if (this.check(TokenType.LPAREN) && this.isCall()) {
         this.advance();
         const args: AwkExpr[] = [];
         // Skip newlines after opening paren (AWK allows multi-line function calls)

@@ -4,7 +4,7 @@
  * Holds all state for AWK program execution.
  */
 
-import { ConstantRegex, type RegexLike } from "../../../regex/index.js";
+import type { RegexLike } from "../../../regex/index.js";
 import type { FeatureCoverageWriter } from "../../../types.js";
 import type { AwkFunctionDef } from "../ast.js";
 import type { AwkFileSystem, AwkValue } from "./types.js";
@@ -12,8 +12,6 @@ import type { AwkFileSystem, AwkValue } from "./types.js";
 const DEFAULT_MAX_ITERATIONS = 10000;
 // Keep low to prevent JS stack overflow (each AWK call uses ~10-20 JS stack frames)
 const DEFAULT_MAX_RECURSION_DEPTH = 100;
-// Default field separator for AWK (whitespace)
-const DEFAULT_FIELD_SEP = new ConstantRegex(/\s+/);
 
 export interface AwkRuntimeContext {
   // Built-in variables
@@ -30,7 +28,7 @@ export interface AwkRuntimeContext {
   SUBSEP: string;
 
   // Current line data
-  fields: string[];
+  fields: AwkValue[];
   line: string;
 
   // User variables and arrays
@@ -39,25 +37,26 @@ export interface AwkRuntimeContext {
   // Array aliases for function parameter passing (parameter name → original name)
   arrayAliases: Map<string, string>;
 
-  // ARGC/ARGV for command line arguments
-  ARGC: number;
-  ARGV: Record<string, string>;
-
-  // ENVIRON for environment variables
-  ENVIRON: Record<string, string>;
-
   // User-defined functions (from AST)
   functions: Map<string, AwkFunctionDef>;
 
   // For getline support (current file)
   lines?: string[];
   lineIndex?: number;
-  /** Waits for more lines from a pipe and stores them in `lines`. @returns false at the end of input */
+  /** Waits for more lines from a pipe or the next file and stores them in `lines`. @returns false at the end of input */
   readMore?: () => Promise<boolean>;
   /** Internal getline streams, isolated from the AWK variable namespace. */
-  getlineCommandStreams: Map<string, { lines: string[]; index: number }>;
+  getlineCommandStreams: Map<
+    string,
+    { lines: string[]; index: number; status: number }
+  >;
   getlineFileStreams: Map<string, { lines: string[]; index: number }>;
-  fieldSep: RegexLike;
+  /** The input so far of each command that the program prints to. */
+  outputPipes: Map<string, string>;
+  regexes: Map<string, RegexLike>;
+  printError?: (text: string) => Promise<void>;
+  /** Milliseconds since 1970. */
+  now: () => number;
 
   // Execution limits
   maxIterations: number;
@@ -95,7 +94,8 @@ export interface AwkRuntimeContext {
   // Exec function for command pipe getline ("cmd" | getline)
   exec?: (
     cmd: string,
-  ) => Promise<{ stdout: string; stderr: string; exitCode: number }>;
+    stdin?: string,
+  ) => Promise<{ stdout: string; exitCode: number }>;
 
   // Feature coverage writer for fuzzing instrumentation
   coverage?: FeatureCoverageWriter;
@@ -119,7 +119,7 @@ export async function nextLine(
 }
 
 export interface CreateContextOptions {
-  fieldSep?: RegexLike;
+  now: () => number;
   maxIterations?: number;
   maxRecursionDepth?: number;
   maxOutputSize?: number;
@@ -128,16 +128,17 @@ export interface CreateContextOptions {
   cwd?: string;
   exec?: (
     cmd: string,
-  ) => Promise<{ stdout: string; stderr: string; exitCode: number }>;
+    stdin?: string,
+  ) => Promise<{ stdout: string; exitCode: number }>;
   coverage?: FeatureCoverageWriter;
   requireDefenseContext?: boolean;
 }
 
 export function createRuntimeContext(
-  options: CreateContextOptions = {},
+  options: CreateContextOptions,
 ): AwkRuntimeContext {
   const {
-    fieldSep = DEFAULT_FIELD_SEP,
+    now,
     maxIterations = DEFAULT_MAX_ITERATIONS,
     maxRecursionDepth = DEFAULT_MAX_RECURSION_DEPTH,
     maxOutputSize = 0,
@@ -171,15 +172,13 @@ export function createRuntimeContext(
     arrays: Object.create(null) as Record<string, Record<string, AwkValue>>,
     arrayAliases: new Map(),
 
-    ARGC: 0,
-    ARGV: Object.create(null) as Record<string, string>,
-    ENVIRON: Object.create(null) as Record<string, string>,
-
     functions: new Map(),
     getlineCommandStreams: new Map(),
     getlineFileStreams: new Map(),
 
-    fieldSep,
+    outputPipes: new Map(),
+    regexes: new Map(),
+    now,
     maxIterations,
     maxRecursionDepth,
     maxOutputSize,

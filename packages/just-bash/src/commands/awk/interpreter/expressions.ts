@@ -4,15 +4,12 @@
  * Async expression evaluator supporting file I/O operations.
  */
 
-import { decodeBytesToUtf8, unsafeBytesFromLatin1 } from "../../../encoding.js";
 import { ExecutionLimitError } from "../../../interpreter/errors.js";
-import { createUserRegex } from "../../../regex/index.js";
 import {
   assertDefenseContext,
   awaitWithDefenseContext,
 } from "../../../security/defense-context.js";
 import { SecurityViolationError } from "../../../security/defense-in-depth-box.js";
-import { applyNumericBinaryOp } from "../../../shared/operators.js";
 import type {
   AwkArrayAccess,
   AwkExpr,
@@ -24,17 +21,21 @@ import { awkBuiltins } from "../builtins.js";
 import { type AwkRuntimeContext, nextLine } from "./context.js";
 import { getField, setCurrentLine, setField } from "./fields.js";
 import {
+  compareValues,
+  fromInput,
   isTruthy,
-  looksLikeNumber,
   matchRegex,
   toAwkString,
   toNumber,
+  UNSET,
 } from "./type-coercion.js";
 import type { AwkValue } from "./types.js";
 import {
+  deleteArray,
   getArrayElement,
   getVariable,
   hasArrayElement,
+  resolveArrayName,
   setArrayElement,
   setVariable,
 } from "./variables.js";
@@ -84,7 +85,7 @@ export async function evalExpr(
 
     case "regex":
       // Regex used as expression matches against $0
-      return matchRegex(expr.pattern, ctx.line) ? 1 : 0;
+      return matchRegex(ctx, expr.pattern, ctx.line) ? 1 : 0;
 
     case "field":
       return evalFieldRef(ctx, expr);
@@ -212,7 +213,7 @@ async function evalBinaryOp(
   }
 
   // Regex match operators - handle regex literal specially
-  if (op === "~") {
+  if (op === "~" || op === "!~") {
     const left = await withDefenseContext(ctx, "regex left evaluation", () =>
       evalExpr(ctx, expr.left),
     );
@@ -225,34 +226,7 @@ async function evalBinaryOp(
               evalExpr(ctx, expr.right),
             ),
           );
-    try {
-      return createUserRegex(pattern).test(toAwkString(left)) ? 1 : 0;
-    } catch {
-      return 0;
-    }
-  }
-  if (op === "!~") {
-    const left = await withDefenseContext(
-      ctx,
-      "negated-regex left evaluation",
-      () => evalExpr(ctx, expr.left),
-    );
-    if (expr.right.type === "regex") ctx.coverage?.hit("awk:expr:regex");
-    const pattern =
-      expr.right.type === "regex"
-        ? expr.right.pattern
-        : toAwkString(
-            await withDefenseContext(
-              ctx,
-              "negated-regex right evaluation",
-              () => evalExpr(ctx, expr.right),
-            ),
-          );
-    try {
-      return createUserRegex(pattern).test(toAwkString(left)) ? 0 : 1;
-    } catch {
-      return 1;
-    }
+    return matchRegex(ctx, pattern, toAwkString(left)) === (op === "~") ? 1 : 0;
   }
 
   const left = await withDefenseContext(ctx, "binary left evaluation", () =>
@@ -264,7 +238,8 @@ async function evalBinaryOp(
 
   // String concatenation
   if (op === " ") {
-    const result = toAwkString(left) + toAwkString(right);
+    const format = toAwkString(ctx.vars.CONVFMT);
+    const result = toAwkString(left, format) + toAwkString(right, format);
     if (ctx.maxOutputSize > 0 && result.length > ctx.maxOutputSize) {
       throw new ExecutionLimitError(
         `awk: string concatenation size limit exceeded (${ctx.maxOutputSize} bytes)`,
@@ -286,50 +261,23 @@ async function evalBinaryOp(
   return applyNumericBinaryOp(leftNum, rightNum, op);
 }
 
+function applyNumericBinaryOp(left: number, right: number, op: string): number {
+  if (op === "+") return left + right;
+  if (op === "-") return left - right;
+  if (op === "*") return left * right;
+  if (op === "^") return left ** right;
+  if (right === 0) throw new Error("fatal: division by zero attempted");
+  return op === "/" ? left / right : left % right;
+}
+
 function isComparisonOp(op: string): boolean {
   return ["<", "<=", ">", ">=", "==", "!="].includes(op);
 }
 
 function evalComparison(left: AwkValue, right: AwkValue, op: string): number {
-  const leftIsNum = looksLikeNumber(left);
-  const rightIsNum = looksLikeNumber(right);
-
-  if (leftIsNum && rightIsNum) {
-    const l = toNumber(left);
-    const r = toNumber(right);
-    switch (op) {
-      case "<":
-        return l < r ? 1 : 0;
-      case "<=":
-        return l <= r ? 1 : 0;
-      case ">":
-        return l > r ? 1 : 0;
-      case ">=":
-        return l >= r ? 1 : 0;
-      case "==":
-        return l === r ? 1 : 0;
-      case "!=":
-        return l !== r ? 1 : 0;
-    }
-  }
-
-  const l = toAwkString(left);
-  const r = toAwkString(right);
-  switch (op) {
-    case "<":
-      return l < r ? 1 : 0;
-    case "<=":
-      return l <= r ? 1 : 0;
-    case ">":
-      return l > r ? 1 : 0;
-    case ">=":
-      return l >= r ? 1 : 0;
-    case "==":
-      return l === r ? 1 : 0;
-    case "!=":
-      return l !== r ? 1 : 0;
-  }
-  return 0;
+  const order = compareValues(left, right);
+  if (op === "!=") return order === 0 ? 0 : 1;
+  return op.includes(order < 0 ? "<" : order > 0 ? ">" : "=") ? 1 : 0;
 }
 
 async function evalUnaryOp(
@@ -371,7 +319,7 @@ async function evalFunctionCall(
     return callUserFunction(ctx, userFunc, args);
   }
 
-  return "";
+  throw new Error(`fatal: function \`${name}' not defined`);
 }
 
 async function callUserFunction(
@@ -391,36 +339,29 @@ async function callUserFunction(
     );
   }
 
+  // Arrays are passed by reference; a parameter without an argument may become a local array
+  const localName = (param: string) => `${param}#${ctx.currentRecursionDepth}`;
+  const aliases = new Map<string, string>();
+  const values: AwkValue[] = [];
+  for (const [i, param] of func.params.entries()) {
+    const arg = args.at(i);
+    aliases.set(
+      param,
+      arg?.type === "variable"
+        ? resolveArrayName(ctx, arg.name)
+        : localName(param),
+    );
+    values.push(arg ? await evalExpr(ctx, arg) : UNSET);
+  }
+  const outerAliases = ctx.arrayAliases;
+  ctx.arrayAliases = aliases;
+
   // Save only parameter variables (they are local in AWK)
   // Use null-prototype to prevent prototype pollution via user-controlled param names
   const savedParams: Record<string, AwkValue | undefined> = Object.create(null);
-  for (const param of func.params) {
+  for (const [i, param] of func.params.entries()) {
     savedParams[param] = ctx.vars[param];
-  }
-
-  // Track array aliases we create (to clean up later)
-  const createdAliases: string[] = [];
-
-  // Set up parameters
-  for (let i = 0; i < func.params.length; i++) {
-    const param = func.params[i];
-    if (i < args.length) {
-      const arg = args[i];
-      // If argument is a simple variable, set up an array alias
-      // This allows arrays to be passed by reference
-      if (arg.type === "variable") {
-        ctx.arrayAliases.set(param, arg.name);
-        createdAliases.push(param);
-      }
-      const value = await withDefenseContext(
-        ctx,
-        "user function argument evaluation",
-        () => evalExpr(ctx, arg),
-      );
-      ctx.vars[param] = value;
-    } else {
-      ctx.vars[param] = "";
-    }
+    ctx.vars[param] = values[i];
   }
 
   // Execute function body
@@ -445,10 +386,8 @@ async function callUserFunction(
     }
   }
 
-  // Clean up array aliases we created
-  for (const alias of createdAliases) {
-    ctx.arrayAliases.delete(alias);
-  }
+  for (const param of func.params) deleteArray(ctx, localName(param));
+  ctx.arrayAliases = outerAliases;
 
   ctx.hasReturn = false;
   ctx.returnValue = undefined;
@@ -501,31 +440,11 @@ async function evalAssignment(
       current = getArrayElement(ctx, target.array, key);
     }
 
-    const currentNum = toNumber(current);
-    const valueNum = toNumber(value);
-
-    switch (op) {
-      case "+=":
-        finalValue = currentNum + valueNum;
-        break;
-      case "-=":
-        finalValue = currentNum - valueNum;
-        break;
-      case "*=":
-        finalValue = currentNum * valueNum;
-        break;
-      case "/=":
-        finalValue = valueNum !== 0 ? currentNum / valueNum : 0;
-        break;
-      case "%=":
-        finalValue = valueNum !== 0 ? currentNum % valueNum : 0;
-        break;
-      case "^=":
-        finalValue = currentNum ** valueNum;
-        break;
-      default:
-        finalValue = value;
-    }
+    finalValue = applyNumericBinaryOp(
+      toNumber(current),
+      toNumber(value),
+      op[0],
+    );
   }
 
   // Assign to target
@@ -671,20 +590,17 @@ async function evalGetline(
   }
 
   // Plain getline - read from current input
-  if (!ctx.lines || ctx.lineIndex === undefined) {
-    return -1;
-  }
-
   const line = await nextLine(ctx);
   if (line === undefined) return 0; // No more lines
 
   if (variable) {
-    setVariable(ctx, variable, line);
+    setVariable(ctx, variable, fromInput(line));
   } else {
     setCurrentLine(ctx, line);
   }
 
   ctx.NR++;
+  ctx.FNR++;
 
   return 1;
 }
@@ -718,15 +634,12 @@ async function evalGetlineFromCommand(
       const result = await withDefenseContext(ctx, "getline command exec", () =>
         execFn(cmd),
       );
-      // awk processes lines with regex / FS — decode bytes to UTF-8 so
-      // `getline cmd |` from a piped command keeps multibyte fields whole.
-      const output = decodeBytesToUtf8(unsafeBytesFromLatin1(result.stdout));
-      const lines = output.split("\n");
+      const lines = result.stdout.split("\n");
       // Remove trailing empty line if output ends with newline
       if (lines.length > 0 && lines[lines.length - 1] === "") {
         lines.pop();
       }
-      stream = { lines, index: -1 };
+      stream = { lines, index: -1, status: result.exitCode };
       ctx.getlineCommandStreams.set(cmd, stream);
     } catch (e) {
       if (e instanceof SecurityViolationError) {
@@ -746,7 +659,7 @@ async function evalGetlineFromCommand(
   stream.index = nextIndex;
 
   if (variable) {
-    setVariable(ctx, variable, line);
+    setVariable(ctx, variable, fromInput(line));
   } else {
     setCurrentLine(ctx, line);
   }
@@ -783,7 +696,7 @@ async function evalGetlineFromFile(
 
   const filePath = fs.resolvePath(ctx.cwd, filename);
 
-  let stream = ctx.getlineFileStreams.get(filePath);
+  let stream = ctx.getlineFileStreams.get(filename);
   if (!stream) {
     // First time reading this file
     try {
@@ -796,7 +709,7 @@ async function evalGetlineFromFile(
         lines.pop();
       }
       stream = { lines, index: -1 };
-      ctx.getlineFileStreams.set(filePath, stream);
+      ctx.getlineFileStreams.set(filename, stream);
     } catch (e) {
       if (e instanceof SecurityViolationError) {
         throw e;
@@ -815,7 +728,7 @@ async function evalGetlineFromFile(
   stream.index = nextIndex;
 
   if (variable) {
-    setVariable(ctx, variable, line);
+    setVariable(ctx, variable, fromInput(line));
   } else {
     setCurrentLine(ctx, line);
   }

@@ -4,24 +4,49 @@
  * Handles $0, $1, $2, etc. field access and modification.
  */
 
-import { ConstantRegex, createUserRegex } from "../../../regex/index.js";
+import { ExecutionLimitError } from "../../../interpreter/errors.js";
 import type { AwkRuntimeContext } from "./context.js";
-import { toAwkString } from "./type-coercion.js";
+import { compileRegex, fromInput, toAwkString } from "./type-coercion.js";
 import type { AwkValue } from "./types.js";
 
-/**
- * Split a line into fields based on the field separator.
- */
-function splitFields(ctx: AwkRuntimeContext, line: string): string[] {
-  // Empty line always has 0 fields in AWK
-  if (line === "") {
-    return [];
+/** Splits at runs of blanks for " ", at any other single character, or at a regular expression. */
+export function splitFields(
+  ctx: AwkRuntimeContext,
+  line: string,
+  separator: string,
+  isRegex = false,
+): AwkValue[] {
+  if (line === "") return [];
+  if (!isRegex && separator.length <= 1) {
+    const texts =
+      separator === " "
+        ? (line.match(/[^ \t\n]+/g) ?? [])
+        : line.split(separator);
+    return texts.map(fromInput);
   }
-  if (ctx.FS === " ") {
-    // Default FS: split on runs of whitespace, skip leading/trailing
-    return line.trim().split(/\s+/).filter(Boolean);
+  const fields: AwkValue[] = [];
+  let from = 0;
+  for (const { 0: match, index = 0 } of compileRegex(ctx, separator).matchAll(
+    line,
+  )) {
+    if (match === "") continue;
+    fields.push(fromInput(line.slice(from, index)));
+    from = index + match.length;
   }
-  return ctx.fieldSep.split(line);
+  return [...fields, fromInput(line.slice(from))];
+}
+
+/** Adds or drops fields, and rebuilds $0. */
+export function setFieldCount(ctx: AwkRuntimeContext, count: number): void {
+  if (count > ctx.maxArrayElements) {
+    throw new ExecutionLimitError(
+      `field limit exceeded (${ctx.maxArrayElements})`,
+      "array_elements",
+    );
+  }
+  ctx.fields = Array.from({ length: count }, (_, i) => ctx.fields[i] ?? "");
+  ctx.NF = ctx.fields.length;
+  ctx.line = ctx.fields.map((field) => toAwkString(field)).join(ctx.OFS);
 }
 
 /**
@@ -30,7 +55,7 @@ function splitFields(ctx: AwkRuntimeContext, line: string): string[] {
  */
 export function getField(ctx: AwkRuntimeContext, index: number): AwkValue {
   if (index === 0) {
-    return ctx.line;
+    return fromInput(ctx.line);
   }
   if (index < 0 || index > ctx.fields.length) {
     return "";
@@ -49,18 +74,10 @@ export function setField(
 ): void {
   if (index === 0) {
     // Setting $0 re-splits the line
-    ctx.line = toAwkString(value);
-    ctx.fields = splitFields(ctx, ctx.line);
-    ctx.NF = ctx.fields.length;
+    setCurrentLine(ctx, toAwkString(value));
   } else if (index > 0) {
-    // Extend fields array if needed
-    while (ctx.fields.length < index) {
-      ctx.fields.push("");
-    }
-    ctx.fields[index - 1] = toAwkString(value);
-    ctx.NF = ctx.fields.length;
-    // Rebuild $0 from fields
-    ctx.line = ctx.fields.join(ctx.OFS);
+    ctx.fields[index - 1] = value;
+    setFieldCount(ctx, ctx.fields.length);
   }
 }
 
@@ -69,25 +86,8 @@ export function setField(
  */
 export function setCurrentLine(ctx: AwkRuntimeContext, line: string): void {
   ctx.line = line;
-  ctx.fields = splitFields(ctx, line);
+  // In paragraph mode, a line break also separates fields
+  const parts = ctx.vars.RS === "" ? line.split("\n") : [line];
+  ctx.fields = parts.flatMap((part) => splitFields(ctx, part, ctx.FS));
   ctx.NF = ctx.fields.length;
-}
-
-/**
- * Update field separator and recompile regex.
- */
-export function setFieldSeparator(ctx: AwkRuntimeContext, fs: string): void {
-  ctx.FS = fs;
-  if (fs === " ") {
-    ctx.fieldSep = new ConstantRegex(/\s+/);
-  } else if (fs.length === 1) {
-    // A single character is literal
-    ctx.fieldSep = createUserRegex(fs.replace(/[.*+?^${}()|[\]\\]/, "\\$&"));
-  } else {
-    try {
-      ctx.fieldSep = createUserRegex(fs);
-    } catch {
-      ctx.fieldSep = createUserRegex(fs.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"));
-    }
-  }
 }

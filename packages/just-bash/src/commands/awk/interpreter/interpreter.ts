@@ -134,6 +134,8 @@ export class AwkInterpreter {
     this.ctx.inEndBlock = true;
     // Reset shouldExit so END blocks can execute, but preserve exitCode
     this.ctx.shouldExit = false;
+    this.ctx.shouldNext = false;
+    this.ctx.shouldNextFile = false;
 
     for (const rule of this.program.rules) {
       if (rule.pattern?.type === "end") {
@@ -187,7 +189,7 @@ export class AwkInterpreter {
         return false;
 
       case "regex_pattern":
-        return matchRegex(pattern.pattern, this.ctx.line);
+        return matchRegex(this.ctx, pattern.pattern, this.ctx.line);
 
       case "expr_pattern":
         return isTruthy(
@@ -237,7 +239,7 @@ export class AwkInterpreter {
     this.assertDefenseContext("pattern matching");
     switch (pattern.type) {
       case "regex_pattern":
-        return matchRegex(pattern.pattern, this.ctx.line);
+        return matchRegex(this.ctx, pattern.pattern, this.ctx.line);
       case "expr_pattern":
         return isTruthy(
           await this.withDefenseContext("nested expression pattern", () =>

@@ -9,30 +9,23 @@ import {
   assertDefenseContext,
   awaitWithDefenseContext,
 } from "../../../security/defense-context.js";
-import { utf8ByteLength } from "../../printf/escapes.js";
-import type { AwkArrayAccess, AwkExpr, AwkStmt, AwkVariable } from "../ast.js";
-import { formatPrintf } from "../builtins.js";
+import type {
+  AwkArrayAccess,
+  AwkExpr,
+  AwkRedirection,
+  AwkStmt,
+  AwkVariable,
+} from "../ast.js";
+import { formatPrintf } from "../format.js";
+import { writeOutput, writeTo } from "./channels.js";
 import type { AwkRuntimeContext } from "./context.js";
 import { evalExpr, setBlockExecutor } from "./expressions.js";
-import { isTruthy, toAwkString, toNumber } from "./type-coercion.js";
-import { deleteArray, deleteArrayElement } from "./variables.js";
+import { fromInput, isTruthy, toAwkString, toNumber } from "./type-coercion.js";
+import type { AwkValue } from "./types.js";
+import { deleteArray, deleteArrayElement, getArray } from "./variables.js";
 
 // Register the block executor with expressions module (for user function calls)
 setBlockExecutor(executeBlock);
-
-/**
- * Check if AWK output buffer has exceeded the maximum size.
- * Throws ExecutionLimitError if the limit is set and exceeded.
- */
-function checkAwkOutputSize(ctx: AwkRuntimeContext): void {
-  if (ctx.maxOutputSize > 0 && ctx.output.length > ctx.maxOutputSize) {
-    throw new ExecutionLimitError(
-      `awk: output size limit exceeded (${ctx.maxOutputSize} bytes)`,
-      "string_length",
-      ctx.output,
-    );
-  }
-}
 
 function assertAwkDefenseContext(ctx: AwkRuntimeContext, phase: string): void {
   assertDefenseContext(ctx.requireDefenseContext, "awk", phase);
@@ -168,7 +161,7 @@ async function executeStmt(
                 ),
               ),
             )
-          : 0;
+          : ctx.exitCode;
       }
       break;
 
@@ -199,7 +192,7 @@ async function executeStmt(
 async function executePrint(
   ctx: AwkRuntimeContext,
   args: AwkExpr[],
-  output?: { redirect: ">" | ">>"; file: AwkExpr },
+  output?: AwkRedirection,
 ): Promise<void> {
   assertAwkDefenseContext(ctx, "print execution");
   const values: string[] = [];
@@ -207,32 +200,9 @@ async function executePrint(
     const val = await withDefenseContext(ctx, "print argument evaluation", () =>
       evalExpr(ctx, arg),
     );
-    // Use OFMT for numeric values (POSIX AWK behavior)
-    // Exception: integers are printed directly without OFMT formatting
-    // This matches real AWK behavior where `print 2292437248` outputs
-    // the full integer, not scientific notation
-    if (typeof val === "number") {
-      if (Number.isInteger(val) && Math.abs(val) < Number.MAX_SAFE_INTEGER) {
-        values.push(String(val));
-      } else {
-        values.push(
-          formatPrintf(ctx.OFMT, [val], ctx.maxOutputSize || undefined),
-        );
-      }
-    } else {
-      values.push(toAwkString(val));
-    }
+    values.push(toAwkString(val, ctx.OFMT));
   }
-  const text = values.join(ctx.OFS) + ctx.ORS;
-
-  if (output) {
-    await withDefenseContext(ctx, "print redirection write", () =>
-      writeToFile(ctx, output.redirect, output.file, text),
-    );
-  } else {
-    ctx.output += text;
-    checkAwkOutputSize(ctx);
-  }
+  await write(ctx, values.join(ctx.OFS) + ctx.ORS, output);
 }
 
 /**
@@ -242,7 +212,7 @@ async function executePrintf(
   ctx: AwkRuntimeContext,
   format: AwkExpr,
   args: AwkExpr[],
-  output?: { redirect: ">" | ">>"; file: AwkExpr },
+  output?: AwkRedirection,
 ): Promise<void> {
   assertAwkDefenseContext(ctx, "printf execution");
   const formatStr = toAwkString(
@@ -250,7 +220,7 @@ async function executePrintf(
       evalExpr(ctx, format),
     ),
   );
-  const values: (string | number)[] = [];
+  const values: AwkValue[] = [];
   for (const arg of args) {
     values.push(
       await withDefenseContext(ctx, "printf argument evaluation", () =>
@@ -258,72 +228,21 @@ async function executePrintf(
       ),
     );
   }
-  // DEBUG: console.log("printf DEBUG:", JSON.stringify({formatStr, values}));
-  const remainingOutput =
-    ctx.maxOutputSize > 0
-      ? Math.max(0, ctx.maxOutputSize - utf8ByteLength(ctx.output))
-      : undefined;
-  const text = formatPrintf(formatStr, values, remainingOutput);
-
-  if (output) {
-    await withDefenseContext(ctx, "printf redirection write", () =>
-      writeToFile(ctx, output.redirect, output.file, text),
-    );
-  } else {
-    ctx.output += text;
-    checkAwkOutputSize(ctx);
-  }
+  await write(ctx, formatPrintf(formatStr, values), output);
 }
 
-/**
- * Write text to a file.
- */
-async function writeToFile(
+async function write(
   ctx: AwkRuntimeContext,
-  redirect: ">" | ">>",
-  fileExpr: AwkExpr,
   text: string,
+  output?: AwkRedirection,
 ): Promise<void> {
-  assertAwkDefenseContext(ctx, "file write execution");
-  const fs = ctx.fs;
-  if (!fs || !ctx.cwd) {
-    // No filesystem access - just append to output
-    ctx.output += text;
-    checkAwkOutputSize(ctx);
-    return;
-  }
-
-  const filename = toAwkString(
-    await withDefenseContext(ctx, "redirection filename evaluation", () =>
-      evalExpr(ctx, fileExpr),
-    ),
+  if (!output) return writeOutput(ctx, text);
+  await writeTo(
+    ctx,
+    output.redirect,
+    toAwkString(await evalExpr(ctx, output.file)),
+    text,
   );
-  const filePath = fs.resolvePath(ctx.cwd, filename);
-
-  if (redirect === ">") {
-    // Overwrite mode: first write clears file, subsequent writes append
-    if (!ctx.openedFiles.has(filePath)) {
-      // First write - overwrite (write empty first, then append)
-      await withDefenseContext(ctx, "redirection overwrite write", () =>
-        fs.writeFile(filePath, text),
-      );
-      ctx.openedFiles.add(filePath);
-    } else {
-      // Subsequent write - append
-      await withDefenseContext(ctx, "redirection append write", () =>
-        fs.appendFile(filePath, text),
-      );
-    }
-  } else {
-    // Append mode: always append
-    if (!ctx.openedFiles.has(filePath)) {
-      // First time seeing this file in append mode
-      ctx.openedFiles.add(filePath);
-    }
-    await withDefenseContext(ctx, "redirection append mode write", () =>
-      fs.appendFile(filePath, text),
-    );
-  }
 }
 
 /**
@@ -378,16 +297,16 @@ async function executeWhile(
       );
     }
 
-    ctx.loopContinue = false;
     await withDefenseContext(ctx, "while body execution", () =>
       executeStmt(ctx, stmt.body),
     );
+    ctx.loopContinue = false;
 
     if (ctx.loopBreak) {
       ctx.loopBreak = false;
       break;
     }
-    if (ctx.shouldExit || ctx.shouldNext || ctx.hasReturn) {
+    if (shouldBreakExecution(ctx)) {
       break;
     }
   }
@@ -413,16 +332,16 @@ async function executeDoWhile(
       );
     }
 
-    ctx.loopContinue = false;
     await withDefenseContext(ctx, "do-while body execution", () =>
       executeStmt(ctx, stmt.body),
     );
+    ctx.loopContinue = false;
 
     if (ctx.loopBreak) {
       ctx.loopBreak = false;
       break;
     }
-    if (ctx.shouldExit || ctx.shouldNext || ctx.hasReturn) {
+    if (shouldBreakExecution(ctx)) {
       break;
     }
   } while (
@@ -476,16 +395,16 @@ async function executeFor(
       );
     }
 
-    ctx.loopContinue = false;
     await withDefenseContext(ctx, "for body execution", () =>
       executeStmt(ctx, stmt.body),
     );
+    ctx.loopContinue = false;
 
     if (ctx.loopBreak) {
       ctx.loopBreak = false;
       break;
     }
-    if (ctx.shouldExit || ctx.shouldNext || ctx.hasReturn) {
+    if (shouldBreakExecution(ctx)) {
       break;
     }
 
@@ -505,22 +424,22 @@ async function executeForIn(
   stmt: { variable: string; array: string; body: AwkStmt },
 ): Promise<void> {
   assertAwkDefenseContext(ctx, "for-in execution");
-  const array = ctx.arrays[stmt.array];
+  const array = getArray(ctx, stmt.array);
   if (!array) return;
 
   for (const key of Object.keys(array)) {
-    ctx.vars[stmt.variable] = key;
+    ctx.vars[stmt.variable] = fromInput(key);
 
-    ctx.loopContinue = false;
     await withDefenseContext(ctx, "for-in body execution", () =>
       executeStmt(ctx, stmt.body),
     );
+    ctx.loopContinue = false;
 
     if (ctx.loopBreak) {
       ctx.loopBreak = false;
       break;
     }
-    if (ctx.shouldExit || ctx.shouldNext || ctx.hasReturn) {
+    if (shouldBreakExecution(ctx)) {
       break;
     }
   }

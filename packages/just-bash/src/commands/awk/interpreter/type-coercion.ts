@@ -4,70 +4,82 @@
  * Pure functions for type conversion and truthiness checking.
  */
 
-import { createUserRegex } from "../../../regex/index.js";
+import { createUserRegex, type UserRegex } from "../../../regex/index.js";
+import { compareText } from "../../../utils/compare-text.js";
+import { formatPrintf } from "../format.js";
+import type { AwkRuntimeContext } from "./context.js";
 import type { AwkValue } from "./types.js";
 
-/**
- * Check if a value is truthy in AWK.
- * - Numbers: truthy if non-zero
- * - Empty string: falsy
- * - String "0": falsy (canonical string representation of zero)
- * - All other non-empty strings: truthy (including "00", "0.0", etc.)
- */
+/** The value of a variable that was never set: both "" and 0. */
+export const UNSET: AwkValue = { text: "", number: 0 };
+
+const NUMBER = /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?\s*/i;
+
+/** Input that looks like a number is compared as one; a string in the program never is. */
+export function fromInput(text: string): AwkValue {
+  return NUMBER.exec(text)?.[0] === text
+    ? { text, number: Number(text) }
+    : text;
+}
+
 export function isTruthy(val: AwkValue): boolean {
-  if (typeof val === "number") {
-    return val !== 0;
-  }
-  // Empty string is always falsy
-  if (val === "") {
-    return false;
-  }
-  // Only the exact string "0" is falsy (canonical representation of zero)
-  // Other numeric-looking strings like "00", "0.0" are truthy as strings
-  if (val === "0") {
-    return false;
-  }
-  // All other non-empty strings are truthy
-  return true;
+  return typeof val === "string" ? val !== "" : toNumber(val) !== 0;
 }
 
-/**
- * Convert an AWK value to a number.
- * Strings are parsed as floats, empty/non-numeric strings become 0.
- */
+/** A string counts as the number that it starts with, or as 0. */
 export function toNumber(val: AwkValue): number {
-  if (typeof val === "number") return val;
-  const n = parseFloat(val);
-  return Number.isNaN(n) ? 0 : n;
+  if (typeof val === "string") return Number(NUMBER.exec(val)?.[0] ?? 0);
+  return typeof val === "number" ? val : val.number;
 }
 
-/**
- * Convert an AWK value to a string.
- * Numbers are formatted without trailing zeros.
- */
-export function toAwkString(val: AwkValue): string {
-  if (typeof val === "string") return val;
-  if (Number.isInteger(val)) return String(val);
-  return String(val);
+/** @param format  for numbers that are not integers */
+export function toAwkString(val: AwkValue, format = "%.6g"): string {
+  if (typeof val !== "number") return typeof val === "string" ? val : val.text;
+  if (Number.isInteger(val)) return BigInt(val).toString();
+  if (Number.isFinite(val)) return formatPrintf(format, [val]);
+  return Number.isNaN(val) ? "-nan" : val < 0 ? "-inf" : "+inf";
 }
 
-/**
- * Check if a value looks like a number for comparison purposes.
- */
-export function looksLikeNumber(val: AwkValue): boolean {
-  if (typeof val === "number") return true;
-  const s = String(val).trim();
-  if (s === "") return false;
-  return !Number.isNaN(Number(s));
+export function compareValues(left: AwkValue, right: AwkValue): number {
+  if (typeof left === "string" || typeof right === "string") {
+    return compareText(toAwkString(left), toAwkString(right));
+  }
+  return toNumber(left) === toNumber(right)
+    ? 0
+    : toNumber(left) - toNumber(right);
+}
+
+/** @throws Error if the pattern is invalid */
+export function compileRegex(
+  ctx: AwkRuntimeContext,
+  pattern: string,
+): UserRegex {
+  const flags = isTruthy(ctx.vars.IGNORECASE ?? 0) ? "i" : "";
+  const key = `${flags}/${pattern}`;
+  let regex = ctx.regexes.get(key);
+  if (regex) return regex;
+  // \<, \> and \y are gawk's word boundaries; a ] at the start of brackets is literal
+  const source = pattern.replace(
+    /\\.|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\\])*\]/g,
+    (piece) =>
+      /^\\[<>y]/.test(piece) ? "\\b" : piece.replace(/^(\[\^?)\]/, "$1\\]"),
+  );
+  try {
+    regex = createUserRegex(source, flags);
+  } catch {
+    throw new Error(`fatal: invalid regexp: /${pattern}/`);
+  }
+  if (ctx.regexes.size < 100) ctx.regexes.set(key, regex);
+  return regex;
 }
 
 /**
  * Test if a string matches a regex pattern.
  */
-export function matchRegex(pattern: string, text: string): boolean {
-  try {
-    return createUserRegex(pattern).test(text);
-  } catch {
-    return false;
-  }
+export function matchRegex(
+  ctx: AwkRuntimeContext,
+  pattern: string,
+  text: string,
+): boolean {
+  return compileRegex(ctx, pattern).test(text);
 }

@@ -2,7 +2,8 @@
  * AWK Interpreter Types
  */
 
-export type AwkValue = string | number;
+/** The object is input that looks like a number, or the value of a variable that was never set. */
+export type AwkValue = string | number | { text: string; number: number };
 
 /**
  * File system interface for AWK file operations

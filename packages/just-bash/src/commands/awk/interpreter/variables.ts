@@ -6,8 +6,8 @@
 
 import { ExecutionLimitError } from "../../../interpreter/errors.js";
 import type { AwkRuntimeContext } from "./context.js";
-import { setFieldSeparator } from "./fields.js";
-import { toAwkString, toNumber } from "./type-coercion.js";
+import { setFieldCount } from "./fields.js";
+import { toAwkString, toNumber, UNSET } from "./type-coercion.js";
 import type { AwkValue } from "./types.js";
 
 /**
@@ -37,11 +37,9 @@ export function getVariable(ctx: AwkRuntimeContext, name: string): AwkValue {
       return ctx.RLENGTH;
     case "SUBSEP":
       return ctx.SUBSEP;
-    case "ARGC":
-      return ctx.ARGC;
   }
 
-  return ctx.vars[name] ?? "";
+  return ctx.vars[name] ?? UNSET;
 }
 
 /**
@@ -54,7 +52,7 @@ export function setVariable(
 ): void {
   switch (name) {
     case "FS":
-      setFieldSeparator(ctx, toAwkString(value));
+      ctx.FS = toAwkString(value);
       return;
     case "OFS":
       ctx.OFS = toAwkString(value);
@@ -68,20 +66,9 @@ export function setVariable(
     case "NR":
       ctx.NR = Math.floor(toNumber(value));
       return;
-    case "NF": {
-      const newNF = Math.floor(toNumber(value));
-      if (newNF < ctx.NF) {
-        ctx.fields = ctx.fields.slice(0, newNF);
-        ctx.line = ctx.fields.join(ctx.OFS);
-      } else if (newNF > ctx.NF) {
-        while (ctx.fields.length < newNF) {
-          ctx.fields.push("");
-        }
-        ctx.line = ctx.fields.join(ctx.OFS);
-      }
-      ctx.NF = newNF;
+    case "NF":
+      setFieldCount(ctx, Math.floor(toNumber(value)));
       return;
-    }
     case "FNR":
       ctx.FNR = Math.floor(toNumber(value));
       return;
@@ -105,38 +92,45 @@ export function setVariable(
 /**
  * Resolve array name through aliases (for function parameter passing).
  */
-function resolveArrayName(ctx: AwkRuntimeContext, array: string): string {
-  // Follow alias chain to get the real array name
-  let resolved = array;
-  const seen = new Set<string>();
-  let alias = ctx.arrayAliases.get(resolved);
-  while (alias !== undefined && !seen.has(resolved)) {
-    seen.add(resolved);
-    resolved = alias;
-    alias = ctx.arrayAliases.get(resolved);
-  }
-  return resolved;
+export function resolveArrayName(
+  ctx: AwkRuntimeContext,
+  array: string,
+): string {
+  return ctx.arrayAliases.get(array) ?? array;
+}
+
+/** @returns undefined if the name is not an array */
+export function getArray(
+  ctx: AwkRuntimeContext,
+  array: string,
+): Record<string, AwkValue> | undefined {
+  return ctx.arrays[resolveArrayName(ctx, array)];
+}
+
+/** Replaces the elements of an array. */
+export function fillArray(
+  ctx: AwkRuntimeContext,
+  array: string,
+  values: AwkValue[],
+  first = 1,
+): number {
+  deleteArray(ctx, array);
+  for (const [i, value] of values.entries())
+    setArrayElement(ctx, array, String(first + i), value);
+  return values.length;
 }
 
 /**
- * Get an array element value.
+ * Get an array element value. As in every awk, this creates the element.
  */
 export function getArrayElement(
   ctx: AwkRuntimeContext,
   array: string,
   key: string,
 ): AwkValue {
-  // Handle built-in ARGV array
-  if (array === "ARGV") {
-    return ctx.ARGV[key] ?? "";
-  }
-  // Handle built-in ENVIRON array
-  if (array === "ENVIRON") {
-    return ctx.ENVIRON[key] ?? "";
-  }
-  // Resolve aliases for function parameter passing
-  const resolvedArray = resolveArrayName(ctx, array);
-  return ctx.arrays[resolvedArray]?.[key] ?? "";
+  if (!hasArrayElement(ctx, array, key))
+    setArrayElement(ctx, array, key, UNSET);
+  return getArray(ctx, array)?.[key] ?? UNSET;
 }
 
 /**
@@ -174,12 +168,6 @@ export function hasArrayElement(
   array: string,
   key: string,
 ): boolean {
-  if (array === "ARGV") {
-    return ctx.ARGV[key] !== undefined;
-  }
-  if (array === "ENVIRON") {
-    return ctx.ENVIRON[key] !== undefined;
-  }
   // Resolve aliases for function parameter passing
   const resolvedArray = resolveArrayName(ctx, array);
   return ctx.arrays[resolvedArray]?.[key] !== undefined;
