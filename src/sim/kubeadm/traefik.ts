@@ -68,6 +68,7 @@ function deployment(): KubeObject {
     args: [
       '--entryPoints.web.address=:80',
       '--entryPoints.websecure.address=:443',
+      '--entryPoints.websecure.http.tls=true',
       '--entryPoints.traefik.address=:8080',
       '--ping',
       '--providers.kubernetescrd',
