@@ -11,7 +11,9 @@ const node = (...args: string[]) => promisify(execFile)(process.execPath, args, 
 it('can be required, changes nothing global, prints nothing, and lets the process end without close', async () => {
   const { stdout, stderr } = await node(
     '--eval',
-    `const globals = () => JSON.stringify([Reflect.ownKeys(globalThis), process.eventNames()]);
+    // Node 24 adds a symbol of its own when node:http is imported.
+    `const keys = () => Reflect.ownKeys(globalThis).map(String).filter((key) => !key.includes('undici'));
+    const globals = () => JSON.stringify([keys(), process.eventNames()]);
     const before = globals();
     require('k8s-descompuesto').createCluster().then(async (cluster) => {
       await cluster.run('kubectl get nodes');
