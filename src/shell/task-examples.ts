@@ -73,6 +73,9 @@ const NETWORK = {
   'service/networking/dual-stack-preferred-ipfamilies-svc': [
     myService({ ipFamilyPolicy: 'PreferDualStack', ipFamilies: ['IPv6', 'IPv4'] }),
   ],
+  'service/networking/dual-stack-prefer-ipv6-lb-svc': [
+    myService({ ipFamilyPolicy: 'PreferDualStack', ipFamilies: ['IPv6'], type: 'LoadBalancer' }),
+  ],
   'service/networking/example-ingress': [
     ingress('example-ingress', 'nginx', { host: 'hello-world.example' }, '/', 'web', 8_080),
   ],

@@ -1,5 +1,8 @@
 /** `kubeadm`: creates a cluster on prepared machines, adds and removes machines. */
+
+import { clientVersionOf } from '../../sim/kubectl/cluster-facts.ts';
 import { KubectlError, RawExit } from '../../sim/kubectl/errors.ts';
+import { toYaml } from '../../sim/kubectl/yaml.ts';
 import { type CommandIo, fail, notSimulated, type ShellCommand } from '../command.ts';
 import { certsCommand } from '../kubeadm/certs.ts';
 import { commandHelp } from '../kubeadm/command-help.ts';
@@ -85,11 +88,16 @@ export const kubeadm: ShellCommand = {
 };
 
 async function printVersion(words: readonly string[], io: CommandIo): Promise<number> {
-  const version = versionOf(io, 'kubeadm');
-  io.stdout(
-    words.includes('-o')
-      ? `${version}\n`
-      : `kubeadm version: &version.Info{Major:"1", Minor:"${version.split('.')[1]}", GitVersion:"${version}"}\n`,
-  );
+  const clientVersion = clientVersionOf(versionOf(io, 'kubeadm'));
+  const format = /(?:^| )(?:-o|--output)[ =]?(\S*)/.exec(words.join(' '))?.[1];
+  if (format === undefined) {
+    const fields = Object.entries(clientVersion).map(
+      ([key, value]) => `${key[0]?.toUpperCase()}${key.slice(1)}:"${value}"`,
+    );
+    io.stdout(`kubeadm version: &version.Info{${fields.join(', ')}}\n`);
+  } else if (format === 'short') io.stdout(`${clientVersion.gitVersion}\n`);
+  else if (format === 'json') io.stdout(`${JSON.stringify({ clientVersion }, null, 2)}\n`);
+  else if (format === 'yaml') io.stdout(`${toYaml({ clientVersion })}\n`);
+  else throw new KubectlError(`invalid output format: ${format}`);
   return 0;
 }

@@ -90,14 +90,9 @@ const aptGet = (name: 'apt-get' | 'apt'): ShellCommand => ({
       case 'upgrade':
       case 'dist-upgrade':
       case 'full-upgrade':
-        return install(
-          readInstalled(io)
-            .filter(({ isHeld }) => !isHeld)
-            .map((each) => each.name),
-          args,
-          io,
-        );
+        return upgrade(args, io);
       default:
+        if (name === 'apt' && verb === 'list') return list(names, args, io);
         return notSimulated(io, `${name} ${verb}`.trim());
     }
   },
@@ -136,12 +131,57 @@ function update(io: CommandIo): number {
   return 0;
 }
 
+interface Change {
+  readonly old: InstalledPackage;
+  readonly version: string;
+}
+
+const READING = 'Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n';
+
+/** The installed packages of which apt knows a newer version. */
+function upgradable(io: CommandIo): Change[] {
+  return readInstalled(io).flatMap((old) => {
+    const [version = old.version] = candidates(io, old.name);
+    return isNewer(version, old.version) ? [{ old, version }] : [];
+  });
+}
+
+function upgrade(args: readonly string[], io: CommandIo): number {
+  io.stdout(`${READING}Calculating upgrade... Done\n`);
+  const all = upgradable(io);
+  const kept = all.flatMap(({ old }) => (old.isHeld ? [old.name] : [])).sort();
+  if (kept.length > 0) io.stdout(`The following packages have been kept back:\n  ${kept.join(' ')}\n`);
+  return apply(
+    all.filter(({ old }) => !old.isHeld),
+    args,
+    io,
+  );
+}
+
+function list(patterns: readonly string[], args: readonly string[], io: CommandIo): number {
+  const flags = args.filter((word) => word.startsWith('-'));
+  const other = flags.find((flag) => !/^--(installed|upgrade?able)$/.test(flag));
+  if (other !== undefined) return notSimulated(io, `apt list ${other}`);
+  const newer = new Map(upgradable(io).map(({ old, version }) => [old.name, version]));
+  io.stdout('Listing... Done\n');
+  for (const { name, version } of readInstalled(io)) {
+    if (patterns.length > 0 && !patterns.some((pattern) => matches(pattern, name))) continue;
+    const next = newer.get(name);
+    if (next === undefined) {
+      if (!flags.some((flag) => flag.startsWith('--upgrad')))
+        io.stdout(`${name}/unknown,now ${version} amd64 [installed]\n`);
+    } else if (flags.includes('--installed'))
+      io.stdout(`${name}/now ${version} amd64 [installed,upgradable to: ${next}]\n`);
+    else io.stdout(`${name}/unknown ${next} amd64 [upgradable from: ${version}]\n`);
+  }
+  return 0;
+}
+
 /** @param wanted  `kubeadm`, `kubeadm=1.36.2-1.1` or `kubeadm=1.36.2-*` */
 async function install(wanted: readonly string[], args: readonly string[], io: CommandIo): Promise<number> {
-  const isSure = args.some((word) => /^-[a-z]*y|^--yes$|^--assume-yes$/.test(word));
-  io.stdout('Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n');
+  io.stdout(READING);
   const installed = readInstalled(io);
-  const changes: { readonly old: InstalledPackage; readonly version: string }[] = [];
+  const changes: Change[] = [];
   for (const word of wanted) {
     const [name = '', pattern] = word.split('=');
     const old = installed.find((each) => each.name === name);
@@ -169,17 +209,13 @@ async function install(wanted: readonly string[], args: readonly string[], io: C
       io.stdout(`${name} is already the newest version (${old.version}).\n`);
     else changes.push({ old, version });
   }
-  return apply(changes, installed, isSure, args.includes('--allow-change-held-packages'), io);
+  return apply(changes, args, io);
 }
 
-function apply(
-  changes: readonly { readonly old: InstalledPackage; readonly version: string }[],
-  installed: readonly InstalledPackage[],
-  isSure: boolean,
-  mayChangeHeld: boolean,
-  io: CommandIo,
-): number {
+function apply(changes: readonly Change[], args: readonly string[], io: CommandIo): number {
+  const isSure = args.some((word) => /^-[a-z]*y|^--yes$|^--assume-yes$/.test(word));
   const names = changes.map(({ old }) => old.name).sort();
+  const left = upgradable(io).filter(({ old }) => !names.includes(old.name));
   const held = changes.filter(({ old }) => old.isHeld);
   const isDowngrade = changes.some(({ old, version }) => isNewer(old.version, version));
   const total = changes.reduce((sum, { old }) => sum + (MEGABYTES[old.name] ?? 10), 0);
@@ -193,10 +229,16 @@ function apply(
   if (changes.length > 0)
     io.stdout(`The following packages will be ${isDowngrade ? 'DOWNGRADED' : 'upgraded'}:\n  ${names.join(' ')}\n`);
   io.stdout(
-    `${isDowngrade ? 0 : changes.length} upgraded, 0 newly installed, ${isDowngrade ? `${changes.length} downgraded, ` : ''}0 to remove and 0 not upgraded.\n`,
+    `${isDowngrade ? 0 : changes.length} upgraded, 0 newly installed, ${isDowngrade ? `${changes.length} downgraded, ` : ''}0 to remove and ${left.length} not upgraded.\n`,
   );
   if (changes.length === 0) return 0;
-  if (held.length > 0 && !mayChangeHeld)
+  if (args.some((word) => /^(-s|--simulate|--dry-run)$/.test(word))) {
+    for (const { old, version } of changes) io.stdout(`Inst ${old.name} [${old.version}] (${version} [amd64])\n`);
+    return 0;
+  }
+  if (isDowngrade && isSure && !args.includes('--allow-downgrades'))
+    return fail(io, 'E: Packages were downgraded and -y was used without --allow-downgrades.', 100);
+  if (held.length > 0 && !args.includes('--allow-change-held-packages'))
     return fail(
       io,
       isSure ? 'E: Held packages were changed and -y was used without --allow-change-held-packages.' : 'Abort.',
@@ -213,7 +255,7 @@ function apply(
   const versions = new Map(changes.map(({ old, version }) => [old.name, version]));
   save(
     io,
-    installed.map((each) => ({ ...each, version: versions.get(each.name) ?? each.version })),
+    readInstalled(io).map((each) => ({ ...each, version: versions.get(each.name) ?? each.version })),
   );
   return 0;
 }
@@ -261,7 +303,8 @@ const aptMark: ShellCommand = {
     const wanted = verb === 'hold';
     for (const name of names) {
       const isDone = installed.some((each) => each.name === name && each.isHeld === wanted);
-      io.stdout(`${name} ${isDone ? 'was already ' : ''}${wanted ? 'set on' : 'removed from'} hold.\n`);
+      if (wanted) io.stdout(`${name} ${isDone ? 'was already ' : ''}set on hold.\n`);
+      else io.stdout(isDone ? `${name} was already not on hold.\n` : `Canceled hold on ${name}.\n`);
     }
     save(
       io,

@@ -150,7 +150,7 @@ async function checkExpiration(io: CommandIo): Promise<number> {
     columns(
       [['CERTIFICATE', 'EXPIRES', 'RESIDUAL TIME', 'CERTIFICATE AUTHORITY', 'EXTERNALLY MANAGED', ''], ...rows],
       3,
-      27,
+      10,
     ),
   );
   const authorities = Object.entries(AUTHORITIES).flatMap(([name, path]) => {
@@ -160,7 +160,7 @@ async function checkExpiration(io: CommandIo): Promise<number> {
       : [[name, when(certificate.notAfter), residual(certificate.notAfter - now), 'no', '']];
   });
   io.stdout(
-    `\n${columns([['CERTIFICATE AUTHORITY', 'EXPIRES', 'RESIDUAL TIME', 'EXTERNALLY MANAGED', ''], ...authorities], 3, 27)}`,
+    `\n${columns([['CERTIFICATE AUTHORITY', 'EXPIRES', 'RESIDUAL TIME', 'EXTERNALLY MANAGED', ''], ...authorities], 3, 10)}`,
   );
   return 0;
 }

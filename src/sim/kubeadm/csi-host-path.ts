@@ -150,6 +150,47 @@ export function hostPathClass(): KubeObject[] {
   ];
 }
 
+/** @param file  of the directory `examples`, without `csi-` and `.yaml` */
+function example(file: string): KubeObject[] {
+  const claim = (name: string, more: object = {}): KubeObject => {
+    const size = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+    const spec = { ...size, storageClassName: 'csi-hostpath-sc', ...more };
+    return { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name }, spec };
+  };
+  switch (file) {
+    case 'storageclass':
+      return hostPathClass();
+    case 'pvc':
+      return [claim('csi-pvc')];
+    case 'restore':
+      return [
+        claim('hpvc-restore', {
+          dataSource: { name: 'new-snapshot-demo', kind: 'VolumeSnapshot', apiGroup: SNAPSHOTS },
+        }),
+      ];
+    case 'clone':
+      return [
+        claim('hp-pvc-clone', { dataSource: { name: 'src-hp-pvc', kind: 'PersistentVolumeClaim', apiGroup: '' } }),
+      ];
+    case 'snapshot-v1': {
+      const spec = {
+        volumeSnapshotClassName: 'csi-hostpath-snapclass',
+        source: { persistentVolumeClaimName: 'csi-pvc' },
+      };
+      return [{ apiVersion: `${SNAPSHOTS}/v1`, kind: 'VolumeSnapshot', metadata: { name: 'new-snapshot-demo' }, spec }];
+    }
+    case 'app': {
+      const name = 'my-csi-volume';
+      const volumeMounts = [{ mountPath: '/data', name }];
+      const containers = [{ name: 'my-frontend', image: 'busybox', command: ['sleep', '1000000'], volumeMounts }];
+      const volumes = [{ name, persistentVolumeClaim: { claimName: 'csi-pvc' } }];
+      return [{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'my-csi-app' }, spec: { containers, volumes } }];
+    }
+    default:
+      return [];
+  }
+}
+
 function accountObjects(): KubeObject[] {
   const subjects = [{ kind: 'ServiceAccount', name: ACCOUNT, namespace: NAMESPACE }];
   const metadata = { name: ACCOUNT, namespace: NAMESPACE, labels: labelsOf(PLUGIN, 'serviceaccount') };
@@ -251,7 +292,7 @@ export const csiHostPathAddon: Addon<'csiHostPath'> = {
       newest: 'v1.17.1',
       objects: hostPathDriver,
     },
-    { urls: [`${HOST_PATH}/examples/csi-storageclass.yaml`], newest: 'v1.17.1', objects: hostPathClass },
+    { urls: [`${HOST_PATH}/examples/csi-VARIANT.yaml`], newest: 'v1.17.1', objects: (_version, file) => example(file) },
     ...(['provisioner', 'attacher', 'resizer'] as const).map((sidecar) => rightsOf(sidecar, 'rbac')),
     rightsOf('snapshotter', 'csi-snapshotter/rbac-csi-snapshotter'),
   ],

@@ -19,8 +19,18 @@ const fields = (properties: object, required: readonly string[] = []) => ({
   ...(required.length > 0 && { required }),
 });
 const error = fields({ message: text, time: { type: 'string', format: 'date-time' } });
+const immutable = (name: string) => ({
+  ...text,
+  'x-kubernetes-validations': [{ message: `${name} is immutable`, rule: 'self == oldSelf' }],
+});
+/** A source has one of two fields, which cannot be changed. */
 const either = (one: string, other: string) => ({
+  ...fields({ [one]: immutable(one), [other]: immutable(other) }),
   'x-kubernetes-validations': [
+    ...[one, other].map((name) => ({
+      message: `${name} is required once set`,
+      rule: `!has(oldSelf.${name}) || has(self.${name})`,
+    })),
     {
       message: `exactly one of ${one} and ${other} must be set`,
       rule: `(has(self.${one}) && !has(self.${other})) || (!has(self.${one}) && has(self.${other}))`,
@@ -66,10 +76,7 @@ const DEFINITIONS: Readonly<Record<string, Definition>> = {
         {
           deletionPolicy: policy,
           driver: text,
-          source: {
-            ...fields({ snapshotHandle: text, volumeHandle: text }),
-            ...either('volumeHandle', 'snapshotHandle'),
-          },
+          source: either('volumeHandle', 'snapshotHandle'),
           sourceVolumeMode: text,
           volumeSnapshotClassName: text,
           volumeSnapshotRef: fields({
@@ -105,10 +112,7 @@ const DEFINITIONS: Readonly<Record<string, Definition>> = {
     properties: {
       spec: fields(
         {
-          source: {
-            ...fields({ persistentVolumeClaimName: text, volumeSnapshotContentName: text }),
-            ...either('volumeSnapshotContentName', 'persistentVolumeClaimName'),
-          },
+          source: either('volumeSnapshotContentName', 'persistentVolumeClaimName'),
           volumeSnapshotClassName: text,
         },
         ['source'],
@@ -229,9 +233,30 @@ function snapshotObjects(): KubeObject[] {
 
 const SNAPSHOTTER = `${RAW_GITHUB}/kubernetes-csi/external-snapshotter/VERSION`;
 
+function kustomization(resources: readonly string[]): KubeObject[] {
+  return [
+    {
+      apiVersion: 'kustomize.config.k8s.io/v1beta1',
+      kind: 'Kustomization',
+      metadata: { name: 'snapshots' },
+      resources,
+    },
+  ];
+}
+
 export const snapshotsAddon: Addon<'snapshots'> = {
   option: { name: 'snapshots', neededBy: 'csiHostPath', objects: snapshotObjects },
   published: [
+    {
+      urls: [`${SNAPSHOTTER}/client/config/crd/kustomization.yaml`],
+      newest: 'v8.6.0',
+      objects: () => kustomization(Object.keys(DEFINITIONS).map((plural) => `snapshot.storage.k8s.io_${plural}.yaml`)),
+    },
+    {
+      urls: [`${SNAPSHOTTER}/deploy/kubernetes/snapshot-controller/kustomization.yaml`],
+      newest: 'v8.6.0',
+      objects: () => kustomization(['rbac-snapshot-controller.yaml', 'setup-snapshot-controller.yaml']),
+    },
     {
       urls: [`${SNAPSHOTTER}/client/config/crd/snapshot.storage.k8s.io_VARIANT.yaml`],
       newest: 'v8.6.0',

@@ -27,13 +27,13 @@ const kustomizeVersion = 'v5.8.1';
 
 type ClientVersion = typeof newestClient;
 
-function clientVersionOf({ context: { version: gitVersion = newestClient.gitVersion } }: Session): ClientVersion {
+export function clientVersionOf(gitVersion = newestClient.gitVersion): ClientVersion {
   return { ...newestClient, minor: gitVersion.split('.')[1] ?? '', gitVersion };
 }
 
 function* version(session: Session): Task<undefined> {
   const { flags } = session;
-  const clientVersion = clientVersionOf(session);
+  const clientVersion = clientVersionOf(session.context.version);
   const output = flags.text('output');
   if (flags.args.length > 0) throw new KubectlError(`extra arguments: [${flags.args.join(' ')}]`);
   if (!['', 'yaml', 'json'].includes(output)) throw new KubectlError("--output must be 'yaml' or 'json'");

@@ -71,6 +71,13 @@ function* raw(session: Session): Task<number> {
   return 0;
 }
 
+const NO_CALICO_ADDRESSES =
+  'not simulated: IP pools and blocks where Calico only enforces policies, as in the cluster lab. Pods get their addresses from .spec.podCIDR of their node.\n';
+
+function isCalicoAddressing({ group, kind }: Resource): boolean {
+  return group === 'crd.projectcalico.org' && ['IPPool', 'IPAMBlock'].includes(kind);
+}
+
 function* tables(session: Session, query: Query): Task<number> {
   const { flags } = session;
   const sortBy = flags.text('sort-by');
@@ -106,6 +113,7 @@ function* tables(session: Session, query: Query): Task<number> {
   flush();
   if (written === '' && !flags.is('ignore-not-found') && failures.length === 0) {
     session.err(allNamespaced ? `No resources found in ${session.namespace} namespace.\n` : 'No resources found\n');
+    if (infos.some(({ resource }) => isCalicoAddressing(resource))) session.err(NO_CALICO_ADDRESSES);
   }
   throwAll(failures);
   return 0;

@@ -102,10 +102,30 @@ const idOf = (object: JsonObject) =>
 const missing = (given: string, path: string) =>
   `evalsymlink failure on '${given}' : lstat ${path}: no such file or directory`;
 
+const REMOTE = /^https?:|^git@|^github\.com/;
+const ON_GITHUB = /^(?:https:\/\/)?github\.com\/([^/]+\/[^/]+?)(?:\.git)?\/+([^?]+?)\/?(?:\?ref=(.+))?$/;
+
+/** The objects of a published manifest, or of a directory on GitHub. The kustomizations that are built in only list files. */
+function downloaded(context: CommandContext, url: string): Item[] {
+  const read = (file: string) => {
+    const content = context.download?.(file);
+    if (content === undefined) throw notSimulated('kustomizations from the Internet');
+    return content;
+  };
+  if (/\.ya?ml$/.test(url)) return parseManifests(read(url), url).map(({ object }) => itemOf(object));
+  const [, repository, path, ref = 'master'] = ON_GITHUB.exec(url) ?? [];
+  if (repository === undefined) throw notSimulated('kustomizations from the Internet');
+  const directory = `https://raw.githubusercontent.com/${repository}/${ref}/${path}`;
+  const spec = parseYaml(read(`${directory}/kustomization.yaml`));
+  return (isObject(spec) ? texts(spec, 'resources') : []).flatMap((file) =>
+    downloaded(context, `${directory}/${file}`),
+  );
+}
+
 /** @param above  parent directories, to detect cycles */
 function* build(context: CommandContext, directory: string, above: readonly string[] = []): Task<Item[]> {
   const path = resolvePath(context, directory);
-  if (/^https?:|^git@|^github\.com/.test(directory)) throw notSimulated('kustomizations from the Internet');
+  if (REMOTE.test(directory)) return downloaded(context, directory);
   if (!(yield* context.fs.exists(path)))
     throw new KubectlError(`must build at directory: not a valid directory: ${missing(directory, path)}`);
   const names = (yield* context.fs.isDirectory(path)) ? yield* context.fs.list(path) : [];
@@ -143,6 +163,10 @@ function* build(context: CommandContext, directory: string, above: readonly stri
 
   let items: Item[] = [];
   for (const resource of [...texts(spec, 'resources'), ...texts(spec, 'bases')]) {
+    if (REMOTE.test(resource)) {
+      items.push(...downloaded(context, resource));
+      continue;
+    }
     const found = resolvePath(here, resource);
     if (!(yield* context.fs.exists(found)))
       throw new KubectlError(

@@ -108,6 +108,13 @@ export const RETIRED_PARTS: readonly Row[] = [
   ],
   ['k8s.gcr.io', 'replaced', '2023-04', 'images come from registry.k8s.io', 'las imágenes vienen de registry.k8s.io'],
   ['apt.kubernetes.io', 'retired', '2024-03', 'packages come from pkgs.k8s.io', 'los paquetes vienen de pkgs.k8s.io'],
+  [
+    'Recycle (reclaim policy)',
+    'deprecated',
+    '2018',
+    'use dynamic provisioning, with the policy Delete or Retain',
+    'usa el aprovisionamiento dinámico, con la política Delete o Retain',
+  ],
   ['Weave Net', 'retired', '2024', 'use Calico, Cilium or flannel', 'usa Calico, Cilium o flannel'],
   [
     'kubectl --record',

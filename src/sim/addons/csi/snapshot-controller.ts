@@ -101,6 +101,9 @@ function* create(snapshot: VolumeSnapshot, name: string, work: Controller): Step
   if (claim === undefined) {
     const why = `snapshot controller failed to update ${snapshot.metadata.name} on API server: cannot get claim from snapshot`;
     yield* fail(snapshot, 'SnapshotContentCreationFailed', because(why), work);
+  } else if (volume !== undefined && source === undefined) {
+    const why = `cannot find CSI PersistentVolumeSource for volume ${volume.metadata.name}`;
+    yield* fail(snapshot, 'SnapshotContentCreationFailed', because(why), work);
   } else if (source === undefined) {
     const why = `failed to get input parameters to create snapshot ${snapshot.metadata.name}: "the PVC ${claimName} is not yet bound to a PV, will not attempt to take a snapshot"`;
     yield* fail(snapshot, 'SnapshotContentCreationFailed', because(why), work);

@@ -133,6 +133,10 @@ function start({ context: { me, io } }: Args): void {
   const line = '-'.repeat(79);
   const release = '  Release:       v1.15.1\n  Repository:    https://github.com/kubernetes/ingress-nginx';
   io.log(`${line}\nNGINX Ingress controller\n${release}\n  nginx version: nginx/1.27.1\n${line}`);
+  if (me.args.includes('--version')) {
+    io.exit(0);
+    return;
+  }
   const read = readOptions(me.args);
   if (!read.ok) {
     io.log(`Error: ${read.error}`);

@@ -2,6 +2,7 @@
 import { type AppRequest, type AppResponse, readQuery } from '../../api/http.ts';
 import { formatMilliTime, parseTime } from '../../api/time.ts';
 import type { Io } from '../../kernel/io.ts';
+import { warningOfAbsent } from './absent-metrics.ts';
 import { alertmanagersOf } from './alerting.ts';
 import type { Prometheus } from './memory.ts';
 import { evaluationAt } from './memory.ts';
@@ -66,8 +67,8 @@ function json(status: number, body: object): AppResponse {
   return { status, headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
 }
 
-function success(data: unknown): AppResponse {
-  return json(200, { status: 'success', data });
+function success(data: unknown, warnings: ReadonlySet<string> = new Set()): AppResponse {
+  return json(200, { status: 'success', data, ...(warnings.size > 0 && { warnings: [...warnings] }) });
 }
 
 function failure(status: number, errorType: string, error: string): AppResponse {
@@ -136,12 +137,14 @@ function answerQuery(me: Prometheus, io: Io, query: Query, isRange: boolean): Ap
   const time = (name: string) => timeOf(query[name]);
   const bad = (name: string, problem: string) =>
     failure(400, 'bad_data', `invalid parameter ${JSON.stringify(name)}: ${problem}`);
+  const warnings = new Set<string>();
+  const evaluation = (atMs: number) => warningOfAbsent(evaluationAt(me, atMs), warnings);
   try {
     const expr = parseQuery(query['query'] ?? '');
     if (!isRange) {
       const nowMs = query['time'] === undefined ? io.wallMs() : time('time');
       if (nowMs === undefined) return bad('time', `cannot parse ${JSON.stringify(query['time'])} to a valid timestamp`);
-      return success(resultData(evaluate(expr, evaluationAt(me, nowMs)), nowMs));
+      return success(resultData(evaluate(expr, evaluation(nowMs)), nowMs), warnings);
     }
     const [start, end] = [time('start'), time('end')];
     if (start === undefined)
@@ -158,12 +161,12 @@ function answerQuery(me: Prometheus, io: Io, query: Query, isRange: boolean): Ap
         'exceeded maximum resolution of 11,000 points per timeseries. Try decreasing the query resolution (?step=XX)';
       return failure(400, 'bad_data', problem);
     }
-    const series = overRange(expr, { ...evaluationAt(me, start), stepMs }, start, end);
+    const series = overRange(expr, { ...evaluation(start), stepMs }, start, end);
     const result = series.map(({ labels, times, values }) => ({
       metric: inOrder(labels),
       values: times.map((at, i) => pair(at, values[i]!)),
     }));
-    return success({ resultType: 'matrix', result });
+    return success({ resultType: 'matrix', result }, warnings);
   } catch (problem) {
     if (problem instanceof QueryError) return bad('query', problem.message);
     if (problem instanceof Error) return failure(422, 'execution', problem.message);

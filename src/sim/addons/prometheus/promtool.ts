@@ -159,6 +159,7 @@ interface Answer {
   readonly status?: string;
   readonly errorType?: string;
   readonly error?: string;
+  readonly warnings?: readonly string[];
   readonly data?: { readonly resultType: string; readonly result: unknown };
 }
 
@@ -179,15 +180,16 @@ export function queryAnswer(body: unknown): Said {
   }
   if (answer.data === undefined) return failed(`query error: ${answer.errorType}: ${answer.error}`);
   const { resultType, result } = answer.data;
+  const stderr = (answer.warnings ?? []).map((warning) => `${warning}\n`).join('');
   const one = ([seconds, value]: Pair) => `${value} @[${seconds}]`;
-  if (resultType === 'scalar') return { stdout: `scalar: ${one(result as Pair)}\n`, stderr: '', status: 0 };
+  if (resultType === 'scalar') return { stdout: `scalar: ${one(result as Pair)}\n`, stderr, status: 0 };
   if (resultType === 'string') return { stdout: `${(result as Pair)[1]}\n`, stderr: '', status: 0 };
   const lines = (result as readonly Series[]).map(({ metric, value, values }) =>
     value === undefined
       ? `${named(metric)} =>\n${(values ?? []).map(one).join('\n')}`
       : `${named(metric)} => ${one(value)}`,
   );
-  return { stdout: `${lines.join('\n')}\n`, stderr: '', status: 0 };
+  return { stdout: `${lines.join('\n')}\n`, stderr, status: 0 };
 }
 
 /** `up{instance="localhost:9090", job="prometheus"}` */

@@ -144,7 +144,7 @@ function hostName({ io, task }: Run): string {
 }
 
 const hostname: Simple = (run, args) => {
-  const options = readOptions(run, 'hostname', args, { letters: 'ifsd', others: 'F' });
+  const options = readOptions(run, 'hostname', args, { letters: 'ifsd', others: 'FIA' });
   if (typeof options === 'number') return options;
   if (options.rest.length > 0)
     return hasCapability(run.me.config, 'SYS_ADMIN')
