@@ -31,6 +31,8 @@ export function readPool({ metadata, spec }: KubeObject): Pool | string {
   if (addresses.length === 0) return 'pool has no prefixes defined';
   const ranges: Range[] = [];
   for (const text of addresses) {
+    if (parseIp(text.trim().split(/[ /-]/)[0] ?? '')?.family === 6)
+      return `not simulated: IPv6 addresses in pool "${metadata.name}"`;
     const range = readRange(text);
     if (range === undefined)
       return `parsing address pool ${metadata.name}: invalid CIDR "${text}" in pool "${metadata.name}"`;
@@ -114,6 +116,7 @@ export function assign(service: Service, pools: readonly Pool[], others: readonl
   const current = service.status?.loadBalancer?.ingress?.[0]?.ip ?? '';
   const named = pools.find(({ name }) => name === poolName);
   if (poolName !== '' && named === undefined) return { ok: false, error: `unknown pool "${poolName}"` };
+  if (needsIpv6(service)) return { ok: false, error: 'no available IPs' };
   if (asked !== '') {
     const pool = poolOf(pools, asked);
     if (pool === undefined) return { ok: false, error: `["${asked}"] is not allowed in config` };
@@ -133,6 +136,15 @@ export function assign(service: Service, pools: readonly Pool[], others: readonl
     if (ip !== undefined) return { ok: true, assignment: { ip, pool: pool.name, ...wanted } };
   }
   return { ok: false, error: named === undefined ? 'no available IPs' : `no available IPs in pool ${named.name}` };
+}
+
+/** Pools have only IPv4 addresses. One of them is enough for a Service that only prefers two families. */
+function needsIpv6({ spec }: Service): boolean {
+  const { ipFamilies = [], ipFamilyPolicy } = spec as {
+    readonly ipFamilies?: readonly string[];
+    readonly ipFamilyPolicy?: string;
+  };
+  return ipFamilies.includes('IPv6') && ipFamilyPolicy !== 'PreferDualStack';
 }
 
 function firstFree({ ranges, avoidsBuggyIps }: Pool, isFree: (ip: string) => boolean): string | undefined {
