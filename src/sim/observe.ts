@@ -11,12 +11,23 @@ import type { EtcdDisk } from './etcd/server-memory.ts';
 import type { Host, KernelState } from './kernel/state.ts';
 
 const DATA_DIR = '/var/lib/etcd';
+const MANIFEST = '/etc/kubernetes/manifests/etcd.yaml';
 
 /** Data directory of an etcd member; undefined if none has run on the host. Ignores members in pods, which keep their data in volumes. */
 export function etcdDiskOf(host: Host): EtcdDisk | undefined {
   const known = host.disks.get(DATA_DIR) as EtcdDisk | undefined;
-  if (known !== undefined) return known;
+  if (known !== undefined) return movedDisk(host) ?? known;
   for (const [path, disk] of host.disks) if (!path.startsWith('/var/lib/kubelet/') && isEtcdDisk(disk)) return disk;
+  return undefined;
+}
+
+/** A restore often goes to a new directory, which the static pod then mounts instead of the old one. */
+function movedDisk(host: Host): EtcdDisk | undefined {
+  for (const [path, disk] of host.disks) {
+    if (path === DATA_DIR || !isEtcdDisk(disk)) continue;
+    const mounted = host.files.get(MANIFEST)?.content.matchAll(/\bpath: *["']?([^\s"']+)/g) ?? [];
+    if ([...mounted].some(([, directory]) => directory === path || directory === `${path}/`)) return disk;
+  }
   return undefined;
 }
 
