@@ -44,6 +44,7 @@ export const SLOW_FILES = [
   'ui/exam',
   'web/commands',
   'ui/taps',
+  'why/everyday',
   'why/why',
   'e2e/monkey',
   'e2e/sandbox',

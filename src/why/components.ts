@@ -41,11 +41,11 @@ import {
   latest,
 } from './past-inputs.ts';
 import { whyNoPlugin } from './pod-network.ts';
+import { MANIFESTS, whyNeverRan, whyOtherDirectory } from './static-pods.ts';
 import { type Retired, retiredFlags } from './then-and-now.ts';
 
 /** Components that run as static pods. */
 const staticParts = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
-const MANIFESTS = '/etc/kubernetes/manifests';
 
 /**
  * @param asked  the name of a Node or of its machine
@@ -152,7 +152,11 @@ function whyNotRunning(the: Case, host: string, program: string): Finding {
   }
   return finding(
     (words) => words.partGone(part),
-    whyIdle(the, host, 'kubelet') ?? lastWords(the, host, program) ?? latest(input, inputOnProcess(the, part)),
+    whyIdle(the, host, 'kubelet') ??
+      whyOtherDirectory(the, host) ??
+      whyNeverRan(the, host, program, input) ??
+      lastWords(the, host, program) ??
+      latest(input, inputOnProcess(the, part)),
   );
 }
 

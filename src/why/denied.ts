@@ -5,11 +5,14 @@ import { inputOnObject, latest } from './past-inputs.ts';
 
 const kinds = ['rolebindings', 'roles', 'clusterrolebindings', 'clusterroles'];
 
-/** Denied requests of service accounts, one finding each. */
+/** A pod that still needs a right asks again within the longest back-off of its container. */
+const STILL_ASKING_US = 360_000_000;
+
+/** Recent denied requests of service accounts, one finding each. */
 export function whyDeniedToPods(the: Case): readonly (Finding | undefined)[] {
   const users = new Map<string, string>();
-  for (const { notes } of newestFirst(the.kernel.trace))
-    for (const note of notes) {
+  for (const { notes, row } of newestFirst(the.kernel.trace))
+    for (const note of row.at < the.state.now - STILL_ASKING_US ? [] : notes) {
       const [, user = '', namespace = ''] = /^denied by .*"(system:serviceaccount:([^:"]+):[^"]+)"/.exec(note) ?? [];
       if (user !== '') users.set(user, namespace);
     }

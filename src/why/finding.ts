@@ -1,5 +1,5 @@
 /** A problem and its causes: a tree whose leaves are inputs, because nothing breaks by itself in the simulation. */
-import type { Node } from '../sim/api/types.ts';
+import type { KubeObject, Node } from '../sim/api/types.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
 import type { KernelState, Process } from '../sim/kernel/state.ts';
 import { objectNamed, objectsOf } from '../sim/observe.ts';
@@ -63,6 +63,11 @@ export function nodeOfMachine({ state }: Case, host: string): string {
 /** The running processes of a program, on all machines. */
 export function processesOf({ state }: Case, program: string): readonly Process[] {
   return [...state.processes.values()].filter((each) => each.program === program && each.exitCode === undefined);
+}
+
+/** `deployment/web` */
+export function nameOf({ kind = '', metadata }: KubeObject): string {
+  return `${kind.toLowerCase()}/${metadata.name}`;
 }
 
 type Causes = readonly (Finding | undefined)[];

@@ -13,6 +13,7 @@ import type { KubeProxy } from '../sim/proxy/memory.ts';
 import { type Case, type Finding, finding } from './finding.ts';
 import { inputOnClock, inputOnFile, inputOnHost, inputOnLink, inputOnNetwork } from './past-inputs.ts';
 import { whyRoutes, whyTunnels } from './pod-network.ts';
+import { whyIgnoredManifest } from './static-pods.ts';
 
 /** etcd asks for disks that sync in less than 10 ms. */
 const SLOW_SYNC_US = 10_000;
@@ -32,7 +33,7 @@ export function whyMachines(the: Case): readonly Finding[] {
         ...whyFullMounts(the, host),
         ...whyFirewall(the, name),
         ...whyFullConntrack(the, name),
-        ...[whyNoTable(the, name)].filter((each) => each !== undefined),
+        ...[whyNoTable(the, name), whyIgnoredManifest(the, name)].filter((each) => each !== undefined),
         ...whyRoutes(the, name),
         ...whyExpired(the, name),
       ];

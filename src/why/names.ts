@@ -5,9 +5,7 @@ import type { Service } from '../sim/api/types.ts';
 import type { KubeletMemory } from '../sim/kubelet/memory.ts';
 import { objectsOf } from '../sim/observe.ts';
 import { type Case, type Finding, finding, processesOf } from './finding.ts';
-import { inputOnFile, inputOnObject, latest } from './past-inputs.ts';
-
-const isOfKubelet = (path: string) => /^\/(var\/lib\/kubelet\/(config|kubeadm-flags)|etc\/default\/kubelet)/.test(path);
+import { inputOnFile, inputOnObject, isOfKubeletConfig, latest } from './past-inputs.ts';
 
 /** Compares what the kubelets write into the pods' resolv.conf with what exists. A cluster that was created without DNS is not broken. */
 export function whyNoNames(the: Case): readonly Finding[] {
@@ -17,7 +15,7 @@ export function whyNoNames(the: Case): readonly Finding[] {
   const servers = processesOf(the, 'coredns').map(({ memory }) => memory as CoreDns);
   return processesOf(the, 'kubelet').flatMap(({ host, memory }) => {
     const { clusterDns = [], clusterDomain = '' } = (memory as KubeletMemory).config ?? {};
-    const onKubelet = inputOnFile(the, host, isOfKubelet);
+    const onKubelet = inputOnFile(the, host, isOfKubeletConfig);
     const exists = (ip: string) => addresses.has(ip) || the.state.listeners.has(`${ip}:53`);
     const [forAddress, forDomain] = [latest(onKubelet, onService), latest(onKubelet, onCorefile)];
     if (forAddress !== undefined && clusterDns.length > 0 && !clusterDns.some(exists))

@@ -1,16 +1,19 @@
-/** Explains Jobs whose pods fail, suspended CronJobs and autoscalers without metrics. */
+/** Explains Jobs and CronJobs that fail, autoscalers without metrics, and APIServices that are not available. */
 
-import type { KubeObject, Pod, Service } from '../sim/api/types.ts';
-import { objectNamed, objectsOf } from '../sim/observe.ts';
-import { type Case, distinct, type Finding, finding, once } from './finding.ts';
+import type { KubeObject, Pod } from '../sim/api/types.ts';
+import { isTrue, objectNamed, objectsOf } from '../sim/observe.ts';
+import { whyNoInstance } from './components.ts';
+import { type Case, distinct, type Finding, finding, nameOf, once, shorten } from './finding.ts';
 import { inputOnOwner } from './owners.ts';
 import { whyPod } from './pods.ts';
-import { whyService } from './workloads.ts';
+import { failedCreation, inputsOnRefusal } from './refusals.ts';
+import { whyBackend } from './workloads.ts';
 
 interface Conditional extends KubeObject {
   readonly spec?: { readonly suspend?: boolean };
   readonly status?: {
     readonly failed?: number;
+    readonly startTime?: string;
     readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
   };
 }
@@ -20,24 +23,43 @@ export function whyJob(the: Case, job: Conditional): Finding | undefined {
   const { namespace = '', name, uid } = job.metadata;
   return once(the, `job ${namespace}/${name}`, () => {
     if (job.spec?.suspend === true) return finding((words) => words.suspended(`job/${name}`), inputOnOwner(the, job));
-    const isComplete = job.status?.conditions?.some(({ type, status }) => type === 'Complete' && status === 'True');
-    if (isComplete === true) return undefined;
+    if (isTrue(job, 'Complete')) return undefined;
+    const manager = job.status?.startTime === undefined ? whyNoInstance(the, 'kube-controller-manager') : undefined;
+    if (manager !== undefined) return finding((words) => words.notActedUpon(`job/${name}`), manager);
+    const end = job.status?.conditions?.find(({ type, status }) => type === 'Failed' && status === 'True');
+    const refused = end === undefined ? failedCreation(the, job) : undefined;
+    if (refused !== undefined)
+      return finding((words) => words.podsRefused(`job/${name}`, refused), ...inputsOnRefusal(the, job, refused));
     const pods = (objectsOf(the.state, 'pods', namespace) as Pod[]).filter(({ metadata }) =>
       metadata.ownerReferences?.some((owner) => owner.uid === uid),
     );
     const causes = distinct(pods.map((pod) => whyPod(the, pod)));
     const failed = job.status?.failed ?? 0;
-    if (failed === 0 && causes.length === 0) return undefined;
+    if (end === undefined && failed === 0 && causes.length === 0) return undefined;
     return finding(
-      (words) => words.jobFails(`job/${name}`, failed),
+      (words) =>
+        end === undefined ? words.jobFails(`job/${name}`, failed) : words.jobGaveUp(`job/${name}`, end.message ?? ''),
       ...(causes.length > 0 ? causes : [inputOnOwner(the, job)]),
     );
   });
 }
 
+/** A CronJob is well again once a later Job has completed. */
 export function whyCronJob(the: Case, object: Conditional): Finding | undefined {
-  if (object.spec?.suspend !== true) return undefined;
-  return finding((words) => words.suspended(`cronjob/${object.metadata.name}`), inputOnOwner(the, object));
+  const subject = nameOf(object);
+  if (object.spec?.suspend === true) return finding((words) => words.suspended(subject), inputOnOwner(the, object));
+  const manager = whyNoInstance(the, 'kube-controller-manager');
+  if (manager !== undefined) return finding((words) => words.noJobs(subject), manager);
+  const refused = failedCreation(the, object);
+  if (refused !== undefined)
+    return finding((words) => words.jobsRefused(subject, refused), ...inputsOnRefusal(the, object, refused));
+  // Their names end with the scheduled time, so the newest is the last.
+  const jobs = objectsOf(the.state, 'jobs', object.metadata.namespace).filter(({ metadata }) =>
+    metadata.ownerReferences?.some(({ uid }) => uid === object.metadata.uid),
+  );
+  const last = jobs.findLast((job) => isTrue(job, 'Complete') || whyJob(the, job) !== undefined);
+  const cause = last && whyJob(the, last);
+  return cause && finding((words) => words.lastJobFails(subject), cause);
 }
 
 /** The autoscaler reports in its conditions why it does not scale. */
@@ -56,7 +78,20 @@ export function whyAutoscaler(the: Case, object: Conditional): Finding | undefin
 function whyNoMetricsApi(the: Case): Finding | undefined {
   const api = objectNamed(the.state, 'apiservice/v1beta1.metrics.k8s.io');
   if (api === undefined) return finding((words) => words.noMetricsApi);
+  return whyServerOf(the, api);
+}
+
+/** While an APIService is not available, discovery is incomplete and no namespace can be deleted. */
+export function whyApiService(the: Case, api: Conditional): Finding | undefined {
+  const down = api.status?.conditions?.find(({ type, status }) => type === 'Available' && status === 'False');
+  if (down === undefined) return undefined;
+  return finding(
+    (words) => words.notAvailable(nameOf(api), shorten(down.message ?? '')),
+    whyServerOf(the, api) ?? inputOnOwner(the, api),
+  );
+}
+
+function whyServerOf(the: Case, api: KubeObject): Finding | undefined {
   const { service } = api['spec'] as { readonly service?: { readonly namespace: string; readonly name: string } };
-  const found = objectNamed(the.state, `service/${service?.namespace}/${service?.name}`);
-  return found && whyService(the, found as Service);
+  return service && whyBackend(the, api, service);
 }

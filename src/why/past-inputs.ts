@@ -3,6 +3,7 @@ import type { CloudCollection } from '../sim/api/cloud.ts';
 import type { AppRequest } from '../sim/api/http.ts';
 import { findKind } from '../sim/api/kinds.ts';
 import { parseApiPath } from '../sim/api/path.ts';
+import type { KubeObject } from '../sim/api/types.ts';
 import { definitionOf, describeFault, type Fault } from '../sim/faults.ts';
 import { isChange } from '../sim/input-effect.ts';
 import type { Input } from '../sim/inputs.ts';
@@ -174,6 +175,18 @@ export function inputOnFile(the: Case, host: string, isIt: (path: string) => boo
   return byKubeadm !== undefined && byKubeadm.at > (found?.atUs ?? 0) ? undefined : found;
 }
 
+export function isOfKubeletConfig(path: string): boolean {
+  return /^\/(var\/lib\/kubelet\/(config|kubeadm-flags)|etc\/default\/kubelet)/.test(path);
+}
+
+/** Whether somebody has tried to evict a pod, as `kubectl drain` does. */
+export function wasAskedToLeave({ inputs }: Case, { namespace, name }: KubeObject['metadata']): boolean {
+  const eviction = `/namespaces/${namespace}/pods/${name}/eviction`;
+  return inputs.some(
+    ({ input }) => input.type === 'request' && isRequest(input.body) && input.body.path.includes(eviction),
+  );
+}
+
 export interface Target {
   /** `deployments` */
   readonly resource: string;
@@ -181,12 +194,14 @@ export interface Target {
   /** Undefined = any object of this kind and namespace. */
   readonly name?: string;
   readonly isDeletion?: boolean;
+  /** Only patches that name this field or key. */
+  readonly field?: string;
 }
 
 /** The newest request or fault that created, changed or deleted an object. */
 export function inputOnObject(
   the: Case,
-  { resource, namespace, name, isDeletion = false }: Target,
+  { resource, namespace, name, isDeletion = false, field }: Target,
 ): Finding | undefined {
   return newest(the, (input) => {
     if (input.type === 'fault' && input.fault.kind === 'edit-object' && !input.heal && !isDeletion) {
@@ -201,6 +216,8 @@ export function inputOnObject(
     if (parsed?.type !== 'resource' || parsed.resource !== resource || parsed.namespace !== namespace) return undefined;
     const about = parsed.name || nameIn(body);
     if (name !== undefined && about !== name) return undefined;
+    if (field !== undefined && (method !== 'PATCH' || !JSON.stringify(body ?? '').includes(`"${field}"`)))
+      return undefined;
     const subject = `${resource}/${about}`;
     if (method === 'POST') return (words) => words.created(subject);
     if (method === 'DELETE') return (words) => words.deleted(subject);

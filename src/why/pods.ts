@@ -1,15 +1,26 @@
 /** Explains why a pod does not run or is not Ready. */
 
-import type { KubeObject, PersistentVolumeClaim, Pod } from '../sim/api/types.ts';
+import { matchesRequiredNodeAffinity } from '../sim/api/node-selector.ts';
+import type { KubeObject, Node, PersistentVolumeClaim, Pod } from '../sim/api/types.ts';
 import { podStatusText } from '../sim/milestones.ts';
-import { objectNamed, objectsOf } from '../sim/observe.ts';
+import { isTrue, objectNamed, objectsOf } from '../sim/observe.ts';
 import type { DecisionRecord } from '../sim/scheduler/decision-record.ts';
 import { whyClaim } from './claims.ts';
 import { whyNoMachine } from './cloud.ts';
 import { whyNode, whyNoInstance, whyPart } from './components.ts';
 import { whyNoProfile, whyNoWorkers, whyRefused } from './confinement.ts';
 import { whyDenied } from './denied.ts';
-import { type Case, distinct, type Finding, finding, machineOfNode, once, remarking, shorten } from './finding.ts';
+import {
+  type Case,
+  distinct,
+  type Finding,
+  finding,
+  machineOfNode,
+  nameOf,
+  once,
+  remarking,
+  shorten,
+} from './finding.ts';
 import { errorIn } from './log-lines.ts';
 import { inputOnOwner, lastEvent } from './owners.ts';
 import { inputOnFile, inputOnHost, inputOnObject, latest } from './past-inputs.ts';
@@ -58,11 +69,37 @@ function whyUnscheduled(the: Case, pod: Pod, subject: string): Finding {
   const taints = tainted.map(([name]) => inputOnObject(the, { resource: 'nodes', namespace: '', name }));
   const machine = whyNoMachine(the, pod);
   if (machine !== undefined) return finding((words) => words.podUnscheduled(subject, message), machine);
-  const found = [...nodes, ...claims, isAsking && claims.length === 0 ? inputOnOwner(the, pod) : undefined];
+  const found = [
+    ...nodes,
+    ...claims,
+    isAsking && claims.length === 0
+      ? latest(inputOnOwner(the, pod), ...inputsOnChosenNodes(the, pod, rejected))
+      : undefined,
+  ];
   return finding(
     (words) => words.podUnscheduled(subject, message),
     ...(found.some(Boolean) ? found : [latest(...taints) ?? inputOnOwner(the, pod)]),
   );
+}
+
+/** Changes that took the pod's nodes away: of a label that it asks for, or of the taints of a node that has these labels. */
+function inputsOnChosenNodes(
+  the: Case,
+  { spec }: Pod,
+  rejected: DecisionRecord['rejected'],
+): readonly (Finding | undefined)[] {
+  const terms = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
+  const keys = [
+    ...Object.keys(spec.nodeSelector ?? {}),
+    ...terms.flatMap(({ matchExpressions = [] }) => matchExpressions.map(({ key }) => key)),
+  ];
+  return [...rejected].flatMap(([name, { plugin }]) => {
+    const node = objectNamed(the.state, `node/${name}`) as Node | undefined;
+    const isChosen =
+      plugin === 'TaintToleration' && keys.length > 0 && node !== undefined && matchesRequiredNodeAffinity(spec, node);
+    const fields = plugin === 'NodeAffinity' ? keys : isChosen ? ['taints'] : [];
+    return fields.map((field) => inputOnObject(the, { resource: 'nodes', namespace: '', name, field }));
+  });
 }
 
 /** A pod that names its node starts before its claim is bound. If the claim waits for the scheduler's choice, it waits forever. */
@@ -97,11 +134,17 @@ function decisionAbout({ state }: Case, pod: string): DecisionRecord | undefined
 function whyContainers(the: Case, pod: Pod, subject: string): Finding | undefined {
   const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
   const word = podStatusText(pod);
-  if (word === 'Completed' || word === 'Succeeded') return undefined;
+  const isKeptRunning = pod.spec.restartPolicy === 'Always' && pod.metadata.deletionTimestamp === undefined;
+  if (pod.status?.phase === 'Succeeded' || (word === 'Completed' && !isKeptRunning)) return undefined;
   if (pod.status?.reason === 'Evicted')
     return finding(
       (words) => words.podWaits(subject, 'Evicted', pod.status?.message ?? ''),
-      whyNode(the, pod.spec.nodeName ?? '') ?? inputOnHost(the, pod.spec.nodeName ?? ''),
+      whyNode(the, pod.spec.nodeName ?? '') ?? inputOnHost(the, pod.spec.nodeName ?? '') ?? inputOnOwner(the, pod),
+    );
+  if (pod.status?.reason === 'DeadlineExceeded')
+    return finding(
+      (words) => words.podWaits(subject, 'DeadlineExceeded', pod.status?.message ?? ''),
+      inputOnOwner(the, pod),
     );
   const waiting = statuses.map(({ state }) => state?.waiting).find((state) => state !== undefined);
   // Init containers that have done their work are not to blame.
@@ -111,24 +154,19 @@ function whyContainers(the: Case, pod: Pod, subject: string): Finding | undefine
   );
   const ended = atWork.find(({ lastState, state }) => (lastState?.terminated ?? state?.terminated) !== undefined);
   const isReady = statuses.length > 0 && statuses.every(({ ready }) => ready === true);
-  if (isReady) return whyNoWorkers(the, pod, subject, logOf(the, pod));
+  if (isReady) return whyGated(the, pod) ?? whyNoWorkers(the, pod, subject, logOf(the, pod));
   const warning = lastWarning(the, pod);
-  if (ended !== undefined && (waiting === undefined || waiting.reason === 'CrashLoopBackOff')) {
-    const probe = lastProbe(the, pod);
-    if (probe !== '')
-      return finding((words) => words.probeKills(subject, shorten(probe)), inputOnDependencies(the, pod));
-    const how = ended.lastState?.terminated ?? ended.state?.terminated;
-    const reason = `${how?.reason ?? ''}, exit code ${how?.exitCode ?? ''}`;
-    const log = lastLog(the, pod);
-    const cause = /pod cidr/i.test(log) ? whyNoRange(the, pod.spec.nodeName ?? '') : undefined;
-    return remarking(
-      finding(
-        (words) => words.containerEnds(subject, reason, log),
-        cause ?? whyRefused(the, pod, `${log} ${how?.message ?? ''}`) ?? inputOnDependencies(the, pod),
-      ),
-      retiredFlagsOf(pod, log),
+  if (
+    ended !== undefined &&
+    (waiting === undefined || /^(CrashLoopBackOff|PodInitializing)$/.test(waiting.reason ?? ''))
+  )
+    return whyEnded(the, pod, ended);
+  const init = pod.status?.initContainerStatuses?.find(({ state, ready }) => state?.running !== undefined && !ready);
+  if (init !== undefined && waiting?.reason === 'PodInitializing')
+    return finding(
+      (words) => words.initRuns(subject, init.name, lastLog(the, pod, init.name)),
+      inputOnDependencies(the, pod),
     );
-  }
   if (waiting === undefined && statuses.length > 0)
     return finding(
       (words) => words.podNotReady(subject, shorten(warning)),
@@ -155,8 +193,37 @@ function whyContainers(the: Case, pod: Pod, subject: string): Finding | undefine
             namespace: pod.metadata.namespace ?? '',
             name: missing[2] ?? '',
           })) ??
+      (/find key|non-existent (config|secret) key/.test(message)
+        ? latest(inputOnOwner(the, pod), ...inputsOnData(the, pod))
+        : undefined) ??
       inputOnOwner(the, pod),
   );
+}
+
+type ContainerStatus = NonNullable<NonNullable<Pod['status']>['containerStatuses']>[number];
+
+function whyEnded(the: Case, pod: Pod, { name, state, lastState }: ContainerStatus): Finding {
+  const subject = nameOf(pod);
+  const probe = lastProbe(the, pod);
+  if (probe !== '') return finding((words) => words.probeKills(subject, shorten(probe)), inputOnDependencies(the, pod));
+  const how = lastState?.terminated ?? state?.terminated;
+  const reason = `${how?.reason ?? ''}, exit code ${how?.exitCode ?? ''}`;
+  const log = lastLog(the, pod, name) || shorten(how?.message ?? '');
+  const cause = /pod cidr/i.test(log) ? whyNoRange(the, pod.spec.nodeName ?? '') : undefined;
+  const says = pod.spec.restartPolicy === 'Never' ? 'containerEnded' : 'containerEnds';
+  return remarking(
+    finding(
+      (words) => words[says](subject, reason, log),
+      cause ?? whyRefused(the, pod, `${log} ${how?.message ?? ''}`) ?? inputOnDependencies(the, pod),
+    ),
+    retiredFlagsOf(pod, log),
+  );
+}
+
+/** All containers are ready, but a controller has yet to set the condition of a readiness gate. */
+function whyGated(the: Case, pod: Pod): Finding | undefined {
+  const gate = pod.spec.readinessGates?.find(({ conditionType }) => !isTrue(pod, conditionType));
+  return gate && finding((words) => words.gated(nameOf(pod), gate.conditionType), inputOnOwner(the, pod));
 }
 
 /** A CNI plugin failed: because its DaemonSet does not work on this node, or because of what somebody changed there. */
@@ -180,19 +247,29 @@ function retiredFlagsOf({ spec }: Pod, log: string): readonly Retired[] {
 
 /** The newest input on something the pod depends on: its owner, its ConfigMaps and Secrets, its machine. */
 function inputOnDependencies(the: Case, pod: Pod): Finding | undefined {
-  const { namespace = '' } = pod.metadata;
-  const read = (pod.spec.volumes ?? []).flatMap(({ configMap, secret }) => [
-    configMap?.name === undefined
-      ? undefined
-      : inputOnObject(the, { resource: 'configmaps', namespace, name: configMap.name }),
-    secret?.secretName === undefined
-      ? undefined
-      : inputOnObject(the, { resource: 'secrets', namespace, name: secret.secretName }),
-  ]);
   const isStatic = pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
   const isOfPod = (path: string) => isOfKubelet(path) || (isStatic && path.startsWith('/etc/kubernetes/'));
   const isOfKubelet = (path: string) => /^\/(var\/lib\/kubelet\/config|etc\/(cni|containerd|resolv))/.test(path);
-  return latest(inputOnOwner(the, pod), ...read, inputOnFile(the, machineOfNode(the, pod.spec.nodeName), isOfPod));
+  return latest(
+    inputOnOwner(the, pod),
+    ...inputsOnData(the, pod),
+    inputOnFile(the, machineOfNode(the, pod.spec.nodeName), isOfPod),
+  );
+}
+
+/** The inputs on the ConfigMaps and Secrets that a pod mounts or takes variables from. */
+function inputsOnData(the: Case, { metadata: { namespace = '' }, spec }: Pod): readonly (Finding | undefined)[] {
+  const containers = [...(spec.initContainers ?? []), ...spec.containers];
+  const pairs = [
+    ...(spec.volumes ?? []).map(({ configMap, secret }) => [configMap?.name, secret?.secretName]),
+    ...containers.flatMap(({ env = [], envFrom = [] }) => [
+      ...env.map(({ valueFrom }) => [valueFrom?.configMapKeyRef?.name, valueFrom?.secretKeyRef?.name]),
+      ...envFrom.map(({ configMapRef, secretRef }) => [configMapRef?.name, secretRef?.name]),
+    ]),
+  ];
+  const on = (resource: string, name: string | undefined) =>
+    name === undefined ? undefined : inputOnObject(the, { resource, namespace, name });
+  return pairs.flatMap(([configMap, secret]) => [on('configmaps', configMap), on('secrets', secret)]);
 }
 
 /** The newest Warning event about a pod since it has a node. */
@@ -212,8 +289,8 @@ function lastProbe(the: Case, pod: Pod): string {
 /** Enough for a server's messages at its start. */
 const LAST_LINES = 20;
 
-function lastLog(the: Case, pod: Pod): string {
-  return shorten((logOf(the, pod).at(-1) ?? '').replace(KLOG_HEADER, ''));
+function lastLog(the: Case, pod: Pod, container: string): string {
+  return shorten((logOf(the, pod, container).at(-1) ?? '').replace(KLOG_HEADER, ''));
 }
 
 const KLOG_HEADER = /^[EF]\d{4} [\d:.]+ +\d+ \S+\] /;
@@ -225,9 +302,11 @@ function whyComplains(the: Case, pod: Pod): Finding | undefined {
   return finding((words) => words.partSays(`pod/${pod.metadata.name}`, errorIn(line)), inputOnDependencies(the, pod));
 }
 
-/** The last lines of the pod's newest container. */
-function logOf(the: Case, { metadata, spec }: Pod): readonly string[] {
+/** The last lines of a container; by default, of the pod's newest one. */
+function logOf(the: Case, { metadata, spec }: Pod, container?: string): readonly string[] {
   const logs = the.state.hosts.get(machineOfNode(the, spec.nodeName))?.logs;
-  const name = [...(logs?.keys() ?? [])].findLast((each) => each.includes(`_${metadata.name}_`));
+  const name = [...(logs?.keys() ?? [])].findLast(
+    (each) => each.includes(`_${metadata.name}_`) && (container === undefined || each.includes(`/${container}/`)),
+  );
   return (logs?.get(name ?? '') ?? []).slice(-LAST_LINES).map(({ text }) => text);
 }

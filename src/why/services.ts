@@ -7,7 +7,16 @@ import type { EndpointSlice, Pod, Service } from '../sim/api/types.ts';
 import { isTrue, objectsOf } from '../sim/observe.ts';
 import type { KubeProxy } from '../sim/proxy/memory.ts';
 import { inputOnProxy } from './components.ts';
-import { type Case, type Finding, finding, machineOfNode, machinesOf, nodeOfMachine, remark } from './finding.ts';
+import {
+  type Case,
+  type Finding,
+  finding,
+  machineOfNode,
+  machinesOf,
+  nameOf,
+  nodeOfMachine,
+  remark,
+} from './finding.ts';
 import { inputOnOwner } from './owners.ts';
 import { inputOnFile, inputOnObject, latest } from './past-inputs.ts';
 import { type Destination, refusedClients } from './policies.ts';
@@ -32,6 +41,19 @@ export function whyNobodyListens(the: Case, service: Service, ready: readonly Po
         portsOf(the, pod).join(', '),
       ),
     latest(inputOnObject(the, { resource: 'services', namespace, name }), inputOnOwner(the, pod)),
+  );
+}
+
+/** A selector that is too wide also finds pods of another application, so some connections fail. */
+export function whyStrayPod(the: Case, service: Service): Finding | undefined {
+  const destinations = destinationsOf(the, service);
+  const imageOf = ({ pod }: Destination) => pod.spec.containers[0]?.image;
+  const serving = new Set(destinations.filter(({ pod, port }) => listens(the, pod, port)).map(imageOf));
+  const stray = destinations.find((each) => !serving.has(imageOf(each)));
+  if (stray === undefined) return undefined;
+  return finding(
+    (words) => words.strayPod(nameOf(service), nameOf(stray.pod), stray.port),
+    latest(inputOnOwner(the, service), inputOnOwner(the, stray.pod)),
   );
 }
 

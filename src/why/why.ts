@@ -9,9 +9,11 @@ import { hostsOf } from '../sim/spec/hosts.ts';
 import type { HostSpec } from '../sim/spec.ts';
 import type { World } from '../sim/world.ts';
 import { whyNoCluster } from './bare-machines.ts';
-import { usersOf, whyClaim, whyNotGrown } from './claims.ts';
+import { whyBudget, whyNotDrained } from './budgets.ts';
+import { whyClaim, whyNotGrown } from './claims.ts';
 import { whyNoCloud } from './cloud.ts';
 import { retiredInUse, whyFull, whyNode, whyNoInstance, whyPart, whySwitchedOff } from './components.ts';
+import { whyAllFinalizers, whyFinalizers, whyTerminating } from './deletions.ts';
 import { whyDenied, whyDeniedToPods } from './denied.ts';
 import {
   type Case,
@@ -19,28 +21,33 @@ import {
   distinct,
   type Finding,
   finding,
+  machineOfNode,
   machinesOf,
+  nameOf,
   nodeOfMachine,
   present,
   remarking,
 } from './finding.ts';
+import { whyKubeconfig } from './kubeconfig.ts';
 import { whyMachines } from './machines.ts';
 import { whyMonitoring, whyPrometheus } from './monitoring.ts';
 import { whyMonitor } from './monitors.ts';
 import { whyNoNames } from './names.ts';
 import { whyOpenDashboard, whyOpenDashboards } from './open-dashboards.ts';
-import { whyAutoscaler, whyCronJob, whyJob } from './other-objects.ts';
+import { whyApiService, whyAutoscaler, whyCronJob, whyJob } from './other-objects.ts';
 import { inputOnOwner } from './owners.ts';
 import { accountOf, whyPod } from './pods.ts';
 import { limitsOf, whyNoLookups, whyPolicies, whyPolicy } from './policies.ts';
 import { GATEWAYS, whyGateway } from './route-controllers.ts';
 import { routes, whyRoute } from './routes.ts';
 import { limitsOfService, whyNoAddress } from './services.ts';
+import { whyNoPodNames } from './stateful-sets.ts';
+import { whyIgnoredManifest } from './static-pods.ts';
 import { retiredCalled, retiredIn, storyOf } from './then-and-now.ts';
 import { whySkew } from './version-skew.ts';
 import { whyWebhook, whyWebhooks } from './webhooks.ts';
 import type { WhyWords } from './words-en.ts';
-import { inputOnNamespace, whyService, whyWorkload } from './workloads.ts';
+import { whyService, whyWorkload } from './workloads.ts';
 
 export interface WhyLine {
   /** 0 = the symptom. */
@@ -73,7 +80,10 @@ export function whyAll(world: World, words: WhyWords): readonly WhyLine[] {
   const objects =
     server === undefined
       ? [
+          whyKubeconfig(the),
+          ...whyNotDrained(the),
           ...whyObjects(the),
+          ...whyAllFinalizers(the),
           ...whyMonitoring(the),
           ...whyOpenDashboards(the),
           ...whyDeniedToPods(the),
@@ -97,11 +107,16 @@ export function whyAll(world: World, words: WhyWords): readonly WhyLine[] {
 /** The user's objects come first, then the nodes, then kube-system. */
 function whyObjects(the: Case): readonly (Finding | undefined)[] {
   const objects = [
-    ...symptomsFirst.flatMap((kind) => objectsOf(the.state, kind)).filter((object) => !isMade(object)),
+    ...symptomsFirst
+      .flatMap((kind) => objectsOf(the.state, kind))
+      .filter((object) => !isMade(object) && !isResting(object)),
     ...[GATEWAYS, 'httproutes', 'ingressroutes'].flatMap((kind) => customObjects(the.state, kind)),
   ];
   const investigateAll = (isWanted: (object: KubeObject) => boolean) =>
-    objects.filter(isWanted).map((object) => whyObject(the, object));
+    objects
+      .filter(isWanted)
+      .map((object) => whyObject(the, object))
+      .filter((found) => found?.isRemark !== true);
   return [
     ...investigateAll((object) => !isOfSystem(object)),
     // Also machines without a Node object.
@@ -118,12 +133,20 @@ function isMade({ metadata }: KubeObject): boolean {
   return hasOwner === true || metadata.labels?.['tier'] === 'control-plane';
 }
 
+/** Users scale their workloads to zero and suspend CronJobs on purpose. A Service that is left without pods is still reported. */
+function isResting({ kind, metadata: { namespace = '' }, spec }: KubeObject): boolean {
+  const { replicas, suspend } = (spec ?? {}) as { readonly replicas?: number; readonly suspend?: boolean };
+  return kind === 'CronJob' ? suspend === true : replicas === 0 && !/^kube-|-system$/.test(namespace);
+}
+
 const MOST_FINDINGS = 6;
 /** User-facing kinds come first, because each cause is reported only with the first object it affects. */
 const symptomsFirst = [
   'deployments',
   'statefulsets',
   'daemonsets',
+  'replicasets',
+  'cronjobs',
   'jobs',
   'services',
   'pods',
@@ -131,10 +154,11 @@ const symptomsFirst = [
   'horizontalpodautoscalers',
   'namespaces',
   'ingresses',
+  'apiservices',
 ];
 
-function isOfSystem({ metadata: { namespace = '' } }: KubeObject): boolean {
-  return namespace.startsWith('kube-');
+function isOfSystem({ kind, metadata: { namespace = '' } }: KubeObject): boolean {
+  return kind === 'APIService' || namespace.startsWith('kube-');
 }
 
 function caseOf({ kernel, inputs, spec }: World): Case {
@@ -202,15 +226,15 @@ function whyStaticPod(the: Case, host: string, program: string): Finding | undef
 }
 
 function whyObject(the: Case, object: KubeObject): Finding | undefined {
-  const { namespace = '', name, deletionTimestamp, finalizers = [] } = object.metadata;
-  if (deletionTimestamp !== undefined && finalizers.length > 0 && !/^(Pod|Namespace)$/.test(object.kind ?? ''))
-    return finding(
-      (words) => words.isGoing(nameOf(object), finalizers.join(', ')),
-      ...(object.kind === 'PersistentVolumeClaim' ? usersOf(the, object) : []),
-      inputOnOwner(the, object),
-    );
-  if (object.kind === 'Node') return whyNode(the, name);
-  if (object.kind === 'Namespace') return whyTerminating(the, object);
+  const { namespace = '', name } = object.metadata;
+  const going = whyFinalizers(the, object);
+  if (going !== undefined) return going;
+  if (object.kind === 'Node')
+    return whyNotDrained(the, name)[0] ?? whyNode(the, name) ?? whyIgnoredManifest(the, machineOfNode(the, name));
+  if (object.kind === 'Namespace') return whyTerminating(the, object as Namespace);
+  if (object.kind === 'APIService') return whyApiService(the, object);
+  if (object.kind === 'PodDisruptionBudget') return whyBudget(the, object);
+  if (object.kind === 'StatefulSet') return whyWorkload(the, object) ?? whyNoPodNames(the, object);
   if (object.kind === 'Service') return whyService(the, object as Service);
   if (object.kind === 'Job') return whyJob(the, object);
   if (object.kind === 'CronJob') return whyCronJob(the, object);
@@ -233,21 +257,6 @@ function whyObject(the: Case, object: KubeObject): Finding | undefined {
     whyOpenDashboard(the, pod) ??
     whyDenied(the, accountOf(pod), namespace)
   );
-}
-
-/** Explains a namespace stuck in Terminating by its own conditions. */
-function whyTerminating(the: Case, object: KubeObject): Finding | undefined {
-  const { name, deletionTimestamp } = object.metadata;
-  if (deletionTimestamp === undefined) return undefined;
-  const { status } = object as Namespace;
-  const reasons = (status?.conditions ?? [])
-    .filter((condition) => condition.status === 'True')
-    .map(({ message }) => message);
-  return finding((words) => words.podGoing(`namespace/${name}`, reasons.join('; ')), inputOnNamespace(the, name));
-}
-
-function nameOf({ kind = '', metadata }: KubeObject): string {
-  return `${kind.toLowerCase()}/${metadata.name}`;
 }
 
 /** Kinds that users ask about most come first, and within a kind unhealthy objects. */

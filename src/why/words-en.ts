@@ -86,6 +86,32 @@ export const whyEnglish = {
   neverAllowed: (user: string) => `no role has ever given ${user} that right`,
   nobodyToAsk: (subject: string) => `There is no news of ${subject}: no API server answers.`,
   denied: (message: string) => `The API server says no: ${message}`,
+  containerEnded: (pod: string, how: string, lastLine: string) =>
+    `${pod}: its container has ended (${how})${lastLine === '' ? '' : `; the last it said: ${lastLine}`}`,
+  initRuns: (pod: string, container: string, lastLine: string) =>
+    `${pod} waits for its init container ${container}${lastLine === '' ? '.' : `; the last it said: ${lastLine}`}`,
+  gated: (pod: string, condition: string) =>
+    `${pod} is not ready: nobody has set the condition ${condition} of its readinessGates to True.`,
+  jobGaveUp: (job: string, message: string) => `${job} has failed and starts no more pods: ${message}`,
+  jobsRefused: (cronJob: string, message: string) => `${cronJob} cannot create its Jobs: ${message}`,
+  noJobs: (cronJob: string) => `No controller starts the Jobs of ${cronJob}.`,
+  strayPod: (service: string, pod: string, port: number) =>
+    `Some connections to ${service} fail: it also selects ${pod}, which does not listen on port ${port}.`,
+  lastJobFails: (cronJob: string) => `The latest run of ${cronJob} has not succeeded.`,
+  fitsNoNode: (daemonSet: string) =>
+    `${daemonSet} has no pods: no node fits its nodeSelector, affinity and tolerations.`,
+  notReplaced: (pod: string) =>
+    `${pod} has an earlier template, and a StatefulSet does not replace a pod that is not ready. Delete the pod.`,
+  noPodNames: (set: string, service: string) =>
+    `The pods of ${set} have no DNS names: its serviceName is ${service}, and there is no such Service.`,
+  noEviction: (budget: string, needed: number, healthy: number) =>
+    `${budget} allows no eviction. Healthy pods: ${healthy}; required: ${needed}.`,
+  notDrained: (node: string, pod: string) => `${node} is cordoned, but not drained: ${pod} may not be evicted.`,
+  notAvailable: (api: string, message: string) => `${api} is not available: ${message}`,
+  otherDirectory: (host: string, path: string, usual: string) =>
+    `The kubelet of ${host} does not read the manifests in ${usual}: its staticPodPath is “${path}”.`,
+  wrongServer: (path: string, server: string) =>
+    `kubectl reaches no API server: ${path} names ${server}, where nobody listens.`,
 
   nodeNotReady: (node: string, message: string) => `${node} is not Ready: ${message}`,
   nodeGone: (node: string) => `The API server knows no Node ${node}, although the machine runs.`,

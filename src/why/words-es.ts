@@ -85,6 +85,31 @@ export const whySpanish: WhyWords = {
   neverAllowed: (user) => `ningún rol le ha dado nunca ese permiso a ${user}`,
   nobodyToAsk: (subject) => `De ${subject} solo hay noticias viejas: ningún API server responde.`,
   denied: (message) => `El API server dice que no: ${message}`,
+  containerEnded: (pod, how, lastLine) =>
+    `${pod}: su contenedor ha terminado (${how})${lastLine === '' ? '' : `; lo último que dijo: ${lastLine}`}`,
+  initRuns: (pod, container, lastLine) =>
+    `${pod} espera a su init container ${container}${lastLine === '' ? '.' : `; lo último que dijo: ${lastLine}`}`,
+  gated: (pod, condition) =>
+    `${pod} no está listo: nadie ha puesto en True la condición ${condition} de sus readinessGates.`,
+  jobGaveUp: (job, message) => `${job} ha fallado y no arranca más pods: ${message}`,
+  jobsRefused: (cronJob, message) => `${cronJob} no puede crear sus Jobs: ${message}`,
+  noJobs: (cronJob) => `Ningún controlador arranca los Jobs de ${cronJob}.`,
+  strayPod: (service, pod, port) =>
+    `Algunas conexiones a ${service} fallan: también selecciona ${pod}, que no escucha en el puerto ${port}.`,
+  lastJobFails: (cronJob) => `La última ejecución de ${cronJob} no ha terminado bien.`,
+  fitsNoNode: (daemonSet) =>
+    `${daemonSet} no tiene pods: ningún nodo encaja con su nodeSelector, su afinidad y sus tolerancias.`,
+  notReplaced: (pod) =>
+    `${pod} tiene una plantilla anterior, y un StatefulSet no sustituye un pod que no está listo. Borra el pod.`,
+  noPodNames: (set, service) =>
+    `Los pods de ${set} no tienen nombres DNS: su serviceName es ${service}, y ese Service no existe.`,
+  noEviction: (budget, needed, healthy) =>
+    `${budget} no permite ningún desalojo. Pods sanos: ${healthy}; exigidos: ${needed}.`,
+  notDrained: (node, pod) => `${node} está cerrado con cordon, pero no vacío: no se puede desalojar ${pod}.`,
+  notAvailable: (api, message) => `${api} no está disponible: ${message}`,
+  otherDirectory: (host, path, usual) =>
+    `El kubelet de ${host} no lee los manifiestos de ${usual}: su staticPodPath es «${path}».`,
+  wrongServer: (path, server) => `kubectl no llega a ningún API server: ${path} indica ${server}, donde nadie escucha.`,
 
   nodeNotReady: (node, message) => `${node} no está Ready: ${message}`,
   nodeGone: (node) => `El API server no conoce ningún Node ${node}, aunque la máquina está en marcha.`,

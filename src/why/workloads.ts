@@ -6,17 +6,31 @@ import { objectNamed, objectsOf } from '../sim/observe.ts';
 import { whyNobodyAnswers } from './announcements.ts';
 import { whyNoBalancer, whyNoRecord } from './cloud.ts';
 import { whyNoInstance, whyPart, whySwitchedOff } from './components.ts';
-import { type Case, distinct, type Finding, finding, machinesOf, once } from './finding.ts';
+import { type Case, distinct, type Finding, finding, machinesOf, nameOf, once } from './finding.ts';
 import { whyNoTable } from './machines.ts';
 import { inputOnOwner } from './owners.ts';
 import { inputOnObject, latest } from './past-inputs.ts';
 import { whyPod } from './pods.ts';
 import { whyShutOut } from './policies.ts';
-import { destinationsOf, whyClosed, whyNobodyListens, whyNoServerThere, whyWrongProtocol } from './services.ts';
+import { failedCreation, inputsOnRefusal } from './refusals.ts';
+import {
+  destinationsOf,
+  whyClosed,
+  whyNobodyListens,
+  whyNoServerThere,
+  whyStrayPod,
+  whyWrongProtocol,
+} from './services.ts';
+import { whyNotReplaced } from './stateful-sets.ts';
 
 /** Common fields of Deployments, ReplicaSets, StatefulSets and DaemonSets. */
 interface Workload extends KubeObject {
-  readonly spec?: { readonly replicas?: number; readonly selector?: LabelSelector; readonly paused?: boolean };
+  readonly spec?: {
+    readonly replicas?: number;
+    readonly selector?: LabelSelector;
+    readonly paused?: boolean;
+    readonly updateStrategy?: { readonly type?: string; readonly rollingUpdate?: { readonly partition?: number } };
+  };
   readonly status?: {
     readonly observedGeneration?: number;
     readonly replicas?: number;
@@ -45,16 +59,16 @@ export function whyWorkload(the: Case, object: KubeObject): Finding | undefined 
     }
     if (spec.paused === true && (status.updatedReplicas ?? 0) < wanted)
       return finding((words) => words.isPaused(subject), input());
-    if (wanted === 0) return finding((words) => words.wantsNone(subject), input());
-    const refused = refusal(the, workload);
-    if (refused !== undefined) {
-      return finding((words) => words.podsRefused(subject, refused), inputOnGuard(the, refused, namespace) ?? input());
-    }
+    if (wanted === 0)
+      return finding((words) => (isDaemon ? words.fitsNoNode(subject) : words.wantsNone(subject)), input());
     const pods = podsOf(the, namespace, selectorOf(spec.selector)).filter((pod) => !isOfOther(the, pod, object));
+    const refused = refusal(the, workload) ?? (pods.length < wanted ? failedCreation(the, object) : undefined);
+    if (refused !== undefined)
+      return finding((words) => words.podsRefused(subject, refused), ...inputsOnRefusal(the, object, refused));
     // Evicted pods stay in the list, but others have taken their place.
     const current = ready >= wanted ? pods.filter(({ status }) => status?.phase !== 'Failed') : pods;
-    const causes = distinct(current.map((pod) => whyPod(the, pod)));
-    const isRollingOut = status.updatedReplicas !== undefined && status.updatedReplicas < wanted;
+    const causes = distinct(current.map((pod) => whyNotReplaced(the, object, pod) ?? whyPod(the, pod)));
+    const isRollingOut = status.updatedReplicas !== undefined && status.updatedReplicas < toUpdate(workload, wanted);
     if (ready >= wanted && causes.length === 0 && !isRollingOut) return undefined;
     return finding(
       (words) =>
@@ -64,6 +78,12 @@ export function whyWorkload(the: Case, object: KubeObject): Finding | undefined 
       ...(causes.length > 0 ? causes : [whyNoController(the, object.kind ?? '') ?? input()]),
     );
   });
+}
+
+/** How many pods a rollout replaces by itself. */
+function toUpdate({ spec }: Workload, wanted: number): number {
+  const { type, rollingUpdate } = spec?.updateStrategy ?? {};
+  return type === 'OnDelete' ? 0 : wanted - (rollingUpdate?.partition ?? 0);
 }
 
 /** Selectors may overlap, so a pod with the right labels can belong to another workload. */
@@ -90,21 +110,6 @@ function refusal(the: Case, workload: Workload): string | undefined {
     .find(({ type, status }) => type === 'ReplicaFailure' && status === 'True')?.message;
 }
 
-/** The newest input on the quota or webhook that rejects pods. */
-function inputOnGuard(the: Case, refused: string, namespace: string): Finding | undefined {
-  const quota = /exceeded quota: ([^,]+),/.exec(refused)?.[1];
-  if (quota !== undefined) return inputOnObject(the, { resource: 'resourcequotas', namespace, name: quota });
-  const webhook = /(?:failed calling|admission) webhook "([^"]+)"/.exec(refused)?.[1];
-  if (webhook === undefined) return undefined;
-  const kinds = ['validatingwebhookconfigurations', 'mutatingwebhookconfigurations'];
-  const inputs = kinds.flatMap((resource) =>
-    objectsOf(the.state, resource)
-      .filter((each) => JSON.stringify(each).includes(`"name":"${webhook}"`))
-      .map(({ metadata }) => inputOnObject(the, { resource, namespace: '', name: metadata.name })),
-  );
-  return latest(...inputs);
-}
-
 function podsOf({ state }: Case, namespace: string, selector: ReturnType<typeof selectorOf>): Pod[] {
   return (objectsOf(state, 'pods', namespace) as Pod[]).filter(({ metadata }) =>
     matchesSelector(selector, metadata.labels),
@@ -118,6 +123,7 @@ export function whyService(the: Case, service: Service): Finding | undefined {
   return once(the, `service ${namespace}/${name}`, () => {
     const selector = selectorOfMap(service.spec.selector);
     if (namespace === 'default' && name === 'kubernetes') return whyNoServerThere(the, service);
+    if (service.spec.type === 'ExternalName') return whyNoTarget(the, service);
     const pending = whyNoBalancer(the, service);
     if (pending !== undefined) return pending;
     if (Object.keys(service.spec.selector ?? {}).length === 0) return whyNoEndpoints(the, service);
@@ -127,7 +133,7 @@ export function whyService(the: Case, service: Service): Finding | undefined {
       return finding(
         (words) => words.selectsNobody(subject, formatSelector(selector)),
         whyNoPods(the, namespace, selector) ??
-          latest(input, deletion(the, namespace), inputOnNamespace(the, namespace)),
+          latest(input, deletion(the, namespace), relabelling(the, service), inputOnNamespace(the, namespace)),
       );
     const isReady = (pod: Pod) =>
       pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
@@ -138,6 +144,7 @@ export function whyService(the: Case, service: Service): Finding | undefined {
       whyNoRules(the, subject) ??
       whyStale(the, service, ready) ??
       whyNobodyListens(the, service, ready) ??
+      whyStrayPod(the, service) ??
       whyWrongProtocol(the, service) ??
       whyShutOut(the, subject, destinationsOf(the, service)) ??
       whyClosed(the, service, ready) ??
@@ -147,10 +154,35 @@ export function whyService(the: Case, service: Service): Finding | undefined {
   });
 }
 
+/** An ExternalName Service ignores its selector. Only names inside the cluster can be checked. */
+function whyNoTarget(the: Case, service: Service): Finding | undefined {
+  const [, name, namespace] = /^([^.]+)\.([^.]+)\.svc\.cluster\.local\.?$/.exec(service.spec.externalName ?? '') ?? [];
+  if (name === undefined || namespace === undefined) return undefined;
+  return whyBackend(the, service, { namespace, name });
+}
+
+/** Explains the Service to which an object refers: it is missing, or does not work. */
+export function whyBackend(
+  the: Case,
+  object: KubeObject,
+  { namespace, name }: { readonly namespace: string; readonly name: string },
+): Finding | undefined {
+  const service = objectNamed(the.state, `service/${namespace}/${name}`) as Service | undefined;
+  if (service !== undefined) return whyService(the, service);
+  return finding(
+    (words) => words.routeToNowhere(nameOf(object), `service/${name}`, undefined),
+    latest(
+      inputOnObject(the, { resource: 'services', namespace, name }),
+      inputOnNamespace(the, namespace),
+      inputOnOwner(the, object),
+    ),
+  );
+}
+
 /** A Service without a selector needs EndpointSlices that somebody else writes. */
 function whyNoEndpoints(the: Case, service: Service): Finding | undefined {
   const { namespace = '', name } = service.metadata;
-  if (service.spec.type === 'ExternalName' || slicesOf(the, namespace, name).length > 0) return undefined;
+  if (slicesOf(the, namespace, name).length > 0) return undefined;
   return finding((words) => words.noSelector(`service/${name}`), inputOnOwner(the, service));
 }
 
@@ -163,6 +195,12 @@ export function inputOnNamespace(the: Case, name: string): Finding | undefined {
 function deletion(the: Case, namespace: string): Finding | undefined {
   const makers = ['deployments', 'statefulsets', 'daemonsets', 'replicasets', 'pods'];
   return latest(...makers.map((resource) => inputOnObject(the, { resource, namespace, isDeletion: true })));
+}
+
+/** The newest change of a pod's label that the Service selects by. */
+function relabelling(the: Case, { metadata: { namespace = '' }, spec }: Service): Finding | undefined {
+  const keys = Object.keys(spec.selector ?? {});
+  return latest(...keys.map((field) => inputOnObject(the, { resource: 'pods', namespace, field })));
 }
 
 /** Explains missing pods by the workload whose template matches the selector. */
