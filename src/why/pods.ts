@@ -207,8 +207,10 @@ function whyEnded(the: Case, pod: Pod, { name, state, lastState }: ContainerStat
   const probe = lastProbe(the, pod);
   if (probe !== '') return finding((words) => words.probeKills(subject, shorten(probe)), inputOnDependencies(the, pod));
   const how = lastState?.terminated ?? state?.terminated;
-  const reason = `${how?.reason ?? ''}, exit code ${how?.exitCode ?? ''}`;
-  const log = lastLog(the, pod, name) || shorten(how?.message ?? '');
+  // A container that could not start has no log.
+  const detail = how?.message?.includes('exec: ') === true ? `: ${shorten(how.message)}` : '';
+  const reason = `${how?.reason ?? ''}, exit code ${how?.exitCode ?? ''}${detail}`;
+  const log = lastLog(the, pod, name);
   const cause = /pod cidr/i.test(log) ? whyNoRange(the, pod.spec.nodeName ?? '') : undefined;
   const says = pod.spec.restartPolicy === 'Never' ? 'containerEnded' : 'containerEnds';
   return remarking(

@@ -15,6 +15,7 @@ import { whyNoCloud } from './cloud.ts';
 import { retiredInUse, whyFull, whyNode, whyNoInstance, whyPart, whySwitchedOff } from './components.ts';
 import { whyAllFinalizers, whyFinalizers, whyTerminating } from './deletions.ts';
 import { whyDenied, whyDeniedToPods } from './denied.ts';
+import { whyEmptyData, withCurrentData } from './etcd-data.ts';
 import {
   type Case,
   causesOf,
@@ -74,7 +75,7 @@ export function why(world: World, name: string, words: WhyWords): readonly WhyLi
 /** All current problems, each cause once; empty if there are none. */
 export function whyAll(world: World, words: WhyWords): readonly WhyLine[] {
   const the = caseOf(world);
-  const missing = whyNoCluster(the);
+  const missing = whyNoCluster(the) ?? whyEmptyData(the);
   if (missing !== undefined) return linesOf(missing, words, 0);
   const server = whyNoInstance(the, 'kube-apiserver');
   const objects =
@@ -162,7 +163,7 @@ function isOfSystem({ kind, metadata: { namespace = '' } }: KubeObject): boolean
 }
 
 function caseOf({ kernel, inputs, spec }: World): Case {
-  return { spec, kernel, state: kernel.state, inputs, known: new Map() };
+  return { spec, kernel, state: withCurrentData(kernel.state), inputs, known: new Map() };
 }
 
 function linesOf(found: Finding, words: WhyWords, depth: number): WhyLine[] {
@@ -178,7 +179,10 @@ function investigate(the: Case, name: string): Finding | undefined {
     const findings = present(
       parts.map(([host, program]) => whyPart(the, host, program) ?? whyStaticPod(the, host, program)),
     );
-    const found = findings[0] ?? finding((words) => words.well(first.join('/')));
+    const found =
+      findings[0] ??
+      (first[1] === 'etcd' ? whyEmptyData(the) : undefined) ??
+      finding((words) => words.well(first.join('/')));
     return remarking(found, parts.length === 1 ? retiredInUse(the, ...first) : []);
   }
   const host = hostsOf(the.spec).find((each) => isNode(each) && each.name === name.replace(/^nodes?[ /]/, ''));

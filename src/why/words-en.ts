@@ -212,6 +212,8 @@ export const whyEnglish = {
   manifestGone: (part: string, path: string) => `The manifest of ${part} is not in its place: ${path}`,
   manifestWrong: (part: string, message: string) => `The kubelet cannot read the manifest of ${part}: ${message}`,
   etcdFull: (part: string) => `${part} takes no more writes: its database has reached its quota (alarm NOSPACE).`,
+  emptyData: (part: string, path: string) =>
+    `${part} has started with an empty data directory. The cluster's objects are in ${path}.`,
   noLeader: 'The members of etcd cannot agree on a leader.',
   fromTheFuture: (part: string, remembered: number, stored: number) =>
     `${part} misses all changes: it remembers revision ${remembered}, but etcd is only at ${stored}, as after a restore.`,

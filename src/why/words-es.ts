@@ -202,6 +202,8 @@ export const whySpanish: WhyWords = {
   manifestGone: (part, path) => `El manifiesto de ${part} no está en su sitio: ${path}`,
   manifestWrong: (part, message) => `El kubelet no puede leer el manifiesto de ${part}: ${message}`,
   etcdFull: (part) => `${part} ya no acepta escrituras: su base de datos llegó a su límite (alarma NOSPACE).`,
+  emptyData: (part, path) =>
+    `${part} ha arrancado con un directorio de datos vacío. Los objetos del clúster están en ${path}.`,
   noLeader: 'Los miembros de etcd no se ponen de acuerdo en un líder.',
   fromTheFuture: (part, remembered, stored) =>
     `${part} se pierde todos los cambios: recuerda la revisión ${remembered} y etcd va por la ${stored}, como después de restaurar una copia.`,

@@ -30,6 +30,7 @@ const pod = (fields: string) =>
   create(`{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: nginx}], ${fields}}}`);
 const edit = (path: string, sed: string) => `ssh cp-1 "sed -i '${sed}' ${path}"`;
 const scheduler = '/etc/kubernetes/manifests/kube-scheduler.yaml';
+const otherData = edit('/etc/kubernetes/manifests/etcd.yaml', 's,path: /var/lib/etcd$,&2,');
 const noPods = 'kubectl create quota q --hard=pods=0; sleep 1;';
 const recreate = 'kubectl delete pod -l app=web --wait=false; sleep 3';
 const cronJob = 'kubectl create cronjob c --image=busybox --schedule="* * * * *" --';
@@ -41,6 +42,13 @@ const onSsd = `kubectl label node node-1 disk=ssd; kubectl patch deployment web 
 
 describe('why names the mechanism and the root cause of', () => {
   const faults: readonly (readonly [name: string, script: string, mechanism: string, root: string])[] = [
+    ['an empty data directory', `${otherData}; sleep 30`, 'objects are in /var/lib/etcd.', 'etcd.yaml'],
+    [
+      'a misspelt command',
+      'kubectl run p --image=busybox --command -- slep; sleep 8',
+      'executable file not found',
+      'pods/p',
+    ],
     [
       'a wrong image of a static pod',
       `${edit(scheduler, 's/scheduler:v/schedulr:v/')}; sleep 25`,
@@ -212,4 +220,10 @@ sleep 10; kubectl set image sts db c=nginx:1.27; sleep 10`);
 test('a Job is well again once the quota is gone', async () => {
   const world = await after(`${noPods} kubectl create job j --image=nginx; sleep 1; kubectl delete quota q; sleep 15`);
   expect(whyAll(world, whyEnglish)).toEqual([]);
+});
+
+test('after a restore into another directory, objects are read from that one', async () => {
+  const restore = 'etcdctl snapshot save s.db; etcdutl snapshot restore s.db --data-dir /var/lib/etcd2';
+  const world = await after(`ssh cp-1 '${restore}'; ${otherData}; sleep 40; kubectl create configmap later`);
+  expect(why(world, 'configmap later', whyEnglish)[0]?.text).toBe('Nothing is wrong with configmap/later.');
 });
