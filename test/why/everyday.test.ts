@@ -227,3 +227,10 @@ test('after a restore into another directory, objects are read from that one', a
   const world = await after(`ssh cp-1 '${restore}'; ${otherData}; sleep 40; kubectl create configmap later`);
   expect(why(world, 'configmap later', whyEnglish)[0]?.text).toBe('Nothing is wrong with configmap/later.');
 });
+
+test('a denied request is forgotten when nobody repeats it', async () => {
+  const world = await after('kubectl get pods --as=system:serviceaccount:default:default');
+  expect(whyAll(world, whyEnglish)).not.toEqual([]);
+  world.advance(361_000_000);
+  expect(whyAll(world, whyEnglish)).toEqual([]);
+});
