@@ -15,7 +15,7 @@ import { whyNoCloud } from './cloud.ts';
 import { retiredInUse, whyFull, whyNode, whyNoInstance, whyPart, whySwitchedOff } from './components.ts';
 import { whyAllFinalizers, whyFinalizers, whyTerminating } from './deletions.ts';
 import { whyDenied, whyDeniedToPods } from './denied.ts';
-import { whyEmptyData, withCurrentData } from './etcd-data.ts';
+import { whyEmptyData } from './etcd-data.ts';
 import {
   type Case,
   causesOf,
@@ -163,7 +163,7 @@ function isOfSystem({ kind, metadata: { namespace = '' } }: KubeObject): boolean
 }
 
 function caseOf({ kernel, inputs, spec }: World): Case {
-  return { spec, kernel, state: withCurrentData(kernel.state), inputs, known: new Map() };
+  return { spec, kernel, state: kernel.state, inputs, known: new Map() };
 }
 
 function linesOf(found: Finding, words: WhyWords, depth: number): WhyLine[] {
