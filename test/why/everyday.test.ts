@@ -234,3 +234,14 @@ test('a denied request is forgotten when nobody repeats it', async () => {
   world.advance(361_000_000);
   expect(whyAll(world, whyEnglish)).toEqual([]);
 });
+
+test.each(['deployment web -n shop', '-n shop deployment/web', 'deploy/web --namespace=shop', 'web -nshop'])(
+  'the shell reads the namespace in: why %s',
+  async (words) => {
+    const { shell } = enter(healthy.fork());
+    await shell.runScript(
+      'kubectl create namespace shop; kubectl create deployment web -n shop --image=nginx:nope; sleep 10',
+    );
+    expect((await shell.runScript(`why ${words}`)).stdout).toContain('nginx:nope');
+  },
+);

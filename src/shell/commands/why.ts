@@ -10,7 +10,7 @@ export const whyCommand: ShellCommand = {
   name: 'why',
   run(args, io) {
     const words = io.memory.language() === 'es' ? whySpanish : whyEnglish;
-    const name = args.filter((word) => !word.startsWith('-')).join(' ');
+    const name = nameIn(args);
     const { world } = io.gateway;
     const lines = name === '' ? whyAll(world, words) : why(world, name, words);
     if (lines.length === 0) io.stdout(`${words.allWell}\n`);
@@ -29,3 +29,16 @@ export const whyCommand: ShellCommand = {
       .filter((name) => name.startsWith(typed));
   },
 };
+
+/** Reads `-n` as kubectl does: `pod/web -n shop` is `pod shop/web`. */
+function nameIn(args: readonly string[]): string {
+  const line = args.join(' ');
+  const [option = '', namespace] = /(?<!\S)(?:-n[ =]?|--namespace[ =])([^\s-]\S*)(?!\S)/.exec(line) ?? [];
+  const words = line
+    .replace(option, '')
+    .split(' ')
+    .filter((word) => /^[^-]/.test(word));
+  if (namespace === undefined || words.length === 0) return words.join(' ');
+  const parts = words.flatMap((word) => word.split('/'));
+  return [...parts.slice(0, -1), `${namespace}/${parts.at(-1)}`].join(' ');
+}
