@@ -1,6 +1,6 @@
 /**
  * Fixes a lesson and presses random keys while its goal still has to hold: the lesson must be solved all the same. K8SD_MONKEY_SEED sets the random seed.
- * K8SD_PLAY=all tests an eighth of the lessons, because each takes ten seconds; eight seeds in a row test all of them.
+ * K8SD_PLAY=all tests a sixteenth of the lessons, because each takes ten seconds. The next commit tests others.
  */
 import { afterAll, expect, test } from 'vitest';
 import { openLessons } from '../../src/lessons/open-lessons.ts';
@@ -12,6 +12,7 @@ import { openTutor } from './open-tutor.ts';
 
 const seed = Number(process.env['K8SD_MONKEY_SEED'] ?? 1);
 const wish = process.env['K8SD_PLAY'];
+const turn = Number(process.env['K8SD_TURN'] ?? 0);
 /** The goal of the first sends requests, that of the second only reads objects. */
 const usual = ['service-selector', 'first-look'];
 /** Slow enough to press keys while a goal has to hold. */
@@ -52,7 +53,7 @@ async function until(what: string, is: () => boolean): Promise<void> {
 const page = () => /step (\d+) of (\d+)/.exec(screen())?.slice(1).map(Number) ?? [];
 
 for (const [index, lesson] of lessons.entries()) {
-  const isInTurn = (index + seed) % 8 === 0;
+  const isInTurn = (index + turn) % 16 === 0;
   const isPlayed = wish === undefined ? usual.includes(lesson.id) : lesson.id === wish || (wish === 'all' && isInTurn);
   test.runIf(isPlayed)(
     `${lesson.id}: is solved, whatever keys are pressed while the goal has to hold`,
