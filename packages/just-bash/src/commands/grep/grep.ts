@@ -75,7 +75,7 @@ function addTraversalResult(budget: GrepTraversalBudget): void {
  * A regex that can never match anything, used when the pattern list is empty
  * (e.g. `grep -f /dev/null`). `[^\s\S]` is the empty character class: no
  * codepoint is both non-whitespace and non-non-whitespace. Wrapping it for
- * -w (`\b(?:...)\b`) or -x (`^(?:...)$`) keeps it unmatchable.
+ * -w or -x keeps it unmatchable.
  */
 const NEVER_MATCHES = "[^\\s\\S]";
 
@@ -275,80 +275,53 @@ export const grepCommand: RuntimeCommand = {
           continue;
         }
 
-        const flags = arg.startsWith("--") ? [arg] : arg.slice(1).split("");
-
-        for (let f = 0; f < flags.length; f++) {
-          const flag = flags[f];
-          if (flag === "e") {
-            // `-ePATTERN`, `-iePATTERN`, `-e PATTERN`; repeated patterns are alternatives
-            const given = flags.slice(f + 1).join("") || args[++i];
-            if (given === undefined) {
-              return {
-                stdout: "",
-                stderr: "grep: option requires an argument -- 'e'\n",
-                exitCode: 2,
-              };
-            }
-            pattern = pattern === null ? given : `${pattern}\n${given}`;
-            break;
+        const flag = arg.startsWith("--") ? arg : arg.slice(1);
+        if (flag === "e" || flag === "f") {
+          const given = args[++i];
+          if (given === undefined) {
+            return {
+              stdout: "",
+              stderr: `grep: option requires an argument -- '${flag}'\n`,
+              exitCode: 2,
+            };
           }
-          if (flag === "f" || flag === "--file") {
-            // `-fFILE` and `-vxfFILE` attach the value to the same argument;
-            // `-f FILE`, `-vxf FILE` and `--file FILE` take the next one.
-            const attached = flag === "f" ? flags.slice(f + 1).join("") : "";
-            if (attached.length > 0) {
-              patternFiles.push(attached);
-            } else if (i + 1 < args.length) {
-              patternFiles.push(args[++i]);
-            } else {
-              return {
-                stdout: "",
-                stderr:
-                  flag === "f"
-                    ? "grep: option requires an argument -- 'f'\n"
-                    : "grep: option '--file' requires an argument\n",
-                exitCode: 2,
-              };
-            }
-            break;
-          }
-          if (flag === "i" || flag === "--ignore-case") ignoreCase = true;
-          else if (flag === "n" || flag === "--line-number")
-            showLineNumbers = true;
-          else if (flag === "v" || flag === "--invert-match")
-            invertMatch = true;
-          else if (flag === "c" || flag === "--count") countOnly = true;
-          else if (flag === "l" || flag === "--files-with-matches")
-            filesWithMatches = true;
-          else if (flag === "L" || flag === "--files-without-match")
-            filesWithoutMatch = true;
-          else if (flag === "r" || flag === "R" || flag === "--recursive")
-            recursive = true;
-          else if (flag === "w" || flag === "--word-regexp") wholeWord = true;
-          else if (flag === "x" || flag === "--line-regexp") lineRegexp = true;
-          else if (flag === "E" || flag === "--extended-regexp")
-            extendedRegex = true;
-          else if (flag === "P" || flag === "--perl-regexp") perlRegex = true;
-          else if (flag === "F" || flag === "--fixed-strings")
-            fixedStrings = true;
-          else if (flag === "o" || flag === "--only-matching")
-            onlyMatching = true;
-          else if (flag === "h" || flag === "--no-filename") noFilename = true;
-          else if (flag === "q" || flag === "--quiet" || flag === "--silent")
-            quietMode = true;
-          else if (flag === "--line-buffered") lineBuffered = true;
-          else if (flag === "H" || flag === "--with-filename")
-            withFilename = true;
-          else if (flag === "s" || flag === "--no-messages") noMessages = true;
-          else if (flag === "--no-group-separator") groupSeparator = "";
-          // Ignored: output is never coloured, and input is always text
-          else if (/^(a|I|U|--text|--colou?r(=.*)?)$/.test(flag)) continue;
-          else if (flag.startsWith("--")) {
-            return { ...unknownOption("grep", flag), exitCode: 2 };
-          } else if (flag.length === 1) {
-            return { ...unknownOption("grep", `-${flag}`), exitCode: 2 };
-          }
+          if (flag === "f") patternFiles.push(given);
+          // Repeated patterns are alternatives
+          else pattern = pattern === null ? given : `${pattern}\n${given}`;
+          continue;
         }
+        if (flag === "i" || flag === "--ignore-case") ignoreCase = true;
+        else if (flag === "n" || flag === "--line-number")
+          showLineNumbers = true;
+        else if (flag === "v" || flag === "--invert-match")
+          invertMatch = true;
+        else if (flag === "c" || flag === "--count") countOnly = true;
+        else if (flag === "l" || flag === "--files-with-matches")
+          filesWithMatches = true;
+        else if (flag === "L" || flag === "--files-without-match")
+          filesWithoutMatch = true;
+        else if (flag === "r" || flag === "R" || flag === "--recursive")
+          recursive = true;
+        else if (flag === "w" || flag === "--word-regexp") wholeWord = true;
+        else if (flag === "x" || flag === "--line-regexp") lineRegexp = true;
+        else if (flag === "E" || flag === "--extended-regexp")
+          extendedRegex = true;
+        else if (flag === "P" || flag === "--perl-regexp") perlRegex = true;
+        else if (flag === "F" || flag === "--fixed-strings")
+          fixedStrings = true;
+        else if (flag === "o" || flag === "--only-matching")
+          onlyMatching = true;
+        else if (flag === "h" || flag === "--no-filename") noFilename = true;
+        else if (flag === "q" || flag === "--quiet" || flag === "--silent")
+          quietMode = true;
+        else if (flag === "--line-buffered") lineBuffered = true;
+        else if (flag === "H" || flag === "--with-filename")
+          withFilename = true;
+        else if (flag === "s" || flag === "--no-messages") noMessages = true;
+        else if (flag === "--no-group-separator") groupSeparator = "";
+        // Ignored: output is never coloured, and input is always text
+        else if (/^(a|I|U|--text|--colou?r(=.*)?)$/.test(flag)) continue;
+        else return { ...unknownOption("grep", arg), exitCode: 2 };
       } else {
         operands.push(arg);
       }

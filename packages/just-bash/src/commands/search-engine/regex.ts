@@ -5,6 +5,10 @@
 import { createUserRegex, type UserRegex } from "../../regex/index.js";
 import { withWordEdges } from "../../utils/word-edges.js";
 
+// What -w puts around a pattern. \b would miss a word that starts or ends with another character, such as --flag
+const WORD_START = "(?<!\\w)(?:";
+const WORD_END = ")(?!\\w)";
+
 /** POSIX character class to JavaScript regex character range mapping (Map prevents prototype pollution) */
 const POSIX_CLASS_MAP = new Map<string, string>([
   ["alpha", "a-zA-Z"],
@@ -214,9 +218,7 @@ export function buildRegex(
     regexPattern = withWordEdges(regexPattern);
 
   if (options.wholeWord) {
-    // Wrap in non-capturing group to handle alternation properly
-    // \b would miss a word that starts or ends with another character, such as --flag
-    regexPattern = `(?<!\\w)(?:${regexPattern})(?!\\w)`;
+    regexPattern = `${WORD_START}${regexPattern}${WORD_END}`;
   }
   if (options.lineRegexp) {
     // Wrap in a non-capturing group so alternation binds inside the anchors:
@@ -255,9 +257,9 @@ export function buildRegex(
  * Recognised shapes (covers the bulk of grep usage):
  *   - bare literal:        "interface"   -> ["interface"]
  *   - escaped literal:     "Promise\\(" -> ["Promise("]
- *   - whole-word wrapper:  "\\b(?:type)\\b" or "\\btype\\b" -> ["type"]
+ *   - whole-word wrapper:  -w "type" or "\\btype\\b" -> ["type"]
  *   - alternation:         "interface|type" -> ["interface", "type"]
- *   - whole-word + alt:    "\\b(?:foo|bar)\\b" -> ["foo", "bar"]
+ *   - whole-word + alt:    -w "foo|bar" -> ["foo", "bar"]
  *
  * Anchors (^, $) and any quantifier or character class disable extraction.
  * False positives are fine (we just run the regex anyway); false negatives
@@ -270,8 +272,8 @@ function extractPreFilter(
   let core = jsPattern;
 
   // Strip -w wrappers produced by buildRegex above.
-  if (core.startsWith("\\b(?:") && core.endsWith(")\\b")) {
-    core = core.slice("\\b(?:".length, core.length - ")\\b".length);
+  if (core.startsWith(WORD_START) && core.endsWith(WORD_END)) {
+    core = core.slice(WORD_START.length, -WORD_END.length);
   } else if (
     core.startsWith("\\b") &&
     core.endsWith("\\b") &&
