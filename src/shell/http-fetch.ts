@@ -9,7 +9,7 @@ import type { CallOptions } from './gateway.ts';
 import { type ComponentCall, componentCall, UNKNOWN_VERB } from './http/component-http.ts';
 import { etcdGatewayCall } from './http/etcd-http.ts';
 import { NOT_HTTPS } from './http/reply.ts';
-import { knownUrl } from './known-urls.ts';
+import { absentDownload, knownUrl } from './known-urls.ts';
 import { type ListenerResult, listenerAt } from './listener.ts';
 import { addressesFor } from './resolver.ts';
 
@@ -51,6 +51,8 @@ export type FetchResult =
       /** `giveUp`: the kernel's TCP connect timeout. */
       readonly failure: 'resolve' | 'refused' | 'unreachable' | 'timeout' | 'giveUp' | 'reset' | 'tls';
       readonly error: string;
+      /** What is not simulated, if that is why the name does not resolve. */
+      readonly absent?: string | undefined;
       readonly connected: boolean;
       readonly ip: string;
       readonly tookMs: number;
@@ -83,7 +85,8 @@ export function parseUrl(text: string): Url | undefined {
 }
 
 export async function fetchUrl(io: CommandIo, url: Url, options: FetchOptions): Promise<FetchResult> {
-  const published = options.method === 'GET' ? knownUrl(`${url.scheme}://${url.host}${url.path}`) : undefined;
+  const whole = `${url.scheme}://${url.host}${url.path}`;
+  const published = options.method === 'GET' ? knownUrl(whole) : undefined;
   if (published !== undefined)
     return { ok: true, answer: appAnswer({ status: 200, body: published }), ip: PUBLISHER, tookMs: 0 };
   const began = io.gateway.world.now;
@@ -92,6 +95,7 @@ export async function fetchUrl(io: CommandIo, url: Url, options: FetchOptions): 
     ok: false,
     failure: 'resolve',
     error: '',
+    absent: absentDownload(whole),
     connected: false,
     ip: '',
     tookMs: Math.round((io.gateway.world.now - began) / 1_000),

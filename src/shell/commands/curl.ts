@@ -5,7 +5,6 @@ import { curlProblem } from '../../sim/runtime/tools/tls-problems.ts';
 import { type CommandIo, fail, INTERRUPTED, notSimulated, type ShellCommand } from '../command.ts';
 import { resolvePath } from '../file-content.ts';
 import { fetchUrl, type HttpAnswer, headerOf, parseUrl, reasonOf } from '../http-fetch.ts';
-import { absentDownload } from '../known-urls.ts';
 
 interface CurlOptions {
   method: string;
@@ -142,9 +141,7 @@ async function transfer(url: string, options: CurlOptions, io: CommandIo, redire
     if (options.verbose) io.stderr(text);
   };
   if (!result.ok) {
-    const { failure, tookMs } = result;
-    const absent =
-      failure === 'resolve' ? absentDownload(`${target.scheme}://${target.host}${target.path}`) : undefined;
+    const { failure, tookMs, absent } = result;
     if (absent !== undefined) return notSimulated(io, absent);
     if (result.connected) connectedTo = result.ip;
     switch (failure) {

@@ -4,7 +4,6 @@ import { type CommandIo, fail, INTERRUPTED, notSimulated, type ShellCommand } fr
 import { formatDate } from '../date-format.ts';
 import { resolvePath } from '../file-content.ts';
 import { fetchUrl, headerOf, parseUrl, reasonOf } from '../http-fetch.ts';
-import { absentDownload } from '../known-urls.ts';
 
 interface WgetOptions {
   quiet: boolean;
@@ -78,8 +77,7 @@ async function download(text: string, options: WgetOptions, io: CommandIo): Prom
     maxTimeMs: options.timeoutMs,
   });
   if (!result.ok && result.failure === 'resolve') {
-    const absent = absentDownload(`${url.scheme}://${url.host}${url.path}`);
-    if (absent !== undefined) return notSimulated(io, absent);
+    if (result.absent !== undefined) return notSimulated(io, result.absent);
     say(
       `Resolving ${url.host} (${url.host})... failed: Name or service not known.\nwget: unable to resolve host address '${url.host}'\n`,
     );
