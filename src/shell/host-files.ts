@@ -318,8 +318,9 @@ export function createHostFiles(options: HostFilesOptions): IFileSystem {
       stat(path);
       return resolvePath('/', real(path));
     },
-    async utimes(path) {
-      stat(path);
+    async utimes(path, _accessed, modified) {
+      const modifiedMs = modified.getTime();
+      if (stat(path).mtime.getTime() !== modifiedMs) gateway.inject({ type: 'touch-file', host, path, modifiedMs });
     },
   };
   return files;

@@ -44,6 +44,8 @@ export type Input =
   | { readonly type: 'remove-file'; readonly host: string; readonly path: string; readonly by?: 'kubeadm' }
   /** `ln -s TARGET PATH` */
   | { readonly type: 'link-file'; readonly host: string; readonly path: string; readonly target: string }
+  /** `touch PATH` of a file that exists. */
+  | { readonly type: 'touch-file'; readonly host: string; readonly path: string; readonly modifiedMs: number }
   /** `mkdir PATH`, or `chmod MODE PATH` for a directory. */
   | { readonly type: 'set-directory'; readonly host: string; readonly path: string; readonly mode: number }
   /** Deletes a data directory: `rm -rf /var/lib/etcd`. */
@@ -154,6 +156,12 @@ export function applyInput(kernel: Kernel, spec: ClusterSpec, input: Input): Inp
       const modifiedMs = wallMs(kernel.state, input.host);
       const link = { kind: 'link', mode: 0o777, uid: 0, gid: 0, target: input.target, modifiedMs } as const;
       const error = kernel.files.setNode(from, input.path, link);
+      return error === undefined ? { ok: true } : { ok: false, error };
+    }
+    case 'touch-file': {
+      const from = terminal(kernel, input.host, undefined);
+      if (from === undefined) return { ok: false, error: `no host ${input.host}` };
+      const error = kernel.files.touch(from, input.path, input.modifiedMs);
       return error === undefined ? { ok: true } : { ok: false, error };
     }
     case 'set-directory': {

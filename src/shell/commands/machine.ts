@@ -6,6 +6,7 @@ import { formatDate } from '../date-format.ts';
 import { machineOf, processesOf } from '../machine-state.ts';
 import { durationMs } from './clock.ts';
 import { ls } from './list-files.ts';
+import { touch } from './touch.ts';
 
 const hostname: ShellCommand = {
   name: 'hostname',
@@ -250,6 +251,7 @@ export const machineCommands: readonly ShellCommand[] = [
   timeout,
   clear,
   ls,
+  touch,
   watch,
   ...['vi', 'vim', 'nano', 'edit'].map(editor),
 ];

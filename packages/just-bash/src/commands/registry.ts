@@ -19,10 +19,8 @@ export type CommandName =
   | "echo"
   | "cat"
   | "printf"
-  | "ls"
   | "mkdir"
   | "rmdir"
-  | "touch"
   | "rm"
   | "cp"
   | "mv"
@@ -106,20 +104,12 @@ const commandLoaders: LazyCommandDef<CommandName>[] = [
 
   // File operations
   {
-    name: "ls",
-    load: async () => (await import("./ls/ls.js")).lsCommand,
-  },
-  {
     name: "mkdir",
     load: async () => (await import("./mkdir/mkdir.js")).mkdirCommand,
   },
   {
     name: "rmdir",
     load: async () => (await import("./rmdir/rmdir.js")).rmdirCommand,
-  },
-  {
-    name: "touch",
-    load: async () => (await import("./touch/touch.js")).touchCommand,
   },
   {
     name: "rm",

@@ -174,7 +174,7 @@ export function readSpokenDate(text: string, nowMs: number): number | undefined 
     .replace(/ +/g, ' ')
     .trim();
   const base = given === '' ? nowMs : (readDate(given, nowMs) ?? readOther(given, nowMs));
-  if (base === undefined) return undefined;
+  if (base === undefined || isMissingDay(given)) return undefined;
   let result = addMonths(base, months) + offsetMs;
   // Beside a date, the name of its day has no effect.
   if (weekday !== undefined && !/\d{4}/.test(given)) {
@@ -186,6 +186,12 @@ export function readSpokenDate(text: string, nowMs: number): number | undefined 
     result = midnight + (ahead + (weekday < 0 ? -7 : isSkipped ? 7 : 0)) * 86_400_000;
   }
   return result;
+}
+
+/** GNU refuses the 30th of February; busybox takes it for a day in March. */
+function isMissingDay(text: string): boolean {
+  const [, year, month, day] = (/^(\d{4})[-/](\d\d?)[-/](\d\d?)/.exec(text) ?? []).map(Number);
+  return day !== undefined && civilTime(epochMsOf(year!, month!, day)).day !== day;
 }
 
 function readOther(text: string, nowMs: number): number | undefined {

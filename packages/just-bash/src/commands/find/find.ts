@@ -113,6 +113,7 @@ const findHelp = {
     "-type TYPE       file is of type: f (regular file), d (directory)",
     "-empty           file is empty or directory is empty",
     "-mtime N         file's data was modified N*24 hours ago",
+    "-mmin N          file's data was modified N minutes ago",
     "-newer FILE      file was modified more recently than FILE",
     "-size N[ckMGb]   file uses N units of space (c=bytes, k=KB, M=MB, G=GB, b=512B blocks)",
     "-perm MODE       file's permission bits are exactly MODE (octal)",
@@ -291,7 +292,7 @@ export const findCommand: RuntimeCommand = {
       const refFullPath = ctx.fs.resolvePath(ctx.cwd, refPath);
       try {
         const refStat = await ctx.fs.stat(refFullPath);
-        newerRefTimes.set(refPath, refStat.mtime?.getTime() ?? Date.now());
+        newerRefTimes.set(refPath, refStat.mtime?.getTime() ?? ctx.now());
       } catch {
         // Reference file doesn't exist, -newer will always be false
       }
@@ -518,9 +519,10 @@ export const findCommand: RuntimeCommand = {
             isFile,
             isDirectory,
             isEmpty,
-            mtime: stat?.mtime?.getTime() ?? Date.now(),
+            mtime: stat?.mtime?.getTime() ?? ctx.now(),
             size: stat?.size ?? 0,
             mode: stat?.mode ?? 0o644,
+            now: ctx.now(),
             newerRefTimes,
           };
           const evalResult = evaluateExpressionWithPrune(expr, evalCtx);
@@ -571,9 +573,10 @@ export const findCommand: RuntimeCommand = {
               isFile: node.isFile,
               isDirectory: node.isDirectory,
               isEmpty: node.isEmpty,
-              mtime: node.stat?.mtime?.getTime() ?? Date.now(),
+              mtime: node.stat?.mtime?.getTime() ?? ctx.now(),
               size: node.stat?.size ?? 0,
               mode: node.stat?.mode ?? 0o644,
+              now: ctx.now(),
               newerRefTimes,
             };
             evalResult = evaluateExpressionWithPrune(expr, evalCtx);
@@ -594,7 +597,7 @@ export const findCommand: RuntimeCommand = {
           path: node.relativePath,
           name: node.name,
           size: node.stat?.size ?? 0,
-          mtime: node.stat?.mtime?.getTime() ?? Date.now(),
+          mtime: node.stat?.mtime?.getTime() ?? ctx.now(),
           mode: node.stat?.mode ?? 0o644,
           isDirectory: node.isDirectory,
           depth: node.depth,
@@ -1112,13 +1115,13 @@ function formatCtimeDate(date: Date): string {
     "Dec",
   ];
 
-  const day = days[date.getDay()];
-  const month = months[date.getMonth()];
-  const dayNum = String(date.getDate()).padStart(2, " ");
-  const hours = String(date.getHours()).padStart(2, "0");
-  const mins = String(date.getMinutes()).padStart(2, "0");
-  const secs = String(date.getSeconds()).padStart(2, "0");
-  const year = date.getFullYear();
+  const day = days[date.getUTCDay()];
+  const month = months[date.getUTCMonth()];
+  const dayNum = String(date.getUTCDate()).padStart(2, " ");
+  const hours = String(date.getUTCHours()).padStart(2, "0");
+  const mins = String(date.getUTCMinutes()).padStart(2, "0");
+  const secs = String(date.getUTCSeconds()).padStart(2, "0");
+  const year = date.getUTCFullYear();
 
   return `${day} ${month} ${dayNum} ${hours}:${mins}:${secs} ${year}`;
 }
@@ -1133,28 +1136,28 @@ function formatTimeDirective(date: Date, format: string): string {
       return String(date.getTime() / 1000);
     case "Y":
       // Year with century
-      return String(date.getFullYear());
+      return String(date.getUTCFullYear());
     case "m":
       // Month (01-12)
-      return String(date.getMonth() + 1).padStart(2, "0");
+      return String(date.getUTCMonth() + 1).padStart(2, "0");
     case "d":
       // Day of month (01-31)
-      return String(date.getDate()).padStart(2, "0");
+      return String(date.getUTCDate()).padStart(2, "0");
     case "H":
       // Hour (00-23)
-      return String(date.getHours()).padStart(2, "0");
+      return String(date.getUTCHours()).padStart(2, "0");
     case "M":
       // Minute (00-59)
-      return String(date.getMinutes()).padStart(2, "0");
+      return String(date.getUTCMinutes()).padStart(2, "0");
     case "S":
       // Second (00-59)
-      return String(date.getSeconds()).padStart(2, "0");
+      return String(date.getUTCSeconds()).padStart(2, "0");
     case "T":
       // Time as HH:MM:SS
-      return `${String(date.getHours()).padStart(2, "0")}:${String(date.getMinutes()).padStart(2, "0")}:${String(date.getSeconds()).padStart(2, "0")}`;
+      return `${String(date.getUTCHours()).padStart(2, "0")}:${String(date.getUTCMinutes()).padStart(2, "0")}:${String(date.getUTCSeconds()).padStart(2, "0")}`;
     case "F":
       // Date as YYYY-MM-DD
-      return `${date.getFullYear()}-${String(date.getMonth() + 1).padStart(2, "0")}-${String(date.getDate()).padStart(2, "0")}`;
+      return `${date.getUTCFullYear()}-${String(date.getUTCMonth() + 1).padStart(2, "0")}-${String(date.getUTCDate()).padStart(2, "0")}`;
     default:
       return `%T${format}`;
   }

@@ -119,16 +119,16 @@ export function evaluateExpressionWithPrune(
     case "empty":
       return { matches: ctx.isEmpty, pruned: false, printed: false };
     case "mtime": {
-      const now = Date.now();
-      const fileAgeDays = (now - ctx.mtime) / (1000 * 60 * 60 * 24);
-      let matches: boolean;
-      if (expr.comparison === "more") {
-        matches = fileAgeDays > expr.days;
-      } else if (expr.comparison === "less") {
-        matches = fileAgeDays < expr.days;
-      } else {
-        matches = Math.floor(fileAgeDays) === expr.days;
-      }
+      // GNU find rounds days down and minutes up
+      const age = (ctx.now - ctx.mtime) / 60_000;
+      const exact = expr.unit === "days" ? age / (24 * 60) : age;
+      const whole = Math.floor(exact) + (expr.unit === "days" ? 0 : 1);
+      const matches =
+        expr.comparison === "less"
+          ? exact < expr.count
+          : expr.comparison === "more"
+            ? whole > expr.count
+            : whole === expr.count;
       return { matches, pruned: false, printed: false };
     }
     case "newer": {
@@ -648,6 +648,7 @@ export function evaluateForEarlyPrune(
     isDirectory: ctx.isDirectory,
     isEmpty: false, // Not available early
     mtime: 0,
+    now: 0,
     size: 0,
     mode: 0,
     newerRefTimes: new Map(),
@@ -679,6 +680,7 @@ function evaluatePruneBranchEarly(
           isDirectory: ctx.isDirectory,
           isEmpty: false,
           mtime: 0,
+          now: 0,
           size: 0,
           mode: 0,
           newerRefTimes: new Map(),
@@ -705,6 +707,7 @@ function evaluatePruneBranchEarly(
           isDirectory: ctx.isDirectory,
           isEmpty: false,
           mtime: 0,
+          now: 0,
           size: 0,
           mode: 0,
           newerRefTimes: new Map(),
@@ -721,6 +724,7 @@ function evaluatePruneBranchEarly(
           isDirectory: ctx.isDirectory,
           isEmpty: false,
           mtime: 0,
+          now: 0,
           size: 0,
           mode: 0,
           newerRefTimes: new Map(),

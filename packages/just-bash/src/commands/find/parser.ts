@@ -89,24 +89,29 @@ export function parseExpressions(
       }
     } else if (arg === "-empty") {
       tokens.push({ type: "expr", expr: { type: "empty" } });
-    } else if (arg === "-mtime") {
+    } else if (arg === "-mtime" || arg === "-mmin") {
       if (i + 1 >= args.length) return missingArgument(arg);
       const mtimeArg = args[++i];
       let comparison: "exact" | "more" | "less" = "exact";
-      let daysStr = mtimeArg;
+      let countStr = mtimeArg;
       if (mtimeArg.startsWith("+")) {
         comparison = "more";
-        daysStr = mtimeArg.slice(1);
+        countStr = mtimeArg.slice(1);
       } else if (mtimeArg.startsWith("-")) {
         comparison = "less";
-        daysStr = mtimeArg.slice(1);
+        countStr = mtimeArg.slice(1);
       }
-      if (!/^\d+$/.test(daysStr)) return invalidArgument(arg, mtimeArg);
-      const days = Number(daysStr);
-      if (!Number.isSafeInteger(days)) return invalidArgument(arg, mtimeArg);
+      if (!/^\d+$/.test(countStr)) return invalidArgument(arg, mtimeArg);
+      const count = Number(countStr);
+      if (!Number.isSafeInteger(count)) return invalidArgument(arg, mtimeArg);
       tokens.push({
         type: "expr",
-        expr: { type: "mtime", days, comparison },
+        expr: {
+          type: "mtime",
+          unit: arg === "-mmin" ? "minutes" : "days",
+          count,
+          comparison,
+        },
       });
     } else if (arg === "-newer") {
       if (i + 1 >= args.length) return missingArgument(arg);

@@ -7,7 +7,12 @@ export type Expression =
   | { type: "regex"; pattern: string; ignoreCase?: boolean }
   | { type: "type"; fileType: "f" | "d" | "l" }
   | { type: "empty" }
-  | { type: "mtime"; days: number; comparison: "exact" | "more" | "less" }
+  | {
+      type: "mtime";
+      unit: "days" | "minutes";
+      count: number;
+      comparison: "exact" | "more" | "less";
+    }
   | { type: "newer"; refPath: string }
   | {
       type: "size";
@@ -44,6 +49,7 @@ export interface EvalContext {
   isDirectory: boolean;
   isEmpty: boolean;
   mtime: number; // modification time as timestamp
+  now: number; // the machine's time as timestamp
   size: number; // file size in bytes
   mode: number; // file permission mode
   newerRefTimes: Map<string, number>; // reference file mtimes for -newer

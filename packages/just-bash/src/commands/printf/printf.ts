@@ -242,7 +242,7 @@ export const printfCommand: RuntimeCommand = {
       let errorMessage = "";
 
       // Get TZ from shell environment for strftime formatting
-      const tz = ctx.env.get("TZ");
+      const tz = ctx.env.get("TZ") || "UTC";
 
       do {
         const { result, argsConsumed, error, errMsg, stopped } = formatOnce(
@@ -250,6 +250,7 @@ export const printfCommand: RuntimeCommand = {
           formatArgs,
           argPos,
           tz,
+          ctx.now(),
           maxOutputBytes - outputBytes,
         );
         const resultBytes = utf8ByteLength(result);
@@ -349,7 +350,8 @@ function formatOnce(
   format: string,
   args: string[],
   argPos: number,
-  tz?: string,
+  tz: string,
+  nowMs: number,
   maxOutputBytes = 10 * 1024 * 1024,
 ): {
   result: string;
@@ -414,10 +416,10 @@ function formatOnce(
         // Parse timestamp - empty or -1 means current time, -2 means shell start time
         let timestamp: number;
         if (arg === "" || arg === "-1") {
-          timestamp = Math.floor(Date.now() / 1000);
+          timestamp = Math.floor(nowMs / 1000);
         } else if (arg === "-2") {
           // Shell start time - use current time as approximation
-          timestamp = Math.floor(Date.now() / 1000);
+          timestamp = Math.floor(nowMs / 1000);
         } else {
           timestamp = parseInt(arg, 10) || 0;
         }

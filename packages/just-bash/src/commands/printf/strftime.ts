@@ -18,7 +18,7 @@ interface StrftimeLimits {
 export function formatStrftime(
   format: string,
   timestamp: number,
-  tz?: string,
+  tz: string,
   limits: StrftimeLimits = {},
 ): string {
   const date = new Date(timestamp * 1000);
@@ -89,7 +89,7 @@ export function formatStrftime(
  */
 function getDatePartsInTimezone(
   date: Date,
-  tz?: string,
+  tz: string,
 ): {
   year: number;
   month: number;
@@ -159,16 +159,8 @@ function getDatePartsInTimezone(
       weekday: weekdayMap.get(weekdayStr) ?? date.getDay(),
     };
   } catch {
-    // Fall back to local time if timezone is invalid
-    return {
-      year: date.getFullYear(),
-      month: date.getMonth() + 1,
-      day: date.getDate(),
-      hour: date.getHours(),
-      minute: date.getMinutes(),
-      second: date.getSeconds(),
-      weekday: date.getDay(),
-    };
+    // As in glibc, an unknown time zone is UTC
+    return getDatePartsInTimezone(date, "UTC");
   }
 }
 
@@ -179,7 +171,7 @@ function formatStrftimeDirective(
   date: Date,
   parts: ReturnType<typeof getDatePartsInTimezone>,
   directive: string,
-  tz?: string,
+  tz: string,
 ): string | null {
   const pad = (n: number, width = 2): string => String(n).padStart(width, "0");
 
@@ -341,16 +333,7 @@ function formatStrftimeDirective(
 /**
  * Get the timezone offset in +/-HHMM format.
  */
-function getTimezoneOffset(date: Date, tz?: string): string {
-  if (!tz) {
-    // Use local timezone
-    const offset = -date.getTimezoneOffset();
-    const sign = offset >= 0 ? "+" : "-";
-    const hours = Math.floor(Math.abs(offset) / 60);
-    const mins = Math.abs(offset) % 60;
-    return `${sign}${String(hours).padStart(2, "0")}${String(mins).padStart(2, "0")}`;
-  }
-
+function getTimezoneOffset(date: Date, tz: string): string {
   // For named timezone, we need to get the offset at this specific time
   // This is complex because timezones have DST
   try {
@@ -373,21 +356,15 @@ function getTimezoneOffset(date: Date, tz?: string): string {
       }
     }
   } catch {
-    // Fall through to local offset
+    // An unknown time zone is UTC
   }
-
-  // Fallback to local timezone offset
-  const offset = -date.getTimezoneOffset();
-  const sign = offset >= 0 ? "+" : "-";
-  const hours = Math.floor(Math.abs(offset) / 60);
-  const mins = Math.abs(offset) % 60;
-  return `${sign}${String(hours).padStart(2, "0")}${String(mins).padStart(2, "0")}`;
+  return "+0000";
 }
 
 /**
  * Get the timezone name abbreviation.
  */
-function getTimezoneName(date: Date, tz?: string): string {
+function getTimezoneName(date: Date, tz: string): string {
   try {
     const formatter = new Intl.DateTimeFormat("en-US", {
       timeZone: tz,

@@ -214,10 +214,10 @@ function formatDate(date: Date): string {
     "Nov",
     "Dec",
   ];
-  const month = months[date.getMonth()];
-  const day = date.getDate().toString().padStart(2, " ");
-  const hours = date.getHours().toString().padStart(2, "0");
-  const mins = date.getMinutes().toString().padStart(2, "0");
+  const month = months[date.getUTCMonth()];
+  const day = date.getUTCDate().toString().padStart(2, " ");
+  const hours = date.getUTCHours().toString().padStart(2, "0");
+  const mins = date.getUTCMinutes().toString().padStart(2, "0");
   return `${month} ${day} ${hours}:${mins}`;
 }
 

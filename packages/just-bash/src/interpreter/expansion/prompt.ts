@@ -39,9 +39,9 @@ function simpleStrftime(format: string, date: Date, maxBytes: number): string {
 
   // If format is empty, use locale default time format (like %X)
   if (format === "") {
-    const h = pad(date.getHours());
-    const m = pad(date.getMinutes());
-    const s = pad(date.getSeconds());
+    const h = pad(date.getUTCHours());
+    const m = pad(date.getUTCMinutes());
+    const s = pad(date.getUTCSeconds());
     return `${h}:${m}:${s}`;
   }
 
@@ -57,44 +57,44 @@ function simpleStrftime(format: string, date: Date, maxBytes: number): string {
       const spec = format[i + 1];
       switch (spec) {
         case "H":
-          result.append(pad(date.getHours()));
+          result.append(pad(date.getUTCHours()));
           break;
         case "M":
-          result.append(pad(date.getMinutes()));
+          result.append(pad(date.getUTCMinutes()));
           break;
         case "S":
-          result.append(pad(date.getSeconds()));
+          result.append(pad(date.getUTCSeconds()));
           break;
         case "d":
-          result.append(pad(date.getDate()));
+          result.append(pad(date.getUTCDate()));
           break;
         case "m":
-          result.append(pad(date.getMonth() + 1));
+          result.append(pad(date.getUTCMonth() + 1));
           break;
         case "Y":
-          result.append(String(date.getFullYear()));
+          result.append(String(date.getUTCFullYear()));
           break;
         case "y":
-          result.append(pad(date.getFullYear() % 100));
+          result.append(pad(date.getUTCFullYear() % 100));
           break;
         case "I": {
-          let h = date.getHours() % 12;
+          let h = date.getUTCHours() % 12;
           if (h === 0) h = 12;
           result.append(pad(h));
           break;
         }
         case "p":
-          result.append(date.getHours() < 12 ? "AM" : "PM");
+          result.append(date.getUTCHours() < 12 ? "AM" : "PM");
           break;
         case "P":
-          result.append(date.getHours() < 12 ? "am" : "pm");
+          result.append(date.getUTCHours() < 12 ? "am" : "pm");
           break;
         case "%":
           result.append("%");
           break;
         case "a": {
           const days = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"];
-          result.append(days[date.getDay()]);
+          result.append(days[date.getUTCDay()]);
           break;
         }
         case "b": {
@@ -112,7 +112,7 @@ function simpleStrftime(format: string, date: Date, maxBytes: number): string {
             "Nov",
             "Dec",
           ];
-          result.append(months[date.getMonth()]);
+          result.append(months[date.getUTCMonth()]);
           break;
         }
         default:
@@ -179,7 +179,7 @@ export function expandPrompt(ctx: InterpreterContext, value: string): string {
   const pwdBasename = pwd.split("/").pop() || pwd;
 
   // Get date/time values
-  const now = new Date();
+  const now = new Date(ctx.now());
   const weekdays = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"];
   const months = [
     "Jan",
@@ -285,48 +285,48 @@ export function expandPrompt(ctx: InterpreterContext, value: string): string {
           break;
         case "d": {
           // Date: Weekday Month Day
-          const dayStr = String(now.getDate()).padStart(2, " ");
+          const dayStr = String(now.getUTCDate()).padStart(2, " ");
           result.append(
-            `${weekdays[now.getDay()]} ${months[now.getMonth()]} ${dayStr}`,
+            `${weekdays[now.getUTCDay()]} ${months[now.getUTCMonth()]} ${dayStr}`,
           );
           i += 2;
           break;
         }
         case "t": {
           // Time: HH:MM:SS (24-hour)
-          const h = String(now.getHours()).padStart(2, "0");
-          const m = String(now.getMinutes()).padStart(2, "0");
-          const s = String(now.getSeconds()).padStart(2, "0");
+          const h = String(now.getUTCHours()).padStart(2, "0");
+          const m = String(now.getUTCMinutes()).padStart(2, "0");
+          const s = String(now.getUTCSeconds()).padStart(2, "0");
           result.append(`${h}:${m}:${s}`);
           i += 2;
           break;
         }
         case "T": {
           // Time: HH:MM:SS (12-hour)
-          let h = now.getHours() % 12;
+          let h = now.getUTCHours() % 12;
           if (h === 0) h = 12;
           const hStr = String(h).padStart(2, "0");
-          const m = String(now.getMinutes()).padStart(2, "0");
-          const s = String(now.getSeconds()).padStart(2, "0");
+          const m = String(now.getUTCMinutes()).padStart(2, "0");
+          const s = String(now.getUTCSeconds()).padStart(2, "0");
           result.append(`${hStr}:${m}:${s}`);
           i += 2;
           break;
         }
         case "@": {
           // Time: HH:MM AM/PM (12-hour)
-          let h = now.getHours() % 12;
+          let h = now.getUTCHours() % 12;
           if (h === 0) h = 12;
           const hStr = String(h).padStart(2, "0");
-          const m = String(now.getMinutes()).padStart(2, "0");
-          const ampm = now.getHours() < 12 ? "AM" : "PM";
+          const m = String(now.getUTCMinutes()).padStart(2, "0");
+          const ampm = now.getUTCHours() < 12 ? "AM" : "PM";
           result.append(`${hStr}:${m} ${ampm}`);
           i += 2;
           break;
         }
         case "A": {
           // Time: HH:MM (24-hour)
-          const h = String(now.getHours()).padStart(2, "0");
-          const m = String(now.getMinutes()).padStart(2, "0");
+          const h = String(now.getUTCHours()).padStart(2, "0");
+          const m = String(now.getUTCMinutes()).padStart(2, "0");
           result.append(`${h}:${m}`);
           i += 2;
           break;
