@@ -129,7 +129,7 @@ function findMissing(world: World, predicate: PassivePredicate): LocalizedText |
     case 'etcdKey': {
       const { machine, key, equals } = predicate;
       const host = state.hosts.get(machine);
-      const store = host === undefined ? undefined : etcdDiskOf(host)?.store.mvcc;
+      const store = host === undefined ? undefined : etcdDiskOf(state, host)?.store.mvcc;
       const value = store === undefined ? undefined : currentValue(store, key)?.value;
       const seen = value === undefined ? '' : typeof value === 'string' ? value : JSON.stringify(value);
       if (seen === equals) return undefined;
@@ -247,8 +247,7 @@ function etcdLack(world: World, members: number): LocalizedText | undefined {
     if (server === undefined || server.raft.lead === NONE) continue;
     running++;
     if (process.state === 'leader') leaders++;
-    const disk = etcdDiskOf(state.hosts.get(process.host)!);
-    if (disk !== undefined) applied.push(disk.store.appliedIndex);
+    applied.push(server.disk.store.appliedIndex);
   }
   if (leaders !== 1) return localized((words) => words.noLeader);
   if (running < members) return localized((words) => words.members(running, members));

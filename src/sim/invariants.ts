@@ -100,7 +100,7 @@ function checkMembers(laws: InvariantState, state: KernelState): Violation[] {
   findMembers(laws, state);
   const views: EtcdMemberState[] = [];
   for (const host of state.hosts.values()) {
-    const disk = etcdDiskOf(host);
+    const disk = etcdDiskOf(state, host);
     if (disk === undefined || !disk.initialized) continue;
     const process = state.processes.get(laws.members.get(host.name) ?? '');
     views.push({ disk, memory: process?.memory as EtcdMemory | undefined, life: process?.life ?? 0 });

@@ -7,28 +7,26 @@ import type { Kind } from './api/kind.ts';
 import { allKinds, findKind, storageKey, storageRange } from './api/kinds.ts';
 import type { KubeObject, Pod } from './api/types.ts';
 import { currentValue, type Mvcc, visitKeys } from './etcd/mvcc.ts';
-import type { EtcdDisk } from './etcd/server-memory.ts';
+import type { EtcdDisk, EtcdMemory } from './etcd/server-memory.ts';
 import type { Host, KernelState } from './kernel/state.ts';
 
-const DATA_DIR = '/var/lib/etcd';
-const MANIFEST = '/etc/kubernetes/manifests/etcd.yaml';
+const CLIENT_PORT = 2379;
 
 /** Data directory of an etcd member; undefined if none has run on the host. Ignores members in pods, which keep their data in volumes. */
-export function etcdDiskOf(host: Host): EtcdDisk | undefined {
-  const known = host.disks.get(DATA_DIR) as EtcdDisk | undefined;
-  if (known !== undefined) return movedDisk(host) ?? known;
-  for (const [path, disk] of host.disks) if (!path.startsWith('/var/lib/kubelet/') && isEtcdDisk(disk)) return disk;
-  return undefined;
+export function etcdDiskOf(state: KernelState, host: Host): EtcdDisk | undefined {
+  const disks: EtcdDisk[] = [];
+  for (const [path, disk] of host.disks)
+    if (isEtcdDisk(disk) && !path.startsWith('/var/lib/kubelet/')) disks.push(disk);
+  if (disks.length < 2) return disks[0];
+  // A restore often goes to a new directory. While etcd is down, the newest one that it has used for the cluster counts.
+  const server = state.listeners.get(`${host.ip}:${CLIENT_PORT}`)?.process;
+  const inUse = server?.program === 'etcd' ? (server.memory as EtcdMemory).server?.disk : undefined;
+  return inUse ?? disks.findLast((disk) => disk.initialized && hasCluster(disk)) ?? disks[0];
 }
 
-/** A restore often goes to a new directory, which the static pod then mounts instead of the old one. */
-function movedDisk(host: Host): EtcdDisk | undefined {
-  for (const [path, disk] of host.disks) {
-    if (path === DATA_DIR || !isEtcdDisk(disk)) continue;
-    const mounted = host.files.get(MANIFEST)?.content.matchAll(/\bpath: *["']?([^\s"']+)/g) ?? [];
-    if ([...mounted].some(([, directory]) => directory === path || directory === `${path}/`)) return disk;
-  }
-  return undefined;
+/** kubeadm writes this ConfigMap once, and no component creates it again. */
+export function hasCluster({ store }: EtcdDisk): boolean {
+  return store.mvcc.keys.has('/registry/configmaps/kube-system/kubeadm-config');
 }
 
 /**
@@ -40,7 +38,7 @@ export function truth(state: KernelState, cluster?: string): Mvcc | undefined {
   let bestIsCluster = false;
   for (const host of state.hosts.values()) {
     if (host.cluster !== cluster) continue;
-    const disk = etcdDiskOf(host);
+    const disk = etcdDiskOf(state, host);
     if (disk === undefined) continue;
     const isCluster = disk.store.mvcc.keys.has('/registry/namespaces/default');
     const isBetter =
@@ -82,15 +80,16 @@ interface Definition extends KubeObject {
   };
 }
 
-/** Custom resources of a kind (`ingressroute`, `ingressroutes.traefik.io`) in all namespaces. */
-export function customObjects(state: KernelState, kindName: string): KubeObject[] {
+/** Custom resources of a kind (`ingressroute`, `ingressroutes.traefik.io`) in one namespace or in all. */
+export function customObjects(state: KernelState, kindName: string, namespace?: string): KubeObject[] {
   const store = truth(state);
   const wanted = kindName.toLowerCase();
   const found = (objectsOf(state, 'customresourcedefinitions') as Definition[]).find(({ spec: { names }, metadata }) =>
     [names.plural, names.singular, names.kind.toLowerCase(), metadata.name].includes(wanted),
   );
   if (store === undefined || found === undefined) return [];
-  return objectsBelow(store, `/registry/${found.spec.group}/${found.spec.names.plural}/`);
+  const prefix = `/registry/${found.spec.group}/${found.spec.names.plural}/`;
+  return objectsBelow(store, namespace === undefined ? prefix : `${prefix}${namespace}/`);
 }
 
 /** Finds an object by `deployment/web`, `pod/kube-system/coredns-x` (namespace in the middle, else `default`) or `node/cp-1`; also custom resources. */

@@ -227,7 +227,7 @@ export function retiredInUse(the: Case, host: string, program: string): readonly
 /** Explains an etcd cluster that cannot decide: more than half of its members must run, reach each other and elect a leader. */
 function whyNoQuorum(the: Case): Finding | undefined {
   return once(the, 'quorum', () => {
-    const hosts = [...the.state.hosts.values()].filter((host) => etcdDiskOf(host)?.initialized === true);
+    const hosts = [...the.state.hosts.values()].filter((host) => etcdDiskOf(the.state, host)?.initialized === true);
     const silent = hosts.filter(({ name }) => {
       const member = processOf(the, name, 'etcd');
       return member === undefined || member.paused || the.state.hosts.get(name)?.powered === false;
@@ -255,7 +255,7 @@ function whyNoQuorum(the: Case): Finding | undefined {
 /** etcd with the NOSPACE alarm: reads work, writes fail. */
 export function whyFull(the: Case): Finding | undefined {
   const full = [...the.state.hosts.values()].find((host) =>
-    etcdDiskOf(host)?.store.alarms.some(({ alarm }) => alarm === 'NOSPACE'),
+    etcdDiskOf(the.state, host)?.store.alarms.some(({ alarm }) => alarm === 'NOSPACE'),
   );
   if (full === undefined) return undefined;
   return finding(

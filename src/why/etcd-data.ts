@@ -1,6 +1,5 @@
 /** Explains an etcd that runs on the wrong data directory. */
-import type { EtcdDisk } from '../sim/etcd/server-memory.ts';
-import { etcdDiskOf, isEtcdDisk } from '../sim/observe.ts';
+import { etcdDiskOf, hasCluster, isEtcdDisk } from '../sim/observe.ts';
 import { type Case, type Finding, finding } from './finding.ts';
 import { inputOnFile } from './past-inputs.ts';
 import { MANIFESTS } from './static-pods.ts';
@@ -10,7 +9,7 @@ export function whyEmptyData(the: Case): Finding | undefined {
   for (const host of the.state.hosts.values()) {
     const { name, disks } = host;
     const [path] = [...disks].find(([, disk]) => isEtcdDisk(disk) && hasCluster(disk)) ?? [];
-    const current = etcdDiskOf(host);
+    const current = etcdDiskOf(the.state, host);
     if (path === undefined || current === undefined || hasCluster(current)) continue;
     return finding(
       (words) => words.emptyData(`${name}/etcd`, path),
@@ -18,9 +17,4 @@ export function whyEmptyData(the: Case): Finding | undefined {
     );
   }
   return undefined;
-}
-
-/** kubeadm writes this ConfigMap once, and no component creates it again. */
-function hasCluster({ store }: EtcdDisk): boolean {
-  return store.mvcc.keys.has('/registry/configmaps/kube-system/kubeadm-config');
 }

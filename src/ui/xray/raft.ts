@@ -58,10 +58,10 @@ interface Read {
 export function raftTabOf(state: KernelState, host: string): RaftTab {
   const processes = new Map<string, Process>();
   for (const process of state.processes.values()) if (process.program === 'etcd') processes.set(process.host, process);
-  const own = etcdDiskOf(state.hosts.get(host)!)?.clusterId;
+  const own = etcdDiskOf(state, state.hosts.get(host)!)?.clusterId;
   const disks = [...state.hosts.values()].flatMap((one) => {
     const { name } = one;
-    const disk = etcdDiskOf(one);
+    const disk = etcdDiskOf(state, one);
     return disk?.initialized === true && disk.clusterId === own
       ? [{ name, disk, server: serverOf(processes.get(name)) }]
       : [];
