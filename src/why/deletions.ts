@@ -26,12 +26,11 @@ export function whyFinalizers(the: Case, object: KubeObject): Finding | undefine
 /** The objects of any kind that wait for their finalizers; without a namespace, those of the whole cluster. */
 export function whyAllFinalizers(the: Case, namespace?: string): readonly Finding[] {
   const definitions = objectsOf(the.state, 'customresourcedefinitions');
+  const kinds = allKinds.filter(({ namespaced }) => namespaced || namespace === undefined);
   return [
-    ...allKinds.flatMap(({ plural }) => objectsOf(the.state, plural)),
-    ...definitions.flatMap(({ metadata }) => customObjects(the.state, metadata.name)),
-  ]
-    .filter(({ metadata }) => namespace === undefined || metadata.namespace === namespace)
-    .flatMap((object) => whyFinalizers(the, object) ?? []);
+    ...kinds.flatMap(({ plural }) => objectsOf(the.state, plural, namespace)),
+    ...definitions.flatMap(({ metadata }) => customObjects(the.state, metadata.name, namespace)),
+  ].flatMap((object) => whyFinalizers(the, object) ?? []);
 }
 
 /** A namespace says in its conditions what it waits for. */
