@@ -228,7 +228,7 @@ test('after a restore into another directory, objects are read from that one', a
   expect(why(world, 'configmap later', whyEnglish)[0]?.text).toBe('Nothing is wrong with configmap/later.');
 });
 
-test('a denied request is forgotten when nobody repeats it', async () => {
+test('why stops reporting a denied request after six minutes', async () => {
   const world = await after('kubectl get pods --as=system:serviceaccount:default:default');
   expect(whyAll(world, whyEnglish)).not.toEqual([]);
   world.advance(361_000_000);
