@@ -11,6 +11,7 @@ import { whySpanish } from '../../why/words-es.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
 import { decisionText } from '../decision-text.ts';
 import { stateOf } from '../machine-state.ts';
+import { splitNamespace } from '../namespace-flag.ts';
 import { ownWords } from '../own-messages.ts';
 import { moment } from './trace.ts';
 
@@ -22,10 +23,7 @@ export const explain: ShellCommand = {
     const [asked = ''] = args;
     const isKind = findKind(asked.split('.')[0] ?? '') !== undefined;
     if (retired.length > 0 && !isKind) return stories(retired, io);
-    const words = args.filter((word) => !word.startsWith('-') && word !== '-n');
-    const namespaceAt = args.findIndex((word) => word === '-n' || word === '--namespace');
-    const namespace = namespaceAt < 0 ? 'default' : (args[namespaceAt + 1] ?? 'default');
-    const rest = namespaceAt < 0 ? words : words.filter((word) => word !== args[namespaceAt + 1]);
+    const { words: rest, namespace = 'default' } = splitNamespace(args);
     const [first = '', second] = rest.flatMap((word) =>
       /^(pods?|po|scheduler)\/./.test(word) ? word.split('/') : [word],
     );

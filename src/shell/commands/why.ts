@@ -4,6 +4,7 @@ import { why, whyAll } from '../../why/why.ts';
 import { whyEnglish } from '../../why/words-en.ts';
 import { whySpanish } from '../../why/words-es.ts';
 import type { ShellCommand } from '../command.ts';
+import { splitNamespace } from '../namespace-flag.ts';
 import { moment } from './trace.ts';
 
 export const whyCommand: ShellCommand = {
@@ -30,14 +31,9 @@ export const whyCommand: ShellCommand = {
   },
 };
 
-/** Reads `-n` as kubectl does: `pod/web -n shop` is `pod shop/web`. */
+/** `pod/web -n shop` is `pod shop/web`. */
 function nameIn(args: readonly string[]): string {
-  const line = args.join(' ');
-  const [option = '', namespace] = /(?<!\S)(?:-n[ =]?|--namespace[ =])([^\s-]\S*)(?!\S)/.exec(line) ?? [];
-  const words = line
-    .replace(option, '')
-    .split(' ')
-    .filter((word) => /^[^-]/.test(word));
+  const { words, namespace } = splitNamespace(args);
   if (namespace === undefined || words.length === 0) return words.join(' ');
   const parts = words.flatMap((word) => word.split('/'));
   return [...parts.slice(0, -1), `${namespace}/${parts.at(-1)}`].join(' ');
