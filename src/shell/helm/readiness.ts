@@ -197,11 +197,15 @@ export async function waitUntil(
   const watched = items.filter(({ object }) => wanted === 'gone' || at(object, 'spec', 'paused') !== true);
   let states: Readiness[] = [];
   do {
+    const seen: (JsonObject | undefined | 'timeout')[] = [];
     for (const { resource, namespace, name } of watched)
-      await perform(waitFor(cluster.session, { resource, namespace, name, deadlineMs }, check));
-    // While waiting for one object, another may have changed again.
+      seen.push(await perform(waitFor(cluster.session, { resource, namespace, name, deadlineMs }, check)));
+    // While waiting for one object, another may have changed again. A finished hook stays finished, even if its TTL deletes it.
     states = [];
-    for (const item of watched) states.push(stateOf(await cluster.find(item)));
+    for (const [i, item] of watched.entries()) {
+      const last = seen[i];
+      states.push(stateOf(wanted === 'hooks' && last !== 'timeout' ? last : await cluster.find(item)));
+    }
   } while (
     !states.every(isSettled) &&
     connection.now() < deadlineMs &&
