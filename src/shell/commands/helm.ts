@@ -1,5 +1,7 @@
 /** The `helm` command; the program itself is in src/shell/helm. */
+
 import { fnv32a } from '../../sim/api/hash.ts';
+import { mix } from '../../sim/kernel/hash.ts';
 import type { CommandIo, ShellCommand } from '../command.ts';
 import { complete } from '../helm/complete.ts';
 import { HelmError } from '../helm/errors.ts';
@@ -27,7 +29,7 @@ function helmContext(io: CommandIo): HelmContext {
     // Random numbers of the laptop, separate from the cluster's, so that typed commands do not change what the cluster does.
     chance: () => {
       let n = 0;
-      return () => fnv32a(`${seed}/${n++}`) / 2 ** 32;
+      return () => mix(fnv32a(String(seed)), n++) / 2 ** 32;
     },
   };
 }
