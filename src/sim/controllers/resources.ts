@@ -31,7 +31,7 @@ const definitions = {
     },
   },
   nodes: { path: '/api/v1/nodes', indexes: clusterOwned },
-  namespaces: { path: '/api/v1/namespaces' },
+  namespaces: { path: '/api/v1/namespaces', indexes: clusterOwned },
   services: { path: '/api/v1/services', indexes: owned },
   endpoints: { path: '/api/v1/endpoints', indexes: owned },
   endpointslices: {

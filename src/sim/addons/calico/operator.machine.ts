@@ -41,6 +41,8 @@ interface Operator {
   readonly caches: InformerSet<'installations' | 'statuses' | 'pools' | 'daemonsets'>;
   /** Objects that it still has to create, in this order. */
   missing: readonly KubeObject[];
+  /** Objects that it has created or found since `missing` was last empty. */
+  found: readonly KubeObject[];
   hasStarted: boolean;
   /** Why it cannot install Calico. */
   problem: string;
@@ -98,6 +100,7 @@ export function defineTigeraOperator(manifests: Manifests): Program {
       range: undefined,
       caches: informers.create(),
       missing: [],
+      found: [],
       hasStarted: false,
       problem: '',
     }),
@@ -160,13 +163,19 @@ function converge(me: Operator, io: Io, manifests: Manifests): void {
   for (const pool of pools) updatePool(me, io, pool);
   if (!me.hasStarted) {
     me.hasStarted = true;
-    create(me, io, [...pools, ...manifests.calico()]);
+    create(me, io, [...pools, ...manifests.calico().map((object) => ownedBy(installation, object))]);
   }
   const { desiredNumberScheduled = 0, numberReady = 0 } =
     (caches.daemonsets.objects.get('calico-system/calico-node') as DaemonSet | undefined)?.status ?? {};
   const awaited = desiredNumberScheduled - numberReady;
   const waits = `DaemonSet "calico-system/calico-node" is not available (awaiting ${awaited} nodes)`;
   report(me, io, 'calico', '', desiredNumberScheduled > 0 && awaited === 0 ? '' : waits);
+}
+
+/** The garbage collector removes Calico when its Installation is deleted. The IP pools stay. */
+function ownedBy({ apiVersion, kind, metadata: { name, uid = '' } }: KubeObject, object: KubeObject): KubeObject {
+  const ownerReferences = [{ apiVersion, kind, name, uid, controller: true, blockOwnerDeletion: true }];
+  return { ...object, metadata: { ...object.metadata, ownerReferences } };
 }
 
 function updatePool({ client, caches }: Operator, io: Io, pool: KubeObject): void {
@@ -198,20 +207,30 @@ function createNext({ client, missing: [body] }: Operator, io: Io): void {
 function created(me: Operator, io: Io, event: KernelEvent): void {
   const reply = readReply(event);
   if (reply.ok || /already exists/.test(reply.error)) {
+    me.found = me.missing.length === 1 ? [] : [...me.found, ...me.missing.slice(0, 1)];
     me.missing = me.missing.slice(1);
     createNext(me, io);
     return;
   }
   say(io, 'error', 'controller_installation', reply.error);
+  // It starts again, because what it has found may have been the terminating namespace of a previous Installation.
+  me.missing = [...me.found, ...me.missing];
+  me.found = [];
   io.setTimer(RETRY, RETRY_US, { type: RETRY });
 }
 
 /** Writes a TigeraStatus if it has changed. @param problem  it is degraded  @param waits  it is progressing */
 function report({ client, caches }: Operator, io: Io, name: string, problem: string, waits: string): void {
-  if (client === undefined) return;
+  const installation = caches.installations.objects.get('default');
+  if (client === undefined || installation === undefined) return;
   const known = caches.statuses.objects.get(name);
   if (known === undefined) {
-    const body = { apiVersion: 'operator.tigera.io/v1', kind: 'TigeraStatus', metadata: { name }, spec: {} };
+    const body = ownedBy(installation, {
+      apiVersion: 'operator.tigera.io/v1',
+      kind: 'TigeraStatus',
+      metadata: { name },
+      spec: {},
+    });
     apiRequest(client, io, { method: 'POST', path: `${OPERATOR}/tigerastatuses`, body }, WRITTEN);
     return;
   }
