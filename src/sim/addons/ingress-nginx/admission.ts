@@ -1,6 +1,7 @@
 /** The controller's validating webhook. @source internal/ingress/controller/controller.go CheckIngress */
 import type { AppResponse } from '../../api/http.ts';
 import type { Ingress, StringMap } from '../../api/types.ts';
+import { admissionAnswer } from '../admission-answer.ts';
 import { PREFIX } from './annotations.ts';
 
 const PLAIN_PATH = /^\/[\w./-]*$/;
@@ -45,7 +46,5 @@ function placesOf({ spec }: Ingress): string[] {
 export function reviewed(uid: string, problem: string | undefined, warnings: readonly string[]): AppResponse {
   const status = { status: 'Failure', message: problem, reason: 'BadRequest', code: 400 };
   const verdict = problem === undefined ? { allowed: true } : { allowed: false, status };
-  const response = { uid, ...verdict, ...(warnings.length > 0 && { warnings }) };
-  const body = JSON.stringify({ apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', response });
-  return { status: 200, headers: { 'Content-Type': 'application/json' }, body };
+  return admissionAnswer(uid, { ...verdict, ...(warnings.length > 0 && { warnings }) });
 }

@@ -3,6 +3,7 @@
  * Models prometheus-operator/prometheus-operator v0.93.
  */
 import { setup } from 'xstate';
+import type { AppRequest } from '../../api/http.ts';
 import type { KubeList, KubeObject, Pod, StatefulSet } from '../../api/types.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../client/api-client.ts';
 import { type Delta, defineInformers, type InformerSet } from '../../client/informer.ts';
@@ -31,6 +32,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
 import { MILLISECOND } from '../../kernel/units.ts';
+import { reviewRule } from './admission.ts';
 import { syncKubelets } from './kubelets.ts';
 import { log } from './log.ts';
 import { type AlertmanagerObject, GROUP, type Instance, MANAGER, type Monitor, type PrometheusObject, type PrometheusRule, pathOf } from './objects.ts'; // biome-ignore format: one import
@@ -121,7 +123,15 @@ function start({ context: { me, io } }: Args): void {
     return;
   }
   me.client = createApiClient(found.config, 100, 100);
-  io.listen(options.port);
+  const [certificate, key] = options.tls?.map((path) => io.readFile(path)) ?? [];
+  const missing = options.tls?.find((path) => io.readFile(path) === undefined);
+  if (missing !== undefined) {
+    const err = `open ${missing}: no such file or directory`;
+    log(io, 'error', 'cmd/operator/main.go:790', 'failed to create web server', { err });
+    io.exit(1);
+    return;
+  }
+  io.listen(options.port, certificate === undefined ? {} : { tls: { certificate, key, clientAuth: 'none' } });
   prepare(me, io);
 }
 
@@ -161,7 +171,8 @@ function watch({ context: { me, io } }: Args): void {
 
 function work({ context: { me, io }, event }: Args): void {
   const { client } = me;
-  if (event.type === 'REQUEST') io.reply(event['call'] as CallId, { status: 200, body: metrics(me) });
+  if (event.type === 'REQUEST')
+    io.reply(event['call'] as CallId, reviewRule(event['body'] as AppRequest) ?? { status: 200, body: metrics(me) });
   if (client === undefined || apiClientEvent(client, io, event)) return;
   const task = taskAnswered(me.tasks, event);
   if (task === PREPARE) prepare(me, io);

@@ -110,12 +110,19 @@ export function ruleFiles(rules: readonly PrometheusRule[]): Selection<readonly 
   const rejected: Rejected[] = [];
   for (const object of rules) {
     const { namespace, name, uid } = object.metadata;
-    const text = dump({ groups: object.spec.groups ?? [] }, { lineWidth: -1, noRefs: true, seqNoIndent: true });
-    const isInvalid = readRules(text, name, 0).some((group) => typeof group === 'string');
-    if (isInvalid) {
+    if (ruleProblems(object).length > 0) {
       const why = `PrometheusRule ${name} was rejected due to invalid configuration: invalid rule`;
       rejected.push({ object, why });
-    } else valid.push([`${namespace}-${name}-${uid}.yaml`, text]);
+    } else valid.push([`${namespace}-${name}-${uid}.yaml`, ruleText(object)]);
   }
   return { valid, rejected };
+}
+
+function ruleText({ spec }: PrometheusRule): string {
+  return dump({ groups: spec?.groups ?? [] }, { lineWidth: -1, noRefs: true, seqNoIndent: true });
+}
+
+/** The errors that Prometheus would find in the rules, without the name of a file. */
+export function ruleProblems(rule: PrometheusRule): readonly string[] {
+  return readRules(ruleText(rule), '', 0).flatMap((group) => (typeof group === 'string' ? [group.slice(2)] : []));
 }
