@@ -36,6 +36,7 @@ import { metallbSpeakerProgram } from './addons/metallb/speaker.machine.ts';
 import { metricsServerProgram } from './addons/metrics-server.machine.ts';
 import { nfsDriverProgram } from './addons/nfs/nfs-driver.ts';
 import { machineNfsProgram, nfsServerProgram } from './addons/nfs/nfs-server.machine.ts';
+import { nfsSubdirProgram } from './addons/nfs/subdir-provisioner.ts';
 import { prometheusProgram } from './addons/prometheus/prometheus.machine.ts';
 import { promtoolProgram } from './addons/prometheus/promtool.machine.ts';
 import { prometheusAdapterProgram } from './addons/prometheus-adapter/adapter.machine.ts';
@@ -116,6 +117,7 @@ const all: readonly Program[] = [
   metricsServerProgram,
   nfsDriverProgram,
   nfsServerProgram,
+  nfsSubdirProgram,
   machineNfsProgram,
   portForwardProgram,
   prometheusAdapterProgram,

@@ -21,6 +21,7 @@ import { dashboardsAddon } from './monitoring/dashboards.ts';
 import { stateMetricsAddon } from './monitoring/exporters.ts';
 import { prometheusAddon } from './monitoring/prometheus.ts';
 import { prometheusOperatorAddon } from './monitoring/prometheus-operator.ts';
+import { nfsSubdirAddon } from './nfs-subdir-provisioner.ts';
 import { snapshotsAddon } from './snapshots.ts';
 import { tigeraOperatorAddon } from './tigera-operator.ts';
 import { traefikAddon } from './traefik.ts';
@@ -40,6 +41,7 @@ export const ADDONS = [
   snapshotsAddon,
   longhornAddon,
   csiNfsAddon,
+  nfsSubdirAddon,
   csiHostPathAddon,
   traefikAddon,
   ingressNginxAddon,

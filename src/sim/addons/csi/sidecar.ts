@@ -5,7 +5,7 @@
  */
 import { setup } from 'xstate';
 import { uuidOf } from '../../api/hash.ts';
-import type { KubeObject } from '../../api/types.ts';
+import type { KubeObject, StringMap } from '../../api/types.ts';
 import {
   type ApiClient,
   apiClientEvent,
@@ -57,7 +57,7 @@ export interface Sidecar<Name extends string> {
   /** Caches to watch; default: all. */
   caches?(flags: ParsedFlags): readonly Name[];
   /** What it waits for before it starts; by default, that its driver answers with its name. An error ends the process. */
-  connect?(): Steps<string>;
+  connect?(env: StringMap): Steps<string>;
   /** Name of its Lease. @param driver  the driver's name, with `-` for other characters */
   lease(driver: string): string;
   /** Source of its Events. */
@@ -75,11 +75,13 @@ export interface Work<Name extends string> {
   /** Path of its socket. */
   readonly socket: string;
   readonly flags: ParsedFlags;
+  readonly env: StringMap;
   /** For `keysOf`, which is no task. */
   list(cache: Name): readonly KubeObject[];
   get<T extends KubeObject>(cache: Name, key: string): Steps<T | undefined>;
   all<T extends KubeObject>(cache: Name): Steps<readonly T[]>;
   nowMs(): Steps<number>;
+  withFiles<T>(use: (io: Io) => T): Steps<T>;
   say(about: KubeObject, type: 'Normal' | 'Warning', reason: string, message: string): Steps<void>;
   log(severity: 'I' | 'E', source: string, message: string): Steps<void>;
 }
@@ -151,7 +153,7 @@ export function sidecarProgram<Name extends string>(sidecar: Sidecar<Name>): Pro
 
   function connect(me: SidecarMemory, io: Io): void {
     const socket = socketOf(me);
-    const steps = () => sidecar.connect?.() ?? driverName(socket, io);
+    const steps = () => sidecar.connect?.(me.env) ?? driverName(socket, io);
     const outcome = runTask(me.tasks, CONNECT, steps, io, me.client);
     if (outcome === undefined) return;
     if (!outcome.ok) {
@@ -250,11 +252,13 @@ export function sidecarProgram<Name extends string>(sidecar: Sidecar<Name>): Pro
       driver: me.driver,
       socket: socketOf(me),
       flags: me.flags!,
+      env: me.env,
       list: (cache) => [...caches[cache].objects.values()],
       get: <T extends KubeObject>(cache: Name, key: string) =>
         atOnce(() => caches[cache].objects.get(key) as T | undefined),
       all: <T extends KubeObject>(cache: Name) => atOnce(() => [...caches[cache].objects.values()] as T[]),
       nowMs: () => atOnce(() => io.wallMs()),
+      withFiles: (use) => atOnce(() => use(io)),
       say: (about, type, reason, message) =>
         atOnce(() => {
           if (me.client !== undefined)

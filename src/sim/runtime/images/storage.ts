@@ -261,6 +261,7 @@ export const storage = (): Images => ({
     memoryMegabytes: 20,
     base: 'distroless',
     entrypoint: ['/nfs-subdir-external-provisioner'],
+    programs: { 'nfs-subdir-external-provisioner': 'nfs-subdir-external-provisioner' },
   },
   'registry.k8s.io/sig-storage/nfsplugin': nfsPlugin,
   'registry.k8s.io/sig-storage/smbplugin': {
