@@ -123,6 +123,7 @@ const COLUMNS: Readonly<Record<string, readonly (readonly [string, string, strin
     ['Node', '.status.currentNodeID', 'string'],
     AGE,
   ],
+  settings: [['Value', '.value', 'string'], AGE],
   replicas: [
     ['Data Engine', '.spec.dataEngine', 'string'],
     ['State', '.status.currentState', 'string'],
@@ -140,6 +141,7 @@ const COLUMNS: Readonly<Record<string, readonly (readonly [string, string, strin
 
 function definition(plural: string, kind: string, shortName: string): KubeObject {
   const free = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
+  const fields = kind === 'Setting' ? { value: { type: 'string' } } : { spec: free };
   const columns = (COLUMNS[plural] ?? [AGE]).map(([name, jsonPath, type]) => ({ name, jsonPath, type }));
   return {
     apiVersion: 'apiextensions.k8s.io/v1',
@@ -156,7 +158,7 @@ function definition(plural: string, kind: string, shortName: string): KubeObject
           storage: true,
           subresources: { status: {} },
           additionalPrinterColumns: columns,
-          schema: { openAPIV3Schema: { type: 'object', properties: { spec: free, status: free } } },
+          schema: { openAPIV3Schema: { type: 'object', properties: { ...fields, status: free } } },
         },
       ],
     },

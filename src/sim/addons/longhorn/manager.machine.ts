@@ -1,6 +1,6 @@
 /**
- * longhorn-manager, whose subcommands are three programs: `daemon` on every node, `deploy-driver`, which installs the CSI driver, and the driver
- * itself (`csi`).
+ * longhorn-manager, whose subcommands are four programs: `daemon` on every node, `deploy-driver`, which installs the CSI driver, the driver
+ * itself (`csi`), and `uninstall`.
  * @source longhorn/longhorn-manager:app/daemon.go, app/driver.go, app/csi.go
  */
 import { load } from 'js-yaml';
@@ -9,6 +9,7 @@ import { uuidOf } from '../../api/hash.ts';
 import type { ConfigMap, KubeObject } from '../../api/types.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../client/api-client.ts';
 import { type FlagTable, flagText, type ParsedFlags, parseFlags } from '../../client/flags.ts';
+import { defineInformers, type InformerSet } from '../../client/informer.ts';
 import { logrus } from '../../client/logrus.ts';
 import { api, apiObject, atOnce, runTask, type Steps, StepsFailed, sleep, taskAnswered } from '../../client/steps.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
@@ -18,8 +19,9 @@ import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
 import { type DriverMemory, driverEvent, newDriver } from '../csi/driver.ts';
 import { selfSigned } from '../self-signed.ts';
 import { longhornDriver } from './csi-driver.ts';
-import { longhornPath } from './objects.ts';
+import { CLASSES, CONFIRMATION, longhornPath } from './objects.ts';
 import { driverObjects } from './sidecars.ts';
+import { uninstall } from './uninstall.ts';
 
 interface Manager {
   readonly args: readonly string[];
@@ -27,12 +29,19 @@ interface Manager {
   flags: ParsedFlags | undefined;
   client: ApiClient | undefined;
   readonly driver: DriverMemory;
+  readonly caches: InformerSet<'configmaps'>;
 }
 
 type Args = { context: Context<Manager, Io>; event: KernelEvent };
 
 const PORTS = { api: 9_500, webhook: 9_502, recovery: 9_503 };
 const TASK = 'main';
+const CLASS_TASK = 'class';
+const APPLIED = 'longhorn.io/last-applied-configmap';
+
+const informers = defineInformers({
+  configmaps: { path: '/api/v1/configmaps', query: { fieldSelector: 'metadata.name=longhorn-storageclass' } },
+});
 
 const text = { type: 'string', default: '' } as const;
 const flagTable: FlagTable = {
@@ -46,6 +55,7 @@ const flagTable: FlagTable = {
   'upgrade-version-check': { type: 'bool', default: 'false' },
   'manager-url': text,
   'kubelet-root-dir': text,
+  force: { type: 'bool', default: 'false' },
   nodeid: text,
   endpoint: text,
   drivername: text,
@@ -63,7 +73,14 @@ export const longhornManagerProgram: Program = {
     initial: 'Running',
     states: { Running: { entry: 'start', on: { SIGTERM: { actions: 'stop' }, '*': { actions: 'work' } } } },
   }),
-  init: ({ args, env }): Manager => ({ args, env, flags: undefined, client: undefined, driver: newDriver() }),
+  init: ({ args, env }): Manager => ({
+    args,
+    env,
+    flags: undefined,
+    client: undefined,
+    driver: newDriver(),
+    caches: informers.create(),
+  }),
 };
 
 function commandOf({ args }: Manager): string {
@@ -91,7 +108,10 @@ function start({ context: { me, io } }: Args): void {
     logrus(io, 'info', `Listening for connections on address: ${flagText(read.flags, 'endpoint')}`);
     return;
   }
-  if (command === 'daemon') serve(io);
+  if (command === 'daemon') {
+    serve(io);
+    informers.startIn(namespaceOf(me), me.caches, me.client, io, ['configmaps']);
+  }
   run(me, io);
 }
 
@@ -111,20 +131,47 @@ function work({ context: { me, io }, event }: Args): void {
     driverEvent(driver, longhornDriver, { io, client, node: flagText(flags, 'nodeid') }, event);
   } else if (event.type === 'REQUEST') {
     io.reply(event['call'] as CallId, { status: 200, headers: { 'Content-Type': 'application/json' }, body: '{}\n' });
-  } else if (taskAnswered(driver.tasks, event) === TASK) run(me, io);
+  } else {
+    const task = taskAnswered(driver.tasks, event);
+    if (task === TASK) run(me, io);
+    else if (task === CLASS_TASK) replaceClass(me, io);
+    else
+      informers.event(me.caches, client, io, event, (_, { type }) => {
+        if (type !== 'updated') return;
+        driver.tasks.delete(CLASS_TASK);
+        replaceClass(me, io);
+      });
+  }
+}
+
+function namespaceOf({ env }: Manager): string {
+  return env['POD_NAMESPACE'] ?? env['LONGHORN_NAMESPACE'] ?? 'longhorn-system';
 }
 
 function run(me: Manager, io: Io): void {
-  const steps = commandOf(me) === 'daemon' ? () => register(me, io) : () => deploy(me, io);
+  const command = commandOf(me);
+  const steps = () =>
+    command === 'daemon' ? register(me, io) : command === 'uninstall' ? uninstall(namespaceOf(me)) : deploy(me, io);
   const done = runTask(me.driver.tasks, TASK, steps, io, me.client);
-  if (done?.ok !== false) return;
-  logrus(io, 'fatal', `Error ${commandOf(me) === 'daemon' ? 'starting manager' : 'deploying driver'}: ${done.error}`);
-  io.exit(1);
+  if (done?.ok === false) {
+    const doing = command === 'daemon' ? 'Error starting manager: ' : 'Error deploying driver: ';
+    logrus(io, 'fatal', `${command === 'uninstall' ? '' : doing}${done.error}`);
+    io.exit(1);
+  } else if (done !== undefined && command === 'uninstall') {
+    logrus(io, 'info', 'Uninstallation completed');
+    io.exit(0);
+  }
 }
 
-/** Announces the node's disk, and creates the StorageClass from its ConfigMap. */
-function* register({ env }: Manager, io: Io): Steps<void> {
-  const namespace = env['POD_NAMESPACE'] ?? 'longhorn-system';
+function replaceClass(me: Manager, io: Io): void {
+  const done = runTask(me.driver.tasks, CLASS_TASK, () => syncClass(namespaceOf(me)), io, me.client);
+  if (done?.ok === false) logrus(io, 'error', `Failed to sync ConfigMap: ${done.error}`);
+}
+
+/** Announces the node's disk, and creates the StorageClass and the settings from their ConfigMaps. */
+function* register(me: Manager, io: Io): Steps<void> {
+  const { env } = me;
+  const namespace = namespaceOf(me);
   const name = env['NODE_NAME'] ?? io.host;
   const metadata = { name, namespace };
   const data = env['LONGHORN_DATA_PATH'] ?? '/var/lib/longhorn/';
@@ -140,11 +187,32 @@ function* register({ env }: Manager, io: Io): Steps<void> {
   const conditions = ['Ready', 'Schedulable'].map((type) => ({ type, status: 'True' }));
   const path = `${longhornPath(namespace, 'nodes', name)}/status`;
   yield* api({ method: 'PATCH', path, body: { status: { conditions } }, contentType: 'application/merge-patch+json' });
-  const found = yield* apiObject<ConfigMap>({
-    method: 'GET',
-    path: `/api/v1/namespaces/${namespace}/configmaps/longhorn-storageclass`,
-  });
-  yield* ensure('/apis/storage.k8s.io/v1/storageclasses', load(found.data?.['storageclass.yaml'] ?? '') as KubeObject);
+  yield* syncClass(namespace);
+  const defaults = yield* fileOf(namespace, 'default-setting');
+  const value = String(new RegExp(`^${CONFIRMATION}: "?true`, 'm').test(defaults));
+  const setting = { apiVersion: node.apiVersion, kind: 'Setting', metadata: { name: CONFIRMATION, namespace }, value };
+  yield* ensure(longhornPath(namespace, 'settings'), setting);
+}
+
+/** The only file of one of Longhorn's ConfigMaps. */
+function* fileOf(namespace: string, name: string): Steps<string> {
+  const path = `/api/v1/namespaces/${namespace}/configmaps/longhorn-${name}`;
+  return (yield* apiObject<ConfigMap>({ method: 'GET', path })).data?.[`${name}.yaml`] ?? '';
+}
+
+/** A StorageClass cannot be changed, so it is replaced when its ConfigMap changes. */
+function* syncClass(namespace: string): Steps<void> {
+  const text = yield* fileOf(namespace, 'storageclass');
+  const wanted = load(text) as KubeObject;
+  const path = `${CLASSES}/${wanted.metadata.name}`;
+  const found = yield* api({ method: 'GET', path });
+  if (found.ok) {
+    const { annotations, uid } = (found.body as KubeObject).metadata;
+    if (annotations?.[APPLIED] === text) return;
+    yield* api({ method: 'DELETE', path, body: { preconditions: { uid } } });
+  }
+  const annotations = { ...wanted.metadata.annotations, [APPLIED]: text };
+  yield* ensure(CLASSES, { ...wanted, metadata: { ...wanted.metadata, annotations } });
 }
 
 function prepareDisk(io: Io, path: string): void {
@@ -157,7 +225,7 @@ function prepareDisk(io: Io, path: string): void {
 function* deploy(me: Manager, io: Io): Steps<void> {
   const { env, flags } = me;
   const options = {
-    namespace: env['POD_NAMESPACE'] ?? 'longhorn-system',
+    namespace: namespaceOf(me),
     account: env['SERVICE_ACCOUNT'] ?? 'longhorn-service-account',
     managerImage: flagText(flags!, 'manager-image'),
     managerUrl: flagText(flags!, 'manager-url'),

@@ -3,6 +3,9 @@ import type { Condition, KubeObject } from '../../api/types.ts';
 
 export const DRIVER = 'driver.longhorn.io';
 export const VOLUME_LABEL = 'longhornvolume';
+export const CLASSES = '/apis/storage.k8s.io/v1/storageclasses';
+/** The Setting without which Longhorn refuses to be uninstalled. */
+export const CONFIRMATION = 'deleting-confirmation-flag';
 
 export interface LonghornVolume extends KubeObject {
   readonly spec: {
