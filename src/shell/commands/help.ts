@@ -38,6 +38,7 @@ const ELSEWHERE = [
   'ctr',
   'nerdctl',
   'kustomize',
+  'argocd',
   'k9s',
   'tcpdump',
   'strace',

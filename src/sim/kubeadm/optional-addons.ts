@@ -1,6 +1,7 @@
 /** All add-ons besides kubeadm's own. A cluster file installs them when the cluster is created, and the shell finds them by URL. */
 import type { KubeObject } from '../api/types.ts';
 import type { ClusterSpec } from '../spec.ts';
+import { argoCdAddon } from './argo-cd.ts';
 import { calicoAddon } from './calico.ts';
 import { cloudControllerAddon } from './cloud-controller-manager.ts';
 import { cloudDisksAddon } from './cloud-disks.ts';
@@ -52,6 +53,7 @@ export const ADDONS = [
   prometheusOperatorAddon,
   stateMetricsAddon,
   dashboardsAddon,
+  argoCdAddon,
   // The last one, because its settings are accepted only once its webhook runs.
   metallbAddon,
 ] as const;

@@ -4,7 +4,8 @@ import { binding } from '../rbac.ts';
 
 export interface Place {
   readonly name: string;
-  readonly namespace: string;
+  /** Absent if `kubectl apply -n` chooses it. */
+  readonly namespace?: string;
   /** Selects its pods. */
   readonly selector: StringMap;
   readonly labels: StringMap;

@@ -437,6 +437,7 @@ export const delivery = (): Images => ({
     standIn: {
       pages: { '/': frontPage('Argo CD'), '/healthz': 'ok' },
       http: [8080, 8082, 8083, 8084],
+      alsoHttps: 8080,
       tcp: [8081, 7000, 9001],
       secrets: {
         'redis-initial-password': { name: 'argocd-redis', key: 'auth' },

@@ -49,6 +49,8 @@ export type Base = 'alpine' | 'busybox' | 'debian' | 'distroless' | 'none' | 're
 export interface StandIn {
   /** HTTP ports. Their default page says what is not simulated. */
   readonly http?: readonly number[];
+  /** One of the HTTP ports, which also serves HTTPS with a self-signed certificate for localhost. */
+  readonly alsoHttps?: number;
   /** Ports of other protocols: they only accept connections. */
   readonly tcp?: readonly number[];
   /** Seconds from start until it listens. Default: 1. */

@@ -1,4 +1,4 @@
-/** The certificate for localhost in agnhost's image, the same in every container. @source test/images/agnhost/porter */
+/** The certificate for localhost in agnhost's image and of stand-ins, the same in every container. @source test/images/agnhost/porter */
 import { issue, privateKeyPem } from '../../api/certificate.ts';
 import { epochMsOf } from '../../api/time.ts';
 import type { ImageFile } from './image-data.ts';
@@ -6,6 +6,11 @@ import type { ImageFile } from './image-data.ts';
 const KEY_ID = 'a917057e5e2c0a9e';
 
 export function localhostFiles(): Readonly<Record<string, ImageFile>> {
+  const { certificate, key } = localhostPair();
+  return { '/localhost.crt': certificate, '/localhost.key': key };
+}
+
+export function localhostPair(): { readonly certificate: string; readonly key: string } {
   const certificate = issue('self', {
     subject: { cn: '', o: ['Acme Co'] },
     keyId: KEY_ID,
@@ -15,5 +20,5 @@ export function localhostFiles(): Readonly<Record<string, ImageFile>> {
     isCa: true,
     usages: ['server auth'],
   });
-  return { '/localhost.crt': certificate, '/localhost.key': privateKeyPem(KEY_ID) };
+  return { certificate, key: privateKeyPem(KEY_ID) };
 }

@@ -8,13 +8,14 @@ import { newKeyId } from '../../api/certificate.ts';
 import { GRPC_HEALTH_PATH, healthResponse } from '../../api/grpc-health.ts';
 import type { AppRequest, AppResponse } from '../../api/http.ts';
 import { apiRequest, createApiClient, inClusterConfig, inClusterNamespace } from '../../client/api-client.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { CallId, Io, ServerTls } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
 import { SECOND } from '../../kernel/units.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../container-process.ts';
 import { isOwnDirectory, isWritable } from '../databases/entrypoint.ts';
 import type { Page, StandIn } from '../images/image-data.ts';
+import { localhostPair } from '../images/localhost-certificate.ts';
 import { lookUpImage, type RegistryImage } from '../images.ts';
 import { askServer, type Outcome, problemWith, type Wanted, wantedServer } from './backend-requests.ts';
 import { routeFor } from './go-http.ts';
@@ -201,7 +202,9 @@ function listen(me: StandInMemory, io: Io): void {
   const file = local !== undefined && given.startsWith('/') ? given : local?.file;
   const isLocal = local !== undefined && !(io.readFile(file ?? '') ?? '').includes(local.word);
   if (isLocal) for (const line of local.says.split('\n')) io.log(line);
-  const open = all.filter((port) => io.listen(port, isLocal ? { ip: '127.0.0.1' } : {}));
+  const tlsOf = (port: number): ServerTls | undefined =>
+    port === image?.standIn.alsoHttps ? { ...localhostPair(), clientAuth: 'none', acceptsPlain: true } : undefined;
+  const open = all.filter((port) => io.listen(port, { ip: isLocal ? '127.0.0.1' : undefined, tls: tlsOf(port) }));
   if (all.length > 0 && open.length === 0 && image?.standIn.isUnlisted !== true) {
     end(me, io, 1, `listen tcp 0.0.0.0:${all[0]}: bind: address already in use`);
     return;
@@ -340,7 +343,7 @@ function portsOf({ command, env, config }: StandInMemory, image: RegistryImage |
   // Exporters for Prometheus listen there instead.
   const http = command.some((argument) => argument.startsWith('--web.listen-address=')) ? [] : usual;
   const told = command.join(' ').matchAll(/-[\w.-]*(?:port|addr|listen|bind)[\w.-]*[= ](?:\S*:)?(\d{2,5})(?=\s|$)/g);
-  const named = Object.keys(env).filter((name) => /^((APP|GRPC|HTTPS?|LISTEN|SERVER|WEB)_)?PORT$/.test(name));
+  const named = Object.keys(env).filter((name) => /^((APP|GRPC|HEALTH|HTTPS?|LISTEN|SERVER|WEB)_)?PORT$/.test(name));
   const others = [...Array.from(told, (match) => Number(match[1])), ...named.map((name) => Number(env[name]))];
   const isPort = (port: number) => port > 0 && port < 65_536;
   return { tcp, all: [...new Set([...tcp, ...http, ...others.filter(isPort)])] };
