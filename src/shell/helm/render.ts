@@ -140,6 +140,9 @@ function renderOnce(
       fail: [
         's',
         (message: string) => {
+          // Built-in charts refuse what they cannot do.
+          const absent = /^not simulated: (.*)/.exec(message)?.[1];
+          if (warn === undefined && absent !== undefined) throw new Unavailable(absent);
           if (warn === undefined) throw new Complaint(message);
           warn('funcMap fail', { message });
           return '';

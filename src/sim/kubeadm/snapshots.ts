@@ -226,7 +226,7 @@ export function snapshotController(version: string): KubeObject[] {
   ];
 }
 
-function snapshotObjects(): KubeObject[] {
+export function snapshotObjects(): KubeObject[] {
   const kinds = ['volumesnapshotclasses', 'volumesnapshotcontents', 'volumesnapshots'];
   return [...kinds.flatMap(snapshotDefinition), ...snapshotRights(), ...snapshotController('v8.6.0')];
 }

@@ -35,9 +35,26 @@ async function helm(...argv: readonly string[]): Promise<string> {
   return `${printed}[${status}]`;
 }
 
+/** As in the real charts, the names of their objects do not depend on the release. */
+const FIXED_NAMES = ['crd.projectcalico.org.v1', 'csi-driver-nfs', 'flannel', 'longhorn', 'tigera-operator'];
+
 test.each(publishedCharts())('$repository/$name', async ({ name, url }) => {
-  const printed = await helm('template', 'my', name, '--repo', url, '--include-crds');
-  expect(printed).toMatch(/\[0\]$/);
-  expect(printed).toMatch(new RegExp(`^kind: (DaemonSet|Deployment|StatefulSet)\\n[^]*?name: my-${name}`, 'm'));
+  const values = name === 'cluster-autoscaler' ? 'odd.one=1,autoDiscovery.clusterName=kubernetes' : 'odd.one=1';
+  // Longhorn is the only chart that insists on a namespace.
+  const printed = await helm(
+    'install',
+    'my',
+    name,
+    '--repo',
+    url,
+    '-n',
+    'longhorn-system',
+    '--dry-run=client',
+    '--set',
+    values,
+  );
+  expect(printed).toMatch(/^kind: (CustomResourceDefinition|DaemonSet|Deployment|StatefulSet)$/m);
+  if (!FIXED_NAMES.includes(name)) expect(printed).toMatch(new RegExp(`name: my-(aws-)?${name.slice(0, 23)}`));
   expect(printed).not.toContain('<no value>');
+  expect(printed).toMatch(/^not simulated: these values have no effect.*them: odd\n\[0\]$/m);
 });

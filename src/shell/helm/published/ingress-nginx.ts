@@ -1,5 +1,6 @@
 /** @source kubernetes/ingress-nginx charts/ingress-nginx */
 import { account, head, type PublishedChart, podLabels, selector } from './published-chart.ts';
+import { certificateHooks } from './webhook-certificate.ts';
 
 const NAME = 'ingress-nginx';
 const READ = 'verbs: [get, list, watch]';
@@ -191,40 +192,15 @@ spec:
 {{- end }}
 `;
 
-const hook = (events: string) => `    helm.sh/hook: ${events}
-    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
-`;
-
-/** Two Jobs create the webhook's certificate, and write its CA into the webhook configuration. */
-function certificateJob(step: 'create' | 'patch', events: string, args: string): string {
-  const about = { suffix: `-admission-${step}`, component: 'admission-webhook', annotations: hook(events) };
-  return `${head(NAME, 'batch/v1 Job', about)}spec:
-  ttlSecondsAfterFinished: 0
-  template:
-    metadata:
-      name: ${ADMISSION}-${step}
-    spec:
-      containers:
-        - name: ${step}
-          image: registry.k8s.io/ingress-nginx/kube-webhook-certgen:v1.6.9
-          args:
-            - ${step}
-            - --namespace=$(POD_NAMESPACE)
-            - --secret-name=${ADMISSION}
-${args}          env:
-            - name: POD_NAMESPACE
-              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
-          securityContext:
-            allowPrivilegeEscalation: false
-            capabilities: {drop: [ALL]}
-            readOnlyRootFilesystem: true
-            runAsNonRoot: true
-            runAsUser: 65532
-            seccompProfile: {type: RuntimeDefault}
-      restartPolicy: OnFailure
-      serviceAccountName: ${ADMISSION}
-`;
-}
+const CERTIFICATE = certificateHooks(NAME, {
+  image: 'registry.k8s.io/ingress-nginx/kube-webhook-certgen:v1.6.9',
+  service: `${CONTROLLER}-admission`,
+  configurations: 'validatingwebhookconfigurations',
+  patchArgs: [
+    '--patch-mutating=false',
+    '--patch-failure-policy={{ .Values.controller.admissionWebhooks.failurePolicy }}',
+  ],
+});
 
 const WEBHOOK = `{{- if .Values.controller.admissionWebhooks.enabled }}
 ${head(NAME, 'v1 Service', { suffix: '-controller-admission', component: 'controller' })}spec:
@@ -245,17 +221,7 @@ ${head(NAME, 'admissionregistration.k8s.io/v1 ValidatingWebhookConfiguration', {
         namespace: {{ .Release.Namespace }}
         path: /networking/v1/ingresses
 ---
-${account(NAME, {
-  suffix: '-admission',
-  component: 'admission-webhook',
-  annotations: hook('pre-install,pre-upgrade,post-install,post-upgrade'),
-  cluster: [
-    'apiGroups: [admissionregistration.k8s.io], resources: [validatingwebhookconfigurations], verbs: [get, update]',
-  ],
-  namespaced: ['apiGroups: [""], resources: [secrets], verbs: [get, create]'],
-})}---
-${certificateJob('create', 'pre-install,pre-upgrade', `            - --host=${CONTROLLER}-admission,${CONTROLLER}-admission.$(POD_NAMESPACE).svc\n`)}---
-${certificateJob('patch', 'post-install,post-upgrade', `            - --webhook-name=${ADMISSION}\n            - --patch-mutating=false\n            - --patch-failure-policy={{ .Values.controller.admissionWebhooks.failurePolicy }}\n`)}{{- end }}
+${CERTIFICATE}{{- end }}
 `;
 
 const NOTES = `The ingress-nginx controller has been installed.

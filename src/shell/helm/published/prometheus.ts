@@ -14,9 +14,7 @@ import {
 import { SCRAPE_CONFIGS } from '../../../sim/kubeadm/monitoring/scrape-configs.ts';
 import { yamlOf } from '../../../sim/kubeadm/yaml.ts';
 import type { PublishedChart } from './published-chart.ts';
-
-const RELEASE = '{{ .Release.Name }}';
-const NAMESPACE = '{{ .Release.Namespace }}';
+import { changed, NAMESPACE, RELEASE, template, when } from './templates.ts';
 
 function place(name: string, app: string, component?: string): Place {
   const selector = {
@@ -28,17 +26,8 @@ function place(name: string, app: string, component?: string): Place {
   return { name, namespace: NAMESPACE, selector, labels };
 }
 
-/** A template with objects, in which some texts are replaced by values. */
-function template(objects: readonly KubeObject[], values: Readonly<Record<string, string>> = {}): string {
-  const text = objects
-    .map(yamlOf)
-    .join('---\n')
-    .replace(/"(\{\{[^"]*)"$/gm, '$1');
-  return Object.entries(values).reduce((all, [from, to]) => all.replaceAll(from, () => to), text);
-}
-
 function whereEnabled(part: string, text: string): string {
-  return `{{- if index .Values "${part}" "enabled" }}\n${text}{{- end }}\n`;
+  return when(`index .Values "${part}" "enabled"`, text);
 }
 
 const SERVER = '{{ include `prometheus.fullname` . }}-server';
@@ -219,9 +208,11 @@ const exporter = (
   versions,
   values: 'replicas: 1\n',
   files: (appVersion) => ({
-    'templates/all.yaml': template(objects(place(`{{ include \`${name}.fullname\` . }}`, name), `v${appVersion}`), {
-      'replicas: 1': 'replicas: {{ .Values.replicas }}',
-    }),
+    'templates/all.yaml': template(
+      changed(objects(place(`{{ include \`${name}.fullname\` . }}`, name), `v${appVersion}`), {
+        Deployment: { 'spec.replicas': '{{ .Values.replicas }}' },
+      }),
+    ),
   }),
 });
 

@@ -1,6 +1,9 @@
 /** Charts that people install in tutorials. They are our own, smaller than the real ones, with the same names, objects and most used values. */
 import { toYaml } from '../../../sim/kubectl/yaml.ts';
 import type { ChartFile } from '../chart.ts';
+import { unknownValuesNote } from './unknown-values.ts';
+
+const NOTES = 'templates/NOTES.txt';
 
 export interface PublishedChart {
   readonly name: string;
@@ -11,6 +14,8 @@ export interface PublishedChart {
   readonly versions: Readonly<Record<string, string>>;
   /** Content of values.yaml. */
   readonly values: string;
+  /** Characters of a release's full name. Default: 63. */
+  readonly longestName?: number;
   /** Other files by path, such as `templates/service.yaml`. */
   files(appVersion: string): Readonly<Record<string, string>>;
 }
@@ -39,17 +44,19 @@ export function metadataOf({ name, description, home, keywords, versions }: Publ
 }
 
 export function filesOfChart(chart: PublishedChart, version: string): ChartFile[] {
+  const own = chart.files(chart.versions[version] ?? '');
   const files = {
     'Chart.yaml': toYaml(metadataOf(chart, version)),
     'values.yaml': chart.values,
-    'templates/_helpers.tpl': helpers(chart.name),
-    ...chart.files(chart.versions[version] ?? ''),
+    'templates/_helpers.tpl': helpers(chart.name, chart.longestName ?? 63),
+    ...own,
+    [NOTES]: (own[NOTES] ?? '') + unknownValuesNote(chart.values),
   };
   return Object.entries(files).map(([name, data]) => ({ name, data }));
 }
 
 /** The named templates of `helm create`. */
-function helpers(chart: string): string {
+function helpers(chart: string, longestName: number): string {
   return `{{- define "${chart}.name" -}}
 {{- default .Chart.Name .Values.nameOverride | trunc 63 | trimSuffix "-" }}
 {{- end }}
@@ -57,11 +64,11 @@ function helpers(chart: string): string {
 {{- define "${chart}.fullname" -}}
 {{- $name := default .Chart.Name .Values.nameOverride }}
 {{- if .Values.fullnameOverride }}
-{{- .Values.fullnameOverride | trunc 63 | trimSuffix "-" }}
+{{- .Values.fullnameOverride | trunc ${longestName} | trimSuffix "-" }}
 {{- else if contains $name .Release.Name }}
-{{- .Release.Name | trunc 63 | trimSuffix "-" }}
+{{- .Release.Name | trunc ${longestName} | trimSuffix "-" }}
 {{- else }}
-{{- printf "%s-%s" .Release.Name $name | trunc 63 | trimSuffix "-" }}
+{{- printf "%s-%s" .Release.Name $name | trunc ${longestName} | trimSuffix "-" }}
 {{- end }}
 {{- end }}
 

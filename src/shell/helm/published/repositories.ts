@@ -1,11 +1,19 @@
 /** Chart repositories that are built in, and the addresses of others that exist. */
 import { bitnamiCharts } from './bitnami.ts';
+import { calicoDefinitions, tigeraOperator } from './calico.ts';
 import { certManager } from './cert-manager.ts';
+import { clusterAutoscaler } from './cluster-autoscaler.ts';
+import { csiDriverNfs } from './csi-driver-nfs.ts';
+import { externalDns } from './external-dns.ts';
+import { flannel } from './flannel.ts';
 import { headlamp } from './headlamp.ts';
 import { ingressNginx } from './ingress-nginx.ts';
+import { kubePrometheusStack } from './kube-prometheus-stack/chart.ts';
 import { localPathProvisioner } from './local-path-provisioner.ts';
+import { longhorn } from './longhorn.ts';
 import { metallb } from './metallb.ts';
 import { metricsServer } from './metrics-server.ts';
+import { nfsSubdirProvisioner } from './nfs-subdir-provisioner.ts';
 import { podinfo } from './podinfo.ts';
 import { kubeStateMetrics, nodeExporter, prometheus } from './prometheus.ts';
 import type { PublishedRepository } from './published-chart.ts';
@@ -13,10 +21,26 @@ import { traefik } from './traefik.ts';
 
 export const repositories: readonly PublishedRepository[] = [
   {
+    name: 'autoscaler',
+    urls: ['https://kubernetes.github.io/autoscaler'],
+    charts: [clusterAutoscaler],
+    absent: 'cluster-autoscaler-chart vertical-pod-autoscaler',
+  },
+  {
     name: 'bitnami',
     urls: ['https://charts.bitnami.com/bitnami', 'oci://registry-1.docker.io/bitnamicharts'],
     charts: bitnamiCharts,
   },
+  {
+    name: 'csi-driver-nfs',
+    urls: [
+      'https://raw.githubusercontent.com/kubernetes-csi/csi-driver-nfs/master/charts',
+      'https://kubernetes-csi.github.io/csi-driver-nfs',
+    ],
+    charts: [csiDriverNfs],
+  },
+  { name: 'external-dns', urls: ['https://kubernetes-sigs.github.io/external-dns'], charts: [externalDns] },
+  { name: 'flannel', urls: ['https://flannel-io.github.io/flannel'], charts: [flannel] },
   {
     name: 'headlamp',
     urls: ['https://kubernetes-sigs.github.io/headlamp', 'https://headlamp-k8s.github.io/headlamp'],
@@ -29,6 +53,7 @@ export const repositories: readonly PublishedRepository[] = [
     charts: [certManager],
   },
   { name: 'containeroo', urls: ['https://charts.containeroo.ch'], charts: [localPathProvisioner] },
+  { name: 'longhorn', urls: ['https://charts.longhorn.io'], charts: [longhorn] },
   { name: 'metallb', urls: ['https://metallb.github.io/metallb'], charts: [metallb] },
   {
     name: 'metrics-server',
@@ -36,16 +61,31 @@ export const repositories: readonly PublishedRepository[] = [
     charts: [metricsServer],
   },
   {
+    name: 'nfs-subdir-external-provisioner',
+    urls: ['https://kubernetes-sigs.github.io/nfs-subdir-external-provisioner'],
+    charts: [nfsSubdirProvisioner],
+  },
+  {
     name: 'podinfo',
     urls: ['https://stefanprodan.github.io/podinfo', 'oci://ghcr.io/stefanprodan/charts'],
     charts: [podinfo],
   },
   {
+    name: 'projectcalico',
+    urls: [
+      'https://docs.tigera.io/calico/charts',
+      'https://docs.projectcalico.org/charts',
+      'https://projectcalico.docs.tigera.io/charts',
+    ],
+    charts: [calicoDefinitions, tigeraOperator],
+    absent: 'projectcalico.org.v3',
+  },
+  {
     name: 'prometheus-community',
     urls: ['https://prometheus-community.github.io/helm-charts', 'oci://ghcr.io/prometheus-community/charts'],
-    charts: [kubeStateMetrics, prometheus, nodeExporter],
+    charts: [kubePrometheusStack, kubeStateMetrics, prometheus, nodeExporter],
     absent:
-      'alertmanager-snmp-notifier alertmanager jiralert kube-prometheus-stack prom-label-proxy prometheus-adapter prometheus-blackbox-exporter prometheus-cloudwatch-exporter prometheus-conntrack-stats-exporter prometheus-consul-exporter prometheus-couchdb-exporter prometheus-druid-exporter prometheus-elasticsearch-exporter prometheus-fastly-exporter prometheus-ipmi-exporter prometheus-json-exporter prometheus-kafka-exporter prometheus-memcached-exporter prometheus-modbus-exporter prometheus-mongodb-exporter prometheus-mysql-exporter prometheus-nats-exporter prometheus-nginx-exporter prometheus-operator-admission-webhook prometheus-operator-crds prometheus-pgbouncer-exporter prometheus-pingdom-exporter prometheus-pingmesh-exporter prometheus-postgres-exporter prometheus-pushgateway prometheus-rabbitmq-exporter prometheus-redis-exporter prometheus-smartctl-exporter prometheus-snmp-exporter prometheus-sql-exporter prometheus-stackdriver-exporter prometheus-statsd-exporter prometheus-systemd-exporter prometheus-to-sd prometheus-windows-exporter prometheus-yet-another-cloudwatch-exporter',
+      'alertmanager-snmp-notifier alertmanager jiralert prom-label-proxy prometheus-adapter prometheus-blackbox-exporter prometheus-cloudwatch-exporter prometheus-conntrack-stats-exporter prometheus-consul-exporter prometheus-couchdb-exporter prometheus-druid-exporter prometheus-elasticsearch-exporter prometheus-fastly-exporter prometheus-ipmi-exporter prometheus-json-exporter prometheus-kafka-exporter prometheus-memcached-exporter prometheus-modbus-exporter prometheus-mongodb-exporter prometheus-mysql-exporter prometheus-nats-exporter prometheus-nginx-exporter prometheus-operator-admission-webhook prometheus-operator-crds prometheus-pgbouncer-exporter prometheus-pingdom-exporter prometheus-pingmesh-exporter prometheus-postgres-exporter prometheus-pushgateway prometheus-rabbitmq-exporter prometheus-redis-exporter prometheus-smartctl-exporter prometheus-snmp-exporter prometheus-sql-exporter prometheus-stackdriver-exporter prometheus-statsd-exporter prometheus-systemd-exporter prometheus-to-sd prometheus-windows-exporter prometheus-yet-another-cloudwatch-exporter',
   },
   {
     name: 'traefik',
@@ -56,6 +96,6 @@ export const repositories: readonly PublishedRepository[] = [
 
 /** Real repositories whose charts are not built in. That of the Dashboard is really gone. */
 export const ABSENT: readonly RegExp[] = [
-  /^https:\/\/(grafana|flannel-io|open-telemetry|argoproj|kedacore|kyverno|fluxcd-community|cloudnative-pg|opencost|dapr|goharbor|strimzi|nats-io|k8s-at-home|fairwindsops|cloudnativelabs|helm|aquasecurity|falcosecurity|open-policy-agent|spotahome|kubernetes|kubernetes-sigs|kubernetes-csi|actions|bitnami-labs|minio|vmware-tanzu|external-secrets|stakater|groundhog2k|deliveryhero|codecentric|oauth2-proxy|k8sgpt-ai)\.github\.io\/(?!dashboard\b)[\w-]+/,
-  /^https:\/\/(charts\.(longhorn|gitlab|jenkins|rook|min|external-secrets|k8s|crossplane|konghq|kubecost|mongodb|loft|dexidp|fluent|enix|hub|signoz)\.(io|com|sh|de)|helm\.(releases\.hashicorp\.com|cilium\.io|linkerd\.io|elastic\.co|nginx\.com|datadoghq\.com|neo4j\.com|kiwigrid\.com)|raw\.githubusercontent\.com|istio-release\.storage\.googleapis\.com|releases\.rancher\.com|docs\.(tigera\.io|projectcalico\.org)|dl\.gitea\.(io|com)|airflow\.apache\.org|nvidia\.github\.io|aws\.github\.io|azure\.github\.io|apache\.github\.io)\b/,
+  /^https:\/\/(grafana|grafana-community|open-telemetry|argoproj|kedacore|kyverno|fluxcd-community|cloudnative-pg|opencost|dapr|goharbor|strimzi|nats-io|k8s-at-home|fairwindsops|cloudnativelabs|helm|aquasecurity|falcosecurity|open-policy-agent|spotahome|kubernetes|kubernetes-sigs|kubernetes-csi|actions|bitnami-labs|minio|vmware-tanzu|external-secrets|stakater|groundhog2k|deliveryhero|codecentric|oauth2-proxy|k8sgpt-ai)\.github\.io\/(?!dashboard\b)[\w-]+/,
+  /^https:\/\/(charts\.(gitlab|jenkins|rook|min|external-secrets|k8s|crossplane|konghq|kubecost|mongodb|loft|dexidp|fluent|enix|hub|signoz)\.(io|com|sh|de)|helm\.(releases\.hashicorp\.com|cilium\.io|linkerd\.io|elastic\.co|nginx\.com|datadoghq\.com|neo4j\.com|kiwigrid\.com)|raw\.githubusercontent\.com|istio-release\.storage\.googleapis\.com|releases\.rancher\.com|docs\.(tigera\.io|projectcalico\.org)|dl\.gitea\.(io|com)|airflow\.apache\.org|nvidia\.github\.io|aws\.github\.io|azure\.github\.io|apache\.github\.io)\b/,
 ];

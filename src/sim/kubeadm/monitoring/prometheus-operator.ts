@@ -15,6 +15,15 @@ const PLACE: Place = {
 };
 
 export function prometheusOperatorObjects(version: string): KubeObject[] {
+  return [...operatorDefinitions(), ...operatorWorkload(PLACE, version, ['--kubelet-service=kube-system/kubelet'])];
+}
+
+export function operatorDefinitions(): KubeObject[] {
+  return KINDS.map(definition);
+}
+
+/** The operator with its rights and its Service. @param args  its first arguments */
+export function operatorWorkload(place: Place, version: string, args: readonly string[]): KubeObject[] {
   const image = 'quay.io/prometheus-operator/prometheus';
   const pod = {
     automountServiceAccountToken: true,
@@ -23,7 +32,7 @@ export function prometheusOperatorObjects(version: string): KubeObject[] {
         name: PLACE.name,
         image: `${image}-operator:${version}`,
         args: [
-          '--kubelet-service=kube-system/kubelet',
+          ...args,
           `--prometheus-config-reloader=${image}-config-reloader:${version}`,
           '--kubelet-endpoints=true',
           '--kubelet-endpointslice=false',
@@ -38,10 +47,9 @@ export function prometheusOperatorObjects(version: string): KubeObject[] {
     securityContext: { runAsNonRoot: true, runAsUser: 65_534, seccompProfile: { type: 'RuntimeDefault' } },
   };
   return [
-    ...KINDS.map(definition),
-    ...account(PLACE, RULES),
-    workload('Deployment', PLACE, pod),
-    service(PLACE, [{ name: 'http', port: 8_080, targetPort: 'http' }], undefined, { clusterIP: 'None' }),
+    ...account(place, RULES),
+    workload('Deployment', place, pod),
+    service(place, [{ name: 'http', port: 8_080, targetPort: 'http' }], undefined, { clusterIP: 'None' }),
   ];
 }
 

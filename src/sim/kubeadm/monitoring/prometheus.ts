@@ -23,14 +23,16 @@ export const RULE_FILES = ['/etc/config/recording_rules.yml', '/etc/config/alert
 
 const READ = ['get', 'list', 'watch'];
 
+/** What Prometheus needs to discover and scrape its targets. */
+export const SERVER_RULES = [
+  rule('', ['nodes', 'nodes/metrics', 'services', 'endpoints', 'pods', 'ingresses', 'configmaps'], READ),
+  rule('networking.k8s.io', ['ingresses', 'ingresses/status'], READ),
+  rule('discovery.k8s.io', ['endpointslices'], READ),
+  { nonResourceURLs: ['/metrics'], verbs: ['get'] },
+];
+
 /** Everything but its ConfigMap. */
 export function serverObjects(place: Place, version: string): KubeObject[] {
-  const rules = [
-    rule('', ['nodes', 'nodes/metrics', 'services', 'endpoints', 'pods', 'ingresses', 'configmaps'], READ),
-    rule('networking.k8s.io', ['ingresses', 'ingresses/status'], READ),
-    rule('discovery.k8s.io', ['endpointslices'], READ),
-    { nonResourceURLs: ['/metrics'], verbs: ['get'] },
-  ];
   const config = { name: 'config-volume', mountPath: '/etc/config' };
   const pod = {
     containers: [
@@ -70,7 +72,7 @@ export function serverObjects(place: Place, version: string): KubeObject[] {
     ],
   };
   return [
-    ...account(place, rules),
+    ...account(place, SERVER_RULES),
     service(place, [{ name: 'http', port: 80, targetPort: 9_090 }]),
     workload('Deployment', place, pod, { strategy: { type: 'Recreate' } }),
   ];

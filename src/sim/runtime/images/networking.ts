@@ -1,6 +1,16 @@
 /** CNI plugins, ingress controllers, load balancers, service meshes and DNS. */
-import type { Images } from './image-data.ts';
+import type { ImageData, Images } from './image-data.ts';
 import { frontPage } from './pages.ts';
+
+const webhookCertgen: ImageData = {
+  tags: '*',
+  megabytes: 18,
+  memoryMegabytes: 10,
+  base: 'distroless',
+  entrypoint: ['/kube-webhook-certgen'],
+  user: '65532',
+  programs: { 'kube-webhook-certgen': 'kube-webhook-certgen' },
+};
 
 export const networking = (): Images => ({
   'cr.l5d.io/linkerd/controller': {
@@ -326,6 +336,7 @@ export const networking = (): Images => ({
     files: { '/flannel': { text: '', mode: 0o755 } },
     standIn: { tools: 'flannel' },
   },
+  'ghcr.io/jkroepke/kube-webhook-certgen': webhookCertgen,
   'ghcr.io/k8snetworkplumbingwg/multus-cni': {
     tags: '*',
     megabytes: 60,
@@ -556,13 +567,5 @@ export const networking = (): Images => ({
     },
     standIn: { tools: 'nginx' },
   },
-  'registry.k8s.io/ingress-nginx/kube-webhook-certgen': {
-    tags: '*',
-    megabytes: 18,
-    memoryMegabytes: 10,
-    base: 'distroless',
-    entrypoint: ['/kube-webhook-certgen'],
-    user: '65532',
-    programs: { 'kube-webhook-certgen': 'kube-webhook-certgen' },
-  },
+  'registry.k8s.io/ingress-nginx/kube-webhook-certgen': webhookCertgen,
 });
