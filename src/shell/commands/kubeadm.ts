@@ -50,6 +50,7 @@ const LINES = [
   'token generate',
   'token list',
   'upgrade apply',
+  'upgrade diff',
   'upgrade node',
   'upgrade plan',
 ];

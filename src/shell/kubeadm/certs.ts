@@ -2,12 +2,14 @@
 import { decodeBase64, encodeBase64 } from '../../sim/api/base64.ts';
 import { type Certificate, issue, newKeyId, parseCertificates, privateKeyPem } from '../../sim/api/certificate.ts';
 import { nextFloat, randomStream } from '../../sim/kernel/random.ts';
+import { type ClusterConfiguration, YEAR_MS } from '../../sim/kubeadm/configuration.ts';
 import { KubectlError } from '../../sim/kubectl/errors.ts';
 import { type CommandIo, fail, notSimulated } from '../command.ts';
 import { formatDate } from '../date-format.ts';
 import { columns, machineOf } from '../machine-state.ts';
 import { certsHelp, renewHelp } from './help.ts';
 import { writeFile } from './node-files.ts';
+import { clusterFrom, parseDocument } from './options.ts';
 import { newCertificateKey } from './uploaded-certificates.ts';
 
 const PKI = '/etc/kubernetes/pki';
@@ -120,18 +122,19 @@ function residual(ms: number): string {
 const when = (ms: number) => formatDate(ms, '%b %d, %Y %H:%M UTC');
 
 /** Reads the ClusterConfiguration; without a reachable cluster, kubeadm uses defaults and continues. @source cmd/kubeadm/app/cmd/certs.go getInternalCfg */
-async function readConfiguration(phase: string, io: CommandIo): Promise<void> {
+async function readConfiguration(phase: string, io: CommandIo): Promise<ClusterConfiguration | undefined> {
   io.stdout(
     `[${phase}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...\n[${phase}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.\n`,
   );
-  const { exitCode } = await io.run(
-    'kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=10s get configmap kubeadm-config -n kube-system',
+  const { exitCode, stdout } = await io.run(
+    'kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=10s get configmap kubeadm-config -n kube-system -o jsonpath={.data.ClusterConfiguration}',
   );
   io.stdout(
     exitCode === 0
       ? '\n'
       : `[${phase}] Error reading configuration from the Cluster. Falling back to default configuration\n\n`,
   );
+  return exitCode === 0 ? clusterFrom(parseDocument(stdout), io) : undefined;
 }
 
 async function checkExpiration(io: CommandIo): Promise<number> {
@@ -170,9 +173,13 @@ async function renew(name: string | undefined, io: CommandIo): Promise<number> {
   const chosen = name === 'all' ? MANAGED : MANAGED.filter((managed) => managed.name === name);
   if (chosen.length === 0)
     return fail(io, `invalid subcommand "${name}"\nTo see the stack trace of this error execute with --v=5 or higher`);
-  await readConfiguration('renew', io);
+  const cluster = await readConfiguration('renew', io);
   for (const managed of chosen)
-    io.stdout(renewCertificate(io, managed.name) ? `${managed.about} renewed\n` : `MISSING! ${managed.about}\n`);
+    io.stdout(
+      renewCertificate(io, managed.name, cluster?.validityMs)
+        ? `${managed.about} renewed\n`
+        : `MISSING! ${managed.about}\n`,
+    );
   if (name === 'all')
     io.stdout(
       '\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.\n',
@@ -181,12 +188,12 @@ async function renew(name: string | undefined, io: CommandIo): Promise<number> {
 }
 
 /**
- * Issues a certificate for the same names, with a new key, for one more year.
+ * Issues a certificate for the same names, with a new key.
  * @returns whether it was there
  * @throws KubectlError without the CA's key
  * @source cmd/kubeadm/app/phases/certs/renewal
  */
-export function renewCertificate(io: CommandIo, name: string): boolean {
+export function renewCertificate(io: CommandIo, name: string, validityMs = YEAR_MS): boolean {
   const { files } = machineOf(io);
   const managed = MANAGED.find((each) => each.name === name);
   const content = files.get(managed?.path ?? '')?.content;
@@ -204,7 +211,7 @@ export function renewCertificate(io: CommandIo, name: string): boolean {
   const random = randomStream(now, `${io.host}/${path}`);
   const keyId = newKeyId(() => nextFloat(random));
   const key = privateKeyPem(keyId);
-  const times = { notBefore: now, notAfter: now + 365 * DAY_MS };
+  const times = { notBefore: now, notAfter: now + validityMs };
   const fresh = issue(authority, { subject, keyId, sans, usages, isCa, ...times });
   if (path.endsWith('.conf')) {
     const text = content

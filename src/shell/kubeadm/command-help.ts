@@ -6,7 +6,7 @@ import { JOIN_FLAGS, JOIN_PHASES } from './join.ts';
 import { INIT_FLAGS } from './options.ts';
 import { RESET_FLAGS, RESET_PHASES } from './reset.ts';
 import { TOKEN_FLAGS } from './token.ts';
-import { APPLY_PHASES, NODE_PHASES, UPGRADE_FLAGS } from './upgrade.ts';
+import { APPLY_PHASES, DIFF_FLAGS, NODE_PHASES, UPGRADE_FLAGS } from './upgrade.ts';
 import type { Phase } from './workflow.ts';
 
 interface Command {
@@ -32,13 +32,13 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   join: {
     about: 'Adds this machine to a cluster',
     usage: '[api-server-endpoint]',
-    flags: JOIN_FLAGS,
+    flags: JOIN_FLAGS.replace('dry-run=false', ''),
     phases: JOIN_PHASES,
   },
   kubeconfig: { about: 'Works with kubeconfig files' },
   'kubeconfig user': {
     about: 'Prints a kubeconfig file with a new client certificate',
-    flags: "client-name='' org=[]",
+    flags: "client-name='' config='' org=[] validity-period=8760h0m0s",
   },
   reset: { about: 'Reverts what init or join did to this machine', flags: RESET_FLAGS, phases: RESET_PHASES },
   token: { about: 'Manages bootstrap tokens' },
@@ -52,6 +52,11 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     usage: '[version]',
     flags: UPGRADES,
     phases: APPLY_PHASES,
+  },
+  'upgrade diff': {
+    about: 'Shows how an upgrade would change the static pod manifests',
+    usage: '[version]',
+    flags: DIFF_FLAGS,
   },
   'upgrade node': { about: 'Upgrades another machine', flags: UPGRADES, phases: NODE_PHASES },
   'upgrade plan': {
@@ -73,12 +78,14 @@ const FLAGS: Readonly<Record<string, string>> = {
   'client-name': 'user name in the certificate',
   'component-configs': 'also print these: KubeProxyConfiguration, KubeletConfiguration',
   config: 'configuration file',
+  'context-lines': 'unchanged lines around each change',
   'control-plane': 'make this machine a control plane',
   'control-plane-endpoint': 'name or address that all control planes share, such as that of a load balancer',
   'cri-socket': 'socket of the container runtime',
   description: 'what the token is for',
   'discovery-token-ca-cert-hash': "hash of the cluster's CA, in the form sha256:HEX",
   'discovery-token-unsafe-skip-ca-verification': "trust the cluster without its CA's hash",
+  'dry-run': 'change nothing, only print what would be done',
   'etcd-upgrade': 'also upgrade etcd',
   force: 'do not ask, and ignore what can be ignored',
   groups: 'groups of whoever uses the token',
@@ -91,6 +98,7 @@ const FLAGS: Readonly<Record<string, string>> = {
   'old-config': 'file to read',
   org: 'groups in the certificate',
   output: 'output format',
+  patches: 'directory of patches named TARGET[SUFFIX][+json|merge|strategic].yaml, such as kube-apiserver0+merge.yaml',
   'pod-network-cidr': 'range of pod addresses; each node gets a part of it',
   'print-join-command': 'print the complete command for joining, not only the token',
   'service-cidr': 'range of Service addresses',
@@ -103,6 +111,7 @@ const FLAGS: Readonly<Record<string, string>> = {
   ttl: 'lifetime of the token; 0 for unlimited',
   'upload-certs': 'store the certificates that control planes share, encrypted, in the Secret kubeadm-certs',
   usages: 'what the token may be used for',
+  'validity-period': 'lifetime of the certificate',
   yes: 'do not ask',
 };
 const TYPES = { switch: '', text: ' string', list: ' strings', number: ' int', duration: ' duration' } as const;

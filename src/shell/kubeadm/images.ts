@@ -35,6 +35,8 @@ export async function pullImages(
   report(io, problems, ignored);
 }
 
+export const WOULD_PULL = "Would pull the required images (like 'kubeadm config images pull')";
+
 /** @returns the error message, if it failed */
 export async function pullImage(io: CommandIo, image: string): Promise<string | undefined> {
   const { exitCode, stderr } = await io.run(`crictl pull ${image}`);

@@ -3,6 +3,7 @@
  * @source cmd/kubeadm/app/cmd/init.go, app/cmd/phases/init
  */
 import { parseCertificates, publicKeyHash } from '../../sim/api/certificate.ts';
+import { applyMergePatch } from '../../sim/api/patch/patch.ts';
 import type { KubeObject } from '../../sim/api/types.ts';
 import {
   administrators,
@@ -11,36 +12,41 @@ import {
   uploadedClusterConfiguration,
   uploadedKubeletConfiguration,
 } from '../../sim/kubeadm/addons.ts';
-import { imagesOf, localServer, serverOf } from '../../sim/kubeadm/configuration.ts';
-import { corednsObjects } from '../../sim/kubeadm/coredns.ts';
-import { kubeProxyObjects } from '../../sim/kubeadm/kube-proxy.ts';
+import { etcdDataDir, imagesOf, localServer, serverOf } from '../../sim/kubeadm/configuration.ts';
+import { kubeProxyConfiguration, kubeProxyObjects } from '../../sim/kubeadm/kube-proxy.ts';
 import { controlPlaneKubeconfigs, firstKubeletKubeconfig, kubeletKubeconfig } from '../../sim/kubeadm/kubeconfigs.ts';
 import { kubeletConfiguration } from '../../sim/kubeadm/node-files.ts';
 import { type KeySource, KUBELET_PKI, PKI } from '../../sim/kubeadm/pki.ts';
-import { MANIFESTS, staticPodManifests } from '../../sim/kubeadm/static-pods.ts';
+import { CONTROL_PLANE, MANIFESTS, staticPodManifests } from '../../sim/kubeadm/static-pods.ts';
 import { sorted, yamlOf } from '../../sim/kubeadm/yaml.ts';
+import type { JsonObject } from '../../sim/kubectl/client.ts';
 import { KubectlError, StatusError } from '../../sim/kubectl/errors.ts';
 import { parseFlags, parseSpecs } from '../../sim/kubectl/flags.ts';
 import type { CommandIo } from '../command.ts';
 import { machineOf } from '../machine-state.ts';
+import { corednsFor, install } from './addons.ts';
 import { type ClusterClient, clientOf, createOrUpdate, markControlPlane } from './cluster-client.ts';
-import { pullImages } from './images.ts';
+import { dryRunClient, dryRunDirectories, printFile } from './dry-run.ts';
+import { pullImages, WOULD_PULL } from './images.ts';
 import {
   certificatePhases,
+  type Directories,
   keySource,
   pkiOf,
+  REAL_DIRECTORIES,
   writeFile,
   writeKubeconfig,
   writeKubeletConfiguration,
   writeKubeletFlags,
 } from './node-files.ts';
 import { INIT_FLAGS, type InitOptions, parseDocument, readInitOptions } from './options.ts';
+import { type Patcher, patcherOf } from './patches.ts';
 import { checkForInit, report } from './preflight.ts';
 import { newToken, tokenSecret } from './token.ts';
 import { until } from './until.ts';
 import { newCertificateKey, uploadCertificates } from './uploaded-certificates.ts';
 import { waitForControlPlane, waitForKubelet } from './wait.ts';
-import { because, checkPhase, type Phase, runPhases } from './workflow.ts';
+import { because, type Phase, runPhases, splitPhase } from './workflow.ts';
 
 const DIRECTORY = '/etc/kubernetes';
 const ADMIN = `${DIRECTORY}/admin.conf`;
@@ -51,6 +57,10 @@ const ADMIN_PATIENCE_MS = 60_000;
 export interface InitRun extends InitOptions {
   readonly io: CommandIo;
   readonly keys: KeySource;
+  readonly directories: Directories;
+  readonly patch: Patcher;
+  readonly kubeconfig: string;
+  readonly printsManifests: boolean;
   readonly uploadsCertificates: boolean;
   readonly hidesToken: boolean;
   readonly hidesCertificateKey: boolean;
@@ -64,17 +74,18 @@ export const INIT_PHASES: readonly Phase<InitRun>[] = [
   {
     name: 'certs',
     about: 'Certificate generation',
-    run: async ({ io }) => io.stdout(`[certs] Using certificateDir folder "${PKI}"\n`),
+    run: async ({ io, directories }) => io.stdout(`[certs] Using certificateDir folder "${directories.pki}"\n`),
     phases: certificatePhases().map(({ name, about, make }) => ({
       name,
       about,
-      run: async ({ io, keys, cluster, node }) => make(io, keys, cluster, node),
+      run: async ({ io, keys, cluster, node, directories }) => make(io, keys, cluster, node, directories.pki),
     })),
   },
   {
     name: 'kubeconfig',
     about: 'Generate all kubeconfig files necessary to establish the control plane and the admin kubeconfig file',
-    run: async ({ io }) => io.stdout(`[kubeconfig] Using kubeconfig folder "${DIRECTORY}"\n`),
+    run: async ({ io, directories }) =>
+      io.stdout(`[kubeconfig] Using kubeconfig folder "${directories.kubeconfigs}"\n`),
     phases: [
       ['admin', 'the admin to use and for kubeadm itself'],
       ['super-admin', 'the super-admin'],
@@ -94,17 +105,14 @@ export const INIT_PHASES: readonly Phase<InitRun>[] = [
       {
         name: 'local',
         about: 'Generate the static Pod manifest file for a local, single-node local etcd instance',
-        run: async (run) => {
-          run.io.stdout(`[etcd] Creating static Pod manifest for local etcd in "${MANIFESTS}"\n`);
-          writeManifest(run, 'etcd');
-        },
+        run: writeEtcdManifest,
       },
     ],
   },
   {
     name: 'control-plane',
     about: 'Generate all static Pod manifest files necessary to establish the control plane',
-    run: async ({ io }) => io.stdout(`[control-plane] Using manifest folder "${MANIFESTS}"\n`),
+    run: async ({ io, directories }) => io.stdout(`[control-plane] Using manifest folder "${directories.manifests}"\n`),
     phases: ['apiserver', 'controller-manager', 'scheduler'].map((name) => ({
       name,
       about: `Generates the kube-${name} static Pod manifest`,
@@ -171,12 +179,20 @@ export const INIT_PHASES: readonly Phase<InitRun>[] = [
       {
         name: 'coredns',
         about: 'Install the CoreDNS addon to a Kubernetes cluster',
-        run: (run) => install(run, 'CoreDNS', corednsObjects(run.cluster, 2)),
+        run: async (run) => {
+          const client = await addonClient(run);
+          await install(run.io, client, 'CoreDNS', await corednsFor(run.cluster, run.patch, client));
+        },
       },
       {
         name: 'kube-proxy',
         about: 'Install the kube-proxy addon to a Kubernetes cluster',
-        run: (run) => install(run, 'kube-proxy', kubeProxyObjects(run.cluster, serverOf(run.cluster, run.node))),
+        run: async (run) => {
+          const { io, cluster, node, proxy } = run;
+          const configuration = changed(kubeProxyConfiguration(cluster), proxy);
+          const manifests = kubeProxyObjects(cluster, serverOf(cluster, node), configuration);
+          await install(io, await addonClient(run), 'kube-proxy', manifests);
+        },
       },
     ],
   },
@@ -185,34 +201,40 @@ export const INIT_PHASES: readonly Phase<InitRun>[] = [
 
 /** @throws KubectlError with the message that kubeadm prints after `error: ` */
 export async function initCommand(words: readonly string[], io: CommandIo): Promise<number> {
-  const flags = parseFlags(parseSpecs(`${INIT_FLAGS} kubeconfig='${ADMIN}'`), words);
-  const [first, ...only] = flags.args;
-  if (first !== undefined && first !== 'phase') throw new KubectlError(`unknown command "${first}" for "kubeadm init"`);
-  if (first === 'phase') checkPhase(INIT_PHASES, only, 'kubeadm init phase');
+  const flags = parseFlags(parseSpecs(`${INIT_FLAGS} kubeconfig='${ADMIN}' print-manifest=false`), words);
+  const { only, rest } = splitPhase(INIT_PHASES, flags.args, 'kubeadm init');
+  const command = ['kubeadm init', ...flags.args.slice(0, -rest.length)].join(' ');
+  if (rest.length > 0) throw new KubectlError(`unknown command "${rest[0]}" for "${command}"`);
+  if (flags.changed('print-manifest') && only[0] !== 'addon') throw new KubectlError('unknown flag: --print-manifest');
   const options = await readInitOptions(flags, io);
   const run: InitRun = {
     ...options,
     io,
-    keys: keySource(io),
+    keys: keySource(io, options.cluster),
+    directories: options.isDryRun ? dryRunDirectories(io, 'init') : REAL_DIRECTORIES,
+    patch: await patcherOf(io, options.patchDirectory),
+    kubeconfig: io.fs.resolvePath(io.cwd, flags.text('kubeconfig')),
+    printsManifests: flags.is('print-manifest'),
     uploadsCertificates: flags.is('upload-certs'),
     hidesToken: flags.is('skip-token-print'),
     hidesCertificateKey: flags.is('skip-certificate-key-print'),
     token: options.token || (await newToken(io)),
-    client: undefined,
+    client: options.isDryRun ? dryRunClient(io) : undefined,
   };
-  if (first === undefined) io.stdout(`[init] Using Kubernetes version: ${options.cluster.kubernetesVersion}\n`);
+  if (only.length === 0) io.stdout(`[init] Using Kubernetes version: ${options.cluster.kubernetesVersion}\n`);
   await runPhases(INIT_PHASES, run, { skip: options.skippedPhases, only });
   return 0;
 }
 
-async function preflight({ io, cluster, node, ignored }: InitRun): Promise<void> {
+async function preflight({ io, cluster, node, ignored, isDryRun }: InitRun): Promise<void> {
   io.stdout('[preflight] Running pre-flight checks\n');
   report(io, await checkForInit(io, cluster, node.port), ignored);
-  await pullImages(io, Object.values(imagesOf(cluster)), ignored);
+  if (isDryRun) io.stdout(`[preflight] ${WOULD_PULL}\n`);
+  else await pullImages(io, Object.values(imagesOf(cluster)), ignored);
 }
 
-function kubeconfigFile({ io, keys, cluster, node }: InitRun, name: string): void {
-  const pki = pkiOf(io);
+function kubeconfigFile({ io, keys, cluster, node, directories }: InitRun, name: string): void {
+  const pki = pkiOf(io, directories.pki);
   if (pki.ca.key === '')
     throw new KubectlError(
       `couldn't create a kubeconfig; the CA files couldn't be loaded: open ${PKI}/ca.crt: no such file or directory`,
@@ -221,35 +243,71 @@ function kubeconfigFile({ io, keys, cluster, node }: InitRun, name: string): voi
   const content =
     name === 'kubelet'
       ? firstKubeletKubeconfig(keys, pki, node)
-      : controlPlaneKubeconfigs(keys, pki, serverOf(cluster, node), node)[path];
-  writeKubeconfig(io, path, content ?? '');
+      : controlPlaneKubeconfigs(keys, pki, serverOf(cluster, node), node, cluster.clusterName)[path];
+  writeKubeconfig(io, `${directories.kubeconfigs}/${name}.conf`, content ?? '');
 }
 
-function writeManifest({ io, cluster, node }: InitRun, component: string): void {
-  const path = `${MANIFESTS}/${component}.yaml`;
-  writeFile(io, path, staticPodManifests(cluster, node)[path] ?? '');
+async function writeEtcdManifest(run: InitRun): Promise<void> {
+  const { io, cluster, directories, isDryRun } = run;
+  if (isDryRun) io.stdout(`[etcd] Would ensure that "${etcdDataDir(cluster)}" directory is present\n`);
+  io.stdout(`[etcd] Creating static Pod manifest for local etcd in "${directories.manifests}"\n`);
+  writeManifest(run, 'etcd');
+  if (isDryRun) printWritten(run, `${MANIFESTS}/etcd.yaml`);
 }
 
-/** The KubeletConfiguration with the changes of `--config`. */
+function writeManifest({ io, cluster, node, directories, patch }: InitRun, component: string): void {
+  const manifest = staticPodManifests(cluster, node)[`${MANIFESTS}/${component}.yaml`] ?? '';
+  writeFile(io, `${directories.manifests}/${component}.yaml`, patch(component, manifest));
+}
+
+/** Prints a file of a dry run under the path that it would have. */
+function printWritten({ io, directories }: InitRun, path: string): void {
+  const written = `${directories.manifests}/${path.split('/').at(-1)}`;
+  const content = machineOf(io).files.get(written)?.content;
+  if (content === undefined)
+    throw new KubectlError(`error printing files on dryrun: open ${written}: no such file or directory`);
+  printFile(io, path, content);
+}
+
+/** A component's configuration with the changes of `--config`. */
+function changed(usual: string, changes: JsonObject): string {
+  return Object.keys(changes).length === 0 ? usual : yamlOf(sorted(applyMergePatch(parseDocument(usual), changes)));
+}
+
 function kubeletText({ cluster, kubelet }: InitRun): string {
-  const usual = kubeletConfiguration(cluster);
-  return Object.keys(kubelet).length === 0 ? usual : yamlOf(sorted({ ...parseDocument(usual), ...kubelet }));
+  return changed(kubeletConfiguration(cluster), kubelet);
 }
 
 async function startKubelet(run: InitRun): Promise<void> {
-  const { io, node, kubeletExtraArgs } = run;
-  await io.run('systemctl stop kubelet');
-  writeKubeletFlags(io, node.name, kubeletExtraArgs);
-  writeKubeletConfiguration(io, kubeletText(run));
+  const { io, node, kubeletExtraArgs, directories, patch, isDryRun } = run;
+  if (!isDryRun) await io.run('systemctl stop kubelet');
+  writeKubeletFlags(io, node.name, kubeletExtraArgs, directories.kubelet);
+  writeKubeletConfiguration(io, kubeletText(run), patch, directories.kubelet);
+  if (isDryRun) return;
   io.stdout('[kubelet-start] Starting the kubelet\n');
   await io.run('systemctl restart kubelet');
 }
 
+function printDryRunFiles(run: InitRun): void {
+  const { manifests } = run.directories;
+  run.io.stdout(`[dryrun] Wrote certificates, kubeconfig files and control plane manifests to the "${manifests}" directory
+[dryrun] The certificates or kubeconfig files would not be printed due to their sensitive nature
+[dryrun] Please examine the "${manifests}" directory for details about what would be written
+`);
+  for (const name of CONTROL_PLANE) printWritten(run, `${MANIFESTS}/${name}.yaml`);
+  for (const name of ['config.yaml', 'kubeadm-flags.env']) printWritten(run, `${REAL_DIRECTORIES.kubelet}/${name}`);
+}
+
 async function waitForAll(run: InitRun): Promise<void> {
+  if (run.isDryRun) printDryRunFiles(run);
   const client = await adminClient(run).catch(because('cannot obtain client without bootstrap'));
   run.io.stdout(
-    `[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "${MANIFESTS}"\n`,
+    `[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "${run.directories.manifests}"\n`,
   );
+  if (run.isDryRun) {
+    run.io.stdout("[dryrun] Would make sure the kubelet returns 'ok' at http://127.0.0.1:10248/healthz\n");
+    return;
+  }
   await waitForKubelet(run.io);
   await waitForControlPlane(run.io, localServer(run.node), client);
 }
@@ -260,7 +318,8 @@ async function waitForAll(run: InitRun): Promise<void> {
  */
 async function adminClient(run: InitRun): Promise<ClusterClient> {
   if (run.client !== undefined) return run.client;
-  const { io, node } = run;
+  const { io, node, kubeconfig } = run;
+  if (kubeconfig !== ADMIN) return clientOf(io, kubeconfig);
   const client = await clientOf(io, ADMIN, localServer(node));
   const binding = { method: 'POST', path: CLUSTER_ROLE_BINDINGS, body: administrators() } as const;
   let problem = '';
@@ -316,7 +375,7 @@ async function bootstrapToken(run: InitRun): Promise<void> {
   await createOrUpdate(io, client, bootstrapRights());
   for (const line of CONFIGURED) io.stdout(`[bootstrap-token] Configured RBAC rules to allow ${line}\n`);
   io.stdout('[bootstrap-token] Creating the "cluster-info" ConfigMap in the "kube-public" namespace\n');
-  await createOrUpdate(io, client, clusterInfo(pkiOf(io).ca.certificate, serverOf(cluster, node)));
+  await createOrUpdate(io, client, clusterInfo(pkiOf(io, run.directories.pki).ca.certificate, serverOf(cluster, node)));
 }
 
 const CONFIGURED = [
@@ -328,27 +387,28 @@ const CONFIGURED = [
 ];
 
 /** From now on the kubelet uses the certificate that it rotates, not the one in its kubeconfig. */
-async function enableRotation({ io, node }: InitRun): Promise<void> {
-  if (!machineOf(io).files.has(`${KUBELET_PKI}/kubelet-client-current.pem`)) return;
+async function enableRotation({ io, node, isDryRun }: InitRun): Promise<void> {
+  if (isDryRun || !machineOf(io).files.has(`${KUBELET_PKI}/kubelet-client-current.pem`)) return;
   const path = `${DIRECTORY}/kubelet.conf`;
   io.stdout(`[kubelet-finalize] Updating "${path}" to point to a rotatable kubelet client certificate and key\n`);
   writeFile(io, path, kubeletKubeconfig(pkiOf(io), localServer(node), { name: node.name, role: 'controlPlane' }));
   await io.run('systemctl restart kubelet');
 }
 
-async function install(run: InitRun, name: string, objects: readonly KubeObject[]): Promise<void> {
-  await createOrUpdate(run.io, await adminClient(run), objects);
-  run.io.stdout(`[addons] Applied essential addon: ${name}\n`);
+/** @returns undefined with `--print-manifest`, which needs no cluster */
+async function addonClient(run: InitRun): Promise<ClusterClient | undefined> {
+  return run.printsManifests ? undefined : adminClient(run);
 }
 
 async function showJoinCommand(run: InitRun): Promise<void> {
   const { io, cluster, node, certificateKey } = run;
   const token = run.hidesToken ? '<value withheld>' : run.token;
   const key = run.hidesCertificateKey && certificateKey !== '' ? '<value withheld>' : certificateKey;
-  const hashes = parseCertificates(pkiOf(io).ca.certificate)
+  const hashes = parseCertificates(pkiOf(io, run.directories.pki).ca.certificate)
     .map(({ keyId }) => `--discovery-token-ca-cert-hash sha256:${publicKeyHash(keyId)} `)
     .join('');
   const worker = `kubeadm join ${serverOf(cluster, node)} --token ${token} \\\n\t${hashes}`;
+  const admin = `${run.directories.kubeconfigs}/admin.conf`;
   const controlPlane = `${worker}\\\n\t--control-plane ${key === '' ? '' : `--certificate-key ${key}`}`;
   io.stdout(`
 Your Kubernetes control-plane has initialized successfully!
@@ -356,12 +416,12 @@ Your Kubernetes control-plane has initialized successfully!
 To start using your cluster, you need to run the following as a regular user:
 
   mkdir -p $HOME/.kube
-  sudo cp -i ${ADMIN} $HOME/.kube/config
+  sudo cp -i ${admin} $HOME/.kube/config
   sudo chown $(id -u):$(id -g) $HOME/.kube/config
 
 Alternatively, if you are the root user, you can run:
 
-  export KUBECONFIG=${ADMIN}
+  export KUBECONFIG=${admin}
 
 You should now deploy a pod network to the cluster.
 Run "kubectl apply -f [podnetwork].yaml" with one of the options listed at:

@@ -19,6 +19,8 @@ export function joinArguments(document: JsonObject): string[] {
     'node-name': text(registration, 'name'),
     'ignore-preflight-errors': texts(registration, 'ignorePreflightErrors').join(','),
     'skip-phases': texts(document, 'skipPhases').join(','),
+    patches: text(document, 'patches', 'directory'),
+    'dry-run': document['dryRun'] === true ? 'true' : '',
     'control-plane': has(document, 'controlPlane') ? 'true' : '',
     'certificate-key': text(controlPlane, 'certificateKey'),
     'apiserver-advertise-address': text(endpoint, 'advertiseAddress'),

@@ -15,7 +15,7 @@ import {
 } from '../../sim/kubeadm/configuration.ts';
 import { controlPlaneKubeconfigs } from '../../sim/kubeadm/kubeconfigs.ts';
 import { PKI } from '../../sim/kubeadm/pki.ts';
-import { MANIFESTS, staticPodManifests } from '../../sim/kubeadm/static-pods.ts';
+import { CONTROL_PLANE, MANIFESTS, staticPodManifests } from '../../sim/kubeadm/static-pods.ts';
 import { KubectlError, StatusError } from '../../sim/kubectl/errors.ts';
 import { objects, text } from '../../sim/kubectl/fields.ts';
 import { type Flags, parseFlags, parseSpecs } from '../../sim/kubectl/flags.ts';
@@ -36,18 +36,19 @@ import {
   writeKubeletFlags,
 } from './node-files.ts';
 import { CONTROL_PLANE_TAINT, clusterFrom, documentOf, parseDocument, readDocuments, refuseAbsent } from './options.ts';
+import { type Patcher, patcherOf } from './patches.ts';
 import { checkForControlPlane, checkForJoin, report } from './preflight.ts';
 import { until } from './until.ts';
 import { downloadCertificates } from './uploaded-certificates.ts';
 import { KUBELET_HELP, waitForControlPlane, waitForKubelet } from './wait.ts';
-import { because, type Phase, runPhases } from './workflow.ts';
+import { because, type Phase, runPhases, splitPhase } from './workflow.ts';
 
 export const JOIN_FLAGS =
   "token='' discovery-token='' tls-bootstrap-token='' discovery-token-ca-cert-hash=[] " +
   "discovery-token-unsafe-skip-ca-verification=false discovery-file='' node-name='' cri-socket='' config='' " +
   "ignore-preflight-errors=[] skip-phases=[] control-plane=false certificate-key='' apiserver-advertise-address='' " +
   "apiserver-bind-port=6443 patches='' dry-run=false v v=0";
-const ABSENT = ['discovery-file', 'patches', 'dry-run'];
+const ABSENT = ['discovery-file', 'dry-run'];
 const DIRECTORY = '/etc/kubernetes';
 const KUBELET_CONF = `${DIRECTORY}/kubelet.conf`;
 const BOOTSTRAP_CONF = `${DIRECTORY}/bootstrap-kubelet.conf`;
@@ -67,6 +68,7 @@ interface JoinRun {
   readonly isControlPlane: boolean;
   readonly kubeletExtraArgs: Readonly<Record<string, string>>;
   readonly node: ControlPlaneNode;
+  readonly patch: Patcher;
   readonly ignored: readonly string[];
   /** Known after the phase `preflight`. */
   found: Found | undefined;
@@ -150,11 +152,12 @@ export const JOIN_PHASES: readonly Phase<JoinRun>[] = [
 /** @throws KubectlError with the message that kubeadm prints after `error: ` */
 export async function joinCommand(words: readonly string[], io: CommandIo): Promise<number> {
   const given = parseFlags(parseSpecs(JOIN_FLAGS), words);
-  refuseAbsent(given, ABSENT, 'kubeadm join');
   const path = given.text('config');
   const document = path === '' ? {} : documentOf(await readDocuments(path, given, io), 'JoinConfiguration');
   const flags = path === '' ? given : parseFlags(parseSpecs(JOIN_FLAGS), [...words, ...joinArguments(document)]);
-  const [endpoint] = flags.args;
+  refuseAbsent(flags, ABSENT, 'kubeadm join');
+  const { only, rest } = splitPhase(JOIN_PHASES, flags.args, 'kubeadm join');
+  const [endpoint] = rest;
   const token = flags.text('discovery-token') || flags.text('token');
   const ownToken = flags.text('tls-bootstrap-token') || flags.text('token');
   const problems = discoveryProblems(flags, endpoint, token, ownToken);
@@ -173,11 +176,12 @@ export async function joinCommand(words: readonly string[], io: CommandIo): Prom
       ip: flags.text('apiserver-advertise-address') || machineOf(io).ip,
       port: flags.number('apiserver-bind-port'),
     },
+    patch: await patcherOf(io, flags.text('patches')),
     ignored: flags.list('ignore-preflight-errors').map((name) => name.toLowerCase()),
     found: undefined,
   };
-  await runPhases(JOIN_PHASES, run, { skip: flags.list('skip-phases') });
-  io.stdout(isControlPlane ? CONTROL_PLANE_DONE : WORKER_DONE);
+  await runPhases(JOIN_PHASES, run, { skip: flags.list('skip-phases'), only });
+  if (only.length === 0) io.stdout(isControlPlane ? CONTROL_PLANE_DONE : WORKER_DONE);
   return 0;
 }
 
@@ -254,32 +258,38 @@ Please ensure that:
 }
 
 async function makeCertificates({ io, node }: JoinRun, { cluster }: Found): Promise<void> {
-  const keys = keySource(io);
+  const keys = keySource(io, cluster);
   io.stdout(`[certs] Using certificateDir folder "${PKI}"\n`);
   const phases = certificatePhases();
   const isAccount = ({ name }: { readonly name: string }) => name === 'sa';
   // The shared CAs are there already, and kubeadm does not mention them.
   for (const { name, make } of phases.filter((phase) => !isAccount(phase)))
-    if (!/^(front-proxy-|etcd-)?ca$/.test(name)) make(io, keys, cluster, node);
+    if (!/^(front-proxy-|etcd-)?ca$/.test(name)) make(io, keys, cluster, node, PKI);
   io.stdout(`[certs] Valid certificates and keys now exist in "${PKI}"\n`);
-  phases.find(isAccount)?.make(io, keys, cluster, node);
+  phases.find(isAccount)?.make(io, keys, cluster, node, PKI);
 }
 
 async function makeKubeconfigs({ io, node }: JoinRun, { cluster }: Found): Promise<void> {
   io.stdout(`[kubeconfig] Generating kubeconfig files\n[kubeconfig] Using kubeconfig folder "${DIRECTORY}"\n`);
-  const contents = controlPlaneKubeconfigs(keySource(io), pkiOf(io), serverOf(cluster, node), node);
+  const contents = controlPlaneKubeconfigs(
+    keySource(io, cluster),
+    pkiOf(io),
+    serverOf(cluster, node),
+    node,
+    cluster.clusterName,
+  );
   for (const name of ['admin', 'controller-manager', 'scheduler']) {
     const path = `${DIRECTORY}/${name}.conf`;
     writeKubeconfig(io, path, contents[path] ?? '');
   }
 }
 
-async function makeManifests({ io, node }: JoinRun, { cluster }: Found): Promise<void> {
+async function makeManifests({ io, node, patch }: JoinRun, { cluster }: Found): Promise<void> {
   io.stdout(`[control-plane] Using manifest folder "${MANIFESTS}"\n`);
   const manifests = staticPodManifests(cluster, node);
-  for (const name of ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']) {
+  for (const name of CONTROL_PLANE) {
     io.stdout(`[control-plane] Creating static Pod manifest for "${name}"\n`);
-    writeFile(io, `${MANIFESTS}/${name}.yaml`, manifests[`${MANIFESTS}/${name}.yaml`] ?? '');
+    writeFile(io, `${MANIFESTS}/${name}.yaml`, patch(name, manifests[`${MANIFESTS}/${name}.yaml`] ?? ''));
   }
 }
 
@@ -301,7 +311,7 @@ async function startKubelet(run: JoinRun): Promise<void> {
       `a Node with name ${goQuote(node.name)} and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
     );
   await io.run('systemctl stop kubelet');
-  writeKubeletConfiguration(io, kubelet);
+  writeKubeletConfiguration(io, kubelet, run.patch);
   writeKubeletFlags(io, node.name, kubeletExtraArgs);
   io.stdout('[kubelet-start] Starting the kubelet\n');
   await io.run('systemctl restart kubelet');
@@ -328,7 +338,7 @@ users:
 `;
 }
 
-async function joinEtcd({ io, node }: JoinRun, { cluster }: Found): Promise<void> {
+async function joinEtcd({ io, node, patch }: JoinRun, { cluster }: Found): Promise<void> {
   const etcd = await etcdOf(io, await clientOf(io, ADMIN));
   const members = await addLearner(io, etcd, node.name, node.ip);
   io.stdout(
@@ -336,7 +346,11 @@ async function joinEtcd({ io, node }: JoinRun, { cluster }: Found): Promise<void
   );
   const initial = members.map(({ name, peerUrls }) => ({ name, ip: /\/\/(.*):/.exec(peerUrls[0] ?? '')?.[1] ?? '' }));
   const path = `${MANIFESTS}/etcd.yaml`;
-  writeFile(io, path, staticPodManifests(cluster, node, { members: initial, isExisting: true })[path] ?? '');
+  writeFile(
+    io,
+    path,
+    patch('etcd', staticPodManifests(cluster, node, { members: initial, isExisting: true })[path] ?? ''),
+  );
   await promote(io, etcd, node.ip);
   io.stdout('[etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s\n');
 }

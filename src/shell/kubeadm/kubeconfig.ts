@@ -6,7 +6,7 @@ import { parseFlags, parseSpecs } from '../../sim/kubectl/flags.ts';
 import type { CommandIo } from '../command.ts';
 import { machineOf } from '../machine-state.ts';
 import { keySource, pkiOf } from './node-files.ts';
-import { refuseAbsent } from './options.ts';
+import { clusterFrom, documentOf, parseDocuments, readFile, refuseAbsent } from './options.ts';
 
 const FLAGS = "client-name='' org=[] config='' token='' validity-period=8760h0m0s v v=0";
 
@@ -16,7 +16,7 @@ export async function kubeconfigCommand(words: readonly string[], io: CommandIo)
   const [command] = flags.args;
   if (command === undefined) throw new KubectlError('\nerror: subcommand is required');
   if (command !== 'user') throw new KubectlError(`unknown command "${command}" for "kubeadm kubeconfig"`);
-  refuseAbsent(flags, ['config', 'token', 'validity-period'], 'kubeadm kubeconfig user');
+  refuseAbsent(flags, ['token'], 'kubeadm kubeconfig user');
   const name = flags.text('client-name');
   if (name === '') throw new KubectlError('required flag(s) "client-name" not set');
   const pki = pkiOf(io);
@@ -25,7 +25,12 @@ export async function kubeconfigCommand(words: readonly string[], io: CommandIo)
       `couldn't load the CA: couldn't load the certificate file ${PKI}/ca.crt: open ${PKI}/ca.crt: no such file or directory`,
     );
   const admin = machineOf(io).files.get('/etc/kubernetes/admin.conf')?.content ?? '';
-  const server = /server: https:\/\/(\S+)/.exec(admin)?.[1] ?? `${machineOf(io).ip}:6443`;
-  io.stdout(userKubeconfig(keySource(io), pki, server, name, flags.list('org')));
+  const path = flags.text('config');
+  const documents = path === '' ? [] : parseDocuments(await readFile(path, io));
+  const cluster = path === '' ? undefined : clusterFrom(documentOf(documents, 'ClusterConfiguration'), io);
+  const server =
+    cluster?.controlPlaneEndpoint || (/server: https:\/\/(\S+)/.exec(admin)?.[1] ?? `${machineOf(io).ip}:6443`);
+  const validityMs = flags.changed('validity-period') ? flags.durationMs('validity-period') : cluster?.validityMs;
+  io.stdout(userKubeconfig(keySource(io, { validityMs }), pki, server, name, flags.list('org'), cluster?.clusterName));
   return 0;
 }

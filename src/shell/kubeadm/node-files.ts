@@ -15,11 +15,26 @@ import {
   leafCertificates,
   PKI,
 } from '../../sim/kubeadm/pki.ts';
+import { MANIFESTS } from '../../sim/kubeadm/static-pods.ts';
 import { KubectlError } from '../../sim/kubectl/errors.ts';
 import type { CommandIo } from '../command.ts';
 import { machineOf } from '../machine-state.ts';
+import type { Patcher } from './patches.ts';
 
-const KUBELET = '/var/lib/kubelet';
+/** Where kubeadm writes. A dry run has one temporary directory for everything. */
+export interface Directories {
+  readonly pki: string;
+  readonly kubeconfigs: string;
+  readonly manifests: string;
+  readonly kubelet: string;
+}
+
+export const REAL_DIRECTORIES: Directories = {
+  pki: PKI,
+  kubeconfigs: '/etc/kubernetes',
+  manifests: MANIFESTS,
+  kubelet: '/var/lib/kubelet',
+};
 const RUNTIME = 'containerRuntimeEndpoint: unix:///var/run/containerd/containerd.sock';
 
 export function writeFile(io: CommandIo, path: string, content: string): void {
@@ -28,8 +43,11 @@ export function writeFile(io: CommandIo, path: string, content: string): void {
 }
 
 /** Keys depend on the time, so that every run of kubeadm makes new ones. */
-export function keySource(io: CommandIo): KeySource {
-  return { name: `${io.host}/${io.gateway.world.now}`, startMs: io.gateway.now(io.host) };
+export function keySource(
+  io: CommandIo,
+  { validityMs, caValidityMs }: Pick<KeySource, 'validityMs' | 'caValidityMs'>,
+): KeySource {
+  return { name: `${io.host}/${io.gateway.world.now}`, startMs: io.gateway.now(io.host), validityMs, caValidityMs };
 }
 
 const AUTHORITIES = [
@@ -42,7 +60,7 @@ export interface CertificatePhase {
   /** `etcd-server` */
   readonly name: string;
   readonly about: string;
-  make(io: CommandIo, keys: KeySource, cluster: ClusterConfiguration, node: ControlPlaneNode): void;
+  make(io: CommandIo, keys: KeySource, cluster: ClusterConfiguration, node: ControlPlaneNode, directory: string): void;
 }
 
 /** The phases below `certs`, in kubeadm's order: each CA comes before the certificates that it signs. */
@@ -52,33 +70,41 @@ export function certificatePhases(): CertificatePhase[] {
     { name: '', ip: '' },
   );
   return [
-    ...AUTHORITIES.flatMap((authority) => [
+    ...AUTHORITIES.flatMap((authority): CertificatePhase[] => [
       {
         name: authority.phase,
         about: `Generate the self-signed CA ${authority.path}`,
-        make: (io: CommandIo, keys: KeySource) => makeAuthority(io, keys, authority),
+        make: (io, keys, _cluster, _node, directory) => makeAuthority(io, keys, authority, directory),
       },
       ...leaves
         .filter(({ ca }) => ca === authority.pki)
-        .map(({ name }) => ({
-          name: name.replace('/', '-'),
-          about: `Generate the certificate ${name}`,
-          make: (io: CommandIo, keys: KeySource, cluster: ClusterConfiguration, node: ControlPlaneNode) =>
-            makeLeaf(io, keys, leafCertificates(cluster, node).find((leaf) => leaf.name === name)!, node.name),
-        })),
+        .map(
+          ({ name }): CertificatePhase => ({
+            name: name.replace('/', '-'),
+            about: `Generate the certificate ${name}`,
+            make: (io, keys, cluster, node, directory) =>
+              makeLeaf(
+                io,
+                keys,
+                leafCertificates(cluster, node).find((leaf) => leaf.name === name)!,
+                node.name,
+                directory,
+              ),
+          }),
+        ),
     ]),
     {
       name: 'sa',
       about: 'Generate a private key for signing service account tokens along with its public key',
-      make: makeAccountKey,
+      make: (io, keys, _cluster, _node, directory) => makeAccountKey(io, keys, directory),
     },
   ];
 }
 
-/** CAs and keys on this machine. A missing private key is ''. */
-export function pkiOf(io: CommandIo): ClusterPki {
+/** CAs and keys on this machine. A missing private key is ''. @param directory  has those that a dry run has added */
+export function pkiOf(io: CommandIo, directory = PKI): ClusterPki {
   const { files } = machineOf(io);
-  const read = (name: string) => files.get(`${PKI}/${name}`)?.content ?? '';
+  const read = (name: string) => (files.get(`${PKI}/${name}`) ?? files.get(`${directory}/${name}`))?.content ?? '';
   const authority = (name: string): Authority => ({ certificate: read(`${name}.crt`), key: read(`${name}.key`) });
   return {
     ca: authority('ca'),
@@ -88,7 +114,12 @@ export function pkiOf(io: CommandIo): ClusterPki {
   };
 }
 
-function makeAuthority(io: CommandIo, keys: KeySource, { pki, path }: (typeof AUTHORITIES)[number]): void {
+function makeAuthority(
+  io: CommandIo,
+  keys: KeySource,
+  { pki, path }: (typeof AUTHORITIES)[number],
+  directory: string,
+): void {
   const known = pkiOf(io)[pki];
   if (parseCertificates(known.certificate).length > 0) {
     io.stdout(`[certs] Using existing ${path} ${known.key === '' ? 'keyless ' : ''}certificate authority\n`);
@@ -96,15 +127,15 @@ function makeAuthority(io: CommandIo, keys: KeySource, { pki, path }: (typeof AU
   }
   io.stdout(`[certs] Generating "${path}" certificate and key\n`);
   const { certificate, key } = clusterPki(keys)[pki];
-  writeFile(io, `${PKI}/${path}.crt`, certificate);
-  writeFile(io, `${PKI}/${path}.key`, key);
+  writeFile(io, `${directory}/${path}.crt`, certificate);
+  writeFile(io, `${directory}/${path}.key`, key);
 }
 
-function makeLeaf(io: CommandIo, keys: KeySource, leaf: LeafCertificate, owner: string): void {
+function makeLeaf(io: CommandIo, keys: KeySource, leaf: LeafCertificate, owner: string, directory: string): void {
   const { name, cn, usages, sans = [] } = leaf;
-  const authority = pkiOf(io)[leaf.ca];
-  const path = `${PKI}/${name}`;
-  if (machineOf(io).files.has(`${path}.crt`)) {
+  const authority = pkiOf(io, directory)[leaf.ca];
+  const path = `${directory}/${name}`;
+  if (machineOf(io).files.has(`${PKI}/${name}.crt`)) {
     io.stdout(`[certs] Using existing ${name} certificate and key on disk\n`);
     return;
   }
@@ -126,7 +157,7 @@ function makeLeaf(io: CommandIo, keys: KeySource, leaf: LeafCertificate, owner: 
   );
 }
 
-function makeAccountKey(io: CommandIo, keys: KeySource): void {
+function makeAccountKey(io: CommandIo, keys: KeySource, directory: string): void {
   if (pkiOf(io).serviceAccountKey.private !== '') {
     io.stdout('[certs] Using the existing "sa" key\n');
     return;
@@ -134,8 +165,8 @@ function makeAccountKey(io: CommandIo, keys: KeySource): void {
   io.stdout('[certs] Generating "sa" key and public key\n');
   const stream = randomStream(0, `sa/${keys.name}`);
   const id = newKeyId(() => nextFloat(stream));
-  writeFile(io, `${PKI}/sa.key`, privateKeyPem(id));
-  writeFile(io, `${PKI}/sa.pub`, publicKeyPem(id));
+  writeFile(io, `${directory}/sa.key`, privateKeyPem(id));
+  writeFile(io, `${directory}/sa.pub`, publicKeyPem(id));
 }
 
 /** Writes a kubeconfig unless there is one. */
@@ -159,8 +190,9 @@ export function writeKubeletFlags(
   io: CommandIo,
   nodeName: string,
   extraArgs: Readonly<Record<string, string>> = {},
+  directory = REAL_DIRECTORIES.kubelet,
 ): void {
-  const path = `${KUBELET}/kubeadm-flags.env`;
+  const path = `${directory}/kubeadm-flags.env`;
   const args = { ...(nodeName === io.host ? {} : { 'hostname-override': nodeName }), ...extraArgs };
   const words = Object.entries(args).map(([name, value]) => `--${name}=${value}`);
   io.stdout(`[kubelet-start] Writing kubelet environment file with flags to file "${path}"\n`);
@@ -168,16 +200,22 @@ export function writeKubeletFlags(
 }
 
 /** The machine's own settings are a patch of the cluster's KubeletConfiguration. */
-export function writeKubeletConfiguration(io: CommandIo, configuration: string): void {
+export function writeKubeletConfiguration(
+  io: CommandIo,
+  configuration: string,
+  patch: Patcher,
+  directory = REAL_DIRECTORIES.kubelet,
+): void {
   const say = (path: string) => io.stdout(`[kubelet-start] Writing kubelet configuration to file "${path}"\n`);
-  const own = `${KUBELET}/instance-config.yaml`;
+  const own = `${directory}/instance-config.yaml`;
   if (!machineOf(io).files.has(own)) {
     say(own);
     writeFile(io, own, `apiVersion: kubelet.config.k8s.io/v1beta1\n${RUNTIME}\nkind: KubeletConfiguration\n`);
   }
+  const patched = patch('kubeletconfiguration', configuration);
   io.stdout(
     '[patches] Applied patch of type "application/strategic-merge-patch+json" to target "kubeletconfiguration"\n',
   );
-  say(`${KUBELET}/config.yaml`);
-  writeFile(io, `${KUBELET}/config.yaml`, configuration.replace(/^containerRuntimeEndpoint:.*$/m, RUNTIME));
+  say(`${directory}/config.yaml`);
+  writeFile(io, `${directory}/config.yaml`, patched.replace(/^containerRuntimeEndpoint:.*$/m, RUNTIME));
 }

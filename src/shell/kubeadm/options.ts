@@ -5,11 +5,13 @@
 import { load, loadAll } from 'js-yaml';
 import { type Cidr, formatCidr, parseCidr, sizeOf } from '../../sim/api/address.ts';
 import { aggregateText, type FieldError, fieldErrorText, invalid } from '../../sim/api/field-error.ts';
-import type { ClusterConfiguration, ControlPlaneNode } from '../../sim/kubeadm/configuration.ts';
+import { badGoDuration, parseGoDuration } from '../../sim/api/time.ts';
+import type { ClusterConfiguration, ControlPlaneNode, ExtraVolume, OwnImage } from '../../sim/kubeadm/configuration.ts';
+import { PKI } from '../../sim/kubeadm/pki.ts';
 import { KUBERNETES_VERSION, minorOf, versionsOf } from '../../sim/kubeadm/releases.ts';
 import type { JsonObject } from '../../sim/kubectl/client.ts';
 import { KubectlError, RawExit } from '../../sim/kubectl/errors.ts';
-import { has, isObject, objects, record, text, texts } from '../../sim/kubectl/fields.ts';
+import { at, has, isObject, objects, record, text, texts } from '../../sim/kubectl/fields.ts';
 import type { Flags } from '../../sim/kubectl/flags.ts';
 import { logPrefix } from '../../sim/kubectl/request-log.ts';
 import type { CommandIo } from '../command.ts';
@@ -23,6 +25,11 @@ export interface InitOptions {
   readonly kubeletExtraArgs: Readonly<Record<string, string>>;
   /** Changes of the KubeletConfiguration. */
   readonly kubelet: JsonObject;
+  /** Changes of the KubeProxyConfiguration. */
+  readonly proxy: JsonObject;
+  readonly isDryRun: boolean;
+  /** '' = no patches. */
+  readonly patchDirectory: string;
   /** '' = generate one. */
   readonly token: string;
   readonly tokenTtlMs: number;
@@ -38,10 +45,10 @@ export const INIT_FLAGS =
   "image-repository='registry.k8s.io' kubernetes-version='stable-1' node-name='' patches='' pod-network-cidr='' service-cidr='10.96.0.0/12' " +
   "service-dns-domain='cluster.local' skip-certificate-key-print=false skip-phases=[] skip-token-print=false token='' token-ttl=24h0m0s " +
   'upload-certs=false v v=0';
-const ABSENT_FLAGS = ['cert-dir', 'dry-run', 'feature-gates', 'patches'];
+const ABSENT_FLAGS = ['cert-dir', 'feature-gates'];
 /** Flags that can be combined with --config. */
 const WITH_CONFIG =
-  /^(config|ignore-preflight-errors|dry-run|kubeconfig|node-name|kubeconfig-dir|upload-certs|v|skip-.*)$/;
+  /^(config|ignore-preflight-errors|dry-run|kubeconfig|node-name|kubeconfig-dir|upload-certs|print-manifest|v|skip-.*)$/;
 export const CONTROL_PLANE_TAINT = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' };
 
 export function refuseAbsent(flags: Flags, names: readonly string[], command: string): void {
@@ -62,8 +69,18 @@ export async function readInitOptions(flags: Flags, io: CommandIo): Promise<Init
   const registration = record(init, 'nodeRegistration');
   const [token = {}] = objects(init, 'bootstrapTokens');
   const ignored = [...flags.list('ignore-preflight-errors'), ...texts(registration, 'ignorePreflightErrors')];
+  const given = documentOf(documents, 'ClusterConfiguration');
+  refuseAbsentFields(given);
+  const cluster = path === '' ? clusterFromFlags(flags, io) : clusterFrom(given, io);
+  const skipped = flags.changed('skip-phases') ? flags.list('skip-phases') : texts(init, 'skipPhases');
+  // An add-on that is left out is stored as disabled, so that upgrades leave it out too.
+  const lacks = (addon: string) => skipped.includes('addon') || skipped.includes(`addon/${addon}`);
   const options: InitOptions = {
-    cluster: path === '' ? clusterFromFlags(flags, io) : clusterFrom(documentOf(documents, 'ClusterConfiguration'), io),
+    cluster: {
+      ...cluster,
+      ...(lacks('coredns') && { dns: { ...cluster.dns, disabled: true } }),
+      ...(lacks('kube-proxy') && { proxy: { disabled: true } }),
+    },
     node: {
       name: flags.text('node-name') || text(registration, 'name') || io.host,
       ip: addressOf(
@@ -75,15 +92,28 @@ export async function readInitOptions(flags: Flags, io: CommandIo): Promise<Init
     taints: has(registration, 'taints') ? objects(registration, 'taints') : [CONTROL_PLANE_TAINT],
     kubeletExtraArgs: argsOf(registration['kubeletExtraArgs']),
     kubelet: documentOf(documents, 'KubeletConfiguration'),
+    proxy: documentOf(documents, 'KubeProxyConfiguration'),
+    isDryRun: flags.changed('dry-run') ? flags.is('dry-run') : init['dryRun'] === true,
+    patchDirectory: flags.text('patches') || text(init, 'patches', 'directory'),
     token: flags.text('token') || text(token, 'token'),
-    tokenTtlMs: flags.durationMs('token-ttl'),
+    tokenTtlMs: durationIn(token, 'ttl') ?? flags.durationMs('token-ttl'),
     certificateKey: flags.text('certificate-key') || text(init, 'certificateKey'),
     ignored: ignored.map((name) => name.toLowerCase()),
-    skippedPhases: flags.changed('skip-phases') ? flags.list('skip-phases') : texts(init, 'skipPhases'),
+    skippedPhases: [
+      ...skipped,
+      ...(cluster.dns?.disabled ? ['addon/coredns'] : []),
+      ...(cluster.proxy?.disabled ? ['addon/kube-proxy'] : []),
+    ],
   };
   const problems = problemsOf(options).map(fieldErrorText);
   if (problems.length > 0) throw new KubectlError(aggregateText(problems));
   return options;
+}
+
+/** Settings that would change the cluster, but are not simulated. */
+function refuseAbsentFields(cluster: JsonObject): void {
+  if (![PKI, ''].includes(text(cluster, 'certificatesDir'))) throw absentError('kubeadm with another certificatesDir');
+  if (Object.keys(record(cluster, 'featureGates')).length > 0) throw absentError("kubeadm's own featureGates");
 }
 
 function clusterFromFlags(flags: Flags, io: CommandIo): ClusterConfiguration {
@@ -112,6 +142,14 @@ export function clusterFrom(document: JsonObject, io: CommandIo): ClusterConfigu
     'kube-scheduler': component('scheduler'),
     etcd: dataDir === '' || dataDir === '/var/lib/etcd' ? etcd : { 'data-dir': dataDir, ...etcd },
   };
+  const local = record(document, 'etcd', 'local');
+  const lists = <Item>(field: string, convert: (item: JsonObject) => Item) =>
+    Object.fromEntries(
+      Object.entries(SECTIONS)
+        .map(([name, path]) => [name, objects(document, ...path, field).map(convert)] as const)
+        .filter(([, items]) => items.length > 0),
+    );
+  const disabled = (addon: string) => (at(document, addon, 'disabled') === true ? true : undefined);
   return {
     kubernetesVersion: chosenVersion(text(document, 'kubernetesVersion') || 'stable-1', io),
     controlPlaneEndpoint: withPort(text(document, 'controlPlaneEndpoint'), 6_443),
@@ -122,7 +160,53 @@ export function clusterFrom(document: JsonObject, io: CommandIo): ClusterConfigu
     dnsDomain: text(document, 'networking', 'dnsDomain') || 'cluster.local',
     certSans: texts(document, 'apiServer', 'certSANs'),
     extraArgs: Object.fromEntries(Object.entries(all).filter(([, args]) => Object.keys(args).length > 0)),
+    extraVolumes: lists('extraVolumes', extraVolume),
+    extraEnvs: lists('extraEnvs', (variable) => variable),
+    clusterName: text(document, 'clusterName') || undefined,
+    validityMs: durationIn(document, 'certificateValidityPeriod'),
+    caValidityMs: durationIn(document, 'caCertificateValidityPeriod'),
+    dns: { ...ownImage(record(document, 'dns')), disabled: disabled('dns') },
+    proxy: { disabled: disabled('proxy') },
+    etcd: {
+      ...ownImage(local),
+      ...(has(local, 'serverCertSANs') && { serverCertSANs: texts(local, 'serverCertSANs') }),
+      ...(has(local, 'peerCertSANs') && { peerCertSANs: texts(local, 'peerCertSANs') }),
+    },
   };
+}
+
+/** Component → its section of a ClusterConfiguration. */
+const SECTIONS = {
+  'kube-apiserver': ['apiServer'],
+  'kube-controller-manager': ['controllerManager'],
+  'kube-scheduler': ['scheduler'],
+  etcd: ['etcd', 'local'],
+};
+
+function extraVolume(volume: JsonObject): ExtraVolume {
+  return {
+    name: text(volume, 'name'),
+    hostPath: text(volume, 'hostPath'),
+    mountPath: text(volume, 'mountPath'),
+    readOnly: volume['readOnly'] === true || undefined,
+    pathType: text(volume, 'pathType') || undefined,
+  };
+}
+
+function ownImage(section: JsonObject): OwnImage {
+  return {
+    imageRepository: text(section, 'imageRepository') || undefined,
+    imageTag: text(section, 'imageTag') || undefined,
+  };
+}
+
+/** @returns milliseconds; undefined if the field is absent @throws KubectlError if it is no duration */
+function durationIn(section: JsonObject, field: string): number | undefined {
+  if (!has(section, field)) return undefined;
+  const written = String(section[field]);
+  const durationUs = parseGoDuration(written);
+  if (durationUs === undefined) throw new KubectlError(badGoDuration(written));
+  return durationUs / 1_000;
 }
 
 /** Extra arguments: a list of names and values, or a map in versions before v1beta4. */

@@ -3,7 +3,7 @@
  * @source cmd/kubeadm/app/phases/upgrade/health.go
  */
 import { type ClusterConfiguration, imagesOf } from '../../sim/kubeadm/configuration.ts';
-import { MANIFESTS } from '../../sim/kubeadm/static-pods.ts';
+import { CONTROL_PLANE, MANIFESTS } from '../../sim/kubeadm/static-pods.ts';
 import { nameOf, objects, text } from '../../sim/kubectl/fields.ts';
 import type { CommandIo } from '../command.ts';
 import { machineOf } from '../machine-state.ts';
@@ -18,6 +18,7 @@ export async function clusterHealth(
   io: CommandIo,
   client: ClusterClient,
   cluster: ClusterConfiguration,
+  isDryRun = false,
 ): Promise<Check[]> {
   const nodes = await client.request({
     method: 'GET',
@@ -30,11 +31,12 @@ export async function clusterHealth(
     .filter((node) => !isReady(node))
     .map(nameOf);
   const { files } = machineOf(io);
-  const missing = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
-    .map((name) => `${MANIFESTS}/${name}.yaml`)
-    .filter((path) => !files.has(path));
+  const jobError = await runJob(io, client, imagesOf(cluster).pause);
+  const manifests = CONTROL_PLANE.map((name) => `${MANIFESTS}/${name}.yaml`);
+  if (isDryRun) for (const path of manifests) io.stdout(`[dryrun] would check if ${path} exists\n`);
+  const missing = isDryRun ? [] : manifests.filter((path) => !files.has(path));
   return [
-    { name: 'CreateJob', error: await runJob(io, client, imagesOf(cluster).pause) },
+    { name: 'CreateJob', error: jobError },
     {
       name: 'ControlPlaneNodesReady',
       error:

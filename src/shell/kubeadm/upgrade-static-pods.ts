@@ -27,7 +27,7 @@ const CERTIFICATES: Readonly<Record<string, readonly string[]>> = {
 };
 
 export async function upgradeStaticPods(run: UpgradeRun): Promise<void> {
-  const { io, cluster, node, flags } = run;
+  const { io, cluster, node, flags, patch } = run;
   const stamp = formatDate(io.gateway.now(io.host), '%Y-%m-%d-%H-%M-%S');
   const [fresh, backup] = [
     `/etc/kubernetes/tmp/kubeadm-upgraded-manifests${io.gateway.world.now}`,
@@ -35,9 +35,10 @@ export async function upgradeStaticPods(run: UpgradeRun): Promise<void> {
   ];
   io.stdout(`[upgrade/staticpods] Writing new Static Pod manifests to "${fresh}"\n`);
   const manifests = staticPodManifests(cluster, node);
-  const wanted = (name: string) => manifests[`${MANIFESTS}/${name}.yaml`] ?? '';
-  const isEqual = (name: string) => machineOf(io).files.get(`${MANIFESTS}/${name}.yaml`)?.content === wanted(name);
   const components = Object.keys(CERTIFICATES).filter((name) => name !== 'etcd' || flags.is('etcd-upgrade'));
+  const patched = new Map(components.map((name) => [name, patch(name, manifests[`${MANIFESTS}/${name}.yaml`] ?? '')]));
+  const wanted = (name: string) => patched.get(name) ?? '';
+  const isEqual = (name: string) => machineOf(io).files.get(`${MANIFESTS}/${name}.yaml`)?.content === wanted(name);
   for (const name of components) {
     // etcd gets new certificates when the API server does.
     const isDue = !isEqual(name) || (name === 'etcd' && !isEqual('kube-apiserver'));
@@ -47,10 +48,15 @@ export async function upgradeStaticPods(run: UpgradeRun): Promise<void> {
     if (name === 'etcd') io.stdout('[upgrade/etcd] Waiting for etcd to become available\n');
   }
   if (flags.is('certificate-renewal'))
-    for (const name of ['admin.conf', 'super-admin.conf']) renewCertificate(io, name);
+    for (const name of ['admin.conf', 'super-admin.conf']) renewCertificate(io, name, cluster.validityMs);
 }
 
-async function replace({ io, client, node, flags }: UpgradeRun, name: string, manifest: string, backup: string) {
+async function replace(
+  { io, client, cluster, node, flags }: UpgradeRun,
+  name: string,
+  manifest: string,
+  backup: string,
+) {
   const path = `${MANIFESTS}/${name}.yaml`;
   const pod = `${PODS}/${name}-${node.name}`;
   const isNode = io.gateway.world.spec.copy?.machines.find((each) => each.name === io.host)?.isHidden !== true;
@@ -59,7 +65,7 @@ async function replace({ io, client, node, flags }: UpgradeRun, name: string, ma
   if (flags.is('certificate-renewal')) {
     for (const certificate of CERTIFICATES[name] ?? []) {
       io.stdout(`[upgrade/staticpods] Renewing ${certificate} certificate\n`);
-      renewCertificate(io, certificate);
+      renewCertificate(io, certificate, cluster.validityMs);
     }
   }
   const old = machineOf(io).files.get(path)?.content ?? '';

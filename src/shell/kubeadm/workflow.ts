@@ -47,13 +47,29 @@ export async function runPhases<Data>(
   }
 }
 
-/** @param words  a phase and its sub-phase @throws KubectlError if there is no such phase */
-export function checkPhase<Data>(phases: readonly Phase<Data>[], words: readonly string[], command: string): void {
-  const [name, ...rest] = words;
-  if (name === undefined) throw new KubectlError('\nerror: subcommand is required');
-  const found = phases.find((phase) => phase.name === name);
-  if (found === undefined && name !== 'all') throw new KubectlError(`unknown command "${name}" for "${command}"`);
-  if (rest.length > 0) checkPhase(found?.phases ?? [], rest, `${command} ${name}`);
+/**
+ * Splits the arguments of a command into the names after `phase`, if it starts with that word, and the others.
+ * @throws KubectlError if there is no such phase
+ */
+export function splitPhase<Data>(
+  phases: readonly Phase<Data>[],
+  args: readonly string[],
+  command: string,
+): { readonly only: readonly string[]; readonly rest: readonly string[] } {
+  const [first, ...words] = args;
+  if (first !== 'phase') return { only: [], rest: args };
+  const only: string[] = [];
+  for (let choices = phases; choices.length > 0; ) {
+    const name = words[only.length];
+    if (name === undefined && only.length > 0) break;
+    if (name === undefined) throw new KubectlError('\nerror: subcommand is required');
+    const found = choices.find((phase) => phase.name === name);
+    if (found === undefined && name !== 'all')
+      throw new KubectlError(`unknown command "${name}" for "${[command, 'phase', ...only].join(' ')}"`);
+    only.push(name);
+    choices = found?.phases ?? [];
+  }
+  return { only, rest: words.slice(only.length) };
 }
 
 function namesOf<Data>(phases: readonly Phase<Data>[], parent = ''): string[] {

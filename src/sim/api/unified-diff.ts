@@ -1,8 +1,8 @@
 import { structuredPatch } from 'diff';
 
-/** A unified diff of two texts, with three lines of context and no header. Empty when the texts are equal. */
-export function unifiedDiff(before: string, after: string): string {
-  const { hunks } = structuredPatch('', '', before, after, '', '', { context: 3 });
+/** A unified diff of two texts, without a header. Empty when the texts are equal. */
+export function unifiedDiff(before: string, after: string, context = 3): string {
+  const { hunks } = structuredPatch('', '', before, after, '', '', { context });
   return hunks
     .map(({ oldStart, oldLines, newStart, newLines, lines }) => {
       const ranges = `-${range(oldStart, oldLines)} +${range(newStart, newLines)}`;

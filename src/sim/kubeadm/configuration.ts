@@ -3,6 +3,7 @@
  * @source cmd/kubeadm/app/apis/kubeadm/v1beta4/types.go
  */
 
+import { formatGoDuration } from '../api/time.ts';
 import { API_PORT, controlPlaneEndpoint } from '../spec/hosts.ts';
 import type { ClusterSpec, FlaggedComponent, HostSpec } from '../spec.ts';
 import { KUBERNETES_VERSION, releaseOf } from './releases.ts';
@@ -21,7 +22,36 @@ export interface ClusterConfiguration {
   /** Additional names of the API server's certificate. */
   readonly certSans: readonly string[];
   readonly extraArgs: Readonly<Partial<Record<FlaggedComponent, Readonly<Record<string, string>>>>>;
+  readonly extraVolumes?: Readonly<Partial<Record<FlaggedComponent, readonly ExtraVolume[]>>>;
+  /** Environment variables, as in a container. */
+  readonly extraEnvs?: Readonly<Partial<Record<FlaggedComponent, readonly object[]>>>;
+  /** Default: `kubernetes`. */
+  readonly clusterName?: string | undefined;
+  /** Lifetimes of new certificates. Defaults: ten years for CAs, one for the others. */
+  readonly validityMs?: number | undefined;
+  readonly caValidityMs?: number | undefined;
+  readonly dns?: OwnImage & { readonly disabled?: true | undefined };
+  readonly proxy?: { readonly disabled?: true | undefined };
+  readonly etcd?: OwnImage & { readonly serverCertSANs?: readonly string[]; readonly peerCertSANs?: readonly string[] };
 }
+
+/** A path of the machine that a component of the control plane mounts. */
+export interface ExtraVolume {
+  readonly name: string;
+  readonly hostPath: string;
+  readonly mountPath: string;
+  readonly readOnly?: true | undefined;
+  readonly pathType?: string | undefined;
+}
+
+/** Replaces parts of the image that belongs to the version of Kubernetes. */
+export interface OwnImage {
+  readonly imageRepository?: string | undefined;
+  readonly imageTag?: string | undefined;
+}
+
+export const CLUSTER_NAME = 'kubernetes';
+export const YEAR_MS = 365 * 24 * 3_600_000;
 
 /** The machine of one control plane. */
 export interface ControlPlaneNode extends Pick<HostSpec, 'name' | 'ip'> {
@@ -71,39 +101,46 @@ export interface ClusterImages {
 export function imagesOf({
   imageRepository: from,
   kubernetesVersion,
-}: Pick<ClusterConfiguration, 'imageRepository' | 'kubernetesVersion'>): ClusterImages {
+  dns,
+  etcd,
+}: Pick<ClusterConfiguration, 'imageRepository' | 'kubernetesVersion' | 'dns' | 'etcd'>): ClusterImages {
   const release = releaseOf(kubernetesVersion);
+  const dnsFrom = dns?.imageRepository ?? from;
   return {
     apiServer: `${from}/kube-apiserver:${kubernetesVersion}`,
     controllerManager: `${from}/kube-controller-manager:${kubernetesVersion}`,
     scheduler: `${from}/kube-scheduler:${kubernetesVersion}`,
     proxy: `${from}/kube-proxy:${kubernetesVersion}`,
-    coredns: `${from}/${from === 'registry.k8s.io' ? 'coredns/' : ''}coredns:${release.coredns}`,
+    coredns: `${dnsFrom}/${dnsFrom === 'registry.k8s.io' ? 'coredns/' : ''}coredns:${dns?.imageTag ?? release.coredns}`,
     pause: `${from}/pause:${release.pause}`,
-    etcd: `${from}/etcd:${release.etcd}`,
+    etcd: `${etcd?.imageRepository ?? from}/etcd:${etcd?.imageTag ?? release.etcd}`,
   };
 }
 
 /** The text in the ConfigMap. */
 export function configurationText(configuration: ClusterConfiguration): string {
-  const extra = (component: FlaggedComponent) => {
+  const extras = (component: FlaggedComponent) => {
     const flags = Object.entries(configuration.extraArgs[component] ?? {});
-    return flags.length === 0 ? undefined : flags.map(([name, value]) => ({ name, value }));
+    return {
+      extraArgs: flags.length === 0 ? undefined : flags.map(([name, value]) => ({ name, value })),
+      extraEnvs: configuration.extraEnvs?.[component],
+      extraVolumes: configuration.extraVolumes?.[component],
+    };
   };
-  const { certSans, podSubnet } = configuration;
+  const { certSans, podSubnet, validityMs = YEAR_MS, caValidityMs = 10 * YEAR_MS } = configuration;
   return yamlOf(
     sorted({
       apiVersion: 'kubeadm.k8s.io/v1beta4',
-      apiServer: { certSANs: certSans.length === 0 ? undefined : certSans, extraArgs: extra('kube-apiserver') },
-      caCertificateValidityPeriod: '87600h0m0s',
-      certificateValidityPeriod: '8760h0m0s',
+      apiServer: { certSANs: certSans.length === 0 ? undefined : certSans, ...extras('kube-apiserver') },
+      caCertificateValidityPeriod: formatGoDuration(caValidityMs * 1_000),
+      certificateValidityPeriod: formatGoDuration(validityMs * 1_000),
       certificatesDir: '/etc/kubernetes/pki',
-      clusterName: 'kubernetes',
+      clusterName: configuration.clusterName ?? CLUSTER_NAME,
       controlPlaneEndpoint: configuration.controlPlaneEndpoint || undefined,
-      controllerManager: { extraArgs: extra('kube-controller-manager') },
-      dns: {},
+      controllerManager: extras('kube-controller-manager'),
+      dns: configuration.dns ?? {},
       encryptionAlgorithm: 'RSA-2048',
-      etcd: { local: { dataDir: etcdDataDir(configuration), extraArgs: extra('etcd') } },
+      etcd: { local: { dataDir: etcdDataDir(configuration), ...configuration.etcd, ...extras('etcd') } },
       imageRepository: configuration.imageRepository,
       kind: 'ClusterConfiguration',
       kubernetesVersion: configuration.kubernetesVersion,
@@ -112,8 +149,8 @@ export function configurationText(configuration: ClusterConfiguration): string {
         podSubnet: podSubnet || undefined,
         serviceSubnet: configuration.serviceSubnet,
       },
-      proxy: {},
-      scheduler: { extraArgs: extra('kube-scheduler') },
+      proxy: configuration.proxy ?? {},
+      scheduler: extras('kube-scheduler'),
     }),
   );
 }

@@ -9,9 +9,13 @@ import { accountSubject, binding, configMap, serviceAccount } from './rbac.ts';
 
 const LABELS = { 'k8s-app': 'kube-dns' };
 
-export function corednsObjects(cluster: ClusterConfiguration, replicas: number): KubeObject[] {
+export function corednsObjects(
+  cluster: ClusterConfiguration,
+  replicas: number,
+  Corefile = corefile(cluster.dnsDomain),
+): KubeObject[] {
   return [
-    configMap('coredns', { Corefile: corefile(cluster.dnsDomain) }),
+    configMap('coredns', { Corefile }),
     clusterRole(),
     binding('ClusterRole', 'system:coredns', 'system:coredns', [accountSubject('coredns')]),
     serviceAccount('coredns'),

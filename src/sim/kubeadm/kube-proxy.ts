@@ -9,15 +9,16 @@ import { yamlOf } from './yaml.ts';
 
 const BOOTSTRAPPERS = 'system:bootstrappers:kubeadm:default-node-token';
 
-/** @param server  `host:port` of the API */
-export function kubeProxyObjects(cluster: ClusterConfiguration, server: string): KubeObject[] {
+/** @param server  `host:port` of the API @param configuration  text of the KubeProxyConfiguration */
+export function kubeProxyObjects(
+  cluster: ClusterConfiguration,
+  server: string,
+  configuration = kubeProxyConfiguration(cluster),
+): KubeObject[] {
   return [
-    configMap(
-      'kube-proxy',
-      { 'config.conf': kubeProxyConfiguration(cluster), 'kubeconfig.conf': kubeconfig(server) },
-      'kube-system',
-      { app: 'kube-proxy' },
-    ),
+    configMap('kube-proxy', { 'config.conf': configuration, 'kubeconfig.conf': kubeconfig(server) }, 'kube-system', {
+      app: 'kube-proxy',
+    }),
     serviceAccount('kube-proxy'),
     binding('ClusterRole', 'kubeadm:node-proxier', 'system:node-proxier', [accountSubject('kube-proxy')]),
     readRole('kube-proxy', 'kube-system', 'kube-proxy'),

@@ -4,24 +4,29 @@
  * @source cmd/kubeadm/app/phases/kubeconfig/kubeconfig.go, app/util/kubeconfig/kubeconfig.go
  */
 import { encodeBase64 } from '../api/base64.ts';
-import { type ControlPlaneNode, localServer } from './configuration.ts';
+import { CLUSTER_NAME, type ControlPlaneNode, localServer } from './configuration.ts';
 import { type ClusterPki, type KeyPair, type KeySource, KUBELET_PKI, keyPair } from './pki.ts';
 import { yamlOf } from './yaml.ts';
-
-const CLUSTER_NAME = 'kubernetes';
 
 /** Credentials of one kubeconfig file. */
 interface Account {
   readonly user: string;
   readonly organization?: string;
+  readonly clusterName?: string | undefined;
 }
 
 const ADMIN = { user: 'kubernetes-admin', organization: 'kubeadm:cluster-admins' };
 const SUPER_ADMIN: Account = { user: 'kubernetes-super-admin', organization: 'system:masters' };
 
 /** admin.conf: full access through the ClusterRoleBinding `kubeadm:cluster-admins`. */
-export function adminKubeconfig(keys: KeySource, pki: ClusterPki, server: string, owner: string): string {
-  return withCertificate(keys, pki, server, `${owner}/admin.conf`, ADMIN);
+export function adminKubeconfig(
+  keys: KeySource,
+  pki: ClusterPki,
+  server: string,
+  owner: string,
+  clusterName?: string,
+): string {
+  return withCertificate(keys, pki, server, `${owner}/admin.conf`, { ...ADMIN, clusterName });
 }
 
 /**
@@ -56,17 +61,16 @@ export function controlPlaneKubeconfigs(
   pki: ClusterPki,
   server: string,
   node: ControlPlaneNode,
+  clusterName?: string,
 ): Record<string, string> {
-  const component = (user: string) => withCertificate(keys, pki, localServer(node), `${node.name}/${user}`, { user });
+  const component = (user: string) =>
+    withCertificate(keys, pki, localServer(node), `${node.name}/${user}`, { user, clusterName });
   return {
-    '/etc/kubernetes/admin.conf': adminKubeconfig(keys, pki, server, node.name),
-    '/etc/kubernetes/super-admin.conf': withCertificate(
-      keys,
-      pki,
-      server,
-      `${node.name}/super-admin.conf`,
-      SUPER_ADMIN,
-    ),
+    '/etc/kubernetes/admin.conf': adminKubeconfig(keys, pki, server, node.name, clusterName),
+    '/etc/kubernetes/super-admin.conf': withCertificate(keys, pki, server, `${node.name}/super-admin.conf`, {
+      ...SUPER_ADMIN,
+      clusterName,
+    }),
     '/etc/kubernetes/controller-manager.conf': component('system:kube-controller-manager'),
     '/etc/kubernetes/scheduler.conf': component('system:kube-scheduler'),
   };
@@ -79,9 +83,16 @@ export function userKubeconfig(
   server: string,
   user: string,
   groups: readonly string[],
+  clusterName?: string,
 ): string {
   const subject = { cn: user, ...(groups.length > 0 && { o: [...groups] }) };
-  return kubeconfig(server, pki.ca.certificate, user, inline(keyPair(keys, pki.ca, user, subject, ['client auth'])));
+  return kubeconfig(
+    server,
+    pki.ca.certificate,
+    user,
+    inline(keyPair(keys, pki.ca, user, subject, ['client auth'])),
+    clusterName,
+  );
 }
 
 /** The kubelet.conf with which `kubeadm init` starts the first kubelet, before anybody could sign a request for its certificate. */
@@ -98,6 +109,7 @@ export function kubeletKubeconfig(pki: ClusterPki, server: string, host: { name:
     pki.ca.certificate,
     host.role === 'controlPlane' ? `system:node:${host.name}` : 'default-auth',
     { 'client-certificate': current, 'client-key': current },
+    CLUSTER_NAME,
     host.role === 'controlPlane' ? undefined : 'default',
   );
 }
@@ -120,15 +132,28 @@ function withCertificate(
   pki: ClusterPki,
   server: string,
   owner: string,
-  { user, organization }: Account,
+  { user, organization, clusterName }: Account,
 ): string {
   const subject = { cn: user, ...(organization === undefined ? {} : { o: [organization] }) };
-  return kubeconfig(server, pki.ca.certificate, user, inline(keyPair(keys, pki.ca, owner, subject, ['client auth'])));
+  return kubeconfig(
+    server,
+    pki.ca.certificate,
+    user,
+    inline(keyPair(keys, pki.ca, owner, subject, ['client auth'])),
+    clusterName,
+  );
 }
 
-function kubeconfig(server: string, ca: string, user: string, credentials: object, context?: string): string {
-  const name = context ?? `${user}@${CLUSTER_NAME}`;
-  const cluster = context === undefined ? CLUSTER_NAME : 'default-cluster';
+function kubeconfig(
+  server: string,
+  ca: string,
+  user: string,
+  credentials: object,
+  clusterName = CLUSTER_NAME,
+  context?: string,
+): string {
+  const name = context ?? `${user}@${clusterName}`;
+  const cluster = context === undefined ? clusterName : 'default-cluster';
   return yamlOf({
     apiVersion: 'v1',
     clusters: [{ cluster: clusterOf(server, ca), name: cluster }],

@@ -1,6 +1,6 @@
 /**
  * Certificates and keys that `kubeadm init` creates in /etc/kubernetes/pki, and those of the kubelets.
- * CA certificates are valid for ten years, all others for one.
+ * By default, CA certificates are valid for ten years, all others for one.
  * @source cmd/kubeadm/app/phases/certs/certlist.go, app/util/pkiutil/pki_helpers.go
  */
 import { type Authority, issue, type KeyUsage, newKeyId, privateKeyPem, publicKeyPem } from '../api/certificate.ts';
@@ -8,16 +8,15 @@ import { nextFloat, randomStream } from '../kernel/random.ts';
 import { EPOCH_MS } from '../kernel/units.ts';
 import { serviceIp } from '../spec/hosts.ts';
 import type { HostSpec } from '../spec.ts';
-import type { ClusterConfiguration } from './configuration.ts';
+import { type ClusterConfiguration, YEAR_MS } from './configuration.ts';
 
 export const PKI = '/etc/kubernetes/pki';
 export const KUBELET_PKI = '/var/lib/kubelet/pki';
-const YEAR_MS = 365 * 24 * 3_600_000;
 /** Certificates are backdated to tolerate clock differences. */
 const BACKDATE_MS = 5 * 60_000;
 
 /** What keys are computed from, so that they are reproducible. A ClusterSpec is one. */
-export interface KeySource {
+export interface KeySource extends Pick<ClusterConfiguration, 'validityMs' | 'caValidityMs'> {
   readonly name: string;
   /** Time at which certificates are issued, epoch milliseconds. */
   readonly startMs?: number | undefined;
@@ -46,7 +45,7 @@ export function clusterPki(keys: KeySource): ClusterPki {
   };
 }
 
-/** A key and its certificate, valid for one year. */
+/** A key and its certificate. */
 export function keyPair(
   keys: KeySource,
   ca: Authority,
@@ -60,7 +59,7 @@ export function keyPair(
     subject,
     keyId: id,
     notBefore: issuedMs(keys) - BACKDATE_MS,
-    notAfter: issuedMs(keys) + YEAR_MS,
+    notAfter: issuedMs(keys) + (keys.validityMs ?? YEAR_MS),
     sans,
     usages,
   });
@@ -103,7 +102,7 @@ export interface LeafCertificate {
 }
 
 export function leafCertificates(
-  cluster: Pick<ClusterConfiguration, 'controlPlaneEndpoint' | 'dnsDomain' | 'serviceSubnet' | 'certSans'>,
+  cluster: Pick<ClusterConfiguration, 'controlPlaneEndpoint' | 'dnsDomain' | 'serviceSubnet' | 'certSans' | 'etcd'>,
   { name, ip }: Pick<HostSpec, 'name' | 'ip'>,
 ): readonly LeafCertificate[] {
   const service = ['kubernetes', 'kubernetes.default', 'kubernetes.default.svc'];
@@ -117,15 +116,15 @@ export function leafCertificates(
     ...(endpoint === '' ? [] : [endpoint]),
     ...cluster.certSans,
   ];
-  const etcdSans = [name, 'localhost', ip, '127.0.0.1', '::1'];
+  const etcdSans = (more: readonly string[] = []) => [...new Set([name, 'localhost', ip, '127.0.0.1', '::1', ...more])];
   const both: readonly KeyUsage[] = ['server auth', 'client auth'];
   const client: readonly KeyUsage[] = ['client auth'];
   return [
     { name: 'apiserver', ca: 'ca', cn: 'kube-apiserver', usages: ['server auth'], sans: [...new Set(apiSans)] },
     { name: 'apiserver-kubelet-client', ca: 'ca', cn: 'kube-apiserver-kubelet-client', usages: client },
     { name: 'front-proxy-client', ca: 'frontProxyCa', cn: 'front-proxy-client', usages: client },
-    { name: 'etcd/server', ca: 'etcdCa', cn: name, usages: both, sans: etcdSans },
-    { name: 'etcd/peer', ca: 'etcdCa', cn: name, usages: both, sans: etcdSans },
+    { name: 'etcd/server', ca: 'etcdCa', cn: name, usages: both, sans: etcdSans(cluster.etcd?.serverCertSANs) },
+    { name: 'etcd/peer', ca: 'etcdCa', cn: name, usages: both, sans: etcdSans(cluster.etcd?.peerCertSANs) },
     { name: 'etcd/healthcheck-client', ca: 'etcdCa', cn: 'kube-etcd-healthcheck-client', usages: client },
     { name: 'apiserver-etcd-client', ca: 'etcdCa', cn: 'kube-apiserver-etcd-client', usages: client },
   ];
@@ -167,7 +166,7 @@ function authority(keys: KeySource, cn: string): Authority {
     subject: { cn },
     keyId: id,
     notBefore: issuedMs(keys) - BACKDATE_MS,
-    notAfter: issuedMs(keys) + 10 * YEAR_MS,
+    notAfter: issuedMs(keys) + (keys.caValidityMs ?? 10 * YEAR_MS),
     isCa: true,
   });
   return { certificate, key: privateKeyPem(id) };

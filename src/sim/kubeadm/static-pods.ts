@@ -6,6 +6,7 @@
 import { API_PORT } from '../spec/hosts.ts';
 import type { FlaggedComponent } from '../spec.ts';
 import {
+  CLUSTER_NAME,
   type ClusterConfiguration,
   type ControlPlaneNode,
   etcdDataDir,
@@ -16,12 +17,16 @@ import { PKI } from './pki.ts';
 import { yamlOf } from './yaml.ts';
 
 export const MANIFESTS = '/etc/kubernetes/manifests';
+/** The static pods other than etcd. */
+export const CONTROL_PLANE = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 
 interface HostPath {
   readonly name: string;
   readonly path: string;
-  readonly type: 'DirectoryOrCreate' | 'FileOrCreate';
-  readonly readOnly?: boolean;
+  /** Path in the container, if it differs. */
+  readonly mountPath?: string;
+  readonly type: string;
+  readonly readOnly?: boolean | undefined;
 }
 
 interface Part {
@@ -66,8 +71,7 @@ export function staticPodManifests(
     controllerManager(cluster),
     scheduler(cluster),
   ];
-  for (const part of parts)
-    files[`${MANIFESTS}/${part.component}.yaml`] = yamlOf(podOf(part, cluster.extraArgs[part.component] ?? {}));
+  for (const part of parts) files[`${MANIFESTS}/${part.component}.yaml`] = yamlOf(podOf(part, cluster));
   return files;
 }
 
@@ -130,7 +134,7 @@ function controllerManager(cluster: ClusterConfiguration): Part {
       'authorization-kubeconfig': kubeconfig,
       'bind-address': '127.0.0.1',
       'client-ca-file': `${PKI}/ca.crt`,
-      'cluster-name': 'kubernetes',
+      'cluster-name': cluster.clusterName ?? CLUSTER_NAME,
       'cluster-signing-cert-file': `${PKI}/ca.crt`,
       'cluster-signing-key-file': `${PKI}/ca.key`,
       controllers: '*,bootstrapsigner,tokencleaner',
@@ -234,9 +238,13 @@ function etcd(
   };
 }
 
-function podOf(part: Part, overrides: Readonly<Record<string, string>>): object {
+function podOf(part: Part, { extraArgs, extraEnvs, extraVolumes }: ClusterConfiguration): object {
   const { component, probe } = part;
-  const inOrder = [...part.paths].sort((a, b) => (a.name < b.name ? -1 : 1));
+  const added = (extraVolumes?.[component] ?? []).map(
+    ({ hostPath, pathType = '', ...rest }): HostPath => ({ ...rest, path: hostPath, type: pathType }),
+  );
+  const kept = part.paths.filter(({ name }) => !added.some((other) => other.name === name));
+  const inOrder = [...kept, ...added].sort((a, b) => (a.name < b.name ? -1 : 1));
   return {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -249,7 +257,8 @@ function podOf(part: Part, overrides: Readonly<Record<string, string>>): object 
     spec: {
       containers: [
         {
-          command: [component, ...argumentsOf(part.flags, overrides)],
+          command: [component, ...argumentsOf(part.flags, extraArgs[component] ?? {})],
+          env: extraEnvs?.[component],
           image: part.image,
           imagePullPolicy: 'IfNotPresent',
           livenessProbe: httpProbe(part, probe.liveness, 10, 8, 10),
@@ -258,11 +267,13 @@ function podOf(part: Part, overrides: Readonly<Record<string, string>>): object 
           readinessProbe: probe.readiness === undefined ? undefined : httpProbe(part, probe.readiness, undefined, 3, 1),
           resources: { requests: part.requests },
           startupProbe: httpProbe(part, probe.startup, 10, 24, 10),
-          volumeMounts: (component === 'etcd' ? part.paths : inOrder).map(({ name, path, readOnly }) => ({
-            mountPath: path,
-            name,
-            readOnly,
-          })),
+          volumeMounts: (component === 'etcd' ? part.paths : inOrder).map(
+            ({ name, path, mountPath = path, readOnly }) => ({
+              mountPath,
+              name,
+              readOnly,
+            }),
+          ),
         },
       ],
       hostNetwork: true,
