@@ -40,7 +40,7 @@ export function recordNodeEvent(
   record(me, io, { apiVersion: 'v1', kind: 'Node', name, uid: name }, type, reason, message);
 }
 
-function record(
+export function record(
   me: KubeletMemory,
   io: Io,
   about: ObjectReference,

@@ -2,10 +2,11 @@
 import { csiSourceOf } from '../api/csi.ts';
 import { quantityValue } from '../api/quantity.ts';
 import type { ResourceList } from '../api/types.ts';
+import { referenceTo } from '../client/event-recorder.ts';
 import { api, atOnce, csi, runTask, type Steps } from '../client/steps.ts';
 import type { Io } from '../kernel/io.ts';
 import type { KubeletMemory } from './memory.ts';
-import { recordPodEvent } from './record.ts';
+import { record, recordPodEvent } from './record.ts';
 import { type RemoteVolume, remoteVolumes, stagingOf } from './remote-volumes.ts';
 import type { PodWorker } from './worker.ts';
 
@@ -34,6 +35,7 @@ export function* grow(
     : (['Warning', 'VolumeResizeFailed'] as const);
   yield* atOnce(() => recordPodEvent(me, io, worker, type, reason, message));
   if (!grown.ok) return;
+  yield* atOnce(() => record(me, io, referenceTo(claim), type, reason, message));
   const { namespace, name } = claim.metadata;
   yield* api({
     method: 'PATCH',
