@@ -1,5 +1,6 @@
 /** Small commands about the machine itself: host name, kernel messages, power. */
 
+import { loadAverages } from '../../sim/kernel/cpu.ts';
 import { quote } from '../bash-text.ts';
 import { fail, notSimulated, type ShellCommand } from '../command.ts';
 import { formatDate } from '../date-format.ts';
@@ -97,10 +98,9 @@ const uptime: ShellCommand = {
   run(_args, io) {
     const first = processesOf(io)[0]?.startedAt ?? 0;
     const minutes = Math.floor((io.gateway.world.now - first) / 60e6);
+    const load = loadAverages(io.gateway.world.kernel.state, io.host).join(', ');
     const up = minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}`;
-    io.stdout(
-      ` ${formatDate(io.gateway.now(io.host), '%H:%M:%S')} up ${up},  1 user,  load average: 0.00, 0.00, 0.00\n`,
-    );
+    io.stdout(` ${formatDate(io.gateway.now(io.host), '%H:%M:%S')} up ${up},  1 user,  load average: ${load}\n`);
     return 0;
   },
 };

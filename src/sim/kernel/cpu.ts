@@ -2,7 +2,9 @@
  * CPU time: how much each process has used, and how busy processes share the cores of their host by cgroup limits and weights, as the
  * Linux scheduler does. Handling an event costs some CPU time too.
  */
+import { hostOf } from './hosts.ts';
 import type { Io } from './io.ts';
+import { busyAverages, setBusyTasks } from './load.ts';
 import type { Host, KernelState, Process } from './state.ts';
 import type { Us } from './units.ts';
 
@@ -53,7 +55,7 @@ export function createCpu(now: Us, need: CpuNeed = USUAL_NEED, share: CpuShare =
 export function cpuIo(
   state: KernelState,
   running: () => Process,
-): Pick<Io, 'compute' | 'spin' | 'limitCpu' | 'cpuTime' | 'machineCpuTime'> {
+): Pick<Io, 'compute' | 'spin' | 'limitCpu' | 'cpuTime' | 'machineCpuTime' | 'loadAverages'> {
   return {
     compute: (us) => compute(state, running(), us),
     spin: (cores) => spin(state, running(), cores),
@@ -66,6 +68,7 @@ export function cpuIo(
       return process === undefined ? 0 : cpuTime(state, process);
     },
     machineCpuTime: () => machineCpuTime(state, running().host),
+    loadAverages: () => loadAverages(state, running().host),
   };
 }
 
@@ -117,6 +120,13 @@ function machineCpuTime(state: KernelState, host: string): number {
   return sum;
 }
 
+/** Over 1, 5 and 15 minutes, as /proc/loadavg shows them. Processes that are not busy count with their use while idle. */
+export function loadAverages(state: KernelState, host: string): string[] {
+  let idle = 0;
+  for (const { cpu, host: at } of state.processes.values()) if (at === host) idle += cpu.idleMillis / 1_000;
+  return busyAverages(hostOf(state, host), state.now).map((busy) => (busy + idle).toFixed(2));
+}
+
 /** Frees the cores of a process that has ended and keeps its used time in the total of its cgroup or host. */
 export function cpuEnded(state: KernelState, process: Process): void {
   const host = state.hosts.get(process.host);
@@ -138,7 +148,11 @@ function distributeCores(state: KernelState, host: string): void {
     cpu.gets = 0;
     if (cpu.wants > 0) open.push(cpu);
   }
-  let left = coresOf(state.hosts.get(host));
+  const machine = state.hosts.get(host);
+  // A task that its cgroup throttles does not wait for a core.
+  const tasks = open.reduce((sum, cpu) => sum + withinLimit(cpu, cpu.wants), 0);
+  if (machine !== undefined) setBusyTasks(machine, state.now, tasks);
+  let left = coresOf(machine);
   while (open.length > 0) {
     const weights = open.reduce((sum, { weight }) => sum + weight, 0);
     const content = open.filter((cpu) => withinLimit(cpu, cpu.wants) <= (left * cpu.weight) / weights);

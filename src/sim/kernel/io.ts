@@ -303,4 +303,6 @@ export interface Io {
   processes(): readonly ProcessInfo[];
   /** CPU time used by all processes of this host, including those that have ended. */
   machineCpuTime(): number;
+  /** This host's load over 1, 5 and 15 minutes, with two decimals. */
+  loadAverages(): readonly string[];
 }

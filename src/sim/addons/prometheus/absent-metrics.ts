@@ -16,7 +16,7 @@ export function warningOfAbsent(evaluation: Evaluation, warnings: Set<string>): 
   const check = (matchers: readonly Matcher[]) => {
     const name = matchers.find(({ label, op }) => label === '__name__' && op === '=')?.value ?? '';
     if (!seen.has(name) && isAbsent(name))
-      warnings.add(`not simulated: the metric ${name}. Machines report only CPU time, memory and disk space.`);
+      warnings.add(`not simulated: the metric ${name}. Machines report only CPU time, load, memory and disk space.`);
     seen.add(name);
     return matchers;
   };

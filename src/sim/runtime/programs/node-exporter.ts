@@ -9,6 +9,8 @@ import { end, print, type Run, type Server } from './server.ts';
 
 const PAGE = '<!DOCTYPE html>\n<title>Node Exporter</title>\n<h1>Node Exporter</h1>\n<a href="/metrics">Metrics</a>\n';
 
+const LOAD_MINUTES = [1, 5, 15];
+
 export const nodeExporter: Server = {
   remember: () => ({}),
   start(run) {
@@ -58,6 +60,9 @@ function machineMetrics({ io }: Run): string {
     ]),
     gauge('node_filesystem_readonly', 'Filesystem read-only status.', [{ labels: disk, value: 0 }]),
     gauge('node_filesystem_size_bytes', 'Filesystem size in bytes.', [{ labels: disk, value: sizeBytes }]),
+    ...io
+      .loadAverages()
+      .map((load, i) => gauge(`node_load${LOAD_MINUTES[i]}`, `${LOAD_MINUTES[i]}m load average.`, plain(Number(load)))),
     gauge('node_memory_MemAvailable_bytes', 'Memory information field MemAvailable_bytes.', plain(availableBytes)),
     gauge('node_memory_MemTotal_bytes', 'Memory information field MemTotal_bytes.', plain(totalBytes)),
     gauge('node_time_seconds', 'System time in seconds since epoch (1970).', plain(io.wallMs() / 1_000)),

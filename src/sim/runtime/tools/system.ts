@@ -423,7 +423,7 @@ export const SYSTEM_TOOLS: Readonly<Record<string, Tool>> = {
   },
   umount: { start: (run, [path = '']) => fail(run, `umount: can't unmount ${path}: Operation not permitted`) },
   uname: { start: uname },
-  uptime: prints((run) => ` ${upTime(run)},  0 users,  load average: 0.08, 0.05, 0.01\n`),
+  uptime: prints((run) => ` ${upTime(run)},  0 users,  load average: ${run.io.loadAverages().join(', ')}\n`),
   vi: missing('vi: write a file with cat > FILE <<EOF'),
   which: { start: which },
   who: { start: () => 0 },
