@@ -119,6 +119,8 @@ export interface PulledImage {
 
 export interface SandboxImage {
   readonly config: SandboxConfig;
+  /** Whether iptables rules forward ports of the node to it. */
+  readonly hasHostPorts?: true;
   readonly isReady: boolean;
   readonly ip: string;
   readonly additionalIps?: readonly string[];

@@ -22,8 +22,15 @@ export function runtimeImage({ name: hostName, disks }: Host): RuntimeImage | un
   for (const { id, tags, digest, repository, sizeBytes, name, pinned } of disk.images.values())
     images[id] = { tags: [...tags], digest, repository, sizeBytes, name, ...(pinned && { isPinned: true }) };
   const sandboxes: Record<string, SandboxImage> = {};
-  for (const { id, config, ready, ip, additionalIps, createdAtMs } of disk.sandboxes.values())
-    sandboxes[id] = { config, isReady: ready, ip, createdAtMs, ...(additionalIps !== undefined && { additionalIps }) };
+  for (const { id, config, ready, ip, additionalIps, hasHostPorts, createdAtMs } of disk.sandboxes.values())
+    sandboxes[id] = {
+      config,
+      isReady: ready,
+      ip,
+      createdAtMs,
+      ...(additionalIps !== undefined && { additionalIps }),
+      ...(hasHostPorts && { hasHostPorts }),
+    };
   const containers: Record<string, ContainerImage> = {};
   for (const container of disk.containers.values()) {
     const { id, sandboxId, config, state, createdAtMs, startedAtMs, finishedAtMs, exitCode, reason, message } =

@@ -23,6 +23,8 @@ export interface StoredSandbox {
   ip: string;
   /** The pod's address of the other family. */
   readonly additionalIps?: readonly string[];
+  /** Whether the CNI plugin `portmap` forwards ports of the node to it. */
+  readonly hasHostPorts?: true;
   readonly createdAtMs: number;
   readonly shim: string;
 }

@@ -1,6 +1,7 @@
 /** Ends a sandbox when all of its containers have exited. */
 import type { Io } from '../kernel/io.ts';
 import { removeFromNetwork } from './cni/chain.ts';
+import { mapPorts } from './cni/portmap.ts';
 import type { ContainerdMemory } from './containerd.machine.ts';
 import { containerdDisk, type StoredSandbox } from './containerd-state.ts';
 import { notify, ok } from './cri-answer.ts';
@@ -26,4 +27,5 @@ export function release(io: Io, sandbox: StoredSandbox): void {
   if (sandbox.ip === '') return;
   removeFromNetwork(io, sandbox.ip);
   sandbox.ip = '';
+  if (sandbox.hasHostPorts) mapPorts(io, sandbox);
 }

@@ -5,6 +5,7 @@ import type { CallId, Io } from '../kernel/io.ts';
 import { MILLISECOND } from '../kernel/units.ts';
 import { addToNetwork, removeFromNetwork } from './cni/chain.ts';
 import { passReservation } from './cni/host-local.ts';
+import { mapPorts } from './cni/portmap.ts';
 import type { ContainerdMemory } from './containerd.machine.ts';
 import { containerdDisk, newId, type StoredSandbox, sandboxOf } from './containerd-state.ts';
 import { containerLost, removeContainer } from './containers.ts';
@@ -48,16 +49,20 @@ export function runSandbox(me: ContainerdMemory, io: Io, call: CallId, config: S
     failed(io, call, 'Unknown', `failed to start sandbox "${id}": ${shim.error}`);
     return;
   }
+  const hasHostPorts =
+    ip !== '' && config.portMappings.length > 0 && me.cni.ok && me.cni.plugins.some(({ type }) => type === 'portmap');
   const sandbox: StoredSandbox = {
     id,
     config: Object.freeze(config),
     ready: true,
     ip,
     ...(additionalIps.length > 0 && { additionalIps }),
+    ...(hasHostPorts && { hasHostPorts }),
     createdAtMs: io.wallMs(),
     shim: shim.process,
   };
   disk.sandboxes.set(id, sandbox);
+  if (hasHostPorts) mapPorts(io, sandbox);
   const known = disk.byPod.get(config.uid);
   if (known === undefined) disk.byPod.set(config.uid, new Set([id]));
   else known.add(id);

@@ -20,7 +20,7 @@ const CONNECTING: Readonly<Record<string, Attach>> = {
   calico: attachToCalico,
   flannel: attachToFlannel,
 };
-/** Plugins that only change the connection that another one made. What they change is not simulated. */
+/** Plugins that only change the connection that another one made. Of them, only `portmap` has an effect (portmap.ts). */
 const CHAINED: ReadonlySet<string> = new Set(['bandwidth', 'firewall', 'loopback', 'portmap', 'sbr', 'tuning']);
 
 /** Connects a pod to the network. */
