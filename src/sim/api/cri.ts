@@ -116,6 +116,10 @@ export interface SecurityConfig {
   readonly guardsPorts?: true;
   /** Pings need the capability NET_RAW. */
   readonly guardsPings?: true;
+  /** Kernel parameters of the pod's namespaces. */
+  readonly sysctls?: StringMap;
+  /** In a user namespace: the user of the node that root is mapped to. */
+  readonly firstHostUser?: number;
 }
 
 export interface Expected {

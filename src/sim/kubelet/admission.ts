@@ -8,6 +8,7 @@ import { quantityMilliValue, quantityValue } from '../api/quantity.ts';
 import type { Container, PodSpec } from '../api/types.ts';
 import type { KubeletMemory } from './memory.ts';
 import { nodeCapacity } from './node-status.ts';
+import { forbiddenSysctl } from './sysctls.ts';
 import type { PodWorker } from './worker.ts';
 
 export interface Rejection {
@@ -17,7 +18,19 @@ export interface Rejection {
 
 export function admit(me: KubeletMemory, worker: PodWorker): Rejection | undefined {
   const others = othersThan(me, worker);
-  return resources(me, worker, others) ?? affinity(me, worker) ?? ports(worker, others) ?? diskPressure(me, worker);
+  return (
+    resources(me, worker, others) ??
+    affinity(me, worker) ??
+    ports(worker, others) ??
+    diskPressure(me, worker) ??
+    sysctls(me, worker)
+  );
+}
+
+function sysctls({ config, copy }: KubeletMemory, { pod }: PodWorker): Rejection | undefined {
+  // A dump does not say what the kubelets of the real cluster allow.
+  const message = forbiddenSysctl(pod, copy === undefined ? (config?.allowedUnsafeSysctls ?? []) : ['*']);
+  return message === undefined ? undefined : { reason: 'SysctlForbidden', message };
 }
 
 /** Why the pod's current requests do not fit on the node; undefined if they fit. */

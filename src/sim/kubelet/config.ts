@@ -57,6 +57,7 @@ export interface KubeletConfig {
   readonly systemReserved: Readonly<Record<string, string>>;
   readonly kubeReserved: Readonly<Record<string, string>>;
   readonly seccompDefault: boolean;
+  readonly allowedUnsafeSysctls: readonly string[];
   /** What `/configz` shows. */
   readonly report: object;
   /** Warnings for deprecated flags (`Flag --x has been deprecated, …`) and for options that are not simulated. */
@@ -210,6 +211,8 @@ function merged(flags: ParsedFlags, file: Fields, host: string, hostIp: string):
     systemReserved: { ...textsOf(file['systemReserved']), ...pairsOf(flag('system-reserved')) },
     kubeReserved: { ...textsOf(file['kubeReserved']), ...pairsOf(flag('kube-reserved')) },
     seccompDefault: isOn('seccomp-default', file['seccompDefault'], false),
+    allowedUnsafeSysctls:
+      flag('allowed-unsafe-sysctls')?.split(',') ?? [file['allowedUnsafeSysctls'] ?? []].flat().map(String),
     report: configReport(file, flags),
     deprecations: [...flags.set]
       .filter((name) => !OWN_FLAGS.has(name))

@@ -183,7 +183,10 @@ export function logDirectory(pod: Pod): string {
 
 function hostnameOf(pod: Pod, config: KubeletConfig): string {
   if (pod.spec.hostNetwork === true) return config.hostname;
-  return (pod.spec.hostname ?? pod.metadata.name).slice(0, 63);
+  const { hostname = pod.metadata.name, subdomain, setHostnameAsFQDN, hostnameOverride } = pod.spec;
+  if (typeof hostnameOverride === 'string') return hostnameOverride;
+  const isLong = setHostnameAsFQDN === true && subdomain;
+  return hostname.slice(0, 63) + (isLong ? `.${subdomain}.${pod.metadata.namespace}.svc.${config.clusterDomain}` : '');
 }
 
 function hostsFile({ pod, ip, additionalIps }: PodWorker, config: KubeletConfig): string {

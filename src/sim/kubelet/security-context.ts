@@ -3,7 +3,9 @@
  * @source pkg/kubelet/kuberuntime/security_context.go, pkg/securitycontext/util.go
  */
 import type { ContainerConfig, CriImage, SecurityConfig } from '../api/cri.ts';
+import { fnv32a } from '../api/hash.ts';
 import type { Container, Pod, StringMap } from '../api/types.ts';
+import { sysctlsOf } from './sysctls.ts';
 
 /** @param seccompDefault  of the kubelet: containers without a profile get that of the runtime */
 export function securityFields(
@@ -66,19 +68,24 @@ function seccompOf({ spec }: Pod, { securityContext: own }: Container): Pick<Con
   return { seccompProfile: `/var/lib/kubelet/seccomp/${profile['localhostProfile']}` };
 }
 
+/** Each pod with a user namespace has 65,536 users of the node, in a random range above those of the node itself. */
+function firstHostUserOf({ metadata }: Pod): number {
+  return 65_536 * (1 + (fnv32a(metadata.uid ?? '') % 65_000));
+}
+
 function securityOf(
-  { spec }: Pod,
+  pod: Pod,
   { securityContext: own }: Container,
   seccompDefault: boolean,
 ): Pick<ContainerConfig, 'security'> {
-  const { seccompProfile, appArmorProfile, sysctls } = { ...spec.securityContext, ...own } as Readonly<
+  const { spec } = pod;
+  const { seccompProfile, appArmorProfile } = { ...spec.securityContext, ...own } as Readonly<
     Record<string, StringMap | undefined>
   >;
   const isPrivileged = own?.['privileged'] === true;
   const seccomp = seccompProfile?.['type'] ?? (seccompDefault ? 'RuntimeDefault' : 'Unconfined');
   const { add = [], drop = [] } = (own?.['capabilities'] ?? {}) as Readonly<Record<string, readonly string[]>>;
-  const settings = Object.values(sysctls ?? {}) as unknown as readonly StringMap[];
-  const setting = (name: string) => settings.find((each) => each['name'] === name)?.['value'];
+  const sysctls = sysctlsOf(pod);
   const isOnHost = spec.hostNetwork === true;
   const { type, localhostProfile } = appArmorProfile ?? {};
   const appArmor = type === 'Unconfined' ? 'unconfined' : type === 'Localhost' ? localhostProfile : undefined;
@@ -89,8 +96,10 @@ function securityOf(
     ...(own?.['allowPrivilegeEscalation'] === false && { noNewPrivs: true }),
     ...(seccomp === 'RuntimeDefault' && !isPrivileged && { hasDefaultSeccomp: true }),
     ...(appArmor !== undefined && { appArmorProfile: appArmor }),
-    ...((isOnHost || Number(setting('net.ipv4.ip_unprivileged_port_start') ?? 0) > 0) && { guardsPorts: true }),
-    ...((isOnHost || /^1\s+0$/.test(setting('net.ipv4.ping_group_range') ?? '')) && { guardsPings: true }),
+    ...((isOnHost || Number(sysctls['net.ipv4.ip_unprivileged_port_start'] ?? 0) > 0) && { guardsPorts: true }),
+    ...((isOnHost || /^1\s+0$/.test(sysctls['net.ipv4.ping_group_range'] ?? '')) && { guardsPings: true }),
+    ...(Object.keys(sysctls).length > 0 && { sysctls }),
+    ...(spec['hostUsers'] === false && { firstHostUser: firstHostUserOf(pod) }),
   };
   return Object.keys(security).length === 0 ? {} : { security };
 }

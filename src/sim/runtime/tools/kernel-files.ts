@@ -6,15 +6,27 @@ import { type ProcessRow, processes, programOf } from '../shell/process-list.ts'
 import type { TaskContext } from '../shell/task.ts';
 import { environmentOf } from '../shell/variables.ts';
 import { containerOf } from './container-image.ts';
+import { sysctlValue } from './sysctl-values.ts';
 
 export function kernelFile(run: TaskContext, path: string): string | undefined {
   if (path.startsWith(`${CGROUP}/`)) return cgroupFiles[path.slice(CGROUP.length + 1)]?.(run, containerOf(run));
   if (!path.startsWith('/proc/')) return undefined;
   const [, owner = '', name = ''] = /^\/proc\/(\d+|self|thread-self)\/(\w+|attr\/current)$/.exec(path) ?? [];
-  if (owner === '') return machineFiles[path.slice('/proc/'.length)]?.(run);
+  if (owner === '') return machineFiles[path.slice('/proc/'.length)]?.(run) ?? sysctlFile(run, path);
   const pid = /^\d/.test(owner) ? Number(owner) : run.task.pid;
   const row = processes(run).find((one) => one.pid === pid);
   return row === undefined ? undefined : processFiles[name]?.(run, row);
+}
+
+function sysctlFile(run: TaskContext, path: string): string | undefined {
+  const value = sysctlValue(run, path.replace('/proc/sys/', '').replaceAll('/', '.'));
+  return value && `${value}\n`;
+}
+
+/** Which users of the node those of the container are. */
+function userMap(run: TaskContext): string {
+  const first = containerOf(run)?.config.security?.firstHostUser;
+  return `${[0, first ?? 0, first === undefined ? 2 ** 32 - 1 : 65_536].map((id) => String(id).padStart(10)).join(' ')}\n`;
 }
 
 export function kernelNames(run: TaskContext, directory: string): readonly string[] {
@@ -41,15 +53,12 @@ function pidsOf(run: TaskContext): string[] {
 }
 
 const machineFiles: Readonly<Record<string, (run: TaskContext) => string>> = {
-  loadavg: () => '0.08 0.05 0.01 1/162 7\n',
+  loadavg: ({ io }) => `${io.loadAverages().join(' ')} 1/162 7\n`,
   mounts: ({ io }) => io.readFile('/proc/mounts') ?? '',
   uptime: ({ io }) => `${(io.now / 1_000_000).toFixed(2)} ${((io.now / 1_000_000) * 1.9).toFixed(2)}\n`,
   version: () => 'Linux version 6.12.48+deb13-amd64 (debian-kernel@lists.debian.org) #1 SMP\n',
   'sys/kernel/hostname': ({ task, io }) => `${task.vars.get('HOSTNAME') ?? io.host}\n`,
   'sys/kernel/osrelease': () => '6.12.48+deb13-amd64\n',
-  'sys/kernel/pid_max': () => '4194304\n',
-  'sys/vm/max_map_count': () => '1048576\n',
-  'sys/net/core/somaxconn': () => '4096\n',
 };
 
 const processFiles: Readonly<Record<string, (run: TaskContext, row: ProcessRow) => string>> = {
@@ -58,9 +67,11 @@ const processFiles: Readonly<Record<string, (run: TaskContext, row: ProcessRow) 
   cmdline: (_run, { command }) => (isTitle(command) ? command : `${command.split(' ').join('\0')}\0`),
   comm: (_run, { command }) => `${programOf(command).slice(0, 15)}\n`,
   environ: (run, row) => Array.from(variablesOf(run, row), ([key, value]) => `${key}=${value}\0`).join(''),
+  gid_map: userMap,
   limits: () => limits,
   mounts: ({ io }) => io.readFile('/proc/mounts') ?? '',
   status: statusOf,
+  uid_map: userMap,
 };
 
 /** nginx and others replace their command line by a title. */
