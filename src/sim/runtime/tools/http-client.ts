@@ -46,6 +46,8 @@ export interface Fetch {
   readonly request: AppRequest | RawText;
   /** nc: prints the answer, instead of whether the port is open. */
   readonly talks?: boolean;
+  /** nc: sends nothing, but opens the connection for a conversation of this tool. */
+  readonly opensFor?: 'nc' | 'telnet';
   /** wget: the output file exists already. */
   readonly existing?: boolean;
   /** nc: number of `-v` options. */
@@ -122,6 +124,8 @@ export function startFetch(fetch: Fetch, io: Io): void {
 /** Handles a reply to the request. */
 export function continueFetch(fetch: Fetch, io: Io, event: KernelEvent): void {
   if (fetch.ip === '') fetch.result = answered(fetch, io, event);
+  else if (fetch.opensFor !== undefined)
+    fetch.result = event['ok'] === true ? isOpen(fetch) : unconnected(fetch, io, String(event['error']));
   else if (event.type === 'CONNECTED') fetch.result = shownCertificate(event);
   else if (fetch.tool === 'ping') fetch.result = echoed(fetch, io, event['error'] === ECHO_REPLY);
   else if (event['ok'] !== true) fetch.result = unconnected(fetch, io, String(event['error']));
@@ -247,7 +251,7 @@ function shownCertificate(event: KernelEvent): FetchResult {
 
 function connect(fetch: Fetch, io: Io, ip: string): void {
   fetch.ip = ip;
-  if (fetch.tool === 'openssl') {
+  if (fetch.tool === 'openssl' || fetch.opensFor !== undefined) {
     const serverName = fetch.tls.serverName ?? fetch.host;
     io.connect(joinHostPort(ip, fetch.port), { tag: fetch.tag, timeoutMs: fetch.timeoutMs, serverName });
     return;
@@ -277,7 +281,7 @@ function unresolved(fetch: Fetch, why: string, last = fetch.host): FetchResult {
     case 'openssl':
       return { status: 1, err: 'BIO_lookup_ex:system lib:Name or service not known\nconnect:errno=22\n' };
     default:
-      return { status: 1, err: `${fetch.tool}: bad address '${fetch.host}'\n` };
+      return { status: 1, err: `${fetch.opensFor ?? fetch.tool}: bad address '${fetch.written}'\n` };
   }
 }
 
@@ -330,6 +334,8 @@ function unconnected(fetch: Fetch, io: Io, error: string): FetchResult {
     case 'nc':
       // A reset connection shows that the port is open.
       if (how === RESET) return fetch.talks === true ? { status: 0, isLast: true } : isOpen(fetch);
+      if (fetch.opensFor === 'telnet')
+        return { status: 1, err: `telnet: can't connect to remote host (${fetch.ip}): ${how}\n` };
       // nc reports refused connections only with `-vv`, and other errors with `-v`.
       if ((fetch.verbosity ?? 0) < (refused ? 2 : 1)) return { status: 1 };
       return { status: 1, err: `nc: ${fetch.host} (${fetch.ip}:${fetch.port}): ${how}\n` };

@@ -11,24 +11,29 @@ interface Conversation {
   readonly host: string;
   readonly port: number;
   readonly timeoutMs: number;
+  /** Number of `-v` options. */
+  readonly verbosity: number;
   readonly connection: number;
   /** Input that has not been sent yet. */
   input: string;
   hasEnded: boolean;
+  isOpen: boolean;
   fetch: Fetch | undefined;
 }
 
-type Ask = (run: Run, to: Conversation, request: AppRequest | RawText) => Fetch;
+/** Without a request, it only opens the connection. */
+type Ask = (run: Run, to: Conversation, request?: AppRequest | RawText) => Fetch;
 
 export function startConversation(
   run: Run,
-  to: Pick<Conversation, 'isTelnet' | 'host' | 'port' | 'timeoutMs'>,
+  to: Pick<Conversation, 'isTelnet' | 'host' | 'port' | 'timeoutMs' | 'verbosity'>,
 ): Conversation {
-  return { ...to, connection: run.io.now, input: '', hasEnded: false, fetch: undefined };
+  return { ...to, connection: run.io.now, input: '', hasEnded: false, isOpen: false, fetch: undefined };
 }
 
-/** Sends the available input, prints the answer, and continues until the input or the server ends. */
+/** Connects, sends the available input, prints the answer, and continues until the input or the server ends. */
 export function converse(run: Run, talk: Conversation, ask: Ask): ReturnType<NonNullable<Tool['go']>> {
+  if (!talk.isOpen) talk.fetch ??= ask(run, talk);
   if (talk.fetch !== undefined) {
     const { result } = talk.fetch;
     if (result === undefined) return { k: 'fetch', fetch: talk.fetch };
@@ -36,6 +41,8 @@ export function converse(run: Run, talk: Conversation, ask: Ask): ReturnType<Non
     write(run, result.err ?? '', 2);
     write(run, result.out ?? '');
     if (result.status !== 0 || result.isLast === true) return result.status;
+    if (talk.isTelnet && !talk.isOpen) write(run, `Connected to ${talk.host}\n`);
+    talk.isOpen = true;
   }
   for (let text = talk.hasEnded ? undefined : read(run); text !== null; text = read(run)) {
     if (text === undefined) {

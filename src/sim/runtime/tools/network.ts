@@ -1,9 +1,10 @@
 /** Tools that use the network: wget, curl, nslookup, dig, nc, telnet, ping, ifconfig. */
 
 import { addressAt, formatCidr, parseCidr } from '../../api/address.ts';
+import { encodeBase64 } from '../../api/base64.ts';
 import { parseCertificates } from '../../api/certificate.ts';
 import type { AppRequest } from '../../api/http.ts';
-import { ipv6OfPod } from '../../client/pod-interfaces.ts';
+import { ipv6OfPod, mtuOfPod } from '../../client/pod-interfaces.ts';
 import type { ClientTls } from '../../kernel/io.ts';
 import { hasCapability } from '../capabilities.ts';
 import { CONNECT } from '../shell/connection-file.ts';
@@ -186,11 +187,11 @@ const CURL_HELP = "curl: try 'curl --help' for more information";
 
 const curl = fetching((run, args) => {
   const options = readOptions(run, 'curl', args, {
-    letters: 'sSfIiLkvgGNo:w:m:X:d:H:A:u:b:O@:E:%:!',
+    letters: 'sSfIiLkvgGNo:w:m:X:d:H:A:u:b:O@:E:%:!~:',
     long: {
       silent: 's', 'show-error': 'S', fail: 'f', head: 'I', include: 'i', output: 'o', 'write-out': 'w', 'max-time': 'm', 'connect-timeout': 'm', request: 'X',
-      data: 'd', 'data-raw': 'd', 'data-binary': 'd', header: 'H', location: 'L', insecure: 'k', verbose: 'v', 'user-agent': 'A', retry: 'b', 'no-progress-meter': 's',
-      cacert: '@', cert: 'E', key: '%', 'retry-delay': 'b', 'retry-connrefused': '!', compressed: '!', 'http1.1': '!', noproxy: 'b',
+      data: 'd', 'data-raw': 'd', 'data-binary': 'd', header: 'H', location: 'L', insecure: 'k', verbose: 'v', 'user-agent': 'A', retry: '~', user: 'u', cookie: 'b', 'no-progress-meter': 's',
+      cacert: '@', cert: 'E', key: '%', 'retry-delay': '~', 'retry-connrefused': '!', compressed: '!', 'http1.1': '!', noproxy: '~',
     },
     others: 'FTxcCeKJPQrRtUyYz#0123465jlnpqBDMZ',
     status: 2,
@@ -205,10 +206,19 @@ const curl = fetching((run, args) => {
   if (url === undefined) return fail(run, 'curl: (3) URL rejected: Malformed input to a URL function', 3);
   const body = options.has('d') ? options.all('d').join('&') : undefined;
   const isHead = options.has('I');
+  const [user, cookies] = [options.get('u'), options.all('b')];
+  if (cookies.some((cookie) => !cookie.includes('=')))
+    return fail(run, 'not simulated: cookie files of curl in a container; use -b name=value', 64);
   const request: AppRequest = {
     method: options.get('X') ?? (isHead ? 'HEAD' : body === undefined ? 'GET' : 'POST'),
     path: url.path,
-    headers: { Host: url.host, 'User-Agent': options.get('A') ?? 'curl/8.17.0', ...headersOf(options.all('H')) },
+    headers: {
+      Host: url.host,
+      'User-Agent': options.get('A') ?? 'curl/8.17.0',
+      ...(user !== undefined && { Authorization: `Basic ${encodeBase64(user)}` }),
+      ...(cookies.length > 0 && { Cookie: cookies.join('; ') }),
+      ...headersOf(options.all('H')),
+    },
     body,
   };
   const quiet = options.has('s') && !options.has('S');
@@ -263,19 +273,14 @@ function ncTarget(run: Run, args: readonly string[]): number | Target {
   const [host, port] = options.rest;
   if (host === undefined || port === undefined || !/^\d{1,5}$/.test(port))
     return usage(run, 'nc', port === undefined ? '' : `bad port '${port}'`);
-  return { isTelnet: false, host, port: Number(port), timeoutMs };
+  return { isTelnet: false, host, port: Number(port), timeoutMs, verbosity: options.all('v').length };
 }
 
 /** Only tests whether it can connect. */
 const ncProbe = fetching((run, args) => {
   const target = ncTarget(run, args);
   if (typeof target === 'number') return target;
-  const { host, port, timeoutMs } = target;
-  const verbosity =
-    args
-      .filter((arg) => /^-[a-z]/.test(arg))
-      .join('')
-      .split('v').length - 1;
+  const { host, port, timeoutMs, verbosity } = target;
   return begin(run, 'nc', { host, written: host, port, secure: false, path: '/' }, { timeoutMs, verbosity });
 });
 
@@ -298,12 +303,23 @@ const nc: Tool = {
 const telnet: Tool = {
   start(run, [host, port = '23']) {
     if (host === undefined || !/^\d{1,5}$/.test(port)) return usage(run, 'telnet');
-    write(run, `Connected to ${host}\n`);
-    return startConversation(run, { isTelnet: true, host, port: Number(port), timeoutMs: 130_000 });
+    return startConversation(run, { isTelnet: true, host, port: Number(port), timeoutMs: 130_000, verbosity: 0 });
   },
   go: (run, state) =>
-    converse(run, state as ReturnType<typeof startConversation>, (own, { host, port, timeoutMs }, request) =>
-      begin(own, 'nc', { host, written: host, port, secure: false, path: '/' }, { timeoutMs, request, talks: true }),
+    converse(
+      run,
+      state as ReturnType<typeof startConversation>,
+      (own, { isTelnet, host, port, timeoutMs, verbosity }, request) =>
+        begin(
+          own,
+          'nc',
+          { host, written: host, port, secure: false, path: '/' },
+          {
+            timeoutMs,
+            verbosity,
+            ...(request === undefined ? { opensFor: isTelnet ? 'telnet' : 'nc' } : { request, talks: true }),
+          },
+        ),
     ),
 };
 
@@ -331,7 +347,7 @@ const ifconfig: Simple = (run, args) => {
       ? notSimulated(run, `ifconfig ${args.join(' ')} in a container`)
       : fail(run, 'ifconfig: SIOCSIFADDR: Operation not permitted');
   const { ip } = run.io;
-  const eth0 = `eth0      Link encap:Ethernet  HWaddr ${hardwareAddress(ip).toUpperCase()}\n          inet addr:${ip}  Bcast:${ip.replace(/\d+$/, '255')}  Mask:255.255.255.0\n          UP BROADCAST RUNNING MULTICAST  MTU:1450  Metric:1\n\n`;
+  const eth0 = `eth0      Link encap:Ethernet  HWaddr ${hardwareAddress(ip).toUpperCase()}\n          inet addr:${ip}  Bcast:${ip.replace(/\d+$/, '255')}  Mask:255.255.255.0\n          UP BROADCAST RUNNING MULTICAST  MTU:${mtuOfPod(run.io)}  Metric:1\n\n`;
   const lo =
     'lo        Link encap:Local Loopback\n          inet addr:127.0.0.1  Mask:255.0.0.0\n          UP LOOPBACK RUNNING  MTU:65536  Metric:1\n\n';
   write(run, args[0] === 'lo' ? lo : args[0] === 'eth0' ? eth0 : eth0 + lo);
@@ -353,7 +369,7 @@ const ipTool: Simple = (run, args) => {
     const more = (address: string, scope: string) =>
       ipv6 === undefined || args.includes('-4') ? '' : inet6(address, scope);
     const lo = `1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue qlen 1000\n${isV4 ? loopback : ''}${more('::1/128', 'host')}`;
-    const eth0 = `2: eth0@if3: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu 1450 qdisc noqueue \n${isV4 ? ethernet : ''}${more(`${ipv6}/64`, 'global')}`;
+    const eth0 = `2: eth0@if3: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu ${mtuOfPod(run.io)} qdisc noqueue \n${isV4 ? ethernet : ''}${more(`${ipv6}/64`, 'global')}`;
     const shown = { lo, eth0 }[words[1] ?? ''] ?? (words[1] === undefined ? lo + eth0 : undefined);
     if (shown === undefined) return fail(run, `ip: can't find device '${words[1]}'`);
     write(run, shown);
