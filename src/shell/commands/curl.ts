@@ -3,6 +3,7 @@
 import { isAboutUser } from '../../sim/api/wanted-user.ts';
 import { curlProblem } from '../../sim/runtime/tools/tls-problems.ts';
 import { type CommandIo, fail, INTERRUPTED, notSimulated, type ShellCommand } from '../command.ts';
+import { type Cookie, cookiesFor, formatJar, parseJar, withCookie } from '../cookie-jar.ts';
 import { resolvePath } from '../file-content.ts';
 import { fetchUrl, type HttpAnswer, headerOf, parseUrl, reasonOf } from '../http-fetch.ts';
 
@@ -17,6 +18,8 @@ interface CurlOptions {
   showError: boolean;
   verbose: boolean;
   include: boolean;
+  /** `-I`, which `-X` may give another method. */
+  onlyHead: boolean;
   failOnError: boolean;
   insecure: boolean;
   follow: boolean;
@@ -32,6 +35,11 @@ interface CurlOptions {
   maxTimeMs: number;
   connectTimeoutMs: number;
   readonly resolve: Map<string, string>;
+  /** `-b name=value`: sent with every request. */
+  readonly ownCookies: string[];
+  /** Undefined unless a file is given with `-b` or `-c`: curl then ignores the cookies of responses. */
+  cookies: readonly Cookie[] | undefined;
+  cookieJar: string;
 }
 
 const VALUES: Readonly<Record<string, string>> = {
@@ -47,6 +55,8 @@ const VALUES: Readonly<Record<string, string>> = {
   '--cert': '-E',
   '--user-agent': '-A',
   '--user': '-u',
+  '--cookie': '-b',
+  '--cookie-jar': '-c',
 };
 const SWITCHES: Readonly<Record<string, string>> = {
   '--silent': 's',
@@ -77,6 +87,9 @@ export const curl: ShellCommand = {
       if (name === '') return fail(io, 'curl: (23) Failed to extract a filename from the URL', 23);
       exitCode = await transfer(url, name === undefined ? options : { ...options, output: name }, io);
     }
+    const jar = formatJar(options.cookies ?? []);
+    if (options.cookieJar === '-') io.stdout(jar);
+    else if (options.cookieJar !== '') await io.fs.writeFile(resolvePath(io.cwd, options.cookieJar), jar);
     return io.signal.aborted ? INTERRUPTED : exitCode;
   },
 };
@@ -114,19 +127,29 @@ async function transfer(url: string, options: CurlOptions, io: CommandIo, redire
     return complain(1, `Protocol "${target.scheme}" not supported`);
   let received = 0;
   // Headers come before the body, so it can be printed as it arrives only without them.
-  const isShown = !options.include && options.dumpHeader !== '-' && (options.output === '' || options.output === '-');
+  const isShown =
+    !options.include &&
+    !options.onlyHead &&
+    options.dumpHeader !== '-' &&
+    (options.output === '' || options.output === '-');
   const show = (text: string) => {
     received += Buffer.byteLength(text);
     io.stdout(text);
   };
+  // Cookies belong to the name in the header Host.
+  const site = { ...target, host: options.headers['Host']?.replace(/:\d+$/, '') ?? target.host };
+  const cookies = [...cookiesFor(options.cookies ?? [], site, io.gateway.now(io.host)), ...options.ownCookies];
+  const method = options.method || (options.onlyHead ? 'HEAD' : options.body === undefined ? 'GET' : 'POST');
+  const headers = {
+    'User-Agent': 'curl/8.14.1',
+    Accept: '*/*',
+    ...(cookies.length > 0 && { Cookie: cookies.join('; ') }),
+    ...(options.body !== undefined && { 'Content-Type': 'application/x-www-form-urlencoded' }),
+    ...options.headers,
+  };
   const result = await fetchUrl(io, target, {
-    method: options.method === '' ? (options.body === undefined ? 'GET' : 'POST') : options.method,
-    headers: {
-      'User-Agent': 'curl/8.14.1',
-      Accept: '*/*',
-      ...(options.body !== undefined && { 'Content-Type': 'application/x-www-form-urlencoded' }),
-      ...options.headers,
-    },
+    method,
+    headers,
     body: options.body,
     insecure: options.insecure,
     ca: await pem(io, options.cacert),
@@ -175,8 +198,12 @@ async function transfer(url: string, options: CurlOptions, io: CommandIo, redire
     }
   }
   const { answer, ip } = result;
+  for (const header of [answer.headers['Set-Cookie'] ?? []].flat())
+    options.cookies &&= withCookie(options.cookies, header, site, io.gateway.now(io.host));
+  const sent = { Host: `${target.host}${[80, 443].includes(target.port) ? '' : `:${target.port}`}`, ...headers };
+  const lines = Object.entries(sent).map(([name, value]) => `> ${name}: ${value}\n`);
   note(
-    `*   Trying ${ip}:${target.port}...\n* Connected to ${target.host} (${ip}) port ${target.port}\n> ${options.method || 'GET'} ${target.path} HTTP/1.1\n> Host: ${target.host}${[80, 443].includes(target.port) ? '' : `:${target.port}`}\n> User-Agent: curl/8.14.1\n> Accept: */*\n> \n`,
+    `*   Trying ${ip}:${target.port}...\n* Connected to ${target.host} (${ip}) port ${target.port}\n> ${method} ${target.path} HTTP/1.1\n${lines.join('')}> \n`,
   );
   const version = target.scheme === 'https' ? 'HTTP/2' : 'HTTP/1.1';
   const head = headOf(version, answer);
@@ -186,10 +213,10 @@ async function transfer(url: string, options: CurlOptions, io: CommandIo, redire
     return transfer(new URL(location, url).href, options, io, redirects + 1);
   }
   const failed = options.failOnError && answer.status >= 400;
-  const body = options.method === 'HEAD' || failed ? '' : answer.body;
+  const body = options.onlyHead || method === 'HEAD' || failed ? '' : answer.body;
   if (options.dumpHeader === '-') io.stdout(head);
   else if (options.dumpHeader !== '') await io.fs.writeFile(resolvePath(io.cwd, options.dumpHeader), head);
-  const text = `${options.include || options.method === 'HEAD' ? head : ''}${body}`;
+  const text = `${options.include || options.onlyHead || method === 'HEAD' ? head : ''}${body}`;
   if (options.output === '' || options.output === '-') io.stdout(text);
   else if (options.output !== '/dev/null') await io.fs.writeFile(resolvePath(io.cwd, options.output), text);
   if (options.writeOut !== '') io.stdout(written(options.writeOut, answer, result.tookMs, url, ip));
@@ -251,6 +278,7 @@ async function readArguments(args: readonly string[], io: CommandIo): Promise<Cu
     showError: false,
     verbose: false,
     include: false,
+    onlyHead: false,
     failOnError: false,
     insecure: false,
     follow: false,
@@ -264,6 +292,9 @@ async function readArguments(args: readonly string[], io: CommandIo): Promise<Cu
     maxTimeMs: 0,
     connectTimeoutMs: 0,
     resolve: new Map(),
+    ownCookies: [],
+    cookies: undefined,
+    cookieJar: '',
   };
   for (let i = 0; i < args.length; i++) {
     const word = args[i] ?? '';
@@ -333,7 +364,7 @@ function setSwitch(options: CurlOptions, letter: string): void {
   if (letter === 'S') options.showError = true;
   if (letter === 'v') options.verbose = true;
   if (letter === 'i') options.include = true;
-  if (letter === 'I') options.method = 'HEAD';
+  if (letter === 'I') options.onlyHead = true;
   if (letter === 'f') options.failOnError = true;
   if (letter === 'k') options.insecure = true;
   if (letter === 'L') options.follow = true;
@@ -371,6 +402,14 @@ async function setValue(
       options.headers[name] = before !== undefined && isAboutUser(name.toLowerCase()) ? `${before}, ${more}` : more;
       break;
     }
+    case '-b':
+      if (value.includes('=')) options.ownCookies.push(value);
+      else options.cookies = [...(options.cookies ?? []), ...parseJar(await textOf(io, value))];
+      break;
+    case '-c':
+      options.cookies ??= [];
+      options.cookieJar = value;
+      break;
     case '-A':
       options.headers['User-Agent'] = value;
       break;
