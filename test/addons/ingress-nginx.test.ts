@@ -15,7 +15,15 @@ function location(path: string, type: Location['type'] = 'Prefix', annotations: 
 
 function server(host: string, ...locations: Location[]): Server {
   const sorted = locations.toSorted((a, b) => b.path.length - a.path.length);
-  return { host, locations: sorted, usesRegex: locations.some(({ rules }) => rules.usesRegex), certificate: undefined };
+  return {
+    host,
+    aliases: [],
+    twin: undefined,
+    hasTls: false,
+    locations: sorted,
+    usesRegex: locations.some(({ rules }) => rules.usesRegex),
+    certificate: undefined,
+  };
 }
 
 describe('ingress-nginx', () => {
@@ -57,7 +65,7 @@ describe('ingress-nginx', () => {
 
   it('sends a part of the requests to a canary, and those with its header always or never', () => {
     const upstream = { name: 'new', addresses: ['10.0.0.2:80'] };
-    const when = { header: 'Canary', headerValue: '', cookie: '', weight: 30, total: 100 };
+    const when = { header: 'Canary', headerValue: '', headerPattern: '', cookie: '', weight: 30, total: 100 };
     const both = { ...location('/'), canary: { upstream, when } };
     const chosen = (headers: Record<string, string>, random: number) =>
       chooseUpstream(both, headers, () => random)?.name;
@@ -79,7 +87,15 @@ describe('ingress-nginx', () => {
   ])('with %j it answers %d itself', (annotations, status) => {
     const servers = [server('_', location('/', 'Prefix', annotations))];
     const request = { method: 'POST', path: '/', headers: { Host: 'a.example' }, body: 'four' };
-    const visit = { request, fromIp: '192.168.1.1', isSecure: false, requestId: '', random: () => 0 };
+    const visit = {
+      request,
+      fromIp: '192.168.1.1',
+      isSecure: false,
+      requestId: '',
+      nowMs: 0,
+      excess: new Map(),
+      random: () => 0,
+    };
     const outcome = answerIngress(servers, visit);
     expect(outcome.k === 'answers' && outcome.response.status).toBe(status);
   });

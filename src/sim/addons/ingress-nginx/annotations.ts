@@ -8,6 +8,7 @@ export const PREFIX = 'nginx.ingress.kubernetes.io/';
 export interface Canary {
   readonly header: string;
   readonly headerValue: string;
+  readonly headerPattern: string;
   readonly cookie: string;
   readonly weight: number;
   readonly total: number;
@@ -30,6 +31,44 @@ export interface Rules {
   readonly upstreamHost: string;
   readonly readTimeoutMs: number;
   readonly canary: Canary | undefined;
+  readonly affinity: Affinity | undefined;
+  readonly cors: Cors | undefined;
+  readonly rateLimits: readonly RateLimit[];
+  /** Statuses of the backend for which the default backend answers instead. */
+  readonly customErrors: readonly number[];
+  readonly forwardedPrefix: string;
+}
+
+export interface Affinity {
+  readonly cookie: string;
+  /** Empty: that of the location. */
+  readonly path: string;
+  /** Seconds; empty for a session cookie. */
+  readonly maxAge: string;
+}
+
+export interface Cors {
+  /** `*`, or origins, which may have `*` as their first label. */
+  readonly origins: readonly string[];
+  /** All headers but `Access-Control-Allow-Origin`. */
+  readonly headers: StringMap;
+}
+
+/** Requests of one client. */
+export interface RateLimit {
+  readonly perSecond: number;
+  /** Requests above the rate that are still served. */
+  readonly burst: number;
+}
+
+/** Annotations that a client would notice, but that are not simulated. */
+const ABSENT =
+  /^(ssl-passthrough|mirror-target|upstream-hash-by|limit-connections|enable-modsecurity|proxy-redirect-from|proxy-cookie-\w+|\w+-snippet)$/;
+
+export function absentAnnotations({ metadata }: Ingress): string[] {
+  return Object.keys(metadata.annotations ?? {})
+    .filter((name) => name.startsWith(PREFIX) && ABSENT.test(name.slice(PREFIX.length)))
+    .map((name) => `not simulated: the annotation ${name} has no effect`);
 }
 
 export function rulesOf({ metadata }: Ingress, settings: StringMap): Rules {
@@ -52,6 +91,11 @@ export function rulesOf({ metadata }: Ingress, settings: StringMap): Rules {
     upstreamHost: text('upstream-vhost'),
     readTimeoutMs: Number.parseInt(text('proxy-read-timeout', '60'), 10) * 1_000 || 60_000,
     canary: isOn('canary') ? canaryOf(own) : undefined,
+    affinity: own('affinity') === 'cookie' ? affinityOf(own) : undefined,
+    cors: own('enable-cors') === 'true' ? corsOf(own) : undefined,
+    rateLimits: rateLimitsOf(own),
+    customErrors: listOf(text('custom-http-errors')).map(Number),
+    forwardedPrefix: own('x-forwarded-prefix') ?? '',
   };
 }
 
@@ -69,10 +113,49 @@ function canaryOf(own: Own): Canary {
   return {
     header: own('canary-by-header') ?? '',
     headerValue: own('canary-by-header-value') ?? '',
+    headerPattern: own('canary-by-header-pattern') ?? '',
     cookie: own('canary-by-cookie') ?? '',
     weight: Number(own('canary-weight') ?? 0) || 0,
     total: Number(own('canary-weight-total') ?? 100) || 100,
   };
+}
+
+export function listOf(text = ''): string[] {
+  return text
+    .split(',')
+    .map((each) => each.trim())
+    .filter((each) => each !== '');
+}
+
+function affinityOf(own: Own): Affinity {
+  return {
+    cookie: own('session-cookie-name') ?? 'INGRESSCOOKIE',
+    path: own('session-cookie-path') ?? '',
+    maxAge: own('session-cookie-max-age') ?? own('session-cookie-expires') ?? '',
+  };
+}
+
+/** @source internal/ingress/annotations/cors/main.go */
+function corsOf(own: Own): Cors {
+  const exposed = own('cors-expose-headers');
+  const headers = {
+    ...(own('cors-allow-credentials') !== 'false' && { 'Access-Control-Allow-Credentials': 'true' }),
+    'Access-Control-Allow-Methods': own('cors-allow-methods') ?? 'GET, PUT, POST, DELETE, PATCH, OPTIONS',
+    'Access-Control-Allow-Headers':
+      own('cors-allow-headers') ??
+      'DNT,Keep-Alive,User-Agent,X-Requested-With,If-Modified-Since,Cache-Control,Content-Type,Range,Authorization',
+    ...(exposed !== undefined && { 'Access-Control-Expose-Headers': exposed }),
+    'Access-Control-Max-Age': own('cors-max-age') ?? '1728000',
+  };
+  return { origins: listOf(own('cors-allow-origin') ?? '*'), headers };
+}
+
+function rateLimitsOf(own: Own): RateLimit[] {
+  const multiplier = Number(own('limit-burst-multiplier')) || 5;
+  return Object.entries({ 'limit-rps': 1, 'limit-rpm': 60 }).flatMap(([name, seconds]) => {
+    const requests = Number(own(name));
+    return requests > 0 ? { perSecond: requests / seconds, burst: requests * multiplier } : [];
+  });
 }
 
 /** A single address counts as a network of one. */

@@ -4,11 +4,11 @@
  */
 
 import { nameProblem, parseCertificates } from '../../api/certificate.ts';
-import type { EndpointSlice, Ingress, IngressBackend, Service, StringMap } from '../../api/types.ts';
+import type { ConfigMap, EndpointSlice, Ingress, IngressBackend, Service, StringMap } from '../../api/types.ts';
 import { type InformerSet, indexed } from '../../client/informer.ts';
 import { portOf, readyAddresses } from '../service-endpoints.ts';
 import { type KeyPair, keyPairOf } from '../tls-secret.ts';
-import { type Canary, type Rules, rulesOf } from './annotations.ts';
+import { type Canary, listOf, PREFIX, type Rules, rulesOf } from './annotations.ts';
 import { type Authentication, authenticationOf } from './authentication.ts';
 
 export type Caches = InformerSet<'ingresses' | 'classes' | 'services' | 'slices' | 'secrets' | 'configMaps'>;
@@ -27,6 +27,11 @@ export interface Location {
   readonly canary: { readonly upstream: Upstream; readonly when: Canary } | undefined;
   readonly rules: Rules;
   readonly authentication?: Authentication | undefined;
+  /** Answers when the upstream has no pods, if the Ingress names it, and for `custom-http-errors`. */
+  readonly errorBackend?: Upstream | undefined;
+  /** From ConfigMaps: for the backend, and for the client. */
+  readonly requestHeaders?: StringMap;
+  readonly responseHeaders?: StringMap;
   /** `namespace/name` of the Ingress. */
   readonly ingress: string;
 }
@@ -34,10 +39,16 @@ export interface Location {
 export interface Server {
   /** `_` for requests to all other hosts. */
   readonly host: string;
+  /** Further names of the host. */
+  readonly aliases: readonly string[];
+  /** `from-to-www-redirect`: the name with or without `www.`, which is redirected to the host. */
+  readonly twin: string | undefined;
   /** Longer paths first. */
   readonly locations: readonly Location[];
   /** If one location needs a regular expression, all paths of the host are regular expressions. */
   readonly usesRegex: boolean;
+  /** Whether an Ingress lists the host under `tls`; without a usable certificate, it gets the default one. */
+  readonly hasTls: boolean;
   readonly certificate: KeyPair | undefined;
 }
 
@@ -68,30 +79,70 @@ export function configure(
   const fallback = name && upstreamOf(caches, namespace, { service: { name } }, warn);
   const standard = rulesOf({ metadata: {}, spec: {} } as Ingress, settings);
   const hosts = new Map<string, Location[]>([[DEFAULT_HOST, []]]);
-  const canaries: Location[] = [];
+  const canaries: [host: string, location: Location][] = [];
+  const headersIn = (key = '') => (caches.configMaps.objects.get(key) as ConfigMap | undefined)?.data;
   for (const ingress of sorted) {
     const rules = rulesOf(ingress, settings);
-    const authentication = authenticationOf(ingress, caches.secrets.objects);
+    const annotation = (name: string) => ingress.metadata.annotations?.[PREFIX + name];
+    const custom = annotation('custom-headers');
+    const refusal = custom === undefined ? undefined : headersProblem(custom, headersIn(custom), settings);
+    const authentication: Authentication | undefined =
+      refusal === undefined ? authenticationOf(ingress, caches.secrets.objects) : { k: 'denied', error: refusal };
+    const standIn = annotation('default-backend');
+    const ownBackend =
+      standIn === undefined
+        ? undefined
+        : upstreamOf(caches, ingress.metadata.namespace ?? '', { service: { name: standIn } }, warn);
+    const shared = {
+      authentication,
+      errorBackend: ownBackend ?? (fallback || undefined),
+      requestHeaders: { ...headersIn(settings['proxy-set-headers']) },
+      responseHeaders: { ...headersIn(settings['add-headers']), ...(refusal === undefined && headersIn(custom)) },
+    };
     if (authentication?.k === 'denied')
       warn('annotations.go:215', `error reading Ingress annotation: ${authentication.error}`);
     const own = rules.canary === undefined ? hosts : undefined;
     for (const [host, location] of locationsOf(caches, ingress, rules, warn)) {
-      if (own === undefined) canaries.push(location);
-      else addLocation(own, host, { ...location, authentication });
+      if (own === undefined) canaries.push([host, location]);
+      else {
+        const upstream =
+          location.upstream?.addresses.length === 0 ? (ownBackend ?? location.upstream) : location.upstream;
+        addLocation(own, host, { ...location, ...shared, upstream });
+      }
     }
   }
   const servers = [...hosts].map(([host, locations]) => {
     const all = locations.some(({ path }) => path === '/')
       ? locations
       : [...locations, root(fallback || undefined, standard, locations[0]?.ingress ?? '')];
+    const annotated = (name: string) =>
+      sorted.flatMap(({ metadata, spec }) =>
+        spec.rules?.some((rule) => rule.host === host) ? listOf(metadata.annotations?.[PREFIX + name]) : [],
+      );
+    const twin = host.startsWith('www.') ? host.slice(4) : `www.${host}`;
+    const ownCanaries = canaries.filter(([other]) => other === host).map(([, location]) => location);
     return {
       host,
-      locations: all.map((location) => withCanary(location, canaries)).sort(longestFirst),
+      aliases: annotated('server-alias'),
+      twin: annotated('from-to-www-redirect').includes('true') && !hosts.has(twin) ? twin : undefined,
+      locations: all.map((location) => withCanary(location, ownCanaries)).sort(longestFirst),
       usesRegex: locations.some(needsRegex),
+      hasTls: sorted.some(({ spec }) => spec.tls?.some(({ hosts: names }) => names?.includes(host))),
       certificate: certificateOf(caches, host, sorted, warn),
     };
   });
   return { servers, warnings: [...warnings.values()] };
+}
+
+/** Why `custom-headers` cannot be used. @source internal/ingress/annotations/customheaders/main.go */
+function headersProblem(configMap: string, headers: StringMap | undefined, settings: StringMap): string | undefined {
+  if (headers === undefined) return `unable to find configMap "${configMap}"`;
+  const allowed = listOf(settings['global-allowed-response-headers']);
+  const other = Object.keys(headers).find((name) => !allowed.includes(name));
+  return (
+    other &&
+    `header ${other} is not allowed, defined allowed headers inside global-allowed-response-headers [${allowed.join(' ')}]`
+  );
 }
 
 function ageOf({ metadata }: Ingress): string {
@@ -136,7 +187,7 @@ function* locationsOf(
   for (const host of hosts.length === 0 ? [DEFAULT_HOST] : hosts) yield [host, location];
 }
 
-/** A canary replaces no location: it takes a part of the requests for the same path. */
+/** A canary replaces no location: it takes a part of the requests for the same host and path. */
 function withCanary(location: Location, canaries: readonly Location[]): Location {
   const found = canaries.find(
     ({ path, type, upstream }) => path === location.path && type === location.type && upstream !== undefined,
@@ -191,6 +242,9 @@ function certificateOf(
     const problem = leaf && nameProblem(leaf, host);
     if (problem === undefined) return pair;
     warn('controller.go:1482', `Unexpected error validating SSL certificate "${key}" for server "${host}": ${problem}`);
+    warn('controller.go:1483', 'Validating certificate against DNS names. This will be deprecated in a future version');
+    if (leaf?.sans.length === 0 && nameProblem({ ...leaf, sans: [leaf.subject.cn] }, host) === undefined) return pair;
+    warn('controller.go:1489', 'Using default certificate');
   }
   return undefined;
 }

@@ -125,6 +125,7 @@ export const ingressNginxProgram: Program = {
     syncedAt: -SYNC_EVERY_US,
     servers: [],
     turns: new Map(),
+    excess: new Map(),
     requests: 0,
   }),
 };
@@ -304,12 +305,18 @@ function work({ context: { me, io }, event }: Args): void {
   }
 }
 
+/** Whether the settings or an Ingress take headers from this ConfigMap. */
+function isNamed(me: IngressNginx, key: string): boolean {
+  const annotations = [...me.caches.ingresses.objects.values()].map(({ metadata }) => metadata.annotations ?? {});
+  return [settingsOf(me), ...annotations].some((values) => Object.values(values).includes(key));
+}
+
 /** Logs the change of an Ingress. @returns whether the configuration may change */
 function changed(me: IngressNginx, io: Io, options: Options, name: keyof Caches, { type, object }: Delta): boolean {
   const { namespace, name: own } = object.metadata;
   const key = `${namespace}/${own}`;
   if (name === 'configMaps') {
-    if (key !== options.configMap) return false;
+    if (key !== options.configMap) return isNamed(me, key);
     if (type !== 'deleted') tell(me, io, object, type === 'added' ? 'CREATE' : 'UPDATE', `ConfigMap ${key}`);
   }
   if (name !== 'ingresses') return true;

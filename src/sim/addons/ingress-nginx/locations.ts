@@ -1,12 +1,14 @@
 /** Finds the location of a request, as the nginx.conf of the controller does. @source internal/ingress/controller/location.go */
 import type { StringMap } from '../../api/types.ts';
+import { stuckTo } from '../sticky-cookie.ts';
 import { DEFAULT_HOST, type Location, type Server, type Upstream } from './configuration.ts';
 
 /** An exact name wins over a wildcard, and that over the default server. */
 export function serverFor(servers: readonly Server[], host: string): Server | undefined {
   const wildcard = `*${host.slice(host.indexOf('.'))}`;
   for (const wanted of [host, wildcard, DEFAULT_HOST]) {
-    const server = servers.find((each) => each.host === wanted);
+    const server =
+      servers.find((each) => each.host === wanted) ?? servers.find(({ aliases }) => aliases.includes(wanted));
     if (server !== undefined) return server;
   }
   return undefined;
@@ -46,16 +48,22 @@ export function rewrittenPath({ path: pattern, rules: { rewriteTarget } }: Locat
 
 /** Chooses between the backend and its canary: by header, cookie, then weight. @source rootfs/etc/nginx/lua/balancer.lua route_to_alternative_balancer */
 export function chooseUpstream(
-  { upstream, canary }: Location,
+  { upstream, canary, rules }: Location,
   headers: StringMap,
   random: () => number,
 ): Upstream | undefined {
   if (canary === undefined || canary.upstream.addresses.length === 0) return upstream;
-  const { header, headerValue, cookie, weight, total } = canary.when;
+  // A sticky session stays where it is.
+  const sticky = rules.affinity && { name: rules.affinity.cookie, attributes: '' };
+  const kept = [upstream, canary.upstream].find((each) => stuckTo(sticky, headers['cookie'], each?.addresses ?? []));
+  if (kept !== undefined) return kept;
+  const { header, headerValue, headerPattern, cookie, weight, total } = canary.when;
   const sent = header === '' ? undefined : headers[header.toLowerCase()];
   if (sent !== undefined) {
     if (headerValue !== '') {
       if (sent === headerValue) return canary.upstream;
+    } else if (headerPattern !== '') {
+      if (expression(headerPattern)?.test(sent)) return canary.upstream;
     } else if (sent === 'always') return canary.upstream;
     else if (sent === 'never') return upstream;
   }

@@ -1,20 +1,24 @@
 /** Serves requests on the controller's ports: forwards them to pods, or judges an Ingress for the API server. */
 import { newKeyId } from '../../api/certificate.ts';
 import type { AppRequest, AppResponse } from '../../api/http.ts';
+import { nginxPage } from '../../api/nginx-page.ts';
 import { civilTime } from '../../api/time.ts';
 import type { Ingress, StringMap } from '../../api/types.ts';
 import { klog } from '../../client/klog.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
+import { type StickyCookie, stickTo, stuckTo } from '../sticky-cookie.ts';
 import { ingressProblem, pathProblems, reviewed } from './admission.ts';
-import { answerIngress, page } from './answer.ts';
-import type { Server } from './configuration.ts';
+import { absentAnnotations } from './annotations.ts';
+import { addedHeaders, answerIngress, type Excess, lowerCase } from './answer.ts';
+import type { Location, Server } from './configuration.ts';
 import type { Options } from './options.ts';
 
 export interface HttpProxy {
   servers: readonly Server[];
   /** Upstream → number of requests so far, for round-robin. */
   readonly turns: Map<string, number>;
+  readonly excess: Map<string, Excess>;
   requests: number;
 }
 
@@ -32,6 +36,18 @@ export interface Forwarded {
   readonly isSecureBackend: boolean;
   readonly timeoutMs: number;
   readonly at: number;
+  /** For the response. */
+  readonly added: StringMap;
+  /** Set if the request begins a sticky session. */
+  readonly cookie: StickyCookie | undefined;
+  /** `custom-http-errors`; absent once the error backend has been asked. */
+  readonly errors?: ErrorPages | undefined;
+}
+
+interface ErrorPages {
+  readonly statuses: readonly number[];
+  /** A pod of the default backend; without one, the controller's own backend answers 404. */
+  readonly address: string | undefined;
 }
 
 interface Known {
@@ -60,21 +76,54 @@ export function serveRequest(me: HttpProxy, io: Io, event: KernelEvent, known: K
   const requestId = newKeyId(() => io.random()) + newKeyId(() => io.random());
   const fromIp = String(event['fromIp']);
   const isSecure = event['port'] === known.options.httpsPort;
-  const visit = { request, fromIp, isSecure, requestId, random: () => io.random() };
+  const visit = {
+    request,
+    fromIp,
+    isSecure,
+    requestId,
+    nowMs: io.wallMs(),
+    excess: me.excess,
+    random: () => io.random(),
+  };
   const outcome = answerIngress(me.servers, visit);
-  const asked = { forwarded: call, request, fromIp, isSecure, requestId, at: io.now };
+  const added = outcome.location === undefined ? {} : addedHeaders(outcome.location, visit);
+  const errors = outcome.location && {
+    statuses: outcome.location.rules.customErrors,
+    address: outcome.location.errorBackend?.addresses[0],
+  };
+  const asked = { forwarded: call, request, fromIp, isSecure, requestId, at: io.now, added, errors };
   if (outcome.k === 'answers') {
     reply(io, asked, outcome.response, outcome.upstream ?? '', '-');
     return;
   }
   const { upstream, location, request: sent } = outcome;
-  const turn = me.turns.get(upstream.name) ?? 0;
-  me.turns.set(upstream.name, turn + 1);
   const { addresses } = upstream;
-  const first = turn % addresses.length;
+  const sticky = cookieOf(location, isSecure);
+  const kept = stuckTo(sticky, lowerCase(request.headers)['cookie'], addresses);
+  const turn = me.turns.get(upstream.name) ?? 0;
+  if (kept === undefined) me.turns.set(upstream.name, turn + 1);
+  const first = kept === undefined ? turn % addresses.length : addresses.indexOf(kept);
+  const cookie = kept === undefined ? sticky : undefined;
   const [address = '', ...others] = [...addresses.slice(first), ...addresses.slice(0, first)].slice(0, TRIES);
   const { isSecureBackend, readTimeoutMs: timeoutMs } = location.rules;
-  forward(io, { ...asked, request: sent, upstream: upstream.name, address, others, isSecureBackend, timeoutMs });
+  forward(io, {
+    ...asked,
+    request: sent,
+    upstream: upstream.name,
+    address,
+    others,
+    isSecureBackend,
+    timeoutMs,
+    cookie,
+  });
+}
+
+/** @source rootfs/etc/nginx/lua/balancer/sticky.lua */
+function cookieOf({ rules: { affinity }, path }: Location, isSecure: boolean): StickyCookie | undefined {
+  if (affinity === undefined) return undefined;
+  const lifetime = affinity.maxAge === '' ? '' : `; Max-Age=${affinity.maxAge}`;
+  const attributes = `${lifetime}; Path=${affinity.path || path}${isSecure ? '; Secure' : ''}; HttpOnly`;
+  return { name: affinity.cookie, attributes };
 }
 
 function forward(io: Io, tag: Forwarded): void {
@@ -84,7 +133,8 @@ function forward(io: Io, tag: Forwarded): void {
 
 export function forwardAnswered(me: HttpProxy, io: Io, tag: Forwarded, event: KernelEvent): void {
   if (event['ok'] === true) {
-    reply(io, tag, event['body'] as AppResponse, tag.upstream, tag.address);
+    const added = { ...tag.added, ...(tag.cookie && { 'Set-Cookie': stickTo(tag.cookie, tag.address) }) };
+    reply(io, { ...tag, added }, event['body'] as AppResponse, tag.upstream, tag.address);
     return;
   }
   const isLate = /timeout|deadline/.test(String(event['error']));
@@ -97,18 +147,37 @@ export function forwardAnswered(me: HttpProxy, io: Io, tag: Forwarded, event: Ke
   );
   const [next, ...rest] = others;
   if (next !== undefined) forward(io, { ...tag, address: next, others: rest });
-  else {
-    const failure = page(isLate ? 504 : 502);
-    if (failure.k === 'answers') reply(io, tag, failure.response, tag.upstream, address);
-  }
+  else reply(io, tag, nginxPage(isLate ? 504 : 502, 'nginx'), tag.upstream, address);
 }
 
-type Asked = Pick<Forwarded, 'forwarded' | 'request' | 'fromIp' | 'isSecure' | 'requestId' | 'at'>;
+type Asked = Pick<Forwarded, 'forwarded' | 'request' | 'fromIp' | 'isSecure' | 'requestId' | 'at' | 'added' | 'errors'>;
 
-function reply(io: Io, asked: Asked, response: AppResponse, upstream: string, address: string): void {
-  const headers = asked.isSecure
-    ? { ...response.headers, 'Strict-Transport-Security': 'max-age=31536000; includeSubDomains' }
-    : response.headers;
+/** Asks the default backend for the page of an error. */
+function askForErrorPage(io: Io, asked: Asked, status: number, upstream: string, address: string): void {
+  const { path, headers: own } = asked.request;
+  const headers = {
+    ...own,
+    'X-Code': String(status),
+    'X-Format': lowerCase(own)['accept'] ?? '',
+    'X-Original-URI': path,
+  };
+  const request = { method: 'GET', path: '/', headers };
+  const once = { others: [], isSecureBackend: false, timeoutMs: 60_000, cookie: undefined, errors: undefined };
+  forward(io, { ...asked, request, upstream, address, ...once });
+}
+
+function reply(io: Io, asked: Asked, given: AppResponse, upstream: string, address: string): void {
+  const isCustom = asked.errors?.statuses.includes(given.status) === true;
+  if (isCustom && asked.errors?.address !== undefined) {
+    askForErrorPage(io, asked, given.status, upstream, asked.errors.address);
+    return;
+  }
+  const response = isCustom ? nginxPage(404, 'nginx') : given;
+  const headers = {
+    ...response.headers,
+    ...(asked.isSecure && { 'Strict-Transport-Security': 'max-age=31536000; includeSubDomains' }),
+    ...asked.added,
+  };
   io.reply(asked.forwarded, { ...response, headers });
   // Requests for unknown hosts and paths are not logged by default.
   if (upstream === '') return;
@@ -148,5 +217,8 @@ function review(io: Io, { body = '' }: AppRequest, { ingresses, isOwn, settings 
   if (problem === undefined)
     klog(io, 'I', 'main.go:107', `"successfully validated configuration, accepting" ingress="${key}"`);
   else klog(io, 'E', 'main.go:96', `"invalid ingress configuration" err=${JSON.stringify(problem)} ingress="${key}"`);
-  return reviewed(uid, problem, pathProblems(object));
+  return reviewed(uid, problem, [
+    ...pathProblems(object),
+    ...(isOwn(object) && problem === undefined ? absentAnnotations(object) : []),
+  ]);
 }

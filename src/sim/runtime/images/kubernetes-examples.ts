@@ -168,6 +168,21 @@ server {
     entrypoint: ['/usr/local/bin/run.sh'],
     programs: { 'run.sh': 'kubernetes-echoserver' },
   },
+  'registry.k8s.io/ingress-nginx/custom-error-pages': {
+    tags: 'v1.0.0..2 v1.1.0..4 v1.2.0..9',
+    megabytes: 6,
+    memoryMegabytes: 5,
+    cmd: ['/nginx-errors'],
+    programs: { 'nginx-errors': 'nginx-errors' },
+  },
+  'registry.k8s.io/ingress-nginx/e2e-test-echo': {
+    tags: 'v1.0.0..2 v1.1.0..4 v1.2.0..9',
+    megabytes: 70,
+    memoryMegabytes: 8,
+    base: 'alpine',
+    entrypoint: ['/usr/local/bin/run.sh'],
+    programs: { 'run.sh': 'e2e-test-echo' },
+  },
   'registry.k8s.io/goproxy': {
     tags: '0.1 latest',
     megabytes: 3,

@@ -42,10 +42,10 @@ function answerJmalloc({ me, io }: Run, { request, remote }: Visit): Answer {
 }
 
 /** `registry.k8s.io/echoserver`: nginx with a template in Lua. @source kubernetes/ingress-nginx images/e2e-test-echo/rootfs/nginx.conf */
-export const echoserver: Server = {
+export const echoserver = (port: number): Server => ({
   remember: () => ({}),
   start(run) {
-    if (listen(run, 8080)) print(run, 'Generating self-signed cert\nStarting nginx\n');
+    if (listen(run, port)) print(run, 'Generating self-signed cert\nStarting nginx\n');
   },
   asked(run, asked) {
     const request = httpRequestOf(run, asked);
@@ -64,7 +64,7 @@ export const echoserver: Server = {
     io.reply(asked.call, { status: 200, headers, body });
   },
   stop: ({ io }) => io.exit(0),
-};
+});
 
 function plainHeaders({ headers = {} }: AppRequest): (readonly [string, string])[] {
   return Object.entries(headers)

@@ -3,6 +3,7 @@
  * The responses are data. Whether the real program uses Go or Node.js matters only for its exit.
  */
 
+import type { AppRequest } from '../../api/http.ts';
 import { formatTime } from '../../api/time.ts';
 import { isFirstProcess } from '../container-process.ts';
 import { formatDate } from '../tools/dates.ts';
@@ -16,6 +17,7 @@ interface Facts {
   readonly tag: string;
   readonly path: string;
   readonly fromIp: string;
+  readonly headers: AppRequest['headers'];
   /** Number of requests, including this one. */
   readonly count: number;
   readonly upSeconds: number;
@@ -45,6 +47,20 @@ const PAGE_SERVERS: Readonly<Record<string, PageServer>> = {
   'default-backend': {
     port: 8080,
     pages: { '/': () => ({ status: 404, body: 'default backend - 404' }), '/healthz': () => 'ok' },
+  },
+  'nginx-errors': {
+    port: 8080,
+    pages: {
+      '/': ({ headers = {} }) => {
+        const status = Number(headers['X-Code'] ?? 404);
+        const isJson = headers['X-Format']?.startsWith('application/json') === true;
+        const missing = "The page you're looking for could not be found";
+        const other = `${status === 500 ? 500 : `${String(status)[0]}xx`} ${isJson ? 'json' : 'html'}`;
+        const body = status !== 404 ? other : isJson ? `{ "message": "${missing}" }` : `<span>${missing}.</span>`;
+        return { status, headers: { 'Content-Type': isJson ? 'application/json' : 'text/html' }, body };
+      },
+      '/healthz': () => '',
+    },
   },
   'hello-app': {
     port: 8080,
@@ -105,7 +121,7 @@ interface Counted {
   count: number;
 }
 
-function factsOf({ me, io, state }: Run<Counted>, path = '/', fromIp = ''): Facts {
+function factsOf({ me, io, state }: Run<Counted>, path = '/', fromIp = '', headers?: Facts['headers']): Facts {
   const ms = io.wallMs();
   const tag = me.config?.tag ?? '';
   return {
@@ -113,6 +129,7 @@ function factsOf({ me, io, state }: Run<Counted>, path = '/', fromIp = ''): Fact
     tag,
     path,
     fromIp,
+    headers,
     count: state.count,
     upSeconds: Math.round((io.now - me.startedAt) / 1_000) / 1_000,
     now: formatTime(ms).replace('Z', `.${String(Math.floor(ms) % 1_000).padStart(3, '0')}Z`),
@@ -136,7 +153,7 @@ function serverOf({ port: usual, portFrom, script, starts, logs, pages }: PageSe
       if (request === undefined) return;
       const { path } = visitOf(request, asked);
       run.state.count++;
-      const facts = factsOf(run, path, asked.fromIp);
+      const facts = factsOf(run, path, asked.fromIp, request.headers);
       const page = routeFor(pages, path)?.(facts) ?? httpError('404 page not found', 404);
       if (logs !== undefined && !isProbe(request)) print(run, `${logs(facts)}\n`);
       run.io.reply(asked.call, responseOf(run.io, typeof page === 'string' ? { body: page } : page));
