@@ -124,6 +124,11 @@ function resource(kind: string, plural: string, spec: object, columns: readonly 
           name: kind === 'BGPPeer' ? 'v1beta2' : 'v1beta1',
           served: true,
           storage: true,
+          // The only way in which a definition can make the API server warn its clients.
+          ...(columns.length === 0 && {
+            deprecated: true,
+            deprecationWarning: `not simulated: MetalLB's ${kind}. ${kind === 'ServiceL2Status' ? "The Service's Events name the node that announces it." : 'Addresses are announced only by an L2Advertisement.'}`,
+          }),
           schema: { openAPIV3Schema: { type: 'object', properties } },
           subresources: { status: {} },
           additionalPrinterColumns: columns,

@@ -36,7 +36,7 @@ import { type Assignment, assign, keyOf, overlapOf, type Pool, readPool } from '
 interface MetallbController {
   readonly env: Readonly<Record<string, string>>;
   client: ApiClient | undefined;
-  readonly caches: InformerSet<'services' | 'pools'>;
+  readonly caches: InformerSet<'services' | 'namespaces' | 'pools'>;
   readonly recorder: EventRecorder;
   readonly assigned: Map<string, Assignment>;
   /** Services without an address, with the error, so that each is told once. */
@@ -48,6 +48,7 @@ type Args = { context: Ctx; event: KernelEvent };
 
 const informers = defineInformers({
   services: { path: '/api/v1/services' },
+  namespaces: { path: '/api/v1/namespaces' },
   pools: { path: '/apis/metallb.io/v1beta1/ipaddresspools' },
 });
 
@@ -98,7 +99,7 @@ function start({ context: { me, io } }: Args): void {
   for (const port of [PORTS.health, PORTS.metrics, PORTS.newMetrics]) io.listen(port);
   serveWebhook(me, me.client, io);
   createSpeakerSecret(me, me.client, io);
-  informers.start(me.caches, me.client, io, ['services']);
+  informers.start(me.caches, me.client, io, ['services', 'namespaces']);
   informers.startIn(namespaceOf(me.env, io), me.caches, me.client, io, ['pools']);
 }
 
@@ -154,7 +155,7 @@ function work({ context: { me, io }, event }: Args): void {
   let isFreed = false;
   const changed = new Set<string>();
   informers.event(caches, client, io, event, (name, { type, object }) => {
-    if (name === 'pools') isFreed = true;
+    if (name !== 'services') isFreed = true;
     else if (type === 'deleted') isFreed = me.assigned.delete(keyOf(object)) || isFreed;
     else changed.add(keyOf(object));
   });
@@ -165,18 +166,25 @@ function work({ context: { me, io }, event }: Args): void {
 
 /** After a change of the pools, and whenever an address has become free. */
 function assignAll({ context: { me, io } }: Args): void {
-  for (const key of me.caches.services.objects.keys()) converge(me, io, key);
+  // Services that have an address come first, so that a restarted controller gives none of them away.
+  const lacks = ([, { metadata }]: [string, KubeObject]) =>
+    Number(metadata.annotations?.[POOL_ANNOTATION] === undefined);
+  for (const [key] of [...me.caches.services.objects].sort((a, b) => lacks(a) - lacks(b))) converge(me, io, key);
 }
 
 /** Gives a Service its address, or takes it away. @returns whether an address has become free */
 function converge(me: MetallbController, io: Io, key: string): boolean {
   const service = me.caches.services.objects.get(key) as Service;
   const { type, loadBalancerClass } = service.spec;
-  if (type !== 'LoadBalancer' || (loadBalancerClass ?? '') !== '') return me.assigned.delete(key);
+  if ((loadBalancerClass ?? '') !== '') return me.assigned.delete(key);
   const pools = poolsOf(me);
-  if (pools.length === 0) return false;
+  if (type !== 'LoadBalancer' || pools.length === 0) {
+    if (service.metadata.annotations?.[POOL_ANNOTATION] !== undefined) write(me, io, service, undefined);
+    return me.assigned.delete(key);
+  }
   const others = [...me.assigned].filter(([other]) => other !== key).map(([, assignment]) => assignment);
-  const result = assign(service, pools, others);
+  const namespace = me.caches.namespaces.objects.get(service.metadata.namespace ?? '');
+  const result = assign(service, namespace?.metadata.labels, pools, others);
   const before = me.assigned.get(key);
   if (!result.ok) {
     me.assigned.delete(key);

@@ -1,6 +1,7 @@
 /** MetalLB's address pools: which addresses they have, and which one a Service gets. @source internal/allocator, internal/config */
 import { formatIp, parseCidr, parseIp } from '../../api/address.ts';
-import type { KubeObject, Service } from '../../api/types.ts';
+import { formatSelector, matchesSelector, selectorOf, selectorOfMap } from '../../api/selector.ts';
+import type { KubeObject, LabelSelector, Service, StringMap } from '../../api/types.ts';
 
 interface Range {
   readonly first: number;
@@ -14,15 +15,23 @@ export interface Pool {
   readonly autoAssign: boolean;
   /** Skips addresses that end in .0 and .255. */
   readonly avoidsBuggyIps: boolean;
-  /** Only for Services in these namespaces; empty: for all. */
-  readonly namespaces: readonly string[];
+  /** The Services that the pool is reserved for. They prefer it to pools that are open to all. */
+  readonly allocation: Allocation | undefined;
+}
+
+interface Allocation {
+  /** Lower numbers come first; 0 comes last. */
+  readonly priority?: number;
+  readonly namespaces?: readonly string[];
+  readonly namespaceSelectors?: readonly LabelSelector[];
+  readonly serviceSelectors?: readonly LabelSelector[];
 }
 
 interface PoolSpec {
   readonly addresses?: readonly string[];
   readonly autoAssign?: boolean;
   readonly avoidBuggyIPs?: boolean;
-  readonly serviceAllocation?: { readonly namespaces?: readonly string[] };
+  readonly serviceAllocation?: Allocation;
 }
 
 /** @returns the pool, or why its addresses are invalid */
@@ -38,8 +47,7 @@ export function readPool({ metadata, spec }: KubeObject): Pool | string {
       return `parsing address pool ${metadata.name}: invalid CIDR "${text}" in pool "${metadata.name}"`;
     ranges.push(range);
   }
-  const namespaces = serviceAllocation?.namespaces ?? [];
-  return { name: metadata.name, ranges, autoAssign, avoidsBuggyIps: avoidBuggyIPs, namespaces };
+  return { name: metadata.name, ranges, autoAssign, avoidsBuggyIps: avoidBuggyIPs, allocation: serviceAllocation };
 }
 
 /** `192.168.10.0/24` or `192.168.9.1-192.168.9.5`. */
@@ -58,12 +66,16 @@ export function overlapOf(pool: Pool, others: readonly Pool[]): string | undefin
     for (const a of pool.ranges)
       for (const b of other.ranges)
         if (other.name !== pool.name && a.first <= b.last && b.first <= a.last)
-          return `CIDR "${textOf(a)}" in pool "${pool.name}" overlaps with already defined CIDR "${textOf(b)}" in pool "${other.name}"`;
+          return `CIDR "${cidrAt(a, Math.max(a.first, b.first))}" in pool "${pool.name}" overlaps with already defined CIDR "${cidrAt(b, Math.max(a.first, b.first))}"`;
   return undefined;
 }
 
-function textOf({ first, last }: Range): string {
-  return `${ipText(first)}-${ipText(last)}`;
+/** MetalLB splits a range into the largest possible CIDRs. @returns the one that contains an address */
+function cidrAt({ first, last }: Range, word: number): string {
+  const start = (bits: number) => word - (word % 2 ** bits);
+  let bits = 0;
+  while (bits < 32 && start(bits + 1) >= first && start(bits + 1) + 2 ** (bits + 1) - 1 <= last) bits++;
+  return `${ipText(start(bits))}/${32 - bits}`;
 }
 
 function ipText(word: number): string {
@@ -79,9 +91,13 @@ export function poolOf(pools: readonly Pool[], ip: string): Pool | undefined {
 
 /** The address of a Service. Services may share one if they agree on a key and use other ports. */
 export interface Assignment {
+  /** `namespace/name` of the Service. */
+  readonly service: string;
   readonly ip: string;
   readonly pool: string;
   readonly sharingKey: string;
+  /** With `externalTrafficPolicy: Local`, only Services with the same selector can share. */
+  readonly backendKey: string;
   readonly ports: readonly string[];
 }
 
@@ -95,47 +111,83 @@ function conflict(
   wanted: Omit<Assignment, 'ip' | 'pool'>,
   others: readonly Assignment[],
 ): string | undefined {
-  for (const other of others.filter((each) => each.ip === ip)) {
-    if (other.sharingKey === '' || other.sharingKey !== wanted.sharingKey)
-      return 'address also in use by another service';
-    const port = wanted.ports.find((each) => other.ports.includes(each));
-    if (port !== undefined) return `port ${port} is already in use on "${ip}"`;
-  }
-  return undefined;
+  const users = others.filter((each) => each.ip === ip);
+  const { service, sharingKey, backendKey, ports } = wanted;
+  if (users.some((other) => sharingKey === '' || other.sharingKey !== sharingKey || other.backendKey !== backendKey))
+    return `can't change sharing key for "${service}", address also in use by ${users.map((other) => other.service).join(',')}`;
+  const port = ports.find((each) => users.some((other) => other.ports.includes(each)));
+  return port === undefined ? undefined : `port ${port} is already in use on "${ip}"`;
 }
 
 const annotation = ({ metadata }: Service, name: string) =>
   metadata.annotations?.[`metallb.io/${name}`] ?? metadata.annotations?.[`metallb.universe.tf/${name}`] ?? '';
 
-/** Chooses the address of a Service: the one it asks for, the one it has, or the first free one. */
-export function assign(service: Service, pools: readonly Pool[], others: readonly Assignment[]): AssignResult {
-  const ports = (service.spec.ports ?? []).map(({ protocol = 'TCP', port }) => `${protocol.toLowerCase()}/${port}`);
-  const wanted = { sharingKey: annotation(service, 'allow-shared-ip'), ports };
-  const asked = annotation(service, 'loadBalancerIPs') || service.spec.loadBalancerIP || '';
+/** @param namespaceLabels  of the Service's namespace */
+function isCompatible(
+  { allocation = {} }: Pool,
+  { metadata }: Service,
+  namespaceLabels: StringMap | undefined,
+): boolean {
+  const { namespaces = [], namespaceSelectors = [], serviceSelectors = [] } = allocation;
+  const matches = (selectors: readonly LabelSelector[], labels: StringMap | undefined) =>
+    selectors.some((selector) => matchesSelector(selectorOf(selector), labels));
+  const isInNamespace =
+    namespaces.length + namespaceSelectors.length === 0 ||
+    namespaces.includes(metadata.namespace ?? '') ||
+    matches(namespaceSelectors, namespaceLabels);
+  return isInNamespace && (serviceSelectors.length === 0 || matches(serviceSelectors, metadata.labels));
+}
+
+/** Reserved pools by priority, then those that are open to all. */
+function rankOf({ allocation }: Pool): number {
+  return allocation === undefined ? Number.MAX_SAFE_INTEGER : allocation.priority || Number.MAX_SAFE_INTEGER - 1;
+}
+
+/**
+ * Chooses the address of a Service: the one it asks for, the one it has, or the first free one.
+ * @param namespaceLabels  of the Service's namespace
+ */
+export function assign(
+  service: Service,
+  namespaceLabels: StringMap | undefined,
+  pools: readonly Pool[],
+  others: readonly Assignment[],
+): AssignResult {
+  const { ports = [], externalTrafficPolicy, selector, loadBalancerIP } = service.spec;
+  const wanted = {
+    service: keyOf(service),
+    sharingKey: annotation(service, 'allow-shared-ip'),
+    backendKey: externalTrafficPolicy === 'Local' ? formatSelector(selectorOfMap(selector)) : '',
+    ports: ports.map(({ protocol = 'TCP', port }) => `${protocol}/${port}`),
+  };
+  const refuse = (error: string): AssignResult => ({ ok: false, error });
+  const take = (ip: string): AssignResult => {
+    const pool = poolOf(pools, ip);
+    if (pool === undefined) return refuse(`["${ip}"] is not allowed in config`);
+    if (!isCompatible(pool, service, namespaceLabels))
+      return refuse(`pool ${pool.name} not compatible for ip assignment`);
+    const problem = conflict(ip, wanted, others);
+    if (problem !== undefined) return refuse(problem);
+    if (poolName !== '' && pool.name !== poolName)
+      return refuse(`requested loadBalancer IP(s) ["${ip}"] is not compatible with requested address pool ${poolName}`);
+    return { ok: true, assignment: { ip, pool: pool.name, ...wanted } };
+  };
   const poolName = annotation(service, 'address-pool');
-  const current = service.status?.loadBalancer?.ingress?.[0]?.ip ?? '';
+  const asked = annotation(service, 'loadBalancerIPs');
+  if (asked !== '' && loadBalancerIP)
+    return refuse('service can not have both metallb.io/loadBalancerIPs and svc.Spec.LoadBalancerIP');
+  if (needsIpv6(service)) return refuse('no available IPs');
+  if (asked || loadBalancerIP) return take(asked || loadBalancerIP || '');
+  const kept = take(service.status?.loadBalancer?.ingress?.[0]?.ip ?? '');
+  if (kept.ok) return kept;
   const named = pools.find(({ name }) => name === poolName);
-  if (poolName !== '' && named === undefined) return { ok: false, error: `unknown pool "${poolName}"` };
-  if (needsIpv6(service)) return { ok: false, error: 'no available IPs' };
-  if (asked !== '') {
-    const pool = poolOf(pools, asked);
-    if (pool === undefined) return { ok: false, error: `["${asked}"] is not allowed in config` };
-    const problem = conflict(asked, wanted, others);
-    if (problem !== undefined)
-      return { ok: false, error: `can't change sharing key for "${keyOf(service)}", ${problem}` };
-    return { ok: true, assignment: { ip: asked, pool: pool.name, ...wanted } };
-  }
-  const isOpen = ({ autoAssign, namespaces }: Pool) =>
-    autoAssign && (namespaces.length === 0 || namespaces.includes(service.metadata.namespace ?? ''));
-  const candidates = named === undefined ? pools.filter(isOpen) : [named];
-  const kept = current === '' ? undefined : poolOf(candidates, current);
-  if (kept !== undefined && conflict(current, wanted, others) === undefined)
-    return { ok: true, assignment: { ip: current, pool: kept.name, ...wanted } };
-  for (const pool of candidates) {
+  if (poolName !== '' && named === undefined) return refuse(`unknown pool "${poolName}"`);
+  const open = pools.filter((pool) => pool.autoAssign && isCompatible(pool, service, namespaceLabels));
+  for (const pool of named === undefined ? open.sort((a, b) => rankOf(a) - rankOf(b)) : [named]) {
     const ip = firstFree(pool, (free) => conflict(free, wanted, others) === undefined);
-    if (ip !== undefined) return { ok: true, assignment: { ip, pool: pool.name, ...wanted } };
+    if (ip !== undefined) return take(ip);
   }
-  return { ok: false, error: named === undefined ? 'no available IPs' : `no available IPs in pool ${named.name}` };
+  return refuse(named === undefined ? 'no available IPs' : `no available IPs in pool ${named.name}`);
 }
 
 /** Pools have only IPv4 addresses. One of them is enough for a Service that only prefers two families. */

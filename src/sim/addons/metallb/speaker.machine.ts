@@ -4,6 +4,7 @@
  */
 import { setup } from 'xstate';
 import { sha256Hex } from '../../api/certificate.ts';
+import { deepEqual } from '../../api/equal.ts';
 import { matchesSelector, selectorOf } from '../../api/selector.ts';
 import type { EndpointSlice, KubeList, KubeObject, LabelSelector, Node, Pod, Service } from '../../api/types.ts';
 import {
@@ -182,7 +183,7 @@ function work({ context: { me, io }, event }: Args): void {
   informers.event(caches, client, io, event, (name, { object, old }) => {
     if (name === 'services') changed.add(keyOf(object));
     else if (name === 'slices') for (const key of serviceOfSlice(object)) changed.add(key);
-    else isSettings ||= name !== 'nodes' || isExcluded(object) !== (old !== undefined && isExcluded(old));
+    else isSettings ||= name !== 'nodes' || !deepEqual(object.metadata.labels, old?.metadata.labels);
   });
   if (!informers.synced(caches)) return;
   if (isSettings) announceAll({ context: { me, io }, event });
