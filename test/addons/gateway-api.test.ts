@@ -30,9 +30,10 @@ function routersOf(rules: object[], hostnames: string[] = [], listener: object =
     routes: collection(
       named('r', { kind: 'HTTPRoute', spec: { parentRefs: [{ name: 'g', group: GROUP }], hostnames, rules } }),
     ),
-  } as unknown as Parameters<typeof gatewayRouters>[0];
+  } as unknown as Parameters<typeof gatewayRouters>[0]['caches'];
+  const own = { middlewares: () => [], backends: () => [] };
   const points = [{ name: 'web', port: 80, isTls: false, redirectsTo: '' }];
-  return sortRouters(gatewayRouters(caches, points, []).routers);
+  return sortRouters(gatewayRouters({ caches, own, fail: () => {} }, points, []).routers);
 }
 
 function rule(service: string, ...matches: object[]) {
@@ -130,7 +131,10 @@ describe('HTTPRoute', () => {
     const filters = [{ type: 'RequestRedirect', requestRedirect: { path: change, port: 8083, scheme: 'https' } }];
     const [redirects] = routersOf([{ ...rule('v1', path('PathPrefix', prefix)), filters }]);
     const request = { method: 'GET', path: url, headers: { Host: 'a.example' } };
-    expect(filterRequest(rewrites!, request)).toMatchObject({ path: wanted });
-    expect(filterRequest(redirects!, request)).toEqual({ status: 302, location: `https://a.example:8083${wanted}` });
+    expect(filterRequest(rewrites!.filters, rewrites!, request)).toMatchObject({ path: wanted });
+    expect(filterRequest(redirects!.filters, redirects!, request)).toEqual({
+      status: 302,
+      location: `https://a.example:8083${wanted}`,
+    });
   });
 });

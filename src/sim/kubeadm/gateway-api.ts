@@ -16,10 +16,11 @@ const object = (properties: object, required: readonly string[] = []) => ({
   ...(required.length > 0 && { required }),
 });
 const standard = (schema: object, value: unknown) => ({ ...schema, default: value });
-const fixed = (schema: object) => ({
+const ruled = (schema: object, rule: string, message: string) => ({
   ...schema,
-  'x-kubernetes-validations': [{ message: 'Value is immutable', rule: 'self == oldSelf' }],
+  'x-kubernetes-validations': [{ message, rule }],
 });
+const fixed = (schema: object) => ruled(schema, 'self == oldSelf', 'Value is immutable');
 const choice = (...values: string[]) => ({ ...text, enum: values });
 
 const port = { ...number, minimum: 1, maximum: 65_535 };
@@ -67,6 +68,8 @@ const listener = object(
   ['name', 'port', 'protocol'],
 );
 
+const PLAIN_LACKS_TLS = "!has(self.tls) || !(self.protocol in ['HTTP', 'TCP', 'UDP'])";
+
 const pathChange = object(
   { type: choice('ReplaceFullPath', 'ReplacePrefixMatch'), replaceFullPath: text, replacePrefixMatch: text },
   ['type'],
@@ -85,22 +88,25 @@ const filter = object(
       'RequestRedirect',
       'URLRewrite',
       'ExtensionRef',
+      'CORS',
     ),
     requestHeaderModifier: headers,
     responseHeaderModifier: headers,
     requestMirror: any,
+    cors: any,
     requestRedirect: object({
       scheme: choice('http', 'https'),
       hostname: text,
       path: pathChange,
       port,
-      statusCode: standard({ type: 'integer', enum: [301, 302] }, 302),
+      statusCode: standard({ type: 'integer', enum: [301, 302, 303, 307, 308] }, 302),
     }),
     urlRewrite: object({ hostname: text, path: pathChange }),
     extensionRef: object({ group: text, kind: text, name: text }),
   },
   ['type'],
 );
+const NAMES_PORT = "has(self.port) || self.kind != 'Service' || self.group != ''";
 const ANY_PATH = { type: 'PathPrefix', value: '/' };
 const rule = object({
   name: text,
@@ -121,15 +127,17 @@ const rule = object({
     ),
     [{ path: ANY_PATH }],
   ),
-  filters: list(filter),
-  backendRefs: list(backend),
+  filters: { ...list(filter), maxItems: 16 },
+  backendRefs: { ...list(ruled(backend, NAMES_PORT, 'Must have port for Service reference')), maxItems: 16 },
   timeouts: any,
 });
+const REDIRECTS_OR_FORWARDS =
+  '!has(self.backendRefs) || self.backendRefs.size() == 0 || !has(self.filters) || !self.filters.exists(f, has(f.requestRedirect))';
 const route = (rules: object) =>
   object({
     parentRefs: list(parent),
     hostnames: list(text),
-    rules: standard(list(rules), [{ matches: [{ path: ANY_PATH }] }]),
+    rules: standard({ ...list(rules), maxItems: 16 }, [{ matches: [{ path: ANY_PATH }] }]),
   });
 
 /** What an object says before any controller has looked at it. */
@@ -162,6 +170,10 @@ export function gatewayApiObjects(version: string): KubeObject[] {
       status: any,
       ...more,
     });
+  const minor = Number(version.split('.')[1]);
+  const idle = (kind: string, since: number) =>
+    minor < since ? [] : [make(kind, `${kind.toLowerCase()}s`, any, [AGE], { versions: ['v1'], isIdle: true })];
+  const tls = ruled(any, 'false', 'not simulated: certificates of clients, and for backends');
   const addresses = list(object({ type: standard(text, 'IPAddress'), value: text }));
   return [
     make('BackendTLSPolicy', 'backendtlspolicies', any, [AGE], { versions: ['v1'], shortName: 'btlspolicy' }),
@@ -175,10 +187,20 @@ export function gatewayApiObjects(version: string): KubeObject[] {
     make(
       'Gateway',
       'gateways',
-      object({ gatewayClassName: text, listeners: list(listener), addresses, infrastructure: any }, [
-        'gatewayClassName',
-        'listeners',
-      ]),
+      object(
+        {
+          gatewayClassName: text,
+          listeners: {
+            ...list(ruled(listener, PLAIN_LACKS_TLS, "tls must not be specified for protocols ['HTTP', 'TCP', 'UDP']")),
+            maxItems: 64,
+          },
+          addresses,
+          infrastructure: any,
+          allowedListeners: any,
+          tls,
+        },
+        ['gatewayClassName', 'listeners'],
+      ),
       [
         column('Class', '.spec.gatewayClassName'),
         column('Address', '.status.addresses[*].value'),
@@ -187,8 +209,14 @@ export function gatewayApiObjects(version: string): KubeObject[] {
       ],
       { shortName: 'gtw', status: pending('Accepted', 'Programmed') },
     ),
-    make('GRPCRoute', 'grpcroutes', any, [HOSTS, AGE], { versions: ['v1'] }),
-    make('HTTPRoute', 'httproutes', route(rule), [HOSTS, AGE]),
+    make('GRPCRoute', 'grpcroutes', any, [HOSTS, AGE], { versions: ['v1'], isIdle: true }),
+    make(
+      'HTTPRoute',
+      'httproutes',
+      route(ruled(rule, REDIRECTS_OR_FORWARDS, 'RequestRedirect filter must not be used together with backendRefs')),
+      [HOSTS, AGE],
+    ),
+    ...idle('ListenerSet', 5),
     make(
       'ReferenceGrant',
       'referencegrants',
@@ -200,8 +228,11 @@ export function gatewayApiObjects(version: string): KubeObject[] {
         ['from', 'to'],
       ),
       [AGE],
-      { versions: ['v1beta1'], shortName: 'refgrant' },
+      { versions: minor < 5 ? ['v1beta1'] : ['v1beta1', 'v1'], shortName: 'refgrant' },
     ),
+    ...idle('TCPRoute', 6),
+    ...idle('TLSRoute', 5),
+    ...idle('UDPRoute', 6),
   ];
 }
 
@@ -215,11 +246,13 @@ interface Resource {
   readonly isNamespaced: boolean;
   readonly shortName: string | undefined;
   readonly status: object;
+  /** No simulated controller reads its objects. */
+  readonly isIdle?: true;
 }
 
 function resource(
   version: string,
-  { kind, plural, spec, status, columns, versions, isNamespaced, shortName }: Resource,
+  { kind, plural, spec, status, columns, versions, isNamespaced, shortName, isIdle }: Resource,
 ): KubeObject {
   const schema = object({ apiVersion: text, kind: text, metadata: { type: 'object' }, spec, status }, ['spec']);
   return {
@@ -248,6 +281,8 @@ function resource(
         name,
         served: true,
         storage: index === 0,
+        // The only way in which a definition can make the API server warn its clients.
+        ...(isIdle && { deprecated: true, deprecationWarning: `not simulated: a ${kind} has no effect` }),
         additionalPrinterColumns: columns,
         schema: { openAPIV3Schema: schema },
         ...(kind !== 'ReferenceGrant' && { subresources: { status: {} } }),
@@ -263,7 +298,7 @@ export const gatewayApiAddon: Addon = {
         `${KUBERNETES_SIGS}/gateway-api/releases/download/VERSION/standard-install.yaml`,
         `${KUBERNETES_SIGS}/gateway-api/releases/latest/download/standard-install.yaml`,
       ],
-      newest: 'v1.4.1',
+      newest: 'v1.6.1',
       objects: gatewayApiObjects,
     },
   ],

@@ -98,5 +98,5 @@ function deployment(): KubeObject {
 }
 
 export const traefikAddon: Addon<'traefik'> = {
-  option: { name: 'traefik', objects: () => [...gatewayApiObjects('v1.4.1'), ...traefikObjects()] },
+  option: { name: 'traefik', objects: () => [...gatewayApiObjects('v1.5.1'), ...traefikObjects()] },
 };

@@ -33,6 +33,7 @@ export interface ParentReference extends Reference {
 export interface BackendReference extends Reference {
   readonly port?: number;
   readonly weight?: number;
+  readonly filters?: readonly Filter[];
 }
 
 export interface HttpRoute extends KubeObject {

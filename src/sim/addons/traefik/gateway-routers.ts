@@ -19,8 +19,10 @@ import {
   type Reference,
   type ReferenceGrant,
 } from './gateway-api.ts';
+import type { Middleware } from './middlewares.ts';
 import type { EntryPoint } from './options.ts';
-import { type Backend, matchesHost, type Router } from './routers.ts';
+import { middlewareName, type OwnResources } from './route-routers.ts';
+import { type Backend, type Filter, matchesHost, type Router } from './routers.ts';
 
 export type Caches = InformerSet<
   'services' | 'slices' | 'secrets' | 'namespaces' | 'gatewayClasses' | 'gateways' | 'routes' | 'grants'
@@ -49,11 +51,19 @@ export interface GatewayResult {
   readonly certificates: readonly KeyPair[];
 }
 
+/** What routes refer to, and where their errors go. */
+interface Sources {
+  readonly caches: Caches;
+  readonly own: OwnResources;
+  fail(line: string): void;
+}
+
 export function gatewayRouters(
-  caches: Caches,
+  sources: Sources,
   entryPoints: readonly EntryPoint[],
   addresses: readonly object[],
 ): GatewayResult {
+  const { caches } = sources;
   const classes = [...caches.gatewayClasses.objects.values()].filter(
     ({ spec }) => (spec as { readonly controllerName: string }).controllerName === CONTROLLER,
   );
@@ -72,7 +82,7 @@ export function gatewayRouters(
   for (const route of caches.routes.objects.values() as Iterable<HttpRoute>) {
     const parents = (route.spec.parentRefs ?? []).flatMap((parent) => {
       const own = listeners.filter(({ gateway }) => isParent(gateway, parent, route));
-      return own.length === 0 ? [] : [attach(caches, route, parent, own, routers)];
+      return own.length === 0 ? [] : [attach(sources, route, parent, own, routers)];
     });
     if (parents.length > 0) statuses.push({ object: route, status: { parents } });
   }
@@ -164,12 +174,13 @@ function isParent(
 
 /** Attaches a route to the listeners of one of its parents. @returns the parent's part of its status */
 function attach(
-  caches: Caches,
+  sources: Sources,
   route: HttpRoute,
   parent: ParentReference,
   listeners: readonly OpenListener[],
   routers: Router[],
 ): object {
+  const { caches } = sources;
   let reason = 'NoMatchingParent';
   for (const open of listeners) {
     const { listener, problems } = open;
@@ -182,7 +193,7 @@ function attach(
       open.attached++;
       if (problems.length > 0) continue;
       reason = 'Accepted';
-      routers.push(...routersOf(caches, route, open, hosts));
+      routers.push(...routersOf(sources, route, open, hosts));
     }
   }
   const problem = (route.spec.rules ?? [])
@@ -217,14 +228,22 @@ function commonHosts(listener: string | undefined, route: readonly string[]): re
 }
 
 function routersOf(
-  caches: Caches,
+  sources: Sources,
   route: HttpRoute,
   { listener, gateway, entryPoint }: OpenListener,
   hosts: readonly string[],
 ): Router[] {
   const { namespace, name } = route.metadata;
-  return (route.spec.rules ?? []).flatMap(({ matches = [{}], filters = [], backendRefs = [] }, rule) =>
-    matches.map(({ path, method, headers = [], queryParams = [] }, index) => ({
+  return (route.spec.rules ?? []).flatMap(({ matches = [{}], filters = [], backendRefs = [] }, rule) => {
+    const found = middlewaresOf(sources, route, filters);
+    const backends =
+      found === undefined ? [] : backendRefs.flatMap((reference) => backendsOf(sources, route, reference));
+    const [middlewares, problem] = typeof found === 'string' ? [[], found] : [found ?? [], ''];
+    if (problem !== '')
+      sources.fail(
+        `ERR error=${JSON.stringify(problem)} entryPointName=${entryPoint} routerName=httproute-${namespace}-${name}`,
+      );
+    return matches.map(({ path, method, headers = [], queryParams = [] }, index) => ({
       name: `httproute-${namespace}-${name}-gw-${gateway.metadata.namespace}-${gateway.metadata.name}-ep-${entryPoint}-${rule}-${index}@kubernetesgateway`,
       provider: 'kubernetesgateway' as const,
       entryPoint,
@@ -234,10 +253,69 @@ function routersOf(
       method,
       headers,
       query: queryParams,
-      filters,
-      backends: backendRefs.map((reference) => backendOf(caches, route, reference)),
-    })),
-  );
+      filters: found === undefined ? [] : filters,
+      middlewares,
+      problem,
+      backends,
+    }));
+  });
+}
+
+/**
+ * The Middlewares that filters name or stand for.
+ * @returns an error message if one does not work, which disables the router; undefined for an unsupported filter, which makes it answer 500
+ */
+function middlewaresOf(
+  { own, fail }: Sources,
+  { metadata }: HttpRoute,
+  filters: readonly Filter[],
+): readonly Middleware[] | string | undefined {
+  const all: Middleware[] = [];
+  for (const { type, extensionRef: named, cors } of filters) {
+    if (
+      type === 'RequestMirror' ||
+      type === 'ExternalAuth' ||
+      (named !== undefined && !isOwnKind(named, 'Middleware'))
+    ) {
+      const error =
+        named === undefined
+          ? `unsupported filter ${type}`
+          : `loading ExtensionRef filter ${type}: unsupported filter extension ref ${named.group}/${named.kind}/${named.name}`;
+      fail(
+        `ERR Unable to load HTTPRoute filters error="${error}" http_route=${metadata.name} namespace=${metadata.namespace}`,
+      );
+      return undefined;
+    }
+    const found = own.middlewares(named === undefined ? [] : [middlewareName(metadata.namespace ?? '', named)]);
+    if (typeof found === 'string') return found;
+    all.push(...found);
+    if (cors === undefined) continue;
+    const settings = {
+      accessControlAllowOriginList: cors.allowOrigins,
+      accessControlAllowMethods: cors.allowMethods,
+      accessControlAllowHeaders: cors.allowHeaders,
+    };
+    all.push({ name: 'cors', type: 'headers', settings });
+  }
+  return all;
+}
+
+function isOwnKind({ group, kind }: Reference, wanted: string): boolean {
+  return group === 'traefik.io' && kind === wanted;
+}
+
+function backendsOf(sources: Sources, route: HttpRoute, reference: BackendReference): readonly Backend[] {
+  const { name, namespace = route.metadata.namespace ?? '', weight = 1, filters = [] } = reference;
+  const plain = backendOf(sources.caches, route, reference);
+  const members =
+    isOwnKind(reference, 'TraefikService') && !plain.isBroken ? sources.own.backends(namespace, name, weight) : [plain];
+  const middlewares = middlewaresOf(sources, route, filters);
+  if (typeof members === 'string' || typeof middlewares !== 'object') return [{ ...plain, isBroken: true }];
+  return members.map((member) => ({
+    ...member,
+    filters,
+    middlewares: [...middlewares, ...(member.middlewares ?? [])],
+  }));
 }
 
 function backendOf(caches: Caches, route: HttpRoute, reference: BackendReference): Backend {
@@ -261,6 +339,7 @@ function backendProblem(caches: Caches, route: HttpRoute, reference: BackendRefe
   const whole = `Cannot load HTTPBackendRef core/${kind}/${namespace}/${name}`;
   if (!isGranted(caches, 'HTTPRoute', route, { ...reference, namespace, kind }))
     return condition('ResolvedRefs', false, 'RefNotPermitted', `${whole}: missing ReferenceGrant`);
+  if (isOwnKind(reference, 'TraefikService')) return undefined;
   if (kind !== 'Service')
     return condition('ResolvedRefs', false, 'InvalidKind', `${whole}: unsupported HTTPBackendRef`);
   if (port === undefined) return condition('ResolvedRefs', false, 'UnsupportedProtocol', `${whole}: port is required`);

@@ -14,6 +14,8 @@ export interface Options {
   readonly entryPoints: readonly EntryPoint[];
   readonly servesIngresses: boolean;
   readonly ingressClass: string;
+  /** The path type `Prefix` compares whole path elements, as Kubernetes specifies; by default it compares characters. */
+  readonly matchesPrefixStrictly: boolean;
   readonly servesGateways: boolean;
   /** Serves IngressRoutes. */
   readonly servesRoutes: boolean;
@@ -100,6 +102,7 @@ function optionsOf(settings: Settings): Options {
     entryPoints,
     servesIngresses: isOn('providers.kubernetesingress'),
     ingressClass: text('providers.kubernetesingress.ingressclass'),
+    matchesPrefixStrictly: isOn('providers.kubernetesingress.strictprefixmatching'),
     servesGateways: isOn('providers.kubernetesgateway'),
     servesRoutes: isOn('providers.kubernetescrd'),
     routeClass: text('providers.kubernetescrd.ingressclass'),

@@ -9,6 +9,7 @@ import type { Middleware, Settings } from './middlewares.ts';
 import type { Options } from './options.ts';
 import type { Backend, Router } from './routers.ts';
 import { isExpression, parseRule } from './rules.ts';
+import { type CookieSettings, stickyCookie } from './sticky.ts';
 
 export type Caches = InformerSet<
   'services' | 'slices' | 'secrets' | 'ingressRoutes' | 'middlewares' | 'traefikServices'
@@ -23,12 +24,40 @@ interface ServiceReference extends Reference {
   readonly kind?: string;
   readonly port?: number | string;
   readonly weight?: number;
+  readonly sticky?: { readonly cookie?: CookieSettings };
+  readonly middlewares?: readonly Reference[];
+}
+
+/** What Ingresses and HTTPRoutes can use of Traefik's own resources. Each returns an error message if it does not work. */
+export interface OwnResources {
+  /** @param names  such as `default-auth@kubernetescrd` */
+  middlewares(names: readonly string[]): readonly Middleware[] | string;
+  /** The backends of a TraefikService. */
+  backends(namespace: string, name: string, weight: number): readonly Backend[] | string;
+}
+
+/** @param fail  gets a line for the log about each Middleware that does not work */
+export function ownResources(caches: Caches, options: Options, fail: (line: string) => void): OwnResources {
+  const known = readMiddlewares(caches, options, fail);
+  const own: OwnResources = {
+    middlewares: (names) => chained(names, known),
+    backends(namespace, name, weight) {
+      try {
+        return backendsOf(caches, options, own, namespace, { kind: 'TraefikService', name, weight });
+      } catch (error) {
+        if (!(error instanceof RouteError)) throw error;
+        return error.message;
+      }
+    },
+  };
+  return own;
 }
 
 export interface IngressRoute extends KubeObject {
   readonly spec: {
     readonly entryPoints?: readonly string[];
     readonly ingressClassName?: string;
+    readonly parentRefs?: readonly Reference[];
     readonly routes: readonly {
       readonly match: string;
       readonly priority?: number;
@@ -42,16 +71,22 @@ export interface IngressRoute extends KubeObject {
 /** An error that keeps a route from becoming a router. */
 class RouteError extends Error {}
 
+/** Deeper chains of Middlewares or TraefikServices are taken for loops. */
+const MAX_DEPTH = 10;
 const PROVIDER = '@kubernetescrd';
 /** Entry point of the dashboard, which only routes that name it use. */
 const INTERNAL = 'traefik';
 
 /** @param fail  gets a line for the log about each object that does not work */
-export function routeRouters(caches: Caches, options: Options, fail: (line: string) => void): Router[] {
-  const middlewares = readMiddlewares(caches, options, fail);
+export function routeRouters(
+  caches: Caches,
+  options: Options,
+  own: OwnResources,
+  fail: (line: string) => void,
+): Router[] {
   return ownRoutes(caches, options).flatMap((route) => {
     const { name, namespace = '' } = route.metadata;
-    const { entryPoints = [], routes, tls } = route.spec;
+    const { entryPoints = [], routes, tls, parentRefs = [] } = route.spec;
     const points = options.entryPoints.filter((point) =>
       entryPoints.length === 0 ? point.name !== INTERNAL : entryPoints.includes(point.name),
     );
@@ -61,13 +96,11 @@ export function routeRouters(caches: Caches, options: Options, fail: (line: stri
     return routes.flatMap(({ match, priority, services = [], middlewares: wanted = [] }) => {
       const id = `${namespace}-${name}-${sha256Hex(match).slice(0, 20)}${PROVIDER}`;
       try {
-        const backends = services.flatMap((each) => backendsOf(caches, options, namespace, each));
+        if (parentRefs.length > 0) throw new RouteError('not simulated: parentRefs (multi-layer routing)');
+        const backends = services.flatMap((each) => backendsOf(caches, options, own, namespace, each));
         const foreign = wanted.find((each) => isForeign(options, namespace, each));
         if (foreign !== undefined) throw new RouteError(foreignReference(foreign));
-        const found = chained(
-          wanted.map((each) => middlewareName(namespace, each)),
-          middlewares,
-        );
+        const found = own.middlewares(wanted.map((each) => middlewareName(namespace, each)));
         const rule = parseRule(match);
         const problem =
           typeof found === 'string'
@@ -88,13 +121,13 @@ export function routeRouters(caches: Caches, options: Options, fail: (line: stri
             headers: [],
             query: [],
             filters: [],
+            middlewares: typeof found === 'string' ? [] : found,
+            problem,
+            priority: priority || match.length,
             backends,
             own: {
               text: match,
-              rule: problem === '' && typeof rule !== 'string' ? rule : undefined,
-              problem,
-              priority: priority || match.length,
-              middlewares: typeof found === 'string' ? [] : found,
+              rule: typeof rule === 'string' ? undefined : rule,
               isInternal: services.some((each) => each.name.endsWith('@internal')),
             },
           };
@@ -120,19 +153,34 @@ export function ownRoutes({ ingressRoutes }: Caches, { routeClass, servesRoutes 
 function backendsOf(
   caches: Caches,
   options: Options,
+  own: OwnResources,
   parent: string,
-  { kind = 'Service', name, namespace = parent, port, weight = 1 }: ServiceReference,
+  { kind = 'Service', name, namespace = parent, port, weight = 1, sticky, middlewares: wanted = [] }: ServiceReference,
+  depth = 0,
 ): readonly Backend[] {
   if (name.endsWith('@internal')) return [];
   if (namespace !== parent && !options.crossesNamespaces)
     throw new RouteError(`service ${namespace}/${name} not in the parent resource namespace ${parent}`);
   const key = `${namespace}/${name}`;
   if (kind === 'TraefikService') {
-    const { weighted } = (caches.traefikServices.objects.get(key)?.['spec'] ?? {}) as {
-      readonly weighted?: { readonly services?: readonly ServiceReference[] };
+    const { weighted, mirroring } = (caches.traefikServices.objects.get(key)?.['spec'] ?? {}) as {
+      readonly weighted?: Pick<ServiceReference, 'sticky'> & { readonly services?: readonly ServiceReference[] };
+      readonly mirroring?: ServiceReference;
     };
-    if (weighted === undefined) throw new RouteError(`the service "${namespace}-${name}${PROVIDER}" does not exist`);
-    return (weighted.services ?? []).flatMap((each) => backendsOf(caches, options, namespace, each));
+    const id = `${namespace}-${name}${PROVIDER}`;
+    if (mirroring !== undefined) throw new RouteError(`not simulated: mirroring in the service "${id}"`);
+    if (weighted === undefined) throw new RouteError(`the service "${id}" does not exist`);
+    if (depth > MAX_DEPTH) throw new RouteError(`recursion detected in ${id}`);
+    const members = (weighted.services ?? []).flatMap((each) =>
+      backendsOf(caches, options, own, namespace, each, depth + 1),
+    );
+    const total = members.reduce((sum, member) => sum + member.weight, 0) || 1;
+    const stickyChoice = stickyCookie(weighted.sticky?.cookie, id);
+    return members.map((member) => ({
+      ...member,
+      weight: (weight * member.weight) / total,
+      ...(stickyChoice && { stickyChoice }),
+    }));
   }
   const service = caches.services.objects.get(key) as Service | undefined;
   if (service === undefined) throw new RouteError(`kubernetes service not found: ${key}`);
@@ -141,7 +189,10 @@ function backendsOf(
   if (found === undefined) throw new RouteError(`service port not found: ${port}`);
   const addresses = readyAddresses(found, indexed(caches.slices, 'byService', key) as EndpointSlice[]);
   if (addresses.length === 0 && !options.allowsEmptyServices) throw new RouteError(`no servers found for ${key}`);
-  return [{ name: `${namespace}-${name}-${port}`, weight, addresses, isBroken: false }];
+  const middlewares = own.middlewares(wanted.map((each) => middlewareName(parent, each)));
+  if (typeof middlewares === 'string') throw new RouteError(middlewares);
+  const id = `${namespace}-${name}-${port}`;
+  return [{ name: id, weight, addresses, isBroken: false, sticky: stickyCookie(sticky?.cookie, id), middlewares }];
 }
 
 function isForeign({ crossesNamespaces }: Options, parent: string, { namespace = parent }: Reference): boolean {
@@ -151,7 +202,7 @@ function isForeign({ crossesNamespaces }: Options, parent: string, { namespace =
 const foreignReference = ({ name }: Reference): string =>
   `invalid reference to middleware ${name}: allowCrossNamespace is disabled, cross-namespace are disallowed`;
 
-function middlewareName(parent: string, { name, namespace = parent }: Reference): string {
+export function middlewareName(parent: string, { name, namespace = parent }: Reference): string {
   return name.includes('@') ? name : `${namespace}-${name}${PROVIDER}`;
 }
 
@@ -228,7 +279,7 @@ function chained(names: readonly string[], known: Known, depth = 0): readonly Mi
       all.push(middleware);
       continue;
     }
-    if (depth > 10) return `recursion detected in ${name}`;
+    if (depth > MAX_DEPTH) return `recursion detected in ${name}`;
     const members = chained(settings['names'] as readonly string[], known, depth + 1);
     if (typeof members === 'string') return members;
     all.push(...members);

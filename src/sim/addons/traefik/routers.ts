@@ -1,11 +1,13 @@
 /** Routers: which requests go to which pods, and what is changed on the way. Ingresses and HTTPRoutes both become routers. */
 import type { AppRequest } from '../../api/http.ts';
 import type { StringMap } from '../../api/types.ts';
+import type { StickyCookie } from '../sticky-cookie.ts';
 import type { Middleware } from './middlewares.ts';
 import { matchesRule, type Rule } from './rules.ts';
 
 export interface PathMatch {
-  readonly type: 'Exact' | 'PathPrefix' | 'RegularExpression';
+  /** `PathPrefix` compares whole path elements, `TextPrefix` characters. */
+  readonly type: 'Exact' | 'PathPrefix' | 'TextPrefix' | 'RegularExpression';
   readonly value: string;
 }
 
@@ -21,6 +23,13 @@ export interface Backend {
   readonly addresses: readonly string[];
   /** The Service does not exist, or may not be used from this namespace: 500. */
   readonly isBroken: boolean;
+  /** Keeps a client on one of the addresses. */
+  readonly sticky?: StickyCookie | undefined;
+  /** Keeps a client on this backend of a weighted TraefikService. */
+  readonly stickyChoice?: StickyCookie | undefined;
+  /** Only for the requests to this backend. */
+  readonly middlewares?: readonly Middleware[];
+  readonly filters?: readonly Filter[];
 }
 
 export interface PathChange {
@@ -48,6 +57,12 @@ export interface Filter {
   readonly urlRewrite?: { readonly hostname?: string; readonly path?: PathChange };
   readonly requestHeaderModifier?: HeaderChange;
   readonly responseHeaderModifier?: HeaderChange;
+  readonly extensionRef?: { readonly group?: string; readonly kind: string; readonly name: string };
+  readonly cors?: {
+    readonly allowOrigins?: readonly string[];
+    readonly allowMethods?: readonly string[];
+    readonly allowHeaders?: readonly string[];
+  };
 }
 
 export interface Router {
@@ -63,6 +78,11 @@ export interface Router {
   readonly headers: readonly NamedMatch[];
   readonly query: readonly NamedMatch[];
   readonly filters: readonly Filter[];
+  readonly middlewares: readonly Middleware[];
+  /** Why the router is disabled; '' if it works. */
+  readonly problem: string;
+  /** Of several routers that match, the one with the highest priority is used. Default: the more specific one. */
+  readonly priority?: number | undefined;
   readonly backends: readonly Backend[];
   /** Of an IngressRoute. It replaces the conditions and filters above. */
   readonly own?: OwnRule;
@@ -71,12 +91,8 @@ export interface Router {
 export interface OwnRule {
   /** As the user wrote it. */
   readonly text: string;
-  /** Undefined if the router does not work, for the reason in `problem`. */
+  /** Undefined if it cannot be parsed. */
   readonly rule: Rule | undefined;
-  readonly problem: string;
-  /** Of several routers that match, the one with the highest priority is used. */
-  readonly priority: number;
-  readonly middlewares: readonly Middleware[];
   /** Served by Traefik itself: `api@internal`. */
   readonly isInternal: boolean;
 }
@@ -89,11 +105,11 @@ export function ruleText({ own, hosts, path: { type, value } }: Router): string 
   return host === '' ? rule : `${host} && ${rule}`;
 }
 
-/** The most specific router comes first; of equal ones, the first given. Those of IngressRoutes have priorities. */
+/** The most specific router comes first; of equal ones, the first given. Priorities count before that. */
 export function sortRouters(routers: readonly Router[]): Router[] {
   return routers.toSorted(
     (a, b) =>
-      (b.own?.priority ?? 0) - (a.own?.priority ?? 0) ||
+      (b.priority ?? 0) - (a.priority ?? 0) ||
       hostRank(b) - hostRank(a) ||
       Number(b.path.type === 'Exact') - Number(a.path.type === 'Exact') ||
       b.path.value.length - a.path.value.length ||
@@ -121,7 +137,10 @@ export function routerFor(
     query.split('&').map((pair) => [pair.split('=')[0], pair.slice(pair.indexOf('=') + 1)]),
   );
   const open = routers.filter(
-    (router) => (router.entryPoint === undefined || router.entryPoint === entryPoint) && router.isTls === isTls,
+    (router) =>
+      router.problem === '' &&
+      (router.entryPoint === undefined || router.entryPoint === entryPoint) &&
+      router.isTls === isTls,
   );
   const asked = { method, host: host.toLowerCase(), path, headers: lower, query: parameters, fromIp };
   const own = open.find(({ own }) => own?.rule !== undefined && matchesRule(own.rule, asked));
@@ -134,8 +153,9 @@ export function routerFor(
       router.headers.every((wanted) => matches(wanted, lower[wanted.name.toLowerCase()])) &&
       router.query.every((wanted) => matches(wanted, parameters[wanted.name])),
   );
-  // The priority of all other routers is the length of their rule.
-  return own?.own !== undefined && own.own.priority >= (other === undefined ? 0 : ruleText(other).length) ? own : other;
+  // The default priority is the length of the rule.
+  const priorityOf = (router: Router) => router.priority ?? ruleText(router).length;
+  return own !== undefined && (other === undefined || priorityOf(own) >= priorityOf(other)) ? own : other;
 }
 
 export function lowerCase(headers: StringMap): StringMap {
@@ -148,6 +168,7 @@ export function matchesHost(pattern: string, host: string): boolean {
 
 function matchesPath({ type, value }: PathMatch, path: string): boolean {
   if (type === 'Exact') return path === value;
+  if (type === 'TextPrefix') return path.startsWith(value);
   if (type === 'RegularExpression') return expression(value)?.test(path) === true;
   const prefix = value.replace(/\/$/, '');
   return path === prefix || path.startsWith(`${prefix}/`);
@@ -196,8 +217,12 @@ export function changedHeaders(headers: StringMap, change: HeaderChange | undefi
     [...(change.remove ?? []), ...(change.set ?? []).map(({ name }) => name)].map((name) => name.toLowerCase()),
   );
   const kept = Object.entries(headers).filter(([name]) => !gone.has(name.toLowerCase()));
-  const given = [...(change.set ?? []), ...(change.add ?? [])].map(({ name, value }) => [name, value] as const);
-  return Object.fromEntries([...kept, ...given]);
+  const result = Object.fromEntries([...kept, ...(change.set ?? []).map(({ name, value }) => [name, value] as const)]);
+  for (const { name, value } of change.add ?? []) {
+    const known = Object.keys(result).find((other) => other.toLowerCase() === name.toLowerCase());
+    result[known ?? name] = known === undefined ? value : `${result[known]},${value}`;
+  }
+  return result;
 }
 
 export interface Redirect {
@@ -206,7 +231,11 @@ export interface Redirect {
 }
 
 /** Applies the filters to a request. @returns the changed request, or a redirect */
-export function filterRequest({ filters, path: match, isTls }: Router, request: AppRequest): AppRequest | Redirect {
+export function filterRequest(
+  filters: readonly Filter[],
+  { path: match, isTls }: Router,
+  request: AppRequest,
+): AppRequest | Redirect {
   let changed = request;
   for (const { requestRedirect, urlRewrite, requestHeaderModifier } of filters) {
     const headers = changed.headers ?? {};

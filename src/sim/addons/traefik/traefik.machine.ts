@@ -3,7 +3,7 @@ import { setup } from 'xstate';
 import { parseCertificates } from '../../api/certificate.ts';
 import type { AppRequest, AppResponse } from '../../api/http.ts';
 import { formatTime } from '../../api/time.ts';
-import type { Ingress, Service } from '../../api/types.ts';
+import type { Ingress, Service, StringMap } from '../../api/types.ts';
 import {
   type ApiClient,
   apiClientEvent,
@@ -20,16 +20,19 @@ import { MILLISECOND } from '../../kernel/units.ts';
 import { givenAddresses, serviceAddresses, statusUpdates } from '../ingress-status.ts';
 import { selfSigned } from '../self-signed.ts';
 import { serviceOfSlice } from '../service-endpoints.ts';
+import { stickTo, stuckTo } from '../sticky-cookie.ts';
 import { type KeyPair, keyPairOf } from '../tls-secret.ts';
 import { GATEWAY_GROUP } from './gateway-api.ts';
 import { gatewayRouters } from './gateway-routers.ts';
 import { ingressRouters, isOwnIngress } from './ingress-routers.ts';
-import { applyMiddlewares, type Bucket, responseHeaders } from './middlewares.ts';
+import { applyMiddlewares, type Bucket, type Middleware, responseHeaders } from './middlewares.ts';
 import { type EntryPoint, type Options, type PublishedAddress, readOptions } from './options.ts';
-import { ownRoutes, routeRouters } from './route-routers.ts';
+import { ownResources, ownRoutes, routeRouters } from './route-routers.ts';
 import {
+  type Backend,
   changedHeaders,
   chooseBackend,
+  type Filter,
   filterRequest,
   lowerCase,
   type Router,
@@ -53,7 +56,7 @@ export interface Traefik {
   ownCertificate: KeyPair;
   /** Host names with a certificate of their own, to notice changes. */
   certificates: string;
-  /** Lines about IngressRoutes and Middlewares that do not work, to log only new ones. */
+  /** Lines about routes and Middlewares that do not work, to log only new ones. */
   problems: readonly string[];
   /** For rate limits. */
   readonly buckets: Map<string, Bucket>;
@@ -61,7 +64,11 @@ export interface Traefik {
 
 interface Forwarded {
   readonly forwarded: CallId;
-  readonly router: string;
+  /** Of the router and of its backend. */
+  readonly filters: readonly Filter[];
+  readonly middlewares: readonly Middleware[];
+  /** The value of `Set-Cookie` for a new sticky session, or ''. */
+  readonly cookie: string;
   readonly isTls: boolean;
   /** The header of a request from another site's page. */
   readonly origin: string | undefined;
@@ -225,16 +232,18 @@ function configure({ context: { me, io } }: Args): void {
     isOwnIngress(ingress, caches.classes.objects, options),
   );
   const problems = new Set<string>();
-  const fromRoutes = options.servesRoutes ? routeRouters(caches, options, (line) => problems.add(line)) : [];
-  for (const line of problems) if (!me.problems.includes(line)) log(io, line);
-  me.problems = [...problems];
+  const fail = (line: string) => problems.add(line);
+  const own = ownResources(caches, options, fail);
+  const fromRoutes = options.servesRoutes ? routeRouters(caches, options, own, fail) : [];
   const warnings = new Set<string>();
-  const fromIngresses = ingressRouters(caches, ingresses, options, (message) => warnings.add(message));
+  const fromIngresses = ingressRouters(caches, ingresses, options, own, (message) => warnings.add(message));
   for (const warning of warnings) log(io, warning);
   const addresses = published(me, options.gatewayAddress).map(({ ip, hostname }) =>
     ip === undefined ? { type: 'Hostname', value: hostname } : { type: 'IPAddress', value: ip },
   );
-  const fromGateways = gatewayRouters(caches, options.entryPoints, addresses);
+  const fromGateways = gatewayRouters({ caches, own, fail }, options.entryPoints, addresses);
+  for (const line of problems) if (!me.problems.includes(line)) log(io, line);
+  me.problems = [...problems];
   me.routers = sortRouters([...fromRoutes, ...fromIngresses, ...fromGateways.routers]);
   const updates = fromGateways.statuses.flatMap((status) => statusUpdate(status, io.wallMs()) ?? []);
   const isPublished = Object.values(options.ingressAddress).some((text) => text !== '');
@@ -288,7 +297,7 @@ function work({ context: { me, io }, event }: Args): void {
   if (client === undefined || options === undefined || apiClientEvent(client, io, event)) return;
   const tag = event.type === 'REPLY' ? (event['tag'] as Partial<Forwarded> | undefined) : undefined;
   if (tag?.forwarded !== undefined) {
-    answered(me, io, tag as Forwarded, event);
+    answered(io, tag as Forwarded, event);
     return;
   }
   let isChanged = false;
@@ -318,10 +327,11 @@ function apiAnswer({ routers }: Traefik, { answersPing }: Options, { path }: App
   if (path !== '/api/http/routers') return textAnswer(404, '404 page not found\n');
   const list = routers.map((router) => ({
     entryPoints: [router.entryPoint],
-    ...(router.own && { middlewares: router.own.middlewares.map(({ name }) => name), priority: router.own.priority }),
+    ...((router.own || router.middlewares.length > 0) && { middlewares: router.middlewares.map(({ name }) => name) }),
+    priority: router.priority,
     rule: ruleText(router),
-    status: router.own?.problem ? 'disabled' : 'enabled',
-    ...(router.own?.problem && { error: [router.own.problem] }),
+    status: router.problem === '' ? 'enabled' : 'disabled',
+    ...(router.problem !== '' && { error: [router.problem] }),
     name: router.name,
     provider: router.provider,
   }));
@@ -337,10 +347,10 @@ function route(
   request: AppRequest,
 ): void {
   const call = event['call'] as CallId;
-  const target = options.entryPoints.find(({ name }) => name === point.redirectsTo);
+  const secure = options.entryPoints.find(({ name }) => name === point.redirectsTo);
   const host = (lowerCase(request.headers ?? {})['host'] ?? '').replace(/:\d+$/, '');
-  if (target !== undefined) {
-    const location = `https://${host}${target.port === 443 || target.port === 8_443 ? '' : `:${target.port}`}${request.path}`;
+  if (secure !== undefined) {
+    const location = `https://${host}${secure.port === 443 || secure.port === 8_443 ? '' : `:${secure.port}`}${request.path}`;
     io.reply(call, { status: 301, headers: { Location: location }, body: 'Moved Permanently' });
     return;
   }
@@ -351,48 +361,39 @@ function route(
     io.reply(call, textAnswer(404, '404 page not found\n'));
     return;
   }
-  const { own } = router;
-  const passed = applyMiddlewares(own?.middlewares ?? [], request, { isTls, fromIp, now: io.now, buckets: me.buckets });
-  if ('status' in passed) {
-    io.reply(call, passed);
+  const visit = { isTls, fromIp, now: io.now, buckets: me.buckets };
+  const pass = ({ middlewares = [], filters = [] }: Router | Backend, given: AppRequest): AppRequest | AppResponse => {
+    const passed = applyMiddlewares(middlewares, given, visit);
+    const filtered = 'status' in passed ? passed : filterRequest(filters, router, passed);
+    return 'location' in filtered
+      ? { status: filtered.status, headers: { Location: filtered.location }, body: 'Found' }
+      : filtered;
+  };
+  const passed = pass(router, request);
+  if ('status' in passed || router.own?.isInternal === true) {
+    io.reply(call, 'status' in passed ? passed : apiAnswer(me, options, passed));
     return;
   }
-  if (own?.isInternal === true) {
-    io.reply(call, apiAnswer(me, options, passed));
+  const headers = lowerCase(request.headers ?? {});
+  const target = choosePod(me, router, headers['cookie']);
+  if ('status' in target) {
+    io.reply(call, target);
     return;
   }
-  const filtered = filterRequest(router, passed);
-  if ('location' in filtered) {
-    io.reply(call, { status: filtered.status, headers: { Location: filtered.location }, body: 'Found' });
+  const { backend, address, cookie } = target;
+  const sent = pass(backend, passed);
+  if ('status' in sent) {
+    io.reply(call, sent);
     return;
   }
-  const backend = chooseBackend(me.credits, router);
-  if (backend === undefined || backend.isBroken) {
-    io.reply(call, textAnswer(500, 'Internal Server Error'));
-    return;
-  }
-  const turn = me.requests.get(backend.name) ?? 0;
-  me.requests.set(backend.name, turn + 1);
-  const address = backend.addresses[turn % backend.addresses.length];
-  if (address === undefined) {
-    io.reply(call, textAnswer(503, 'no available server\n'));
-    return;
-  }
-  forward(io, event, { request: filtered, router, address, host });
-  if (options.logsRequests)
-    io.log(`${event['fromIp']} - - "${request.method} ${request.path} HTTP/1.1" "${router.name}" "http://${address}"`);
-}
-
-interface Forward {
-  readonly request: AppRequest;
-  readonly router: Router;
-  readonly address: string;
-  readonly host: string;
-}
-
-function forward(io: Io, event: KernelEvent, { request, router, address, host }: Forward): void {
-  const { isTls } = router;
-  const fromIp = String(event['fromIp']);
+  const tag: Forwarded = {
+    forwarded: call,
+    filters: [...router.filters, ...(backend.filters ?? [])],
+    middlewares: [...router.middlewares, ...(backend.middlewares ?? [])],
+    cookie,
+    isTls,
+    origin: headers['origin'],
+  };
   const forwarded = {
     'X-Forwarded-For': fromIp,
     'X-Forwarded-Host': host,
@@ -401,23 +402,48 @@ function forward(io: Io, event: KernelEvent, { request, router, address, host }:
     'X-Forwarded-Server': io.hostname,
     'X-Real-Ip': fromIp,
   };
-  const origin = lowerCase(request.headers ?? {})['origin'];
-  const tag: Forwarded = { forwarded: event['call'] as CallId, router: router.name, isTls, origin };
-  io.request(address, { ...request, headers: { ...request.headers, ...forwarded } }, { tag, timeoutMs: 60_000 });
+  io.request(address, { ...sent, headers: { ...sent.headers, ...forwarded } }, { tag, timeoutMs: 60_000 });
+  if (options.logsRequests)
+    io.log(`${fromIp} - - "${request.method} ${request.path} HTTP/1.1" "${router.name}" "http://${address}"`);
 }
 
-function answered(me: Traefik, io: Io, { forwarded, router, isTls, origin }: Forwarded, event: KernelEvent): void {
+interface Choice {
+  readonly backend: Backend;
+  readonly address: string;
+  readonly cookie: string;
+}
+
+/** The pod that the request's cookies name, or the next one in turn. @returns a response if there is none */
+function choosePod(me: Traefik, router: Router, cookies: string | undefined): Choice | AppResponse {
+  const kept = router.backends.find(({ stickyChoice, name }) => stuckTo(stickyChoice, cookies, [name]) !== undefined);
+  const backend = kept ?? chooseBackend(me.credits, router);
+  if (backend === undefined || backend.isBroken) return textAnswer(500, 'Internal Server Error');
+  const { name, addresses, sticky, stickyChoice } = backend;
+  const known = stuckTo(sticky, cookies, addresses);
+  const turn = me.requests.get(name) ?? 0;
+  if (known === undefined) me.requests.set(name, turn + 1);
+  const address = known ?? addresses[turn % addresses.length];
+  if (address === undefined) return textAnswer(503, 'no available server\n');
+  // A response has room for one cookie, so a session that is sticky on both levels gets them one after the other.
+  if (kept === undefined && stickyChoice !== undefined)
+    return { backend, address, cookie: stickTo(stickyChoice, name) };
+  return { backend, address, cookie: known === undefined && sticky !== undefined ? stickTo(sticky, address) : '' };
+}
+
+function answered(
+  io: Io,
+  { forwarded, filters, middlewares, cookie, isTls, origin }: Forwarded,
+  event: KernelEvent,
+): void {
   if (event['ok'] !== true) {
     const isLate = /timeout|deadline/.test(String(event['error']));
     io.reply(forwarded, isLate ? textAnswer(504, 'Gateway Timeout') : textAnswer(502, 'Bad Gateway'));
     return;
   }
   const response = event['body'] as AppResponse;
-  const { filters = [], own } = me.routers.find(({ name }) => name === router) ?? {};
-  const headers = filters.reduce(
-    (all, filter) => changedHeaders(all, filter.responseHeaderModifier),
-    response.headers ?? {},
-  );
-  const shown = responseHeaders(own?.middlewares ?? [], headers, origin, isTls);
-  io.reply(forwarded, { ...response, headers: shown });
+  const headers = filters.reduce<StringMap>((all, filter) => changedHeaders(all, filter.responseHeaderModifier), {
+    ...response.headers,
+    ...(cookie !== '' && { 'Set-Cookie': cookie }),
+  });
+  io.reply(forwarded, { ...response, headers: responseHeaders(middlewares, headers, origin, isTls) });
 }
