@@ -3,16 +3,17 @@ import { decodeBase64, encodeBase64 } from '../../sim/api/base64.ts';
 import { type Certificate, issue, newKeyId, parseCertificates, privateKeyPem } from '../../sim/api/certificate.ts';
 import { nextFloat, randomStream } from '../../sim/kernel/random.ts';
 import { type ClusterConfiguration, YEAR_MS } from '../../sim/kubeadm/configuration.ts';
-import { KubectlError } from '../../sim/kubectl/errors.ts';
+import { parseFlags, parseSpecs } from '../../sim/kubectl/flags.ts';
 import { type CommandIo, fail, notSimulated } from '../command.ts';
 import { formatDate } from '../date-format.ts';
 import { columns, machineOf } from '../machine-state.ts';
 import { certsHelp, renewHelp } from './help.ts';
 import { writeFile } from './node-files.ts';
-import { clusterFrom, parseDocument } from './options.ts';
+import { clusterFrom, parseDocument, refuseAbsent } from './options.ts';
 import { newCertificateKey } from './uploaded-certificates.ts';
 
 const PKI = '/etc/kubernetes/pki';
+const FLAGS = `cert-dir='${PKI}' config='' kubeconfig='' o output='text' h help=false v v=0`;
 const DAY_MS = 86_400_000;
 
 interface Managed {
@@ -87,8 +88,14 @@ const AUTHORITIES = {
 } as const;
 
 export async function certsCommand(words: readonly string[], io: CommandIo): Promise<number> {
-  const [sub = '', name] = words.filter((word) => !word.startsWith('-'));
-  const asksHelp = words.includes('--help') || words.includes('-h');
+  if (words.includes('generate-csr')) return notSimulated(io, 'kubeadm certs generate-csr');
+  const flags = parseFlags(parseSpecs(FLAGS), words);
+  const [sub = '', name] = flags.args;
+  const asksHelp = flags.is('help');
+  refuseAbsent(flags, ['config', 'kubeconfig'], `kubeadm certs ${sub}`);
+  if (flags.text('cert-dir').replace(/\/$/, '') !== PKI)
+    return notSimulated(io, 'kubeadm certs with another --cert-dir');
+  if (flags.text('output') !== 'text') return notSimulated(io, `kubeadm certs ${sub} -o ${flags.text('output')}`);
   if (sub === '' || (sub === 'renew' && asksHelp)) {
     io.stdout(sub === '' ? certsHelp() : renewHelp(MANAGED));
     return asksHelp ? 0 : 1;
@@ -139,14 +146,15 @@ async function readConfiguration(phase: string, io: CommandIo): Promise<ClusterC
 
 async function checkExpiration(io: CommandIo): Promise<number> {
   const { files } = machineOf(io);
-  if (!files.has(`${PKI}/ca.key`))
+  if (!files.has(`${PKI}/ca.crt`))
     return fail(io, `failed to load existing certificate authority: couldn't load the certificate file ${PKI}/ca.crt`);
   const now = io.gateway.now(io.host);
+  const external = (ca: Managed['ca']) => (files.has(`${AUTHORITIES[ca]}.key`) ? 'no' : 'yes');
   const rows = MANAGED.map(({ name, path, ca }) => {
     const content = files.get(path)?.content;
     const certificate = content === undefined ? undefined : certificateIn(content);
     if (certificate === undefined) return [`!MISSING! ${name}`, '', '', '', '', ''];
-    return [name, when(certificate.notAfter), residual(certificate.notAfter - now), ca, 'no', ''];
+    return [name, when(certificate.notAfter), residual(certificate.notAfter - now), ca, external(ca), ''];
   });
   await readConfiguration('check-expiration', io);
   io.stdout(
@@ -160,7 +168,15 @@ async function checkExpiration(io: CommandIo): Promise<number> {
     const certificate = certificateIn(files.get(`${path}.crt`)?.content ?? '');
     return certificate === undefined
       ? []
-      : [[name, when(certificate.notAfter), residual(certificate.notAfter - now), 'no', '']];
+      : [
+          [
+            name,
+            when(certificate.notAfter),
+            residual(certificate.notAfter - now),
+            files.has(`${path}.key`) ? 'no' : 'yes',
+            '',
+          ],
+        ];
   });
   io.stdout(
     `\n${columns([['CERTIFICATE AUTHORITY', 'EXPIRES', 'RESIDUAL TIME', 'EXTERNALLY MANAGED', ''], ...authorities], 3, 10)}`,
@@ -174,12 +190,11 @@ async function renew(name: string | undefined, io: CommandIo): Promise<number> {
   if (chosen.length === 0)
     return fail(io, `invalid subcommand "${name}"\nTo see the stack trace of this error execute with --v=5 or higher`);
   const cluster = await readConfiguration('renew', io);
-  for (const managed of chosen)
-    io.stdout(
-      renewCertificate(io, managed.name, cluster?.validityMs)
-        ? `${managed.about} renewed\n`
-        : `MISSING! ${managed.about}\n`,
-    );
+  for (const { name: own, about, ca } of chosen) {
+    const result = renewCertificate(io, own, cluster?.validityMs);
+    const external = `Detected external ${AUTHORITIES[ca].slice(PKI.length + 1)}, ${about} can't be renewed`;
+    io.stdout(`${{ renewed: `${about} renewed`, missing: `MISSING! ${about}`, external }[result]}\n`);
+  }
   if (name === 'all')
     io.stdout(
       '\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.\n',
@@ -189,23 +204,25 @@ async function renew(name: string | undefined, io: CommandIo): Promise<number> {
 
 /**
  * Issues a certificate for the same names, with a new key.
- * @returns whether it was there
- * @throws KubectlError without the CA's key
+ * @returns `external` if the CA's key is not on this machine
  * @source cmd/kubeadm/app/phases/certs/renewal
  */
-export function renewCertificate(io: CommandIo, name: string, validityMs = YEAR_MS): boolean {
+export function renewCertificate(
+  io: CommandIo,
+  name: string,
+  validityMs = YEAR_MS,
+): 'renewed' | 'missing' | 'external' {
   const { files } = machineOf(io);
   const managed = MANAGED.find((each) => each.name === name);
   const content = files.get(managed?.path ?? '')?.content;
   const old = content === undefined ? undefined : certificateIn(content);
-  if (managed === undefined || content === undefined || old === undefined) return false;
+  if (managed === undefined || content === undefined || old === undefined) return 'missing';
   const { path, ca } = managed;
   const authority = {
     certificate: files.get(`${AUTHORITIES[ca]}.crt`)?.content ?? '',
     key: files.get(`${AUTHORITIES[ca]}.key`)?.content ?? '',
   };
-  if (authority.key === '')
-    throw new KubectlError(`failed to renew: the key of the certificate authority ${ca} is not on this machine`);
+  if (authority.key === '') return 'external';
   const now = io.gateway.now(io.host);
   const { subject, sans, usages, isCa } = old;
   const random = randomStream(now, `${io.host}/${path}`);
@@ -222,5 +239,5 @@ export function renewCertificate(io: CommandIo, name: string, validityMs = YEAR_
     writeFile(io, path.replace(/\.crt$/, '.key'), key);
     writeFile(io, path, fresh);
   }
-  return true;
+  return 'renewed';
 }

@@ -65,7 +65,8 @@ async function replace(
   if (flags.is('certificate-renewal')) {
     for (const certificate of CERTIFICATES[name] ?? []) {
       io.stdout(`[upgrade/staticpods] Renewing ${certificate} certificate\n`);
-      renewCertificate(io, certificate, cluster.validityMs);
+      if (renewCertificate(io, certificate, cluster.validityMs) === 'external')
+        io.stdout(`[upgrade/staticpods] External CA detected, ${certificate} certificate can't be renewed\n`);
     }
   }
   const old = machineOf(io).files.get(path)?.content ?? '';
