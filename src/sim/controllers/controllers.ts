@@ -11,6 +11,7 @@ import { disruptionController } from './disruption.ts';
 import { endpointsController } from './endpoints.ts';
 import { endpointSliceController } from './endpointslice.ts';
 import { endpointSliceMirroring } from './endpointslice-mirroring.ts';
+import { ephemeralVolumeController } from './ephemeral-volume.ts';
 import { garbageCollector } from './garbage-collector.ts';
 import { horizontalPodAutoscalerController } from './horizontal-pod-autoscaler.ts';
 import { jobController } from './job.ts';
@@ -58,6 +59,7 @@ export const controllers: readonly Controller[] = [
   volumeBinderController,
   attachDetachController,
   volumeExpanderController,
+  ephemeralVolumeController,
   claimProtectionController,
   volumeProtectionController,
   csrSigningController,

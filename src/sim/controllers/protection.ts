@@ -3,6 +3,7 @@
  * removes it.
  * Models pkg/controller/volume/pvcprotection and pvprotection.
  */
+import { claimNameOf } from '../api/pod-claims.ts';
 import type { KubeObject, Pod } from '../api/types.ts';
 import { keyOf } from '../client/informer.ts';
 import { type Controller, NOTHING_TO_DO, type Outcome, type View } from './controller.ts';
@@ -65,10 +66,7 @@ export function hasEnded({ status }: Pod): boolean {
 }
 
 export function claimsOf(pod: Pod): string[] {
-  return (pod.spec.volumes ?? []).flatMap((volume) => {
-    if (volume['ephemeral'] !== undefined) return [`${pod.metadata.name}-${volume.name}`];
-    return volume.persistentVolumeClaim === undefined ? [] : [volume.persistentVolumeClaim.claimName];
-  });
+  return (pod.spec.volumes ?? []).flatMap((volume) => claimNameOf(pod, volume) ?? []);
 }
 
 function release(resource: ResourceName, object: KubeObject, finalizer: string): Outcome {

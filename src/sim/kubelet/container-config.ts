@@ -10,7 +10,7 @@ import type { KubeletConfig } from './config.ts';
 import { type EnvironmentView, environmentOf, expandReferences, type VolumeReader } from './environment.ts';
 import { rootProblem, securityFields } from './security-context.ts';
 import { expectedOf } from './stand-in-behaviour.ts';
-import { mountSource, podDirectory } from './volumes.ts';
+import { mountSource, podDirectory, volumeGroups } from './volumes.ts';
 import type { ContainerWorker, PodWorker } from './worker.ts';
 
 export type ContainerConfigResult =
@@ -119,7 +119,7 @@ export function containerConfig(
       stdin: spec.stdin === true,
       ...pidsOf(worker, spec),
       ...(spec.tty === true && { tty: true }),
-      ...securityFields(pod, spec, view.seccompDefault),
+      ...securityFields(pod, spec, view.seccompDefault, volumeGroups(worker)),
       ...expectedOf(pod, spec, container.kind),
     },
   };

@@ -3,8 +3,10 @@
  * unmount it.
  * @source pkg/volume/csi/csi_util.go, pkg/volume/csi/csi_attacher.go
  */
+
 import { sha256Hex } from '../api/certificate.ts';
 import type { CsiSource } from '../api/csi.ts';
+import { claimNameOf } from '../api/pod-claims.ts';
 import type { KubeObject, PersistentVolume, PersistentVolumeClaim, Volume } from '../api/types.ts';
 import type { Io } from '../kernel/io.ts';
 import { claimed, volumeDirectory } from './volumes.ts';
@@ -41,7 +43,7 @@ export function remoteVolumes(worker: PodWorker): RemoteVolume[] {
   function remoteVolume({ pod, objects }: PodWorker, given: Volume, volume: Volume): RemoteVolume | undefined {
     const [source, nfs] = [volume['csi'] as CsiSource | undefined, volume['nfs'] as NfsSource | undefined];
     if (source === undefined && nfs === undefined) return undefined;
-    const claim = objects.get(`persistentvolumeclaim/${given.persistentVolumeClaim?.claimName}`);
+    const claim = objects.get(`persistentvolumeclaim/${claimNameOf(pod, given)}`);
     const bound = objects.get(`persistentvolume/${volume['persistentVolume']}`);
     const handle = source?.volumeHandle ?? `csi-${sha256Hex(`${pod.metadata.uid}${given.name}`)}`;
     return {

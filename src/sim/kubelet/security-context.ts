@@ -7,29 +7,35 @@ import { fnv32a } from '../api/hash.ts';
 import type { Container, Pod, StringMap } from '../api/types.ts';
 import { sysctlsOf } from './sysctls.ts';
 
-/** @param seccompDefault  of the kubelet: containers without a profile get that of the runtime */
+/** @param seccompDefault  of the kubelet: containers without a profile get that of the runtime @param volumeGroups  that its PersistentVolumes add */
 export function securityFields(
   pod: Pod,
   container: Container,
   seccompDefault: boolean,
+  volumeGroups: readonly number[],
 ): Pick<ContainerConfig, 'user' | 'seccompProfile' | 'security' | 'readOnlyRoot'> {
   return {
     ...seccompOf(pod, container),
     ...securityOf(pod, container, seccompDefault),
-    ...userOf(pod, container),
+    ...userOf(pod, container, volumeGroups),
     ...(container.securityContext?.['readOnlyRootFilesystem'] === true && { readOnlyRoot: true }),
   };
 }
 
-function userOf({ spec }: Pod, { securityContext: own }: Container): Pick<ContainerConfig, 'user'> {
+function userOf(
+  { spec }: Pod,
+  { securityContext: own }: Container,
+  volumeGroups: readonly number[],
+): Pick<ContainerConfig, 'user'> {
   const { runAsUser, runAsGroup, fsGroup, supplementalGroups, supplementalGroupsPolicy } = {
     ...spec.securityContext,
     ...own,
   };
-  if ((runAsUser ?? runAsGroup ?? fsGroup ?? supplementalGroups) === undefined) return {};
+  if ((runAsUser ?? runAsGroup ?? fsGroup ?? supplementalGroups ?? volumeGroups[0]) === undefined) return {};
   const groups = [
     ...((supplementalGroups as number[] | undefined) ?? []),
     ...(fsGroup === undefined ? [] : [Number(fsGroup)]),
+    ...volumeGroups,
   ];
   return {
     user: {

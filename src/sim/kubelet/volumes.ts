@@ -2,6 +2,7 @@
  * Sets up a pod's volumes as directories below /var/lib/kubelet/pods, and resolves the mounts of its containers.
  * @source pkg/volume, pkg/kubelet/volumemanager
  */
+import { claimNameOf } from '../api/pod-claims.ts';
 import { podLimits, sizeLimitBytes } from '../api/pod-resources.ts';
 import type { KubeObject, Pod, Volume } from '../api/types.ts';
 import { copyTree } from '../client/copy-tree.ts';
@@ -29,8 +30,8 @@ export function podDirectory(uid: string): string {
 export function volumeObjects(pod: Pod): string[] {
   const names = new Set<string>();
   for (const volume of pod.spec.volumes ?? []) {
-    if (volume.persistentVolumeClaim !== undefined)
-      names.add(`persistentvolumeclaim/${volume.persistentVolumeClaim.claimName}`);
+    const claim = claimNameOf(pod, volume);
+    if (claim !== undefined) names.add(`persistentvolumeclaim/${claim}`);
     for (const [index, source] of (projectedSources(volume) ?? []).entries()) {
       const [configMap, secret] = [fieldsOf(source['configMap']), fieldsOf(source['secret'])];
       if (configMap['name'] !== undefined) names.add(`configmap/${String(configMap['name'])}`);
@@ -87,9 +88,18 @@ export function setUpVolumes(io: Io, worker: PodWorker, view: EnvironmentView): 
 }
 
 /** The PersistentVolume behind a claim. */
-function boundName(worker: PodWorker, { persistentVolumeClaim }: Volume): string | undefined {
-  const claim = worker.objects.get(`persistentvolumeclaim/${persistentVolumeClaim?.claimName}`);
+function boundName(worker: PodWorker, volume: Volume): string | undefined {
+  const claim = worker.objects.get(`persistentvolumeclaim/${claimNameOf(worker.pod, volume)}`);
   return boundVolume(claim)?.replace(/^.*\//, '');
+}
+
+/** Groups that the pod's processes get from an annotation of its PersistentVolumes. */
+export function volumeGroups(worker: PodWorker): number[] {
+  return (worker.pod.spec.volumes ?? []).flatMap((volume) => {
+    const bound = worker.objects.get(`persistentvolume/${boundName(worker, volume)}`);
+    const group = typeof bound === 'object' ? bound.metadata.annotations?.['pv.beta.kubernetes.io/gid'] : undefined;
+    return /^\d+$/.test(group ?? '') ? Number(group) : [];
+  });
 }
 
 /** The path of a local volume must exist on the node. @source pkg/volume/local/local.go getGlobalLocalPath */
@@ -104,7 +114,7 @@ function localPathProblem(io: Io, volume: Volume): string | undefined {
 
 /** Replaces a claim by the volume bound to it. @source pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go */
 export function claimed(worker: PodWorker, volume: Volume): Volume | string {
-  const name = volume.persistentVolumeClaim?.claimName;
+  const name = claimNameOf(worker.pod, volume);
   if (name === undefined) return volume;
   const claim = worker.objects.get(`persistentvolumeclaim/${name}`);
   const bound = boundVolume(claim);

@@ -2,6 +2,7 @@
  * PersistentVolumeClaims of a pod's volumes: named ones, and those created for ephemeral volumes.
  * @source staging/src/k8s.io/component-helpers/storage/{volume,ephemeral}
  */
+import { claimNameOf } from '../api/pod-claims.ts';
 import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '../api/types.ts';
 
 const BETA_CLASS = 'volume.beta.kubernetes.io/storage-class';
@@ -14,9 +15,8 @@ export interface ClaimedVolume {
 
 /** The claim of a volume; undefined for other volume types. */
 export function claimOf(pod: Pod, volume: Volume): ClaimedVolume | undefined {
-  if (volume.persistentVolumeClaim) return { claimName: volume.persistentVolumeClaim.claimName, isEphemeral: false };
-  if (volume['ephemeral']) return { claimName: `${pod.metadata.name}-${volume.name}`, isEphemeral: true };
-  return undefined;
+  const claimName = claimNameOf(pod, volume);
+  return claimName === undefined ? undefined : { claimName, isEphemeral: !volume.persistentVolumeClaim };
 }
 
 /** Why the claim of an ephemeral volume does not belong to the pod; undefined when it does. */

@@ -3,7 +3,9 @@
  * claims and volumes that pods on its node refer to. Everything else follows the rules of the role `system:node`.
  * @source plugin/pkg/auth/authorizer/node/node_authorizer.go
  */
+
 import { exactFieldValue } from '../../api/field-selector.ts';
+import { claimNameOf } from '../../api/pod-claims.ts';
 import type { Pod } from '../../api/types.ts';
 import type { ApiServer, Attributes, User } from '../memory.ts';
 import { cached, nodeOf } from '../watch/watch-cache.ts';
@@ -163,13 +165,13 @@ function refersTo(me: ApiServer, pod: Pod, resource: string, name: string): bool
     case 'serviceaccounts':
       return spec.serviceAccountName === name;
     case 'persistentvolumeclaims':
-      return (spec.volumes ?? []).some((volume) => claimName(pod, volume) === name);
+      return (spec.volumes ?? []).some((volume) => claimNameOf(pod, volume) === name);
     case 'persistentvolumes':
       return (spec.volumes ?? []).some((volume) => {
         const claim = cached(
           me,
           '/registry/persistentvolumeclaims',
-          `${pod.metadata.namespace}/${claimName(pod, volume)}`,
+          `${pod.metadata.namespace}/${claimNameOf(pod, volume)}`,
         );
         return (claim?.['spec'] as { volumeName?: string } | undefined)?.volumeName === name;
       });
@@ -178,11 +180,6 @@ function refersTo(me: ApiServer, pod: Pod, resource: string, name: string): bool
     default:
       return names(pod, resource === 'secrets' ? 'secret' : 'configMap').has(name);
   }
-}
-
-function claimName(pod: Pod, volume: NonNullable<Pod['spec']['volumes']>[number]): string {
-  if (volume['ephemeral'] !== undefined) return `${pod.metadata.name}-${volume.name}`;
-  return volume.persistentVolumeClaim?.claimName ?? '';
 }
 
 /** Names of the secrets or config maps that the pod refers to. */
