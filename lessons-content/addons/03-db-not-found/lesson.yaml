@@ -21,6 +21,7 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [gone, dns, elsewhere], answer: elsewhere, evidence: ["kitchen db", "default.svc.cluster.local svc.cluster.local"], observeAt: search } }
+  - { id: predict, ask: { options: [wall, address, name], answer: name, observeAt: search, shownBy: ["lentil soup"] } }
   - { id: search }
   - { id: fix, goals: [lunch] }
   - { id: debrief }

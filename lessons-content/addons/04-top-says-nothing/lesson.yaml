@@ -20,6 +20,8 @@ changeLog:
   - { en: "10:30 metrics-server installed, as its page says", es: "10:30 metrics-server instalado, tal como dice su página" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [nobody, database, node], answer: node, observeAt: try, shownBy: ["node_memory_working_set_bytes"] } }
+  - { id: try }
   - { id: suspect, ask: { options: [busy, missing, trust], answer: trust, evidence: ["cannot validate certificate"], observeAt: fix } }
   - { id: fix, goals: [measures] }
   - { id: debrief }

@@ -23,6 +23,7 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [node, used, asked], answer: asked, evidence: ["missing request for cpu"], observeAt: fix } }
+  - { id: predict, ask: { options: [one, two, three], answer: three, observeAt: fix } }
   - { id: fix, goals: [awake, enough] }
   - { id: debrief }
 goals:

@@ -22,6 +22,7 @@ changeLog:
   - { en: "09:00 gardener: now keeps the cluster as the repository says", es: "09:00 gardener: ahora mantiene el clúster como dice el repositorio" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [low, near, high], answer: high, observeAt: suspect, shownBy: ["%/80%"] } }
   - { id: suspect, ask: { options: [calm, room, other], answer: other, evidence: ["deployment.apps/flowers configured"], observeAt: fix } }
   - { id: fix, goals: [steady, gardener] }
   - { id: debrief }

@@ -23,6 +23,7 @@ steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [dead, limit, useless], answer: useless, evidence: ["didn't trigger scale-up: 1 Insufficient memory", "No pod can fit to general"], observeAt: groups } }
   - { id: groups }
+  - { id: predict, ask: { options: [general, one, two], answer: two, observeAt: fix } }
   - { id: fix, goals: [rendering, whole] }
   - { id: debrief }
 goals:

@@ -25,6 +25,7 @@ changeLog:
   - { en: "11:00 east: museum moved in", es: "11:00 east: el museo ya está instalado" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [errors, silent, content], answer: content, observeAt: suspect, shownBy: ["already up to date"] } }
   - { id: suspect, ask: { options: [blind, slow, foreign], answer: foreign, evidence: ["external-dns/owner=west"], observeAt: fix } }
   - { id: fix, goals: [open] }
   - { id: debrief }

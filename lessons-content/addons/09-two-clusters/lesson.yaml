@@ -21,6 +21,8 @@ changeLog:
   - { en: "14:10 network provider: excavator found a cable in the west; repaired by tonight", es: "14:10 proveedor de red: una excavadora encontró un cable en el oeste; reparado esta noche" }
 steps:
   - { id: page, show: [cluster, shell] }
+  - { id: predict, ask: { options: [half, all, none], answer: all, observeAt: try, shownBy: ["200 200 200 200 200 200"] } }
+  - { id: try }
   - { id: suspect, ask: { options: [pods, balancer, name], answer: name, evidence: ["192.168.56.201"], observeAt: fix } }
   - { id: fix, goals: [served] }
   - { id: debrief }

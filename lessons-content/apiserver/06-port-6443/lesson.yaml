@@ -21,6 +21,7 @@ steps:
   - { id: look, show: [cluster, shell] }
   - { id: refused, ask: { options: [network, nobody, rights], answer: nobody, evidence: ["was refused", "Exited", "unknown flag"], observeAt: machine } }
   - { id: machine }
+  - { id: predict, ask: { options: [late, lost], answer: lost, observeAt: fix } }
   - { id: fix, goals: [writable] }
   - { id: debrief }
 goals:

@@ -21,7 +21,7 @@ changeLog:
 steps:
   - { id: look, show: [shell] }
   - { id: predict, ask: { options: [yes, no, running], answer: no, observeAt: evidence, shownBy: ["pods/log"] } }
-  - { id: evidence }
+  - { id: evidence, ask: { options: [verbs, name, resources], answer: resources, evidence: ["pods/log"], observeAt: fix } }
   - { id: fix, goals: [log, enter] }
   - { id: print }
   - { id: debrief }

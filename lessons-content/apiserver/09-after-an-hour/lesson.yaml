@@ -23,6 +23,8 @@ changeLog:
   - { en: "08:55 zoo: new gate, tested with 20 visitors, works", es: "08:55 zoo: puerta nueva, probada con 20 visitantes, funciona" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [hour, well, same], answer: same, observeAt: try, shownBy: ["HTTP 401"] } }
+  - { id: try }
   - { id: suspect, ask: { options: [rights, network, list, pass], answer: pass, evidence: ["T09:55"], observeAt: fix } }
   - { id: fix, goals: [open] }
   - { id: debrief }

@@ -24,6 +24,7 @@ steps:
   - { id: look, show: [cluster, shell] }
   - { id: compare, ask: { options: [rights, image, missing, node], answer: missing, evidence: ["No such file or directory", "system:anonymous"], observeAt: chain } }
   - { id: chain }
+  - { id: predict, ask: { options: [once, restart, never], answer: never, observeAt: fix } }
   - { id: fix, goals: [ready] }
   - { id: debrief }
 goals:

@@ -20,6 +20,8 @@ changeLog:
   - { en: "14:00 API server: first finding of the security audit settled", es: "14:00 API server: resuelto el primer punto de la auditoría de seguridad" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [gone, restart, nothing], answer: nothing, observeAt: try } }
+  - { id: try }
   - { id: suspect, ask: { options: [crash, slow, stranger, memory], answer: stranger, evidence: ["statuscode: 401"], observeAt: fix } }
   - { id: fix, goals: [ready] }
   - { id: debrief }

@@ -22,6 +22,8 @@ changeLog:
   - { en: "11:55 everybody: api.radio.example instead of the IP address", es: "11:55 para todos: api.radio.example en vez de la dirección IP" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [broken, works], answer: works, observeAt: try, shownBy: ["cp-1 Ready"] } }
+  - { id: try }
   - { id: two, ask: { options: [dns, wrong-file, unusable, laptop], answer: unusable, evidence: ["private key does not match"], observeAt: fix } }
   - { id: fix, goals: [writable] }
   - { id: debrief }

@@ -24,6 +24,8 @@ changeLog:
   - { en: "21:10 cp-1 restarted after a kernel update", es: "21:10 cp-1 reiniciado tras actualizar el kernel" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [down, same, healthy], answer: healthy, observeAt: try, shownBy: ["is healthy"] } }
+  - { id: try }
   - { id: whose, ask: { options: [own, client, server, clock], answer: client, evidence: ["<invalid>"], observeAt: fix } }
   - { id: fix, goals: [writable] }
   - { id: debrief }

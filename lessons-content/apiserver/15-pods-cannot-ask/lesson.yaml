@@ -20,6 +20,8 @@ changeLog:
   - { en: "02:15 cp-1: connected to the backup network (10.0.2.0/24) as well, settings adapted", es: "02:15 cp-1: conectado también a la red de las copias de seguridad (10.0.2.0/24), ajustes adaptados" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [timeout, answer], answer: answer, observeAt: try, shownBy: ["ok 200"] } }
+  - { id: try }
   - { id: way, ask: { options: [dns, rights, target, policy], answer: target, evidence: ["10.0.2.15"], observeAt: fix } }
   - { id: fix, goals: [ready] }
   - { id: debrief }

@@ -23,6 +23,8 @@ changeLog:
   - { en: "Tue 23:40 test over, everything as before", es: "mar 23:40 fin de la prueba, todo como antes" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [created, unchanged, error], answer: error, observeAt: try, shownBy: ["no matches for kind"] } }
+  - { id: try }
   - { id: gone, ask: { options: [deleted, kubectl, served, crashed], answer: served, evidence: ["/registry/cronjobs/default/turn-cheese"], observeAt: fix } }
   - { id: fix, goals: [turning] }
   - { id: debrief }

@@ -23,6 +23,7 @@ changeLog:
   - { en: "Mon 18:00 monitoring shows the figures of all nodes again, see open-figures.sh", es: "lun 18:00 la monitorización vuelve a mostrar las cifras de todos los nodos, mira open-figures.sh" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [culprit, kubelet, you], answer: you, observeAt: audit, shownBy: ["kubernetes-admin exec"] } }
   - { id: audit }
   - { id: suspect, ask: { options: [ssh, program, kubelet, policy], answer: kubelet, evidence: ["PodList"], observeAt: fix } }
   - { id: fix, goals: [open] }

@@ -21,6 +21,7 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [phones, rollout, both], answer: both, evidence: ["app=menu"], observeAt: fix } }
+  - { id: predict, ask: { options: [deleted, unready, idle], answer: idle, observeAt: fix } }
   - { id: fix, goals: [guests] }
   - { id: debrief }
 goals:

@@ -20,6 +20,8 @@ changeLog:
   - { en: "Fri the bakers: “the list came at five, we baked by feel”", es: "Vie los panaderos: «la lista llegó a las cinco, horneamos a ojo»" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [three, five, one], answer: one, observeAt: try, shownBy: ["UTC"] } }
+  - { id: try }
   - { id: suspect, ask: { options: [bakers, printer, both], answer: both, evidence: ["T03:00:0"], observeAt: fix } }
   - { id: fix, goals: [tonight] }
   - { id: debrief }

@@ -24,6 +24,7 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [scheduler, full, refused], answer: refused, evidence: ["must specify limits.memory", "FailedCreate"], observeAt: fix } }
+  - { id: predict, ask: { options: [both, one, refused], answer: refused, observeAt: fix } }
   - { id: fix, goals: [songs, calendar] }
   - { id: debrief }
 goals:

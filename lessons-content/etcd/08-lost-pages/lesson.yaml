@@ -28,7 +28,7 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [all, newest, refused], answer: refused, observeAt: resume, shownBy: ["required revision has been compacted"] } }
-  - { id: resume }
+  - { id: resume, ask: { options: [wrong, history, lost], answer: history, evidence: ["has been compacted"], observeAt: fix } }
   - { id: fix, goals: [bread, cake, tea, jam, juice, milk] }
   - { id: debrief }
 goals:

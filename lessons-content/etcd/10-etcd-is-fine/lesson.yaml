@@ -22,6 +22,7 @@ changeLog:
   - { en: "03:00 old machine switched off", es: "03:00 máquina vieja apagada" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [typo, somebody], answer: somebody, observeAt: suspect, shownBy: ["127.0.0.1:23790 0.0.0.0"] } }
   - { id: suspect, ask: { options: [etcd, certificate, between, api], answer: between, evidence: ["192.168.56.31"], observeAt: fix } }
   - { id: fix, goals: [writable] }
   - { id: debrief }

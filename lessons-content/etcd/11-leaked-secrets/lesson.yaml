@@ -20,6 +20,7 @@ changeLog:
   - { en: "Mon 16:00 backups: the new script works at last", es: "lun 16:00 copias de seguridad: el nuevo script por fin funciona" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [locked, hash, plain], answer: plain, observeAt: who, shownBy: ["the platypus"] } }
   - { id: who, ask: { options: [rights, guess, store, network], answer: store, evidence: ["/registry/secrets/quiz/final"], observeAt: fix } }
   - { id: fix, goals: [shut, writable] }
   - { id: debrief }

@@ -22,7 +22,7 @@ changeLog:
   - { en: "08:40 scheduler: spreads the pods better now (flag from the old handbook)", es: "08:40 scheduler: ahora reparte mejor los pods (flag del manual antiguo)" }
   - { en: "08:55 the sale starts at 09:00: cart scaled from 2 to 8", es: "08:55 las ofertas empiezan a las 09:00: cart pasa de 2 a 8" }
 steps:
-  - { id: page, show: [cluster, shell] }
+  - { id: page, show: [cluster, shell], ask: { options: [two, five, eight], answer: two, observeAt: count, shownBy: ["2/8"] } }
   - { id: count }
   - { id: predict, ask: { options: [one, two, three], answer: two, evidence: ["0/1 Pending", "exceeded quota"], observeAt: debrief } }
   - { id: fix, goals: [scheduler, cart] }

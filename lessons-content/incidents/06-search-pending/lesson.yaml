@@ -20,6 +20,8 @@ changeLog:
   - { en: "08:02 search: two more pods for Saturday", es: "08:02 search: dos pods más para el sábado" }
 steps:
   - { id: page, show: [cluster, shell] }
+  - { id: predict, ask: { options: [fewer, same, more], answer: more, observeAt: try, shownBy: ["new-index"] } }
+  - { id: try }
   - { id: suspect, ask: { options: [customers, machine, runs, scheduler], answer: runs, evidence: ["the warehouse does not answer", "Running   0/1"], observeAt: fix } }
   - { id: fix, goals: [search] }
   - { id: debrief }

@@ -22,6 +22,8 @@ changeLog:
   - { en: "13:50 quiz: new little game for the website, two pods; healthy from the start", es: "13:50 quiz: un jueguito nuevo para la web, dos pods; sano desde el principio" }
 steps:
   - { id: page, show: [cluster, shell] }
+  - { id: predict, ask: { options: [nine, same, none], answer: same, observeAt: try } }
+  - { id: try }
   - { id: suspect, ask: { options: [crowd, crash, node, evicted], answer: evicted, evidence: ["Preempted by pod"], observeAt: fix } }
   - { id: fix, goals: [tickets] }
   - { id: debrief }

@@ -24,6 +24,8 @@ changeLog:
   - { en: "13:59 dinosaurs: new page for the screens", es: "13:59 dinosaurs: página nueva para las pantallas" }
 steps:
   - { id: page, show: [cluster, shell] }
+  - { id: predict, ask: { options: [nothing, refused, page], answer: page, observeAt: try, shownBy: ["200 OK"] } }
+  - { id: try }
   - { id: suspect, ask: { options: [node, chance, common], answer: common, evidence: ["192.168.56.9:6443"], observeAt: fix } }
   - { id: fix, goals: [nodes, entrance, cafe] }
   - { id: debrief }

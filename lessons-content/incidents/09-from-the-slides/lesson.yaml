@@ -27,6 +27,7 @@ changeLog:
 steps:
   - { id: page, show: [cluster, shell] }
   - { id: suspect, ask: { options: [etcd, network, itself], answer: itself, evidence: ["--storage-backend invalid"], observeAt: fix } }
+  - { id: predict, ask: { options: [apply, reboot, nothing], answer: nothing, observeAt: fix } }
   - { id: fix, goals: [board, proxies, kubelet] }
   - { id: debrief }
 goals:

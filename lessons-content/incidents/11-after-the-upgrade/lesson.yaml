@@ -32,6 +32,7 @@ steps:
   - { id: page, show: [cluster, shell] }
   - { id: predict, ask: { options: ["yes", "no"], answer: "no", observeAt: node, shownBy: ["cp-1 true"] } }
   - { id: node }
+  - { id: suspect, ask: { options: [network, trust, start], answer: start, evidence: ["--network-plugin"], observeAt: fix } }
   - { id: fix, goals: [nodes, ferries] }
   - { id: debrief }
 goals:

@@ -25,6 +25,7 @@ steps:
   - { id: each }
   - { id: predict, ask: { options: ["no", "yes"], answer: "yes", observeAt: inside, shownBy: ["200 OK"] } }
   - { id: inside }
+  - { id: suspect, ask: { options: [request, answer, service], answer: answer, evidence: ["10.244.2.0/24 dev"], observeAt: fix } }
   - { id: fix, goals: [cabin, hotel] }
   - { id: debrief }
 goals:

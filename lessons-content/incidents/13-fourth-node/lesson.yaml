@@ -30,6 +30,8 @@ changeLog:
   - { en: "Fri 09:25 guides: four pods instead of three, one per machine", es: "vie 09:25 guides: cuatro pods en vez de tres, uno por máquina" }
 steps:
   - { id: page, show: [cluster, shell] }
+  - { id: predict, ask: { options: [stuck, runs, absent], answer: runs, observeAt: try, shownBy: ["1/1 Running"] } }
+  - { id: try }
   - { id: suspect, ask: { options: [machine, plugin, giver], answer: giver, evidence: ["pod cidr not assigned", "node-4 <none>"], observeAt: compare } }
   - { id: compare }
   - { id: fix, goals: [guides, network] }

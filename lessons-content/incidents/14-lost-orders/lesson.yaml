@@ -24,6 +24,8 @@ changeLog:
 steps:
   - { id: page, show: [cluster, shell] }
   - { id: suspect, ask: { options: [disk, program, two], answer: two, evidence: ["Running             book"], observeAt: fix } }
+  - { id: predict, ask: { options: [still, shrinks, grows], answer: grows, observeAt: try, shownBy: ["one pizza"] } }
+  - { id: try }
   - { id: fix, goals: [one, taken] }
   - { id: debrief }
 goals:

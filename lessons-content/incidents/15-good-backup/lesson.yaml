@@ -45,6 +45,8 @@ changeLog:
   - { en: "11:40 programme: this evening's programme, as a new Deployment and Service", es: "11:40 programme: el programa de esta noche, como Deployment y Service nuevos" }
 steps:
   - { id: page, show: [cluster, shell] }
+  - { id: predict, ask: { options: [stopped, running], answer: running, observeAt: try, shownBy: ["Running"] } }
+  - { id: try }
   - { id: suspect, ask: { options: [snapshot, machines, trust], answer: trust, evidence: ["signed by unknown authority"], observeAt: seal } }
   - { id: seal }
   - { id: fix, goals: [nodes, programme] }

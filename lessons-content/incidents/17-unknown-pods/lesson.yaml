@@ -26,6 +26,7 @@ changeLog:
 steps:
   - { id: page, show: [cluster, shell] }
   - { id: visitor, ask: { options: [system, pipeline, rights], answer: rights, evidence: ["deployment.apps/node-sync created", "manager: dashboard", "dashboard-shows-everything"], observeAt: fix } }
+  - { id: predict, ask: { options: [stop, expire, stay], answer: stay, observeAt: fix } }
   - { id: fix, goals: [orders, gone, closed] }
   - { id: debrief }
 goals:

@@ -22,7 +22,7 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [no-room, scheduler, images, kubelets], answer: scheduler, evidence: ["Events: <none>", 'no kind "Pdo"', "kind: Pdo"], observeAt: evidence } }
-  - { id: evidence }
+  - { id: evidence, ask: { options: [missed, placed, replaced], answer: placed, observeAt: fix } }
   - { id: fix, goals: [scheduled, scheduler] }
   - { id: debrief }
 goals:

@@ -18,6 +18,8 @@ changeLog:
   - { en: "11:00 everywhere: resources adjusted, to save money", es: "11:00 en todas partes: recursos ajustados, para ahorrar" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [often, few, never], answer: few, observeAt: try } }
+  - { id: try }
   - { id: suspect, ask: { options: [program, probe, limit, node], answer: limit, evidence: ["OOMKilled"], observeAt: fix } }
   - { id: fix, goals: [cooking] }
   - { id: debrief }

@@ -20,6 +20,8 @@ changeLog:
   - { en: "11:15 manifests: the linter complained that they are not portable; fixed", es: "11:15 manifiestos: el linter se quejaba de que no son portables; corregido" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [both, advert, neither], answer: advert, observeAt: try, shownBy: ["404 page not found"] } }
+  - { id: try }
   - { id: suspect, ask: { options: [shop, name, door], answer: door, evidence: ["pathType: Exact", "pathType:Exact"], observeAt: fix } }
   - { id: fix, goals: [cart, checkout] }
   - { id: debrief }

@@ -19,6 +19,8 @@ changeLog:
   - { en: "09:40 museum: website and entrance created, just as in the documentation", es: "09:40 museum: web y entrada creadas, tal como en la documentación" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [many, one, none], answer: none, observeAt: try, shownBy: ["No events found"] } }
+  - { id: try }
   - { id: suspect, ask: { options: [slow, route, nobody], answer: nobody, evidence: ["example.net/gateway-controller", "Waiting for controller"], observeAt: fix } }
   - { id: fix, goals: [open] }
   - { id: debrief }

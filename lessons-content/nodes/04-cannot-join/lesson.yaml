@@ -41,5 +41,6 @@ weak:
     when: [{ run: "--ttl 0" }]
     run: ["ssh node-3 $(ssh cp-1 kubeadm token create --ttl 0 --print-join-command)"]
 decoys:
+  - ["ssh cp-1 kubeadm token create", "ssh node-3 $(cat new-machine.txt)"]
   - ["ssh node-3 reboot", "ssh node-3 $(cat new-machine.txt)"]
 presenter: { notes: true, checkpoints: [look, fix] }

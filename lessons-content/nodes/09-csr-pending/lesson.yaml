@@ -40,5 +40,6 @@ weak:
     when: [{ run: "certificate approve" }, { exists: "clusterrolebinding/kubeadm:node-autoapprove-bootstrap", met: false }]
     run: ["kubectl certificate approve $(kubectl get csr -o jsonpath='{.items[*].metadata.name}')"]
 decoys:
+  - ["kubectl delete csr --all"]
   - ["ssh node-3 systemctl restart kubelet"]
 presenter: { notes: true, checkpoints: [look, fix] }

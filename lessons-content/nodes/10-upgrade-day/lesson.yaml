@@ -53,5 +53,6 @@ weak:
       - "kubectl drain node-1 --ignore-daemonsets"
       - "ssh node-1 bash < new-kubelet.sh"
 decoys:
+  - ["ssh cp-1 bash < new-kubeadm.sh", "ssh cp-1 kubeadm upgrade apply v1.36.2 -y"]
   - ["ssh cp-1 kubeadm upgrade apply v1.36.2 -y", "ssh cp-1 bash < new-kubelet.sh", "ssh node-1 bash < new-kubelet.sh"]
 presenter: { notes: true, checkpoints: [look, fix] }

@@ -21,6 +21,7 @@ changeLog:
   - { en: "17:22 cinema: one more pod for tonight (Nora, from the train)", es: "17:22 cinema: un pod más para esta noche (Nora, desde el tren)" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [two, three, none], answer: three, observeAt: suspect } }
   - { id: suspect, ask: { options: [colleague, pods, note], answer: note, evidence: ["pending-upgrade"], observeAt: fix } }
   - { id: fix, goals: [film, deployed] }
   - { id: debrief }

@@ -21,6 +21,8 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [cache, refused, started], answer: started, evidence: ["Closed, the ducks"], observeAt: fix } }
+  - { id: predict, ask: { options: [old, new, all], answer: new, observeAt: try, shownBy: ["Closed, the ducks"] } }
+  - { id: try }
   - { id: fix, goals: [sign] }
   - { id: debrief }
 goals:

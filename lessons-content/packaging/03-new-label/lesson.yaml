@@ -20,6 +20,7 @@ changeLog:
   - { en: "16:55 accounts: every object gets a label that says who pays for it", es: "16:55 contabilidad: cada objeto recibe una etiqueta que dice quién lo paga" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [neither, changed, back], answer: changed, observeAt: again, shownBy: ["payer:fish"] } }
   - { id: again, ask: { options: [pods, port, selector], answer: selector, evidence: ["aquarium map[app:aquarium payer:fish]", "app=aquarium,payer=fish"], observeAt: fix } }
   - { id: fix, goals: [open, paid] }
   - { id: debrief }

@@ -19,6 +19,8 @@ changeLog:
   - { en: "13:30 bees: version 2.0.0 of the chart is here, with an alarm against the heat", es: "13:30 bees: ya está la versión 2.0.0 del chart, con una alarma contra el calor" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [one, two, none], answer: two, observeAt: try, shownBy: ["failed"] } }
+  - { id: try }
   - { id: suspect, ask: { options: [chart, helm, cluster], answer: cluster, evidence: ["field not declared in schema"], observeAt: fix } }
   - { id: fix, goals: [alarm, deployed] }
   - { id: debrief }

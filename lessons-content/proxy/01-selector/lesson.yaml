@@ -20,7 +20,7 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [dns, selector, proxy, pods], answer: selector, evidence: ["app=wbe", "<unset> <unset>", "has no endpoints", "app: wbe"], observeAt: evidence } }
-  - { id: evidence }
+  - { id: evidence, ask: { options: [pods, proxy, nothing], answer: nothing, observeAt: fix } }
   - { id: fix, goals: [reachable] }
   - { id: debrief }
 goals:

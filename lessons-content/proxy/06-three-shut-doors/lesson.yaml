@@ -20,6 +20,8 @@ changeLog:
   - { en: "09:00 museum: opens; the queue outside does not move", es: "09:00 museum: abre; la fila de la entrada no se mueve" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [nothing, page, refused], answer: page, observeAt: try, shownBy: ["200 OK"] } }
+  - { id: try }
   - { id: suspect, ask: { options: [empty, stranger, policy], answer: stranger, evidence: ["Timed out waiting for node", "museum.example"], observeAt: fix } }
   - { id: fix, goals: [one, two, three] }
   - { id: debrief }

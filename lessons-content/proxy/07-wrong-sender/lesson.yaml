@@ -21,6 +21,8 @@ changeLog:
   - { en: "09:00 archive: opens; two of three readers are sent away", es: "09:00 archive: abre; a dos de cada tres lectores los echan" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [one, all, none], answer: all, observeAt: try, shownBy: ["reader-1 200 10.244"] } }
+  - { id: try }
   - { id: suspect, ask: { options: [list, readers, way], answer: way, evidence: ["! -s 10.200.0.0/16"], observeAt: fix } }
   - { id: fix, goals: [one, two, three] }
   - { id: debrief }

@@ -25,7 +25,7 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [pods, addresses, names], answer: addresses, observeAt: count, shownBy: ["10.96.0.0/28"] } }
-  - { id: count }
+  - { id: count, ask: { options: [leak, pods, small], answer: small, evidence: ["10.96.0.0/28"], observeAt: fix } }
   - { id: fix, goals: [chess] }
   - { id: debrief }
 goals:

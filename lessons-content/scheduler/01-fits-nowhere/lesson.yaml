@@ -21,7 +21,7 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [wait, busy, impossible], answer: impossible, evidence: ["Insufficient cpu", 'cpu: "6"', "cpu: 6"], observeAt: evidence } }
-  - { id: evidence }
+  - { id: evidence, ask: { options: [start, replaced, stay], answer: replaced, observeAt: fix } }
   - { id: fix, goals: [running, rollout] }
   - { id: debrief }
 goals:

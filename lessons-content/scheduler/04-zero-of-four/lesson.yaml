@@ -21,6 +21,7 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [full, sum, unseen], answer: unseen, evidence: ["didn't match Pod's node affinity/selector", "DISK"], observeAt: fix } }
+  - { id: predict, ask: { options: [delete, apply, nothing], answer: nothing, observeAt: fix } }
   - { id: fix, goals: [open] }
   - { id: debrief }
 goals:

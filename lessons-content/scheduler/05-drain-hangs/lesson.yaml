@@ -19,7 +19,7 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [listeners, hour, never], answer: never, observeAt: budget, shownBy: ["ALLOWED DISRUPTIONS"] } }
-  - { id: budget }
+  - { id: budget, ask: { options: [room, ill, all], answer: all, evidence: ["radio 3 N/A 0", "Allowed disruptions: 0"], observeAt: fix } }
   - { id: fix, goals: [empty, onair] }
   - { id: debrief }
 goals:

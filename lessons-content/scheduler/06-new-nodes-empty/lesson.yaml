@@ -24,6 +24,7 @@ steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [good, half, back], answer: half, observeAt: try, shownBy: ["download timed out"] } }
   - { id: try }
+  - { id: suspect, ask: { options: [pods, range, route], answer: route, evidence: ["10.244.1.0/24 node-1"], observeAt: fix } }
   - { id: fix, goals: [counting, reached] }
   - { id: debrief }
 goals:

@@ -20,6 +20,7 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [size, mode, taken], answer: mode, evidence: ["ReadWriteMany", "RWX"], observeAt: fix } }
+  - { id: predict, ask: { options: [half, whole, lost], answer: whole, observeAt: fix } }
   - { id: fix, goals: [bound, open] }
   - { id: debrief }
 goals:

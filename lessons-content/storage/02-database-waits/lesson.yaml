@@ -23,6 +23,7 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [full, builder, kind], answer: kind, evidence: ["no storage class is set", "cats <none>"], observeAt: fix } }
+  - { id: predict, ask: { options: [gets, late, failed], answer: gets, observeAt: fix } }
   - { id: fix, goals: [disk, running] }
   - { id: debrief }
 goals:

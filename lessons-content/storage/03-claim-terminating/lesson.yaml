@@ -24,6 +24,8 @@ changeLog:
   - { en: "Sat 13:30 booth: set up again", es: "sáb 13:30 booth: montada otra vez" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [gone, stays, pods], answer: stays, observeAt: try, shownBy: ["photos Terminating"] } }
+  - { id: try }
   - { id: suspect, ask: { options: [slow, stuck, used], answer: used, evidence: ["look-inside"], observeAt: fix } }
   - { id: fix, goals: [booth, disk] }
   - { id: debrief }

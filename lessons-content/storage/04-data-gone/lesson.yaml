@@ -21,6 +21,8 @@ changeLog:
   - { en: "10:00 photos: moved from the namespace default to archive; letters will follow", es: "10:00 photos: mudanza del namespace default a archive; después le toca a letters" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [locked, letters, empty], answer: empty, observeAt: try, shownBy: ["files: 0"] } }
+  - { id: try }
   - { id: suspect, ask: { options: [hidden, deleted, mixed], answer: deleted, evidence: ["Delete Bound"], observeAt: fix } }
   - { id: fix, goals: [moved, letters] }
   - { id: debrief }

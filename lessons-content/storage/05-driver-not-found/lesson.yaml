@@ -22,6 +22,8 @@ changeLog:
   - { en: "17:30 radio: three pods for Saturday night, one on each node", es: "17:30 radio: tres pods para el sábado por la noche, uno en cada nodo" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [working, same, none], answer: same, observeAt: try, shownBy: ["node-3 Pending"] } }
+  - { id: try }
   - { id: suspect, ask: { options: [volume, cluster, node], answer: node, evidence: ["node-3 <none>"], observeAt: fix } }
   - { id: fix, goals: [radio] }
   - { id: debrief }

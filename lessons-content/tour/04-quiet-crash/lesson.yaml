@@ -20,6 +20,8 @@ changeLog:
   - { en: "17:40 lighthouse: the lamp's script made shorter and tidier", es: "17:40 lighthouse: el script de la lámpara quedó más corto y ordenado" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [shine, same, dark], answer: same, observeAt: try, shownBy: ["CrashLoopBackOff", "Completed"] } }
+  - { id: try }
   - { id: suspect, ask: { options: [error, killed, done], answer: done, evidence: ["Exit Code: 0", "exitCode: 0", "Completed"], observeAt: fix } }
   - { id: fix, goals: [lit] }
   - { id: debrief }

@@ -20,6 +20,7 @@ changeLog:
   - { en: "17:40 press: new settings for paper, ink and number of copies", es: "17:40 press: ajustes nuevos de papel, tinta y número de ejemplares" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: suspect, ask: { options: [killed, failed, done], answer: failed, evidence: ["Exit Code: 1", "exitCode: 1"], observeAt: predict } }
   - { id: predict, ask: { options: [above, gone, kept], answer: kept, observeAt: fix, shownBy: ["Stopping."] } }
   - { id: fix, goals: [prints] }
   - { id: debrief }

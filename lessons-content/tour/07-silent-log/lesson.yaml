@@ -16,6 +16,8 @@ changeLog:
   - { en: "19:30 tickets: new program for the box office, set up by the cinema's owner herself", es: "19:30 tickets: programa nuevo para la taquilla, configurado por la propia dueña del cine" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [restart, replace, nothing], answer: nothing, observeAt: try, shownBy: ["0/1 Running 0"] } }
+  - { id: try }
   - { id: suspect, ask: { options: [idle, stuck, elsewhere], answer: elsewhere, evidence: ["tickets.log"], observeAt: fix } }
   - { id: fix, goals: [open, heard] }
   - { id: debrief }

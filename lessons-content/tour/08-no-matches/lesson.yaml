@@ -16,6 +16,7 @@ changeLog:
   - { en: "Sunday: the school has moved to a new cluster; files copied, nothing changed in them", es: "domingo: la escuela se mudó a un clúster nuevo; archivos copiados, sin cambiar nada en ellos" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [same, empty, broken], answer: empty, observeAt: suspect, shownBy: ["No resources found"] } }
   - { id: suspect, ask: { options: [install, typo, version], answer: version, evidence: ["batch/v1 true CronJob", "VERSION: v1"], observeAt: fix } }
   - { id: fix, goals: [there, rings] }
   - { id: debrief }
