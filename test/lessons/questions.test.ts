@@ -1,13 +1,14 @@
 /** What every built-in lesson with a fault offers its learner. */
 import { expect, test } from 'vitest';
+import type { Lesson } from '../../src/lessons/lesson.ts';
 import { isHypothesis } from '../../src/lessons/verdicts.ts';
 import { lessons } from './all-lessons.ts';
 
 /** These have nothing to diagnose: the learner builds a cluster, or hands its leadership over. */
 const WITHOUT_FAULT = ['etcd-by-hand', 'etcd-farewell'];
 
-const questionsOf = ({ steps }) => steps.flatMap(({ ask }) => ask ?? []);
-const idsWhere = (isSo) => lessons.filter(isSo).map(({ id }) => id);
+const questionsOf = ({ steps }: Lesson) => steps.flatMap(({ ask }) => ask ?? []);
+const idsWhere = (isSo: (lesson: Lesson) => boolean) => lessons.filter(isSo).map(({ id }) => id);
 
 test('every lesson asks for a prediction', () => {
   expect(idsWhere((lesson) => questionsOf(lesson).every(isHypothesis))).toEqual([]);
