@@ -8,7 +8,7 @@ import { clockCommands } from './commands/clock.ts';
 import { cloud } from './commands/cloud.ts';
 import { componentCommands } from './commands/components.ts';
 import { containerd } from './commands/containerd.ts';
-import { copyingCommands } from './commands/copying.ts';
+import { cp } from './commands/copying.ts';
 import { crictl } from './commands/crictl.ts';
 import { curl } from './commands/curl.ts';
 import { diskCommands } from './commands/disk.ts';
@@ -31,6 +31,7 @@ import { networkTools } from './commands/network-tools.ts';
 import { nfsCommands } from './commands/nfs.ts';
 import { openssl } from './commands/openssl.ts';
 import { htpasswd } from './commands/openssl-passwd.ts';
+import { ownerCommands } from './commands/owners.ts';
 import { packageCommands } from './commands/packages.ts';
 import { ping } from './commands/ping.ts';
 import { processCommands } from './commands/processes.ts';
@@ -94,7 +95,8 @@ const all: readonly ShellCommand[] = [
   ...swapCommands,
   hostnamectl,
   containerd,
-  ...copyingCommands,
+  cp,
+  ...ownerCommands,
   gpg,
 ];
 

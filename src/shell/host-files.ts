@@ -8,10 +8,11 @@ import { byteLength, bytesOf } from '../sim/api/bytes.ts';
 import { criLogLine } from '../sim/api/cri.ts';
 import { followLinks } from '../sim/kernel/files.ts';
 import { hashText } from '../sim/kernel/hash.ts';
-import { parentOf } from '../sim/kernel/paths.ts';
+import { isWithin, parentOf } from '../sim/kernel/paths.ts';
 import { EPOCH_MS } from '../sim/kernel/units.ts';
 import { FRESH, LOADED } from '../sim/runtime/app-armor.ts';
 import { decodeContent, type FileContent, fsError, readable, resolvePath } from './file-content.ts';
+import { nameOfId, setFileStatus } from './file-owners.ts';
 import type { Gateway } from './gateway.ts';
 import { cachedListing, type Listing } from './host-listing.ts';
 import { SYSLOG, syslogSince } from './syslog.ts';
@@ -157,7 +158,9 @@ export function createHostFiles(options: HostFilesOptions): IFileSystem {
     const node = hostState()?.nodes.get(path);
     const { modifiedMs = 0, size } = hostState()?.files.get(path) ?? {};
     const mtime = new Date(modifiedMs === 0 ? EPOCH_MS : modifiedMs);
-    const base = { isSymbolicLink: false, mtime };
+    const { uid = 0, gid = 0 } = node ?? {};
+    const owner = { uid, gid, user: nameOfId('user', uid), group: nameOfId('group', gid) };
+    const base = { isSymbolicLink: false, mtime, ...(host !== 'laptop' && { owner }) };
     if (content !== undefined) {
       const isProgram = content === BINARY;
       const mode =
@@ -183,9 +186,12 @@ export function createHostFiles(options: HostFilesOptions): IFileSystem {
     return { isFile: false, isDirectory: false, isSymbolicLink: true, mode, size: target.length, mtime };
   }
 
-  /** Pods and NFS clients see the directories of the cluster's machines, also empty ones. */
-  function setDirectory(path: string, mode: number): void {
-    if (host !== 'laptop') gateway.inject({ type: 'set-directory', host, path: real(path), mode });
+  /** Gives the copy of a file or directory the modes and owners of the original. */
+  function copyStatus(from: string, to: string): void {
+    for (const [path, node] of [...(hostState()?.nodes ?? [])]) {
+      if ((node.kind === 'file' || node.kind === 'directory') && isWithin(path, from))
+        setFileStatus(gateway, host, to + path.slice(from.length), node.kind === 'directory', node);
+    }
   }
 
   function removeTree(path: string): void {
@@ -239,7 +245,8 @@ export function createHostFiles(options: HostFilesOptions): IFileSystem {
         await files.mkdir(parentOf(path), flags);
       }
       marks.directories.add(path);
-      setDirectory(path, 0o755);
+      // Pods and NFS clients see the directories of the cluster's machines, also empty ones.
+      if (host !== 'laptop') gateway.inject({ type: 'set-directory', host, path: real(path), mode: 0o755 });
     },
     async readdir(path) {
       if (isDirectory(path)) return names(path);
@@ -285,14 +292,15 @@ export function createHostFiles(options: HostFilesOptions): IFileSystem {
         return;
       }
       await files.cp(from, to, { recursive: true });
+      copyStatus(real(from), real(to));
       await files.rm(from, { recursive: true });
     },
     resolvePath,
     getAllPaths: () => [...(hostState()?.files.keys() ?? []), ...listing().directories.keys()],
     async chmod(path, mode) {
-      const { isDirectory: isFolder } = stat(path);
+      const { isDirectory: isFolder, owner } = stat(path);
       marks.modes.set(path, mode);
-      if (isFolder) setDirectory(path, mode);
+      if (owner !== undefined) setFileStatus(gateway, host, real(path), isFolder, { ...owner, mode });
     },
     async symlink(target, path) {
       if (linkStat(path) !== undefined || contentOf(path) !== undefined || isDirectory(path))

@@ -46,7 +46,17 @@ export type Input =
   | { readonly type: 'link-file'; readonly host: string; readonly path: string; readonly target: string }
   /** `touch PATH` of a file that exists. */
   | { readonly type: 'touch-file'; readonly host: string; readonly path: string; readonly modifiedMs: number }
-  /** `mkdir PATH`, or `chmod MODE PATH` for a directory. */
+  /** `chmod` or `chown` of a file or directory that exists. */
+  | {
+      readonly type: 'set-file-status';
+      readonly host: string;
+      readonly path: string;
+      readonly kind: 'file' | 'directory';
+      readonly mode: number;
+      readonly uid: number;
+      readonly gid: number;
+    }
+  /** `mkdir PATH` */
   | { readonly type: 'set-directory'; readonly host: string; readonly path: string; readonly mode: number }
   /** Deletes a data directory: `rm -rf /var/lib/etcd`. */
   | { readonly type: 'remove-disk'; readonly host: string; readonly path: string }
@@ -162,6 +172,14 @@ export function applyInput(kernel: Kernel, spec: ClusterSpec, input: Input): Inp
       const from = terminal(kernel, input.host, undefined);
       if (from === undefined) return { ok: false, error: `no host ${input.host}` };
       const error = kernel.files.touch(from, input.path, input.modifiedMs);
+      return error === undefined ? { ok: true } : { ok: false, error };
+    }
+    case 'set-file-status': {
+      const from = terminal(kernel, input.host, undefined);
+      if (from === undefined) return { ok: false, error: `no host ${input.host}` };
+      const { path, kind, mode, uid, gid } = input;
+      const modifiedMs = kernel.state.hosts.get(input.host)?.nodes.get(path)?.modifiedMs ?? 0;
+      const error = kernel.files.setNode(from, path, { kind, mode, uid, gid, target: '', modifiedMs });
       return error === undefined ? { ok: true } : { ok: false, error };
     }
     case 'set-directory': {

@@ -76,11 +76,7 @@ const stat: ShellCommand = {
       .flatMap((word) => (/^-c./s.test(word) ? ['-c', word.slice(2)] : word));
     const at = words.indexOf('-c') + 1;
     const format = at === 0 ? undefined : words[at];
-    if (!words.includes('-f')) {
-      const id = io.user === 'root' ? '0' : '1000';
-      const owned = format?.replace(/%[UG]/g, io.user).replace(/%[ug]/g, id);
-      return runOriginal(owned === undefined ? words : words.with(at, owned), io);
-    }
+    if (!words.includes('-f')) return runOriginal(words, io);
     const names = words.filter((word, i) => !word.startsWith('-') && (at === 0 || i !== at));
     if (names.length === 0) return fail(io, 'stat: missing operand');
     let status = 0;

@@ -76,6 +76,7 @@ const ELSEWHERE = [
   'modprobe',
   'useradd',
   'passwd',
+  'chgrp',
   'chown',
   'tc',
   'cilium',

@@ -146,12 +146,22 @@ async function lines(listing: Listing, entries: readonly Entry[]): Promise<strin
   if (!isLong(flags)) return names.map((name) => `${name}\n`).join('');
   const sizes = entries.map(({ stat }) => (flags.has('h') ? humanSize(stat.size) : `${stat.size}`));
   const width = Math.max(...sizes.map((size) => size.length));
-  const owner = flags.has('n') ? '0' : 'root';
-  const owners = [...(flags.has('g') ? [] : [owner]), ...(flags.has('o') ? [] : [owner])].join(' ');
+  const column = (id: 'uid' | 'gid', name: 'user' | 'group') => {
+    const cells = entries.map(({ stat }) =>
+      flags.has('n') ? `${stat.owner?.[id] ?? 0}` : (stat.owner?.[name] ?? 'root'),
+    );
+    const widest = Math.max(...cells.map((cell) => cell.length));
+    return cells.map((cell) => (/^\d+$/.test(cell) ? cell.padStart(widest) : cell.padEnd(widest)));
+  };
+  const columns = [
+    ...(flags.has('g') ? [] : [column('uid', 'user')]),
+    ...(flags.has('o') ? [] : [column('gid', 'group')]),
+  ];
   return entries
     .map(({ stat }, i) => {
       const type = stat.isSymbolicLink ? 'l' : stat.isDirectory ? 'd' : '-';
       const links = stat.isDirectory ? 2 : 1;
+      const owners = columns.map((cells) => cells[i]).join(' ');
       return `${type}${permissions(stat.mode)} ${links} ${owners} ${sizes[i]?.padStart(width)} ${timeOf(listing, stat)} ${names[i]}\n`;
     })
     .join('');

@@ -84,6 +84,8 @@ export interface FsStat {
   mode: number;
   size: number;
   mtime: Date;
+  /** Absent if the file belongs to the shell's user. */
+  owner?: { uid: number; gid: number; user: string; group: string };
   /** Stable filesystem identity when the backend can expose it safely. */
   dev?: number | bigint;
   ino?: number | bigint;

@@ -86,10 +86,10 @@ export const statCommand: RuntimeCommand = {
             ["%F", stat.isDirectory ? "directory" : "regular file"],
             ["%a", modeOctal],
             ["%A", modeStr],
-            ["%u", "1000"],
-            ["%U", "user"],
-            ["%g", "1000"],
-            ["%G", "group"],
+            ["%u", String(stat.owner?.uid ?? 1000)],
+            ["%U", stat.owner?.user ?? ctx.env.get("USER") ?? "user"],
+            ["%g", String(stat.owner?.gid ?? 1000)],
+            ["%G", stat.owner?.group ?? ctx.env.get("USER") ?? "group"],
             ["%Y", String(Math.floor(stat.mtime.getTime() / 1000))],
           ]);
           const output = format.replace(/%[nNsFaAuUgGY]/g, (directive) => {
