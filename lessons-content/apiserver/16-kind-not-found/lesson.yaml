@@ -31,7 +31,6 @@ steps:
 goals:
   turning: { podsReady: { selector: app=cheese, count: 1 }, stableFor: 4s }
 hints:
-  - { when: { run: "apply" }, say: apply }
   - { when: { notRun: "api-" }, say: groups }
   - { say: who }
   - { say: flag }

@@ -24,7 +24,7 @@ changeLog:
 steps:
   - { id: page, show: [cluster, shell] }
   - { id: suspect, ask: { options: [disk, program, two], answer: two, evidence: ["Running             book"], observeAt: fix } }
-  - { id: predict, ask: { options: [still, shrinks, grows], answer: grows, observeAt: try, shownBy: ["one pizza"] } }
+  - { id: predict, ask: { options: [still, shrinks, grows], answer: grows, observeAt: try } }
   - { id: try }
   - { id: fix, goals: [one, taken] }
   - { id: debrief }
@@ -34,7 +34,6 @@ goals:
 forbid: [{ deleted: statefulset/orders }]
 hints:
   - { when: { run: "delete pod", goal: one, met: false }, say: again }
-  - { when: { run: "scale", goal: one, met: false }, say: again }
   - { when: { run: "delete node", goal: one, met: false }, say: paper }
   - { when: { notRun: "crictl" }, say: promise }
   - { say: machine }

@@ -30,7 +30,6 @@ steps:
 goals:
   radio: { podsReady: { selector: app=radio, count: 3 }, stableFor: 3s }
 hints:
-  - { when: { run: "delete pod" }, say: same-node }
   - { when: { notRun: "daemonset" }, say: who }
   - { say: selector }
   - { say: label }
