@@ -10,7 +10,7 @@ import type { KernelEvent } from '../kernel/queue.ts';
 import { type Context, givenByKernel } from '../kernel/run-machine.ts';
 import { typeCheckPolicies } from './admit/policy-type-checks.ts';
 import { type CheckTag, check, receiveCheck } from './aggregate/api-service-availability.ts';
-import { reviewApiServices } from './aggregate/api-service-registration.ts';
+import { checkAggregatedApis, reviewApiServices } from './aggregate/api-service-registration.ts';
 import { reviewDefinitions } from './convert/custom-resource-definitions.ts';
 import { assignFreeSeats } from './fairness/flow-control.ts';
 import type { ApiServer, Server } from './memory.ts';
@@ -102,6 +102,7 @@ export const apiserverMachine = setup({
     startDuties: ({ context }) => {
       identityTick(context);
       compactTick(context);
+      checkAggregatedApis(context);
     },
     stopListening: ({ context: { me, io } }) => {
       me.terminating = true;

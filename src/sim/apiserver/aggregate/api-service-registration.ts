@@ -10,6 +10,11 @@ import { API_SERVICES, API_SERVICES_PATH, localService, MANAGED, OF_CUSTOM, remo
 /** Registers the versions of custom resources, and checks the aggregated APIs. */
 export function reviewApiServices(server: Server): undefined {
   registerCustom(server);
+  checkAggregatedApis(server);
+}
+
+/** A server that has just started knows the resources of these APIs only after its first check. */
+export function checkAggregatedApis(server: Server): undefined {
   for (const { metadata } of remoteServices(server.me)) checkSoon(server, metadata.name);
 }
 
