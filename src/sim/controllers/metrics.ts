@@ -55,7 +55,7 @@ const QUEUES: Readonly<Record<string, string>> = {
   'replicationcontroller-controller': 'replicationmanager',
   'resourcequota-controller': 'resourcequota_primary',
   'root-ca-certificate-publisher-controller': 'root_ca_cert_publisher',
-  'service-account-controller': 'serviceaccount',
+  'serviceaccount-controller': 'serviceaccount',
   'statefulset-controller': 'statefulset',
   'token-cleaner-controller': 'token_cleaner',
   'ttl-after-finished-controller': 'ttl_jobs_to_delete',

@@ -8,7 +8,7 @@ import { type Controller, NOTHING_TO_DO, type View } from './controller.ts';
 import { collectionPath, objectPath } from './resources.ts';
 
 export const serviceAccountController: Controller = {
-  name: 'service-account-controller',
+  name: 'serviceaccount-controller',
   account: 'service-account-controller',
   watches: ['namespaces', 'serviceaccounts'],
   workers: 1,
