@@ -124,13 +124,16 @@ function run(me: PythonMemory, io: Io): void {
   }
 }
 
-/** Parses `http.server 8000 --directory /srv`. */
+/** Parses `http.server 8000 --directory /srv --bind 127.0.0.1`. */
 function listen(me: PythonMemory, io: Io, args: readonly string[]): void {
   const at = args.findIndex((arg) => arg === '-d' || arg === '--directory');
   if (at >= 0) me.root = args[at + 1] ?? '/';
   const port = Number(args.find((arg, i) => /^\d+$/.test(arg) && (at < 0 || i !== at + 1)) ?? 8000);
-  if (!io.listen(port)) end(me, io, 1, 'OSError: [Errno 98] Address already in use\n');
-  else io.log(`Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...`);
+  const bind = args.findIndex((arg) => arg === '-b' || arg === '--bind');
+  const isLocal = bind >= 0 && /^(127\.0\.0\.1|localhost)$/.test(args[bind + 1] ?? '');
+  const ip = isLocal ? '127.0.0.1' : '0.0.0.0';
+  if (!io.listen(port, isLocal ? { ip } : {})) end(me, io, 1, 'OSError: [Errno 98] Address already in use\n');
+  else io.log(`Serving HTTP on ${ip} port ${port} (http://${ip}:${port}/) ...`);
 }
 
 function serve({ context: { me, io }, event: { call, fromIp, body } }: Args<'REQUEST'>): void {
