@@ -2,6 +2,7 @@
  * kube-controller-manager: acquires the leader Lease, syncs its informer caches, then reconciles on watch events.
  * Models cmd/kube-controller-manager and the controller loops of pkg/controller. Losing the Lease ends the process, as in the real one.
  */
+
 import { setup } from 'xstate';
 import { uuidOf } from '../api/hash.ts';
 import type { AppRequest } from '../api/http.ts';
@@ -12,6 +13,7 @@ import type { Delta, InformerSet } from '../client/informer.ts';
 import { klog } from '../client/klog.ts';
 import { createElection, type Election, electionEvent, startElection } from '../client/leader-election.ts';
 import { accessEvent, askAccess } from '../client/metrics-access.ts';
+import { gateProblem } from '../client/removed-gates.ts';
 import { add, createWorkQueue, WORK_DUE, type WorkQueue } from '../client/work-queue.ts';
 import type { CallId, Io } from '../kernel/io.ts';
 import type { Program } from '../kernel/kernel.ts';
@@ -193,6 +195,12 @@ function readFlags({ context: { me, io } }: Args): void {
   const { flags, warnings } = parsed;
   for (const warning of warnings) io.log(warning);
   me.flags = flags;
+  const gate = gateProblem(flagList(flags, 'feature-gates'));
+  if (gate !== undefined) {
+    klog(io, 'E', 'run.go:72', `"command failed" err="${gate}"`);
+    io.exit(1);
+    return;
+  }
   const cloud = flagText(flags, 'cloud-provider');
   if (cloud !== '' && cloud !== 'external') {
     const advice = 'Please set --cloud-provider=external and migrate to an external cloud provider';

@@ -2,10 +2,12 @@
  * The kubelet's configuration: flags override the configuration file, which overrides the defaults.
  * @source cmd/kubelet/app/server.go, pkg/kubelet/apis/config/v1beta1/defaults.go
  */
+
 import { load, YAMLException } from 'js-yaml';
 import type { Taint } from '../api/types.ts';
 import { goYamlProblem } from '../api/yaml-problem.ts';
 import { durationMs, type ParsedFlags, parseFlags } from '../client/flags.ts';
+import { gateProblem } from '../client/removed-gates.ts';
 import { configReport } from './config-report.ts';
 import { configProblem, type Fields, fieldsOf, startProblem } from './config-validation.ts';
 import { kubeletFlags } from './flags.ts';
@@ -108,6 +110,12 @@ export function readConfig(
       return { ok: false, error: `failed to load kubelet config file, path: ${path}, error: ${result}` };
     file = result;
   }
+  const gate = gateProblem([
+    ...(flags.values.get('feature-gates')?.split(',') ?? []),
+    ...Object.keys(fieldsOf(file['featureGates'])),
+  ]);
+  if (gate !== undefined)
+    return { ok: false, error: `failed to set feature gates from initial flags-based config: ${gate}` };
   const problem = configProblem(file, flags);
   if (problem !== undefined)
     return { ok: false, error: `failed to validate kubelet configuration, error: ${problem}, path: ${path}` };

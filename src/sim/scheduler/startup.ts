@@ -2,12 +2,14 @@
  * Starts the scheduler from its flags, configuration file and kubeconfig, or reports the error with which kube-scheduler exits.
  * @source cmd/kube-scheduler/app/{server,options}
  */
+
 import { load } from 'js-yaml';
 import { uuidOf } from '../api/hash.ts';
 import { configFromKubeconfig, createApiClient, inClusterConfig } from '../client/api-client.ts';
 import { durationMs, flagBool, flagInt, flagMs, flagText, type ParsedFlags, parseFlags } from '../client/flags.ts';
 import { klog } from '../client/klog.ts';
 import { createElection } from '../client/leader-election.ts';
+import { gateProblem } from '../client/removed-gates.ts';
 import { createSeriesRecorder } from '../client/series-recorder.ts';
 import type { Io } from '../kernel/io.ts';
 import { MILLISECOND, SECOND } from '../kernel/units.ts';
@@ -30,7 +32,7 @@ export function startUp(me: Scheduler, io: Io): void {
     io.exit(1);
     return;
   }
-  const error = prepare(me, io, parsed.flags);
+  const error = gateProblem(flagText(parsed.flags, 'feature-gates').split(',')) ?? prepare(me, io, parsed.flags);
   if (error === undefined) return;
   klog(io, 'E', 'run.go:72', `"command failed" err=${JSON.stringify(error)}`);
   me.client = undefined;

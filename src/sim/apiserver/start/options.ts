@@ -1,8 +1,10 @@
 /** Parses and validates the flags of kube-apiserver. */
+
 import { type Cidr, contains, parseCidr, parseIp } from '../../api/address.ts';
 import { goQuote } from '../../api/field-error.ts';
 import { allKinds } from '../../api/kinds.ts';
 import { flagBool, flagInt, flagList, flagMs, flagText, type ParsedFlags, parseFlags } from '../../client/flags.ts';
+import { gateProblem } from '../../client/removed-gates.ts';
 import { ALL_PLUGINS, DEFAULT_ON } from '../admit/admission-plugins.ts';
 import { flagTable } from './flag-table.ts';
 
@@ -102,7 +104,8 @@ export function parseOptions(args: readonly string[], hostIp: string): OptionsRe
   const parsed = parseFlags(flagTable, args);
   if (!parsed.ok) return { ok: false, kind: 'usage', error: parsed.error };
   const { flags, warnings } = parsed;
-  const errors = validate(flags);
+  const gate = gateProblem(flagList(flags, 'feature-gates'));
+  const errors = gate === undefined ? validate(flags) : [gate];
   if (errors.length > 0) {
     return { ok: false, kind: 'validation', error: errors.length === 1 ? errors[0]! : `[${errors.join(', ')}]` };
   }
