@@ -14,14 +14,20 @@ const CLIENT_PORT = 2379;
 
 /** Data directory of an etcd member; undefined if none has run on the host. Ignores members in pods, which keep their data in volumes. */
 export function etcdDiskOf(state: KernelState, host: Host): EtcdDisk | undefined {
-  const disks: EtcdDisk[] = [];
-  for (const [path, disk] of host.disks)
-    if (isEtcdDisk(disk) && !path.startsWith('/var/lib/kubelet/')) disks.push(disk);
-  if (disks.length < 2) return disks[0];
+  let first: EtcdDisk | undefined;
+  let later: EtcdDisk | undefined;
+  let hasSeveral = false;
+  for (const [path, disk] of host.disks) {
+    if (path.startsWith('/var/lib/kubelet/') || !isEtcdDisk(disk)) continue;
+    hasSeveral = first !== undefined;
+    first ??= disk;
+    if (hasSeveral && disk.initialized && hasCluster(disk)) later = disk;
+  }
+  if (!hasSeveral) return first;
   // A restore often goes to a new directory. While etcd is down, the newest one that it has used for the cluster counts.
   const server = state.listeners.get(`${host.ip}:${CLIENT_PORT}`)?.process;
   const inUse = server?.program === 'etcd' ? (server.memory as EtcdMemory).server?.disk : undefined;
-  return inUse ?? disks.findLast((disk) => disk.initialized && hasCluster(disk)) ?? disks[0];
+  return inUse ?? later ?? first;
 }
 
 /** kubeadm writes this ConfigMap once, and no component creates it again. */
