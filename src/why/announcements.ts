@@ -1,7 +1,11 @@
 /** Explains a load balancer's address at which nobody answers. */
+
 import { isAdvertised, type Speaker } from '../sim/addons/metallb/speaker.machine.ts';
 import { CLOUD_FILE, readCloud } from '../sim/api/cloud.ts';
 import type { Node, Service } from '../sim/api/types.ts';
+import { networkOf } from '../sim/host/connection-routing.ts';
+import { DEFAULT_ROUTE } from '../sim/host/net-host.ts';
+import { findRoute } from '../sim/host/net-routes.ts';
 import { objectsOf } from '../sim/observe.ts';
 import { type Case, type Finding, finding, processesOf } from './finding.ts';
 import { inputOnOwner } from './owners.ts';
@@ -18,6 +22,13 @@ export function whyNobodyAnswers(the: Case, service: Service): Finding | undefin
     return finding((words) => words.balancerGone(subject, ip), inputOnCloud(the, 'load-balancers'));
   }
   const isAnnounced = the.state.network.arp.get(ip)?.some(({ hasEnded }) => !hasEnded) === true;
+  if (isAnnounced && findRoute(networkOf(the.state, 'laptop').routes, ip)?.to === DEFAULT_ROUTE) {
+    const input = inputOnObject(the, { resource: 'ipaddresspools', namespace: 'metallb-system' });
+    return finding(
+      (words) => words.notAnnounced(subject, ip),
+      finding((words) => words.otherSubnet(ip), input),
+    );
+  }
   if (isAnnounced || speakers.length + processesOf(the, 'metallb-controller').length === 0) return undefined;
   const cause = whySilent(the, speakers[0]?.memory as Speaker | undefined, ip);
   return finding((words) => words.notAnnounced(subject, ip), cause);

@@ -6,7 +6,7 @@ import { isSwapOn, SWAPS } from '../sim/kernel/swap.ts';
 import { objectsOf } from '../sim/observe.ts';
 import type { ContainerdMemory } from '../sim/runtime/containerd.machine.ts';
 import { hostsOf } from '../sim/spec/hosts.ts';
-import { type Case, type Finding, finding, machinesOf, present } from './finding.ts';
+import { type Case, type Finding, finding, machinesOf, present, wasRemoved } from './finding.ts';
 import { inputOnFile, inputOnNetwork, inputOnUnit } from './past-inputs.ts';
 
 export function whyNoCluster(the: Case): Finding | undefined {
@@ -17,7 +17,7 @@ export function whyNoCluster(the: Case): Finding | undefined {
 
 /** @returns undefined if kubeadm has configured the machine's kubelet */
 export function whyNotJoined(the: Case, host: string): Finding | undefined {
-  if (the.spec.machines !== 'bare' || !the.state.hosts.has(host)) return undefined;
+  if (!the.state.hosts.has(host) || (the.spec.machines !== 'bare' && !wasRemoved(the.state, host))) return undefined;
   if (machinesOf(the).some(({ name }) => name === host)) return undefined;
   const secrets = objectsOf(the.state, 'secrets', 'kube-system') as Secret[];
   const hasToken = secrets.some(

@@ -1,12 +1,14 @@
 /** Explains PersistentVolumeClaims without a volume. */
+
 import { compareQuantities } from '../sim/api/quantity.ts';
 import type { KubeObject, PersistentVolume, PersistentVolumeClaim, Pod } from '../sim/api/types.ts';
 import { mismatch } from '../sim/controllers/volume-match.ts';
 import { objectNamed, objectsOf } from '../sim/observe.ts';
 import { whyRefusedByCloud } from './cloud.ts';
-import { type Case, type Finding, finding, remark } from './finding.ts';
+import { type Case, type Finding, finding, nameOf, remark } from './finding.ts';
 import { inputOnOwner, lastEvent } from './owners.ts';
 import { inputOnObject } from './past-inputs.ts';
+import { retiredNamedIn, storyOf } from './then-and-now.ts';
 import { whyNoDriver } from './volumes.ts';
 
 /** @returns undefined if the claim is bound, or waits for its first pod */
@@ -26,9 +28,10 @@ export function whyClaim(
   return finding(
     (words) => words.unbound(name, message),
     ...unfitVolumes(the, claim as PersistentVolumeClaim),
+    ...retiredNamedIn(message).map((retired) => remark((words) => storyOf(retired, words))),
     whyNotThere(the, claim, message) ??
       whyRefusedByCloud(the, message) ??
-      whyNoProvisioner(the, message) ??
+      (message.includes('by the external provisioner') ? whyNoProvisioner(the) : undefined) ??
       (deleted || inputOnOwner(the, claim)),
   );
 }
@@ -45,6 +48,22 @@ export function whyNotGrown(the: Case, claim: PersistentVolumeClaim): Finding | 
   );
 }
 
+/** A volume whose claim is gone, and that nobody deletes although its policy says so. */
+export function whyNotReclaimed(the: Case, volume: PersistentVolume): Finding | undefined {
+  const { spec, status } = volume;
+  const isLeft = status?.phase === 'Released' && spec.persistentVolumeReclaimPolicy === 'Delete';
+  if (!isLeft && status?.phase !== 'Failed') return undefined;
+  const claim = {
+    resource: 'persistentvolumeclaims',
+    namespace: spec.claimRef?.namespace ?? '',
+    name: spec.claimRef?.name ?? '',
+  };
+  return finding(
+    (words) => words.notReclaimed(nameOf(volume), String(status?.['message'] ?? '')),
+    whyNoProvisioner(the) ?? inputOnObject(the, claim),
+  );
+}
+
 /** The pods that keep a deleted claim from going away. */
 export function usersOf(the: Case, { metadata }: KubeObject): readonly Finding[] {
   return (objectsOf(the.state, 'pods', metadata.namespace) as Pod[])
@@ -53,14 +72,19 @@ export function usersOf(the: Case, { metadata }: KubeObject): readonly Finding[]
 }
 
 /** Provisioners run in Deployments, and their images are called so. */
-function whyNoProvisioner(the: Case, message: string): Finding | undefined {
-  if (!message.includes('by the external provisioner')) return undefined;
+function whyNoProvisioner(the: Case): Finding | undefined {
   const idle = objectsOf(the.state, 'deployments').find(
     ({ spec, status }) =>
       /"image":"[^"]*provisioner/.test(JSON.stringify(spec)) &&
       !(status as { readyReplicas?: number } | undefined)?.readyReplicas,
   );
-  return idle && finding((words) => words.partGone(`deployment/${idle.metadata.name}`), inputOnOwner(the, idle));
+  return (
+    idle &&
+    finding(
+      (words) => words.partGone(`deployment/${idle.metadata.name}`),
+      inputOnOwner(the, idle) ?? the.examine(the, idle),
+    )
+  );
 }
 
 /** The scheduler chose a node where the driver cannot create the volume. */

@@ -5,6 +5,7 @@ import { CLOUD_FILE, readCloud } from '../sim/api/cloud.ts';
 import type { Node, Pod, Service } from '../sim/api/types.ts';
 import type { ClusterAutoscaler } from '../sim/cluster-autoscaler/memory.ts';
 import type { Process } from '../sim/kernel/state.ts';
+import { customObjects } from '../sim/observe.ts';
 import { whyDenied } from './denied.ts';
 import { type Case, type Finding, finding, processesOf } from './finding.ts';
 import { errorIn, lastLine } from './log-lines.ts';
@@ -76,7 +77,10 @@ export function whyUninitialized(the: Case, { metadata, spec }: Node): Finding |
 export function whyNoBalancer(the: Case, service: Service): Finding | undefined {
   const { metadata, spec, status } = service;
   const isServed = spec.type !== 'LoadBalancer' || (status?.loadBalancer?.ingress?.length ?? 0) > 0;
-  if (isServed || (spec.loadBalancerClass ?? '') !== '') return undefined;
+  if (isServed) return undefined;
+  const { loadBalancerClass: other } = spec;
+  if (other)
+    return finding((words) => words.otherBalancer(`service/${metadata.name}`, other), inputOnOwner(the, service));
   if (the.spec.cloud === undefined) return whyNoMetalLb(the, service);
   const message = lastEvent(the, service, ({ reason }) => reason === 'SyncLoadBalancerFailed');
   const subject = `service/${metadata.name}`;
@@ -94,7 +98,12 @@ function whyNoMetalLb(the: Case, service: Service): Finding {
   const message = lastEvent(the, service, ({ reason }) => reason === 'AllocationFailed');
   return finding(
     (words) => (isInstalled ? words.noBalancer(subject, message) : words.nobodyBalances(subject)),
-    inputOnObject(the, { resource: 'services', namespace, name }),
+    isInstalled && customObjects(the.state, 'ipaddresspools').length === 0
+      ? finding(
+          (words) => words.noPool,
+          inputOnObject(the, { resource: 'ipaddresspools', namespace: 'metallb-system' }),
+        )
+      : inputOnObject(the, { resource: 'services', namespace, name }),
   );
 }
 
@@ -139,6 +148,6 @@ export function whyNoRecord(the: Case, { metadata, spec }: Service): Finding | u
   if (found !== undefined) return undefined;
   const line = lastLine(the, process.host, 'external-dns', isError, the.state.now - STILL_TRYING_US);
   if (line === '') return undefined;
-  const error = /msg="(.*)"/.exec(line)?.[1] ?? line;
+  const error = errorIn(line);
   return finding((words) => words.partSays('external-dns', error), whyRefusedByCloud(the, error));
 }

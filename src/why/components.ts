@@ -1,14 +1,13 @@
 /** Explains why a machine or a control plane component does not work. */
 
 import type { Node } from '../sim/api/types.ts';
+import type { ApiServer } from '../sim/apiserver/memory.ts';
 import type { Informer } from '../sim/client/informer.ts';
-import { type ControllerManager, enabledControllers } from '../sim/controllers/controller-manager.machine.ts';
-import { controllers } from '../sim/controllers/controllers.ts';
 import type { EtcdMemory } from '../sim/etcd/server-memory.ts';
 import { unitStatus } from '../sim/host/systemd-units.ts';
 import type { Process } from '../sim/kernel/state.ts';
 import type { KubeletMemory } from '../sim/kubelet/memory.ts';
-import { etcdDiskOf, objectsOf, revisionOf } from '../sim/observe.ts';
+import { etcdDiskOf, isTrue, objectNamed, objectsOf, revisionOf } from '../sim/observe.ts';
 import { whyNotJoined } from './bare-machines.ts';
 import { whyUninitialized } from './cloud.ts';
 import { whyDenied } from './denied.ts';
@@ -20,29 +19,36 @@ import {
   machinesOf,
   nodeOfMachine,
   once,
-  processesOf,
+  processOf,
   remarking,
   shorten,
 } from './finding.ts';
 import { errorIn, lastLine } from './log-lines.ts';
 import {
+  inputOnAuthority,
   inputOnClock,
   inputOnCloud,
   inputOnDisabled,
+  inputOnDisk,
+  inputOnEtcd,
   inputOnFile,
   inputOnHost,
   inputOnLink,
-  inputOnMembers,
   inputOnNetwork,
   inputOnObject,
   inputOnProcess,
+  inputOnProxy,
   inputOnRestore,
+  inputOnServers,
   inputOnUnit,
+  isOfKubeletConfig,
   latest,
 } from './past-inputs.ts';
 import { whyNoPlugin } from './pod-network.ts';
+import { whyFirewallOnWay } from './probes.ts';
 import { MANIFESTS, whyNeverRan, whyOtherDirectory } from './static-pods.ts';
 import { type Retired, retiredFlags } from './then-and-now.ts';
+import { whyNoCertificate, whyNoLease } from './waiting.ts';
 
 /** Components that run as static pods. */
 const staticParts = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
@@ -63,7 +69,8 @@ export function whyNode(the: Case, asked: string): Finding | undefined {
     if (node === undefined)
       return finding(
         (words) => words.nodeGone(name),
-        inputOnObject(the, { resource: 'nodes', namespace: '', name, isDeletion: true }) ??
+        whyNoCertificate(the, processOf(the, host, 'kubelet')) ??
+          inputOnObject(the, { resource: 'nodes', namespace: '', name, isDeletion: true }) ??
           whyPart(the, host, 'kubelet'),
       );
     const ready = node.status?.conditions?.find(({ type }) => type === 'Ready');
@@ -75,7 +82,7 @@ export function whyNode(the: Case, asked: string): Finding | undefined {
     if (ready?.status === 'False' && ready.message?.includes('reason:NetworkPluginNotReady') === true)
       return finding((words) => words.nodeNotReady(name, ready.message ?? ''), whyNoPlugin(the, host));
     const cause = whyPart(the, host, 'kubelet') ?? whyPressed(the, host, node);
-    if (ready?.status === 'True') return cause ?? whyUninitialized(the, node);
+    if (ready?.status === 'True') return cause ?? whyUninitialized(the, node) ?? whyWrongAddress(the, host, node);
     const message = ready?.message ?? '';
     return finding(
       (words) => words.nodeNotReady(name, message),
@@ -84,11 +91,32 @@ export function whyNode(the: Case, asked: string): Finding | undefined {
   });
 }
 
+/** `--node-ip` names an address that the machine does not have. */
+function whyWrongAddress(the: Case, host: string, { metadata, status }: Node): Finding | undefined {
+  const own = the.state.hosts.get(host)?.ip;
+  const reported = (status?.addresses ?? []).filter(({ type }) => type === 'InternalIP').map(({ address }) => address);
+  const input =
+    own === undefined || reported.length === 0 || reported.includes(own)
+      ? undefined
+      : inputOnFile(the, host, isOfKubeletConfig);
+  return input && finding((words) => words.wrongAddress(metadata.name, reported.join(', '), own ?? ''), input);
+}
+
+const LARGE_FILE_BYTES = 2 ** 30;
+
 /** The node evicts pods, because it runs out of disk, memory or processes. */
 function whyPressed(the: Case, name: string, node: Node | undefined): Finding | undefined {
   const pressed = node?.status?.conditions?.find(({ type, status }) => type.endsWith('Pressure') && status === 'True');
   if (pressed === undefined) return undefined;
-  return finding((words) => words.nodePressure(name, pressed.message ?? pressed.type), inputOnHost(the, name));
+  const files = the.state.hosts.get(name)?.files;
+  const isLarge = (path: string) => (files?.get(path)?.size ?? 0) >= LARGE_FILE_BYTES;
+  return finding(
+    (words) => words.nodePressure(name, pressed.message ?? pressed.type),
+    latest(
+      inputOnHost(the, name),
+      inputOnFile(the, name, (path) => isLarge(path) || isOfKubeletConfig(path)),
+    ),
+  );
 }
 
 /** @returns undefined if at least one instance works, which is enough for schedulers and controller managers */
@@ -121,12 +149,6 @@ function whyIdle(the: Case, host: string, program: string): Finding | undefined 
   return undefined;
 }
 
-function processOf(the: Case, host: string, program: string): Process | undefined {
-  for (const process of the.state.processes.values())
-    if (process.host === host && process.program === program && process.exitCode === undefined) return process;
-  return undefined;
-}
-
 function whyNotRunning(the: Case, host: string, program: string): Finding {
   const part = `${host}/${program}`;
   const isRegistered = objectsOf(the.state, 'nodes').some(({ metadata }) => metadata.name === nodeOfMachine(the, host));
@@ -156,7 +178,7 @@ function whyNotRunning(the: Case, host: string, program: string): Finding {
       whyOtherDirectory(the, host) ??
       whyNeverRan(the, host, program, input) ??
       lastWords(the, host, program) ??
-      latest(input, inputOnProcess(the, part)),
+      latest(input, inputOnProcess(the, part), program === 'etcd' ? inputOnEtcd(the) : undefined),
   );
 }
 
@@ -175,26 +197,6 @@ function whyNotStarted(the: Case, host: string, program: string): Finding | unde
 /** The exit status with which systemd reports that. */
 const CANNOT_EXECUTE = 203;
 
-/**
- * Controllers that run by default, but are left out of `--controllers`.
- * @param among  tests their names
- */
-export function whySwitchedOff(the: Case, among = /./): Finding | undefined {
-  for (const { host, memory } of processesOf(the, 'kube-controller-manager')) {
-    const { flags } = memory as ControllerManager;
-    if (flags === undefined) continue;
-    const enabled = enabledControllers(flags);
-    const isOff = (each: (typeof controllers)[number]) => each.onlyWhenNamed !== true && !enabled.includes(each);
-    const names = controllers.filter(isOff).flatMap(({ name }) => (among.test(name) ? name : []));
-    if (names.length > 0)
-      return finding(
-        (words) => words.switchedOff(`${host}/kube-controller-manager`, shorten(names.join(', '))),
-        inputOnFile(the, host, (path) => path.includes('/kube-controller-manager.')),
-      );
-  }
-  return undefined;
-}
-
 function unitFile(program: string): string {
   return `/etc/systemd/system/${program}.service`;
 }
@@ -204,13 +206,17 @@ function lastWords(the: Case, host: string, program: string): Finding | undefine
   const line = lastLine(the, host, program, isComplaint);
   const manifest = the.state.hosts.get(host)?.files.get(`${MANIFESTS}/${program}.yaml`)?.content ?? '';
   const retired = retiredFlags(program, `${line}\n${manifest}`);
-  const isRead = (path: string) => path.startsWith('/etc/kubernetes/') || path.includes(program);
+  const isRead = (path: string) =>
+    path.startsWith('/etc/kubernetes/') ||
+    path.includes(program) ||
+    (line.includes('swap') && /swaps|fstab/.test(path));
   const input =
     inputOnFile(the, host, (path) => path === unitFile(program)) ??
     latest(
       inputOnFile(the, host, isRead),
       inputOnHost(the, host),
       program === 'kube-proxy' ? inputOnProxy(the) : undefined,
+      program === 'etcd' ? latest(inputOnEtcd(the), inputOnDisk(the, host)) : undefined,
     );
   if (line === '') return input;
   return remarking(
@@ -247,7 +253,7 @@ function whyNoQuorum(the: Case): Finding | undefined {
     return finding(
       (words) => words.noQuorum(alive, members),
       ...silent.map(({ name }) => whyPart(the, name, 'etcd')),
-      members > hosts.length ? inputOnMembers(the) : undefined,
+      members > hosts.length ? inputOnEtcd(the) : undefined,
     );
   });
 }
@@ -281,57 +287,131 @@ function isCut({ state }: Case, from: string, to: string): boolean {
 }
 
 /** The process runs, but the API server or etcd it needs does not, or rejects it. */
-function whyWithoutService(the: Case, { host, program }: Process): Finding | undefined {
-  if (program === 'kube-apiserver') return whyPart(the, host, 'etcd') ?? whyNotServing(the, host);
-  const server = whyNoInstance(the, 'kube-apiserver');
-  if (server !== undefined) return server;
-  const since = the.state.now - STILL_TRYING_US;
-  const line = lastLine(the, host, program, isAboutServer, since);
-  const [, user] =
-    /forbidden: User \\?"(system:kube-[a-z-]+)/.exec(lastLine(the, host, program, isForbidden, since)) ?? [];
-  if (line === '' || (/connection refused|no route to host/.test(line) && isWatching(processOf(the, host, program))))
-    return (user && whyDenied(the, user, '')) || whyFromTheFuture(the, host, program);
-  // Either the client rejects the server's certificate, or the server rejects the client's.
-  const isServers = line.includes('failed to verify certificate');
-  const input =
-    (isServers ? inputOnServers(the, /\/pki\/apiserver\.crt$/) : undefined) ??
-    latest(
-      inputOnFile(the, host, (path) => /^\/(etc\/kubernetes|var\/lib\/kubelet)\//.test(path)),
-      program === 'kube-proxy' ? inputOnProxy(the) : undefined,
-      ...machinesOf(the).flatMap(({ name, role }) =>
-        role === 'controlPlane'
-          ? [inputOnLink(the, host, name), inputOnClock(the, name), inputOnNetwork(the, name)]
-          : [],
-      ),
-      inputOnNetwork(the, host),
-      inputOnClock(the, host),
-      line.includes('nauthorized') ? inputOnServers(the, /\/pki\/(ca\.crt|sa\.(pub|key))$/) : undefined,
-    );
-  return finding((words) => words.partSays(`${host}/${program}`, errorIn(line)), input);
+function whyWithoutService(the: Case, process: Process): Finding | undefined {
+  const { host, program } = process;
+  if (program === 'kube-apiserver') return whyPart(the, host, 'etcd') ?? whyNotServing(the, process);
+  return (
+    whyNoInstance(the, 'kube-apiserver') ??
+    whyNoConnection(the, process) ??
+    whyRefusedToPart(the, process) ??
+    whyNoCertificate(the, process) ??
+    whyFromTheFuture(the, host, program) ??
+    whyNoLease(the, process)
+  );
 }
 
-/** The API server runs, but has not got as far as accepting connections. */
-function whyNotServing(the: Case, host: string): Finding | undefined {
-  const process = processOf(the, host, 'kube-apiserver');
-  if (process === undefined || process.ports.size > 0) return undefined;
-  return finding((words) => words.notServing(`${host}/kube-apiserver`), lastWords(the, host, 'kube-apiserver'));
+function whyNoConnection(the: Case, { host, program }: Process): Finding | undefined {
+  const line = lastLine(the, host, program, isAboutServer, the.state.now - STILL_TRYING_US);
+  if (line === '') return undefined;
+  const says: Finding['says'] = (words) => words.partSays(`${host}/${program}`, errorIn(line));
+  const [, address = ''] = /dial tcp (\S+:\d+):/.exec(line) ?? [];
+  const blocked = address === '' ? undefined : whyFirewallOnWay(the, host, address);
+  if (blocked !== undefined) return finding(says, blocked);
+  // The server is back, and the client only waits for its next attempt.
+  if (/connection refused|no route to host/.test(line) && the.state.listeners.has(address)) return undefined;
+  if (/connection refused|no route to host/.test(line) && isWatching(processOf(the, host, program))) return undefined;
+  return finding(
+    says,
+    whyBalancer(the, address) ?? whyServerAt(the, address) ?? inputOnConnection(the, host, program, line),
+  );
+}
+
+function inputOnConnection(the: Case, host: string, program: string, error: string): Finding | undefined {
+  // Either the client rejects the server's certificate, or the server rejects the client's.
+  const ofCertificate = error.includes('failed to verify certificate')
+    ? (inputOnServers(the, /\/pki\/apiserver\.crt$/) ?? inputOnAuthority(the))
+    : undefined;
+  const isOwn = (path: string) => /^\/(etc\/kubernetes|var\/lib\/kubelet)\//.test(path) && !path.startsWith(MANIFESTS);
+  const servers = machinesOf(the).filter(({ role }) => role === 'controlPlane');
+  return (
+    ofCertificate ??
+    latest(
+      inputOnFile(the, host, (path) => isOwn(path) || path === `${MANIFESTS}/${program}.yaml`),
+      program === 'kube-proxy' ? inputOnProxy(the) : undefined,
+      ...servers.flatMap(({ name }) => [
+        inputOnLink(the, host, name),
+        inputOnClock(the, name),
+        inputOnNetwork(the, name),
+      ]),
+      inputOnNetwork(the, host),
+      inputOnClock(the, host),
+      error.includes('nauthorized') ? inputOnServers(the, /\/pki\/(ca\.crt|sa\.(pub|key))$/) : undefined,
+    ) ??
+    inputOnServers(the, /\/kube-apiserver\.(yaml|service)$/)
+  );
+}
+
+function whyServerAt(the: Case, address: string): Finding | undefined {
+  const server = machinesOf(the).find(({ role, ip }) => role === 'controlPlane' && address.startsWith(`${ip}:`));
+  return server && whyPart(the, server.name, 'kube-apiserver');
+}
+
+/** The address is that of the load balancer, which does not run, or leads to a server that does not answer. */
+function whyBalancer(the: Case, address: string): Finding | undefined {
+  const machines = machinesOf(the);
+  const balancer = machines.find(({ role, ip }) => role === 'balancer' && address.startsWith(`${ip}:`));
+  if (balancer === undefined) return undefined;
+  const servers = machines.filter(({ role }) => role === 'controlPlane');
+  const onConfig = inputOnFile(the, balancer.name, (path) => path.endsWith('/haproxy.cfg'));
+  return (
+    whyIdle(the, balancer.name, 'haproxy') ??
+    servers.map(({ name }) => whyIdle(the, name, 'kube-apiserver')).find(Boolean) ??
+    onConfig
+  );
+}
+
+/** Kubelets get their rights from the API server's Node authorizer and from their name, the other components from RBAC. */
+function whyRefusedToPart(the: Case, { host, program }: Process): Finding | undefined {
+  const line = lastLine(the, host, program, isForbidden, the.state.now - STILL_TRYING_US);
+  const [, user] = /User \\?"(system:kube-[a-z-]+)/.exec(line) ?? [];
+  if (user !== undefined) return whyDenied(the, user, '');
+  const node = objectNamed(the.state, `node/${nodeOfMachine(the, host)}`);
+  if (line === '' || program !== 'kubelet' || node === undefined || isTrue(node, 'Ready')) return undefined;
+  return finding(
+    (words) => words.partSays(`${host}/kubelet`, errorIn(line)),
+    latest(
+      inputOnFile(the, host, (path) => isOfKubeletConfig(path) || path.endsWith('/kubelet.conf')),
+      inputOnServers(the, /\/kube-apiserver\.(yaml|service)$/),
+    ),
+  );
+}
+
+/** The API server runs, but has not got as far as accepting connections, or has lost etcd. */
+function whyNotServing(the: Case, { host, ports, memory }: Process): Finding | undefined {
+  if (ports.size > 0) return undefined;
+  const { error, endpoints } = (memory as ApiServer).etcd;
+  const part = `${host}/kube-apiserver`;
+  const input = () => inputOnFile(the, host, (path) => path.startsWith('/etc/kubernetes/') || path.includes('etcd'));
+  return finding(
+    (words) => words.notServing(part),
+    error === ''
+      ? lastWords(the, host, 'kube-apiserver')
+      : finding(
+          (words) => words.noEtcd(endpoints.join(', '), shorten(error)),
+          endpoints
+            .map((address) => whyFirewallOnWay(the, host, address) ?? whyDeadGateway(the, host, address))
+            .find(Boolean) ?? latest(input(), inputOnHost(the, host)),
+        ),
+  );
+}
+
+/** `etcd gateway` forwards to members that are gone. */
+function whyDeadGateway(the: Case, host: string, address: string): Finding | undefined {
+  const { listeners } = the.state;
+  const gateway = listeners.get(address) ?? listeners.get(`${host}@${address}`);
+  const targets = gateway?.forward?.addresses;
+  if (gateway === undefined || targets === undefined || targets.some((target) => listeners.has(target)))
+    return undefined;
+  const { id, name, args } = gateway.process;
+  const listed = targets.join(', ') || (args.find((arg) => arg.startsWith('--endpoints')) ?? '');
+  return finding(
+    (words) => words.deadBackend(id, listed),
+    inputOnFile(the, gateway.process.host, (path) => path.includes(name)),
+  );
 }
 
 /** A component that cannot reach the API server logs an error at least this often. */
 const STILL_TRYING_US = 45_000_000;
-
-/** The newest change of kube-proxy's DaemonSet or ConfigMap. */
-export function inputOnProxy(the: Case): Finding | undefined {
-  const kinds = ['daemonsets', 'configmaps'];
-  return latest(
-    ...kinds.map((resource) => inputOnObject(the, { resource, namespace: 'kube-system', name: 'kube-proxy' })),
-  );
-}
-
-function inputOnServers(the: Case, file: RegExp): Finding | undefined {
-  const servers = machinesOf(the).filter(({ role }) => role === 'controlPlane');
-  return latest(...servers.map(({ name }) => inputOnFile(the, name, (path) => file.test(path))));
-}
 
 /** Whether the process has reached an API server again: all its watches are open. */
 function isWatching(process: Process | undefined): boolean {
@@ -351,7 +431,7 @@ function whyFromTheFuture(the: Case, host: string, program: string): Finding | u
   return finding((words) => words.fromTheFuture(`${host}/${program}`, remembered, stored), inputOnRestore(the));
 }
 
-const isForbidden = (text: string) => /forbidden: User \\?"system:kube-/.test(text);
+const isForbidden = (text: string) => /forbidden: (User \\?"system:(kube-|node:)|node \\?")/.test(text);
 const isComplaint = (text: string) =>
   /^[EF]\d{4} |^(error|panic|fatal|flag provided)|"level":"(error|fatal)"/i.test(text);
 /** An error of the connection to the API server, not one that the API server reports. */

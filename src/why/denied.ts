@@ -8,13 +8,14 @@ const kinds = ['rolebindings', 'roles', 'clusterrolebindings', 'clusterroles'];
 /** A pod that still needs a right asks again within the longest back-off of its container. */
 const STILL_ASKING_US = 360_000_000;
 
-/** Recent denied requests of service accounts, one finding each. */
-export function whyDeniedToPods(the: Case): readonly (Finding | undefined)[] {
+/** Recent denied requests of service accounts and people, one finding each. */
+export function whyDeniedLately(the: Case): readonly (Finding | undefined)[] {
   const users = new Map<string, string>();
   for (const { notes, row } of newestFirst(the.kernel.trace))
     for (const note of row.at < the.state.now - STILL_ASKING_US ? [] : notes) {
-      const [, user = '', namespace = ''] = /^denied by .*"(system:serviceaccount:([^:"]+):[^"]+)"/.exec(note) ?? [];
-      if (user !== '') users.set(user, namespace);
+      const [, user = '', namespace = ''] =
+        /^denied by .*User "(system:serviceaccount:([^:"]+):[^"]+|(?!system:)[^"]+)"/.exec(note) ?? [];
+      if (user !== '') users.set(user, namespace || (/in the namespace "([^"]+)"/.exec(note)?.[1] ?? ''));
     }
   return [...users].map(([user, namespace]) => whyDenied(the, user, namespace));
 }

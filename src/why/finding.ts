@@ -5,7 +5,7 @@ import type { KernelState, Process } from '../sim/kernel/state.ts';
 import { objectNamed, objectsOf } from '../sim/observe.ts';
 import { hostsOf } from '../sim/spec/hosts.ts';
 import type { HostSpec } from '../sim/spec.ts';
-import type { ClusterSpec, LoggedInput } from '../sim/world.ts';
+import type { ClusterSpec, LoggedInput, World } from '../sim/world.ts';
 import { type Retired, storyOf } from './then-and-now.ts';
 import { type WhyWords, whyEnglish } from './words-en.ts';
 
@@ -24,8 +24,14 @@ export interface Case {
   readonly kernel: Kernel;
   readonly state: KernelState;
   readonly inputs: readonly LoggedInput[];
+  /** The running processes by program. */
+  readonly running: ReadonlyMap<string, readonly Process[]>;
   /** Subjects already investigated, with the result, so that none is investigated twice or explained by itself. */
   readonly known: Map<string, Finding | undefined>;
+  /** Explains an object of any kind, so that the causes of one kind can lead to any other. */
+  examine(the: Case, object: KubeObject): Finding | undefined;
+  /** A copy of the world, for experiments. */
+  fork(): World;
 }
 
 /**
@@ -36,11 +42,19 @@ export function machinesOf({ spec, state }: Case): HostSpec[] {
   return hostsOf(spec).flatMap((host) => {
     const files = state.hosts.get(host.name)?.files;
     if (files?.size === 0) return [];
-    if (spec.machines !== 'bare' || (host.role !== 'controlPlane' && host.role !== 'worker')) return [host];
+    if (host.role !== 'controlPlane' && host.role !== 'worker') return [host];
+    if (spec.machines !== 'bare') return wasRemoved(state, host.name) ? [] : [host];
     if (files?.has('/var/lib/kubelet/config.yaml') !== true) return [];
     const isControlPlane = files.has('/etc/kubernetes/manifests/kube-apiserver.yaml');
     return [{ ...host, role: isControlPlane ? ('controlPlane' as const) : ('worker' as const) }];
   });
+}
+
+/** After `kubeadm reset` and `kubectl delete node`. */
+export function wasRemoved(state: KernelState, host: string): boolean {
+  const files = state.hosts.get(host)?.files;
+  if (files?.size === 0 || files?.has('/var/lib/kubelet/config.yaml') !== false) return false;
+  return objectNamed(state, `node/${host}`) === undefined;
 }
 
 function addressOf(node: Node | undefined): string {
@@ -61,8 +75,12 @@ export function nodeOfMachine({ state }: Case, host: string): string {
 }
 
 /** The running processes of a program, on all machines. */
-export function processesOf({ state }: Case, program: string): readonly Process[] {
-  return [...state.processes.values()].filter((each) => each.program === program && each.exitCode === undefined);
+export function processesOf({ running }: Case, program: string): readonly Process[] {
+  return running.get(program) ?? [];
+}
+
+export function processOf(the: Case, host: string, program: string): Process | undefined {
+  return processesOf(the, program).find((each) => each.host === host);
 }
 
 /** `deployment/web` */
@@ -128,3 +146,17 @@ export function shorten(message: string): string {
   const text = message.replaceAll('\n', ' ').trim();
   return text.length <= 180 ? text : `${text.slice(0, 90)} … ${text.slice(-85)}`;
 }
+
+/** The main process of a pod's container. */
+export function processOfContainer(
+  { state }: Case,
+  { containerID }: { readonly containerID?: string | null | undefined },
+): Process | undefined {
+  const id = containerID?.replace('containerd://', '');
+  return id
+    ? [...state.processes.values()].find(({ tag, exitCode }) => tag === id && exitCode === undefined)
+    : undefined;
+}
+
+/** Copying a larger cluster takes seconds. */
+export const MOST_MACHINES_TO_FORK = 50;

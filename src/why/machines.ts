@@ -1,18 +1,18 @@
 /** Finds what is wrong with machines and the network between them, whether or not anybody has suffered from it yet. */
 
-import { parseCertificates } from '../sim/api/certificate.ts';
+import { checkKeyPair, parseCertificates } from '../sim/api/certificate.ts';
 import { NFT_TABLE } from '../sim/api/netfilter.ts';
 import { configFromKubeconfig } from '../sim/client/api-client.ts';
 import { networkOf } from '../sim/host/connection-routing.ts';
 import type { Haproxy } from '../sim/host/haproxy.machine.ts';
-import { printRule } from '../sim/host/iptables-print.ts';
 import { diskSpace } from '../sim/kernel/disks.ts';
 import { wallMs } from '../sim/kernel/kernel.ts';
 import type { Host } from '../sim/kernel/state.ts';
 import type { KubeProxy } from '../sim/proxy/memory.ts';
-import { type Case, type Finding, finding } from './finding.ts';
+import { type Case, type Finding, finding, processOf } from './finding.ts';
 import { inputOnClock, inputOnFile, inputOnHost, inputOnLink, inputOnNetwork } from './past-inputs.ts';
 import { whyRoutes, whyTunnels } from './pod-network.ts';
+import { whyFirewalls } from './probes.ts';
 import { whyIgnoredManifest } from './static-pods.ts';
 
 /** etcd asks for disks that sync in less than 10 ms. */
@@ -31,34 +31,18 @@ export function whyMachines(the: Case): readonly Finding[] {
         ...(diskFull ? [finding((words) => words.diskFull(name), input())] : []),
         ...(fsyncUs > SLOW_SYNC_US ? [finding((words) => words.diskSlow(name, fsyncUs / 1_000), input())] : []),
         ...whyFullMounts(the, host),
-        ...whyFirewall(the, name),
         ...whyFullConntrack(the, name),
         ...[whyNoTable(the, name), whyIgnoredManifest(the, name)].filter((each) => each !== undefined),
         ...whyRoutes(the, name),
         ...whyExpired(the, name),
+        ...whyWrongKeys(the, host),
       ];
     }),
+    ...whyFirewalls(the),
     ...whyTunnels(the),
     ...whyLinks(the),
     ...whyBalancers(the),
   ];
-}
-
-/** Rules that somebody added to the built-in chains; those of Kubernetes are in chains of their own. */
-function whyFirewall(the: Case, host: string): readonly Finding[] {
-  const { tables, nftables } = networkOf(the.state, host).netfilter;
-  const chains = tables.get('filter')?.chains;
-  const rules = ['INPUT', 'FORWARD', 'OUTPUT'].flatMap((name) =>
-    (chains?.get(name)?.rules ?? [])
-      .filter(({ target }) => target?.target === 'DROP' || target?.target === 'REJECT')
-      .map((rule) => `-A ${name} ${printRule(rule)}`),
-  );
-  for (const [table, { chains: own }] of nftables?.tables ?? [])
-    for (const [name, { base, rules: listed }] of own)
-      if (base !== undefined)
-        for (const { text } of listed)
-          if (/(^| )(drop|reject)\b/.test(text)) rules.push(`nft: ${table} ${name} ${text}`);
-  return rules.map((rule) => finding((words) => words.firewall(host, rule), inputOnNetwork(the, host)));
 }
 
 function whyFullConntrack(the: Case, host: string): readonly Finding[] {
@@ -68,7 +52,7 @@ function whyFullConntrack(the: Case, host: string): readonly Finding[] {
 
 /** In nftables mode nobody notices when the table of kube-proxy is deleted, until a Service changes. */
 export function whyNoTable(the: Case, host: string): Finding | undefined {
-  const proxy = [...the.state.processes.values()].find((each) => each.host === host && each.program === 'kube-proxy');
+  const proxy = processOf(the, host, 'kube-proxy');
   const { nft, lastUpdatedMs = 0 } = (proxy?.memory ?? {}) as Partial<KubeProxy>;
   const { nftables } = networkOf(the.state, host).netfilter;
   if (nft === undefined || lastUpdatedMs === 0 || nftables?.tables.has(NFT_TABLE) === true) return undefined;
@@ -104,17 +88,31 @@ function whyExpired(the: Case, host: string): readonly Finding[] {
   );
 }
 
+/** A running server keeps its old certificate if the new one does not fit the key. */
+function whyWrongKeys(the: Case, { name, files }: Host): readonly Finding[] {
+  return [...files].flatMap(([path, { content }]) => {
+    const keyPath = /^\/etc\/kubernetes\/pki\/.*\.crt$/.test(path) ? path.replace(/crt$/, 'key') : '';
+    const key = files.get(keyPath)?.content;
+    const input =
+      key === undefined ? undefined : inputOnFile(the, name, (changed) => changed === path || changed === keyPath);
+    if (input === undefined || checkKeyPair(content, key ?? '') === undefined) return [];
+    return finding((words) => words.wrongKey(name, path, keyPath), input);
+  });
+}
+
 function certificateIn(kubeconfig: string, path: string): string {
   const read = configFromKubeconfig(kubeconfig, path, '');
   return read.ok ? (read.config.tls.certificate ?? '') : '';
 }
 
-/** A load balancer without health checks does not notice that a server is gone. */
+/** A load balancer without health checks does not notice that a server is gone; one that only checks the port misses a frozen server. */
 function whyBalancers(the: Case): readonly Finding[] {
   return [...the.state.processes.values()].flatMap(({ program, host, memory }) => {
     if (program !== 'haproxy') return [];
     const { backends } = memory as Haproxy;
-    const dead = backends.filter(({ up, isChecked, address }) => up && !isChecked && !the.state.listeners.has(address));
+    const isSilent = (address: string, isChecked: boolean) =>
+      the.state.listeners.get(address)?.process.paused ?? !isChecked;
+    const dead = backends.filter(({ up, isChecked, address }) => up && isSilent(address, isChecked));
     if (dead.length === 0) return [];
     const names = dead.map(({ name }) => name).join(', ');
     return finding(

@@ -3,13 +3,13 @@
 import type { Prometheus } from '../sim/addons/prometheus/memory.ts';
 import { urlOf } from '../sim/addons/prometheus/targets.ts';
 import type { Node, Pod } from '../sim/api/types.ts';
-import type { Process } from '../sim/kernel/state.ts';
 import { objectsOf } from '../sim/observe.ts';
 import { whyNode } from './components.ts';
 import { whyDenied } from './denied.ts';
-import { type Case, type Finding, finding, once, shorten } from './finding.ts';
+import { type Case, type Finding, finding, once, processesOf, processOfContainer, shorten } from './finding.ts';
 import { inputOnObject, latest } from './past-inputs.ts';
 import { accountOf, whyPod } from './pods.ts';
+import { whyFirewallBefore } from './probes.ts';
 
 /** @returns undefined if no Prometheus runs in the pod, or if it reads its files and reaches its targets */
 export function whyPrometheus(the: Case, pod: Pod): Finding | undefined {
@@ -30,7 +30,7 @@ export function whyPrometheus(the: Case, pod: Pod): Finding | undefined {
     if (target === undefined) return undefined;
     const cause = /HTTP status 40[13]/.test(target.lastError)
       ? whyDenied(the, accountOf(pod), namespace)
-      : whyUnreachable(the, target.address);
+      : (whyUnreachable(the, target.address) ?? whyFirewallBefore(the, pod, target.address));
     return finding((words) => words.noMetrics(subject, urlOf(target), target.lastError), cause);
   });
 }
@@ -48,18 +48,13 @@ function whyUnreachable(the: Case, address: string): Finding | undefined {
 
 /** Every Prometheus of the cluster. */
 export function whyMonitoring(the: Case): readonly (Finding | undefined)[] {
-  if (runningIn(the).length === 0) return [];
+  if (processesOf(the, 'prometheus').length === 0) return [];
   return objectsOf(the.state, 'pods').map((pod) => whyPrometheus(the, pod as Pod));
 }
 
-function runningIn({ state }: Case): readonly Process[] {
-  return [...state.processes.values()].filter(
-    ({ program, exitCode }) => program === 'prometheus' && exitCode === undefined,
-  );
-}
-
 function prometheusIn(the: Case, { status }: Pod): Prometheus | undefined {
-  const ids = (status?.containerStatuses ?? []).map(({ containerID }) => containerID?.replace('containerd://', ''));
-  const found = runningIn(the).find(({ tag }) => ids.includes(String(tag)));
+  const found = status?.containerStatuses
+    ?.map((each) => processOfContainer(the, each))
+    .find((each) => each?.program === 'prometheus');
   return found?.memory as Prometheus | undefined;
 }

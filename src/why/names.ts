@@ -1,9 +1,13 @@
 /** Explains why pods cannot resolve the cluster's names although CoreDNS runs. */
+
 import { blockFor, isInZone } from '../sim/addons/corefile.ts';
 import type { CoreDns } from '../sim/addons/dns.machine.ts';
 import type { Service } from '../sim/api/types.ts';
+import { subnetOf } from '../sim/host/net-host.ts';
+import { isIpv4 } from '../sim/kernel/resolver.ts';
 import type { KubeletMemory } from '../sim/kubelet/memory.ts';
 import { objectsOf } from '../sim/observe.ts';
+import { LAPTOP_IP } from '../sim/spec/hosts.ts';
 import { type Case, type Finding, finding, processesOf } from './finding.ts';
 import { inputOnFile, inputOnObject, isOfKubeletConfig, latest } from './past-inputs.ts';
 
@@ -24,6 +28,20 @@ export function whyNoNames(the: Case): readonly Finding[] {
       return finding((words) => words.unknownDomain(host, clusterDomain), forDomain);
     return [];
   });
+}
+
+/** CoreDNS forwards other names to a machine's address at which no name server listens. */
+export function whyNoUpstream(the: Case): Finding | undefined {
+  const [server] = processesOf(the, 'coredns');
+  const [, ...upstreams] =
+    blockFor((server?.memory as CoreDns | undefined)?.blocks ?? [], 'example.org')?.plugins.get('forward')?.args ?? [];
+  const isDead = (upstream: string) =>
+    isIpv4(upstream) && subnetOf(upstream) === subnetOf(LAPTOP_IP) && !the.state.listeners.has(`${upstream}:53`);
+  if (upstreams.length === 0 || !upstreams.every(isDead)) return undefined;
+  return finding(
+    (words) => words.noUpstream(upstreams.join(', ')),
+    inputOnObject(the, { resource: 'configmaps', namespace: 'kube-system', name: 'coredns' }),
+  );
 }
 
 function serves({ blocks }: CoreDns, domain: string): boolean {

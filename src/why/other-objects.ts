@@ -1,12 +1,17 @@
 /** Explains Jobs and CronJobs that fail, autoscalers without metrics, and APIServices that are not available. */
 
-import type { KubeObject, Pod } from '../sim/api/types.ts';
+import { parseCron } from '../sim/api/cron-schedule.ts';
+import type { CronJob, KubeObject, Pod } from '../sim/api/types.ts';
+import { nextTime } from '../sim/controllers/cronjob-schedule.ts';
+import { wallMs } from '../sim/kernel/kernel.ts';
 import { isTrue, objectNamed, objectsOf } from '../sim/observe.ts';
 import { whyNoInstance } from './components.ts';
 import { type Case, distinct, type Finding, finding, nameOf, once, shorten } from './finding.ts';
-import { inputOnOwner } from './owners.ts';
+import { inputOnOwner, lastEvent } from './owners.ts';
+import { inputOnServers, latest } from './past-inputs.ts';
 import { whyPod } from './pods.ts';
 import { failedCreation, inputsOnRefusal } from './refusals.ts';
+import { LAST_APPLIED } from './then-and-now.ts';
 import { whyBackend } from './workloads.ts';
 
 interface Conditional extends KubeObject {
@@ -14,7 +19,12 @@ interface Conditional extends KubeObject {
   readonly status?: {
     readonly failed?: number;
     readonly startTime?: string;
-    readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
+    readonly conditions?: readonly {
+      readonly type: string;
+      readonly status: string;
+      readonly reason?: string;
+      readonly message?: string;
+    }[];
   };
 }
 
@@ -59,20 +69,67 @@ export function whyCronJob(the: Case, object: Conditional): Finding | undefined 
   );
   const last = jobs.findLast((job) => isTrue(job, 'Complete') || whyJob(the, job) !== undefined);
   const cause = last && whyJob(the, last);
-  return cause && finding((words) => words.lastJobFails(subject), cause);
+  return cause === undefined
+    ? whySkipped(the, object as CronJob)
+    : finding((words) => words.lastJobFails(subject), cause);
+}
+
+/** A long Job may outlast a run or two. */
+const MOST_SKIPPED = 2;
+
+function whySkipped(the: Case, cronJob: CronJob): Finding | undefined {
+  const { spec, status } = cronJob;
+  const parsed = parseCron(spec.schedule);
+  const job = status?.active?.[0]?.name;
+  if (spec.concurrencyPolicy !== 'Forbid' || job === undefined || !parsed.ok) return undefined;
+  let dueMs = Date.parse(status?.lastScheduleTime ?? '');
+  for (let i = 0; i <= MOST_SKIPPED && dueMs > 0; i++)
+    dueMs = nextTime(parsed.schedule, dueMs, spec.timeZone ?? undefined);
+  if (!(dueMs < wallMs(the.state, 'laptop'))) return undefined;
+  return finding((words) => words.skipsRuns(nameOf(cronJob), job), inputOnOwner(the, cronJob));
+}
+
+/** Helm keeps each revision of a release in a Secret. One that stays pending blocks all upgrades. */
+export function whyReleases(the: Case): readonly Finding[] {
+  const secrets = objectsOf(the.state, 'secrets').filter(({ metadata }) => metadata.labels?.['owner'] === 'helm');
+  return secrets.flatMap((secret) => {
+    const { namespace, labels: { name = '', version = '', status = '' } = {} } = secret.metadata;
+    const next = objectNamed(the.state, `secret/${namespace}/sh.helm.release.v1.${name}.v${Number(version) + 1}`);
+    if (next !== undefined || !status.startsWith('pending-')) return [];
+    return finding((words) => words.releaseStuck(name, version, status), inputOnOwner(the, secret));
+  });
 }
 
 /** The autoscaler reports in its conditions why it does not scale. */
 export function whyAutoscaler(the: Case, object: Conditional): Finding | undefined {
-  const idle = object.status?.conditions?.find(({ type, status }) => type !== 'ScalingLimited' && status === 'False');
+  const { kind, name: scaled } = (object.spec as { scaleTargetRef: { kind: string; name: string } }).scaleTargetRef;
+  const target = objectNamed(the.state, `${kind}/${object.metadata.namespace}/${scaled}`);
+  const undone = target && whyUndone(the, object, target);
+  if (undone !== undefined) return undone;
+  const idle = object.status?.conditions?.find(({ type, status, reason }) =>
+    type === 'ScalingLimited' ? reason === 'TooManyReplicas' : status === 'False',
+  );
   if (idle === undefined) return undefined;
   const name = `horizontalpodautoscaler/${object.metadata.name}`;
   const message = idle.message ?? idle.type;
   const cause = message.includes('resource metrics API') ? whyNoMetricsApi(the) : undefined;
-  const { kind, name: scaled } = (object.spec as { scaleTargetRef: { kind: string; name: string } }).scaleTargetRef;
-  const target = objectNamed(the.state, `${kind}/${object.metadata.namespace}/${scaled}`);
   const blamed = message.includes('missing request') && target !== undefined ? target : object;
   return finding((words) => words.says(name, message), cause ?? inputOnOwner(the, blamed));
+}
+
+/** The autoscaler has had to scale to the same size again, and the target's manifest has a number of its own. */
+function whyUndone(the: Case, autoscaler: KubeObject, target: KubeObject): Finding | undefined {
+  const [, replicas] = /"spec":\{[^{]*"replicas":(\d+)/.exec(target.metadata.annotations?.[LAST_APPLIED] ?? '') ?? [];
+  const repeated = lastEvent(
+    the,
+    autoscaler,
+    ({ reason, count }) => reason === 'SuccessfulRescale' && (count ?? 0) > 1,
+  );
+  if (replicas === undefined || repeated === '') return undefined;
+  return finding(
+    (words) => words.scalingUndone(nameOf(autoscaler), nameOf(target), replicas),
+    inputOnOwner(the, target),
+  );
 }
 
 function whyNoMetricsApi(the: Case): Finding | undefined {
@@ -87,7 +144,7 @@ export function whyApiService(the: Case, api: Conditional): Finding | undefined 
   if (down === undefined) return undefined;
   return finding(
     (words) => words.notAvailable(nameOf(api), shorten(down.message ?? '')),
-    whyServerOf(the, api) ?? inputOnOwner(the, api),
+    whyServerOf(the, api) ?? latest(inputOnOwner(the, api), inputOnServers(the, /front-proxy|\/kube-apiserver\./)),
   );
 }
 

@@ -1,13 +1,17 @@
 /** Searches the input log for the user action that caused a problem; every chain of causes ends in one. */
+
 import type { CloudCollection } from '../sim/api/cloud.ts';
 import type { AppRequest } from '../sim/api/http.ts';
 import { findKind } from '../sim/api/kinds.ts';
 import { parseApiPath } from '../sim/api/path.ts';
-import type { KubeObject } from '../sim/api/types.ts';
+import type { ConfigMap, KubeObject } from '../sim/api/types.ts';
 import { definitionOf, describeFault, type Fault } from '../sim/faults.ts';
 import { isChange } from '../sim/input-effect.ts';
-import type { Input } from '../sim/inputs.ts';
-import type { Case, Finding } from './finding.ts';
+import type { Input, LoggedInput } from '../sim/inputs.ts';
+import { kubeadmFiles } from '../sim/kubeadm/files.ts';
+import { truth } from '../sim/observe.ts';
+import { changedLines } from './changed-lines.ts';
+import { type Case, type Finding, machinesOf } from './finding.ts';
 
 type Says = Finding['says'];
 
@@ -65,12 +69,49 @@ export function inputOnRestore(the: Case): Finding | undefined {
   );
 }
 
-/** The last `etcdctl member add`. */
-export function inputOnMembers(the: Case): Finding | undefined {
+const ETCD_COMMANDS: Readonly<Record<string, string>> = {
+  MemberAdd: 'member add',
+  MemberRemove: 'member remove',
+  MemberUpdate: 'member update',
+  AuthEnable: 'auth enable',
+};
+
+/** The last change of etcd's members or authentication. */
+export function inputOnEtcd(the: Case): Finding | undefined {
   return newest(the, (input) => {
-    const isAddition = input.type === 'request' && (input.body as { readonly method?: string })?.method === 'MemberAdd';
-    return isAddition ? (words) => words.ran(input.host, 'etcdctl member add') : undefined;
+    if (input.type !== 'request') return undefined;
+    const command = ETCD_COMMANDS[(input.body as { readonly method?: string } | undefined)?.method ?? ''];
+    return command === undefined ? undefined : (words) => words.ran(input.host, `etcdctl ${command}`);
   });
+}
+
+/** The last time that somebody removed or moved a data directory. */
+export function inputOnDisk(the: Case, host: string): Finding | undefined {
+  return newest(the, (input) =>
+    (input.type === 'remove-disk' || input.type === 'move-disk') && input.host === host
+      ? (words) => words.fileRemoved(host, input.path)
+      : undefined,
+  );
+}
+
+/** The last change of an object, of etcd, or of a machine of the cluster. */
+export function lastInput(the: Case): Finding | undefined {
+  const { input } = the.inputs.findLast(isRealChange) ?? {};
+  if (input?.type === 'fault') return newest(the, (each) => (each === input ? faultThat(() => true)(each) : undefined));
+  if (input?.type === 'run') return inputOnNetwork(the, input.host);
+  if (input?.type === 'unit') return inputOnUnit(the, input.host, input.unit);
+  if (input !== undefined && 'path' in input) return inputOnFile(the, input.host, (path) => path === input.path);
+  if (input?.type !== 'request') return undefined;
+  const parsed = isRequest(input.body) ? parseApiPath(input.body.path) : undefined;
+  return parsed?.type === 'resource'
+    ? inputOnObject(the, { resource: parsed.resource, namespace: parsed.namespace })
+    : undefined;
+}
+
+/** Events are only records, and the laptop's files belong to no cluster. */
+function isRealChange({ input, refused }: LoggedInput): boolean {
+  if (refused === true || !isChange(input) || ('path' in input && input.host === 'laptop')) return false;
+  return input.type !== 'request' || !isRequest(input.body) || !input.body.path.includes('/events');
 }
 
 /** A wrong clock makes certificates and tokens invalid. */
@@ -159,20 +200,61 @@ function cloudCommand(method: string, collection: CloudCollection, name: string,
     .join(' ');
 }
 
-/** The last change of a file. What kubeadm writes is right, and replaces earlier mistakes. */
+/** The last change of a file. What kubeadm writes is right, and replaces earlier mistakes; so does whoever restores a file. */
 export function inputOnFile(the: Case, host: string, isIt: (path: string) => boolean): Finding | undefined {
-  const byFault = faultThat((fault) => 'path' in fault && fault.host === host && isIt(fault.path));
   const isWrite = (input: Input) =>
     (input.type === 'write-file' || input.type === 'link-file') && input.host === host && isIt(input.path);
   const byKubeadm = the.inputs.findLast(({ input }) => isWrite(input) && 'by' in input);
+  const contentOf = (path: string) => the.state.hosts.get(host)?.files.get(path)?.content;
+  const isChanged = (path: string) => isIt(path) && (contentOf(path) ?? null) !== firstContent(the, host, path);
+  const byFault = faultThat((fault) => 'path' in fault && fault.host === host && isChanged(fault.path));
   const found = newest(the, (input) => {
-    if ((input.type === 'write-file' || input.type === 'link-file') && isWrite(input) && !('by' in input))
-      return (words) => words.fileWritten(host, input.path);
-    if (input.type === 'remove-file' && !('by' in input) && input.host === host && isIt(input.path))
-      return (words) => words.fileRemoved(host, input.path);
-    return byFault(input);
+    if (!('path' in input) || input.host !== host || 'by' in input || !isChanged(input.path)) return byFault(input);
+    if (input.type === 'remove-file') return (words) => words.fileRemoved(host, input.path);
+    if (!isWrite(input)) return undefined;
+    const [before, after] = [firstContent(the, host, input.path), contentOf(input.path)];
+    const isText =
+      before !== undefined && after !== undefined && /^\/(etc|usr|run|var\/lib\/kubelet)\//.test(input.path);
+    return (words) => words.fileWritten(host, input.path, isText ? changedLines(before, after, words) : '');
   });
   return byKubeadm !== undefined && byKubeadm.at > (found?.atUs ?? 0) ? undefined : found;
+}
+
+/** What kubeadm has written to a file, or what the machine came with. */
+function firstContent({ inputs, spec }: Case, host: string, path: string): string | undefined {
+  const written = inputs.findLast(
+    ({ input }) => input.type === 'write-file' && 'by' in input && input.host === host && input.path === path,
+  )?.input;
+  if (written?.type === 'write-file') return written.content;
+  return kubeadmFiles(spec).get(host)?.[path] ?? (path === '/etc/default/kubelet' ? '' : undefined);
+}
+
+/** The removal of the cluster's CA, after which kubeadm has made another one. */
+export function inputOnAuthority(the: Case): Finding | undefined {
+  return newest(the, (input) =>
+    input.type === 'remove-file' && !('by' in input) && input.path === '/etc/kubernetes/pki/ca.crt'
+      ? (words) => words.fileRemoved(input.host, input.path)
+      : undefined,
+  );
+}
+
+/** The last input that may have changed anything. */
+export function lastChangeUs({ inputs }: Case): number {
+  return inputs.findLast(isRealChange)?.at ?? 0;
+}
+
+/** The newest change of kube-proxy's DaemonSet or ConfigMap. */
+export function inputOnProxy(the: Case): Finding | undefined {
+  const kinds = ['daemonsets', 'configmaps'];
+  return latest(
+    ...kinds.map((resource) => inputOnObject(the, { resource, namespace: 'kube-system', name: 'kube-proxy' })),
+  );
+}
+
+/** The last change of such a file on any control plane. */
+export function inputOnServers(the: Case, file: RegExp): Finding | undefined {
+  const servers = machinesOf(the).filter(({ role }) => role === 'controlPlane');
+  return latest(...servers.map(({ name }) => inputOnFile(the, name, (path) => file.test(path))));
 }
 
 export function isOfKubeletConfig(path: string): boolean {
@@ -221,11 +303,23 @@ export function inputOnObject(
     const subject = `${resource}/${about}`;
     if (method === 'POST') return (words) => words.created(subject);
     if (method === 'DELETE') return (words) => words.deleted(subject);
+    const edit = resource === 'configmaps' ? lastEditOf(the, namespace, about) : undefined;
     const changes = leaves(body);
     // A rollout restart changes nothing that could have broken the object.
     if (changes.length === 1 && changes[0]?.includes('kubectl.kubernetes.io/restartedAt')) return undefined;
-    return (words) => words.changed(subject, changes.join(', '));
+    return (words) => words.changed(subject, (edit && changedLines(...edit, words)) || changes.join(', '));
   });
+}
+
+/** The text of several lines that has last changed in a ConfigMap, before and after, unless etcd has compacted it. */
+function lastEditOf({ state }: Case, namespace: string, name: string): readonly [string, string] | undefined {
+  const revisions = truth(state)?.keys.get(`/registry/configmaps/${namespace}/${name}`)?.revisions ?? [];
+  const [before, after] = revisions.slice(-2).map(({ value }) => (value as Pick<ConfigMap, 'data'> | undefined)?.data);
+  for (const [key, text] of Object.entries(after ?? {})) {
+    const old = before?.[key];
+    if (old !== undefined && old !== text && text.includes('\n')) return [old, text];
+  }
+  return undefined;
 }
 
 interface Request {
@@ -257,7 +351,7 @@ const LONGEST_VALUE = 80;
 /** The changes in a patch, such as `spec.replicas=0`; at most the first few. */
 function leaves(patch: unknown, path = ''): readonly string[] {
   if (
-    /^(apiVersion|kind|status|metadata\.(annotations|managedFields|uid|resourceVersion|creationTimestamp|generation))|\$|\d\.name$/.test(
+    /^(apiVersion|kind|status|metadata\.(name|annotations|managedFields|uid|resourceVersion|creationTimestamp|generation))|\$|\d\.name$/.test(
       path,
     )
   )

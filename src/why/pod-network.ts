@@ -18,7 +18,8 @@ import {
   type Target,
 } from './past-inputs.ts';
 
-const isOfPlugin = (path: string) => /^\/(etc\/cni|opt\/cni|run\/flannel|var\/lib\/calico)(\/|$)/.test(path);
+const isOfPlugin = (path: string) =>
+  /^\/(etc\/cni|etc\/sysctl\.(?:d|conf)|opt\/cni|run\/flannel|var\/lib\/calico)(\/|$)/.test(path);
 
 /** The node is not Ready because the container runtime finds no network configuration. */
 export function whyNoPlugin(the: Case, host: string): Finding {
@@ -49,7 +50,7 @@ export function whyRoutes(the: Case, host: string): readonly Finding[] {
   const own = nodeOfMachine(the, host);
   if (!isRouter && !nodes.some(({ metadata }) => metadata.name === own)) return [];
   const { routes, sysctls } = networkOf(the.state, host);
-  if (sysctls.get(IP_FORWARD) === 0) return [finding((words) => words.noForwarding(host), inputOnNetwork(the, host))];
+  if (sysctls.get(IP_FORWARD) === 0) return [finding((words) => words.noForwarding(host), inputOnPlugins(the, host))];
   const lost = nodes.flatMap((node) => {
     if (the.spec.cloud !== undefined && !isRouter && node.metadata.name !== own) return [];
     const range = node.spec?.podCIDR ?? '';
@@ -91,7 +92,12 @@ function inputOnRange(the: Case, name: string): Finding | undefined {
 /** The bridge keeps its address when the node gets another range. @param message  of the plugin bridge */
 export function whyOldBridge(the: Case, host: string, message: string): Finding | undefined {
   const bridge = /"([^"]+)" already has an IP address different from/.exec(message)?.[1];
-  return bridge === undefined ? undefined : finding((words) => words.oldBridge(host, bridge), inputOnRange(the, host));
+  return bridge === undefined
+    ? undefined
+    : finding(
+        (words) => words.oldBridge(host, bridge),
+        inputOnRange(the, host) ?? inputOnPlugins(the, machineOfNode(the, host)),
+      );
 }
 
 /**

@@ -2,14 +2,20 @@
 
 import { matchesRequiredNodeAffinity } from '../sim/api/node-selector.ts';
 import type { KubeObject, Node, PersistentVolumeClaim, Pod } from '../sim/api/types.ts';
+import type { LogLine } from '../sim/kernel/state.ts';
+import type { KubeletConfig } from '../sim/kubelet/config.ts';
 import { podStatusText } from '../sim/milestones.ts';
 import { isTrue, objectNamed, objectsOf } from '../sim/observe.ts';
 import type { DecisionRecord } from '../sim/scheduler/decision-record.ts';
+import type { Scheduler } from '../sim/scheduler/memory.ts';
 import { whyClaim } from './claims.ts';
 import { whyNoMachine } from './cloud.ts';
 import { whyNode, whyNoInstance, whyPart } from './components.ts';
 import { whyNoProfile, whyNoWorkers, whyRefused } from './confinement.ts';
+import { whySwitchedOff } from './controllers.ts';
+import { whoCrowds } from './crowding.ts';
 import { whyDenied } from './denied.ts';
+import { whyDependency, whyNoAccess, whyPullWaits } from './dependencies.ts';
 import {
   type Case,
   distinct,
@@ -18,13 +24,16 @@ import {
   machineOfNode,
   nameOf,
   once,
+  processesOf,
+  remark,
   remarking,
   shorten,
 } from './finding.ts';
 import { errorIn } from './log-lines.ts';
-import { inputOnOwner, lastEvent } from './owners.ts';
-import { inputOnFile, inputOnHost, inputOnObject, latest } from './past-inputs.ts';
+import { inputOnDependencies, inputOnOwner, inputsOnData, lastEvent } from './owners.ts';
+import { inputOnFile, inputOnHost, inputOnObject, isOfKubeletConfig, lastChangeUs, latest } from './past-inputs.ts';
 import { agentsOf, inputOnPlugins, whyNoRange, whyNoSession, whyOldBridge } from './pod-network.ts';
+import { kubeletOf } from './static-pods.ts';
 import { type Retired, retiredFlags } from './then-and-now.ts';
 import { whyVolume } from './volumes.ts';
 
@@ -51,28 +60,40 @@ export function whyPod(the: Case, pod: Pod): Finding | undefined {
 function whyUnscheduled(the: Case, pod: Pod, subject: string): Finding {
   const condition = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled');
   const scheduler = pod.spec.schedulerName ?? 'default-scheduler';
-  if (condition?.status !== 'False' && scheduler !== 'default-scheduler')
-    return finding((words) => words.otherScheduler(subject, scheduler), inputOnOwner(the, pod));
-  const claims = claimsOf(the, pod).flatMap((claim) => whyClaim(the, claim) ?? []);
-  const isChosen = claimsOf(the, pod).some(({ metadata }) => metadata.annotations?.[SELECTED_NODE] !== undefined);
+  if (condition?.status !== 'False' && scheduler !== 'default-scheduler') return whyOtherScheduler(the, pod, scheduler);
+  const claims = claimsOf(the, pod).flatMap(
+    (claim) => (claim.metadata.deletionTimestamp ? the.examine(the, claim) : whyClaim(the, claim)) ?? [],
+  );
+  const hasNode = claimsOf(the, pod).some(({ metadata }) => metadata.annotations?.[SELECTED_NODE] !== undefined);
   if (condition?.status !== 'False')
-    return isChosen && claims.length > 0
+    return hasNode && claims.length > 0
       ? finding((words) => words.volumesNotReady(subject), ...claims)
       : finding((words) => words.podUnseen(subject), whyNoInstance(the, 'kube-scheduler'));
   const rejected = decisionAbout(the, `${pod.metadata.namespace}/${pod.metadata.name}`)?.rejected ?? new Map();
   const tainted = [...rejected].filter(([, { plugin }]) => /^(TaintToleration|NodeUnschedulable)$/.test(plugin));
   const nodes = distinct(tainted.map(([name]) => whyNode(the, name)));
   // An unavailable node explains an unscheduled pod only if the pod has no special requirements.
-  const isAsking = [...rejected.values()].some(({ plugin }) => !/^(TaintToleration|NodeUnschedulable)$/.test(plugin));
+  const others = [...rejected.values()].filter(({ plugin }) => !/^(TaintToleration|NodeUnschedulable)$/.test(plugin));
+  const isOwnNodeLost = tainted.some(([name]) => whyNode(the, name) !== undefined && isChosen(the, pod, name));
+  const isAsking = others.some(({ plugin }) => plugin !== 'NodeAffinity' || !isOwnNodeLost);
   // Cut off the part of the message about preemption.
   const [message = ''] = (condition.message ?? '').split(/ (?:no new claims|preemption:)/);
-  const taints = tainted.map(([name]) => inputOnObject(the, { resource: 'nodes', namespace: '', name }));
+  const taints = tainted.flatMap(([name]) => [
+    inputOnObject(the, { resource: 'nodes', namespace: '', name }),
+    inputOnKubelet(the, name, ({ taints }) => taints.length > 0),
+  ]);
+  const isSmaller = ({ systemReserved, kubeReserved }: KubeletConfig) =>
+    message.includes('Too many pods') ||
+    (message.includes('Insufficient') && Object.keys({ ...systemReserved, ...kubeReserved }).length > 0);
   const machine = whyNoMachine(the, pod);
   if (machine !== undefined) return finding((words) => words.podUnscheduled(subject, message), machine);
+  const crowd = whoCrowds(the, pod, message);
   const found = [
     ...nodes,
     ...claims,
-    isAsking && claims.length === 0
+    crowd,
+    latest(...[...rejected.keys()].map((name) => inputOnKubelet(the, name, isSmaller))),
+    isAsking && claims.length === 0 && (crowd === undefined || crowd.isRemark === true)
       ? latest(inputOnOwner(the, pod), ...inputsOnChosenNodes(the, pod, rejected))
       : undefined,
   ];
@@ -82,22 +103,45 @@ function whyUnscheduled(the: Case, pod: Pod, subject: string): Finding {
   );
 }
 
+/** The change of a node's kubelet, if its configuration matters. */
+function inputOnKubelet(the: Case, node: string, matters: (config: KubeletConfig) => boolean): Finding | undefined {
+  const host = machineOfNode(the, node);
+  const config = kubeletOf(the, host)?.config;
+  return config !== undefined && matters(config) ? inputOnFile(the, host, isOfKubeletConfig) : undefined;
+}
+
+function whyOtherScheduler(the: Case, pod: Pod, name: string): Finding {
+  const process = processesOf(the, 'kube-scheduler').find(({ memory }) =>
+    (memory as Scheduler).settings?.configuration.profiles.some(({ schedulerName }) => schedulerName === name),
+  );
+  const own = process && (objectsOf(the.state, 'pods') as Pod[]).find(({ status }) => status?.podIP === process.ip);
+  const cause = own && whyDenied(the, accountOf(own), own.metadata.namespace ?? '');
+  return cause === undefined
+    ? finding((words) => words.otherScheduler(nameOf(pod), name), inputOnOwner(the, pod))
+    : finding((words) => words.schedulerIdle(nameOf(pod), name), cause);
+}
+
+/** Whether a node has the labels that the pod asks for. */
+function isChosen(the: Case, { spec }: Pod, name: string): boolean {
+  const node = objectNamed(the.state, `node/${name}`) as Node | undefined;
+  return node !== undefined && matchesRequiredNodeAffinity(spec, node);
+}
+
 /** Changes that took the pod's nodes away: of a label that it asks for, or of the taints of a node that has these labels. */
 function inputsOnChosenNodes(
   the: Case,
-  { spec }: Pod,
+  pod: Pod,
   rejected: DecisionRecord['rejected'],
 ): readonly (Finding | undefined)[] {
+  const { spec } = pod;
   const terms = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
   const keys = [
     ...Object.keys(spec.nodeSelector ?? {}),
     ...terms.flatMap(({ matchExpressions = [] }) => matchExpressions.map(({ key }) => key)),
   ];
   return [...rejected].flatMap(([name, { plugin }]) => {
-    const node = objectNamed(the.state, `node/${name}`) as Node | undefined;
-    const isChosen =
-      plugin === 'TaintToleration' && keys.length > 0 && node !== undefined && matchesRequiredNodeAffinity(spec, node);
-    const fields = plugin === 'NodeAffinity' ? keys : isChosen ? ['taints'] : [];
+    const isTainted = plugin === 'TaintToleration' && keys.length > 0 && isChosen(the, pod, name);
+    const fields = plugin === 'NodeAffinity' ? keys : isTainted ? ['taints'] : [];
     return fields.map((field) => inputOnObject(the, { resource: 'nodes', namespace: '', name, field }));
   });
 }
@@ -165,15 +209,17 @@ function whyContainers(the: Case, pod: Pod, subject: string): Finding | undefine
   if (init !== undefined && waiting?.reason === 'PodInitializing')
     return finding(
       (words) => words.initRuns(subject, init.name, lastLog(the, pod, init.name)),
-      inputOnDependencies(the, pod),
+      whyDependency(the, pod, lastLog(the, pod, init.name)) ?? inputOnDependencies(the, pod),
     );
   if (waiting === undefined && statuses.length > 0)
     return finding(
       (words) => words.podNotReady(subject, shorten(warning)),
       whyNoSession(the, machineOfNode(the, pod.spec.nodeName), warning) ??
         whyDenied(the, accountOf(pod), pod.metadata.namespace ?? '') ??
+        whyDependency(the, pod, `${warning} ${logOf(the, pod).slice(-3).join(' ')}`) ??
         whyComplains(the, pod) ??
         inputOnDependencies(the, pod),
+      /failed:\s*$/.test(warning) ? lastSaid(the, pod) : undefined,
     );
   const reason = waiting?.reason ?? word;
   const message = (waiting?.message ?? '') || warning;
@@ -184,6 +230,8 @@ function whyContainers(the: Case, pod: Pod, subject: string): Finding | undefine
   return finding(
     (words) => words.podWaits(subject, reason, shorten(message)),
     whyNoProfile(the, pod, message) ??
+      (message === '' ? whyPullWaits(the, pod) : undefined) ??
+      (message.includes('kube-root-ca.crt') ? whySwitchedOff(the, /^root-ca/) : undefined) ??
       whyVolume(the, pod, volumes) ??
       (message.includes('PVC is not bound') ? whyNotBound(the, pod) : undefined) ??
       (missing === null
@@ -202,24 +250,56 @@ function whyContainers(the: Case, pod: Pod, subject: string): Finding | undefine
 
 type ContainerStatus = NonNullable<NonNullable<Pod['status']>['containerStatuses']>[number];
 
-function whyEnded(the: Case, pod: Pod, { name, state, lastState }: ContainerStatus): Finding {
+function whyEnded(the: Case, pod: Pod, { name, state, lastState }: ContainerStatus, run = name): Finding {
   const subject = nameOf(pod);
   const probe = lastProbe(the, pod);
-  if (probe !== '') return finding((words) => words.probeKills(subject, shorten(probe)), inputOnDependencies(the, pod));
+  if (probe !== '')
+    return finding(
+      (words) => words.probeKills(subject, shorten(probe)),
+      whyDependency(the, pod, probe) ?? inputOnDependencies(the, pod),
+    );
   const how = lastState?.terminated ?? state?.terminated;
   // A container that could not start has no log.
   const detail = how?.message?.includes('exec: ') === true ? `: ${shorten(how.message)}` : '';
   const reason = `${how?.reason ?? ''}, exit code ${how?.exitCode ?? ''}${detail}`;
-  const log = lastLog(the, pod, name);
+  const log = lastLog(the, pod, run);
   const cause = /pod cidr/i.test(log) ? whyNoRange(the, pod.spec.nodeName ?? '') : undefined;
   const says = pod.spec.restartPolicy === 'Never' ? 'containerEnded' : 'containerEnds';
   return remarking(
     finding(
       (words) => words[says](subject, reason, log),
-      cause ?? whyRefused(the, pod, `${log} ${how?.message ?? ''}`) ?? inputOnDependencies(the, pod),
+      cause ??
+        whyRefused(the, pod, `${log} ${how?.message ?? ''}`) ??
+        whyDependency(the, pod, log) ??
+        inputOnDependencies(the, pod),
     ),
     retiredFlagsOf(pod, log),
   );
+}
+
+/** A shorter run that failed is usually a start before the program's dependencies. */
+const STEADY_RUN_MS = 20_000;
+const RECENT_US = 600_000_000;
+
+/** A pod that is ready now, but whose container has crashed although nobody had changed anything. */
+export function whyCrashed(the: Case, pod: Pod): Finding | undefined {
+  const crashed = pod.status?.containerStatuses?.find(({ name, restartCount = 0, lastState }) => {
+    const { exitCode = 0, startedAt, finishedAt } = lastState?.terminated ?? {};
+    if (exitCode === 0 || !(Date.parse(finishedAt ?? '') - Date.parse(startedAt ?? '') >= STEADY_RUN_MS)) return false;
+    const lines = linesOf(the, pod, `${name}/${restartCount - 1}`);
+    return (lines[0]?.at ?? 0) > lastChangeUs(the) && (lines.at(-1)?.at ?? 0) > the.state.now - RECENT_US;
+  });
+  if (crashed === undefined) return undefined;
+  return whyEnded(the, pod, crashed, `${crashed.name}/${(crashed.restartCount ?? 0) - 1}`);
+}
+
+/** A server that cannot read its changed configuration keeps the old one, until its pod restarts. */
+export function whyNotReloaded(the: Case, pod: Pod): Finding | undefined {
+  const input = latest(...inputsOnData(the, pod));
+  const lines = input === undefined ? [] : linesOf(the, pod).filter(({ at }) => at > (input.atUs ?? 0));
+  const line = lines.findLast(({ text }) => /reload|Restart failed/i.test(text))?.text ?? '';
+  if (!/error|fail/i.test(line)) return undefined;
+  return finding((words) => words.configIgnored(nameOf(pod), shorten(line)), input);
 }
 
 /** All containers are ready, but a controller has yet to set the condition of a readiness gate. */
@@ -247,33 +327,6 @@ function retiredFlagsOf({ spec }: Pod, log: string): readonly Retired[] {
   });
 }
 
-/** The newest input on something the pod depends on: its owner, its ConfigMaps and Secrets, its machine. */
-function inputOnDependencies(the: Case, pod: Pod): Finding | undefined {
-  const isStatic = pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
-  const isOfPod = (path: string) => isOfKubelet(path) || (isStatic && path.startsWith('/etc/kubernetes/'));
-  const isOfKubelet = (path: string) => /^\/(var\/lib\/kubelet\/config|etc\/(cni|containerd|resolv))/.test(path);
-  return latest(
-    inputOnOwner(the, pod),
-    ...inputsOnData(the, pod),
-    inputOnFile(the, machineOfNode(the, pod.spec.nodeName), isOfPod),
-  );
-}
-
-/** The inputs on the ConfigMaps and Secrets that a pod mounts or takes variables from. */
-function inputsOnData(the: Case, { metadata: { namespace = '' }, spec }: Pod): readonly (Finding | undefined)[] {
-  const containers = [...(spec.initContainers ?? []), ...spec.containers];
-  const pairs = [
-    ...(spec.volumes ?? []).map(({ configMap, secret }) => [configMap?.name, secret?.secretName]),
-    ...containers.flatMap(({ env = [], envFrom = [] }) => [
-      ...env.map(({ valueFrom }) => [valueFrom?.configMapKeyRef?.name, valueFrom?.secretKeyRef?.name]),
-      ...envFrom.map(({ configMapRef, secretRef }) => [configMapRef?.name, secretRef?.name]),
-    ]),
-  ];
-  const on = (resource: string, name: string | undefined) =>
-    name === undefined ? undefined : inputOnObject(the, { resource, namespace, name });
-  return pairs.flatMap(([configMap, secret]) => [on('configmaps', configMap), on('secrets', secret)]);
-}
-
 /** The newest Warning event about a pod since it has a node. */
 function lastWarning(the: Case, pod: Pod, isMeant = (_message: string) => true): string {
   return lastEvent(
@@ -297,18 +350,34 @@ function lastLog(the: Case, pod: Pod, container: string): string {
 
 const KLOG_HEADER = /^[EF]\d{4} [\d:.]+ +\d+ \S+\] /;
 
+/** A probe that fails without a word leaves only the log. */
+function lastSaid(the: Case, pod: Pod): Finding | undefined {
+  const line = logOf(the, pod).at(-1);
+  return line === undefined ? undefined : remark((words) => words.lastSaid(shorten(line)));
+}
+
 /** The newest error that a running container has logged. */
 function whyComplains(the: Case, pod: Pod): Finding | undefined {
   const line = logOf(the, pod).findLast((text) => KLOG_HEADER.test(text) || text.includes('[ERROR]'));
   if (line === undefined) return undefined;
-  return finding((words) => words.partSays(`pod/${pod.metadata.name}`, errorIn(line)), inputOnDependencies(the, pod));
+  return finding(
+    (words) => words.partSays(`pod/${pod.metadata.name}`, errorIn(line)),
+    whyNoAccess(the, pod, line) ?? inputOnDependencies(the, pod),
+  );
 }
 
 /** The last lines of a container; by default, of the pod's newest one. */
-function logOf(the: Case, { metadata, spec }: Pod, container?: string): readonly string[] {
+function logOf(the: Case, pod: Pod, container?: string): readonly string[] {
+  return linesOf(the, pod, container)
+    .slice(-LAST_LINES)
+    .map(({ text }) => text);
+}
+
+/** @param container  its name, or `NAME/RESTARTS` for an earlier run */
+function linesOf(the: Case, { metadata, spec }: Pod, container?: string): readonly LogLine[] {
   const logs = the.state.hosts.get(machineOfNode(the, spec.nodeName))?.logs;
-  const name = [...(logs?.keys() ?? [])].findLast(
-    (each) => each.includes(`_${metadata.name}_`) && (container === undefined || each.includes(`/${container}/`)),
-  );
-  return (logs?.get(name ?? '') ?? []).slice(-LAST_LINES).map(({ text }) => text);
+  const isMeant = (path: string) =>
+    container === undefined || path.includes(`/${container}/`) || path.endsWith(`/${container}.log`);
+  const name = [...(logs?.keys() ?? [])].findLast((each) => each.includes(`_${metadata.name}_`) && isMeant(each));
+  return logs?.get(name ?? '') ?? [];
 }

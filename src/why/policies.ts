@@ -118,6 +118,13 @@ export function whyNoLookups(the: Case, pod: Pod): Finding | undefined {
   return cause && finding((words) => words.noLookups(`pod/${pod.metadata.name}`), cause);
 }
 
+/** A policy for egress also forbids the API server, unless it allows its address. @param error  that the pod has logged */
+export function whyNoApi(the: Case, pod: Pod, error: string): Finding | undefined {
+  const policies = policiesOf(the, pod, 'egress');
+  if (policies.length === 0 || !/:443.*(timeout|refused)|deadline exceeded/.test(error)) return undefined;
+  return finding((words) => words.limitedBy(namesOf(policies, 'networkpolicy')), inputOn(the, policies));
+}
+
 /** Pods other than the destinations. */
 function clientsOf(the: Case, destinations: readonly Destination[]): readonly Pod[] {
   const own = new Set(destinations.map(({ pod }) => pod.metadata.uid));

@@ -1,9 +1,11 @@
 /** Explains why the API server refuses the pods or Jobs that a controller creates. */
+
 import type { KubeEvent, KubeObject } from '../sim/api/types.ts';
 import { objectsOf } from '../sim/observe.ts';
+import { whySwitchedOff } from './controllers.ts';
 import { type Case, type Finding, present } from './finding.ts';
 import { inputOnOwner } from './owners.ts';
-import { inputOnObject, latest } from './past-inputs.ts';
+import { inputOnObject, inputOnServers, latest } from './past-inputs.ts';
 
 /** The error of a controller's last attempt to create something. Only ReplicaSets have a condition for it; the others record an event. */
 export function failedCreation({ state }: Case, { metadata }: KubeObject): string | undefined {
@@ -22,8 +24,16 @@ export function inputsOnRefusal(the: Case, workload: KubeObject, refused: string
   const own = inputOnOwner(the, workload);
   const blocker = inputOnQuota(the, refused, namespace) ?? inputOnWebhook(the, refused);
   if (blocker !== undefined) return [blocker];
-  const rule = inputOnRule(the, refused, namespace);
+  const rule =
+    (refused.includes('serviceaccount "default"') ? whySwitchedOff(the, /^serviceaccount-controller/) : undefined) ??
+    inputOnRule(the, refused, namespace);
   return present([rule, latest(rule, own) === own ? own : undefined]);
+}
+
+/** What refuses a request, according to the error. */
+export function whyBlocks(the: Case, error: string, namespace: string): Finding | undefined {
+  const refused = error.replaceAll('\\"', '"');
+  return inputOnQuota(the, refused, namespace) ?? inputOnWebhook(the, refused) ?? inputOnRule(the, refused, namespace);
 }
 
 function inputOnQuota(the: Case, refused: string, namespace: string): Finding | undefined {
@@ -35,12 +45,13 @@ function inputOnWebhook(the: Case, refused: string): Finding | undefined {
   const webhook = /(?:failed calling|admission) webhook "([^"]+)"/.exec(refused)?.[1];
   if (webhook === undefined) return undefined;
   const kinds = ['validatingwebhookconfigurations', 'mutatingwebhookconfigurations'];
-  const inputs = kinds.flatMap((resource) =>
-    objectsOf(the.state, resource)
-      .filter((each) => JSON.stringify(each).includes(`"name":"${webhook}"`))
-      .map(({ metadata }) => inputOnObject(the, { resource, namespace: '', name: metadata.name })),
-  );
-  return latest(...inputs);
+  const configurations = kinds
+    .flatMap((resource) => objectsOf(the.state, resource))
+    .filter((each) => JSON.stringify(each).includes(`"name":"${webhook}"`));
+  const down = refused.includes('failed calling')
+    ? configurations.map((each) => the.examine(the, each)).find(Boolean)
+    : undefined;
+  return down ?? latest(...configurations.map((each) => inputOnOwner(the, each)));
 }
 
 /** Messages of admission plugins, with the kind of object that each one reads. The group is that object's name. */
@@ -57,6 +68,7 @@ const plugins = [
 ];
 
 function inputOnRule(the: Case, refused: string, namespace: string): Finding | undefined {
+  if (refused.includes('disallowed by cluster policy')) return inputOnServers(the, /\/kube-apiserver\./);
   if (refused.includes('violates PodSecurity'))
     return inputOnObject(the, { resource: 'namespaces', namespace, name: namespace });
   for (const { message, resource, isNamespaced } of plugins) {

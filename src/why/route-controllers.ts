@@ -1,11 +1,15 @@
 /** Explains Ingresses that no controller serves, and Gateways and HTTPRoutes that their controller has not accepted. */
+
 import type { IngressNginx } from '../sim/addons/ingress-nginx/controller.machine.ts';
 import { ingressClassOf } from '../sim/addons/ingress-nginx/ingress-class.ts';
 import { isOwnIngress } from '../sim/addons/traefik/ingress-routers.ts';
 import type { Traefik } from '../sim/addons/traefik/traefik.machine.ts';
-import type { Ingress, KubeObject, Pod } from '../sim/api/types.ts';
+import { decodeBase64 } from '../sim/api/base64.ts';
+import { nameProblem, outOfDate, parseCertificates } from '../sim/api/certificate.ts';
+import type { Ingress, KubeObject, Pod, Secret } from '../sim/api/types.ts';
+import { wallMs } from '../sim/kernel/kernel.ts';
 import type { Process } from '../sim/kernel/state.ts';
-import { customObjects, objectNamed, objectsOf } from '../sim/observe.ts';
+import { customObjects, isTrue, objectNamed, objectsOf } from '../sim/observe.ts';
 import { type Case, type Finding, finding, processesOf } from './finding.ts';
 import { inputOnOwner } from './owners.ts';
 import { inputOnObject, latest } from './past-inputs.ts';
@@ -54,12 +58,21 @@ function whyNoTls(the: Case, ingress: Ingress, { program, memory }: Process): Fi
   const { namespace = '', annotations } = ingress.metadata;
   const subject = `ingress/${ingress.metadata.name}`;
   const entries = ingress.spec.tls ?? [];
-  for (const { secretName: name } of entries)
-    if (name && objectNamed(the.state, `secret/${namespace}/${name}`) === undefined)
-      return finding(
-        (words) => words.routeToNowhere(subject, `secret/${name}`, undefined),
-        latest(inputOnObject(the, { resource: 'secrets', namespace, name }), inputOnOwner(the, ingress)),
-      );
+  for (const { secretName: name, hosts = [] } of entries) {
+    if (!name) continue;
+    const secret = objectNamed(the.state, `secret/${namespace}/${name}`) as Secret | undefined;
+    const input = () =>
+      latest(inputOnObject(the, { resource: 'secrets', namespace, name }), inputOnOwner(the, ingress));
+    if (secret === undefined)
+      return finding((words) => words.routeToNowhere(subject, `secret/${name}`, undefined), input());
+    const [certificate] = parseCertificates(decodeBase64(secret.data?.['tls.crt'] ?? '') ?? '');
+    const names = hosts.filter((host) => !host.startsWith('*'));
+    const problem =
+      certificate &&
+      (outOfDate(certificate, wallMs(the.state, 'laptop')) ??
+        names.map((host) => nameProblem(certificate, host)).find(Boolean));
+    if (problem) return finding((words) => words.wrongCertificate(subject, name, problem), input());
+  }
   if (entries.length === 0 || program !== 'traefik' || annotations?.[TRAEFIK_TLS] === 'true') return undefined;
   if ((memory as Traefik).options?.entryPoints.some(({ isTls }) => isTls) === true) return undefined;
   return finding((words) => words.plainRouter(subject, TRAEFIK_TLS), inputOnOwner(the, ingress));
@@ -91,6 +104,13 @@ export function whyGateway(the: Case, gateway: KubeObject): Finding | undefined 
   const subject = `gateway/${gateway.metadata.name}`;
   const { gatewayClassName: name } = gateway['spec'] as { readonly gatewayClassName: string };
   const own = customObjects(the.state, 'gatewayclasses').find(({ metadata }) => metadata.name === name);
+  if (own !== undefined && !isTrue(own, 'Accepted') && whyNotAccepted(the, own) === undefined) {
+    const { controllerName } = own['spec'] as { readonly controllerName: string };
+    return finding(
+      (words) => words.gatewayIdle(subject, name, controllerName),
+      latest(inputOnOwner(the, own), inputOnOwner(the, gateway)),
+    );
+  }
   if (own !== undefined) return whyNotAccepted(the, own) ?? whyNotAccepted(the, gateway);
   return finding(
     (words) => words.routeToNowhere(subject, `gatewayclass/${name}`, undefined),

@@ -6,7 +6,6 @@ import { matchesSelector, selectorOfMap } from '../sim/api/selector.ts';
 import type { EndpointSlice, Pod, Service } from '../sim/api/types.ts';
 import { isTrue, objectsOf } from '../sim/observe.ts';
 import type { KubeProxy } from '../sim/proxy/memory.ts';
-import { inputOnProxy } from './components.ts';
 import {
   type Case,
   type Finding,
@@ -15,10 +14,11 @@ import {
   machinesOf,
   nameOf,
   nodeOfMachine,
+  processesOf,
   remark,
 } from './finding.ts';
-import { inputOnOwner } from './owners.ts';
-import { inputOnFile, inputOnObject, latest } from './past-inputs.ts';
+import { inputOnDependencies, inputOnOwner, inputsOnData } from './owners.ts';
+import { inputOnFile, inputOnObject, inputOnProxy, latest } from './past-inputs.ts';
 import { type Destination, refusedClients } from './policies.ts';
 
 type Port = NonNullable<Service['spec']['ports']>[number];
@@ -32,6 +32,9 @@ export function whyNobodyListens(the: Case, service: Service, ready: readonly Po
   const wrong = (service.spec.ports ?? []).find((port) => !ready.some((pod) => listens(the, pod, targetOf(port, pod))));
   const [pod] = ready;
   if (wrong === undefined || pod === undefined) return undefined;
+  const target = targetOf(wrong, pod);
+  if (the.state.listeners.has(`${listenersOf(the, pod).replace(/:$/, '')}@127.0.0.1:${target}`))
+    return finding((words) => words.noLocalListener(`service/${name}`, String(target)), inputOnDependencies(the, pod));
   return finding(
     (words) =>
       words.wrongPort(
@@ -40,7 +43,11 @@ export function whyNobodyListens(the: Case, service: Service, ready: readonly Po
         String(wrong.targetPort ?? wrong.port),
         portsOf(the, pod).join(', '),
       ),
-    latest(inputOnObject(the, { resource: 'services', namespace, name }), inputOnOwner(the, pod)),
+    latest(
+      inputOnObject(the, { resource: 'services', namespace, name }),
+      inputOnOwner(the, pod),
+      ...inputsOnData(the, pod),
+    ),
   );
 }
 
@@ -174,9 +181,7 @@ export function whyNoServerThere(the: Case, { metadata }: Service): Finding | un
   const slices = objectsOf(the.state, 'endpointslices', 'default') as EndpointSlice[];
   const addresses = slices
     .filter(({ metadata: { labels } }) => labels?.['kubernetes.io/service-name'] === metadata.name)
-    .flatMap(({ endpoints, ports }) =>
-      (endpoints ?? []).flatMap((each) => each.addresses.map((ip) => `${ip}:${ports?.[0]?.port}`)),
-    );
+    .flatMap(addressesIn);
   const dead = addresses.filter((address) => !the.state.listeners.has(address));
   if (dead.length === 0) return undefined;
   const manifest = (path: string) => path === '/etc/kubernetes/manifests/kube-apiserver.yaml';
@@ -185,4 +190,24 @@ export function whyNoServerThere(the: Case, { metadata }: Service): Finding | un
     (words) => words.noServerThere(`service/${metadata.name}`, dead.join(', ')),
     latest(...servers.map(({ name }) => inputOnFile(the, name, manifest))),
   );
+}
+
+/** With a wrong clusterCIDR, servers see the address of a node instead of the pod that calls them. */
+export function whyMasqueraded(the: Case): Finding | undefined {
+  const pod = (objectsOf(the.state, 'pods') as Pod[]).find((each) => !each.spec.hostNetwork && isTrue(each, 'Ready'));
+  const ip = parseIp(pod?.status?.podIP ?? '');
+  if (pod === undefined || ip === undefined) return undefined;
+  for (const { memory } of processesOf(the, 'kube-proxy')) {
+    const { clusterCIDR = '', detectLocalMode } = (memory as KubeProxy).configuration ?? {};
+    const range = parseCidr(clusterCIDR.split(',')[0] ?? '');
+    const input = inputOnProxy(the);
+    if (input !== undefined && detectLocalMode === 'ClusterCIDR' && range !== undefined && !contains(range, ip))
+      return finding((words) => words.otherPodRange(clusterCIDR, nameOf(pod)), input);
+  }
+  return undefined;
+}
+
+/** `IP:PORT` of each endpoint, with the slice's first port. */
+export function addressesIn({ endpoints, ports }: EndpointSlice): readonly string[] {
+  return (endpoints ?? []).flatMap(({ addresses }) => addresses.map((ip) => `${ip}:${ports?.[0]?.port}`));
 }

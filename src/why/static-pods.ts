@@ -2,14 +2,14 @@
 import type { Pod } from '../sim/api/types.ts';
 import type { KubeletMemory } from '../sim/kubelet/memory.ts';
 import { objectNamed } from '../sim/observe.ts';
-import { type Case, type Finding, finding, nodeOfMachine, processesOf, shorten } from './finding.ts';
+import { type Case, type Finding, finding, nodeOfMachine, processOf, shorten } from './finding.ts';
 import { errorIn, lastLine } from './log-lines.ts';
 import { inputOnFile, isOfKubeletConfig } from './past-inputs.ts';
 
 export const MANIFESTS = '/etc/kubernetes/manifests';
 
-function kubeletOf(the: Case, host: string): KubeletMemory | undefined {
-  return processesOf(the, 'kubelet').find((each) => each.host === host)?.memory as KubeletMemory | undefined;
+export function kubeletOf(the: Case, host: string): KubeletMemory | undefined {
+  return processOf(the, host, 'kubelet')?.memory as KubeletMemory | undefined;
 }
 
 /** There are manifests in the usual directory, but the kubelet reads none. */

@@ -2,7 +2,7 @@
 import type { KubeObject } from '../sim/api/types.ts';
 import { PROGRAMS, type ProgramName, RETIRED_FLAGS } from './retired/flags.ts';
 import { RETIRED_ANNOTATIONS, RETIRED_APIS, RETIRED_FIELDS } from './retired/objects.ts';
-import { RETIRED_PARTS } from './retired/projects.ts';
+import { RETIRED_GATES, RETIRED_PARTS } from './retired/projects.ts';
 import type { Row } from './retired/row.ts';
 import type { WhyWords } from './words-en.ts';
 
@@ -20,7 +20,8 @@ const flags: readonly Retired[] = PROGRAMS.flatMap((program) =>
 const apis = RETIRED_APIS.map(retired);
 const annotations = RETIRED_ANNOTATIONS.map(retired);
 const fields = RETIRED_FIELDS.map(retired);
-const others = RETIRED_PARTS.map(retired);
+const gates = RETIRED_GATES.map(retired);
+const others = [...RETIRED_PARTS.map(retired), ...gates];
 
 export const allRetired: readonly Retired[] = [...flags, ...apis, ...annotations, ...fields, ...others];
 
@@ -48,7 +49,7 @@ function sinceText(since: string, language: WhyWords['language']): string {
 
 /**
  * @param text  an argument such as `--network-plugin=cni`, or a log line such as `unknown flag: --network-plugin`; etcd uses one dash
- * @returns the retired flags in it
+ * @returns the retired flags in it, and the removed APIs that it names
  */
 export function retiredFlags(program: string, text: string): readonly Retired[] {
   const written = [...text.matchAll(/(?:^|[\s"'])--?([a-z][\w-]*)(?:=([^\s"']*))?/g)];
@@ -64,9 +65,19 @@ export function retiredFlags(program: string, text: string): readonly Retired[] 
         value,
       ] as const,
   );
-  return flags.filter(
+  const own = flags.filter(
     (flag) =>
       flag.program === program && given.some(([name, value]) => flag.name === name || flag.name === `${name}=${value}`),
+  );
+  return [...own, ...retiredNamedIn(text)];
+}
+
+/** The removed APIs, admission plugins, feature gates and provisioners that a message or a flag's value names. */
+export function retiredNamedIn(text: string): readonly Retired[] {
+  const words = new Set(text.split(/[\s"'=,\\]+/));
+  const provisioners = others.filter(({ name }) => name.startsWith('kubernetes.io/'));
+  return [...apis, ...gates, ...provisioners].filter(
+    ({ name, row: [, fate] }) => fate === 'removed' && words.has(name),
   );
 }
 
@@ -78,10 +89,15 @@ export function retiredIn(object: KubeObject): readonly Retired[] {
   const keys = Object.keys({ ...object.metadata.annotations, ...template?.metadata?.annotations });
   const paths = pathsIn(spec, 'spec');
   const isWritten = JSON.stringify(object.metadata.annotations?.[LAST_APPLIED] ?? '').includes('\\"serviceAccount\\"');
-  const written = JSON.stringify(spec ?? '');
+  const written = JSON.stringify(spec ?? object['provisioner'] ?? '');
+  const images = [...written.matchAll(/"image":"([^"]+)"/g)].map(([, image]) => image).join(' ');
   return [
-    // Labels in selectors and tolerations.
-    ...others.filter(({ name }) => name.includes('kubernetes.io/') && written.includes(`"${name}"`)),
+    ...others.filter(({ name }) => IMAGES[name]?.test(images)),
+    // Labels in selectors and tolerations, and provisioners.
+    ...others.filter(
+      ({ name, row }) =>
+        name.includes('kubernetes.io/') && written.includes(`"${name}"`) && !hasSuccessor(row, written),
+    ),
     ...apis.filter(({ name }) => name === kind || name === apiVersion),
     ...annotations.filter(({ name }) => keys.some((key) => (name.endsWith('/') ? key.startsWith(name) : key === name))),
     // The API server adds serviceAccount to every pod; only what somebody wrote is worth a remark.
@@ -89,7 +105,25 @@ export function retiredIn(object: KubeObject): readonly Retired[] {
   ];
 }
 
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+/** Manifests for several versions name the new label beside the old one. */
+function hasSuccessor([, , , now]: Row, written: string): boolean {
+  return written.includes(`"${now.split(' ').at(-1)}"`);
+}
+
+/** The images of retired projects, and the retired registry. */
+const IMAGES: Readonly<Record<string, RegExp>> = {
+  'k8s.gcr.io': /k8s\.gcr\.io|gcr\.io\/google.containers/,
+  Heapster: /heapster/,
+  Tiller: /\/tiller\b/,
+  hyperkube: /hyperkube/,
+  'kube-dns': /k8s-dns-kube-dns/,
+  'Weave Net': /weave-kube/,
+  'Kubernetes Dashboard': /kubernetesui\/dashboard/,
+  'ingress-nginx': /ingress-nginx\/controller/,
+  'CoreOS etcd operator': /coreos\/etcd-operator/,
+};
+
+export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** `spec.volumes.gitRepo`, …; those of a pod template are named like those of a pod. */
 function pathsIn(value: unknown, path: string, found = new Set<string>()): ReadonlySet<string> {

@@ -2,19 +2,30 @@
  * `why OBJECT`: traces a symptom back to its root cause across all components. Checks objects, machines and the input log as a good
  * engineer would: who should have acted? Is it running? Can it reach the others? What does it log? Who changed what it reads?
  */
+
 import { allKinds, findKind } from '../sim/api/kinds.ts';
-import type { KubeObject, Namespace, NetworkPolicy, PersistentVolumeClaim, Pod, Service } from '../sim/api/types.ts';
-import { customObjects, objectsOf } from '../sim/observe.ts';
+import type {
+  KubeObject,
+  Namespace,
+  NetworkPolicy,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  Pod,
+  Service,
+} from '../sim/api/types.ts';
+import type { Process } from '../sim/kernel/state.ts';
+import { customObjects, objectNamed, objectsOf } from '../sim/observe.ts';
 import { hostsOf } from '../sim/spec/hosts.ts';
 import type { HostSpec } from '../sim/spec.ts';
 import type { World } from '../sim/world.ts';
 import { whyNoCluster } from './bare-machines.ts';
 import { whyBudget, whyNotDrained } from './budgets.ts';
-import { whyClaim, whyNotGrown } from './claims.ts';
+import { whyClaim, whyNotGrown, whyNotReclaimed } from './claims.ts';
 import { whyNoCloud } from './cloud.ts';
-import { retiredInUse, whyFull, whyNode, whyNoInstance, whyPart, whySwitchedOff } from './components.ts';
+import { retiredInUse, whyFull, whyNode, whyNoInstance, whyPart } from './components.ts';
+import { whySwitchedOff } from './controllers.ts';
 import { whyAllFinalizers, whyFinalizers, whyTerminating } from './deletions.ts';
-import { whyDenied, whyDeniedToPods } from './denied.ts';
+import { whyDenied, whyDeniedLately } from './denied.ts';
 import { whyEmptyData } from './etcd-data.ts';
 import {
   type Case,
@@ -27,23 +38,32 @@ import {
   nameOf,
   nodeOfMachine,
   present,
+  remark,
   remarking,
+  wasRemoved,
 } from './finding.ts';
 import { whyKubeconfig } from './kubeconfig.ts';
 import { whyMachines } from './machines.ts';
 import { whyMonitoring, whyPrometheus } from './monitoring.ts';
 import { whyMonitor } from './monitors.ts';
-import { whyNoNames } from './names.ts';
+import { whyNoNames, whyNoUpstream } from './names.ts';
+import { whyOldManifests } from './old-manifests.ts';
+import { whyOldSettings } from './old-settings.ts';
 import { whyOpenDashboard, whyOpenDashboards } from './open-dashboards.ts';
-import { whyApiService, whyAutoscaler, whyCronJob, whyJob } from './other-objects.ts';
-import { inputOnOwner } from './owners.ts';
-import { accountOf, whyPod } from './pods.ts';
+import { whyOpenPorts, whyPodsFromUrl } from './open-ports.ts';
+import { whyApiService, whyAutoscaler, whyCronJob, whyJob, whyReleases } from './other-objects.ts';
+import { inputOnOwner, topOwnerOf } from './owners.ts';
+import { lastInput } from './past-inputs.ts';
+import { accountOf, whyCrashed, whyNotReloaded, whyPod } from './pods.ts';
 import { limitsOf, whyNoLookups, whyPolicies, whyPolicy } from './policies.ts';
+import { whyLostPackets, whyUnreachable } from './probes.ts';
+import { whyRepeatedErrors } from './repeated-errors.ts';
 import { GATEWAYS, whyGateway } from './route-controllers.ts';
 import { routes, whyRoute } from './routes.ts';
-import { limitsOfService, whyNoAddress } from './services.ts';
+import { limitsOfService, whyMasqueraded, whyNoAddress } from './services.ts';
 import { whyNoPodNames } from './stateful-sets.ts';
 import { whyIgnoredManifest } from './static-pods.ts';
+import { whyKubeletFails, whyRequestsFail } from './test-requests.ts';
 import { retiredCalled, retiredIn, storyOf } from './then-and-now.ts';
 import { whySkew } from './version-skew.ts';
 import { whyWebhook, whyWebhooks } from './webhooks.ts';
@@ -87,11 +107,13 @@ export function whyAll(world: World, words: WhyWords): readonly WhyLine[] {
           ...whyAllFinalizers(the),
           ...whyMonitoring(the),
           ...whyOpenDashboards(the),
-          ...whyDeniedToPods(the),
+          ...whyDeniedLately(the),
           whyNoAddress(the),
           ...whyNoNames(the),
+          whyNoUpstream(the),
           ...whyPolicies(the),
           ...whyWebhooks(the),
+          ...whyReleases(the),
           whySwitchedOff(the),
         ]
       : [];
@@ -99,10 +121,68 @@ export function whyAll(world: World, words: WhyWords): readonly WhyLine[] {
   const parts = partsOf(the)
     .filter(([, program]) => program !== 'kube-proxy')
     .map(([host, program]) => whyPart(the, host, program) ?? whyStaticPod(the, host, program));
-  return distinct(
-    [server, whyFull(the), ...objects, whyNoCloud(the), ...parts, ...whyMachines(the), ...whySkew(the)],
+  const found = distinct(
+    [
+      server,
+      whyFull(the),
+      ...objects,
+      whyNoCloud(the),
+      ...parts,
+      ...whyMachines(the),
+      ...whyOpenPorts(the),
+      ...whySkew(the),
+    ],
     MOST_FINDINGS,
-  ).flatMap((found) => linesOf(found, words, 0));
+  );
+  return withLastChange(the, found.length > 0 ? found : whyHidden(the)).flatMap((each) => linesOf(each, words, 0));
+}
+
+/** Where a single symptom has no known cause, the last change is the best clue. */
+function withLastChange(the: Case, findings: readonly Finding[]): readonly Finding[] {
+  const [only] = findings;
+  const change = findings.length === 1 && only?.because.length === 0 ? lastInput(the) : undefined;
+  if (only === undefined || change === undefined) return findings;
+  return [{ ...only, because: [remark((words) => words.lastChange(change.says(words)))] }];
+}
+
+/** Faults that no status shows. They are looked for last, because any other fault would make these tests fail too. */
+function whyHidden(the: Case): readonly Finding[] {
+  const pods = objectsOf(the.state, 'pods') as Pod[];
+  const lost = distinct(whyLostPackets(the));
+  if (lost.length > 0) return lost;
+  const found = distinct(
+    [
+      ...whyRequestsFail(the),
+      whyMasqueraded(the),
+      ...whyOldManifests(the),
+      ...pods.map((pod) => whyUnnoticed(the, pod)),
+      ...symptomsFirst
+        .flatMap((kind) => objectsOf(the.state, kind))
+        .map((object) => (isMade(object) ? undefined : whyIgnored(the, object))),
+    ],
+    MOST_FINDINGS,
+  );
+  return found.length > 0 ? found : distinct(whyRepeatedErrors(the));
+}
+
+/** What may be wrong with a pod that is ready. */
+function whyUnnoticed(the: Case, pod: Pod): Finding | undefined {
+  if (pod.metadata.annotations?.['kubernetes.io/config.source'] === 'http')
+    return whyPodsFromUrl(the, machineOfNode(the, pod.spec.nodeName));
+  return whyCrashed(the, pod) ?? whyNotReloaded(the, pod) ?? whyOldSettings(the, pod);
+}
+
+/** The API server accepts retired annotations, and nobody reads them. */
+function whyIgnored(the: Case, object: KubeObject): Finding | undefined {
+  const ignored = retiredIn(object).filter(({ row: [, fate] }) => fate === 'ignored');
+  const input = ignored.length === 0 ? undefined : inputOnOwner(the, object);
+  return (
+    input &&
+    remarking(
+      finding((words) => words.usesRetired(nameOf(object)), input),
+      ignored,
+    )
+  );
 }
 
 /** The user's objects come first, then the nodes, then kube-system. */
@@ -110,18 +190,24 @@ function whyObjects(the: Case): readonly (Finding | undefined)[] {
   const objects = [
     ...symptomsFirst
       .flatMap((kind) => objectsOf(the.state, kind))
-      .filter((object) => !isMade(object) && !isResting(object)),
+      .filter((object) => !isMade(object) && !isResting(object) && !isLabelledLater(the, object)),
     ...[GATEWAYS, 'httproutes', 'ingressroutes'].flatMap((kind) => customObjects(the.state, kind)),
   ];
   const investigateAll = (isWanted: (object: KubeObject) => boolean) =>
     objects
       .filter(isWanted)
-      .map((object) => whyObject(the, object))
+      .map((object) => {
+        const found = whyObject(the, object);
+        return found && remarking(found, retiredIn(object));
+      })
       .filter((found) => found?.isRemark !== true);
   return [
     ...investigateAll((object) => !isOfSystem(object)),
     // Also machines without a Node object.
-    ...machinesOf(the)
+    ...[
+      ...machinesOf(the),
+      ...hostsOf(the.spec).filter(({ name }) => the.spec.machines !== 'bare' && wasRemoved(the.state, name)),
+    ]
       .filter(isNode)
       .map(({ name }) => whyNode(the, name)),
     ...investigateAll(isOfSystem),
@@ -140,6 +226,16 @@ function isResting({ kind, metadata: { namespace = '' }, spec }: KubeObject): bo
   return kind === 'CronJob' ? suspend === true : replicas === 0 && !/^kube-|-system$/.test(namespace);
 }
 
+/** Operators such as Longhorn's have Services that select labels which they give their pods only when needed. */
+function isLabelledLater(the: Case, object: KubeObject): boolean {
+  const { namespace = '' } = object.metadata;
+  if (object.kind !== 'Service' || namespace === 'kube-system' || !namespace.endsWith('-system')) return false;
+  const written = JSON.stringify(
+    ['deployments', 'daemonsets', 'statefulsets'].map((kind) => objectsOf(the.state, kind, namespace)),
+  );
+  return Object.keys((object as Service).spec.selector ?? {}).some((label) => !written.includes(`"${label}"`));
+}
+
 const MOST_FINDINGS = 6;
 /** User-facing kinds come first, because each cause is reported only with the first object it affects. */
 const symptomsFirst = [
@@ -152,6 +248,7 @@ const symptomsFirst = [
   'services',
   'pods',
   'persistentvolumeclaims',
+  'persistentvolumes',
   'horizontalpodautoscalers',
   'namespaces',
   'ingresses',
@@ -162,8 +259,24 @@ function isOfSystem({ kind, metadata: { namespace = '' } }: KubeObject): boolean
   return kind === 'APIService' || namespace.startsWith('kube-');
 }
 
-function caseOf({ kernel, inputs, spec }: World): Case {
-  return { spec, kernel, state: kernel.state, inputs, known: new Map() };
+function caseOf(world: World): Case {
+  const { kernel, inputs, spec } = world;
+  const running = new Map<string, Process[]>();
+  for (const process of kernel.state.processes.values()) {
+    if (process.exitCode !== undefined) continue;
+    if (!running.has(process.program)) running.set(process.program, []);
+    running.get(process.program)?.push(process);
+  }
+  return {
+    spec,
+    kernel,
+    state: kernel.state,
+    running,
+    inputs,
+    known: new Map(),
+    examine: whyObject,
+    fork: () => world.fork(),
+  };
 }
 
 function linesOf(found: Finding, words: WhyWords, depth: number): WhyLine[] {
@@ -191,8 +304,18 @@ function investigate(the: Case, name: string): Finding | undefined {
   if (object === undefined) return undefined;
   const server = whyNoInstance(the, 'kube-apiserver');
   if (server !== undefined) return finding((words) => words.nobodyToAsk(nameOf(object)), server);
-  const found = whyObject(the, object) ?? whyWell(the, object);
+  const found = whyObject(the, object) ?? whyHiddenIn(the, object) ?? whyWell(the, object);
   return remarking(found, retiredIn(object));
+}
+
+/** The faults without a status that concern one object. */
+function whyHiddenIn(the: Case, object: KubeObject): Finding | undefined {
+  if (object.kind === 'Service') return whyUnreachable(the, object as Service);
+  if (object.kind === 'Node') return whyKubeletFails(the, object);
+  const pods = objectsOf(the.state, 'pods', object.metadata.namespace) as Pod[];
+  const { uid } = object.metadata;
+  const own = pods.filter((pod) => pod.metadata.uid === uid || topOwnerOf(the, pod).metadata.uid === uid);
+  return own.map((pod) => whyUnnoticed(the, pod)).find(Boolean);
 }
 
 /** An object that works has no cause, only remarks: what limits it, and its last change. */
@@ -223,9 +346,8 @@ function partsOf(the: Case): (readonly [host: string, program: string])[] {
 
 /** A component that works may still fail its probes. */
 function whyStaticPod(the: Case, host: string, program: string): Finding | undefined {
-  const pod = objectsOf(the.state, 'pods', 'kube-system').find(
-    ({ metadata }) => metadata.name === `${program}-${nodeOfMachine(the, host)}`,
-  );
+  if (!ofControlPlanes.includes(program)) return undefined;
+  const pod = objectNamed(the.state, `pod/kube-system/${program}-${nodeOfMachine(the, host)}`);
   return pod && whyPod(the, pod as Pod);
 }
 
@@ -245,6 +367,7 @@ function whyObject(the: Case, object: KubeObject): Finding | undefined {
   if (object.kind === 'HorizontalPodAutoscaler') return whyAutoscaler(the, object);
   if (object.kind === 'PersistentVolumeClaim')
     return whyClaim(the, object) ?? whyNotGrown(the, object as PersistentVolumeClaim);
+  if (object.kind === 'PersistentVolume') return whyNotReclaimed(the, object as PersistentVolume);
   if (/^(Global)?NetworkPolicy$/.test(object.kind ?? '')) return whyPolicy(the, object as NetworkPolicy);
   if (object.apiVersion?.startsWith('gateway.') === true && object.kind === 'Gateway') return whyGateway(the, object);
   if (object.kind?.endsWith('WebhookConfiguration') === true) return whyWebhook(the, object);

@@ -37,6 +37,32 @@ export const whyEnglish = {
     `${pod}: the kubelet stops its container again and again, because a probe fails: ${message}`,
   podNotReady: (pod: string, message: string) => `${pod} runs but is not ready${message === '' ? '.' : `: ${message}`}`,
 
+  usesNodeDns: (pod: string) => `${pod} asks the name server of its node, which knows no Services: see its dnsPolicy.`,
+  otherNamespace: (name: string, namespace: string) =>
+    `service/${name} is in another namespace, so this pod must call it ${name}.${namespace}.`,
+  noServiceAccountToken: (pod: string) => `${pod} has no token of a ServiceAccount.`,
+  pulls: (host: string, image: string) => `${host} is still pulling ${image}.`,
+  pullWaits: (host: string, image: string) =>
+    `Its image has to wait: ${host} is pulling ${image}, and limits parallel pulls (serializeImagePulls).`,
+  oldSettings: (pod: string, source: string) =>
+    `${pod} still has the old values of ${source}: variables and subPath files are read only when a container starts.`,
+  outranks: (other: string, priority: number) =>
+    `${other} has a higher priority (${priority}), so its pods get the nodes first.`,
+  requestsMost: (other: string, pods: number, percent: number, resource: string) =>
+    `${other} holds ${percent} % of all requests for ${resource} (pods: ${pods}).`,
+  lastSaid: (line: string) => `The last it said: ${line}`,
+  schedulerIdle: (pod: string, scheduler: string) =>
+    `${pod} waits for the scheduler ${scheduler}, which runs but does not lead.`,
+  skipsRuns: (cronJob: string, job: string) =>
+    `${cronJob} skips its runs: job/${job} is still active, and its concurrencyPolicy is Forbid.`,
+  releaseStuck: (release: string, revision: string, status: string) =>
+    `Revision ${revision} of the Helm release ${release} is ${status}. “helm rollback” returns to an earlier one.`,
+  gatewayIdle: (gateway: string, name: string, controller: string) =>
+    `No controller serves ${gateway}: its class ${name} names ${controller}, which has never answered.`,
+  wrongCertificate: (ingress: string, secret: string, problem: string) =>
+    `Clients of ${ingress} reject the certificate in secret/${secret}: ${problem}`,
+  noPool: 'MetalLB has no IPAddressPool. It has not read a ConfigMap since version 0.13.',
+  usesRetired: (subject: string) => `${subject} relies on something that no longer works.`,
   says: (subject: string, message: string) => `${subject} says: ${message}`,
   suspended: (subject: string) => `${subject} is suspended: it starts no pods.`,
   jobFails: (job: string, failed: number) => `${job} is not done: ${failed} of its pods have failed.`,
@@ -69,6 +95,9 @@ export const whyEnglish = {
   noServerThere: (service: string, addresses: string) =>
     `${service} leads pods to ${addresses}, where no API server listens.`,
   staleEndpoints: (service: string) => `The endpoints of ${service} are not those of its pods.`,
+  scalingUndone: (autoscaler: string, target: string, replicas: string) =>
+    `Each “kubectl apply” of ${target} undoes the work of ${autoscaler}: its manifest says replicas: ${replicas}.`,
+  oldManifest: (path: string) => `${path} cannot be applied to this cluster.`,
   noMetricsApi: 'Nothing in this cluster serves the metrics API. metrics-server does.',
   webhookBlocks: (webhook: string, resources: string) =>
     `The API server refuses requests for ${resources}, because it cannot reach the webhook ${webhook}.`,
@@ -143,6 +172,12 @@ export const whyEnglish = {
   ofCalico: (policy: string) =>
     `not simulated: Calico's own policies. ${policy} has no effect; a NetworkPolicy of networking.k8s.io has.`,
   noLookups: (pod: string) => `${pod} cannot resolve names.`,
+  noUpstream: (addresses: string) =>
+    `Pods cannot resolve names outside of the cluster: CoreDNS forwards them to ${addresses}, where no name server listens.`,
+  usesOwnDns: (pod: string, addresses: string) =>
+    `${pod} asks the name server ${addresses} of its dnsConfig, not that of the cluster.`,
+  notReclaimed: (volume: string, message: string) =>
+    `${volume} has lost its claim, but has not been deleted${message === '' ? '.' : `: ${message}`}`,
   noNameServer: (host: string, address: string) =>
     `The kubelet of ${host} gives its pods the name server ${address}, but no Service has that address.`,
   unknownDomain: (host: string, domain: string) =>
@@ -164,7 +199,13 @@ export const whyEnglish = {
     `The rules of kube-proxy are gone from ${host}. In nftables mode it writes them again only after a change of a Service, or when it restarts.`,
   conntrackFull: (host: string, max: number) =>
     `The conntrack table of ${host} is full (nf_conntrack_max=${max}), so new connections are dropped.`,
-  firewall: (host: string, rule: string) => `The firewall of ${host} drops packets: ${rule}`,
+  firewall: (host: string, from: string, to: string, port: number, rule: string) =>
+    `The firewall of ${host} drops packets from ${from} to ${to} (port ${port}): ${rule}`,
+  unreachable: (from: string, to: string, port: number, host: string, reason: string) =>
+    `Packets from ${from} to ${to} (port ${port}) get lost on ${host}: ${reason}`,
+  requestFails: (command: string, error: string) => `“${command}” fails: ${error}`,
+  otherPodRange: (range: string, pod: string) =>
+    `kube-proxy takes ${pod} for a client outside of the cluster, and replaces its address: its clusterCIDR is ${range}.`,
   noCluster: 'These machines are no cluster yet: `kubeadm init` makes one of them its control plane.',
   noToken: 'All bootstrap tokens have expired: `kubeadm token create --print-join-command` makes a new one.',
   noSharedCertificates:
@@ -189,6 +230,9 @@ export const whyEnglish = {
   diskSlow: (host: string, ms: number) => `The disk of ${host} needs ${ms} ms for each write.`,
   nodePressure: (node: string, message: string) => `${node} is short of resources: ${message}`,
   certificateExpired: (host: string, path: string) => `The certificate in ${path} on ${host} has expired.`,
+  wrongKey: (host: string, certificate: string, key: string) =>
+    `The certificate in ${certificate} on ${host} does not belong to the key in ${key}.`,
+  otherSubnet: (ip: string) => `${ip} is not in the subnet of the machines, so no ARP request for it reaches them.`,
   partGone: (part: string) => `${part} is not running.`,
   switchedOff: (part: string, controllers: string) =>
     `${part} does not run ${controllers}: see its flag --controllers.`,
@@ -208,12 +252,31 @@ export const whyEnglish = {
     `${monitor} wants the port ${port}, but no ${kind} that it selects has a port of that name.`,
   openDashboard: (part: string, user: string, binding: string) =>
     `Whoever reaches ${part} may do everything: it asks for no token and acts as ${user}, which ${binding} makes cluster-admin.`,
+  openPort: (part: string, setting: string) => `${part} does not check what its clients may do (${setting}).`,
+  podsFromUrl: (host: string, url: string) =>
+    `The kubelet of ${host} runs whatever pods ${url} names (staticPodURL). Deleting them does not help.`,
   partSays: (part: string, line: string) => `${part} says: ${line}`,
+  keepsSaying: (part: string, line: string) => `${part} runs, but says again and again: ${line}`,
+  wrongAddress: (node: string, address: string, own: string) =>
+    `${node} reports the address ${address}, but its machine has ${own}: logs and exec do not reach it.`,
+  noLocalListener: (service: string, port: string) =>
+    `${service} does not reach its pods: they listen on port ${port} only at 127.0.0.1.`,
+  deadEndpoints: (service: string, addresses: string) =>
+    `The EndpointSlice of ${service} names ${addresses}, where nobody listens.`,
+  otherBalancer: (service: string, name: string) =>
+    `${service} waits for a load balancer of the class ${name} (loadBalancerClass), which nobody has provided.`,
+  dataLost: (part: string) => `${part} has started with an empty data directory: the objects of the cluster are gone.`,
+  lastChange: (change: string) => `The last change in the cluster: ${change}.`,
   manifestGone: (part: string, path: string) => `The manifest of ${part} is not in its place: ${path}`,
   manifestWrong: (part: string, message: string) => `The kubelet cannot read the manifest of ${part}: ${message}`,
   etcdFull: (part: string) => `${part} takes no more writes: its database has reached its quota (alarm NOSPACE).`,
   emptyData: (part: string, path: string) =>
     `${part} has started with an empty data directory. The cluster's objects are in ${path}.`,
+  noEtcd: (addresses: string, error: string) => `It gets no answer from etcd at ${addresses}: ${error}`,
+  noCertificate: (host: string, request: string) =>
+    `The kubelet of ${host} waits for its certificate: nobody has approved and signed csr/${request}.`,
+  noLease: (part: string, lease: string, holder: string, seconds: number) =>
+    `${part} does not lead: the Lease ${lease} belongs to ${holder}, which does not run, and lasts ${seconds} s.`,
   noLeader: 'The members of etcd cannot agree on a leader.',
   fromTheFuture: (part: string, remembered: number, stored: number) =>
     `${part} misses all changes: it remembers revision ${remembered}, but etcd is only at ${stored}, as after a restore.`,
@@ -235,7 +298,10 @@ export const whyEnglish = {
   },
 
   injected: (fault: string) => `somebody injected the fault “${fault}”`,
-  fileWritten: (host: string, path: string) => `somebody changed ${path} on ${host}`,
+  quoted: (line: string) => `“${line}”`,
+  without: (lines: string) => `it lacks ${lines}`,
+  fileWritten: (host: string, path: string, lines: string) =>
+    `somebody changed ${path} on ${host}${lines === '' ? '' : `: ${lines}`}`,
   fileRemoved: (host: string, path: string) => `somebody removed ${path} on ${host}`,
   unitAsked: (host: string, verb: string, unit: string) => `somebody ran “systemctl ${verb} ${unit}” on ${host}`,
   ran: (host: string, command: string) => `somebody ran “${command}” on ${host}`,

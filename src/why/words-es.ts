@@ -38,6 +38,32 @@ export const whySpanish: WhyWords = {
     `${pod}: el kubelet para su contenedor una y otra vez, porque falla una sonda: ${message}`,
   podNotReady: (pod, message) => `${pod} funciona, pero no está listo${message === '' ? '.' : `: ${message}`}`,
 
+  usesNodeDns: (pod) =>
+    `${pod} pregunta al servidor de nombres de su nodo, que no conoce los Services: mira su dnsPolicy.`,
+  otherNamespace: (name, namespace) =>
+    `service/${name} está en otro namespace, así que este pod debe llamarlo ${name}.${namespace}.`,
+  noServiceAccountToken: (pod) => `${pod} no tiene el token de ninguna ServiceAccount.`,
+  pulls: (host, image) => `${host} sigue descargando ${image}.`,
+  pullWaits: (host, image) =>
+    `Su imagen tiene que esperar: ${host} está descargando ${image} y limita las descargas en paralelo (serializeImagePulls).`,
+  oldSettings: (pod, source) =>
+    `${pod} sigue con los valores antiguos de ${source}: las variables y los archivos con subPath solo se leen al arrancar el contenedor.`,
+  outranks: (other, priority) =>
+    `${other} tiene más prioridad (${priority}), así que sus pods se quedan antes con los nodos.`,
+  requestsMost: (other, pods, percent, resource) =>
+    `${other} acapara el ${percent} % de todos los requests de ${resource} (pods: ${pods}).`,
+  lastSaid: (line) => `Lo último que dijo: ${line}`,
+  schedulerIdle: (pod, scheduler) => `${pod} espera al scheduler ${scheduler}, que está en marcha pero no es líder.`,
+  skipsRuns: (cronJob, job) =>
+    `${cronJob} se salta sus ejecuciones: job/${job} sigue activo y su concurrencyPolicy es Forbid.`,
+  releaseStuck: (release, revision, status) =>
+    `La revisión ${revision} de la release de Helm ${release} está en ${status}. «helm rollback» vuelve a una anterior.`,
+  gatewayIdle: (gateway, name, controller) =>
+    `Ningún controlador atiende ${gateway}: su clase ${name} nombra a ${controller}, que nunca ha respondido.`,
+  wrongCertificate: (ingress, secret, problem) =>
+    `Los clientes de ${ingress} rechazan el certificado de secret/${secret}: ${problem}`,
+  noPool: 'MetalLB no tiene ningún IPAddressPool. Desde la versión 0.13 ya no lee un ConfigMap.',
+  usesRetired: (subject) => `${subject} cuenta con algo que ya no funciona.`,
   says: (subject, message) => `${subject} dice: ${message}`,
   suspended: (subject) => `${subject} está suspendido: no arranca ningún pod.`,
   jobFails: (job, failed) => `${job} no ha terminado: han fallado ${failed} de sus pods.`,
@@ -69,6 +95,9 @@ export const whySpanish: WhyWords = {
   noServerThere: (service, addresses) =>
     `${service} lleva a los pods a ${addresses}, donde no escucha ningún API server.`,
   staleEndpoints: (service) => `Los endpoints de ${service} no son los de sus pods.`,
+  scalingUndone: (autoscaler, target, replicas) =>
+    `Cada «kubectl apply» de ${target} deshace el trabajo de ${autoscaler}: su manifiesto dice replicas: ${replicas}.`,
+  oldManifest: (path) => `${path} no se puede aplicar en este clúster.`,
   noMetricsApi: 'Nada en este clúster sirve la API de métricas. metrics-server lo hace.',
   webhookBlocks: (webhook, resources) =>
     `El API server rechaza las peticiones de ${resources}, porque no llega al webhook ${webhook}.`,
@@ -140,6 +169,12 @@ export const whySpanish: WhyWords = {
   ofCalico: (policy) =>
     `not simulated: las políticas propias de Calico. ${policy} no tiene efecto; una NetworkPolicy de networking.k8s.io sí.`,
   noLookups: (pod) => `${pod} no puede resolver nombres.`,
+  noUpstream: (addresses) =>
+    `Los pods no resuelven nombres de fuera del clúster: CoreDNS los reenvía a ${addresses}, donde no escucha ningún servidor de nombres.`,
+  usesOwnDns: (pod, addresses) =>
+    `${pod} pregunta al servidor de nombres ${addresses} de su dnsConfig, no al del clúster.`,
+  notReclaimed: (volume, message) =>
+    `${volume} se ha quedado sin claim, pero no se ha borrado${message === '' ? '.' : `: ${message}`}`,
   noNameServer: (host, address) =>
     `El kubelet de ${host} da a sus pods el servidor de nombres ${address}, pero ningún Service tiene esa dirección.`,
   unknownDomain: (host, domain) =>
@@ -159,7 +194,13 @@ export const whySpanish: WhyWords = {
     `En ${host} ya no están las reglas de kube-proxy. En modo nftables solo las vuelve a escribir cuando cambia un Service o cuando se reinicia.`,
   conntrackFull: (host, max) =>
     `La tabla de conntrack de ${host} está llena (nf_conntrack_max=${max}), así que las conexiones nuevas se descartan.`,
-  firewall: (host, rule) => `El firewall de ${host} tira paquetes: ${rule}`,
+  firewall: (host, from, to, port, rule) =>
+    `El firewall de ${host} tira los paquetes de ${from} a ${to} (puerto ${port}): ${rule}`,
+  unreachable: (from, to, port, host, reason) =>
+    `Los paquetes de ${from} a ${to} (puerto ${port}) se pierden en ${host}: ${reason}`,
+  requestFails: (command, error) => `«${command}» falla: ${error}`,
+  otherPodRange: (range, pod) =>
+    `kube-proxy toma a ${pod} por un cliente de fuera del clúster y le cambia la dirección: su clusterCIDR es ${range}.`,
   noCluster: 'Estas máquinas aún no son un clúster: `kubeadm init` convierte una de ellas en su plano de control.',
   noToken: 'Todos los tokens de arranque han caducado: `kubeadm token create --print-join-command` crea uno nuevo.',
   noSharedCertificates:
@@ -181,6 +222,10 @@ export const whySpanish: WhyWords = {
   diskSlow: (host, ms) => `El disco de ${host} tarda ${ms} ms en cada escritura.`,
   nodePressure: (node, message) => `A ${node} le faltan recursos: ${message}`,
   certificateExpired: (host, path) => `El certificado de ${path} en ${host} ha caducado.`,
+  wrongKey: (host, certificate, key) =>
+    `El certificado de ${certificate} en ${host} no corresponde a la clave de ${key}.`,
+  otherSubnet: (ip) =>
+    `${ip} no está en la subred de las máquinas, así que no les llega ninguna petición ARP por ella.`,
   partGone: (part) => `${part} no está en marcha.`,
   switchedOff: (part, controllers) => `${part} no ejecuta ${controllers}: mira su opción --controllers.`,
   noBinary: (unit, path) => `systemd no puede arrancar ${unit}: su ExecStart nombra ${path}, que no existe.`,
@@ -198,12 +243,31 @@ export const whySpanish: WhyWords = {
     `${monitor} pide el puerto ${port}, pero ningún ${kind} que selecciona tiene un puerto con ese nombre.`,
   openDashboard: (part, user, binding) =>
     `Quien llega a ${part} puede hacerlo todo: no pide ningún token y actúa como ${user}, que es cluster-admin por ${binding}.`,
+  openPort: (part, setting) => `${part} no comprueba qué pueden hacer sus clientes (${setting}).`,
+  podsFromUrl: (host, url) =>
+    `El kubelet de ${host} ejecuta los pods que diga ${url} (staticPodURL). Borrarlos no sirve de nada.`,
   partSays: (part, line) => `${part} dice: ${line}`,
+  keepsSaying: (part, line) => `${part} está en marcha, pero dice una y otra vez: ${line}`,
+  wrongAddress: (node, address, own) =>
+    `${node} anuncia la dirección ${address}, pero su máquina tiene ${own}: logs y exec no le llegan.`,
+  noLocalListener: (service, port) =>
+    `${service} no llega a sus pods: solo escuchan en el puerto ${port} de 127.0.0.1.`,
+  deadEndpoints: (service, addresses) => `El EndpointSlice de ${service} nombra ${addresses}, donde nadie escucha.`,
+  otherBalancer: (service, name) =>
+    `${service} espera un balanceador de la clase ${name} (loadBalancerClass) que nadie le ha dado.`,
+  dataLost: (part) =>
+    `${part} ha arrancado con un directorio de datos vacío: los objetos del clúster han desaparecido.`,
+  lastChange: (change) => `El último cambio en el clúster: ${change}.`,
   manifestGone: (part, path) => `El manifiesto de ${part} no está en su sitio: ${path}`,
   manifestWrong: (part, message) => `El kubelet no puede leer el manifiesto de ${part}: ${message}`,
   etcdFull: (part) => `${part} ya no acepta escrituras: su base de datos llegó a su límite (alarma NOSPACE).`,
   emptyData: (part, path) =>
     `${part} ha arrancado con un directorio de datos vacío. Los objetos del clúster están en ${path}.`,
+  noEtcd: (addresses, error) => `No recibe respuesta de etcd en ${addresses}: ${error}`,
+  noCertificate: (host, request) =>
+    `El kubelet de ${host} espera su certificado: nadie ha aprobado y firmado csr/${request}.`,
+  noLease: (part, lease, holder, seconds) =>
+    `${part} no es líder: el Lease ${lease} es de ${holder}, que no está en marcha, y dura ${seconds} s.`,
   noLeader: 'Los miembros de etcd no se ponen de acuerdo en un líder.',
   fromTheFuture: (part, remembered, stored) =>
     `${part} se pierde todos los cambios: recuerda la revisión ${remembered} y etcd va por la ${stored}, como después de restaurar una copia.`,
@@ -223,7 +287,9 @@ export const whySpanish: WhyWords = {
   },
 
   injected: (fault) => `alguien provocó la avería «${fault}»`,
-  fileWritten: (host, path) => `alguien cambió ${path} en ${host}`,
+  quoted: (line) => `«${line}»`,
+  without: (lines) => `le falta ${lines}`,
+  fileWritten: (host, path, lines) => `alguien cambió ${path} en ${host}${lines === '' ? '' : `: ${lines}`}`,
   fileRemoved: (host, path) => `alguien quitó ${path} de ${host}`,
   unitAsked: (host, verb, unit) => `alguien ejecutó «systemctl ${verb} ${unit}» en ${host}`,
   ran: (host, command) => `alguien ejecutó «${command}» en ${host}`,

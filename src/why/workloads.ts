@@ -5,7 +5,8 @@ import type { EndpointSlice, KubeObject, LabelSelector, Pod, Service } from '../
 import { objectNamed, objectsOf } from '../sim/observe.ts';
 import { whyNobodyAnswers } from './announcements.ts';
 import { whyNoBalancer, whyNoRecord } from './cloud.ts';
-import { whyNoInstance, whyPart, whySwitchedOff } from './components.ts';
+import { whyNoInstance, whyPart } from './components.ts';
+import { whySwitchedOff, whyWriteFails } from './controllers.ts';
 import { type Case, distinct, type Finding, finding, machinesOf, nameOf, once } from './finding.ts';
 import { whyNoTable } from './machines.ts';
 import { inputOnOwner } from './owners.ts';
@@ -14,6 +15,7 @@ import { whyPod } from './pods.ts';
 import { whyShutOut } from './policies.ts';
 import { failedCreation, inputsOnRefusal } from './refusals.ts';
 import {
+  addressesIn,
   destinationsOf,
   whyClosed,
   whyNobodyListens,
@@ -98,7 +100,8 @@ function isOfOther(the: Case, { metadata }: KubeObject, workload: KubeObject): b
 /** The controller manager does not work, or the controller of this kind is switched off. */
 function whyNoController(the: Case, kind: string): Finding | undefined {
   const names = kind === 'Deployment' ? 'deployment|replicaset' : kind.toLowerCase();
-  return whyNoInstance(the, 'kube-controller-manager') ?? whySwitchedOff(the, new RegExp(`^(${names})-controller$`));
+  const among = new RegExp(`^(${names})-controller$`);
+  return whyNoInstance(the, 'kube-controller-manager') ?? whySwitchedOff(the, among) ?? whyWriteFails(the, among);
 }
 
 /** The error if a quota or admission plugin rejects the pods, from the ReplicaSet's ReplicaFailure condition. */
@@ -170,7 +173,12 @@ export function whyBackend(
   const service = objectNamed(the.state, `service/${namespace}/${name}`) as Service | undefined;
   if (service !== undefined) return whyService(the, service);
   return finding(
-    (words) => words.routeToNowhere(nameOf(object), `service/${name}`, undefined),
+    (words) =>
+      words.routeToNowhere(
+        nameOf(object),
+        `service/${namespace === (object.metadata.namespace ?? namespace) ? '' : `${namespace}/`}${name}`,
+        undefined,
+      ),
     latest(
       inputOnObject(the, { resource: 'services', namespace, name }),
       inputOnNamespace(the, namespace),
@@ -182,8 +190,14 @@ export function whyBackend(
 /** A Service without a selector needs EndpointSlices that somebody else writes. */
 function whyNoEndpoints(the: Case, service: Service): Finding | undefined {
   const { namespace = '', name } = service.metadata;
-  if (slicesOf(the, namespace, name).length > 0) return undefined;
-  return finding((words) => words.noSelector(`service/${name}`), inputOnOwner(the, service));
+  const slices = slicesOf(the, namespace, name);
+  if (slices.length === 0) return finding((words) => words.noSelector(`service/${name}`), inputOnOwner(the, service));
+  const addresses = slices.flatMap(addressesIn);
+  const isServed = (address: string) =>
+    [...the.state.listeners.keys()].some((key) => key === address || key.endsWith(`/${address}`));
+  const input = latest(...slices.map((slice) => inputOnOwner(the, slice)));
+  if (input === undefined || addresses.length === 0 || addresses.some(isServed)) return undefined;
+  return finding((words) => words.deadEndpoints(`service/${name}`, addresses.join(', ')), input);
 }
 
 /** Deleting a namespace deletes everything in it. */
@@ -220,7 +234,7 @@ function whyNoPods(the: Case, namespace: string, selector: ReturnType<typeof sel
 function whyStale(the: Case, { metadata }: Service, ready: readonly Pod[]): Finding | undefined {
   const slices = slicesOf(the, metadata.namespace ?? '', metadata.name);
   const known = new Set(slices.flatMap(({ endpoints }) => (endpoints ?? []).flatMap(({ addresses }) => addresses)));
-  if (ready.every(({ status }) => known.has(status?.podIP ?? ''))) return undefined;
+  if (ready.every(({ status }) => status?.podIPs?.some(({ ip }) => known.has(ip)))) return undefined;
   return finding((words) => words.staleEndpoints(`service/${metadata.name}`), whyNoController(the, 'EndpointSlice'));
 }
 

@@ -30,6 +30,11 @@ const pod = (fields: string) =>
   create(`{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: nginx}], ${fields}}}`);
 const edit = (path: string, sed: string) => `ssh cp-1 "sed -i '${sed}' ${path}"`;
 const scheduler = '/etc/kubernetes/manifests/kube-scheduler.yaml';
+const apiServer = '/etc/kubernetes/manifests/kube-apiserver.yaml';
+const kubelet = (sed: string) =>
+  `${edit('/var/lib/kubelet/config.yaml', sed).replace('cp-1', 'node-1')}; ssh node-1 systemctl restart kubelet;`;
+const waitsFor = (url: string) =>
+  pod(`initContainers: [{name: i, image: busybox, command: [sh, -c, "until wget -T 1 ${url}; do sleep 1; done"]}]`);
 const otherData = edit('/etc/kubernetes/manifests/etcd.yaml', 's,path: /var/lib/etcd$,&2,');
 const noPods = 'kubectl create quota q --hard=pods=0; sleep 1;';
 const recreate = 'kubectl delete pod -l app=web --wait=false; sleep 3';
@@ -192,6 +197,121 @@ describe('why names the mechanism and the root cause of', () => {
       'service/wbe, which does not exist',
       'services/x',
     ],
+    [
+      'an API group that is off',
+      `${edit(apiServer, 's#secure-port=6443#runtime-config=batch/v1=false#')}; sleep 50`,
+      '/apis/batch/v1” fails',
+      '“--runtime-config=batch/v1=false”',
+    ],
+    [
+      'a wrong address of etcd',
+      `${edit(apiServer, 's/1:2379/1:2479/')}; sleep 25`,
+      'no answer from etcd at 127.0.0.1:2479',
+      '“--etcd-servers=',
+    ],
+    [
+      'a kubelet that trusts another CA',
+      `${kubelet('s#/etc/kubernetes/pki/ca.crt#/var/lib/kubelet/pki/kubelet.crt#')} sleep 2`,
+      'node-1/proxy/healthz” fails',
+      'clientCAFile',
+    ],
+    [
+      'a kubelet that obeys everybody',
+      `${kubelet('s/enabled: false/enabled: true/; s/mode: Webhook/mode: AlwaysAllow/')} sleep 2`,
+      'does not check what its clients may do',
+      'AlwaysAllow',
+    ],
+    [
+      'a wrong address of a node',
+      `ssh node-1 'echo KUBELET_EXTRA_ARGS=--node-ip=10.0.2.15 > /etc/default/kubelet; systemctl restart kubelet'; sleep 12`,
+      'reports the address 10.0.2.15',
+      '--node-ip',
+    ],
+    [
+      'a removed feature gate',
+      `${kubelet('1i featureGates: {SeccompDefault: true}')} sleep 2`,
+      'SeccompDefault was removed in v1.29',
+      'featureGates',
+    ],
+    [
+      'a person without a right',
+      'kubectl create role r --verb=get --resource=pods; kubectl logs deploy/web --as=ana',
+      'User "ana" cannot',
+      'roles/r',
+    ],
+    [
+      'a key of another certificate',
+      'ssh cp-1 cp /etc/kubernetes/pki/{ca,apiserver}.key',
+      'does not belong to the key',
+      'apiserver.key',
+    ],
+    [
+      "a firewall's policy",
+      'ssh node-1 iptables -P FORWARD DROP; ssh node-1 iptables -F FORWARD',
+      '-P FORWARD DROP',
+      'iptables -P FORWARD DROP',
+    ],
+    [
+      'a bridge that bypasses netfilter',
+      'kubectl run p --image=nginx; sleep 5; ssh node-1 sysctl -w net.bridge.bridge-nf-call-iptables=0',
+      'get lost on node-1',
+      'bridge-nf-call-iptables=0',
+    ],
+    [
+      'a Lease that does not expire',
+      `kubectl patch lease -n kube-system kube-scheduler -p '{"spec":{"holderIdentity":"x","leaseDurationSeconds":9999}}'; sleep 25`,
+      'belongs to x',
+      'leases/kube-scheduler',
+    ],
+    [
+      'a policy that refuses Leases',
+      `${create('{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: deny}, spec: {matchConstraints: {resourceRules: [{apiGroups: ["*"], apiVersions: ["*"], operations: [UPDATE], resources: [leases], resourceNames: [node-1]}]}, validations: [{expression: "false"}]}}\n---\n{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: deny}, spec: {policyName: deny, validationActions: [Deny]}}')} sleep 12`,
+      'again and again',
+      'bindings/deny',
+    ],
+    [
+      'a pod that needs a broken Service',
+      `kubectl create service clusterip db --tcp=80; ${waitsFor('db')} sleep 8`,
+      'service/db looks for pods',
+      'services/db',
+    ],
+    ['a short name of another namespace', `${waitsFor('kube-dns')} sleep 8`, 'kube-dns.kube-system', 'pods/p'],
+    [
+      'a server on the loopback address',
+      'kubectl run p --image=python:3.12 --port=80 --expose -- python -m http.server 80 -b 127.0.0.1; sleep 20',
+      'only at 127.0.0.1',
+      'pods/p',
+    ],
+    [
+      'a variable that is out of date',
+      `kubectl create cm c --from-literal=a=1; kubectl set env deployment web --from=cm/c; sleep 5; kubectl patch cm c -p '{"data":{"a":"2"}}'`,
+      'still has the old values',
+      'configmaps/c',
+    ],
+    [
+      'a crash between two looks',
+      `kubectl run p --image=busybox -- sh -c 'echo up; sleep 25; echo jam; exit 1'; sleep 35`,
+      'the last it said: jam',
+      'pods/p',
+    ],
+    [
+      'a pod with a higher priority',
+      `kubectl create priorityclass high --value=9; kubectl set resources deployment web --requests=cpu=1; sleep 5; ${pod('priorityClassName: high, resources: {requests: {cpu: 3500m}}')} sleep 8`,
+      'pod/p has a higher priority',
+      'pods/p',
+    ],
+    [
+      'a Corefile that CoreDNS cannot reload',
+      'kubectl get cm -n kube-system coredns -o yaml | sed s/forward/fowrard/ | kubectl replace -f -; sleep 130',
+      'its old settings',
+      '“fowrard',
+    ],
+    [
+      'the controller of service accounts',
+      `${edit('/etc/kubernetes/manifests/kube-controller-manager.yaml', 's/controllers=./&,-serviceaccount/')}; sleep 25`,
+      'does not run serviceaccount-controller',
+      '-serviceaccount',
+    ],
   ];
   for (const [name, script, mechanism, root] of faults)
     test(name, async () => {
@@ -200,7 +320,7 @@ describe('why names the mechanism and the root cause of', () => {
       const text = lines.map((line) => line.text).join('\n');
       expect(text).toContain(mechanism);
       expect(lines.find(({ isRoot }) => isRoot)?.text, text).toContain(root);
-      expect(whyAll(world, whySpanish).at(-1)?.text).toMatch(/^alguien /);
+      expect(whyAll(world, whySpanish).find(({ isRoot }) => isRoot)?.text).toMatch(/^alguien /);
     });
 });
 
@@ -215,6 +335,31 @@ sleep 10; kubectl set image sts db c=nginx:1.27; sleep 10`);
   expect(whyAll(world, whyEnglish)).toEqual([]);
   expect(why(world, 'idle', whyEnglish)[0]?.text).toBe('deployment/idle wants no pod at all.');
   expect(why(world, 'pdb b', whyEnglish)[0]?.text).toContain('allows no eviction');
+});
+
+test('a harmless firewall rule and a restored file raise no alarm, and why leaves no trace', async () => {
+  const world = await after(`ssh node-1 iptables -A INPUT -p tcp --dport 23 -j DROP
+${edit(scheduler, 's/elect=true/elect=ture/')}; sleep 5; ${edit(scheduler, 's/ture$/true/')}; sleep 25`);
+  const before = world.hashState();
+  expect(whyAll(world, whyEnglish)).toEqual([]);
+  expect(world.hashState()).toBe(before);
+});
+
+test('an annotation without effect is reported with its successor', async () => {
+  const world = await after(
+    'kubectl run p --image=nginx --annotations=scheduler.alpha.kubernetes.io/critical-pod=; sleep 5',
+  );
+  expect(whyAll(world, whyEnglish).at(-1)?.text).toContain('since v1.16: use spec.priorityClassName');
+});
+
+test('a manifest of a removed API is reported with its successor', async () => {
+  const world = await after(
+    'kubectl create cronjob c --image=busybox --schedule=@daily --dry-run=client -o yaml | sed s,batch/v1,batch/v1beta1, > c.yaml',
+  );
+  expect(whyAll(world, whyEnglish).map(({ text }) => text)).toEqual([
+    '/root/c.yaml cannot be applied to this cluster.',
+    'batch/v1beta1 was removed in v1.25: use batch/v1.',
+  ]);
 });
 
 test('a Job is well again once the quota is gone', async () => {

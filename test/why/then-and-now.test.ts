@@ -59,6 +59,9 @@ test('finds flags in command lines and in errors', () => {
   expect(names('kube-proxy', 'KubeProxyConfiguration.Mode.ProxyMode: Invalid value: "userspace": must be')).toEqual([
     '--proxy-mode=userspace',
   ]);
+  expect(names('kube-apiserver', '--enable-admission-plugins=NodeRestriction,PodSecurityPolicy')).toEqual([
+    'PodSecurityPolicy',
+  ]);
   expect(names('etcd', 'flag provided but not defined: -proxy')).toEqual(['--proxy']);
 });
 
@@ -72,6 +75,13 @@ test('finds kinds, annotations and fields of objects', () => {
     'container.seccomp.security.alpha.kubernetes.io/',
     'spec.volumes.gitRepo',
   ]);
+  expect(names({ kind: 'StorageClass', provisioner: 'kubernetes.io/aws-ebs' })).toEqual(['kubernetes.io/aws-ebs']);
+  expect(names({ kind: 'Pod', spec: { containers: [{ image: 'k8s.gcr.io/heapster:v1.5.4' }] } })).toEqual([
+    'Heapster',
+    'k8s.gcr.io',
+  ]);
+  const tolerations = ['master', 'control-plane'].map((role) => ({ key: `node-role.kubernetes.io/${role}` }));
+  expect(names({ kind: 'Pod', spec: { tolerations } })).toEqual([]);
   expect(names({ kind: 'Endpoints', apiVersion: 'v1' })).toEqual(['Endpoints']);
   expect(names({ kind: 'Pod', apiVersion: 'v1', spec: { serviceAccountName: 'x', serviceAccount: 'x' } })).toEqual([]);
   const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': '{"spec":{"serviceAccount":"x"}}' };

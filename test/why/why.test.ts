@@ -90,7 +90,7 @@ describe('why, without an object, finds the cause of', () => {
     [
       'a kube-proxy with an outdated address',
       `kubectl get configmap kube-proxy -n kube-system -o yaml | sed '${deadServer}' | kubectl replace -f -; kubectl rollout restart daemonset kube-proxy -n kube-system; sleep 60`,
-      'somebody changed configmaps/kube-proxy: data.config.conf, data.kubeconfig.conf',
+      'somebody changed configmaps/kube-proxy: “server: https://192.168.56.99:6443”',
     ],
     [
       'a kube-proxy that looks for the pods of another node',
@@ -145,7 +145,7 @@ describe('why, without an object, finds the cause of', () => {
     [
       'a CoreDNS that serves another domain',
       'kubectl get configmap coredns -n kube-system -o yaml | sed s/cluster.local/cluster.lokal/ | kubectl replace -f -; kubectl rollout restart deployment coredns -n kube-system; sleep 20',
-      'somebody changed configmaps/coredns: data.Corefile, metadata.name="coredns", metadata.namespace="kube-system"',
+      'somebody changed configmaps/coredns: “kubernetes cluster.lokal in-addr.arpa ip6.arpa {”',
     ],
     [
       'a full conntrack table',

@@ -330,7 +330,8 @@ function signedWith(certificate: Certificate, keyId: string): boolean {
   return sound;
 }
 
-function outOfDate({ notBefore, notAfter }: Certificate, nowMs: number): string | undefined {
+/** Why a certificate is not valid at this time, as Go says it. */
+export function outOfDate({ notBefore, notAfter }: Certificate, nowMs: number): string | undefined {
   if (nowMs >= notBefore && nowMs <= notAfter) return undefined;
   const bound = nowMs < notBefore ? `before ${formatTime(notBefore)}` : `after ${formatTime(notAfter)}`;
   return `x509: certificate has expired or is not yet valid: current time ${formatTime(nowMs)} is ${bound}`;

@@ -109,8 +109,8 @@ export const RETIRED_FLAGS: Readonly<Record<ProgramName, readonly Row[]>> = {
       '--container-runtime',
       'removed',
       'v1.27',
-      '--container-runtime-endpoint is enough for every runtime',
-      '--container-runtime-endpoint basta para cualquier runtime',
+      '--container-runtime-endpoint is enough for every runtime; Docker needs cri-dockerd',
+      '--container-runtime-endpoint basta para cualquier runtime; Docker necesita cri-dockerd',
     ],
     [
       '--keep-terminated-pod-volumes',

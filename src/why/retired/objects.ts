@@ -1,6 +1,12 @@
 /** Retired API versions, kinds, annotations and fields. */
 import type { Row } from './row.ts';
 
+/** A version that was removed, and the version of the same group that follows it. */
+function removedVersion(apiVersion: string, since: string, version: string): Row {
+  const next = apiVersion.replace(/[^/]+$/, version);
+  return [apiVersion, 'removed', since, `use ${next}`, `usa ${next}`];
+}
+
 /** API versions and kinds. */
 export const RETIRED_APIS: readonly Row[] = [
   [
@@ -32,6 +38,36 @@ export const RETIRED_APIS: readonly Row[] = [
   ],
   ['apiextensions.k8s.io/v1beta1', 'removed', 'v1.22', 'use apiextensions.k8s.io/v1', 'usa apiextensions.k8s.io/v1'],
   ['discovery.k8s.io/v1beta1', 'removed', 'v1.25', 'use discovery.k8s.io/v1', 'usa discovery.k8s.io/v1'],
+  [
+    'networking.k8s.io/v1beta1',
+    'removed',
+    'v1.22',
+    'Ingresses and IngressClasses are in networking.k8s.io/v1',
+    'los Ingresses y las IngressClasses están en networking.k8s.io/v1',
+  ],
+  [
+    'admissionregistration.k8s.io/v1beta1',
+    'removed',
+    'v1.22',
+    'webhook configurations are in admissionregistration.k8s.io/v1',
+    'las configuraciones de webhooks están en admissionregistration.k8s.io/v1',
+  ],
+  [
+    'certificates.k8s.io/v1beta1',
+    'removed',
+    'v1.22',
+    'CertificateSigningRequests are in certificates.k8s.io/v1',
+    'las CertificateSigningRequests están en certificates.k8s.io/v1',
+  ],
+  removedVersion('apiregistration.k8s.io/v1beta1', 'v1.22', 'v1'),
+  removedVersion('scheduling.k8s.io/v1beta1', 'v1.22', 'v1'),
+  removedVersion('events.k8s.io/v1beta1', 'v1.25', 'v1'),
+  removedVersion('node.k8s.io/v1beta1', 'v1.25', 'v1'),
+  removedVersion('flowcontrol.apiserver.k8s.io/v1beta2', 'v1.29', 'v1'),
+  removedVersion('flowcontrol.apiserver.k8s.io/v1beta3', 'v1.32', 'v1'),
+  removedVersion('kubescheduler.config.k8s.io/v1beta2', 'v1.28', 'v1'),
+  removedVersion('kubescheduler.config.k8s.io/v1beta3', 'v1.29', 'v1'),
+  removedVersion('kubeadm.k8s.io/v1beta2', 'v1.27', 'v1beta4'),
   [
     'federation/v1beta1',
     'abandoned',

@@ -1,5 +1,39 @@
 /** Retired commands, programs, projects and ideas. */
+import { REMOVED_GATES } from '../../sim/client/removed-gates.ts';
 import { externalCloud, noDockershim, type Row } from './row.ts';
+
+function renamedLabel(label: string, since: string, now: string): Row {
+  return [label, 'deprecated', since, `use the label ${now}`, `usa la etiqueta ${now}`];
+}
+
+function inTreeDriver(name: string, since: string, driver: string): Row {
+  return [
+    `kubernetes.io/${name}`,
+    'removed',
+    since,
+    `install the CSI driver ${driver}`,
+    `instala el driver de CSI ${driver}`,
+  ];
+}
+
+/** A gate is removed when its feature has become stable, or was given up. */
+export const RETIRED_GATES: readonly Row[] = Object.entries(REMOVED_GATES).map(([name, since]) =>
+  name === 'DynamicKubeletConfig'
+    ? [
+        name,
+        'removed',
+        since,
+        'delete this feature gate; each node reads the file of --config',
+        'borra este feature gate; cada nodo lee el archivo de --config',
+      ]
+    : [
+        name,
+        'removed',
+        since,
+        'delete this feature gate; it is always on',
+        'borra este feature gate; siempre está activado',
+      ],
+);
 
 export const RETIRED_PARTS: readonly Row[] = [
   [
@@ -70,6 +104,12 @@ export const RETIRED_PARTS: readonly Row[] = [
     'the label and the taint are called node-role.kubernetes.io/control-plane',
     'la etiqueta y el taint se llaman node-role.kubernetes.io/control-plane',
   ],
+  renamedLabel('beta.kubernetes.io/os', 'v1.14', 'kubernetes.io/os'),
+  renamedLabel('failure-domain.beta.kubernetes.io/zone', 'v1.17', 'topology.kubernetes.io/zone'),
+  inTreeDriver('cinder', 'v1.26', 'cinder.csi.openstack.org'),
+  inTreeDriver('aws-ebs', 'v1.27', 'ebs.csi.aws.com'),
+  inTreeDriver('azure-disk', 'v1.27', 'disk.csi.azure.com'),
+  inTreeDriver('gce-pd', 'v1.28', 'pd.csi.storage.gke.io'),
   [
     'kube-dns',
     'replaced',

@@ -1,0 +1,61 @@
+/** Finds components and add-ons that look healthy, but keep logging errors. */
+import type { Pod } from '../sim/api/types.ts';
+import type { KernelState, LogLine, Process } from '../sim/kernel/state.ts';
+import { SECOND } from '../sim/kernel/units.ts';
+import { objectsOf } from '../sim/observe.ts';
+import { whyRefusedByCloud } from './cloud.ts';
+import { whyNoAccess } from './dependencies.ts';
+import { type Case, type Finding, finding, MOST_MACHINES_TO_FORK, nameOf, processOfContainer } from './finding.ts';
+import { errorIn } from './log-lines.ts';
+import { inputOnDependencies } from './owners.ts';
+import { inputOnFile, isOfKubeletConfig } from './past-inputs.ts';
+import { whyBlocks } from './refusals.ts';
+
+/** Errors as klog, CoreDNS, logrus, zap and Traefik write them; not those of web servers and databases. */
+const ERROR = /^E\d{4} |^\[ERROR\] plugin|level=error|"level":"error"|^\S+ ERR /;
+/** Add-ons also ask for custom resources that are optional, such as those of snapshots. */
+const NO_SUCH_API = /404 page not found|could not find the requested resource/;
+/** Programs repeat a failed attempt at least this often. */
+const REPEAT_US = 65 * SECOND;
+/** Requests that are under way when a fault is mended may still fail. */
+const SETTLE_US = 20 * SECOND;
+
+/** An error counts only if it goes on in a copy of the world that runs ahead; otherwise it is what remains of a mended fault. */
+export function whyRepeatedErrors(the: Case): readonly Finding[] {
+  const { state } = the;
+  const suspects = [...state.processes.values()].filter((each) => lastError(state, each, state.now - REPEAT_US));
+  if (suspects.length === 0 || state.hosts.size > MOST_MACHINES_TO_FORK) return [];
+  const world = the.fork();
+  world.stopKeyframes();
+  world.advance(SETTLE_US + REPEAT_US);
+  return suspects.flatMap((process) => {
+    const line = lastError(world.kernel.state, process, state.now + SETTLE_US);
+    return line === undefined ? [] : whyLogs(the, process, line.text);
+  });
+}
+
+function lastError({ hosts }: KernelState, { host, log }: Process, since: number): LogLine | undefined {
+  const line = hosts
+    .get(host)
+    ?.logs.get(log)
+    ?.findLast(({ at, text }) => at < since || (ERROR.test(text) && !NO_SUCH_API.test(text)));
+  return line !== undefined && line.at >= since ? line : undefined;
+}
+
+function whyLogs(the: Case, process: Process, line: string): Finding {
+  const pod = (objectsOf(the.state, 'pods') as Pod[]).find(
+    ({ spec, status }) =>
+      status?.podIP === process.ip &&
+      spec.nodeName &&
+      status.containerStatuses?.some((each) => processOfContainer(the, each) === process),
+  );
+  const name = pod === undefined ? `${process.host}/${process.program}` : nameOf(pod);
+  const own = () =>
+    pod === undefined
+      ? inputOnFile(the, process.host, isOfKubeletConfig)
+      : (whyNoAccess(the, pod, line) ?? inputOnDependencies(the, pod));
+  return finding(
+    (words) => words.keepsSaying(name, errorIn(line)),
+    whyBlocks(the, line, pod?.metadata.namespace ?? '') ?? whyRefusedByCloud(the, line) ?? own(),
+  );
+}
