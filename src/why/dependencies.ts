@@ -1,4 +1,5 @@
 /** Explains a pod that fails because of something it needs: a Service, the API server's token, or an image that is still being pulled. */
+
 import { matchesSelector, selectorOfMap } from '../sim/api/selector.ts';
 import type { Pod, Service } from '../sim/api/types.ts';
 import { objectNamed, objectsOf } from '../sim/observe.ts';
@@ -6,6 +7,7 @@ import { type Case, type Finding, finding, machineOfNode, nameOf } from './findi
 import { inputOnOwner } from './owners.ts';
 import { inputOnServers } from './past-inputs.ts';
 import { whyForbidden, whyNoApi, whyNoLookups } from './policies.ts';
+import { whyUnreachableFrom } from './probes.ts';
 import { destinationsOf } from './services.ts';
 import { kubeletOf } from './static-pods.ts';
 
@@ -16,7 +18,10 @@ export function whyDependency(the: Case, pod: Pod, said: string): Finding | unde
   if (!isLookup && !isConnection) return whyNoToken(the, pod, said);
   const cause = servicesNamedBy(the, pod, said)
     .map(
-      (service) => the.examine(the, service) ?? whyForbidden(the, pod, nameOf(service), destinationsOf(the, service)),
+      (service) =>
+        the.examine(the, service) ??
+        whyForbidden(the, pod, nameOf(service), destinationsOf(the, service)) ??
+        (isLookup ? undefined : whyUnreachableFrom(the, pod, service)),
     )
     .find(Boolean);
   return (

@@ -152,3 +152,10 @@ function whyServerOf(the: Case, api: KubeObject): Finding | undefined {
   const { service } = api['spec'] as { readonly service?: { readonly namespace: string; readonly name: string } };
   return service && whyBackend(the, api, service);
 }
+
+/** Operators say in the condition Ready of their custom resources what they wait for. */
+export function whyNotReady(the: Case, object: Conditional): Finding | undefined {
+  const failed = object.status?.conditions?.find(({ type, status }) => type === 'Ready' && status === 'False');
+  const input = failed && inputOnOwner(the, object);
+  return input && finding((words) => words.says(nameOf(object), shorten(failed?.message || 'Ready=False')), input);
+}

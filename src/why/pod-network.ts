@@ -42,6 +42,20 @@ export function inputOnPlugins(the: Case, host: string): Finding | undefined {
   return latest(inputOnFile(the, host, isOfPlugin), inputOnNetwork(the, host));
 }
 
+/** The removal of a network plugin's DaemonSet. */
+export function inputOnAgents(the: Case): Finding | undefined {
+  const names = [
+    ['kube-flannel', 'kube-flannel-ds'],
+    ['kube-system', 'calico-node'],
+    ['kube-system', 'kube-router'],
+  ] as const;
+  return latest(
+    ...names.map(([namespace, name]) =>
+      inputOnObject(the, { resource: 'daemonsets', namespace, name, isDeletion: true }),
+    ),
+  );
+}
+
 /** Pods of other nodes are unreachable without forwarding, or without a route of their own. */
 export function whyRoutes(the: Case, host: string): readonly Finding[] {
   const nodes = objectsOf(the.state, 'nodes') as Node[];
@@ -60,7 +74,7 @@ export function whyRoutes(the: Case, host: string): readonly Finding[] {
   const input = () => latest(inputOnNetwork(the, host, 'ip'), isRouter ? inputOnCloud(the, 'routes') : undefined);
   // A plugin that does not run has laid no routes; its pod is explained with its DaemonSet.
   if (lost.length > 0 && input() === undefined && agentsOf(the, own).some((pod) => !isTrue(pod, 'Ready'))) return [];
-  if (lost.length > 0) return [finding((words) => words.noRoute(host, lost.join(', ')), input())];
+  if (lost.length > 0) return [finding((words) => words.noRoute(host, lost.join(', ')), input() ?? inputOnAgents(the))];
   return isRouter ? [] : whyStrayPods(the, host);
 }
 
@@ -119,7 +133,9 @@ function isInUse(the: Case, { metadata, spec, status }: Node, isOwn: boolean): b
 
 /** Calico takes pods' addresses from ranges of its own. */
 function hasCalico({ state }: Case, node: string): boolean {
-  return state.hosts.has(node) && networkOf(state, node).routes.some(({ protocol }) => protocol === 'bird');
+  return (
+    state.hosts.get(node)?.powered === true && networkOf(state, node).routes.some(({ protocol }) => protocol === 'bird')
+  );
 }
 
 /** Calico's nodes do not reach each other's BIRD. @param message  of the readiness probe */
@@ -132,7 +148,9 @@ export function whyNoSession(the: Case, own: string, message: string): Finding |
 
 /** Packets as large as an interface allows do not fit into the network once the tunnel has added its headers. */
 export function whyTunnels(the: Case): readonly Finding[] {
-  const hosts = [...the.state.hosts.keys()].filter((name) => networkOf(the.state, name).tunnels.size > 0);
+  const hosts = [...the.state.hosts.values()].flatMap(({ name, powered }) =>
+    powered && networkOf(the.state, name).tunnels.size > 0 ? name : [],
+  );
   for (const host of hosts) {
     const network = networkOf(the.state, host);
     for (const [device, { kind }] of network.tunnels) {

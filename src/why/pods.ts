@@ -32,7 +32,8 @@ import {
 import { errorIn } from './log-lines.ts';
 import { inputOnDependencies, inputOnOwner, inputsOnData, lastEvent } from './owners.ts';
 import { inputOnFile, inputOnHost, inputOnObject, isOfKubeletConfig, lastChangeUs, latest } from './past-inputs.ts';
-import { agentsOf, inputOnPlugins, whyNoRange, whyNoSession, whyOldBridge } from './pod-network.ts';
+import { agentsOf, inputOnAgents, inputOnPlugins, whyNoRange, whyNoSession, whyOldBridge } from './pod-network.ts';
+import { whyFirewallOnWay } from './probes.ts';
 import { kubeletOf } from './static-pods.ts';
 import { type Retired, retiredFlags } from './then-and-now.ts';
 import { whyVolume } from './volumes.ts';
@@ -196,10 +197,16 @@ function whyContainers(the: Case, pod: Pod, subject: string): Finding | undefine
     (status) =>
       status.state?.terminated?.exitCode !== 0 || pod.status?.initContainerStatuses?.includes(status) !== true,
   );
-  const ended = atWork.find(({ lastState, state }) => (lastState?.terminated ?? state?.terminated) !== undefined);
+  // A container that runs again after its machine's reboot has not crashed.
+  const ended = atWork
+    .filter(({ lastState, state }) => state?.running === undefined || lastState?.terminated?.reason !== 'Unknown')
+    .find(({ lastState, state }) => (lastState?.terminated ?? state?.terminated) !== undefined);
   const isReady = statuses.length > 0 && statuses.every(({ ready }) => ready === true);
   if (isReady) return whyGated(the, pod) ?? whyNoWorkers(the, pod, subject, logOf(the, pod));
   const warning = lastWarning(the, pod);
+  const [running] = statuses.filter(({ state }) => state?.running !== undefined);
+  if (running !== undefined && ended?.state?.terminated?.exitCode === 0 && pod.spec.restartPolicy !== 'Always')
+    return finding((words) => words.stillRuns(subject, ended.name, running.name), inputOnOwner(the, pod));
   if (
     ended !== undefined &&
     (waiting === undefined || /^(CrashLoopBackOff|PodInitializing)$/.test(waiting.reason ?? ''))
@@ -256,7 +263,7 @@ function whyEnded(the: Case, pod: Pod, { name, state, lastState }: ContainerStat
   if (probe !== '')
     return finding(
       (words) => words.probeKills(subject, shorten(probe)),
-      whyDependency(the, pod, probe) ?? inputOnDependencies(the, pod),
+      whyDependency(the, pod, probe) ?? whyProbeDropped(the, pod, probe) ?? inputOnDependencies(the, pod),
     );
   const how = lastState?.terminated ?? state?.terminated;
   // A container that could not start has no log.
@@ -275,6 +282,14 @@ function whyEnded(the: Case, pod: Pod, { name, state, lastState }: ContainerStat
     ),
     retiredFlagsOf(pod, log),
   );
+}
+
+/** @param message  of the failed probe */
+function whyProbeDropped(the: Case, { spec, status }: Pod, message: string): Finding | undefined {
+  const [, port] = /Get "https?:\/\/[^/]*:(\d+)/.exec(message) ?? [];
+  return port === undefined
+    ? undefined
+    : whyFirewallOnWay(the, machineOfNode(the, spec.nodeName), `${status?.podIP}:${port}`);
 }
 
 /** A shorter run that failed is usually a start before the program's dependencies. */
@@ -316,7 +331,8 @@ function whyNoAddress(the: Case, { spec: { nodeName = '' } }: Pod, message: stri
     const found = whyPod(the, agent);
     if (found !== undefined) return found;
   }
-  return inputOnPlugins(the, machineOfNode(the, nodeName));
+  if (message.includes('Calico pools')) return inputOnObject(the, { resource: 'ippools', namespace: '' });
+  return inputOnPlugins(the, machineOfNode(the, nodeName)) ?? inputOnAgents(the);
 }
 
 /** The flags that the Kubernetes components in a pod no longer accept. */

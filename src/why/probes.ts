@@ -4,7 +4,7 @@ import { addressAt, isIpv6, parseCidr } from '../sim/api/address.ts';
 import type { Node, Pod, Service } from '../sim/api/types.ts';
 import { networkOf, viewOf } from '../sim/host/connection-routing.ts';
 import { printRule } from '../sim/host/iptables-print.ts';
-import { BRIDGE, type HostNetwork } from '../sim/host/net-host.ts';
+import { BRIDGE, type HostNetwork, newHostNetwork } from '../sim/host/net-host.ts';
 import { findRoute } from '../sim/host/net-routes.ts';
 import { type RouteOutcome, route } from '../sim/host/network.ts';
 import type { Hop, NetView } from '../sim/host/packet-path.ts';
@@ -14,6 +14,7 @@ import { nextFloat, randomStream } from '../sim/kernel/random.ts';
 import { isTrue, objectsOf } from '../sim/observe.ts';
 import type { KubeProxy } from '../sim/proxy/memory.ts';
 import { type Case, type Finding, finding, machineOfNode, machinesOf, nameOf, processesOf } from './finding.ts';
+import { inputOnOwner } from './owners.ts';
 import { inputOnNetwork, inputOnProxy, latest } from './past-inputs.ts';
 import { inputOnPlugins } from './pod-network.ts';
 import { destinationsOf } from './services.ts';
@@ -58,6 +59,16 @@ export function whyUnreachable(the: Case, service: Service): Finding | undefined
   return lostProbes(the, service)
     .map(([probe, lost]) => whyLost(the, probe, lost))
     .find(Boolean);
+}
+
+/** The way from one pod to a Service. */
+export function whyUnreachableFrom(the: Case, pod: Pod, service: Service): Finding | undefined {
+  const { clusterIP: ip, ports: [first] = [], internalTrafficPolicy } = service.spec;
+  if (!ip || ip === 'None' || first?.protocol !== 'TCP' || !pod.status?.podIP) return undefined;
+  const probe = { from: endOf(the, pod), to: { name: nameOf(service), ip }, port: first.port, isService: true };
+  const lost = send(copyOfNetwork(the), probe);
+  if (lost === undefined || internalTrafficPolicy !== 'Local') return lost && whyLost(the, probe, lost);
+  return finding((words) => words.noLocalPod(nameOf(service), probe.from.host), inputOnOwner(the, service));
 }
 
 function whyLost(the: Case, probe: Probe, lost: Lost): Finding | undefined {
@@ -229,7 +240,10 @@ function copyOfNetwork({ state }: Case): NetView {
   return {
     ...real,
     host(name) {
-      if (!copies.has(name)) copies.set(name, clonePlain(real.host(name)));
+      const host = state.hosts.get(name);
+      // Asking for the network of a machine without power would create it.
+      if (!copies.has(name))
+        copies.set(name, host?.powered === false ? newHostNetwork(name, host.ip) : clonePlain(real.host(name)));
       return copies.get(name);
     },
     pod: (host, ip) => real.pod(host, ip) ?? (ip.endsWith(`.${SPARE_ADDRESS}`) ? imaginary : undefined),

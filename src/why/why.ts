@@ -51,7 +51,7 @@ import { whyOldManifests } from './old-manifests.ts';
 import { whyOldSettings } from './old-settings.ts';
 import { whyOpenDashboard, whyOpenDashboards } from './open-dashboards.ts';
 import { whyOpenPorts, whyPodsFromUrl } from './open-ports.ts';
-import { whyApiService, whyAutoscaler, whyCronJob, whyJob, whyReleases } from './other-objects.ts';
+import { whyApiService, whyAutoscaler, whyCronJob, whyJob, whyNotReady, whyReleases } from './other-objects.ts';
 import { inputOnOwner, topOwnerOf } from './owners.ts';
 import { lastInput } from './past-inputs.ts';
 import { accountOf, whyCrashed, whyNotReloaded, whyPod } from './pods.ts';
@@ -154,6 +154,9 @@ function whyHidden(the: Case): readonly Finding[] {
     [
       ...whyRequestsFail(the),
       whyMasqueraded(the),
+      ...objectsOf(the.state, 'customresourcedefinitions')
+        .flatMap(({ metadata }) => customObjects(the.state, metadata.name))
+        .map((object) => whyNotReady(the, object)),
       ...whyOldManifests(the),
       ...pods.map((pod) => whyUnnoticed(the, pod)),
       ...symptomsFirst
@@ -315,7 +318,10 @@ function whyHiddenIn(the: Case, object: KubeObject): Finding | undefined {
   const pods = objectsOf(the.state, 'pods', object.metadata.namespace) as Pod[];
   const { uid } = object.metadata;
   const own = pods.filter((pod) => pod.metadata.uid === uid || topOwnerOf(the, pod).metadata.uid === uid);
-  return own.map((pod) => whyUnnoticed(the, pod)).find(Boolean);
+  return (
+    own.map((pod) => whyUnnoticed(the, pod)).find(Boolean) ??
+    (object.kind === 'Pod' ? undefined : whyNotReady(the, object))
+  );
 }
 
 /** An object that works has no cause, only remarks: what limits it, and its last change. */

@@ -101,6 +101,12 @@ export const whyEnglish = {
   noMetricsApi: 'Nothing in this cluster serves the metrics API. metrics-server does.',
   webhookBlocks: (webhook: string, resources: string) =>
     `The API server refuses requests for ${resources}, because it cannot reach the webhook ${webhook}.`,
+  noLocalPod: (service: string, host: string) =>
+    `${service} has no pod on ${host}, and its internalTrafficPolicy is Local.`,
+  addressAsName: (service: string) =>
+    `The externalName of ${service} is an address, but DNS treats it as a name. Use a Service without a selector and an EndpointSlice.`,
+  stillRuns: (pod: string, done: string, running: string) =>
+    `${pod} does not end: its container ${done} is done, but ${running} still runs. A sidecar belongs in initContainers, with restartPolicy: Always.`,
   noSelector: (service: string) =>
     `${service} leads nowhere: it has no selector, and nobody has written an EndpointSlice for it.`,
   wrongProtocol: (service: string, protocol: string) =>

@@ -101,6 +101,11 @@ export const whySpanish: WhyWords = {
   noMetricsApi: 'Nada en este clúster sirve la API de métricas. metrics-server lo hace.',
   webhookBlocks: (webhook, resources) =>
     `El API server rechaza las peticiones de ${resources}, porque no llega al webhook ${webhook}.`,
+  noLocalPod: (service, host) => `${service} no tiene ningún pod en ${host} y su internalTrafficPolicy es Local.`,
+  addressAsName: (service) =>
+    `El externalName de ${service} es una dirección, pero el DNS la trata como un nombre. Usa un Service sin selector y un EndpointSlice.`,
+  stillRuns: (pod, done, running) =>
+    `${pod} no termina: su contenedor ${done} ha acabado, pero ${running} sigue en marcha. Un sidecar va en initContainers, con restartPolicy: Always.`,
   noSelector: (service) =>
     `${service} no lleva a ningún lado: no tiene selector y nadie le ha escrito un EndpointSlice.`,
   wrongProtocol: (service, protocol) => `${service} solo deja pasar ${protocol}, pero sus pods escuchan en TCP.`,

@@ -2,6 +2,7 @@
 
 import { formatSelector, matchesSelector, selectorOf, selectorOfMap } from '../sim/api/selector.ts';
 import type { EndpointSlice, KubeObject, LabelSelector, Pod, Service } from '../sim/api/types.ts';
+import { isIpv4 } from '../sim/kernel/resolver.ts';
 import { objectNamed, objectsOf } from '../sim/observe.ts';
 import { whyNobodyAnswers } from './announcements.ts';
 import { whyNoBalancer, whyNoRecord } from './cloud.ts';
@@ -159,6 +160,8 @@ export function whyService(the: Case, service: Service): Finding | undefined {
 
 /** An ExternalName Service ignores its selector. Only names inside the cluster can be checked. */
 function whyNoTarget(the: Case, service: Service): Finding | undefined {
+  if (isIpv4(service.spec.externalName ?? ''))
+    return finding((words) => words.addressAsName(nameOf(service)), inputOnOwner(the, service));
   const [, name, namespace] = /^([^.]+)\.([^.]+)\.svc\.cluster\.local\.?$/.exec(service.spec.externalName ?? '') ?? [];
   if (name === undefined || namespace === undefined) return undefined;
   return whyBackend(the, service, { namespace, name });

@@ -240,6 +240,24 @@ describe('why names the mechanism and the root cause of', () => {
       'roles/r',
     ],
     [
+      'an address as an external name',
+      'kubectl create service externalname x --external-name=10.1.2.3',
+      'is an address',
+      'services/x',
+    ],
+    [
+      'a sidecar that keeps a pod running',
+      `${create('{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {restartPolicy: Never, containers: [{name: a, image: busybox}, {name: b, image: nginx}]}}')} sleep 10`,
+      'b still runs',
+      'pods/p',
+    ],
+    [
+      'a custom resource that is not ready',
+      `${create('{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: ovens.a.io}, spec: {group: a.io, scope: Cluster, names: {plural: ovens, kind: Oven}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}')} sleep 1; ${create('{apiVersion: a.io/v1, kind: Oven, metadata: {name: o}, status: {conditions: [{type: Ready, status: "False", message: cold}]}}')}`,
+      'oven/o says: cold',
+      'ovens/o',
+    ],
+    [
       'a key of another certificate',
       'ssh cp-1 cp /etc/kubernetes/pki/{ca,apiserver}.key',
       'does not belong to the key',

@@ -256,8 +256,10 @@ describe('why, without an object, finds each injected fault', () => {
     test(fault, async () => {
       const words = fault.replace(/\{.*\}/, (patch) => `'${patch}'`);
       const world = await after(`fault inject ${words}${fault.startsWith('kill') ? '' : '; sleep 60'}`);
+      const before = fault.startsWith('power') ? world.hashState() : undefined;
       const roots = whyAll(world, whyEnglish).filter(({ isRoot }) => isRoot);
       expect(roots.map(({ text }) => text)).toEqual([`somebody injected the fault “${fault}”`]);
+      if (before !== undefined) expect(world.hashState()).toBe(before);
     });
 });
 
