@@ -45,6 +45,8 @@ test('a lesson is solved even if the learner continues before the goal has held 
   app.press('f6');
   await app.sees('step 3 of 5');
   app.press('f6');
+  await app.sees('You have not answered yet');
+  app.press('f6');
   await app.sees('step 4 of 5');
   app.press('f6');
   await app.sees('The task of this page is still open');
