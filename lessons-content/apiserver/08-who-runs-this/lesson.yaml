@@ -18,7 +18,7 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [image, program, disagree, room], answer: disagree, evidence: ["image will run as root"], observeAt: fix } }
-  - { id: predict, ask: { options: [mended, replaced, stays], answer: replaced, observeAt: fix } }
+  - { id: predict, ask: { options: [fixed, replaced, stays], answer: replaced, observeAt: fix } }
   - { id: fix, goals: [open, nobody] }
   - { id: debrief }
 goals:
