@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { bundledSource } from './test/bundled-source.ts';
-import { isInSample } from './test/sample.ts';
-import { SAMPLING_FILES, SLOW_FILES } from './test/slow-files.ts';
+import { isInSample, isWhole } from './test/sample.ts';
+import { ALTERNATING_FILES, SAMPLING_FILES, SLOW_FILES } from './test/slow-files.ts';
 
 /** Replaces modules of `src`, so it must load them one by one. */
 const alone = ['test/fuzz/etcd-fuzzer.test.ts'];
@@ -36,7 +36,9 @@ class SlowFirst extends BaseSequencer {
 
 export default defineConfig(({ mode }) => {
   const turn = turnOf(mode);
-  const leftOut = SLOW_FILES.filter((_, index) => !isInSample(index, turn));
+  const leftOut = isWhole(turn)
+    ? ALTERNATING_FILES.filter((_, index) => turn !== undefined && (index + Number(turn)) % 2 === 1)
+    : SLOW_FILES.filter((_, index) => !isInSample(index, turn));
   return {
     test: {
       maxWorkers: 2,

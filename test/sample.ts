@@ -1,6 +1,6 @@
 /**
- * Slow, independent cases take turns in `npm test`: each run tests an eighth of them, and the next commit another eighth. CI and
- * `npx vitest run FILE` test all.
+ * Slow, independent cases take turns in `npm test`: each run tests an eighth of them, and the next commit another eighth. `npx vitest run` tests
+ * all, and so does CI, except for half of `ALTERNATING_FILES`.
  */
 export const PARTS = 8;
 

@@ -13,6 +13,18 @@ export const SAMPLING_FILES = [
   'lessons/proofs',
 ].map(pathOf);
 
+/** CI runs every second one of these, and the others for the next commit, to stay below 30 minutes. Neighbours take about the same time. */
+export const ALTERNATING_FILES = [
+  'serve/parity',
+  'web/talk',
+  'recipes/recipes',
+  'serve/helm-parity',
+  'e2e/fake-tutor',
+  'ui/monkey',
+  'serve/learn-on',
+  'e2e/sizes',
+].map(pathOf);
+
 /** These take turns in `npm test` as whole files; see sample.ts. */
 export const SLOW_FILES = [
   'ui/holding',

@@ -1,10 +1,11 @@
 /** Verifies a few lessons with their own seed. The next commit verifies others. */
 import { expect, test } from 'vitest';
 import { runTrial, verifyLesson } from '../../src/lessons/verify.ts';
-import { isInSample, isWhole } from '../sample.ts';
+import { isInSample } from '../sample.ts';
 import { lessons } from './all-lessons.ts';
 
-const PARTS = isWhole() ? 25 : 100;
+/** Few, because CI also runs `verify` for all lessons. */
+const PARTS = 100;
 const turn = Number(process.env['K8SD_TURN'] ?? 0);
 
 test.each(lessons.filter((_, index) => (index + turn) % PARTS === 0))('$id is proved', async (lesson) => {

@@ -7,7 +7,7 @@ import { type Language, textFor } from '../../src/ui/text/language.ts';
 import { openTutor } from './open-tutor.ts';
 import { type Played, playByScreen, until } from './screen-player.ts';
 
-/** The id of one lesson, or `all`: CI plays an eighth of them. By default one in a hundred is played. The next commit plays others. */
+/** The id of one lesson, or `all`: CI plays a sixteenth of them. By default one in a hundred is played. The next commit plays others. */
 const wish = process.env['K8SD_PLAY'];
 const turn = Number(process.env['K8SD_TURN'] ?? 0);
 const speed = 1_000;
@@ -41,7 +41,7 @@ const played: Played = {
 };
 
 for (const [index, lesson] of lessons.entries()) {
-  const isPlayed = lesson.id === wish || (index + turn) % (wish === 'all' ? 8 : 100) === 0;
+  const isPlayed = lesson.id === wish || (index + turn) % (wish === 'all' ? 16 : 100) === 0;
   test.runIf(isPlayed)(
     `${lesson.id}: can be finished with only what the screen shows`,
     async () => {

@@ -197,11 +197,17 @@ inBrowser('a screen reader gets plain sentences in a live region', async () => {
   expect(await learner.page.getByRole('log').textContent()).toMatch(/0\/0[\s\S]*2\. nobody is asking for pods/);
 });
 
-for (const [lesson, language] of [
+const played = [
   ['first-rollout', 'en'],
   ['service-selector', 'es'],
   ['quiet-crash', 'en'],
-] as const)
+] as const;
+/** CI plays one of them, and the next commit another. */
+const turn = process.env['K8SD_TURN'];
+
+for (const [lesson, language] of played.filter(
+  (_, index) => turn === undefined || index === Number(turn) % played.length,
+))
   inBrowser(
     `${lesson} can be finished in the page with only what the screen shows`,
     async () => {
