@@ -5,13 +5,7 @@
 import { load } from 'js-yaml';
 import { aggregateText, type FieldError, fieldErrorText, goJson, invalid } from '../../api/field-error.ts';
 import { normalPath, parentOf } from '../../kernel/paths.ts';
-import { LEVELS, type Level } from './pod-security-checks.ts';
-
-/** A level, and the Kubernetes version whose checks apply. */
-export interface Rule {
-  readonly level: Level;
-  readonly version: string;
-}
+import { LEVELS, type Level, type Rule } from './pod-security-checks.ts';
 
 /** How PodSecurity treats namespaces without labels, and who is exempt. */
 export interface PodSecuritySettings {

@@ -1,5 +1,5 @@
 /**
- * The Pod Security Standards `baseline` and `restricted`: one function per check, with the messages and order of the real ones.
+ * The Pod Security Standards `baseline` and `restricted`: one function per check, with the messages, order and versions of the real ones.
  * @source staging/src/k8s.io/pod-security-admission/policy/check_*.go, registry.go
  */
 import type { Container, PodSpec, StringMap } from '../../api/types.ts';
@@ -8,6 +8,12 @@ export type Level = 'privileged' | 'baseline' | 'restricted';
 
 /** From the loosest to the strictest. */
 export const LEVELS: readonly Level[] = ['privileged', 'baseline', 'restricted'];
+
+/** A level, and the Kubernetes version whose checks apply: `latest` or `v1.x`. */
+export interface Rule {
+  readonly level: Level;
+  readonly version: string;
+}
 
 /** `hostPort` and `container "c" uses hostPort 80`. */
 export interface Violation {
@@ -22,14 +28,16 @@ export interface Judged {
 }
 
 type Fields = Readonly<Record<string, unknown>>;
-type Check = (judged: Judged, all: readonly Container[]) => Violation | undefined;
+/** @param minor  of the rule's version; infinite for `latest` */
+type Check = (judged: Judged, all: readonly Container[], minor: number) => Violation | undefined;
 
-export function violations(judged: Judged, level: Level): Violation[] {
+export function violations(judged: Judged, { level, version }: Rule): Violation[] {
   if (level === 'privileged') return [];
   const { spec } = judged;
   const all = [...(spec.initContainers ?? []), ...spec.containers, ...(spec.ephemeralContainers ?? [])];
+  const minor = version === 'latest' ? Number.POSITIVE_INFINITY : Number(version.slice('v1.'.length));
   const checks = level === 'baseline' ? BASELINE : RESTRICTED;
-  return checks.flatMap((check) => check(judged, all) ?? []);
+  return checks.flatMap((check) => check(judged, all, minor) ?? []);
 }
 
 const text = (value: unknown): string => (typeof value === 'string' ? value : '');
@@ -43,8 +51,9 @@ const named = (containers: readonly Container[]): string => {
   const names = containers.map(({ name }) => name);
   return `${many('container', names)} ${quoted(names)}`;
 };
-const isWindows = ({ spec }: Judged): boolean => fields(spec['os'])?.['name'] === 'windows';
-const hasOwnUsers = ({ spec }: Judged): boolean => spec['hostUsers'] === false;
+/** The names that a version allows, from a table of the minor version that added each. */
+const allowedIn = (minor: number, added: Readonly<Record<string, number>>): string[] =>
+  Object.entries(added).flatMap(([name, first]) => (first <= minor ? [name] : []));
 
 /** Who sets the forbidden field: `pod and container "c"`. */
 function settersOf(podDoes: boolean, containers: readonly Container[]): string {
@@ -134,18 +143,19 @@ const appArmor: Check = ({ annotations, spec }, all) => {
   };
 };
 
-const SELINUX_TYPES = ['', 'container_t', 'container_init_t', 'container_kvm_t', 'container_engine_t'];
-const seLinux: Check = ({ spec }, all) => {
+const SELINUX_TYPES = { '': 0, container_t: 0, container_init_t: 0, container_kvm_t: 0, container_engine_t: 31 };
+const seLinux: Check = ({ spec }, all, minor) => {
+  const allowed = allowedIn(minor, SELINUX_TYPES);
   const optionsOf = (one: { readonly securityContext?: unknown }) => fields(securityOf(one)['seLinuxOptions']) ?? {};
   const isBad = (one: { readonly securityContext?: unknown }) => {
     const { type, user, role } = optionsOf(one);
-    return !SELINUX_TYPES.includes(text(type)) || text(user) !== '' || text(role) !== '';
+    return !allowed.includes(text(type)) || text(user) !== '' || text(role) !== '';
   };
   const containers = all.filter(isBad);
   const setters = settersOf(isBad(spec), containers);
   if (setters === '') return undefined;
   const given = [spec, ...containers].map(optionsOf);
-  const types = sorted(given.map(({ type }) => text(type)).filter((type) => !SELINUX_TYPES.includes(type)));
+  const types = sorted(given.map(({ type }) => text(type)).filter((type) => !allowed.includes(type)));
   const what = [
     ...(types.length > 0 ? [`${many('type', types)} ${quoted(types)}`] : []),
     ...(given.some(({ user }) => text(user) !== '') ? ['user may not be set'] : []),
@@ -155,6 +165,20 @@ const seLinux: Check = ({ spec }, all) => {
     reason: 'seLinuxOptions',
     detail: `${setters} set forbidden securityContext.seLinuxOptions: ${what.join('; ')}`,
   };
+};
+
+const seccompAnnotations: Check = ({ annotations }, all) => {
+  const keys = [
+    'seccomp.security.alpha.kubernetes.io/pod',
+    ...all.map(({ name }) => `container.seccomp.security.alpha.kubernetes.io/${name}`),
+  ];
+  const bad = sorted(
+    Object.entries(annotations)
+      .filter(([key, value]) => keys.includes(key) && !/^(runtime|docker)\/default$|^localhost\//.test(value))
+      .map(([key, value]) => `${key}="${value}"`),
+  );
+  if (bad.length === 0) return undefined;
+  return { reason: 'seccompProfile', detail: `forbidden ${many('annotation', bad)} ${bad.join(', ')}` };
 };
 
 const seccomp: Check = ({ spec }, all) => {
@@ -167,9 +191,8 @@ const seccomp: Check = ({ spec }, all) => {
   return { reason: 'seccompProfile', detail };
 };
 
-const seccompIsSet: Check = (judged, all) => {
-  if (isWindows(judged)) return undefined;
-  const explicit = seccomp(judged, all);
+const seccompIsSet: Check = (judged, all, minor) => {
+  const explicit = seccomp(judged, all, minor);
   if (explicit !== undefined || profileOf(judged.spec, 'seccompProfile') !== undefined) return explicit;
   const bad = all.filter((container) => profileOf(container, 'seccompProfile') === undefined);
   if (bad.length === 0) return undefined;
@@ -177,24 +200,24 @@ const seccompIsSet: Check = (judged, all) => {
   return { reason: 'seccompProfile', detail };
 };
 
-const SYSCTLS: ReadonlySet<string> = new Set([
-  'kernel.shm_rmid_forced',
-  'net.ipv4.ip_local_port_range',
-  'net.ipv4.ip_local_reserved_ports',
-  'net.ipv4.ip_unprivileged_port_start',
-  'net.ipv4.ping_group_range',
-  'net.ipv4.tcp_fin_timeout',
-  'net.ipv4.tcp_keepalive_intvl',
-  'net.ipv4.tcp_keepalive_probes',
-  'net.ipv4.tcp_keepalive_time',
-  'net.ipv4.tcp_rmem',
-  'net.ipv4.tcp_syncookies',
-  'net.ipv4.tcp_wmem',
-]);
-const sysctls: Check = ({ spec }) => {
+const SYSCTLS = {
+  'kernel.shm_rmid_forced': 0,
+  'net.ipv4.ip_local_port_range': 0,
+  'net.ipv4.ip_unprivileged_port_start': 0,
+  'net.ipv4.ping_group_range': 0,
+  'net.ipv4.tcp_syncookies': 0,
+  'net.ipv4.ip_local_reserved_ports': 27,
+  'net.ipv4.tcp_fin_timeout': 29,
+  'net.ipv4.tcp_keepalive_intvl': 29,
+  'net.ipv4.tcp_keepalive_probes': 29,
+  'net.ipv4.tcp_keepalive_time': 29,
+  'net.ipv4.tcp_rmem': 32,
+  'net.ipv4.tcp_wmem': 32,
+};
+const sysctls: Check = ({ spec }, _all, minor) => {
   const given = securityOf(spec)['sysctls'];
   const names = Array.isArray(given) ? given.map((one) => text(fields(one)?.['name'])) : [];
-  const bad = names.filter((name) => !SYSCTLS.has(name));
+  const bad = names.filter((name) => !allowedIn(minor, SYSCTLS).includes(name));
   return bad.length === 0 ? undefined : { reason: 'forbidden sysctls', detail: bad.join(', ') };
 };
 
@@ -219,8 +242,7 @@ const capabilities: Check = (_judged, all) => {
   return detail === undefined ? undefined : { reason: 'non-default capabilities', detail };
 };
 
-const fewCapabilities: Check = (judged, all) => {
-  if (isWindows(judged)) return undefined;
+const fewCapabilities: Check = (_judged, all) => {
   const undropped = all.filter((container) => !capabilitiesOf(container, 'drop').includes('ALL'));
   const details = [
     ...(undropped.length > 0 ? [`${named(undropped)} must set securityContext.capabilities.drop=["ALL"]`] : []),
@@ -229,8 +251,7 @@ const fewCapabilities: Check = (judged, all) => {
   return details.length === 0 ? undefined : { reason: 'unrestricted capabilities', detail: details.join('; ') };
 };
 
-const escalation: Check = (judged, all) => {
-  if (isWindows(judged)) return undefined;
+const escalation: Check = (_judged, all) => {
   const bad = all.filter((container) => securityOf(container)['allowPrivilegeEscalation'] !== false);
   if (bad.length === 0) return undefined;
   const detail = `${named(bad)} must set securityContext.allowPrivilegeEscalation=false`;
@@ -251,7 +272,6 @@ const volumeTypes: Check = ({ spec }) => {
 };
 
 const nonRoot: Check = (judged, all) => {
-  if (hasOwnUsers(judged)) return undefined;
   const reason = 'runAsNonRoot != true';
   const pod = securityOf(judged.spec)['runAsNonRoot'];
   const saying = (value: unknown) => all.filter((container) => securityOf(container)['runAsNonRoot'] === value);
@@ -263,13 +283,28 @@ const nonRoot: Check = (judged, all) => {
 };
 
 const notUserZero: Check = (judged, all) => {
-  if (hasOwnUsers(judged)) return undefined;
   const isZero = (one: { readonly securityContext?: unknown }) => securityOf(one)['runAsUser'] === 0;
   const setters = settersOf(isZero(judged.spec), all.filter(isZero));
   return setters === '' ? undefined : { reason: 'runAsUser=0', detail: `${setters} must not set runAsUser=0` };
 };
 
-const procMountUnlessOwnUsers: Check = (judged, all) => (hasOwnUsers(judged) ? undefined : procMount(judged, all));
+const hostProcess: Check = ({ spec }, all) => {
+  const isSet = (one: { readonly securityContext?: unknown }) =>
+    fields(securityOf(one)['windowsOptions'])?.['hostProcess'] === true;
+  const setters = settersOf(isSet(spec), all.filter(isSet));
+  if (setters === '') return undefined;
+  return { reason: 'hostProcess', detail: `${setters} must not set securityContext.windowsOptions.hostProcess=true` };
+};
+
+function unless(isExempt: (spec: PodSpec, minor: number) => boolean, check: Check): Check {
+  return (judged, all, minor) => (isExempt(judged.spec, minor) ? undefined : check(judged, all, minor));
+}
+
+const since = (first: number, check: Check) => unless((_spec, minor) => minor < first, check);
+const before = (end: number, check: Check) => unless((_spec, minor) => minor >= end, check);
+const unlessWindows = (check: Check) =>
+  unless((spec, minor) => minor >= 25 && fields(spec['os'])?.['name'] === 'windows', check);
+const unlessOwnUsers = (check: Check) => unless((spec, minor) => minor >= 35 && spec['hostUsers'] === false, check);
 
 const BASELINE: readonly Check[] = [
   appArmor,
@@ -277,27 +312,33 @@ const BASELINE: readonly Check[] = [
   hostNamespaces,
   hostPaths,
   hostPorts,
-  hostProbes,
+  since(34, hostProbes),
   privileged,
-  procMountUnlessOwnUsers,
+  unlessOwnUsers(procMount),
   seLinux,
-  seccomp,
+  before(19, seccompAnnotations),
+  since(19, seccomp),
   sysctls,
+  hostProcess,
 ];
-/** The baseline checks that `restricted` does not replace by a stricter one, then its own. */
+/** The baseline checks until `restricted` replaces them by a stricter one, then its own. */
 const RESTRICTED: readonly Check[] = [
   appArmor,
+  before(22, capabilities),
   hostNamespaces,
   hostPorts,
-  hostProbes,
+  since(34, hostProbes),
   privileged,
+  before(35, procMount),
   seLinux,
+  before(19, seccompAnnotations),
   sysctls,
-  escalation,
-  fewCapabilities,
-  procMount,
+  hostProcess,
+  since(8, unlessWindows(escalation)),
+  since(22, unlessWindows(fewCapabilities)),
+  since(35, procMount),
   volumeTypes,
-  nonRoot,
-  notUserZero,
-  seccompIsSet,
+  unlessOwnUsers(nonRoot),
+  since(23, unlessOwnUsers(notUserZero)),
+  since(19, unlessWindows(seccompIsSet)),
 ];

@@ -7,15 +7,9 @@ import { type FieldError, invalid } from '../../api/field-error.ts';
 import { invalidObject } from '../../api/status.ts';
 import type { KubeObject, Pod, PodSpec, Status, StringMap } from '../../api/types.ts';
 import { cached, cachedIn } from '../watch/watch-cache.ts';
-import {
-  DEFAULT_SETTINGS,
-  isLevel,
-  isVersion,
-  type PodSecuritySettings,
-  type Rule,
-} from './admission-configuration.ts';
+import { DEFAULT_SETTINGS, isLevel, isVersion, type PodSecuritySettings } from './admission-configuration.ts';
 import { type Admission, annotate, forbid } from './admission-plugin.ts';
-import { type Judged, LEVELS, type Level, type Violation, violations } from './pod-security-checks.ts';
+import { type Judged, LEVELS, type Level, type Rule, type Violation, violations } from './pod-security-checks.ts';
 
 interface Policy {
   readonly enforce: Rule;
@@ -63,12 +57,12 @@ export function podSecurity(admission: Admission, object: KubeObject | undefined
   if (settings.exempt.runtimeClasses.includes(String(judged.spec['runtimeClassName'])))
     return annotate(admission, `${LABEL}exempt`, 'runtimeClass');
   if (isPod) annotate(admission, `${LABEL}enforce-policy`, textOf(enforce));
-  const audited = wordsOf(violations(judged, audit.level));
+  const audited = wordsOf(violations(judged, audit));
   if (audited !== '')
     annotate(admission, `${LABEL}audit-violations`, `would violate PodSecurity "${textOf(audit)}": ${audited}`);
-  const refusal = isPod ? wordsOf(violations(judged, enforce.level)) : '';
+  const refusal = isPod ? wordsOf(violations(judged, enforce)) : '';
   if (refusal !== '') return forbid(admission, `violates PodSecurity "${textOf(enforce)}": ${refusal}`);
-  const warning = wordsOf(violations(judged, warn.level));
+  const warning = wordsOf(violations(judged, warn));
   if (warning !== '') admission.warnings.push(`would violate PodSecurity "${textOf(warn)}": ${warning}`);
   return undefined;
 }
@@ -89,23 +83,48 @@ function validateNamespaceLevels(admission: Admission, namespace: KubeObject): S
   const before = policyOf(old?.metadata.labels ?? {}, settings);
   const isNews = JSON.stringify(policy.errors) !== JSON.stringify(before.errors);
   if (policy.errors.length > 0 && (old === undefined || isNews)) return invalidObject(kind, name, policy.errors);
+  const isExempt = settings.exempt.namespaces.includes(name);
+  if (old === undefined && isExempt) warnings.push(...exemptionWarnings(namespace, policy, settings));
   if (old === undefined) return undefined;
   const { level, version } = policy.enforce;
   const isSame = version === before.enforce.version && LEVELS.indexOf(level) <= LEVELS.indexOf(before.enforce.level);
-  if (level === 'privileged' || isSame || settings.exempt.namespaces.includes(name)) return undefined;
+  if (level === 'privileged' || isSame) return undefined;
+  const pods = (cachedIn(server.me, '/registry/pods', name) as readonly Pod[]).filter(
+    ({ spec }) => !settings.exempt.runtimeClasses.includes(String(spec['runtimeClassName'])),
+  );
+  warnings.push(
+    ...(isExempt ? exemptionWarnings(namespace, policy, settings) : podWarnings(name, pods, policy.enforce)),
+  );
+  return undefined;
+}
+
+/** The labels of an exempt namespace have no effect. */
+function exemptionWarnings({ metadata }: KubeObject, policy: Policy, settings: PodSecuritySettings): string[] {
+  const { name, labels = {} } = metadata;
+  const modes = ['enforce', 'audit', 'warn'] as const;
+  const effectOf = (rule: Rule) => (rule.level === 'privileged' ? '' : textOf(rule));
+  const strict = modes.filter((mode) => policy[mode].level !== 'privileged');
+  if (strict.length === 0 || modes.every((mode) => effectOf(policy[mode]) === effectOf(settings[mode]))) return [];
+  const ignored = strict
+    .filter((mode) => LABEL + mode in labels || `${LABEL}${mode}-version` in labels)
+    .map((mode) => `${mode}=${textOf(policy[mode])}`);
+  return [`namespace "${name}" is exempt from Pod Security, and the policy (${ignored.join(', ')}) will be ignored`];
+}
+
+function podWarnings(namespace: string, pods: readonly Pod[], enforce: Rule): string[] {
   const found = new Map<string, string[]>();
-  for (const pod of (cachedIn(server.me, '/registry/pods', name) as readonly Pod[]).slice(0, MAX_PODS)) {
+  for (const pod of pods.slice(0, MAX_PODS)) {
     const judged = judgedOf(pod);
-    const reasons = judged === undefined ? [] : violations(judged, level).map(({ reason }) => reason);
+    const reasons = judged === undefined ? [] : violations(judged, enforce).map(({ reason }) => reason);
     if (reasons.length === 0) continue;
     const text = reasons.join(', ');
     found.set(text, [...(found.get(text) ?? []), pod.metadata.name]);
   }
-  if (found.size === 0) return undefined;
-  const rule = textOf(policy.enforce);
-  warnings.push(`existing pods in namespace "${name}" violate the new PodSecurity enforce level "${rule}"`);
-  warnings.push(...[...found].map(([reasons, pods]) => `${podsText(pods)}: ${reasons}`).sort());
-  return undefined;
+  if (found.size === 0) return [];
+  return [
+    `existing pods in namespace "${namespace}" violate the new PodSecurity enforce level "${textOf(enforce)}"`,
+    ...[...found].map(([reasons, names]) => `${podsText(names)}: ${reasons}`).sort(),
+  ];
 }
 
 function podsText(pods: readonly string[]): string {
