@@ -42,6 +42,41 @@ describe('admission policies', () => {
   });
 });
 
+describe('device selectors', () => {
+  const said = (expression: string) =>
+    complaints('resource.k8s.io/v1', 'DeviceClass', { selectors: [{ cel: { expression } }] }).join();
+
+  it.each([
+    'device.attributes["gpu.example.com"].model.lowerAscii().matches("^a100")',
+    'device.attributes["gpu.example.com"].healthy',
+    'device.capacity["gpu.example.com"].memory.compareTo(quantity("10Gi")) >= 0',
+    'cel.bind(gpu, device.attributes["gpu.example.com"], gpu.model.contains("a") && gpu.healthy)',
+  ])('may be %s', (expression) => {
+    expect(said(expression)).toBe('');
+  });
+
+  it.each([
+    ['device.nope((', 'compilation failed: ERROR: <input>:1:14: Syntax error'],
+    ['', 'compilation failed: ERROR: <input>:1:0: Syntax error'],
+    ['device.nope == 1', "undefined field 'nope'"],
+    ['device.capacity["a"].memory > 1', "found no matching overload for '_>_'"],
+    ['cel.bind(name, device.driver, name + 1)', "applied to '(string, int)'"],
+    ['device.driver', 'must evaluate to bool or the unknown type, not string'],
+    ['dyn(true)', 'must evaluate to bool or the unknown type, not dyn'],
+    [`${'device.attributes.all(a, '.repeat(4)}true))))`, 'Forbidden: too complex, exceeds cost limit'],
+  ])('may not be %j', (expression, error) => {
+    expect(said(expression)).toContain(error);
+  });
+
+  it('are compiled in claims and their templates too', () => {
+    const request = { deviceClassName: 'a', selectors: [{ cel: { expression: 'nope' } }] };
+    const spec = { devices: { requests: [{ name: 'a', firstAvailable: [{ name: 'b', ...request }] }] } };
+    const failed = [expect.stringContaining('compilation failed')];
+    expect(complaints('resource.k8s.io/v1', 'ResourceClaim', spec)).toEqual(failed);
+    expect(complaints('resource.k8s.io/v1', 'ResourceClaimTemplate', { spec })).toEqual(failed);
+  });
+});
+
 describe('device claims', () => {
   it('request one device by default', () => {
     const claims = mustKindOf({ apiVersion: 'resource.k8s.io/v1', kind: 'ResourceClaim' });

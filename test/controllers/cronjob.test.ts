@@ -116,4 +116,18 @@ describe('a CronJob', () => {
     const c = createCluster();
     expect(() => c.create(cronJob({ timeZone: 'Europe/Atlantis' }))).toThrow('unknown time zone Europe/Atlantis');
   });
+
+  it.each(['PST', 'IST', 'Europe/MADRID', 'America/Port_Of_Spain', 'US/Pacific-New', 'Etc/Utc'])(
+    'is refused with the time zone %s, which only JavaScript knows',
+    (timeZone) => {
+      expect(() => createCluster().create(cronJob({ timeZone }))).toThrow(`unknown time zone ${timeZone}`);
+    },
+  );
+
+  it.each(['EST', 'America/Port_of_Spain', 'Asia/Kolkata', 'Etc/GMT+5', 'Factory'])(
+    'may have the time zone %s',
+    (timeZone) => {
+      expect(() => createCluster().create(cronJob({ timeZone }))).not.toThrow();
+    },
+  );
 });

@@ -3,7 +3,7 @@
  * @source github.com/google/cel-go/checker/{checker,errors}.go, cel/validator.go
  */
 import { parseGoDuration, parseMicroTime } from '../time.ts';
-import type { Expression, ExpressionOf, Problem } from './cel-syntax.ts';
+import { BIND, bindingOf, type Expression, type ExpressionOf, type Problem } from './cel-syntax.ts';
 import {
   type Bindings,
   BOOL,
@@ -142,6 +142,11 @@ const BUILT_IN: readonly Overload[] = [
 
 function callType(node: ExpressionOf<'call'>, scope: Scope): CelType {
   const { name, isMethod } = node;
+  const binding = scope.declared.has(BIND) ? bindingOf(node) : undefined;
+  if (binding !== undefined) {
+    const locals = new Map(scope.locals).set(binding.variable, check(binding.value, scope));
+    return check(binding.body, { ...scope, locals });
+  }
   // The values for `format` may have different types.
   const args = node.args.map((arg) =>
     name === 'format' && arg.is === 'list' ? literalType(arg, scope, false) : check(arg, scope),

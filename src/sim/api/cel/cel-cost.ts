@@ -4,7 +4,7 @@
  */
 import { callCost, LIST_COST, type Sized, UNKNOWN } from './cel-call-cost.ts';
 import type { Compiled } from './cel-errors.ts';
-import type { Expression, ExpressionOf } from './cel-syntax.ts';
+import { bindingOf, type Expression, type ExpressionOf } from './cel-syntax.ts';
 import { type CelType, DYN } from './cel-types.ts';
 
 interface Estimate {
@@ -35,7 +35,8 @@ export function estimateCost({ tree, types }: Compiled, root: CelType): number {
 function sizeAt(root: CelType, path: readonly string[] = []): number | undefined {
   let type: CelType | undefined = path.length === 0 ? undefined : root;
   for (const step of path.slice(1)) {
-    if (step === '@items' || step === '@values') type = type?.params.at(-1);
+    if (step === '@items' || step === '@values' || (type?.hasSizedFields && step !== '@keys'))
+      type = type?.params.at(-1);
     else type = step === '@keys' ? type?.params.at(-2) : type?.object?.fields.get(step);
   }
   return type && (type.maxSize ?? 0);
@@ -98,6 +99,12 @@ function joinedEntry({ entry: a }: Estimate, { entry: b }: Estimate): Estimate['
 }
 
 function call(node: ExpressionOf<'call'>, scope: Scope): Estimate {
+  const binding = bindingOf(node);
+  if (binding !== undefined) {
+    const value = estimate(binding.value, scope);
+    const body = estimate(binding.body, { ...scope, locals: new Map(scope.locals).set(binding.variable, value) });
+    return { cost: LIST_COST + value.cost + body.cost, size: body.size };
+  }
   const args = node.args.map((arg) => estimate(arg, scope));
   const [first, second, third] = args;
   const cost = total(args);

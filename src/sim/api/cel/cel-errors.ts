@@ -42,6 +42,7 @@ function failed(expression: string, problems: readonly Problem[]): string {
   const errors = problems
     .toSorted((a, b) => a.at - b.at)
     .map(({ at, text }) => {
+      if (expression === '') return `ERROR: <input>:1:0: ${text}`;
       const before = expression.slice(0, at).split('\n');
       const column = before.at(-1)?.length ?? 0;
       const line = expression.split('\n')[before.length - 1] ?? '';

@@ -193,6 +193,16 @@ function methodCall(name: string, at: number, receiver: Expression, args: readon
   return { is: 'loop', at, macro: name, range: receiver, variables, filter, body };
 }
 
+/** Declaring this name allows `cel.bind(variable, value, body)`. Only device selectors have it, and they are never evaluated. */
+export const BIND = 'cel.bind';
+
+/** @returns undefined for any other call */
+export function bindingOf({ name, isMethod, args }: ExpressionOf<'call'>) {
+  const [receiver, variable, value, body, ...more] = args;
+  const isBind = isMethod && receiver?.is === 'name' && `${receiver.name}.${name}` === BIND && more.length === 0;
+  return isBind && variable?.is === 'name' && value && body ? { variable: variable.name, value, body } : undefined;
+}
+
 function isMacro(name: string): name is Macro {
   return Object.hasOwn(MACROS, name);
 }

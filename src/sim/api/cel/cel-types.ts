@@ -11,6 +11,8 @@ export interface CelType {
   readonly object?: { readonly path: string; readonly fields: ReadonlyMap<string, CelType> };
   /** Of a type from a schema: the greatest possible length of a string, list or map. */
   readonly maxSize?: number;
+  /** Of a map: the cost estimate knows the size of `map.key` too, not only that of `map['key']`. */
+  readonly hasSizedFields?: boolean;
 }
 
 export type Bindings = Map<string, CelType>;

@@ -8,9 +8,9 @@ import {
   type ResourceClaimTemplate,
   type ResourceSlice,
   validateClaim,
-  validateSelectors,
   validateSlice,
 } from '../validation/device-claim.ts';
+import { validateSelectors } from '../validation/device-selector.ts';
 import { immutableSpec } from '../validation/internal-form.ts';
 
 const group = 'resource.k8s.io';

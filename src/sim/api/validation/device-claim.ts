@@ -7,10 +7,7 @@ import { mapSame, withFields } from '../map-same.ts';
 import { pushComplaints } from '../metadata.ts';
 import { isDnsLabel, isDnsSubdomain } from '../names.ts';
 import type { KubeObject, ObjectMeta } from '../types.ts';
-
-interface DeviceSelector {
-  readonly cel?: { readonly expression?: string };
-}
+import { type DeviceSelector, validateSelectors } from './device-selector.ts';
 
 interface ExactRequest {
   readonly deviceClassName?: string;
@@ -120,13 +117,6 @@ function validateRequest(errors: FieldError[], request: ExactRequest, field: str
   } else if (allocationMode !== 'ExactCount')
     errors.push(notSupported(`${field}.allocationMode`, allocationMode, ['All', 'ExactCount']));
   else if (count <= 0) errors.push(invalid(`${field}.count`, count, 'must be greater than zero'));
-}
-
-export function validateSelectors(selectors: readonly DeviceSelector[] = [], field: string): readonly FieldError[] {
-  return selectors.flatMap(({ cel }, i) => {
-    if (cel === undefined) return [required(`${field}[${i}].cel`)];
-    return (cel.expression ?? '') === '' ? [required(`${field}[${i}].cel.expression`)] : [];
-  });
 }
 
 export function validateSlice({ spec = {} }: ResourceSlice): readonly FieldError[] {

@@ -221,21 +221,10 @@ export function validateCronJob(cronJob: CronJob): readonly FieldError[] {
   return errors;
 }
 
-/** Zone names as the database spells them: Go, unlike JavaScript, distinguishes capitals. */
-const TIME_ZONE =
-  /^(((Africa|America|Antarctica|Arctic|Asia|Atlantic|Australia|Brazil|Canada|Chile|Etc|Europe|Indian|Mexico|Pacific|US)(\/[A-Za-z0-9_+-]+){1,2})|UTC|GMT[+-]?0?|[A-Z]{3}([0-9][A-Z]{3})?|Cuba|Egypt|Eire|GB(-Eire)?|Greenwich|Hongkong|Iceland|Iran|Israel|Jamaica|Japan|Kwajalein|Libya|NZ(-CHAT)?|Navajo|Poland|Portugal|Singapore|Turkey|UCT|Universal|W-SU|Zulu)$/;
-
 function validateTimeZone(errors: FieldError[], timeZone: string): void {
-  if (timeZone === '') errors.push(invalid('spec.timeZone', timeZone, 'timeZone must be nil or non-empty string'));
-  else if (timeZone.toLowerCase() === 'local') {
-    errors.push(
-      invalid(
-        'spec.timeZone',
-        timeZone,
-        'timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones',
-      ),
-    );
-  } else if (!TIME_ZONE.test(timeZone) || zoneOffsetMs(timeZone, 0) === undefined) {
-    errors.push(invalid('spec.timeZone', timeZone, `unknown time zone ${timeZone}`));
-  }
+  const refuse = (detail: string) => errors.push(invalid('spec.timeZone', timeZone, detail));
+  if (timeZone === '') refuse('timeZone must be nil or non-empty string');
+  if (timeZone.toLowerCase() === 'local')
+    refuse('timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones');
+  if (zoneOffsetMs(timeZone, 0) === undefined) refuse(`unknown time zone ${timeZone}`);
 }
