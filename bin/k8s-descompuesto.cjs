@@ -3,9 +3,9 @@
 const { enableCompileCache } = require('node:module');
 
 const [major, minor] = process.versions.node.split('.').map(Number);
-if (major < 20 || (major === 20 && minor < 19)) {
+if (!(major > 22 || (major === 22 && minor >= 3) || (major === 20 && minor >= 19))) {
   process.stderr.write(
-    `k8s-descompuesto needs Node 20.19 or newer; this is ${process.version}: install it from https://nodejs.org\n`,
+    `k8s-descompuesto needs Node 20.19, or 22.3 or newer; this is ${process.version}: install it from https://nodejs.org\n`,
   );
   process.exit(1);
 }

@@ -56,6 +56,7 @@ const { metafile } = await build({
 });
 await Promise.all(Object.keys(metafile.outputs).map((path) => shortenVariables(join(root, path))));
 copyFileSync(join(root, 'src/library/require.cjs'), join(outdir, 'library.cjs'));
+copyFileSync(join(root, 'src/library/import.cjs'), join(outdir, 'import.cjs'));
 for (const types of ['library.d.ts', 'library.d.cts'])
   copyFileSync(join(root, 'src/library/api.ts'), join(outdir, types));
 const page = await buildPage(root, outdir);

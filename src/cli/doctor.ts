@@ -32,7 +32,8 @@ function examine(context: CommandContext, language: string): Check[] {
   const { environment } = context;
   const colour = decideColour(environment, context.stdout.isTTY);
   return [
-    nodeCheck(process.versions.node),
+    // The program in `bin` does not start on a version that is too old.
+    { name: 'node', ok: true, detail: process.versions.node },
     terminalCheck(context),
     {
       name: 'colour',
@@ -47,12 +48,6 @@ function examine(context: CommandContext, language: string): Check[] {
     { name: 'language', ok: true, detail: language },
     saveCheck(progressPath(progressDirectory(environment))),
   ];
-}
-
-function nodeCheck(version: string): Check {
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  const ok = major > 20 || (major === 20 && minor >= 19);
-  return { name: 'node', ok, detail: ok ? `${version}` : `${version} is too old: 20.19 or newer is needed` };
 }
 
 function terminalCheck({ environment, stdin, stdout }: CommandContext): Check {

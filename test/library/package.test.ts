@@ -39,6 +39,15 @@ it("lets the process end while a client's pool keeps an idle connection", async 
   expect(stdout).toBe('ok');
 });
 
+it('can be required where Node cannot require an ES module, as before 22.12', async () => {
+  const { stdout } = await node(
+    '--no-experimental-require-module',
+    '--eval',
+    `require('k8s-descompuesto').createCluster().then((cluster) => process.stdout.write(cluster.list('nodes')[0].kind))`,
+  );
+  expect(stdout).toBe('Node');
+});
+
 it('can be imported, and keeps its package.json reachable', async () => {
   const { stdout } = await node(
     '--input-type=module',
