@@ -38,6 +38,7 @@ export const SLOW_FILES = [
   'golden/golden',
   'e2e/sizes',
   'lessons/verdicts',
+  'cli/closed-pipe',
   'e2e/tutor',
   'e2e/progress',
   'recipes/recipes',

@@ -2,7 +2,15 @@
 import type { Platform } from '../platform/platform.ts';
 import type { Flag, Parsed } from './flags.ts';
 
-export const exitStatus = { good: 0, failed: 1, usage: 2, notSimulated: 64, bug: 70, interrupted: 130 } as const;
+export const exitStatus = {
+  good: 0,
+  failed: 1,
+  usage: 2,
+  notSimulated: 64,
+  bug: 70,
+  interrupted: 130,
+  brokenPipe: 141,
+} as const;
 
 export interface Command {
   readonly name: string;
@@ -13,6 +21,8 @@ export interface Command {
   readonly flags: readonly Flag[];
   readonly operandLimit: number;
   readonly example: string;
+  /** It has no result to report, so it ends when nobody reads its output. */
+  readonly runsUntilStopped?: boolean;
   /** A table that --help prints below the flags. */
   readonly more?: { readonly title: string; readonly rows: () => Promise<(readonly [name: string, about: string])[]> };
   /** Imports the command's code only when it runs, which keeps the start fast. */

@@ -50,6 +50,7 @@ export const tutorCommand: Command = {
   ],
   operandLimit: 0,
   example: 'npx k8s-descompuesto --lang es',
+  runsUntilStopped: true,
   load: async () => (await import('./tutor.ts')).runTutor,
 };
 
@@ -112,6 +113,7 @@ export const commands: readonly Command[] = [
     ],
     operandLimit: 1,
     example: 'k8s-descompuesto exam cka --tasks 4',
+    runsUntilStopped: true,
     load: async () => (await import('./exam.ts')).runExam,
   },
   {
@@ -127,6 +129,7 @@ export const commands: readonly Command[] = [
     ],
     operandLimit: 0,
     example: 'k8s-descompuesto web --lesson first-look',
+    runsUntilStopped: true,
     load: async () => (await import('./web.ts')).runWeb,
   },
   {
@@ -136,6 +139,7 @@ export const commands: readonly Command[] = [
     flags: [language],
     operandLimit: 0,
     example: 'k8s-descompuesto notes',
+    runsUntilStopped: true,
     load: async () => (await import('./notes.ts')).runNotes,
   },
   {
@@ -145,6 +149,7 @@ export const commands: readonly Command[] = [
     flags: [],
     operandLimit: 1,
     example: 'k8s-descompuesto play talk.cast',
+    runsUntilStopped: true,
     load: async () => (await import('./play.ts')).runPlay,
   },
   {
@@ -226,6 +231,7 @@ export const commands: readonly Command[] = [
     ],
     operandLimit: 0,
     example: 'k8s-descompuesto serve --cluster ha',
+    runsUntilStopped: true,
     more: {
       title: 'Addresses in the cluster exist only in the simulation. To reach',
       rows: async () => [

@@ -154,5 +154,11 @@ export async function runInteractiveShell(
       startReading();
     };
     startReading();
+    // Nobody sees the prompt any more.
+    process.stdout.once('error', () => {
+      isLeft = true;
+      running?.abort();
+      lines.close();
+    });
   });
 }

@@ -25,12 +25,14 @@ export async function run(words: readonly string[]): Promise<void> {
   };
   removeOldCache(process.env);
   describeWith(() => platform.files.asset('descriptions') ?? '');
+  const command = commands.find(({ name }) => name === words[0]) ?? tutorCommand;
   process.stdout.on('error', (error) => {
     const problem = saveProblem('the output', error);
-    // A closed pipe (`| head`) is not an error.
-    if (problem.cause !== 'full') process.exit(exitStatus.good);
-    process.exit(complain(context, explainSaveProblem(problem), exitStatus.failed));
+    if (problem.cause === 'full') process.exit(complain(context, explainSaveProblem(problem), exitStatus.failed));
+    // After a closed pipe (`| head`) other commands go on to their end, because scripts rely on their exit status.
+    if (command.runsUntilStopped) process.exit(exitStatus.good);
   });
+  process.stderr.on('error', () => {});
   try {
     process.exitCode = await runWords(words, context);
   } catch (error) {

@@ -17,6 +17,9 @@ import { runInteractiveShell } from './interactive-shell.ts';
 import { wholeNumber } from './numbers.ts';
 import { aboutContinued, isSharedText, readSession } from './saved-session.ts';
 
+/** How long a script may go on when nobody reads its output. It may have no end, as with `kubectl get --watch`. */
+const UNREAD_LIMIT_MS = 5_000;
+
 export const runShell: CommandRun = async (parsed, context) => {
   const script = await scriptOf(parsed, context);
   if (typeof script === 'object') return complain(context, script.problem, script.status);
@@ -81,15 +84,21 @@ async function worldOf(parsed: Parsed, context: CommandContext): Promise<World |
 async function runScript(shell: Shell, script: string, context: CommandContext): Promise<number> {
   const abort = new AbortController();
   const interrupt = () => abort.abort();
+  const unread = new AbortController();
+  const limitTime = () => setTimeout(() => unread.abort(), UNREAD_LIMIT_MS).unref();
   process.on('SIGINT', interrupt);
+  process.stdout.once('error', limitTime);
+  unread.signal.addEventListener('abort', interrupt);
   try {
     const { exitCode } = await shell.runScript(script, {
       screen: { out: (text) => context.stdout.write(text), err: (text) => context.stderr.write(text) },
       signal: abort.signal,
     });
+    if (unread.signal.aborted) return exitStatus.brokenPipe;
     return abort.signal.aborted ? exitStatus.interrupted : exitCode;
   } finally {
     process.off('SIGINT', interrupt);
+    process.stdout.off('error', limitTime);
   }
 }
 
