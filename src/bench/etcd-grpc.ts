@@ -1,8 +1,10 @@
 /** etcd over gRPC: the simulated member compared with Debian's etcd, using the same client at the same time. */
+
 import { readFileSync } from 'node:fs';
 import { type ClientHttp2Session, connect } from 'node:http2';
 import { encode } from '../serve/etcd/wire.ts';
 import { type Rpc, rpcs } from '../shell/etcd-messages/schema.ts';
+import { steadyRegex } from '../sim/api/regex/steady-regex.ts';
 import { type Benchmark, type BenchResult, median } from './benchmark.ts';
 import { startRealEtcd } from './real-servers.ts';
 import { startServe } from './serve.ts';
@@ -21,7 +23,7 @@ interface Member {
 
 async function ourMember(): Promise<Member> {
   const { said, end } = await startServe('single', '--etcd');
-  const setting = (name: string) => new RegExp(`ETCDCTL_${name}=(.*)`).exec(said)?.[1] ?? '';
+  const setting = (name: string) => steadyRegex(`ETCDCTL_${name}=(.*)`).exec(said)?.[1] ?? '';
   const [ca, cert, key] = ['CACERT', 'CERT', 'KEY'].map((name) => readFileSync(setting(name)));
   return memberAt(setting('ENDPOINTS'), { ca, cert, key }, end);
 }

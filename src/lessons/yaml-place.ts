@@ -1,5 +1,8 @@
 /** A value in a YAML document with its position, for complaints with file, line and field. */
+
 import { load } from 'js-yaml';
+import { quoteRegex } from '../sim/api/regex/quote.ts';
+import { steadyRegex } from '../sim/api/regex/steady-regex.ts';
 
 export interface Complaint {
   readonly file: string;
@@ -77,7 +80,7 @@ function lineOf(lines: readonly string[], path: readonly string[]): number {
   for (const [depth, part] of path.entries()) {
     const [, key = '', index] = /^(.*?)(?:\[(\d+)\])?$/.exec(part) ?? [];
     const before = depth === 0 ? '^' : '(^|[\\s{,-])';
-    const at = find(lines, line, new RegExp(`${before}"?${key.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}"?:`));
+    const at = find(lines, line, steadyRegex(`${before}"?${quoteRegex(key)}"?:`));
     if (at < 0) break;
     line = at;
     if (index === undefined) continue;

@@ -2,7 +2,9 @@
  * Adds entries to the text of a kubeconfig and removes them, leaving the rest byte for byte. Parsing and rewriting would change it: comments
  * would be lost, and `yes` is a string in YAML 1.2 but a boolean for kubectl.
  */
+
 import { COLLECTION_STYLE, EVENT_ID, type Event, getScalarValue, load, parseEvents } from 'js-yaml';
+import { steadyRegex } from '../sim/api/regex/steady-regex.ts';
 
 /** Entries with the same name in `clusters`, `users` and `contexts`, and the current context. */
 export interface Entries {
@@ -201,7 +203,7 @@ function withoutItems(text: string, name: string): string | undefined {
 function withoutBlockItem(text: string, item: Value): string {
   const dash = text.lastIndexOf('-', item.start - 1);
   const column = columnOf(text, dash);
-  const isInside = new RegExp(`^ {${column + 1},}\\S`);
+  const isInside = steadyRegex(`^ {${column + 1},}\\S`);
   let to = text.indexOf('\n', item.end);
   while (to >= 0 && isInside.test(text.slice(to + 1))) to = text.indexOf('\n', to + 1);
   return cut(text, dash - column, to < 0 ? text.length : to + 1);

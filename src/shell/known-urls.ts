@@ -1,4 +1,5 @@
 /** Manifests and other files that people get from well-known URLs; they are built in, because the simulation has no Internet access. */
+import { steadyRegex } from '../sim/api/regex/steady-regex.ts';
 import { RAW_GITHUB } from '../sim/kubeadm/addon.ts';
 import { ADDONS } from '../sim/kubeadm/optional-addons.ts';
 import { RELEASE_KEY } from '../sim/kubeadm/package-repository.ts';
@@ -26,7 +27,7 @@ export function knownUrl(url: string): string | undefined {
         .replace(/[.]/g, '\\.')
         .replace('VERSION', '(?<version>v\\d+(?:\\.\\d+){1,2}|main|master|release-\\d+\\.\\d+)')
         .replace('VARIANT', '(?<variant>[\\w-]+)');
-      const { groups } = new RegExp(`^${pattern}$`).exec(url) ?? {};
+      const { groups } = steadyRegex(`^${pattern}$`).exec(url) ?? {};
       if (groups === undefined && url !== known) continue;
       const version = groups?.['version']?.startsWith('v') === true ? groups['version'] : newest;
       const found = objects(version, groups?.['variant'] ?? '');

@@ -1,20 +1,40 @@
-/** Regular expressions typed for grep, sed, awk, find and jq run on JavaScript's engine, because it supports back references and look-around. */
+/** Regular expressions typed for the shell and for grep, sed, awk, find, jq and the tools of a node. */
 
-import type { RegexLike } from 'just-bash';
-import { withoutClasses } from '../sim/api/go-pattern.ts';
+import { ExecutionLimitError, type RegexLike } from 'just-bash';
+import { cached } from '../sim/api/regex/cached.ts';
+import { withinPatternLimits } from '../sim/api/regex/limit.ts';
+import { steadyRegex, validSteadyRegex } from '../sim/api/regex/steady-regex.ts';
 
 type Replacement = string | ((match: string, ...rest: unknown[]) => string);
 
-/** @throws SyntaxError */
-function compile(pattern: string, flags: string): RegExp {
-  const { source, flags: inline } = withoutClasses(pattern);
-  const wanted = [...new Set(`${flags}${inline}`.replace(/[^ims]/g, ''))].join('');
-  try {
-    // The flag `u` matches whole code points, but rejects some loosely written patterns.
-    return new RegExp(source, `gu${wanted}`);
-  } catch {
-    return new RegExp(source, `g${wanted}`);
-  }
+const CLASSES: Readonly<Record<string, string>> = {
+  alnum: 'A-Za-z0-9',
+  alpha: 'A-Za-z',
+  blank: ' \\t',
+  cntrl: '\\x00-\\x1F\\x7F',
+  digit: '0-9',
+  graph: '!-~',
+  lower: 'a-z',
+  print: ' -~',
+  punct: '!-\\/:-@\\[-`{-~',
+  space: '\\s',
+  upper: 'A-Z',
+  word: '\\w',
+  xdigit: '0-9A-Fa-f',
+};
+
+/** Expands classes such as `[:alpha:]`, and turns leading flags such as `(?i)` into JavaScript flags. @throws SyntaxError */
+const compile = cached((pattern, flags) => {
+  const [, inline = '', rest = ''] = /^(?:\(\?([ims]+)\))?(.*)$/s.exec(pattern) ?? [];
+  const source = rest.replace(/\[:(\w+):\]/g, (whole, name: string) => CLASSES[name] ?? whole);
+  const wanted = [...new Set(`${flags}${inline}`.replace(/[^dims]/g, ''))].join('');
+  // The flag `u` matches whole code points, but rejects some loosely written patterns.
+  return withinPatternLimits(() => validSteadyRegex(source, `gu${wanted}`) ?? steadyRegex(source, `g${wanted}`), stop);
+});
+
+/** The shell's commands take any other error for an invalid pattern, or for no match. */
+function stop(message: string): never {
+  throw new ExecutionLimitError(message, 'iterations');
 }
 
 /** Has the interface of just-bash's own class: unmatched groups are null, and replacements support `$1`, `${name}` and `\x`. */
@@ -43,7 +63,7 @@ class UserRegex implements RegexLike {
   }
 
   get native(): RegExp {
-    return new RegExp(this.#regex.source, this.flags);
+    return this.#regex;
   }
 
   test(text: string): boolean {
@@ -51,23 +71,35 @@ class UserRegex implements RegexLike {
   }
 
   search(text: string): number {
-    return text.search(this.#regex);
+    return this.#find(text, 0)?.index ?? -1;
   }
 
   exec(text: string): RegExpExecArray | null {
-    this.#regex.lastIndex = this.global ? this.lastIndex : 0;
-    const found = this.#regex.exec(text);
-    if (this.global) this.lastIndex = found === null ? 0 : this.#regex.lastIndex + (found[0] === '' ? 1 : 0);
+    const found = this.#find(text, this.global ? this.lastIndex : 0);
+    if (this.global) this.lastIndex = found === null ? 0 : this.#after(found);
     return found === null ? null : withNulls(found);
   }
 
   match(text: string): RegExpMatchArray | null {
     this.lastIndex = 0;
-    return this.global ? text.match(this.#regex) : this.exec(text);
+    if (!this.global) return this.exec(text);
+    const [first, ...others] = Array.from(this.matchAll(text), ([match]) => match);
+    return first === undefined ? null : [first, ...others];
   }
 
   *matchAll(text: string): Generator<RegExpExecArray> {
-    for (const found of text.matchAll(this.#regex)) yield withNulls(found);
+    for (let found = this.#find(text, 0); found !== null; found = this.#find(text, this.#after(found)))
+      yield withNulls(found);
+  }
+
+  #find(text: string, from: number): RegExpExecArray | null {
+    this.#regex.lastIndex = from;
+    return withinPatternLimits(() => this.#regex.exec(text), stop);
+  }
+
+  /** Where the search for the next match starts: an empty match skips one character. */
+  #after({ 0: match, index, input }: RegExpExecArray): number {
+    return index + (match.length || (this.#regex.unicode && (input.codePointAt(index) ?? 0) > 0xffff ? 2 : 1));
   }
 
   replace(text: string, replacement: Replacement): string {
@@ -117,6 +149,17 @@ function expanded(replacement: string, found: RegExpExecArray): string {
   });
 }
 
+/** @throws SyntaxError */
 export function createUserRegex(pattern: string, flags = ''): UserRegex {
   return new UserRegex(pattern, flags);
+}
+
+/** @returns undefined if the pattern is invalid */
+export function validUserRegex(pattern: string, flags = ''): RegexLike | undefined {
+  try {
+    return createUserRegex(pattern, flags);
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined;
+    throw error;
+  }
 }

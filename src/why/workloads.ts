@@ -1,5 +1,6 @@
 /** Explains why a workload lacks pods, and why a Service is unreachable. */
 
+import { steadyRegex } from '../sim/api/regex/steady-regex.ts';
 import { formatSelector, matchesSelector, selectorOf, selectorOfMap } from '../sim/api/selector.ts';
 import type { EndpointSlice, KubeObject, LabelSelector, Pod, Service } from '../sim/api/types.ts';
 import { isIpv4 } from '../sim/kernel/resolver.ts';
@@ -101,7 +102,7 @@ function isOfOther(the: Case, { metadata }: KubeObject, workload: KubeObject): b
 /** The controller manager does not work, or the controller of this kind is switched off. */
 function whyNoController(the: Case, kind: string): Finding | undefined {
   const names = kind === 'Deployment' ? 'deployment|replicaset' : kind.toLowerCase();
-  const among = new RegExp(`^(${names})-controller$`);
+  const among = steadyRegex(`^(${names})-controller$`);
   return whyNoInstance(the, 'kube-controller-manager') ?? whySwitchedOff(the, among) ?? whyWriteFails(the, among);
 }
 

@@ -12,6 +12,7 @@ export { getCommandNames } from "./commands/registry.js";
 export type { ByteString } from "./encoding.js";
 export { decodeBytesToUtf8 } from "./encoding.js";
 export type { FileContent, FsStat } from "./fs/interface.js";
+export { ExecutionLimitError } from "./interpreter/errors.js";
 export type { SideBySide } from "./interpreter/pipeline-execution.js";
 export type { RegexEngine, RegexLike } from "./regex/index.js";
 export { setRegexEngine } from "./regex/index.js";

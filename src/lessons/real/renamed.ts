@@ -1,18 +1,22 @@
 /** Moves a lesson into another namespace: its files, commands, goals and texts. */
+import { steadyRegex } from '../../sim/api/regex/steady-regex.ts';
 import { isObject } from '../../sim/kubectl/fields.ts';
 import type { Lesson } from '../lesson.ts';
 
 export function renamed(lesson: Lesson, from: string, to: string): Lesson {
   const old = from.replace(/[^\w-]/g, '');
   // Only where the word means the namespace, because a Deployment may have the same name.
-  const inText = RegExp(
+  const inText = steadyRegex(
     `(?<=\\B-n |--namespace[ =]|\\bnamespace"?: ?"?|serviceaccount[:=])${old}(?![\\w-])|(?<=\\.)${old}(?=\\.svc\\b)`,
     'g',
   );
-  const inProse = RegExp(`(?<=\\b(?:namespace\\W{0,3}|in|of|en|de) \`)${old}(?=\`)|(?<=\`)${old}(?=:[\\w-]+\`)`, 'g');
+  const inProse = steadyRegex(
+    `(?<=\\b(?:namespace\\W{0,3}|in|of|en|de) \`)${old}(?=\`)|(?<=\`)${old}(?=:[\\w-]+\`)`,
+    'g',
+  );
   const inField = (field: string, value: string): string => {
     if (field === 'namespace') return value === old ? to : value;
-    if (field === 'pods') return value.replace(RegExp(`^${old}/`), `${to}/`);
+    if (field === 'pods') return value.replace(steadyRegex(`^${old}/`), `${to}/`);
     if (field !== 'target' && field !== 'from') return value.replace(inText, to).replace(inProse, to);
     const [kind, ...rest] = value.split('/');
     const [name, namespace = 'default'] = rest.reverse();

@@ -1,5 +1,8 @@
 /** `cloud`: the command line of the cloud's API, on the laptop. */
+
 import type { CloudCollection, CloudObjects } from '../../sim/api/cloud.ts';
+import { quoteRegex } from '../../sim/api/regex/quote.ts';
+import { steadyRegex } from '../../sim/api/regex/steady-regex.ts';
 import { CLOUD_TOKEN_FILE } from '../../sim/kubeadm/cloud.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
 import { fetchUrl, parseUrl } from '../http-fetch.ts';
@@ -127,7 +130,10 @@ export const cloud: ShellCommand = {
   complete(words) {
     const word = words.at(-1) ?? '';
     const areas = Object.keys(tables).map((name) => (name === 'records' ? 'dns' : name));
-    const verbs = new RegExp(`cloud ${words[1]} (\\S+)`).exec(USAGE)?.[1]?.split('|') ?? [];
+    const verbs =
+      steadyRegex(`cloud ${quoteRegex(words[1] ?? '')} (\\S+)`)
+        .exec(USAGE)?.[1]
+        ?.split('|') ?? [];
     return (words.length <= 2 ? areas : words.length === 3 ? ['list', ...verbs] : []).filter(
       (each, i, all) => each.startsWith(word) && all.indexOf(each) === i,
     );

@@ -1,8 +1,10 @@
 /** `journalctl`: the log of a machine's services. */
+
 import { type JournalLine, journal, loadedUnits } from '../../sim/host/systemd-units.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
 import { formatDate, syslogTime } from '../date-format.ts';
 import { machineOf } from '../machine-state.ts';
+import { validUserRegex } from '../user-regex.ts';
 import { durationMs } from './clock.ts';
 
 interface Query {
@@ -14,7 +16,7 @@ interface Query {
   output: string;
   reverse: boolean;
   kernel: boolean;
-  grep: RegExp | undefined;
+  grep: Pick<RegExp, 'test'> | undefined;
   /** Lowest priority to show, 0–7; 7 shows everything. */
   priority: number;
 }
@@ -195,9 +197,12 @@ function readArguments(args: readonly string[], io: CommandIo): Query | string {
         break;
       }
       case '-g':
-      case '--grep':
-        query.grep = new RegExp(value());
+      case '--grep': {
+        const pattern = value();
+        query.grep = validUserRegex(pattern);
+        if (query.grep === undefined) return `Bad pattern "${pattern}": invalid regular expression`;
         break;
+      }
       case '-S':
       case '--since':
       case '-U':

@@ -7,6 +7,7 @@ import { formatDate } from '../date-format.ts';
 import { findJob } from '../job.ts';
 import { SHELL_PID } from '../machine-shell.ts';
 import { binaryOf, columns, commandLineOf, openPorts, pidOf, processesOf } from '../machine-state.ts';
+import { validUserRegex } from '../user-regex.ts';
 
 /** Signals by name. Signal 0 only checks whether the process exists. */
 const SIGNALS: Readonly<Record<string, Signal | 0>> = {
@@ -144,11 +145,15 @@ const kill: ShellCommand = {
   },
 };
 
-/** Finds processes by pattern. @param args  with `-f`, the whole command line is matched */
-function matching(tool: string, args: readonly string[], io: CommandIo): Process[] {
+/** Finds processes by pattern; undefined if it is invalid. @param args  with `-f`, the whole command line is matched */
+function matching(tool: string, args: readonly string[], io: CommandIo): Process[] | undefined {
   const [word = ''] = args.filter((arg) => !arg.startsWith('-'));
   const isFull = args.some((arg) => /^-\w*f/.test(arg));
-  const pattern = new RegExp(args.some((arg) => /^-\w*x/.test(arg)) ? `^(${word})$` : word);
+  const pattern = validUserRegex(args.some((arg) => /^-\w*x/.test(arg)) ? `^(${word})$` : word);
+  if (pattern === undefined) {
+    io.stderr(`${tool}: regex error: Invalid regular expression\n`);
+    return undefined;
+  }
   const found = processesOf(io).filter((process) =>
     pattern.test(isFull ? commandLineOf(process) : nameOf(io, process)),
   );
@@ -167,6 +172,7 @@ const pkill: ShellCommand = {
     if (rest.every((word) => word.startsWith('-')))
       return fail(io, "pkill: no matching criteria specified\nTry `pkill --help' for more information.", 2);
     const found = matching('pkill', rest, io);
+    if (found === undefined) return 2;
     await send(io, found, signal);
     return found.length === 0 ? 1 : 0;
   },
@@ -207,6 +213,7 @@ const pgrep: ShellCommand = {
   name: 'pgrep',
   run(args, io) {
     const found = matching('pgrep', args, io);
+    if (found === undefined) return 2;
     const shown = args.some((word) => /^-\w*a/.test(word))
       ? commandLineOf
       : args.some((word) => /^-\w*l/.test(word)) && ((process: Process) => nameOf(io, process));

@@ -1,5 +1,7 @@
 /** `crictl ps`, `pods`, `images`, `stats`. */
+
 import type { CriContainer, Sandbox } from '../../sim/api/cri.ts';
+import { matchesGoRegex } from '../../sim/api/regex/go-regex.ts';
 import type { CommandIo } from '../command.ts';
 import { ago, allContainers, allPods, ask, type CrictlFlags, short, tableText } from './client.ts';
 
@@ -12,7 +14,7 @@ export async function listContainers(flags: CrictlFlags, io: CommandIo): Promise
     const word = stateWord(container);
     if (state !== undefined ? word.toLowerCase() !== state : !flags.has('-a', '--all') && word !== 'Running')
       return false;
-    if (name !== undefined && !new RegExp(name).test(container.config.name)) return false;
+    if (name !== undefined && !matchesGoRegex(name, container.config.name)) return false;
     return wantedPod === undefined || container.sandboxId.startsWith(wantedPod);
   });
   if (flags.has('-q', '--quiet')) {
@@ -61,7 +63,7 @@ export async function listPods(flags: CrictlFlags, io: CommandIo): Promise<numbe
   const word = (pod: Sandbox) => (pod.state === 'SANDBOX_READY' ? 'Ready' : 'NotReady');
   const found = (await allPods(io)).filter(
     (pod) =>
-      (name === undefined || new RegExp(name).test(pod.config.name)) &&
+      (name === undefined || matchesGoRegex(name, pod.config.name)) &&
       (namespace === undefined || pod.config.namespace === namespace) &&
       (state === undefined || word(pod).toLowerCase() === state),
   );

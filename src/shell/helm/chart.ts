@@ -3,6 +3,7 @@
  * @source helm pkg/chart/v2/chart.go, metadata.go, loader/load.go, loader/directory.go, pkg/ignore/rules.go
  */
 
+import { matchesGlob } from '../../sim/api/regex/glob.ts';
 import type { CommandContext, JsonObject } from '../../sim/kubectl/client.ts';
 import { isObject, objects, text } from '../../sim/kubectl/fields.ts';
 import { truth } from '../../sim/kubectl/go-template/values.ts';
@@ -100,15 +101,6 @@ export async function filesOf(context: CommandContext, directory: string): Promi
   return found;
 }
 
-/** Converts a pattern of Go's filepath.Match to a regular expression. */
-export function globPattern(glob: string, star = '[^/]*'): RegExp {
-  const source = glob
-    .replace(/[.+^${}()|\\]/g, '\\$&')
-    .replaceAll('*', star)
-    .replaceAll('?', '[^/]');
-  return new RegExp(`^${source}$`);
-}
-
 function ignoring(text: string): (name: string, isDirectory: boolean) => boolean {
   const rules = [...text.split('\n'), 'templates/.?*']
     .map((line) => line.trim())
@@ -122,12 +114,12 @@ function ignoring(text: string): (name: string, isDirectory: boolean) => boolean
         isNegated,
         isForDirectories: line.endsWith('/'),
         isWhole,
-        pattern: globPattern(rule.replace(/^\//, '')),
+        pattern: rule.replace(/^\//, ''),
       };
     });
   return (name, isDirectory) => {
     for (const { isNegated, isForDirectories, isWhole, pattern } of rules) {
-      const matches = pattern.test(isWhole ? name : (name.split('/').at(-1) ?? ''));
+      const matches = matchesGlob(pattern, isWhole ? name : (name.split('/').at(-1) ?? ''));
       if (isNegated) {
         if ((isForDirectories && !isDirectory) || !matches) return true;
       } else if (matches && (isDirectory || !isForDirectories)) return true;

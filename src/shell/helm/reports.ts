@@ -3,7 +3,7 @@
  * @source helm pkg/cmd/status.go, list.go, history.go, get_*.go
  */
 
-import { goPattern } from '../../sim/api/go-pattern.ts';
+import { goRegex } from '../../sim/api/regex/go-regex.ts';
 import { matchesSelector, parseSelector } from '../../sim/api/selector.ts';
 import type { JsonObject } from '../../sim/kubectl/client.ts';
 import { pathOf } from '../../sim/kubectl/discovery.ts';
@@ -205,7 +205,7 @@ function listed({ flags }: Run, all: readonly Release[]): Release[] {
   const wanted = STATES.filter(([flag]) => flags.is(flag)).flatMap(([, states]) => states);
   const selector = parseSelector(flags.text('selector'));
   if (!selector.ok) throw new HelmError(selector.error);
-  const name = attempt(() => goPattern(flags.text('filter')));
+  const name = attempt(() => goRegex(flags.text('filter')));
   const isNewest = (each: Release) =>
     !all.some(
       (other) => other.name === each.name && other.namespace === each.namespace && other.version > each.version,

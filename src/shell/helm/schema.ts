@@ -2,6 +2,7 @@
  * Validates a chart's values against its values.schema.json.
  * @source github.com/santhosh-tekuri/jsonschema/v6, helm pkg/chart/common/util/jsonschema.go
  */
+import { compileGoRegex } from '../../sim/api/regex/go-regex.ts';
 import type { JsonObject } from '../../sim/kubectl/client.ts';
 import { isObject, sameValue, text, texts } from '../../sim/kubectl/fields.ts';
 import { type Chart, chartName } from './chart.ts';
@@ -40,6 +41,12 @@ export function valuesProblem(source: string, values: Values): string {
 
 function written({ at, message, causes }: Problem, indent: string): string {
   return [`${indent}- at '${at}': ${message}`, ...causes.map((each) => written(each, `${indent}  `))].join('\n');
+}
+
+function matches(pattern: string, value: string): boolean {
+  const regex = compileGoRegex(pattern);
+  if (typeof regex === 'string') throw new HelmError(`values.schema.json: '${pattern}' is not valid regex: ${regex}`);
+  return regex.test(value);
 }
 
 const typeOf = (value: unknown): string =>
@@ -114,7 +121,7 @@ class Checker {
       problems.push(single(at, `value must be ${choices.length > 1 ? 'one of ' : ''}${choices.map(shown).join(', ')}`));
     if (constant !== undefined && !sameValue(constant, value))
       problems.push(single(at, `value must be ${shown(constant)}`));
-    if (typeof pattern === 'string' && typeof value === 'string' && !new RegExp(pattern, 'u').test(value))
+    if (typeof pattern === 'string' && typeof value === 'string' && !matches(pattern, value))
       problems.push(single(at, `'${value}' does not match pattern '${pattern}'`));
     for (const [name, broken] of Object.entries(LIMITS)) {
       const limit = schema[name];
@@ -134,7 +141,7 @@ class Checker {
     const others: string[] = [];
     for (const [name, item] of Object.entries(value)) {
       const path = `${at}/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`;
-      const fitting = patterns.filter(([pattern]) => new RegExp(pattern, 'u').test(name)).map(([, each]) => each);
+      const fitting = patterns.filter(([pattern]) => matches(pattern, name)).map(([, each]) => each);
       if (Object.hasOwn(properties, name)) fitting.push(properties[name]);
       if (fitting.length === 0) others.push(name);
       if (fitting.length === 0 && isObject(schema['additionalProperties']))

@@ -2,7 +2,7 @@
  * `helm search`: charts of the added repositories, and of Artifact Hub.
  * @source helm pkg/cmd/search_repo.go, search_hub.go, pkg/cmd/search/search.go
  */
-import { goPattern } from '../../sim/api/go-pattern.ts';
+import { goRegex } from '../../sim/api/regex/go-regex.ts';
 import { compareText, text, texts } from '../../sim/kubectl/fields.ts';
 import { type IndexEntry, versionOf } from './chart-index.ts';
 import { cachedIndex } from './download.ts';
@@ -70,7 +70,7 @@ function rangeOf({ flags }: Run): (version: string) => boolean {
 function scorer({ flags }: Run): (lines: readonly string[]) => number | undefined {
   const term = flags.args.join(' ');
   if (term === '') return () => 0;
-  const pattern = flags.is('regexp') ? goPattern(term) : undefined;
+  const pattern = flags.is('regexp') ? goRegex(term) : undefined;
   const matches = (line: string) =>
     pattern === undefined ? line.toLowerCase().includes(term.toLowerCase()) : pattern.test(line);
   return (lines) => {

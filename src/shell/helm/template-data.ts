@@ -2,11 +2,14 @@
  * Data of templates: `.Chart`, `.Files`, `.Capabilities`, `.Release`, `.Values`.
  * @source helm pkg/engine/engine.go, files.go, pkg/chart/common.go, pkg/chart/common/capabilities.go
  */
+
 import { encodeBase64 } from '../../sim/api/base64.ts';
+import { globSource } from '../../sim/api/regex/glob.ts';
+import { matchesGoRegex } from '../../sim/api/regex/go-regex.ts';
 import { isObject, objects, text } from '../../sim/kubectl/fields.ts';
 import { GoFunction, GoList, GoStruct, ValuesMap } from '../../sim/kubectl/go-template/values.ts';
 import { toYaml } from '../../sim/kubectl/yaml.ts';
-import { type Chart, chartName, globPattern } from './chart.ts';
+import { type Chart, chartName } from './chart.ts';
 import { isTable, type Values } from './merge-maps.ts';
 
 export interface ReleaseFacts {
@@ -66,11 +69,8 @@ function filesStruct(files: Readonly<Record<string, string>>): GoStruct {
     Get: get,
     GetBytes: get,
     Glob: new GoFunction('s', (glob: string) => {
-      const source = globPattern(glob.replaceAll('**', '\0')).source.replaceAll('\0', '.*');
-      const pattern = new RegExp(
-        source.replace(/\\\{([^{}]*)\\\}/g, (_, choices: string) => `(${choices.replaceAll(',', '|')})`),
-      );
-      return filesStruct(Object.fromEntries(Object.entries(files).filter(([name]) => pattern.test(name))));
+      const pattern = globSource(glob, true);
+      return filesStruct(Object.fromEntries(Object.entries(files).filter(([name]) => matchesGoRegex(pattern, name))));
     }),
     Lines: new GoFunction('s', (name: string) =>
       files[name] === undefined ? [] : files[name].replace(/\n$/, '').split('\n'),

@@ -2,9 +2,9 @@
  * `helm template`: renders a chart without a cluster.
  * @source helm pkg/cmd/template.go
  */
+import { matchesGlob } from '../../sim/api/regex/glob.ts';
 import { resolvePath } from '../../sim/kubectl/paths.ts';
 import { perform } from '../perform.ts';
-import { globPattern } from './chart.ts';
 import { HelmError } from './errors.ts';
 import { splitManifests } from './manifests.ts';
 import { prepareInstall } from './prepare.ts';
@@ -32,7 +32,7 @@ export async function template(run: Run): Promise<void> {
   for (const wanted of flags.given('show-only')) {
     const found = splitManifests(text).filter((document) => {
       const path = /# Source: [^/]+\/(.+)/.exec(document)?.[1];
-      return path !== undefined && globPattern(wanted).test(path);
+      return path !== undefined && matchesGlob(wanted, path);
     });
     if (found.length === 0) throw new HelmError(`could not find template ${wanted} in chart`);
     run.out(found.map((document) => `---\n${document}\n`).join(''));

@@ -2,8 +2,10 @@
  * Template functions for text.
  * @source github.com/Masterminds/sprig strings.go, regex.go, url.go
  */
+
 import { decodeBase64, encodeBase64 } from '../../sim/api/base64.ts';
-import { goPattern } from '../../sim/api/go-pattern.ts';
+import { goRegex, matchesGoRegex } from '../../sim/api/regex/go-regex.ts';
+import { quoteRegex } from '../../sim/api/regex/quote.ts';
 import { compareText } from '../../sim/kubectl/fields.ts';
 import { sprint } from '../../sim/kubectl/go-template/format.ts';
 import { goQuote } from '../../sim/kubectl/json.ts';
@@ -56,21 +58,6 @@ function split(separator: string, text: string, limit = -1): string[] {
 const numbered = (parts: readonly string[]): Record<string, string> =>
   Object.fromEntries(parts.map((part, i) => [`_${i}`, part]));
 
-const replaced = (source: string, text: string, by: string): string =>
-  text.replace(
-    goPattern(source, 'g'),
-    by.replace(/\$\{(\w+)\}|\$([A-Za-z_]\w*)/g, (_, braced, bare) => {
-      const name = braced ?? bare;
-      return /^\d+$/.test(name) ? `$${name}` : `$<${name}>`;
-    }),
-  );
-
-const found = (source: string, text: string, limit: bigint): string[] =>
-  Array.from(text.matchAll(goPattern(source, 'g')), ([match]) => match).slice(
-    0,
-    limit < 0n ? undefined : Number(limit),
-  );
-
 function pathClean(path: string): string {
   const isAbsolute = path.startsWith('/');
   const parts: string[] = [];
@@ -82,19 +69,21 @@ function pathClean(path: string): string {
 }
 
 const regexes = {
-  RegexMatch: ['ss', (source: string, text: string) => goPattern(source).test(text)],
-  RegexFind: ['ss', (source: string, text: string) => goPattern(source).exec(text)?.[0] ?? ''],
-  RegexFindAll: ['ssi', found],
-  RegexReplaceAll: ['sss', replaced],
+  RegexMatch: ['ss', (source: string, text: string) => goRegex(source).test(text)],
+  RegexFind: ['ss', (source: string, text: string) => goRegex(source).find(text)?.groups[0] ?? ''],
+  RegexFindAll: [
+    'ssi',
+    (source: string, text: string, most: bigint) =>
+      goRegex(source)
+        .findAll(text, Number(most))
+        .map(({ groups }) => groups[0]),
+  ],
+  RegexReplaceAll: ['sss', (source: string, text: string, by: string) => goRegex(source).replaceAll(text, by)],
   RegexReplaceAllLiteral: [
     'sss',
-    (source: string, text: string, by: string) => text.replace(goPattern(source, 'g'), () => by),
+    (source: string, text: string, by: string) => goRegex(source).replaceAll(text, () => by),
   ],
-  RegexSplit: [
-    'ssi',
-    (source: string, text: string, limit: bigint) =>
-      text.split(goPattern(source)).slice(0, limit < 0n ? undefined : Number(limit)),
-  ],
+  RegexSplit: ['ssi', (source: string, text: string, most: bigint) => goRegex(source).split(text, Number(most))],
 } as const;
 
 const stringified: Row = ['a', textOf];
@@ -120,17 +109,8 @@ export const textFunctions = functionsOf({
       [`r${name.slice(1)}`, panicking(row)],
     ]),
   ),
-  regexMatch: [
-    'ss',
-    (source: string, text: string) => {
-      try {
-        return goPattern(source).test(text);
-      } catch {
-        return false;
-      }
-    },
-  ],
-  regexQuoteMeta: ['s', (text: string) => text.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&')],
+  regexMatch: ['ss', matchesGoRegex],
+  regexQuoteMeta: ['s', quoteRegex],
   trunc: ['is', truncated],
   trim: ['s', (text: string) => text.trim()],
   upper: ['s', (text: string) => text.toUpperCase()],

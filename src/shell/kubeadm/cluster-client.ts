@@ -1,5 +1,7 @@
 /** Requests of kubeadm to an API server. */
+
 import { decodeBase64 } from '../../sim/api/base64.ts';
+import { steadyRegex } from '../../sim/api/regex/steady-regex.ts';
 import type { KubeObject } from '../../sim/api/types.ts';
 import { pathOf } from '../../sim/kubeadm/kubeadm.machine.ts';
 import { KUBERNETES_VERSION } from '../../sim/kubeadm/releases.ts';
@@ -41,9 +43,9 @@ export async function clientOf(io: CommandIo, path: string, server?: string): Pr
   if (!(await io.fs.exists(path)))
     throw new KubectlError(`failed to load admin kubeconfig: open ${path}: no such file or directory`);
   const content = await io.fs.readFile(path);
-  const data = (name: string) => decodeBase64(RegExp(`${name}: (\\S+)`).exec(content)?.[1] ?? '') ?? '';
+  const data = (name: string) => decodeBase64(steadyRegex(`${name}: (\\S+)`).exec(content)?.[1] ?? '') ?? '';
   const file = async (name: string) => {
-    const found = RegExp(`${name}: (\\S+)`).exec(content)?.[1];
+    const found = steadyRegex(`${name}: (\\S+)`).exec(content)?.[1];
     return found !== undefined && (await io.fs.exists(found)) ? io.fs.readFile(found) : '';
   };
   return clientTo(io, {

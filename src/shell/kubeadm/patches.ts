@@ -2,8 +2,10 @@
  * `--patches`: a directory of files named TARGET[SUFFIX][+TYPE].yaml, which change what kubeadm generates.
  * @source cmd/kubeadm/app/util/patches/patches.go
  */
+
 import { loadAll } from 'js-yaml';
 import { applyPatch, type PatchType } from '../../sim/api/patch/patch.ts';
+import { steadyRegex } from '../../sim/api/regex/steady-regex.ts';
 import { filesBelow } from '../../sim/kernel/disk-files.ts';
 import { yamlOf } from '../../sim/kubeadm/yaml.ts';
 import { KubectlError } from '../../sim/kubectl/errors.ts';
@@ -30,7 +32,7 @@ const TARGETS: Readonly<Record<string, string>> = {
   corednsdeployment: 'apps.Deployment',
 };
 const CONTENT_TYPES = { json: 'json', merge: 'merge', strategic: 'strategic-merge' } as const;
-const FILE_NAME = RegExp(`^(${Object.keys(TARGETS).join('|')})[^.+]*(\\+)?(json|merge|strategic)?`);
+const FILE_NAME = steadyRegex(`^(${Object.keys(TARGETS).join('|')})[^.+]*(\\+)?(json|merge|strategic)?`);
 
 /** Reads the directory when the first target is generated. @param directory  '' = no patches */
 export async function patcherOf(io: CommandIo, directory: string): Promise<Patcher> {

@@ -3,6 +3,7 @@
  * configuration. `kubeadm upgrade diff` shows how the manifests would change.
  * @source cmd/kubeadm/app/cmd/upgrade, app/cmd/phases/upgrade
  */
+import { steadyRegex } from '../../sim/api/regex/steady-regex.ts';
 import type { KubeObject } from '../../sim/api/types.ts';
 import { unifiedDiff } from '../../sim/api/unified-diff.ts';
 import {
@@ -308,7 +309,7 @@ async function readCluster(
 function nodeOf(io: CommandIo): ControlPlaneNode {
   const { files, ip } = machineOf(io);
   const manifest = files.get(`${MANIFESTS}/kube-apiserver.yaml`)?.content ?? '';
-  const flag = (name: string) => RegExp(`--${name}=(\\S+)`).exec(manifest)?.[1];
+  const flag = (name: string) => steadyRegex(`--${name}=(\\S+)`).exec(manifest)?.[1];
   return { name: io.host, ip: flag('advertise-address') ?? ip, port: Number(flag('secure-port') ?? 6_443) };
 }
 

@@ -1,4 +1,5 @@
 /** Prints certificates like OpenSSL 3.5: `openssl x509` and `openssl s_client`. */
+
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8Bytes } from './base64.ts';
@@ -10,6 +11,7 @@ import {
   type SigningRequest,
   verify,
 } from './certificate.ts';
+import { steadyRegex } from './regex/steady-regex.ts';
 import { civilTime } from './time.ts';
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
@@ -50,7 +52,7 @@ function bytesFor(seed: string, count: number): string {
 }
 
 function rows(hex: string, bytes: number, indent: number): string {
-  const lines = pairs(hex).match(new RegExp(`.{1,${bytes * 3}}`, 'g')) ?? [];
+  const lines = pairs(hex).match(steadyRegex(`.{1,${bytes * 3}}`, 'g')) ?? [];
   return lines.map((line) => `${' '.repeat(indent)}${line}\n`).join('');
 }
 

@@ -3,6 +3,8 @@
  * Every check returns a list of complaints; it is empty when the value is valid.
  * @source staging/src/k8s.io/apimachinery/pkg/util/validation/validation.go, pkg/api/validate/content
  */
+import { steadyRegex } from './regex/steady-regex.ts';
+
 type Complaints = readonly string[];
 const FINE: Complaints = [];
 
@@ -61,7 +63,7 @@ export function isDns1035Label(value: string): Complaints {
 /** `*.example.com` */
 export function isWildcardDnsSubdomain(value: string): Complaints {
   const format = `\\*\\.${SUBDOMAIN_FORMAT}`;
-  const right = new RegExp(`^${format}$`).test(value);
+  const right = steadyRegex(`^${format}$`).test(value);
   const text =
     "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character";
   return [
@@ -77,7 +79,7 @@ export function isSearchPath(value: string): Complaints {
   const text = SUBDOMAIN_TEXT.replace("'-'", "'_', '-'");
   return [
     ...(value.length > 253 ? [maxLength(253)] : []),
-    ...(new RegExp(`^${format}$`).test(value) ? [] : [regexComplaint(text, format, 'example.com')]),
+    ...(steadyRegex(`^${format}$`).test(value) ? [] : [regexComplaint(text, format, 'example.com')]),
   ];
 }
 

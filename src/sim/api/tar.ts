@@ -1,5 +1,7 @@
 /** Reads and writes tar archives (POSIX ustar with GNU long names), as strings that stand for bytes. */
+
 import { byteLength, bytesOf, openBytes, textOf } from './bytes.ts';
+import { steadyRegex } from './regex/steady-regex.ts';
 
 export interface Member {
   readonly name: string;
@@ -128,7 +130,7 @@ function takeContent(reading: ArchiveReading, text: string, found: Found[]): voi
 
 /** Reads a pax header (`30 path=…`), which other programs write for long names. */
 function readPax(reading: ArchiveReading): void {
-  const field = (name: string) => new RegExp(`(?:^|\\n)\\d+ ${name}=([^\\n]*)`).exec(reading.name)?.[1] ?? '';
+  const field = (name: string) => steadyRegex(`(?:^|\\n)\\d+ ${name}=([^\\n]*)`).exec(reading.name)?.[1] ?? '';
   const [name, target] = [field('path'), field('linkpath')];
   reading.name = name;
   reading.target = target;

@@ -1,5 +1,7 @@
 /** Finds the address ranges of the original cluster. A copy has only IPv4. */
+
 import { type Cidr, contains, formatCidr, type Ip, isIpv6, ofFamily, parseCidr, parseIp } from '../api/address.ts';
+import { steadyRegex } from '../api/regex/steady-regex.ts';
 import type { ConfigMap, Service } from '../api/types.ts';
 import { texts } from '../kubectl/fields.ts';
 import { SMALL } from '../spec/named-clusters.ts';
@@ -16,7 +18,7 @@ export function kubeadmSetting(dump: Dump, name: 'podSubnet' | 'serviceSubnet' |
   const configuration = find<ConfigMap>(dump, 'ConfigMap', 'kube-system/kubeadm-config')?.data?.[
     'ClusterConfiguration'
   ];
-  return RegExp(`^ +${name}: "?([\\w.:/,-]+)`, 'm').exec(configuration ?? '')?.[1];
+  return steadyRegex(`^ +${name}: "?([\\w.:/,-]+)`, 'm').exec(configuration ?? '')?.[1];
 }
 
 /**

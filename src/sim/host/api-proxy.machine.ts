@@ -2,8 +2,10 @@
  * `kubectl proxy`: listens on a local port and forwards requests to the API server with the credentials of the user who started it.
  * @source staging/src/k8s.io/kubectl/pkg/proxy/proxy_server.go
  */
+
 import { setup } from 'xstate';
 import type { HttpRequest } from '../api/http.ts';
+import { matchesGoRegex } from '../api/regex/go-regex.ts';
 import { klogLine } from '../client/klog.ts';
 import type { Address, CallId, ClientTls, Io } from '../kernel/io.ts';
 import type { Program } from '../kernel/kernel.ts';
@@ -49,7 +51,7 @@ function passOn({ me, io }: Ctx, event: KernelEvent): void {
   const call = event['call'] as CallId;
   const request = event['body'] as HttpRequest;
   const host = event['fromIp'] === '127.0.0.1' ? 'localhost' : me.config.address;
-  const matches = (text: string, patterns: readonly string[]) => patterns.some((each) => new RegExp(each).test(text));
+  const matches = (text: string, patterns: readonly string[]) => patterns.some((each) => matchesGoRegex(each, text));
   const isRefused =
     filter !== undefined &&
     (matches(request.path, filter.rejectPaths) ||

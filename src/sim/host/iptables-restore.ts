@@ -1,5 +1,7 @@
 /** iptables-restore: replaces whole tables, from text or from data passed by kube-proxy. */
+
 import { type Jump, type NetfilterChange, type NetfilterTable, NFT_IPV6_TABLE, NFT_TABLE } from '../api/netfilter.ts';
+import { steadyRegex } from '../api/regex/steady-regex.ts';
 import {
   deleteRuleAt,
   findRule,
@@ -43,7 +45,7 @@ function changeRules(netfilter: Netfilter, change: NonNullable<NetfilterChange['
     if (table === undefined) continue;
     const deleted = [...(table.deleted ?? [])];
     if (table.deletedUnlessGiven !== undefined) {
-      const pattern = new RegExp(table.deletedUnlessGiven);
+      const pattern = steadyRegex(table.deletedUnlessGiven);
       for (const chain of tableOf(netfilter, name).chains.keys())
         if (pattern.test(chain) && !table.chains.has(chain)) deleted.push(chain);
     }

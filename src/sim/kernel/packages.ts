@@ -11,7 +11,8 @@ export interface InstalledPackage {
 
 export function readPackageList(text: string): InstalledPackage[] {
   return text.split('\n\n').flatMap((paragraph) => {
-    const field = (name: string) => RegExp(`^${name}: (.*)$`, 'm').exec(paragraph)?.[1] ?? '';
+    const lines = paragraph.split('\n');
+    const field = (name: string) => lines.find((line) => line.startsWith(`${name}: `))?.slice(name.length + 2) ?? '';
     const name = field('Package');
     return name === '' ? [] : [{ name, version: field('Version'), isHeld: field('Status').startsWith('hold') }];
   });

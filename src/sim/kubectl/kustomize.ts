@@ -3,8 +3,8 @@
  * @source sigs.k8s.io/kustomize/api/internal/target/kusttarget.go, api/internal/plugins/builtinconfig
  */
 
-import { goPattern } from '../api/go-pattern.ts';
 import { kindOf } from '../api/kinds.ts';
+import { type GoRegex, goRegex } from '../api/regex/go-regex.ts';
 import { matchesSelector, parseSelector } from '../api/selector.ts';
 import { isWithin } from '../kernel/paths.ts';
 import type { CommandContext, JsonObject } from './client.ts';
@@ -301,9 +301,9 @@ function withData(object: JsonObject, more: JsonObject): JsonObject {
 }
 
 /** A regular expression for the whole value; an empty one matches everything. */
-function patternOf(wanted: string): RegExp {
+function patternOf(wanted: string): GoRegex {
   try {
-    return goPattern(wanted === '' ? '' : `^(?:${wanted})$`);
+    return goRegex(wanted === '' ? '' : `^(?:${wanted})$`);
   } catch (error) {
     throw new KubectlError((error as Error).message);
   }

@@ -3,8 +3,10 @@
  * The error messages are those of kubectl's YAML parser.
  * @source staging/src/k8s.io/cli-runtime/pkg/resource/visitor.go, builder.go
  */
+
 import { decodeObject } from '../api/decode.ts';
 import { jsonComplaint } from '../api/go-json.ts';
+import { matchesGlob } from '../api/regex/glob.ts';
 import { baseName } from '../kernel/paths.ts';
 import type { CommandContext, JsonObject } from './client.ts';
 import { KubectlError, throwAll } from './errors.ts';
@@ -106,13 +108,9 @@ function* expand(context: CommandContext, file: string, recursive: boolean): Tas
 function* glob(context: CommandContext, pattern: string): Task<string[]> {
   const slash = pattern.lastIndexOf('/');
   const directory = slash === -1 ? '.' : pattern.slice(0, slash);
-  const source = baseName(pattern)
-    .replace(/[.+^${}()|\\]/g, '\\$&')
-    .replaceAll('*', '[^/]*')
-    .replaceAll('?', '[^/]');
   const resolved = resolvePath(context, directory);
   const names = (yield* context.fs.exists(resolved)) ? yield* context.fs.list(resolved) : [];
-  const found = names.filter((name) => new RegExp(`^${source}$`).test(name));
+  const found = names.filter((name) => matchesGlob(baseName(pattern), name));
   if (found.length === 0) throw new KubectlError(`the path "${pattern}" does not exist`);
   return found.map((name) => (slash === -1 ? name : `${directory}/${name}`));
 }

@@ -1,5 +1,5 @@
 /** `kubectl proxy`: starts a process that listens on this machine. @source staging/src/k8s.io/kubectl/pkg/cmd/proxy/proxy.go */
-import { goPattern } from '../api/go-pattern.ts';
+import { goRegexProblem } from '../api/regex/go-regex.ts';
 import { KubectlError, notSimulated, RawExit } from './errors.ts';
 import { logPrefix } from './request-log.ts';
 import type { Session } from './session.ts';
@@ -11,14 +11,11 @@ function* proxy(session: Session): Task<number> {
   if (flags.text('www') !== '') throw notSimulated('proxy --www');
   if (flags.text('unix-socket') !== '') throw notSimulated('proxy --unix-socket');
   if (connection.proxy === undefined) throw notSimulated('proxy');
-  const patterns = (name: string) => (flags.text(name) === '' ? [] : flags.text(name).split(',').map(compiled));
-  const compiled = (pattern: string) => {
-    try {
-      return goPattern(pattern).source;
-    } catch (error) {
-      const prefix = logPrefix('F', connection.now());
-      throw new RawExit(`${prefix} proxy_server.go:83] Error compiling re: ${(error as Error).message}\n`, 255);
-    }
+  const patterns = (name: string) => (flags.text(name) === '' ? [] : flags.text(name).split(',').map(checked));
+  const checked = (pattern: string) => {
+    const problem = goRegexProblem(pattern);
+    if (problem === undefined) return pattern;
+    throw new RawExit(`${logPrefix('F', connection.now())} proxy_server.go:83] Error compiling re: ${problem}\n`, 255);
   };
   const filter = {
     acceptPaths: patterns('accept-paths'),

@@ -2,6 +2,7 @@
  * `kubectl set image|resources|selector|serviceaccount|subject`; `env` is in set-env.ts.
  * @source staging/src/k8s.io/kubectl/pkg/cmd/set
  */
+import { matchesGlob } from '../api/regex/glob.ts';
 import { dryRunOf, patchObject, resultPrinter, withCause, writeQuery } from './changes.ts';
 import type { JsonObject } from './client.ts';
 import { expressionsText, labelSelectorOf, resourceList } from './create-generators.ts';
@@ -115,12 +116,7 @@ function splitPairs(args: readonly string[], pair: string): { resources: string[
 
 /** Whether a container matches a name with wildcards; `*` matches every container. */
 export function matchesContainer(pattern: string, name: string): boolean {
-  return new RegExp(
-    `^${pattern
-      .replace(/[.+^${}()|[\]\\]/g, '\\$&')
-      .replaceAll('*', '.*')
-      .replaceAll('?', '.')}$`,
-  ).test(name);
+  return matchesGlob(pattern, name);
 }
 
 function* setImage(session: Session): Task<undefined> {

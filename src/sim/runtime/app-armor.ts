@@ -2,6 +2,8 @@
  * AppArmor profiles that are loaded on a node. The kernel lists them in a file, which containerd reads before it creates a container.
  * @source containerd internal/cri/sputil/apparmor_linux.go, man apparmor.d(5)
  */
+import { globSource } from '../api/regex/glob.ts';
+import { matchesGoRegex } from '../api/regex/go-regex.ts';
 import type { Io } from '../kernel/io.ts';
 
 /** `NAME (enforce)` in each line. */
@@ -91,17 +93,9 @@ function rulesIn(text: string): Pick<AppArmorProfile, 'rules' | 'allows'> {
   return { rules, allows };
 }
 
-/** `**` matches directories too, `*` does not. Classes such as `[^k]` mean the same in regular expressions. */
 function patternOf(path: string): string {
-  const source = path
-    .replace('@{PROC}', '/proc')
-    .replace('@{HOME}', '/root')
-    .replace(/\[[^\]]*\]|\*\*|[*?.+^$()|\\]/g, (part) => PARTS[part] ?? (part.startsWith('[') ? part : `\\${part}`))
-    .replace(/\{([^{}]*)\}/g, (_, choices: string) => `(?:${choices.replaceAll(',', '|')})`);
-  return `^${source}$`;
+  return globSource(path.replace('@{PROC}', '/proc').replace('@{HOME}', '/root'), true);
 }
-
-const PARTS: Readonly<Record<string, string>> = { '**': '.*', '*': '[^/]*', '?': '[^/]' };
 
 /** What a profile says about access to a file. `log` is the word in the kernel's log; undefined: nothing is logged. */
 export interface Judgement {
@@ -111,7 +105,7 @@ export interface Judgement {
 
 /** Rules that deny take precedence, and are silent unless they start with `audit`. Without a rule, nothing is allowed. */
 export function judgeFile({ mode, rules }: AppArmorProfile, path: string, access: 'r' | 'w' | 'x'): Judgement {
-  const matching = rules.filter((rule) => rule.access.includes(access) && new RegExp(rule.pattern).test(path));
+  const matching = rules.filter((rule) => rule.access.includes(access) && matchesGoRegex(rule.pattern, path));
   const denying = matching.filter(({ isDenied }) => isDenied);
   const isAllowed = denying.length === 0 && matching.length > 0;
   const isRefused = !isAllowed && mode === 'enforce';

@@ -10,6 +10,7 @@
  * - Pattern matching (==, =~)
  */
 
+import { rethrowFatalExecutionError } from "../fatal-execution-error.js";
 import type { ConditionalExpressionNode } from "../ast/types.js";
 import { createUserRegex } from "../regex/index.js";
 import type { ExecResult } from "../types.js";
@@ -126,7 +127,8 @@ export async function evaluateConditional(
               }
             }
             return match !== null;
-          } catch {
+          } catch (error) {
+            rethrowFatalExecutionError(error);
             // Invalid regex pattern is a syntax error (exit code 2)
             throw new Error("syntax error in regular expression");
           }

@@ -1261,6 +1261,7 @@ export class Interpreter {
           }
           return bodyResult;
         } catch (error) {
+          if (error instanceof ExecutionLimitError) throw error;
           if (error instanceof ArithmeticError) {
             return failure(`bash: [[: ${error.message}\n`);
           }

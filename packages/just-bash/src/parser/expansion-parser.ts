@@ -993,7 +993,7 @@ export function parseWordParts(
     }
 
     // Handle $'' ANSI-C quoting (must check before regular $ expansion)
-    if (char === "$" && value[i + 1] === "'") {
+    if (char === "$" && value[i + 1] === "'" && !hereDoc) {
       flushLiteral();
       const { part, endIndex } = WordParser.parseAnsiCQuoted(p, value, i + 2);
       parts.push(part);

@@ -1,6 +1,8 @@
 /** The configuration of Alertmanager: who hears of which alert. @source config/config.go of prometheus/alertmanager */
+
 import { load, YAMLException } from 'js-yaml';
 import { goQuote } from '../../api/field-error.ts';
+import { goRegexProblem, matchesGoRegex } from '../../api/regex/go-regex.ts';
 import { goYamlProblem } from '../../api/yaml-problem.ts';
 import { promDurationMs } from '../prometheus/promql/tokens.ts';
 import type { Labels } from '../prometheus/promql/values.ts';
@@ -59,6 +61,8 @@ export function readAlertConfig(text = IMAGE_CONFIG): AlertConfig | string {
     return { name: String(name), webhooks, others: Object.keys(others) };
   });
   const route = routeFrom(top['route'] as Fields, undefined);
+  const [problem] = patternsOf(route).flatMap((pattern) => goRegexProblem(anchored(pattern)) ?? []);
+  if (problem !== undefined) return problem;
   if (route.receiver === '') return 'root route must specify a default receiver';
   const unknown = receiversOf(route).find((name) => receivers.every((receiver) => receiver.name !== name));
   return unknown === undefined ? { route, receivers } : `undefined receiver ${goQuote(unknown)} used in route`;
@@ -71,6 +75,12 @@ function list(given: unknown): readonly Fields[] {
 function receiversOf({ receiver, routes }: Route): readonly string[] {
   return [receiver, ...routes.flatMap(receiversOf)];
 }
+
+function patternsOf({ matchers, routes }: Route): readonly string[] {
+  return [...matchers.filter(({ isRegex }) => isRegex).map(({ value }) => value), ...routes.flatMap(patternsOf)];
+}
+
+const anchored = (pattern: string): string => `^(?:${pattern})$`;
 
 /** What a route does not say, it takes from the one above it. */
 function routeFrom(fields: Fields, above: Route | undefined): Route {
@@ -95,7 +105,7 @@ function routeFrom(fields: Fields, above: Route | undefined): Route {
 
 /** `severity="critical"`, `team=~a|b` */
 export function matcherFrom(text: string): readonly Matcher[] {
-  const [, name, op, value = ''] = /^\s*([\w.]+)\s*(=~|!~|!=|=)\s*(.*?)\s*$/.exec(text) ?? [];
+  const [, name, op, value = ''] = /^([\w.]+)\s*(=~|!~|!=|=)\s*(.*)$/s.exec(text.trim()) ?? [];
   if (name === undefined || op === undefined) return [];
   return [{ name, value: value.replace(/^"(.*)"$/, '$1'), isRegex: op.includes('~'), isEqual: op.startsWith('=') }];
 }
@@ -103,7 +113,7 @@ export function matcherFrom(text: string): readonly Matcher[] {
 export function isMatching(matchers: readonly Matcher[], labels: Labels): boolean {
   return matchers.every(({ name, value, isRegex, isEqual }) => {
     const own = labels[name] ?? '';
-    return (isRegex ? new RegExp(`^(?:${value})$`).test(own) : own === value) === isEqual;
+    return (isRegex ? matchesGoRegex(anchored(value), own) : own === value) === isEqual;
   });
 }
 

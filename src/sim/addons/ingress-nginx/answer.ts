@@ -3,6 +3,7 @@
 import { contains, type Ip, parseIp } from '../../api/address.ts';
 import type { AppRequest, AppResponse } from '../../api/http.ts';
 import { nginxPage } from '../../api/nginx-page.ts';
+import { withinPatternLimits } from '../../api/regex/limit.ts';
 import type { StringMap } from '../../api/types.ts';
 import type { Cors } from './annotations.ts';
 import { refusalOf } from './authentication.ts';
@@ -38,6 +39,13 @@ export type Outcome =
 const SERVER = 'nginx';
 
 export function answerIngress(servers: readonly Server[], visit: Visit): Outcome {
+  return withinPatternLimits(
+    () => answerFor(servers, visit),
+    (problem) => ({ k: 'answers', response: { status: 501, body: `${problem}\n` } }),
+  );
+}
+
+function answerFor(servers: readonly Server[], visit: Visit): Outcome {
   const { request, isSecure } = visit;
   const host = (lowerCase(request.headers)['host'] ?? '').replace(/:\d+$/, '').toLowerCase();
   const main = servers.find(({ twin }) => twin === host);

@@ -1,4 +1,6 @@
 /** Finds the location of a request, as the nginx.conf of the controller does. @source internal/ingress/controller/location.go */
+import { quoteRegex } from '../../api/regex/quote.ts';
+import { steadyRegex, validSteadyRegex } from '../../api/regex/steady-regex.ts';
 import type { StringMap } from '../../api/types.ts';
 import { stuckTo } from '../sticky-cookie.ts';
 import { DEFAULT_HOST, type Location, type Server, type Upstream } from './configuration.ts';
@@ -28,13 +30,7 @@ function isPrefix({ path: prefix, type }: Location, path: string): boolean {
 }
 
 /** A regular expression that is invalid here matches nothing; nginx would refuse to load it. */
-function expression(text: string): RegExp | undefined {
-  try {
-    return RegExp(text, 'i');
-  } catch {
-    return undefined;
-  }
-}
+const expression = (text: string): RegExp | undefined => validSteadyRegex(text, 'i');
 
 /** The path that the backend gets; `rewrite-target` may contain groups of the location's regular expression. */
 export function rewrittenPath({ path: pattern, rules: { rewriteTarget } }: Location, given: string): string {
@@ -67,7 +63,8 @@ export function chooseUpstream(
     } else if (sent === 'always') return canary.upstream;
     else if (sent === 'never') return upstream;
   }
-  const inCookie = cookie && new RegExp(`(?:^|; ?)${cookie}=(always|never)`).exec(headers['cookie'] ?? '')?.[1];
+  const inCookie =
+    cookie && steadyRegex(`(?:^|; ?)${quoteRegex(cookie)}=(always|never)`).exec(headers['cookie'] ?? '')?.[1];
   if (inCookie === 'always') return canary.upstream;
   if (inCookie === 'never') return upstream;
   return random() * total < weight ? canary.upstream : upstream;

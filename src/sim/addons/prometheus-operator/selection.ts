@@ -1,5 +1,7 @@
 /** Which objects a Prometheus selects. @source pkg/prometheus/resource_selector.go, pkg/operator/rules.go of prometheus-operator/prometheus-operator */
+
 import { dump } from 'js-yaml';
+import { goRegexProblem } from '../../api/regex/go-regex.ts';
 import { matchesSelector, selectorOf } from '../../api/selector.ts';
 import type { KubeObject, LabelSelector } from '../../api/types.ts';
 import { RELABEL_ACTIONS } from '../prometheus/relabel.ts';
@@ -86,22 +88,13 @@ function relabelProblem(rules: readonly Relabeling[] = []): string {
   for (const [i, { action = 'replace', regex = '', targetLabel = '', modulus = 0 }] of rules.entries()) {
     const kind = action.toLowerCase();
     if (!ACTIONS.includes(kind)) return `[${i}]: unknown relabel action "${action}"`;
-    if (!isPattern(regex)) return `[${i}]: invalid regex ${regex} for relabel configuration`;
+    if (goRegexProblem(regex) !== undefined) return `[${i}]: invalid regex ${regex} for relabel configuration`;
     if (kind === 'hashmod' && modulus === 0)
       return `[${i}]: relabel configuration for hashmod requires non-zero modulus`;
     if (['replace', 'hashmod', 'lowercase', 'uppercase', 'keepequal', 'dropequal'].includes(kind) && targetLabel === '')
       return `[${i}]: relabel configuration for ${action} action needs targetLabel value`;
   }
   return '';
-}
-
-function isPattern(text: string): boolean {
-  try {
-    new RegExp(text);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 /** The rule files, by name, of all valid PrometheusRules. */

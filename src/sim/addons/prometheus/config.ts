@@ -1,8 +1,10 @@
 /** The configuration file of Prometheus, with its error messages. @source config/config.go of prometheus/prometheus */
+
 import { load, YAMLException } from 'js-yaml';
 import { encodeBase64 } from '../../api/base64.ts';
 import { goQuote } from '../../api/field-error.ts';
 import { goYamlProblem } from '../../api/yaml-problem.ts';
+import { labelRegexProblem } from './promql/label-regex.ts';
 import { promDurationMs } from './promql/tokens.ts';
 import type { Labels } from './promql/values.ts';
 import { RELABEL_ACTIONS, type RelabelAction, type RelabelRule } from './relabel.ts';
@@ -249,11 +251,8 @@ class Reader {
       const action = String(fields['action'] ?? 'replace').toLowerCase();
       if (!isAction(action)) throw new ConfigError(`unknown relabel action ${goQuote(action)}`);
       const regex = String(fields['regex'] ?? '(.*)');
-      try {
-        new RegExp(regex);
-      } catch {
-        throw new ConfigError(`error parsing regexp: ${regex}`);
-      }
+      const problem = labelRegexProblem(regex);
+      if (problem !== undefined) throw new ConfigError(problem);
       const targetLabel = String(fields['target_label'] ?? '');
       if (NEEDS_TARGET.has(action) && targetLabel === '') {
         throw new ConfigError(`relabel configuration for ${action} action requires 'target_label' value`);

@@ -2,8 +2,10 @@
  * `promtool`: checks configurations and rules, and sends queries. A generator, because the laptop reads files asynchronously and a container does not.
  * @source cmd/promtool/main.go of prometheus/prometheus
  */
+
 import { goQuote } from '../../api/field-error.ts';
 import { IMAGE_CONFIG } from '../../api/prometheus.ts';
+import { matchesGlob } from '../../api/regex/glob.ts';
 import type { Io } from '../../kernel/io.ts';
 import { readConfig } from './config.ts';
 import { readRules } from './rules.ts';
@@ -143,15 +145,10 @@ export function withFiles<Result>(io: Io, work: Work<Result>): Result {
 export function* matchingFiles(pattern: string): Work<readonly string[]> {
   const slash = pattern.lastIndexOf('/') + 1;
   const [directory, name] = [pattern.slice(0, slash), pattern.slice(slash)];
-  const escaped = name
-    .replace(/[.+()$^{}|\\]/g, '\\$&')
-    .replaceAll('*', '.*')
-    .replaceAll('?', '.');
-  const expression = new RegExp(`^${escaped}$`);
   const names = (yield { kind: 'list', path: directory || '.' }) ?? '';
   return names
     .split('\n')
-    .filter((file) => file !== '' && expression.test(file))
+    .filter((file) => file !== '' && matchesGlob(name, file))
     .map((file) => `${directory}${file}`);
 }
 

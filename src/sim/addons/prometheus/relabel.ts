@@ -1,7 +1,9 @@
 /** Relabelling: rules that keep, drop and change label sets. @source model/relabel/relabel.go of prometheus/prometheus */
+
 import { md5 } from '@noble/hashes/legacy.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import { expanded } from './promql/functions.ts';
+import { labelRegex } from './promql/label-regex.ts';
 import type { Labels } from './promql/values.ts';
 
 export interface RelabelRule {
@@ -33,7 +35,7 @@ export function relabel(labels: Labels, rules: readonly RelabelRule[]): Labels |
 function apply(labels: Labels, rule: RelabelRule): Labels | undefined {
   const { action, targetLabel } = rule;
   const value = rule.sourceLabels.map((name) => labels[name] ?? '').join(rule.separator);
-  const pattern = patternOf(rule.regex);
+  const pattern = labelRegex(rule.regex);
   const matching = (isWanted: boolean) =>
     Object.fromEntries(Object.entries(labels).filter(([name]) => pattern.test(name) === isWanted));
   switch (action) {
@@ -46,9 +48,10 @@ function apply(labels: Labels, rule: RelabelRule): Labels | undefined {
     case 'dropequal':
       return value === (labels[targetLabel] ?? '') ? undefined : labels;
     case 'replace': {
-      const match = pattern.exec(value);
-      const target = expanded(match, targetLabel);
-      return target === undefined ? labels : withLabel(labels, target, expanded(match, rule.replacement) ?? '');
+      const target = expanded(pattern, value, targetLabel);
+      return target === undefined
+        ? labels
+        : withLabel(labels, target, expanded(pattern, value, rule.replacement) ?? '');
     }
     case 'lowercase':
       return withLabel(labels, targetLabel, value.toLowerCase());
@@ -61,7 +64,7 @@ function apply(labels: Labels, rule: RelabelRule): Labels | undefined {
     }
     case 'labelmap':
       return Object.entries(labels).reduce<Labels>((all, [name, text]) => {
-        const target = expanded(pattern.exec(name), rule.replacement);
+        const target = expanded(pattern, name, rule.replacement);
         return target === undefined ? all : withLabel(all, target, text);
       }, labels);
     case 'labeldrop':
@@ -74,16 +77,4 @@ function apply(labels: Labels, rule: RelabelRule): Labels | undefined {
 function withLabel(labels: Labels, name: string, value: string): Labels {
   const { [name]: _, ...others } = labels;
   return value === '' ? others : { ...others, [name]: value };
-}
-
-const patterns = new Map<string, RegExp>();
-
-function patternOf(text: string): RegExp {
-  let pattern = patterns.get(text);
-  if (pattern === undefined) {
-    pattern = new RegExp(`^(?:${text})$`, 's');
-    if (patterns.size > 1_000) patterns.clear();
-    patterns.set(text, pattern);
-  }
-  return pattern;
 }

@@ -2,7 +2,9 @@
  * The stored samples: each scrape is one block of values, and scrapes with the same series share their labels. Blocks are frozen, so that they cost
  * nothing when the cluster is copied.
  */
+
 import type { Samples } from './promql/evaluate.ts';
+import { labelRegex } from './promql/label-regex.ts';
 import type { Matcher } from './promql/syntax.ts';
 import { type Labels, labelsKey, type Point, type Series } from './promql/values.ts';
 
@@ -116,6 +118,6 @@ function matching(layout: Layout, matchers: readonly Matcher[]): readonly number
 export function testOf({ label, op, value }: Matcher): (labels: Labels) => boolean {
   const isWanted = op === '=' || op === '=~';
   if (op === '=' || op === '!=') return (labels) => ((labels[label] ?? '') === value) === isWanted;
-  const pattern = new RegExp(`^(?:${value})$`, 's');
+  const pattern = labelRegex(value);
   return (labels) => pattern.test(labels[label] ?? '') === isWanted;
 }

@@ -1,6 +1,8 @@
 /** Middlewares: what happens to a request before its Service gets it, and to the response. @source pkg/middlewares */
+
 import { contains, parseCidr, parseIp } from '../../api/address.ts';
 import type { AppRequest, AppResponse } from '../../api/http.ts';
+import { goRegex } from '../../api/regex/go-regex.ts';
 import type { StringMap } from '../../api/types.ts';
 import type { Us } from '../../kernel/units.ts';
 import { OTHER_HASHES, userOf } from '../apache-password.ts';
@@ -64,9 +66,6 @@ function withPath(request: AppRequest, path: string, header?: readonly [name: st
 
 const pathOf = ({ path }: AppRequest): string => path.split('?')[0] ?? '/';
 
-/** Go writes `${1}` and `$1` for groups. */
-const replacementOf = (text: string): string => text.replace(/\$\{(\w+)\}/g, '$$$1');
-
 function redirect(request: AppRequest, location: string, settings: Settings): AppResponse {
   const isGet = request.method === 'GET';
   const usual = settings['permanent'] === true ? (isGet ? 301 : 308) : isGet ? 302 : 307;
@@ -96,7 +95,7 @@ const STEPS: Readonly<Record<string, Step>> = {
   stripPrefixRegex(settings, request) {
     const path = pathOf(request);
     const prefix = listOf(settings, 'regex')
-      .map((each) => new RegExp(each.trim()).exec(path)?.[0] ?? '')
+      .map((each) => goRegex(each.trim()).find(path)?.groups[0] ?? '')
       .find((each) => each !== '' && path.startsWith(each));
     if (prefix === undefined) return request;
     return withPath(request, rooted(path.slice(prefix.length)), ['X-Forwarded-Prefix', prefix]);
@@ -104,9 +103,9 @@ const STEPS: Readonly<Record<string, Step>> = {
   replacePath: (settings, request) => withPath(request, textOf(settings, 'path'), ['X-Replaced-Path', pathOf(request)]),
   replacePathRegex(settings, request) {
     const path = pathOf(request);
-    const pattern = new RegExp(textOf(settings, 'regex'), 'g');
-    if (path.search(pattern) < 0) return request;
-    const replaced = path.replace(pattern, replacementOf(textOf(settings, 'replacement')));
+    const pattern = goRegex(textOf(settings, 'regex'));
+    if (!pattern.test(path)) return request;
+    const replaced = pattern.replaceAll(path, textOf(settings, 'replacement'));
     return withPath(request, replaced, ['X-Replaced-Path', path]);
   },
   redirectScheme(settings, request, { isTls }) {
@@ -119,9 +118,9 @@ const STEPS: Readonly<Record<string, Step>> = {
   },
   redirectRegex(settings, request, { isTls }) {
     const url = urlOf(request, isTls);
-    const pattern = new RegExp(textOf(settings, 'regex'), 'g');
-    if (url.search(pattern) < 0) return request;
-    const wanted = url.replace(pattern, replacementOf(textOf(settings, 'replacement')));
+    const pattern = goRegex(textOf(settings, 'regex'));
+    if (!pattern.test(url)) return request;
+    const wanted = pattern.replaceAll(url, textOf(settings, 'replacement'));
     return wanted === url ? request : redirect(request, wanted, settings);
   },
   headers(settings, request) {

@@ -1,6 +1,8 @@
 /** Routers from IngressRoutes, Middlewares and TraefikServices. @source pkg/provider/kubernetes/crd, pkg/server/router/router.go */
+
 import { decodeBase64 } from '../../api/base64.ts';
 import { sha256Hex } from '../../api/certificate.ts';
+import { goRegexProblem } from '../../api/regex/go-regex.ts';
 import type { EndpointSlice, KubeObject, Secret, Service } from '../../api/types.ts';
 import { type InformerSet, indexed } from '../../client/informer.ts';
 import { shaHash } from '../apache-password.ts';
@@ -8,7 +10,7 @@ import { readyAddresses } from '../service-endpoints.ts';
 import type { Middleware, Settings } from './middlewares.ts';
 import type { Options } from './options.ts';
 import type { Backend, Router } from './routers.ts';
-import { isExpression, parseRule } from './rules.ts';
+import { parseRule } from './rules.ts';
 import { type CookieSettings, stickyCookie } from './sticky.ts';
 
 export type Caches = InformerSet<
@@ -273,8 +275,10 @@ function chained(names: readonly string[], known: Known, depth = 0): readonly Mi
     if (type === '')
       return `invalid middleware "${name}" configuration: invalid middleware type or middleware does not exist`;
     const { regex } = settings;
-    const wrong = (Array.isArray(regex) ? regex : [regex ?? '']).find((each) => !isExpression(String(each)));
-    if (wrong !== undefined) return `error compiling regular expression ${wrong}: error parsing regexp: ${wrong}`;
+    for (const pattern of Array.isArray(regex) ? regex : [regex ?? '']) {
+      const problem = goRegexProblem(String(pattern));
+      if (problem !== undefined) return `error compiling regular expression ${pattern}: ${problem}`;
+    }
     if (type !== 'chain') {
       all.push(middleware);
       continue;

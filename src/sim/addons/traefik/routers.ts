@@ -1,5 +1,7 @@
 /** Routers: which requests go to which pods, and what is changed on the way. Ingresses and HTTPRoutes both become routers. */
+
 import type { AppRequest } from '../../api/http.ts';
+import { matchesGoRegex } from '../../api/regex/go-regex.ts';
 import type { StringMap } from '../../api/types.ts';
 import type { StickyCookie } from '../sticky-cookie.ts';
 import type { Middleware } from './middlewares.ts';
@@ -169,22 +171,14 @@ export function matchesHost(pattern: string, host: string): boolean {
 function matchesPath({ type, value }: PathMatch, path: string): boolean {
   if (type === 'Exact') return path === value;
   if (type === 'TextPrefix') return path.startsWith(value);
-  if (type === 'RegularExpression') return expression(value)?.test(path) === true;
+  if (type === 'RegularExpression') return matchesGoRegex(value, path);
   const prefix = value.replace(/\/$/, '');
   return path === prefix || path.startsWith(`${prefix}/`);
 }
 
 function matches({ type, value }: NamedMatch, given: string | undefined): boolean {
   if (given === undefined) return false;
-  return type === 'RegularExpression' ? expression(`^(?:${value})$`)?.test(given) === true : given === value;
-}
-
-function expression(text: string): RegExp | undefined {
-  try {
-    return RegExp(text);
-  } catch {
-    return undefined;
-  }
+  return type === 'RegularExpression' ? matchesGoRegex(`^(?:${value})$`, given) : given === value;
 }
 
 /** Smooth weighted round-robin: with weights 3 and 1, every fourth request goes to the second. */

@@ -1,5 +1,7 @@
 /** The rules of IngressRoutes, such as ``Host(`shop.example`) && !PathPrefix(`/admin`)``. @source pkg/muxer/http/{parser,matcher}.go */
+
 import { contains, parseCidr, parseIp } from '../../api/address.ts';
+import { goRegexProblem, matchesGoRegex } from '../../api/regex/go-regex.ts';
 
 export type Rule =
   | { readonly k: 'and' | 'or'; readonly rules: readonly Rule[] }
@@ -22,7 +24,7 @@ export interface Asked {
 type Matcher = (asked: Asked, value: string, second: string | undefined) => boolean;
 
 const matches = (expression: string, text: string | undefined): boolean =>
-  text !== undefined && new RegExp(expression).test(text);
+  text !== undefined && matchesGoRegex(expression, text);
 
 const MATCHERS = {
   ClientIP: ({ fromIp }, value) => {
@@ -121,18 +123,9 @@ function call(name: string, values: readonly string[]): Rule {
     throw new RuleError(
       `unexpected number of parameters; got ${values.length}, expected one of [${numbers.join(' ')}]`,
     );
-  const expression = values.at(-1) ?? '';
-  if (name.endsWith('Regexp') && !isExpression(expression))
-    throw new RuleError(`compiling ${name} matcher: error parsing regexp: ${expression}`);
+  const problem = name.endsWith('Regexp') ? goRegexProblem(values.at(-1) ?? '') : undefined;
+  if (problem !== undefined) throw new RuleError(`compiling ${name} matcher: ${problem}`);
   return { k: 'is', name, values };
 }
 
 const isMatcher = (name: string): name is keyof typeof MATCHERS => Object.hasOwn(MATCHERS, name);
-
-export function isExpression(text: string): boolean {
-  try {
-    return new RegExp(text) instanceof RegExp;
-  } catch {
-    return false;
-  }
-}

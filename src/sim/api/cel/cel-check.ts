@@ -2,6 +2,7 @@
  * The type checker of CEL.
  * @source github.com/google/cel-go/checker/{checker,errors}.go, cel/validator.go
  */
+import { goRegexProblem } from '../regex/go-regex.ts';
 import { parseGoDuration, parseMicroTime } from '../time.ts';
 import { BIND, bindingOf, type Expression, type ExpressionOf, type Problem } from './cel-syntax.ts';
 import {
@@ -21,7 +22,6 @@ import {
 import { typeNameOf } from './cel-values.ts';
 import { overloadsOf, TYPE_NAMES } from './library/library.ts';
 import { type Overload, overload } from './library/overload.ts';
-import { celPattern } from './library/strings.ts';
 
 export interface Checked {
   readonly types: Map<Expression, CelType>;
@@ -182,14 +182,7 @@ function expectBool(scope: Scope, node: Expression, type: CelType): void {
 const VALID_LITERALS: Readonly<Record<string, (text: string) => boolean>> = {
   duration: (text) => parseGoDuration(text) !== undefined,
   timestamp: (text) => parseMicroTime(text) !== undefined,
-  matches: (text) => {
-    try {
-      return celPattern(text) !== undefined;
-    } catch (error) {
-      // Go knows some syntax that JavaScript does not.
-      return String(error).includes('Perl syntax');
-    }
-  },
+  matches: (text) => goRegexProblem(text) === undefined,
 };
 
 function checkLiteralArgument({ name, args }: ExpressionOf<'call'>, { literalProblems }: Scope): void {

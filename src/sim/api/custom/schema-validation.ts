@@ -2,8 +2,10 @@
  * Validates a custom resource against its OpenAPI schema, with the messages of Kubernetes' validator.
  * @source k8s.io/kube-openapi/pkg/validation/{validate,errors}, apiextensions-apiserver/pkg/apiserver/validation/validation.go
  */
+
 import { deepEqual } from '../equal.ts';
 import { type FieldError, goJson, invalid, notSupported, required, tooLong, tooMany } from '../field-error.ts';
+import { compileGoRegex } from '../regex/go-regex.ts';
 import { isUnchanged, oldField, oldItem } from './ratcheting.ts';
 import { hasFormat } from './string-formats.ts';
 import { type Fields, fieldSchema, isFields, type Schema } from './structural-schema.ts';
@@ -110,24 +112,10 @@ function checkText(errors: FieldError[], schema: Schema, value: string, path: st
   }
 }
 
-const patterns = new Map<string, RegExp | undefined>();
-
-/** Go's regular expressions are nearly those of JavaScript; a pattern that JavaScript cannot compile accepts everything. */
+/** A definition with an invalid pattern is refused. If one is stored all the same, its pattern accepts everything. */
 function matches(pattern: string, value: string): boolean {
-  if (!patterns.has(pattern)) {
-    if (patterns.size > 1_000) patterns.clear();
-    patterns.set(pattern, compiled(pattern));
-  }
-  return patterns.get(pattern)?.test(value) ?? true;
-}
-
-function compiled(pattern: string): RegExp | undefined {
-  const flags = /^\(\?([ims]+)\)/.exec(pattern);
-  try {
-    return new RegExp(pattern.slice(flags?.[0].length ?? 0), `u${flags?.[1] ?? ''}`);
-  } catch {
-    return undefined;
-  }
+  const regex = compileGoRegex(pattern);
+  return typeof regex === 'string' || regex.test(value);
 }
 
 function checkNumber(errors: FieldError[], schema: Schema, value: number, path: string): void {

@@ -2,13 +2,15 @@
  * The `format` of a value in a schema.
  * @source k8s.io/kube-openapi/pkg/validation/strfmt, apiextensions-apiserver/pkg/apiserver/validation/formats.go
  */
+
 import { isIpv6, parseCidr, parseIp } from '../address.ts';
 import { isDnsLabel, isDnsSubdomain } from '../names.ts';
+import { steadyRegex } from '../regex/steady-regex.ts';
 import { parseGoDuration, parseTime } from '../time.ts';
 
 const like = (pattern: RegExp) => (text: string) => pattern.test(text);
 const uuid = (version = '[0-9a-f]') =>
-  like(new RegExp(`^[0-9a-f]{8}-?[0-9a-f]{4}-?${version}[0-9a-f]{3}-?[0-9a-f]{4}-?[0-9a-f]{12}$`, 'i'));
+  like(steadyRegex(`^[0-9a-f]{8}-?[0-9a-f]{4}-?${version}[0-9a-f]{3}-?[0-9a-f]{4}-?[0-9a-f]{12}$`, 'i'));
 const unchecked = () => true;
 
 /** By name without dashes. */

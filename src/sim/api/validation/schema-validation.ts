@@ -2,10 +2,12 @@
  * Validation of schemas in CustomResourceDefinitions: they must be structural, and meet Kubernetes' further rules.
  * @source staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/validation.go, pkg/apis/apiextensions/validation/validation.go
  */
+
 import { validateValue } from '../custom/schema-validation.ts';
 import { isKnownFormat } from '../custom/string-formats.ts';
 import type { Schema } from '../custom/structural-schema.ts';
 import { type FieldError, fieldErrorText, forbiddenField, invalid, notSupported, required } from '../field-error.ts';
+import { goRegexProblem } from '../regex/go-regex.ts';
 import { compileRules, validateRuleFields } from './rule-validation.ts';
 
 const TYPES = ['array', 'boolean', 'integer', 'number', 'object', 'string'];
@@ -212,23 +214,10 @@ function validateMapKeys(
   }
 }
 
-/** Go's messages for invalid regular expressions, as far as JavaScript refuses them too. */
 function validatePattern(errors: FieldError[], pattern: string, field: string): void {
-  try {
-    new RegExp(pattern, 'u');
-  } catch (error) {
-    const { message } = error as Error;
-    const problem = message.includes('Unterminated group')
-      ? `missing closing ): \`${pattern}\``
-      : message.includes('character class')
-        ? `missing closing ]: \`${pattern.slice(pattern.lastIndexOf('['))}\``
-        : message.includes('Nothing to repeat')
-          ? `missing argument to repetition operator: \`${/[*+?]/.exec(pattern)?.[0]}\``
-          : undefined;
-    if (problem === undefined) return;
-    const detail = `must be a valid regular expression, but isn't: error parsing regexp: ${problem}`;
-    errors.push(invalid(field, pattern, detail));
-  }
+  const problem = goRegexProblem(pattern);
+  if (problem !== undefined)
+    errors.push(invalid(field, pattern, `must be a valid regular expression, but isn't: ${problem}`));
 }
 
 /** The formats in a schema that no validator knows, and that are therefore ignored. */

@@ -2,9 +2,11 @@
  * Validation of the security contexts of pods and containers.
  * @source pkg/apis/core/validation/validation.go ValidateSecurityContext, validatePodSpecSecurityContext
  */
+
 import { duplicate, type FieldError, invalid, notSupported, required } from '../field-error.ts';
 import { pushComplaints } from '../metadata.ts';
 import { isDnsSubdomain, isInRange } from '../names.ts';
+import { steadyRegex } from '../regex/steady-regex.ts';
 import type { PodSpec } from '../types.ts';
 import { internalStruct, internalText } from './internal-form.ts';
 import { validateDescendingPath } from './path-validation.ts';
@@ -103,7 +105,7 @@ function validateSysctls(errors: FieldError[], sysctls: unknown, spec: PodSpec, 
   (sysctls as readonly { readonly name?: string }[]).forEach(({ name = '' }, i) => {
     const format = '[a-z0-9]([-_a-z0-9]*[a-z0-9])?';
     if (name === '') errors.push(required(`${field}[${i}].name`));
-    else if (name.length > 253 || !new RegExp(`^(${format}[\\./])*${format}$`).test(name)) {
+    else if (name.length > 253 || !steadyRegex(`^(${format}[\\./])*${format}$`).test(name)) {
       const rule = `^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$`;
       errors.push(invalid(`${field}[${i}].name`, name, `must have at most 253 characters and match regex ${rule}`));
     } else if (names.has(name)) {

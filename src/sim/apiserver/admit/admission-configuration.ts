@@ -2,8 +2,10 @@
  * The file of --admission-control-config-file, which configures admission plugins. Only the settings of PodSecurity have an effect.
  * @source staging/src/k8s.io/apiserver/pkg/admission/config.go, staging/src/k8s.io/pod-security-admission/admission/api
  */
+
 import { load } from 'js-yaml';
 import { aggregateText, type FieldError, fieldErrorText, goJson, invalid } from '../../api/field-error.ts';
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { normalPath, parentOf } from '../../kernel/paths.ts';
 import { LEVELS, type Level, type Rule } from './pod-security-checks.ts';
 
@@ -72,7 +74,7 @@ export function decode(text: string, group: string, wanted: string): Fields | st
   const fields = fieldsOf(value);
   const { kind = '', apiVersion = '' } = fields;
   if (kind === '') return `Object 'Kind' is missing in '${goJson(value ?? null)}'`;
-  if (kind !== wanted || !new RegExp(`^${group}/v1((alpha|beta)1)?$`).test(String(apiVersion)))
+  if (kind !== wanted || !steadyRegex(`^${group}/v1((alpha|beta)1)?$`).test(String(apiVersion)))
     return `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/runtime/scheme.go:110"`;
   return fields;
 }

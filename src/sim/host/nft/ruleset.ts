@@ -2,6 +2,8 @@
  * The nftables ruleset of a host, apart from the tables that belong to iptables. Plain data. Rules are stored as text, in the form in which
  * `nft list` prints them; `compileRule` parses them, once for all hosts.
  */
+import { quoteRegex } from '../../api/regex/quote.ts';
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 
 export interface Ruleset {
   /** `ip kube-proxy` → table, in the order of creation. */
@@ -84,7 +86,7 @@ export function copyRuleset({ tables }: Ruleset): Ruleset {
 
 /** Whether something in the table refers to the chain. */
 export function isUsed(table: Table, chain: string): boolean {
-  const refers = new RegExp(`\\b(jump|goto) ${chain.replaceAll('.', '\\.')}(?![\\w./-])`);
+  const refers = steadyRegex(`\\b(jump|goto) ${quoteRegex(chain)}(?![\\w./-])`);
   for (const { rules } of table.chains.values()) if (rules.some(({ text }) => refers.test(text))) return true;
   for (const { elements } of table.sets.values())
     for (const { value } of elements.values()) if (refers.test(value)) return true;

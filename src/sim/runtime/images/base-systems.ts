@@ -1,4 +1,5 @@
 /** Tools and files that images inherit from their base system. */
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import type { Base, ImageFile } from './image-data.ts';
 
 /** Commands that are links to busybox in /bin. */
@@ -133,7 +134,7 @@ const DEBIAN_RELEASES = { trixie: 13, bookworm: 12, bullseye: 11, buster: 10, st
 
 function debian(tag: string): Readonly<Record<string, ImageFile>> {
   const named = Object.entries(DEBIAN_RELEASES).find(
-    ([name, number]) => tag.includes(name) || RegExp(`^${number}\\b`).test(tag),
+    ([name, number]) => tag.includes(name) || steadyRegex(`^${number}\\b`).test(tag),
   );
   const [name, number] = named ?? ['trixie', 13];
   const pretty = `Debian GNU/Linux ${number} (${name})`;

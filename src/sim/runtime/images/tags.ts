@@ -1,4 +1,5 @@
 /** Which tags an image has, and the version that each stands for. */
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import type { ImageData } from './image-data.ts';
 
 /** Base systems that official images name in their tags. */
@@ -10,7 +11,7 @@ export function hasTag({ tags, variants }: ImageData, tag: string): boolean {
   if (isNamed(tag)) return true;
   if (variants === undefined) return false;
   const variant = `(?:${variants === '' ? '' : `${variants.replaceAll(' ', '|')}|`}${COMMON_VARIANTS})[\\d.]*(?:-\\d[\\d.]*)*`;
-  const match = RegExp(`^(?:(.+?)-)?${variant}(?:-${variant})*$`).exec(tag);
+  const match = steadyRegex(`^(?:(.+?)-)?${variant}(?:-${variant})*$`).exec(tag);
   return match !== null && (match[1] === undefined || (match[1] !== 'latest' && isNamed(match[1])));
 }
 

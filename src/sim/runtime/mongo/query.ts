@@ -1,6 +1,6 @@
 /** Matches documents against a filter. @source https://www.mongodb.com/docs/manual/reference/operator/query */
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { type Fields, isFields, type Value } from '../javascript/values.ts';
-import { steadyRegex } from '../tools/steady-regex.ts';
 import { compare, isDocument, valueAt } from './bson.ts';
 import { MongoError, UnknownPart } from './errors.ts';
 
@@ -75,9 +75,12 @@ function holds(operator: string, value: Value, operand: Value, all: Fields): boo
 }
 
 function regexOf(source: string, flags: string): RegExp {
+  const [unknown] = /[^imsux]/.exec(flags) ?? [];
+  if (unknown !== undefined) throw new MongoError(`invalid flag in regex options: ${unknown}`, 'Location51108');
   try {
     return steadyRegex(source, flags);
   } catch (problem) {
-    throw new MongoError(`Regular expression is invalid: ${(problem as Error).message}`, 'BadValue');
+    if (!(problem instanceof SyntaxError)) throw problem;
+    throw new MongoError(`Regular expression is invalid: ${problem.message}`, 'BadValue');
   }
 }

@@ -1,4 +1,5 @@
 /** Parses Apache's configuration: directives, sections, includes and modules. Reports the errors that `httpd -t` prints. @source httpd server/config.c */
+import { matchesGlob } from '../../api/regex/glob.ts';
 import { APACHE_MODULES, BUILT_IN, OTHER_MODULES } from './apache-directives.ts';
 import type { ContainerFiles } from './container-files.ts';
 
@@ -188,12 +189,8 @@ function included(
   if (/[*?[]/.test(path)) {
     if (files.stat(directory) === undefined && !isOptional)
       complain(file, line, `Include/IncludeOptional: Could not open directory ${directory}: No such file or directory`);
-    const pattern = path
-      .slice(directory.length + 1)
-      .replace(/[.+^$()|\\{}]/g, '\\$&')
-      .replaceAll('*', '.*')
-      .replaceAll('?', '.');
-    paths.push(...files.names(directory).filter((name) => RegExp(`^${pattern}$`).test(name)).map((name) => `${directory}/${name}`)); // biome-ignore format: one expression
+    const names = files.names(directory).filter((name) => matchesGlob(path.slice(directory.length + 1), name));
+    paths.push(...names.map((name) => `${directory}/${name}`));
     if (paths.length === 0 && !isOptional)
       complain(
         file,

@@ -1,5 +1,8 @@
 /** Finds the response to a request in Apache's configuration. @source https://httpd.apache.org/docs/2.4/sections.html */
+
 import type { AppRequest, AppResponse } from '../../api/http.ts';
+import { matchesGlob } from '../../api/regex/glob.ts';
+import { validSteadyRegex } from '../../api/regex/steady-regex.ts';
 import { type ApacheDirective, portOf } from './apache-config.ts';
 import type { ContainerFiles } from './container-files.ts';
 import { headerOf, hostOf } from './go-http.ts';
@@ -39,7 +42,7 @@ export function siteFor(directives: Directives, port: number, host: string): Dir
     ({ name, args }) => name === '<virtualhost' && args.some((arg) => matchesAddress(arg, port)),
   );
   const name = host.replace(/:\d+$/, '').toLowerCase();
-  const named = here.find(({ block = [] }) => namesOf(block).some((pattern) => isName(pattern, name)));
+  const named = here.find(({ block = [] }) => namesOf(block).some((pattern) => matchesGlob(pattern, name)));
   return (named ?? here[0])?.block ?? [];
 }
 
@@ -58,11 +61,6 @@ function namesOf(block: Directives): string[] {
   );
 }
 
-function isName(pattern: string, name: string): boolean {
-  if (!/[*?]/.test(pattern)) return pattern === name;
-  return RegExp(`^${pattern.replaceAll('.', '\\.').replaceAll('*', '.*').replaceAll('?', '.')}$`).test(name);
-}
-
 /** Arguments of a directive; the innermost section takes precedence. */
 function setting(scopes: readonly Directives[], name: string): readonly string[] | undefined {
   for (const scope of scopes.toReversed()) {
@@ -74,11 +72,7 @@ function setting(scopes: readonly Directives[], name: string): readonly string[]
 
 /** A regular expression of Perl that JavaScript does not accept matches nothing. */
 function matches(pattern: string, text: string): RegExpExecArray | null {
-  try {
-    return RegExp(pattern).exec(text);
-  } catch {
-    return null;
-  }
+  return validSteadyRegex(pattern)?.exec(text) ?? null;
 }
 
 /** Sections whose path contains this one, or whose regular expression matches it. The longest path comes last, so it takes precedence. */
@@ -99,7 +93,7 @@ function fileSections(scopes: readonly Directives[], fileName: string): Directiv
     const [first = '', second = ''] = args;
     if (name === '<filesmatch' || (name === '<files' && first === '~'))
       return matches(first === '~' ? second : first, fileName) === null ? [] : [block];
-    return name === '<files' && isName(first, fileName) ? [block] : [];
+    return name === '<files' && matchesGlob(first, fileName) ? [block] : [];
   });
 }
 

@@ -1,5 +1,7 @@
 /** Istio's bookinfo: `productpage` calls `details` and `reviews`, whose versions 2 and 3 call `ratings`. @source istio samples/bookinfo/src */
+
 import type { AppResponse } from '../../api/http.ts';
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { SECOND } from '../../kernel/units.ts';
 import { type Answer, json, responseOf, visitOf } from './go-http.ts';
 import { end, httpRequestOf, isProbe, print, type Run, type Server } from './server.ts';
@@ -85,7 +87,7 @@ function hasRatings({ me }: Pick<Run, 'me'>): boolean {
 
 function reviews({ me, io }: Run, ratings: string | undefined): Answer {
   const isRated = hasRatings({ me });
-  const stars = (n: number) => Number(RegExp(`"Reviewer${n}":(\\d)`).exec(ratings ?? '')?.[1] ?? -1);
+  const stars = (n: number) => Number(steadyRegex(`"Reviewer${n}":(\\d)`).exec(ratings ?? '')?.[1] ?? -1);
   const list = TEXTS.map((text, index) => {
     const found = stars(index + 1);
     const rating =
@@ -102,7 +104,7 @@ function reviews({ me, io }: Run, ratings: string | undefined): Answer {
 function productPage(parts: Readonly<Record<string, AppResponse | undefined>>): Answer {
   const details = textOf(parts['details']);
   const found = textOf(parts['reviews']);
-  const field = (name: string) => RegExp(`"${name}":"?([^",}]*)`).exec(details ?? '')?.[1] ?? '';
+  const field = (name: string) => steadyRegex(`"${name}":"?([^",}]*)`).exec(details ?? '')?.[1] ?? '';
   const table =
     details === undefined
       ? '<p class="text-2xl text-red-500">Error fetching product details</p>\n<p>Sorry, product details are currently unavailable for this book.</p>'

@@ -2,11 +2,12 @@
 
 import { checkKeyPair } from '../../api/certificate.ts';
 import type { AppRequest, AppResponse } from '../../api/http.ts';
+import { withinPatternLimits } from '../../api/regex/limit.ts';
 import type { CallId, ServerTls } from '../../kernel/io.ts';
 import { containerConfigOf } from '../container-process.ts';
 import { formatDate } from '../tools/dates.ts';
 import { type ApacheDirective, readApacheConfig } from './apache-config.ts';
-import { answerApache, certificateFiles, listensOf, type Problem, page } from './apache-serve.ts';
+import { type ApacheAnswer, answerApache, certificateFiles, listensOf, type Problem, page } from './apache-serve.ts';
 import { containerFiles, workerFiles, workerProblem } from './container-files.ts';
 import { clientPort, headerOf, hostOf } from './go-http.ts';
 import { type Asked, end, httpRequestOf, isProbe, print, type Reply, type Run, type Server } from './server.ts';
@@ -206,14 +207,11 @@ function asked(run: Run<Httpd>, asked: Asked): void {
   const request = httpRequestOf(run, asked);
   if (request === undefined) return;
   const title = `Apache/${versionOf(run)} (Unix)`;
-  const answer = answerApache({
-    directives: state.directives,
-    files: workerFiles(run, WORKER),
-    root: ROOT,
-    request,
-    port,
-    title,
-  });
+  const visit = { directives: state.directives, files: workerFiles(run, WORKER), root: ROOT, request, port, title };
+  const answer = withinPatternLimits<ApacheAnswer>(
+    () => answerApache(visit),
+    (text) => ({ k: 'answers', response: { status: 501, body: `${text}\n` }, problem: { module: 'core', text } }),
+  );
   if (answer.k === 'answers') {
     if (answer.problem !== undefined) logProblem(run, answer.problem, `${fromIp}:${clientPort(call)}`);
     reply(run, call, request, fromIp, answer.response);

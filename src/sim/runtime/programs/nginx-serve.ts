@@ -3,6 +3,7 @@
 import { contains, parseCidr, parseIp } from '../../api/address.ts';
 import type { AppRequest, AppResponse } from '../../api/http.ts';
 import { nginxPage } from '../../api/nginx-page.ts';
+import { validSteadyRegex } from '../../api/regex/steady-regex.ts';
 import { deepFreeze } from '../../kernel/clone.ts';
 import { isIpv4 } from '../../kernel/resolver.ts';
 import type { ConfigFiles, Directive } from './nginx-config.ts';
@@ -148,7 +149,7 @@ function isDenied(scopes: NginxServer['scopes'], client: string): boolean {
 
 function isName(pattern: string, host: string): boolean {
   if (pattern.startsWith('*.')) return host.endsWith(pattern.slice(1));
-  if (pattern.startsWith('~')) return RegExp(pattern.slice(1)).test(host);
+  if (pattern.startsWith('~')) return validSteadyRegex(pattern.slice(1))?.test(host) === true;
   return pattern === host && host !== '';
 }
 
@@ -168,19 +169,10 @@ function locationFor(own: readonly Directive[], uri: string) {
     for (const location of all) {
       const [kind = '', pattern = ''] = location.args;
       const match =
-        kind === '~' || kind === '~*' ? expression(pattern, kind === '~*' ? 'i' : '')?.exec(uri) : undefined;
+        kind === '~' || kind === '~*' ? validSteadyRegex(pattern, kind === '~*' ? 'i' : '')?.exec(uri) : undefined;
       if (match) return { location, groups: match.slice(1) };
     }
   return { location: longest, groups: [] };
-}
-
-/** A regular expression of Perl that JavaScript does not accept matches nothing. */
-function expression(pattern: string, flags: string): RegExp | undefined {
-  try {
-    return RegExp(pattern, flags);
-  } catch {
-    return undefined;
-  }
 }
 
 function returnAnswer(visit: Visit, { args }: Directive, scopes: NginxServer['scopes']): AppResponse {

@@ -1,8 +1,11 @@
 /** nginx: reads its real configuration, serves files, redirects and proxies requests. */
+
 import { setup } from 'xstate';
 import { checkKeyPair, newKeyId } from '../../api/certificate.ts';
 import type { DnsAnswer, DnsQuestion } from '../../api/dns.ts';
 import type { AppRequest, AppResponse } from '../../api/http.ts';
+import { matchesGlob } from '../../api/regex/glob.ts';
+import { withinPatternLimits } from '../../api/regex/limit.ts';
 import type { CallId, Io, ProcessPart, ServerTls } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import { writePipe } from '../../kernel/pipe.ts';
@@ -15,7 +18,14 @@ import { bitnamiLine, welcome } from '../databases/bitnami.ts';
 import { formatDate } from '../tools/dates.ts';
 import { containerFiles, workerFiles, workerProblem } from './container-files.ts';
 import { type ConfigFiles, type Directive, readNginxConfig } from './nginx-config.ts';
-import { answerNginx, type NginxServer, nginxError, serversOf, upstreamHosts } from './nginx-serve.ts';
+import {
+  answerNginx,
+  type NginxAnswer,
+  type NginxServer,
+  nginxError,
+  serversOf,
+  upstreamHosts,
+} from './nginx-serve.ts';
 
 interface NginxMemory {
   readonly args: readonly string[];
@@ -342,14 +352,7 @@ function filesOf(me: NginxMemory, io: Io, files = containerFiles(runOf(me, io)))
     isForbidden: (path) => files.isForbidden(path),
     match: (pattern) => {
       const directory = pattern.slice(0, pattern.lastIndexOf('/'));
-      const expression = RegExp(
-        `^${pattern
-          .slice(directory.length + 1)
-          .replace(/[.+^$()|\\]/g, '\\$&')
-          .replaceAll('*', '.*')
-          .replaceAll('?', '.')}$`,
-      );
-      const names = files.names(directory).filter((name) => expression.test(name));
+      const names = files.names(directory).filter((name) => matchesGlob(pattern.slice(directory.length + 1), name));
       return names.map((name) => `${directory}/${name}`);
     },
   };
@@ -370,7 +373,10 @@ function serve({ context: { me, io }, event: { call, body: request, port, fromIp
     time: formatDate(io.wallMs(), '%d/%b/%Y:%T %z'),
     newId: () => newKeyId(() => io.random()) + newKeyId(() => io.random()),
   };
-  const answer = answerNginx(me, request, from, filesOf(me, io, workerFiles(runOf(me, io), WORKER)));
+  const answer = withinPatternLimits<NginxAnswer>(
+    () => answerNginx(me, request, from, filesOf(me, io, workerFiles(runOf(me, io), WORKER))),
+    (problem) => ({ k: 'answers', response: { status: 501, body: `${problem}\n` }, problem, server: '' }),
+  );
   if (answer.k === 'passes') {
     const { address, isSecure, path, headers } = answer;
     const tls = isSecure ? { insecureSkipVerify: true } : undefined;

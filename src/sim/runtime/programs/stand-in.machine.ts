@@ -2,11 +2,13 @@
  * Replaces programs of images that are not simulated. It starts like the real one, listens on its ports, responds with a page that says so, and exits on
  * SIGTERM. `images/image-data.ts` describes its data.
  */
+
 import { setup } from 'xstate';
 import { encodeBase64 } from '../../api/base64.ts';
 import { newKeyId } from '../../api/certificate.ts';
 import { GRPC_HEALTH_PATH, healthResponse } from '../../api/grpc-health.ts';
 import type { AppRequest, AppResponse } from '../../api/http.ts';
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { apiRequest, createApiClient, inClusterConfig, inClusterNamespace } from '../../client/api-client.ts';
 import type { CallId, Io, ServerTls } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
@@ -135,8 +137,8 @@ function behaviourOf(me: StandInMemory, io: Io): Behaviour {
   const refusal = refuses.find(
     ({ version = '', command = '', variable: [name, value] = ['', ''], file = '', unless = '' }) =>
       image.version.startsWith(version) &&
-      RegExp(command).test(line) &&
-      (name === '' || (isSet(name) && RegExp(value).test(me.env[name] ?? ''))) &&
+      steadyRegex(command).test(line) &&
+      (name === '' || (isSet(name) && steadyRegex(value).test(me.env[name] ?? ''))) &&
       io.readFile(file) === undefined &&
       !unless.split(' ').some(isSet),
   );

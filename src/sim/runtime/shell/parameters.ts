@@ -1,7 +1,8 @@
 /** Parameter expansion: `$name`, `${name:-word}`, `${name[@]}` and all other forms. */
+
 import type { ArithmeticExpressionNode, ParameterExpansionPart, WordNode } from 'just-bash/parser';
 import { byteLength, bytesOf, joinedBytes, textOfByte } from '../../api/bytes.ts';
-import { steadyRegex } from '../tools/steady-regex.ts';
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { itemsOf, keysOf, valuesOf } from './arrays.ts';
 import type { Expansion } from './expansion.ts';
 import { patternRegex, sourceOf } from './pattern.ts';

@@ -1,6 +1,5 @@
 /** Shell patterns: `*`, `?`, `[a-z]`. A backslash escapes the next character. */
-
-import { steadyRegex } from '../tools/steady-regex.ts';
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 
 const MOST_KEPT = 1_000;
 const known = new Map<string, RegExp>();

@@ -1,6 +1,7 @@
 /** Removes a prefix or suffix: `${name#pattern}`, `${name%%pattern}`. */
+
 import { byteLength, bytesOf, joinedBytes, textOfByte } from '../../api/bytes.ts';
-import { steadyRegex } from '../tools/steady-regex.ts';
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { patternRegex, sourceOf } from './pattern.ts';
 
 export function removed(given: string, givenPattern: string, isFront: boolean, isGreedy: boolean): string {
@@ -22,8 +23,7 @@ function cutAt(value: string, pattern: string, isFront: boolean, isGreedy: boole
     const own = isGreedy || !isFront ? source : source.replaceAll('.*', '.*?');
     const isAnchored = isFront || (isGreedy && source.startsWith('.*'));
     const whole = isFront ? `^(?:${own})` : isGreedy ? `${isAnchored ? '^' : ''}(?:${own})$` : `^(.*)(?:${own})$`;
-    // A pattern with at most one star needs little backtracking, so a plain regular expression is fast enough.
-    const found = (source.split('.*').length < 3 ? new RegExp(whole, 's') : steadyRegex(whole, 's')).exec(value);
+    const found = steadyRegex(whole, 's').exec(value);
     if (found === null) return undefined;
     return isFront ? found[0].length : isGreedy ? found.index : found[1]!.length;
   }

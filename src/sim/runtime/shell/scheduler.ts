@@ -1,5 +1,7 @@
 /** Runs the tasks of a busybox process in turns until all of them wait, so that pipes stream and loops can be interrupted. No real time passes. */
+
 import { CalculationError } from 'just-bash/parser';
+import { PatternLimitError } from '../../api/regex/limit.ts';
 import type { Io } from '../../kernel/io.ts';
 import { SECOND } from '../../kernel/units.ts';
 import { complain } from './complain.ts';
@@ -173,7 +175,9 @@ function failed(run: Run, frame: Frame, error: unknown): void {
     task.wait = { k: 'whole', pipe: error.pipe };
     return;
   }
-  const problem = error instanceof CalculationError ? new ShellError(error.message) : error;
+  const isLimit = error instanceof PatternLimitError;
+  const problem =
+    isLimit || error instanceof CalculationError ? new ShellError(error.message, isLimit ? 64 : 2) : error;
   if (!(problem instanceof ShellError)) throw error;
   const { status, command, message } = problem;
   complain(run, message, command);

@@ -1,4 +1,5 @@
 /** Listings of psql: `\d`, `\dt`, `\l`, `\du`. @source postgres src/bin/psql/describe.c */
+import { matchesGlob } from '../../api/regex/glob.ts';
 import { postgresError } from './errors.ts';
 import type { Result } from './result.ts';
 import type { Session } from './session.ts';
@@ -27,9 +28,7 @@ const listing = (
 
 /** Whether a name matches a pattern of psql with `*` and `?`. */
 function fits(name: string, pattern: string): boolean {
-  if (pattern === '') return true;
-  const text = pattern.replace(/^public\./, '').replace(/[.+^${}()|[\]\\]/g, '\\$&');
-  return RegExp(`^${text.replaceAll('*', '.*').replaceAll('?', '.')}$`, 's').test(name);
+  return pattern === '' || matchesGlob(pattern.replace(/^public\./, ''), name);
 }
 
 export function look(session: Session, command: string, pattern: string): readonly Listing[] {

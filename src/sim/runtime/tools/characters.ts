@@ -1,5 +1,7 @@
 /** `tr`, which works on bytes, not characters. */
+
 import { bytesOf, textOf } from '../../api/bytes.ts';
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { CLASSES } from '../shell/pattern.ts';
 import { write } from '../shell/streams.ts';
 import { unescaped } from './escapes.ts';
@@ -8,7 +10,7 @@ import { fail, readOptions, usage } from './options.ts';
 
 /** Bytes of a character class in busybox's order, so that upper and lower case letters correspond. */
 function classBytes(name: string): number[] {
-  const regex = new RegExp(`[${CLASSES[name]}]`);
+  const regex = steadyRegex(`[${CLASSES[name]}]`);
   const all = Array.from({ length: 128 }, (_, code) => code).filter((code) => regex.test(String.fromCharCode(code)));
   return name === 'space' || name === 'blank' ? all.sort((a, b) => a - b) : all;
 }

@@ -1,4 +1,5 @@
 /** Dates as `date`, `ls` and `stat` print them. */
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { civilTime, epochMsOf } from '../../api/time.ts';
 
 const DAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
@@ -80,7 +81,7 @@ export function readDateBy(text: string, format: string, nowMs: number): number 
       names.push(name);
       return pattern;
     });
-  const match = new RegExp(`^${source}$`).exec(text.trim());
+  const match = steadyRegex(`^${source}$`).exec(text.trim());
   if (match === null) return undefined;
   const given: Partial<Record<keyof Fields | 'skip', string>> = {};
   for (const [index, name] of names.entries()) given[name] = match[index + 1]!;

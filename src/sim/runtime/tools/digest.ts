@@ -1,9 +1,11 @@
 /** Checksums and encodings: md5sum, sha256sum, base64, cksum, gzip. */
+
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { gzip, ungzip } from 'pako';
 import { base64ToBytes, bytesToBase64 } from '../../api/base64.ts';
 import { bytesOf, textOf } from '../../api/bytes.ts';
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { readText, remove, stat } from '../shell/files.ts';
 import { write, writeText } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
@@ -59,7 +61,7 @@ const base64 = whole(
       return given.length % 4 === 0 ? 0 : fail(run, 'base64: truncated input');
     }
     const encoded = bytesToBase64(bytesOf(text));
-    write(run, width === 0 ? encoded : encoded.replace(new RegExp(`.{1,${width}}`, 'g'), '$&\n'));
+    write(run, width === 0 ? encoded : encoded.replace(steadyRegex(`.{1,${width}}`, 'g'), '$&\n'));
     return 0;
   },
 );
@@ -120,7 +122,7 @@ const strings = whole(
     return typeof options === 'number' ? options : { files: options.rest, least: Number(options.get('n') ?? 4) || 4 };
   },
   (run: Run, { least }, text) => {
-    for (const [piece] of text.matchAll(new RegExp(`[\x20-\x7e\t]{${least},}`, 'g'))) write(run, `${piece}\n`);
+    for (const [piece] of text.matchAll(steadyRegex(`[\x20-\x7e\t]{${least},}`, 'g'))) write(run, `${piece}\n`);
     return 0;
   },
 );

@@ -1,5 +1,7 @@
 /** Dumps of bytes: od, hexdump, xxd. */
+
 import { bytesOf, textOf } from '../../api/bytes.ts';
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
@@ -167,7 +169,7 @@ const hexdump = whole(
       if (row === undefined) write(run, '*\n');
       else {
         const [form, width] = DUMPS[kind]!;
-        const cells = cellsOf(row, form).match(new RegExp(` .{${WIDTHS[form.kind]?.[form.size] ?? 3}}`, 'gs')) ?? [];
+        const cells = cellsOf(row, form).match(steadyRegex(` .{${WIDTHS[form.kind]?.[form.size] ?? 3}}`, 'gs')) ?? [];
         const line = cells.map((cell) => cell.padStart(width)).join('');
         write(run, `${offset(at)}${line.padEnd((16 / form.size) * width)}\n`);
       }

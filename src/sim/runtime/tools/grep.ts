@@ -1,4 +1,8 @@
 /** `grep`, `egrep` and `fgrep` */
+
+import { cached } from '../../api/regex/cached.ts';
+import { quoteRegex } from '../../api/regex/quote.ts';
+import { steadyRegex, validSteadyRegex } from '../../api/regex/steady-regex.ts';
 import { listNames, readText, stat } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
 import { type Run, ShellError } from '../shell/task.ts';
@@ -7,7 +11,6 @@ import { hasCoreutils } from './coreutils.ts';
 import { filter } from './filter.ts';
 import { fail, readOptions, usage } from './options.ts';
 import { regexOf } from './regex.ts';
-import { steadyRegex } from './steady-regex.ts';
 
 interface Search {
   readonly files: readonly string[];
@@ -34,6 +37,7 @@ interface Search {
 function perlSource(pattern: string): string {
   const at = pattern.indexOf('\\K');
   const source = at < 0 ? pattern : `(?<=${pattern.slice(0, at)})${pattern.slice(at + 2)}`;
+  if (validSteadyRegex(source) === undefined) throw new ShellError(`invalid regular expression: ${pattern}`);
   return source;
 }
 
@@ -66,11 +70,7 @@ export const grep: Tool = filter<Search>({
     const source = (given: string) => {
       const one =
         hasDigits && !isFixed ? given.replace(/\\(.)/g, (all, letter) => (letter === 'd' ? '[0-9]' : all)) : given;
-      const plain = isFixed
-        ? one.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
-        : options.has('P')
-          ? perlSource(one)
-          : regexOf(one, isExtended).source;
+      const plain = isFixed ? quoteRegex(one) : options.has('P') ? perlSource(one) : regexOf(one, isExtended).source;
       return flags.includes('x') ? `^(?:${plain})$` : flags.includes('w') ? `(?<!\\w)(?:${plain})(?!\\w)` : plain;
     };
     let pattern: string;
@@ -164,18 +164,7 @@ export const grep: Tool = filter<Search>({
   end: (_run, { hasMatched, status }) => status || (hasMatched ? 0 : 1),
 });
 
-const known = new Map<string, RegExp>();
-
-function compiled(source: string, flags: string): RegExp {
-  const key = `${flags}/${source}`;
-  let regex = known.get(key);
-  if (regex === undefined) {
-    regex = steadyRegex(source, `${flags}s`);
-    if (known.size > 500) known.clear();
-    known.set(key, regex);
-  }
-  return regex;
-}
+const compiled = cached((source, flags) => steadyRegex(source, `${flags}s`));
 
 function filesBelow(run: Run, path: string): string[] {
   if (stat(run, path)?.kind !== 'directory') return [path];

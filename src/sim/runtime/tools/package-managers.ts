@@ -1,4 +1,5 @@
 /** `apt-get`, `apt` and `apk`: print what the real ones print, then the programs are there. Nothing is downloaded. */
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { SECOND } from '../../kernel/units.ts';
 import { programFile } from '../installed-program.ts';
 import { changeNode, listNames, makeDirectory, readText, remove, stat } from '../shell/files.ts';
@@ -56,7 +57,7 @@ function stateText(run: Run): string {
 /** Debian's release names its archive: `trixie`. */
 function debianRelease(run: Run): { readonly id: string; readonly name: string } {
   const text = readText(run, '/etc/os-release') ?? '';
-  const value = (key: string) => new RegExp(`^${key}="?([^"\n]*)`, 'm').exec(text)?.[1] ?? '';
+  const value = (key: string) => steadyRegex(`^${key}="?([^"\n]*)`, 'm').exec(text)?.[1] ?? '';
   return { id: value('ID'), name: value('VERSION_CODENAME') };
 }
 

@@ -1,7 +1,8 @@
 /** Translates POSIX regular expressions, basic and extended, to those of JavaScript. */
+import { PatternLimitError } from '../../api/regex/limit.ts';
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { setSource } from '../shell/pattern.ts';
 import { ShellError } from '../shell/task.ts';
-import { steadyRegex } from './steady-regex.ts';
 
 const known = new Map<string, RegExp>();
 
@@ -12,7 +13,8 @@ export function regexOf(pattern: string, isExtended: boolean, flags = ''): RegEx
   if (regex === undefined) {
     try {
       regex = steadyRegex(regexSource(pattern, isExtended), `s${flags}`);
-    } catch {
+    } catch (error) {
+      if (error instanceof PatternLimitError) throw error;
       throw new ShellError(`bad regex '${pattern}': ${problemOf(pattern, isExtended)}`);
     }
     if (known.size > 1_000) known.clear();

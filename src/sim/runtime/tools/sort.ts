@@ -1,5 +1,6 @@
 /** `sort` and `uniq` */
 
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { readText } from '../shell/files.ts';
 import { write, writeText } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
@@ -192,7 +193,7 @@ export const uniq = filter<Unique>({
     const keyOfLine = (line: string) => {
       const { skipFields, skipChars, width, flags } = state;
       const key = line
-        .replace(new RegExp(`^(\\s*\\S+){0,${skipFields}}`), skipFields > 0 ? '' : '$&')
+        .replace(steadyRegex(`^(\\s*\\S+){0,${skipFields}}`), skipFields > 0 ? '' : '$&')
         .slice(skipChars, skipChars + width);
       return flags.includes('i') ? key.toLowerCase() : key;
     };

@@ -1,5 +1,8 @@
 /** Scripts of `kubernetes-zookeeper`, for the pods of a StatefulSet. @source kubernetes-retired/contrib statefulsets/zookeeper */
+
 import { isRawText } from '../../api/raw-text.ts';
+import { quoteRegex } from '../../api/regex/quote.ts';
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { makeDirectory } from '../databases/data-files.ts';
 import { isWritable } from '../databases/entrypoint.ts';
 import { containerFiles } from '../programs/container-files.ts';
@@ -54,7 +57,7 @@ function configure(run: Run, options: Readonly<Record<string, string>>, name: st
 /** Addresses of all pods of the StatefulSet. */
 function membersOf(hosts: string, name: string, options: Readonly<Record<string, string>>): string[] {
   const count = Number(options['servers']);
-  const domain = RegExp(`\\s${name}-\\d+\\.(\\S+)`).exec(hosts)?.[1] ?? '';
+  const domain = steadyRegex(`\\s${quoteRegex(name)}-\\d+\\.(\\S+)`).exec(hosts)?.[1] ?? '';
   const ports = `${options['server_port']}:${options['election_port']}`;
   return count < 2 ? [] : Array.from({ length: count }, (_, i) => `server.${i + 1}=${name}-${i}.${domain}:${ports}`);
 }

@@ -1,5 +1,6 @@
 // Executor for sed commands
 
+import { rethrowFatalExecutionError } from "../../fatal-execution-error.js";
 import { ExecutionLimitError } from "../../interpreter/errors.js";
 import { createUserRegex } from "../../regex/index.js";
 import { breToEre, escapeForList, normalizeForJs } from "./sed-regex.js";
@@ -96,7 +97,8 @@ function matchesAddress(
       );
       const regex = createUserRegex(pattern, address.ignoreCase ? "i" : "");
       return regex.test(line);
-    } catch {
+    } catch (error) {
+      rethrowFatalExecutionError(error);
       return false;
     }
   }
@@ -589,7 +591,8 @@ function executeCommand(
             state.lineNumberOutput.push(state.patternSpace);
           }
         }
-      } catch {
+      } catch (error) {
+        rethrowFatalExecutionError(error);
         // Invalid regex, skip
       }
       break;

@@ -7,6 +7,7 @@
  * - "${arr[@]%pattern}" - suffix removal
  */
 
+import { rethrowFatalExecutionError } from "../../fatal-execution-error.js";
 import type { WordNode, WordPart } from "../../ast/types.js";
 import { createUserRegex } from "../../regex/index.js";
 import { getIfsSeparator } from "../helpers/ifs.js";
@@ -143,7 +144,8 @@ export async function handleArrayPatternReplacement(
     for (const value of values) {
       replacedValues.push(re.replace(value, replacement));
     }
-  } catch {
+  } catch (error) {
+    rethrowFatalExecutionError(error);
     // Invalid regex - return values unchanged
     replacedValues.push(...values);
   }

@@ -8,6 +8,7 @@
  * - "${arr[@]:-${default[@]}}" - array default/alternative values
  */
 
+import { rethrowFatalExecutionError } from "../../fatal-execution-error.js";
 import type {
   PatternRemovalOp,
   PatternReplacementOp,
@@ -352,7 +353,8 @@ export async function handleArrayPatternWithPrefixSuffix(
     try {
       const re = createUserRegex(regexPattern, op.all ? "g" : "");
       values = values.map((value) => re.replace(value, replacement));
-    } catch {
+    } catch (error) {
+      rethrowFatalExecutionError(error);
       // Invalid regex - leave values unchanged
     }
   }

@@ -1,6 +1,8 @@
 /** Functions of instant vectors. @source promql/functions.go of prometheus/prometheus */
+import type { GoRegex } from '../../../api/regex/go-regex.ts';
 import { type CivilTime, civilTime, daysInMonth, epochMsOf } from '../../../api/time.ts';
 import type { Value } from './evaluate.ts';
+import { labelRegex, labelRegexProblem } from './label-regex.ts';
 import { type Labels, labelsKey, omit, type Point, withoutName } from './values.ts';
 
 const PER_SAMPLE: Readonly<Record<string, (value: number, ...more: readonly number[]) => number>> = {
@@ -98,7 +100,9 @@ export function replaceLabels(
   [target = '', ...texts]: readonly string[],
 ): readonly Point[] {
   const [first = '', source = '', regex = ''] = texts;
-  const pattern = name === 'label_replace' ? new RegExp(`^(?:${regex})$`, 's') : undefined;
+  if (name === 'label_replace' && labelRegexProblem(regex) !== undefined)
+    throw new Error(`invalid regular expression in label_replace(): ${regex}`);
+  const pattern = name === 'label_replace' ? labelRegex(regex) : undefined;
   return points.map((point) => {
     const value =
       pattern === undefined
@@ -106,7 +110,7 @@ export function replaceLabels(
             .slice(1)
             .map((label) => point.labels[label] ?? '')
             .join(first)
-        : expanded(pattern.exec(point.labels[source] ?? ''), first);
+        : expanded(pattern, point.labels[source] ?? '', first);
     if (value === undefined) return point;
     const { [target]: _, ...others } = point.labels;
     return { ...point, labels: value === '' ? others : { ...others, [target]: value } };
@@ -114,11 +118,7 @@ export function replaceLabels(
 }
 
 /** Replaces `$1`, `${1}` and `${name}` by what the groups have matched; undefined without a match. */
-export function expanded(match: RegExpExecArray | null, template: string): string | undefined {
-  if (match === null) return undefined;
-  return template.replace(/\$\$|\$(?:\{(\w+)\}|(\w+))/g, (all, braced?: string, bare?: string) => {
-    if (all === '$$') return '$';
-    const name = braced ?? bare ?? '';
-    return (/^\d+$/.test(name) ? match[Number(name)] : match.groups?.[name]) ?? '';
-  });
+export function expanded(pattern: GoRegex, text: string, template: string): string | undefined {
+  const match = pattern.find(text);
+  return match && pattern.expand(template, match);
 }

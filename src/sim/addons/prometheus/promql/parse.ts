@@ -1,7 +1,9 @@
 /** Parses PromQL, with the error messages of Prometheus. @source promql/parser/{parse.go,generated_parser.y} of prometheus/prometheus */
+
 import { goQuote } from '../../../api/field-error.ts';
 import { memoByText } from '../../../api/memo.ts';
 import { checkTypes } from './check-types.ts';
+import { labelRegex, labelRegexProblem } from './label-regex.ts';
 import { SIGNATURES } from './signatures.ts';
 import { type Binary, type Expr, type Matcher, type Matching, SETS } from './syntax.ts';
 import { AGGREGATORS, described, promDurationMs, queryError, type Token, tokensOf } from './tokens.ts';
@@ -231,9 +233,8 @@ class Parser {
         this.#next++;
         if (this.#peek().type !== 'string') this.#unexpected('label matching', 'string');
         const value = unquoted(this.#take().text);
-        if (op.includes('~') && !isPattern(value)) {
-          throw queryError(this.#query, label.at, `error parsing regexp: ${goQuote(value)}`);
-        }
+        const problem = op.includes('~') ? labelRegexProblem(value) : undefined;
+        if (problem !== undefined) throw queryError(this.#query, label.at, problem);
         matchers.push({ label: label.type === 'string' ? unquoted(label.text) : label.text, op, value });
       }
       if (!this.#skips(',') && this.#peek().text !== '}') this.#unexpected('label matching', '"," or "}"');
@@ -296,14 +297,5 @@ function unquoted(text: string): string {
 function matchesNothing({ op, value }: Matcher): boolean {
   if (op === '=') return value === '';
   if (op === '!=') return value !== '';
-  return new RegExp(`^(?:${value})$`).test('') === (op === '=~');
-}
-
-function isPattern(text: string): boolean {
-  try {
-    new RegExp(text);
-    return true;
-  } catch {
-    return false;
-  }
+  return labelRegex(value).test('') === (op === '=~');
 }

@@ -2,14 +2,15 @@
  * Functions on strings and regular expressions. Positions count code points.
  * @source github.com/google/cel-go/ext/strings.go, staging/src/k8s.io/apiserver/pkg/cel/library/regex.go
  */
+
 import { goQuote } from '../../field-error.ts';
-import { goPattern } from '../../go-pattern.ts';
+import { goRegex } from '../../regex/go-regex.ts';
 import { fail } from '../cel-values.ts';
 import { formatted } from './formatting.ts';
 import { type Overload, overload } from './overload.ts';
 
 export function strings(): readonly Overload[] {
-  const matches = (text: string, pattern: string) => celPattern(pattern).test(text);
+  const matches = (text: string, pattern: string) => goRegex(pattern).test(text);
   return [
     overload('string contains(string): bool', (text: string, part: string) => text.includes(part)),
     overload('string startsWith(string): bool', (text: string, part: string) => text.startsWith(part)),
@@ -18,7 +19,7 @@ export function strings(): readonly Overload[] {
     overload('matches(string, string): bool', matches),
     overload(
       'string find(string): string',
-      (text: string, pattern: string) => celPattern(pattern).exec(text)?.[0] ?? '',
+      (text: string, pattern: string) => goRegex(pattern).find(text)?.groups[0] ?? '',
     ),
     ...withLastOptional('string findAll(string, int): list(string)', findAll),
     overload('string charAt(int): string', (text: string, index: bigint) => [...text][position(text, index)] ?? ''),
@@ -46,13 +47,10 @@ function withLastOptional(signature: string, run: Overload['run']): Overload[] {
   return [signature, signature.replace(/(, )?\w+\): /, '): ')].map((each) => overload(each, run));
 }
 
-/** Unicode classes such as `\p{L}` need JavaScript's flag `u`, which refuses some escapes that Go allows. */
-export function celPattern(pattern: string, flags = ''): RegExp {
-  return goPattern(pattern, /\\[pP]\{/.test(pattern) ? `u${flags}` : flags);
-}
-
 function findAll(text: string, pattern: string, most = -1n): string[] {
-  return [...(text.match(celPattern(pattern, 'g')) ?? [])].slice(0, most < 0n ? undefined : Number(most));
+  return goRegex(pattern)
+    .findAll(text, Number(most))
+    .map(({ groups }) => groups[0]!);
 }
 
 function position(text: string, index: bigint): number {

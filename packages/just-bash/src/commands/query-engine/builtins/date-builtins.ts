@@ -1,5 +1,6 @@
 /** Dates, always in UTC. A broken-down time is [year, month from 0, day, hour, minute, second, weekday, day of the year from 0]. */
 
+import { createUserRegex } from "../../../regex/index.js";
 import { formatStrftime } from "../../printf/strftime.js";
 import { fail, plain, type Value } from "../values.js";
 import { asString, type ValueBuiltin } from "./value-builtins.js";
@@ -85,7 +86,8 @@ function strptime(text: string, format: string): number[] {
       used.push(DIRECTIVES[SYNONYMS[letter] ?? letter] ?? mismatch());
       return used[used.length - 1][0];
     });
-  const found = new RegExp(`^${pattern}\\s*$`, "i").exec(text) ?? mismatch();
+  const found =
+    createUserRegex(`^${pattern}\\s*$`, "i").exec(text) ?? mismatch();
   const time = [1900, 0, 0, 0, 0, 0];
   used.forEach(([, part, read = Number], i) => {
     if (part !== undefined) time[part] = read(found[i + 1]);

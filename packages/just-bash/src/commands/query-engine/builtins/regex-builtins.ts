@@ -1,6 +1,6 @@
 /** The search behind `test`, `match`, `capture`, `scan`, `sub` and `splits`. */
 
-import { createUserRegex } from "../../../regex/index.js";
+import { createUserRegex, type UserRegex } from "../../../regex/index.js";
 import { elementsOf, getKey } from "../paths.js";
 import { fail, objectOf, type Value } from "../values.js";
 import { reject, type ValueBuiltin } from "./value-builtins.js";
@@ -18,7 +18,7 @@ const IN_JAVASCRIPT = new Map([
 
 interface Search {
   key: string;
-  regex: RegExp;
+  regex: UserRegex;
   /** The name of each group. */
   names: (string | null)[];
 }
@@ -45,15 +45,12 @@ function compile(pattern: string, modifiers: string): Search {
     names.push(piece.slice(3, -1) || null);
     return piece;
   });
-  // The flag u matches whole code points, but rejects some loosely written patterns
-  for (const unicode of ["u", ""]) {
-    try {
-      const { source } = createUserRegex(translated).native;
-      latest = { key, regex: new RegExp(source, flags + unicode), names };
-      return latest;
-    } catch {}
+  try {
+    latest = { key, regex: createUserRegex(translated, flags), names };
+    return latest;
+  } catch {
+    return fail(`Regex failure: invalid or unsupported pattern ${pattern}`);
   }
-  return fail(`Regex failure: invalid or unsupported pattern ${pattern}`);
 }
 
 /** @returns an array of jq's match objects */
@@ -74,7 +71,7 @@ export const matches: ValueBuiltin = (text, pattern, written) => {
     string,
   });
   const results: Value[] = [];
-  for (const found of text.matchAll(regex)) {
+  for (const found of regex.matchAll(text)) {
     if (found[0] === "" && modifiers.includes("n")) continue;
     const captures = names.map((name, i) => {
       const at = found.indices?.[i + 1]?.[0];
@@ -84,7 +81,7 @@ export const matches: ValueBuiltin = (text, pattern, written) => {
           : placeOf(at, found[i + 1]);
       return objectOf({ ...place, name });
     });
-    results.push(objectOf({ ...placeOf(found.index, found[0]), captures }));
+    results.push(objectOf({ ...placeOf(found.index ?? 0, found[0]), captures }));
     if (!modifiers.includes("g")) break;
   }
   return results;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { goPattern } from '../../src/sim/api/go-pattern.ts';
+import { goRegex } from '../../src/sim/api/regex/go-regex.ts';
 
 test.each([
   ['^(?i)\\.?[a-z_][a-z_0-9]*$', '.Shop_1', '1Shop'],
@@ -12,7 +12,7 @@ test.each([
   ['a(?m:$)\\n(?m:^)b$', 'a\nb', 'a\nb\nc'],
   ['^[(?i)]a$', '?a', '?A'],
 ])('the Go pattern %s has flags in its middle', (pattern, matching, other) => {
-  expect([goPattern(pattern).test(matching), goPattern(pattern).test(other)]).toEqual([true, false]);
+  expect([goRegex(pattern).test(matching), goRegex(pattern).test(other)]).toEqual([true, false]);
 });
 
 test.each([
@@ -22,5 +22,5 @@ test.each([
   ['a|*', 'missing argument to repetition operator'],
   ['a**', 'invalid nested repetition operator'],
 ])('the invalid pattern %s gets the message of Go: %s', (pattern, problem) => {
-  expect(() => goPattern(pattern)).toThrow(`error parsing regexp: ${problem}:`);
+  expect(() => goRegex(pattern)).toThrow(`error parsing regexp: ${problem}:`);
 });

@@ -1,0 +1,31 @@
+/** Wildcards in file and host names, for all programs except the shells. @source Go's path/filepath.Match */
+
+import { matchesGoRegex } from './go-regex.ts';
+import { quoteRegex } from './quote.ts';
+
+const WILDCARDS: Readonly<Record<string, string>> = { '*': '[^/]*', '?': '[^/]' };
+const EXTENSIONS: Readonly<Record<string, string>> = { '**': '.*', '{': '(?:', '}': ')' };
+
+/** `*` and `?` do not match a slash, and `[a-z]` is a set. An invalid pattern matches nothing. */
+export function matchesGlob(glob: string, name: string): boolean {
+  return /[*?[\\]/.test(glob) ? matchesGoRegex(globSource(glob, false), name) : glob === name;
+}
+
+/**
+ * Translates a glob to a regular expression of Go.
+ * @param isExtended  `**` also matches slashes, and `{a,b}` is a choice
+ */
+export function globSource(glob: string, isExtended: boolean): string {
+  let depth = 0;
+  const source = glob.replace(/\[[^\]]*\]?|\*\*|\\?./gsu, (token) => {
+    if (token.startsWith('[')) return token.replace(/^\[!/, '[^');
+    if (!isExtended) return WILDCARDS[token[0]!] ?? literal(token);
+    if (token === '{') depth++;
+    if (token === '}' && --depth < 0) depth = 0;
+    else if (token in EXTENSIONS) return EXTENSIONS[token]!;
+    return token === ',' && depth > 0 ? '|' : (WILDCARDS[token] ?? literal(token));
+  });
+  return `(?s)^${source}$`;
+}
+
+const literal = (token: string): string => quoteRegex(token.replace(/^\\(?=.)/s, ''));

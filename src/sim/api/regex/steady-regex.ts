@@ -1,0 +1,95 @@
+/**
+ * Regular expressions of programs that use POSIX or PCRE, translated to JavaScript's syntax, with back-references and look-around.
+ * JavaScript's engine takes exponential time for patterns such as `(a+)+b`, and nothing can interrupt it. So it only gets a text for which
+ * its worst case is small, and `search.ts` gets the others. Both find the same matches.
+ */
+import { cached } from './cached.ts';
+import { compile } from './program.ts';
+import { Search, type Searchable } from './search.ts';
+import { parse, type Syntax } from './syntax.ts';
+import { isAnchored, worstCaseSteps } from './worst-case.ts';
+
+/** A few milliseconds in JavaScript's engine. */
+const FEW_STEPS = 1e7;
+const LONGEST_TEXT = 2 ** 30;
+
+interface Analysis {
+  readonly syntax: Syntax;
+  /** JavaScript's engine may get texts up to this length. */
+  readonly safeLength: number;
+  /** Compiled for the first longer text. */
+  program?: Searchable;
+}
+
+/**
+ * Like `new RegExp`. The result throws PatternLimitError where a match would exceed the limits in `limit.ts`.
+ * @throws SyntaxError, PatternLimitError
+ */
+export function steadyRegex(source: string, flags = ''): RegExp {
+  const plain = new RegExp(source, flags);
+  return analyze(plain.source, plain.flags).safeLength === LONGEST_TEXT ? plain : new SteadyRegExp(plain, flags);
+}
+
+/** @returns undefined if the pattern is invalid */
+export function validSteadyRegex(source: string, flags = ''): RegExp | undefined {
+  try {
+    return steadyRegex(source, flags);
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined;
+    throw error;
+  }
+}
+
+const analyze = cached((source, flags): Analysis => {
+  const syntax = parse(source, flags);
+  // Linear time is always acceptable, because the other engine is no faster.
+  const stepsPerCharacter = 500 + 10 * source.length;
+  const isSafe = (length: number) => worstCaseSteps(syntax.root, length) <= FEW_STEPS + stepsPerCharacter * length;
+  if (isSafe(LONGEST_TEXT)) return { syntax, safeLength: LONGEST_TEXT };
+  let safeLength = -1;
+  for (let length = 1; length < LONGEST_TEXT && isSafe(length); length *= 2) safeLength = length;
+  return { syntax, safeLength };
+});
+
+/** `test`, `replace`, `split` and all other methods that take a RegExp call its `exec`. */
+class SteadyRegExp extends RegExp {
+  readonly #analysis = analyze(this.source, this.flags);
+  /** The search that found the last match. The next match in the same text continues it. */
+  #search: Search | undefined;
+
+  override exec(text: string): RegExpExecArray | null {
+    return text.length <= this.#analysis.safeLength ? super.exec(text) : this.#execSteadily(text);
+  }
+
+  #execSteadily(text: string): RegExpExecArray | null {
+    const { syntax } = this.#analysis;
+    this.#analysis.program ??= searchable(syntax, this);
+    const isContinuing = this.global || this.sticky;
+    const from = isContinuing ? this.lastIndex : 0;
+    const last = this.#search;
+    const canContinue = last !== undefined && from > 0 && from >= last.end && last.text === text;
+    const search = canContinue ? last : new Search(this.#analysis.program, text);
+    this.#search = undefined;
+    const slots = from > text.length ? undefined : search.next(from, this.sticky);
+    if (isContinuing) this.lastIndex = slots?.[1] ?? 0;
+    if (this.sticky || (this.global && slots !== undefined)) this.#search = search;
+    return slots === undefined ? null : resultOf(slots, text, syntax.names, this.hasIndices);
+  }
+}
+
+function searchable(syntax: Syntax, { source, unicode }: RegExp): Searchable {
+  const facts = { source, groups: syntax.names.length, isUnicode: unicode, isAnchored: isAnchored(syntax.root) };
+  return { ...compile(syntax, source), ...facts };
+}
+
+function resultOf(slots: readonly number[], input: string, names: Syntax['names'], hasIndices: boolean) {
+  const indices = names.map((_, i) => (slots[2 * i]! < 0 ? undefined : [slots[2 * i], slots[2 * i + 1]]));
+  const result = indices.map((bounds) => bounds && input.slice(bounds[0], bounds[1])) as RegExpExecArray;
+  let groups: Record<string, string> | undefined;
+  for (const [group, name] of names.entries()) {
+    if (name === undefined) continue;
+    groups ??= Object.create(null) as Record<string, string>;
+    groups[name] ??= result[group]!;
+  }
+  return Object.assign(result, { index: slots[0]!, input, groups }, hasIndices && { indices });
+}
