@@ -1,14 +1,12 @@
 /** Reads the value of `--cluster` and of the option `cluster`: a name, a cluster file, or the dump of a real cluster. */
-import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync, statSync } from 'node:fs';
+import { relative } from 'node:path';
 import { didYouMean } from '../lessons/did-you-mean.ts';
 import { decodeText } from '../node/decode-text.ts';
+import { objectFilesAt } from '../node/object-files.ts';
 import { type CopyOptions, copyCluster } from '../sim/copy/copy-cluster.ts';
 import { type DumpFolder, isDump } from '../sim/copy/read-dump.ts';
 import { type ClusterSpec, NAMED_CLUSTERS, parseClusterSpec } from '../sim/world.ts';
-
-/** A support bundle has its files in `cluster-resources/custom-resources/KIND`. */
-const DEEPEST_FOLDER = 3;
 
 export interface DumpOptions extends CopyOptions {
   /** Gets the short notice about what the copy lacks. */
@@ -34,17 +32,8 @@ export function clusterFor(nameOrFile: string, options: DumpOptions = {}): Clust
 }
 
 function readFolder(folder: string): DumpFolder {
-  const filesIn = (path: string, depth: number): string[] =>
-    readdirSync(join(folder, path), { withFileTypes: true }).flatMap((entry) => {
-      const inner = join(path, entry.name);
-      if (entry.name.startsWith('.')) return [];
-      if (entry.isDirectory()) return depth < DEEPEST_FOLDER ? filesIn(inner, depth + 1) : [];
-      return /\.(json|ya?ml)$/i.test(entry.name) ? [inner] : [];
-    });
   return Object.fromEntries(
-    filesIn('', 0)
-      .sort()
-      .map((path) => [path, decodeText(readFileSync(join(folder, path)))]),
+    objectFilesAt(folder).map((path) => [relative(folder, path), decodeText(readFileSync(path))]),
   );
 }
 

@@ -42,14 +42,14 @@ describe('reading a dump', () => {
     expect(readDump(content)).toContain(words);
   });
 
-  it('reads the files of a folder, and names those that have no objects', () => {
+  it('reads the files of a folder at any depth, and names those that have no objects', () => {
     const folder = mkdtempSync(join(tmpdir(), 'k8sd-dump-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     expect(clusterFor(folder)).toContain('the folder has no YAML or JSON file with objects');
-    mkdirSync(join(folder, 'more'));
+    mkdirSync(join(folder, 'more/namespaces/shop/pods/b'), { recursive: true });
     const files = {
       'nodes.json': json('a'),
-      'more/b.yaml': single('b'),
+      'more/namespaces/shop/pods/b/b.yaml': single('b'),
       'more/logs.txt': 'x',
       'groups.json': '[{"name":"apps"}]',
     };

@@ -1,13 +1,26 @@
 /** Adds the objects that pods need and the dump lacks: `kubectl get all`, for example, has no ConfigMaps, Secrets or namespaces. */
 import { SYSTEM_CLASSES } from '../api/kinds/priorityclasses.ts';
+import { quantityValue } from '../api/quantity.ts';
 import type { KubeObject, PodSpec } from '../api/types.ts';
 import { objects, record, text } from '../kubectl/fields.ts';
-import { addMissing, containersOf, type Dump, everything, nameOf, note, type PodSource, podSources } from './dump.ts';
+import {
+  addMissing,
+  all,
+  containersOf,
+  type Dump,
+  everything,
+  nameOf,
+  note,
+  type PodSource,
+  podSources,
+} from './dump.ts';
 import { ROOT_CA } from './install.ts';
 import { PLACEHOLDER, placeholders } from './secrets.ts';
 
 /** The API server and the controllers create these. */
 const SYSTEM_NAMESPACES = ['default', 'kube-node-lease', 'kube-public', 'kube-system'];
+/** In one namespace. */
+const MOST_SECRETS = 1_000;
 
 /** A ConfigMap or Secret that a pod cannot start without. */
 interface Needed {
@@ -24,6 +37,7 @@ export function addMissingReferences(dump: Dump, dumped: ReadonlySet<string>): v
   for (const object of configurationFor(sources, dumped)) add(object);
   for (const source of sources)
     for (const object of namedBy(source)) if (source.pod !== undefined || !dumped.has(object.kind)) add(object);
+  for (const quota of all(dump, 'ResourceQuota')) for (const secret of uncountedSecrets(dump, quota)) add(secret);
   // Every namespace has these, so they need no note.
   for (const namespace of new Set(sources.map((source) => source.namespace))) {
     addMissing(dump, { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default', namespace } });
@@ -31,6 +45,19 @@ export function addMissingReferences(dump: Dump, dumped: ReadonlySet<string>): v
   }
   for (const name of new Set(everything(dump).flatMap(({ metadata }) => metadata.namespace ?? [])))
     if (!SYSTEM_NAMESPACES.includes(name)) add({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } });
+}
+
+/** Most dumps have no Secrets, but a quota tells how many there are. Without them, a full quota would have room in the copy. */
+function uncountedSecrets(dump: Dump, quota: KubeObject): KubeObject[] {
+  const { namespace } = quota.metadata;
+  const used = record(quota, 'status', 'used');
+  const count = Math.min(quantityValue(text(used, 'secrets') || text(used, 'count/secrets') || 0), MOST_SECRETS);
+  const present = all(dump, 'Secret').filter(({ metadata }) => metadata.namespace === namespace).length;
+  return Array.from({ length: count - present }, (_, i) => ({
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name: `${PLACEHOLDER}-${present + i + 1}`, namespace },
+  }));
 }
 
 /**
@@ -94,7 +121,7 @@ function neededBy(spec: PodSpec): Needed[] {
 }
 
 /** The ServiceAccount and the classes without which admission refuses the pod. */
-function namedBy({ namespace, spec }: PodSource): KubeObject[] {
+export function namedBy({ namespace, spec }: Pick<PodSource, 'namespace' | 'spec'>): KubeObject[] {
   const {
     serviceAccountName = 'default',
     priorityClassName = '',
