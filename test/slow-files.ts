@@ -39,6 +39,7 @@ export const SLOW_FILES = [
   'e2e/sizes',
   'lessons/verdicts',
   'cli/closed-pipe',
+  'check/dump',
   'e2e/tutor',
   'e2e/progress',
   'recipes/recipes',

@@ -45,6 +45,13 @@ export interface Applied extends Answer {
   readonly old?: JsonObject;
 }
 
+/** How admission says that a pod names an object that does not exist. */
+const MISSING_KINDS = [
+  ['ServiceAccount', 'error looking up service account'],
+  ['PriorityClass', 'no PriorityClass with name'],
+  ['RuntimeClass', 'pod rejected: RuntimeClass'],
+] as const;
+
 /** As kubectl does, refuse unknown fields. */
 const STRICT = { fieldValidation: 'Strict', fieldManager: 'kubectl' };
 
@@ -99,16 +106,18 @@ function appliedOf(answer: HttpResponse): Applied {
   if (code < 400) return { stored: isObject(body) ? body : {}, warnings };
   const { reason, message, status } = refusal(answer);
   const lacksNamespace = reason === 'NotFound' && text(status, 'details', 'kind') === 'namespaces';
-  const hint = lacksNamespace && {
-    hint: 'add a Namespace that the API server accepts to the files, or name it with --namespace',
-  };
-  return { refusal: { code, reason, message, ...hint }, warnings };
+  const [missing] = MISSING_KINDS.find(([, words]) => message.includes(words)) ?? [];
+  const hint = lacksNamespace
+    ? 'add a Namespace that the API server accepts to the files, or name it with --namespace'
+    : missing && `add the ${missing} to the files, or if it exists only in your cluster: --skip ${missing}`;
+  return { refusal: { code, reason, message, ...(hint && { hint }) }, warnings };
 }
 
 function unknownKind(object: JsonObject): Refusal {
   const [apiVersion, kind] = [text(object, 'apiVersion'), text(object, 'kind')];
   const [, fate, since, advice] = RETIRED_APIS.find(([name]) => name === apiVersion) ?? [];
-  const usual = 'check kind and apiVersion; for a custom resource, add its CustomResourceDefinition to the files';
+  const usual =
+    'check kind and apiVersion; for a custom resource, add its CustomResourceDefinition to the files, or use --ignore-unknown-kinds';
   const hint = advice === undefined ? usual : `${apiVersion} is ${fate}${since === '' ? '' : ` (${since})`}: ${advice}`;
   return { code: 404, reason: 'NotFound', message: `no matches for kind "${kind}" in version "${apiVersion}"`, hint };
 }

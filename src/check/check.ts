@@ -6,11 +6,13 @@ import type { World } from '../sim/world.ts';
 import { type Api, type Applied, connect } from './api.ts';
 import { checkDependents } from './dependents.ts';
 import type { Found } from './documents.ts';
+import { dumpNotes } from './dump-notes.ts';
 import { inOrder, POLICY_KINDS, parametersAmong, SETTING_KINDS } from './order.ts';
+import { isForeignKind, neededBy, type Skipping, skipOfKind, skipReason } from './skips.ts';
 import type { Answer, Given, Report, Result } from './verdict.ts';
 import { replaceAbsentWebhooks, serversAmong, WEBHOOK_KINDS, waitForServers, withoutMarker } from './webhooks.ts';
 
-interface Run {
+interface Run extends Skipping {
   readonly api: Api;
   /** For objects without one. */
   readonly namespace: string;
@@ -28,36 +30,93 @@ const SETTLING_SECONDS = 2;
  * @param world      a booted cluster, which this changes
  * @param namespace  for objects without one; it is created if the files lack it
  */
-export async function check(world: World, found: readonly Found[], namespace = 'default'): Promise<Report> {
+export async function check(
+  world: World,
+  found: readonly Found[],
+  namespace = 'default',
+  skipping: Skipping = { skips: [], ignoresUnknownKinds: false },
+): Promise<Report> {
+  const notes = dumpNotes(world);
   const given = found.filter((each) => 'object' in each);
   const run: Run = {
+    ...skipping,
     api: await connect(world),
     namespace,
     waiting: new Set(given),
     results: new Map(),
     seen: new Map(),
   };
+  for (const each of given) {
+    const skip = skipOfKind(run.skips, each.object);
+    if (skip !== undefined) leaveOut(run, each, skipReason(skip));
+  }
   const ofKinds = (kinds: readonly string[]) =>
     [...run.waiting].filter(({ object }) => kinds.includes(text(object, 'kind')));
   if (!ofKinds(['Namespace']).some(({ object }) => nameOf(object) === namespace))
     await run.api.create({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } });
 
   const early = await sendAll(run, ofKinds(['CustomResourceDefinition']));
+  if (run.ignoresUnknownKinds) await leaveOutUnknownKinds(run);
+  // Before the policies, which could refuse an empty object; and again when the Namespaces of the files exist.
+  const assumed = await createSkipped(run);
   early.push(...(await sendPrerequisites(run)));
   await sendAll(run, ofKinds(WEBHOOK_KINDS));
-  const notes = await replaceAbsentWebhooks(run.api);
+  notes.push(...(await replaceAbsentWebhooks(run.api)));
   const policies = await sendAll(run, ofKinds(POLICY_KINDS));
   for (const each of policies) addAnswer(run, each, { warnings: idlePolicyWarnings(world, each.object) });
   for (const each of early) await askAgain(run, each);
   await sendAll(run, ofKinds(SETTING_KINDS));
+  assumed.push(...(await createSkipped(run)));
   stopControllers(run.api);
   for (const each of inOrder([...run.waiting])) await sendWithDependents(run, each);
 
   const results = found.flatMap((each) => ('object' in each ? (run.results.get(each) ?? []) : each));
+  notes.push(...skipNotes(run.skips, results, assumed));
   const count = (verdict: Result['verdict']) => results.filter((result) => result.verdict === verdict).length;
   const warnings = results.flatMap((result) => (result.verdict === 'skipped' ? [] : result.warnings)).length;
   const counts = { accepted: count('accepted'), refused: count('refused'), skipped: count('skipped'), warnings };
   return { ok: counts.refused === 0, counts, notes, results };
+}
+
+function leaveOut({ waiting, results }: Run, given: Given, reason: string): void {
+  waiting.delete(given);
+  results.set(given, resultOf(given, given.object, 'skipped', [reason]));
+}
+
+async function leaveOutUnknownKinds(run: Run): Promise<void> {
+  for (const each of [...run.waiting])
+    if (isForeignKind(each.object, run.api.world) && (await run.api.resourceOf(each.object)) === undefined)
+      leaveOut(
+        run,
+        each,
+        `the cluster has no such kind in ${text(each.object, 'apiVersion')} (--ignore-unknown-kinds)`,
+      );
+}
+
+/** Objects of a skipped kind are managed elsewhere, so those that other objects need are created empty. @returns those that are new */
+async function createSkipped(run: Run): Promise<JsonObject[]> {
+  if (run.skips.length === 0) return [];
+  const needed = new Map<string, JsonObject>();
+  for (const { object } of run.waiting)
+    for (const each of neededBy(await inNamespace(run, object)))
+      if (skipOfKind(run.skips, each) !== undefined) needed.set(titleOf(each), each);
+  const created: JsonObject[] = [];
+  for (const each of needed.values()) if ((await run.api.create(each)).stored !== undefined) created.push(each);
+  if (created.length > 0) run.api.wait(SETTLING_SECONDS);
+  return created;
+}
+
+function titleOf(object: JsonObject): string {
+  return `${text(object, 'kind')} ${[namespaceOf(object), nameOf(object)].filter((part) => part !== '').join('/')}`;
+}
+
+function skipNotes(skips: readonly string[], results: readonly Result[], assumed: readonly JsonObject[]): string[] {
+  const reasons = new Set(results.flatMap(({ warnings }) => warnings));
+  const isUsed = (skip: string) => reasons.has(skipReason(skip)) || assumed.some((each) => skipOfKind([skip], each));
+  return [
+    ...(assumed.length === 0 ? [] : [`assumed to exist, because of --skip: ${assumed.map(titleOf).join(', ')}`]),
+    ...skips.filter((skip) => !isUsed(skip)).map((skip) => `--skip ${skip} left nothing out`),
+  ];
 }
 
 /** Sends what policies and webhooks need in order to work: parameters, servers, and their Namespaces. */
@@ -99,21 +158,20 @@ async function send(run: Run, given: Given): Promise<Applied> {
     earlier === undefined
       ? []
       : [`it is also defined at ${earlier.file}:${earlier.line}, and was checked as an update of that`];
-  const { file, line } = given;
-  const [apiVersion, kind] = [text(object, 'apiVersion'), text(object, 'kind')];
-  const name = nameOf(object) || text(object, 'metadata', 'generateName');
-  run.results.set(given, {
-    file,
-    line,
-    apiVersion,
-    kind,
-    namespace: namespaceOf(object),
-    name,
-    verdict: 'accepted',
-    warnings: twice,
-  });
+  run.results.set(given, resultOf(given, object, 'accepted', twice));
   addAnswer(run, given, applied);
   return applied;
+}
+
+function resultOf(
+  { file, line }: Given,
+  object: JsonObject,
+  verdict: Result['verdict'],
+  warnings: readonly string[],
+): Result {
+  const [apiVersion, kind] = [text(object, 'apiVersion'), text(object, 'kind')];
+  const name = nameOf(object) || text(object, 'metadata', 'generateName');
+  return { file, line, apiVersion, kind, namespace: namespaceOf(object), name, verdict, warnings };
 }
 
 async function sendWithDependents(run: Run, given: Given): Promise<void> {

@@ -6,6 +6,7 @@ import { parseManifests } from '../sim/kubectl/manifest.ts';
 import { YamlComplaint } from '../sim/kubectl/yaml-cursor.ts';
 import { readYaml, type YamlNode } from '../sim/kubectl/yaml-nodes.ts';
 import { parseYaml } from '../sim/kubectl/yaml-values.ts';
+import { skipReason } from './skips.ts';
 import type { Given, Place, Result } from './verdict.ts';
 
 export interface SourceFile {
@@ -13,6 +14,8 @@ export interface SourceFile {
   readonly text: string;
   /** It was found in a folder, where other YAML files may be beside the manifests. */
   readonly isFound: boolean;
+  /** The value of `--skip` that leaves it out. */
+  readonly skip?: string | undefined;
 }
 
 /** An object, or already the result for a document that is none. */
@@ -21,13 +24,22 @@ export type Found = Given | Result;
 const NO_OBJECT = { apiVersion: '', kind: '', namespace: '', name: '' };
 
 export function objectsIn(source: SourceFile): Found[] {
+  if (source.skip !== undefined)
+    return [{ file: source.file, line: 1, ...NO_OBJECT, verdict: 'skipped', warnings: [skipReason(source.skip)] }];
   return documentsOf(source.text).flatMap(({ content, line }) => {
     const place = { file: source.file, line };
     const reason =
       source.isFound || isKustomization(source.file, content) ? notAManifest(source.file, content) : undefined;
-    if (reason === undefined) return read(content, place);
+    if (reason === undefined) return read(content, place).map((each) => (source.isFound ? withSkipHint(each) : each));
     return [{ ...place, ...NO_OBJECT, verdict: 'skipped', warnings: [reason] }];
   });
+}
+
+/** A folder may have files of other tools that look like manifests. */
+function withSkipHint(found: Found): Found {
+  if ('object' in found || found.refusal === undefined) return found;
+  const { hint = `if this file is no manifest: --skip ${found.file}` } = found.refusal;
+  return { ...found, refusal: { ...found.refusal, hint } };
 }
 
 /** Splits at `---`, and between JSON objects that follow each other. */

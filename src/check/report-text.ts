@@ -46,7 +46,7 @@ export function reportJunit({ results, notes }: Report): string {
     notes.length === 0
       ? []
       : [
-          '  <testsuite name="notes" tests="0">',
+          `  <testsuite name="notes" ${countsOf([])}>`,
           `    <system-out>${xml(notes.join('\n'))}</system-out>`,
           '  </testsuite>',
         ];

@@ -35,7 +35,7 @@ export interface Result extends Place, Answer {
   readonly kind: string;
   readonly namespace: string;
   readonly name: string;
-  /** `skipped`: a file in a folder that is no manifest. Its warning says why. */
+  /** `skipped`: a file in a folder that is no manifest, or what a flag leaves out. Its warning says why. */
   readonly verdict: 'accepted' | 'refused' | 'skipped';
 }
 
@@ -43,7 +43,7 @@ export interface Report {
   /** False if anything is refused. */
   readonly ok: boolean;
   readonly counts: Readonly<Record<Result['verdict'] | 'warnings', number>>;
-  /** What could not be simulated. */
+  /** What could not be simulated, what a dump lacks, and what was assumed. */
   readonly notes: readonly string[];
   /** In the order of the files. */
   readonly results: readonly Result[];

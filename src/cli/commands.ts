@@ -259,6 +259,13 @@ export const commands: readonly Command[] = [
         value: 'NAME',
         about: 'namespace for objects without one; it is created if the files lack it (default: default)',
       },
+      {
+        name: 'skip',
+        value: 'PATH|KIND',
+        isList: true,
+        about: "leave out files, folders or a kind, and count them: charts, '*.json', ServiceMonitor (repeatable)",
+      },
+      { name: 'ignore-unknown-kinds', about: 'skip custom resources whose CustomResourceDefinition is missing' },
       cluster,
       withSecrets,
       {

@@ -1,22 +1,34 @@
 /** Reads the files and folders that `check -f` names. */
-import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { basename, relative, sep } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import type { SourceFile } from '../check/documents.ts';
+import { matchesPath } from '../check/skips.ts';
 import { decodeText } from '../node/decode-text.ts';
+import { objectFilesAt } from '../node/object-files.ts';
 
 const PROBLEMS: Readonly<Record<string, string>> = { ENOENT: 'does not exist', EACCES: 'may not be read' };
 
-/** @returns each file once, even if several paths lead to it; or an error message */
-export async function readManifestFiles(paths: readonly string[]): Promise<SourceFile[] | string> {
+/**
+ * @param skips  values of `--skip`; the files that they match are not read
+ * @returns each file once, even if several paths lead to it; or an error message
+ */
+export async function readManifestFiles(
+  paths: readonly string[],
+  skips: readonly string[] = [],
+): Promise<SourceFile[] | string> {
   const seen = new Set<string>();
   const files: SourceFile[] = [];
   for (const path of new Set(paths)) {
+    const skipOf = (file: string) => skips.find((skip) => isSkipped(skip, file, path));
     try {
       if (path === '-') files.push({ file: 'STDIN', text: decodeText(await buffer(process.stdin)), isFound: false });
       else
-        for (const file of filesAt(path, seen))
-          files.push({ file, text: decodeText(readFileSync(file)), isFound: file !== path });
+        for (const file of objectFilesAt(path, seen, (each) => skipOf(each) !== undefined)) {
+          const skip = skipOf(file);
+          const text = skip === undefined ? decodeText(readFileSync(file)) : '';
+          files.push({ file, text, isFound: file !== path, skip });
+        }
     } catch (error) {
       const { code = '', path: failed = path } = error as NodeJS.ErrnoException;
       if (/^https?:\/\//.test(path))
@@ -27,17 +39,15 @@ export async function readManifestFiles(paths: readonly string[]): Promise<Sourc
   return files;
 }
 
-function filesAt(path: string, seen: Set<string>): string[] {
-  const stats = statSync(path);
-  // A pipe, as from `<(helm template …)`, has no real path.
-  const real = stats.isFile() || stats.isDirectory() ? realpathSync(path) : path;
-  if (seen.has(real)) return [];
-  seen.add(real);
-  if (!stats.isDirectory()) return [path];
-  return readdirSync(path)
-    .filter((name) => !name.startsWith('.') && name !== 'node_modules')
-    .sort()
-    .map((name) => join(path, name))
-    .filter((child) => /\.(ya?ml|json)$/i.test(child) || statSync(child, { throwIfNoEntry: false })?.isDirectory())
-    .flatMap((child) => filesAt(child, seen));
+/**
+ * A pattern matches from the working directory on. Unless it starts with `./`, `../` or `/`, it also matches at any depth below that directory or
+ * below `root`, the value of `-f`. The folders above both do not count, because their names differ between machines.
+ */
+function isSkipped(skip: string, file: string, root: string): boolean {
+  const partsOf = (path: string) => relative('.', path).split(sep);
+  const [pattern, parts] = [partsOf(skip), partsOf(file)];
+  if (matchesPath(pattern, parts)) return true;
+  if (/^\.{0,2}\//.test(skip)) return false;
+  const below = parts[0] === '..' ? (relative(root, file) || basename(file)).split(sep) : parts;
+  return matchesPath(['**', ...pattern], below);
 }

@@ -113,7 +113,7 @@ describe('workloads, which come before their namespaces and quotas in the file',
     expect(said('db')).toMatch(
       /^refused \| PersistentVolumeClaim \| .*"data-db-2" is forbidden: exceeded quota: disks/,
     );
-    expect(said('agent')).toMatch(/^refused \| Pod \| .*serviceaccount "nobody" not found$/);
+    expect(said('agent')).toMatch(/^refused \| Pod \| .*serviceaccount "nobody" not found \| .*--skip ServiceAccount$/);
     expect([said('fine'), said('huge')]).toEqual(['accepted', 'accepted']);
   });
 
@@ -280,5 +280,9 @@ describe('the dump of a cluster', () => {
     expect(said('web')).toBe('accepted');
     expect(said('fifth')).toMatch(/^refused .*used: pods=4, limited: pods=4$/);
     expect(said('guarded')).toMatch(/^accepted \| not simulated: the webhook guard.example.com/);
+  });
+
+  it('gets a note for the rules that it lacks', () => {
+    expect(report.notes[0]).toMatch(/^the dump has no admission policies, no limit ranges, no Pod Security labels;/);
   });
 });

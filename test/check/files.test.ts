@@ -1,7 +1,7 @@
 /** How `check` reads files and prints its report. */
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { objectsIn } from '../../src/check/documents.ts';
 import { runWords } from '../../src/cli/main.ts';
@@ -149,10 +149,78 @@ describe('the command', () => {
     [['-f', 'https://example.org/a.yaml'], 'check reads no URLs'],
     [['-f', '-'], 'standard input is a terminal'],
     [['-f', write('empty.yaml', '# nothing\n')], 'there is no Kubernetes object in'],
+    [['-f', 'a.yaml', '--skip', ''], '--skip takes a path or a kind'],
+    [['-f', write('only.yaml', map('a')), '--skip', 'only.yaml'], 'left out by --skip only.yaml'],
     [['-f', 'a.yaml', '-n', 'My Shop'], '--namespace takes'],
     [['-f', 'a.yaml', '--cluster', 'bare'], 'no API server'],
     [['-f', 'a.yaml', '-o', 'yaml'], '--output takes json or junit'],
   ])('%j is bad usage', async (words, sentence) => {
     expect(await run(...words)).toEqual({ status: 2, out: '', errors: expect.stringContaining(sentence) });
+  });
+});
+
+describe('an ordinary repository', () => {
+  const custom = (apiVersion: string, kind: string) =>
+    `{apiVersion: ${apiVersion}, kind: ${kind}, metadata: {name: a}}`;
+  const pod = 'serviceAccountName: a, priorityClassName: b, runtimeClassName: c, containers: [{name: a, image: a}]';
+  const files = {
+    'charts/shop/templates/a.yaml': '{{- if .Values.a }}\na: {{ b }}',
+    'grafana/sources.yaml': 'apiVersion: 1',
+    'k8s/job.yaml': `{apiVersion: batch/v1, kind: Job, metadata: {name: a, namespace: shop}, spec: {template: {spec: {restartPolicy: Never, ${pod}}}}}`,
+    'k8s/monitor.yaml': custom('monitoring.coreos.com/v1', 'ServiceMonitor'),
+    'skaffold.yaml': 'apiVersion: skaffold/v4beta6\nkind: Config',
+    'tsconfig.json': '{\n// a comment\n"compilerOptions": {}}',
+  };
+  for (const [name, content] of Object.entries(files)) write(`repo/${name}`, content);
+  const repo = join(root, 'repo');
+
+  it.each([
+    ['charts', ['charts/shop/templates/a.yaml']],
+    ['templates/', ['charts/shop/templates/a.yaml']],
+    ['charts/**/a.yaml', ['charts/shop/templates/a.yaml']],
+    ['*.json', ['tsconfig.json']],
+    ['k8s/m*', ['k8s/monitor.yaml']],
+    [join(repo, 'grafana'), ['grafana/sources.yaml']],
+    ['./grafana', []],
+    ['chart', []],
+    ['repo', []],
+  ])('has files that --skip %s matches', async (skip, skipped) => {
+    const read = [await readManifestFiles([repo], [skip])].flat();
+    expect(read.flatMap((each) => (typeof each !== 'string' && each.skip ? relative(repo, each.file) : []))).toEqual(
+      skipped,
+    );
+  });
+
+  it('passes with --skip and --ignore-unknown-kinds, which count what they leave out', async () => {
+    const skips = 'charts,grafana,*.json,skaffold/v4beta6/Config,Namespace,ServiceAccount,PriorityClass,RuntimeClass';
+    const { status, out } = await run('-f', repo, '--skip', skips, '--skip', 'nope', '--ignore-unknown-kinds');
+    expect([status, ...out.trimEnd().split('\n')]).toEqual([
+      0,
+      'repo/charts/shop/templates/a.yaml:1: skipped: left out by --skip charts',
+      'repo/grafana/sources.yaml:1: skipped: left out by --skip grafana',
+      'repo/k8s/monitor.yaml:1: skipped: ServiceMonitor a: the cluster has no such kind in monitoring.coreos.com/v1 (--ignore-unknown-kinds)',
+      'repo/skaffold.yaml:1: skipped: Config: left out by --skip skaffold/v4beta6/Config',
+      'repo/tsconfig.json:1: skipped: left out by --skip *.json',
+      'assumed to exist, because of --skip: Namespace shop, ServiceAccount shop/a, PriorityClass b, RuntimeClass c',
+      '--skip nope left nothing out',
+      '1 accepted, 0 refused, 5 skipped',
+    ]);
+  });
+
+  it('still fails for a misspelled or removed kind, and every JUnit suite has its counts', async () => {
+    const wrong = [
+      custom('apps/v1', 'Deploymnet'),
+      custom('app/v1', 'Deployment'),
+      custom('extensions/v1beta1', 'Ingress'),
+    ];
+    const file = write('kinds.yaml', [...wrong, custom('example.com/v1', 'Deployment')].join('\n---\n'));
+    const { status, out } = await run('-f', file, '--ignore-unknown-kinds', '--skip', 'nope', '-o', 'junit');
+    expect([status, out.match(/<testsuite .*/g)]).toEqual([
+      1,
+      [
+        '<testsuite name="kinds.yaml" tests="4" failures="3" errors="0" skipped="1">',
+        '<testsuite name="notes" tests="0" failures="0" errors="0" skipped="0">',
+      ],
+    ]);
   });
 });
