@@ -3,7 +3,7 @@
  * a bug), and while it is stopped by Ctrl-Z.
  */
 import { writeSync } from 'node:fs';
-import type { Device, DeviceOptions } from '../platform/terminal.ts';
+import { type Device, type DeviceOptions, restoreModes } from '../platform/terminal.ts';
 import { createRecorder } from './recorder.ts';
 
 const enterAlternate = '\x1b[?1049h';
@@ -13,7 +13,6 @@ const showCursor = '\x1b[?25h';
 const bracketedPasteOn = '\x1b[?2004h';
 const bracketedPasteOff = '\x1b[?2004l';
 const autowrapOff = '\x1b[?7l';
-const autowrapOn = '\x1b[?7h';
 
 /**
  * Takes over the terminal.
@@ -42,7 +41,9 @@ export function openDevice(options: DeviceOptions, first: (width: number, height
     if (!isEntered) return;
     isEntered = false;
     const screen = options.hasAlternateScreen ? leaveAlternate : '\r\n';
-    writeNow(`\x1b[0m${autowrapOn}${bracketedPasteOff}${screen}${showCursor}`);
+    const output = `${restoreModes}${bracketedPasteOff}${screen}${showCursor}`;
+    writeNow(output);
+    onOutput?.(output);
   };
   const suspend = () => {
     // Windows cannot suspend a process.

@@ -1,5 +1,8 @@
 /** User interfaces in a terminal: full screen, or line by line. */
 
+/** Resets the colours and turns line wrapping on: the beginning of what a program writes when it gives the terminal back. */
+export const restoreModes = '\x1b[0m\x1b[?7h';
+
 /** A terminal in full-screen mode: takes ANSI text, returns raw key sequences. */
 export interface Device {
   readonly width: number;

@@ -1,4 +1,5 @@
 /** Plays an asciicast recording. @source https://docs.asciinema.org/manual/asciicast/v2/ */
+import { restoreModes } from '../platform/terminal.ts';
 
 export interface Recording {
   readonly columns: number;
@@ -14,7 +15,9 @@ export function readRecording(content: string): Recording | undefined {
   const outputs = events.flatMap((event) => {
     if (!Array.isArray(event)) return [];
     const [atSeconds, kind, text]: readonly unknown[] = event;
-    return typeof atSeconds === 'number' && kind === 'o' && typeof text === 'string' ? [{ atSeconds, text }] : [];
+    if (typeof atSeconds !== 'number' || kind !== 'o' || typeof text !== 'string') return [];
+    // The player keeps the last screen, and restores the terminal itself.
+    return text.startsWith(restoreModes) ? [] : [{ atSeconds, text }];
   });
   return { columns: header.width, rows: header.height, outputs };
 }

@@ -40,7 +40,8 @@ test('commands are typed, run and undone; the notes follow; progress does not ch
   expect(JSON.parse(header)).toMatchObject({ version: 2, width: 120, height: 40 });
   for (const event of events) expect(JSON.parse(event)).toHaveLength(3);
   // The recording reproduces the screen, even after a resize.
-  expect(await played(events)).toBe(shown);
+  expect(await played(events.slice(0, -1))).toBe(shown);
+  expect(JSON.parse(events.at(-1) ?? '')[2]).toBe('\x1b[0m\x1b[?7h\x1b[?2004l\x1b[?1049l\x1b[?25h');
 
   // After a crash, the same command line from the shell's history resumes the talk.
   const again = open(home, 'learn', 'service-selector', '--present', '--record', recording);

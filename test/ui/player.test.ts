@@ -44,3 +44,8 @@ test('files that are not recordings are detected', () => {
   expect(readRecording('{"format":"k8s-descompuesto-session","version":1}')).toBeUndefined();
   expect(readRecording('k8sd1.00000000.x')).toBeUndefined();
 });
+
+test('the player keeps the last screen when the recording restores the terminal', () => {
+  const leave = JSON.stringify([2, 'o', '\x1b[0m\x1b[?7h\x1b[?2004l\x1b[?1049l\x1b[?25h']);
+  expect(readRecording([lines[0], lines[1], leave].join('\n'))?.outputs).toEqual([{ atSeconds: 0, text: 'a' }]);
+});
