@@ -62,6 +62,7 @@ describe('learn --on, against serve', () => {
       'y',
       ':hint',
       'ssh node-1 true',
+      'kubectl run root --image=nginx --privileged',
       `${BIND} --clusterrole=admin`,
       ':goals',
       'kubectl delete rolebinding fix',
@@ -75,6 +76,7 @@ describe('learn --on, against serve', () => {
     expect(output).toMatch(
       /ssh belongs to the simulated cluster[\s\S]*✗ robot.* secrets[\s\S]*Solved[\s\S]*is deleted/,
     );
+    expect(output).toContain('violates PodSecurity "baseline:latest"');
     expect(output).not.toMatch(/-n shop|:shop:/);
     expect(status).toBe(0);
     expect(names('namespaces')).toEqual(before);
@@ -138,6 +140,19 @@ describe.skipIf(!hasRealControlPlane)('with the real control plane in PATH', () 
     expect(output).toMatch(/✗ The robot[\s\S]*Solved[\s\S]*is deleted/);
     expect(status).toBe(0);
     expect(await kubectl('get namespaces')).not.toContain('k8sd-');
+  });
+
+  it('the cluster enforces Pod Security, and a made-up user gets the rights of the lesson', async () => {
+    const user = '$(kubectl config current-context):ines';
+    const { output, status } = await learn(kubeconfig, `logs-forbidden --on ${CONTEXT}`, [
+      'y',
+      'kubectl run root --image=nginx --privileged',
+      `kubectl create rolebinding fix --role=press-room --user=${user}`,
+      'kubectl create role press-room --verb=get,create --resource=pods/log,pods/exec',
+      ':wait',
+    ]);
+    expect(output).toMatch(/violates PodSecurity "baseline:latest"[\s\S]*Solved/);
+    expect(status).toBe(0);
   });
 
   it('the pods that its controllers have created stay in the copy of its dump', async () => {

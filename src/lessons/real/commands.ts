@@ -1,5 +1,7 @@
 /** Decides whether a command of a lesson is safe on a real cluster. Only what is listed here is allowed. */
+
 import { findKind } from '../../sim/api/kinds.ts';
+import { controlsRights, isOwnUser } from './rights.ts';
 
 /** Kinds that act only inside their namespace, cost nothing and need no add-on. */
 const CONTAINED_KINDS = [
@@ -25,7 +27,7 @@ const READING = [
 ];
 /** None of these flags selects another cluster, identity or namespace. */
 const WITH_VALUE = [
-  '-l', '-p', '--from-literal', '--image', '--limits', '--name', '--port', '--replicas', '--requests', '--resource', '--role', '--serviceaccount',
+  '-l', '-p', '--from-literal', '--image', '--limits', '--name', '--port', '--replicas', '--requests', '--role',
   '--target-port', '--timeout', '--type', '--verb',
 ]; // biome-ignore format: a list of names reads best as running text
 const SWITCHES = ['--force', '--overwrite', '--wait'];
@@ -82,13 +84,18 @@ export function isContainedChange([program, ...words]: readonly string[], scope:
   if (kinds === undefined) return hasFile;
   // `deployment/web node/node-1` names several kinds, and `app.kubernetes.io/name=web` none.
   const named = [kinds, ...names.filter((name) => name.includes('/') && !name.includes('='))];
-  return named.flatMap((each) => (each.split('/')[0] ?? '').split(',')).every(isContainedKind);
+  const changed = named.flatMap((each) => (each.split('/')[0] ?? '').split(','));
+  // What a patch makes of a role or a binding cannot be told from its text.
+  return changed.every(isContainedKind) && !(verb === 'patch' && changed.some(controlsRights));
 }
 
 function isContainedFlag(flag: string, value: string, operands: readonly string[], scope: Scope): boolean {
   if (flag === '-n' || flag === '--namespace') return value === scope.namespace;
   if (flag === '-f') return scope.files.includes(value);
   // For any other subcommand, it selects the credentials.
-  if (flag === '--user') return operands.join(' ').startsWith('create rolebinding');
+  if (flag === '--user')
+    return operands.join(' ').startsWith('create rolebinding') && isOwnUser(value, scope.namespace);
+  if (flag === '--serviceaccount') return value.split(',').every((each) => each.startsWith(`${scope.namespace}:`));
+  if (flag === '--resource') return !value.split(/[,"]/).some(controlsRights);
   return WITH_VALUE.includes(flag);
 }

@@ -2,9 +2,10 @@
  * Derives from a lesson's data whether it can run on a real cluster, and what has to be done there. It can if its fault, its solution and its
  * goals lie in API objects of one namespace.
  */
-import { dump, loadAll } from 'js-yaml';
+import { dump } from 'js-yaml';
 import { kindOf } from '../../sim/api/kinds.ts';
-import { at, isObject, objects, record, text } from '../../sim/kubectl/fields.ts';
+import { at, isObject, record, text } from '../../sim/kubectl/fields.ts';
+import { parseManifests } from '../../sim/kubectl/manifest.ts';
 import { partsOfTarget } from '../../sim/observe.ts';
 import { SMALL } from '../../sim/spec/named-clusters.ts';
 import { parseClusterSpec } from '../../sim/spec/parse.ts';
@@ -12,6 +13,7 @@ import { commandsIn } from '../commands-in.ts';
 import type { Forbidden, Lesson, Predicate } from '../lesson.ts';
 import { isContainedChange, isContainedKind, isReading, type Scope, simulatedCommandIn, wordsOf } from './commands.ts';
 import { renamed } from './renamed.ts';
+import { hasContainedRights, isHarmlessLabel, withPodSecurity } from './rights.ts';
 
 /** Why a lesson needs the simulation. */
 export type Obstacle = 'machines' | 'cluster' | 'outside' | 'nodes' | 'script' | 'images' | 'goals';
@@ -20,7 +22,7 @@ export interface RealLesson {
   /** With the new namespace in its goals, commands and texts. */
   readonly lesson: Lesson;
   readonly namespace: string;
-  /** Those of the lesson's own Namespace object, such as for pod security. */
+  /** Those of the lesson's own Namespace object, and those with which the cluster enforces Pod Security. */
   readonly namespaceLabels: Readonly<Record<string, unknown>>;
   /** The manifests and the learner's files: name → text. */
   readonly files: Readonly<Record<string, string>>;
@@ -33,6 +35,8 @@ export interface RealLesson {
 /** Fields and values that reach out of the namespace, or that would keep it from being deleted. */
 const OUTSIDE =
   /\b(host(Path|Network|PID|IPC|Port)|privileged|finalizers|LoadBalancer|NodePort|externalIPs|priorityClassName|volumeClaimTemplates)\b/i;
+/** In a patch, where the whole pod is not known: fields that `baseline` restricts. */
+const SECURITY = /capabilities|procMount|sysctls|seLinux|appArmor|seccomp|hostProcess/i;
 /** Fields whose effect depends on the number and names of the nodes. */
 const NODE_BOUND = /\b(nodeName|nodeSelector|nodeAffinity|podAntiAffinity|topologySpreadConstraints)\b/;
 /** Registries that exist only in the simulation. */
@@ -62,8 +66,11 @@ export function realLessonOf(given: Lesson, namespace: string): RealLesson | Obs
   );
   if (documents.length - created.length > 1 || !created.every((object) => isContained(object, namespace)))
     return 'outside';
+  const labels = record(own, 'metadata', 'labels');
+  if (!Object.keys(labels).every(isHarmlessLabel)) return 'outside';
   if (commands.includes(undefined) || changes.some(([program]) => program !== 'kubectl')) return 'script';
   if (OUTSIDE.test(content) || !changes.every((words) => isContainedChange(words, scope))) return 'outside';
+  if (changes.some((words) => SECURITY.test(words.join(' ')))) return 'outside';
   if (NODE_BOUND.test(content)) return 'nodes';
   if (!shownCommands(lesson).every((line) => staysInside(line, scope))) return 'outside';
   if (MADE_UP_IMAGE.test(content)) return 'images';
@@ -74,7 +81,7 @@ export function realLessonOf(given: Lesson, namespace: string): RealLesson | Obs
   return {
     lesson,
     namespace,
-    namespaceLabels: record(own, 'metadata', 'labels'),
+    namespaceLabels: withPodSecurity(labels),
     files,
     objects: [...new Set(created.map((object) => `${text(object, 'kind')}/${text(object, 'metadata', 'name')}`))],
     steps: [...applied, ...changes.map((words) => words.slice(1))],
@@ -103,8 +110,9 @@ function documentsOf(lesson: Lesson): readonly unknown[] | undefined {
   }
 }
 
+/** Reads as kubectl does, so that no merge key hides a field. @throws if it is no manifest */
 function documentsIn(content: string): unknown[] {
-  return loadAll(content, { maxAliases: 100 }).filter((document) => document !== null);
+  return parseManifests(content, '').map(({ object }) => object);
 }
 
 /** The tutor creates the namespace itself. Other files keep their text, because learners edit them. */
@@ -116,13 +124,13 @@ function withoutNamespace(content: string): string {
 
 function isContained(object: unknown, namespace: string): boolean {
   const kind = kindOf(text(object, 'apiVersion'), text(object, 'kind'));
-  const isOwn = (named: unknown) => (at(named, 'namespace') ?? namespace) === namespace;
   return (
     isObject(object) &&
     !('items' in object) &&
     kind !== undefined &&
     isContainedKind(kind.plural) &&
-    [object['metadata'], ...objects(object, 'subjects')].every(isOwn)
+    (at(object, 'metadata', 'namespace') ?? namespace) === namespace &&
+    hasContainedRights(object, namespace)
   );
 }
 

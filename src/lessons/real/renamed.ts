@@ -22,6 +22,17 @@ export function renamed(lesson: Lesson, from: string, to: string): Lesson {
     const [name, namespace = 'default'] = rest.reverse();
     return name !== undefined && namespace === old ? `${kind}/${to}/${name}` : value;
   };
+  return withOwnUsers(mapStrings(lesson, '', inField) as Lesson, to);
+}
+
+/** The people whom the goals impersonate are made up, but a real user may have the same name. So `ines` becomes `NAMESPACE:ines`. */
+function withOwnUsers(lesson: Lesson, namespace: string): Lesson {
+  const users = Object.values(lesson.goals).flatMap(({ predicate }) =>
+    predicate.kind === 'canI' ? [predicate.as] : [],
+  );
+  const own = (user: string) => (users.includes(user) && /^[\w-]+$/.test(user) ? `${namespace}:${user}` : user);
+  const inField = (field: string, value: string) =>
+    field === 'as' ? own(value) : value.replace(/(?<=--(?:as|user)[ =]|kind: User,?\s{1,20}name: )[\w@.:-]+/g, own);
   return mapStrings(lesson, '', inField) as Lesson;
 }
 

@@ -6,11 +6,17 @@ export interface Question {
   readonly context: string;
   readonly server: string;
   readonly namespace: string;
+  readonly namespaceLabels: Readonly<Record<string, unknown>>;
   readonly objects: readonly string[];
   readonly commands: readonly string[];
 }
 
 const indented = (lines: readonly string[]) => lines.map((line) => `    ${line}\n`).join('');
+
+const labelText = (labels: Question['namespaceLabels']) =>
+  Object.entries(labels)
+    .map(([name, value]) => `${name}=${value}`)
+    .join(`\n${' '.repeat(13)}`);
 
 const en = {
   obstacles: {
@@ -30,10 +36,18 @@ const en = {
   noContext: (name: string, known: readonly string[]) =>
     `your kubeconfig has no context ${JSON.stringify(name)}; ${known.length === 0 ? 'it has none at all' : `it has ${known.join(', ')}`}.`,
   noServer: (name: string) => `the context ${JSON.stringify(name)} names no server; check it with kubectl config view.`,
-  plan: ({ context, server, namespace, objects, commands }: Question) => `This lesson will run on a real cluster.
+  plan: ({
+    context,
+    server,
+    namespace,
+    namespaceLabels,
+    objects,
+    commands,
+  }: Question) => `This lesson will run on a real cluster.
   Context:   ${context}
   Server:    ${server}
   Creates:   the namespace ${namespace}, and in it ${objects.join(', ')}
+  Labels:    ${labelText(namespaceLabels)}
   Runs in that namespace:
 ${indented(commands)}It changes nothing else, and deletes the namespace at the end, also after Ctrl-C.
 `,
@@ -80,10 +94,18 @@ const es: OnClusterText = {
     `tu kubeconfig no tiene el contexto ${JSON.stringify(name)}; ${known.length === 0 ? 'no tiene ninguno' : `tiene ${known.join(', ')}`}.`,
   noServer: (name) =>
     `el contexto ${JSON.stringify(name)} no indica ningún servidor; revísalo con kubectl config view.`,
-  plan: ({ context, server, namespace, objects, commands }) => `Esta lección se ejecutará en un clúster real.
+  plan: ({
+    context,
+    server,
+    namespace,
+    namespaceLabels,
+    objects,
+    commands,
+  }) => `Esta lección se ejecutará en un clúster real.
   Contexto:  ${context}
   Servidor:  ${server}
   Crea:      el namespace ${namespace} y, dentro de él, ${objects.join(', ')}
+  Etiquetas: ${labelText(namespaceLabels)}
   Ejecuta en ese namespace:
 ${indented(commands)}No cambia nada más, y borra el namespace al final, también después de Ctrl-C.
 `,
