@@ -48,6 +48,8 @@ export const SLOW_FILES = [
   'runtime/own-images',
   'check/check',
   'cli/examples',
+  'cli/users-files',
+  'sim/cluster-file',
   'cli/serve-control',
   'serve/helm-parity',
   'e2e/fake-tutor',

@@ -15,5 +15,6 @@ export function clusterFromFlags(
     withSecrets: switches.has('with-secrets'),
     language: decideLanguage(values.get('lang'), environment),
     onNotice: (notice) => stderr.write(notice),
+    onWarning: (warning) => stderr.write(`k8s-descompuesto: ${warning}\n`),
   });
 }

@@ -1,4 +1,5 @@
 /** Types that all commands share. */
+import { plainText } from '../lessons/plain-text.ts';
 import type { Platform } from '../platform/platform.ts';
 import type { Flag, Parsed } from './flags.ts';
 
@@ -42,6 +43,16 @@ export interface CommandContext {
 
 /** Prints an error to stderr. @returns `status`, the exit status */
 export function complain(context: CommandContext, sentence: string, status: number): number {
-  context.stderr.write(`k8s-descompuesto: ${sentence}\n`);
+  context.stderr.write(`k8s-descompuesto: ${plainText(sentence)}\n`);
   return status;
+}
+
+/** For commands that print lessons, which may come from strangers: nothing that they write can control the terminal. */
+export function withPlainOutput(run: CommandRun): CommandRun {
+  return (parsed, { stdout, stderr, ...context }) =>
+    run(parsed, {
+      ...context,
+      stdout: { isTTY: stdout.isTTY, write: (text) => stdout.write(plainText(text)) },
+      stderr: { write: (text) => stderr.write(plainText(text)) },
+    });
 }

@@ -1,7 +1,9 @@
 /** `doctor`: checks whether the tutor can run on this machine and terminal. */
-import { accessSync, constants, existsSync, readFileSync } from 'node:fs';
+
+import { accessSync, constants, existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { terminalSize } from '../node/device.ts';
+import { readText } from '../node/read-text.ts';
 import { progressDirectory } from '../node/state-folder.ts';
 import { progressPath, progressVersion } from '../ui/progress-file.ts';
 import { decideLanguage } from '../ui/text/language.ts';
@@ -80,7 +82,7 @@ function saveCheck(path: string): Check {
   }
   if (!existsSync(path)) return { name: 'save file', ok: true, detail: `${path} (none yet)` };
   try {
-    const value: unknown = JSON.parse(readFileSync(path, 'utf8'));
+    const value: unknown = JSON.parse(readText(path));
     const version = typeof value === 'object' && value !== null && 'version' in value ? value.version : undefined;
     if (typeof version === 'number' && version <= progressVersion) return { name: 'save file', ok: true, detail: path };
     return { name: 'save file', ok: false, detail: `${path} comes from a newer version; the tutor will put it aside` };

@@ -2,12 +2,12 @@
 import type { Lesson } from '../lessons/lesson.ts';
 import { openLessons } from '../lessons/open-lessons.ts';
 import { decideLanguage, type Language, textFor } from '../ui/text/language.ts';
-import { type CommandRun, complain, exitStatus } from './command.ts';
+import { complain, exitStatus, withPlainOutput } from './command.ts';
 import { escaped, html, htmlPage, inline } from './export/html.ts';
 import { ownRoots } from './lesson-roots.ts';
 import { noSuchLesson } from './no-such-lesson.ts';
 
-export const runHandout: CommandRun = async (parsed, context) => {
+export const runHandout = withPlainOutput(async (parsed, context) => {
   const { environment, platform, stdout } = context;
   const language = decideLanguage(parsed.values.get('lang'), environment);
   if (!language) return complain(context, 'K8SD_LANG takes es or en.', exitStatus.usage);
@@ -26,7 +26,7 @@ export const runHandout: CommandRun = async (parsed, context) => {
   }
   stdout.write(handoutPage(chosen, language));
   return exitStatus.good;
-};
+});
 
 export function handoutPage(lessons: readonly Lesson[], language: Language): string {
   return htmlPage(lessons, language, lessons.map((lesson) => lessonSection(lesson, language)).join('\n'));

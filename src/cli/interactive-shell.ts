@@ -1,8 +1,10 @@
 /** The interactive `shell`, with Node's readline for line editing. */
+
 import { createInterface, type Interface } from 'node:readline';
 import { enter } from '../lessons/prepare.ts';
 import { createOutsideEditor } from '../node/outside-editor.ts';
 import { progressDirectory } from '../node/state-folder.ts';
+import { cleanText } from '../shell/clean-text.ts';
 import type { Gateway, Pace } from '../shell/gateway.ts';
 import type { Shell } from '../shell/shell.ts';
 import type { World } from '../sim/world.ts';
@@ -78,7 +80,7 @@ export async function runInteractiveShell(
   const ask = () => {
     // readline would overwrite output that does not end with a newline.
     if (!endsLine) write('\n');
-    lines.setPrompt(shell.prompt());
+    lines.setPrompt(cleanText(shell.prompt()));
     lines.prompt();
   };
   const run = async (line: string) => {

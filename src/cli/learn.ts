@@ -15,7 +15,7 @@ import { beatsOf } from '../ui/present/beats.ts';
 import { forgetTalk, readTalk, type SavedTalk } from '../ui/present/saved-talk.ts';
 import { type Language, textFor } from '../ui/text/language.ts';
 import { createTheme } from '../ui/theme.ts';
-import { type CommandContext, type CommandRun, complain, exitStatus } from './command.ts';
+import { type CommandContext, complain, exitStatus, withPlainOutput } from './command.ts';
 import { exportLessons } from './export/export.ts';
 import { waitUntilMet } from './export/played-lesson.ts';
 import type { Parsed } from './flags.ts';
@@ -28,7 +28,7 @@ const transcriptWidth = 80;
 /** Simulated time after which a solution that has not met the goals counts as failed. */
 const solutionTimeoutSeconds = 600;
 
-export const runLearn: CommandRun = async (parsed, context) => {
+export const runLearn = withPlainOutput(async (parsed, context) => {
   const ids = parsed.operands;
   const [id] = ids;
   const settled = settle(parsed, context);
@@ -113,7 +113,7 @@ export const runLearn: CommandRun = async (parsed, context) => {
   const played = lessons.find((lesson) => lesson.id === id) ?? lessons[0];
   if (!played) return complain(context, 'there are no lessons.', exitStatus.failed);
   return transcribe(played, settled.language, context);
-};
+});
 
 function misuseOfRoomOrExport({ operands, switches, values }: Parsed): string | undefined {
   if (switches.has('room') && !switches.has('present')) return '--room belongs to a talk: add --present.';

@@ -4,10 +4,10 @@ import { formatComplaint } from '../lessons/load.ts';
 import { progressDirectory } from '../node/state-folder.ts';
 import { loadProgress, progressPath } from '../ui/progress-file.ts';
 import { decideLanguage, textFor } from '../ui/text/language.ts';
-import { type CommandRun, complain, exitStatus } from './command.ts';
+import { complain, exitStatus, withPlainOutput } from './command.ts';
 import { ownRoots } from './lesson-roots.ts';
 
-export const runLessons: CommandRun = async (parsed, context) => {
+export const runLessons = withPlainOutput(async (parsed, context) => {
   const language = decideLanguage(parsed.values.get('lang'), context.environment);
   if (!language) return complain(context, 'K8SD_LANG takes es or en.', exitStatus.usage);
   const { files } = context.platform;
@@ -39,4 +39,4 @@ export const runLessons: CommandRun = async (parsed, context) => {
     }
   }
   return complaints.length === 0 ? exitStatus.good : exitStatus.failed;
-};
+});

@@ -2,8 +2,10 @@
 
 import { isatty } from 'node:tty';
 import { didYouMean } from '../lessons/did-you-mean.ts';
+import { plainText } from '../lessons/plain-text.ts';
 import { removeOldCache } from '../node/old-cache.ts';
 import { createNodePlatform } from '../node/platform.ts';
+import { InputError } from '../platform/input-error.ts';
 import { explainSaveProblem, saveProblem } from '../platform/save-problem.ts';
 import { describeWith } from '../sim/api/description-source.ts';
 import { type Command, type CommandContext, complain, exitStatus } from './command.ts';
@@ -87,7 +89,12 @@ async function runCommand(command: Command, words: readonly string[], context: C
     );
   }
   const start = await command.load();
-  return start(result.parsed, context);
+  try {
+    return await start(result.parsed, context);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return complain(context, error.message, error.status);
+  }
 }
 
 async function helpFor(command: Command): Promise<string> {
@@ -98,7 +105,7 @@ async function helpFor(command: Command): Promise<string> {
 function reportBug(error: unknown, words: readonly string[], context: CommandContext): number {
   const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
   context.stderr.write(
-    `k8s-descompuesto: this is our bug, sorry: ${message}\nPlease report it with the command line: k8s-descompuesto ${words.join(' ')}\n`,
+    `k8s-descompuesto: this is our bug, sorry: ${plainText(message)}\nPlease report it with the command line: k8s-descompuesto ${words.join(' ')}\n`,
   );
   return exitStatus.bug;
 }

@@ -1,11 +1,11 @@
 /** Reads the files and folders that `check -f` names. */
-import { readFileSync } from 'node:fs';
 import { basename, relative, sep } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import type { SourceFile } from '../check/documents.ts';
 import { matchesPath } from '../check/skips.ts';
-import { decodeText } from '../node/decode-text.ts';
 import { objectFilesAt } from '../node/object-files.ts';
+import { readText } from '../node/read-text.ts';
+import { decodeText } from '../platform/decode-text.ts';
 
 const PROBLEMS: Readonly<Record<string, string>> = { ENOENT: 'does not exist', EACCES: 'may not be read' };
 
@@ -26,7 +26,7 @@ export async function readManifestFiles(
       else
         for (const file of objectFilesAt(path, seen, (each) => skipOf(each) !== undefined)) {
           const skip = skipOf(file);
-          const text = skip === undefined ? decodeText(readFileSync(file)) : '';
+          const text = skip === undefined ? readText(file) : '';
           files.push({ file, text, isFound: file !== path, skip });
         }
     } catch (error) {

@@ -7,12 +7,12 @@ import { boardTime, readBoard } from '../ui/present/board.ts';
 import { composeNotes } from '../ui/present/notes-screen.ts';
 import { decideLanguage, textFor } from '../ui/text/language.ts';
 import { createTheme, decideAscii, decideColour } from '../ui/theme.ts';
-import { type CommandRun, complain, exitStatus } from './command.ts';
+import { complain, exitStatus, withPlainOutput } from './command.ts';
 
 const pollMs = 250;
 const printedSize = { width: 80, height: 24 };
 
-export const runNotes: CommandRun = async (parsed, context) => {
+export const runNotes = withPlainOutput(async (parsed, context) => {
   const { environment, platform, stdin, stdout } = context;
   const language = decideLanguage(parsed.values.get('lang'), environment);
   if (!language) return complain(context, 'K8SD_LANG takes es or en.', exitStatus.usage);
@@ -76,7 +76,7 @@ export const runNotes: CommandRun = async (parsed, context) => {
       }
     });
   });
-};
+});
 
 function isRunning(pid: number): boolean {
   try {

@@ -1,11 +1,14 @@
 /** A practice exam in the interactive shell, for pipes, screen readers and `--json`. */
+
 import type { ExamPlan } from '../lessons/exam-plan.ts';
 import { type ExamResult, type GradedTask, resultOf } from '../lessons/exam-result.ts';
 import { beginSitting, gradeAll, type Sitting } from '../lessons/exam-sitting.ts';
 import { openLessons } from '../lessons/open-lessons.ts';
+import { InputError } from '../platform/input-error.ts';
 import type { World } from '../sim/world.ts';
 import { examWordOf, isForbiddenAid } from '../ui/exam/exam-commands.ts';
 import { debriefLines, endQuestion, type PageLook, scoreLines, taskLines, taskListLines } from '../ui/exam/pages.ts';
+import { neutralise } from '../ui/line.ts';
 import { type Language, textFor } from '../ui/text/language.ts';
 import { createTheme } from '../ui/theme.ts';
 import { type CommandContext, exitStatus } from './command.ts';
@@ -35,7 +38,7 @@ export async function runPlainExam(
   const talk: CommandContext = isJson
     ? { ...context, stdout: { isTTY: context.stdout.isTTY, write: (words) => context.stderr.write(words) } }
     : context;
-  const say = (...lines: readonly string[]) => talk.stdout.write(`${lines.join('\n')}\n`);
+  const say = (...lines: readonly string[]) => talk.stdout.write(neutralise(`${lines.join('\n')}\n`, true));
   const look = { width: 80, theme: createTheme({ hasColour: false, isAscii: false, isPlain: true }), text };
   const { commands, grading, isPractice, rules, size } = text.exam;
   say(`${size(plan.certificate, sitting.tasks.length, sitting.minutes)}. ${isPractice}`, rules, '', commands);
@@ -59,9 +62,10 @@ function createHost({ leftMs, tasks }: Sitting, { language, look, say }: Output)
   const open = async (index: number): Promise<World | undefined> => {
     const task = tasks[index];
     if (task === undefined) return undefined;
-    at = index;
     if (!task.isBegun) say('', text.preparing);
-    const { world } = await task.open();
+    const world = await worldOf(task, say);
+    if (world === undefined) return index + 1 < tasks.length ? open(index + 1) : undefined;
+    at = index;
     const heading = `── ${text.task(at + 1, tasks.length)} · ${timeLeft()} ${'─'.repeat(30)}`;
     say('', heading, ...taskLines(task.lesson, language, look));
     return world;
@@ -94,6 +98,17 @@ function createHost({ leftMs, tasks }: Sitting, { language, look, say }: Output)
       return stay();
     },
   } satisfies Pick<ShellHost, 'take'> & { open: typeof open };
+}
+
+/** @returns undefined if the task cannot be staged, which it says */
+async function worldOf(task: Sitting['tasks'][number], say: Output['say']): Promise<World | undefined> {
+  try {
+    return (await task.open()).world;
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    say(error.message);
+    return undefined;
+  }
 }
 
 function reportLines(result: ExamResult, look: PageLook): string[] {

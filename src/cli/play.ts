@@ -1,6 +1,7 @@
 /** `play`: plays a recorded talk. It stops at each pause of the talk until a key is pressed. */
-import { readFileSync } from 'node:fs';
+
 import { terminalSize } from '../node/device.ts';
+import { readText } from '../node/read-text.ts';
 import { listenForKeys } from '../ui/key-input.ts';
 import { createPlayer, readRecording } from '../ui/player.ts';
 import { type CommandRun, complain, exitStatus } from './command.ts';
@@ -13,7 +14,7 @@ export const runPlay: CommandRun = async (parsed, context) => {
   if (file === undefined) return complain(context, 'play needs the file of a recording.', exitStatus.usage);
   let content: string;
   try {
-    content = readFileSync(file, 'utf8');
+    content = readText(file);
   } catch {
     return complain(context, `${file}: there is no such file, or it cannot be read.`, exitStatus.failed);
   }

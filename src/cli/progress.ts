@@ -1,5 +1,5 @@
 /** `progress export|import`: moves progress to another machine as one line of text. */
-import { readFileSync } from 'node:fs';
+import { readText } from '../node/read-text.ts';
 import { progressDirectory } from '../node/state-folder.ts';
 import { explainSaveProblem } from '../platform/save-problem.ts';
 import { joinProgress, packProgress, unpackProgress } from '../ui/portable-progress.ts';
@@ -54,7 +54,7 @@ function textOf(source: string | undefined, { stdin }: CommandContext): string |
   if (source?.startsWith('k8sd-progress-') || source?.startsWith('{')) return source;
   if (source === undefined && stdin.isTTY) return undefined;
   try {
-    return readFileSync(source === undefined || source === '-' ? 0 : source, 'utf8');
+    return readText(source === undefined || source === '-' ? 0 : source);
   } catch {
     return undefined;
   }

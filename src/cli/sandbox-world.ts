@@ -1,7 +1,7 @@
 /** Creates the tutor's first cluster for `--cluster` and `--state`. */
-import { bootedWorld } from '../lessons/booted-world.ts';
+import { bootedWorld, bootUntilReady } from '../lessons/booted-world.ts';
 import { openSession } from '../shell/open-session.ts';
-import { createWorld } from '../sim/world.ts';
+import { createWorld, NAMED_CLUSTERS } from '../sim/world.ts';
 import type { TutorOpening } from '../ui/set-up.ts';
 import { type Language, textFor } from '../ui/text/language.ts';
 import { clusterFromFlags } from './cluster-flags.ts';
@@ -10,6 +10,7 @@ import type { Parsed } from './flags.ts';
 import { readSession } from './saved-session.ts';
 
 const defaultSeed = 1;
+const mostWorkersTried = 50;
 
 /** @returns an error message when there is no such cluster */
 export async function openNamed(parsed: Parsed, context: CommandContext): Promise<TutorOpening | string> {
@@ -17,6 +18,9 @@ export async function openNamed(parsed: Parsed, context: CommandContext): Promis
   if (typeof spec === 'string') return spec;
   // The boot of a copy never happened in the original, so it is not shown.
   if (spec.copy !== undefined) return { world: await bootedWorld(spec, defaultSeed), isOld: true, isRunning: true };
+  // The tutor shows the boot, so a cluster file is tried first. For a large one that takes too long, and the map shows what fails.
+  const isFile = !Object.values(NAMED_CLUSTERS).includes(spec);
+  if (isFile && spec.workers <= mostWorkersTried) await bootUntilReady(createWorld(spec, defaultSeed));
   return { world: createWorld(spec, defaultSeed) };
 }
 

@@ -1,5 +1,5 @@
 /** Reads a saved session from a file or from the text that `share` prints. */
-import { readFileSync } from 'node:fs';
+import { readText } from '../node/read-text.ts';
 import type { Brotli } from '../platform/platform.ts';
 import type { OpenedSession } from '../shell/open-session.ts';
 import { type SavedSession, type SessionProblem, sessionFromText } from '../shell/session-text.ts';
@@ -17,7 +17,7 @@ export function readSession(given: string, brotli: Brotli | undefined): SavedSes
   const name = isText ? 'the shared text' : given;
   let content = given;
   try {
-    if (!isText) content = readFileSync(given, 'utf8');
+    if (!isText) content = readText(given);
   } catch (error) {
     const why =
       error instanceof Error && 'code' in error && error.code === 'ENOENT'

@@ -1,8 +1,9 @@
 /** `schedule`: explains where a pod, or each pod of a workload, would be scheduled, with the result of every filter and score plugin for every node. */
-import { readFileSync } from 'node:fs';
+
 import { createdFor, withReplicaSet } from '../check/workload-pods.ts';
 import { bootedWorld } from '../lessons/booted-world.ts';
 import { nodeFiles } from '../node/files.ts';
+import { readText } from '../node/read-text.ts';
 import { decisionText } from '../shell/decision-text.ts';
 import { decodeObject } from '../sim/api/decode.ts';
 import { SYSTEM_CLASSES } from '../sim/api/kinds/priorityclasses.ts';
@@ -77,7 +78,7 @@ export const runSchedule: CommandRun = async (parsed, context) => {
 
 function textIn(file: string): string {
   try {
-    return readFileSync(file === '-' ? 0 : file, 'utf8');
+    return readText(file === '-' ? 0 : file);
   } catch {
     throw new KubectlError(`${file} cannot be read`);
   }

@@ -1,7 +1,8 @@
 /** `shell`: runs bash on the simulated laptop without the tutor. Prints only the output of the commands. */
-import { readFileSync } from 'node:fs';
+
 import { bootedWorld } from '../lessons/booted-world.ts';
 import { enter } from '../lessons/prepare.ts';
+import { readText } from '../node/read-text.ts';
 import { saveFile } from '../node/save-file.ts';
 import { progressDirectory } from '../node/state-folder.ts';
 import { explainSaveProblem } from '../platform/save-problem.ts';
@@ -53,10 +54,10 @@ async function scriptOf(
     return file === undefined
       ? given
       : { problem: 'give either -c SCRIPT or a file, not both.', status: exitStatus.usage };
-  if (file === '-' || (file === undefined && !stdin.isTTY)) return readFileSync(0, 'utf8');
+  if (file === '-' || (file === undefined && !stdin.isTTY)) return readText(0);
   if (file === undefined) return undefined;
   try {
-    return readFileSync(file, 'utf8');
+    return readText(file);
   } catch {
     return { problem: `${file}: there is no such file, or it cannot be read.`, status: exitStatus.failed };
   }

@@ -5,7 +5,7 @@ import type { Lesson } from '../lessons/lesson.ts';
 import { loadLibrary } from '../lessons/library.ts';
 import { formatComplaint } from '../lessons/load.ts';
 import { type LessonProof, proofOf, trialsOf } from '../lessons/verify.ts';
-import { type CommandRun, complain, exitStatus } from './command.ts';
+import { complain, exitStatus, withPlainOutput } from './command.ts';
 import { ownRoots } from './lesson-roots.ts';
 import { noSuchLesson } from './no-such-lesson.ts';
 import { numberRange, wholeNumber } from './numbers.ts';
@@ -23,7 +23,7 @@ function seedRange(text: string): readonly number[] | undefined {
   return Array.from({ length: range.last - range.first + 1 }, (_, index) => range.first + index);
 }
 
-export const runVerify: CommandRun = async (parsed, context) => {
+export const runVerify = withPlainOutput(async (parsed, context) => {
   const wanted = parsed.values.get('seeds') ?? '3';
   const seeds = wholeNumber(wanted, 1, MOST_SEEDS) ?? seedRange(wanted);
   if (seeds === undefined)
@@ -60,7 +60,7 @@ export const runVerify: CommandRun = async (parsed, context) => {
   const ok = complaints.length === 0 && proofs.every((proof) => proof.ok);
   if (isJson) context.stdout.write(`${JSON.stringify({ lessons: proofs, ok }, undefined, 2)}\n`);
   return ok ? exitStatus.good : exitStatus.failed;
-};
+});
 
 /** Yields the proofs in the order of the lessons, whichever thread finishes first. */
 async function* prove(

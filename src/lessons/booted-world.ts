@@ -1,5 +1,7 @@
 /** Provides clusters that are ready for use: from the build's image, from an earlier boot in this process, or by booting them. */
+
 import type { Files } from '../platform/files.ts';
+import { InputError } from '../platform/input-error.ts';
 import { nextTurn } from '../platform/next-turn.ts';
 import { watchForRest } from '../sim/copy/rest.ts';
 import { afterTrial, TRIAL_SEED } from '../sim/copy/trial.ts';
@@ -15,6 +17,7 @@ import {
   worldAfterBoot,
   writeBootImage,
 } from '../sim/world.ts';
+import { bootFailure } from './boot-failure.ts';
 
 /** The default of every command, of the library and of lessons. An image takes about 180 kB of the package, so no other cluster has one. */
 const IMAGE = { file: 'small-booted.json', spec: NAMED_CLUSTERS.small, seed: 1 };
@@ -23,6 +26,7 @@ const MOST_KEPT_HOSTS = 160;
 const SECOND = 1_000_000;
 const PIECE_US = 250_000;
 const BOOT_LIMIT_SECONDS = 300;
+const USAGE_STATUS = 2;
 
 /** By `keyOf`. The one that was used longest ago comes first. */
 const kept = new Map<string, Booted>();
@@ -30,7 +34,7 @@ const kept = new Map<string, Booted>();
 /**
  * A new world in exactly the state that `bootUntilReady` leaves.
  * @param files  the package's files; without them, the first world of each spec and seed is booted
- * @throws       if the cluster does not come up
+ * @throws       InputError if the cluster does not come up
  */
 export async function bootedWorld(spec: ClusterSpec, seed: number, files?: Pick<Files, 'asset'>): Promise<World> {
   const key = keyOf(spec, seed);
@@ -93,10 +97,10 @@ export async function bootUntilReady(world: World): Promise<void> {
     await advanceInPieces(world, SECOND);
     if (isAtRest?.(world.kernel.state) ?? hasBooted(world)) return;
   }
-  const ready = objectsOf(world.kernel.state, 'nodes').length;
-  throw new Error(
-    `the cluster ${world.spec.name} did not come up within ${BOOT_LIMIT_SECONDS} s (${ready} nodes; seed ${world.seed})`,
-  );
+  const [crash] = world.crashes;
+  if (crash !== undefined)
+    throw new Error(`${crash.process} crashed during the boot (seed ${world.seed}): ${crash.error}`);
+  throw new InputError(`the cluster does not come up; check its settings: ${bootFailure(world)}`, USAGE_STATUS);
 }
 
 function hasBooted({ spec, kernel: { state } }: World): boolean {

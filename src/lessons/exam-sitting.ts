@@ -1,4 +1,5 @@
 /** A practice exam that is under way: its clock, its tasks and their clusters. The plain shell and the tutor's screen both use it. */
+import { InputError } from '../platform/input-error.ts';
 import type { ShellOptions } from '../shell/shell.ts';
 import { composeExam, type ExamTask, type Grade, grade, unmetGoals } from './exam.ts';
 import { type ExamPlan, minutesOf } from './exam-plan.ts';
@@ -61,7 +62,13 @@ function sittingTask(task: ExamTask, shellOptions: ShellOptions): SittingTask {
       opening ??= start();
       return opening;
     },
-    grade: async () => opening && grade((await opening).world, lesson, unmetAtStart),
+    async grade() {
+      // A task that could not be staged has said so, and must not cost the result of the others.
+      const prepared = await opening?.catch((error) =>
+        error instanceof InputError ? undefined : Promise.reject(error),
+      );
+      return prepared && grade(prepared.world, lesson, unmetAtStart);
+    },
   };
   return sat;
 }

@@ -9,8 +9,10 @@
  *     ## weak <key>           remark on a fix that works but is not a good one
  *     ## notes <step id>      speaker notes
  */
+
 import type { LessonText } from './lesson.ts';
 import type { LessonData } from './lesson-yaml.ts';
+import { MAX_NESTING, tooDeepLine } from './markdown-tokens.ts';
 import type { Complaint } from './yaml-place.ts';
 
 const MAX_BYTES = 256 * 1024;
@@ -24,6 +26,9 @@ export function readLessonText(
   const complain = (line: number, field: string, message: string) => complaints.push({ file, line, field, message });
   if (markdown.length > MAX_BYTES) complain(1, '', 'is larger than 256 kB');
   const sections = sectionsOf(markdown.slice(0, MAX_BYTES));
+  const deep = tooDeepLine(markdown.slice(0, MAX_BYTES));
+  if (deep !== undefined)
+    complain(deep, '', `nests quotes, lists or emphasis more than ${MAX_NESTING} levels deep; flatten it`);
   const head = sections[0];
   const title = /^# +(.+)$/m.exec(head?.text ?? '')?.[1]?.trim() ?? '';
   if (title === '') complain(1, 'title', 'must begin with a line # Title');
@@ -52,7 +57,7 @@ export function readLessonText(
     for (const line of section.text.split('\n')) {
       const option = /^- \*\*([\w-]+)\*\*: *(.+)$/.exec(line);
       if (option !== null && step.ask?.options.includes(option[1]!) === true)
-        options[`${step.id}/${option[1]}`] = option[2]!;
+        options[`${step.id}/${option[1]}`] = option[2]!.trimEnd();
       else lines.push(line);
     }
     steps[step.id] = lines.join('\n').trim();
@@ -83,8 +88,12 @@ interface Section {
 function sectionsOf(markdown: string): Section[] {
   const sections: { heading: string; line: number; lines: string[] }[] = [{ heading: '', line: 1, lines: [] }];
   let fenced = false;
-  markdown.split(/\r?\n/).forEach((line, index) => {
-    if (line.startsWith('```')) fenced = !fenced;
+  markdown.split(/\r?\n/).forEach((written, index) => {
+    const isFence = written.startsWith('```');
+    if (isFence) fenced = !fenced;
+    const trimmed = written.trimEnd();
+    // Spaces at the end of a line mean nothing, except that two of them break a line of prose.
+    const line = written.endsWith('  ') && trimmed !== '' && !fenced && !isFence ? `${trimmed}  ` : trimmed;
     if (!fenced && line.startsWith('## ')) sections.push({ heading: line.slice(3).trim(), line: index + 1, lines: [] });
     else sections.at(-1)!.lines.push(line);
   });

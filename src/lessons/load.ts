@@ -73,7 +73,7 @@ export function loadLesson(files: Files, folder: string, complaints: Complaint[]
 
 /** Formats a complaint: `src/x.yaml:12: goals.reachable: needs …`. */
 export function formatComplaint({ file, line, field, message }: Complaint): string {
-  return `${file}${line === 0 ? '' : `:${line}`}: ${field === '' ? '' : `${field}: `}${message}`;
+  return plainText(`${file}${line === 0 ? '' : `:${line}`}: ${field === '' ? '' : `${field}: `}${message}`);
 }
 
 /** Lesson folders below a root, sorted; does not follow links. */

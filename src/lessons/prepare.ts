@@ -1,10 +1,13 @@
 /** Prepares a lesson's cluster for the learner: boots it, applies the manifests and runs the timeline of faults. */
+
 import type { Files } from '../platform/files.ts';
+import { InputError } from '../platform/input-error.ts';
 import { createGateway, type Gateway } from '../shell/gateway.ts';
 import { createShell, type Shell, type ShellOptions } from '../shell/shell.ts';
-import { NAMED_CLUSTERS, parseClusterSpec, type World } from '../sim/world.ts';
+import { parseClusterSpec, type World } from '../sim/world.ts';
 import { advanceInPieces, bootedWorld } from './booted-world.ts';
 import type { Lesson } from './lesson.ts';
+import { plainText } from './plain-text.ts';
 import { sleepUntil } from './story-clock.ts';
 
 export interface Prepared {
@@ -14,21 +17,34 @@ export interface Prepared {
 }
 
 const SECOND = 1_000_000;
+/** As for a lesson that cannot be loaded. */
+const FAILED_STATUS = 1;
 
-/** Boots the lesson's cluster with this seed, as fast as possible. @param files  see `bootedWorld` */
+/**
+ * Boots the lesson's cluster with this seed, as fast as possible.
+ * @param files  see `bootedWorld`
+ * @throws       InputError if the lesson cannot be staged
+ */
 export async function prepare(
   lesson: Lesson,
   seed = lesson.world.seed,
   options: ShellOptions = {},
   files?: Files,
 ): Promise<Prepared> {
-  return stage(lesson, await boot(lesson.world.cluster, seed, files), options);
+  try {
+    return await stage(lesson, await boot(lesson.world.cluster, seed, files), options);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    throw new InputError(`${lesson.id}: ${plainText(error.message).replace(/\s+/g, ' ')}`, error.status);
+  }
 }
 
 /** @param cluster  a name or a spec, as in `lesson.yaml` */
-export function boot(cluster: string, seed: number, files?: Files): Promise<World> {
+export async function boot(cluster: string, seed: number, files?: Files): Promise<World> {
   const parsed = parseClusterSpec(cluster);
-  return bootedWorld(parsed.ok ? parsed.spec : NAMED_CLUSTERS.small, seed, files);
+  if (parsed.ok) return bootedWorld(parsed.spec, seed, files);
+  const problem = cluster.includes(':') ? parsed.errors.join('; ') : `there is no cluster '${cluster.trim()}'`;
+  throw new InputError(`world.cluster: ${problem}`, FAILED_STATUS);
 }
 
 /** Applies the lesson's manifests to a booted world and runs its timeline. */
@@ -42,7 +58,7 @@ async function stage(lesson: Lesson, world: World, options: ShellOptions = {}): 
   for (const { name, text } of lesson.world.manifests) {
     gateway.inject({ type: 'write-file', host: 'laptop', path: `/root/${name}`, content: text });
     const { exitCode, stderr } = await shell.runScript(`kubectl apply -f /root/${name}`);
-    if (exitCode !== 0) throw new Error(`${lesson.id}: ${name} cannot be applied: ${stderr.trim()}`);
+    if (exitCode !== 0) throw new InputError(`${name} cannot be applied: ${stderr.trim()}`, FAILED_STATUS);
   }
   await advanceInPieces(world, lesson.world.settleSeconds * SECOND);
   const from = world.now;
@@ -52,7 +68,8 @@ async function stage(lesson: Lesson, world: World, options: ShellOptions = {}): 
     if (clock !== undefined) await sleepUntil(clock, prepared);
     if (fault !== undefined) {
       const result = gateway.inject({ type: 'fault', fault, heal: false });
-      if (!result.ok) throw new Error(`${lesson.id}: the fault ${fault.kind} cannot be injected: ${result.error}`);
+      if (!result.ok)
+        throw new InputError(`the fault ${fault.kind} cannot be injected: ${result.error}`, FAILED_STATUS);
     }
     if (run !== undefined) await shell.runScript(run);
   }

@@ -1,4 +1,5 @@
 /** Schema of a lesson's fields. One definition parses files with helpful error messages and generates the JSON Schema for editors. */
+import { booleanOf } from '../sim/api/settings-yaml.ts';
 import { parseGoDuration } from '../sim/api/time.ts';
 import { didYouMean } from './did-you-mean.ts';
 import { plainText } from './plain-text.ts';
@@ -72,8 +73,8 @@ export function flag(description: string, fallback: boolean): Shape<boolean> {
     schema: { type: 'boolean', description, default: fallback },
     isOptional: true,
     read(place) {
-      const { value = fallback } = place;
-      if (typeof value !== 'boolean') place.complain('must be true or false');
+      const value = booleanOf(place.value ?? fallback);
+      if (value === undefined) place.complain('must be true or false');
       return value === true;
     },
   };
@@ -117,7 +118,7 @@ export function named<T>(description: string, each: Shape<T>): Shape<Record<stri
     isOptional: true,
     read(place) {
       complainUnlessMap(place);
-      return Object.fromEntries(Object.keys(place.fields).map((name) => [name, each.read(place.at(name))]));
+      return Object.fromEntries(Object.keys(place.fields).map((name) => [plainText(name), each.read(place.at(name))]));
     },
   };
 }

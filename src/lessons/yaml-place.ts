@@ -1,8 +1,8 @@
 /** A value in a YAML document with its position, for complaints with file, line and field. */
 
-import { load } from 'js-yaml';
 import { quoteRegex } from '../sim/api/regex/quote.ts';
 import { steadyRegex } from '../sim/api/regex/steady-regex.ts';
+import { readSettings } from '../sim/api/settings-yaml.ts';
 
 export interface Complaint {
   readonly file: string;
@@ -63,15 +63,13 @@ export function readYaml(file: string, text: string, complaints: Complaint[]): P
     return undefined;
   };
   if (text.length > MAX_BYTES) return fail(1, 'is larger than 256 kB');
-  let value: unknown;
-  try {
-    value = load(text, { maxDepth: 30 });
-  } catch (problem) {
-    const message = problem instanceof Error ? problem.message : String(problem);
-    return fail(Number(/\((\d+):\d+\)/.exec(message)?.[1] ?? 1), `is not YAML: ${message.split('\n')[0]}`);
-  }
+  // Spaces at the end of a line would end up in commands, where they break a `\` or the end of a here-document.
+  const lines = text.split('\n').map((line) => line.trimEnd());
+  const read = readSettings(lines.join('\n'));
+  if (!read.ok) return fail(read.line, `is not YAML: ${read.problem}`);
+  const { value } = read;
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return fail(1, 'must be a map of fields');
-  return new Place(value, { file, lines: text.split('\n'), complaints });
+  return new Place(value, { file, lines, complaints });
 }
 
 /** The line of a path, as far as its keys can be found; from 1. */

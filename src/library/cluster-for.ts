@@ -1,9 +1,9 @@
 /** Reads the value of `--cluster` and of the option `cluster`: a name, a cluster file, or the dump of a real cluster. */
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { relative } from 'node:path';
 import { didYouMean } from '../lessons/did-you-mean.ts';
-import { decodeText } from '../node/decode-text.ts';
 import { objectFilesAt } from '../node/object-files.ts';
+import { readText } from '../node/read-text.ts';
 import { type CopyOptions, copyCluster } from '../sim/copy/copy-cluster.ts';
 import { type DumpFolder, isDump } from '../sim/copy/read-dump.ts';
 import { type ClusterSpec, NAMED_CLUSTERS, parseClusterSpec } from '../sim/world.ts';
@@ -11,20 +11,22 @@ import { type ClusterSpec, NAMED_CLUSTERS, parseClusterSpec } from '../sim/world
 export interface DumpOptions extends CopyOptions {
   /** Gets the short notice about what the copy lacks. */
   readonly onNotice?: (notice: string) => void;
+  /** Gets a sentence for each field of a cluster file that has no effect. */
+  readonly onWarning?: (warning: string) => void;
 }
 
 /** @returns the cluster, or an error message */
 export function clusterFor(nameOrFile: string, options: DumpOptions = {}): ClusterSpec | string {
   const names = Object.keys(NAMED_CLUSTERS);
-  if (names.includes(nameOrFile)) return specOf(nameOrFile, nameOrFile);
+  if (names.includes(nameOrFile)) return specOf(nameOrFile, nameOrFile, options);
   let content: string | DumpFolder;
   try {
-    content = statSync(nameOrFile).isDirectory() ? readFolder(nameOrFile) : decodeText(readFileSync(nameOrFile));
+    content = statSync(nameOrFile).isDirectory() ? readFolder(nameOrFile) : readText(nameOrFile);
   } catch {
     const hint = didYouMean(nameOrFile, names);
     return `there is no cluster and no file ${JSON.stringify(nameOrFile)}${hint || `; clusters are ${names.join(', ')}.`}`;
   }
-  if (typeof content === 'string' && !isDump(content)) return specOf(content, nameOrFile);
+  if (typeof content === 'string' && !isDump(content)) return specOf(content, nameOrFile, options);
   const copy = copyCluster(content, options);
   if (!copy.ok) return `${nameOrFile}: ${copy.errors.join('; ')}.`.replace(/\?\.$/, '?');
   options.onNotice?.(copy.notice);
@@ -32,12 +34,12 @@ export function clusterFor(nameOrFile: string, options: DumpOptions = {}): Clust
 }
 
 function readFolder(folder: string): DumpFolder {
-  return Object.fromEntries(
-    objectFilesAt(folder).map((path) => [relative(folder, path), decodeText(readFileSync(path))]),
-  );
+  return Object.fromEntries(objectFilesAt(folder).map((path) => [relative(folder, path), readText(path)]));
 }
 
-function specOf(text: string, name: string): ClusterSpec | string {
+function specOf(text: string, name: string, { onWarning }: DumpOptions): ClusterSpec | string {
   const result = parseClusterSpec(text);
-  return result.ok ? result.spec : `${name}: ${result.errors.join('; ')}.`;
+  if (!result.ok) return `${name}: ${result.errors.join('; ')}.`;
+  for (const warning of result.warnings) onWarning?.(`${name}: ${warning}.`);
+  return result.spec;
 }

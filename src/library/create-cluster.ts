@@ -33,7 +33,7 @@ function specOf(cluster: unknown, options: DumpOptions): ClusterSpec {
   if (isRecord(cluster)) return parsed(cluster);
   if (typeof cluster !== 'string')
     throw new Error(`createCluster: cluster must be a name, the path of a file or an object, not ${shown(cluster)}.`);
-  const spec = clusterFor(cluster, options);
+  const spec = clusterFor(cluster, { ...options, onWarning: warn });
   if (typeof spec === 'string') throw new Error(`createCluster: ${spec}`);
   return spec;
 }
@@ -45,5 +45,10 @@ function withImages(spec: ClusterSpec, images: ClusterSpec['images']): ClusterSp
 function parsed(fields: object): ClusterSpec {
   const result = parseClusterSpec(JSON.stringify(fields));
   if (!result.ok) throw new Error(`createCluster: ${result.errors.join('; ')}.`);
+  for (const warning of result.warnings) warn(`${warning}.`);
   return result.spec;
+}
+
+function warn(warning: string): void {
+  process.emitWarning(`createCluster: ${warning}`);
 }

@@ -1,4 +1,5 @@
 /** `run` and `apply`: scripts in the simulated shell. */
+import { normalizeText } from '../platform/decode-text.ts';
 import { quote } from '../shell/bash-text.ts';
 import type { Shell } from '../shell/shell.ts';
 import type { CustomResourceDefinition } from '../sim/api/kinds/customresourcedefinitions.ts';
@@ -48,7 +49,7 @@ export function runScript(clock: Clock, shell: Promise<Shell>, { text, stdin, ti
     const cancelAlarm = gateway.alarm(gateway.world.now + timeoutUs, stop);
     const forget = clock.onClose(stop);
     const options = { signal: interrupt.signal, ...(stdin !== undefined && { stdin }) };
-    const result = await gateway.waitOutside(opened.runScript(text, options)).finally(() => {
+    const result = await gateway.waitOutside(opened.runScript(userText('run', text), options)).finally(() => {
       cancelAlarm();
       forget();
     });
@@ -110,10 +111,19 @@ function checkNamesAccepted({ metadata, status }: CustomResourceDefinition): voi
     throw new Error(`apply: the CustomResourceDefinition ${metadata.name} is not served: ${accepted.message}.`);
 }
 
+/** The text may come from `readFileSync(path, 'utf8')`, which keeps a byte order mark and garbles UTF-16. */
+function userText(method: string, text: string): string {
+  if (/^\uFFFD{0,2}(\0[^\0]|[^\0]\0){2}/.test(text))
+    throw new Error(
+      `${method}: this text is UTF-16 that was read as UTF-8; read its file with the encoding 'utf16le'.`,
+    );
+  return normalizeText(text);
+}
+
 function textOf(manifests: unknown): string {
   if (typeof manifests === 'string' && PATH.test(manifests))
     throw new Error(`apply takes YAML text or objects, not a path; read ${shown(manifests)} with readFileSync first.`);
-  if (typeof manifests === 'string') return manifests;
+  if (typeof manifests === 'string') return userText('apply', manifests);
   const objects: readonly unknown[] = Array.isArray(manifests) ? manifests : [manifests];
   const wrong = objects.findIndex((object) => !isRecord(object));
   if (wrong >= 0) throw new Error(`apply takes YAML text or objects, not ${shown(objects[wrong])}.`);

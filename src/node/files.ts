@@ -1,15 +1,17 @@
 /** File access through Node's file system API. */
+
 import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, watch } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { FileInfo, Files } from '../platform/files.ts';
+import { readText } from './read-text.ts';
 import { remove } from './remove.ts';
 import { saveFile } from './save-file.ts';
 
 const programFolder = dirname(fileURLToPath(import.meta.url));
 
 export const nodeFiles: Files = {
-  read: (path) => attempt(() => readFileSync(path, 'utf8')),
+  read: (path) => attempt(() => readText(path)),
   save: (path, text, isPrivate = false) =>
     saveFile(path, text, { mode: isPrivate ? 0o600 : 0o666, makesFolders: true }),
   rename: (from, to) => attempt(() => renameSync(from, to) ?? true) ?? false,
@@ -17,7 +19,7 @@ export const nodeFiles: Files = {
   look: (path) => attempt(() => infoOf(path)),
   list: (folder) => attempt(() => readdirSync(folder).sort()),
   watch: (folder, onChange) => void watch(folder, onChange),
-  asset: (name) => nodeFiles.read(join(programFolder, name)),
+  asset: (name) => attempt(() => readFileSync(join(programFolder, name), 'utf8')),
   get lessonSources() {
     let folder = programFolder;
     for (let i = 0; i < 4; i++) {

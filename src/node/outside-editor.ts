@@ -1,6 +1,8 @@
 /** `kubectl edit` in the tutor: hands the terminal to the user's $EDITOR while it is open. */
+
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { decodeCharacters, decodeText } from '../platform/decode-text.ts';
 import type { OutsideEditor } from '../platform/outside-editor.ts';
 import { remove } from './remove.ts';
 import { saveFile } from './save-file.ts';
@@ -48,7 +50,8 @@ export function createOutsideEditor(
           outside.tell(status === notFound ? 'missing' : 'failed', command);
           return undefined;
         }
-        const saved = readFileSync(file, 'utf8');
+        // An editor may change the encoding and the line endings; carriage returns that were there before stay.
+        const saved = (text.includes('\r') ? decodeCharacters : decodeText)(readFileSync(file));
         if (saved === text && performance.now() - openedAt < instantMs) outside.tell('instant', command);
         return saved;
       } finally {

@@ -2,7 +2,7 @@
 import type { SaveProblem } from './save-problem.ts';
 
 export interface Files {
-  /** @returns the text; undefined if the file does not exist or cannot be read */
+  /** @returns the text, see `decodeText`; undefined if the file does not exist or cannot be read */
   read(path: string): string | undefined;
   /**
    * Saves a file atomically and creates missing folders.

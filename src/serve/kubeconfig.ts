@@ -1,4 +1,5 @@
 /** Writes the kubeconfig for real clients. In an existing file, only our own entries change. */
+import { isUtf8 } from 'node:buffer';
 import { existsSync, readFileSync } from 'node:fs';
 import { dump } from 'js-yaml';
 import { saveFile } from '../node/save-file.ts';
@@ -35,7 +36,11 @@ export function writeKubeconfig(path: string, access: Access): WrittenKubeconfig
   let hadClusters = false;
   let withoutOurs = '';
   try {
-    old = existsSync(path) ? readFileSync(path, 'utf8') : '';
+    const bytes = existsSync(path) ? readFileSync(path) : Buffer.alloc(0);
+    // The file is written back, so it is not converted like others.
+    if (!isUtf8(bytes) || bytes.includes(0))
+      return `${path} is in UTF-16 or another encoding than UTF-8, so it stays as it is; save it as UTF-8, or name another file.`;
+    old = bytes.toString();
     const config = configOf(old);
     if (config === undefined ? !isBlank(old) : (config['kind'] ?? 'Config') !== 'Config')
       return `${path} is there but is no kubeconfig, so it stays as it is; name another file.`;

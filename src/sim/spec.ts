@@ -50,6 +50,11 @@ export interface ClusterSpec {
     /** Overrides by host name. */
     readonly hosts: Readonly<Record<string, Partial<HostCapacity>>>;
   };
+  /**
+   * Set when `capacity` has a fraction of a core, a number of pods, or a machine of a cloud's group. Earlier releases rounded or ignored these,
+   * and the sessions that they saved keep their machines.
+   */
+  readonly exactCapacity?: true | undefined;
   /** Assigned round-robin, to control planes and workers separately. Empty: no zone labels. */
   readonly zones: readonly string[];
   /** With two address families, `pods` and `services` are an IPv4 and an IPv6 range, separated by a comma. `nodeMask` is for IPv4. */

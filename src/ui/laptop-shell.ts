@@ -1,4 +1,5 @@
 /** The shell of the simulated laptop, loaded lazily but usable from the first key. */
+import { InputError } from '../platform/input-error.ts';
 import type { ShellSession } from './view.ts';
 
 /** The prompt shown until the shell is loaded. */
@@ -28,7 +29,19 @@ export function laptopShell(load: () => Promise<Shell>): ShellSession {
   );
   return {
     prompt: () => shell?.prompt() ?? firstPrompt,
-    run: async (line, write, signal) => (await open()).run(line, write, signal),
-    complete: async (line, cursor) => (await open()).complete(line, cursor),
+    run: (line, write, signal) =>
+      open().then(
+        (opened) => opened.run(line, write, signal),
+        (error) => {
+          if (!(error instanceof InputError)) throw error;
+          write(`${error.message}\n`);
+          return error.status;
+        },
+      ),
+    complete: (line, cursor) =>
+      open().then(
+        (opened) => opened.complete(line, cursor),
+        () => ({ from: cursor, candidates: [] }),
+      ),
   };
 }

@@ -1,6 +1,7 @@
 /** Writes a whole frame without Ink. */
+import { neutralise } from './line.ts';
 
 /** @returns the ANSI text of the frame; each row is erased before it is written, so that nothing flickers */
 export function plainFrame(lines: readonly string[]): string {
-  return `\x1b[H${lines.map((line) => `\x1b[2K${line}`).join('\r\n')}`;
+  return `\x1b[H${lines.map((line) => `\x1b[2K${neutralise(line, true)}`).join('\r\n')}`;
 }

@@ -3,6 +3,7 @@
  * appended, never redrawn.
  */
 
+import { InputError } from '../platform/input-error.ts';
 import { describeChanges, describeCluster } from './cluster-words.ts';
 import { createFind } from './find.ts';
 import { homeChoices, progressIn } from './home-choices.ts';
@@ -64,8 +65,12 @@ export async function startPlainTutor(options: PlainOptions): Promise<Remote> {
   const text = () => textFor(language);
   /** Input is read while a command runs, for Ctrl-C; lines typed meanwhile are queued here. */
   let work = Promise.resolve();
+  const tellMistake = (error: unknown) => {
+    if (!(error instanceof InputError)) throw error;
+    say(error.message);
+  };
   const inTurn = (action: () => void | Promise<void>) => {
-    work = work.then(action).then(ask).catch(options.onBug);
+    work = work.then(action).catch(tellMistake).then(ask).catch(options.onBug);
     return work;
   };
   const typed: string[] = [];
@@ -78,9 +83,7 @@ export async function startPlainTutor(options: PlainOptions): Promise<Remote> {
     onEnd: () => options.platform.program.exit(0),
     complete: async (line) => shell?.complete(line, line.length) ?? { from: line.length, candidates: [] },
   });
-  const say = (line: string) =>
-    conversation.write(`${line}
-`);
+  const say = (line: string) => conversation.write(`${neutralise(line)}\n`);
   const ask = () => conversation.ask(shell ? neutralise(shell.prompt()) : '> ');
   const show = (markdown: string) => {
     for (const line of composeMarkdown(markdown, width, options.theme)) say(line);
@@ -141,7 +144,7 @@ export async function startPlainTutor(options: PlainOptions): Promise<Remote> {
     else if (seen === '') say(learning.noWitness);
     else if (seen !== undefined) say(learning.doubt);
     if (question.explanation !== '' && answer !== undefined) show(question.explanation);
-    if (seen) say(neutralise(answer === undefined ? seen : `${learning.inOutput} ${seen}`));
+    if (seen) say(answer === undefined ? seen : `${learning.inOutput} ${seen}`);
   };
   /** Prints the verdicts not yet reported on this page. */
   const tellVerdicts = () => {
@@ -155,7 +158,7 @@ export async function startPlainTutor(options: PlainOptions): Promise<Remote> {
     say(
       `${isPrediction ? learning.expected : learning.suspected} ${chosen}. ${isRight ? right : `${wrong} ${answer}.`}`,
     );
-    if (seen !== '') say(neutralise(`${learning.inOutput} ${seen}`));
+    if (seen !== '') say(`${learning.inOutput} ${seen}`);
   };
   const tellGoals = () => {
     for (const goal of run?.view(language).goals ?? [])
@@ -256,16 +259,16 @@ export async function startPlainTutor(options: PlainOptions): Promise<Remote> {
       run.hint();
       const { hints: given, solution } = run.view(language);
       for (const hint of given.slice(hints.length)) show(hint);
-      for (const command of solution) say(neutralise(command));
+      for (const command of solution) say(command);
     },
     peek: () => {
       run?.peek();
-      for (const command of run?.view(language).solution ?? []) say(neutralise(command));
+      for (const command of run?.view(language).solution ?? []) say(command);
     },
     undo: () => {
       const command = cluster.undo();
       cluster.setPaused(false);
-      say(neutralise(command ? describeUndone(command, text()) : text().learning.nothingToUndo));
+      say(command ? describeUndone(command, text()) : text().learning.nothingToUndo);
     },
     goals: tellGoals,
     cluster: tellCluster,
@@ -279,7 +282,7 @@ export async function startPlainTutor(options: PlainOptions): Promise<Remote> {
     trace: (word) => {
       const rows = cluster.trace(5_000).filter(({ from, to, what }) => holds(`${from} ${to} ${what}`, word));
       for (const row of rows.slice(-traceRows))
-        say(neutralise(`${formatMoment(row.atUs)} ${row.from}${row.to === '' ? '' : ` → ${row.to}`}: ${row.what}`));
+        say(`${formatMoment(row.atUs)} ${row.from}${row.to === '' ? '' : ` → ${row.to}`}: ${row.what}`);
     },
     xray: tellXRay,
     pause: () => {
@@ -300,12 +303,12 @@ export async function startPlainTutor(options: PlainOptions): Promise<Remote> {
       wasWarned = false;
       const lines = cluster.why(word === '' ? undefined : word, text().why);
       if (lines.length === 0) say(text().why.allWell);
-      for (const line of lines) say(`${line.depth === 0 ? '' : '← '}${neutralise(line.text)}`);
+      for (const line of lines) say(`${line.depth === 0 ? '' : '← '}${line.text}`);
       if (isOpen) run?.nameCause(lines.find(({ isRoot }) => isRoot)?.text ?? '');
     },
     marks: () => {
       for (const { atUs, kind, subject, what } of cluster.history.marks().slice(-traceRows))
-        say(neutralise(`${formatTime(atUs, false)} ${text().time.marks[kind]}: ${subject} ${what}`));
+        say(`${formatTime(atUs, false)} ${text().time.marks[kind]}: ${subject} ${what}`);
     },
     rewind: () => {
       cluster.rewind(Math.min(rewindUs, cluster.clock().atUs - cluster.clock().earliestUs));
@@ -350,7 +353,7 @@ export async function startPlainTutor(options: PlainOptions): Promise<Remote> {
       const [name = '', word = ''] = line.slice(1).split(/\s+/);
       const command = commands[name];
       if (command) await command(word);
-      else say(text().plain.unknown(neutralise(line)));
+      else say(text().plain.unknown(line));
     } else if (option) {
       run?.answer(option.id);
       tellAnswer();
@@ -415,7 +418,7 @@ export async function startPlainTutor(options: PlainOptions): Promise<Remote> {
     type(line) {
       running?.abort();
       return inTurn(() => {
-        say(`$ ${neutralise(line)}`);
+        say(`$ ${line}`);
         return inLesson(line);
       });
     },

@@ -1,4 +1,5 @@
 /** The open cluster, lesson and shell of the tutor, and switching between screens and lessons. */
+import { InputError } from '../platform/input-error.ts';
 import type { World } from '../sim/world.ts';
 import { offerFromStart } from './command-offer.ts';
 import { createExamSession, type ExamSession } from './exam/exam-session.ts';
@@ -168,11 +169,12 @@ export function createSession(
     if (left === undefined) markNext();
     else markAfter(left);
   };
+  const fail = (error: unknown) => (error instanceof InputError ? session.say(error.message) : options.onBug(error));
   /** Until the cluster has booted, nothing else can be opened. */
   const prepare = (work: Promise<void>): Promise<void> => {
     isPreparing = true;
     state.sticky = text().lesson.preparing;
-    return work.catch(options.onBug).finally(() => {
+    return work.catch(fail).finally(() => {
       isPreparing = false;
       state.sticky = '';
       onPrepared();
@@ -187,7 +189,7 @@ export function createSession(
     text,
     draw: () => draw(false),
     leaveShell: () => session.leaveShell(),
-    onBug: options.onBug,
+    onBug: fail,
   });
 
   const session: Session = {

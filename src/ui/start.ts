@@ -1,4 +1,6 @@
 /** Runs the tutor on the real terminal until the user quits. */
+import { plainText } from '../lessons/plain-text.ts';
+import { InputError } from '../platform/input-error.ts';
 import type { OutsideEditor } from '../platform/outside-editor.ts';
 import type { Platform, Program } from '../platform/platform.ts';
 import type { Painter } from './mount.tsx';
@@ -25,13 +27,17 @@ export const bugStatus = 70;
 
 /**
  * @param repro  returns what is needed to reproduce the bug, once the tutor runs
- * @returns a function that reports a bug and exits
+ * @returns a function that reports a bug, or a mistake in a user's file, and exits
  */
 export function bugReporter(program: Program, repro: () => string | undefined): (error: unknown) => void {
   return (error) => {
+    if (error instanceof InputError) {
+      program.complain(`k8s-descompuesto: ${plainText(error.message)}\n`);
+      return program.exit(error.status);
+    }
     const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
     program.complain(
-      `k8s-descompuesto: this is our bug, sorry: ${message}\nPlease report it with what makes it happen again: ${repro() ?? 'the start'}\nYour progress is saved.\n`,
+      `k8s-descompuesto: this is our bug, sorry: ${plainText(message)}\nPlease report it with what makes it happen again: ${repro() ?? 'the start'}\nYour progress is saved.\n`,
     );
     program.exit(bugStatus);
   };

@@ -38,7 +38,7 @@ const isReady = (node: string) =>
     ?.status.conditions.some(({ type, status }: Record<string, string>) => type === 'Ready' && status === 'True');
 
 it('the public types name all faults, clusters and fields', () => {
-  type Inner = 'startMs' | 'hostPrefix' | 'copy';
+  type Inner = 'exactCapacity' | 'startMs' | 'hostPrefix' | 'copy';
   expectTypeOf<api.Fault>().toExtend<Fault>();
   expectTypeOf<Fault>().toExtend<api.Fault>();
   expectTypeOf<api.ClusterName>().toEqualTypeOf<keyof typeof NAMED_CLUSTERS>();

@@ -1,8 +1,10 @@
 /** `learn --export`: played lessons as one HTML or Markdown file to read offline or to print. */
+
 import type { Lesson } from '../../lessons/lesson.ts';
 import { plainText } from '../../lessons/plain-text.ts';
 import type { Language } from '../../ui/text/language.ts';
 import { escaped, html, htmlPage, inline } from './html.ts';
+import { fenced, safeLine, safeMarkdown } from './markdown.ts';
 import { type Block, playLesson } from './played-lesson.ts';
 
 export async function exportLessons(
@@ -41,20 +43,18 @@ function asHtml(block: Block): string {
 function asMarkdown(block: Block): string {
   switch (block.kind) {
     case 'title':
-      return `# ${block.text}`;
+      return `# ${safeLine(block.text)}`;
     case 'heading':
       return `## ${block.text}`;
     case 'label':
       return `### ${block.text}`;
     case 'markdown':
-      return block.text;
+      return safeMarkdown(block.text);
     case 'list':
-      return block.items.map((item) => `- ${item}`).join('\n');
+      return block.items.map((item) => `- ${safeLine(item)}`).join('\n');
     case 'terminal':
-    case 'map': {
-      // The fence is longer than any run of backticks in the output.
-      const fence = '`'.repeat(Math.max(2, ...(block.text.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
-      return `${fence}${block.kind === 'map' ? 'text' : 'console'}\n${block.text}\n${fence}`;
-    }
+      return fenced(block.text, 'console');
+    case 'map':
+      return fenced(block.text, 'text');
   }
 }

@@ -1,6 +1,7 @@
 /** Lessons as a single HTML file that needs no other file and no script. */
-import { Marked } from 'marked';
+import { getDefaults, type MarkedOptions, Parser, Renderer, type Tokens } from 'marked';
 import type { Lesson } from '../../lessons/lesson.ts';
+import { blockTokensOf, inlineTokensOf } from '../../lessons/markdown-tokens.ts';
 import { plainText } from '../../lessons/plain-text.ts';
 import type { Language } from '../../ui/text/language.ts';
 
@@ -26,21 +27,39 @@ ${body}
 }
 
 /** Lessons may come from untrusted authors, so HTML, images and non-http links are escaped. */
-const markdown = new Marked({
-  renderer: {
-    html: ({ text }) => escaped(text),
-    link: ({ href, text }) =>
-      /^https?:/.test(href) ? `<a href="${escaped(href)}">${escaped(text)}</a>` : escaped(text),
-    image: ({ text }) => escaped(text),
-  },
-});
+class SafeRenderer extends Renderer {
+  override html({ text }: Tokens.HTML | Tokens.Tag): string {
+    return escaped(text);
+  }
+
+  /** After a tag such as `<code>`, the parser marks text as escaped, although it is not. */
+  override text(token: Tokens.Text | Tokens.Escape): string {
+    return super.text(token.type === 'text' ? { ...token, escaped: false } : token);
+  }
+
+  override link({ href, text }: Tokens.Link): string {
+    return isWebLink(href) ? `<a href="${escaped(href)}">${escaped(text)}</a>` : escaped(text);
+  }
+
+  override image({ text }: Tokens.Image): string {
+    return escaped(text);
+  }
+}
+
+export function isWebLink(href: string): boolean {
+  return /^https?:/.test(href);
+}
 
 export function html(source: string): string {
-  return markdown.parse(plainText(source), { async: false });
+  return plainText(Parser.parse(blockTokensOf(plainText(source)), options()));
 }
 
 export function inline(source: string): string {
-  return markdown.parseInline(plainText(source), { async: false });
+  return plainText(Parser.parseInline(inlineTokensOf(plainText(source)), options()));
+}
+
+function options(): MarkedOptions {
+  return { ...getDefaults(), renderer: new SafeRenderer() };
 }
 
 export function escaped(text: string): string {

@@ -84,7 +84,8 @@ export function openLearnerShell({ stdin, stdout }: CommandContext): LearnerShel
       return value;
     },
     say(line = '') {
-      stdout.write(`${reader === undefined ? '' : '\r\x1b[K'}${line}\n`);
+      if (reader !== undefined) process.stdout.write('\r\x1b[K');
+      stdout.write(`${line}\n`);
       reader?.prompt(true);
     },
     run: (line, { env, cwd }) =>

@@ -168,6 +168,16 @@ function withinLimit({ limitMillis }: ProcessCpu, cores: number): number {
   return limitMillis > 0 ? Math.min(cores, limitMillis / 1_000) : cores;
 }
 
+/** A machine with a fraction of a core has whole processors and a quota of their time, like a node that is itself a container. */
+export const CPU_QUOTA_FILE = '/sys/fs/cgroup/cpu.max';
+
+/** @param read  reads a file of the machine */
+export function cpuMillisOf(read: (path: string) => string | undefined): number {
+  const processors = read('/proc/cpuinfo')?.match(/^processor/gm)?.length ?? 1;
+  const [quotaUs = 0, periodUs = 0] = read(CPU_QUOTA_FILE)?.split(' ').map(Number) ?? [];
+  return Math.min(1_000 * processors, Math.ceil((1_000 * quotaUs) / periodUs) || Infinity);
+}
+
 function coresOf(host: Host | undefined): number {
-  return host?.files.get('/proc/cpuinfo')?.content.match(/^processor/gm)?.length ?? 1;
+  return cpuMillisOf((path) => host?.files.get(path)?.content) / 1_000;
 }

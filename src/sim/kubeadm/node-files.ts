@@ -7,10 +7,12 @@
 
 import { isIpv6 } from '../api/address.ts';
 import { quantityMilliValue, quantityValue } from '../api/quantity.ts';
+import { CPU_QUOTA_FILE } from '../kernel/cpu.ts';
 import { type InstalledPackage, PACKAGE_LIST, writePackageList } from '../kernel/packages.ts';
 import { nextUint32, randomStream } from '../kernel/random.ts';
 import { SWAPS_HEADER } from '../kernel/swap.ts';
 import { allHostsOf, serviceIp } from '../spec/hosts.ts';
+import { WORKER } from '../spec/named-clusters.ts';
 import type { ClusterSpec, HostSpec } from '../spec.ts';
 import { type ClusterConfiguration, configurationOf } from './configuration.ts';
 import { repositoryFiles } from './package-repository.ts';
@@ -158,7 +160,11 @@ function kubeletFlags({ cloud }: ClusterSpec, host: HostSpec): string[] {
 
 function unitFiles(spec: ClusterSpec, host: HostSpec): Record<string, string> {
   const copied = spec.copy?.machines.find(({ name }) => name === host.name)?.kubeletFlags;
-  const extra = Object.entries({ ...spec.flags.kubelet, ...copied }).map(([name, value]) => `--${name}=${value}`);
+  const { pods } = host.capacity;
+  const maxPods = spec.exactCapacity && pods !== WORKER.pods ? { 'max-pods': String(pods) } : {};
+  const extra = Object.entries({ ...spec.flags.kubelet, ...maxPods, ...copied }).map(
+    ([name, value]) => `--${name}=${value}`,
+  );
   return {
     '/usr/lib/systemd/system/kubelet.service': `[Unit]
 Description=kubelet: The Kubernetes Node Agent
@@ -229,7 +235,9 @@ WantedBy=multi-user.target
 }
 
 function machineFiles(spec: ClusterSpec, host: HostSpec): Record<string, string> {
-  const cores = Math.max(1, Math.round(quantityMilliValue(host.capacity.cpu) / 1_000));
+  const millis = quantityMilliValue(host.capacity.cpu);
+  const hasQuota = spec.exactCapacity === true && millis % 1_000 !== 0;
+  const cores = hasQuota ? Math.ceil(millis / 1_000) : Math.max(1, Math.round(millis / 1_000));
   const memoryKb = Math.floor(quantityValue(host.capacity.memory) / 1_024);
   const diskKb = Math.floor(quantityValue(host.capacity.disk) / 1_024);
   const stream = randomStream(0, `machine/${spec.name}/${host.name}`);
@@ -245,6 +253,7 @@ function machineFiles(spec: ClusterSpec, host: HostSpec): Record<string, string>
     '/proc/sys/kernel/random/boot_id': `${uuid(hex(4))}\n`,
     '/proc/sys/kernel/osrelease': '6.12.48+deb13-amd64\n',
     '/proc/cpuinfo': `${Array.from({ length: cores }, (_, index) => cpu(index)).join('\n')}\n`,
+    ...(hasQuota && { [CPU_QUOTA_FILE]: `${millis * 100} 100000\n` }),
     '/proc/meminfo': `MemTotal:       ${memoryKb} kB\nSwapTotal:             0 kB\n`,
     '/proc/partitions': `major minor  #blocks  name\n\n 254        0 ${diskKb} vda\n`,
     '/etc/os-release':

@@ -126,7 +126,7 @@ export function parseManifests(content: string, source: string, validate = false
 /** After an object that cannot be decoded, reading continues; after a syntax error, it stops. */
 function* manifestsIn(content: string, source: string, validate: boolean): Generator<Manifest | KubectlError> {
   if (content.length > sizeLimitBytes) throw new KubectlError(`error parsing ${source}: the file is larger than 3 MiB`);
-  for (const part of documentsOf(content, source)) {
+  for (const part of documentsOf(content.replace(/^\uFEFF/, ''), source)) {
     if (part === null || part === undefined) continue;
     if (validate) {
       const problem = problemsOf(part);

@@ -2,10 +2,12 @@
  * The Node object: capacity, allocatable resources and conditions. Pure, except that it reads /proc.
  * @source pkg/kubelet/kubelet_node_status.go, pkg/kubelet/nodestatus/setters.go, pkg/kubelet/runtime.go
  */
+
 import { quantityMilliValue, quantityValue } from '../api/quantity.ts';
 import { formatGoDuration, formatTime } from '../api/time.ts';
 import type { Condition, Node, NodeStatus, ResourceList, Taint } from '../api/types.ts';
 import { isExtendedResource } from '../api/validation/resource-validation.ts';
+import { cpuMillisOf } from '../kernel/cpu.ts';
 import type { Io } from '../kernel/io.ts';
 import { installedVersion } from '../kernel/packages.ts';
 import type { KubeletMemory, MachineInfo } from './memory.ts';
@@ -17,11 +19,10 @@ const MAX_IMAGES = 50;
 
 export function readMachine(io: Io): MachineInfo {
   const read = (path: string) => io.readFile(path) ?? '';
-  const cores = [...read('/proc/cpuinfo').matchAll(/^processor\s*:/gm)].length;
   const memoryKb = Number(/^MemTotal:\s+(\d+)/m.exec(read('/proc/meminfo'))?.[1] ?? 0);
   const diskKb = Number(/(\d+) vda$/m.exec(read('/proc/partitions'))?.[1] ?? 0);
   return {
-    cpuMillis: Math.max(1, cores) * 1_000,
+    cpuMillis: cpuMillisOf(read),
     memoryBytes: memoryKb * 1_024,
     diskBytes: diskKb * 1_024,
     machineId: read('/etc/machine-id').trim(),
@@ -50,7 +51,7 @@ export function nodeCapacity(me: KubeletMemory): {
     diskBytes - sum(reserved('ephemeral-storage'), quantityValue) - threshold(me, 'nodefs.available', diskBytes);
   return {
     capacity: {
-      cpu: String(cpuMillis / 1_000),
+      cpu: cpuMillis % 1_000 === 0 ? String(cpuMillis / 1_000) : `${cpuMillis}m`,
       'ephemeral-storage': `${Math.floor(diskBytes / 1_024)}Ki`,
       ...huge,
       memory: `${Math.floor(memoryBytes / 1_024)}Ki`,

@@ -3,8 +3,9 @@
  * @source cmd/kube-scheduler/app/{server,options}
  */
 
-import { load } from 'js-yaml';
+import { boolYaml11Tag, CORE_SCHEMA } from 'js-yaml';
 import { uuidOf } from '../api/hash.ts';
+import { readSettings } from '../api/settings-yaml.ts';
 import { configFromKubeconfig, createApiClient, inClusterConfig } from '../client/api-client.ts';
 import { durationMs, flagBool, flagInt, flagMs, flagText, type ParsedFlags, parseFlags } from '../client/flags.ts';
 import { klog } from '../client/klog.ts';
@@ -140,13 +141,10 @@ function readConfiguration(io: Io, path: string): Read<KubeSchedulerConfiguratio
 
 /** Parses a KubeSchedulerConfiguration file; rejects removed kinds and versions (Policy, v1beta3). */
 export function parseConfiguration(text: string): Read<KubeSchedulerConfiguration> {
-  let parsed: unknown;
-  try {
-    parsed = load(text);
-  } catch (problem) {
-    const reason = problem instanceof Error ? (problem.message.split('\n')[0] ?? '') : String(problem);
-    return { ok: false, error: `couldn't get version/kind; json parse error: ${reason}` };
-  }
+  const read = readSettings(text, CORE_SCHEMA.withTags(boolYaml11Tag));
+  if (!read.ok)
+    return { ok: false, error: `couldn't get version/kind; json parse error: line ${read.line}: ${read.problem}` };
+  const parsed = read.value;
   if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) {
     return { ok: false, error: "couldn't get version/kind; json parse error: cannot unmarshal into Go value" };
   }

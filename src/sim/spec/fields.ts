@@ -11,9 +11,17 @@ export function wholeNumber(
   errors: string[],
 ): number {
   if (value === undefined) return fallback;
-  if (typeof value === 'number' && Number.isInteger(value) && value >= low && value <= high) return value;
+  // kubectl reads 1_000 as a number.
+  const number =
+    typeof value === 'string' && /^[1-9]\d*(_\d+)+$/.test(value) ? Number(value.replaceAll('_', '')) : value;
+  if (typeof number === 'number' && Number.isInteger(number) && number >= low && number <= high) return number;
   errors.push(`${where}: must be a whole number from ${low} to ${high}, not ${JSON.stringify(value)}`);
   return fallback;
+}
+
+/** Leaves out the fields without a value, which kubectl treats as absent. */
+export function givenFields(...given: Parameters<typeof fields>): Fields {
+  return Object.fromEntries(Object.entries(fields(...given)).filter(([, value]) => value !== null));
 }
 
 export function fields(value: unknown, where: string, errors: string[], known?: readonly string[]): Fields {

@@ -88,12 +88,20 @@ function ipv4HostsOf(spec: ClusterSpec): HostSpec[] {
         role: 'worker',
         ip: hostIp(++ip),
         zone: spec.zones[(n - 1) % spec.zones.length] ?? '',
-        capacity,
+        capacity: { ...capacity, ...(spec.exactCapacity && spec.capacity.hosts[`${group}-${n}`]) },
         podCidr: spec.network === 'none' ? '' : nodeCidr(ipv4Pods, spec.cidrs.nodeMask, index++),
         group,
         isSpare: n > minimum,
       });
-  return hosts;
+  return spec.cloud === undefined ? hosts : withRangesByName(hosts);
+}
+
+/** The cloud routes to the podCIDRs of the Node objects, which the controller manager assigns to the first nodes in the order of their names. */
+function withRangesByName(hosts: readonly HostSpec[]): HostSpec[] {
+  const nodes = hosts.filter(({ podCidr }) => podCidr !== '');
+  const first = nodes.filter(({ isSpare }) => !isSpare).sort((a, b) => (a.name < b.name ? -1 : 1));
+  const order = [...first, ...nodes.filter(({ isSpare }) => isSpare)];
+  return hosts.map((host) => ({ ...host, podCidr: nodes[order.indexOf(host)]?.podCidr ?? '' }));
 }
 
 /** `host:port` of the API, for all clients. */

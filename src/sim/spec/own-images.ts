@@ -1,7 +1,9 @@
 /** Reads and validates the user's own images: `images` of the cluster file, or of the library's options. */
+
 import { parseImagePattern } from '../api/image-reference.ts';
 import type { OwnImage, OwnImages } from '../api/own-image.ts';
 import { parseQuantity, quantityMilliValue } from '../api/quantity.ts';
+import { booleanOf } from '../api/settings-yaml.ts';
 import { parseDuration } from '../api/time.ts';
 import { fields } from './fields.ts';
 
@@ -123,7 +125,7 @@ const image = shape({
   memory: quantity('64Mi'),
   size: quantity('90M'),
   user: text('a user such as 1000, 1000:1000 or root', (given) => /^[\w.-]+(:[\w.-]+)?$/.test(given)),
-  shell: scalar('true or false', (value) => (typeof value === 'boolean' ? value : undefined)),
+  shell: scalar('true or false', booleanOf),
   commands: mapOf(
     text('one word of a command line', (given) => /^\S+$/.test(given)),
     shape(PROGRAM),

@@ -1,8 +1,9 @@
 /** Reads and validates the YAML file that specifies a cluster. */
 
-import { load } from 'js-yaml';
+import { FAILSAFE_SCHEMA } from 'js-yaml';
 import { formatCidr, isIpv6, parseCidr } from '../api/address.ts';
 import { parseQuantity, quantityMilliValue, quantityValue } from '../api/quantity.ts';
+import { booleanOf, readSettings } from '../api/settings-yaml.ts';
 import { OPTIONAL_ADDONS } from '../kubeadm/optional-addons.ts';
 import { KUBERNETES_VERSION, RELEASES } from '../kubeadm/releases.ts';
 import {
@@ -13,36 +14,35 @@ import {
   type HostCapacity,
   type MachineGroup,
 } from '../spec.ts';
-import { type Fields, fields, wholeNumber } from './fields.ts';
+import { type Fields, fields, givenFields, wholeNumber } from './fields.ts';
 import { allHostsOf, IPV6_NODE_MASK, MOST_WORKERS_OF_TWO } from './hosts.ts';
 import { CONTROL_PLANE, NAMED_CLUSTERS, SMALL, WORKER } from './named-clusters.ts';
 import { readOwnImages } from './own-images.ts';
+import { warningsOf } from './warnings.ts';
 
 export type SpecResult =
-  | { readonly ok: true; readonly spec: ClusterSpec }
+  /** `warnings`: about fields that have no effect. */
+  | { readonly ok: true; readonly spec: ClusterSpec; readonly warnings: readonly string[] }
   | { readonly ok: false; readonly errors: readonly string[] };
 
 /** Parses a cluster name or the text of a YAML file; missing fields default to those of `small`. */
 export function parseClusterSpec(text: string): SpecResult {
   if (Object.hasOwn(NAMED_CLUSTERS, text.trim()))
-    return { ok: true, spec: NAMED_CLUSTERS[text.trim() as keyof typeof NAMED_CLUSTERS] };
+    return { ok: true, spec: NAMED_CLUSTERS[text.trim() as keyof typeof NAMED_CLUSTERS], warnings: [] };
   if (text.length > 100_000) return { ok: false, errors: ['the file is larger than 100 kB'] };
-  let document: unknown;
-  try {
-    document = load(text, { maxDepth: 20 });
-  } catch (problem) {
-    return {
-      ok: false,
-      errors: [`not YAML: ${problem instanceof Error ? problem.message.split('\n')[0] : String(problem)}`],
-    };
-  }
+  const read = readSettings(text);
+  if (!read.ok) return { ok: false, errors: [`not YAML: line ${read.line}: ${read.problem}`] };
+  // Only a tag such as `!!int` fails here.
+  const asText = readSettings(text, FAILSAFE_SCHEMA);
   const errors: string[] = [];
-  const spec = readSpec(document, errors);
-  return errors.length > 0 ? { ok: false, errors } : { ok: true, spec };
+  const spec = readSpec(read.value, fields(asText.ok ? asText.value : read.value, '', []), errors);
+  if (errors.length > 0) return { ok: false, errors };
+  return { ok: true, spec, warnings: warningsOf(givenFields(read.value, '', []), spec) };
 }
 
-function readSpec(document: unknown, errors: string[]): ClusterSpec {
-  const root = fields(document, 'the file', errors, [
+/** @param written  the same document with every value as text */
+function readSpec(document: unknown, written: Fields, errors: string[]): ClusterSpec {
+  const root = givenFields(document, 'the file', errors, [
     'name',
     'controlPlanes',
     'workers',
@@ -61,8 +61,8 @@ function readSpec(document: unknown, errors: string[]): ClusterSpec {
     'images',
   ]);
   const capacity = fields(root['capacity'], 'capacity', errors, ['controlPlane', 'worker', 'hosts']);
-  const cidrs = fields(root['cidrs'], 'cidrs', errors, ['pods', 'services', 'nodeMask']);
-  const latencies = fields(root['latencies'], 'latencies', errors, [
+  const cidrs = givenFields(root['cidrs'], 'cidrs', errors, ['pods', 'services', 'nodeMask']);
+  const latencies = givenFields(root['latencies'], 'latencies', errors, [
     'networkUs',
     'jitterUs',
     'fsyncUs',
@@ -104,16 +104,26 @@ function readSpec(document: unknown, errors: string[]): ClusterSpec {
         defaults.registryMegabytesPerSecond,
       ),
     },
-    flags: readFlags(root['flags'], errors),
+    flags: readFlags(root['flags'], fields(written['flags'], '', []), errors),
     addons: readAddons(root['addons'], errors),
-    ...(root['cloud'] === undefined ? {} : { cloud: readCloud(root['cloud'], worker, errors) }),
+    // `cloud:` without a value asks for the default cloud.
+    ...(written['cloud'] === undefined ? {} : { cloud: readCloud(root['cloud'], worker, errors) }),
     ...(root['secondCluster'] === undefined
       ? {}
       : { secondCluster: nameOf(root['secondCluster'], errors, 'secondCluster') }),
     ...(root['images'] === undefined ? {} : { images: readOwnImages(root['images'], errors) }),
   };
   if (errors.length === 0) checkTogether(spec, errors);
-  return spec;
+  return needsExactCapacity(spec) ? { ...spec, exactCapacity: true } : spec;
+}
+
+function needsExactCapacity({ capacity: { controlPlane, worker, hosts }, cloud }: ClusterSpec): boolean {
+  const groups = cloud?.groups ?? [];
+  const sizes = [controlPlane, worker, ...Object.values(hosts), ...groups.map(({ capacity }) => capacity)];
+  return (
+    sizes.some(({ cpu = '1', pods = WORKER.pods }) => quantityMilliValue(cpu) % 1_000 !== 0 || pods !== WORKER.pods) ||
+    Object.keys(hosts).some((host) => groups.some(({ name }) => host.startsWith(`${name}-`)))
+  );
 }
 
 function checkTogether(spec: ClusterSpec, errors: string[]): void {
@@ -147,12 +157,12 @@ const MOST_CLOUD_MACHINES = 170;
 const TAKEN_NAMES = ['cp', 'node', 'laptop', 'lb', 'cloud'];
 
 function readCloud(value: unknown, worker: HostCapacity, errors: string[]): CloudSpec {
-  const given = fields(value, 'cloud', errors, ['groups', 'dnsZone']);
+  const given = givenFields(value, 'cloud', errors, ['groups', 'dnsZone']);
   const list = given['groups'] ?? [{ name: 'general' }];
   if (!Array.isArray(list)) errors.push('cloud.groups: must be a list of groups such as {name: general, maximum: 3}');
   const groups = (Array.isArray(list) ? list : []).map((each: unknown, i): MachineGroup => {
     const where = `cloud.groups[${i}]`;
-    const group = fields(each, where, errors, ['name', 'minimum', 'maximum', 'capacity']);
+    const group = givenFields(each, where, errors, ['name', 'minimum', 'maximum', 'capacity']);
     const { name } = group;
     const isName = typeof name === 'string' && /^[a-z]([-a-z0-9]{0,40}[a-z0-9])?$/.test(name);
     if (!isName || TAKEN_NAMES.includes(name)) errors.push(`${where}.name: must be a name of its own such as general`);
@@ -170,30 +180,44 @@ function readCloud(value: unknown, worker: HostCapacity, errors: string[]): Clou
 }
 
 function readCapacity(value: unknown, where: string, errors: string[]): Partial<HostCapacity> {
-  const given = fields(value, where, errors, ['cpu', 'memory', 'disk', 'pods']);
+  const given = givenFields(value, where, errors, ['cpu', 'memory', 'disk', 'pods']);
   const result: { cpu?: string; memory?: string; disk?: string; pods?: number } = {};
   for (const name of ['cpu', 'memory', 'disk'] as const) {
     if (given[name] === undefined) continue;
     const text = String(given[name]);
     const parsed = parseQuantity(text);
     const positive = parsed.ok && (name === 'cpu' ? quantityMilliValue(text) : quantityValue(text)) > 0;
-    if (positive) result[name] = text;
-    else
-      errors.push(`${where}.${name}: ${JSON.stringify(given[name])} is not a positive quantity such as "4" or "8Gi"`);
+    const problem = positive ? sizeProblem(name, text) : 'is not a positive quantity such as "4" or "8Gi"';
+    if (problem === undefined) result[name] = text;
+    else errors.push(`${where}.${name}: ${JSON.stringify(given[name])} ${problem}`);
   }
   if (given['pods'] !== undefined) result.pods = wholeNumber(given['pods'], `${where}.pods`, 1, 1_000, 110, errors);
   return result;
 }
 
-function readFlags(value: unknown, errors: string[]): ClusterSpec['flags'] {
+const MOST_CORES = 100_000;
+
+function sizeProblem(name: 'cpu' | 'memory' | 'disk', quantity: string): string | undefined {
+  const value = quantityValue(quantity);
+  if (name === 'cpu') return value > MOST_CORES ? `is more than ${MOST_CORES} cores` : undefined;
+  if (value > 2 ** 60) return 'is more than 1Ei';
+  return name === 'memory' && value < 2 ** 20 ? 'is less than 1Mi; give it a unit, as in 8Gi' : undefined;
+}
+
+/** @param written  the same flags as text, because a number would turn the version 1.30 into 1.3 */
+function readFlags(value: unknown, written: Fields, errors: string[]): ClusterSpec['flags'] {
   const result: Partial<Record<FlaggedComponent, Record<string, string>>> = {};
   const given = fields(value, 'flags', errors, FLAGGED_COMPONENTS);
   for (const component of FLAGGED_COMPONENTS) {
     if (given[component] === undefined) continue;
     const flags: Record<string, string> = {};
     for (const [name, flag] of Object.entries(fields(given[component], `flags.${component}`, errors))) {
+      const isInexact = typeof flag === 'number' && !Number.isSafeInteger(flag);
+      const exact = isInexact ? fields(written[component], '', [])[name] : booleanOf(flag);
+      const bare = name.replace(/^--/, '');
       if (typeof flag === 'object' && flag !== null) errors.push(`flags.${component}.${name}: must be one value`);
-      else flags[name.replace(/^--/, '')] = String(flag ?? '');
+      else if (Object.hasOwn(flags, bare)) errors.push(`flags.${component}.${bare}: is there twice; keep one`);
+      else flags[bare] = String(exact ?? flag ?? '');
     }
     result[component] = flags;
   }
@@ -201,18 +225,20 @@ function readFlags(value: unknown, errors: string[]): ClusterSpec['flags'] {
 }
 
 function readAddons(value: unknown, errors: string[]): ClusterSpec['addons'] {
-  const given = fields(value, 'addons', errors, ['coredns', 'kubeProxy', ...OPTIONAL_ADDONS]);
-  const dns = given['coredns'];
+  const given = givenFields(value, 'addons', errors, ['coredns', 'kubeProxy', ...OPTIONAL_ADDONS]);
+  const dns = booleanOf(given['coredns']) ?? given['coredns'];
   for (const name of ['kubeProxy', ...OPTIONAL_ADDONS])
-    if (given[name] !== undefined && typeof given[name] !== 'boolean')
+    if (given[name] !== undefined && booleanOf(given[name]) === undefined)
       errors.push(`addons.${name}: must be true or false`);
-  const replicas = fields(typeof dns === 'boolean' ? undefined : dns, 'addons.coredns', errors, ['replicas'])[
+  const replicas = givenFields(typeof dns === 'boolean' ? undefined : dns, 'addons.coredns', errors, ['replicas'])[
     'replicas'
   ];
   return {
     coredns: dns === false ? false : { replicas: wholeNumber(replicas, 'addons.coredns.replicas', 0, 100, 2, errors) },
-    kubeProxy: given['kubeProxy'] !== false,
-    ...Object.fromEntries(OPTIONAL_ADDONS.filter((name) => given[name] === true).map((name) => [name, true])),
+    kubeProxy: booleanOf(given['kubeProxy']) !== false,
+    ...Object.fromEntries(
+      OPTIONAL_ADDONS.filter((name) => booleanOf(given[name]) === true).map((name) => [name, true]),
+    ),
   };
 }
 

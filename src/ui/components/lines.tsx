@@ -1,10 +1,12 @@
 /** Lines that are already fitted and painted. Each is a memoised `<Text>`, so that React skips those that did not change. */
+
 import { Box, Text } from 'ink';
 import { memo } from 'react';
+import { neutralise } from '../line.ts';
 
 export const Line = memo(function Line({ text }: { readonly text: string }) {
-  // Ink gives an empty text no height.
-  return <Text wrap="truncate-end">{text === '' ? ' ' : text}</Text>;
+  // Ink gives an empty text no height, and it lets some escape sequences pass.
+  return <Text wrap="truncate-end">{text === '' ? ' ' : neutralise(text, true)}</Text>;
 });
 
 export function Lines({ lines }: { readonly lines: readonly string[] }) {

@@ -256,7 +256,8 @@ function goalLines(goal: GoalView, width: number, theme: Theme, text: Text): str
   const health = ({ met: 'good', holding: 'working', kept: 'untold', open: 'off' } as const)[goal.state];
   const [head = '', ...rest] = composeMarkdown(goal.text, width - 4, theme);
   const word = text.lesson.goal[goal.state];
-  const detail = goal.detail === '' ? '' : goal.state === 'open' ? `: ${neutralise(goal.detail)}` : ` · ${goal.detail}`;
+  const detail =
+    goal.detail === '' ? '' : goal.state === 'open' ? `: ${neutralise(goal.detail)}` : ` · ${neutralise(goal.detail)}`;
   const [state = '', ...more] = wrap(`${glyphs[health]} ${word}${detail}`, width - 4);
   const painted = `${theme.state(health, word)}${theme.paint('dim', state.slice(word.length + 2))}`;
   return [

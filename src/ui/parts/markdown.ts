@@ -1,5 +1,7 @@
 /** Renders Markdown as screen lines. */
-import { marked, type Token, type Tokens } from 'marked';
+import type { Token, Tokens } from 'marked';
+import { blockTokensOf } from '../../lessons/markdown-tokens.ts';
+import { plainText } from '../../lessons/plain-text.ts';
 import { cells, neutralise, splitAt, toWidth, wrap } from '../line.ts';
 import type { Style, Theme } from '../theme.ts';
 
@@ -10,11 +12,11 @@ interface Span {
 
 /** @returns the lines at `width` cells; none for empty text */
 export function composeMarkdown(markdown: string, width: number, theme: Theme): string[] {
-  return withoutLastBlank(blockLines(marked.lexer(neutralise(markdown)), Math.max(8, width), theme));
+  return withoutLastBlank(blockLines(blockTokensOf(neutralise(markdown)), width, theme));
 }
 
 function blockLines(tokens: readonly Token[], width: number, theme: Theme): string[] {
-  return tokens.flatMap((token) => oneBlock(token, width, theme));
+  return tokens.flatMap((token) => oneBlock(token, Math.max(8, width), theme));
 }
 
 function oneBlock(token: Token, width: number, theme: Theme): string[] {
@@ -93,20 +95,22 @@ function spansOf(tokens: readonly Token[] | undefined, style?: Style): Span[] {
       case 'em':
         return spansOf(token.tokens, 'italic');
       case 'codespan':
-        return [{ text: unescapeEntities(token.text), style: 'code' }];
+        return [{ text: decoded(token.text), style: 'code' }];
       case 'link':
-        return [...spansOf(token.tokens, style), { text: ` (${token.href})`, style: 'dim' }];
+        return [...spansOf(token.tokens, style), { text: ` (${decoded(token.href)})`, style: 'dim' }];
       case 'br':
         return [{ text: '\n', style: undefined }];
       default:
         if ('tokens' in token && token.tokens) return spansOf(token.tokens, style);
-        return [{ text: unescapeEntities('text' in token ? String(token.text) : token.raw), style }];
+        return [{ text: decoded('text' in token ? String(token.text) : token.raw), style }];
     }
   });
 }
 
-function unescapeEntities(text: string): string {
-  return text
+/** The parser has turned references such as `&#27;` into characters, so the text is cleaned after it. */
+function decoded(text: string): string {
+  return plainText(text)
+    .replaceAll('\t', ' ')
     .replaceAll('&lt;', '<')
     .replaceAll('&gt;', '>')
     .replaceAll('&quot;', '"')

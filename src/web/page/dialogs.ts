@@ -1,4 +1,5 @@
 /** The page's modal dialogs: a message, a list of buttons, a text to edit. */
+import { decodeText } from '../../platform/decode-text.ts';
 import type { PageText } from '../../ui/text/page.ts';
 import { button, element } from './element.ts';
 
@@ -40,7 +41,7 @@ export function askForText(
     const dialog = showDialog(title, box, ...(takesFile ? [file] : []), ...buttons);
     dialog.addEventListener('close', () => resolve(undefined));
     file.addEventListener('change', () => {
-      resolve(file.files?.[0]?.text());
+      resolve(file.files?.[0]?.arrayBuffer().then((bytes) => decodeText(new Uint8Array(bytes))));
       dialog.close();
     });
   });

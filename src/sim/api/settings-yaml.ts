@@ -1,0 +1,60 @@
+/**
+ * Reads a YAML file of settings, such as a cluster file or `lesson.yaml`. It accepts what kubectl accepts, but `no` and `y` stay text until
+ * `booleanOf` is asked, because they are also names and answers.
+ */
+import { CORE_SCHEMA, loadAll, mergeTag, type Schema, YAMLException } from 'js-yaml';
+
+export type Settings =
+  /** `value` is undefined for a file without content. */
+  | { readonly ok: true; readonly value: unknown }
+  | { readonly ok: false; readonly line: number; readonly problem: string };
+
+const MAX_DEPTH = 30;
+/** Aliases of aliases make billions of values out of a few lines. */
+const MAX_VALUES = 500_000;
+const MAX_OUTDENTED_LINES = 200;
+
+/** @param schema  the types of unquoted values */
+export function readSettings(text: string, schema: Schema = CORE_SCHEMA): Settings {
+  const documents = documentsIn(text, schema.withTags(mergeTag));
+  if (documents instanceof YAMLException)
+    return { ok: false, line: (documents.mark?.line ?? 0) + 1, problem: documents.reason };
+  const [value, second] = documents.filter((document) => document !== null && document !== '');
+  if (second !== undefined) return { ok: false, line: 1, problem: 'several documents; remove the --- between them' };
+  if (isTooLarge(value)) return { ok: false, line: 1, problem: 'its aliases repeat too much, or contain themselves' };
+  return { ok: true, value };
+}
+
+/** @returns undefined if kubectl would not read the value as a boolean */
+export function booleanOf(value: unknown): boolean | undefined {
+  if (typeof value !== 'string') return typeof value === 'boolean' ? value : undefined;
+  if (/^(y|Y|yes|Yes|YES|on|On|ON)$/.test(value)) return true;
+  return /^(n|N|no|No|NO|off|Off|OFF)$/.test(value) ? false : undefined;
+}
+
+/** kubectl accepts any indentation between brackets and quotes, such as a `]` below its key. js-yaml does not, so those lines are indented for it. */
+function documentsIn(text: string, schema: Schema): unknown[] | YAMLException {
+  const lines = text.split('\n');
+  let first: YAMLException | undefined;
+  for (let attempt = 0; ; attempt++) {
+    try {
+      return loadAll(lines.join('\n'), { schema, maxDepth: MAX_DEPTH });
+    } catch (error) {
+      const problem = error instanceof YAMLException ? error : new YAMLException(String(error));
+      first ??= problem;
+      const line = problem.mark?.line ?? lines.length;
+      if (problem.reason !== 'deficient indentation' || line >= lines.length || attempt === MAX_OUTDENTED_LINES)
+        return first;
+      lines[line] = `${' '.repeat(80)}${lines[line]}`;
+    }
+  }
+}
+
+function isTooLarge(root: unknown): boolean {
+  let count = 0;
+  const exceeds = (value: unknown, depth: number): boolean =>
+    ++count > MAX_VALUES ||
+    depth > 2 * MAX_DEPTH ||
+    (typeof value === 'object' && value !== null && Object.values(value).some((item) => exceeds(item, depth + 1)));
+  return exceeds(root, 0);
+}
