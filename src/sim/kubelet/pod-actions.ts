@@ -71,12 +71,21 @@ export function sandboxReady(me: KubeletMemory, io: Io, pod: PodWorker): void {
     recordPodEvent(me, io, pod, 'Warning', reason, message);
 }
 
-/** Stops a sandbox, which frees its address. It keeps the logs of its containers until another sandbox is retired. */
+/**
+ * Stops a sandbox, which frees its address. It keeps the logs of its containers until another sandbox is retired, and as long as it has the
+ * newest instance of a container, which holds the restart count.
+ * @source pkg/kubelet/kuberuntime/kuberuntime_gc.go evictSandboxes
+ */
 export function retireSandbox(io: Io, pod: PodWorker, id: string): void {
   pod.oldSandboxes.push(id);
   criRequest<'StopPodSandbox'>(io, { method: 'StopPodSandbox', id }, { detail: 'old' });
-  const oldest = pod.oldSandboxes.length > 1 ? pod.oldSandboxes.shift() : undefined;
-  if (oldest !== undefined) criRequest<'RemovePodSandbox'>(io, { method: 'RemovePodSandbox', id: oldest });
+  const unused = pod.oldSandboxes
+    .slice(0, -1)
+    .filter((old) => !pod.containers.some(({ current }) => current?.sandboxId === old));
+  for (const old of unused) {
+    pod.oldSandboxes.splice(pod.oldSandboxes.indexOf(old), 1);
+    criRequest<'RemovePodSandbox'>(io, { method: 'RemovePodSandbox', id: old });
+  }
 }
 
 /** Checks that the sandbox still exists, because an event about its end may have been missed. */

@@ -92,6 +92,12 @@ export function adoptInto(me: KubeletMemory, io: Io, pod: PodWorker, adopted: Ad
   const newest = [...adopted.sandboxes].sort((a, b) => b.config.attempt - a.config.attempt)[0];
   pod.sandboxAttempt = newest?.config.attempt ?? -1;
   const byAge = [...adopted.sandboxes].sort((a, b) => a.config.attempt - b.config.attempt);
+  for (const worker of pod.containers) {
+    const [current, previous] = instancesOf(adopted.containers, worker.name);
+    if (current === undefined) continue;
+    worker.current = withMessage(io, pod, worker, current);
+    worker.previous = previous;
+  }
   for (const { id } of byAge) if (id !== ready?.id) retireSandbox(io, pod, id);
   if (ready !== undefined) {
     pod.sandboxId = ready.id;
@@ -99,10 +105,8 @@ export function adoptInto(me: KubeletMemory, io: Io, pod: PodWorker, adopted: Ad
     pod.additionalIps = ready.additionalIps ?? [];
   }
   for (const worker of pod.containers) {
-    const [current, previous] = instancesOf(adopted.containers, worker.name);
+    const { current } = worker;
     if (current === undefined) continue;
-    worker.current = withMessage(io, pod, worker, current);
-    worker.previous = previous;
     // Containers of an old sandbox start again in the new one, with their restart count kept.
     if (ready !== undefined && current.sandboxId === ready.id) tellContainer(me, io, pod, worker, { type: 'ADOPT' });
     else worker.attempt = current.config.attempt;
