@@ -18,15 +18,7 @@ export const runFuzz: CommandRun = async (parsed, context) => {
     const result = parsed.switches.has('etcd') ? fuzzEtcdSeed(seed) : fuzzSeed(seed);
     await new Promise<void>((resolve) => setImmediate(resolve));
     results.push(result);
-    if (json) continue;
-    const bad = result.violations.length + result.notConverged.length;
-    context.stdout.write(
-      `seed ${seed}: ${result.events} events, ${result.simulatedSeconds} s simulated, ${bad === 0 ? 'all laws hold' : 'BROKEN'}\n`,
-    );
-    for (const { law, at, detail } of result.violations)
-      context.stdout.write(`  ${law} at ${(at / 1e6).toFixed(3)} s: ${detail}\n`);
-    for (const text of result.notConverged) context.stdout.write(`  not at rest: ${text}\n`);
-    if (bad > 0) context.stdout.write(`  see it again: ${result.repro}\n`);
+    if (!json) context.stdout.write(seedReport(result));
   }
   const violations = results.flatMap((result) => result.violations);
   const notConverged = results.flatMap(({ seed, notConverged: texts }) => texts.map((detail) => ({ seed, detail })));
@@ -46,3 +38,17 @@ export const runFuzz: CommandRun = async (parsed, context) => {
   }
   return ok ? exitStatus.good : exitStatus.failed;
 };
+
+/** One line for a good seed; for a broken one also its faults and requests, what is wrong, and how to run it again. */
+export function seedReport(result: SeedResult): string {
+  const { seed, events, simulatedSeconds, violations, notConverged, history, repro } = result;
+  const run = `seed ${seed}: ${events} events, ${simulatedSeconds} s simulated`;
+  if (violations.length + notConverged.length === 0) return `${run}, all laws hold\n`;
+  const lines = [
+    ...history,
+    ...violations.map(({ law, at, detail }) => `${law} at ${(at / 1e6).toFixed(3)} s: ${detail}`),
+    ...notConverged.map((text) => `not at rest: ${text}`),
+    `see it again: ${repro}`,
+  ];
+  return `${run}, BROKEN\n${lines.map((line) => `  ${line}\n`).join('')}`;
+}

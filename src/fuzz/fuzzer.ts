@@ -8,6 +8,7 @@ import { checkQuiet } from '../sim/idle-invariants.ts';
 import {
   checkMoment,
   checkStep,
+  cniNetworksOf,
   createInvariantState,
   type InvariantState,
   type Violation,
@@ -15,6 +16,7 @@ import {
 import { nextFloat, nextInt, type RandomStream, randomStream } from '../sim/kernel/random.ts';
 import { completeSince } from '../sim/kernel/trace.ts';
 import { objectsOf, truth } from '../sim/observe.ts';
+import { IPAM_DISK } from '../sim/runtime/cni/host-local.ts';
 import {
   type ClusterSpec,
   createWorld,
@@ -247,10 +249,18 @@ function act(run: Run): void {
 function heal({ world, tell }: Run, fault: Fault): void {
   world.inject({ type: 'fault', fault, heal: true });
   tell(`heal ${describeFault(fault)}`);
+  if ('path' in fault && fault.path.startsWith('/etc/cni/')) leaveOtherNetwork(world, fault.host);
   // Processes that have read a broken kubeconfig or CA keep it in memory, so restart them, as after a certificate renewal.
   if (!('path' in fault) || !READ_ONCE.test(fault.path)) return;
   for (const name of ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd', 'kubelet'])
     world.inject({ type: 'signal', process: `${fault.host}/${name}`, signal: 'SIGKILL' });
+}
+
+/** Pods keep the address that another CNI configuration gave them, which may be in use twice. A reboot connects them again. */
+function leaveOtherNetwork(world: World, host: string): void {
+  const { state } = world.kernel;
+  if (cniNetworksOf(state, host).every((path) => path === IPAM_DISK) || state.hosts.get(host)?.powered !== true) return;
+  for (const heal of [false, true]) world.inject({ type: 'fault', fault: { kind: 'power', host }, heal });
 }
 
 /** Files read only at process start. */

@@ -21,6 +21,7 @@ import { createObjectHistory, type ObjectHistory, takeChanges } from './object-h
 import { etcdDiskOf, isOver, objectsOf, truth } from './observe.ts';
 import { checkAnswer, type OpenRequests, recordRequest } from './request-invariants.ts';
 import { checkDecision } from './rollout-invariants.ts';
+import { ipamDisk } from './runtime/cni/host-local.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from './runtime/containerd-state.ts';
 import { checkGeneration, checkPodUpdate, checkStillDeleted } from './update-invariants.ts';
 import { checkVolumes } from './volume-invariants.ts';
@@ -214,7 +215,16 @@ function checkCapacity(state: KernelState): Violation[] {
   );
 }
 
-/** K6: no two objects have the same address or port. */
+/** Directories of the CNI networks that have given out addresses on a node. */
+export function cniNetworksOf({ hosts }: KernelState, node: string): string[] {
+  return [...(hosts.get(node)?.disks.keys() ?? [])].filter((path) => path.startsWith(ipamDisk('')));
+}
+
+/**
+ * K6: no two objects have the same address or port. Pods of a node with several CNI networks are exempt: host-local keeps its reservations by
+ * the name of the network, so two networks with the same range give out the same addresses, also on a real node.
+ * @source containernetworking/plugins plugins/ipam/host-local/backend/disk
+ */
 export function checkUnique(state: KernelState): Violation[] {
   const violations: Violation[] = [];
   const pods = objectsOf(state, 'pods') as Pod[];
@@ -222,6 +232,7 @@ export function checkUnique(state: KernelState): Violation[] {
   for (const pod of pods) {
     const ip = pod.status?.podIP ?? '';
     if (ip === '' || pod.spec.hostNetwork === true || isOver(pod)) continue;
+    if (cniNetworksOf(state, pod.spec.nodeName ?? '').length > 1) continue;
     const other = ips.get(ip);
     const name = `${pod.metadata.namespace}/${pod.metadata.name}`;
     if (other !== undefined) violations.push({ law: 'K6', detail: `${name} and ${other} both have IP ${ip}` });

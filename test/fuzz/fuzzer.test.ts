@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { seedReport } from '../../src/cli/fuzz.ts';
 import { fuzzSeed } from '../../src/fuzz/fuzzer.ts';
 import {
   type Bug,
@@ -34,6 +35,26 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
     expect(found([8, 4])).toEqual([]);
   });
 
+  it('allows two CNI networks of a node to give out the same address, until the node is rebooted', () => {
+    const { violations, notConverged, history } = fuzzSeed(910_042);
+    expect(history).toContainEqual(expect.stringMatching(/ remove-file node-2 .*10-bridge\.conflist$/));
+    expect([...violations, ...notConverged]).toEqual([]);
+  });
+
+  it('sees a restart count survive reboots that come before the container has started again', () => {
+    const works = [
+      'create deployment',
+      'create daemonset',
+      'create service',
+      'delete pod',
+      'scale',
+      'create policy',
+    ] as const;
+    const only = { works, faults: ['remove-file', 'power'] } as const;
+    const { violations, notConverged } = fuzzSeed(42, { only, stormSeconds: 90 });
+    expect([...violations, ...notConverged]).toEqual([]);
+  });
+
   it.each<[string, Bug, RegExp]>([
     ['an API server that binds a pod twice', bindsTwice, /^K4: .* moved from /],
     ['a CNI plugin that assigns one address to two pods', forgetsAddresses, /^K6: .* both have IP /],
@@ -46,11 +67,14 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
     expect(found(SEEDS, bug)).toContainEqual(expect.stringMatching(law));
   });
 
-  it('finds a cloud that gives an address to two load balancers', () => {
+  it('finds a cloud that gives an address to two load balancers, and reports the requests that led to it', () => {
     const only = { works: ['create service', 'delete service'], faults: [] } as const;
-    const { violations } = fuzzSeed(31, { look: sharesAddress, only, stormSeconds: 30 });
-    expect(violations.map(({ law, detail }) => `${law}: ${detail}`)).toEqual([
-      expect.stringMatching(/^K6: \w+ and \w+ both have IP 192\.168\.56\.200$/),
+    const report = seedReport(fuzzSeed(31, { look: sharesAddress, only, stormSeconds: 30 })).split('\n');
+    expect(report).toContainEqual(expect.stringMatching(/^ {2}[\d.]+ s {2}create service: POST .*LoadBalancer/));
+    expect(report.slice(-3)).toEqual([
+      expect.stringMatching(/^ {2}K6 at [\d.]+ s: \w+ and \w+ both have IP 192\.168\.56\.200$/),
+      '  see it again: k8s-descompuesto fuzz --seeds 31..31',
+      '',
     ]);
   });
 
