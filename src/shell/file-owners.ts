@@ -1,4 +1,4 @@
-/** Owners of the files on the cluster's machines. Pods and NFS clients see them, and their modes. */
+/** Owners and modes of files. Pods and NFS clients see those on the cluster's machines. */
 import type { FileNode } from '../sim/kernel/state.ts';
 import type { Gateway } from './gateway.ts';
 
@@ -29,7 +29,11 @@ export function setFileStatus(
   status: Status,
 ): void {
   const { mode, uid, gid } = status;
-  // Programs and the kernel's files are not on the simulated disk.
-  if (isDirectory || gateway.world.kernel.state.hosts.get(host)?.files.has(path) === true)
+  // Devices and the kernel's files are not on the simulated disk.
+  if (
+    isDirectory ||
+    !/^\/(dev|proc|sys)\//.test(path) ||
+    gateway.world.kernel.state.hosts.get(host)?.files.has(path) === true
+  )
     gateway.inject({ type: 'set-file-status', host, path, kind: isDirectory ? 'directory' : 'file', mode, uid, gid });
 }

@@ -23,18 +23,13 @@ export interface Devices {
   err(text: string): void;
 }
 
-/** File metadata that the world does not store and Linux keeps in inodes. */
-export interface FileMarks {
-  readonly directories: Set<string>;
-  readonly modes: Map<string, number>;
-  /** Files by path that running commands are still writing and that are not in the world yet. */
-  readonly unwritten: Map<string, () => string>;
-}
+/** Files by path that running commands are still writing and that are not in the world yet. */
+export type UnwrittenFiles = Map<string, () => string>;
 
 export interface HostFilesOptions {
   readonly gateway: Gateway;
   readonly host: string;
-  readonly marks: FileMarks;
+  readonly unwritten: UnwrittenFiles;
   /** Names of the commands in /usr/bin. */
   readonly programs: () => ReadonlySet<string>;
   readonly devices: Devices;
@@ -68,12 +63,12 @@ function noise(seed: number): string {
 }
 
 export function createHostFiles(options: HostFilesOptions): IFileSystem {
-  const { gateway, host, marks, programs, devices } = options;
+  const { gateway, host, unwritten, programs, devices } = options;
   const pipes = new Map<string, string>();
   const state = () => gateway.world.kernel.state;
   const hostState = () => state().hosts.get(host);
 
-  const listing = (): Listing => cachedListing(gateway.world.kernel.state, host, marks.directories, programs());
+  const listing = (): Listing => cachedListing(gateway.world.kernel.state, host, programs());
 
   /** Resolves symbolic links. */
   function real(path: string): string {
@@ -84,10 +79,10 @@ export function createHostFiles(options: HostFilesOptions): IFileSystem {
   function contentOf(given: string, isStored = false): string | undefined {
     const path = real(given);
     const file = hostState()?.files.get(path);
-    const unwritten = isStored ? undefined : marks.unwritten.get(path);
+    const pending = isStored ? undefined : unwritten.get(path);
     if (path === SYSLOG && host !== 'laptop')
       return (file?.content ?? '') + syslogSince(gateway.world, host, file?.modifiedMs ?? 0);
-    if (file !== undefined) return unwritten === undefined ? file.content : file.content + unwritten();
+    if (file !== undefined) return pending === undefined ? file.content : file.content + pending();
     if (DEVICES.includes(path)) return '';
     if (Object.hasOwn(KERNEL_FILES, path)) return KERNEL_FILES[path];
     if (path === '/dev/zero') return '\0'.repeat(DEVICE_BYTES);
@@ -149,7 +144,15 @@ export function createHostFiles(options: HostFilesOptions): IFileSystem {
   function remove(path: string): void {
     if (pipes.delete(path)) return;
     gateway.inject({ type: 'remove-file', host, path });
-    marks.modes.delete(path);
+  }
+
+  function makeDirectory(path: string): void {
+    gateway.inject({ type: 'set-directory', host, path: real(path), mode: 0o755 });
+  }
+
+  /** Most directories exist only through what they contain, so the one that lost its last entry has to be recorded. */
+  function keepParent(path: string): void {
+    if (!path.startsWith(PIPES) && !isDirectory(parentOf(path))) makeDirectory(parentOf(path));
   }
 
   function stat(given: string): FsStat {
@@ -163,16 +166,13 @@ export function createHostFiles(options: HostFilesOptions): IFileSystem {
     const base = { isSymbolicLink: false, mtime, ...(host !== 'laptop' && { owner }) };
     if (content !== undefined) {
       const isProgram = content === BINARY;
-      const mode =
-        marks.modes.get(path) ??
-        node?.mode ??
-        (isProgram ? 0o755 : /\.(key|conf)$|\.kube\/config$/.test(path) ? 0o600 : 0o644);
+      const mode = node?.mode ?? (isProgram ? 0o755 : /\.(key|conf)$|\.kube\/config$/.test(path) ? 0o600 : 0o644);
       return { ...base, isFile: true, isDirectory: false, mode, size: size ?? diskBytes(path, content) };
     }
     if (isDirectory(path)) {
       const changed = node?.modifiedMs ?? 0;
       const when = changed === 0 ? mtime : new Date(changed);
-      const mode = marks.modes.get(path) ?? node?.mode ?? 0o755;
+      const mode = node?.mode ?? 0o755;
       return { ...base, isFile: false, isDirectory: true, mode, size: 4_096, mtime: when };
     }
     throw fsError('ENOENT', 'no such file or directory', 'stat', path);
@@ -203,9 +203,6 @@ export function createHostFiles(options: HostFilesOptions): IFileSystem {
       if (disk === path || disk.startsWith(below) || path.startsWith(`${disk}/`))
         gateway.inject({ type: 'remove-disk', host, path: disk });
     }
-    for (const directory of [...marks.directories]) {
-      if (directory === path || directory.startsWith(below)) marks.directories.delete(directory);
-    }
   }
 
   const names = (path: string): string[] => [...(listing().directories.get(real(path)) ?? [])].sort();
@@ -216,10 +213,10 @@ export function createHostFiles(options: HostFilesOptions): IFileSystem {
     async writeFile(path, content: FileContent, encoding) {
       write(path, decodeContent(content, encoding));
     },
-    showUnwritten(given, unwritten) {
+    showUnwritten(given, pending) {
       const path = real(given);
-      marks.unwritten.set(path, () => decodeContent(unwritten(), 'binary'));
-      return () => marks.unwritten.delete(path);
+      unwritten.set(path, () => decodeContent(pending(), 'binary'));
+      return () => unwritten.delete(path);
     },
     async appendFile(path, content: FileContent, encoding) {
       const isDevice = DEVICES.includes(path);
@@ -244,9 +241,7 @@ export function createHostFiles(options: HostFilesOptions): IFileSystem {
         if (flags?.recursive !== true) throw fsError('ENOENT', 'no such file or directory', 'mkdir', path);
         await files.mkdir(parentOf(path), flags);
       }
-      marks.directories.add(path);
-      // Pods and NFS clients see the directories of the cluster's machines, also empty ones.
-      if (host !== 'laptop') gateway.inject({ type: 'set-directory', host, path: real(path), mode: 0o755 });
+      makeDirectory(path);
     },
     async readdir(path) {
       if (isDirectory(path)) return names(path);
@@ -256,15 +251,14 @@ export function createHostFiles(options: HostFilesOptions): IFileSystem {
     async rm(path, flags) {
       if (linkStat(path) !== undefined || contentOf(path) !== undefined) {
         remove(path);
-        // Deleting the last file of a directory keeps the directory.
-        if (!path.startsWith(PIPES)) marks.directories.add(parentOf(path));
+        keepParent(path);
       } else if (!isDirectory(path)) {
         if (flags?.force !== true) throw fsError('ENOENT', 'no such file or directory', 'rm', path);
       } else if (names(path).length > 0 && flags?.recursive !== true) {
         throw fsError('ENOTEMPTY', 'directory not empty', 'rm', path);
       } else {
         removeTree(path);
-        marks.directories.add(parentOf(path));
+        keepParent(path);
       }
     },
     async cp(from, to, flags) {
@@ -282,16 +276,18 @@ export function createHostFiles(options: HostFilesOptions): IFileSystem {
         const target = await files.readlink(from);
         await files.rm(to, { force: true });
         await files.symlink(target, to);
-        remove(from);
+        await files.rm(from);
         return;
       }
       if (hostState()?.disks.has(from) === true) {
         gateway.inject({ type: 'move-disk', host, path: from, to });
         if (hostState()?.nodes.has(from) === true) remove(from);
-        marks.directories.delete(from);
+        keepParent(from);
         return;
       }
       await files.cp(from, to, { recursive: true });
+      // The file that is replaced does not pass on its mode.
+      if (hostState()?.nodes.get(real(to))?.kind === 'file') await files.chmod(to, stat(from).mode);
       copyStatus(real(from), real(to));
       await files.rm(from, { recursive: true });
     },
@@ -299,8 +295,7 @@ export function createHostFiles(options: HostFilesOptions): IFileSystem {
     getAllPaths: () => [...(hostState()?.files.keys() ?? []), ...listing().directories.keys()],
     async chmod(path, mode) {
       const { isDirectory: isFolder, owner } = stat(path);
-      marks.modes.set(path, mode);
-      if (owner !== undefined) setFileStatus(gateway, host, real(path), isFolder, { ...owner, mode });
+      setFileStatus(gateway, host, real(path), isFolder, { uid: 0, gid: 0, ...owner, mode });
     },
     async symlink(target, path) {
       if (linkStat(path) !== undefined || contentOf(path) !== undefined || isDirectory(path))

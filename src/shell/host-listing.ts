@@ -52,12 +52,7 @@ interface Cached {
 const cache = new WeakMap<KernelState, Map<string, Cached>>();
 
 /** @param programs  names in /usr/bin */
-export function cachedListing(
-  state: KernelState,
-  host: string,
-  directories: ReadonlySet<string>,
-  programs: ReadonlySet<string>,
-): Listing {
+export function cachedListing(state: KernelState, host: string, programs: ReadonlySet<string>): Listing {
   let byHost = cache.get(state);
   if (byHost === undefined) {
     byHost = new Map();
@@ -68,8 +63,8 @@ export function cachedListing(
   const logs = [...(machine?.logs.keys() ?? [])].filter((name) => name.startsWith('/'));
   const disks = [...(machine?.disks.keys() ?? [])];
   const nodes = [...(machine?.nodes ?? [])].filter(([path, { kind }]) => kind !== 'removed' && !isInContainer(path));
-  const nodeKey = nodes.map(([path, { target }]) => path + target).join();
-  const key = [paths.join(), nodeKey, logs.length, disks.join(), [...directories].join(), programs.size].join('|');
+  const nodeKey = nodes.map(([path, { kind, target }]) => kind + path + target).join();
+  const key = [paths.join(), nodeKey, logs.length, disks.join(), programs.size].join('|');
   const known = byHost.get(host);
   if (known?.key === key) return known.listing;
   const found = new Map<string, Set<string>>([['/', new Set()]]);
@@ -91,7 +86,6 @@ export function cachedListing(
     ON_NODES.forEach(addDirectory);
     addFile(SYSLOG);
   }
-  directories.forEach(addDirectory);
   paths.forEach(addFile);
   for (const [path, { kind }] of nodes) {
     if (kind === 'directory') addDirectory(path);

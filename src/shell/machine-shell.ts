@@ -10,7 +10,7 @@ import type { Gateway } from './gateway.ts';
 import { createHostFiles } from './host-files.ts';
 import { startJob } from './job.ts';
 import { Run, runOf } from './run.ts';
-import { marksOf, type SessionMemory } from './session-memory.ts';
+import { type SessionMemory, unwrittenOn } from './session-memory.ts';
 import { createUserRegex } from './user-regex.ts';
 
 export interface Screen {
@@ -102,7 +102,7 @@ export function createMachineShell(options: MachineOptions): MachineShell {
   const fs = createHostFiles({
     gateway,
     host,
-    marks: marksOf(memory, host),
+    unwritten: unwrittenOn(memory, host),
     programs: () => names,
     devices: {
       out: (text) => screen.out(cleanText(text)),

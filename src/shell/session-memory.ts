@@ -4,7 +4,7 @@ import type { KernelEvent } from '../sim/kernel/queue.ts';
 import { type ActiveFault, activeFaults, type World } from '../sim/world.ts';
 import type { Language } from './command.ts';
 import type { Gateway } from './gateway.ts';
-import type { FileMarks } from './host-files.ts';
+import type { UnwrittenFiles } from './host-files.ts';
 import type { Job } from './job.ts';
 import type { MachineShell } from './machine-shell.ts';
 import type { PodTerminal } from './pod-terminal.ts';
@@ -17,7 +17,8 @@ export interface SessionMemory {
   inputsBefore: number;
   /** Also hides faults from before the world was saved and reopened. */
   isNewcomer: boolean;
-  readonly marks: Map<string, FileMarks>;
+  /** By host. */
+  readonly unwritten: Map<string, UnwrittenFiles>;
   /** Background jobs, oldest first. */
   readonly jobs: Job[];
   nextPid: number;
@@ -55,48 +56,8 @@ export function brokenByHand(
   return activeFaults(inputs.slice(inputsBefore), isNewcomer ? [] : origin?.faults);
 }
 
-/**
- * Keeps directories and file modes in step with the world when it is rewound, because they are not part of it.
- * @returns a function to call before each line; call its result after the line
- */
-export function createMarksKeeper(memory: SessionMemory): (world: World) => () => void {
-  const lines: { after: number; readonly marks: ReadonlyMap<string, FileMarks> }[] = [];
-  return (world) => {
-    const first = lines.findIndex(({ after }) => after > world.inputs.length);
-    const undone = first < 0 ? undefined : lines[first];
-    if (undone) {
-      lines.length = first;
-      for (const [host, marks] of memory.marks) putBack(marks, undone.marks.get(host));
-    }
-    const line = { after: world.inputs.length, marks: copyOf(memory.marks) };
-    lines.push(line);
-    return () => {
-      line.after = world.inputs.length;
-    };
-  };
-}
-
-function copyOf(all: ReadonlyMap<string, FileMarks>): ReadonlyMap<string, FileMarks> {
-  return new Map(
-    [...all].map(([host, { directories, modes, unwritten }]) => [
-      host,
-      { directories: new Set(directories), modes: new Map(modes), unwritten },
-    ]),
-  );
-}
-
-function putBack(marks: FileMarks, before: FileMarks | undefined): void {
-  marks.directories.clear();
-  marks.modes.clear();
-  for (const directory of before?.directories ?? []) marks.directories.add(directory);
-  for (const [path, mode] of before?.modes ?? []) marks.modes.set(path, mode);
-}
-
-export function marksOf(memory: SessionMemory, host: string): FileMarks {
-  let marks = memory.marks.get(host);
-  if (marks === undefined) {
-    marks = { directories: new Set(), modes: new Map(), unwritten: new Map() };
-    memory.marks.set(host, marks);
-  }
-  return marks;
+export function unwrittenOn({ unwritten }: SessionMemory, host: string): UnwrittenFiles {
+  const files: UnwrittenFiles = unwritten.get(host) ?? new Map();
+  unwritten.set(host, files);
+  return files;
 }

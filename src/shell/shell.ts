@@ -10,7 +10,7 @@ import { completeLine } from './complete-line.ts';
 import type { Gateway } from './gateway.ts';
 import { jobLine } from './job.ts';
 import { createMachineShell, loadBash, type MachineShell, type RunResult, type Screen } from './machine-shell.ts';
-import { createMarksKeeper, type Place, type SessionMemory } from './session-memory.ts';
+import type { Place, SessionMemory } from './session-memory.ts';
 
 export interface ShellOptions {
   /** Machine to start on (default `laptop`). */
@@ -79,7 +79,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
     language,
     inputsBefore: options.earlier?.inputsBefore ?? 0,
     isNewcomer: options.earlier !== undefined,
-    marks: new Map(),
+    unwritten: new Map(),
     jobs: [],
     nextPid: 2_000,
     show: (text) => {
@@ -91,7 +91,6 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
     enter: undefined,
     open: (host, user, other) => open(host, user, other),
   };
-  const keepMarks = createMarksKeeper(memory);
   const firstHost = options.host ?? 'laptop';
   const open = (host: string, user: string, other: Gateway = gateway): MachineShell =>
     createMachineShell({ gateway: other, host, user, memory, commands: commandsFor(other.world, host) });
@@ -202,7 +201,6 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
         memory.history.push(line);
       const text = unfinished === '' ? line : `${unfinished}\n${line}`;
       unfinished = '';
-      const hasRun = keepMarks(gateway.world);
       present = write;
       if (unseen !== '') write(unseen);
       unseen = '';
@@ -216,7 +214,6 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
         );
         return 70;
       } finally {
-        hasRun();
         for (const job of memory.jobs.filter(({ status }) => status !== undefined)) {
           write(jobLine(job, memory.jobs));
           memory.jobs.splice(memory.jobs.indexOf(job), 1);
