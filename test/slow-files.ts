@@ -40,6 +40,8 @@ export const SLOW_FILES = [
   'lessons/verdicts',
   'cli/closed-pipe',
   'check/dump',
+  'released/library',
+  'released/second-release',
   'e2e/tutor',
   'e2e/progress',
   'recipes/recipes',

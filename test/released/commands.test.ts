@@ -1,14 +1,15 @@
-/** Runs every command line of the first release with the current build. */
+/** Runs every command line of the releases with the current build. */
 import { afterAll, describe, expect, test } from 'vitest';
 import { isInSample } from '../sample.ts';
 import { RELEASED } from './commands.ts';
 import { removeTemporaryFolder, run } from './run-line.ts';
+import { SECOND_RELEASE } from './second-commands.ts';
 import { misfits } from './shape.ts';
 
 afterAll(removeTemporaryFolder);
 
-describe.concurrent('command lines of the first release', () => {
-  test.each(RELEASED.filter((_, index) => isInSample(index)))(
+describe.concurrent('released command lines', () => {
+  test.each([...RELEASED, ...SECOND_RELEASE].filter((_, index) => isInSample(index)))(
     '$line',
     async ({ line, status, prints = status === 0 ? 'text' : 'nothing' }) => {
       const { out, errors, ...ended } = await run(line);

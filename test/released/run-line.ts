@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 
 const root = join(import.meta.dirname, '..', '..');
-const program = process.env['K8SD_PROGRAM'] ?? join(root, 'bin/k8s-descompuesto.cjs');
+export const program = process.env['K8SD_PROGRAM'] ?? join(root, 'bin/k8s-descompuesto.cjs');
 if (!existsSync(join(program, '../../dist/main.js')))
   execFileSync(process.execPath, ['scripts/build.mjs'], { cwd: root });
 
