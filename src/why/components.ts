@@ -11,6 +11,7 @@ import { etcdDiskOf, isTrue, objectNamed, objectsOf, revisionOf } from '../sim/o
 import { whyNotJoined } from './bare-machines.ts';
 import { whyUninitialized } from './cloud.ts';
 import { whyDenied } from './denied.ts';
+import { whyLostLog } from './etcd-data.ts';
 import {
   type Case,
   type Finding,
@@ -204,6 +205,16 @@ function unitFile(program: string): string {
 /** The last log line before the process ended, and the input that changed a file it reads. */
 function lastWords(the: Case, host: string, program: string): Finding | undefined {
   const line = lastLine(the, host, program, isComplaint);
+  const lostLog = program === 'etcd' ? whyLostLog(the, host, line) : undefined;
+  if (lostLog !== undefined) return finding((words) => words.partSays(`${host}/etcd`, errorIn(line)), ...lostLog);
+  // An API server does not start without the etcd member of its machine.
+  if (
+    line.includes('storage factory') &&
+    whyLostLog(the, host, lastLine(the, host, 'etcd', isComplaint)) !== undefined
+  ) {
+    const member = whyPart(the, host, 'etcd');
+    if (member !== undefined) return finding((words) => words.partSays(`${host}/${program}`, errorIn(line)), member);
+  }
   const manifest = the.state.hosts.get(host)?.files.get(`${MANIFESTS}/${program}.yaml`)?.content ?? '';
   const retired = retiredFlags(program, `${line}\n${manifest}`);
   const isRead = (path: string) =>

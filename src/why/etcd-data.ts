@@ -1,7 +1,7 @@
-/** Explains an etcd that runs on the wrong data directory. */
+/** Explains an etcd that runs on the wrong data directory, or has lost its data. */
 import { etcdDiskOf, hasCluster, isEtcdDisk, truth } from '../sim/observe.ts';
-import { type Case, type Finding, finding } from './finding.ts';
-import { inputOnDisk, inputOnFile } from './past-inputs.ts';
+import { type Case, type Finding, finding, processesOf, remark } from './finding.ts';
+import { inputOnDisk, inputOnFile, latest } from './past-inputs.ts';
 import { MANIFESTS } from './static-pods.ts';
 
 /** etcd has started anew in an empty directory, while the cluster's objects are in another one. */
@@ -24,4 +24,22 @@ export function whyEmptyData(the: Case): Finding | undefined {
     );
   }
   return undefined;
+}
+
+/**
+ * The cause and the cure, if a member's log line says that the others remember more of it than it has, or something else.
+ * @returns undefined for any other line
+ */
+export function whyLostLog(the: Case, host: string, line: string): readonly Finding[] | undefined {
+  const part = `${host}/etcd`;
+  const hasLeader = processesOf(the, 'etcd').some(({ state }) => state === 'leader');
+  const cure = remark((words) => (hasLeader ? words.replaceMember(host) : words.rebuildEtcd));
+  if (/^panic: tocommit\(|member \w+ has already been bootstrapped/.test(line)) {
+    const input = inputOnDisk(the, host) ?? inputOnFile(the, host, (path) => path === `${MANIFESTS}/etcd.yaml`);
+    return [finding((words) => words.lostLog(part), input), cure];
+  }
+  if (!/^panic: entry \d+ conflict with committed entry|found data inconsistency with peers/.test(line))
+    return undefined;
+  const removal = latest(...[...the.state.hosts.keys()].map((each) => inputOnDisk(the, each)));
+  return removal && [finding((words) => words.otherHistory(part), removal), cure];
 }

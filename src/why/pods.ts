@@ -16,6 +16,7 @@ import { whySwitchedOff } from './controllers.ts';
 import { whoCrowds } from './crowding.ts';
 import { whyDenied } from './denied.ts';
 import { whyDependency, whyNoAccess, whyPullWaits } from './dependencies.ts';
+import { whyLostLog } from './etcd-data.ts';
 import {
   type Case,
   distinct,
@@ -272,6 +273,9 @@ function whyEnded(the: Case, pod: Pod, { name, state, lastState }: ContainerStat
   const log = lastLog(the, pod, run);
   const cause = /pod cidr/i.test(log) ? whyNoRange(the, pod.spec.nodeName ?? '') : undefined;
   const says = pod.spec.restartPolicy === 'Never' ? 'containerEnded' : 'containerEnds';
+  const isMember = name === 'etcd' && pod.spec.hostNetwork === true;
+  const lostLog = isMember ? whyLostLog(the, machineOfNode(the, pod.spec.nodeName), log) : undefined;
+  if (lostLog !== undefined) return finding((words) => words[says](subject, reason, log), ...lostLog);
   return remarking(
     finding(
       (words) => words[says](subject, reason, log),

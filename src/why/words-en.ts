@@ -278,6 +278,14 @@ export const whyEnglish = {
   etcdFull: (part: string) => `${part} takes no more writes: its database has reached its quota (alarm NOSPACE).`,
   emptyData: (part: string, path: string) =>
     `${part} has started with an empty data directory. The cluster's objects are in ${path}.`,
+  lostLog: (part: string) =>
+    `${part} has lost data that it had acknowledged, and the other members still count on that data.`,
+  otherHistory: (part: string) =>
+    `${part} has other data than the rest of the cluster, because members have lost their data or were restored.`,
+  replaceMember: (host: string) =>
+    `Remove the member and add it again: on a healthy member, run etcdctl member remove ID and etcdctl member add ${host} --peer-urls=URL. Then start it with an empty data directory and --initial-cluster-state=existing.`,
+  rebuildEtcd:
+    'Without a quorum no member can be replaced. Start a member that still has its data with --force-new-cluster, or restore a snapshot. Then add the other members again.',
   noEtcd: (addresses: string, error: string) => `It gets no answer from etcd at ${addresses}: ${error}`,
   noCertificate: (host: string, request: string) =>
     `The kubelet of ${host} waits for its certificate: nobody has approved and signed csr/${request}.`,

@@ -268,6 +268,14 @@ export const whySpanish: WhyWords = {
   etcdFull: (part) => `${part} ya no acepta escrituras: su base de datos llegó a su límite (alarma NOSPACE).`,
   emptyData: (part, path) =>
     `${part} ha arrancado con un directorio de datos vacío. Los objetos del clúster están en ${path}.`,
+  lostLog: (part) =>
+    `${part} ha perdido datos que ya había confirmado, y los demás miembros aún cuentan con esos datos.`,
+  otherHistory: (part) =>
+    `${part} tiene datos distintos de los del resto del clúster, porque hay miembros que perdieron sus datos o fueron restaurados.`,
+  replaceMember: (host) =>
+    `Quita el miembro y vuelve a añadirlo: en un miembro sano, ejecuta etcdctl member remove ID y etcdctl member add ${host} --peer-urls=URL. Luego arráncalo con un directorio de datos vacío y --initial-cluster-state=existing.`,
+  rebuildEtcd:
+    'Sin quorum no se puede reemplazar ningún miembro. Arranca con --force-new-cluster un miembro que conserve sus datos, o restaura un snapshot. Luego vuelve a añadir los demás miembros.',
   noEtcd: (addresses, error) => `No recibe respuesta de etcd en ${addresses}: ${error}`,
   noCertificate: (host, request) =>
     `El kubelet de ${host} espera su certificado: nadie ha aprobado y firmado csr/${request}.`,

@@ -27,7 +27,14 @@ vi.mock('../../src/sim/etcd/raft-leader.ts', async (load) => {
     real.stepLeader(raft, message);
     if (is('commits entries of older terms by counting replicas')) commitTo(raft.log, majorityIndex(raft));
   };
-  return { ...real, stepLeader };
+  const broadcastHeartbeat: typeof real.broadcastHeartbeat = (raft) => {
+    real.broadcastHeartbeat(raft);
+    if (is('tells followers to commit entries that they lack'))
+      raft.outbox = raft.outbox.map((each) =>
+        each.type === 'MsgHeartbeat' ? { ...each, commit: raft.log.committed } : each,
+      );
+  };
+  return { ...real, stepLeader, broadcastHeartbeat };
 });
 
 vi.mock('../../src/sim/etcd/raft-election.ts', async (load) => {
@@ -165,6 +172,7 @@ describe('the etcd fuzzer', { timeout: 120_000 }, () => {
   it.each<[string, RegExp, (readonly EtcdFault[])?]>([
     ['commits entries of older terms by counting replicas', /R11/, ['kill', 'partition', 'cut', 'slow disk']],
     ['counts learners towards the quorum', /R7|R9|R4/, ['add member', 'partition', 'kill', 'slow link']],
+    ['tells followers to commit entries that they lack', /R12/, ['kill']],
     ['votes for every candidate', /R4|R6/],
     ['does not persist its vote', /R10/],
     ['replies before the entries are persisted', /R10/],

@@ -45,9 +45,8 @@ export function fuzzEtcdSeed(seed: number, options: EtcdFuzzOptions = {}): SeedR
   try {
     notConverged = live(run, options);
   } catch (error) {
-    // A member that has lost committed entries panics, as the real one does.
     const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    if (!members.hasLost) broken.push(`X: ${text.split('\n').slice(0, 4).join(' ')}`);
+    broken.push(`X: ${text.split('\n').slice(0, 4).join(' ')}`);
   }
   const repro = `k8s-descompuesto fuzz --etcd --seeds ${seed}..${seed}`;
   const found = [...new Set(broken)]

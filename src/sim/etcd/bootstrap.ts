@@ -175,7 +175,10 @@ export function clusterAnswered(me: EtcdMemory, io: Io, view: ClusterView | unde
   }
   const id = memberId(urlsOf(config, config.name), config.initialClusterToken);
   const known = view?.members.find((member) => member.id === id);
-  if (known !== undefined && known.clientUrls.length > 0) die(io, `member ${id} has already been bootstrapped`);
+  // A restored data directory has a log, so etcd does not take it for a first start.
+  const isFirstStart = !isRestored(io.disk(config.dataDir, createEtcdDisk));
+  if (isFirstStart && known !== undefined && known.clientUrls.length > 0)
+    die(io, `member ${id} has already been bootstrapped`);
   else startNewCluster(me, io, config);
 }
 

@@ -42,6 +42,8 @@ export function checkEtcd(laws: EtcdLaws, members: readonly EtcdMemberState[]): 
     const { appliedIndex: applied, voters } = disk.store;
     views.push({ id: disk.memberId, raft: memory?.server?.raft, disk: disk.wal, applied, voters, incarnation: life });
     checkStore(laws, disk, broken);
+    // R12: raft panics only after a disk has lost data, so without such a loss a panic is a bug of ours.
+    if (disk.raftPanic !== undefined) broken.push(`R12: ${disk.memberId} panicked: ${disk.raftPanic}`);
   }
   broken.push(...checkRaft(laws.raft, views));
   return broken;

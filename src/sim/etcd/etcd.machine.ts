@@ -38,12 +38,12 @@ import {
   REMOVED,
   redial,
 } from './peers.ts';
-import { electionDeadlineUs, stepRaft, tickElection, tickHeartbeat, transferLeader } from './raft.ts';
+import { electionDeadlineUs, tickElection, tickHeartbeat, transferLeader } from './raft.ts';
 import { reportSnapshot } from './raft-leader.ts';
 import type { RaftMessage, RaftMessageType } from './raft-message.ts';
 import type { RaftRole } from './raft-state.ts';
 import { retryReads } from './reads.ts';
-import { advance, leadershipGained, leadershipLost, written } from './ready-loop.ts';
+import { advance, leadershipGained, leadershipLost, receive, written } from './ready-loop.ts';
 import { handleRequest } from './requests.ts';
 import { type EtcdMemory, refuse, type Server, zap } from './server-memory.ts';
 import { expireRequests } from './submit.ts';
@@ -106,8 +106,7 @@ function step({ context, event }: Args): void {
     });
     return;
   }
-  stepRaft(server.raft, message, context.io.now);
-  advance(server, context.io);
+  receive(server, context.io, message);
 }
 
 /** The election timer is not reset by each heartbeat. When it fires, it checks when the leader was last heard and re-arms itself. */

@@ -5,8 +5,7 @@ import { memberList } from './apply.ts';
 import type { ClusterView } from './bootstrap.ts';
 import { answerHash } from './corruption.ts';
 import { addRemote, type PeerRequest, REMOVED } from './peers.ts';
-import { stepRaft } from './raft.ts';
-import { advance } from './ready-loop.ts';
+import { receive } from './ready-loop.ts';
 import { serveRequest } from './requests.ts';
 import { refuse, type Server } from './server-memory.ts';
 
@@ -30,9 +29,7 @@ export function servePeer(server: Server, io: Io, call: CallId, from: string, re
       }
       return;
     case 'PeerSnapshot':
-      stepRaft(raft, request.message, io.now);
-      advance(server, io);
-      io.reply(call, { ok: true, body: undefined });
+      if (receive(server, io, request.message)) io.reply(call, { ok: true, body: undefined });
       return;
     case 'PeerHash':
       answerHash(server, io, call, request.revision);

@@ -22,6 +22,9 @@ export interface RaftLog {
   rewriteFrom: number;
 }
 
+/** The leader's message contradicts this member's log, which only happens after some member has lost data. The real raft panics. */
+export class RaftPanic extends Error {}
+
 export function createRaftLog(): RaftLog {
   return {
     entries: listOfFrozen([]),
@@ -87,7 +90,8 @@ export function maybeAppend(
   for (let i = 0; i < entries.length; i++) {
     const entry = entries[i]!;
     if (termAt(log, entry.index) === entry.term) continue;
-    if (entry.index <= log.committed) throw new Error(`entry ${entry.index} conflicts with a committed entry`);
+    if (entry.index <= log.committed)
+      throw new RaftPanic(`entry ${entry.index} conflict with committed entry [committed(${log.committed})]`);
     truncateAndAppend(log, entries, i);
     break;
   }
@@ -111,7 +115,10 @@ function truncateAndAppend(log: RaftLog, entries: readonly RaftEntry[], first: n
 
 export function commitTo(log: RaftLog, index: number): void {
   if (index <= log.committed) return;
-  if (index > lastIndex(log)) throw new Error(`commit ${index} is out of range [last index ${lastIndex(log)}]`);
+  if (index > lastIndex(log))
+    throw new RaftPanic(
+      `tocommit(${index}) is out of range [lastIndex(${lastIndex(log)})]. Was the raft log corrupted, truncated, or lost?`,
+    );
   log.committed = index;
 }
 

@@ -13,7 +13,7 @@ import { REMOVED, sendMessages, updatePeers } from './peers.ts';
 import { proposeWaiting } from './proposals.ts';
 import { applyConfChange, removesAllVoters, stepRaft } from './raft.ts';
 import { compactRaftDisk, writeCommit, writeRaftDisk } from './raft-disk.ts';
-import { compactLog, termAt } from './raft-log.ts';
+import { compactLog, RaftPanic, termAt } from './raft-log.ts';
 import { type ConfChange, NONE, type RaftEntry, type RaftMessage } from './raft-message.ts';
 import {
   applied,
@@ -32,6 +32,23 @@ import { type Delivery, notify, unsyncAll } from './watch.ts';
 import { deliver, syncWatchers } from './watch-stream.ts';
 
 const MAX_HELD_MESSAGES = 500;
+
+/** Handles a message from another member. @returns false when this member has panicked */
+export function receive(server: Server, io: Io, message: RaftMessage): boolean {
+  try {
+    stepRaft(server.raft, message, io.now);
+  } catch (error) {
+    if (!(error instanceof RaftPanic)) throw error;
+    server.disk.raftPanic = error.message;
+    zap(io, 'panic', 'etcdserver/zap_raft.go:101', error.message, { logger: 'raft' });
+    io.log(`panic: ${error.message}`);
+    io.note("Panicked: its raft log does not agree with the leader's");
+    io.exit(2);
+    return false;
+  }
+  advance(server, io);
+  return true;
+}
 
 /** Must be called after every change to the raft state. */
 export function advance(server: Server, io: Io): void {

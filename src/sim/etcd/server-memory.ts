@@ -26,6 +26,8 @@ export interface EtcdDisk {
   store: Store;
   /** Number of times a server has started on this data directory. */
   starts: number;
+  /** Why raft last panicked on this data directory; read by the invariant checks. */
+  raftPanic?: string;
 }
 
 export function createEtcdDisk(): EtcdDisk {
