@@ -1,4 +1,5 @@
 /** Finds the objects in the text of a file, each with its line. A document that cannot be read does not hide those after it. */
+import { steadyRegex } from '../sim/api/regex/steady-regex.ts';
 import { baseName } from '../sim/kernel/paths.ts';
 import { KubectlError } from '../sim/kubectl/errors.ts';
 import { has, isObject, list, text } from '../sim/kubectl/fields.ts';
@@ -74,7 +75,7 @@ function read(content: string, { file, line }: Place): Found[] {
       .replace(/^(error parsing|error validating|unable to decode) .*?: (error validating data: )?/, '')
       .replace(/yaml: (line \d+: )?/, '')
       .replace(/; if you choose to ignore .*/, '');
-    const hint = /\{\{.*\}\}/.test(content) && {
+    const hint = steadyRegex(/\{\{.*\}\}/).test(content) && {
       hint: 'if this is a Helm template: helm template CHART | k8s-descompuesto check -f -',
     };
     const at = within === undefined ? line + (lines[0] ?? 0) : line + Number(within) - 1;

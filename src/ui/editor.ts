@@ -75,7 +75,7 @@ export function pressKey(editor: Editor, name: string, text: string): Pressed | 
 
 /** Inserts `text` at the cursor. Newlines are kept, except at the end, because a pasted heredoc is one command. */
 export function insert(editor: Editor, text: string): Editor {
-  const flat = printable(text.replace(/\r\n?/g, '\n').replace(/\n+$/, ''));
+  const flat = printable(text.replace(/\r\n?/g, '\n').replace(/(?<!\n)\n+$/, ''));
   return change(editor, replace(editor, editor.cursor, editor.cursor, flat));
 }
 

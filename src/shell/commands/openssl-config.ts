@@ -1,5 +1,7 @@
 /** Reads openssl's configuration files and the X.509 extensions in them. */
+
 import type { KeyUsage } from '../../sim/api/certificate.ts';
+import { steadyRegex } from '../../sim/api/regex/steady-regex.ts';
 
 /** Settings of a section, in order. */
 export type Section = readonly (readonly [name: string, value: string])[];
@@ -12,8 +14,8 @@ export function readOpensslConfig(text: string): OpensslConfig {
   let current = '';
   for (const line of text.split('\n')) {
     const content = line.replace(/#.*/, '').trim();
-    const title = /^\[\s*(.*?)\s*\]$/.exec(content)?.[1];
-    const [, name, value] = /^([^=]+?)\s*=\s*(.*)$/.exec(content) ?? [];
+    const title = steadyRegex(/^\[\s*(.*?)\s*\]$/).exec(content)?.[1];
+    const [, name, value] = steadyRegex(/^([^=]+?)\s*=\s*(.*)$/).exec(content) ?? [];
     if (title !== undefined) current = title;
     if (title !== undefined && !sections.has(title)) sections.set(title, []);
     if (name !== undefined && value !== undefined) sections.get(current)?.push([name, value]);

@@ -1,5 +1,7 @@
 /** `etcdctl txn`: comparisons, requests on success, requests on failure; an empty line ends each list. */
+
 import type { TxnCompare, TxnOp, TxnOpResponse, TxnResponse } from '../../sim/api/etcd.ts';
+import { steadyRegex } from '../../sim/api/regex/steady-regex.ts';
 import type { CommandIo } from '../command.ts';
 import type { EtcdClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError, INVALID_INPUT, PANIC } from './errors.ts';
@@ -73,7 +75,7 @@ const RESULTS: Readonly<Record<string, TxnCompare['result']>> = {
 /** `value("key") = "x"` */
 function parseCompare(line: string): TxnCompare {
   const malformed = (why: string) => new EtcdctlError(`malformed comparison: ${line}${why}`, INVALID_INPUT);
-  const match = /^(\w+)\((.*)\)\s*(=|!=|<|>)\s*(.*)$/.exec(line);
+  const match = steadyRegex(/^(\w+)\((.*)\)\s*(=|!=|<|>)\s*(.*)$/).exec(line);
   if (match === null) throw malformed('');
   const [, written = '', key = '', sign = '', operand = ''] = match;
   const target = TARGETS[written];

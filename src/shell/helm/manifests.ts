@@ -46,7 +46,7 @@ export function sortByKind<T extends { readonly kind: string }>(
 export function splitManifests(text: string): string[] {
   return text
     .trim()
-    .split(/(?:^|\s*\n)---\s*/)
+    .split(/(?:^|(?<!\s)\s*\n)---\s*/)
     .map((document) => document.trim())
     .filter((document) => document !== '');
 }

@@ -3,6 +3,7 @@
  * @source helm pkg/engine/engine.go
  */
 
+import { steadyRegex } from '../../sim/api/regex/steady-regex.ts';
 import { isStackOverflow } from '../../sim/api/stack-overflow.ts';
 import type { JsonObject } from '../../sim/kubectl/client.ts';
 import { compareText } from '../../sim/kubectl/fields.ts';
@@ -246,7 +247,7 @@ function problemOf(error: TemplateError): string {
 function traced(message: string): string | undefined {
   if (message.startsWith('template: no template ')) return `${message}\n`;
   const [, place, name, expression, problem = ''] =
-    /^template: (.*?): executing "(.*?)" at <(.*?)>: (.*)$/s.exec(message) ?? [];
+    steadyRegex(/^template: (.*?): executing "(.*?)" at <(.*?)>: (.*)$/s).exec(message) ?? [];
   if (place === undefined) return undefined;
   return `${place}\n  executing "${name}" at <${expression}>:\n    ${problem.replace(/ template:.*$/s, '')}\n`;
 }

@@ -2,6 +2,7 @@
  * Semantic versions and ranges, as charts use them: `>=1.25.0-0`, `^1.2`, `~1.2.3`, `1.2.x || 2 - 3`.
  * @source github.com/Masterminds/semver/v3 version.go, constraints.go
  */
+import { steadyRegex } from '../../sim/api/regex/steady-regex.ts';
 import { compareText } from '../../sim/kubectl/fields.ts';
 
 export interface Version {
@@ -49,7 +50,7 @@ const PART =
 /** @throws Error with the library's message */
 export function parseRange(text: string): Check {
   const choices = text
-    .replace(/\s*(v?[\dx*.]+\S*)\s+-\s+(\S+)\s*/gi, ' >=$1 <=$2 ')
+    .replace(steadyRegex(/\s*(v?[\dx*.]+\S*)\s+-\s+(\S+)\s*/gi), ' >=$1 <=$2 ')
     .split('||')
     .map((choice) => partsOf(choice.trim(), text));
   return (version) => choices.some((checks) => checks.every((check) => check(version)));

@@ -110,7 +110,7 @@ export function readMetrics(text: string): ReadonlyMap<string, readonly Sample[]
     const match = /^([a-zA-Z_:][\w:]*)(?:\{(.*)\})? (\S+)(?: (\d+))?$/.exec(line);
     if (match === null) continue;
     const [, name = '', set = '', value, atMs] = match;
-    const pairs = [...set.matchAll(/(\w+)="((?:[^"\\]|\\.)*)"/g)];
+    const pairs = [...set.matchAll(/\b(\w+)="((?:[^"\\]|\\.)*)"/g)];
     const labels = Object.fromEntries(pairs.map(([, key = '', label = '']) => [key, label.replace(/\\(.)/g, '$1')]));
     const sample = { labels, value: Number(value), atMs: atMs === undefined ? undefined : Number(atMs) };
     const samples = found.get(name);

@@ -3,6 +3,7 @@
  * so that it is formatted as Kubernetes would.
  * @source staging/src/k8s.io/apimachinery/pkg/api/resource/quantity.go, suffix.go
  */
+import { steadyRegex } from './regex/steady-regex.ts';
 export type QuantityFormat = 'DecimalSI' | 'BinarySI' | 'DecimalExponent';
 
 export interface ParsedQuantity {
@@ -21,7 +22,7 @@ export type QuantityResult =
 
 const FORMAT_WRONG: QuantityError =
   "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
-const GRAMMAR = /^([+-]?)([0-9]*)(?:\.([0-9]*))?([eEinumkKMGTP]*[-+]?[0-9]*)$/;
+const GRAMMAR = steadyRegex(/^([+-]?)([0-9]*)(?:\.([0-9]*))?([eEinumkKMGTP]*[-+]?[0-9]*)$/);
 const BILLION = 1_000_000_000n;
 const MAX_NANOS = (2n ** 63n - 1n) * BILLION;
 

@@ -2,6 +2,8 @@
  * Formats and parses times as Kubernetes does, without `Date`, because the simulation has its own clock.
  * An instant is milliseconds (or microseconds) since 1970-01-01T00:00:00Z.
  */
+import { steadyRegex } from './regex/steady-regex.ts';
+
 const DAY_MS = 86_400_000;
 
 /** `2026-01-01T09:00:00Z`: whole seconds, like metav1.Time. */
@@ -179,7 +181,7 @@ export function parseGoDuration(text: string): number | undefined {
   if (/^[-+]?0$/.test(text)) return 0;
   if (match === null) return undefined;
   let us = 0;
-  for (const part of text.matchAll(/(\d+(?:\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h)/g)) {
+  for (const part of text.matchAll(steadyRegex(/(\d+(?:\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h)/g))) {
     us += Number(part[1]) * (GO_UNITS_US[part[2] ?? ''] ?? 0);
   }
   return (match[1] === '-' ? -1 : 1) * Math.round(us);
@@ -196,7 +198,7 @@ export function parseDuration(text: string): number | undefined {
 
 /** Go's error for an invalid duration. @source go:time/format.go ParseDuration */
 export function badGoDuration(text: string): string {
-  const problem = /^[-+]?(\d+\.?\d*|\.\d+)$/.test(text) ? 'missing unit in duration' : 'invalid duration';
+  const problem = steadyRegex(/^[-+]?(\d+\.?\d*|\.\d+)$/).test(text) ? 'missing unit in duration' : 'invalid duration';
   return `time: ${problem} ${JSON.stringify(text)}`;
 }
 

@@ -1,5 +1,7 @@
 /** Translates js-yaml's syntax errors into those of Go's YAML parser, which uses other words and line numbers. */
+
 import type { YAMLException } from 'js-yaml';
+import { steadyRegex } from './regex/steady-regex.ts';
 
 /** Error text such as `line 12: did not find expected key`. */
 export function goYamlProblem(error: YAMLException): string {
@@ -14,7 +16,7 @@ export function goYamlProblem(error: YAMLException): string {
       ? 'found character that cannot start any token'
       : `${at(line + 1)}found a tab character that violates indentation`;
   }
-  if (/^\s*[^#]*:\s+[@`%]/.test(text)) return `${here}found character that cannot start any token`;
+  if (steadyRegex(/^\s*[^#]*:\s+[@`%]/).test(text)) return `${here}found character that cannot start any token`;
   if (reason.includes('quoted scalar')) return `${at(line + 2)}found unexpected end of stream`;
   if (reason.includes('flow collection') || reason.includes('missed comma'))
     return `${at(line + 1)}did not find expected ',' or ${lines.join('').includes('[') ? "']'" : "'}'"}`;

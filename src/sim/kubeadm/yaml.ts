@@ -52,7 +52,7 @@ function keysOf(value: object): string[] {
 }
 
 const PLAIN =
-  /^[A-Za-z/][A-Za-z0-9_./=+@*,()-]*(?::[A-Za-z0-9_./=+@*,()-]+|[A-Za-z0-9_./=+@*,()-])*$|^--[A-Za-z0-9_./=+@*,():-]*[A-Za-z0-9/*-]$|^[0-9]+(?:\.[0-9]+){2}$|^[0-9]+(?:\.[0-9]+){3}(?:[/:][0-9]+)?$/;
+  /^[A-Za-z/][A-Za-z0-9_./=+@*,()-]*(?::[A-Za-z0-9_./=+@*,()-]+)*$|^--[A-Za-z0-9_./=+@*,():-]*[A-Za-z0-9/*-]$|^[0-9]+(?:\.[0-9]+){2}$|^[0-9]+(?:\.[0-9]+){3}(?:[/:][0-9]+)?$/;
 const RESERVED = /^(?:y|n|yes|no|on|off|true|false|null)$/i;
 
 function scalar(value: unknown): string {
@@ -64,7 +64,7 @@ function scalar(value: unknown): string {
 
 /** Leaves `100m`, `0s` and `100Mi` unquoted; quotes everything that YAML could parse as another type. */
 function quantityLike(value: string): string {
-  return /^[0-9]+[A-Za-z]+[A-Za-z0-9]*$/.test(value) && !/^[0-9]+e[0-9]+$/i.test(value) && !value.startsWith('0x')
+  return /^[0-9]+[A-Za-z][A-Za-z0-9]*$/.test(value) && !/^[0-9]+e[0-9]+$/i.test(value) && !value.startsWith('0x')
     ? value
     : JSON.stringify(value);
 }

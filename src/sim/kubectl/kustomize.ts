@@ -5,6 +5,7 @@
 
 import { kindOf } from '../api/kinds.ts';
 import { type GoRegex, goRegex } from '../api/regex/go-regex.ts';
+import { steadyRegex } from '../api/regex/steady-regex.ts';
 import { matchesSelector, parseSelector } from '../api/selector.ts';
 import { isWithin } from '../kernel/paths.ts';
 import type { CommandContext, JsonObject } from './client.ts';
@@ -396,7 +397,7 @@ function withImages(value: unknown, images: readonly JsonObject[]): unknown {
 }
 
 function imageOf(image: string, images: readonly JsonObject[]): string {
-  const [, name = '', rest = ''] = /^(.*?)((?::[^:/@]+)?(?:@.*)?)$/.exec(image) ?? [];
+  const [, name = '', rest = ''] = steadyRegex(/^(.*?)((?::[^:/@]+)?(?:@.*)?)$/).exec(image) ?? [];
   const change = images.find((each) => each['name'] === name);
   if (change === undefined) return image;
   const [tag, digest] = [text(change, 'newTag'), text(change, 'digest')];

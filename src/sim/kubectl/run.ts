@@ -2,7 +2,9 @@
  * `kubectl run`.
  * @source staging/src/k8s.io/kubectl/pkg/cmd/run/run.go, pkg/generate/versioned/run.go
  */
+
 import { applyMergePatch } from '../api/patch/patch.ts';
+import { steadyRegex } from '../api/regex/steady-regex.ts';
 import { dryRunOf, type ResultPrinter, resultPrinter, withCause, withLastMade, writeQuery } from './changes.ts';
 import type { JsonObject } from './client.ts';
 import { atoi } from './create-generators.ts';
@@ -55,7 +57,7 @@ function* run(session: Session): Task<number> {
 }
 
 export function isImageName(name: string): boolean {
-  const shape = /^[a-z0-9]+([._-]*[a-z0-9]+|[:/.][a-zA-Z0-9._-]+|@sha256:[a-f0-9]{64})*$/i;
+  const shape = steadyRegex(/^[a-z0-9]+([._-]*[a-z0-9]+|[:/.][a-zA-Z0-9._-]+|@sha256:[a-f0-9]{64})*$/i);
   return shape.test(name) && !/^[^/]*[A-Z][^/:]*$/.test(name);
 }
 

@@ -2,6 +2,7 @@
  * A position in a YAML text, advanced character by character like Go's YAML scanner.
  * @source vendor/go.yaml.in/yaml/v2/scannerc.go
  */
+import { steadyRegex } from '../api/regex/steady-regex.ts';
 
 /** A syntax error with its line number; line 0 is not printed. */
 export class YamlComplaint extends Error {
@@ -101,7 +102,7 @@ export const isWordCharacter = (character: string): boolean => /[\w-]/.test(char
 
 /** Folds the line breaks of a scalar: a single one becomes a space, and each empty line a line break. */
 export function folded(written: string): string {
-  return written.replace(/[ \t]*\n((?:[ \t]*\n)*)[ \t]*/g, (_all, more: string) => breaks(more) || ' ');
+  return written.replace(steadyRegex(/[ \t]*\n((?:[ \t]*\n)*)[ \t]*/g), (_all, more: string) => breaks(more) || ' ');
 }
 
 const breaks = (text: string): string => text.replace(/[^\n]/g, '');
@@ -123,7 +124,9 @@ const escapes: Readonly<Record<string, string>> = {
 };
 
 function unescaped(written: string): string {
-  const parts = /\\\n((?:[ \t]*\n)*)[ \t]*|\\(?:x(..)|u(.{4})|U(.{8})|([\s\S]))|[ \t]*\n((?:[ \t]*\n)*)[ \t]*/g;
+  const parts = steadyRegex(
+    /\\\n((?:[ \t]*\n)*)[ \t]*|\\(?:x(..)|u(.{4})|U(.{8})|([\s\S]))|[ \t]*\n((?:[ \t]*\n)*)[ \t]*/g,
+  );
   return written.replace(
     parts,
     (_all, joined?: string, x?: string, u?: string, long?: string, one?: string, more?: string) => {

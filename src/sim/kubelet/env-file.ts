@@ -2,10 +2,11 @@
  * Parses environment files in a volume: lines of `NAME='value'`, where a value may span lines, and comments. Pure.
  * @source pkg/kubelet/util/env/env_util.go ParseEnv
  */
+import { steadyRegex } from '../api/regex/steady-regex.ts';
 
 const SPACE = '[ \\t]*';
 /** The name, then a quoted value. Whitespace instead of a value counts as empty. */
-const VARIABLE = new RegExp(`^${SPACE}([^=\\n]*[^=\\s])=(?:'([^']*)'${SPACE}(?:#.*)?|[ \\t].*)$`, 'm');
+const VARIABLE = steadyRegex(`^${SPACE}([^=\\n]*[^=\\s])=(?:'([^']*)'${SPACE}(?:#.*)?|[ \\t].*)$`, 'm');
 const SKIPPED = new RegExp(`^${SPACE}(?:#.*)?(?:\\n|$)`);
 
 /** @returns the value; empty if the key is missing; undefined if a line before it is malformed */

@@ -157,7 +157,7 @@ function policyOf(image: string, given: string | undefined): string {
 
 function invalidName(image: string): string | undefined {
   const name = image.replace(/@.*$/, '').replace(/:[^/]*$/, '');
-  const path = /^[^/]*[.:][^/]*\//.test(image) ? name.slice(name.indexOf('/') + 1) : name;
+  const path = /^[^/.:]*[.:][^/]*\//.test(image) ? name.slice(name.indexOf('/') + 1) : name;
   if (path !== path.toLowerCase() && /^[A-Za-z0-9._/-]+$/.test(path))
     return `invalid reference format: repository name (${path.includes('/') ? path : `library/${path}`}) must be lowercase`;
   if (!/^[a-z0-9]+([._-]+[a-z0-9]+)*(\/[a-z0-9]+([._-]+[a-z0-9]+)*)*$/.test(path)) return 'invalid reference format';

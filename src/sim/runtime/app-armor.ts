@@ -2,8 +2,10 @@
  * AppArmor profiles that are loaded on a node. The kernel lists them in a file, which containerd reads before it creates a container.
  * @source containerd internal/cri/sputil/apparmor_linux.go, man apparmor.d(5)
  */
+
 import { globSource } from '../api/regex/glob.ts';
 import { matchesGoRegex } from '../api/regex/go-regex.ts';
+import { steadyRegex } from '../api/regex/steady-regex.ts';
 import type { Io } from '../kernel/io.ts';
 
 /** `NAME (enforce)` in each line. */
@@ -57,12 +59,12 @@ export interface ProfileText {
 /** Profiles in a file for apparmor_parser. @returns the error message for a file that it does not understand */
 export function profilesIn(source: string): readonly ProfileText[] | string {
   const text = source.replace(/^\s*#(?!include).*$/gm, '');
-  const found = [...text.matchAll(/^\s*(?:profile\s+)?("[^"]+"|[^\s{#,]+)([^{}\n]*)\{([\s\S]*?)^\s*\}/gm)];
+  const found = [...text.matchAll(steadyRegex(/^\s*(?:profile\s+)?("[^"]+"|[^\s{#,]+)([^{}\n]*)\{([\s\S]*?)^\s*\}/gm))];
   if (found.length === 0) return text.trim() === '' ? [] : 'syntax error, unexpected $end, expecting TOK_OPEN';
   for (const [, , , body = ''] of found) {
     const wrong = body
       .split('\n')
-      .findIndex((line) => /\S/.test(line) && !/(,|#include.*|include .*)\s*(#.*)?$/.test(line));
+      .findIndex((line) => /\S/.test(line) && !steadyRegex(/(,|#include.*|include .*)\s*(#.*)?$/).test(line));
     if (wrong >= 0) return `syntax error, unexpected TOK_CLOSE, expecting TOK_END_OF_RULE`;
   }
   return found.map(([, name = '', flags = '', body = '']) => ({

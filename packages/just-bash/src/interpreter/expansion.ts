@@ -765,7 +765,7 @@ async function expandPart(
           ctx.state.expansionExitCode = 0;
           ctx.state.env.set("?", "0");
           // Strip trailing newlines (like command substitution does)
-          const result = content.replace(/\n+$/, "");
+          const result = content.replace(/(?<!\n)\n+$/, "");
           // Check string length limit
           checkStringLength(
             result,
@@ -836,7 +836,7 @@ async function expandPart(
         }
         ctx.state.bashPid = savedBashPid;
         ctx.substitutionDepth = savedDepth;
-        const output = result.stdout.replace(/\n+$/, "");
+        const output = result.stdout.replace(/(?<!\n)\n+$/, "");
         // Check string length limit for command substitution output
         checkStringLength(
           output,
@@ -866,7 +866,7 @@ async function expandPart(
             ctx.state.expansionStderr =
               (ctx.state.expansionStderr || "") + error.stderr;
           }
-          const exitOutput = error.stdout.replace(/\n+$/, "");
+          const exitOutput = error.stdout.replace(/(?<!\n)\n+$/, "");
           // Check string length limit for command substitution output
           checkStringLength(
             exitOutput,

@@ -2,7 +2,9 @@
  * Computes the directory and PersistentVolume for a claim, and the directory of an existing volume.
  * @source local-path-provisioner:provisioner.go provisionFor, getPathAndNodeForPV
  */
+
 import { quantityValue } from '../../api/quantity.ts';
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import type { Node, PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
 import { basePath, type Config, configOfClass, isShared } from './config.ts';
@@ -126,7 +128,7 @@ function folderOf(
 /** Fills in fields such as `{{ .PVC.Name }}`; undefined if the template contains anything else. */
 function fillIn(pattern: string, { metadata }: PersistentVolumeClaim): string | undefined {
   let isKnown = true;
-  const text = pattern.replace(/\{\{-?\s*(.*?)\s*-?\}\}/g, (_, expression: string) => {
+  const text = pattern.replace(steadyRegex(/\{\{-?\s*(.*?)\s*-?\}\}/g), (_, expression: string) => {
     const [, map, key = ''] = /^\.PVC\.(Labels|Annotations)\.(\w+)$/.exec(expression) ?? [];
     if (map !== undefined) return (map === 'Labels' ? metadata.labels : metadata.annotations)?.[key] ?? '<no value>';
     if (expression === '.PVName') return `pvc-${metadata.uid}`;

@@ -80,7 +80,7 @@ function merged(own: Labels, { target, honorLabels }: Naming): Labels {
 function seriesLabels(key: string): Labels {
   const open = key.indexOf('{');
   if (open < 0) return { __name__: key };
-  const pairs = [...key.slice(open + 1).matchAll(/([a-zA-Z_]\w*)="((?:[^"\\]|\\.)*)"/g)];
+  const pairs = [...key.slice(open + 1).matchAll(/\b([a-zA-Z_]\w*)="((?:[^"\\]|\\.)*)"/g)];
   const labels = pairs.map(([, name = '', value = '']) => [
     name,
     value.replace(/\\(.)/g, (_, one) => (one === 'n' ? '\n' : one)),

@@ -1,6 +1,8 @@
 /** Recording and alerting rules. @source rules/{manager,alerting,recording}.go, model/rulefmt/rulefmt.go of prometheus/prometheus */
+
 import { load, YAMLException } from 'js-yaml';
 import { goQuote } from '../../api/field-error.ts';
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { goYamlProblem } from '../../api/yaml-problem.ts';
 import { type Evaluation, evaluate, pointsOf, type Value } from './promql/evaluate.ts';
 import { promFloat } from './promql/format.ts';
@@ -203,7 +205,7 @@ function updateAlerts(rule: Rule, found: readonly Point[], nowMs: number): reado
 
 /** `{{ $labels.instance }}`, `{{ $value }}` and the usual functions of values. Other templates stay as they are. */
 function expandTemplate(text: string, labels: Labels, value: number): string {
-  return text.replace(/\{\{-?\s*(.*?)\s*-?\}\}/g, (all, inner: string) => {
+  return text.replace(steadyRegex(/\{\{-?\s*(.*?)\s*-?\}\}/g), (all, inner: string) => {
     const label = /^\$labels\.(\w+)$/.exec(inner)?.[1];
     if (label !== undefined) return labels[label] ?? '';
     const format = /^\$value(?:\s*\|\s*(\w+))?$/.exec(inner) ?? /^(\w+)\s+\$value$/.exec(inner);

@@ -5,6 +5,7 @@
 
 import { type ASTNode, Environment, type ParseError } from '@marcbachmann/cel-js';
 import { memoByText } from '../memo.ts';
+import { steadyRegex } from '../regex/steady-regex.ts';
 import { isStackOverflow } from '../stack-overflow.ts';
 import { Opaque } from './cel-values.ts';
 
@@ -119,7 +120,7 @@ function converted(node: ASTNode, text: string, depth = 0): Expression {
     value: inner(value),
     isOptional: text
       .slice(node.start, (key ?? value).start)
-      .replace(/[\s(]+$/, '')
+      .replace(steadyRegex(/[\s(]+$/), '')
       .endsWith('?'),
   });
   switch (node.op) {
@@ -216,7 +217,7 @@ function syntaxProblem(expression: string, message: string, at: number, end: num
   const closing = CLOSING[/^Expected (\w+), got EOF/.exec(message)?.[1] ?? ''];
   if (closing !== undefined) return `missing '${closing}' at '${token}'`;
   // CEL allows a trailing comma in a list.
-  if (token === '<EOF>' && /\[[^\]]*,\s*$/.test(expression)) return `missing ']' at '${token}'`;
+  if (token === '<EOF>' && steadyRegex(/\[[^\]]*,\s*$/).test(expression)) return `missing ']' at '${token}'`;
   if (message.startsWith('Expected IDENTIFIER'))
     return `no viable alternative at input '.${token === '<EOF>' ? '' : token}'`;
   if (message.startsWith('Unexpected character'))

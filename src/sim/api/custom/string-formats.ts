@@ -53,8 +53,9 @@ export function isKnownFormat(format: string, type = ''): boolean {
   return (type === '' || type === 'string') && checkOf(format) !== undefined;
 }
 
-const DURATION_PART =
-  /(\d+(?:\.\d+)?)\s*(ns|us|µs|ms|s(?:ec(?:ond)?s?)?|m(?:in(?:ute)?s?)?|h(?:ours?)?|d(?:ays?)?|w(?:eeks?)?)\s*/g;
+const DURATION_PART = steadyRegex(
+  /(\d+(?:\.\d+)?)\s*(ns|us|µs|ms|s(?:ec(?:ond)?s?)?|m(?:in(?:ute)?s?)?|h(?:ours?)?|d(?:ays?)?|w(?:eeks?)?)\s*/g,
+);
 const LONG_UNITS: Readonly<Record<string, string>> = { d: '24h', w: '168h' };
 
 /** A Go duration, or one with days, weeks and words: `1d`, `3 hours`. Undefined when invalid. */

@@ -22,12 +22,13 @@ interface Analysis {
 }
 
 /**
- * Like `new RegExp`. The result throws PatternLimitError where a match would exceed the limits in `limit.ts`.
+ * Like `new RegExp`; also for a fixed pattern that is slow on some long texts.
+ * The result throws PatternLimitError where a match would exceed the limits in `limit.ts`.
  * @throws SyntaxError, PatternLimitError
  */
-export function steadyRegex(source: string, flags = ''): RegExp {
+export function steadyRegex(source: string | RegExp, flags?: string): RegExp {
   const plain = new RegExp(source, flags);
-  return analyze(plain.source, plain.flags).safeLength === LONGEST_TEXT ? plain : new SteadyRegExp(plain, flags);
+  return analyze(plain.source, plain.flags).safeLength === LONGEST_TEXT ? plain : new SteadyRegExp(plain);
 }
 
 /** @returns undefined if the pattern is invalid */

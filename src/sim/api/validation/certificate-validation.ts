@@ -2,9 +2,11 @@
  * Validation of CertificateSigningRequests.
  * @source pkg/apis/certificates/validation/validation.go
  */
+
 import { decodeBase64 } from '../base64.ts';
 import { type FieldError, invalid, notSupported, required } from '../field-error.ts';
 import { isDnsSubdomain } from '../names.ts';
+import { steadyRegex } from '../regex/steady-regex.ts';
 import type { CertificateSigningRequest } from '../types.ts';
 
 const USAGES = [
@@ -37,7 +39,9 @@ const MIN_EXPIRATION_SECONDS = 600;
 export function validateSigningRequest({ spec }: CertificateSigningRequest): readonly FieldError[] {
   const errors: FieldError[] = [];
   const pem = decodeBase64(spec.request ?? '') ?? '';
-  if (!/-----BEGIN (NEW )?CERTIFICATE REQUEST-----[\s\S]+-----END (NEW )?CERTIFICATE REQUEST-----/.test(pem)) {
+  if (
+    !steadyRegex(/-----BEGIN (NEW )?CERTIFICATE REQUEST-----[\s\S]+-----END (NEW )?CERTIFICATE REQUEST-----/).test(pem)
+  ) {
     errors.push(invalid('spec.request', spec.request ?? null, 'PEM block type must be CERTIFICATE REQUEST'));
   }
   if ((spec.usages?.length ?? 0) === 0) errors.push(required('spec.usages'));

@@ -2,9 +2,11 @@
  * Validation of volume sources in pods and PersistentVolumes.
  * @source pkg/apis/core/validation/validation.go validateVolumeSource, ValidatePersistentVolumeSpec
  */
+
 import { type FieldError, invalid, notSupported, required, tooLong } from '../field-error.ts';
 import { pushComplaints } from '../metadata.ts';
 import { isDnsSubdomain } from '../names.ts';
+import { steadyRegex } from '../regex/steady-regex.ts';
 import { validateDescendingPath, validateNoBacksteps } from './path-validation.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -38,7 +40,7 @@ const HINTS: Readonly<Record<string, string>> = {
 };
 const DISK_URIS = ['https://{account-name}.blob.core.windows.net/{container-name}/{disk-name}.vhd'];
 /** Name of an iSCSI target (IQN, EUI or NAA). */
-const QUALIFIED_NAME = /iqn\.\d{4}-\d{2}\.[\w.-]+:[^,;*&$|\s]+$|^eui.\w{16}$|^naa.\w{32}$/;
+const QUALIFIED_NAME = steadyRegex(/iqn\.\d{4}-\d{2}\.[\w.-]+:[^,;*&$|\s]+$|^eui.\w{16}$|^naa.\w{32}$/);
 /** Secret references of a CSI driver. */
 const DRIVER_SECRETS = ['controllerPublish', 'controllerExpand', 'nodePublish', 'nodeExpand'];
 /** Sources with another name in error messages. */

@@ -142,7 +142,7 @@ function codePoint(text: string, at: number): string {
   return `U+${code.toString(16).toUpperCase().padStart(4, '0')} '${String.fromCodePoint(code)}'`;
 }
 
-const trimEnd = (text: string): string => text.replace(/[ \t\r\n]+$/, '');
+const trimEnd = (text: string): string => text.replace(/(?<![ \t\r\n])[ \t\r\n]+$/, '');
 
 /** Name of a token in error messages. */
 export function tokenName({ type, text }: Token): string {

@@ -10,7 +10,7 @@ export function variableOf(run: Parameters<typeof containerFiles>[0], name: stri
   const { env } = run.me;
   const path = env[`${name}_FILE`];
   if (env[name] || !path) return env[name] ?? '';
-  return (containerFiles(run).read(path) ?? '').replace(/\n+$/, '');
+  return (containerFiles(run).read(path) ?? '').replace(/(?<!\n)\n+$/, '');
 }
 
 /** Whether both `<NAME>` and `<NAME>_FILE` are set, which is an error. */

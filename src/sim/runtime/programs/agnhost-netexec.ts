@@ -2,9 +2,11 @@
  * `agnhost netexec`: reports its host name and the client's address over HTTP and UDP, calls other servers, runs commands, and exits on request.
  * @source test/images/agnhost/netexec/netexec.go
  */
+
 import { checkKeyPair } from '../../api/certificate.ts';
 import type { AppRequest } from '../../api/http.ts';
 import { isRawText } from '../../api/raw-text.ts';
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { formatGoDuration, parseGoDuration } from '../../api/time.ts';
 import { type FlagTable, flagInt, flagText, type ParsedFlags } from '../../client/flags.ts';
 import type { CallId, ServerTls } from '../../kernel/io.ts';
@@ -402,7 +404,7 @@ function uploadedFile(request: AppRequest): string | undefined {
   const boundary = /boundary="?([^";]+)/.exec(headerOf(request, 'Content-Type') ?? '')?.[1];
   if (boundary === undefined) return undefined;
   for (const part of (request.body ?? '').split(`--${boundary}`)) {
-    const [, head = '', content] = /^\r?\n([\s\S]*?)\r?\n\r?\n([\s\S]*?)\r?\n$/.exec(part) ?? [];
+    const [, head = '', content] = steadyRegex(/^\r?\n([\s\S]*?)\r?\n\r?\n([\s\S]*?)\r?\n$/).exec(part) ?? [];
     if (/name="?file"?/i.test(head)) return content;
   }
   return undefined;

@@ -273,7 +273,7 @@ function responseOf(me: StandInMemory, io: Io, page: string | Page): AppResponse
 
 /** Replaces placeholders in a text: `{DB_HOST:-db}`. */
 function fill(me: StandInMemory, io: Io, text: string): string {
-  const filled = text.replace(/\{(\w+|\/[\w./-]+)(?::-([^}]*))?\}/g, (whole, name: string, usual = '') => {
+  const filled = text.replace(steadyRegex(/\{(\w+|\/[\w./-]+)(?::-([^}]*))?\}/g), (whole, name: string, usual = '') => {
     if (name === 'version' || name === 'hostname') return whole;
     if (name.startsWith('/')) return io.readFile(name)?.trimEnd() ?? usual;
     const file = me.env[`${name}_FILE`];
@@ -344,7 +344,9 @@ function portsOf({ command, env, config }: StandInMemory, image: RegistryImage |
   const { http: usual = expectedPorts(config, image), tcp = [] } = image?.standIn ?? {};
   // Exporters for Prometheus listen there instead.
   const http = command.some((argument) => argument.startsWith('--web.listen-address=')) ? [] : usual;
-  const told = command.join(' ').matchAll(/-[\w.-]*(?:port|addr|listen|bind)[\w.-]*[= ](?:\S*:)?(\d{2,5})(?=\s|$)/g);
+  const told = command
+    .join(' ')
+    .matchAll(steadyRegex(/-[\w.-]*(?:port|addr|listen|bind)[\w.-]*[= ](?:\S*:)?(\d{2,5})(?=\s|$)/g));
   const named = Object.keys(env).filter((name) => /^((APP|GRPC|HEALTH|HTTPS?|LISTEN|SERVER|WEB)_)?PORT$/.test(name));
   const others = [...Array.from(told, (match) => Number(match[1])), ...named.map((name) => Number(env[name]))];
   const isPort = (port: number) => port > 0 && port < 65_536;

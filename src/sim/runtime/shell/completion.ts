@@ -1,5 +1,6 @@
 /** Tab completion of the word before the cursor: a command or a file name. */
 
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { listNames, stat } from './files.ts';
 import { commandNames } from './find-command.ts';
 import type { Run } from './task.ts';
@@ -13,7 +14,7 @@ export interface Completion {
 }
 
 export function completeWord(run: Run, before: string): Completion {
-  const word = /(?:\\.|[^\s;|&()<>"'])*$/.exec(before)![0];
+  const word = steadyRegex(/(?:\\.|[^\s;|&()<>"'])*$/).exec(before)![0];
   const isCommand = /(^|[;|&(])\s*$/.test(before.slice(0, before.length - word.length)) && !word.includes('/');
   const slash = word.lastIndexOf('/') + 1;
   const start = word.slice(slash);

@@ -18,7 +18,7 @@ import { checkFailure } from './traps.ts';
 function settle(run: Run, words: Words): void {
   if (words.capture === undefined) return;
   run.task.status = reap(run, words.child, run.task.isBash ? 'silently' : 'aloud');
-  words.memo.push(`s${joinedBytes(words.capture.text.replace(/\n+$/, '').replaceAll('\0', ''))}`);
+  words.memo.push(`s${joinedBytes(words.capture.text.replace(/(?<!\n)\n+$/, '').replaceAll('\0', ''))}`);
   words.capture = undefined;
 }
 

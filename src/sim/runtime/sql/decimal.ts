@@ -1,4 +1,5 @@
 /** Exact decimal numbers, for DECIMAL and NUMERIC columns. */
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 
 export interface Decimal {
   /** The number times 10^scale. */
@@ -9,7 +10,7 @@ export interface Decimal {
 
 /** Parses `-12.50`. @returns undefined if the text is not a decimal number */
 export function parseDecimal(text: string): Decimal | undefined {
-  const match = /^\s*([+-]?)(\d*)(?:\.(\d*))?\s*$/.exec(text);
+  const match = steadyRegex(/^\s*([+-]?)(\d*)(?:\.(\d*))?\s*$/).exec(text);
   const [, sign = '', whole = '', fraction = ''] = match ?? [];
   if (whole === '' && fraction === '') return undefined;
   const units = BigInt(whole + fraction);

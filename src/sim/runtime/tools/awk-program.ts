@@ -1,4 +1,5 @@
 /** Parser of awk programs, with a cache. */
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { deepFreeze } from '../../kernel/clone.ts';
 import { ShellError } from '../shell/task.ts';
 import { unescaped } from './escapes.ts';
@@ -100,7 +101,7 @@ const PATTERNS: readonly (readonly [Exclude<Token['k'], 'function' | 'end'>, Reg
   ['newline', /^\n/],
   ['number', /^(?:0x[\da-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?)/],
   ['text', /^"((?:[^"\\]|\\[\s\S])*)"/],
-  ['regex', /^\/((?:[^/\\[\n]|\\.|\[\^?\]?(?:[^\]\n])*\])*)\//],
+  ['regex', steadyRegex(/^\/((?:[^/\\[\n]|\\.|\[\^?\]?(?:[^\]\n])*\])*)\//)],
   ['name', /^[A-Za-z_]\w*/],
   ['symbol', /^(?:\*\*=|\*\*|&&|\|\||\+\+|--|[-+*/%^!<>=]=|>>|[{}()[\];,+\-*/%^!<>|?:~$=])/],
 ];

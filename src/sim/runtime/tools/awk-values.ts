@@ -94,7 +94,7 @@ export function splitText(state: Awk, text: string, by: Value): string[] {
 }
 
 export function seen(text: string): Value {
-  return /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?\s*$/.test(text) ? { text, number: Number(text) } : text;
+  return /^\s*[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?\s*$/.test(text) ? { text, number: Number(text) } : text;
 }
 
 export function numberOf(value: Value): number {

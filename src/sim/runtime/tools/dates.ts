@@ -153,7 +153,7 @@ export function readSpokenDate(text: string, nowMs: number): number | undefined 
       return ' ';
     });
   };
-  take(/(?<= )([-+]?\s*\d+|next|last|a|an)?\s*(sec|second|min|minute|hour|day|week|fortnight|month|year)s?(\s+ago)?(?= )/g, ([, count = '1', unit = '', ago]) => {
+  take(steadyRegex(/(?<= )([-+]?\s*\d+|next|last|a|an)?\s*(sec|second|min|minute|hour|day|week|fortnight|month|year)s?(\s+ago)?(?= )/g), ([, count = '1', unit = '', ago]) => {
     const number = { next: 1, last: -1, a: 1, an: 1 }[count] ?? Number(count.replace(/\s/g, ''));
     const times = ago === undefined ? number : -number;
     if (unit === 'month' || unit === 'year') months += times * (unit === 'year' ? 12 : 1);

@@ -58,7 +58,7 @@ export function regexSource(pattern: string, isExtended: boolean): string {
     else if (!isExtended && char === '$' && !(at === pattern.length - 1 || /^\\[)|]/.test(pattern.slice(at + 1))))
       source += '\\$';
     else if (isExtended && char === '{' && !/^\{\d*,?\d*\}/.test(pattern.slice(at))) source += '\\{';
-    else if (char === '}' && isExtended && !/\{\d*,?\d*$/.test(source)) source += '\\}';
+    else if (char === '}' && isExtended && !steadyRegex(/\{\d*,?\d*$/).test(source)) source += '\\}';
     else if (char === '/') source += '\\/';
     else source += char;
   }

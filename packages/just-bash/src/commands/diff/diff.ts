@@ -253,7 +253,7 @@ function changesOf(a: string, b: string, options: Options): Change[] {
     let key = options.ignoreCase ? line.toLowerCase() : line;
     if (options.ignoreSpace === "all") key = key.replace(/\s+/g, "");
     if (options.ignoreSpace === "amount")
-      key = key.replace(/\s+$/, "").replace(/\s+/g, " ");
+      key = key.replace(/(?<!\s)\s+$/, "").replace(/\s+/g, " ");
     return key;
   };
   const parts = diffArrays(linesOf(a), linesOf(b), {

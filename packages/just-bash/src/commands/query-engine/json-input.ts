@@ -11,7 +11,7 @@ import {
 } from "./values.js";
 
 const WORD = /[^ \t\r\n"[\]{}:,]+/y;
-const NUMBER = /^([-+]?)(?=\.?\d)(\d*)\.?(\d*)(?:e([-+]?\d+))?$/i;
+const NUMBER = /^([-+]?)(?=\.?\d)(\d*)(?!\d)\.?(\d*)(?:e([-+]?\d+))?$/i;
 const MOST_DEPTH = 1_000;
 
 /** Keeps the digits of a number where printing its value would change them. */

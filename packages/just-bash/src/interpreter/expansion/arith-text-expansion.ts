@@ -60,7 +60,7 @@ export async function expandSubscriptForAssocArray(
             signal: ctx.state.signal,
           });
           // Strip trailing newlines like command substitution does
-          result += cmdResult.stdout.replace(/\n+$/, "");
+          result += cmdResult.stdout.replace(/(?<!\n)\n+$/, "");
           // Forward stderr to expansion stderr
           if (cmdResult.stderr) {
             ctx.state.expansionStderr =
@@ -108,7 +108,7 @@ export async function expandSubscriptForAssocArray(
         const cmdResult = await ctx.execFn(cmdStr, {
           signal: ctx.state.signal,
         });
-        result += cmdResult.stdout.replace(/\n+$/, "");
+        result += cmdResult.stdout.replace(/(?<!\n)\n+$/, "");
         if (cmdResult.stderr) {
           ctx.state.expansionStderr =
             (ctx.state.expansionStderr || "") + cmdResult.stderr;

@@ -141,7 +141,7 @@ async function executeCommandSubstitutionFromString(
         (ctx.state.expansionStderr || "") + result.stderr;
     }
     ctx.state.bashPid = savedBashPid;
-    return result.stdout.replace(/\n+$/, "");
+    return result.stdout.replace(/(?<!\n)\n+$/, "");
   } catch (error) {
     ctx.state.env = savedEnv;
     ctx.state.arrays = savedArrays;
@@ -155,7 +155,7 @@ async function executeCommandSubstitutionFromString(
       ctx.state.lastExitCode = error.exitCode;
       ctx.state.expansionExitCode = error.exitCode;
       ctx.state.env.set("?", String(error.exitCode));
-      return error.stdout?.replace(/\n+$/, "") ?? "";
+      return error.stdout?.replace(/(?<!\n)\n+$/, "") ?? "";
     }
     return "";
   }

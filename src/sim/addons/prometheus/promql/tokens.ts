@@ -1,5 +1,7 @@
 /** Splits a PromQL query into tokens. @source promql/parser/lex.go of prometheus/prometheus */
+
 import { goQuote } from '../../../api/field-error.ts';
+import { steadyRegex } from '../../../api/regex/steady-regex.ts';
 
 export interface Token {
   readonly type: 'identifier' | 'metric identifier' | 'string' | 'number' | 'duration' | 'keyword' | 'operator' | 'end';
@@ -102,7 +104,7 @@ const SET_OPERATORS: ReadonlySet<string> = new Set(['and', 'or', 'unless', 'atan
 export function promDurationMs(text: string): number | undefined {
   if (text === '0') return 0;
   if (!/^(?:\d+(?:ms|[ywdhms]))+$/.test(text)) return undefined;
-  return [...text.matchAll(/(\d+)(ms|[ywdhms])/g)].reduce(
+  return [...text.matchAll(steadyRegex(/(\d+)(ms|[ywdhms])/g))].reduce(
     (sum, [, count, unit]) => sum + Number(count) * UNITS[unit!]!,
     0,
   );
