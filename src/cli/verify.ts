@@ -5,6 +5,7 @@ import type { Lesson } from '../lessons/lesson.ts';
 import { loadLibrary } from '../lessons/library.ts';
 import { formatComplaint } from '../lessons/load.ts';
 import { type LessonProof, proofOf, trialsOf } from '../lessons/verify.ts';
+import { parseClusterSpec } from '../sim/world.ts';
 import { complain, exitStatus, withPlainOutput } from './command.ts';
 import { ownRoots } from './lesson-roots.ts';
 import { noSuchLesson } from './no-such-lesson.ts';
@@ -45,9 +46,15 @@ export const runVerify = withPlainOutput(async (parsed, context) => {
       return complain(context, noSuchLesson(id, lessons), exitStatus.usage);
     }
   }
+  const proved = parsed.operands.length > 0 ? chosen : lessons;
+  for (const { id, world } of proved) {
+    const cluster = parseClusterSpec(world.cluster);
+    for (const warning of cluster.ok ? cluster.warnings : [])
+      complain(context, `${id}: world.cluster: ${warning}.`, exitStatus.good);
+  }
   const isJson = parsed.switches.has('json');
   const proofs: LessonProof[] = [];
-  for await (const proof of prove(parsed.operands.length > 0 ? chosen : lessons, seeds, jobs)) {
+  for await (const proof of prove(proved, seeds, jobs)) {
     proofs.push(proof);
     if (isJson) continue;
     context.stdout.write(`${proof.ok ? 'ok ' : 'BAD'} ${proof.id}: ${proof.checks.length} checks\n`);

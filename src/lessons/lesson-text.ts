@@ -91,7 +91,8 @@ function sectionsOf(markdown: string): Section[] {
   markdown.split(/\r?\n/).forEach((written, index) => {
     const isFence = written.startsWith('```');
     if (isFence) fenced = !fenced;
-    const trimmed = written.trimEnd();
+    // Text pasted from a web page has no-break spaces.
+    const trimmed = written.trimEnd().replace(/^(#+|[$-])\u00a0/, '$1 ');
     // Spaces at the end of a line mean nothing, except that two of them break a line of prose.
     const line = written.endsWith('  ') && trimmed !== '' && !fenced && !isFence ? `${trimmed}  ` : trimmed;
     if (!fenced && line.startsWith('## ')) sections.push({ heading: line.slice(3).trim(), line: index + 1, lines: [] });

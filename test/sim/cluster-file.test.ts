@@ -42,12 +42,16 @@ it.each([
   ['workers: 1\n---\nworkers: 2', 'several documents'],
   ['workers: 1\nworkers: 2', 'line 2: duplicated mapping key'],
   ['flags: {etcd: {a: 1, --a: 2}}', 'flags.etcd.a: is there twice'],
+  ['```yaml\nworkers: 1\n```', 'line 1: a code fence'],
+  ['name:\u00a0a\nworkers: 1', 'line 1: a no-break space'],
+  ['zones: [a\nworkers: 1', 'line 2: a bracket or a quote'],
   ['zones: &a [*a]', 'aliases'],
 ])('the file %j is refused', (text, message) => {
   expect(() => read(text)).toThrow(message);
 });
 
 it.each([
+  ['\n', 'is empty'],
   ['domain: 5', 'domain: 5 is not a name'],
   ['cidrs: {pods: 10.50.1.1/16}', 'so 10.50.0.0/16 is used'],
   ['capacity: {worker: {cpu: 1.0005}}', 'rounded up to 1001m'],

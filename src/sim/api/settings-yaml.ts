@@ -12,13 +12,13 @@ export type Settings =
 const MAX_DEPTH = 30;
 /** Aliases of aliases make billions of values out of a few lines. */
 const MAX_VALUES = 500_000;
+const OUTDENTED = 'deficient indentation';
 const MAX_OUTDENTED_LINES = 200;
 
 /** @param schema  the types of unquoted values */
 export function readSettings(text: string, schema: Schema = CORE_SCHEMA): Settings {
   const documents = documentsIn(text, schema.withTags(mergeTag));
-  if (documents instanceof YAMLException)
-    return { ok: false, line: (documents.mark?.line ?? 0) + 1, problem: documents.reason };
+  if (documents instanceof YAMLException) return { ok: false, ...causeOf(documents, text) };
   const [value, second] = documents.filter((document) => document !== null && document !== '');
   if (second !== undefined) return { ok: false, line: 1, problem: 'several documents; remove the --- between them' };
   if (isTooLarge(value)) return { ok: false, line: 1, problem: 'its aliases repeat too much, or contain themselves' };
@@ -43,11 +43,21 @@ function documentsIn(text: string, schema: Schema): unknown[] | YAMLException {
       const problem = error instanceof YAMLException ? error : new YAMLException(String(error));
       first ??= problem;
       const line = problem.mark?.line ?? lines.length;
-      if (problem.reason !== 'deficient indentation' || line >= lines.length || attempt === MAX_OUTDENTED_LINES)
-        return first;
+      if (problem.reason !== OUTDENTED || line >= lines.length || attempt === MAX_OUTDENTED_LINES) return first;
       lines[line] = `${' '.repeat(80)}${lines[line]}`;
     }
   }
+}
+
+/** The parser reports what is pasted from a web page or a chat in other words, and often at a later line. */
+function causeOf({ mark, reason }: YAMLException, text: string): { line: number; problem: string } {
+  const line = (mark?.line ?? 0) + 1;
+  const before = text.split('\n', line);
+  const fence = before.findIndex((each) => each.startsWith('```'));
+  if (fence >= 0) return { line: fence + 1, problem: 'a code fence of Markdown; remove it' };
+  const space = before.findIndex((each) => /^ *\u00a0|[:-]\u00a0/.test(each));
+  if (space >= 0) return { line: space + 1, problem: 'a no-break space (U+00A0); type an ordinary one' };
+  return { line, problem: reason === OUTDENTED ? 'a bracket or a quote before this line is not closed' : reason };
 }
 
 function isTooLarge(root: unknown): boolean {

@@ -37,6 +37,8 @@ export function parseClusterSpec(text: string): SpecResult {
   const errors: string[] = [];
   const spec = readSpec(read.value, fields(asText.ok ? asText.value : read.value, '', []), errors);
   if (errors.length > 0) return { ok: false, errors };
+  // A dump whose command has failed is empty too.
+  if (text.trim() === '') return { ok: true, spec, warnings: ['is empty, so the default cluster is used'] };
   return { ok: true, spec, warnings: warningsOf(givenFields(read.value, '', []), spec) };
 }
 
