@@ -3,6 +3,7 @@ import { isUtf8 } from 'node:buffer';
 import { existsSync, readFileSync } from 'node:fs';
 import { dump } from 'js-yaml';
 import { saveFile } from '../node/save-file.ts';
+import { decodeCharacters } from '../platform/decode-text.ts';
 import { explainSaveProblem, type SaveProblem } from '../platform/save-problem.ts';
 import { configOf, currentOf, type Entries, entryOf, isBlank, withEntries, withoutEntries } from './kubeconfig-text.ts';
 
@@ -40,7 +41,7 @@ export function writeKubeconfig(path: string, access: Access): WrittenKubeconfig
     // The file is written back, so it is not converted like others.
     if (!isUtf8(bytes) || bytes.includes(0))
       return `${path} is in UTF-16 or another encoding than UTF-8, so it stays as it is; save it as UTF-8, or name another file.`;
-    old = bytes.toString();
+    old = decodeCharacters(bytes);
     const config = configOf(old);
     if (config === undefined ? !isBlank(old) : (config['kind'] ?? 'Config') !== 'Config')
       return `${path} is there but is no kubeconfig, so it stays as it is; name another file.`;

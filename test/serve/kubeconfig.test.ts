@@ -133,3 +133,12 @@ describe('a new kubeconfig', () => {
     expect(existsSync(join(own, 'client.key'))).toBe(true);
   });
 });
+
+it('accepts a byte order mark, and leaves a file in UTF-16 as it is', () => {
+  const path = join(directory, 'from-windows');
+  writeFileSync(path, `\uFEFF${mine}`);
+  expect(writeKubeconfig(path, access)).toHaveProperty('retire');
+  writeFileSync(path, `\uFEFF${mine}`, 'utf16le');
+  expect(writeKubeconfig(path, access)).toContain('is in UTF-16');
+  expect(readFileSync(path, 'utf16le')).toBe(`\uFEFF${mine}`);
+});

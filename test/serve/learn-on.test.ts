@@ -146,7 +146,7 @@ describe.skipIf(!hasRealControlPlane)('with the real control plane in PATH', () 
     const user = '$(kubectl config current-context):ines';
     const { output, status } = await learn(kubeconfig, `logs-forbidden --on ${CONTEXT}`, [
       'y',
-      'kubectl run root --image=nginx --privileged',
+      `kubectl run root --image=nginx --overrides='{"spec":{"hostPID":true}}'`,
       `kubectl create rolebinding fix --role=press-room --user=${user}`,
       'kubectl create role press-room --verb=get,create --resource=pods/log,pods/exec',
       ':wait',
