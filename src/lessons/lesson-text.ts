@@ -39,9 +39,10 @@ export function readLessonText(
   const goals: Record<string, string> = {};
   const weak: Record<string, string> = {};
   const notes: Record<string, string> = {};
+  const places = new Map(Object.entries({ hint: hints, goal: goals, weak, notes }));
   for (const section of sections.slice(1)) {
     const [word = '', rest = ''] = section.heading.split(/\s+(.*)/);
-    const place = { hint: hints, goal: goals, weak, notes }[word];
+    const place = places.get(word);
     if (place !== undefined && rest !== '') {
       if (place[rest] !== undefined) complain(section.line, section.heading, 'stands here twice');
       place[rest] = section.text;

@@ -70,6 +70,7 @@ it('a lesson is the same in UTF-16 and with spaces at the ends of its lines', as
 });
 
 it.each([
+  ['## hint where', '## __proto__ x', 1, /en.md:\d+: __proto__ x: is no step/],
   ['replicas:', 'replica:', 1, /^k8s-descompuesto: mine: web.yaml cannot be applied: .*spec.replica.*\n$/],
   ['cluster: small', 'cluster: smal', 1, /^k8s-descompuesto: mine: world.cluster: there is no cluster 'smal'\n$/],
   [
