@@ -1,6 +1,7 @@
 /** Network client of `wget`, `curl`, `nslookup`, `ping`, `nc` and `openssl`, which resolves names with /etc/resolv.conf and formats the answers. */
 
 import { joinHostPort } from '../../api/address.ts';
+import { byteLength } from '../../api/bytes.ts';
 import { parseCertificates } from '../../api/certificate.ts';
 import type { DnsAnswer, DnsQuestion, DnsType } from '../../api/dns.ts';
 import { inGoOrder } from '../../api/encode.ts';
@@ -25,6 +26,8 @@ export interface FetchResult {
   readonly certificate?: string;
   /** Written to a file. */
   readonly body?: string;
+  /** curl: what the server answered. */
+  readonly response?: { readonly status: number; readonly head: string; readonly bytes: number };
   /** The server has closed the connection. */
   readonly isLast?: boolean;
 }
@@ -63,9 +66,9 @@ export interface Fetch {
   readonly redirects: number;
   /** Headers of the redirects so far. */
   readonly before: string;
-  /** curl's `-f` and `-w`. */
+  /** curl's `-f` and `--fail-with-body`. */
   readonly failOnError: boolean;
-  readonly writeOut: string;
+  readonly showsErrorBody?: boolean;
   /** The type of record to ask for. */
   question: DnsType;
   result: FetchResult | undefined;
@@ -106,7 +109,7 @@ export function parseUrl(url: string): UrlParts | undefined {
 
 /** Starts a request. `result` is set at once, or later by `continueFetch`. */
 export function startFetch(fetch: Fetch, io: Io): void {
-  const known = isAddress(fetch.host) ? fetch.host : hostsEntry(io.readFile, fetch.host);
+  const known = fetch.ip || (isAddress(fetch.host) ? fetch.host : hostsEntry(io.readFile, fetch.host));
   if (known !== undefined && fetch.tool !== 'nslookup') {
     connect(fetch, io, known);
     return;
@@ -275,7 +278,6 @@ function unresolved(fetch: Fetch, why: string, last = fetch.host): FetchResult {
     case 'curl':
       return {
         status: 6,
-        out: fetch.writeOut === '' ? '' : writeOutText(fetch, '000'),
         err: fetch.quiet ? '' : `curl: (6) Could not resolve host: ${fetch.host}\n`,
       };
     case 'openssl':
@@ -297,8 +299,7 @@ function distrusted(fetch: Fetch, error: string): FetchResult {
   const hasRoots = parseCertificates(tls.ca ?? '').length > 0;
   if (tool === 'curl') {
     const { status, text } = curlProblem(error, host, hasRoots);
-    const out = fetch.writeOut === '' ? '' : writeOutText(fetch, '000');
-    return { status, out, err: quiet ? '' : `curl: (${status}) ${text}\n` };
+    return { status, err: quiet ? '' : `curl: (${status}) ${text}\n` };
   }
   const { status, text } = wget === 'gnu' ? gnuWgetProblem(error, host, hasRoots) : ALPINE_WGET_PROBLEM;
   return { status, err: wget === 'gnu' && quiet ? '' : `${connecting(fetch)}${text}\n` };
@@ -318,18 +319,16 @@ function unconnected(fetch: Fetch, io: Io, error: string): FetchResult {
         : RESET;
   switch (fetch.tool) {
     case 'curl': {
-      const out = fetch.writeOut === '' ? '' : writeOutText(fetch, '000');
       const lost = lostAnswer(error);
       if (lost !== undefined)
-        return { status: lost.status, out, err: fetch.quiet ? '' : `curl: (${lost.status}) ${lost.text}\n` };
+        return { status: lost.status, err: fetch.quiet ? '' : `curl: (${lost.status}) ${lost.text}\n` };
       if (timedOut)
         return {
           status: 28,
-          out,
           err: fetch.quiet ? '' : `curl: (28) Connection timed out after ${ms} milliseconds\n`,
         };
       const text = `curl: (7) Failed to connect to ${fetch.host} port ${fetch.port} after ${ms} ms: Could not connect to server\n`;
-      return { status: 7, out, err: fetch.quiet ? '' : text };
+      return { status: 7, err: fetch.quiet ? '' : text };
     }
     case 'nc':
       // A reset connection shows that the port is open.
@@ -394,12 +393,14 @@ function received(fetch: Fetch, response: AppResponse): FetchResult {
     return { status: 0, err, late, ...(fetch.output === '-' ? { out: body } : { body }) };
   }
   const head = fetch.before + (fetch.headersToo ? headersText(response, body) : '');
-  const shown = fetch.bodyToo && !(fetch.failOnError && response.status >= 400) ? body : '';
-  const written = writeOutText(fetch, String(response.status));
   const failed = fetch.failOnError && response.status >= 400;
-  const err = failed && !fetch.quiet ? `curl: (22) The requested URL returned error: ${response.status}\n` : '';
-  if (fetch.output === '') return { status: failed ? 22 : 0, out: head + shown + written, err };
-  return { status: failed ? 22 : 0, out: written, err, body: head + shown };
+  const shown = head + (fetch.bodyToo && (!failed || fetch.showsErrorBody === true) ? body : '');
+  return {
+    status: failed ? 22 : 0,
+    err: failed && !fetch.quiet ? `curl: (22) The requested URL returned error: ${response.status}\n` : '',
+    response: { status: response.status, head: headersText(response, body), bytes: byteLength(body) },
+    ...(fetch.output === '' ? { out: shown } : { body: shown }),
+  };
 }
 
 /** A web server closes the connection after its answer, other servers only if told to. */
@@ -411,14 +412,6 @@ function headersText(response: AppResponse, body: string): string {
   const reason = REASONS[response.status] ?? '';
   const headers = Object.entries(response.headers ?? {}).map(([name, value]) => `${name}: ${value}\n`);
   return `HTTP/1.1 ${response.status} ${reason}\n${headers.join('')}Content-Length: ${body.length}\n\n`;
-}
-
-function writeOutText(fetch: Fetch, status: string): string {
-  return fetch.writeOut
-    .replaceAll('%{http_code}', status)
-    .replaceAll('%{response_code}', status)
-    .replaceAll('\\n', '\n')
-    .replaceAll('\\t', '\t');
 }
 
 const REASONS: Readonly<Record<number, string>> = {

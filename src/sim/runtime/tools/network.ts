@@ -1,27 +1,24 @@
-/** Tools that use the network: wget, curl, nslookup, dig, nc, telnet, ping, ifconfig. */
+/** Tools that use the network: wget, nslookup, dig, nc, telnet, ping, ifconfig. */
 
 import { addressAt, formatCidr, parseCidr } from '../../api/address.ts';
-import { encodeBase64 } from '../../api/base64.ts';
-import { parseCertificates } from '../../api/certificate.ts';
 import type { AppRequest } from '../../api/http.ts';
 import { ipv6OfPod, mtuOfPod } from '../../client/pod-interfaces.ts';
-import type { ClientTls } from '../../kernel/io.ts';
 import { hasCapability } from '../capabilities.ts';
 import { CONNECT } from '../shell/connection-file.ts';
-import { readText, stat } from '../shell/files.ts';
+import { stat } from '../shell/files.ts';
 import { processes, programOf } from '../shell/process-list.ts';
-import { write, writeText } from '../shell/streams.ts';
+import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple, Tool } from '../shell/tool.ts';
+import { curl } from './curl.ts';
 import { dig } from './dig.ts';
-import { type Fetch, type FetchResult, parseUrl, startFetch, type UrlParts } from './http-client.ts';
+import { begin, headersOf, LONGEST_SECONDS, rootsOf, settled } from './fetching.ts';
+import { type Fetch, parseUrl } from './http-client.ts';
 import { converse, startConversation } from './netcat-client.ts';
 import { hasOldNslookup, oldNslookup } from './old-nslookup.ts';
 import { opensslTool } from './openssl.ts';
-import { fail, notSimulated, type Options, readOptions, usage } from './options.ts';
+import { fail, notSimulated, readOptions, usage } from './options.ts';
 import { httpd, ncListener } from './servers.ts';
-
-type Given = Partial<Omit<Fetch, 'host' | 'port' | 'secure' | 'names' | 'tag'>>;
 
 /** A tool that sends one request and waits until its `result` is set. */
 function fetching(start: (run: Run, args: readonly string[]) => number | Fetch): Tool {
@@ -36,54 +33,6 @@ function fetching(start: (run: Run, args: readonly string[]) => number | Fetch):
   return tool as Tool;
 }
 
-function settled(run: Run, { output }: Fetch, { status, err = '', out = '', late = '', body }: FetchResult): number {
-  write(run, err, 2);
-  if (body !== undefined) {
-    const problem = writeText(run, output, body);
-    if (problem !== undefined) return fail(run, `wget: can't open '${output}': ${problem}`);
-  }
-  write(run, out);
-  write(run, late, 2);
-  return status;
-}
-
-function begin(run: Run, tool: Fetch['tool'], url: UrlParts, options: Given): Fetch {
-  const fetch: Fetch = {
-    tool,
-    host: url.host,
-    written: url.written,
-    port: url.port,
-    secure: url.secure,
-    tls: { insecureSkipVerify: true },
-    wget: 'busybox',
-    request: { method: 'GET', path: url.path, headers: { Host: url.host } },
-    timeoutMs: 130_000,
-    quiet: false,
-    output: '',
-    headersToo: false,
-    bodyToo: true,
-    redirects: 0,
-    before: '',
-    failOnError: false,
-    writeOut: '',
-    question: 'A',
-    nameserver: '',
-    ip: '',
-    startedAt: run.io.now,
-    trips: [],
-    count: 0,
-    sentAt: 0,
-    result: undefined,
-    ...options,
-    names: [],
-    tag: run.task.pid,
-  };
-  startFetch(fetch, run.io);
-  return fetch;
-}
-
-const LONGEST_SECONDS = 2 ** 31 - 1;
-
 /** Parses a number of seconds as busybox does. @returns milliseconds; undefined after an error message */
 function millisecondsOf(run: Run, tool: string, text = ''): number | undefined {
   if (!/^\d+$/.test(text)) {
@@ -93,13 +42,6 @@ function millisecondsOf(run: Run, tool: string, text = ''): number | undefined {
   if (Number(text) <= LONGEST_SECONDS) return Number(text) * 1_000;
   fail(run, `${tool}: number ${text} is not in 1..${LONGEST_SECONDS} range`);
   return undefined;
-}
-
-/** Parses the `name: value` lines of `--header` and `-H`. */
-function headersOf(lines: readonly string[]): Record<string, string> {
-  return Object.fromEntries(
-    lines.map((line) => [line.slice(0, line.indexOf(':')), line.slice(line.indexOf(':') + 1).trim()]),
-  );
 }
 
 const wget = fetching((run, args) => {
@@ -150,93 +92,6 @@ function wgetOf(run: Run): Fetch['wget'] {
   if (stat(run, '/etc/alpine-release') !== undefined) return 'alpine';
   return stat(run, '/etc/debian_version') === undefined ? 'busybox' : 'gnu';
 }
-
-/** Certificate authorities that a client trusts: those of the given file, else the system's, which have signed nothing in a cluster. */
-function rootsOf(run: Run, file: string | undefined): string {
-  const { vars } = run.task;
-  const path = file ?? vars.get('CURL_CA_BUNDLE') ?? vars.get('SSL_CERT_FILE') ?? '/etc/ssl/certs/ca-certificates.crt';
-  return readText(run, path) ?? '';
-}
-
-/** @returns the exit status, after an error message, if a file cannot be read */
-function curlTls(run: Run, options: Options, isQuiet: boolean): ClientTls | number {
-  const [roots, certificate] = [options.get('@'), options.get('E')?.replace(/(.):.*$/, '$1')];
-  const complain = (status: number, text: string) =>
-    isQuiet ? status : fail(run, `curl: (${status}) ${text}`, status);
-  const insecureSkipVerify = options.has('k');
-  const isReadable = (path: string) => parseCertificates(readText(run, path) ?? '').length > 0;
-  if (roots !== undefined && !insecureSkipVerify && !isReadable(roots))
-    return complain(77, `error setting certificate file: ${roots}`);
-  if (certificate !== undefined && !isReadable(certificate))
-    return complain(
-      58,
-      `could not load PEM client certificate from ${certificate}, OpenSSL error error:80000002:system library::No such file or directory, (no key found, wrong pass phrase, or wrong file format?)`,
-    );
-  return {
-    insecureSkipVerify,
-    trustsCommonName: true,
-    ca: rootsOf(run, roots),
-    ...(certificate !== undefined && {
-      certificate: readText(run, certificate),
-      key: readText(run, options.get('%') ?? certificate),
-    }),
-  };
-}
-
-const CURL_HELP = "curl: try 'curl --help' for more information";
-
-const curl = fetching((run, args) => {
-  const options = readOptions(run, 'curl', args, {
-    letters: 'sSfIiLkvgGNo:w:m:X:d:H:A:u:b:O@:E:%:!~:',
-    long: {
-      silent: 's', 'show-error': 'S', fail: 'f', head: 'I', include: 'i', output: 'o', 'write-out': 'w', 'max-time': 'm', 'connect-timeout': 'm', request: 'X',
-      data: 'd', 'data-raw': 'd', 'data-binary': 'd', header: 'H', location: 'L', insecure: 'k', verbose: 'v', 'user-agent': 'A', retry: '~', user: 'u', cookie: 'b', 'no-progress-meter': 's',
-      cacert: '@', cert: 'E', key: '%', 'retry-delay': '~', 'retry-connrefused': '!', compressed: '!', 'http1.1': '!', noproxy: '~',
-    },
-    others: 'FTxcCeKJPQrRtUyYz#0123465jlnpqBDMZ',
-    status: 2,
-  }); // biome-ignore format: a table reads best as running text
-  if (typeof options === 'number') return options;
-  const [target] = options.rest;
-  const seconds = options.get('m');
-  if (seconds !== undefined && !(seconds !== '' && Number(seconds) >= 0 && Number(seconds) <= LONGEST_SECONDS))
-    return fail(run, `curl: option -m: expected a proper numerical parameter\n${CURL_HELP}`, 2);
-  if (target === undefined) return fail(run, CURL_HELP, 2);
-  const url = parseUrl(target);
-  if (url === undefined) return fail(run, 'curl: (3) URL rejected: Malformed input to a URL function', 3);
-  const body = options.has('d') ? options.all('d').join('&') : undefined;
-  const isHead = options.has('I');
-  const [user, cookies] = [options.get('u'), options.all('b')];
-  if (cookies.some((cookie) => !cookie.includes('=')))
-    return fail(run, 'not simulated: cookie files of curl in a container; use -b name=value', 64);
-  const request: AppRequest = {
-    method: options.get('X') ?? (isHead ? 'HEAD' : body === undefined ? 'GET' : 'POST'),
-    path: url.path,
-    headers: {
-      Host: url.host,
-      'User-Agent': options.get('A') ?? 'curl/8.17.0',
-      ...(user !== undefined && { Authorization: `Basic ${encodeBase64(user)}` }),
-      ...(cookies.length > 0 && { Cookie: cookies.join('; ') }),
-      ...headersOf(options.all('H')),
-    },
-    body,
-  };
-  const quiet = options.has('s') && !options.has('S');
-  const tls = url.secure ? curlTls(run, options, quiet) : {};
-  if (typeof tls === 'number') return tls;
-  return begin(run, 'curl', url, {
-    quiet,
-    tls,
-    failOnError: options.has('f'),
-    headersToo: isHead || options.has('i'),
-    bodyToo: !isHead,
-    follows: options.has('L'),
-    output: options.has('O') ? url.path.split('/').at(-1)! : (options.get('o') ?? ''),
-    writeOut: options.get('w') ?? '',
-    ...(seconds === undefined ? {} : { timeoutMs: Number(seconds) * 1_000 }),
-    request,
-  });
-});
 
 const newNslookup = fetching((run, args) => {
   const type =
@@ -445,7 +300,7 @@ const missing = (what: string): Tool => ({ start: (run) => notSimulated(run, wha
 
 export const NETWORK_TOOLS: Readonly<Record<string, Tool>> = {
   [CONNECT]: nc,
-  curl,
+  curl: curl as Tool,
   dig: dig(lookUp) as Tool,
   httpd: httpd as Tool,
   ifconfig: { start: ifconfig },

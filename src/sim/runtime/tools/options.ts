@@ -10,6 +10,8 @@ export interface Options {
   /** The last value given. */
   get(letter: string): string | undefined;
   all(letter: string): readonly string[];
+  /** Every option with its value, as given. */
+  readonly inOrder: readonly (readonly [letter: string, value: string])[];
   readonly rest: readonly string[];
 }
 
@@ -23,11 +25,13 @@ export interface Known {
   readonly status?: number;
   /** Options end at the first other argument, because a command follows. */
   readonly stops?: boolean;
+  /** Reports an unknown option, or one that lacks its value, for a tool that is neither busybox's nor GNU's. @returns the exit status */
+  readonly refuse?: (run: Run, option: string, lacksValue: boolean) => number;
 }
 
 /** @returns the exit status, after an error message, if the options are invalid */
 export function readOptions(run: Run, tool: string, args: readonly string[], known: Known): Options | number {
-  const { letters, long = {}, others = '', status = 1, stops = false } = known;
+  const { letters, long = {}, others = '', status = 1, stops = false, refuse } = known;
   const found: (readonly [string, string])[] = [];
   const rest: string[] = [];
   for (let at = 0; at < args.length; at++) {
@@ -48,8 +52,10 @@ export function readOptions(run: Run, tool: string, args: readonly string[], kno
       const equals = arg.indexOf('=');
       const name = arg.slice(2, equals < 0 ? undefined : equals);
       const letter = long[name];
-      if (letter === undefined) return usage(run, tool, `unrecognized option '${arg}'`, status);
+      if (letter === undefined)
+        return refuse?.(run, arg, false) ?? usage(run, tool, `unrecognized option '${arg}'`, status);
       const takes = letters[letters.indexOf(letter) + 1] === ':';
+      if (takes && equals < 0 && at === args.length - 1 && refuse !== undefined) return refuse(run, arg, true);
       found.push([letter, takes ? (equals < 0 ? (args[++at] ?? '') : arg.slice(equals + 1)) : '']);
       continue;
     }
@@ -58,14 +64,17 @@ export function readOptions(run: Run, tool: string, args: readonly string[], kno
       const place = letter === ':' ? -1 : letters.indexOf(letter);
       if (place < 0) {
         if (others.includes(letter)) return notSimulated(run, `${tool} -${letter}`);
-        return usage(run, tool, `invalid option -- '${letter}'`, status);
+        return refuse?.(run, `-${letter}`, false) ?? usage(run, tool, `invalid option -- '${letter}'`, status);
       }
       if (letters[place + 1] !== ':') {
         found.push([letter, '']);
         continue;
       }
       const value = i + 1 < arg.length ? arg.slice(i + 1) : args[++at];
-      if (value === undefined) return usage(run, tool, `option requires an argument -- '${letter}'`, status);
+      if (value === undefined)
+        return (
+          refuse?.(run, `-${letter}`, true) ?? usage(run, tool, `option requires an argument -- '${letter}'`, status)
+        );
       found.push([letter, value]);
       break;
     }
@@ -74,6 +83,7 @@ export function readOptions(run: Run, tool: string, args: readonly string[], kno
     has: (letter) => found.some(([name]) => name === letter),
     get: (letter) => found.findLast(([name]) => name === letter)?.[1],
     all: (letter) => found.filter(([name]) => name === letter).map(([, value]) => value),
+    inOrder: found,
     rest,
   };
 }
