@@ -25,6 +25,9 @@ import {
 
 const HASH = 'controller.kubernetes.io/hash';
 
+/** Pods that one reconcile creates at most, as in a ReplicaSet. It keeps the work independent of `spec.replicas`. */
+const MOST_MISSING = 500;
+
 export const statefulSetController: Controller = {
   name: 'statefulset-controller',
   account: 'statefulset-controller',
@@ -52,8 +55,10 @@ interface Situation {
   readonly set: StatefulSet;
   readonly current: ControllerRevision;
   readonly update: ControllerRevision;
-  /** By ordinal, starting with `start`; undefined = no pod. */
+  /** By ordinal, starting with `start`; undefined = no pod. In a huge set, it ends after `MOST_MISSING` missing pods. */
   readonly replicas: readonly (Pod | undefined)[];
+  /** Wanted pods after the end of `replicas`. */
+  readonly later: readonly Pod[];
   readonly start: number;
   /** Pods beyond `replicas`, last ordinal first. */
   readonly condemned: readonly Pod[];
@@ -105,16 +110,18 @@ function situationOf(
 ): Situation {
   const start = set.spec.ordinals?.start ?? 0;
   const count = set.spec.replicas ?? 1;
-  const replicas: (Pod | undefined)[] = new Array(count).fill(undefined);
+  const replicas: (Pod | undefined)[] = new Array(Math.min(count, pods.length + MOST_MISSING)).fill(undefined);
+  const later: Pod[] = [];
   const condemned: Pod[] = [];
   for (const pod of pods) {
     const ordinal = ordinalOf(set, pod);
     if (ordinal === undefined) continue;
-    if (ordinal >= start && ordinal < start + count) replicas[ordinal - start] = pod;
-    else condemned.push(pod);
+    if (ordinal < start || ordinal >= start + count) condemned.push(pod);
+    else if (ordinal - start < replicas.length) replicas[ordinal - start] = pod;
+    else later.push(pod);
   }
   condemned.sort((a, b) => ordinalOf(set, b)! - ordinalOf(set, a)!);
-  return { set, current, update, replicas, start, condemned, view };
+  return { set, current, update, replicas, later, start, condemned, view };
 }
 
 /** Creates missing pods first, then deletes condemned ones, then updates outdated ones. @source updateStatefulSet */
@@ -196,9 +203,17 @@ function revisionName(pod: Pod): string | undefined {
   return pod.metadata.labels?.[REVISION_LABEL];
 }
 
-function statusOf({ set, current, update, replicas, condemned, view }: Situation): NonNullable<StatefulSet['status']> {
+function statusOf({
+  set,
+  current,
+  update,
+  replicas,
+  later,
+  condemned,
+  view,
+}: Situation): NonNullable<StatefulSet['status']> {
   let [count, ready, available, currents, updates] = [0, 0, 0, 0, 0];
-  for (const pod of [...replicas, ...condemned]) {
+  for (const pod of [...replicas, ...later, ...condemned]) {
     if (pod === undefined) continue;
     count++;
     if (pod.status?.phase === 'Running' && isReady(pod)) {
