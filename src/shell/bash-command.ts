@@ -1,6 +1,7 @@
 /** Adapts a `ShellCommand` to just-bash's command interface. */
 import type { Command, ExecResult, OutputSink, ResolvedCommandContext } from 'just-bash';
-import { type CommandIo, INTERRUPTED, type ShellCommand } from './command.ts';
+import { LimitError } from '../sim/api/limit.ts';
+import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from './command.ts';
 import { decodeContent } from './file-content.ts';
 import { Run, runOf } from './run.ts';
 
@@ -34,10 +35,19 @@ export function toBashCommand(command: ShellCommand, place: CommandPlace, textOf
       };
       const stdin = command.readsStdin?.(args) === true ? await readStdin() : '';
       const seen = { context, stdin, isPiped, readStdin, stdout: sinkOf('stdout'), stderr: sinkOf('stderr') };
-      const exitCode = run.signal.aborted ? INTERRUPTED : await command.run(args, ioOf(run, place, seen));
+      const exitCode = run.signal.aborted ? INTERRUPTED : await runWithinLimits(command, args, ioOf(run, place, seen));
       return { ...held, exitCode: run.signal.aborted ? INTERRUPTED : exitCode, stdoutKind: 'text' };
     },
   };
+}
+
+async function runWithinLimits(command: ShellCommand, args: readonly string[], io: CommandIo): Promise<number> {
+  try {
+    return await command.run(args, io);
+  } catch (error) {
+    if (error instanceof LimitError) return fail(io, error.message, 64);
+    throw error;
+  }
 }
 
 /** Some of just-bash's commands return bytes, one in each character. */

@@ -9,6 +9,7 @@ import type { KernelEvent } from '../sim/kernel/queue.ts';
 import type { Answer, Piece } from '../sim/kubectl/connection.ts';
 import type { Input, InputResult, World } from '../sim/world.ts';
 import { createShellTasks, type ShellTask, type ShellTasks, type Wait } from './shell-tasks.ts';
+import { createTurns, type TakeTurn } from './turns.ts';
 
 export interface CallOptions {
   /** Machine that makes the call. */
@@ -76,6 +77,8 @@ export interface Gateway {
 
 /** Longest time to run the world before yielding to the event loop. */
 const SLICE_MS = 8;
+/** The same for a command that makes many calls, each of which is shorter than a slice. */
+const LONGEST_TURN_MS = 50;
 const ABORTED: Answer = { ok: false, error: 'interrupted' };
 
 /** State shared by all gateways to a world. */
@@ -85,10 +88,15 @@ interface Shared {
   readonly alarms: Set<{ readonly atUs: number; readonly ring: () => void }>;
   readonly tasks: ShellTasks;
   readonly outside: Outside | undefined;
+  readonly takeTurn: TakeTurn;
 }
 
 export function createGateway(world: World, outside?: Outside): Gateway {
-  return gatewayOf({ world, pace: undefined, alarms: new Set(), tasks: createShellTasks(), outside }, undefined);
+  const takeTurn = createTurns(LONGEST_TURN_MS);
+  return gatewayOf(
+    { world, pace: undefined, alarms: new Set(), tasks: createShellTasks(), outside, takeTurn },
+    undefined,
+  );
 }
 
 /** @param mine  the task that waits through this gateway */
@@ -127,6 +135,8 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined): Gateway {
     from = world.now,
     isSkipped = false,
   ): Promise<boolean> {
+    const pause = shared.takeTurn();
+    if (pause !== undefined) await pause;
     const end = begin({ until, done: () => signal?.aborted === true || done() });
     try {
       const isDone = await driveOn(done, until, signal, from, isSkipped);

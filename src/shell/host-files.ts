@@ -39,8 +39,9 @@ export interface HostFilesOptions {
 const RSA_KEY_BYTES = 1_679;
 /** Content of every program file. */
 const BINARY = '\u007fELF\n';
-/** Length of endless devices such as /dev/zero: more than any command reads. */
+/** How much commands get of an endless device or of a huge file of zeros. The shell refuses a result that needs more. */
 const DEVICE_BYTES = 2 * 1024 * 1024;
+const ENDLESS_DEVICES = ['/dev/zero', '/dev/random', '/dev/urandom'];
 const DEVICES = ['/dev/null', '/dev/tty', '/dev/stdout', '/dev/stderr'];
 const SYSCTL = '/proc/sys/';
 /** Files of the kernel that have this content until something changes it. */
@@ -106,6 +107,14 @@ export function createHostFiles(options: HostFilesOptions): IFileSystem {
   }
 
   const isDirectory = (path: string): boolean => listing().directories.has(real(path));
+
+  /** Length of a file that has only a size, as `fallocate` and `dd` make them; 0 for other files. */
+  function zerosIn(path: string): number {
+    const file = hostState()?.files.get(real(path));
+    return file?.content === '' ? (file.size ?? 0) : 0;
+  }
+
+  const readWithZeros = (path: string): string => read(path) || '\0'.repeat(Math.min(zerosIn(path), DEVICE_BYTES));
 
   function read(path: string, verb = 'open'): string {
     const content = contentOf(path);
@@ -208,8 +217,9 @@ export function createHostFiles(options: HostFilesOptions): IFileSystem {
   const names = (path: string): string[] => [...(listing().directories.get(real(path)) ?? [])].sort();
 
   const files: IFileSystem = {
-    readFile: async (path) => readable(read(path)),
-    readFileBuffer: async (path) => bytesOf(read(path)),
+    readFile: async (path) => readable(readWithZeros(path)),
+    readFileBuffer: async (path) => bytesOf(readWithZeros(path)),
+    isEndless: (path) => ENDLESS_DEVICES.includes(real(path)) || zerosIn(path) > DEVICE_BYTES,
     async writeFile(path, content: FileContent, encoding) {
       write(path, decodeContent(content, encoding));
     },

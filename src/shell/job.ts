@@ -12,6 +12,8 @@ export interface Job {
   readonly told: AbortSignal;
   /** Sends SIGTERM. Resolves when the job has ended, or after STOP_US. */
   stop(): Promise<void>;
+  /** Like `stop`, without waiting. */
+  kill(): void;
   /** Exit status; undefined while the job runs. */
   status: number | undefined;
   /** Output that is printed by the command that waits for the job. */
@@ -21,6 +23,16 @@ export interface Job {
 /** Virtual time that a job has to clean up after SIGTERM, for example to release a lock. */
 const STOP_US = 100_000;
 
+export const MOST_JOBS = 1_000;
+
+/** A fork bomb would outlive Ctrl-C, so the jobs with the same command are ended too. @returns whether there are too many to start another */
+export function endSurplusJobs({ jobs }: SessionMemory, text: string): boolean {
+  const running = jobs.filter(({ status }) => status === undefined);
+  if (running.length < MOST_JOBS) return false;
+  for (const job of running) if (job.text === text) job.kill();
+  return true;
+}
+
 /** Starts a job. @param starter  the line that starts it @returns its process id */
 export function startJob(
   { text, stdout, stderr, run }: BackgroundJob,
@@ -29,7 +41,7 @@ export function startJob(
 ): number {
   const told = new AbortController();
   const job: Job = {
-    number: Math.max(0, ...memory.jobs.map((each) => each.number)) + 1,
+    number: (memory.jobs.at(-1)?.number ?? 0) + 1,
     pid: memory.nextPid++,
     text,
     told: told.signal,
@@ -39,6 +51,7 @@ export function startJob(
       const until = world.now + STOP_US;
       await gateway.wait(() => job.status !== undefined || world.now >= until);
     },
+    kill: () => told.abort(),
     status: undefined,
     held: '',
   };

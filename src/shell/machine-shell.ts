@@ -1,16 +1,17 @@
 /** bash on one machine: our fork of just-bash, with the machine's files and commands. */
 
 import type { Bash, IFileSystem, OutputSink } from 'just-bash';
-import { nextTurn } from '../platform/next-turn.ts';
+import { LimitError } from '../sim/api/limit.ts';
 import { toBashCommand } from './bash-command.ts';
 import { AT_A_TERMINAL, exportsOf } from './bashrc.ts';
 import { cleanText } from './clean-text.ts';
 import type { CommandIo, ShellCommand } from './command.ts';
 import type { Gateway } from './gateway.ts';
 import { createHostFiles } from './host-files.ts';
-import { startJob } from './job.ts';
+import { endSurplusJobs, MOST_JOBS, startJob } from './job.ts';
 import { Run, runOf } from './run.ts';
 import { type SessionMemory, unwrittenOn } from './session-memory.ts';
+import { createTurns } from './turns.ts';
 import { createUserRegex } from './user-regex.ts';
 
 export interface Screen {
@@ -71,7 +72,20 @@ export function loadBash(): Promise<JustBash> {
 /** `$$` */
 export const SHELL_PID = 1_042;
 const UNLIMITED = 1_000_000_000;
-const MOST_LINES = 10_000_000;
+/** The limits that users can reach; docs/LIMITS.md lists them. */
+export const BASH_LIMITS = {
+  maxStringLength: 64 * 2 ** 20,
+  maxOutputSize: 256 * 2 ** 20,
+  maxInputBytes: 512 * 2 ** 20,
+  maxArrayElements: 1_000_000,
+  maxBraceExpansionResults: 1_000_000,
+  maxCallDepth: 1_000,
+  maxExecDepth: 64,
+  maxSubstitutionDepth: 50,
+  maxSourceDepth: 100,
+  maxSedIterations: 10_000_000,
+  maxJqIterations: 10_000_000,
+} as const;
 /** Real time that a command has to end after Ctrl-C, for example to run the traps of a script. */
 const STOP_MS = 2_000;
 /** Longest time that commands may run without waiting before yielding to the event loop. */
@@ -114,6 +128,9 @@ export function createMachineShell(options: MachineOptions): MachineShell {
     const module = await loadBash();
     if (bash !== undefined) return bash;
     names = new Set([...module.getCommandNames(), ...commands.keys()]);
+    const tooMany = (what: string) =>
+      new module.ExecutionLimitError(new LimitError(MOST_JOBS, what).message, 'commands');
+    let piped = 0;
     bash = new module.Bash({
       fs,
       cwd: home,
@@ -127,23 +144,33 @@ export function createMachineShell(options: MachineOptions): MachineShell {
         maxCommandCount: UNLIMITED,
         maxWorkUnits: UNLIMITED,
         maxLoopIterations: UNLIMITED,
-        // These loops block the event loop, so an infinite one must fail eventually.
-        maxAwkIterations: MOST_LINES,
-        maxSedIterations: MOST_LINES,
+        maxAwkIterations: UNLIMITED,
+        ...BASH_LIMITS,
       },
       processInfo: { pid: SHELL_PID, ppid: 1_000, uid: 0, gid: 0 },
       now: () => gateway.now(host),
-      takeTurn: createTurns(),
+      takeTurn: createTurns(LONGEST_TURN_MS),
       terminalOf: (caller) => (caller instanceof Run ? typingTo(caller, memory) : undefined),
       afterInterrupt(caller) {
         const line = runOf(caller);
         return new Run(line.gateway, new AbortController().signal, line.isInteractive);
       },
-      startJob: (job) => startJob(job, runOf(job.caller), memory),
+      startJob(job) {
+        if (endSurplusJobs(memory, job.text)) throw tooMany('background jobs');
+        return startJob(job, runOf(job.caller), memory);
+      },
       sideBySide: {
-        run(caller, signal, work) {
+        async run(caller, signal, work) {
+          if (piped >= MOST_JOBS) throw tooMany('commands in pipelines');
           const line = runOf(caller);
-          return line.gateway.runInPipeline((own) => work(new Run(own, signal ?? line.signal, line.isInteractive)));
+          piped++;
+          try {
+            return await line.gateway.runInPipeline((own) =>
+              work(new Run(own, signal ?? line.signal, line.isInteractive)),
+            );
+          } finally {
+            piped--;
+          }
         },
         wait: (caller, isOver, change) => runOf(caller).gateway.waitForTasks(isOver, change),
       },
@@ -237,16 +264,5 @@ function outputOf({ out, sink }: Screen): OutputSink {
     write: (piece) => out(cleanText(piece)),
     ...(sink?.room && { room: (signal) => sink.room?.(signal) }),
     ...(sink?.follow && { follow: () => sink.follow?.() }),
-  };
-}
-
-/** Yields to the event loop regularly during long loops, so that the UI stays responsive. */
-function createTurns(): () => Promise<void> | undefined {
-  let turnedAt = performance.now();
-  return () => {
-    if (performance.now() - turnedAt < LONGEST_TURN_MS) return undefined;
-    return nextTurn().then(() => {
-      turnedAt = performance.now();
-    });
   };
 }

@@ -8,6 +8,7 @@
  * and delegates execution to the Interpreter.
  */
 
+import { notingEndlessFiles } from "./interpreter/endless-files.js";
 import { combineAbortSignals } from "./abort-signals.js";
 import type {
   FunctionDefNode,
@@ -29,6 +30,7 @@ import { sanitizeErrorMessage } from "./fs/sanitize-error.js";
 import { mapToRecord } from "./helpers/env.js";
 import {
   ArithmeticError,
+  asLimitError,
   ErrexitError,
   ExecutionAbortedError,
   ExecutionLimitError,
@@ -498,7 +500,7 @@ export class Bash {
     caller: unknown,
   ): Interpreter {
     const options: InterpreterOptions = {
-      fs: this.fs,
+      fs: notingEndlessFiles(this.fs, executionScope),
       commands: this.commands,
       limits: this.limits,
       executionScope,
@@ -673,7 +675,7 @@ function resultOfError(
   if (error instanceof ExecutionLimitError) {
     return resultOf(state, ExecutionLimitError.EXIT_CODE, {
       stdout: error.stdout,
-      stderr: sanitizeErrorMessage(error.stderr),
+      stderr: error.stderr,
     });
   }
   // LexerError is thrown for lexer-level issues like unterminated quotes
@@ -681,11 +683,12 @@ function resultOfError(
     (error as ParseException).name === "ParseException" ||
     error instanceof LexerError
   ) {
+    const [refusal] = /not simulated: .*/.exec((error as Error).message) ?? [];
+    if (refusal) return resultOf(state, 64, { stderr: `${refusal}\n` });
     return failed(2, syntaxMessage(error as Error));
   }
-  // RangeError (in Firefox InternalError) occurs when JavaScript call stack is exceeded (deep recursion)
-  if (error instanceof Error && /^(Range|Internal)Error$/.test(error.name))
-    return failed(1, error.message);
+  const limit = asLimitError(error);
+  if (limit !== error) return resultOfError(state, limit);
   throw error;
 }
 

@@ -17,6 +17,7 @@ export interface ResourceLease {
  */
 export interface CommandExecutionBudget {
   readonly remainingLiveBytes: number;
+  partlyRead: string | undefined;
   consumeWork(units?: number, site?: string): number;
   consumeLimited(
     kind: string,
@@ -47,6 +48,8 @@ const OUTPUT_RELEASE_AUTHORITY = Object.freeze(Object.create(null) as object);
  */
 export class ExecutionScope {
   private commandCount = 0;
+  /** An endless file whose beginning was read, until a command has had enough of it. */
+  partlyRead: string | undefined;
   private workUnits = 0;
   private liveBytes = 0;
   private inputBytes = 0;

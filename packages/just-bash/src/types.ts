@@ -291,6 +291,8 @@ export interface RuntimeCommandContext {
    * should forward this signal so cooperative cancellation propagates.
    */
   signal?: AbortSignal;
+  /** Call in long loops: yields to the event loop if that is due, and rejects after Ctrl-C. */
+  takeTurn?: () => Promise<void> | undefined;
   /**
    * When true, command execution must remain inside DefenseInDepthBox
    * async context. Commands with async boundaries should assert this

@@ -165,7 +165,7 @@ const truncate: ShellCommand = {
       const path = io.fs.resolvePath(io.cwd, name);
       if (!(await io.fs.exists(parentOf(path))))
         return fail(io, `truncate: cannot open '${name}' for writing: No such file or directory`);
-      const content = (await io.fs.exists(path)) ? await io.fs.readFile(path) : '';
+      const content = bytes > 0 && (await io.fs.exists(path)) ? await io.fs.readFile(path) : '';
       if (bytes > content.length) return notSimulated(io, 'files with holes; fallocate -l makes large ones');
       await io.fs.writeFile(path, content.slice(0, bytes));
     }

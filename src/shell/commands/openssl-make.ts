@@ -1,4 +1,5 @@
 /** The `openssl` commands that create keys, signing requests and certificates. All components of the cluster accept their signatures. */
+
 import {
   issue,
   keyIdOf,
@@ -14,6 +15,8 @@ import {
 } from '../../sim/api/certificate.ts';
 import { nameText, requestText } from '../../sim/api/certificate-text.ts';
 import { fnv32a } from '../../sim/api/hash.ts';
+import { checkLimit } from '../../sim/api/limit.ts';
+import { MOST_RANDOM_BYTES } from '../../sim/runtime/tools/openssl.ts';
 import { type CommandIo, fail } from '../command.ts';
 import { extensionsOf, type OpensslConfig, readOpensslConfig, type Section, settingOf } from './openssl-config.ts';
 
@@ -173,10 +176,9 @@ export async function random(args: readonly string[], io: CommandIo): Promise<nu
   const options = readOptions(args);
   const count = Number(args.findLast((word) => /^\d+$/.test(word)));
   if (!(count > 0)) return fail(io, 'rand: Use -help for summary.');
+  checkLimit(count, MOST_RANDOM_BYTES, 'bytes in openssl rand');
   const seed = `${io.gateway.world.now}/${io.host}/${args.join(' ')}/${io.memory.nextPid++}`;
-  const bytes = Buffer.from(
-    Array.from({ length: Math.min(count, MOST_BYTES) }, (_, i) => fnv32a(`${i}/${seed}`) >>> 24),
-  );
+  const bytes = Buffer.from(Array.from({ length: count }, (_, i) => fnv32a(`${i}/${seed}`) >>> 24));
   const lines = bytes.toString('base64').replace(/.{1,64}/g, '$&\n');
   const text = options.switches.has('-hex') ? `${bytes.toString('hex')}\n` : lines;
   return write(
@@ -185,8 +187,6 @@ export async function random(args: readonly string[], io: CommandIo): Promise<nu
     options.switches.has('-base64') || options.switches.has('-hex') ? text : bytes.toString('latin1'),
   );
 }
-
-const MOST_BYTES = 1_000_000;
 
 function cannotOpen(io: CommandIo, what: string, path: string): number {
   return fail(io, `Could not open file or uri for loading ${what} from ${path}: No such file or directory`);

@@ -81,8 +81,9 @@ async function send(io: CommandIo, target: string, ip: string, pace: Pace): Prom
   if (times.length > 0) {
     const average = times.reduce((sum, ms) => sum + ms, 0) / times.length;
     const deviation = Math.sqrt(times.reduce((sum, ms) => sum + (ms - average) ** 2, 0) / times.length);
+    const sorted = times.toSorted((a, b) => a - b);
     io.stdout(
-      `rtt min/avg/max/mdev = ${[Math.min(...times), average, Math.max(...times), deviation].map((ms) => ms.toFixed(3)).join('/')} ms\n`,
+      `rtt min/avg/max/mdev = ${[sorted[0] ?? 0, average, sorted.at(-1) ?? 0, deviation].map((ms) => ms.toFixed(3)).join('/')} ms\n`,
     );
   }
   if (io.signal.aborted) return INTERRUPTED;

@@ -4,6 +4,7 @@
  */
 
 import { sameValue } from '../../sim/kubectl/fields.ts';
+import { checkedItems } from '../../sim/kubectl/go-template/budget.ts';
 import { entriesOf, Int64, kindOf, plain, truth, typeOf, ValuesMap } from '../../sim/kubectl/go-template/values.ts';
 import { functionsOf, type Row } from './function-table.ts';
 import { textOf } from './text-functions.ts';
@@ -81,6 +82,7 @@ const floats = (choose: (...values: number[]) => number): Row => [
 function steps(from: bigint, to: bigint, step: bigint): bigint[] {
   const found: bigint[] = [];
   if (step === 0n || to < from !== step < 0n) return found;
+  checkedItems((to - from) / step);
   for (let i = from; step > 0n ? i < to : i > to; i += step) found.push(i);
   return found;
 }

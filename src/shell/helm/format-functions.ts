@@ -2,6 +2,7 @@
  * Template functions that parse and print formats, and those that need a clock or random numbers.
  * @source helm pkg/engine/funcs.go; github.com/Masterminds/sprig date.go, crypto.go, semver.go
  */
+
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
@@ -10,6 +11,7 @@ import { jsonComplaint } from '../../sim/api/go-json.ts';
 import { formatGoDuration } from '../../sim/api/time.ts';
 import { durationMs } from '../../sim/client/flags.ts';
 import { compareText, isObject } from '../../sim/kubectl/fields.ts';
+import { checkedItems } from '../../sim/kubectl/go-template/budget.ts';
 import type { Functions } from '../../sim/kubectl/go-template/builtins.ts';
 import { entriesOf, GoFunction, GoStruct, Int64, kindOf, plain } from '../../sim/kubectl/go-template/values.ts';
 import { compactJson, toJson } from '../../sim/kubectl/json.ts';
@@ -216,7 +218,9 @@ export function formatFunctions({ nowMs, random }: Surroundings): Functions {
   const drawn = (alphabet: string): Row => [
     'i',
     (count: bigint) =>
-      Array.from({ length: Number(count) }, () => alphabet.charAt(Math.floor(random() * alphabet.length))).join(''),
+      Array.from({ length: checkedItems(count) }, () => alphabet.charAt(Math.floor(random() * alphabet.length))).join(
+        '',
+      ),
   ];
   const momentOf = (value: unknown): number =>
     value instanceof Moment ? value.atMs : kindOf(value) === 'int' ? Number(plain(value)) * 1_000 : nowMs;

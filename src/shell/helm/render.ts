@@ -3,10 +3,12 @@
  * @source helm pkg/engine/engine.go
  */
 
+import { LimitError } from '../../sim/api/limit.ts';
 import { steadyRegex } from '../../sim/api/regex/steady-regex.ts';
 import { isStackOverflow } from '../../sim/api/stack-overflow.ts';
 import type { JsonObject } from '../../sim/kubectl/client.ts';
 import { compareText } from '../../sim/kubectl/fields.ts';
+import { Budget } from '../../sim/kubectl/go-template/budget.ts';
 import { builtins, type Functions } from '../../sim/kubectl/go-template/builtins.ts';
 import {
   executeTemplate,
@@ -151,7 +153,7 @@ function renderOnce(
       ],
     }),
   };
-  const set = including({ templates, functions, missing: 'null' }, new Map());
+  const set = including({ templates, functions, missing: 'null', budget: new Budget() }, new Map());
   const sorted = [...files].sort((a, b) => depthOf(b.name) - depthOf(a.name) || compareText(b.name, a.name));
   for (const { name, text } of sorted) {
     try {
@@ -167,6 +169,8 @@ function renderOnce(
     try {
       rendered.set(name, executeTemplate(set, name, data).replaceAll('<no value>', ''));
     } catch (error) {
+      if (error instanceof LimitError)
+        throw new NotSimulated(`${error.message.replace('not simulated: ', '')} (${name})`);
       if (!(error instanceof TemplateError)) throw error;
       throw new HelmError(problemOf(error));
     }
@@ -200,6 +204,7 @@ function including(given: TemplateSet, active: Map<string, number>): TemplateSet
     }
   };
   const tpl = (text: string, data: unknown): string => {
+    given.budget.spend(text.length / 8);
     const templates = new Map(given.templates);
     const inner = including({ ...given, templates }, active);
     const name = 'gotpl';

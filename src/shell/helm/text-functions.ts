@@ -7,6 +7,7 @@ import { decodeBase64, encodeBase64 } from '../../sim/api/base64.ts';
 import { goRegex, matchesGoRegex } from '../../sim/api/regex/go-regex.ts';
 import { quoteRegex } from '../../sim/api/regex/quote.ts';
 import { compareText } from '../../sim/kubectl/fields.ts';
+import { checkedLength } from '../../sim/kubectl/go-template/budget.ts';
 import { sprint } from '../../sim/kubectl/go-template/format.ts';
 import { goQuote } from '../../sim/kubectl/json.ts';
 import { messageOf } from './errors.ts';
@@ -21,7 +22,13 @@ export function textsOf(value: unknown): string[] {
   return Array.isArray(value) ? value.filter(isThere).map(textOf) : [textOf(value)];
 }
 
+function repeated(count: bigint, text: string): string {
+  checkedLength(Number(count) * text.length);
+  return text.repeat(Number(count));
+}
+
 const indented = (spaces: bigint, text: string): string => {
+  checkedLength(Number(spaces) * text.split('\n').length);
   const pad = ' '.repeat(Number(spaces));
   return pad + text.replaceAll('\n', `\n${pad}`);
 };
@@ -122,7 +129,7 @@ export const textFunctions = functionsOf({
     (from: bigint, to: bigint, text: string) =>
       text.slice(from < 0n ? 0 : Number(from), to < 0n ? undefined : Number(to)),
   ],
-  repeat: ['is', (count: bigint, text: string) => text.repeat(Number(count))],
+  repeat: ['is', repeated],
   trimAll: ['ss', (characters: string, text: string) => without(characters, text)],
   trimall: ['ss', (characters: string, text: string) => without(characters, text)],
   trimSuffix: [

@@ -1,7 +1,10 @@
 /** `-o go-template`: runs Go templates on an API object, with kubectl's additional functions. */
+
 import { decodeBase64 } from '../api/base64.ts';
-import { KubectlError } from './errors.ts';
+import { LimitError } from '../api/limit.ts';
+import { KubectlError, RawExit } from './errors.ts';
 import { isObject } from './fields.ts';
+import { Budget } from './go-template/budget.ts';
 import { builtins } from './go-template/builtins.ts';
 import { executeTemplate } from './go-template/execute.ts';
 import { parseTemplate, TemplateSyntaxError } from './go-template/parse.ts';
@@ -37,7 +40,7 @@ export function fillGoTemplate(text: string, object: unknown, missingKeys: boole
     const source = { name: 'output', text };
     const templates = parseTemplate(source, (name) => Object.hasOwn(functions, name) || Object.hasOwn(builtins, name));
     executeTemplate(
-      { templates, functions, missing: missingKeys ? 'nothing' : 'error' },
+      { templates, functions, missing: missingKeys ? 'nothing' : 'error', budget: new Budget() },
       'output',
       integersIn(object),
       output,
@@ -45,6 +48,7 @@ export function fillGoTemplate(text: string, object: unknown, missingKeys: boole
   } catch (error) {
     if (error instanceof TemplateSyntaxError)
       throw new KubectlError(`error parsing template ${text}, ${error.message}\n`);
+    if (error instanceof LimitError) throw new RawExit(error.message, 64);
     if (!(error instanceof Error)) throw error;
     return { text: output.join(''), error };
   }

@@ -52,3 +52,8 @@ export function isFirstProcess(config: ContainerProcessConfig | undefined): bool
 export function takeMemory(io: Io, config: ContainerProcessConfig | undefined, bytes: number): void {
   if (config !== undefined) io.send(config.shim, { type: 'MEMORY', container: config.container, bytes });
 }
+
+/** For a process that allocates without end: it is killed at its limit, or by the node's kernel if it has none. */
+export function runOutOfMemory(io: Io, config: ContainerProcessConfig | undefined): void {
+  if (config !== undefined) io.send(config.shim, { type: 'OUT_OF_MEMORY', container: config.container });
+}

@@ -118,6 +118,7 @@ type ShimEvent =
   | { type: 'OUTPUT'; pipe: string }
   | { type: 'FILE_CHANGED'; path: string }
   | { type: 'MEMORY'; container: string; bytes: number }
+  | { type: 'OUT_OF_MEMORY'; container: string }
   | { type: 'EXITED'; process: string; tag: unknown; exitCode: number; signal?: string }
   | { type: 'SHUTDOWN' }
   | { type: 'SIGTERM' };
@@ -151,6 +152,7 @@ export const shimMachine = setup({
           },
         },
         MEMORY: { actions: memoryUsed },
+        OUT_OF_MEMORY: { actions: memoryExhausted },
         EXITED: { actions: exited },
         SHUTDOWN: { actions: shutDown },
       },
@@ -430,6 +432,11 @@ function memoryUsed({ context: { me, io }, event }: Args<'MEMORY'>): void {
   reportMemory(me, io, task);
 }
 
+function memoryExhausted({ context: { me, io }, event }: Args<'OUT_OF_MEMORY'>): void {
+  const task = me.tasks.get(event.container);
+  if (task?.running === true) killForMemory(io, task, 'allocates without end');
+}
+
 function reportMemory(me: ShimMemory, io: Io, task: Task): void {
   const bytes = task.memoryBytes + task.fileBytes;
   io.send(me.containerd, { type: 'TASK_MEMORY', container: task.container, bytes });
@@ -465,9 +472,13 @@ function chargeFiles(me: ShimMemory, io: Io, path: string): void {
 function checkMemory(_me: ShimMemory, io: Io, task: Task): void {
   const limit = task.spec.memoryLimitBytes;
   const bytes = task.memoryBytes + task.fileBytes;
-  if (limit === 0 || bytes <= limit || task.oomKilled) return;
+  if (limit !== 0 && bytes > limit) killForMemory(io, task, `uses ${bytes} bytes of ${limit}`);
+}
+
+function killForMemory(io: Io, task: Task, reason: string): void {
+  if (task.oomKilled) return;
   task.oomKilled = true;
-  io.note(`out of memory: ${task.process} uses ${bytes} bytes of ${limit}`);
+  io.note(`out of memory: ${task.process} ${reason}`);
   io.kill(task.process, 'SIGKILL');
 }
 

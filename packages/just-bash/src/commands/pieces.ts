@@ -39,6 +39,7 @@ export class PieceOutput {
   /** @param isUrgent  write without buffering, as with `--line-buffered` */
   async print(output: string, isUrgent = false): Promise<void> {
     if (output === "") return;
+    await this.ctx.takeTurn?.();
     const { stdout, signal } = this.ctx;
     if (!stdout?.buffer) {
       if (!stdout) this.collected += output;

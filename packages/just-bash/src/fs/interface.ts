@@ -177,6 +177,9 @@ export interface IFileSystem {
    */
   showUnwritten?(path: string, unwritten: () => string): () => void;
 
+  /** Whether reading a file returns only its beginning, because it is endless or too large. */
+  isEndless?(path: string): boolean;
+
   /**
    * Append content to a file, creating it if it doesn't exist
    */

@@ -52,6 +52,7 @@ import {
 } from "./command-resolution.js";
 import { evaluateTestArgs } from "./conditionals.js";
 import {
+  asLimitError,
   ExecutionAbortedError,
   ExecutionLimitError,
   ExitError,
@@ -642,6 +643,10 @@ export async function executeExternalCommand(
     xpgEcho: ctx.state.shoptOptions.xpg_echo,
     coverage: ctx.coverage,
     signal: ctx.state.signal,
+    takeTurn: () =>
+      ctx.takeTurn?.()?.then(() => {
+        if (cmdCtx.signal?.aborted) throw new ExecutionAbortedError();
+      }),
   };
   const originalCommand = cmd.internalOriginalCommand;
   if (originalCommand) {
@@ -688,7 +693,8 @@ export async function executeExternalCommand(
         commandResult.internalStdinConsumed ??
         (stdinAccessed ? stdin.length : 0),
     };
-  } catch (error) {
+  } catch (thrown) {
+    const error = asLimitError(thrown, commandName);
     // ExecutionLimitError must propagate - these are safety limits
     if (error instanceof ExecutionLimitError) {
       throw error;

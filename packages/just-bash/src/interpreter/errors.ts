@@ -183,6 +183,35 @@ export class BraceExpansionError extends ControlFlowError {
   }
 }
 
+const UNITS: Record<ExecutionLimitError["limitType"], string> = {
+  recursion: "levels of nesting",
+  substitution_depth: "levels of nesting",
+  commands: "commands",
+  iterations: "steps",
+  glob_operations: "files to match",
+  string_length: "characters",
+  output_size: "characters",
+  array_elements: "items",
+  file_descriptors: "open files",
+};
+
+/** Keeps the command and the figure of upstream's message, whose other words name settings that users do not have. */
+function inWordsOfHost(
+  message: string,
+  type: ExecutionLimitError["limitType"],
+): string {
+  if (message.startsWith("not simulated")) return message;
+  const where = /^([^:]+): /.exec(message)?.[1] ?? "bash";
+  const [, figure, bytes] = /\((?:>|max )?(\d+)( bytes)?/.exec(message) ?? [];
+  if (figure === undefined) return `not simulated: so much data or nesting in ${where}`;
+  const mebibytes = Number(figure) / 2 ** 20;
+  const amount =
+    bytes && Number.isInteger(mebibytes)
+      ? `${mebibytes} MiB`
+      : `${figure.replace(/\B(?=(\d{3})+$)/g, ",")} ${bytes ? "bytes" : UNITS[type]}`;
+  return `not simulated: more than ${amount} in ${where}`;
+}
+
 /**
  * Error thrown when execution limits are exceeded (recursion depth, command count, loop iterations).
  * This should ALWAYS be thrown before JavaScript's native RangeError kicks in.
@@ -190,7 +219,7 @@ export class BraceExpansionError extends ControlFlowError {
  */
 export class ExecutionLimitError extends ControlFlowError {
   readonly name = "ExecutionLimitError";
-  static readonly EXIT_CODE = 126;
+  static readonly EXIT_CODE = 64;
 
   constructor(
     message: string,
@@ -207,8 +236,8 @@ export class ExecutionLimitError extends ControlFlowError {
     stdout: string = "",
     stderr: string = "",
   ) {
-    super(message, stdout, stderr);
-    this.stderr = stderr || `bash: ${message}\n`;
+    super(inWordsOfHost(message, limitType), stdout, stderr);
+    this.stderr = `${stderr}${this.message}\n`;
   }
 }
 
@@ -269,4 +298,11 @@ export class PosixFatalError extends ControlFlowError {
   ) {
     super("posix fatal error", stdout, stderr);
   }
+}
+
+/** Converts the engine's error for a full call stack or a huge allocation. Firefox has an InternalError for the first. */
+export function asLimitError(error: unknown, where = "bash"): unknown {
+  return error instanceof Error && /^(Range|Internal)Error$/.test(error.name)
+    ? new ExecutionLimitError(`${where}: `, "string_length")
+    : error;
 }

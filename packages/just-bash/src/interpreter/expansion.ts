@@ -320,7 +320,7 @@ function hasBraceExpansion(parts: WordPart[]): boolean {
 }
 
 // Maximum total operations across all recursive calls (internal safety cap)
-const MAX_BRACE_OPERATIONS = 100000;
+const MAX_BRACE_OPERATIONS = 5_000_000;
 
 type BraceExpandedPart = string | WordPart;
 
@@ -339,18 +339,13 @@ async function expandBracesInPartsAsync(
   operationCounter: { count: number } = { count: 0 },
 ): Promise<BraceExpandedPart[][]> {
   const chargeBraceOperation = (): void => {
-    operationCounter.count++;
-    ctx.executionScope.consumeLimited(
-      "brace_operations",
-      1,
-      Math.min(MAX_BRACE_OPERATIONS, ctx.limits.maxBraceExpansionResults),
-      "brace expansion",
-    );
+    if (++operationCounter.count <= MAX_BRACE_OPERATIONS) return;
+    throw new ExecutionLimitError("brace expansion: ", "array_elements");
   };
   const pushBraceValue = (values: string[], value: string): void => {
     if (values.length >= ctx.limits.maxBraceExpansionResults) {
       throw new ExecutionLimitError(
-        `brace expansion result limit exceeded (${ctx.limits.maxBraceExpansionResults})`,
+        `brace expansion: result limit exceeded (${ctx.limits.maxBraceExpansionResults})`,
         "array_elements",
       );
     }
@@ -423,7 +418,7 @@ async function expandBracesInPartsAsync(
         operationCounter.count > MAX_BRACE_OPERATIONS
       ) {
         throw new ExecutionLimitError(
-          `brace expansion result limit exceeded (${ctx.limits.maxBraceExpansionResults})`,
+          `brace expansion: result limit exceeded (${ctx.limits.maxBraceExpansionResults})`,
           "array_elements",
         );
       }
@@ -433,7 +428,7 @@ async function expandBracesInPartsAsync(
         for (const val of braceValues) {
           if (newResults.length >= ctx.limits.maxBraceExpansionResults) {
             throw new ExecutionLimitError(
-              `brace expansion result limit exceeded (${ctx.limits.maxBraceExpansionResults})`,
+              `brace expansion: result limit exceeded (${ctx.limits.maxBraceExpansionResults})`,
               "array_elements",
             );
           }

@@ -409,9 +409,20 @@ export class Interpreter {
     };
   }
 
+  private checkMemory(): void {
+    const { state, limits } = this.ctx;
+    let bytes = 0;
+    for (const value of state.env.values()) bytes += value.length;
+    if (bytes <= limits.maxOutputSize) return;
+    throw new ExecutionLimitError(
+      `all variables: (${limits.maxOutputSize} bytes)`,
+      "string_length",
+    );
+  }
+
   private async executeStatement(node: StatementNode): Promise<ExecResult> {
     const turn = this.ctx.takeTurn?.();
-    if (turn) await turn;
+    if (turn) await turn.then(() => this.checkMemory());
     const { sinks, signal } = this.ctx.state;
     const room = sinks.stdout?.room?.(signal);
     if (room) await room;

@@ -9,7 +9,7 @@ import {
   unsafeBytesFromLatin1,
 } from "../encoding.js";
 import type { InputStream, OutputSink } from "../types.js";
-import { ExecutionAbortedError } from "./errors.js";
+import { ExecutionAbortedError, ExecutionLimitError } from "./errors.js";
 
 /** Capacity of a pipe, as in Linux. */
 const CAPACITY = 65_536;
@@ -51,14 +51,20 @@ export class Pipe implements OutputSink {
   private hasEnded = false;
   private isClosed = false;
   private isFollowed = false;
-  /** The reader needs more bytes than are available, even if the pipe is full. */
-  private isTooShort = false;
+  /** Whether the reader needs more bytes than are available, even if the pipe is full. */
+  private isTooShort = () => false;
   /** How each end waits; set when its command starts. */
   writerWaits: WaitForPipe = (_, change) => change;
   readerWaits: WaitForPipe = (_, change) => change;
 
-  /** @param stopWriter  sends SIGPIPE to the writer */
-  constructor(private readonly stopWriter: () => void) {}
+  /**
+   * @param stopWriter  sends SIGPIPE to the writer
+   * @param mostBytes  limit for a reader that needs a whole line or its whole input at once
+   */
+  constructor(
+    private readonly stopWriter: () => void,
+    private readonly mostBytes: number,
+  ) {}
 
   // Writing end
 
@@ -86,7 +92,7 @@ export class Pipe implements OutputSink {
 
   room(signal?: AbortSignal): Promise<void> | undefined {
     const hasRoom = () =>
-      this.isClosed || this.isTooShort || this.unread.length < CAPACITY;
+      this.isClosed || this.unread.length < CAPACITY || this.isTooShort();
     if (hasRoom()) return undefined;
     return this.until(hasRoom, this.writerWaits, signal).then(() => {
       if (this.isClosed) this.stopWriter();
@@ -118,6 +124,10 @@ export class Pipe implements OutputSink {
     return this.hasEnded;
   }
 
+  get isDrained(): boolean {
+    return this.hasEnded && this.unread === "";
+  }
+
   take(length: number = this.unread.length): string {
     const taken = this.unread.slice(0, length);
     this.unread = this.unread.slice(length);
@@ -135,23 +145,38 @@ export class Pipe implements OutputSink {
     signal?: AbortSignal,
     output?: OutputSink,
   ): Promise<void> {
-    const isOver = () => this.hasEnded || isEnough(this.unread);
-    if (isOver()) return;
-    this.isTooShort = true;
+    const isOver = () =>
+      this.hasEnded ||
+      this.unread.length > this.mostBytes ||
+      isEnough(this.unread);
+    if (isOver()) return this.checkSize(this.unread.length);
+    this.isTooShort = () => !isOver();
     changed();
     try {
       await this.until(isOver, this.readerWaits, signal, () => {
         if (this.isFollowed) output?.follow?.();
       });
     } finally {
-      this.isTooShort = false;
+      this.isTooShort = () => false;
     }
+    this.checkSize(this.unread.length);
+  }
+
+  private checkSize(bytes: number): void {
+    if (bytes <= this.mostBytes) return;
+    throw new ExecutionLimitError(
+      `a pipe that is read at once: (${this.mostBytes} bytes)`,
+      "output_size",
+    );
   }
 
   async readAll(signal?: AbortSignal): Promise<string> {
     const pieces: string[] = [];
+    let bytes = 0;
     while (!this.hasEnded || this.unread !== "") {
       await this.fill((text) => text !== "", signal);
+      bytes += this.unread.length;
+      this.checkSize(bytes);
       pieces.push(this.take());
     }
     return pieces.join("");

@@ -8,6 +8,7 @@ import { combineAbortSignals } from "../abort-signals.js";
 import type { CommandNode, PipelineNode } from "../ast/types.js";
 import type { ExecResult } from "../types.js";
 import {
+  asLimitError,
   BadSubstitutionError,
   BreakError,
   ContinueError,
@@ -18,6 +19,7 @@ import {
   ExitError,
   ReturnError,
 } from "./errors.js";
+import { refusePartialResult } from "./endless-files.js";
 import { clearArray, setArrayElement } from "./helpers/array.js";
 import { OK } from "./helpers/result.js";
 import { Pipe, type WaitForPipe } from "./pipe.js";
@@ -170,10 +172,12 @@ async function runAlone(
   let result: ExecResult;
   try {
     ctx.state.commandCount = ctx.executionScope.chargeCommand();
-    result = deliver(ctx, await executeCommand(command, ""));
+    result = await executeCommand(command, "");
+    refusePartialResult(ctx);
+    result = deliver(ctx, result);
   } catch (error) {
     // BadSubstitutionError should fail the command but not abort the script
-    if (!(error instanceof BadSubstitutionError)) throw error;
+    if (!(error instanceof BadSubstitutionError)) throw asLimitError(error);
     result = { stdout: error.stdout, stderr: error.stderr, exitCode: 1 };
   }
   return ctx.executionScope.accountResult(
@@ -194,7 +198,9 @@ async function runSideBySide(
   const { sideBySide, state } = ctx;
   const { signal: shellSignal, groupStdin, groupStdinSourceFd, sinks } = state;
   const stops = node.commands.map(() => new AbortController());
-  const pipes = stops.slice(1).map((_, i) => new Pipe(() => stops[i].abort()));
+  const pipes = stops
+    .slice(1)
+    .map((_, i) => new Pipe(() => stops[i].abort(), ctx.limits.maxOutputSize));
   const errors: unknown[] = [];
   let running = node.commands.length;
 
@@ -248,6 +254,7 @@ async function runSideBySide(
       for (const stop of stops) stop.abort();
       return OK;
     } finally {
+      if (input && !input.isDrained) ctx.executionScope.partlyRead = undefined;
       input?.close();
       output?.end();
       cleanup();
@@ -285,14 +292,16 @@ async function runPart(
 ): Promise<ExecResult> {
   try {
     ctx.state.commandCount = ctx.executionScope.chargeCommand();
-    return deliver(ctx, await ctx.executeCommand(command, ""));
+    const result = await ctx.executeCommand(command, "");
+    refusePartialResult(ctx);
+    return deliver(ctx, result);
   } catch (error) {
     if (
       !(error instanceof ControlFlowError) ||
       error instanceof ExecutionLimitError ||
       error instanceof ExecutionAbortedError
     ) {
-      throw error;
+      throw asLimitError(error);
     }
     const { stdout, stderr } = error;
     const isLoopControl =

@@ -905,7 +905,7 @@ async function computeNamerefArrayKey(
   if (index < 0) {
     const elements = getArrayElements(ctx, arrayName);
     if (elements.length > 0) {
-      const maxIdx = Math.max(...elements.map((e) => e[0] as number));
+      const maxIdx = elements.reduce((most, e) => Math.max(most, e[0] as number), -1);
       index = maxIdx + 1 + index;
     }
   }

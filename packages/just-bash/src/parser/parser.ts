@@ -216,7 +216,7 @@ export class Parser {
       // Check token count limit
       if (this.tokens.length > MAX_TOKENS) {
         throw new ParseException(
-          `Too many tokens: ${this.tokens.length} exceeds limit of ${MAX_TOKENS}`,
+          `not simulated: more than ${MAX_TOKENS.toLocaleString("en-US")} words in one script`,
           1,
           1,
         );

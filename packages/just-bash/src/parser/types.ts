@@ -130,7 +130,7 @@ export class ParseBudget {
     if (this.depth > MAX_PARSER_DEPTH) {
       this.depth--;
       throw new ParseException(
-        `Maximum parser nesting depth exceeded (${MAX_PARSER_DEPTH})`,
+        `not simulated: more than ${MAX_PARSER_DEPTH} levels of nesting in a script`,
         line,
         column,
       );

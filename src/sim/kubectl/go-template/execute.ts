@@ -4,9 +4,11 @@
  */
 
 import { byteLength } from '../../api/bytes.ts';
+import { LimitError } from '../../api/limit.ts';
 import { isStackOverflow } from '../../api/stack-overflow.ts';
 import { compareText } from '../fields.ts';
 import { goQuote } from '../json.ts';
+import { type Budget, checkedItems } from './budget.ts';
 import { builtins, type Functions } from './builtins.ts';
 import { printed } from './format.ts';
 import {
@@ -41,6 +43,7 @@ export interface TemplateSet {
   readonly functions: Functions;
   /** Value of a missing map key: `nothing` (the default), null (`missingkey=zero`) or an error. */
   readonly missing: 'nothing' | 'null' | 'error';
+  readonly budget: Budget;
 }
 
 /** A value, and whether Go holds it in an `interface {}`, whose name then appears in error messages. */
@@ -54,7 +57,7 @@ const boxed = (value: unknown): Slot => ({ value, boxed: true });
 const none = bare(nothing);
 
 /** Go's limit is 100,000 levels, but the JavaScript stack is smaller. */
-const MAX_DEPTH = 1_000;
+export const MOST_TEMPLATE_LEVELS = 1_000;
 
 /** @param output  receives the output piece by piece, also that of a template that fails */
 export function executeTemplate(set: TemplateSet, name: string, data: unknown, output: string[] = []): string {
@@ -92,6 +95,7 @@ class Execution {
   }
 
   private walk(nodes: readonly Node[], dot: Slot): Signal {
+    this.set.budget.spend(1 + nodes.length);
     for (const node of nodes) {
       const signal = this.one(node, dot);
       if (signal !== undefined) return signal;
@@ -102,11 +106,14 @@ class Execution {
   private one(node: Node, dot: Slot): Signal {
     switch (node.kind) {
       case 'text':
+        this.set.budget.spendOnResult(node.text);
         this.output.push(node.text);
         return undefined;
       case 'action': {
         const { value } = this.pipe(node.pipe, dot);
-        if (node.pipe.names.length === 0) this.output.push(printed(value));
+        if (node.pipe.names.length > 0) return undefined;
+        this.set.budget.spendOnVisit([value]);
+        this.output.push(printed(value));
         return undefined;
       }
       case 'template':
@@ -131,6 +138,7 @@ class Execution {
   private range({ pipe, body, otherwise = [] }: Branch, dot: Slot): Signal {
     const { value } = this.pipe(pipe, dot);
     const items = this.itemsOf(value);
+    this.set.budget.spend(items.length);
     if (items.length === 0) return this.walk(otherwise, dot);
     const known = this.variables.length;
     for (const [key, item] of items) {
@@ -154,13 +162,13 @@ class Execution {
         .map(([key, item]) => [key, boxed(item)]);
     }
     if (kind !== 'int') return this.fail(`range can't iterate over ${printed(value)}`);
-    return Array.from({ length: Number(plain(value)) }, (_, i) => [BigInt(i), bare(BigInt(i))]);
+    return Array.from({ length: checkedItems(BigInt(String(plain(value)))) }, (_, i) => [BigInt(i), bare(BigInt(i))]);
   }
 
   private include(node: TemplateNode, dot: Slot): void {
     const template = this.set.templates.get(node.name);
     if (template === undefined) this.fail(`template ${goQuote(node.name)} not defined`);
-    if (this.depth === MAX_DEPTH) this.fail(`exceeded maximum template depth (${MAX_DEPTH})`);
+    if (this.depth === MOST_TEMPLATE_LEVELS) this.fail(`exceeded maximum template depth (${MOST_TEMPLATE_LEVELS})`);
     const data = node.pipe === undefined ? none : this.pipe(node.pipe, dot);
     new Execution(this.set, template, data, this.output, this.depth + 1).run();
   }
@@ -296,9 +304,12 @@ class Execution {
     }
     if (piped !== undefined) values.push(this.checked(piped, typeAt(args.length)));
     try {
-      return boxed(run(...(values as never[])));
+      this.set.budget.spendOnCall(name, values);
+      const result = run(...(values as never[]));
+      this.set.budget.spendOnResult(result);
+      return boxed(result);
     } catch (error) {
-      if (!(error instanceof Error) || error instanceof Interruption) throw error;
+      if (!(error instanceof Error) || error instanceof Interruption || error instanceof LimitError) throw error;
       this.place = node;
       const message = isStackOverflow(error) ? 'stack overflow' : error.message;
       return this.fail(`error calling ${name}: ${message}`, error);

@@ -2,9 +2,11 @@
  * Go's fmt package, for `{{ . }}`, `print` and `printf`.
  * @source fmt/print.go, fmt/format.go, strconv/ftoa.go
  */
+
 import { bytesOf } from '../../api/bytes.ts';
 import { compareText } from '../fields.ts';
 import { goQuote } from '../json.ts';
+import { checkedLength } from './budget.ts';
 import { entriesOf, GoStruct, kindOf, nothing, plain, typeOf } from './values.ts';
 
 interface Verb {
@@ -33,7 +35,7 @@ export const sprintln = (values: readonly unknown[]): string =>
 
 export function sprintf(pattern: string, values: readonly unknown[]): string {
   let next = 0;
-  const taken = (star: string | undefined) => (star === '*' ? Number(values[next++]) : Number(star ?? 0));
+  const taken = (star: string | undefined) => checkedLength(star === '*' ? Number(values[next++]) : Number(star ?? 0));
   const text = pattern.replace(
     /%([-+# 0]*)(\d+|\*)?(?:\.(\d+|\*)?)?([^\d.*]|$)/gu,
     (whole, flags: string, width: string | undefined, precision: string | undefined, letter: string) => {

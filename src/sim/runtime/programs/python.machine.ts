@@ -5,7 +5,12 @@ import type { CallId, Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
 import { SECOND } from '../../kernel/units.ts';
-import { type ContainerProcessConfig, containerConfigOf, isFirstProcess, takeMemory } from '../container-process.ts';
+import {
+  type ContainerProcessConfig,
+  containerConfigOf,
+  isFirstProcess,
+  runOutOfMemory,
+} from '../container-process.ts';
 import { formatDate } from '../tools/dates.ts';
 import { containerFiles } from './container-files.ts';
 import { parsePython } from './python-parse.ts';
@@ -114,7 +119,7 @@ function run(me: PythonMemory, io: Io): void {
       io.setTimer('go on', SECOND, { type: 'GO_ON' });
       return;
     case 'fills memory':
-      takeMemory(io, me.config, Number.MAX_SAFE_INTEGER / 2);
+      runOutOfMemory(io, me.config);
       return;
     case 'ends':
       end(me, io, outcome.status, outcome.error === '' ? '' : `${outcome.error}\n`);

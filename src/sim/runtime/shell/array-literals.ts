@@ -72,6 +72,7 @@ function expandItems(
       used = expansion.used;
     }
     for (const field of fields) items.push([undefined, field]);
+    run.me.burst += fields.length;
   }
   return items;
 }

@@ -1,9 +1,9 @@
 /** Bash arrays: `a=(x y)`, `a[7]=z`, `declare -A m=([key]=value)`. */
-import { bytesOf } from '../../api/bytes.ts';
-import { type Items, type Run, ShellError, type Task, withEntry } from './task.ts';
-import { listVariable, referred, refuseReadonly } from './variables.ts';
 
-const MOST_ITEMS = 1_000_000;
+import { bytesOf } from '../../api/bytes.ts';
+import { MOST_ITEMS, OutOfMemory } from './memory.ts';
+import { type Items, type Run, type Task, withEntry } from './task.ts';
+import { listVariable, referred, refuseReadonly } from './variables.ts';
 
 export const NO_ITEMS: Items = Object.freeze({ isNamed: false, values: new Map<string, string>(), next: 0 });
 
@@ -49,7 +49,7 @@ export function setItems(run: Run, given: string, items: Items): void {
   const { task } = run;
   const name = referred(task, given);
   refuseReadonly(run, name);
-  if (items.values.size > MOST_ITEMS) throw new ShellError('not simulated: an array of more than 1,000,000 items', 64);
+  if (items.values.size > MOST_ITEMS) throw new OutOfMemory();
   task.vars.delete(name);
   // Copy the values once; from then on, this shell may change them in place.
   task.arrays = withEntry(task.arrays, name, { ...items, values: new Map(items.values) });

@@ -1,6 +1,7 @@
 /** Brace expansion: `a{b,c}` and `{1..9}`. */
 import type { WordPart } from 'just-bash/parser';
-import { ShellError } from './task.ts';
+import { LimitError } from '../../api/limit.ts';
+import { MOST_ITEMS } from './memory.ts';
 
 type Braces = Extract<WordPart, { type: 'BraceExpansion' }>;
 
@@ -13,14 +14,12 @@ export function braces(parts: readonly WordPart[]): readonly (readonly WordPart[
   const choices = brace.items.flatMap((item): readonly (readonly WordPart[])[] =>
     item.type === 'Word' ? braces(item.word.parts) : range(item).map((value) => [{ type: 'Literal', value }]),
   );
-  if (choices.length * rest.length > MOST_CHOICES) tooMany();
+  if (choices.length * rest.length > MOST_ITEMS) tooMany();
   return choices.flatMap((choice) => rest.map((behind) => [...parts.slice(0, at), ...choice, ...behind]));
 }
 
-const MOST_CHOICES = 1_000_000;
-
 function tooMany(): never {
-  throw new ShellError('not simulated: more than 1,000,000 words out of braces', 64);
+  throw new LimitError(MOST_ITEMS, 'words out of braces');
 }
 
 function range({
@@ -36,7 +35,7 @@ function range({
   const width = [startStr, endStr].some((text) => /^-?0\d/.test(text)) ? Math.max(startStr.length, endStr.length) : 0;
   const values: string[] = [];
   for (let value = from; by > 0 ? value <= to : value >= to; value += by) {
-    if (values.length >= MOST_CHOICES) tooMany();
+    if (values.length >= MOST_ITEMS) tooMany();
     values.push(isText ? String.fromCharCode(value) : String(value).padStart(width, '0'));
   }
   return values;

@@ -1,7 +1,9 @@
 /** Expands words to fields, texts and patterns. */
+
 import type { WordNode } from 'just-bash/parser';
 import { braces } from './braces.ts';
 import { Expansion } from './expansion.ts';
+import { MOST_ITEMS, OutOfMemory } from './memory.ts';
 import type { Run, Words } from './task.ts';
 
 /** Expands a word to any number of fields and adds them to `words.fields`. */
@@ -25,6 +27,8 @@ export function expandFields(run: Run, words: Words, word: WordNode): void {
     expansion.endField();
   }
   for (const field of fields) words.fields.push(field);
+  if (words.fields.length > MOST_ITEMS) throw new OutOfMemory();
+  run.me.burst += fields.length >> 4;
 }
 
 /** Expands a word to one text, without field splitting, as in an assignment. */

@@ -3,10 +3,12 @@
  * After a command substitution, the word is expanded again from the start. Earlier results are memoised (`Words.memo`), so that `$((i++))`
  * runs only once.
  */
+
 import type { ArithmeticExpressionNode, ScriptNode, WordNode, WordPart } from 'just-bash/parser';
 import { itemsOf } from './arrays.ts';
 import { unexpanded } from './braces.ts';
 import { glob, readText } from './files.ts';
+import { allocated, MOST_ITEMS, OutOfMemory } from './memory.ts';
 import { expandParameter } from './parameters.ts';
 import { literalPattern } from './pattern.ts';
 import { substituteProcess } from './process-substitution.ts';
@@ -114,7 +116,7 @@ export class Expansion {
       this.text += literalPattern(text);
       return;
     }
-    this.text += text;
+    this.text = allocated(this.text + text);
     if (this.pattern !== undefined) this.pattern += literalPattern(text);
     this.isOpen ||= opens;
     if (text !== '') this.afterSpace = false;
@@ -124,7 +126,7 @@ export class Expansion {
   addExpanded(text: string): void {
     if (text === '') return;
     if (this.mode !== 'fields') {
-      this.text += text;
+      this.text = allocated(this.text + text);
       return;
     }
     const ifs = this.run.task.vars.get('IFS') ?? ' \t\n';
@@ -168,6 +170,7 @@ export class Expansion {
       const names = pattern === undefined || run.task.options.includes('f') ? [] : glob(run, pattern);
       if (names.length > 0) for (const name of names) fields.push(name);
       else fields.push(text);
+      if (fields.length > MOST_ITEMS) throw new OutOfMemory();
     }
     this.text = '';
     this.pattern = undefined;

@@ -1,15 +1,18 @@
 /** Runs the tasks of a busybox process in turns until all of them wait, so that pipes stream and loops can be interrupted. No real time passes. */
 
 import { CalculationError } from 'just-bash/parser';
-import { PatternLimitError } from '../../api/regex/limit.ts';
+import { LimitError } from '../../api/limit.ts';
+import { isStackOverflow } from '../../api/stack-overflow.ts';
 import type { Io } from '../../kernel/io.ts';
 import { SECOND } from '../../kernel/units.ts';
+import { runOutOfMemory } from '../container-process.ts';
 import { complain } from './complain.ts';
 import { expandText } from './expand.ts';
 import { Substitution } from './expansion.ts';
 import { popFrame } from './frames.ts';
 import { canHandle, handleSignals } from './handle-signals.ts';
 import { runStep } from './interpreter.ts';
+import { OutOfMemory } from './memory.ts';
 import { hasEnd } from './pipes.ts';
 import { endTask, exitShell, fork } from './processes.ts';
 import { returnToPrompt } from './session.ts';
@@ -39,7 +42,7 @@ const PAUSE_US = 1_000;
 const SLICE = 500;
 const READER_US = 100;
 
-const MOST_FRAMES = 5_000;
+export const MOST_FRAMES = 5_000;
 
 /** Runs all tasks until each of them waits. */
 export function runTasks(me: ShellMemory, io: Io, commands: Commands): void {
@@ -149,7 +152,7 @@ function runTask(run: Run): void {
     } catch (error) {
       failed(run, frame, error);
     }
-    if (task.wait !== undefined || !me.tasks.has(task.pid)) return;
+    if (task.wait !== undefined || !me.tasks.has(task.pid) || me.burst > 2 * FREE_STEPS) return;
     if (task.signals.length > 0 && handleSignals(run)) return;
   }
 }
@@ -175,15 +178,24 @@ function failed(run: Run, frame: Frame, error: unknown): void {
     task.wait = { k: 'whole', pipe: error.pipe };
     return;
   }
-  const isLimit = error instanceof PatternLimitError;
-  const problem =
-    isLimit || error instanceof CalculationError ? new ShellError(error.message, isLimit ? 64 : 2) : error;
+  // The engine refuses a huge text or a deep recursion that no check has caught.
+  if (error instanceof OutOfMemory || isStackOverflow(error)) {
+    runOutOfMemory(run.io, run.me.config);
+    task.wait = { k: 'forever' };
+    return;
+  }
+  const problem = asShellError(error);
   if (!(problem instanceof ShellError)) throw error;
   const { status, command, message } = problem;
   complain(run, message, command);
   if (task.isInteractive) returnToPrompt(run, status);
   else if (task.isBash && status !== 64) giveUpLine(run, status);
   else exitShell(run, status);
+}
+
+function asShellError(error: unknown): unknown {
+  if (error instanceof LimitError) return new ShellError(error.message, 64);
+  return error instanceof CalculationError ? new ShellError(error.message) : error;
 }
 
 /** After an error, bash continues with the next line of its script, except after an unset variable, which ends it. */

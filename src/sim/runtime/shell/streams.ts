@@ -4,16 +4,13 @@ import { pieceOf, textOf } from '../../api/bytes.ts';
 import type { Io } from '../../kernel/io.ts';
 import { isPipeFull, writePipe } from '../../kernel/pipe.ts';
 import { fileProblem } from '../confinement.ts';
-import { takeMemory } from '../container-process.ts';
 import { absolute, allows, descriptorOf, readText, realPath, stat, streamAt, writeFile } from './files.ts';
+import { allocated } from './memory.ts';
 import { endOf, hasEnd } from './pipes.ts';
 import type { ShellMemory, Stream, Task, TaskContext, Wait } from './task.ts';
 
 /** Capacity of a pipe, as in Linux. */
 export const PIPE_SIZE = 65_536;
-
-/** Limit for the output of a command substitution; above it, the container runs out of memory. */
-const MOST_CAUGHT = 64 * 1_048_576;
 
 /** Only this much of a file's content is kept. The rest counts as disk usage and reads as zeros. */
 export const MOST_KEPT = 128 * 1_048_576;
@@ -202,8 +199,7 @@ export function write(run: TaskContext, text: string, fd = 1): void {
       print(me, io, text, stream.to);
       return;
     case 'capture':
-      stream.text += text;
-      if (stream.text.length > MOST_CAUGHT) takeMemory(io, me.config, Number.MAX_SAFE_INTEGER / 2);
+      stream.text = allocated(stream.text + text);
       return;
     case 'pipe':
       if (hasEnd(me, stream.pipe, 'read')) stream.pipe.text += text;

@@ -2,9 +2,11 @@
  * Values of variables, array items and arithmetic expressions. They need each other: a subscript (`a[i + 1]`) and the value of an integer variable
  * are expressions, and expressions assign variables.
  */
+
 import { CalculationError, evaluateText, type Variables, type WordNode } from 'just-bash/parser';
 import { SECOND } from '../../kernel/units.ts';
 import { inOrder, itemsOf, replaceItems, setItems } from './arrays.ts';
+import { allocated, MOST_VARIABLE_BYTES, OutOfMemory } from './memory.ts';
 import { quotedWord, unquotedWord } from './parsed-word.ts';
 import { newWords, type Run, ShellError, type Words, withEntry, withName } from './task.ts';
 import { getVariable, referred, refuseReadonly } from './variables.ts';
@@ -123,12 +125,23 @@ export function setVariable(run: Run, given: string, text: string): void {
   if (task.arrays.has(name)) {
     const items = task.arrays.get(name)!;
     task.arrays = withEntry(task.arrays, name, { ...items, values: withEntry(items.values, '0', value) });
-  } else task.vars.set(name, value);
+  } else task.vars.set(name, allocated(value));
+  if (value.length > LARGE_VALUE) checkVariables(run, value);
   if (task.isBash && name === 'SECONDS') {
     task.startedAt = run.io.now - (Number.parseInt(value, 10) || 0) * SECOND;
     task.vars.delete(name);
   }
   if (task.options.includes('a')) task.exported = withName(task.exported, name);
+}
+
+/** Smaller values cannot fill the memory before the process has to rest, so they are not counted. */
+const LARGE_VALUE = 65_536;
+
+function checkVariables({ me, task }: Run, assigned: string): void {
+  me.burst += assigned.length >> 16;
+  let bytes = 0;
+  for (const value of task.vars.values()) bytes += value.length;
+  if (bytes > MOST_VARIABLE_BYTES) throw new OutOfMemory();
 }
 
 /** Applies the attributes of `declare -i`, `-l` and `-u` to a value. */

@@ -1,4 +1,6 @@
 /** Runs the instructions of an awk program. Its state is plain data, so it can wait in the middle of an expression. */
+import { checkLimit } from '../../api/limit.ts';
+import { MOST_ITEMS } from '../shell/memory.ts';
 import { reap, spawn } from '../shell/processes.ts';
 import { keepOpen, openFile, write } from '../shell/streams.ts';
 import { type Run, ShellError, type Wait } from '../shell/task.ts';
@@ -169,7 +171,7 @@ function store(state: Awk, place: Place, address: Value, value: Value): void {
   const fields = fieldsOf(state);
   const count = index < 0 ? Math.trunc(numberOf(value)) : Math.max(fields.length, index);
   if (count < 0) throw new ShellError('cmd. line:1: NF set to negative value');
-  if (count > 1_000_000) return;
+  checkLimit(count, MOST_ITEMS, 'fields in awk');
   while (fields.length < count) fields.push('');
   fields.length = count;
   if (index > 0) fields[index - 1] = textOf(state, value);

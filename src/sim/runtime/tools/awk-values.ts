@@ -1,5 +1,7 @@
 /** Values of awk: numbers, strings, and input that may be either. */
+
 import { bytesOf, textOfByte } from '../../api/bytes.ts';
+import { allocated } from '../shell/memory.ts';
 import { ShellError } from '../shell/task.ts';
 import { formatted, general } from './print.ts';
 import { regexOf } from './regex.ts';
@@ -133,7 +135,7 @@ export function operate(state: Awk, operator: string, left: Value, right: Value)
   const truth = (isSo: boolean) => (isSo ? 1 : 0);
   switch (operator) {
     case ' ':
-      return textOf(state, left) + textOf(state, right);
+      return allocated(textOf(state, left) + textOf(state, right));
     case '+':
       return numberOf(left) + numberOf(right);
     case '-':
@@ -199,7 +201,7 @@ export function formatAll(state: Awk, format: string, values: readonly Value[]):
     (_all, flags: string, width?: string, digits?: string, kind = '') => {
       if (kind === '%') return '%';
       const number = (text: string) => (text === '*' ? numberOf(values[at++]) : Number(text));
-      const wide = width === undefined ? 0 : Math.min(1_000_000, number(width));
+      const wide = width === undefined ? 0 : number(width);
       const precision = digits === undefined ? undefined : number(digits);
       if (!'diouxXeEfFgGcs'.includes(kind)) throw new ShellError('cmd. line:1: Invalid format specifier');
       const value = values[at++];

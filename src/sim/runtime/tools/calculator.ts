@@ -1,4 +1,5 @@
 /** The parts of `bc` that scripts use: numbers with a scale, variables, comparisons; and `factor`. */
+import { LimitError } from '../../api/limit.ts';
 import { write } from '../shell/streams.ts';
 import { type Run, ShellError } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
@@ -11,7 +12,12 @@ interface Decimal {
   readonly scale: number;
 }
 
-const MOST_DIGITS = 1_000;
+export const MOST_BC_DIGITS = 100_000;
+
+function checkedDigits(count: number): number {
+  if (count > MOST_BC_DIGITS) throw new ShellError(new LimitError(MOST_BC_DIGITS, 'digits in bc').message, 64);
+  return count;
+}
 
 function scaled({ digits, scale }: Decimal, to: number): bigint {
   return to >= scale ? digits * 10n ** BigInt(to - scale) : digits / 10n ** BigInt(scale - to);
@@ -33,12 +39,13 @@ const LEVELS: readonly (readonly string[])[] = [
 function calculate(line: string, variables: Map<string, Decimal>): string | undefined {
   const tokens = line.match(/\d*\.\d+|\d+\.?|[a-z_]\w*|[<>=!]=|[-+*/%^()<>=]|\S/g) ?? [];
   let at = 0;
-  const scaleNow = () => Math.min(MOST_DIGITS, Number(variables.get('scale')?.digits ?? 0n));
+  const scaleNow = () => checkedDigits(Number(variables.get('scale')?.digits ?? 0n));
   const combine = (operator: string, left: Decimal, right: Decimal): Decimal => {
     const scale = Math.max(left.scale, right.scale);
     const [a, b] = [scaled(left, scale), scaled(right, scale)];
     if (operator === '+' || operator === '-') return { digits: operator === '+' ? a + b : a - b, scale };
     if (operator === '*') {
+      checkedDigits(String(left.digits).length + String(right.digits).length);
       const exact = { digits: left.digits * right.digits, scale: left.scale + right.scale };
       const kept = Math.min(exact.scale, Math.max(scaleNow(), scale));
       return { digits: scaled(exact, kept), scale: kept };
@@ -72,7 +79,8 @@ function calculate(line: string, variables: Map<string, Decimal>): string | unde
     if (tokens[at] !== '^') return base;
     at++;
     const exponent = Number(scaled(power(), 0));
-    if (exponent < 0 || exponent > 10_000) throw new ShellError('not simulated: bc with such an exponent', 64);
+    if (exponent < 0) throw new ShellError('not simulated: bc with such an exponent', 64);
+    checkedDigits(exponent * Math.max(String(base.digits).length, base.scale));
     const scale = Math.min(base.scale * exponent, Math.max(scaleNow(), base.scale));
     return { digits: scaled({ digits: base.digits ** BigInt(exponent), scale: base.scale * exponent }, scale), scale };
   };

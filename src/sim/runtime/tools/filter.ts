@@ -1,5 +1,5 @@
 /** Tools that read files or standard input from start to end. */
-import { takeMemory } from '../container-process.ts';
+import { runOutOfMemory } from '../container-process.ts';
 import { allows, readText, realPath, stat } from '../shell/files.ts';
 import { mustRest } from '../shell/scheduler.ts';
 import {
@@ -127,7 +127,7 @@ function readFile<State extends object>(
     if (hasEnough || isLast) break;
     if (endless !== undefined && (kind.gathers === true || reading.rest.length > LONGEST_LINE)) {
       // The tool waits for an end that never comes, and runs out of memory.
-      takeMemory(run.io, run.me.config, Number.MAX_SAFE_INTEGER / 2);
+      runOutOfMemory(run.io, run.me.config);
       return { k: 'forever' };
     }
     reading.gathered = (kind.gathers === true ? reading.gathered : 0) + (text?.length ?? 0);

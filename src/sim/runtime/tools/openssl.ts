@@ -1,10 +1,12 @@
 /** The parts of `openssl` that scripts in containers use: certificates, random numbers and checksums. */
+
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { base64ToBytes, bytesToBase64 } from '../../api/base64.ts';
 import { bytesOf, textOf } from '../../api/bytes.ts';
 import { parseCertificates, verify } from '../../api/certificate.ts';
 import { certificatePart, nameText, pemOf, serverText } from '../../api/certificate-text.ts';
+import { checkLimit } from '../../api/limit.ts';
 import { readText } from '../shell/files.ts';
 import { read, write } from '../shell/streams.ts';
 import type { Run, Wait } from '../shell/task.ts';
@@ -112,9 +114,12 @@ function readInput(run: Run, state: Working): Wait | undefined {
   return undefined;
 }
 
+export const MOST_RANDOM_BYTES = 1_000_000;
+
 function random(run: Run, args: readonly string[]): number {
   const count = Number(wordsOf(args)[0] ?? 0);
-  const bytes = Uint8Array.from({ length: Math.min(count, 1_000_000) }, () => Math.floor(run.io.random() * 256));
+  checkLimit(count, MOST_RANDOM_BYTES, 'bytes in openssl rand');
+  const bytes = Uint8Array.from({ length: count }, () => Math.floor(run.io.random() * 256));
   if (args.includes('-hex')) write(run, `${hexOf(bytes)}\n`);
   else if (args.includes('-base64')) write(run, bytesToBase64(bytes).replace(/.{1,64}/g, '$&\n'));
   else write(run, textOf(bytes));

@@ -1,5 +1,7 @@
 /** `echo`, `printf` and `expr` */
+
 import { byteLength, bytesOf, joinedBytes, sliceBytes } from '../../api/bytes.ts';
+import { checkLimit } from '../../api/limit.ts';
 import { complain, complainAsTool } from '../shell/complain.ts';
 import { hasCharacters } from '../shell/parameters.ts';
 import { escaped } from '../shell/quoting.ts';
@@ -32,7 +34,7 @@ const echo: Simple = (run, args) => {
 };
 
 /** Limits for the width and the precision of a value. */
-const WIDEST = 1_000_000;
+export const WIDEST = 1_000_000;
 const MOST_DIGITS = 100;
 
 /** Formats one value by its `%…` directive, for printf and awk. Widths count bytes, as in C. */
@@ -44,7 +46,9 @@ export function formatted(
   value: string | number | bigint,
 ): string {
   let text: string;
-  const places = Math.min(digits ?? 6, MOST_DIGITS);
+  checkLimit(Math.max(width, kind === 's' ? 0 : (digits ?? 0)), WIDEST, 'characters in a field of printf');
+  const places = digits ?? 6;
+  if (/[efg]/i.test(kind)) checkLimit(places, MOST_DIGITS, 'decimal places in printf');
   switch (kind) {
     case 's':
       text = digits === undefined ? String(value) : sliceBytes(String(value), 0, digits);
@@ -208,7 +212,6 @@ function printed(
       const places = precision === '*' ? Number(next()) || 0 : precision === undefined ? undefined : Number(precision);
       const width = Math.abs(wide);
       const all = wide < 0 ? `${flags}-` : flags;
-      if (width > WIDEST) throw new ShellError(`not simulated: printf of more than ${WIDEST} characters at once`, 64);
       if (kind === 'b') {
         const { text, isCut: ends } = beforeEnd(next());
         out += formatted(

@@ -1,5 +1,7 @@
 /** `sed` */
+
 import { changeNode, readText, remove, stat } from '../shell/files.ts';
+import { allocated } from '../shell/memory.ts';
 import { read, write, writeText } from '../shell/streams.ts';
 import { type Run, ShellError } from '../shell/task.ts';
 import { INPUT, type Tool, TURN } from '../shell/tool.ts';
@@ -119,6 +121,7 @@ export const sed: Tool = {
           continue;
         }
         const isWaiting = !execute(run, state, command);
+        allocated(state.pattern);
         if (isWaiting) {
           print(run, state);
           return INPUT;

@@ -75,7 +75,7 @@ export const seq: Tool<Sequence> = {
       out += (state.at === 0 ? '' : separator) + (width === 0 ? text : text.padStart(width, '0'));
     }
     write(run, out);
-    run.me.burst += 20;
+    run.me.burst += 200;
     return TURN;
   },
 };

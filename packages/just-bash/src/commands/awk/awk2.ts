@@ -184,6 +184,7 @@ export const awkCommand2: RuntimeCommand = {
       requireDefenseContext: ctx.requireDefenseContext,
     });
     runtimeCtx.printError = printError;
+    runtimeCtx.takeTurn = () => ctx.takeTurn?.()?.then(() => flush());
     Object.assign(runtimeCtx.vars, {
       RS: "\n",
       CONVFMT: "%.6g",
@@ -235,10 +236,10 @@ export const awkCommand2: RuntimeCommand = {
       }
       // Handle errors during execution
       const msg = e instanceof Error ? e.message : String(e);
-      const exitCode =
-        e instanceof ExecutionLimitError ? ExecutionLimitError.EXIT_CODE : 2;
       await printed.print(interp.getOutput());
-      return printed.result(exitCode, `${stderr}awk: ${msg}\n`);
+      return e instanceof ExecutionLimitError
+        ? printed.result(ExecutionLimitError.EXIT_CODE, `${stderr}${msg}\n`)
+        : printed.result(2, `${stderr}awk: ${msg}\n`);
     }
   },
 };

@@ -4,7 +4,7 @@ import { ExecutionLimitError } from "../../interpreter/errors.js";
 import { toAwkString, toNumber } from "./interpreter/type-coercion.js";
 import type { AwkValue } from "./interpreter/types.js";
 
-const MAX_PRINTF_WIDTH = 10000;
+const MAX_PRINTF_WIDTH = 1_000_000;
 const DIRECTIVE =
   /%(?:(\d+)\$)?([-+ #0']*)(\d+|\*)?(?:\.(\*|\d*))?[hlLjz]*([diouxXeEfFgGcs%])/g;
 
@@ -19,7 +19,7 @@ export function formatPrintf(format: string, values: AwkValue[]): string {
     const size = Math.trunc(toNumber(text === "*" ? next() : text));
     if (Math.abs(size) <= MAX_PRINTF_WIDTH) return size;
     throw new ExecutionLimitError(
-      `printf width limit exceeded (${MAX_PRINTF_WIDTH})`,
+      `printf of awk: width limit exceeded (${MAX_PRINTF_WIDTH})`,
       "string_length",
     );
   };

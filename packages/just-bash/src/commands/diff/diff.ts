@@ -4,6 +4,7 @@
 
 import { diffArrays } from "diff";
 import { decodeBytesToUtf8 } from "../../encoding.js";
+import { ExecutionLimitError } from "../../interpreter/errors.js";
 import type {
   ExecResult,
   RuntimeCommand,
@@ -248,6 +249,9 @@ function linesOf(content: string): string[] {
   return lines;
 }
 
+/** The time grows with the square of the number of changed lines. */
+export const MOST_COMPARISONS = 10_000_000;
+
 function changesOf(a: string, b: string, options: Options): Change[] {
   const keyOf = (line: string): string => {
     let key = options.ignoreCase ? line.toLowerCase() : line;
@@ -256,8 +260,13 @@ function changesOf(a: string, b: string, options: Options): Change[] {
       key = key.replace(/(?<!\s)\s+$/, "").replace(/\s+/g, " ");
     return key;
   };
+  let comparisons = 0;
   const parts = diffArrays(linesOf(a), linesOf(b), {
-    comparator: (left, right) => keyOf(left) === keyOf(right),
+    comparator(left, right) {
+      if (++comparisons > MOST_COMPARISONS)
+        throw new ExecutionLimitError(`diff: (${MOST_COMPARISONS})`, "iterations");
+      return keyOf(left) === keyOf(right);
+    },
   });
   const changes: Change[] = [];
   let oldAt = 0;

@@ -1,3 +1,4 @@
+import { hasEnough } from "../../interpreter/endless-files.js";
 import { compareText } from "../../utils/compare-text.js";
 import { decodeBytesToUtf8 } from "../../encoding.js";
 import { rethrowFatalExecutionError } from "../../fatal-execution-error.js";
@@ -715,6 +716,8 @@ export const grepCommand: RuntimeCommand = {
               }
 
               content = await ctx.fs.readFile(filePath);
+              // The rest of a huge file of zeros has no more matches
+              if (!filePath.startsWith("/dev/")) hasEnough(ctx);
             }
 
             // File-level preFilter: skip searchContent entirely when no needle exists in file.

@@ -2,6 +2,7 @@
  * Shared utilities for head and tail commands.
  */
 
+import { hasEnough } from "../../interpreter/endless-files.js";
 import { BoundedStringBuilder } from "../../bounded-builder.js";
 import {
   encodeUtf8ToBytes,
@@ -27,6 +28,15 @@ export type HeadTailParseResult =
   | { ok: true; options: HeadTailOptions }
   | { ok: false; error: ExecResult };
 
+/** `512`, `4K`, `1MiB`; `MB` is a power of ten. */
+function parseCount(text: string): number {
+  const [, digits, unit = " ", suffix] =
+    /^([-+]?\d+)(?:([bkKmMGT])(iB|B)?)?$/.exec(text) ?? [];
+  if (unit === "b") return Number(digits) * 512;
+  const base = suffix === "B" ? 1000 : 1024;
+  return Number(digits) * base ** " KMGT".indexOf(unit.toUpperCase());
+}
+
 /**
  * Parse head/tail command arguments.
  * Both commands share most options, with tail having additional +N syntax.
@@ -50,29 +60,29 @@ export function parseHeadTailArgs(
       // tail supports +N syntax
       if (cmdName === "tail" && nextArg.startsWith("+")) {
         fromLine = true;
-        lines = parseInt(nextArg.slice(1), 10);
+        lines = parseCount(nextArg.slice(1));
       } else {
-        lines = parseInt(nextArg, 10);
+        lines = parseCount(nextArg);
       }
     } else if (cmdName === "tail" && arg.startsWith("-n+")) {
       fromLine = true;
-      lines = parseInt(arg.slice(3), 10);
+      lines = parseCount(arg.slice(3));
     } else if (arg.startsWith("-n")) {
-      lines = parseInt(arg.slice(2), 10);
+      lines = parseCount(arg.slice(2));
     } else if (arg === "-c" && i + 1 < args.length) {
-      bytes = parseInt(args[++i], 10);
+      bytes = parseCount(args[++i]);
     } else if (arg.startsWith("-c")) {
-      bytes = parseInt(arg.slice(2), 10);
+      bytes = parseCount(arg.slice(2));
     } else if (arg.startsWith("--bytes=")) {
-      bytes = parseInt(arg.slice(8), 10);
+      bytes = parseCount(arg.slice(8));
     } else if (arg.startsWith("--lines=")) {
-      lines = parseInt(arg.slice(8), 10);
+      lines = parseCount(arg.slice(8));
     } else if (arg === "-q" || arg === "--quiet" || arg === "--silent") {
       quiet = true;
     } else if (arg === "-v" || arg === "--verbose") {
       verbose = true;
     } else if (arg.match(/^-\d+$/)) {
-      lines = parseInt(arg.slice(1), 10);
+      lines = parseCount(arg.slice(1));
     } else if (arg.startsWith("--")) {
       return { ok: false, error: unknownOption(cmdName, arg) };
     } else if (arg.startsWith("-") && arg !== "-") {
@@ -169,7 +179,8 @@ export async function processHeadTailFiles(
     try {
       const filePath = ctx.fs.resolvePath(ctx.cwd, file);
       const stat = await ctx.fs.stat(filePath);
-      if (stat.size > ctx.limits.maxInputBytes - aggregateInput) {
+      const isEndless = ctx.fs.isEndless?.(filePath) === true;
+      if (!isEndless && stat.size > ctx.limits.maxInputBytes - aggregateInput) {
         throw new ExecutionLimitError(
           `${cmdName}: aggregate input size limit exceeded (${ctx.limits.maxInputBytes} bytes)`,
           "string_length",
@@ -199,7 +210,16 @@ export async function processHeadTailFiles(
         if (filesProcessed > 0) stdout.append("\n");
         stdout.append(latin1FromBytes(encodeUtf8ToBytes(`==> ${file} <==\n`)));
       }
-      stdout.append(contentProcessor(content));
+      const part = contentProcessor(content);
+      if (isEndless && cmdName === "head" && (options.bytes ?? 0) > 0) {
+        const bytes = Math.min(options.bytes ?? 0, maxBytes + 1);
+        stdout.append(part.padEnd(bytes, part));
+        hasEnough(ctx);
+      } else {
+        stdout.append(part);
+        const isPart = part.length < content.length && options.lines >= 0;
+        if (cmdName === "head" && isPart) hasEnough(ctx);
+      }
       filesProcessed++;
     } catch (error) {
       rethrowFatalExecutionError(error);

@@ -1,3 +1,4 @@
+import { hasEnough } from "../../interpreter/endless-files.js";
 import type {
   ExecResult,
   RuntimeCommand,
@@ -61,7 +62,10 @@ async function headOfInput(
 ): Promise<ExecResult> {
   const output = new PieceOutput(ctx, "bytes");
   let left = bytes ?? lines;
-  if (left === 0) return output.result(0);
+  if (left === 0) {
+    hasEnough(ctx);
+    return output.result(0);
+  }
   for await (const piece of inputPieces(ctx)) {
     const text = latin1FromBytes(piece);
     const head =
@@ -69,6 +73,7 @@ async function headOfInput(
     await output.print(head);
     left -= bytes === null ? head.split("\n").length - 1 : head.length;
     if (left <= 0) {
+      hasEnough(ctx);
       ctx.input?.putBack?.(text.slice(head.length));
       break;
     }

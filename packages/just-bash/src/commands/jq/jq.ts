@@ -109,7 +109,7 @@ interface Input {
 
 class Run implements Process {
   readonly builtins = loadBuiltins();
-  stepsLeft = 0;
+  steps = 0;
   filename: string | null = null;
   line: number | undefined;
   /** Messages that wait for the end, because the shell has no sink for them. */
@@ -127,6 +127,10 @@ class Run implements Process {
     private readonly ctx: RuntimeCommandContext,
     private readonly output: PieceOutput,
   ) {}
+
+  get mostSteps(): number {
+    return this.ctx.limits.maxJqIterations;
+  }
 
   /** @returns the exit status */
   async start(): Promise<number> {
@@ -198,8 +202,9 @@ class Run implements Process {
     input: Value,
     scope: Scope,
   ): Promise<void> {
-    this.stepsLeft = this.ctx.limits.maxJqIterations;
+    this.steps = 0;
     this.hasFailed = false;
+    await this.ctx.takeTurn?.();
     let size = 0;
     try {
       for (const value of valuesOf(program, input, scope)) {
@@ -210,6 +215,8 @@ class Run implements Process {
         if (last?.isError === false) last.text += text;
         else this.printed.push({ text, isError: false });
         this.lastResult = value;
+        const turn = this.ctx.takeTurn?.();
+        if (turn) await turn.then(() => this.flush());
       }
     } catch (error) {
       if (!(error instanceof QueryError)) throw error;

@@ -3,10 +3,11 @@
  * and `first` and `limit` stop early.
  */
 
+import { ExecutionLimitError } from "../../interpreter/errors.js";
 import { abbreviate, describe } from "./json-output.js";
 import type { Definition, Loop, Node, Pattern } from "./parser-types.js";
 import { entriesOf, getKey } from "./paths.js";
-import { fail, Halt, isTruthy, QueryError, type Value } from "./values.js";
+import { fail, isTruthy, QueryError, type Value } from "./values.js";
 
 /** Inside `path(…)`, an item that is a part of the input also has its path. */
 export interface Item {
@@ -24,7 +25,8 @@ export type Builtin = (
 export interface Process {
   readonly builtins: ReadonlyMap<string, Builtin>;
   /** The program blocks the event loop, so an endless one must fail eventually. */
-  stepsLeft: number;
+  readonly mostSteps: number;
+  steps: number;
   filename: string | null;
   line: number | undefined;
   nextInput(): Value | undefined;
@@ -56,12 +58,10 @@ export function lookUp(scope: Scope, name: string): Scope | undefined {
   return found;
 }
 
-export function countStep(process: Process): void {
-  if (process.stepsLeft-- > 0) return;
-  throw new Halt(
-    "jq: error: the program was stopped after too many steps; check it for an endless loop\n",
-    5,
-  );
+export function countStep(process: Process, steps = 1): void {
+  process.steps += steps;
+  if (process.steps <= process.mostSteps) return;
+  throw new ExecutionLimitError(`jq: (${process.mostSteps})`, "iterations");
 }
 
 export function* valuesOf(

@@ -1,5 +1,7 @@
 /** The values of jq, their order, and its errors. */
 
+import { ExecutionLimitError } from "../../interpreter/errors.js";
+
 import { compareText } from "../../utils/compare-text.js";
 
 /** A number that is printed as it was read, such as `1.0` or the 64-bit ID of an etcd member. */
@@ -41,7 +43,9 @@ export const MOST_CHARACTERS = 64 * 1024 * 1024;
 
 /** jq shares its memory with the host, so a value cannot grow without limit. */
 export function checkSize(size: number, most = MOST_ELEMENTS): void {
-  if (size > most) throw new Halt("jq: error: cannot allocate memory\n", 5);
+  if (size <= most) return;
+  const unit = most === MOST_CHARACTERS ? " bytes" : "";
+  throw new ExecutionLimitError(`jq: (${most}${unit})`, "array_elements");
 }
 
 /** Turns a literal into a number, and leaves other values as they are. */

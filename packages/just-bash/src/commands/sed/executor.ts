@@ -872,12 +872,12 @@ export interface ExecuteContext {
   currentLineIndex: number;
 }
 
-export function executeCommands(
+export function* executeCommands(
   commands: SedCommand[],
   state: SedState,
   ctx?: ExecuteContext,
   limits?: SedExecutionLimits,
-): number {
+): Generator<void, number> {
   // Build label index for branching
   const labelIndex = new Map<string, number>();
   for (let i = 0; i < commands.length; i++) {
@@ -1004,6 +1004,7 @@ export function executeCommands(
           const target = labelIndex.get(branchCmd.label);
           if (target !== undefined) {
             i = target;
+            yield;
             continue;
           }
           // Label not found in current scope - request outer scope to handle it
@@ -1037,6 +1038,7 @@ export function executeCommands(
             const target = labelIndex.get(branchCmd.label);
             if (target !== undefined) {
               i = target;
+              yield;
               continue;
             }
             // Label not found in current scope - request outer scope to handle it
@@ -1071,6 +1073,7 @@ export function executeCommands(
             const target = labelIndex.get(branchCmd.label);
             if (target !== undefined) {
               i = target;
+              yield;
               continue;
             }
             // Label not found in current scope - request outer scope to handle it
@@ -1101,7 +1104,7 @@ export function executeCommands(
         state.coverage?.hit("sed:cmd:group");
         // Execute all commands in the group
         // Lines consumed are tracked in state.linesConsumedInCycle
-        executeCommands(groupCmd.commands, state, ctx, limits);
+        yield* executeCommands(groupCmd.commands, state, ctx, limits);
 
         // Handle cross-group branch request from nested group
         if (state.branchRequest) {
@@ -1110,6 +1113,7 @@ export function executeCommands(
             // Found the label in this scope - execute the branch
             state.branchRequest = undefined;
             i = target;
+            yield;
             continue;
           }
           // Label not found in this scope either - propagate up

@@ -1,5 +1,5 @@
+import { rethrowFatalExecutionError } from "../../fatal-execution-error.js";
 import { decodeBytesToUtf8 } from "../../encoding.js";
-import { sanitizeErrorMessage } from "../../fs/sanitize-error.js";
 import { ExecutionLimitError } from "../../interpreter/errors.js";
 import { getErrorReason } from "../../interpreter/helpers/errors.js";
 import type { ExecutionLimits } from "../../limits.js";
@@ -76,6 +76,7 @@ Addresses:
 
 interface ProcessContentOptions {
   limits?: Required<ExecutionLimits>;
+  takeTurn?: RuntimeCommandContext["takeTurn"];
   filename?: string;
   fs?: RuntimeCommandContext["fs"];
   cwd?: string;
@@ -201,23 +202,19 @@ async function processContent(
     };
 
     // Execute commands with support for D command cycle restart
-    let cycleIterations = 0;
-    const maxCycleIterations = 10000;
     // Reset lines consumed counter for this cycle
     state.linesConsumedInCycle = 0;
     do {
-      cycleIterations++;
-      if (cycleIterations > maxCycleIterations) {
-        // Prevent infinite loops
-        break;
-      }
-
       state.restartCycle = false;
       state.pendingFileReads = [];
       state.pendingFileWrites = [];
 
       // Execute commands - lines consumed are tracked in state.linesConsumedInCycle
-      executeCommands(commands, state, ctx, sedLimits);
+      for (const _ of executeCommands(commands, state, ctx, sedLimits)) {
+        const turn = options.takeTurn?.();
+        if (turn) await turn;
+      }
+      await options.takeTurn?.();
 
       // Process pending file reads
       if (fs && cwd) {
@@ -543,6 +540,7 @@ export const sedCommand: RuntimeCommand = {
           const result = await withDefenseContext("in-place processing", () =>
             processContent([fileContent], commands, effectiveSilent, {
               limits: ctx.limits,
+              takeTurn: ctx.takeTurn,
               filename: file,
               fs: ctx.fs,
               cwd: ctx.cwd,
@@ -566,14 +564,7 @@ export const sedCommand: RuntimeCommand = {
           if (e instanceof SecurityViolationError) {
             throw e;
           }
-          if (e instanceof ExecutionLimitError) {
-            const message = sanitizeErrorMessage(e.message);
-            return {
-              stdout: "",
-              stderr: `sed: ${message}\n`,
-              exitCode: ExecutionLimitError.EXIT_CODE,
-            };
-          }
+          rethrowFatalExecutionError(e);
           return {
             stdout: "",
             stderr: `sed: ${file}: ${getErrorReason(e)}\n`,
@@ -596,6 +587,7 @@ export const sedCommand: RuntimeCommand = {
           processContent(decodedInput(ctx), commands, effectiveSilent, {
             print: (output) => printed.print(output, unbuffered),
             limits: ctx.limits,
+            takeTurn: ctx.takeTurn,
             fs: ctx.fs,
             cwd: ctx.cwd,
             coverage: ctx.coverage,
@@ -611,14 +603,7 @@ export const sedCommand: RuntimeCommand = {
         if (e instanceof SecurityViolationError) {
           throw e;
         }
-        if (e instanceof ExecutionLimitError) {
-          const message = sanitizeErrorMessage(e.message);
-          return {
-            stdout: "",
-            stderr: `sed: ${message}\n`,
-            exitCode: ExecutionLimitError.EXIT_CODE,
-          };
-        }
+        rethrowFatalExecutionError(e);
         throw e;
       }
     }
@@ -646,14 +631,7 @@ export const sedCommand: RuntimeCommand = {
           if (e instanceof SecurityViolationError) {
             throw e;
           }
-          if (e instanceof ExecutionLimitError) {
-            const message = sanitizeErrorMessage(e.message);
-            return {
-              stdout: "",
-              stderr: `sed: ${message}\n`,
-              exitCode: ExecutionLimitError.EXIT_CODE,
-            };
-          }
+          rethrowFatalExecutionError(e);
           return {
             stdout: "",
             stderr: `sed: ${file}: No such file or directory\n`,
@@ -677,6 +655,7 @@ export const sedCommand: RuntimeCommand = {
       const result = await withDefenseContext("final processing", () =>
         processContent([content], commands, effectiveSilent, {
           limits: ctx.limits,
+          takeTurn: ctx.takeTurn,
           filename: files.length === 1 ? files[0] : undefined,
           fs: ctx.fs,
           cwd: ctx.cwd,
@@ -693,14 +672,7 @@ export const sedCommand: RuntimeCommand = {
       if (e instanceof SecurityViolationError) {
         throw e;
       }
-      if (e instanceof ExecutionLimitError) {
-        const message = sanitizeErrorMessage(e.message);
-        return {
-          stdout: "",
-          stderr: `sed: ${message}\n`,
-          exitCode: ExecutionLimitError.EXIT_CODE,
-        };
-      }
+      rethrowFatalExecutionError(e);
       throw e;
     }
   },

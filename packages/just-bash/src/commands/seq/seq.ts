@@ -162,7 +162,7 @@ export const seqCommand: RuntimeCommand = {
       if (iterations >= maxIterations) {
         throw new ExecutionLimitError(
           `seq: iteration limit exceeded (${maxIterations})`,
-          "iterations",
+          "array_elements",
         );
       }
       const nextSize = checkedAdd(

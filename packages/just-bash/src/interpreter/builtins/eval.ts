@@ -68,6 +68,8 @@ export async function handleEval(
     ctx.state.groupStdin = stdin ?? "";
   }
 
+  const { maxCallDepth } = ctx.limits;
+  const depth = ctx.executionScope.enterDepth("eval", maxCallDepth, "eval");
   try {
     // Parse and execute in the current environment
     const ast = parse(command);
@@ -87,6 +89,7 @@ export async function handleEval(
     }
     throw error;
   } finally {
+    depth.release();
     // Same rule as command groups: hand the shared position back untouched
     // only when eval owned fd 0. `undefined` is not a read position, so a body
     // that cleared shared stdin it does not own (pipeline stages on main, see

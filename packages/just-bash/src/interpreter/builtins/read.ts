@@ -38,6 +38,7 @@ export async function handleRead(
   stdinSourceFd = -1,
   stdinRedirected = false,
 ): Promise<ExecResult> {
+  if (stdinRedirected) ctx.executionScope.partlyRead = undefined;
   // Parse options
   let raw = false;
   let delimiter = "\n";

@@ -11,7 +11,7 @@ import type { AwkFileSystem, AwkValue } from "./types.js";
 
 const DEFAULT_MAX_ITERATIONS = 10000;
 // Keep low to prevent JS stack overflow (each AWK call uses ~10-20 JS stack frames)
-const DEFAULT_MAX_RECURSION_DEPTH = 100;
+const DEFAULT_MAX_RECURSION_DEPTH = 1000;
 
 export interface AwkRuntimeContext {
   // Built-in variables
@@ -59,6 +59,7 @@ export interface AwkRuntimeContext {
   now: () => number;
 
   // Execution limits
+  takeTurn?: () => Promise<void> | undefined;
   maxIterations: number;
   maxRecursionDepth: number;
   maxOutputSize: number;

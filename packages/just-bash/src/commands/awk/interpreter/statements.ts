@@ -4,7 +4,6 @@
  * Async statement executor supporting file I/O operations.
  */
 
-import { ExecutionLimitError } from "../../../interpreter/errors.js";
 import {
   assertDefenseContext,
   awaitWithDefenseContext,
@@ -79,6 +78,8 @@ async function executeStmt(
   stmt: AwkStmt,
 ): Promise<void> {
   assertAwkDefenseContext(ctx, "single statement execution");
+  const turn = ctx.takeTurn?.();
+  if (turn) await turn;
   ctx.coverage?.hit(`awk:stmt:${stmt.type}`);
   switch (stmt.type) {
     case "block":
@@ -279,8 +280,6 @@ async function executeWhile(
   stmt: { condition: AwkExpr; body: AwkStmt },
 ): Promise<void> {
   assertAwkDefenseContext(ctx, "while execution");
-  let iterations = 0;
-
   while (
     isTruthy(
       await withDefenseContext(ctx, "while condition evaluation", () =>
@@ -288,15 +287,6 @@ async function executeWhile(
       ),
     )
   ) {
-    iterations++;
-    if (iterations > ctx.maxIterations) {
-      throw new ExecutionLimitError(
-        `awk: while loop exceeded maximum iterations (${ctx.maxIterations})`,
-        "iterations",
-        ctx.output,
-      );
-    }
-
     await withDefenseContext(ctx, "while body execution", () =>
       executeStmt(ctx, stmt.body),
     );
@@ -320,18 +310,7 @@ async function executeDoWhile(
   stmt: { body: AwkStmt; condition: AwkExpr },
 ): Promise<void> {
   assertAwkDefenseContext(ctx, "do-while execution");
-  let iterations = 0;
-
   do {
-    iterations++;
-    if (iterations > ctx.maxIterations) {
-      throw new ExecutionLimitError(
-        `awk: do-while loop exceeded maximum iterations (${ctx.maxIterations})`,
-        "iterations",
-        ctx.output,
-      );
-    }
-
     await withDefenseContext(ctx, "do-while body execution", () =>
       executeStmt(ctx, stmt.body),
     );
@@ -376,8 +355,6 @@ async function executeFor(
     );
   }
 
-  let iterations = 0;
-
   while (
     !conditionExpr ||
     isTruthy(
@@ -386,15 +363,6 @@ async function executeFor(
       ),
     )
   ) {
-    iterations++;
-    if (iterations > ctx.maxIterations) {
-      throw new ExecutionLimitError(
-        `awk: for loop exceeded maximum iterations (${ctx.maxIterations})`,
-        "iterations",
-        ctx.output,
-      );
-    }
-
     await withDefenseContext(ctx, "for body execution", () =>
       executeStmt(ctx, stmt.body),
     );

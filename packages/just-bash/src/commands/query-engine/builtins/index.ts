@@ -3,6 +3,7 @@
 import {
   apply,
   type Builtin,
+  countStep,
   evaluate,
   forEach,
   type Item,
@@ -29,10 +30,20 @@ function combine(
   known: Value[] = [],
 ): Iterable<Item> {
   const next = args.at(-1 - known.length);
-  if (!next) return [{ value: compute(input, ...known) }];
+  if (!next) {
+    const value = compute(input, ...known);
+    countStep(scope.process, stepsToMake(value));
+    return [{ value }];
+  }
   return forEach(evaluate(next, { value: input }, scope), ({ value }) =>
     combine(compute, input, args, scope, [value, ...known]),
   );
+}
+
+/** Copying or sorting a large value takes as long as many small steps. */
+function stepsToMake(value: Value): number {
+  if (Array.isArray(value)) return value.length >> 5;
+  return value instanceof Map ? value.size >> 3 : 0;
 }
 
 let table: Map<string, Builtin> | undefined;
@@ -52,9 +63,11 @@ export function loadBuiltins(): ReadonlyMap<string, Builtin> {
     functions[name] = (_, left, right) => operator(left, right);
   }
   for (const [name, compute] of Object.entries(functions)) {
-    table.set(`${name}/${compute.length - 1}`, ({ value }, args, scope) =>
-      combine(compute, value, args, scope),
-    );
+    const isSlow = /sort|group|unique|json|plode|flatten/.test(name);
+    table.set(`${name}/${compute.length - 1}`, ({ value }, args, scope) => {
+      if (isSlow && Array.isArray(value)) countStep(scope.process, value.length);
+      return combine(compute, value, args, scope);
+    });
   }
   let node = new Parser(PRELUDE, () => true).parse();
   for (; node.type === "define"; node = node.rest) {
