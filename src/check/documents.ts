@@ -5,8 +5,8 @@ import { KubectlError } from '../sim/kubectl/errors.ts';
 import { has, isObject, list, text } from '../sim/kubectl/fields.ts';
 import { parseManifests } from '../sim/kubectl/manifest.ts';
 import { YamlComplaint } from '../sim/kubectl/yaml-cursor.ts';
-import { readYaml, type YamlNode } from '../sim/kubectl/yaml-nodes.ts';
-import { parseYaml } from '../sim/kubectl/yaml-values.ts';
+import { MOST_YAML_BYTES, readYaml, type YamlNode } from '../sim/kubectl/yaml-nodes.ts';
+import { parseYaml, toValue } from '../sim/kubectl/yaml-values.ts';
 import { skipReason } from './skips.ts';
 import type { Given, Place, Result } from './verdict.ts';
 
@@ -23,6 +23,7 @@ export interface SourceFile {
 export type Found = Given | Result;
 
 const NO_OBJECT = { apiVersion: '', kind: '', namespace: '', name: '' };
+const NO_KIND = 'it has no kind, so it is not a Kubernetes object';
 
 export function objectsIn(source: SourceFile): Found[] {
   if (source.skip !== undefined)
@@ -84,9 +85,15 @@ function read(content: string, { file, line }: Place): Found[] {
   }
 }
 
+/** A List may have any size, because each of its items is checked alone. */
+function readDocument(content: string): YamlNode {
+  const isList = /^(kind|[{ ]{0,8}"kind"): *"?\w*List\b|,"kind":"\w*List"/m.test(content);
+  return readYaml(content, isList ? Number.POSITIVE_INFINITY : MOST_YAML_BYTES);
+}
+
 /** The items of a List, so that a broken one does not hide the others. */
 function itemsOf(content: string): readonly unknown[] {
-  const value = unlessBroken(() => parseYaml(content));
+  const value = unlessBroken(() => toValue(readDocument(content)));
   return text(value, 'kind').endsWith('List') && text(value, 'apiVersion') !== '' ? list(value, 'items') : [];
 }
 
@@ -99,7 +106,7 @@ function linesOfObjects(content: string): number[] {
     const isList = kind?.kind === 'scalar' && kind.text.endsWith('List') && items?.kind === 'sequence';
     return isList ? items.items.flatMap(linesOf) : [node.line ?? 0];
   };
-  return unlessBroken(() => linesOf(readYaml(content))) ?? [];
+  return unlessBroken(() => linesOf(readDocument(content))) ?? [];
 }
 
 function isKustomization(file: string, content: string): boolean {
@@ -108,6 +115,7 @@ function isKustomization(file: string, content: string): boolean {
 
 /** @returns why a document is not meant for the API server; undefined if it is, or may be */
 function notAManifest(file: string, content: string): string | undefined {
+  if (content.length > MOST_YAML_BYTES) return /\bapiVersion"?:/.test(content) ? undefined : NO_KIND;
   const value = unlessBroken(() => parseYaml(content));
   if (value === undefined || value === null) return undefined;
   if (isKustomization(file, content))
@@ -117,7 +125,7 @@ function notAManifest(file: string, content: string): string | undefined {
   const looksLikeOne = items.some(
     (item) => isObject(item) && ['apiVersion', 'kind', 'metadata'].some((name) => has(item, name)),
   );
-  return looksLikeOne && !isChart ? undefined : 'it has no kind, so it is not a Kubernetes object';
+  return looksLikeOne && !isChart ? undefined : NO_KIND;
 }
 
 function unlessBroken<T>(parse: () => T): T | undefined {

@@ -1,7 +1,7 @@
 /** bash on one machine: our fork of just-bash, with the machine's files and commands. */
 
 import type { Bash, IFileSystem, OutputSink } from 'just-bash';
-import { LimitError } from '../sim/api/limit.ts';
+import { moreThan } from '../sim/api/limit.ts';
 import { toBashCommand } from './bash-command.ts';
 import { AT_A_TERMINAL, exportsOf } from './bashrc.ts';
 import { cleanText } from './clean-text.ts';
@@ -128,8 +128,7 @@ export function createMachineShell(options: MachineOptions): MachineShell {
     const module = await loadBash();
     if (bash !== undefined) return bash;
     names = new Set([...module.getCommandNames(), ...commands.keys()]);
-    const tooMany = (what: string) =>
-      new module.ExecutionLimitError(new LimitError(MOST_JOBS, what).message, 'commands');
+    const tooMany = (what: string) => new module.ExecutionLimitError(moreThan(MOST_JOBS, what).message, 'commands');
     let piped = 0;
     bash = new module.Bash({
       fs,

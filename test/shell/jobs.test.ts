@@ -43,3 +43,10 @@ test('jobs -p prints the process IDs, for kill', async () => {
     '[1]-  2000 Running                 sleep 100 &\n[2]+  2001 Running                 sleep 50 &\n',
   );
 });
+
+test('a fork bomb ends at the limit, and other jobs continue', async () => {
+  const shell = createShell(createGateway(createWorld(NAMED_CLUSTERS.single, 1)));
+  const output = await typed(shell, ['sleep 1000 &', 'f() { f & f & }; f; sleep 1']);
+  expect(output).toContain('not simulated: more than 1,000 background jobs');
+  expect(await typed(shell, ['jobs'])).toBe('[1]+  Running                 sleep 1000 &\n');
+});

@@ -169,8 +169,7 @@ function renderOnce(
     try {
       rendered.set(name, executeTemplate(set, name, data).replaceAll('<no value>', ''));
     } catch (error) {
-      if (error instanceof LimitError)
-        throw new NotSimulated(`${error.message.replace('not simulated: ', '')} (${name})`);
+      if (error instanceof LimitError) throw new NotSimulated(`${error.what} (${name})`);
       if (!(error instanceof TemplateError)) throw error;
       throw new HelmError(problemOf(error));
     }

@@ -2,10 +2,16 @@
 
 /** Commands print its message and exit with status 64. */
 export class LimitError extends Error {
-  /** @param what  the unit and the place: `steps in a template` */
-  constructor(most: number | string, what: string) {
-    super(`not simulated: more than ${typeof most === 'number' ? figure(most) : most} ${what}`);
+  readonly what: string;
+  constructor(what: string) {
+    super(`not simulated: ${what}`);
+    this.what = what;
   }
+}
+
+/** @param what  the unit and the place: `steps in a template` */
+export function moreThan(most: number, what: string): LimitError {
+  return new LimitError(`more than ${figure(most)} ${what}`);
 }
 
 /** A whole number as messages about limits write it, in every locale: `1,000,000`. */
@@ -15,5 +21,5 @@ export function figure(count: number): string {
 
 /** @throws LimitError */
 export function checkLimit(count: number | bigint, most: number, what: string): void {
-  if (count > most) throw new LimitError(most, what);
+  if (count > most) throw moreThan(most, what);
 }

@@ -18,6 +18,9 @@ export class KubectlError extends Error {
 /** Printed without the prefix `error: `; may be empty. */
 export class RawExit extends KubectlError {}
 
+/** Ctrl-C. It is no KubectlError, so that it also ends a command that continues after errors. */
+export class Interrupted extends Error {}
+
 /** Printed after the command's help. */
 export class ErrorWithHelp extends KubectlError {}
 

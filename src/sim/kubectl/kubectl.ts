@@ -2,10 +2,11 @@
  * Entry point of kubectl: finds the command, parses its flags, runs it, and prints errors like the real kubectl.
  * It learns about the cluster only from the API server.
  */
+
 import type { CommandContext } from './client.ts';
 import { commandAt, flagsOf, resolveCommand, subcommandsOf } from './commands.ts';
 import { didYouMean } from './did-you-mean.ts';
-import { ErrorWithHelp, errorText, KubectlError, notSimulated, RawExit, usageError } from './errors.ts';
+import { ErrorWithHelp, errorText, Interrupted, KubectlError, notSimulated, RawExit, usageError } from './errors.ts';
 import { type Flags, globalFlags, parseFlags, parseSpecs } from './flags.ts';
 import { commandHelp, optionsHelp, rootHelp } from './help.ts';
 import { buildKustomization } from './kustomize.ts';
@@ -20,6 +21,7 @@ export function* runKubectl(argv: readonly string[], context: CommandContext): T
   try {
     return yield* dispatch(argv, context);
   } catch (error) {
+    if (error instanceof Interrupted) return 130;
     if (!(error instanceof KubectlError)) throw error;
     if (error instanceof ErrorWithHelp) context.stdout(commandHelp(findCommand(argv).path));
     // After Ctrl-C, kubectl exits without an error message.

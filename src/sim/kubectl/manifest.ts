@@ -9,14 +9,14 @@ import { jsonComplaint } from '../api/go-json.ts';
 import { matchesGlob } from '../api/regex/glob.ts';
 import { baseName } from '../kernel/paths.ts';
 import type { CommandContext, JsonObject } from './client.ts';
-import { KubectlError, throwAll } from './errors.ts';
+import { KubectlError, RawExit, throwAll } from './errors.ts';
 import { isObject, list, objects, text } from './fields.ts';
 import { compactJson } from './json.ts';
 import { resolvePath } from './paths.ts';
 import { rescue, type Task } from './task.ts';
 import { notValid } from './validation.ts';
 import { YamlComplaint } from './yaml-cursor.ts';
-import { MAX_DEPTH } from './yaml-nodes.ts';
+import { MAX_DEPTH, MOST_YAML_BYTES, TOO_MUCH_YAML } from './yaml-nodes.ts';
 import { parseYaml } from './yaml-values.ts';
 
 export interface Manifest {
@@ -26,9 +26,6 @@ export interface Manifest {
   /** True for an item of a List. */
   readonly listed?: true;
 }
-
-/** Larger files are rejected before parsing. */
-const sizeLimitBytes = 3 * 1024 * 1024;
 
 export interface ReadOptions {
   /** Include subdirectories. */
@@ -125,7 +122,7 @@ export function parseManifests(content: string, source: string, validate = false
 
 /** After an object that cannot be decoded, reading continues; after a syntax error, it stops. */
 function* manifestsIn(content: string, source: string, validate: boolean): Generator<Manifest | KubectlError> {
-  if (content.length > sizeLimitBytes) throw new KubectlError(`error parsing ${source}: the file is larger than 3 MiB`);
+  if (content.length > MOST_YAML_BYTES) throw new RawExit(`${TOO_MUCH_YAML}; split ${source}`, 64);
   for (const part of documentsOf(content.replace(/^\uFEFF/, ''), source)) {
     if (part === null || part === undefined) continue;
     if (validate) {

@@ -2,6 +2,7 @@
  * One run of kubectl: flags, kubeconfig, connection and discovered resources. Its request methods print the server's warnings and turn error statuses into
  * exceptions.
  */
+
 import { durationMs } from '../client/flags.ts';
 import type { ApiConnection, CommandContext, HttpRequest, HttpResponse, JsonObject } from './client.ts';
 import { isFailure } from './client.ts';
@@ -16,7 +17,7 @@ import {
   pathOf,
   type Resource,
 } from './discovery.ts';
-import { KubectlError, StatusError, UnreachableError } from './errors.ts';
+import { Interrupted, KubectlError, StatusError, UnreachableError } from './errors.ts';
 import { isObject, text } from './fields.ts';
 import type { Flags } from './flags.ts';
 import { type Kubeconfig, loadKubeconfig } from './kubeconfig.ts';
@@ -112,6 +113,7 @@ export class Session {
       answer = yield* this.connection.request({ ...request, headers, ...limit });
     }
     if (isFailure(answer)) {
+      if (this.context.signal?.aborted === true && this.command.startsWith('kubectl')) throw new Interrupted();
       const url = urlOf(this.connection.server, request);
       throw new UnreachableError(answer.error, this.connection.server, request.method, url);
     }

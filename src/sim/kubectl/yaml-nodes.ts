@@ -18,7 +18,10 @@ export type YamlNode = (
 /** Go's parser allows 10,000 levels, for which JavaScript's stack is too small. */
 export const MAX_DEPTH = 200;
 /** Aliases of aliases make billions of nodes out of a few lines. */
-const MAX_ALIASED_NODES = 400_000;
+export const MAX_ALIASED_NODES = 400_000;
+/** A text is parsed in one piece. The API server accepts 3 MiB for one object, but a file may have many. */
+export const MOST_YAML_BYTES = 8 * 2 ** 20;
+export const TOO_MUCH_YAML = `not simulated: more than ${MOST_YAML_BYTES / 2 ** 20} MiB of YAML or JSON at once`;
 
 const empty: YamlNode = { kind: 'scalar', text: '', plain: true, tag: '' };
 
@@ -26,7 +29,8 @@ const empty: YamlNode = { kind: 'scalar', text: '', plain: true, tag: '' };
  * Parses the first document and ignores the text after it.
  * @throws YamlComplaint
  */
-export function readYaml(text: string): YamlNode {
+export function readYaml(text: string, mostBytes = MOST_YAML_BYTES): YamlNode {
+  if (text.length > mostBytes) throw new YamlComplaint(TOO_MUCH_YAML, 0);
   if (/[\u0000-\u0008\u000B\u000C\u000E-\u001F\u007F-\u0084\u0086-\u009F\uFFFE\uFFFF]/.test(text)) {
     throw new YamlComplaint('control characters are not allowed', 0);
   }

@@ -1,5 +1,7 @@
 /** The HTTP API and the pages of Prometheus. @source web/api/v1/api.go of prometheus/prometheus */
+
 import { type AppRequest, type AppResponse, readQuery } from '../../api/http.ts';
+import { LimitError } from '../../api/limit.ts';
 import { formatMilliTime, parseTime } from '../../api/time.ts';
 import type { Io } from '../../kernel/io.ts';
 import { warningOfAbsent } from './absent-metrics.ts';
@@ -169,6 +171,7 @@ function answerQuery(me: Prometheus, io: Io, query: Query, isRange: boolean): Ap
     return success({ resultType: 'matrix', result }, warnings);
   } catch (problem) {
     if (problem instanceof QueryError) return bad('query', problem.message);
+    if (problem instanceof LimitError) return failure(501, 'execution', problem.message);
     if (problem instanceof Error) return failure(422, 'execution', problem.message);
     throw problem;
   }

@@ -1,10 +1,7 @@
+import { LimitError } from '../limit.ts';
+
 /** A pattern is too costly to answer. Callers must report it, and never take it for "no match". */
-export class PatternLimitError extends Error {
-  /** @param what  such as `a pattern with more than 200 nested groups` */
-  constructor(readonly what: string) {
-    super(`not simulated: ${what}`);
-  }
-}
+export class PatternLimitError extends LimitError {}
 
 /** Steps for all matches in one text: about half a second, and more for a long text. */
 export const MOST_STEPS = 30_000_000;

@@ -37,6 +37,7 @@ export function newSession(
     lastId: 0,
     nowMs: io.wallMs(),
     pauseMs: 0,
+    steps: 0,
     seed: 1 + Math.floor(io.random() * 2_000_000_000),
   };
 }

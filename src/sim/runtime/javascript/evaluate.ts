@@ -1,7 +1,7 @@
 /** Evaluates the subset of JavaScript that short scripts in manifests use. Anything else fails with `not simulated`. */
 import type * as tree from 'acorn';
 import { inspect } from './inspect.ts';
-import { arrayMethods, textMethods } from './methods.ts';
+import { arrayMethods, checkedLength, textMethods } from './methods.ts';
 import {
   asCallable,
   errorOf,
@@ -66,7 +66,7 @@ export interface Evaluation {
 
 type Ending = undefined | { readonly k: 'break' | 'continue' } | { readonly k: 'return'; readonly value: Value };
 
-const MOST_STEPS = 300_000;
+export const MOST_SCRIPT_STEPS = 300_000;
 const MOST_CALLS = 1_000;
 
 export function runProgram(run: Evaluation, program: tree.Program, scope: Scope): void {
@@ -90,7 +90,7 @@ function runBlock(run: Evaluation, body: readonly tree.Statement[], scope: Scope
 
 function execute(run: Evaluation, node: tree.Statement | tree.ModuleDeclaration, scope: Scope): Ending {
   run.line = node.loc?.start.line ?? run.line;
-  if (++run.steps > MOST_STEPS) throw new Busy();
+  if (++run.steps > MOST_SCRIPT_STEPS) throw new Busy();
   const value = (of: tree.Expression) => evaluate(run, of, scope);
   switch (node.type) {
     case 'EmptyStatement':
@@ -258,7 +258,7 @@ export function evaluate(
   node: tree.Expression | tree.PrivateIdentifier | tree.Super,
   scope: Scope,
 ): Value {
-  if (++run.steps > MOST_STEPS) throw new Busy();
+  if (++run.steps > MOST_SCRIPT_STEPS) throw new Busy();
   const value = (of: tree.Expression) => evaluate(run, of, scope);
   switch (node.type) {
     case 'Literal':
@@ -447,7 +447,7 @@ function binary(run: Evaluation, operator: string, left: Value, right: Value): V
   const areTexts = typeof left === 'string' && typeof right === 'string';
   switch (operator) {
     case '+':
-      return isText(left) || isText(right) ? textOf(left) + textOf(right) : a + b;
+      return isText(left) || isText(right) ? allocated(textOf(left) + textOf(right)) : a + b;
     case '-':
       return a - b;
     case '*':
@@ -512,7 +512,7 @@ function callExpression(run: Evaluation, node: tree.CallExpression, scope: Scope
     (...given: Value[]) =>
       call(run, value, undefined, given, 'callback');
   const own = typeof self === 'string' ? textMethods[name] : Array.isArray(self) ? arrayMethods[name] : undefined;
-  if (own !== undefined) return own(self as never, args, back);
+  if (own !== undefined) return allocated(own(self as never, args, back));
   if (typeof self === 'number' && name === 'toFixed') return self.toFixed(numberOf(args[0]) || 0);
   if (name === 'toString' && !isFields(self)) return textOf(self);
   const called = member(run, self, name);
@@ -548,4 +548,9 @@ function callScript(run: Evaluation, { params, body }: FunctionNode, above: Scop
   if (body.type !== 'BlockStatement') return evaluate(run, body, scope);
   const ending = runBlock(run, body.body, scope);
   return ending?.k === 'return' ? ending.value : undefined;
+}
+
+function allocated(value: Value): Value {
+  if (typeof value === 'string' || Array.isArray(value)) checkedLength(value.length);
+  return value;
 }

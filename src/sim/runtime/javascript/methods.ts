@@ -1,11 +1,18 @@
 /** Methods of strings and arrays, with functions of the script as callbacks. */
+import { checkLimit } from '../../api/limit.ts';
 import { numberOf, textOf, type Value } from './values.ts';
 
 type Back = (value: Value) => (...args: Value[]) => Value;
 type Method<Self> = (self: Self, args: readonly Value[], back: Back) => Value;
 
-/** Limit for the length of strings, which protects the memory of the simulator. */
-const LONGEST = 10_000_000;
+/** Limit for the length of strings and arrays, which protects the memory of the simulator. */
+export const MOST_SCRIPT_LENGTH = 10_000_000;
+
+/** @returns the length, if a string or an array may have it */
+export function checkedLength(length: number): number {
+  checkLimit(length, MOST_SCRIPT_LENGTH, 'characters or items in a value of a script');
+  return length;
+}
 
 const index = (value: Value) => (value === undefined ? undefined : numberOf(value));
 
@@ -15,11 +22,13 @@ export const textMethods: Readonly<Record<string, Method<string>>> = {
   endsWith: (self, [part]) => self.endsWith(textOf(part)),
   includes: (self, [part]) => self.includes(textOf(part)),
   indexOf: (self, [part]) => self.indexOf(textOf(part)),
-  padEnd: (self, [size, fill]) =>
-    self.padEnd(Math.min(numberOf(size), LONGEST), fill === undefined ? ' ' : textOf(fill)),
+  padEnd: (self, [size, fill]) => self.padEnd(checkedLength(numberOf(size)), fill === undefined ? ' ' : textOf(fill)),
   padStart: (self, [size, fill]) =>
-    self.padStart(Math.min(numberOf(size), LONGEST), fill === undefined ? ' ' : textOf(fill)),
-  repeat: (self, [count]) => self.repeat(Math.max(0, Math.min(numberOf(count), LONGEST / Math.max(1, self.length)))),
+    self.padStart(checkedLength(numberOf(size)), fill === undefined ? ' ' : textOf(fill)),
+  repeat: (self, [count]) => {
+    checkedLength(numberOf(count) * self.length);
+    return self.repeat(Math.max(0, numberOf(count)));
+  },
   replace: (self, [part, by]) => self.replace(textOf(part), () => textOf(by)),
   replaceAll: (self, [part, by]) => self.replaceAll(textOf(part), () => textOf(by)),
   slice: (self, [from, to]) => self.slice(index(from), index(to)),

@@ -2,7 +2,8 @@
  * Runs the input of MongoDB's shell on the server. A script needs the result of each call before it continues, and the simulated JavaScript cannot wait
  * for messages.
  */
-import { PatternLimitError } from '../../api/regex/limit.ts';
+import { LimitError } from '../../api/limit.ts';
+import { isStackOverflow } from '../../api/stack-overflow.ts';
 import { parseTime } from '../../api/time.ts';
 import { Busy, call, type Evaluation, Exit, NotSimulated, runProgram, Thrown } from '../javascript/evaluate.ts';
 import { globalsFor, natives } from '../javascript/library.ts';
@@ -132,9 +133,10 @@ function outcomeOf(problem: unknown): Outcome {
   if (problem instanceof Exit) return { k: 'exit', status: problem.status };
   if (problem instanceof NotSimulated) return { k: 'not simulated', text: `this script, from line ${problem.line} on` };
   if (problem instanceof UnknownPart) return { k: 'not simulated', text: problem.message };
-  if (problem instanceof PatternLimitError) return { k: 'not simulated', text: problem.what };
+  if (problem instanceof LimitError) return { k: 'not simulated', text: problem.what };
   if (problem instanceof Busy) return { k: 'not simulated', text: 'a script that runs so long' };
   if (problem instanceof Thrown) return { k: 'error', text: errorText(problem.value) };
+  if (isStackOverflow(problem)) return { k: 'not simulated', text: 'so much data or nesting in a script' };
   throw problem;
 }
 

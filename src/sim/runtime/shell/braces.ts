@@ -1,6 +1,6 @@
 /** Brace expansion: `a{b,c}` and `{1..9}`. */
 import type { WordPart } from 'just-bash/parser';
-import { LimitError } from '../../api/limit.ts';
+import { moreThan } from '../../api/limit.ts';
 import { MOST_ITEMS } from './memory.ts';
 
 type Braces = Extract<WordPart, { type: 'BraceExpansion' }>;
@@ -19,7 +19,7 @@ export function braces(parts: readonly WordPart[]): readonly (readonly WordPart[
 }
 
 function tooMany(): never {
-  throw new LimitError(MOST_ITEMS, 'words out of braces');
+  throw moreThan(MOST_ITEMS, 'words out of braces');
 }
 
 function range({

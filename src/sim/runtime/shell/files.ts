@@ -1,5 +1,7 @@
 /** A container's files as its commands see them: written files on top of those of the image. */
+
 import { byteLength } from '../../api/bytes.ts';
+import { checkLimit } from '../../api/limit.ts';
 import { normalPath, parentOf } from '../../kernel/paths.ts';
 import type { FileNode } from '../../kernel/state.ts';
 import { hasCapability } from '../capabilities.ts';
@@ -32,6 +34,8 @@ const DEVICES: ReadonlySet<string> = new Set(
   ),
 );
 const MOST_LINKS = 40;
+/** Every access looks at all directories of its path. */
+export const MOST_DIRECTORY_LEVELS = 200;
 const ROOT = { uid: 0, gid: 0, groups: [0] };
 
 /** Modification time of files from an image: 26 September 2025. */
@@ -244,6 +248,8 @@ export function listNames(run: TaskContext, given: string): string[] {
 
 export function makeDirectory(run: TaskContext, given: string, mode = 0o777 & ~run.task.umask): string | undefined {
   const path = absolute(run, given);
+  const levels = path.split('/').length - 1;
+  checkLimit(levels, MOST_DIRECTORY_LEVELS, 'levels of directories');
   if (stat(run, path, false) !== undefined) return 'File exists';
   const above = stat(run, parentOf(path));
   if (above === undefined) return 'No such file or directory';

@@ -248,6 +248,8 @@ export function print(me: ShellMemory, io: Io, text: string, stream: 'stdout' | 
     return;
   }
   if (me.config?.screen !== undefined) writePipe(io, me.config.screen, { stream, text });
+  // Each line of the log is work for the simulator, so a process that floods it must rest.
+  if (text.length > 1_024) me.burst += text.length >> 3;
   let from = 0;
   for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', from)) {
     io.log(me.partial[stream] + text.slice(from, end));

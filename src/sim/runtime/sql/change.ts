@@ -1,4 +1,5 @@
 /** INSERT, UPDATE, DELETE and TRUNCATE, with constraints. */
+
 import { findTable } from './access.ts';
 import { partsOf } from './aggregate.ts';
 import {
@@ -6,6 +7,7 @@ import {
   violatedCheck,wrongCount, wrongValue,
 } from './errors.ts'; // biome-ignore format: a list of names reads best as running text
 import { evaluate } from './evaluate.ts';
+import { checkedRows, spend } from './limits.ts';
 import { parseExpression } from './parse-expression.ts';
 import { Reader } from './reader.ts';
 import { describe, type Result } from './result.ts';
@@ -16,6 +18,9 @@ import { type Database, type Row, type Stored, type Table, withTable } from './s
 import type { Assignment, ColumnDefinition, Expression, Reference, SelectItem, Statement, Value } from './syntax.ts';
 import { foreignKeyWords } from './table-words.ts';
 import { fromStored, sameKey, textOf, toBoolean, toNumber, toStored } from './values.ts';
+
+const STEPS_PER_NEW_ROW = 10;
+const STEPS_PER_COMPARISON = 2;
 
 type Of<K extends Statement['k']> = Extract<Statement, { k: K }>;
 
@@ -31,7 +36,10 @@ export function insert(session: Session, statement: Of<'insert'>): Result {
           return column;
         });
   const given = givenRows(session, statement, targets, named.length > 0);
+  spend(session, checkedRows(table.rows.length + given.length) / 8 + given.length * STEPS_PER_NEW_ROW);
   let rows = [...table.rows];
+  // Only a row with one of these keys can clash, so that a large insert need not search the table for each row.
+  const taken = new Set(rows.flatMap((row) => uniqueKeysOf(table, row, session)));
   const fresh: Row[] = [];
   let changed = 0;
   let duplicates = 0;
@@ -40,7 +48,9 @@ export function insert(session: Session, statement: Of<'insert'>): Result {
     const [row, id] = newRow(session, table, targets, expressions, index + 1);
     if (firstId === 0 && id !== undefined) firstId = id;
     checkRow(session, table, row);
-    const clash = clashWith(table, rows, row, session);
+    const keys = uniqueKeysOf(table, row, session);
+    const clash = keys.some((key) => taken.has(key)) ? clashWith(table, rows, row, session) : undefined;
+    for (const key of keys) taken.add(key);
     if (clash === undefined) {
       rows.push(row);
       fresh.push(row);
@@ -58,6 +68,7 @@ export function insert(session: Session, statement: Of<'insert'>): Result {
       const after = updated(session, table, table.name, before, updates, row);
       if (clashWith(table, rows, after, session, clash.index) !== undefined) throw clash.error;
       rows[clash.index] = after;
+      for (const key of uniqueKeysOf(table, after, session)) taken.add(key);
       changed += session.facts.dialect === 'mysql' ? 2 : 1;
       fresh.push(after);
     }
@@ -198,19 +209,29 @@ export function checkRow(session: Session, table: Table, row: Row): void {
   }
 }
 
+/** The values of a row in each unique key, as texts that are equal if the values are. */
+function uniqueKeysOf(table: Table, row: Row, { facts: { dialect } }: Session): string[] {
+  const valueIn = (name: string) => row[table.columns.findIndex((column) => column.name === name)] ?? null;
+  return table.keys
+    .filter(({ kind }) => kind !== 'index')
+    .map(({ name, columns }) => JSON.stringify([name, columns.map((column) => sameKey(valueIn(column), dialect))]));
+}
+
 /** Finds a row with the same value in a unique key. */
 function clashWith(
   table: Table,
   rows: readonly Row[],
   row: Row,
-  { facts: { dialect } }: Session,
+  session: Session,
   except = -1,
 ): { readonly index: number; readonly error: Error } | undefined {
+  const { dialect } = session.facts;
   for (const key of table.keys) {
     if (key.kind === 'index') continue;
     const places = key.columns.map((name) => table.columns.findIndex((column) => column.name === name));
     if (places.some((place) => row[place] === null)) continue;
     const wanted = places.map((place) => sameKey(row[place] ?? null, dialect));
+    spend(session, rows.length * STEPS_PER_COMPARISON);
     const index = rows.findIndex(
       (other, at) => at !== except && places.every((place, i) => sameKey(other[place] ?? null, dialect) === wanted[i]),
     );
@@ -300,7 +321,8 @@ export function update(session: Session, statement: Of<'update'>): Result {
     if (!wanted.has(row)) continue;
     const after = updated(session, table, alias, row, set);
     checkRow(session, table, after);
-    const clash = clashWith(table, rows, after, session, index);
+    const keepsKeys = String(uniqueKeysOf(table, after, session)) === String(uniqueKeysOf(table, row, session));
+    const clash = keepsKeys ? undefined : clashWith(table, rows, after, session, index);
     if (clash !== undefined) throw clash.error;
     if (after.some((value, at) => value !== row[at])) different++;
     rows[index] = after;

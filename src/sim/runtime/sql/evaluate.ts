@@ -1,4 +1,5 @@
 /** Evaluates expressions. */
+
 import { AGGREGATES, aggregate } from './aggregate.ts';
 import { calculate, quotientScale } from './decimal.ts';
 import {
@@ -11,6 +12,7 @@ import {
   wrongValue,
 } from './errors.ts';
 import { functionOf, shiftTime } from './functions.ts';
+import { counted } from './limits.ts';
 import { findColumn, missingColumn, type Scope } from './scope.ts';
 import type { ColumnType, Expression, Value } from './syntax.ts';
 import {
@@ -29,6 +31,10 @@ import {
 type Binary = Extract<Expression, { k: 'binary' }>;
 
 export function evaluate(expression: Expression, scope: Scope): Value {
+  return counted(scope.session, compute(expression, scope));
+}
+
+function compute(expression: Expression, scope: Scope): Value {
   const { dialect } = scope.session.facts;
   switch (expression.k) {
     case 'value':

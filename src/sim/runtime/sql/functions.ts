@@ -1,9 +1,11 @@
 /** Scalar functions. @source https://dev.mysql.com/doc/refman/9.4/en/functions.html, https://www.postgresql.org/docs/18/functions.html */
+
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8Bytes } from '../../api/base64.ts';
 import { formatDate, readTimestamp } from '../tools/dates.ts';
 import { calculate, rescale } from './decimal.ts';
 import { notSimulated } from './errors.ts';
+import { checkedLength } from './limits.ts';
 import { nextRandom, type Session } from './session.ts';
 import type { Dialect, Value } from './syntax.ts';
 import { compare, isDecimal, textOf, toDecimal, toNumber } from './values.ts';
@@ -76,7 +78,8 @@ const part = (format: string): Run => strict(([value = null]) => Number(formatDa
 
 const hex = (bytes: Uint8Array) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 
-const LONGEST_SLEEP_SECONDS = 86_400;
+/** Longer than any simulation runs, and still a safe integer in microseconds. */
+const LONGEST_SLEEP_SECONDS = 1e9;
 
 function sleep([seconds = 0]: readonly Value[], session: Session, result: Value): Value {
   session.pauseMs += Math.round(Math.min(LONGEST_SLEEP_SECONDS, Math.max(0, toNumber(seconds))) * 1_000);
@@ -116,7 +119,9 @@ const BOTH: Readonly<Record<string, Run>> = {
   LOCALTIME: now,
   LOCALTIMESTAMP: now,
   LOWER: onText((text) => text.toLowerCase()),
-  LPAD: onText((text, length, filler = ' ') => text.slice(0, Number(length)).padStart(Number(length), filler)),
+  LPAD: onText((text, length, filler = ' ') =>
+    text.slice(0, Number(length)).padStart(checkedLength(Number(length)), filler),
+  ),
   LTRIM: onText((text) => text.trimStart()),
   MD5: () => {
     throw notSimulated('MD5');
@@ -129,7 +134,10 @@ const BOTH: Readonly<Record<string, Run>> = {
   NULLIF: ([a = null, b = null], { facts: { dialect } }) =>
     a !== null && b !== null && compare(a, b, dialect) === 0 ? null : a,
   POWER: strict(([a = 0, b = 0]) => toNumber(a) ** toNumber(b)),
-  REPEAT: onText((text, count) => text.repeat(Math.min(100_000, Math.max(0, Number(count))))),
+  REPEAT: onText((text, count) => {
+    checkedLength(text.length * Number(count));
+    return text.repeat(Math.max(0, Number(count)));
+  }),
   REPLACE: onText((text, from = '', to = '') => (from === '' ? text : text.replaceAll(from, to))),
   REVERSE: onText((text) => [...text].reverse().join('')),
   RIGHT: strict(([text = '', count = 0], { facts: { dialect } }) => {
@@ -137,7 +145,9 @@ const BOTH: Readonly<Record<string, Run>> = {
     return letters.slice(Math.max(0, letters.length - toNumber(count))).join('');
   }),
   ROUND: strict(round),
-  RPAD: onText((text, length, filler = ' ') => text.slice(0, Number(length)).padEnd(Number(length), filler)),
+  RPAD: onText((text, length, filler = ' ') =>
+    text.slice(0, Number(length)).padEnd(checkedLength(Number(length)), filler),
+  ),
   RTRIM: onText((text) => text.trimEnd()),
   SQRT: strict(([value = 0]) => Math.sqrt(toNumber(value))),
   SUBSTR: strict((args, { facts }) => substring(args, facts.dialect)),

@@ -1,4 +1,6 @@
 /** Runs one statement in a session. */
+import { LimitError } from '../../api/limit.ts';
+import { isStackOverflow } from '../../api/stack-overflow.ts';
 import { demandAdmin, isSuperuser } from './access.ts';
 import { insert, remove, truncate, update } from './change.ts';
 import {
@@ -31,6 +33,7 @@ export type Replicate = (statement: Extract<Statement, { k: 'replicate' }>) => v
 /** @returns undefined for an empty statement. Throws `SqlError` after undoing the statement's changes. */
 export function runStatement(session: Session, text: string, replicate: Replicate): Result | undefined {
   const { store } = session;
+  session.steps = 0;
   try {
     const statement = parseStatement(text, session.facts.dialect);
     if (statement === undefined) return undefined;
@@ -40,7 +43,8 @@ export function runStatement(session: Session, text: string, replicate: Replicat
   } catch (error) {
     session.store = store;
     session.hasFailed = session.facts.dialect === 'postgres' && session.before !== undefined;
-    throw error;
+    if (isStackOverflow(error)) throw notSimulated('so much data or nesting in one statement');
+    throw error instanceof LimitError ? notSimulated(error.what) : error;
   }
 }
 

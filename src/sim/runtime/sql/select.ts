@@ -1,8 +1,10 @@
 /** Runs queries. */
+
 import { findTable } from './access.ts';
 import { AGGREGATES, hasAggregate, partsOf } from './aggregate.ts';
 import { mysqlError, postgresError, ungrouped } from './errors.ts';
 import { evaluate } from './evaluate.ts';
+import { checkedRows, spend } from './limits.ts';
 import { describe, type ResultColumn } from './result.ts';
 import { type Field, fieldOf, findColumn, missingColumn, type Scope, type SourceRow } from './scope.ts';
 import type { Session } from './session.ts';
@@ -16,7 +18,6 @@ export interface Answer {
 }
 
 /** Limit for the rows of a join, which protects the simulator from huge results. */
-const MOST_ROWS = 1_000_000;
 
 export function scopeOf(session: Session, sources: readonly SourceRow[] = [], above?: Scope): Scope {
   return {
@@ -126,8 +127,7 @@ function join(session: Session, sources: readonly Source[], above: Scope | undef
     const shape = [...joined.shape, source.join === 'left' ? withNulls(nothing) : nothing];
     const scope = scopeOf(session, shape, above);
     if (source.on !== undefined) check([source.on], { ...scope, clause: 'on clause' });
-    if (joined.rows.length * rows.length > MOST_ROWS)
-      throw mysqlError(1104, '42000', 'not simulated: joins of more than a million rows');
+    spend(session, checkedRows(joined.rows.length * rows.length));
     const news = rows.map((values): SourceRow => ({ ...nothing, values }));
     const fits = (left: readonly SourceRow[], right: SourceRow) =>
       matches(source, { ...scope, sources: [...left, right] }, joined.shape);
@@ -177,7 +177,7 @@ function read(
   }
   if (from.k === 'series') {
     const [first = 0, last = 0, step = 1] = from.args.map((arg) => toNumber(evaluate(arg, scopeOf(session))));
-    const length = Math.min(MOST_ROWS, Math.max(0, Math.floor((last - first) / step) + 1));
+    const length = checkedRows(Math.max(0, Math.floor((last - first) / step) + 1));
     const field = { name: 'generate_series', type: undefined, isNumeric: true, isNullable: false };
     return { fields: [field], rows: Array.from({ length }, (_, index) => [first + index * step]) };
   }

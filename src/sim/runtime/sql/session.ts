@@ -36,6 +36,8 @@ export interface Session {
   nowMs: number;
   /** Delay of the reply by `SLEEP` or `pg_sleep`. */
   pauseMs: number;
+  /** Work of the current statement. */
+  steps: number;
   /** State of the session's random number generator. */
   seed: number;
 }

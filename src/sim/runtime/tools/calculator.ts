@@ -1,5 +1,5 @@
 /** The parts of `bc` that scripts use: numbers with a scale, variables, comparisons; and `factor`. */
-import { LimitError } from '../../api/limit.ts';
+import { moreThan } from '../../api/limit.ts';
 import { write } from '../shell/streams.ts';
 import { type Run, ShellError } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
@@ -15,7 +15,7 @@ interface Decimal {
 export const MOST_BC_DIGITS = 100_000;
 
 function checkedDigits(count: number): number {
-  if (count > MOST_BC_DIGITS) throw new ShellError(new LimitError(MOST_BC_DIGITS, 'digits in bc').message, 64);
+  if (count > MOST_BC_DIGITS) throw new ShellError(moreThan(MOST_BC_DIGITS, 'digits in bc').message, 64);
   return count;
 }
 

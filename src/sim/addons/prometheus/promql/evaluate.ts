@@ -1,4 +1,5 @@
 /** Evaluates a parsed query at one point in time. @source promql/engine.go of prometheus/prometheus */
+import { checkLimit } from '../../../api/limit.ts';
 import { aggregate } from './aggregate.ts';
 import { combine } from './combine.ts';
 import { callVector, replaceLabels } from './functions.ts';
@@ -19,6 +20,18 @@ export interface Evaluation {
   readonly nowMs: number;
   /** Resolution of subqueries without their own. */
   readonly stepMs: number;
+  /** The work so far of a range query or a subquery, with all that it contains. */
+  readonly work?: { steps: number };
+}
+
+/** A query runs in one piece. Each sample is a step, and each point in time is several. */
+export const MOST_QUERY_STEPS = 5_000_000;
+const STEPS_PER_TIME = 20;
+
+function spend({ work }: Evaluation, steps: number): void {
+  if (work === undefined) return;
+  work.steps += steps;
+  checkLimit(work.steps, MOST_QUERY_STEPS, 'steps in one query');
 }
 
 export type Value =
@@ -36,7 +49,7 @@ export function evaluate(expr: Expr, at: Evaluation): Value {
       return { type: 'string', value: expr.value };
     case 'selector':
       if (expr.rangeMs !== undefined) return { type: 'matrix', series: rangeOf(expr, at).series };
-      return vector(at.samples.latest(expr.matchers, timeOf(expr, at)).map((point) => ({ ...point })));
+      return vector(selected(expr, at));
     case 'subquery':
       return { type: 'matrix', series: rangeOf(expr, at).series };
     case 'negative': {
@@ -61,6 +74,12 @@ function vector(points: readonly Point[]): Value {
   return { type: 'vector', points };
 }
 
+function selected(expr: Selector, at: Evaluation): readonly Point[] {
+  const points = at.samples.latest(expr.matchers, timeOf(expr, at));
+  spend(at, points.length);
+  return points.map((point) => ({ ...point }));
+}
+
 function timeOf({ offsetMs, atMs }: Selector | Subquery, { nowMs }: Evaluation): number {
   return (atMs ?? nowMs) - offsetMs;
 }
@@ -81,6 +100,7 @@ function rangeOf(expr: Selector | Subquery, at: Evaluation): RangeOfSeries {
   const fromMs = toMs - (expr.rangeMs ?? 0);
   const series =
     expr.kind === 'selector' ? at.samples.between(expr.matchers, fromMs, toMs) : sampled(expr, at, fromMs, toMs);
+  for (const { values } of series) spend(at, values.length);
   return { series, fromMs, toMs };
 }
 
@@ -98,9 +118,11 @@ export function overRange(expr: Expr, at: Evaluation, fromMs: number, toMs: numb
     readonly values: number[];
   }
   const found = new Map<string, Growing>();
+  const counting = { work: { steps: 0 }, ...at };
   for (let nowMs = fromMs; nowMs <= toMs; nowMs += at.stepMs) {
-    const value = evaluate(expr, { ...at, nowMs });
+    const value = evaluate(expr, { ...counting, nowMs });
     const points = value.type === 'scalar' ? [{ labels: {}, value: value.value }] : pointsOf(value);
+    spend(counting, STEPS_PER_TIME + 4 * points.length);
     for (const point of points) {
       const key = labelsKey(point.labels);
       const series: Growing = found.get(key) ?? { labels: point.labels, times: [], values: [] };
