@@ -19,7 +19,6 @@ import type { Assignment, ColumnDefinition, Expression, Reference, SelectItem, S
 import { foreignKeyWords } from './table-words.ts';
 import { fromStored, sameKey, textOf, toBoolean, toNumber, toStored } from './values.ts';
 
-const STEPS_PER_NEW_ROW = 10;
 const STEPS_PER_COMPARISON = 2;
 
 type Of<K extends Statement['k']> = Extract<Statement, { k: K }>;
@@ -36,7 +35,7 @@ export function insert(session: Session, statement: Of<'insert'>): Result {
           return column;
         });
   const given = givenRows(session, statement, targets, named.length > 0);
-  spend(session, checkedRows(table.rows.length + given.length) / 8 + given.length * STEPS_PER_NEW_ROW);
+  spend(session, checkedRows(table.rows.length + given.length) / 8);
   let rows = [...table.rows];
   // Only a row with one of these keys can clash, so that a large insert need not search the table for each row.
   const taken = new Set(rows.flatMap((row) => uniqueKeysOf(table, row, session)));
