@@ -73,7 +73,7 @@ export function loadBash(): Promise<JustBash> {
 export const SHELL_PID = 1_042;
 const UNLIMITED = 1_000_000_000;
 /** The limits that users can reach; docs/LIMITS.md lists them. */
-export const BASH_LIMITS = {
+const BASH_LIMITS = {
   maxStringLength: 64 * 2 ** 20,
   maxOutputSize: 256 * 2 ** 20,
   maxInputBytes: 512 * 2 ** 20,

@@ -60,6 +60,11 @@ describe('a validation rule', () => {
     expect(answerTo(chain(5_000))).toContain('not simulated: expressions of more than 500 levels');
   });
 
+  it.each(["'x'", '[1]'])('is cancelled when it doubles %s again and again', (start) => {
+    const doubling = `[${start}]${'.map(a, a + a)'.repeat(40)}.size() > 0`;
+    expect(evaluateCel(doubling, {})).toEqual({ ok: false, error: 'operation cancelled: actual cost limit exceeded' });
+  });
+
   it('is cancelled when it takes too many steps', () => {
     const endless = 'lists.range(2000).all(a, lists.range(2000).all(b, a + b >= 0))';
     expect(evaluateCel(endless, {})).toEqual({ ok: false, error: 'operation cancelled: actual cost limit exceeded' });

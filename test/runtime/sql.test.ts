@@ -39,6 +39,7 @@ function newSession(dialect: Dialect): Session {
     lastId: 0,
     nowMs: 1_700_000_000_000,
     pauseMs: 0,
+    steps: 0,
     seed: 1,
   };
 }

@@ -15,7 +15,7 @@ export function moreThan(most: number, what: string): LimitError {
 }
 
 /** A whole number as messages about limits write it, in every locale: `1,000,000`. */
-export function figure(count: number): string {
+function figure(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }
 

@@ -1,7 +1,7 @@
 import { type StructuredPatchHunk, structuredPatch } from 'diff';
 
 /** The search for the shortest diff takes the square of this. Beyond it, the diff replaces the whole text. */
-export const MOST_CHANGED_LINES = 2_000;
+const MOST_CHANGED_LINES = 2_000;
 
 /** A unified diff of two texts, without a header. Empty when the texts are equal. */
 export function unifiedDiff(before: string, after: string, context = 3): string {

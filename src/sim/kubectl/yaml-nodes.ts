@@ -18,7 +18,7 @@ export type YamlNode = (
 /** Go's parser allows 10,000 levels, for which JavaScript's stack is too small. */
 export const MAX_DEPTH = 200;
 /** Aliases of aliases make billions of nodes out of a few lines. */
-export const MAX_ALIASED_NODES = 400_000;
+const MAX_ALIASED_NODES = 400_000;
 /** A text is parsed in one piece. The API server accepts 3 MiB for one object, but a file may have many. */
 export const MOST_YAML_BYTES = 8 * 2 ** 20;
 export const TOO_MUCH_YAML = `not simulated: more than ${MOST_YAML_BYTES / 2 ** 20} MiB of YAML or JSON at once`;

@@ -20,6 +20,9 @@ import { CONTROL_PLANE, NAMED_CLUSTERS, SMALL, WORKER } from './named-clusters.t
 import { readOwnImages } from './own-images.ts';
 import { warningsOf } from './warnings.ts';
 
+const MOST_BYTES = 100_000;
+const MOST_WORKERS = 5_000;
+
 export type SpecResult =
   /** `warnings`: about fields that have no effect. */
   | { readonly ok: true; readonly spec: ClusterSpec; readonly warnings: readonly string[] }
@@ -29,7 +32,7 @@ export type SpecResult =
 export function parseClusterSpec(text: string): SpecResult {
   if (Object.hasOwn(NAMED_CLUSTERS, text.trim()))
     return { ok: true, spec: NAMED_CLUSTERS[text.trim() as keyof typeof NAMED_CLUSTERS], warnings: [] };
-  if (text.length > 100_000) return { ok: false, errors: ['the file is larger than 100 kB'] };
+  if (text.length > MOST_BYTES) return { ok: false, errors: [`the file is larger than ${MOST_BYTES / 1_000} kB`] };
   const read = readSettings(text);
   if (!read.ok) return { ok: false, errors: [`not YAML: line ${read.line}: ${read.problem}`] };
   // Only a tag such as `!!int` fails here.
@@ -81,7 +84,7 @@ function readSpec(document: unknown, written: Fields, errors: string[]): Cluster
   const spec: ClusterSpec = {
     name: nameOf(root['name'], errors),
     controlPlanes: whole(root, 'controlPlanes', '', 1, 5, SMALL.controlPlanes),
-    workers: whole(root, 'workers', '', 0, 5_000, SMALL.workers),
+    workers: whole(root, 'workers', '', 0, MOST_WORKERS, SMALL.workers),
     capacity: { controlPlane, worker, hosts },
     zones: readZones(root['zones'], errors),
     cidrs: {

@@ -41,6 +41,17 @@ export function evaluateCel(expression: string, variables: Readonly<Record<strin
   }
 }
 
+/** Values above these sizes hardly come from a request: the expression has built them. */
+const LARGE_TEXT = 4_000_000;
+const LARGE_LIST = 100_000;
+
+/** Building a large value takes many steps, so that an expression that doubles one again and again is cancelled. */
+function counted(value: unknown, { work }: Scope): unknown {
+  if (typeof value === 'string' && value.length > LARGE_TEXT) work.steps += value.length / 16;
+  if (Array.isArray(value) && value.length > LARGE_LIST) work.steps += value.length / 4;
+  return value;
+}
+
 function evaluate(node: Expression, scope: Scope): unknown {
   if (node.is !== 'literal' && ++scope.work.steps > COST_LIMIT) fail(COST_EXCEEDED);
   switch (node.is) {
@@ -67,7 +78,7 @@ function evaluate(node: Expression, scope: Scope): unknown {
       return node.is === 'map' ? mapOf(entries) : entries.map(([, item]) => item);
     }
     case 'call':
-      return call(node, scope);
+      return counted(call(node, scope), scope);
     case 'loop':
       return loop(node, scope);
   }

@@ -2,9 +2,9 @@
 import { checkLimit } from '../../api/limit.ts';
 import { entriesOf, kindOf } from './values.ts';
 
-export const MOST_TEMPLATE_STEPS = 3_000_000;
-export const MOST_TEMPLATE_ITEMS = 1_000_000;
-export const MOST_TEMPLATE_CHARACTERS = 16_000_000;
+const MOST_TEMPLATE_STEPS = 3_000_000;
+const MOST_TEMPLATE_ITEMS = 1_000_000;
+const MOST_TEMPLATE_CHARACTERS = 16_000_000;
 
 /** One step takes about as long as copying this much. */
 const CHARACTERS_PER_STEP = 64;

@@ -57,7 +57,7 @@ const boxed = (value: unknown): Slot => ({ value, boxed: true });
 const none = bare(nothing);
 
 /** Go's limit is 100,000 levels, but the JavaScript stack is smaller. */
-export const MOST_TEMPLATE_LEVELS = 1_000;
+const MAX_DEPTH = 1_000;
 
 /** @param output  receives the output piece by piece, also that of a template that fails */
 export function executeTemplate(set: TemplateSet, name: string, data: unknown, output: string[] = []): string {
@@ -168,7 +168,7 @@ class Execution {
   private include(node: TemplateNode, dot: Slot): void {
     const template = this.set.templates.get(node.name);
     if (template === undefined) this.fail(`template ${goQuote(node.name)} not defined`);
-    if (this.depth === MOST_TEMPLATE_LEVELS) this.fail(`exceeded maximum template depth (${MOST_TEMPLATE_LEVELS})`);
+    if (this.depth === MAX_DEPTH) this.fail(`exceeded maximum template depth (${MAX_DEPTH})`);
     const data = node.pipe === undefined ? none : this.pipe(node.pipe, dot);
     new Execution(this.set, template, data, this.output, this.depth + 1).run();
   }

@@ -66,7 +66,7 @@ export interface Evaluation {
 
 type Ending = undefined | { readonly k: 'break' | 'continue' } | { readonly k: 'return'; readonly value: Value };
 
-export const MOST_SCRIPT_STEPS = 300_000;
+const MOST_SCRIPT_STEPS = 300_000;
 const MOST_CALLS = 1_000;
 
 export function runProgram(run: Evaluation, program: tree.Program, scope: Scope): void {

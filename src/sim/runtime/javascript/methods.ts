@@ -6,7 +6,7 @@ type Back = (value: Value) => (...args: Value[]) => Value;
 type Method<Self> = (self: Self, args: readonly Value[], back: Back) => Value;
 
 /** Limit for the length of strings and arrays, which protects the memory of the simulator. */
-export const MOST_SCRIPT_LENGTH = 10_000_000;
+const MOST_SCRIPT_LENGTH = 10_000_000;
 
 /** @returns the length, if a string or an array may have it */
 export function checkedLength(length: number): number {

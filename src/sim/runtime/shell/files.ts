@@ -35,7 +35,7 @@ const DEVICES: ReadonlySet<string> = new Set(
 );
 const MOST_LINKS = 40;
 /** Every access looks at all directories of its path. */
-export const MOST_DIRECTORY_LEVELS = 200;
+const MOST_DIRECTORY_LEVELS = 200;
 const ROOT = { uid: 0, gid: 0, groups: [0] };
 
 /** Modification time of files from an image: 26 September 2025. */

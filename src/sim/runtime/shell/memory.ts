@@ -1,7 +1,7 @@
 /** A container shares its memory with the simulator, so what grows beyond these sizes counts as growing without end. */
 
 /** One variable, the output of one command substitution, or a text of awk or sed. */
-export const MOST_TEXT_BYTES = 64 * 2 ** 20;
+const MOST_TEXT_BYTES = 64 * 2 ** 20;
 /** The words of one command, or the items of one array. */
 export const MOST_ITEMS = 1_000_000;
 /** All variables of one shell. */

@@ -42,7 +42,7 @@ const PAUSE_US = 1_000;
 const SLICE = 500;
 const READER_US = 100;
 
-export const MOST_FRAMES = 5_000;
+const MOST_FRAMES = 5_000;
 
 /** Runs all tasks until each of them waits. */
 export function runTasks(me: ShellMemory, io: Io, commands: Commands): void {

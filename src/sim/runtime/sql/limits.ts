@@ -2,9 +2,9 @@
 import { checkLimit } from '../../api/limit.ts';
 import type { Session } from './session.ts';
 
-export const MOST_SQL_ROWS = 1_000_000;
-export const MOST_SQL_STEPS = 5_000_000;
-export const MOST_SQL_CHARACTERS = 16_000_000;
+const MOST_SQL_ROWS = 1_000_000;
+const MOST_SQL_STEPS = 5_000_000;
+const MOST_SQL_CHARACTERS = 16_000_000;
 
 const CHARACTERS_PER_STEP = 64;
 

@@ -12,7 +12,7 @@ interface Decimal {
   readonly scale: number;
 }
 
-export const MOST_BC_DIGITS = 100_000;
+const MOST_BC_DIGITS = 100_000;
 
 function checkedDigits(count: number): number {
   if (count > MOST_BC_DIGITS) throw new ShellError(moreThan(MOST_BC_DIGITS, 'digits in bc').message, 64);

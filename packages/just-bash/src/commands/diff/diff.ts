@@ -250,7 +250,7 @@ function linesOf(content: string): string[] {
 }
 
 /** The time grows with the square of the number of changed lines. */
-export const MOST_COMPARISONS = 10_000_000;
+const MOST_COMPARISONS = 10_000_000;
 
 function changesOf(a: string, b: string, options: Options): Change[] {
   const keyOf = (line: string): string => {

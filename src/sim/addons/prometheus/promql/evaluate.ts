@@ -25,7 +25,7 @@ export interface Evaluation {
 }
 
 /** A query runs in one piece. Each sample is a step, and each point in time is several. */
-export const MOST_QUERY_STEPS = 5_000_000;
+const MOST_QUERY_STEPS = 5_000_000;
 const STEPS_PER_TIME = 20;
 
 function spend({ work }: Evaluation, steps: number): void {
