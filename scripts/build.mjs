@@ -1,6 +1,6 @@
 // Builds dist/: the sources as ES modules without dependencies, and data that is computed now to make every start faster.
 import { createHash } from 'node:crypto';
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
@@ -35,7 +35,7 @@ const options = {
     'process.env.NODE_ENV': '"production"',
     'process.env.DEV': '"false"',
     K8SD_VERSION: JSON.stringify(version),
-    K8SD_SIMULATOR: JSON.stringify(simulatorId()),
+    K8SD_SIMULATOR: JSON.stringify(await simulatorId()),
   },
   // CommonJS packages load Node's built-in modules with `require`. A browser has no `process`, and loads none of those packages.
   banner: {
@@ -90,16 +90,11 @@ async function precomputed() {
   return files;
 }
 
-/** Hash of the simulator's sources and libraries. A saved session is replayed exactly only by a simulator with the same hash. */
-function simulatorId() {
-  // Containers' shells use the parser and the arithmetic of just-bash.
-  const folders = ['src/sim', 'packages/just-bash/src/ast', 'packages/just-bash/src/parser'];
-  const files = folders
-    .flatMap((folder) => readdirSync(join(root, folder), { recursive: true, withFileTypes: true }))
-    .filter((entry) => entry.isFile());
-  const paths = files.map((entry) => join(entry.parentPath, entry.name)).sort();
+/** Hash of every file that the simulation imports, also from libraries. A simulator with the same hash replays a session exactly. */
+async function simulatorId() {
+  const entry = { absWorkingDir: root, entryPoints: ['src/sim/world.ts'], platform: 'node', format: 'esm' };
+  const { metafile } = await build({ ...entry, bundle: true, write: false, metafile: true });
   const hash = createHash('sha256');
-  for (const path of [...paths, join(root, 'package-lock.json')])
-    hash.update(path.slice(root.length)).update(readFileSync(path));
+  for (const path of Object.keys(metafile.inputs).sort()) hash.update(path).update(readFileSync(join(root, path)));
   return hash.digest('hex').slice(0, 16);
 }
