@@ -1,10 +1,10 @@
-/** Summarizes a cluster, one line per object, without times and UIDs and with generated names masked. */
+/** Summarizes a cluster, one line per object, without times. Names and uids show whether an object was replaced. */
 interface Listed {
   readonly kind: string;
   readonly metadata: {
     readonly name: string;
     readonly namespace?: string;
-    readonly generateName?: string;
+    readonly uid: string;
     readonly labels?: Readonly<Record<string, string>>;
     readonly annotations?: Readonly<Record<string, string>>;
     readonly deletionTimestamp?: string;
@@ -21,12 +21,13 @@ export const LIST =
 export function brief(list: string): string {
   const { items } = JSON.parse(list) as { readonly items: readonly Listed[] };
   const lines = items.flatMap(({ kind, metadata, spec, status, data }) => {
-    const { name, namespace = '', generateName = '', labels, annotations = {}, deletionTimestamp } = metadata;
+    const { name, namespace = '', uid, labels, annotations = {}, deletionTimestamp } = metadata;
     if (namespace.startsWith('kube-') || name === 'kube-root-ca.crt') return [];
     const notes = Object.keys(annotations).filter((key) => !/last-applied|kubernetes\.io|description/.test(key));
     return JSON.stringify({
       kind,
-      name: generateName !== '' && name.startsWith(generateName) ? `${generateName}*` : name,
+      name,
+      uid,
       namespace,
       labels,
       notes,

@@ -35,6 +35,17 @@ test.each([
   expect(brief(stdout)).toBe(read(name.replace(/\.\w+$/, '.expected')));
 });
 
+test('the summary shows a lost action, even one that leaves as many pods as before', async () => {
+  const session = JSON.parse(read('rollout.k8sd'));
+  for (const { input } of session.inputs) if (input.body?.method === 'DELETE') input.body.path += '-unknown';
+  const { world } = await open(JSON.stringify(session));
+  const pods = (summary: string) => summary.split('\n').filter((line) => line.includes('"Pod"'));
+  const found = pods(brief((await enter(world).shell.runScript(LIST)).stdout));
+  const expected = pods(read('rollout.expected'));
+  expect(found).toHaveLength(expected.length);
+  expect(found).not.toEqual(expected);
+});
+
 test('active faults are restored and can be healed', async () => {
   const { world } = await open(read('nodes.k8sd'));
   const { shell } = enter(world);
