@@ -41,6 +41,7 @@ export const SLOW_FILES = [
   'cli/closed-pipe',
   'check/dump',
   'released/library',
+  'released/sessions/programs',
   'released/second-release',
   'e2e/tutor',
   'e2e/progress',

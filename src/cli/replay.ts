@@ -19,13 +19,16 @@ export const runReplay: CommandRun = async (parsed, context) => {
     return complain(context, `--until takes a time such as 90s or 5m, not ${JSON.stringify(asked)}.`, exitStatus.usage);
   const session = readSession(file, context.platform.brotli);
   if (typeof session === 'string') return complain(context, session, exitStatus.failed);
-  if (session.version === 2 && session.simulator !== SIMULATOR_ID)
+  // Another version may have taken other steps, which only a whole replay shows.
+  const isForeign = session.version === 2 && session.simulator !== SIMULATOR_ID;
+  const whole = isForeign ? await runAgain(session, undefined) : undefined;
+  if (whole !== undefined && whole.hash !== session.hash)
     return complain(
       context,
-      `${file} was saved by another version, and only that one can replay it. To continue from where it stood: k8s-descompuesto --state FILE`,
+      `${file} was saved by another version, which runs it differently. To continue from where it stood: k8s-descompuesto --state FILE`,
       exitStatus.failed,
     );
-  const { rows, isWhole, steps, atUs, hash } = await runAgain(session, until);
+  const { rows, isWhole, steps, atUs, hash } = (until === undefined && whole) || (await runAgain(session, until));
   const isSame = until !== undefined || hash === session.hash;
   if (parsed.switches.has('json')) {
     context.stdout.write(
@@ -56,7 +59,6 @@ interface Replayed {
   readonly hash: string;
 }
 
-/** Uses the simulator version that recorded the session. */
 async function runAgain(session: SavedSession, until: number | undefined): Promise<Replayed> {
   const world =
     session.version === 1 ? await firstWorld(session, until) : replaySession(await exactSession(session), until);

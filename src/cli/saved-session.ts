@@ -41,5 +41,7 @@ const PROBLEMS: Readonly<Record<SessionProblem, string>> = {
 export function aboutContinued({ world, continued }: OpenedSession): string {
   const from = `saved by another version: it continues from ${formatMoment(world.origin?.atUs ?? 0)}, and nothing before that can be rewound.`;
   const lost = continued?.lost ?? [];
-  return lost.length === 0 ? from : `${from} Not carried over: ${lost.join(', ')}.`;
+  return lost.length === 0
+    ? from
+    : `${from} Not carried over: ${lost.join(', ')}. These programs have ended, or begin again without what they held in memory.`;
 }

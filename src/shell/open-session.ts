@@ -1,19 +1,22 @@
 /**
- * Opens a session saved by any version. The simulator that recorded it replays it, with the whole history to rewind; any other one continues from the
- * session's image.
+ * Opens a session saved by any version. If a replay arrives at the saved cluster, the whole history can be rewound; otherwise it continues from
+ * the session's image.
  */
 
 import type { FirstSession } from '../released/simulator-0.1.0.js';
+import { completeImage, isComplete } from '../sim/image/complete-image.ts';
+import { isSameCluster } from '../sim/image/same-cluster.ts';
 import { SIMULATOR_ID } from '../sim/simulator-id.ts';
-import { replayInPieces, type Session, type World, worldFromImage } from '../sim/world.ts';
+import { type ClusterImage, replayInPieces, type World, worldFromImage } from '../sim/world.ts';
 import { inSlices } from './run-in-slices.ts';
 import { exactSession, type SavedSession, wholeImage, withCredentials } from './session-text.ts';
+import { type History, runTwin } from './twin-session.ts';
 
 export interface OpenedSession {
   readonly world: World;
   /** Set if it continues from the image; the time before cannot be rewound. */
   readonly continued?: {
-    /** Processes that ended because this version cannot run them. */
+    /** Programs that have ended, or have started again without their memory. */
     readonly lost: readonly string[];
   };
 }
@@ -27,23 +30,32 @@ export async function openSession(
   onShare: (share: number) => void = () => {},
   mostRows = Number.POSITIVE_INFINITY,
 ): Promise<OpenedSession> {
-  if (saved.version === 1) return continueFrom(saved, await imageOfFirst(saved, onShare));
-  if (saved.simulator === SIMULATOR_ID && saved.step <= mostRows) {
-    const world = await inSlices(replayInPieces(await exactSession(saved)), onShare);
-    if (world.hashChain() === saved.hash) return { world };
-  }
-  return continueFrom(saved, await wholeImage(saved, saved.image));
+  if (saved.version === 1) return openFirst(saved, onShare);
+  const history = await exactSession(saved);
+  const world = saved.step <= mostRows ? await inSlices(replayInPieces(history), onShare) : undefined;
+  const hasSameEvents = world !== undefined && world.hashChain() === saved.hash;
+  if (hasSameEvents && saved.simulator === SIMULATOR_ID) return { world };
+  const image = await wholeImage(saved, saved.image);
+  // The hash covers the kinds and times of events, but not their content.
+  if (hasSameEvents && isSameCluster(image, world.save().image)) return { world };
+  return continueFrom(history, image, onShare);
 }
 
-function continueFrom({ spec, seed }: SavedSession, image: Session['image']): OpenedSession {
-  const { world, lost } = worldFromImage(spec, seed, image);
+async function continueFrom(
+  history: History,
+  saved: ClusterImage,
+  onShare: (share: number) => void,
+): Promise<OpenedSession> {
+  const image = isComplete(saved) ? saved : completeImage(saved, await inSlices(runTwin(history), onShare));
+  const { world, lost } = worldFromImage(history.spec, history.seed, image);
   return { world, continued: { lost } };
 }
 
-/** Replays a session of the first release with its own simulator to create the image. */
-async function imageOfFirst(session: FirstSession, onShare: (share: number) => void): Promise<Session['image']> {
+/** A session of the first release has no image, so its own simulator replays it to make one. */
+async function openFirst(session: FirstSession, onShare: (share: number) => void): Promise<OpenedSession> {
   const released = await import('../released/simulator-0.1.0.js');
   const whole = withCredentials(session, released.credentialsOf(session.spec));
-  const world = await inSlices(released.replayInPieces(whole), onShare);
-  return JSON.parse(JSON.stringify(released.imageOf(world))) as Session['image'];
+  const world = await inSlices(released.replayInPieces(whole), (share) => onShare(share / 2));
+  const image = JSON.parse(JSON.stringify(released.imageOf(world))) as ClusterImage;
+  return continueFrom(whole, image, (share) => onShare((1 + share) / 2));
 }

@@ -121,7 +121,7 @@ export function worldAfterBoot(spec: ClusterSpec, seed: number, booted: Booted):
   );
 }
 
-/** Creates a world from an image. `lost`: processes that had to end because this simulator cannot run them. */
+/** Creates a world from an image. `lost`: programs that had to end, or to start again without their memory. */
 export function worldFromImage(
   spec: ClusterSpec,
   seed: number,
@@ -137,7 +137,7 @@ export type WorldInSteps = Generator<number, World, void>;
 /** The part of a session needed for a replay. */
 type Replay = Omit<Session, 'image'>;
 
-/** Replays a saved session, up to the point where it was saved or an earlier time. Only works in the simulator that recorded it. */
+/** Replays a saved session, up to the point where it was saved or an earlier time. A simulator that takes other steps than the one that recorded it ends with another hash. */
 export function replaySession(session: Replay, until: Us = session.at): World {
   return runAllSteps(replayInPieces(session, until));
 }
@@ -145,7 +145,7 @@ export function replaySession(session: Replay, until: Us = session.at): World {
 export function* replayInPieces(session: Replay, until: Us = session.at): WorldInSteps {
   const { spec, seed, origin } = session;
   const world = origin === undefined ? createWorld(spec, seed) : worldFromImage(spec, seed, origin).world;
-  yield* replayInputs(world, session.inputs, until, session.step);
+  yield* replayInputs(world, session.inputs, until, session.step, true);
   return world;
 }
 
@@ -187,11 +187,13 @@ interface Replayable extends World {
 /** Events per step, a few milliseconds of work. */
 const PIECE_STEPS = 128;
 
+/** @param mayDiffer  another simulator may have recorded the inputs: give up at the first one whose step and time do not match */
 function* replayInputs(
   world: World,
   inputs: readonly LoggedInput[],
   until: Us,
   steps: number,
+  mayDiffer = false,
 ): Generator<number, void, void> {
   const replayable = world as Replayable;
   const { state } = world.kernel;
@@ -199,7 +201,9 @@ function* replayInputs(
   const share = () => Math.min(1, (state.now - from) / Math.max(1, until - from));
   for (const logged of inputs) {
     if (logged.at > until || logged.step > steps) break;
-    while (state.steps < logged.step && world.step()) if (state.steps % PIECE_STEPS === 0) yield share();
+    while (state.steps < logged.step && state.now <= logged.at && world.step())
+      if (state.steps % PIECE_STEPS === 0) yield share();
+    if (mayDiffer && (state.now > logged.at || (world.kernel.nextAt() ?? logged.at) < logged.at)) return;
     replayable.again(logged);
   }
   for (

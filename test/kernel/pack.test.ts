@@ -29,6 +29,11 @@ it('keeps aliases, cycles, frozen objects, lists of frozen items and symbols', (
   expect(isListOfFrozen(copy.list)).toBe(true);
 });
 
-it.each([() => {}, new Date(0), 1n, { [Symbol('unknown')]: 1 }])('refuses what is not plain data: %s', (value) => {
+it('keeps big integers and bytes, and leaves out unknown symbols', () => {
+  const kept = { numbers: [2n ** 70n, 2n ** 70n], bytes: Uint8Array.of(0, 255) };
+  expect(unpack(pack({ ...kept, [Symbol('unknown')]: 1 }))).toStrictEqual(kept);
+});
+
+it.each([() => {}, new Date(0)])('refuses what is not plain data: %s', (value) => {
   expect(() => pack({ value })).toThrow('not plain data');
 });

@@ -10,6 +10,13 @@ const SECOND = 1_000_000;
 /** Through JSON, as saved on disk. */
 const saved = (world: World) => JSON.parse(JSON.stringify(world.save().image)) as ClusterImage;
 const reopened = (world: World) => worldFromImage(world.spec, world.seed, saved(world)).world;
+/** As with the images of early releases. */
+const reopenedWithoutMemory = (world: World) =>
+  worldFromImage(
+    world.spec,
+    world.seed,
+    JSON.parse(JSON.stringify(saved(world)).replaceAll('"processes"', '"forgotten"')),
+  ).world;
 const run = async (world: World, script: string) => (await enter(world).shell.runScript(script)).stdout;
 const identities = ({ kernel }: World, kind: string) =>
   objectsOf(kernel.state, kind).map(({ metadata }) => `${metadata.namespace}/${metadata.name} ${metadata.uid}`);
@@ -96,4 +103,74 @@ test.each(['calico', 'flannel'])('pods stay connected by %s', async (plugin) => 
   expect(
     await run(again, `kubectl run next --image=nginx:1.27 ${place('node-1')}; sleep 15; kubectl get pods`),
   ).toMatch(/next +1\/1 .*\n.*site +1\/1 +Running +0 /);
+});
+
+test('the first request reaches a Service through its load balancer', async () => {
+  const world = createWorld(NAMED_CLUSTERS.cloud, 4);
+  world.advance(49 * SECOND);
+  await run(
+    world,
+    'kubectl run web --image=nginx:1.27; kubectl expose pod web --port=80 --type=LoadBalancer; sleep 60',
+  );
+  const address = await run(world, "kubectl get service web -o jsonpath='{..ingress[0].ip}'");
+  for (const again of [reopened(world), reopenedWithoutMemory(world)])
+    expect(await run(again, `curl -s -m 2 ${address}`)).toContain('nginx');
+});
+
+test('the first requests avoid a control plane that is switched off', async () => {
+  const world = createWorld(NAMED_CLUSTERS.ha, 4);
+  world.advance(49 * SECOND);
+  await run(world, 'fault inject power cp-3; sleep 30');
+  for (const again of [reopened(world), reopenedWithoutMemory(world)])
+    expect(await run(again, 'for i in 1 2 3; do kubectl get namespace default -o name 2>&1; done')).toBe(
+      'namespace/default\n'.repeat(3),
+    );
+});
+
+test('names still resolve while the API server is stopped', async () => {
+  const world = createWorld(NAMED_CLUSTERS.single, 4);
+  world.advance(49 * SECOND);
+  await run(world, 'ssh cp-1 mv /etc/kubernetes/manifests/kube-apiserver.yaml /root; sleep 60');
+  expect(await run(reopened(world), 'ssh node-1 dig +short @10.96.0.10 kubernetes.default.svc.cluster.local')).toBe(
+    '10.96.0.1\n',
+  );
+});
+
+test('a crashing container stays in its back-off, and a finished pod keeps its address', async () => {
+  const world = createWorld(NAMED_CLUSTERS.single, 4);
+  world.advance(49 * SECOND);
+  await run(
+    world,
+    'kubectl run crash --image=busybox:1.36 -- false; kubectl run done --image=busybox:1.36 --restart=Never; sleep 100',
+  );
+  const show = "sleep 10; kubectl get pods -o jsonpath='{..restartCount} {..reason} {..podIP}'";
+  const again = reopened(world);
+  expect(await run(again, show)).toBe(await run(world, show));
+});
+
+test('a script gets the answer to a request that was on its way', async () => {
+  const world = createWorld(NAMED_CLUSTERS.single, 4);
+  world.advance(49 * SECOND);
+  await run(world, 'kubectl run slow --image=mccutchen/go-httpbin --port=8080 --expose; sleep 20');
+  const script = 'wget -qO /dev/null http://slow:8080/delay/9; echo $?';
+  await run(world, `kubectl run visitor --image=busybox:1.36 --restart=Never -- sh -c '${script}'`);
+  expect(await run(world, 'kubectl wait --for=condition=Ready pod/visitor >&2; sleep 4; kubectl logs visitor')).toBe(
+    '',
+  );
+  expect(await run(reopened(world), 'sleep 5; kubectl logs visitor')).toBe('0\n');
+});
+
+test.each([
+  ['is damaged', { data: '{}' }],
+  ['has another version', { version: 0 }],
+])('a program whose memory %s starts again and is named', async (_, change) => {
+  const world = createWorld(NAMED_CLUSTERS.single, 4);
+  world.advance(49 * SECOND);
+  await run(world, 'kubectl run cache --image=redis:7; sleep 20; kubectl exec cache -- redis-cli set a 1');
+  const image = saved(world);
+  Object.assign(image.hosts['node-1']!.processes!['default/cache/cache']!, change);
+  const { world: again, lost } = worldFromImage(world.spec, world.seed, image);
+  expect(lost).toEqual(['default/cache/cache']);
+  expect(await run(again, 'kubectl exec cache -- redis-cli dbsize')).toBe('0\n');
+  expect(worldFromImage(world.spec, world.seed, saved(again)).lost).toEqual([]);
 });

@@ -126,6 +126,7 @@ export const corednsProgram: Program = {
   name: 'coredns',
   cpu: { idleMillis: 1, eventUs: 300 },
   machine: corednsMachine,
+  saving: { version: 1, holdsData: false },
   init: ({ args, env }): CoreDns => {
     const at = args.indexOf('-conf');
     return {

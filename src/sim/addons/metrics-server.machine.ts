@@ -120,6 +120,7 @@ export const metricsServerProgram: Program = {
   name: 'metrics-server',
   cpu: { idleMillis: 2, eventUs: 500 },
   machine: metricsServerMachine,
+  saving: { version: 1, holdsData: true },
   init: ({ args, env }): MetricsServer => ({
     args,
     env,

@@ -120,5 +120,6 @@ export const haproxyMachine = setup({
 export const haproxyProgram: Program = {
   name: 'haproxy',
   machine: haproxyMachine,
+  saving: { version: 1, holdsData: false },
   init: (): Haproxy => ({ port: 0, checkPath: '', backends: [] }),
 };

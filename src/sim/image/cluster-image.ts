@@ -1,13 +1,15 @@
 /**
- * A snapshot of a cluster in a stable format: only what an administrator could read on the machines, never the memory of a component. Saved
- * sessions contain one, so that later versions of the simulator can continue from it (docs/FORMATS.md). Fields may be added, but never
- * change their meaning.
+ * A snapshot of a cluster in a stable format: what an administrator could read on the machines, and the memory of the programs that cannot
+ * rebuild theirs from it. Saved sessions contain one, so that later versions of the simulator can continue from it (docs/FORMATS.md). Fields
+ * may be added, but never change their meaning.
  */
 import type { ContainerConfig, CriContainer, SandboxConfig } from '../api/cri.ts';
 import type { EtcdId, EtcdValue } from '../api/etcd.ts';
 import type { AlarmMember, EtcdMember, EtcdSnapshotAuth } from '../api/etcd-maintenance.ts';
+import type { ManagedFieldsEntry } from '../api/types.ts';
 import type { PodInterface } from '../client/pod-interfaces.ts';
 import type { Fault } from '../faults.ts';
+import type { HostMount } from '../kernel/mounts.ts';
 
 export interface ClusterImage {
   /** Virtual time since the cluster was created, microseconds. */
@@ -22,6 +24,16 @@ export interface ClusterImage {
   readonly faults: readonly { readonly fault: Fault; readonly atUs: number }[];
   /** `kubeadm init` was still running. */
   readonly isInitializing?: true;
+  /** Id of the next call. Absent in images of version 0.1.0 and of commit 91dc6d9f, which have neither `processes` nor `managedFields`. */
+  readonly nextCall?: number;
+  /** Containers that have failed, by `POD-UID/CONTAINER`. */
+  readonly backOffs?: Readonly<Record<string, BackOffImage>>;
+}
+
+/** The kubelet's last delays, each with the time at which it set it in epoch milliseconds. */
+export interface BackOffImage {
+  readonly restart: readonly [delayMs: number, atMs: number];
+  readonly pull: readonly [delayMs: number, atMs: number, error: string];
 }
 
 export interface LinkImage {
@@ -62,6 +74,23 @@ export interface HostImage {
   readonly etcd?: Readonly<Record<string, EtcdImage>>;
   /** Merge patches that undo the fault `edit-object`, by the fault's words. */
   readonly undoneEdits?: Readonly<Record<string, unknown>>;
+  /** Mounted volumes by directory, and the directories with a tmpfs. */
+  readonly mounts?: Readonly<Record<string, HostMount>>;
+  readonly tmpfs?: readonly string[];
+  /** CPU time used since it was powered on, in microseconds of one core. */
+  readonly cpuUs?: number;
+  /** Processes that continue where they were, by name. */
+  readonly processes?: Readonly<Record<string, ProcessImage>>;
+}
+
+export interface ProcessImage {
+  readonly program: string;
+  /** `Saving.version` of the program. */
+  readonly version: number;
+  /** A `Checkpoint`, as `pack` writes it. */
+  readonly data: string;
+  /** Hash of `data`. */
+  readonly checksum: number;
 }
 
 export interface NodeImage {
@@ -215,4 +244,6 @@ export interface KeyImage {
   readonly changed: number;
   readonly version: number;
   readonly lease?: EtcdId;
+  /** `metadata.managedFields` of an API object. */
+  readonly managedFields?: readonly ManagedFieldsEntry[];
 }

@@ -1,4 +1,8 @@
 /** Converts an etcd data directory to its image and back. */
+import type { EtcdValue } from '../api/etcd.ts';
+import { isRecorded, managedFieldsOf, withManagedFields, withReadLedger } from '../api/managed-fields/ledger.ts';
+import type { KubeObject } from '../api/types.ts';
+import { kindOfObject } from '../apiserver/resources.ts';
 import { restoredAuth, savedAuth } from '../etcd/auth.ts';
 import { attach, grant } from '../etcd/lease.ts';
 import { currentValue, loadKeys } from '../etcd/mvcc.ts';
@@ -14,7 +18,15 @@ export function etcdImage({ initialized, memberId, clusterId, wal, store }: Etcd
     const newest = currentValue(mvcc, key);
     if (newest === undefined) continue;
     const { value, createRevision, modRevision, version, lease } = newest;
-    keys[key] = { value, created: createRevision, changed: modRevision, version, ...(lease !== '0' && { lease }) };
+    const managedFields = isRecorded(value) ? managedFieldsOf(value) : undefined;
+    keys[key] = {
+      value,
+      created: createRevision,
+      changed: modRevision,
+      version,
+      ...(lease !== '0' && { lease }),
+      ...(managedFields && { managedFields }),
+    };
   }
   return {
     isInitialized: initialized,
@@ -25,7 +37,7 @@ export function etcdImage({ initialized, memberId, clusterId, wal, store }: Etcd
     commit: wal.commit,
     appliedIndex,
     appliedTerm: store.appliedTerm,
-    log: wal.entries.filter(({ index }) => index > appliedIndex),
+    log: wal.entries.filter(({ index }) => index > appliedIndex).map(withOwnersInline),
     members: [...members.values()],
     removed: [...removed],
     voters: store.voters,
@@ -60,9 +72,11 @@ export function etcdDisk(image: EtcdImage): EtcdDisk {
     const lease = grant(leases, id, ttlSeconds, 0, 0);
     if ('keys' in lease) lease.remainingTtlSeconds = remaining;
   }
-  const keyValues = Object.entries(image.keys).map(([key, { value, created, changed, version, lease = '0' }]) => {
+  const keyValues = Object.entries(image.keys).map(([key, saved]) => {
+    const { created, changed, version, lease = '0' } = saved;
+    const value = storedValue(saved);
     attach(leases, lease, key);
-    return { key, value: deepFreeze(value), createRevision: created, modRevision: changed, version, lease };
+    return { key, value, createRevision: created, modRevision: changed, version, lease };
   });
   loadKeys(mvcc, keyValues, image.revision);
   mvcc.fileBytes = Math.max(mvcc.fileBytes, image.fileBytes);
@@ -77,4 +91,20 @@ export function etcdDisk(image: EtcdImage): EtcdDisk {
   store.appliedTerm = image.appliedTerm;
   store.auth = restoredAuth(image.auth);
   return disk;
+}
+
+function storedValue({ value, managedFields }: KeyImage): EtcdValue {
+  const object = deepFreeze(value) as KubeObject;
+  if (managedFields === undefined) return object;
+  const stored = withReadLedger({ ...object, metadata: { ...object.metadata, managedFields } }, kindOfObject(object));
+  Object.freeze(stored.metadata);
+  return Object.freeze(stored);
+}
+
+/** Writes `managedFields` into the objects of a log entry, where the API server reads them as from a snapshot. */
+function withOwnersInline(part: unknown): unknown {
+  if (isRecorded(part)) return withManagedFields(part);
+  if (typeof part !== 'object' || part === null) return part;
+  if (Array.isArray(part)) return part.map(withOwnersInline);
+  return Object.fromEntries(Object.entries(part).map(([name, field]) => [name, withOwnersInline(field)]));
 }

@@ -1,39 +1,46 @@
 /**
- * Starts a cluster from an image: restores files, disks and network of every machine, keeps the containers running, and restarts the
- * daemons as after an update. The clock advances a few seconds until all are connected again.
+ * Starts a cluster from an image: restores files, disks and network of every machine, lets the programs in containers continue, and restarts
+ * the components as after an update. The clock advances a few seconds until all are connected again.
  */
 import { handshake } from '../api/certificate.ts';
 import { EDITED_OBJECTS } from '../faults/edit-object.ts';
 import { UPLINK } from '../host/net-host.ts';
+import { deepFreeze } from '../kernel/clone.ts';
 import { putFile } from '../kernel/disk-files.ts';
+import { memoryDirectories } from '../kernel/disks.ts';
 import { addHost, createKernel, createKernelState, type Kernel, wallMs } from '../kernel/kernel.ts';
+import { MOUNTS } from '../kernel/mounts.ts';
 import { createNetwork, impair } from '../kernel/network.ts';
 import type { Host, KernelState, LogLine } from '../kernel/state.ts';
 import { SECOND } from '../kernel/units.ts';
-import { startKubeadm } from '../power.ts';
+import { changeMachine, startKubeadm } from '../power.ts';
 import { programs } from '../programs.ts';
 import { isFiltered, routeConnection } from '../routing.ts';
 import { allHostsOf } from '../spec/hosts.ts';
 import type { ClusterSpec } from '../spec.ts';
+import { restoreBackOffs } from './back-offs.ts';
 import type { ClusterImage, HostImage } from './cluster-image.ts';
 import { etcdDisk } from './etcd-data.ts';
 import { restoreNetwork } from './network-data.ts';
 import { prepareVolumes, restoreNodes } from './node-data.ts';
 import { prepareEtcd } from './prepare-etcd.ts';
+import { createResumer } from './resume-processes.ts';
 import { restoreRuntime, startContainers } from './runtime-data.ts';
 
 export interface OpenedImage {
   readonly state: KernelState;
-  /** Ended processes: programs started from a shell, and containers whose image this version does not know. */
+  /** Programs started from a shell, containers whose image this version does not know, and programs that have lost their memory. */
   readonly lost: readonly string[];
 }
 
 /** Servers on which the others depend; they start first. */
 const isServer = (process: string) => /\/(etcd|kube-apiserver)$/.test(process);
+/** Time in which shims and systemd have started their processes. */
+const START_US = SECOND / 10;
 /** Maximum time for the servers to start. */
 const PATIENCE_US = 10 * SECOND;
-/** Time for the load balancer to detect servers that are down (three health checks). */
-const CHECKS_US = 6 * SECOND;
+/** Time that a load balancer needs after its start to know which servers are up: three health checks that time out. */
+const CHECKS_US = 8.5 * SECOND;
 /** Time for the other components to connect. */
 const SETTLING_US = 2 * SECOND;
 
@@ -43,14 +50,21 @@ export function openImage(spec: ClusterSpec, seed: number, saved: ClusterImage):
   // A different random sequence than the one that generated the existing names and UIDs.
   const state = createKernelState(seed + image.atUs, createNetwork(networkUs, jitterUs), image.startMs ?? spec.startMs);
   state.now = image.atUs;
+  state.nextCall = image.nextCall ?? 1;
   const clusters = new Map(allHostsOf(spec).map(({ name, cluster }) => [name, cluster]));
   for (const [name, host] of Object.entries(image.hosts))
     restoreHost(state, addHost(state, name, host.ip, host.zone, clusters.get(name)), host);
-  const kernel = createKernel(state, programs, {
+  const resumer = createResumer(image);
+  const kernel: Kernel = createKernel(state, programs, {
     route: routeConnection,
     isFiltered,
     handshake,
     published: spec.images,
+    changeMachine: (on, host, change) => changeMachine(on, spec, host, change),
+    resume(process) {
+      if (process.program === 'kubelet') restoreBackOffs(process, image);
+      return resumer.resume(kernel, process);
+    },
   });
   const running = [...state.hosts.values()].filter(({ powered }) => powered);
   const [nodes, others] = [true, false].map((isNode) =>
@@ -70,25 +84,31 @@ export function openImage(spec: ClusterSpec, seed: number, saved: ClusterImage):
   };
   const isBetweenNodes = (ends: readonly string[]) => ends.every((end) => image.hosts[end]?.runtime !== undefined);
 
-  const lost = running.flatMap(({ name }) => image.hosts[name]?.started ?? []);
+  // Earlier versions also listed the shims of a cluster that was itself opened from an image.
+  const lost = running
+    .flatMap(({ name }) => image.hosts[name]?.started ?? [])
+    .filter((line) => !line.startsWith('containerd-shim '));
   cutLinks((ends) => !isBetweenNodes(ends));
   others.forEach(startUnits);
   lost.push(...nodes.flatMap((host) => startContainers(kernel, host, isServer)));
-  const hasBalancer = others.some(({ name }) => image.hosts[name]?.units['haproxy.service'] !== undefined);
-  run(kernel, PATIENCE_US, () => areServing(state) && (!hasBalancer || state.now > image.atUs + CHECKS_US));
+  const hasNewBalancer = (program: string) =>
+    [...state.listeners.values()].some(({ process }) => process.program === program && !resumer.isResumed(process));
+  run(kernel, PATIENCE_US, () => state.now > image.atUs + START_US && areServing(state));
+  if (hasNewBalancer('haproxy')) run(kernel, image.atUs + CHECKS_US - state.now, () => false);
   cutLinks(isBetweenNodes);
   const freeze = freezer(kernel, image);
   freeze();
   lost.push(...nodes.flatMap((host) => startContainers(kernel, host, (process) => !isServer(process))));
   nodes.forEach(startUnits);
   if (image.isInitializing === true) startKubeadm(kernel, spec);
-  run(kernel, SETTLING_US, () => {
+  run(kernel, hasNewBalancer('cloud-balancer') ? CHECKS_US : SETTLING_US, () => {
     freeze();
     return false;
   });
-  // Restore the logs last, which discards the messages of the restart.
+  // Restore the logs last, which discards the messages of the restart. Containers that have started since keep theirs.
   for (const host of state.hosts.values()) restoreLogs(state, host, image.hosts[host.name]!);
-  return { state, lost };
+  resumer.release(kernel);
+  return { state, lost: [...lost, ...resumer.lost] };
 }
 
 function restoreHost(state: KernelState, host: Host, image: HostImage): void {
@@ -108,11 +128,20 @@ function restoreHost(state: KernelState, host: Host, image: HostImage): void {
   const ipv6 = image.network?.ipv6Interfaces?.[UPLINK];
   if (ipv6 !== undefined) state.hostByIp.set(ipv6, host.name);
   for (const [path, data] of Object.entries(image.etcd ?? {})) host.disks.set(path, etcdDisk(data));
+  if (image.mounts !== undefined) host.linux.set(MOUNTS, new Map(Object.entries(deepFreeze(image.mounts))));
+  for (const directory of image.tmpfs ?? []) memoryDirectories(host).add(directory);
+  host.endedCpuUs = image.cpuUs ?? 0;
   if (image.undoneEdits !== undefined) host.linux.set(EDITED_OBJECTS, new Map(Object.entries(image.undoneEdits)));
 }
 
 function restoreLogs(state: KernelState, { name, logs }: Host, image: HostImage): void {
-  logs.clear();
+  const { containers = {}, sandboxes = {} } = image.runtime ?? {};
+  const known = new Set(
+    Object.values(containers).map(
+      ({ sandbox, config }) => `${sandboxes[sandbox]?.config.logDirectory}/${config.logPath}`,
+    ),
+  );
+  for (const log of [...logs.keys()]) if (known.has(log) || !log.startsWith('/var/log/pods/')) logs.delete(log);
   for (const [log, lines] of Object.entries(image.logs)) logs.set(log, lines.map(readLine));
 
   function readLine(line: string): LogLine {
@@ -143,6 +172,5 @@ function run(kernel: Kernel, mostUs: number, isDone: () => boolean): void {
 }
 
 function areServing({ processes }: KernelState): boolean {
-  const servers = [...processes.values()].filter(({ program }) => program === 'kube-apiserver');
-  return servers.length > 0 && servers.every(({ state }) => state === 'ready');
+  return [...processes.values()].every(({ program, state }) => program !== 'kube-apiserver' || state === 'ready');
 }

@@ -2,30 +2,39 @@
 import type { ActiveFault } from '../active-faults.ts';
 import { EDITED_OBJECTS } from '../faults/edit-object.ts';
 import type { SystemdMemory } from '../host/systemd.machine.ts';
+import { machineCpuTime } from '../kernel/cpu.ts';
+import { TMPFS } from '../kernel/disks.ts';
 import { EXTERNAL, type Kernel, wallMs } from '../kernel/kernel.ts';
+import { mountsOf } from '../kernel/mounts.ts';
 import type { Host, KernelState, Link, LogLine, Process } from '../kernel/state.ts';
 import { isEtcdDisk } from '../observe.ts';
+import { backOffImages } from './back-offs.ts';
 import type { ClusterImage, EtcdImage, HostImage, LinkImage, UnitImage } from './cluster-image.ts';
 import { etcdImage } from './etcd-data.ts';
 import { networkImage } from './network-data.ts';
 import { isMadeByKubelet, nodeImage, withoutLinks } from './node-data.ts';
 import { runtimeImage } from './runtime-data.ts';
+import { saveProcesses } from './save-processes.ts';
 
 /** Programs without a parent process that the user did not start. */
-const OWN_PROGRAMS: ReadonlySet<string> = new Set(['systemd', 'kubeadm', EXTERNAL]);
+const OWN_PROGRAMS: ReadonlySet<string> = new Set(['systemd', 'kubeadm', 'containerd-shim', EXTERNAL]);
 
-export function takeImage({ state }: Kernel, faults: readonly ActiveFault[]): ClusterImage {
+export function takeImage(kernel: Kernel, faults: readonly ActiveFault[]): ClusterImage {
+  const { state } = kernel;
+  const saved = saveProcesses(kernel);
   const isInitializing = [...state.hosts.values()].some(
     ({ name, cluster }) => cluster === undefined && state.processes.has(`${name}/kubeadm`),
   );
   return {
     atUs: state.now,
-    hosts: Object.fromEntries([...state.hosts].map(([name, host]) => [name, hostImage(state, host)])),
+    hosts: Object.fromEntries([...state.hosts].map(([name, host]) => [name, hostImage(state, host, saved.get(name))])),
     links: Object.fromEntries([...state.network.links].map(([name, link]) => [name, linkImage(link)])),
     faults,
     ...(isInitializing && { isInitializing }),
     // Last, so that images with and without it are otherwise identical.
     startMs: state.startMs,
+    nextCall: state.nextCall,
+    backOffs: backOffImages(state),
   };
 }
 
@@ -38,7 +47,7 @@ function linkImage({ cut, extraUs, loss }: Link): LinkImage {
   return { ...(cut && { cut }), ...(extraUs > 0 && { extraUs }), ...(loss > 0 && { loss }) };
 }
 
-function hostImage(state: KernelState, host: Host): HostImage {
+function hostImage(state: KernelState, host: Host, saved: HostImage['processes']): HostImage {
   const { name, ip, zone, powered, clockSkewMs, fsyncUs, diskFull, smallDisks, files, nodes, logs, linux } = host;
   const processes = [...state.processes.values()].filter((process) => process.host === name);
   const namesOf = (found: typeof processes) => found.map((process) => process.name);
@@ -50,6 +59,8 @@ function hostImage(state: KernelState, host: Host): HostImage {
   const network = networkImage(host);
   const etcd = etcdImages(host);
   const special = withoutLinks(new Map([...nodes].filter(([path, node]) => !isMadeByKubelet(nodes, path, node))));
+  const mounts = mountsOf(host);
+  const tmpfs = linux.get(TMPFS) as ReadonlySet<string> | undefined;
   const edits = linux.get(EDITED_OBJECTS) as ReadonlyMap<string, unknown> | undefined;
   return {
     ip,
@@ -80,6 +91,10 @@ function hostImage(state: KernelState, host: Host): HostImage {
     ...(special.size > 0 && {
       nodes: Object.fromEntries(inOrder(special).map(([path, node]) => [path, nodeImage(node)])),
     }),
+    ...(mounts.size > 0 && { mounts: Object.fromEntries(mounts) }),
+    ...(tmpfs !== undefined && tmpfs.size > 0 && { tmpfs: [...tmpfs] }),
+    cpuUs: Math.round(machineCpuTime(state, name)),
+    ...(saved && { processes: saved }),
   };
 }
 

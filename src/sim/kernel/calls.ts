@@ -13,10 +13,16 @@ import { MILLISECOND } from './units.ts';
 const DEFAULT_TIMEOUT_MS = 30_000;
 const NO_HANDSHAKE = 'net/http: TLS handshake timeout';
 
+export type SavedCall = Pick<Call, 'id' | 'address' | 'body' | 'options' | 'inputTo' | 'heldInput'>;
+
 export interface Calls {
   send(from: Process, to: string, event: KernelEvent): void;
   post(from: Process, address: Address, event: KernelEvent): void;
   request(from: Process, address: Address, body: unknown, options: RequestOptions): CallId;
+  /** Sends a request of a saved process again, under its old id. */
+  resend(from: Process, call: SavedCall): void;
+  /** Restores a call of a saved process that has reached `server`, or whose reply is on its way. */
+  reconnect(from: Process, call: SavedCall, server: Process | undefined): void;
   reply(server: Process, call: CallId, body: unknown): void;
   push(server: Process, call: CallId, item: unknown): void;
   feed(caller: Process, call: CallId, item: unknown): void;
@@ -100,16 +106,25 @@ export function createCalls(kernel: Kernel): Calls {
     toProcess(to.id, to.life, at - state.now, from.id, event);
   }
 
-  function newCall(from: Process, address: Address, { tag, tls }: RequestOptions, lookup: Lookup | undefined): Call {
+  function newCall(
+    from: Process,
+    address: Address,
+    body: unknown,
+    options: RequestOptions,
+    lookup: Lookup | undefined,
+    id = state.nextCall++,
+  ): Call {
     const call: Call = {
-      id: state.nextCall++,
+      id,
       caller: from,
       server: undefined,
       via: undefined,
       isAnswered: false,
       address,
-      tag,
-      tls,
+      tag: options.tag,
+      tls: options.tls,
+      body,
+      options,
       connected: false,
       toServerAt: state.now,
       toCallerAt: state.now,
@@ -123,14 +138,14 @@ export function createCalls(kernel: Kernel): Calls {
   }
 
   /** Connects and sends the request, or reports why it cannot. */
-  function open(call: Call, body: unknown, options: RequestOptions): void {
-    const { caller: from, address } = call;
+  function open(call: Call): void {
+    const { caller: from, address, body, options } = call;
     const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
     const dialed = dial(from, address, options.protocol);
     if (dialed.error !== undefined) {
       if (dialed.unknownName !== undefined && call.lookup === undefined) {
         setDeadline(call, timeoutMs);
-        lookUp(call, dialed.unknownName, body, options);
+        lookUp(call, dialed.unknownName);
       }
       // Dropped packets: TCP retries until the caller's deadline.
       else if (dialed.afterUs >= 0) fail(call, dialed.error, dialed.afterUs);
@@ -244,9 +259,20 @@ export function createCalls(kernel: Kernel): Calls {
     },
 
     request(from, address, body, options) {
-      const call = newCall(from, address, options, undefined);
-      open(call, body, options);
+      const call = newCall(from, address, body, options, undefined);
+      open(call);
       return call.id;
+    },
+
+    resend(from, { id, address, body, options }) {
+      open(newCall(from, address, body, options, undefined, id));
+    },
+
+    reconnect(from, { id, address, body, options, inputTo, heldInput }, server) {
+      const call = newCall(from, address, body, options, undefined, id);
+      Object.assign(call, { server, connected: true, isAnswered: server === undefined, inputTo, heldInput });
+      if (server !== undefined) server.hasCalls = true;
+      setDeadline(call, options.timeoutMs ?? DEFAULT_TIMEOUT_MS);
     },
 
     reply(server, id, body) {

@@ -108,13 +108,14 @@ function cpuTime(state: KernelState, process: Process): number {
   return sum;
 }
 
-function ownTime({ now, hosts }: KernelState, { cpu, host, startedAt }: Process): number {
+/** CPU time used by a process alone. */
+export function ownTime({ now, hosts }: KernelState, { cpu, host, startedAt }: Process): number {
   const undone = cpu.busyUntil > now ? (cpu.busyUntil - now) * withinLimit(cpu, coresOf(hosts.get(host))) : 0;
   return cpu.usedUs - undone + (cpu.idleMillis / 1_000) * (now - startedAt) + cpu.gets * (now - cpu.since);
 }
 
 /** CPU time used by all processes of a host since it was powered on. */
-function machineCpuTime(state: KernelState, host: string): number {
+export function machineCpuTime(state: KernelState, host: string): number {
   let sum = state.hosts.get(host)?.endedCpuUs ?? 0;
   for (const process of state.processes.values()) if (process.host === host) sum += ownTime(state, process);
   return sum;

@@ -16,9 +16,12 @@ const USUAL_BYTES = 62_914_560 * KB;
 /** Smaller files never fill the host's disk, so that a write need not add up all files. */
 const LARGE_FILE = 16 * KB * KB;
 
+/** Name of the tmpfs directories in the state of a host's Linux kernel. */
+export const TMPFS = 'tmpfs';
+
 /** Directories where a tmpfs is mounted: file systems of their own, held in memory. */
 export function memoryDirectories(host: Host): Set<string> {
-  return linuxData(host, 'tmpfs', () => new Set());
+  return linuxData(host, TMPFS, () => new Set());
 }
 
 /** Size and usage of the disk that holds a path: a mounted one, or the host's. */

@@ -19,14 +19,14 @@ interface DnsRecord {
 }
 
 interface Wire {
-  newCall(from: Process, address: Address, options: RequestOptions, lookup: Lookup | undefined): Call;
-  open(call: Call, body: unknown, options: RequestOptions): void;
+  newCall(from: Process, address: Address, body: unknown, options: RequestOptions, lookup: Lookup | undefined): Call;
+  open(call: Call): void;
   fail(call: Call, error: string, delayUs: number): void;
 }
 
 export interface Lookups {
   /** Opens the call once its address is known, or fails it. */
-  lookUp(call: Call, name: string, body: unknown, options: RequestOptions): void;
+  lookUp(call: Call, name: string): void;
   /** Handles the reply to a DNS query, or its failure. */
   lookedUp(question: Call, event: KernelEvent): void;
 }
@@ -40,36 +40,36 @@ export function createLookups(kernel: Kernel, { newCall, open, fail }: Wire): Lo
   }
 
   function query(from: Process, lookup: Lookup): void {
-    const question = newCall(from, `${lookup.server}:53`, {}, lookup);
-    open(question, { name: lookup.names[0], type: 'A' }, { timeoutMs: TIMEOUT_MS, protocol: 'udp' });
+    const question = { name: lookup.names[0], type: 'A' };
+    open(newCall(from, `${lookup.server}:53`, question, { timeoutMs: TIMEOUT_MS, protocol: 'udp' }, lookup));
   }
 
   return {
-    lookUp(call, name, body, options) {
+    lookUp(call, name) {
       const { caller } = call;
       const read = (path: string) => kernel.files.read(caller, path);
       const known = hostsEntry(read, name);
       if (known !== undefined) {
         cacheAddress(caller, name, known, 1);
-        open(call, body, options);
+        open(call);
         return;
       }
       const resolver = readResolver(read);
       const server = resolver.nameserver;
       if (server === '') fail(call, `dial tcp: lookup ${name}: no such host`, MILLISECOND);
-      else query(caller, { call: call.id, name, server, names: searchNames(name, resolver), body, options });
+      else query(caller, { call: call.id, name, server, names: searchNames(name, resolver) });
     },
 
     lookedUp({ caller, lookup }, event) {
       const waiting = lookup === undefined ? undefined : state.calls.get(lookup.call);
       if (lookup === undefined || waiting === undefined) return;
-      const { name, server, names, body, options } = lookup;
+      const { name, server, names } = lookup;
       const ok = event['ok'] === true;
       const answers = ok ? (event['body'] as { readonly answers: readonly DnsRecord[] }).answers : [];
       const address = answers.find(({ type, data }) => type === 'A' && isIpv4(data));
       if (address !== undefined) {
         cacheAddress(caller, name, address.data, address.ttlSeconds);
-        open(waiting, body, options);
+        open(waiting);
       } else if (ok && names.length > 1) {
         query(caller, { ...lookup, names: names.slice(1) });
       } else {

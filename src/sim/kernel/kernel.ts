@@ -31,6 +31,16 @@ export interface Program {
   init(process: ProcessStart): object;
   /** The processes of which it consists, its main process first, if there are several. */
   parts?(memory: unknown): readonly ProcessPart[];
+  /** Set if its processes continue where they were when a saved cluster is opened. Other programs start again. */
+  readonly saving?: Saving;
+}
+
+/** The memory, events and states of such a program are a file format: see "change the memory of a program" in CONTRIBUTING.md. */
+export interface Saving {
+  /** Version of that format. A process that was saved with another one starts again. */
+  readonly version: number;
+  /** Whether users lose something if it starts again: data, or the progress of a script. They are then told. */
+  readonly holdsData: boolean;
 }
 
 export interface ProcessStart {
@@ -73,6 +83,8 @@ export interface KernelHooks {
   ): string | undefined;
   /** Implements `Io.changeMachine`. */
   changeMachine?(kernel: Kernel, host: string, change: MachineChange): void;
+  /** Called before a new process enters its initial state. @returns true if it has put a saved state in place instead */
+  resume?(process: Process): boolean;
   /** Implements `Io.published`. */
   readonly published?: unknown;
   /** Receives the events for processes of program `external`: they leave the simulation here. */
@@ -274,7 +286,7 @@ export function createKernel(
     const process = state.processes.get(row.event['process'] as string);
     if (process === undefined || process.life !== row.event['life']) return;
     try {
-      begin(kernel, process);
+      if (hooks.resume?.(process) !== true) begin(kernel, process);
     } catch (error) {
       kernel.processes.crash(process, error);
     }

@@ -1,6 +1,6 @@
 /**
  * Writes plain data as text and reads it back, with everything that `cloneState` relies on: aliases, cycles, frozen objects and the order of keys.
- * The format may change with any commit, because only the build that wrote a text reads it.
+ * Saved sessions hold the memory of programs in this format, so later versions must still read it.
  *
  * Each value is one integer, its token. The tokens of all fields with the same name form a column, and most tokens count from the previous one
  * of their column. With gzip, such a text is a quarter smaller than one list of absolute numbers.
@@ -8,7 +8,7 @@
 import { isListOfFrozen, listOfFrozen } from './clone.ts';
 
 type Primitive = string | number | boolean | null | undefined;
-type Form = 'object' | 'array' | 'listOfFrozen' | 'map' | 'set';
+type Form = 'object' | 'array' | 'listOfFrozen' | 'map' | 'set' | 'bytes' | 'bigint';
 type Fields = Record<PropertyKey, unknown>;
 
 /** What objects of one kind have in common. A key that is a number stands for a symbol. */
@@ -46,7 +46,7 @@ const NOT_JSON: readonly Primitive[] = [undefined, Number.NaN, Number.POSITIVE_I
 const columnOf = (tokens: number[]): Column => ({ tokens, last: [0, 0, 0], next: 0 });
 
 /**
- * @param symbols  the symbols that occur as keys
+ * @param symbols  the symbols to keep as keys; fields with other symbols are left out
  * @throws         if the value is not plain data
  */
 export function pack(root: unknown, symbols: readonly symbol[] = []): string {
@@ -77,7 +77,7 @@ export function pack(root: unknown, symbols: readonly symbol[] = []): string {
     const [form, , keys] = shape;
     for (const key of keys) write((object as Fields)[typeof key === 'number' ? symbols[key]! : key], String(key));
     if (form === 'object') return;
-    const items = object instanceof Map ? [...object].flat() : [...(object as Iterable<unknown>)];
+    const items = itemsOf(object);
     tokens.push(items.length);
     for (const item of items) write(item, name);
   }
@@ -88,6 +88,11 @@ export function pack(root: unknown, symbols: readonly symbol[] = []): string {
     primitives: [...primitives.keys()].slice(NOT_JSON.length),
     columns: [...columns].map(([name, { tokens }]) => [name, tokens]),
   } satisfies Packed);
+}
+
+function itemsOf(object: object | bigint): readonly unknown[] {
+  if (typeof object === 'bigint') return [String(object)];
+  return object instanceof Map ? [...object].flat() : [...(object as Iterable<unknown>)];
 }
 
 function writeDifference({ tokens, last }: Column, kind: number, number: number): void {
@@ -104,14 +109,15 @@ function isPrimitive(value: unknown): value is Primitive {
 }
 
 function shapeOf(object: object, symbols: readonly symbol[]): Shape {
+  if (typeof object === 'bigint') return ['bigint', false, []];
+  if (object instanceof Uint8Array) return ['bytes', false, []];
   const isFrozen = Object.isFrozen(object);
   if (Array.isArray(object)) return [isListOfFrozen(object) ? 'listOfFrozen' : 'array', isFrozen, []];
   if (object instanceof Map) return ['map', isFrozen, []];
   if (object instanceof Set) return ['set', isFrozen, []];
   if (Object.getPrototypeOf(object) !== Object.prototype) throw new Error(`not plain data: ${String(object)}`);
   const keys = Reflect.ownKeys(object).map((key) => (typeof key === 'symbol' ? symbols.indexOf(key) : key));
-  if (keys.includes(-1)) throw new Error('not plain data: a key is an unknown symbol');
-  return ['object', isFrozen, keys];
+  return ['object', isFrozen, keys.filter((key) => key !== -1)];
 }
 
 /** @param symbols  the same as for `pack` */
@@ -126,7 +132,7 @@ export function unpack(text: string, symbols: readonly symbol[] = []): unknown {
   });
   const primitives = [...NOT_JSON, ...packed.primitives];
   let nextPrimitive = NOT_JSON.length;
-  const objects: object[] = [];
+  const objects: unknown[] = [];
 
   function read(column: Column): unknown {
     const token = column.tokens[column.next++]!;
@@ -150,14 +156,17 @@ export function unpack(text: string, symbols: readonly symbol[] = []): unknown {
     return fields;
   }
 
-  function readItems(form: Form, column: Column): object {
+  function readItems(form: Form, column: Column): unknown {
     const count = column.tokens[column.next++]!;
+    if (count > column.tokens.length - column.next) throw new Error('the packed text is incomplete');
     const items = form === 'map' ? new Map() : form === 'set' ? new Set() : ([] as unknown[]);
-    objects.push(items);
+    const index = objects.push(items) - 1;
     if (Array.isArray(items)) for (let i = 0; i < count; i++) items.push(read(column));
     else if (items instanceof Set) for (let i = 0; i < count; i++) items.add(read(column));
     else for (let i = 0; i < count; i += 2) items.set(read(column), read(column));
-    return form === 'listOfFrozen' ? listOfFrozen(items as unknown[]) : items;
+    if (form === 'bytes') objects[index] = Uint8Array.from(items as number[]);
+    if (form === 'bigint') objects[index] = BigInt(String(items));
+    return form === 'listOfFrozen' ? listOfFrozen(items as unknown[]) : objects[index];
   }
 
   return read(columns.get('')!);

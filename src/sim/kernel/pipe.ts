@@ -1,5 +1,6 @@
 /** Pipes of the node's kernel that carry the output of a command to its shim. */
 import type { Io } from './io.ts';
+import type { Host } from './state.ts';
 
 export interface Piece {
   readonly stream: 'stdout' | 'stderr';
@@ -13,8 +14,15 @@ export interface Pipe {
   readonly reader: string;
 }
 
+const PIPES = 'pipes';
+
 function pipes(io: Io): Map<string, Piece[]> {
-  return io.linux('pipes', () => new Map<string, Piece[]>());
+  return io.linux(PIPES, () => new Map<string, Piece[]>());
+}
+
+/** The content of a pipe, which stays in it. */
+export function unreadPieces({ linux }: Host, name: string): readonly Piece[] {
+  return (linux.get(PIPES) as ReadonlyMap<string, Piece[]> | undefined)?.get(name) ?? [];
 }
 
 /** Sends OUTPUT to the reader when the pipe was empty. */

@@ -195,6 +195,9 @@ export interface Call {
   readonly address: Address;
   readonly tag: unknown;
   readonly tls: ClientTls | undefined;
+  /** What was asked; a saved cluster sends it again when it is opened. */
+  readonly body: unknown;
+  readonly options: RequestOptions;
   /** The request has reached the server. */
   connected: boolean;
   /** Earliest time the next message in this direction may arrive, so that messages never overtake each other. */
@@ -215,8 +218,6 @@ export interface Lookup {
   readonly server: string;
   /** Names still to query (search list), the current one first. */
   readonly names: readonly string[];
-  readonly body: unknown;
-  readonly options: RequestOptions;
 }
 
 export interface NetworkState {

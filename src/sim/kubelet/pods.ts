@@ -50,6 +50,8 @@ export function podDelta(me: KubeletMemory, io: Io, delta: Delta): void {
 /** Admits or rejects a pod, adopts its running containers, and starts its statechart. */
 export function addPod(me: KubeletMemory, io: Io, pod: Pod, isStatic: boolean): void {
   const worker = newPodWorker(pod, isStatic, io.wallMs());
+  for (const container of worker.containers)
+    Object.assign(container, me.savedBackOffs?.[`${worker.uid}/${container.name}`]);
   me.pods.set(worker.uid, worker);
   const named = me.byName.get(worker.key);
   if (named === undefined) me.byName.set(worker.key, [worker.uid]);

@@ -103,6 +103,9 @@ export function adoptInto(me: KubeletMemory, io: Io, pod: PodWorker, adopted: Ad
     pod.sandboxId = ready.id;
     pod.ip = ready.ip;
     pod.additionalIps = ready.additionalIps ?? [];
+  } else if (pod.pod.status?.phase === 'Succeeded' || pod.pod.status?.phase === 'Failed') {
+    // A pod that has ended keeps showing its last address.
+    [pod.ip = '', ...pod.additionalIps] = (pod.pod.status.podIPs ?? []).map(({ ip }) => ip);
   }
   for (const worker of pod.containers) {
     const { current } = worker;

@@ -1,5 +1,6 @@
 /** Terminal of a container: the line discipline of Linux (n_tty). By default, programs read whole lines. */
 import type { Io } from '../kernel/io.ts';
+import type { Host } from '../kernel/state.ts';
 
 export interface Terminal {
   rows: number;
@@ -21,8 +22,15 @@ export type Typed =
   | { readonly k: 'end' }
   | { readonly k: 'signal'; readonly signal: 'SIGINT' | 'SIGQUIT' };
 
+const TERMINALS = 'terminals';
+
 function terminals(io: Io): Map<string, Terminal> {
-  return io.linux('terminals', () => new Map<string, Terminal>());
+  return io.linux(TERMINALS, () => new Map<string, Terminal>());
+}
+
+/** Like `terminalOf`, from outside a process. */
+export function terminalOn({ linux }: Host, name = ''): Terminal | undefined {
+  return (linux.get(TERMINALS) as ReadonlyMap<string, Terminal> | undefined)?.get(name);
 }
 
 export function openTerminal(io: Io, name: string): void {

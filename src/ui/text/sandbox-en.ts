@@ -39,7 +39,7 @@ export const sandboxEnglish = {
   opening: (percent: number) => `Replaying it, up to where it was saved: ${percent} %`,
   opened: (time: string) => `This is the moment that was saved: ${time}. Space lets time run on.`,
   continued: (lost: readonly string[]) =>
-    `Another version saved this moment: it continues from there, and nothing before can be rewound.${lost.length === 0 ? '' : ` Not carried over: ${lost.join(', ')}.`}`,
+    `Another version saved this moment: it continues from there, and nothing before can be rewound.${lost.length === 0 ? '' : ` Not carried over: ${lost.join(', ')}. These programs have ended, or begin again without what they held in memory.`}`,
   copy: 'A copy of your cluster. What stands in or is left out: cat copy.txt',
   failed: (reason: string) => `That did not work: ${reason}`,
   problems: {

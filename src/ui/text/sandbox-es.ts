@@ -37,7 +37,7 @@ export const sandboxSpanish: SandboxText = {
   opening: (percent) => `Reviviéndolo hasta donde se guardó: ${percent} %`,
   opened: (time) => `Este es el momento guardado: ${time}. Con espacio el tiempo sigue.`,
   continued: (lost) =>
-    `Otra versión guardó este momento: sigue desde ahí, y no se puede rebobinar más atrás.${lost.length === 0 ? '' : ` No se pudo conservar: ${lost.join(', ')}.`}`,
+    `Otra versión guardó este momento: sigue desde ahí, y no se puede rebobinar más atrás.${lost.length === 0 ? '' : ` No se pudo conservar: ${lost.join(', ')}. Esos programas terminaron, o empiezan de nuevo sin lo que tenían en memoria.`}`,
   copy: 'Una copia de tu clúster. Qué se sustituyó u omitió: cat copy.txt',
   failed: (reason) => `No funcionó: ${reason}`,
   problems: {

@@ -79,6 +79,7 @@ const machine = setup({
 export const alertmanagerProgram: Program = {
   name: 'alertmanager',
   machine,
+  saving: { version: 1, holdsData: true },
   init: ({ args }): Alertmanager => ({ args, config: undefined, groups: new Map(), silences: [] }),
 };
 

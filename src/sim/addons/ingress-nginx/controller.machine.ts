@@ -111,6 +111,7 @@ export const ingressNginxProgram: Program = {
   name: 'nginx-ingress-controller',
   cpu: { idleMillis: 1, eventUs: 500 },
   machine: ingressNginxMachine,
+  saving: { version: 1, holdsData: false },
   init: ({ args, env }): IngressNginx => ({
     args,
     env,

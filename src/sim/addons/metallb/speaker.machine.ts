@@ -90,6 +90,7 @@ export const metallbSpeakerProgram: Program = {
   name: 'metallb-speaker',
   cpu: { idleMillis: 1, eventUs: 200 },
   machine: metallbSpeakerMachine,
+  saving: { version: 1, holdsData: false },
   init: ({ env }): Speaker => ({
     env,
     client: undefined,

@@ -59,6 +59,7 @@ export const prometheusProgram: Program = {
   name: 'prometheus',
   cpu: { idleMillis: 3, eventUs: 2_000 },
   machine: prometheusMachine,
+  saving: { version: 1, holdsData: true },
   init: ({ args, env, config }): Prometheus => {
     const { uid = 0, gid = 0, groups = [] } = (config as Container | undefined)?.user ?? {};
     return {

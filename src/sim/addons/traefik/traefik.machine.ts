@@ -141,6 +141,7 @@ export const traefikProgram: Program = {
   name: 'traefik',
   cpu: { idleMillis: 1, eventUs: 300 },
   machine: traefikMachine,
+  saving: { version: 1, holdsData: false },
   init: ({ args, env }): Traefik => ({
     args,
     env,

@@ -64,8 +64,12 @@ export function isRecorded(value: unknown): value is KubeObject {
   return typeof value === 'object' && value !== null && (value as Recorded)[LEDGER] !== undefined;
 }
 
+/** The kind of a custom resource that was read as text is unknown until its next write. */
+const UNKNOWN_KIND: Written = Object.freeze({ schema: '', plural: '', subresources: [] });
+
 /** Converts the `managedFields` of an object that was read as text, for example from a snapshot, to a ledger. */
-export function withReadLedger(about: Written, object: KubeObject): KubeObject {
+export function withReadLedger(object: KubeObject, kind: Kind | undefined): KubeObject {
+  const about = kind === undefined ? UNKNOWN_KIND : writtenOf(kind);
   const { managedFields, ...metadata } = object.metadata;
   return { ...object, metadata, [LEDGER]: ledgerWith(about, readManagers(managedFields ?? []) ?? NOBODY) };
 }
@@ -89,7 +93,8 @@ export function recordWrite(
   }
   if (ledger === undefined) return undefined;
   const write = { writer, atMs, before: changedParts(wanted, old), after: changedParts(old, wanted) };
-  const { about, managers, writes } = ledger;
+  const { managers, writes } = ledger;
+  const about = ledger.about.plural === '' ? writtenOf(kind) : ledger.about;
   const maxRun = writer.subresource === 'status' ? 1 : MAX_RUN;
   if (isRun(writes, writer, maxRun)) {
     const last = writes[writes.length - 1]!;

@@ -5,7 +5,6 @@
  */
 import type { EtcdEvent, EtcdKeyValue } from '../../api/etcd.ts';
 import { withReadLedger } from '../../api/managed-fields/ledger.ts';
-import { type Written, writtenOf } from '../../api/managed-fields/reset-fields.ts';
 import type { EndpointSlice, KubeObject } from '../../api/types.ts';
 import type { Us } from '../../kernel/units.ts';
 import { rbacObjectChanged } from '../authorize/rbac-index.ts';
@@ -92,16 +91,10 @@ export function decodeStored(kv: EtcdKeyValue): KubeObject {
   const known = shown[kv.modRevision % SHARED_REVISIONS];
   if (known?.kv === kv) return known.object;
   const value = kv.value as KubeObject;
-  const stored = value.metadata?.managedFields === undefined ? value : withReadLedger(aboutOf(value), value);
+  const stored = value.metadata?.managedFields === undefined ? value : withReadLedger(value, kindOfObject(value));
   const object = withRevision(stored, kv.modRevision);
   shown[kv.modRevision % SHARED_REVISIONS] = { kv, object };
   return object;
-}
-
-/** For custom resources from a snapshot, the kind is unknown here, so only their own fields are used. */
-function aboutOf(value: KubeObject): Written {
-  const kind = kindOfObject(value);
-  return kind === undefined ? { schema: '', plural: '', subresources: [] } : writtenOf(kind);
 }
 
 export function withRevision(stored: KubeObject, revision: number): KubeObject {

@@ -53,6 +53,7 @@ export const cloudBalancerMachine = setup({
 export const cloudBalancerProgram: Program = {
   name: 'cloud-balancer',
   machine: cloudBalancerMachine,
+  saving: { version: 1, holdsData: false },
   init: (): CloudBalancer => ({ data: undefined, ill: new Set() }),
 };
 

@@ -59,6 +59,7 @@ export const cloudDnsMachine = setup({
 export const cloudDnsProgram: Program = {
   name: 'cloud-dns',
   machine: cloudDnsMachine,
+  saving: { version: 1, holdsData: false },
   init: (): CloudDns => ({ ill: new Set(), answers: 0 }),
 };
 

@@ -176,6 +176,7 @@ export function terminalReader(me: ShellMemory): 'shell' | 'program' | undefined
 export const busyboxProgram: Program = {
   name: 'busybox',
   machine: busyboxMachine,
+  saving: { version: 1, holdsData: true },
   parts: (memory) => taskRows(memory as ShellMemory, 0),
   init: ({ args, env, config: given }: ProcessStart): ShellMemory => {
     const config = containerConfigOf(given);

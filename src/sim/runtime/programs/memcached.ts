@@ -24,6 +24,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
 const WITH_VALUE = 'pUlumctIfnoBbR';
 
 export const memcached: Server<Memcached> = {
+  holdsData: true,
   remember: ({ env }) => ({
     store: newStore(env['MEMCACHED_VERSION'] ?? '1.6.45'),
     unfinished: new Map(),

@@ -93,6 +93,7 @@ export const nginxMachine = setup({
 export const nginxProgram: Program = {
   name: 'nginx',
   machine: nginxMachine,
+  saving: { version: 1, holdsData: false },
   parts: (memory) => partsOf(memory as NginxMemory),
   init: ({ args, env, host, config }: ProcessStart): NginxMemory => ({
     args,

@@ -68,6 +68,7 @@ export const nodeMachine = setup({
 export const nodeProgram: Program = {
   name: 'node',
   machine: nodeMachine,
+  saving: { version: 1, holdsData: true },
   init: ({ args, env, host, config }: ProcessStart): NodeMemory => {
     const version = env['NODE_VERSION'] ?? '24.0.0';
     const container = containerConfigOf(config);

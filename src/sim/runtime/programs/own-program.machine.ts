@@ -59,6 +59,7 @@ export const ownProgramMachine = setup({
 export const ownProgram: Program = {
   name: 'own-program',
   machine: ownProgramMachine,
+  saving: { version: 1, holdsData: true },
   init: ({ args: [image = '', ...command], env, config }: ProcessStart): OwnMemory => ({
     image,
     command,

@@ -35,6 +35,7 @@ export const perlMachine = setup({
 export const perlProgram: Program = {
   name: 'perl',
   machine: perlMachine,
+  saving: { version: 1, holdsData: true },
   init: ({ args }: ProcessStart): PerlMemory => ({ args }),
 };
 

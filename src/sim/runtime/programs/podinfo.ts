@@ -69,6 +69,7 @@ interface Echo {
 }
 
 export const podinfo: Server<Podinfo> = {
+  holdsData: true,
   remember: () => ({ settings: {}, isHealthy: false, isReady: false, failsOnPurpose: false, answers: {} }),
   start,
   asked,

@@ -65,6 +65,7 @@ export const pythonMachine = setup({
 export const pythonProgram: Program = {
   name: 'python',
   machine: pythonMachine,
+  saving: { version: 1, holdsData: true },
   init: ({ args, env, host, config }: ProcessStart): PythonMemory => ({
     args,
     version: env['PYTHON_VERSION'] ?? '3.14.2',

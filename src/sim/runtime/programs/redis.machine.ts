@@ -275,6 +275,7 @@ function log(io: Io, role: string, text: string): void {
 export const redisServerProgram: Program = {
   name: 'redis-server',
   machine: redisServerMachine,
+  saving: { version: 1, holdsData: true },
   init: ({ args, env, config }: ProcessStart): ServerMemory => ({
     args,
     env,
@@ -293,6 +294,7 @@ export const redisServerProgram: Program = {
 export const bitnamiRedisProgram: Program = {
   name: 'bitnami-redis',
   machine: redisServerMachine,
+  saving: { version: 1, holdsData: true },
   init: (start) => redisServerProgram.init({ ...start, args: [BITNAMI_RUN] }),
 };
 
@@ -390,6 +392,7 @@ const OPTIONS: Readonly<Record<string, 'host' | 'port' | 'password' | 'other'>> 
 export const redisClientProgram: Program = {
   name: 'redis-cli',
   machine: redisClientMachine,
+  saving: { version: 1, holdsData: false },
   init: ({ args, env, config }: ProcessStart): ClientMemory => {
     const given = { host: '127.0.0.1', port: '6379', password: env['REDISCLI_AUTH'] ?? '', other: '' };
     let at = 0;

@@ -124,6 +124,7 @@ function stop({ context }: Args<'SIGTERM'>): void {
 const agnhostProgram: Program = {
   name: 'agnhost',
   machine: serverMachine,
+  saving: { version: 1, holdsData: true },
   init: (start) => {
     const { server, args } = agnhostCommand(start.args);
     return memoryOf(server, AGNHOST[server]!, { ...start, args });
@@ -135,6 +136,11 @@ export const serverPrograms: readonly Program[] = [
   ...Object.entries(SERVERS)
     .filter(([name]) => !Object.hasOwn(AGNHOST, name))
     .map(
-      ([name, server]): Program => ({ name, machine: serverMachine, init: (start) => memoryOf(name, server, start) }),
+      ([name, server]): Program => ({
+        name,
+        machine: serverMachine,
+        saving: { version: 1, holdsData: server.holdsData === true },
+        init: (start) => memoryOf(name, server, start),
+      }),
     ),
 ];

@@ -44,6 +44,8 @@ export interface Reply {
 
 /** Methods that a server does not need are left out. */
 export interface Server<State extends object = object> {
+  /** Its memory has data of its users, or the progress of its work, which a new start would lose. */
+  readonly holdsData?: true;
   remember(start: ProcessStart): State;
   start(run: Run<State>): void;
   asked?(run: Run<State>, asked: Asked): void;

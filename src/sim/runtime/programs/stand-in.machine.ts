@@ -83,6 +83,7 @@ export const standInMachine = setup({
 export const standInProgram: Program = {
   name: 'stand-in',
   machine: standInMachine,
+  saving: { version: 1, holdsData: false },
   init: ({ args: [image = '', ...command], env, config }: ProcessStart): StandInMemory => ({
     image,
     command,

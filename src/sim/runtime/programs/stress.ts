@@ -65,6 +65,7 @@ function runSeconds({ io, me }: Run): number {
 }
 
 export const stress: Server<Hogs> = {
+  holdsData: true,
   remember: () => ({ bytes: 0 }),
   start(run) {
     const { args } = run.me;
@@ -99,6 +100,7 @@ const NG_SWITCHES = /^--(aggressive|metrics|metrics-brief|perf|times|tz|verify)$
 const DAY_SECONDS = 86_400;
 
 export const stressNg: Server<Hogs> = {
+  holdsData: true,
   remember: () => ({ bytes: 0 }),
   start(run) {
     const args = run.me.args

@@ -1,0 +1,17 @@
+import type { ClusterImage, HostImage } from './cluster-image.ts';
+
+/** Whether a replay has arrived at the objects and files of a saved image. It may have more files, and other texts in its Events. */
+export function isSameCluster(saved: ClusterImage, replayed: ClusterImage): boolean {
+  return Object.entries(saved.hosts).every(([name, host]) => {
+    const other = replayed.hosts[name];
+    const hasFile = ([path, file]: [string, unknown]) => JSON.stringify(file) === JSON.stringify(other?.files[path]);
+    return other !== undefined && objectsOf(host) === objectsOf(other) && Object.entries(host.files).every(hasFile);
+  });
+}
+
+function objectsOf({ etcd = {} }: HostImage): string {
+  const keys = Object.values(etcd).flatMap((data) => Object.entries(data.keys));
+  return JSON.stringify(
+    keys.flatMap(([key, { value }]) => (key.startsWith('/registry/events/') ? [] : [[key, value]])),
+  );
+}

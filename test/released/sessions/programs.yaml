@@ -1,0 +1,1 @@
+{workers: 2, addons: {prometheus: true}}
