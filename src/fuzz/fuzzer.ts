@@ -32,6 +32,7 @@ import { type CommittedWrite, findCommittedWrite } from './kill-after-commit.ts'
 import { POLICY_KINDS, wronglyRouted } from './network-policies.ts';
 import { FAULT_KINDS, randomFault } from './random-fault.ts';
 import { ask, randomRequest, WORK_KINDS, type WorkKind } from './random-requests.ts';
+import { checkSaving } from './saving-law.ts';
 
 export interface FuzzOptions {
   readonly stormSeconds?: number | undefined;
@@ -43,6 +44,8 @@ export interface FuzzOptions {
   readonly tell?: ((line: string) => void) | undefined;
   /** Called with the world before the start; tests use it to plant a bug. */
   readonly look?: ((world: World) => void) | undefined;
+  /** Changes the saved image of law S; tests use it to plant a loss. */
+  readonly changeImage?: ((json: string) => string) | undefined;
 }
 
 export interface SeedResult {
@@ -97,6 +100,9 @@ const MAX_IDLE_ROWS = 80;
 /** Every tenth seed is replayed to check determinism; the fifth after each continues from a saved image. */
 const REPLAY_EVERY = 10;
 const REOPEN_AT = 5;
+/** These seeds end with law S, see saving-law.ts. The period shares no factor with the others, so it meets every kind of cluster. */
+const SAVE_EVERY = 3;
+const SAVE_AT = 0;
 /** The third after each has a storage driver, and StatefulSets with volumes. */
 const VOLUMES_AT = 3;
 /** The machines of these seeds are in a cloud. */
@@ -114,6 +120,8 @@ export function fuzzSeed(seed: number, options: FuzzOptions = {}): SeedResult {
   let notConverged: string[] = [];
   try {
     notConverged = runPhases(run, options);
+    if (violations.length + notConverged.length === 0 && seed % SAVE_EVERY === SAVE_AT)
+      note(run, checkSaving(run.world, options.changeImage));
     if (violations.length === 0 && seed % REPLAY_EVERY === 0) replay(run);
   } catch (error) {
     const lines = error instanceof Error ? (error.stack ?? error.message).split('\n') : [String(error)];

@@ -1,7 +1,7 @@
 /** Random requests to a cluster, as users send them. */
 import type { HttpRequest } from '../sim/api/http.ts';
 import { configFromKubeconfig } from '../sim/client/api-client.ts';
-import type { ClientTls } from '../sim/kernel/io.ts';
+import type { CallId, ClientTls } from '../sim/kernel/io.ts';
 import { nextInt, type RandomStream } from '../sim/kernel/random.ts';
 import { objectsOf } from '../sim/observe.ts';
 import type { World } from '../sim/world.ts';
@@ -206,12 +206,24 @@ function withVolume(labels: object, container: object): object {
 
 /** Sends a request to the API server, as administrator or with the given certificate. */
 export function ask(world: World, body: HttpRequest, as?: ClientTls): boolean {
+  return send(world, body, as) !== undefined;
+}
+
+/** @returns the call; undefined if the request could not be sent */
+export function send(world: World, body: HttpRequest, as?: ClientTls): CallId | undefined {
   const text = world.kernel.state.hosts.get('laptop')?.files.get(ADMIN)?.content;
   const found = configFromKubeconfig(text, ADMIN, 'kubectl/v1.36.2');
-  if (!found.ok) return false;
+  if (!found.ok) return undefined;
   const { server, tls } = found.config;
-  return world.inject({ type: 'request', host: 'laptop', address: server, body, tls: as ?? tls, timeoutMs: TIMEOUT_MS })
-    .ok;
+  const result = world.inject({
+    type: 'request',
+    host: 'laptop',
+    address: server,
+    body,
+    tls: as ?? tls,
+    timeoutMs: TIMEOUT_MS,
+  });
+  return result.ok ? result.call : undefined;
 }
 
 function anyOf(

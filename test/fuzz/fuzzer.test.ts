@@ -86,6 +86,15 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
     );
   });
 
+  it.each([
+    ['field ownership', '"managedFields"', /^only before saving: GET .*"owners":\[\[/],
+    ['the memory of programs', '"processes"', /cache\/exec.*value/],
+  ])('finds a saved cluster that has lost %s', (_, field, detail) => {
+    const changeImage = (json: string) => json.replaceAll(field, '"forgotten"');
+    const { violations } = fuzzSeed(6, { changeImage, stormSeconds: 5 });
+    expect(violations).toMatchObject([{ law: 'S', detail: expect.stringMatching(detail) }]);
+  });
+
   it('detects randomness that does not come from the seed', () => {
     const { violations } = fuzzSeed(10, { look: usesUnseededRandomness, stormSeconds: 5 });
     expect(violations.map(({ detail }) => detail)).toContain('the same session lived another life');
