@@ -55,6 +55,10 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
     expect([...violations, ...notConverged]).toEqual([]);
   });
 
+  it('sees a restart count survive an eviction that the kubelet could not report before its own restart', () => {
+    expect(fuzzSeed(33).violations).toEqual([]);
+  });
+
   it.each<[string, Bug, RegExp]>([
     ['an API server that binds a pod twice', bindsTwice, /^K4: .* moved from /],
     ['a CNI plugin that assigns one address to two pods', forgetsAddresses, /^K6: .* both have IP /],

@@ -14,7 +14,6 @@ import type { Container, Pod, Volume } from '../api/types.ts';
 import { deepFreeze } from '../kernel/clone.ts';
 import type { Io } from '../kernel/io.ts';
 import { makeDirectory } from './host-path.ts';
-import type { PodWorker } from './worker.ts';
 
 const CLAIMS_DIRECTORY = '/var/lib/copy/claims';
 /** Volumes that need no driver and no server. */
@@ -57,17 +56,6 @@ export function withStandIns(copy: CopiedNode, pod: Pod): Pod {
     volumes: volumes?.map((volume) => standInVolume(copy, pod, volume)),
   };
   return deepFreeze({ ...pod, spec });
-}
-
-/** Takes over a pod that ran on the original node. @returns false for any other pod */
-export function continueCopiedPod(copy: CopiedNode, worker: PodWorker): boolean {
-  if (!copy.pods.includes(worker.uid)) return false;
-  const { containerStatuses = [], initContainerStatuses = [] } = worker.pod.status ?? {};
-  for (const { name, restartCount } of [...containerStatuses, ...initContainerStatuses]) {
-    const container = worker.containers.find((each) => each.name === name);
-    if (container !== undefined && restartCount > 0) container.attempt = restartCount;
-  }
-  return true;
 }
 
 /** Creates the directories that stand in for the pod's claims. Every user may write there. */

@@ -166,7 +166,7 @@ function containerStatus(
     lastState,
     // An init container is ready once it has succeeded, a sidecar while it runs.
     ready: worker.kind === 'init' ? isDone : isRunning && worker.ready,
-    restartCount: Math.max(0, current?.config.attempt ?? 0),
+    restartCount: Math.max(0, current?.config.attempt ?? worker.attempt),
     image: image?.repoTags[0] ?? spec?.image ?? '',
     imageID: current === undefined ? '' : (image?.repoDigests[0] ?? current.config.imageRef),
     ...(current === undefined ? {} : { containerID: `containerd://${current.id}` }),

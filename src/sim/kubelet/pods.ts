@@ -8,7 +8,7 @@ import type { Delta } from '../client/informer.ts';
 import { klog } from '../client/klog.ts';
 import type { Io } from '../kernel/io.ts';
 import { admit } from './admission.ts';
-import { continueCopiedPod, makeClaimDirectories, withStandIns } from './copied-pods.ts';
+import { makeClaimDirectories, withStandIns } from './copied-pods.ts';
 import { forgetPod } from './forget-pod.ts';
 import type { KubeletMemory } from './memory.ts';
 import { mirrorChanged, mirrorGone, reconcileMirror, removeMirror } from './mirrors.ts';
@@ -47,11 +47,20 @@ export function podDelta(me: KubeletMemory, io: Io, delta: Delta): void {
   else changed(me, io, worker, runnable);
 }
 
+/** Restart counts go on from the pod's status, even if the runtime has no container left to tell them. */
+function continueCounts({ savedBackOffs }: KubeletMemory, { uid, pod, containers }: PodWorker): void {
+  const statuses = [...(pod.status?.containerStatuses ?? []), ...(pod.status?.initContainerStatuses ?? [])];
+  for (const container of containers) {
+    const restarts = statuses.find(({ name }) => name === container.name)?.restartCount ?? 0;
+    if (restarts > 0) container.attempt = restarts;
+    Object.assign(container, savedBackOffs?.[`${uid}/${container.name}`]);
+  }
+}
+
 /** Admits or rejects a pod, adopts its running containers, and starts its statechart. */
 export function addPod(me: KubeletMemory, io: Io, pod: Pod, isStatic: boolean): void {
   const worker = newPodWorker(pod, isStatic, io.wallMs());
-  for (const container of worker.containers)
-    Object.assign(container, me.savedBackOffs?.[`${worker.uid}/${container.name}`]);
+  continueCounts(me, worker);
   me.pods.set(worker.uid, worker);
   const named = me.byName.get(worker.key);
   if (named === undefined) me.byName.set(worker.key, [worker.uid]);
@@ -61,7 +70,8 @@ export function addPod(me: KubeletMemory, io: Io, pod: Pod, isStatic: boolean): 
   me.adopted?.delete(worker.uid);
   const isOver = pod.status?.phase === 'Failed' || pod.status?.phase === 'Succeeded';
   if (me.copy !== undefined) makeClaimDirectories(io, pod);
-  const isAdmitted = adopted !== undefined || (me.copy !== undefined && continueCopiedPod(me.copy, worker));
+  // A copied pod was admitted by the original node.
+  const isAdmitted = adopted !== undefined || me.copy?.pods.includes(worker.uid) === true;
   if (!isOver && !isAdmitted && pod.metadata.deletionTimestamp === undefined) {
     const verdict = admit(me, worker);
     if (verdict !== undefined) {
