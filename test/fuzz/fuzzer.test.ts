@@ -55,8 +55,9 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
     expect([...violations, ...notConverged]).toEqual([]);
   });
 
-  it('sees a restart count survive an eviction that the kubelet could not report before its own restart', () => {
-    expect(fuzzSeed(33).violations).toEqual([]);
+  it('sees a restart count survive an unreported eviction, and a storage driver register after a full disk', () => {
+    const { violations, notConverged } = fuzzSeed(33);
+    expect([...violations, ...notConverged]).toEqual([]);
   });
 
   it.each<[string, Bug, RegExp]>([

@@ -85,7 +85,13 @@ function look(me: Registrar, io: Io): void {
   klog(io, 'I', 'main.go:172', `"CSI driver name" csiDriverName="${me.driver}"`);
   klog(io, 'I', 'node_register.go:56', `"Starting Registration Server" socketPath="${socketOf(me)}"`);
   io.listenAt(socketOf(me));
-  io.raise({ type: 'REGISTERED' });
+  if (io.readFile(socketOf(me)) !== undefined) io.raise({ type: 'REGISTERED' });
+  else {
+    // The kubelet finds a driver only by that file.
+    const error = `listen unix ${socketOf(me)}: bind: no space left on device`;
+    klog(io, 'E', 'node_register.go:60', `"Failed to listen on socket" err="${error}"`);
+    io.exit(1);
+  }
 }
 
 function* driverName(socket: string): Steps<string> {
