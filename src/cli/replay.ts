@@ -1,14 +1,16 @@
 /** `replay`: runs a saved session again and prints its trace. */
-import type { FirstWorld } from '../released/simulator-0.1.0.js';
+import type { FirstSession, FirstWorld } from '../released/simulator-0.1.0.js';
+import { inSlices } from '../shell/run-in-slices.ts';
 import { exactSession, type SavedSession, withCredentials } from '../shell/session-text.ts';
 import { parseDuration } from '../sim/api/time.ts';
 import { newestFirst } from '../sim/kernel/trace.ts';
 import { SIMULATOR_ID } from '../sim/simulator-id.ts';
 import { type TraceRow, traceRowsOf } from '../sim/trace-words.ts';
-import { replaySession } from '../sim/world.ts';
+import { replayInPieces } from '../sim/world.ts';
 import { formatMoment } from '../ui/parts/clock.ts';
+import { decideLanguage } from '../ui/text/language.ts';
 import { type CommandRun, complain, exitStatus } from './command.ts';
-import { readSession } from './saved-session.ts';
+import { withSession } from './saved-session.ts';
 
 export const runReplay: CommandRun = async (parsed, context) => {
   const [file] = parsed.operands;
@@ -17,18 +19,20 @@ export const runReplay: CommandRun = async (parsed, context) => {
   const until = asked === undefined ? undefined : parseDuration(asked);
   if (asked !== undefined && until === undefined)
     return complain(context, `--until takes a time such as 90s or 5m, not ${JSON.stringify(asked)}.`, exitStatus.usage);
-  const session = readSession(file, context.platform.brotli);
-  if (typeof session === 'string') return complain(context, session, exitStatus.failed);
-  // Another version may have taken other steps, which only a whole replay shows.
-  const isForeign = session.version === 2 && session.simulator !== SIMULATOR_ID;
-  const whole = isForeign ? await runAgain(session, undefined) : undefined;
-  if (whole !== undefined && whole.hash !== session.hash)
+  const language = decideLanguage(undefined, context.environment) ?? 'en';
+  const done = await withSession(file, context, language, async (session, onShare) => ({
+    session,
+    replayed: await replayUntil(session, until, onShare),
+  }));
+  if (!done.ok) return complain(context, done.message, done.status);
+  const { session, replayed } = done;
+  if (replayed === undefined)
     return complain(
       context,
       `${file} was saved by another version, which runs it differently. To continue from where it stood: k8s-descompuesto --state FILE`,
       exitStatus.failed,
     );
-  const { rows, isWhole, steps, atUs, hash } = (until === undefined && whole) || (await runAgain(session, until));
+  const { rows, isWhole, steps, atUs, hash } = replayed;
   const isSame = until !== undefined || hash === session.hash;
   if (parsed.switches.has('json')) {
     context.stdout.write(
@@ -59,9 +63,25 @@ interface Replayed {
   readonly hash: string;
 }
 
-async function runAgain(session: SavedSession, until: number | undefined): Promise<Replayed> {
+type OnShare = (share: number) => void;
+
+/** @returns undefined if another version took other steps, which only a whole replay shows */
+async function replayUntil(
+  session: SavedSession,
+  until: number | undefined,
+  onShare: OnShare,
+): Promise<Replayed | undefined> {
+  if (session.version === 1 || session.simulator === SIMULATOR_ID) return runAgain(session, until, onShare);
+  const whole = await runAgain(session, undefined, onShare);
+  if (whole.hash !== session.hash) return undefined;
+  return until === undefined ? whole : runAgain(session, until, onShare);
+}
+
+async function runAgain(session: SavedSession, until: number | undefined, onShare: OnShare): Promise<Replayed> {
   const world =
-    session.version === 1 ? await firstWorld(session, until) : replaySession(await exactSession(session), until);
+    session.version === 1
+      ? await inSlices(await firstPieces(session, until), onShare)
+      : await inSlices(replayInPieces(await exactSession(session), until), onShare);
   const { trace, state } = world.kernel;
   return {
     rows: traceRowsOf(world, Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
@@ -72,7 +92,10 @@ async function runAgain(session: SavedSession, until: number | undefined): Promi
   };
 }
 
-async function firstWorld(session: SavedSession & { version: 1 }, until: number | undefined): Promise<FirstWorld> {
+async function firstPieces(
+  session: FirstSession,
+  until: number | undefined,
+): Promise<Generator<number, FirstWorld, void>> {
   const released = await import('../released/simulator-0.1.0.js');
-  return released.replaySession(withCredentials(session, released.credentialsOf(session.spec)), until);
+  return released.replayInPieces(withCredentials(session, released.credentialsOf(session.spec)), until);
 }

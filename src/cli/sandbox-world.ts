@@ -3,11 +3,11 @@ import { bootedWorld, bootUntilReady } from '../lessons/booted-world.ts';
 import { openSession } from '../shell/open-session.ts';
 import { createWorld, NAMED_CLUSTERS } from '../sim/world.ts';
 import type { TutorOpening } from '../ui/set-up.ts';
-import { type Language, textFor } from '../ui/text/language.ts';
+import type { Language } from '../ui/text/language.ts';
 import { clusterFromFlags } from './cluster-flags.ts';
 import type { CommandContext } from './command.ts';
 import type { Parsed } from './flags.ts';
-import { readSession } from './saved-session.ts';
+import { type Refusal, withSession } from './saved-session.ts';
 
 const defaultSeed = 1;
 const mostWorkersTried = 50;
@@ -24,17 +24,11 @@ export async function openNamed(parsed: Parsed, context: CommandContext): Promis
   return { world: createWorld(spec, defaultSeed) };
 }
 
-/** @returns an error message when the file cannot be opened */
 export async function openMoment(
   path: string,
   language: Language,
-  { platform, stdout }: CommandContext,
-): Promise<TutorOpening | string> {
-  const session = readSession(path, platform.brotli);
-  if (typeof session === 'string') return session;
-  const { opening } = textFor(language).sandbox;
-  // Replaying a long session takes a while, so show progress; the tutor's screen is not open yet.
-  const opened = await openSession(session, (share) => stdout.write(`\r${opening(Math.floor(100 * share))}`));
-  stdout.write('\r\x1b[K');
-  return { ...opened, isOld: true };
+  context: CommandContext,
+): Promise<TutorOpening | Refusal> {
+  const opened = await withSession(path, context, language, openSession);
+  return opened.ok ? { world: opened.world, continued: opened.continued, isOld: true } : opened;
 }

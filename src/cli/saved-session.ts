@@ -1,41 +1,87 @@
-/** Reads a saved session from a file or from the text that `share` prints. */
+/** Opens a saved session from a file or from the text that `share` prints. */
 import { readText } from '../node/read-text.ts';
-import type { Brotli } from '../platform/platform.ts';
 import type { OpenedSession } from '../shell/open-session.ts';
-import { type SavedSession, type SessionProblem, sessionFromText } from '../shell/session-text.ts';
+import { type SavedSession, sessionFromText, type Unopened } from '../shell/session-text.ts';
+import { trySession } from '../shell/try-session.ts';
 import { formatMoment } from '../ui/parts/clock.ts';
 import { readRecording } from '../ui/player.ts';
+import { type Language, textFor } from '../ui/text/language.ts';
+import { type CommandContext, exitStatus } from './command.ts';
+
+export interface Refusal {
+  readonly ok: false;
+  readonly message: string;
+  readonly status: number;
+  readonly isMissing?: boolean;
+}
 
 /** Shared text, or a link of the web page with it, is accepted in place of a file name, but it cannot be saved to. */
 export function isSharedText(given: string): boolean {
   return /^\W*(https?:\S*moment=)?k8sd\d+\./.test(given);
 }
 
-/** @returns the session, or an error message */
-export function readSession(given: string, brotli: Brotli | undefined): SavedSession | string {
+/** Reads and checks a session, then passes it to `use`, with a function that shows the progress of a long replay. */
+export async function withSession<Result>(
+  given: string,
+  context: CommandContext,
+  language: Language,
+  use: (session: SavedSession, onShare: (share: number) => void) => Promise<Result>,
+): Promise<({ readonly ok: true } & Result) | Refusal> {
   const isText = isSharedText(given);
   const name = isText ? 'the shared text' : given;
+  const refuse = (message: string) => ({ ok: false, message, status: exitStatus.failed }) as const;
   let content = given;
   try {
     if (!isText) content = readText(given);
   } catch (error) {
-    const why =
-      error instanceof Error && 'code' in error && error.code === 'ENOENT'
-        ? 'there is no such file'
-        : 'it cannot be read';
-    return `${name}: ${why}.`;
+    const isMissing = error instanceof Error && 'code' in error && error.code === 'ENOENT';
+    return { ...refuse(`${name}: ${isMissing ? 'there is no such file' : 'it cannot be read'}.`), isMissing };
   }
   if (!isText && readRecording(content))
-    return `${name} is a recording of the terminal, not a saved cluster. To play it: k8s-descompuesto play ${given}`;
-  const read = sessionFromText(content, brotli);
-  return read.ok ? read.session : `${name} ${PROBLEMS[read.problem]}`;
+    return refuse(
+      `${name} is a recording of the terminal, not a saved cluster. To play it: k8s-descompuesto play ${given}`,
+    );
+  const progress = createProgressLine(context, language);
+  const read = sessionFromText(content, context.platform.brotli);
+  const tried = await trySession(read, (session) => use(session, progress.show));
+  progress.clear();
+  if (tried.ok) return tried;
+  const status = tried.problem === 'damaged' ? exitStatus.usage : exitStatus.failed;
+  return { ok: false, message: `${name} ${describe(tried)}`, status };
 }
 
-const PROBLEMS: Readonly<Record<SessionProblem, string>> = {
-  foreign: 'is no saved session.',
-  damaged: 'is damaged: some of it is missing or changed. Copy it again, whole.',
-  newer: 'comes from a newer version of k8s-descompuesto: update, then open it.',
-};
+function describe({ problem, place, reason = 'is missing or has a wrong value' }: Unopened): string {
+  if (problem === 'foreign') return 'is no saved session.';
+  if (problem === 'newer') return 'comes from a newer version of k8s-descompuesto: update, then open it.';
+  const what = place === undefined ? 'some of it is missing or changed' : `${place} ${reason}`;
+  return `is damaged: ${what}. Copy it again, whole.`;
+}
+
+const QUIET_MS = { terminal: 500, pipe: 3_000 };
+/** Without a terminal, only a replay that will take longer than this is reported, and that often. */
+const LONG_MS = 30_000;
+
+function createProgressLine({ stdout, stderr }: CommandContext, language: Language) {
+  const { opening, stillOpening } = textFor(language).sandbox;
+  const startMs = performance.now();
+  let nextMs = stdout.isTTY ? QUIET_MS.terminal : QUIET_MS.pipe;
+  let isShown = false;
+  return {
+    show(share: number) {
+      const tookMs = performance.now() - startMs;
+      if (tookMs < nextMs) return;
+      const [isLong, percent] = [tookMs > share * LONG_MS, Math.floor(100 * share)];
+      if (stdout.isTTY) {
+        stderr.write(`\r${isLong ? stillOpening(percent) : opening(percent)}\x1b[K`);
+        isShown = true;
+      } else if (isLong) {
+        stderr.write(`${stillOpening(percent)}\n`);
+        nextMs = tookMs + LONG_MS;
+      }
+    },
+    clear: () => void (isShown && stderr.write('\r\x1b[K')),
+  };
+}
 
 /** The message shown when a session comes from another version: what was lost. */
 export function aboutContinued({ world, continued }: OpenedSession): string {

@@ -16,7 +16,7 @@ import { type CommandContext, type CommandRun, complain, exitStatus } from './co
 import type { Parsed } from './flags.ts';
 import { runInteractiveShell } from './interactive-shell.ts';
 import { wholeNumber } from './numbers.ts';
-import { aboutContinued, isSharedText, readSession } from './saved-session.ts';
+import { aboutContinued, isSharedText, withSession } from './saved-session.ts';
 
 /** How long a script may go on when nobody reads its output. It may have no end, as with `kubectl get --watch`. */
 const UNREAD_LIMIT_MS = 5_000;
@@ -66,15 +66,14 @@ async function scriptOf(
 /** Opens the session of `--state`, or creates a cluster and boots it. @returns an error message when that fails */
 async function worldOf(parsed: Parsed, context: CommandContext): Promise<World | string> {
   const { values } = parsed;
-  const { platform, stderr } = context;
+  const { environment, platform, stderr } = context;
   const state = values.get('state');
-  const saved = state === undefined ? undefined : readSession(state, platform.brotli);
-  if (saved !== undefined && typeof saved !== 'string') {
-    const opened = await openSession(saved);
-    if (opened.continued !== undefined) stderr.write(`${aboutContinued(opened)}\n`);
-    return opened.world;
+  if (state !== undefined) {
+    const opened = await withSession(state, context, decideLanguage(undefined, environment) ?? 'en', openSession);
+    if (opened.ok && opened.continued !== undefined) stderr.write(`${aboutContinued(opened)}\n`);
+    if (opened.ok) return opened.world;
+    if (opened.isMissing !== true) return opened.message;
   }
-  if (typeof saved === 'string' && !saved.endsWith('there is no such file.')) return saved;
   const seed = wholeNumber(values.get('seed') ?? '1', 0, Number.MAX_SAFE_INTEGER);
   if (seed === undefined) return `--seed takes a whole number, not ${JSON.stringify(values.get('seed'))}.`;
   const spec = clusterFromFlags(parsed, context);

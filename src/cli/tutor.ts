@@ -53,8 +53,8 @@ export const runTutor: CommandRun = async (parsed, context) => {
   const opened = await (state === undefined
     ? openNamed(parsed, context)
     : openMoment(state, settled.language, context));
-  if (typeof opened !== 'string') return openTutor(settled, context, opened);
-  return complain(context, opened, state === undefined ? exitStatus.usage : exitStatus.failed);
+  if (typeof opened === 'string') return complain(context, opened, exitStatus.usage);
+  return 'message' in opened ? complain(context, opened.message, opened.status) : openTutor(settled, context, opened);
 };
 
 export function settle({ switches, values, lists }: Parsed, { environment, stdin, stdout }: CommandContext): Settled {

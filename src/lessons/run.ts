@@ -9,6 +9,7 @@ import { isPassive, type Lesson, type Question } from './lesson.ts';
 import { isOnlyMirror } from './mirror-pod.ts';
 import { lookAhead } from './predict-goals.ts';
 import type { Prepared } from './prepare.ts';
+import { stepAfterEdit, stepIdsOf } from './step-after-edit.ts';
 import { showingCommand } from './verdicts.ts';
 
 export interface GoalState {
@@ -52,6 +53,8 @@ export interface RunState {
 /** Data for resuming a lesson later, without its cluster. */
 export interface KeptRun {
   readonly state: RunState;
+  /** Ids of the lesson's steps, to find the place again after the lesson was edited. Absent in older files. */
+  readonly stepIds?: readonly string[];
   /** Commands the learner has run. */
   readonly typed: readonly string[];
   readonly witness: SavedEvidence;
@@ -128,9 +131,10 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     cause: undefined,
     solved: [],
     shortCut: undefined,
+    goals: {},
     ...kept?.state,
-    goals: Object.fromEntries(Object.keys(lesson.goals).map((id) => [id, kept?.state.goals[id] ?? unseen])),
   };
+  state = fitted(state, kept?.stepIds, lesson);
 
   const step = () => lesson.steps[state.stepIndex]!;
   const set = (change: (draft: Draft) => void) => {
@@ -217,14 +221,10 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
       });
     },
     rewrite(next) {
-      const { id } = step();
+      state = fitted(state, stepIdsOf(lesson), next);
+      for (const goal of settled.keys()) if (!state.solved.includes(goal)) settled.delete(goal);
       lesson = next;
       witness = createEvidenceRecorder(next);
-      const index = next.steps.findIndex((candidate) => candidate.id === id);
-      set((draft) => {
-        draft.stepIndex = index >= 0 ? index : Math.min(draft.stepIndex, next.steps.length - 1);
-        draft.goals = Object.fromEntries(Object.keys(next.goals).map((goal) => [goal, draft.goals[goal] ?? unseen]));
-      });
     },
     async observe() {
       const { now } = prepared.world;
@@ -271,7 +271,7 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
         for (const [id] of open) draft.goals[id] = { ...(draft.goals[id] ?? unseen), expectedAt: expected[id] };
       });
     },
-    keep: () => ({ state, typed: typed(), witness: witness.keep() }),
+    keep: () => ({ state, stepIds: stepIdsOf(lesson), typed: typed(), witness: witness.keep() }),
     isStepDone() {
       const { ask, goals, id } = step();
       return (
@@ -282,6 +282,29 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     isFinished: () => unsolved().length === 0 && state.stepIndex === lesson.steps.length - 1,
   };
   return run;
+}
+
+/**
+ * Adapts the state to a lesson that may have been edited since. Hints that are gone stay in it, because they were help.
+ * @param before  ids of the steps that the state refers to
+ */
+function fitted(state: RunState, before: readonly string[] | undefined, lesson: Lesson): RunState {
+  const ids = stepIdsOf(lesson);
+  const stepIndex = stepAfterEdit(state.stepIndex, before, ids);
+  const answers = Object.entries(state.answers).flatMap(([id, option]) => {
+    const was = before?.indexOf(id) ?? -1;
+    const step = lesson.steps[was < 0 ? ids.indexOf(id) : stepAfterEdit(was, before, ids)];
+    const isSameQuestion = step !== undefined && (step.id === id || before?.includes(step.id) === false);
+    return isSameQuestion && step.ask?.options.includes(option) ? [[step.id, option]] : [];
+  });
+  return {
+    ...state,
+    stepIndex,
+    farthest: Math.max(stepIndex, stepAfterEdit(state.farthest, before, ids)),
+    answers: Object.fromEntries(answers),
+    goals: Object.fromEntries(Object.keys(lesson.goals).map((id) => [id, state.goals[id] ?? unseen])),
+    solved: state.solved.filter((id) => Object.hasOwn(lesson.goals, id)),
+  };
 }
 
 /** Groups of goals that must be met together: those of each step, and those that no step lists. */

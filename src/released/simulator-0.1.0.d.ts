@@ -15,6 +15,7 @@ export interface FirstSession {
 
 /** A world of that simulator: nothing else can run it. */
 export interface FirstWorld extends Traced {
+  readonly kernel: Traced['kernel'] & { nextAt(): number | undefined };
   readonly now: number;
   hashChain(): string;
 }

@@ -35,8 +35,10 @@ export function applyDifference(from: Json, difference: Json): Json {
   const { [GONE]: gone, ...changes } = difference as Fields;
   if (Array.isArray(from)) {
     const list: Json[] = from.slice(0, gone as number);
-    for (const [index, change] of Object.entries(changes))
+    for (const [index, change] of Object.entries(changes)) {
+      if (!(Number(index) <= list.length)) throw new RangeError(`the list has no item ${index}`);
       list[Number(index)] = applyDifference(from[Number(index)], change);
+    }
     return list;
   }
   const fields: Record<string, Json> = { ...(from as Fields) };

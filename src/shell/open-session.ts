@@ -9,8 +9,11 @@ import { isSameCluster } from '../sim/image/same-cluster.ts';
 import { SIMULATOR_ID } from '../sim/simulator-id.ts';
 import { type ClusterImage, replayInPieces, type World, worldFromImage } from '../sim/world.ts';
 import { inSlices } from './run-in-slices.ts';
+import { DamagedSession } from './session-check/damage.ts';
 import { exactSession, type SavedSession, wholeImage, withCredentials } from './session-text.ts';
 import { type History, runTwin } from './twin-session.ts';
+
+const HOUR_US = 3_600_000_000;
 
 export interface OpenedSession {
   readonly world: World;
@@ -56,6 +59,8 @@ async function openFirst(session: FirstSession, onShare: (share: number) => void
   const released = await import('../released/simulator-0.1.0.js');
   const whole = withCredentials(session, released.credentialsOf(session.spec));
   const world = await inSlices(released.replayInPieces(whole), (share) => onShare(share / 2));
+  if ((world.kernel.nextAt() ?? session.at) < session.at - HOUR_US)
+    throw new DamagedSession({ place: 'at', reason: 'is long after its last event' });
   const image = JSON.parse(JSON.stringify(released.imageOf(world))) as ClusterImage;
   return continueFrom(whole, image, (share) => onShare((1 + share) / 2));
 }

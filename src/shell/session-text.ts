@@ -10,6 +10,7 @@ import { hashText } from '../sim/kernel/hash.ts';
 import { kubeadmFiles } from '../sim/kubeadm/files.ts';
 import type { ClusterImage, ClusterSpec, Session } from '../sim/world.ts';
 import { applyDifference, differenceOf } from './json-difference.ts';
+import { type Damage, damageIn } from './session-check/damage.ts';
 
 const FORMAT = 'k8sd';
 const VERSION = 2;
@@ -26,7 +27,7 @@ export type SharedSession = Omit<Session, 'origin' | 'image'> & {
 
 export type SavedSession = FirstSession | Session | SharedSession;
 
-export type SessionProblem =
+type SessionProblem =
   /** Not a session. */
   | 'foreign'
   /** Incomplete or changed. */
@@ -34,9 +35,15 @@ export type SessionProblem =
   /** Written by a later version of the program. */
   | 'newer';
 
-export type ReadSession =
-  | { readonly ok: true; readonly session: SavedSession }
-  | { readonly ok: false; readonly problem: SessionProblem };
+/** Why a session cannot be opened; for a damaged one also where, if that is known. */
+export type Unopened = {
+  readonly ok: false;
+  readonly problem: SessionProblem;
+  readonly place?: Damage['place'] | undefined;
+  readonly reason?: Damage['reason'];
+};
+
+export type ReadSession = { readonly ok: true; readonly session: SavedSession } | Unopened;
 
 export async function sessionToText(session: Session, brotli: Brotli | undefined): Promise<string> {
   // The JSON round trip copies frozen objects that the world shares, and drops undefined fields before the comparison.
@@ -144,24 +151,10 @@ export function sessionFromJson(text: string): ReadSession {
     return { ok: false, problem: 'foreign' };
   if ('version' in value && typeof value.version === 'number' && value.version > VERSION)
     return { ok: false, problem: 'newer' };
-  return isSession(value) ? { ok: true, session: value } : { ok: false, problem: 'damaged' };
-}
-
-function isSession(value: object): value is SavedSession {
-  return (
-    'version' in value &&
-    (value.version === 1 || (value.version === 2 && 'simulator' in value && 'image' in value)) &&
-    'seed' in value &&
-    typeof value.seed === 'number' &&
-    'inputs' in value &&
-    Array.isArray(value.inputs) &&
-    'spec' in value &&
-    typeof value.spec === 'object' &&
-    'step' in value &&
-    typeof value.step === 'number' &&
-    'at' in value &&
-    typeof value.at === 'number'
-  );
+  const damage = damageIn(value);
+  return damage === undefined
+    ? { ok: true, session: value as SavedSession }
+    : { ok: false, problem: 'damaged', ...damage };
 }
 
 function checksum(text: string): string {

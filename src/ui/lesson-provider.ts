@@ -54,7 +54,7 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
   };
   /** Reads the file again before saving, so as not to overwrite progress of a second running tutor. */
   const readAgain = () => {
-    const { progress: saved, state } = loadProgress(options.files, options.progressPath, { putAside: false });
+    const { progress: saved, state } = loadProgress(options.files, options.progressPath);
     if (isSaved && state === 'read') progress = { ...saved, lessons: { ...progress.lessons, ...saved.lessons } };
   };
   /** @returns the problem if saving failed */

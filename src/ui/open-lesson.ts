@@ -3,7 +3,7 @@
 import { commandsBeforeAnswer } from '../lessons/demonstration.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { afterSuccess } from '../lessons/review.ts';
-import type { Run } from '../lessons/run.ts';
+import type { KeptRun, Run } from '../lessons/run.ts';
 import { newTermsByStep } from '../lessons/terms.ts';
 import type { SaveProblem } from '../platform/save-problem.ts';
 import { hashText } from '../sim/kernel/hash.ts';
@@ -52,8 +52,11 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
   // Use another seed after each success, so that the same fault looks different.
   const seedOf = ({ world }: Lesson) => world.seed + (known?.unaided.length ?? 0);
   const path = savedLessonPath(options.progressPath, first.id);
-  const opened = keepsProgress ? await openSavedLesson(files, path, describe(first), options.onShare) : 'none';
-  const left = typeof opened === 'string' ? undefined : opened;
+  const opened = keepsProgress
+    ? await openSavedLesson(files, options.progressPath, first.id, options.onShare)
+    : undefined;
+  const left = opened && 'world' in opened ? opened : undefined;
+  const keptAside = opened && 'file' in opened ? opened : undefined;
   const resumeAt = known && !known.done ? Math.min(known.step, first.steps.length - 1) : 0;
 
   let seed = left?.lesson.seed ?? seedOf(first);
@@ -98,7 +101,7 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
   let spoken: Language = 'en';
   if (!left) for (let step = 0; step < resumeAt; step++) run.next();
   /** Whether this success is already saved in the progress. */
-  let isCounted = run.isSolved();
+  let isCounted = left !== undefined && wasSolved(left.lesson.run);
   /** Whether the lesson was read to its end; next time, it starts from the beginning. */
   let isOver = false;
 
@@ -124,7 +127,7 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
     const { world } = run.prepared;
     const startMs = performance.now();
     const { commands } = cluster.history;
-    const lesson = { ...begun, seed, describedAs: describe(rewriting.lesson), run: run.keep(), commands };
+    const lesson = { ...begun, seed, run: run.keep(), commands };
     saveProblem = keepLesson(files, path, world, lesson) ?? saveProblem;
     const atMs = performance.now();
     kept = { what: achieved(), inputs: world.inputs.length, atMs, tookMs: atMs - startMs };
@@ -148,7 +151,8 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
 
   const newTerms = newTermsByStep(first, options.knownTerms);
   const lessonRun: LessonRun = {
-    arrival: left ? 'back' : opened === 'lost' || resumeAt > 0 ? 'lost' : 'new',
+    arrival: left ? 'back' : keptAside || resumeAt > 0 ? 'lost' : 'new',
+    arrivalNotes: { keptAside, lost: left?.lost ?? [], hasOldCluster: begun.describedAs !== describe(first) },
     typedBefore: left?.lesson.run.typed ?? [],
     get autoplay() {
       return autoplayOf(run, spoken);
@@ -238,13 +242,22 @@ function describe({ world }: Lesson): string {
   return hashText(JSON.stringify(world)).toString(16);
 }
 
-/** @returns the moment at which the learner started */
+/** Whether it was solved with the goals that it had then. */
+function wasSolved({ state: { goals, solved } }: KeptRun): boolean {
+  return solved.length > 0 && Object.keys(goals).every((id) => solved.includes(id));
+}
+
+/** @returns when, and in which cluster, the learner started */
 function beginningOf(
-  { prepared: { world } }: Run,
+  { lesson, prepared: { world } }: Run,
   left?: OpenedLesson,
-): Pick<SavedLesson, 'beganAtUs' | 'inputsBefore'> {
-  const { beganAtUs = world.now, inputsBefore = world.inputs.length } = left?.lesson ?? {};
-  return { beganAtUs, inputsBefore };
+): Pick<SavedLesson, 'beganAtUs' | 'inputsBefore' | 'describedAs'> {
+  const {
+    beganAtUs = world.now,
+    inputsBefore = world.inputs.length,
+    describedAs = describe(lesson),
+  } = left?.lesson ?? {};
+  return { beganAtUs, inputsBefore, describedAs };
 }
 
 /** Callbacks from the cluster to its lesson. */

@@ -4,6 +4,7 @@
  */
 
 import { InputError } from '../platform/input-error.ts';
+import { aboutArrival } from './arrival.ts';
 import { describeChanges, describeCluster } from './cluster-words.ts';
 import { createFind } from './find.ts';
 import { homeChoices, progressIn } from './home-choices.ts';
@@ -231,6 +232,7 @@ export async function startPlainTutor(options: PlainOptions): Promise<Remote> {
     cluster = started.cluster;
     shell = cluster.shell();
     told = cluster.cluster();
+    if (started.arrival !== 'new') say(aboutArrival(started, text(), ':restart'));
     say(text().plain.lessonHelp);
     tellStep();
   };

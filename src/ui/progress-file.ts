@@ -5,6 +5,7 @@ import type { Success } from '../lessons/review.ts';
 import type { Files } from '../platform/files.ts';
 import { fileNameOf, joinPath } from '../platform/path.ts';
 import type { SaveProblem } from '../platform/save-problem.ts';
+import { readOwnFile, setAside } from './set-aside.ts';
 
 export const progressVersion = 1;
 
@@ -35,7 +36,7 @@ export function progressPath(directory: string): string {
  */
 export function loadProgress(files: Files, path: string, options = { putAside: true }): LoadedProgress {
   const empty: Progress = { version: progressVersion, lessons: {} };
-  const content = files.read(path);
+  const content = readOwnFile(files, path);
   if (content === undefined) return { state: 'new', progress: empty };
   const parsed = parseProgress(content);
   if (parsed !== 'damaged' && parsed !== 'newer') return { state: 'read', progress: parsed };
@@ -79,12 +80,4 @@ function isLessonProgress(value: unknown): value is LessonProgress {
 
 function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-/** Renames an unusable file. @returns its new name */
-function setAside(files: Files, path: string, why: 'damaged' | 'newer'): string {
-  for (let number = 1; ; number++) {
-    const kept = `${path}.${why}-${number}`;
-    if (files.look(kept) === undefined) return fileNameOf(files.rename(path, kept) ? kept : path);
-  }
 }

@@ -1,6 +1,6 @@
 /** Files of the sandbox, all beside the progress file: saved sessions, shared texts and generated lessons. */
 import type { Files } from '../platform/files.ts';
-import { folderOf, joinPath } from '../platform/path.ts';
+import { fileNameOf, folderOf, joinPath } from '../platform/path.ts';
 import type { SaveProblem } from '../platform/save-problem.ts';
 
 export interface SavedMoment {
@@ -24,13 +24,22 @@ export function saveMoment(files: Files, directory: string, name: string, text: 
 /** File name of the session saved automatically when the user leaves the sandbox. */
 export const lastMoment = 'last-cluster';
 
+export function lastMomentPath(directory: string): string {
+  return joinPath(directory, `${lastMoment}${ending}`);
+}
+
+/** @returns the name that the sandbox's menu shows for a file */
+export function momentName(path: string): string {
+  return fileNameOf(path).slice(0, -ending.length);
+}
+
 /** Replaces the automatically saved session. */
 export function keepLastMoment(files: Files, directory: string, text: string): void {
-  files.save(joinPath(directory, `${lastMoment}${ending}`), `${text}\n`);
+  files.save(lastMomentPath(directory), `${text}\n`);
 }
 
 export function hasLastMoment(files: Files, directory: string): boolean {
-  return files.look(joinPath(directory, `${lastMoment}${ending}`)) !== undefined;
+  return files.look(lastMomentPath(directory)) !== undefined;
 }
 
 /** @returns the lesson's folder, or the problem if saving failed */
@@ -52,7 +61,7 @@ export function saveLesson(
 export function savedMoments(files: Files, directory: string): readonly SavedMoment[] {
   return (files.list(directory) ?? [])
     .filter((name) => name.endsWith(ending))
-    .map((name) => ({ name: name.slice(0, -ending.length), path: joinPath(directory, name) }))
+    .map((name) => ({ name: momentName(name), path: joinPath(directory, name) }))
     .map((moment) => ({ moment, changedAtMs: files.look(moment.path)?.changedAtMs ?? 0 }))
     .sort((a, b) => b.changedAtMs - a.changedAtMs)
     .map(({ moment }) => moment);

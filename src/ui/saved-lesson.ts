@@ -6,12 +6,18 @@ import type { KeptRun } from '../lessons/run.ts';
 import type { Files } from '../platform/files.ts';
 import { folderOf, joinPath } from '../platform/path.ts';
 import type { SaveProblem } from '../platform/save-problem.ts';
+import { sessionFromJson, type Unopened } from '../shell/session-text.ts';
+import { tryToOpen } from '../shell/try-session.ts';
 import type { World } from '../sim/world.ts';
 import type { TypedCommand } from './history.ts';
+import { sandboxDirectory } from './sandbox-files.ts';
+import { readOwnFile } from './set-aside.ts';
+import { type KeptAside, keepAside } from './unopened-session.ts';
 
+/** `shell/session-check/lesson.ts` checks these fields. */
 export interface SavedLesson {
   readonly seed: number;
-  /** The lesson's cluster description when it began, to detect a changed lesson. */
+  /** Hash of the lesson's `world` when its cluster was made, to tell the learner when that has changed. */
   readonly describedAs: string;
   /** When the learner started: virtual time, and number of earlier inputs. */
   readonly beganAtUs: number;
@@ -35,68 +41,40 @@ export function keepLesson(files: Files, path: string, world: World, lesson: Sav
 export interface OpenedLesson {
   readonly lesson: SavedLesson;
   readonly world: World;
+  /** What could not be carried over from the saved cluster. */
+  readonly lost: readonly string[];
 }
 
 /**
- * @param describedAs  the lesson's current cluster description
- * @param onShare      called with the progress of opening it, 0…1
- * @returns `none` when nothing was saved, `lost` when it cannot be restored
+ * The file needs none of the lesson's manifests, so it opens whatever has changed in them. One that cannot be opened is set aside.
+ * @param onShare  called with the progress of opening it, 0…1
+ * @returns undefined when nothing was saved
  */
 export async function openSavedLesson(
   files: Files,
-  path: string,
-  describedAs: string,
+  progressPath: string,
+  id: string,
   onShare: (share: number) => void,
-): Promise<OpenedLesson | 'lost' | 'none'> {
-  const text = files.read(path);
-  if (text === undefined) return 'none';
-  const { sessionFromJson } = await import('../shell/session-text.ts');
+): Promise<OpenedLesson | KeptAside | undefined> {
+  const path = savedLessonPath(progressPath, id);
+  const text = readOwnFile(files, path);
+  if (text === undefined) return undefined;
   const read = sessionFromJson(text);
-  const lesson = read.ok && 'lesson' in read.session ? read.session.lesson : undefined;
-  if (!read.ok || !isSavedLesson(lesson) || lesson.describedAs !== describedAs) return 'lost';
-  const { openSession } = await import('../shell/open-session.ts');
-  try {
-    const { world, continued } = await openSession(read.session, onShare, MOST_ROWS);
-    // When restored from an image, earlier commands can no longer be undone.
-    const past = continued ? { beganAtUs: world.now, inputsBefore: 0, commands: [] } : {};
-    return { lesson: { ...lesson, ...past }, world };
-  } catch {
-    return 'lost';
-  }
+  const lesson = read.ok && 'lesson' in read.session ? (read.session.lesson as SavedLesson) : undefined;
+  const refuse = (why: Unopened) => {
+    const whole = why.problem === 'newer' ? text : why.place?.startsWith('lesson') && withoutLesson(text);
+    const copy = whole ? { directory: sandboxDirectory(progressPath), name: id, text: whole } : undefined;
+    return keepAside(files, path, why, copy);
+  };
+  if (lesson === undefined) return refuse(read.ok ? { ok: false, problem: 'damaged', place: 'lesson' } : read);
+  const opened = await tryToOpen(read, onShare, MOST_ROWS);
+  if (!opened.ok) return refuse(opened);
+  const { world, continued } = opened;
+  // When restored from an image, earlier commands can no longer be undone.
+  const past = continued ? { beganAtUs: world.now, inputsBefore: 0, commands: [] } : {};
+  return { lesson: { ...lesson, ...past }, world, lost: continued?.lost ?? [] };
 }
 
-function isSavedLesson(value: unknown): value is SavedLesson {
-  if (!isRecord(value) || !isRecord(value['run']) || !isRecord(value['run']['state'])) return false;
-  const { commands, run } = value;
-  const { state, typed, witness } = run as Record<string, unknown>;
-  const { answers, farthest, goals, hints, isSolutionShown, solved, stepIndex } = state as Record<string, unknown>;
-  return (
-    typeof value['describedAs'] === 'string' &&
-    [value['seed'], value['beganAtUs'], value['inputsBefore'], stepIndex, farthest].every(Number.isInteger) &&
-    [typed, hints, solved].every(isTexts) &&
-    isKeptWitness(witness) &&
-    typeof isSolutionShown === 'boolean' &&
-    isRecord(answers) &&
-    isTexts(Object.values(answers)) &&
-    isRecord(goals) &&
-    Object.values(goals).every((goal) => isRecord(goal) && typeof goal['met'] === 'boolean') &&
-    Array.isArray(commands) &&
-    commands.every((each) => isRecord(each) && typeof each['line'] === 'string' && Number.isInteger(each['inputs']))
-  );
-}
-
-function isKeptWitness(value: unknown): boolean {
-  return (
-    isRecord(value) &&
-    isTexts(value['commands']) &&
-    [value['evidence'], value['outcomes']].every((found) => isRecord(found) && isTexts(Object.values(found)))
-  );
-}
-
-function isTexts(value: unknown): value is readonly string[] {
-  return Array.isArray(value) && value.every((text) => typeof text === 'string');
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
+function withoutLesson(text: string): string {
+  return JSON.stringify({ ...JSON.parse(text), lesson: undefined });
 }

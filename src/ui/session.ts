@@ -1,6 +1,7 @@
 /** The open cluster, lesson and shell of the tutor, and switching between screens and lessons. */
 import { InputError } from '../platform/input-error.ts';
 import type { World } from '../sim/world.ts';
+import { aboutArrival } from './arrival.ts';
 import { offerFromStart } from './command-offer.ts';
 import { createExamSession, type ExamSession } from './exam/exam-session.ts';
 import { filteredScene, filterLessons } from './filtered-scene.ts';
@@ -14,6 +15,7 @@ import { createState, type Screen, type UiState } from './state.ts';
 import type { Text } from './text/en.ts';
 import { textFor } from './text/language.ts';
 import type { TutorOptions } from './tutor.ts';
+import { keepLastAside } from './unopened-session.ts';
 import type { ClusterProvider, LessonRun, LessonSummary, ShellSession } from './view.ts';
 import { startOver } from './xray/place.ts';
 
@@ -141,8 +143,15 @@ export function createSession(
     state.isZoomed = false;
     state.scroll.lesson = 0;
     // The first screen runs fast; the sandbox runs at 1×, so that a fault is visible before the cluster repairs it.
-    if (!started && !sandboxShell) cluster.setSpeed(1);
+    if (!started && !sandboxShell) {
+      cluster.setSpeed(1);
+      protectLastCluster();
+    }
     openShell();
+  };
+  const protectLastCluster = () => {
+    const aside = keepLastAside(files, sandboxDirectory(options.progressPath));
+    if (aside) state.message = `${text().save.lastCluster} ${text().save.keptAside(aside)} ${state.message}`.trim();
   };
   const comeBack = (left: LessonRun, itsShell: ShellPane) => {
     run = left;
@@ -257,10 +266,10 @@ export function createSession(
       if (isPreparing) return;
       if (options.isOnlyLesson && run) return session.say(text().lesson.onlyLesson);
       if (id === undefined) {
-        const isLastKept =
-          !sandboxShell && !options.isSandbox && hasLastMoment(files, sandboxDirectory(options.progressPath));
+        const isFirstVisit = !sandboxShell && !options.isSandbox;
         enter(undefined);
-        if (isLastKept) session.say(text().sandbox.lastKept);
+        if (isFirstVisit && hasLastMoment(files, sandboxDirectory(options.progressPath)))
+          session.say(text().sandbox.lastKept);
         return;
       }
       if (kept?.id === id && !kept.run.view(state.language).isFinished) return comeBack(kept.run, kept.shell);
@@ -270,7 +279,7 @@ export function createSession(
           if (!started) return;
           enter(started);
           if (shell) kept = { id, run: started, shell };
-          if (started.arrival !== 'new') session.say(text().lesson.arrival[started.arrival]);
+          if (started.arrival !== 'new') session.say(aboutArrival(started, text(), 'Esc r'));
         }),
       );
     },

@@ -5,20 +5,21 @@ import type { ExamPlan } from '../lessons/exam-plan.ts';
 import { openLessons } from '../lessons/open-lessons.ts';
 import type { Files } from '../platform/files.ts';
 import type { OutsideEditor } from '../platform/outside-editor.ts';
-import type { Brotli, Platform } from '../platform/platform.ts';
-import { type OpenedSession, openSession } from '../shell/open-session.ts';
+import type { Platform } from '../platform/platform.ts';
+import type { OpenedSession } from '../shell/open-session.ts';
 import { createWorld, NAMED_CLUSTERS, rememberKubeadmFiles, type World } from '../sim/world.ts';
 import { homeSpeed } from './first-frame.ts';
 import { laptopShell } from './laptop-shell.ts';
 import { createLessonProvider } from './lesson-provider.ts';
 import type { Watch } from './lesson-reload.ts';
-import type { SavedTalk } from './present/saved-talk.ts';
+import type { OpenedTalk } from './present/saved-talk.ts';
 import type { Talk } from './present/talk.ts';
 import { type LoadedProgress, loadProgress, progressPath, progressVersion } from './progress-file.ts';
 import { type Attach, createWorldProvider } from './provider.ts';
 import { type Language, textFor } from './text/language.ts';
 import type { Theme } from './theme.ts';
 import type { TutorOptions } from './tutor.ts';
+import type { KeptAside } from './unopened-session.ts';
 
 /** Time spent booting the cluster before the first frame; the rest of the boot is visible. */
 const bootBeforeFirstFrameMs = 1;
@@ -78,8 +79,10 @@ export async function setUpTutor(
   let { language } = settings;
   if (outside) outside.aboutVi = () => textFor(language).outsideEditor.aboutVi;
   const shellOptions = { brotli, edit: settings.edit ?? outside?.edit, language: () => language };
+  const interrupted =
+    opening.talk && (await (await import('./present/saved-talk.ts')).openTalk(files, directory, opening.talk.resumed));
   /** The cluster of an interrupted talk, used once: if its lesson is opened again, it starts with a new cluster. */
-  let resumed = opening.talk?.resumed;
+  let resumed = interrupted && 'talk' in interrupted ? interrupted : undefined;
   return {
     platform,
     theme,
@@ -108,7 +111,7 @@ export async function setUpTutor(
           const earlier = { history: run.typed, inputsBefore };
           return createRun(lesson, enter(left.world, { ...shellOptions, earlier }), undefined, run);
         }
-        const before = resumed?.lesson === lesson.id ? await worldOf(resumed, brotli) : undefined;
+        const before = resumed?.talk.lesson === lesson.id ? resumed.opened.world : undefined;
         resumed = undefined;
         return createRun(
           lesson,
@@ -142,11 +145,13 @@ export async function setUpTutor(
     },
     exam: opening.exam,
     progressPath: path,
-    message: aboutProgress(loaded, language) || complaint || aboutWorld(opening, language),
+    message:
+      aboutProgress(loaded, language) || aboutTalk(interrupted, language) || complaint || aboutWorld(opening, language),
     lessonId: opening.lessonId,
     isAuto: opening.isAuto === true,
     talk: opening.talk && {
       ...opening.talk,
+      resumed: resumed?.talk,
       isAuto: opening.isAuto === true,
       lessonOf,
       directory,
@@ -163,6 +168,14 @@ function aboutProgress(loaded: LoadedProgress, language: Language): string {
   return loaded.state === 'newer' ? save.newer(loaded.keptAs) : '';
 }
 
+function aboutTalk(interrupted: OpenedTalk | KeptAside | undefined, language: Language): string {
+  const { sandbox, save } = textFor(language);
+  if (interrupted === undefined) return '';
+  if ('file' in interrupted) return `${save.talk} ${save.keptAside(interrupted)}`;
+  const { continued } = interrupted.opened;
+  return continued ? sandbox.continued(continued.lost) : '';
+}
+
 function aboutWorld({ continued, world }: TutorOpening, language: Language): string {
   if (continued === undefined && world?.spec.copy !== undefined) return textFor(language).sandbox.copy;
   return continued === undefined ? '' : textFor(language).sandbox.continued(continued.lost);
@@ -172,10 +185,4 @@ function aboutWorld({ continued, world }: TutorOpening, language: Language): str
 async function watchIn(files: Files): Promise<Watch> {
   const { watchLesson } = await import('../lessons/watch.ts');
   return (folder, onRead) => watchLesson(files, folder, onRead);
-}
-
-/** @returns undefined if the saved session cannot be read */
-async function worldOf({ session }: SavedTalk, brotli: Brotli | undefined): Promise<World | undefined> {
-  const read = (await import('../shell/session-text.ts')).sessionFromText(session, brotli);
-  return read.ok ? (await openSession(read.session)).world : undefined;
 }

@@ -9,6 +9,7 @@ import type { TrafficView } from './map/traffic-view.ts';
 import type { GoalView, QuestionView, TaskView, VerdictView } from './task-view.ts';
 import type { Text } from './text/en.ts';
 import type { Language } from './text/language.ts';
+import type { KeptAside } from './unopened-session.ts';
 import type { Inspection, TabId } from './xray/inspection.ts';
 
 /** Health of an item; the theme defines its glyph and colour. `untold`: not revealed to the learner yet. */
@@ -410,6 +411,14 @@ export interface LessonRun {
   readonly autoplay: Autoplay;
   /** Whether the cluster is new, restored (`back`), or new because the saved one could not be restored (`lost`). */
   readonly arrival: 'back' | 'lost' | 'new';
+  readonly arrivalNotes?: {
+    /** The saved file, if it could not be opened. */
+    readonly keptAside: KeptAside | undefined;
+    /** What could not be carried over from the saved cluster. */
+    readonly lost: readonly string[];
+    /** The lesson would make another cluster now. */
+    readonly hasOldCluster: boolean;
+  };
   /** Commands from before the lesson was saved. */
   readonly typedBefore: readonly string[];
   /** Why progress could not be saved, if so. */

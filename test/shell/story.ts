@@ -4,6 +4,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createGateway } from '../../src/shell/gateway.ts';
+import { sessionFromJson } from '../../src/shell/session-text.ts';
 import { createShell, type Shell } from '../../src/shell/shell.ts';
 import { createWorld, parseClusterSpec, type World } from '../../src/sim/world.ts';
 
@@ -123,6 +124,9 @@ export async function playStory(path: string): Promise<{ readonly wanted: string
   end();
   const [crash] = world.crashes;
   if (crash !== undefined) throw new Error(`${crash.process}: ${crash.error}`);
+  // Whatever a user has done, the saved session must not count as damaged.
+  const read = sessionFromJson(JSON.stringify(world.save()));
+  if (!read.ok) throw new Error(`the saved session does not open: ${JSON.stringify(read)}`);
   const said = formatStory({ ...story, scenes });
   if (process.env['UPDATE_GOLDEN'] === '1' && said !== wanted) {
     writeFileSync(path, said);

@@ -1,12 +1,14 @@
 /** Actions of the sandbox menus: inject a fault; save, share and reopen a cluster. */
 
-import type { ReadSession } from '../../shell/session-text.ts';
+import { sessionFromText } from '../../shell/session-text.ts';
+import { tryToOpen } from '../../shell/try-session.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../sim/world.ts';
 import { askForName } from '../find.ts';
 import { type MenuChoice, type MenuKind, type MenuState, menuRows } from '../menu.ts';
 import { formatTime } from '../parts/clock.ts';
-import { sandboxDirectory, saveLesson, saveMoment } from '../sandbox-files.ts';
+import { lastMomentPath, sandboxDirectory, saveLesson, saveMoment } from '../sandbox-files.ts';
 import type { Session } from '../session.ts';
+import { keepLastAside } from '../unopened-session.ts';
 
 export function menuActions(session: Session) {
   const { state } = session;
@@ -86,17 +88,18 @@ export function menuActions(session: Session) {
     const { shared, sharedInBrowser } = session.text().sandbox;
     session.say(download ? sharedInBrowser : shared(path));
   };
-  const openText = async (text: string) => {
-    const { sessionFromText } = await import('../../shell/session-text.ts');
-    const read: ReadSession = sessionFromText(text, brotli);
-    if (!read.ok) return session.say(session.text().sandbox.problems[read.problem]);
-    const { openSession } = await import('../../shell/open-session.ts');
-    const { world, continued } = await openSession(read.session, (share) =>
+  const openFile = async (path: string) => {
+    const opened = await tryToOpen(sessionFromText(files.read(path) ?? '', brotli), (share) =>
       session.sayMeanwhile(session.text().sandbox.opening(Math.floor(100 * share))),
     );
-    session.openSandbox(world, true);
-    const { sandbox } = session.text();
+    const { sandbox, save } = session.text();
+    if (!opened.ok) {
+      const aside = path === lastMomentPath(directory()) ? keepLastAside(files, directory(), opened) : undefined;
+      return session.say(aside ? save.keptAside(aside) : sandbox.unopened(opened));
+    }
+    const { world, continued } = opened;
     session.say(continued ? sandbox.continued(continued.lost) : sandbox.opened(formatTime(world.now, false)));
+    session.openSandbox(world, true);
   };
   const tell = (work: Promise<void>) =>
     session.prepare(
@@ -113,7 +116,7 @@ export function menuActions(session: Session) {
       case 'cluster':
         return session.openSandbox(createWorld(NAMED_CLUSTERS[choice.name as keyof typeof NAMED_CLUSTERS], 1), false);
       case 'open':
-        return void tell(openText(files.read(choice.path) ?? ''));
+        return void tell(openFile(choice.path));
       case 'lesson':
         return void tell(makeLesson());
       case 'save':

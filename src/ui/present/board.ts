@@ -4,6 +4,7 @@
  */
 import type { Files } from '../../platform/files.ts';
 import { joinPath } from '../../platform/path.ts';
+import { setAside } from '../set-aside.ts';
 import type { Language } from '../text/language.ts';
 
 export interface Presentation {
@@ -67,7 +68,9 @@ export function rehearsalOf(files: Files, directory: string, lesson: string): re
 }
 
 export function keepRehearsal(files: Files, directory: string, lesson: string, seconds: readonly number[]): void {
-  writeJson(files, joinPath(directory, 'rehearsals.json'), { ...rehearsals(files, directory), [lesson]: seconds });
+  const path = joinPath(directory, 'rehearsals.json');
+  if (files.look(path) !== undefined && readJson(files, path) === undefined) setAside(files, path, 'damaged');
+  writeJson(files, path, { ...rehearsals(files, directory), [lesson]: seconds });
 }
 
 function rehearsals(files: Files, directory: string): Readonly<Record<string, unknown>> {

@@ -10,7 +10,7 @@ import { keepRehearsal, type Presentation, rehearsalOf, writeBoard } from './boa
 import { createPresenter, type Presenter } from './presenter.ts';
 import type { Room } from './room.ts';
 import { withRoom } from './room-stage.ts';
-import { forgetTalk, type SavedTalk, saveTalk } from './saved-talk.ts';
+import { forgetTalk, progressIn, type SavedTalk, saveTalk, stepsOfBeats } from './saved-talk.ts';
 import { createTalkClock, isRehearsal, planFor } from './talk-clock.ts';
 
 const ownAddress = 'https://www.npmjs.com/package/k8s-descompuesto';
@@ -135,6 +135,7 @@ export function present(session: Session, talk: Talk): Presenter {
           spent: clock.spent(),
           lesson: id,
           progress,
+          steps: stepsOfBeats(script),
           screen: state.terminal.scrollback.lines,
           session: cluster.save(),
         });
@@ -148,7 +149,8 @@ export function present(session: Session, talk: Talk): Presenter {
       const before = toResume?.lesson === id ? toResume : undefined;
       toResume = undefined;
       if (before) state.terminal.scrollback.lines.splice(0, Number.POSITIVE_INFINITY, ...before.screen);
-      return before?.progress;
+      const script = scripts.get(id);
+      return before && script && progressIn(script, before);
     },
   });
   if (!talk.room) return presenter;

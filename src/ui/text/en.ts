@@ -1,6 +1,7 @@
 import { glossaryEnglish } from '../../lessons/glossary-en.ts';
 import { explainSaveProblem } from '../../platform/save-problem.ts';
 import { whyEnglish } from '../../why/words-en.ts';
+import type { KeptAside } from '../unopened-session.ts';
 import { examEnglish } from './exam-en.ts';
 import { learningEnglish } from './learning-en.ts';
 import { mapEnglish } from './map-en.ts';
@@ -215,6 +216,10 @@ export const en = {
     arrival: {
       back: 'Your cluster is as you left it.',
       lost: 'This is a fresh cluster: the one you left could not be brought back.',
+      fresh: 'This is a fresh cluster.',
+      partly: 'Your cluster is back.',
+      changed: (restart: string) =>
+        `The lesson has changed since; if the two no longer fit, ${restart} starts it over.`,
     },
     noCommand: 'The text of this step shows no command: this one is yours to find.',
     onlyLesson: 'This page has only this lesson.',
@@ -380,6 +385,11 @@ export const en = {
     damaged: (file: string) => `The progress file was damaged; it is kept as ${file} and a new one begins.`,
     newer: (file: string) =>
       `The progress file comes from a newer version; it is kept as ${file} and a new one begins.`,
+    keptAside: ({ isNewer, place, file, moment }: KeptAside) =>
+      `The saved file ${isNewer ? 'comes from a newer version' : 'is damaged'} and is kept as ${file}.${moment === undefined ? '' : ` The sandbox (S) has its cluster as ${moment}.`}${place === undefined ? '' : ` Wrong: ${place}.`}`,
+    notCarriedOver: (lost: readonly string[]) => `Not carried over: ${lost.join(', ')}.`,
+    lastCluster: 'Your last cluster cannot be opened.',
+    talk: 'The interrupted talk cannot continue.',
     problem: explainSaveProblem,
   },
   noTerminal: `k8s-descompuesto is a tutor that fills a terminal, and there is none here

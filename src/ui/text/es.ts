@@ -226,6 +226,9 @@ export const es: Text = {
     arrival: {
       back: 'Tu clúster está tal como lo dejaste.',
       lost: 'Este clúster es nuevo: el que dejaste no se pudo recuperar.',
+      fresh: 'Este clúster es nuevo.',
+      partly: 'Tu clúster ha vuelto.',
+      changed: (restart) => `La lección cambió desde entonces; si ya no encajan, ${restart} la empieza de nuevo.`,
     },
     noCommand: 'El texto de este paso no muestra ningún comando: este lo encuentras tú.',
     onlyLesson: 'Esta página solo tiene esta lección.',
@@ -368,6 +371,11 @@ export const es: Text = {
     damaged: (file) => `El archivo de progreso estaba dañado; se conserva como ${file} y empieza uno nuevo.`,
     newer: (file) =>
       `El archivo de progreso es de una versión más nueva; se conserva como ${file} y empieza uno nuevo.`,
+    keptAside: ({ isNewer, place, file, moment }) =>
+      `El archivo guardado ${isNewer ? 'es de una versión más nueva' : 'está dañado'} y se conserva como ${file}.${moment === undefined ? '' : ` El modo libre (S) tiene su clúster como ${moment}.`}${place === undefined ? '' : ` Incorrecto: ${place}.`}`,
+    notCarriedOver: (lost) => `No se pudo conservar: ${lost.join(', ')}.`,
+    lastCluster: 'Tu último clúster no se puede abrir.',
+    talk: 'La charla interrumpida no puede continuar.',
     problem: ({ path, cause, detail }) => `No se puede guardar ${path}: ${saveAdvice[cause](detail)}.`,
   },
   noTerminal: `k8s-descompuesto es un tutor que ocupa una terminal, y aquí no hay ninguna

@@ -1,4 +1,4 @@
-import type { SessionProblem } from '../../shell/session-text.ts';
+import type { Unopened } from '../../shell/session-text.ts';
 
 /** Texts of the sandbox and its menus. */
 export const sandboxEnglish = {
@@ -38,15 +38,18 @@ export const sandboxEnglish = {
   lastKept: 'Your last cluster was kept: Esc, then S opens it.',
   opening: (percent: number) => `Replaying it, up to where it was saved: ${percent} %`,
   opened: (time: string) => `This is the moment that was saved: ${time}. Space lets time run on.`,
+  stillOpening: (percent: number) =>
+    `Replaying a long session: ${percent} %. Ctrl-C stops it; the file stays as it is.`,
   continued: (lost: readonly string[]) =>
     `Another version saved this moment: it continues from there, and nothing before can be rewound.${lost.length === 0 ? '' : ` Not carried over: ${lost.join(', ')}. These programs have ended, or begin again without what they held in memory.`}`,
   copy: 'A copy of your cluster. What stands in or is left out: cat copy.txt',
   failed: (reason: string) => `That did not work: ${reason}`,
-  problems: {
-    foreign: 'This is not a saved moment.',
-    damaged: 'This moment is damaged: some of it is missing or changed. Copy it again, whole.',
-    newer: 'This moment comes from a newer version: update k8s-descompuesto, then open it.',
-  } satisfies Record<SessionProblem, string> as Record<SessionProblem, string>,
+  unopened: ({ problem, place }: Unopened) =>
+    ({
+      foreign: 'This is not a saved moment.',
+      damaged: `This moment is damaged: ${place === undefined ? 'some of it is missing or changed' : `${place} is missing or wrong`}. Copy it again, whole.`,
+      newer: 'This moment comes from a newer version: update k8s-descompuesto, then open it.',
+    })[problem],
   asks: {
     HOST: 'On which machine?',
     PROCESS: 'Which process?',

@@ -36,15 +36,17 @@ export const sandboxSpanish: SandboxText = {
   lastKept: 'Tu último clúster se guardó: con Esc y luego S lo abres.',
   opening: (percent) => `Reviviéndolo hasta donde se guardó: ${percent} %`,
   opened: (time) => `Este es el momento guardado: ${time}. Con espacio el tiempo sigue.`,
+  stillOpening: (percent) => `Repitiendo una sesión larga: ${percent} %. Ctrl-C la detiene; el archivo no cambia.`,
   continued: (lost) =>
     `Otra versión guardó este momento: sigue desde ahí, y no se puede rebobinar más atrás.${lost.length === 0 ? '' : ` No se pudo conservar: ${lost.join(', ')}. Esos programas terminaron, o empiezan de nuevo sin lo que tenían en memoria.`}`,
   copy: 'Una copia de tu clúster. Qué se sustituyó u omitió: cat copy.txt',
   failed: (reason) => `No funcionó: ${reason}`,
-  problems: {
-    foreign: 'Esto no es un momento guardado.',
-    damaged: 'Este momento está dañado: le falta algo o ha cambiado. Cópialo otra vez, entero.',
-    newer: 'Este momento es de una versión más nueva: actualiza k8s-descompuesto y ábrelo después.',
-  },
+  unopened: ({ problem, place }) =>
+    ({
+      foreign: 'Esto no es un momento guardado.',
+      damaged: `Este momento está dañado: ${place === undefined ? 'le falta algo o ha cambiado' : `${place} falta o es incorrecto`}. Cópialo otra vez, entero.`,
+      newer: 'Este momento es de una versión más nueva: actualiza k8s-descompuesto y ábrelo después.',
+    })[problem],
   asks: {
     HOST: '¿En qué máquina?',
     PROCESS: '¿Qué proceso?',

@@ -2,7 +2,7 @@
 
 import { similarTo } from '../../lessons/did-you-mean.ts';
 import { type OpenedLessons, openLessons } from '../../lessons/open-lessons.ts';
-import { openSession } from '../../shell/open-session.ts';
+import { tryToOpen } from '../../shell/try-session.ts';
 import { createFollower } from '../../ui/present/follow.ts';
 import { progressPath } from '../../ui/progress-file.ts';
 import type { Remote } from '../../ui/remote.ts';
@@ -12,6 +12,7 @@ import { bugStatus } from '../../ui/start.ts';
 import { textFor } from '../../ui/text/language.ts';
 import { pageText } from '../../ui/text/page.ts';
 import type { TutorOptions } from '../../ui/tutor.ts';
+import { keepLastAside } from '../../ui/unopened-session.ts';
 import type { Link } from '../link.ts';
 import type { Start, ToPage } from '../messages.ts';
 import { onMessage, send } from './scope.ts';
@@ -25,6 +26,7 @@ export interface PageTutor {
 
 const reportEveryMs = 200;
 const keepEveryMs = 1_000;
+const quietMs = 1_000;
 
 export async function setUpPageTutor(settings: TutorSettings, { link, isEmbedded }: Start): Promise<PageTutor> {
   const lessons = await openLessons(settings.platform.files, []);
@@ -65,16 +67,25 @@ async function openLink(
     return words.noLesson(id, similarTo(id, ids));
   }
   if (link.moment === undefined && link.saved === undefined) return {};
-  const saved = savedMoments(files, sandboxDirectory(progressPath(directory))).find(({ name }) => name === link.saved);
+  const folder = sandboxDirectory(progressPath(directory));
+  const saved = savedMoments(files, folder).find(({ name }) => name === link.saved);
   const text = link.moment ?? (saved && files.read(saved.path));
   if (text === undefined) return words.notSavedHere;
-  const { problems } = textFor(language).sandbox;
-  const read = await readMoment(text);
-  if (!read.ok) return problems[read.problem];
-  return openSession(read.session).then(
-    (session) => ({ ...session, isOld: true }),
-    () => problems.damaged,
-  );
+  const { sandbox, save } = textFor(language);
+  const opened = await tryToOpen(await readMoment(text), createProgressLine(sandbox.opening));
+  if (opened.ok) return { world: opened.world, continued: opened.continued, isOld: true };
+  const isLast = link.moment === undefined && link.saved === lastMoment;
+  const aside = isLast ? keepLastAside(files, folder, opened) : undefined;
+  return aside ? `${save.lastCluster} ${save.keptAside(aside)}` : sandbox.unopened(opened);
+}
+
+/** The tutor's screen is not open yet, and covers this line when it opens. */
+function createProgressLine(opening: (percent: number) => string): (share: number) => void {
+  const sendLine = createSender();
+  const fromMs = performance.now() + quietMs;
+  return (share) => {
+    if (performance.now() > fromMs) sendLine({ type: 'output', text: `\r${opening(10 * Math.floor(10 * share))}` });
+  };
 }
 
 /** `kubectl edit` and vi open a text box in the page. */

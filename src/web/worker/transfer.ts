@@ -1,11 +1,10 @@
 /** Moves progress and saved moments into and out of the browser, in the formats of the terminal. */
 import type { Files } from '../../platform/files.ts';
-import { fileNameOf } from '../../platform/path.ts';
 import { needsBrotli, type ReadSession, sessionFromText, sessionToText } from '../../shell/session-text.ts';
 import { joinProgress, packProgress, unpackProgress } from '../../ui/portable-progress.ts';
 import { loadProgress, progressPath, saveProgress } from '../../ui/progress-file.ts';
 import type { Remote } from '../../ui/remote.ts';
-import { sandboxDirectory, saveMoment } from '../../ui/sandbox-files.ts';
+import { momentName, sandboxDirectory, saveMoment } from '../../ui/sandbox-files.ts';
 import type { TutorSettings } from '../../ui/set-up.ts';
 import { type Language, textFor } from '../../ui/text/language.ts';
 import { pageText } from '../../ui/text/page.ts';
@@ -36,12 +35,12 @@ async function importText(text: string, files: Files, path: string, language: La
   if (text.includes('k8sd-progress-')) return { type: 'notice', text: words.badProgress[progress] };
   const read = await readMoment(text);
   if (!read.ok) {
-    const notice = read.problem === 'foreign' ? words.notImportable : textFor(language).sandbox.problems[read.problem];
+    const notice = read.problem === 'foreign' ? words.notImportable : textFor(language).sandbox.unopened(read);
     return { type: 'notice', text: notice };
   }
   const saved = saveMoment(files, sandboxDirectory(path), 'imported', JSON.stringify(read.session));
   if (typeof saved !== 'string') return { type: 'notice', text: textFor(language).save.problem(saved) };
-  return { type: 'reopen', link: { saved: fileNameOf(saved).replace(/\.k8sd$/, ''), lang: language } };
+  return { type: 'reopen', link: { saved: momentName(saved), lang: language } };
 }
 
 /** Texts from the terminal need a Brotli decoder, which is loaded only for them. */

@@ -1,0 +1,23 @@
+/** Finds a learner's or presenter's step again after steps were added, removed or renamed. */
+import type { Lesson } from './lesson.ts';
+
+export function stepIdsOf({ steps }: Lesson): readonly string[] {
+  return steps.map(({ id }) => id);
+}
+
+/**
+ * A step that is gone gives way to the one that follows its predecessor.
+ * @param before  ids of the steps when `index` was valid; undefined if they are not known
+ * @returns an index into `after`
+ */
+export function stepAfterEdit(index: number, before: readonly string[] | undefined, after: readonly string[]): number {
+  const last = after.length - 1;
+  if (before === undefined) return Math.min(index, last);
+  const same = after.indexOf(before[index] ?? '');
+  if (same >= 0) return same;
+  const known = before.slice(0, index).findLastIndex((id) => after.includes(id));
+  const from = after.indexOf(before[known] ?? '') + 1;
+  // Steps that were renamed together keep their order.
+  const nextKnown = after.findIndex((id, at) => at >= from && before.includes(id));
+  return Math.min(from + (index - known - 1), nextKnown < 0 ? last : Math.max(from, nextKnown - 1), last);
+}

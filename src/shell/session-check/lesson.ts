@@ -1,0 +1,33 @@
+/** The shape of the learner's progress, which the file of an unfinished lesson has beside the session. */
+import { count, fields, flag, listOf, mapOf, optional, text, textMap, texts } from '../json-shape.ts';
+import { time } from './image.ts';
+
+const localized = fields({ en: text, es: text });
+
+const state = fields({
+  stepIndex: count,
+  farthest: count,
+  answers: textMap,
+  hints: texts,
+  isSolutionShown: flag,
+  remarks: optional(texts),
+  isMirrorDeleted: optional(flag),
+  weak: optional(texts),
+  cause: optional(text),
+  goals: mapOf(
+    fields({ since: optional(time), detail: localized, met: flag, wasOpen: flag, expectedAt: optional(time) }),
+  ),
+  solved: texts,
+  shortCut: optional(localized),
+});
+
+const witness = fields({ evidence: textMap, outcomes: textMap, commands: texts, deletedPods: optional(texts) });
+
+export const lesson = fields({
+  seed: count,
+  describedAs: text,
+  beganAtUs: time,
+  inputsBefore: count,
+  run: fields({ state, stepIds: optional(texts), typed: texts, witness }),
+  commands: listOf(fields({ line: text, atUs: time, inputs: count })),
+});

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { stepAfterEdit } from '../../src/lessons/step-after-edit.ts';
+
+test.each([
+  ['nothing has changed', 'abcde', 'c'],
+  ['steps were added before it', 'xaybcde', 'c'],
+  ['steps were removed before it', 'cde', 'c'],
+  ['it has moved', 'abdec', 'c'],
+  ['it was renamed', 'xabyde', 'y'],
+  ['it was renamed with its neighbours', 'axyze', 'y'],
+  ['all were renamed', 'vwxyz', 'x'],
+  ['it was removed', 'abde', 'd'],
+  ['it was removed with the one before', 'ade', 'd'],
+  ['the lesson ends before it', 'ab', 'b'],
+])('finds step c of a to e when %s', (_, after, wanted) => {
+  expect(after[stepAfterEdit(2, [...'abcde'], [...after])]).toBe(wanted);
+});
+
+test('keeps the number of the step when the earlier ids are not known', () => {
+  expect([1, 7].map((index) => stepAfterEdit(index, undefined, [...'abc']))).toEqual([1, 2]);
+});
