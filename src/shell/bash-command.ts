@@ -1,6 +1,8 @@
 /** Adapts a `ShellCommand` to just-bash's command interface. */
+
 import type { Command, ExecResult, OutputSink, ResolvedCommandContext } from 'just-bash';
 import { LimitError } from '../sim/api/limit.ts';
+import { Interrupted } from '../sim/kubectl/errors.ts';
 import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from './command.ts';
 import { decodeContent } from './file-content.ts';
 import { Run, runOf } from './run.ts';
@@ -45,6 +47,7 @@ async function runWithinLimits(command: ShellCommand, args: readonly string[], i
   try {
     return await command.run(args, io);
   } catch (error) {
+    if (error instanceof Interrupted) return INTERRUPTED;
     if (error instanceof LimitError) return fail(io, error.message, 64);
     throw error;
   }

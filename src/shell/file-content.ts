@@ -11,12 +11,12 @@ export function decodeContent(content: FileContent, options?: { readonly encodin
   const encoding = typeof options === 'string' ? options : options?.encoding;
   if (typeof content !== 'string') return textOf(content);
   if (encoding !== 'binary' && encoding !== 'latin1') return content;
-  return textOf(Uint8Array.from(content, (char) => char.charCodeAt(0) & 0xff));
+  return textOf(Buffer.from(content, 'latin1'));
 }
 
 /** Converts binary content to a string with one character per byte; text stays as it is. */
 export function readable(text: string): string {
-  return BYTES.test(text) ? Array.from(bytesOf(text), (byte) => String.fromCharCode(byte)).join('') : text;
+  return BYTES.test(text) ? Buffer.from(bytesOf(text)).toString('latin1') : text;
 }
 
 /** Creates an error in Node's format; just-bash reads the error code from the message. */

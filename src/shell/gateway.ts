@@ -71,6 +71,8 @@ export interface Gateway {
   waitOutside<T>(outside: Promise<T>): Promise<T>;
   /** Waits for concurrent tasks. @param isOver  condition, may be checked at any time @param change  resolves when the condition should be checked again */
   waitForTasks(isOver: () => boolean, change: Promise<void>): Promise<void>;
+  /** For long work that does not wait for the world. */
+  readonly takeTurn: TakeTurn;
   /** A host's wall clock in milliseconds since 1970. */
   now(host: string): number;
 }
@@ -247,6 +249,7 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined): Gateway {
       shared.pace = pace;
     },
     inject: (input) => world.inject(input),
+    takeTurn: shared.takeTurn,
     async call(address, body, options) {
       for await (const piece of stream(address, body, options)) if ('end' in piece) return piece.end;
       return ABORTED;

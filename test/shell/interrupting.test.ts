@@ -6,6 +6,11 @@ import { createWorld, NAMED_CLUSTERS } from '../../src/sim/world.ts';
 const world = createWorld(NAMED_CLUSTERS.single, 1);
 world.advance(60_000_000);
 const shell = createShell(createGateway(world));
+// Each kustomization includes the next one twice.
+await shell.runScript(
+  'for i in $(seq 40); do mkdir d$i; echo "resources: [../d$((i + 1)), ../d$((i + 1))/.]" > d$i/kustomization.yaml; done',
+);
+await shell.runScript('mkdir d41; echo "resources: []" > d41/kustomization.yaml');
 
 /** Presses Ctrl-C from a timer after the first output, which works only if the command yields to the event loop. */
 async function interrupted(line: string): Promise<string> {
@@ -24,6 +29,7 @@ it.each([
   "echo a | sed 'G;D'",
   "yes | awk '{ n++ }'",
   "jq -n 'range(5e6) | tostring' > /dev/null",
+  'kubectl kustomize d1',
   'ping -i 0 -c 2000000000 node-1 > /dev/null',
 ])('Ctrl-C ends %s', async (line) => {
   expect(await interrupted(`echo started; ${line}; echo finished`)).toBe('started\n');

@@ -133,10 +133,7 @@ export function encodeUtf8ToBytes(
   const length = utf8ByteLength(s);
   assertConversionSize(length, maxBytes, "UTF-8 encode");
   if (length === s.length) return s as unknown as ByteString;
-  const bytes = utf8Encoder.encode(s);
-  let out = "";
-  for (let i = 0; i < bytes.length; i++) out += String.fromCharCode(bytes[i]);
-  return out as unknown as ByteString;
+  return bytesFromUint8Array(utf8Encoder.encode(s), maxBytes);
 }
 
 /** The empty `ByteString`. */
@@ -152,8 +149,16 @@ export function bytesFromUint8Array(
 ): ByteString {
   assertConversionSize(buf.byteLength, maxBytes, "byte-string conversion");
   let out = "";
-  for (let i = 0; i < buf.length; i++) out += String.fromCharCode(buf[i]);
+  for (let i = 0; i < buf.length; i += 8192)
+    out += Reflect.apply(String.fromCharCode, null, buf.subarray(i, i + 8192));
   return out as unknown as ByteString;
+}
+
+/** Like `Uint8Array.from` with `charCodeAt`, which takes seconds for some megabytes. */
+export function uint8ArrayFromLatin1(text: string): Uint8Array<ArrayBuffer> {
+  const bytes = new Uint8Array(text.length);
+  for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);
+  return bytes;
 }
 
 /**

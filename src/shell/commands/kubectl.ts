@@ -4,7 +4,7 @@ import { textOf } from '../../sim/api/bytes.ts';
 import type { KernelEvent } from '../../sim/kernel/queue.ts';
 import type { CommandContext } from '../../sim/kubectl/client.ts';
 import { complete } from '../../sim/kubectl/complete.ts';
-import { KubectlError, RawExit } from '../../sim/kubectl/errors.ts';
+import { Interrupted, KubectlError, RawExit } from '../../sim/kubectl/errors.ts';
 import { runKubectl, unknownCommandIn } from '../../sim/kubectl/kubectl.ts';
 import { connectToApi } from '../api-connection.ts';
 import { quote } from '../bash-text.ts';
@@ -47,7 +47,12 @@ export function contextOf(io: CommandIo, userAgent?: string): CommandContext {
   const isTerminal = io.isTerminal && io.isInteractive && io.stdin === '' && !io.isPiped;
   return {
     fs: {
-      readFile: asTask((path) => fs.readFile(absolute(path))),
+      readFile: asTask(async (path) => {
+        // Kustomizations can refer to each other so often that reading them never ends.
+        await gateway.takeTurn();
+        if (signal.aborted) throw new Interrupted();
+        return fs.readFile(absolute(path));
+      }),
       writeFile: asTask(async (path, text) => {
         const target = absolute(path);
         await fs.mkdir(target.slice(0, target.lastIndexOf('/')) || '/', { recursive: true });

@@ -1,5 +1,7 @@
 /** Small programs that scripts often use: `envsubst`, `mktemp`, `realpath`, `cmp`, `shuf`, `nohup`, `stdbuf`, `tty`, `whereis`. */
-import { hashText } from '../../sim/kernel/hash.ts';
+
+import { hashText, mix } from '../../sim/kernel/hash.ts';
+import { numbersToShuffle } from '../../sim/runtime/tools/shuffle-range.ts';
 import { quote } from '../bash-text.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
 
@@ -104,24 +106,25 @@ const shuf: ShellCommand = {
   async run(args, io) {
     let count = Number.POSITIVE_INFINITY;
     let lines: string[] | undefined;
+    let range: string | undefined;
     const operands: string[] = [];
     for (let i = 0; i < args.length; i++) {
       const word = args[i] ?? '';
       const value = (name: string) => (word === name ? args[++i] : word.slice(name.length));
       if (word.startsWith('-n')) count = Number(value('-n'));
-      else if (word.startsWith('-i')) {
-        const [low = 0, high = 0] = (value('-i') ?? '').split('-').map(Number);
-        lines = Array.from({ length: Math.max(0, high - low + 1) }, (_, at) => `${low + at}`);
-      } else if (word === '-e') lines = args.slice(i + 1).filter((each) => !each.startsWith('-'));
+      else if (word.startsWith('-i')) range = value('-i');
+      else if (word === '-e') lines = args.slice(i + 1).filter((each) => !each.startsWith('-'));
       else operands.push(word);
     }
+    const { now } = io.gateway.world;
+    let draws = 0;
+    if (range !== undefined) lines = numbersToShuffle(range, count, () => mix(hashText(`${now}`), draws++) / 2 ** 32);
     const [file = '-'] = operands;
     const text =
       lines === undefined
         ? await (file === '-' ? io.readStdin() : io.fs.readFile(io.fs.resolvePath(io.cwd, file)))
         : '';
     const all = lines ?? text.replace(/\n$/, '').split('\n');
-    const { now } = io.gateway.world;
     const order = all.map((line, i) => ({ line, key: hashText(`${now} ${i}`) })).sort((a, b) => a.key - b.key);
     io.stdout(
       order

@@ -10,6 +10,7 @@ const MOST_TEMPLATE_CHARACTERS = 16_000_000;
 const CHARACTERS_PER_STEP = 64;
 const ITEMS_PER_STEP = 32;
 const VISITS_PER_STEP = 2;
+const STEPS_PER_KEY = 1_000;
 
 /** Functions that go through all levels of their arguments. */
 const DEEP = /^(must)?(to[A-Z]|print|deep|merge|s?quote|cat$|join|uniq|has$|without|html|js$|urlquery)/i;
@@ -38,6 +39,9 @@ export class Budget {
   spendOnCall(name: string, args: readonly unknown[]): void {
     const [first] = args;
     if (/uniq$/i.test(name) && Array.isArray(first)) this.spend(first.length ** 2 / ITEMS_PER_STEP);
+    if (name.startsWith('gen')) this.spend(STEPS_PER_KEY);
+    if (/^(len|keys|values|omit)$/.test(name) && kindOf(first) === 'map')
+      this.spend(Object.keys(entriesOf(first)).length / VISITS_PER_STEP);
     if (DEEP.test(name)) this.spendOnVisit(args);
     else for (const arg of args) if (typeof arg === 'string') this.spendOnResult(arg);
   }

@@ -1,5 +1,5 @@
 /** The parts of `bc` that scripts use: numbers with a scale, variables, comparisons; and `factor`. */
-import { moreThan } from '../../api/limit.ts';
+import { checkLimit, moreThan } from '../../api/limit.ts';
 import { write } from '../shell/streams.ts';
 import { type Run, ShellError } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
@@ -153,11 +153,14 @@ const bc = whole(
   },
 );
 
+const MOST_FACTORED = 1_000_000_000_000;
+
 const factor: Tool = {
   start(run, args) {
     for (const arg of args) {
       let rest = Number(arg);
-      if (!/^\d+$/.test(arg) || rest > 1e12) return fail(run, `factor: invalid number '${arg}'`);
+      if (!/^\d+$/.test(arg)) return fail(run, `factor: invalid number '${arg}'`);
+      checkLimit(rest, MOST_FACTORED, 'as the number of factor');
       const factors: number[] = [];
       for (let by = 2; by * by <= rest; by++)
         while (rest % by === 0) {

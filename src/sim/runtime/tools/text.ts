@@ -11,6 +11,7 @@ import { linesOf } from './filter.ts';
 import { cat, countOf, head, tail } from './head-tail.ts';
 import { fail, notSimulated, readOptions } from './options.ts';
 import { seq, yes } from './sequences.ts';
+import { numbersToShuffle } from './shuffle-range.ts';
 import { eachLine, onlyFiles, whole } from './whole-input.ts';
 import { wc } from './word-count.ts';
 
@@ -51,16 +52,16 @@ const shuf = whole(
   (run, args) => {
     const options = readOptions(run, 'shuf', args, { letters: 'n:i:e' });
     if (typeof options === 'number') return options;
-    const [low, high] = (options.get('i') ?? '').split('-').map(Number);
+    const count = Number(options.get('n') ?? Number.MAX_SAFE_INTEGER);
     const given = options.has('e')
       ? options.rest
       : options.has('i')
-        ? Array.from({ length: high! - low! + 1 }, (_, i) => String(low! + i))
+        ? numbersToShuffle(options.get('i') ?? '', count, () => run.io.random())
         : undefined;
     return {
       files: given === undefined ? options.rest : ['/dev/null'],
       given,
-      count: Number(options.get('n') ?? Number.MAX_SAFE_INTEGER),
+      count,
     };
   },
   (run, { given, count }, text) => {

@@ -6,7 +6,7 @@
 
 import { gzip, ungzip } from "pako";
 import { BoundedStringBuilder } from "../../bounded-builder.js";
-import { bytesFromUint8Array, latin1FromBytes } from "../../encoding.js";
+import { bytesFromUint8Array, latin1FromBytes, uint8ArrayFromLatin1 } from "../../encoding.js";
 import type { ResourceLease } from "../../execution-scope.js";
 import { rethrowFatalExecutionError } from "../../fatal-execution-error.js";
 import { traverseFileTree } from "../../fs/traversal.js";
@@ -272,7 +272,7 @@ function toBinaryString(data: Uint8Array): string {
 }
 
 function getMaxDecompressedSize(ctx: RuntimeCommandContext): number {
-  return ctx.limits.maxOutputSize;
+  return ctx.limits.maxStringLength;
 }
 
 function gunzipWithLimit(
@@ -412,7 +412,7 @@ async function readReservedOperand(
   );
   try {
     return {
-      data: Uint8Array.from(stdinBytes, (char) => char.charCodeAt(0)),
+      data: uint8ArrayFromLatin1(stdinBytes),
       lease,
     };
   } catch (error) {
@@ -451,7 +451,7 @@ async function processFile(
     );
     let codecLease: ResourceLease | undefined;
     try {
-      inputData = Uint8Array.from(stdinBytes, (c) => c.charCodeAt(0));
+      inputData = uint8ArrayFromLatin1(stdinBytes);
       if (decompress) {
         if (!isGzip(inputData)) {
           if (!flags.quiet) {

@@ -134,7 +134,7 @@ export const sortCommand: RuntimeCommand = {
       return failure(`${files[0] ?? "-"}:${at + 1}: disorder: ${lines[at]}`, 1);
     }
 
-    lines.sort(compare);
+    lines = await sortInTurns(lines, compare, ctx);
     if (letters.includes("u"))
       lines = lines.filter(
         (line, i, all) => i === 0 || byKeys(all[i - 1], line) !== 0,
@@ -145,3 +145,24 @@ export const sortCommand: RuntimeCommand = {
     return { stdout: "", stderr: "", exitCode: 0 };
   },
 };
+
+/** A stable merge sort that lets Ctrl-C end it. */
+async function sortInTurns(
+  lines: string[],
+  compare: (a: string, b: string) => number,
+  ctx: RuntimeCommandContext,
+): Promise<string[]> {
+  if (lines.length <= 10_000) return lines.sort(compare);
+  const half = lines.length >> 1;
+  const left = await sortInTurns(lines.slice(0, half), compare, ctx);
+  const right = await sortInTurns(lines.slice(half), compare, ctx);
+  await ctx.takeTurn?.();
+  if (compare(left[half - 1], right[0]) <= 0) return left.concat(right);
+  const merged: string[] = [];
+  let [l, r] = [0, 0];
+  while (l < left.length && r < right.length) {
+    merged.push(compare(left[l], right[r]) <= 0 ? left[l++] : right[r++]);
+    if (merged.length % 1024 === 0) await ctx.takeTurn?.();
+  }
+  return merged.concat(left.slice(l), right.slice(r));
+}
