@@ -1,6 +1,8 @@
 /** Charts packed into an archive (`shop-0.1.0.tgz`): all files below a directory with the chart's name. */
-import { gzip, ungzip } from 'pako';
+
+import { gzip } from 'pako';
 import { byteLength, bytesOf, textOf } from '../../sim/api/bytes.ts';
+import { gunzip } from '../../sim/api/gunzip.ts';
 import { ARCHIVE_END, memberHeader, memberPadding, newReading, readArchivePiece } from '../../sim/api/tar.ts';
 import type { ChartFile } from './chart.ts';
 
@@ -15,12 +17,8 @@ export function packChart(name: string, files: readonly ChartFile[], modifiedMs:
 
 /** @returns undefined if it is not a compressed archive */
 export function unpackChart(content: string): ChartFile[] | undefined {
-  let archive: string;
-  try {
-    archive = textOf(ungzip(bytesOf(content)));
-  } catch {
-    return undefined;
-  }
+  const archive = gunzip(content);
+  if (archive === undefined) return undefined;
   const files: { name: string; data: string }[] = [];
   for (const found of readArchivePiece(newReading(), archive)) {
     if (found.k === 'wrong') return undefined;

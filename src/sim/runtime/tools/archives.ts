@@ -1,6 +1,8 @@
 /** `tar` */
-import { gzip, ungzip } from 'pako';
+
+import { gzip } from 'pako';
 import { bytesOf, pieceOf, textOf } from '../../api/bytes.ts';
+import { gunzip } from '../../api/gunzip.ts';
 import {
   ARCHIVE_END,
   type ArchiveReading,
@@ -211,11 +213,9 @@ function take(run: Run, state: Unpacking, text: string): void {
 
 function finish(run: Run, state: Unpacking): number {
   if (state.compressed !== undefined) {
-    try {
-      takeMembers(run, state, textOf(ungzip(bytesOf(state.compressed))));
-    } catch {
-      return fail(run, 'tar: corrupted data');
-    }
+    const archive = gunzip(state.compressed);
+    if (archive === undefined) return fail(run, 'tar: corrupted data');
+    takeMembers(run, state, archive);
   }
   const missing = state.wanted.filter((name) => !state.found.has(name));
   for (const name of missing) state.status = fail(run, `tar: ${name}: not found in archive`);

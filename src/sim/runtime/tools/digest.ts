@@ -2,9 +2,10 @@
 
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
-import { gzip, ungzip } from 'pako';
+import { gzip } from 'pako';
 import { base64ToBytes, bytesToBase64 } from '../../api/base64.ts';
 import { bytesOf, textOf } from '../../api/bytes.ts';
+import { gunzip } from '../../api/gunzip.ts';
 import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { readText, remove, stat } from '../shell/files.ts';
 import { write, writeText } from '../shell/streams.ts';
@@ -79,15 +80,6 @@ const cksum = whole(onlyFiles('cksum'), (run, _state, text, file) => {
   return 0;
 });
 
-/** @returns undefined if the text is not gzip data */
-function unpacked(text: string): string | undefined {
-  try {
-    return textOf(ungzip(bytesOf(text)));
-  } catch {
-    return undefined;
-  }
-}
-
 function compressor(tool: string, unpacks: boolean): Tool {
   const inner = whole(
     (run, args) => {
@@ -102,7 +94,7 @@ function compressor(tool: string, unpacks: boolean): Tool {
     (run, { reverses, toOutput, keeps }, text, file) => {
       if (reverses && !toOutput && file !== '-' && !file.endsWith('.gz'))
         return fail(run, `${tool}: ${file}: unknown suffix - ignored`);
-      const result = reverses ? unpacked(text) : textOf(gzip(bytesOf(text)));
+      const result = reverses ? gunzip(text) : textOf(gzip(bytesOf(text)));
       if (result === undefined) return fail(run, `${tool}: invalid magic`);
       if (toOutput || file === '-') {
         write(run, result);

@@ -4,7 +4,7 @@
  * Also provides gunzip (decompress) and zcat (decompress to stdout) commands.
  */
 
-import { gzip, ungzip } from "pako";
+import { gzip, Inflate } from "pako";
 import { BoundedStringBuilder } from "../../bounded-builder.js";
 import { bytesFromUint8Array, latin1FromBytes, uint8ArrayFromLatin1 } from "../../encoding.js";
 import type { ResourceLease } from "../../execution-scope.js";
@@ -275,6 +275,10 @@ function getMaxDecompressedSize(ctx: RuntimeCommandContext): number {
   return ctx.limits.maxStringLength;
 }
 
+function tooLarge(bytes: number): Error {
+  return new ExecutionLimitError(`gzip: (${bytes} bytes)`, "output_size");
+}
+
 function gunzipWithLimit(
   inputData: Uint8Array,
   maxDecompressedSize: number,
@@ -297,9 +301,7 @@ function gunzipWithLimit(
   // Fast pre-check from gzip trailer (ISIZE) to fail before inflate when possible.
   const advertisedSize = getUncompressedSize(inputData);
   if (advertisedSize > maxDecompressedSize) {
-    throw new Error(
-      `decompressed data exceeds limit (${maxDecompressedSize} bytes)`,
-    );
+    throw tooLarge(maxDecompressedSize);
   }
   let outputLease: ResourceLease | undefined;
   try {
@@ -320,7 +322,16 @@ function gunzipWithLimit(
       effectiveMaxOutput * 2,
       "gzip",
     );
-    const result = ungzip(inputData);
+    const inflate = new Inflate();
+    let size = 0;
+    inflate.onData = (piece) => {
+      size += piece.length;
+      if (size > maxDecompressedSize) throw tooLarge(maxDecompressedSize);
+      inflate.chunks.push(piece);
+    };
+    inflate.push(inputData, true);
+    if (inflate.err) throw new Error(inflate.msg);
+    const result = inflate.result as Uint8Array;
     budget.acceptOutput(result.length);
     return { data: result, lease: outputLease };
   } catch (error) {
