@@ -6,6 +6,7 @@ import type { HttpRequest, HttpResponse } from '../sim/api/http.ts';
 import type { KubeList, KubeObject, Pod } from '../sim/api/types.ts';
 import type { Violation } from '../sim/invariants.ts';
 import { SECOND } from '../sim/kernel/units.ts';
+import { objectsOf } from '../sim/observe.ts';
 import { type ClusterImage, type World, worldFromImage } from '../sim/world.ts';
 import { send } from './random-requests.ts';
 
@@ -15,6 +16,8 @@ const PODS = `${NAMESPACE}/pods`;
 const SCRIPT =
   'echo start >> /tmp/log; for i in 1 2 3 4 5 6 7 8; do sleep 5; n=$((n+i)); done; echo $n >> /tmp/log; sleep 1d';
 const START_US = 20 * SECOND;
+/** The token of a controller is not valid yet if a control plane with a fast clock has issued it. */
+const PATIENCE_US = 2_000 * SECOND;
 const REST_US = 25 * SECOND;
 const LISTS = [
   ...['pods', 'nodes', 'services', 'configmaps', 'persistentvolumeclaims'].map((plural) => `/api/v1/${plural}`),
@@ -22,7 +25,6 @@ const LISTS = [
 ];
 
 const SET_UP: readonly HttpRequest[] = [
-  { method: 'POST', path: '/api/v1/namespaces', body: { metadata: { name: 'saved' } } },
   apply('first', { a: '1', b: '1' }),
   pod('cache', 'redis:7'),
   pod('script', 'busybox:1.36', ['sh', '-c', SCRIPT]),
@@ -39,11 +41,17 @@ const LATER_COMMANDS: readonly HttpRequest[] = [exec('script', 'cat', '/tmp/log'
 export function checkSaving(run: World, changeImage = (json: string) => json): readonly Violation[] {
   const original = run.fork();
   original.stopKeyframes();
-  for (const request of SET_UP) {
-    answerTo(original, request);
-    // A pod needs the ServiceAccount of its new namespace.
-    original.advance(SECOND);
-  }
+  const waitFor = (plural: string, count: number, isRight = (_: KubeObject) => true) => {
+    const isThere = () => objectsOf(original.kernel.state, plural, 'saved').filter(isRight).length >= count;
+    for (const end = original.now + PATIENCE_US; !isThere() && original.now < end; ) original.advance(SECOND);
+    return isThere();
+  };
+  answerTo(original, { method: 'POST', path: '/api/v1/namespaces', body: { metadata: { name: 'saved' } } });
+  // A pod needs the ServiceAccount of its namespace, and the ConfigMap with the CA.
+  const hasNamespace = waitFor('serviceaccounts', 1) && waitFor('configmaps', 1);
+  for (const request of SET_UP) answerTo(original, request);
+  if (!hasNamespace || !waitFor('pods', 2, (each) => (each as Pod).status?.phase === 'Running'))
+    return [{ law: 'S', detail: 'the pods in the namespace saved do not start' }];
   original.advance(START_US);
   answerTo(original, exec('cache', 'redis-cli', 'set', 'key', 'value'));
   const image = JSON.parse(changeImage(JSON.stringify(original.save().image))) as ClusterImage;
@@ -104,12 +112,12 @@ function answerTo(world: World, request: HttpRequest): readonly string[] {
 }
 
 function linesOf({ method }: HttpRequest, { status, body }: HttpResponse): readonly string[] {
-  if (method === 'GET' && status === 200) return (body as KubeList).items.map(summaryOf);
+  if (method === 'GET' && status === 200) return (body as KubeList).items.flatMap(summaryOf);
   const { data, message } = (body ?? {}) as { readonly data?: unknown; readonly message?: unknown };
   return [JSON.stringify({ status, data, message })];
 }
 
-function summaryOf(object: KubeObject): string {
+function summaryOf(object: KubeObject): readonly string[] {
   const { name, namespace, uid, generation, labels, managedFields = [] } = object.metadata;
   // Kubelets and controllers write a status again at times of their own.
   const owners = managedFields.flatMap(({ manager, subresource, fieldsV1 }) =>
@@ -121,5 +129,6 @@ function summaryOf(object: KubeObject): string {
     ready,
     restartCount,
   ]);
-  return JSON.stringify({ name, namespace, uid, generation, phase, podIP, containers, labels, owners });
+  const fields = Object.entries({ uid, generation, phase, podIP, containers, labels, owners });
+  return fields.map(([field, value]) => `${namespace ?? ''}/${name} has ${field} ${JSON.stringify(value)}`);
 }

@@ -92,7 +92,7 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
   });
 
   it.each([
-    ['field ownership', '"managedFields"', /^only before saving: GET .*"owners":\[\[/],
+    ['field ownership', '"managedFields"', /^only before saving: GET .* has owners \[\[/],
     ['the memory of programs', '"processes"', /cache\/exec.*value/],
   ])('finds a saved cluster that has lost %s', (_, field, detail) => {
     const changeImage = (json: string) => json.replaceAll(field, '"forgotten"');

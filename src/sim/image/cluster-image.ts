@@ -28,6 +28,8 @@ export interface ClusterImage {
   readonly nextCall?: number;
   /** Containers that have failed, by `POD-UID/CONTAINER`. */
   readonly backOffs?: Readonly<Record<string, BackOffImage>>;
+  /** Containers of static pods that are ready, named in the same way. Those of other pods have a status in the API. */
+  readonly readyStatic?: readonly string[];
 }
 
 /** The kubelet's last delays, each with the time at which it set it in epoch milliseconds. */

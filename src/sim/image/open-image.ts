@@ -18,9 +18,9 @@ import { programs } from '../programs.ts';
 import { isFiltered, routeConnection } from '../routing.ts';
 import { allHostsOf } from '../spec/hosts.ts';
 import type { ClusterSpec } from '../spec.ts';
-import { restoreBackOffs } from './back-offs.ts';
 import type { ClusterImage, HostImage } from './cluster-image.ts';
 import { etcdDisk } from './etcd-data.ts';
+import { restoreKubelet } from './kubelet-data.ts';
 import { restoreNetwork } from './network-data.ts';
 import { prepareVolumes, restoreNodes } from './node-data.ts';
 import { prepareEtcd } from './prepare-etcd.ts';
@@ -62,7 +62,7 @@ export function openImage(spec: ClusterSpec, seed: number, saved: ClusterImage):
     published: spec.images,
     changeMachine: (on, host, change) => changeMachine(on, spec, host, change),
     resume(process) {
-      if (process.program === 'kubelet') restoreBackOffs(process, image);
+      if (process.program === 'kubelet') restoreKubelet(process, image);
       return resumer.resume(kernel, process);
     },
   });

@@ -8,9 +8,9 @@ import { EXTERNAL, type Kernel, wallMs } from '../kernel/kernel.ts';
 import { mountsOf } from '../kernel/mounts.ts';
 import type { Host, KernelState, Link, LogLine, Process } from '../kernel/state.ts';
 import { isEtcdDisk } from '../observe.ts';
-import { backOffImages } from './back-offs.ts';
 import type { ClusterImage, EtcdImage, HostImage, LinkImage, UnitImage } from './cluster-image.ts';
 import { etcdImage } from './etcd-data.ts';
+import { kubeletImages } from './kubelet-data.ts';
 import { networkImage } from './network-data.ts';
 import { isMadeByKubelet, nodeImage, withoutLinks } from './node-data.ts';
 import { runtimeImage } from './runtime-data.ts';
@@ -34,7 +34,7 @@ export function takeImage(kernel: Kernel, faults: readonly ActiveFault[]): Clust
     // Last, so that images with and without it are otherwise identical.
     startMs: state.startMs,
     nextCall: state.nextCall,
-    backOffs: backOffImages(state),
+    ...kubeletImages(state),
   };
 }
 

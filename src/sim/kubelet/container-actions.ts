@@ -96,8 +96,8 @@ export function adopt({ pod, container }: ContainerContext): void {
   container.attempt = container.current?.config.attempt ?? -1;
   container.createdId = container.current?.id ?? '';
   // After a restart of the kubelet, a container keeps its readiness until its first probe.
-  container.ready = before?.ready === true && container.current?.state === 'CONTAINER_RUNNING';
-  container.started = before?.started === true;
+  container.ready = (before?.ready ?? container.ready) && container.current?.state === 'CONTAINER_RUNNING';
+  container.started = before === undefined ? container.started : before.started === true;
 }
 
 export function stopProbes({ io, pod, container }: ContainerContext): void {

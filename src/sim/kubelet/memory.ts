@@ -9,7 +9,7 @@ import type { Tasks } from '../client/steps.ts';
 import type { CallId } from '../kernel/io.ts';
 import type { Bootstrap } from './bootstrap.ts';
 import type { KubeletConfig } from './config.ts';
-import type { BackOffs, PodWorker } from './worker.ts';
+import type { ContainerWorker, PodWorker } from './worker.ts';
 
 export const informers = defineInformers({
   pods: { path: '/api/v1/pods' },
@@ -50,8 +50,8 @@ export interface KubeletMemory {
   readonly recorder: EventRecorder;
   /** By UID. */
   readonly pods: Map<string, PodWorker>;
-  /** In a cluster that continues from an image: back-offs for the pods to come, by `POD-UID/CONTAINER`. */
-  savedBackOffs?: Readonly<Record<string, BackOffs>>;
+  /** In a cluster that continues from an image: what the last kubelet knew of the containers, by `POD-UID/CONTAINER`. */
+  savedContainers?: Readonly<Record<string, Partial<ContainerWorker>>>;
   /** `namespace/name` → UIDs, oldest first; more than one while an old pod with that name terminates. */
   readonly byName: Map<string, string[]>;
   /** Manifest path → text of the manifest, and UID of its pod. */

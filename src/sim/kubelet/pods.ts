@@ -48,12 +48,12 @@ export function podDelta(me: KubeletMemory, io: Io, delta: Delta): void {
 }
 
 /** Restart counts go on from the pod's status, even if the runtime has no container left to tell them. */
-function continueCounts({ savedBackOffs }: KubeletMemory, { uid, pod, containers }: PodWorker): void {
+function continueCounts({ savedContainers }: KubeletMemory, { uid, pod, containers }: PodWorker): void {
   const statuses = [...(pod.status?.containerStatuses ?? []), ...(pod.status?.initContainerStatuses ?? [])];
   for (const container of containers) {
     const restarts = statuses.find(({ name }) => name === container.name)?.restartCount ?? 0;
     if (restarts > 0) container.attempt = restarts;
-    Object.assign(container, savedBackOffs?.[`${uid}/${container.name}`]);
+    Object.assign(container, savedContainers?.[`${uid}/${container.name}`]);
   }
 }
 

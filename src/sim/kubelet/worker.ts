@@ -269,11 +269,6 @@ export function newPodWorker(pod: Pod, isStatic: boolean, nowMs: number): PodWor
   };
 }
 
-export type BackOffs = Pick<
-  ContainerWorker,
-  'backOffMs' | 'backOffAtMs' | 'pullBackOffMs' | 'pullBackOffAtMs' | 'pullError'
->;
-
 export function newContainerWorker(name: string, kind: ContainerKind): ContainerWorker {
   return {
     name,
