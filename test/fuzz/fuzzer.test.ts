@@ -60,6 +60,10 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
     expect([...violations, ...notConverged]).toEqual([]);
   });
 
+  it('sees the kubelet correct a status whose write was stored but not answered', () => {
+    expect(fuzzSeed(920_166).violations).toEqual([]);
+  });
+
   it.each<[string, Bug, RegExp]>([
     ['an API server that binds a pod twice', bindsTwice, /^K4: .* moved from /],
     ['a CNI plugin that assigns one address to two pods', forgetsAddresses, /^K6: .* both have IP /],

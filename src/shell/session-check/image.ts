@@ -223,4 +223,5 @@ export const image = fields<ClusterImage>({
   isInitializing: mark,
   nextCall: optional(count),
   backOffs: optional(mapOf(fields({ restart: tuple(number, number), pull: tuple(number, number, text) }))),
+  readyStatic: optional(texts),
 });

@@ -93,10 +93,14 @@ export function statusAnswered(me: KubeletMemory, io: Io, { uid, sent }: StatusQ
   if (pod === undefined) return;
   pod.reporting = false;
   const reply = readReply(event);
+  const seen = me.informers.pods.objects.get(pod.key) as Pod | undefined;
   if (reply.ok) {
-    pod.reported = sent;
-    pod.reportedVersion = Number((reply.body as Pod).metadata.resourceVersion);
-    const seen = me.informers.pods.objects.get(pod.key) as Pod | undefined;
+    const { metadata, status } = reply.body as Pod;
+    // A write without an answer may have been stored. This patch then assumed another status than the one it changed.
+    const isMixed = pod.isUnconfirmed && !semanticEqual(status?.containerStatuses, sent.containerStatuses);
+    pod.reported = isMixed ? status : sent;
+    pod.reportedVersion = Number(metadata.resourceVersion);
+    pod.isUnconfirmed = false;
     if (seen !== undefined) observedByApi(me, pod, seen);
     send(me, io, pod);
     return;
@@ -104,6 +108,9 @@ export function statusAnswered(me: KubeletMemory, io: Io, { uid, sent }: StatusQ
   if (reply.status === 404 || reply.status === 409) return;
   // Another pod has its name now.
   if (reply.status === 422 && reply.error.includes('metadata.uid')) return;
+  pod.isUnconfirmed = true;
+  if (seen !== undefined && semanticEqual(seen.status?.containerStatuses, sent.containerStatuses))
+    observedByApi(me, pod, seen);
   const { namespace, name } = pod.pod.metadata;
   klog(
     io,

@@ -156,6 +156,8 @@ export interface PodWorker {
   /** Resource version of the kubelet's last write. */
   reportedVersion: number;
   reporting: boolean;
+  /** The last write of its status failed, perhaps only on the way back. */
+  isUnconfirmed: boolean;
   /** Removed from its source: the API or the manifest directory. */
   removed: boolean;
   deleting: boolean;
@@ -261,6 +263,7 @@ export function newPodWorker(pod: Pod, isStatic: boolean, nowMs: number): PodWor
     reported: pod.status?.containerStatuses === undefined ? undefined : pod.status,
     reportedVersion: 0,
     reporting: false,
+    isUnconfirmed: false,
     removed: false,
     deleting: false,
     stopping: 0,
