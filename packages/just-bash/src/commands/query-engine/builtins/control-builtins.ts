@@ -55,6 +55,11 @@ export const CONTROL_BUILTINS: Record<string, Builtin> = {
       const [part] = valuesOf(update, getPath(value, path), scope);
       if (part === undefined) emptied.push(path);
       else value = setPath(value, path, part);
+      // Each object on the path has been copied
+      path.reduce((inner: Value, key) => {
+        if (inner instanceof Map) countStep(scope.process, inner.size >> 2);
+        return getPath(inner, [key]);
+      }, value);
     }
     yield { value: deletePaths(value, emptied) };
   },

@@ -43,7 +43,7 @@ function combine(
 /** Copying or sorting a large value takes as long as many small steps. */
 function stepsToMake(value: Value): number {
   if (Array.isArray(value)) return value.length >> 5;
-  return value instanceof Map ? value.size >> 3 : 0;
+  return value instanceof Map ? value.size >> 2 : 0;
 }
 
 let table: Map<string, Builtin> | undefined;
