@@ -98,3 +98,10 @@ it.each([
     message: expect.stringMatching(message),
   });
 });
+
+test('a second cluster with two address families is refused', () => {
+  const cidrs = '{pods: "10.244.0.0/16,fd00:10:244::/56", services: "10.96.0.0/16,fd00:10:96::/112"}';
+  expect(JSON.stringify(parseClusterSpec(`{secondCluster: west, cidrs: ${cidrs}}`))).toContain(
+    'secondCluster: not simulated with two address families',
+  );
+});

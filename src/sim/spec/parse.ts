@@ -152,6 +152,8 @@ function checkTogether(spec: ClusterSpec, errors: string[]): void {
     errors.push(
       `secondCluster: there are addresses for ${MOST_WORKERS_OF_TWO} workers in each, not for ${spec.workers + machines}`,
     );
+  // The machines of a cluster that is wrong in itself cannot be listed.
+  if (errors.length > 0) return;
   const names = new Set(allHostsOf(spec).map((host) => host.name));
   for (const name of Object.keys(spec.capacity.hosts))
     if (!names.has(name)) errors.push(`capacity.hosts.${name}: there is no such host (cp-1…, node-1…)`);
