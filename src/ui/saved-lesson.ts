@@ -70,8 +70,13 @@ export async function openSavedLesson(
   const opened = await tryToOpen(read, onShare, MOST_ROWS);
   if (!opened.ok) return refuse(opened);
   const { world, continued } = opened;
-  // When restored from an image, earlier commands can no longer be undone.
-  const past = continued ? { beganAtUs: world.now, inputsBefore: 0, commands: [] } : {};
+  // When restored from an image, earlier commands can no longer be undone. The shell's `rewind` may have gone back to before the start.
+  const past = continued
+    ? { beganAtUs: world.now, inputsBefore: 0, commands: [] }
+    : {
+        beganAtUs: Math.min(lesson.beganAtUs, world.now),
+        inputsBefore: Math.min(lesson.inputsBefore, world.inputs.length),
+      };
   return { lesson: { ...lesson, ...past }, world, lost: continued?.lost ?? [] };
 }
 

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { bootedWorld } from '../../src/lessons/booted-world.ts';
 import { enter } from '../../src/lessons/prepare.ts';
+import { damageIn } from '../../src/shell/session-check/damage.ts';
 import type { KubeObject, Pod } from '../../src/sim/api/types.ts';
 import { copyCluster } from '../../src/sim/copy/copy-cluster.ts';
 import { withField } from '../../src/sim/kubectl/fields.ts';
@@ -30,6 +31,7 @@ async function inCopy(objects: readonly KubeObject[], script: string): Promise<s
   const world = await bootedWorld(copy.spec, 1);
   const { stdout, stderr } = await enter(world).shell.runScript(`sleep 30; ${script}`);
   expect(world.crashes).toEqual([]);
+  expect(damageIn(JSON.parse(JSON.stringify(world.save())))).toBeUndefined();
   expect(states(objectsOf(world.kernel.state, 'pods'))).toEqual(expect.arrayContaining(states(objects)));
   return copy.notice + stdout + stderr;
 }

@@ -164,6 +164,26 @@ inBrowser('a bad link or import gets one sentence, and the tutor goes on', async
   await learner.sees('This moment is damaged');
 });
 
+inBrowser('a last cluster that is damaged is set aside, not overwritten', async () => {
+  const address = await serveWeb();
+  const learner = await visit(address);
+  await learner.sees('Sandbox');
+  const inStorage = (use: string) =>
+    learner.page.evaluate(`new Promise((resolve) => {
+      indexedDB.open('k8s-descompuesto').onsuccess = ({ target }) => {
+        const transaction = target.result.transaction('files', 'readwrite');
+        const request = transaction.objectStore('files').${use};
+        transaction.oncomplete = () => resolve(request.result);
+      };
+    })`);
+  const path = '/browser/sandbox/last-cluster.k8sd';
+  const file = { text: '{"format":"k8s-descompuesto-session","version":2,"seed":1,"spec":null}', changedAtMs: 1 };
+  await inStorage(`put(${JSON.stringify(file)}, '${path}')`);
+  await learner.page.goto(`${address}?again#saved=last-cluster`);
+  await learner.sees('is kept as last-cluster.k8sd.damaged-1. Wrong: spec.');
+  await expect.poll(() => inStorage(`get('${path}.damaged-1')`)).toEqual(file);
+});
+
 inBrowser('an embedded lesson tells its course page when it is opened and solved, and cannot be left', async () => {
   const tutor = await serveWeb();
   const course = await serveFiles(

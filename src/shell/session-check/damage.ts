@@ -86,8 +86,6 @@ function damageInImages({ spec: { controlPlanes, workers }, at, origin, image: l
 }
 
 function damageInLesson(session: Session): Damage | undefined {
-  if (!('lesson' in session)) return undefined;
-  const start = fields({ beganAtUs: between(0, session.at), inputsBefore: between(0, session.inputs.length) });
-  const place = wrongPlace(fields({ lesson }), session) ?? wrongPlace(fields({ lesson: start }), session);
+  const place = wrongPlace(fields({ lesson: optional(lesson) }), session);
   return place === undefined ? undefined : { place };
 }

@@ -119,6 +119,14 @@ describe('an unfinished lesson', { timeout: 60_000 }, () => {
     expect(JSON.parse(readFileSync(state('progress.json'), 'utf8')).lessons['half-done'].done).toBe(true);
   });
 
+  test('continues after a rewind to before its start', async () => {
+    const { tutor, run } = await open();
+    await type(run, 'rewind 70s');
+    tutor.lessons.keep();
+    const { arrival, cluster } = (await open()).run;
+    expect([arrival, cluster.moment()]).toEqual(['back', run.cluster.moment()]);
+  });
+
   test('names what could not be carried over', async () => {
     writeFileSync(state('lessons/half-done.json'), ofOtherVersion(LESSON));
     expect((await open()).told).toMatch(/^Your cluster is back\..* Not carried over: kubectl port-forward web 8080/);
