@@ -24,7 +24,7 @@ export const runReplay: CommandRun = async (parsed, context) => {
     session,
     replayed: await replayUntil(session, until, onShare),
   }));
-  if (!done.ok) return complain(context, done.message, done.status);
+  if (!done.ok) return complain(context, done.message, exitStatus.failed);
   const { session, replayed } = done;
   if (replayed === undefined)
     return complain(

@@ -6,12 +6,11 @@ import { trySession } from '../shell/try-session.ts';
 import { formatMoment } from '../ui/parts/clock.ts';
 import { readRecording } from '../ui/player.ts';
 import { type Language, textFor } from '../ui/text/language.ts';
-import { type CommandContext, exitStatus } from './command.ts';
+import type { CommandContext } from './command.ts';
 
 export interface Refusal {
   readonly ok: false;
   readonly message: string;
-  readonly status: number;
   readonly isMissing?: boolean;
 }
 
@@ -29,7 +28,7 @@ export async function withSession<Result>(
 ): Promise<({ readonly ok: true } & Result) | Refusal> {
   const isText = isSharedText(given);
   const name = isText ? 'the shared text' : given;
-  const refuse = (message: string) => ({ ok: false, message, status: exitStatus.failed }) as const;
+  const refuse = (message: string) => ({ ok: false, message }) as const;
   let content = given;
   try {
     if (!isText) content = readText(given);
@@ -45,9 +44,7 @@ export async function withSession<Result>(
   const read = sessionFromText(content, context.platform.brotli);
   const tried = await trySession(read, (session) => use(session, progress.show));
   progress.clear();
-  if (tried.ok) return tried;
-  const status = tried.problem === 'damaged' ? exitStatus.usage : exitStatus.failed;
-  return { ok: false, message: `${name} ${describe(tried)}`, status };
+  return tried.ok ? tried : refuse(`${name} ${describe(tried)}`);
 }
 
 function describe({ problem, place, reason = 'is missing or has a wrong value' }: Unopened): string {

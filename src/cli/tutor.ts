@@ -54,7 +54,9 @@ export const runTutor: CommandRun = async (parsed, context) => {
     ? openNamed(parsed, context)
     : openMoment(state, settled.language, context));
   if (typeof opened === 'string') return complain(context, opened, exitStatus.usage);
-  return 'message' in opened ? complain(context, opened.message, opened.status) : openTutor(settled, context, opened);
+  return 'message' in opened
+    ? complain(context, opened.message, exitStatus.failed)
+    : openTutor(settled, context, opened);
 };
 
 export function settle({ switches, values, lists }: Parsed, { environment, stdin, stdout }: CommandContext): Settled {

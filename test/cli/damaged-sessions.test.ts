@@ -74,8 +74,8 @@ describe('the commands that open a session', { timeout: 60_000 }, () => {
     writeFileSync(file, text);
     const refusal = { status: 2, errors: `k8s-descompuesto: ${file} is damaged: ${what}. Copy it again, whole.\n` };
     expect(await type('shell', '--state', file, '-c', 'true')).toEqual(refusal);
-    expect(await type('replay', file)).toEqual(refusal);
-    expect(await type('--state', file)).toEqual(refusal);
+    expect(await type('replay', file)).toEqual({ ...refusal, status: 1 });
+    expect(await type('--state', file)).toEqual({ ...refusal, status: 1 });
     expect(readFileSync(file, 'utf8')).toBe(text);
   });
 

@@ -99,7 +99,7 @@ it.each([
   });
 });
 
-test('a second cluster with two address families is refused', () => {
+it('a second cluster with two address families is refused', () => {
   const cidrs = '{pods: "10.244.0.0/16,fd00:10:244::/56", services: "10.96.0.0/16,fd00:10:96::/112"}';
   expect(JSON.stringify(parseClusterSpec(`{secondCluster: west, cidrs: ${cidrs}}`))).toContain(
     'secondCluster: not simulated with two address families',
