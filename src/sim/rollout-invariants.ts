@@ -78,7 +78,12 @@ function wrongSize(store: Mvcc, since: number, set: ReplicaSet): string | undefi
     const most = Math.max(
       ...states.map(({ spec, status }) => Math.min(spec.replicas ?? 1, status?.availableReplicas ?? 0)),
     );
-    available += isThis ? Math.min(size, most) : most;
+    // Like the real controller, ours trusts a status that still counts the pods of the last scale-down.
+    const leaving = Math.max(
+      0,
+      ...states.map(({ spec, status }) => (status?.availableReplicas ?? 0) - (spec.replicas ?? 1)),
+    );
+    available += leaving + (isThis ? Math.min(size, most) : most);
     return true;
   });
   const most = Math.max(...limits.map((limit) => limit.most));

@@ -131,10 +131,11 @@ describe('the copy of a managed cluster', () => {
 
   it.each([
     ['the same version', {}],
-    ['another version', { simulator: 'other' }],
+    ['another version that replays it in the same way', { simulator: 'other' }],
+    ['another version, from its image', { simulator: 'other', hash: 'other' }],
   ])('is saved, and opened by %s', async (_, change) => {
     const opened = await openSession({ ...JSON.parse(JSON.stringify(world.save())), ...change });
-    expect(opened.continued?.lost).toEqual('simulator' in change ? [] : undefined);
+    expect(opened.continued?.lost).toEqual('hash' in change ? [] : undefined);
     opened.world.advance(20_000_000);
     expect(podsOf(opened.world)).toEqual(podsOf(world));
   });

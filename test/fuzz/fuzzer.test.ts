@@ -64,6 +64,10 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
     expect(fuzzSeed(920_166).violations).toEqual([]);
   });
 
+  it('allows a rollout to count pods that a ReplicaSet has not deleted yet', () => {
+    expect(fuzzSeed(920_396, { patienceSeconds: 20 }).violations).toEqual([]);
+  });
+
   it.each<[string, Bug, RegExp]>([
     ['an API server that binds a pod twice', bindsTwice, /^K4: .* moved from /],
     ['a CNI plugin that assigns one address to two pods', forgetsAddresses, /^K6: .* both have IP /],
