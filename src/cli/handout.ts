@@ -13,7 +13,7 @@ export const runHandout = withPlainOutput(async (parsed, context) => {
   if (!language) return complain(context, 'K8SD_LANG takes es or en.', exitStatus.usage);
   const ids = parsed.operands;
   if (ids.length === 0) return complain(context, 'say which lessons: handout LESSON….', exitStatus.usage);
-  const { lessons: read } = await openLessons(platform.files, [
+  const { lessons: read, complaint } = await openLessons(platform.files, [
     ...ownRoots(environment),
     ...(parsed.lists.get('lessons') ?? []),
   ]);
@@ -21,6 +21,8 @@ export const runHandout = withPlainOutput(async (parsed, context) => {
   const chosen: Lesson[] = [];
   for (const id of ids) {
     const lesson = lessons.find((each) => each.id === id);
+    // The lesson may exist but fail to load: then the load error helps more.
+    if (!lesson && complaint !== '') return complain(context, complaint, exitStatus.failed);
     if (!lesson) return complain(context, noSuchLesson(id, lessons), exitStatus.usage);
     chosen.push(lesson);
   }

@@ -88,10 +88,12 @@ interface Section {
 /** Splits at `## ` headings outside code fences; the first section has no heading. */
 function sectionsOf(markdown: string): Section[] {
   const sections: { heading: string; line: number; lines: string[] }[] = [{ heading: '', line: 1, lines: [] }];
-  let fenced = false;
+  let opening: string | undefined;
   markdown.split(/\r?\n/).forEach((written, index) => {
-    const isFence = written.startsWith('```');
-    if (isFence) fenced = !fenced;
+    const fence = /^(`{3,}(?!.*`)|~{3,})/.exec(written)?.[1];
+    const isFence = fence?.startsWith(opening ?? '') === true;
+    if (isFence) opening = opening === undefined ? fence : undefined;
+    const fenced = opening !== undefined;
     // Text pasted from a web page has no-break spaces.
     const trimmed = written.trimEnd().replace(/^(#+|[$-])\u00a0/, '$1 ');
     // Spaces at the end of a line mean nothing, except that two of them break a line of prose.

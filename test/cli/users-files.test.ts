@@ -69,6 +69,20 @@ it('a lesson is the same in UTF-16 and with spaces at the ends of its lines', as
   expect(await exported((text) => asPowerShell(text.replaceAll('\n', ' \n')))).toEqual(plain);
 });
 
+it('a lesson plays the commands of every kind of code fence', async () => {
+  const words = await lesson((text) => text.replace(/```sh\n([^`]*)```/, '~~~ sh\n## no heading\n$1~~~'));
+  expect((await run('learn', ...words, '--export', 'md')).out).toContain('$ kubectl get pods,services\nNAME');
+});
+
+it('handout says why a lesson cannot be read', async () => {
+  const words = await lesson((text) => text.replace('## fix\n', `## fix\n${'> '.repeat(20_000)}`));
+  expect(await run('handout', ...words)).toEqual({
+    status: 1,
+    out: '',
+    errors: expect.stringMatching(/en.md:20: nests/),
+  });
+});
+
 it.each([
   ['## hint where', '## __proto__ x', 1, /en.md:\d+: __proto__ x: is no step/],
   ['replicas:', 'replica:', 1, /^k8s-descompuesto: mine: web.yaml cannot be applied: .*spec.replica.*\n$/],

@@ -173,7 +173,7 @@ export function notesFor(lesson: Lesson, step: number, language: Language, { pre
 
 /** @returns the first sentence of a text, without Markdown syntax */
 export function firstSentence(markdown: string): string {
-  const prose = markdown.replace(/^```[\s\S]*?^```/gm, '').trim();
+  const prose = markdown.replace(/^(```|~~~)[\s\S]*?^\1/gm, '').trim();
   const plain = prose
     .split(/\n\s*\n/, 1)
     .join()
