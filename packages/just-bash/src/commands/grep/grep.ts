@@ -258,6 +258,10 @@ export const grepCommand: RuntimeCommand = {
 
         if (arg === "-m" && i + 1 < args.length) {
           maxCount = parseInt(args[++i], 10);
+          if (maxCount === 0) return { stdout: "", stderr: "", exitCode: 1 };
+          if (Number.isNaN(maxCount)) {
+            return { stdout: "", stderr: "grep: invalid max count\n", exitCode: 2 };
+          }
           continue;
         }
 

@@ -1,196 +1,164 @@
-/**
- * od - dump files in octal and other formats
- *
- * Usage: od [OPTION]... [FILE]...
- *
- * Write an unambiguous representation, octal bytes by default,
- * of FILE to standard output.
- */
+/** od - dump files in octal and other formats, as GNU's does. */
 
 import { BoundedStringBuilder } from "../../bounded-builder.js";
 import { latin1FromBytes, readBytesFrom } from "../../encoding.js";
 import { rethrowFatalExecutionError } from "../../fatal-execution-error.js";
-import { ExecutionLimitError } from "../../interpreter/errors.js";
+import { hasEnough } from "../../interpreter/endless-files.js";
 import type {
   ExecResult,
   RuntimeCommand,
   RuntimeCommandContext,
 } from "../../types.js";
+import { splitOptions } from "../../utils/split-options.js";
 
-type OutputFormat = "octal" | "hex" | "char";
+/** Options that are short forms of `-t TYPE`. */
+const SHORT: Record<string, string> = {
+  "-b": "o1",
+  "-c": "c",
+  "-d": "u2",
+  "-i": "d4",
+  "-l": "d8",
+  "-o": "o2",
+  "-s": "d2",
+  "-x": "x2",
+};
+/** The values that are simulated, by option. */
+const VALUES: Record<string, RegExp> = {
+  "-A": /^[dnox]$/,
+  "-N": /^(0|[1-9]\d*|0x[\da-f]+)$/i,
+  "-j": /^(0|[1-9]\d*|0x[\da-f]+)$/i,
+  "-t": /^(c|[doux][1248]?)+$/,
+};
+const RADIX: Record<string, number> = { d: 10, o: 8, u: 10, x: 16 };
+
+interface Format {
+  /** Bytes in one cell. */
+  size: number;
+  /** Characters of one cell, with the space before it. */
+  width: number;
+  show(bytes: string): string;
+}
+
+function showCharacter(byte: string): string {
+  const named = "0abtnvfr"["\0\x07\b\t\n\v\f\r".indexOf(byte)];
+  if (named) return `\\${named}`;
+  if (byte >= " " && byte <= "~") return byte;
+  return byte.charCodeAt(0).toString(8).padStart(3, "0");
+}
+
+function formatOf([kind, digit = "4"]: string): Format {
+  if (kind === "c") return { size: 1, width: 4, show: showCharacter };
+  const bits = Number(digit) * 8;
+  const longest = kind === "d" ? -(1n << BigInt(bits - 1)) : (1n << BigInt(bits)) - 1n;
+  const digits = longest.toString(RADIX[kind]).length;
+  const show = (bytes: string) => {
+    const value = [...bytes].reduceRight(
+      (high, byte) => (high << 8n) | BigInt(byte.charCodeAt(0)),
+      0n,
+    );
+    if (kind === "d") return String(BigInt.asIntN(bits, value));
+    return value.toString(RADIX[kind]).padStart(kind === "u" ? 0 : digits, "0");
+  };
+  return { size: bits / 8, width: digits + 1, show };
+}
+
+/** @param lineWidth  of a full row in the widest format; the others are spread over it */
+function showRow(row: string, { size, show }: Format, lineWidth: number): string {
+  let line = "";
+  for (let at = 0; at < row.length; at += size) {
+    const end = Math.ceil((lineWidth * (at + size)) / 16);
+    line += show(row.slice(at, at + size)).padStart(end - line.length);
+  }
+  return line;
+}
+
+function failure(message: string, exitCode = 1): ExecResult {
+  return { stdout: "", stderr: `${message}\n`, exitCode };
+}
 
 async function odExecute(
-  args: string[],
+  given: string[],
   ctx: RuntimeCommandContext,
 ): Promise<ExecResult> {
-  // Parse options
-  let addressMode: "octal" | "none" = "octal";
-  const outputFormats: OutputFormat[] = [];
-  const fileArgs: string[] = [];
-
+  const args = splitOptions(given, {
+    valued: "ANjt",
+    attached: "w",
+    long: {
+      "address-radix": "A",
+      format: "t",
+      "read-bytes": "N",
+      "skip-bytes": "j",
+    },
+  });
+  const values: Record<string, string> = { "-A": "o", "-j": "0" };
+  const files: string[] = [];
+  let types = "";
   for (let i = 0; i < args.length; i++) {
     const arg = args[i];
-    if (arg === "-c") {
-      outputFormats.push("char");
-    } else if (arg === "-An" || (arg === "-A" && args[i + 1] === "n")) {
-      addressMode = "none";
-      if (arg === "-A") i++; // Skip the "n" argument
-    } else if (arg === "-t" && args[i + 1]) {
-      const format = args[++i];
-      if (format === "x1") {
-        outputFormats.push("hex");
-      } else if (format === "c") {
-        outputFormats.push("char");
-      } else if (format.startsWith("o")) {
-        outputFormats.push("octal");
+    if (arg === "--") files.push(...args.splice(i + 1));
+    else if (arg === "-" || !arg.startsWith("-")) files.push(arg);
+    else if (arg === "-v") values[arg] = "";
+    else if (arg in SHORT) types += SHORT[arg];
+    else {
+      const value = arg in VALUES ? (args[++i] ?? "") : "";
+      if (!VALUES[arg]?.test(value)) {
+        return failure(`not simulated: od ${arg} ${value}`.trimEnd(), 64);
       }
-    } else if (!arg.startsWith("-") || arg === "-") {
-      fileArgs.push(arg);
+      if (arg === "-t") types += value;
+      else values[arg] = value;
     }
   }
 
-  // Default to octal if no format specified
-  if (outputFormats.length === 0) {
-    outputFormats.push("octal");
-  }
-
-  // Concatenate every operand in order. A `-` operand contributes stdin at
-  // that exact position; with no operands stdin is the sole input.
   const input = new BoundedStringBuilder(ctx.limits.maxInputBytes, "od input");
-  const operands = fileArgs.length === 0 ? ["-"] : fileArgs;
-  for (const operand of operands) {
-    if (operand === "-") {
-      input.append(latin1FromBytes(ctx.stdin));
-      continue;
-    }
-    const filePath = operand.startsWith("/")
-      ? operand
-      : `${ctx.cwd}/${operand}`;
+  for (const file of files.length === 0 ? ["-"] : files) {
     try {
-      const content = latin1FromBytes(await readBytesFrom(ctx.fs, filePath));
-      ctx.executionScope?.consumeInput(content.length, "od");
-      input.append(content);
+      input.append(
+        latin1FromBytes(
+          file === "-"
+            ? ctx.stdin
+            : await readBytesFrom(ctx.fs, ctx.fs.resolvePath(ctx.cwd, file)),
+        ),
+      );
     } catch (error) {
       rethrowFatalExecutionError(error);
-      return {
-        stdout: "",
-        stderr: `od: ${operand}: No such file or directory\n`,
-        exitCode: 1,
-      };
+      return failure(`od: ${file}: No such file or directory`);
     }
   }
-
-  // Check if char format is included (affects field width)
-  const hasCharFormat = outputFormats.includes("char");
-
-  // Format a single byte for character mode (4-char field, right-aligned)
-  // Real od uses backslash only for named escape sequences, not for generic octal
-  function formatCharByte(code: number): string {
-    // Named escape sequences (2 chars, padded with 2 leading spaces)
-    if (code === 0) return "  \\0";
-    if (code === 7) return "  \\a";
-    if (code === 8) return "  \\b";
-    if (code === 9) return "  \\t";
-    if (code === 10) return "  \\n";
-    if (code === 11) return "  \\v";
-    if (code === 12) return "  \\f";
-    if (code === 13) return "  \\r";
-    if (code >= 32 && code < 127) {
-      // Printable ASCII - 3 leading spaces + char = 4 chars total
-      return `   ${String.fromCharCode(code)}`;
-    }
-    // Non-printable - use 3-digit octal WITHOUT backslash (this is real od behavior)
-    return ` ${code.toString(8).padStart(3, "0")}`;
+  const all = input.build();
+  const start = Number(values["-j"]);
+  const end = start + Number(values["-N"] ?? Number.POSITIVE_INFINITY);
+  if (start > all.length) {
+    return failure("od: cannot skip past end of combined input");
   }
+  if (end <= all.length) hasEnough(ctx);
+  const bytes = all.slice(start, end);
 
-  // Format a single byte for hex mode
-  // Field width depends on whether char format is also used
-  function formatHexByte(code: number): string {
-    if (hasCharFormat) {
-      // 4-char field: 2 spaces + 2 hex digits
-      return `  ${code.toString(16).padStart(2, "0")}`;
-    }
-    // 3-char field: 1 space + 2 hex digits
-    return ` ${code.toString(16).padStart(2, "0")}`;
-  }
-
-  // Format a single byte for octal mode (right-aligned)
-  function formatOctalByte(code: number): string {
-    return ` ${code.toString(8).padStart(3, "0")}`;
-  }
-
-  const inputBytes = input.build();
-
-  // Determine bytes per line (use 16 for hex/char compatibility)
-  const bytesPerLine = 16;
-
-  // Build output lines
-  const output = new BoundedStringBuilder(
-    Math.min(ctx.limits.maxOutputSize, ctx.limits.maxStringLength),
-    "od",
+  const formats = (types.match(/\D\d?/g) ?? ["o2"]).map(formatOf);
+  const lineWidth = Math.max(
+    ...formats.map(({ size, width }) => (16 / size) * width),
   );
-  const formatCount = outputFormats.length;
-  if (
-    formatCount > 0 &&
-    inputBytes.length > Math.floor(ctx.limits.maxLoopIterations / formatCount)
-  ) {
-    throw new ExecutionLimitError(
-      `od: format work limit exceeded (${ctx.limits.maxLoopIterations})`,
-      "iterations",
-    );
+  const base = values["-A"];
+  const address = (at: number) =>
+    base === "n"
+      ? ""
+      : (start + at).toString(RADIX[base]).padStart(base === "x" ? 6 : 7, "0");
+  const output = new BoundedStringBuilder(ctx.limits.maxStringLength, "od");
+  let last = "";
+  let wasRepeated = false;
+  for (let at = 0; at < bytes.length; at += 16) {
+    const turn = ctx.takeTurn?.();
+    if (turn) await turn;
+    const row = bytes.slice(at, at + 16);
+    const isRepeated = row === last && !("-v" in values);
+    if (!isRepeated) {
+      const lines = formats.map((format) => showRow(row, format, lineWidth));
+      const indent = " ".repeat(address(at).length);
+      output.append(`${address(at)}${lines.join(`\n${indent}`)}\n`);
+    } else if (!wasRepeated) output.append("*\n");
+    [last, wasRepeated] = [row, isRepeated];
   }
-  ctx.executionScope?.consumeWork(
-    inputBytes.length * formatCount,
-    "od formatting",
-  );
-
-  for (let offset = 0; offset < inputBytes.length; offset += bytesPerLine) {
-    // For each output format, generate a line
-    for (let formatIdx = 0; formatIdx < outputFormats.length; formatIdx++) {
-      const format = outputFormats[formatIdx];
-      let formatted: string[];
-
-      if (format === "char") {
-        formatted = Array.from(
-          inputBytes.slice(offset, offset + bytesPerLine),
-          (char) => formatCharByte(char.charCodeAt(0)),
-        );
-      } else if (format === "hex") {
-        formatted = Array.from(
-          inputBytes.slice(offset, offset + bytesPerLine),
-          (char) => formatHexByte(char.charCodeAt(0)),
-        );
-      } else {
-        formatted = Array.from(
-          inputBytes.slice(offset, offset + bytesPerLine),
-          (char) => formatOctalByte(char.charCodeAt(0)),
-        );
-      }
-
-      // Add address prefix only for the first format of each offset
-      let prefix = "";
-      if (formatIdx === 0 && addressMode !== "none") {
-        prefix = offset.toString(8).padStart(7, "0");
-      } else if (formatIdx > 0 || addressMode === "none") {
-        // For subsequent formats or no-address mode, just use spaces
-        prefix = addressMode === "none" ? "" : "       ";
-      }
-
-      // No separator needed - each field already includes leading spaces
-      output.append(prefix + formatted.join("")).append("\n");
-    }
-  }
-
-  // Add final address
-  if (addressMode !== "none" && inputBytes.length > 0) {
-    output.append(inputBytes.length.toString(8).padStart(7, "0")).append("\n");
-  }
-
-  return {
-    stdout: output.build(),
-    stderr: "",
-    exitCode: 0,
-  };
+  if (base !== "n") output.append(`${address(bytes.length)}\n`);
+  return { stdout: output.build(), stderr: "", exitCode: 0 };
 }
 
 export const od: RuntimeCommand = {

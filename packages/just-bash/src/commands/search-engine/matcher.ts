@@ -215,8 +215,7 @@ export function searchContent(
   // Fast path: count only mode
   if (countOnly || countMatches) {
     let matchCount = 0;
-    // --count --only-matching behaves like --count-matches
-    const shouldCountMatches = (countMatches || onlyMatching) && !invertMatch;
+    const shouldCountMatches = countMatches && !invertMatch;
     for (let i = 0; i < lastIdx; i++) {
       chargeWork();
       const line = lines[i];
@@ -242,6 +241,7 @@ export function searchContent(
         // Count lines (with matches, or without matches if inverted)
         if (regex.test(line) !== invertMatch) {
           matchCount++;
+          if (matchCount === maxCount) break;
         }
       }
     }
