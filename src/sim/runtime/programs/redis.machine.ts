@@ -324,7 +324,7 @@ export const redisClientMachine = setup({
   initial: 'Asking',
   states: {
     Asking: {
-      entry: ({ context: { me, io } }) => askNext(me, io),
+      entry: ({ context: { me, io } }) => begin(me, io),
       on: {
         REPLY: { actions: replied },
         STDIN: { actions: typed },
@@ -334,6 +334,22 @@ export const redisClientMachine = setup({
     },
   },
 });
+
+function begin(me: ClientMemory, io: Io): void {
+  const options = ownOptions(io);
+  const other = [...options.keys()].find((option) => !VALUED.includes(option) && !SWITCHES.includes(option));
+  const repeats = options.get('-r') ?? '1';
+  const isCount = /^\d+$/.test(repeats) && Number(repeats) * me.commands.length <= MOST_REPEATS;
+  const refused = other ?? (options.has('-r') && !isCount ? `-r ${repeats}` : undefined);
+  if (refused !== undefined) {
+    print(me, io, 'stderr', `not simulated: redis-cli ${refused}\n`);
+    io.exit(64);
+    return;
+  }
+  for (const command of me.commands.splice(0))
+    for (let count = 0; count < Number(repeats); count++) me.commands.push(command);
+  askNext(me, io);
+}
 
 function askNext(me: ClientMemory, io: Io): void {
   const command = me.commands.shift();
@@ -359,7 +375,14 @@ function typed({ context: { me, io }, event: { text } }: Args<'STDIN'>): void {
 
 function replied({ context: { me, io }, event: { ok, body, error } }: Args<'REPLY'>): void {
   if (ok) {
-    print(me, io, 'stdout', me.config?.terminal === undefined ? printReply(body) : showReply(body));
+    const options = ownOptions(io);
+    const isRaw = options.has('--raw') || (me.config?.terminal === undefined && !options.has('--no-raw'));
+    if (body.k === 'error' && options.has('-e') && !me.isTyped) {
+      print(me, io, 'stderr', printReply(body));
+      io.exit(1);
+      return;
+    }
+    print(me, io, 'stdout', isRaw ? printReply(body) : showReply(body));
     askNext(me, io);
     return;
   }
@@ -378,33 +401,34 @@ function print({ config }: ClientMemory, io: Io, stream: 'stdout' | 'stderr', te
   else for (const line of text.replace(/\n$/, '').split('\n')) io.log(line);
 }
 
-/** Options with a value, and the setting of each. */
-const OPTIONS: Readonly<Record<string, 'host' | 'port' | 'password' | 'other'>> = {
-  '-h': 'host',
-  '-p': 'port',
-  '-a': 'password',
-  '--pass': 'password',
-  '-n': 'other',
-  '--user': 'other',
-  '-r': 'other',
-};
+/** The options that are simulated. The server has one database and one user, and is never a part of a cluster (`-c`). */
+const VALUED = ['-h', '-p', '-a', '--pass', '-n', '--user', '-r'];
+const SWITCHES = ['--raw', '--no-raw', '--no-auth-warning', '-e', '-c', '-2', '-4'];
+const MOST_REPEATS = 100_000;
+
+function readArguments(args: readonly string[]): { options: Map<string, string>; command: string[] } {
+  const options = new Map<string, string>();
+  let at = 0;
+  for (; args[at]?.startsWith('-'); at++) options.set(args[at]!, VALUED.includes(args[at]!) ? (args[++at] ?? '') : '');
+  return { options, command: args.slice(at) };
+}
+
+function ownOptions(io: Io): Map<string, string> {
+  return readArguments(io.processes().find(({ id }) => id === io.self)?.args ?? []).options;
+}
 
 export const redisClientProgram: Program = {
   name: 'redis-cli',
   machine: redisClientMachine,
   saving: { version: 1, holdsData: false },
   init: ({ args, env, config }: ProcessStart): ClientMemory => {
-    const given = { host: '127.0.0.1', port: '6379', password: env['REDISCLI_AUTH'] ?? '', other: '' };
-    let at = 0;
-    for (; args[at]?.startsWith('-'); at++) {
-      const option = OPTIONS[args[at]!];
-      if (option !== undefined) given[option] = args[++at] ?? '';
-    }
+    const { options, command } = readArguments(args);
     const own = containerConfigOf(config);
-    const command = args.slice(at);
     const typed = (own?.stdin ?? '').split('\n').map((line) => wordsOf(line));
     const commands = command.length > 0 ? [command] : typed.filter((words) => words.length > 0);
-    const { host, port, password } = given;
+    const host = options.get('-h') ?? '127.0.0.1';
+    const port = options.get('-p') ?? '6379';
+    const password = options.get('-a') ?? options.get('--pass') ?? env['REDISCLI_AUTH'] ?? '';
     const isTyped = commands.length === 0 && own?.keepsStdin === true && own.terminal !== undefined;
     return { config: own, host, port, password, commands, isTyped };
   },
