@@ -33,6 +33,12 @@ export function endSurplusJobs({ jobs }: SessionMemory, text: string): boolean {
   return true;
 }
 
+/** The same for a fork bomb that reaches the limit of pipelines first. Its jobs are the latest ones, and it has many. */
+export function endPipedJobs({ jobs }: SessionMemory): void {
+  const alike = jobs.filter(({ status, text }) => status === undefined && text === jobs.at(-1)?.text);
+  if (alike.length >= MOST_JOBS / 10) for (const job of alike) job.kill();
+}
+
 /** Starts a job. @param starter  the line that starts it @returns its process id */
 export function startJob(
   { text, stdout, stderr, run }: BackgroundJob,

@@ -8,7 +8,7 @@ import { cleanText } from './clean-text.ts';
 import type { CommandIo, ShellCommand } from './command.ts';
 import type { Gateway } from './gateway.ts';
 import { createHostFiles } from './host-files.ts';
-import { endSurplusJobs, MOST_JOBS, startJob } from './job.ts';
+import { endPipedJobs, endSurplusJobs, MOST_JOBS, startJob } from './job.ts';
 import { Run, runOf } from './run.ts';
 import { type SessionMemory, unwrittenOn } from './session-memory.ts';
 import { createTurns } from './turns.ts';
@@ -79,6 +79,7 @@ const BASH_LIMITS = {
   maxInputBytes: 512 * 2 ** 20,
   maxArrayElements: 1_000_000,
   maxBraceExpansionResults: 1_000_000,
+  maxGlobOperations: 1_000_000,
   maxCallDepth: 1_000,
   maxExecDepth: 64,
   maxSubstitutionDepth: 50,
@@ -130,6 +131,7 @@ export function createMachineShell(options: MachineOptions): MachineShell {
     names = new Set([...module.getCommandNames(), ...commands.keys()]);
     const tooMany = (what: string) => new module.ExecutionLimitError(moreThan(MOST_JOBS, what).message, 'commands');
     let piped = 0;
+    let hasRefused = false;
     bash = new module.Bash({
       fs,
       cwd: home,
@@ -160,7 +162,15 @@ export function createMachineShell(options: MachineOptions): MachineShell {
       },
       sideBySide: {
         async run(caller, signal, work) {
-          if (piped >= MOST_JOBS) throw tooMany('commands in pipelines');
+          if (piped >= MOST_JOBS) {
+            endPipedJobs(memory);
+            const error = tooMany('commands in pipelines');
+            // Hundreds of branches of a recursion reach the limit together; only the first says so.
+            if (hasRefused) error.stderr = '';
+            hasRefused = true;
+            throw error;
+          }
+          if (piped < MOST_JOBS / 2) hasRefused = false;
           const line = runOf(caller);
           piped++;
           try {

@@ -256,7 +256,8 @@ async function runSideBySide(
     } finally {
       if (input && !input.isDrained) ctx.executionScope.partlyRead = undefined;
       input?.close();
-      output?.end();
+      // After an error the reader is stopped, and must not take its input for complete
+      if (errors.length === 0) output?.end();
       cleanup();
       running--;
     }

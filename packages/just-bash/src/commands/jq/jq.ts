@@ -107,6 +107,9 @@ interface Input {
   line: number;
 }
 
+/** A large input gets more steps, so that a program can visit all of its values. */
+const STEPS_PER_CHARACTER = 3;
+
 class Run implements Process {
   readonly builtins = loadBuiltins();
   steps = 0;
@@ -119,6 +122,7 @@ class Run implements Process {
   /** Read, but not yet given to the filter; the next one is last. */
   private pending: Input[] = [];
   private lastResult: Value | undefined;
+  private charactersRead = 0;
   private hasFailed = false;
   private isFileMissing = false;
 
@@ -202,7 +206,7 @@ class Run implements Process {
     input: Value,
     scope: Scope,
   ): Promise<void> {
-    this.steps = 0;
+    this.steps = -STEPS_PER_CHARACTER * this.charactersRead;
     this.hasFailed = false;
     await this.ctx.takeTurn?.();
     let size = 0;
@@ -325,6 +329,7 @@ class Run implements Process {
     let line = 0;
     try {
       for await (const [text, name] of this.pieces()) {
+        this.charactersRead += text.length;
         if (name !== filename) {
           reader.end();
           [reader, filename, line] = [new JsonReader(), name, 0];

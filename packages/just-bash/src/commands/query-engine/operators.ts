@@ -1,5 +1,6 @@
 /** The binary operators that need both of their operands. */
 
+import { withEntries } from "./changed-object.js";
 import { describe } from "./json-output.js";
 import {
   checkSize,
@@ -40,11 +41,25 @@ const addAlike = arithmetic("added", (a, b) => {
     checkSize(a.length + b.length);
     return a.concat(b);
   }
-  if (a instanceof Map && b instanceof Map) return new Map([...a, ...b]);
+  if (a instanceof Map && b instanceof Map) return withEntries(a, b);
 });
 
 export const add: Operator = (a, b) =>
   a === null ? b : b === null ? a : addAlike(a, b);
+
+/** Adds all values. Arrays and objects are joined at once, because each addition copies the sum. */
+export function sum(values: Value[]): Value {
+  const parts = values.filter((value) => value !== null);
+  if (parts.length < 2) return parts[0] ?? null;
+  if (parts.every((part) => Array.isArray(part))) {
+    checkSize(parts.reduce((size, part) => size + part.length, 0));
+    return parts.flat();
+  }
+  if (!parts.every((part) => part instanceof Map)) return values.reduce(add);
+  const all: JsonObject = new Map();
+  for (const part of parts) for (const [key, value] of part) all.set(key, value);
+  return all;
+}
 
 export function split(text: string, separator: string): string[] {
   return text === "" || separator === "" ? [...text] : text.split(separator);
@@ -57,13 +72,13 @@ function repeat(text: string, times: number): Value {
 }
 
 function merge(a: JsonObject, b: JsonObject): JsonObject {
-  const merged = new Map(a);
+  const merged: JsonObject = new Map();
   for (const [key, value] of b) {
     const old = a.get(key);
     const isNested = old instanceof Map && value instanceof Map;
     merged.set(key, isNested ? merge(old, value) : value);
   }
-  return merged;
+  return withEntries(a, merged);
 }
 
 const BY_ZERO = "because the divisor is zero";

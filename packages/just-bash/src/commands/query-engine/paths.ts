@@ -1,5 +1,6 @@
 /** Reads, sets and deletes parts of a value. A key is a string, a number, or a slice `{start, end}`. */
 
+import { ownEntries, withEntries } from "./changed-object.js";
 import { describe } from "./json-output.js";
 import {
   checkSize,
@@ -45,9 +46,13 @@ export function getKey(value: Value, written: Value): Value {
 /** Where `part` occurs in `whole`. */
 export function positionsOf(whole: Value[], part: Value[]): number[] {
   if (part.length === 0) return [];
-  return [...whole.keys()].filter(
-    (at) => compare(whole.slice(at, at + part.length), part) === 0,
-  );
+  const positions: number[] = [];
+  for (let at = 0; at + part.length <= whole.length; at++) {
+    let same = 0;
+    while (same < part.length && compare(whole[at + same], part[same]) === 0) same++;
+    if (same === part.length) positions.push(at);
+  }
+  return positions;
 }
 
 function boundsOf(slice: JsonObject, length: number): [number, number] {
@@ -63,13 +68,21 @@ function boundsOf(slice: JsonObject, length: number): [number, number] {
   return [start, Math.max(start, Math.ceil(bound("end", length)))];
 }
 
-function setKey(value: Value, written: Value, part: Value): Value {
+function setKey(
+  value: Value,
+  written: Value,
+  part: Value,
+  own?: WeakSet<Value[]>,
+): Value {
   const key = plain(written);
   if (typeof key === "string") {
-    return new Map(value as JsonObject | null).set(key, part);
+    const entry = new Map([[key, part]]);
+    return value instanceof Map ? withEntries(value, entry) : entry;
   }
   if (typeof value === "string") return fail("Cannot update string slices");
-  const array = [...((value as Value[] | null) ?? [])];
+  const old = (value as Value[] | null) ?? [];
+  const array = own?.has(old) ? old : [...old];
+  own?.add(array);
   if (key instanceof Map) {
     if (!Array.isArray(part)) {
       return fail("A slice of an array can only be assigned another array");
@@ -100,11 +113,23 @@ export function getPath(value: Value, path: Value[]): Value {
   return path.reduce(getKey, value);
 }
 
-export function setPath(value: Value, path: Value[], part: Value): Value {
+/** @param own  arrays that nobody else has seen, which are changed in place; new copies are added */
+export function setPath(
+  value: Value,
+  path: Value[],
+  part: Value,
+  own?: WeakSet<Value[]>,
+): Value {
   if (path.length === 0) return part;
   // getKey rejects a key that does not fit the value
-  const inner = setPath(getKey(value, path[0]), path.slice(1), part);
-  return setKey(value, path[0], inner);
+  const inner = setPath(getKey(value, path[0]), path.slice(1), part, own);
+  return setKey(value, path[0], inner, own);
+}
+
+/** Copying or sorting a large value takes as long as many small steps. */
+export function stepsToMake(value: Value): number {
+  if (Array.isArray(value)) return value.length >> 5;
+  return value instanceof Map ? ownEntries(value) >> 1 : 0;
 }
 
 /** Deletes all paths at once, so that one deletion does not shift the indices of the next. */

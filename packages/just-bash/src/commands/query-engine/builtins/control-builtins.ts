@@ -9,7 +9,14 @@ import {
   pathOf,
   valuesOf,
 } from "../evaluator.js";
-import { asPath, deletePaths, getPath, setPath } from "../paths.js";
+import {
+  asPath,
+  deletePaths,
+  getKey,
+  getPath,
+  setPath,
+  stepsToMake,
+} from "../paths.js";
 import { fail, isTruthy, plain, type Value } from "../values.js";
 
 const MOST_DEPTH = 200_000;
@@ -50,15 +57,25 @@ export const CONTROL_BUILTINS: Record<string, Builtin> = {
   *"|=/2"({ value: input }, [target, update], scope) {
     let value = input;
     const emptied: Value[][] = [];
+    const counted = new Set<Value>();
+    let own = new WeakSet<Value[]>();
+    let depth = 0;
     for (const item of evaluate(target, { value, path: [] }, scope)) {
       const path = pathOf(item);
+      // Only a shorter path or a slice shows the copies of earlier paths to `update`, which may keep them
+      if (path.length < depth || path.some((key) => key instanceof Map)) {
+        own = new WeakSet();
+        counted.clear();
+      }
+      depth = path.length;
       const [part] = valuesOf(update, getPath(value, path), scope);
       if (part === undefined) emptied.push(path);
-      else value = setPath(value, path, part);
-      // Each object on the path has been copied
+      else value = setPath(value, path, part, own);
+      // Each object on the path has been copied, and each array once
       path.reduce((inner: Value, key) => {
-        if (inner instanceof Map) countStep(scope.process, inner.size >> 2);
-        return getPath(inner, [key]);
+        if (!counted.has(inner)) countStep(scope.process, stepsToMake(inner));
+        if (Array.isArray(inner) && own.has(inner)) counted.add(inner);
+        return getKey(inner, key);
       }, value);
     }
     yield { value: deletePaths(value, emptied) };

@@ -13,6 +13,7 @@ import { describe } from "../json-output.js";
 import { OPERATORS } from "../operators.js";
 import type { Node } from "../parser-types.js";
 import { Parser } from "../parser.js";
+import { stepsToMake } from "../paths.js";
 import type { Value } from "../values.js";
 import { CONTROL_BUILTINS } from "./control-builtins.js";
 import { DATE_BUILTINS } from "./date-builtins.js";
@@ -40,10 +41,10 @@ function combine(
   );
 }
 
-/** Copying or sorting a large value takes as long as many small steps. */
-function stepsToMake(value: Value): number {
-  if (Array.isArray(value)) return value.length >> 5;
-  return value instanceof Map ? value.size >> 2 : 0;
+/** Each item of `part` is compared with all of `whole`. */
+function stepsToSearch(whole: Value, part: Value): number {
+  if (!Array.isArray(whole)) return 0;
+  return (whole.length * (Array.isArray(part) ? part.length : 1)) / 8;
 }
 
 let table: Map<string, Builtin> | undefined;
@@ -64,9 +65,16 @@ export function loadBuiltins(): ReadonlyMap<string, Builtin> {
   }
   for (const [name, compute] of Object.entries(functions)) {
     const isSlow = /sort|group|unique|json|plode|flatten/.test(name);
+    const isSearch = /^(-|contains|indices)$/.test(name);
     table.set(`${name}/${compute.length - 1}`, ({ value }, args, scope) => {
       if (isSlow && Array.isArray(value)) countStep(scope.process, value.length);
-      return combine(compute, value, args, scope);
+      if (!isSearch) return combine(compute, value, args, scope);
+      const counted: ValueBuiltin = (input, ...values) => {
+        const [whole, part] = name === "-" ? values : [input, ...values];
+        countStep(scope.process, stepsToSearch(whole, part));
+        return compute(input, ...values);
+      };
+      return combine(counted, value, args, scope);
     });
   }
   let node = new Parser(PRELUDE, () => true).parse();

@@ -4,7 +4,7 @@ import { utf8ByteLength } from "../../../encoding.js";
 import { asKey } from "../evaluator.js";
 import { parseJson, parseNumber } from "../json-input.js";
 import { describe, toJson, toText } from "../json-output.js";
-import { add, rejectPair, split } from "../operators.js";
+import { add, rejectPair, split, sum } from "../operators.js";
 import {
   asPath,
   deletePaths,
@@ -147,7 +147,7 @@ export const VALUE_BUILTINS: Record<string, ValueBuiltin> = {
       ? positionsOf([...whole], [...part])
       : getKey(whole, part);
   },
-  add: (input) => elementsOf(input).reduce(add, null),
+  add: (input) => sum(elementsOf(input)),
   flatten: (input, depth) =>
     asNumber(depth) < 0
       ? fail("flatten depth must not be negative")
