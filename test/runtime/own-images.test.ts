@@ -131,6 +131,7 @@ describe('an own image', () => {
     const { world: later, continued } = await openSession({
       ...read.session,
       simulator: 'another',
+      hash: 'another',
     } as typeof read.session);
     expect(continued).toEqual({ lost: [] });
     expect(await run('sleep 30; kubectl exec shop -- curl -s localhost:8080/orders', later)).toBe('[]');

@@ -300,6 +300,7 @@ export const bitnamiRedisProgram: Program = {
 
 interface ClientMemory {
   readonly config: ContainerProcessConfig | undefined;
+  readonly options: ReadonlyMap<string, string>;
   readonly host: string;
   readonly port: string;
   readonly password: string;
@@ -336,7 +337,7 @@ export const redisClientMachine = setup({
 });
 
 function begin(me: ClientMemory, io: Io): void {
-  const options = ownOptions(io);
+  const { options } = me;
   const other = [...options.keys()].find((option) => !VALUED.includes(option) && !SWITCHES.includes(option));
   const repeats = options.get('-r') ?? '1';
   const isCount = /^\d+$/.test(repeats) && Number(repeats) * me.commands.length <= MOST_REPEATS;
@@ -375,7 +376,7 @@ function typed({ context: { me, io }, event: { text } }: Args<'STDIN'>): void {
 
 function replied({ context: { me, io }, event: { ok, body, error } }: Args<'REPLY'>): void {
   if (ok) {
-    const options = ownOptions(io);
+    const { options } = me;
     const isRaw = options.has('--raw') || (me.config?.terminal === undefined && !options.has('--no-raw'));
     if (body.k === 'error' && options.has('-e') && !me.isTyped) {
       print(me, io, 'stderr', printReply(body));
@@ -413,10 +414,6 @@ function readArguments(args: readonly string[]): { options: Map<string, string>;
   return { options, command: args.slice(at) };
 }
 
-function ownOptions(io: Io): Map<string, string> {
-  return readArguments(io.processes().find(({ id }) => id === io.self)?.args ?? []).options;
-}
-
 export const redisClientProgram: Program = {
   name: 'redis-cli',
   machine: redisClientMachine,
@@ -430,7 +427,7 @@ export const redisClientProgram: Program = {
     const port = options.get('-p') ?? '6379';
     const password = options.get('-a') ?? options.get('--pass') ?? env['REDISCLI_AUTH'] ?? '';
     const isTyped = commands.length === 0 && own?.keepsStdin === true && own.terminal !== undefined;
-    return { config: own, host, port, password, commands, isTyped };
+    return { config: own, options, host, port, password, commands, isTyped };
   },
 };
 
