@@ -42,6 +42,7 @@ export const SLOW_FILES = [
   'check/dump',
   'released/library',
   'released/sessions/programs',
+  'released/sessions/containers',
   'released/second-release',
   'e2e/tutor',
   'e2e/progress',

@@ -4,7 +4,7 @@
  */
 
 import type { FirstSession } from '../released/simulator-0.1.0.js';
-import { completeImage, isComplete } from '../sim/image/complete-image.ts';
+import { completeImage, isComplete, withUsers } from '../sim/image/complete-image.ts';
 import { isSameCluster } from '../sim/image/same-cluster.ts';
 import { SIMULATOR_ID } from '../sim/simulator-id.ts';
 import { type ClusterImage, replayInPieces, type World, worldFromImage } from '../sim/world.ts';
@@ -26,7 +26,7 @@ export interface OpenedSession {
 
 /**
  * @param onShare   called regularly with the completed share, 0…1
- * @param mostRows  longer histories are not replayed: the session continues from its image, which is immediate
+ * @param mostRows  longer histories are not replayed: the session continues from its image, which is immediate if that is complete
  */
 export async function openSession(
   saved: SavedSession,
@@ -41,7 +41,11 @@ export async function openSession(
   const image = await wholeImage(saved, saved.image);
   // The hash covers the kinds and times of events, but not their content.
   if (hasSameEvents && isSameCluster(image, world.save().image)) return { world };
-  return continueFrom(history, image, onShare);
+  return continueFrom(
+    history,
+    isComplete(image) ? image : withUsers(image, history.origin, history.spec.images),
+    onShare,
+  );
 }
 
 async function continueFrom(

@@ -60,6 +60,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   // Saves and restores a whole cluster.
   'sim/image': [
     'sim/api',
+    'sim/cluster-autoscaler',
     'sim/faults',
     'sim/kernel',
     'sim/client',

@@ -3,6 +3,7 @@ import type { ContainerConfig, SandboxConfig } from '../../sim/api/cri.ts';
 import type {
   ClusterImage,
   ContainerImage,
+  CountdownsImage,
   EtcdImage,
   HostImage,
   KeyImage,
@@ -110,6 +111,7 @@ const container = fields<ContainerImage>({
   reason: text,
   message: text,
   process: text,
+  user: optional(fields({ uid: number, gid: number, groups: listOf(number) })),
 });
 
 const runtime = fields<RuntimeImage>({
@@ -214,6 +216,15 @@ const host = fields<HostImage>({
   processes: optional(mapOf(fields<ProcessImage>({ program: text, version: number, data: text, checksum: number }))),
 });
 
+const scalings = listOf(fields({ replicas: number, atMs: number }));
+
+const countdowns = fields<CountdownsImage>({
+  kills: optional(mapOf(number)),
+  evictions: optional(mapOf(fields({ uid: text, dueMs: number }))),
+  autoscalers: optional(mapOf(fields({ wishes: scalings, changes: scalings }))),
+  unneededNodes: optional(mapOf(number)),
+});
+
 export const image = fields<ClusterImage>({
   atUs: time,
   startMs: optional(date),
@@ -224,4 +235,6 @@ export const image = fields<ClusterImage>({
   nextCall: optional(count),
   backOffs: optional(mapOf(fields({ restart: tuple(number, number), pull: tuple(number, number, text) }))),
   readyStatic: optional(texts),
+  hooks: optional(texts),
+  countdowns: optional(mapOf(countdowns)),
 });

@@ -235,7 +235,9 @@ function readFlags({ context: { me, io } }: Args): void {
   for (const controller of enabledControllers(flags)) {
     me.queues.set(controller.name, createWorkQueue(controller.name));
     me.recorders.set(controller.name, createEventRecorder(controller.eventSource ?? controller.name));
-    if (controller.createOwn !== undefined) me.own.set(controller.name, controller.createOwn());
+    // In a cluster that continues from an image, it may be there already.
+    if (controller.createOwn !== undefined && !me.own.has(controller.name))
+      me.own.set(controller.name, controller.createOwn());
   }
   me.client = createApiClient(config.config, flagInt(flags, 'kube-api-qps'), flagInt(flags, 'kube-api-burst'));
   if (flagBool(flags, 'leader-elect')) {

@@ -3,11 +3,12 @@
  * rebuild theirs from it. Saved sessions contain one, so that later versions of the simulator can continue from it (docs/FORMATS.md). Fields
  * may be added, but never change their meaning.
  */
-import type { ContainerConfig, CriContainer, SandboxConfig } from '../api/cri.ts';
+import type { ContainerConfig, ContainerUser, CriContainer, SandboxConfig } from '../api/cri.ts';
 import type { EtcdId, EtcdValue } from '../api/etcd.ts';
 import type { AlarmMember, EtcdMember, EtcdSnapshotAuth } from '../api/etcd-maintenance.ts';
 import type { ManagedFieldsEntry } from '../api/types.ts';
 import type { PodInterface } from '../client/pod-interfaces.ts';
+import type { AutoscalerHistory } from '../controllers/autoscaler-limits.ts';
 import type { Fault } from '../faults.ts';
 import type { HostMount } from '../kernel/mounts.ts';
 
@@ -30,6 +31,22 @@ export interface ClusterImage {
   readonly backOffs?: Readonly<Record<string, BackOffImage>>;
   /** Containers of static pods that are ready, named in the same way. Those of other pods have a status in the API. */
   readonly readyStatic?: readonly string[];
+  /** Lifecycle hooks that are running, or that a new kubelet would run again: `NAMESPACE/POD/CONTAINER (preStop)`. */
+  readonly hooks?: readonly string[];
+  /** By `Host.cluster`, which is empty for the first one. */
+  readonly countdowns?: Readonly<Record<string, CountdownsImage>>;
+}
+
+/** What components are waiting for. */
+export interface CountdownsImage {
+  /** Containers that have got SIGTERM, by id: the virtual time of their SIGKILL in microseconds. */
+  readonly kills?: Readonly<Record<string, number>>;
+  /** Pods on nodes with a NoExecute taint, by `NAMESPACE/NAME`: the virtual time of their deletion. */
+  readonly evictions?: Readonly<Record<string, { readonly uid: string; readonly dueMs: number }>>;
+  /** Recent recommendations and changes of HorizontalPodAutoscalers, by `NAMESPACE/NAME`. */
+  readonly autoscalers?: Readonly<Record<string, AutoscalerHistory>>;
+  /** Nodes that the cluster autoscaler does not need: since when, in epoch milliseconds. */
+  readonly unneededNodes?: Readonly<Record<string, number>>;
 }
 
 /** The kubelet's last delays, each with the time at which it set it in epoch milliseconds. */
@@ -170,6 +187,8 @@ export interface ContainerImage {
   readonly message: string;
   /** Name of its main process while it runs. */
   readonly process: string;
+  /** Absent if version 0.1.0 created it. It then runs as root, because its files have no owners. */
+  readonly user?: ContainerUser;
 }
 
 export interface NetworkImage {

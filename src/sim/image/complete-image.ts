@@ -3,9 +3,11 @@
  * that today's simulator makes of the same inputs. The twin's random names, uids and addresses may differ, so they are replaced.
  */
 import type { SandboxConfig } from '../api/cri.ts';
+import type { OwnImages } from '../api/own-image.ts';
 import type { KubeObject, ManagedFieldsEntry, Service } from '../api/types.ts';
 import { programs } from '../programs.ts';
 import { shimName } from '../runtime/sandboxes.ts';
+import { containerUser } from '../runtime/task-spec.ts';
 import { processImage } from './checkpoint.ts';
 import type {
   ClusterImage,
@@ -34,8 +36,11 @@ interface Running {
   readonly sandbox: SandboxImage;
 }
 
-/** A container of the twin that started further from its original is another run of it. */
+/** If the start times of a container and its twin differ by more, their programs are not in the same state. */
 const MOST_DRIFT_MS = 5_000;
+
+/** They hold no data, but a new start would read a configuration that the user has edited and not reloaded yet. */
+const WEB_SERVERS: ReadonlySet<string> = new Set(['nginx', 'httpd']);
 
 export function isComplete({ nextCall }: ClusterImage): boolean {
   return nextCall !== undefined;
@@ -54,12 +59,31 @@ export function completeImage(saved: ClusterImage, twin: Twin): ClusterImage {
     const volumes = volumesOf(twin.image, name, pairs, names);
     return [name, { ...host, ...(etcd && { etcd }), ...volumes, processes }];
   });
-  const { nextCall = 1, backOffs = {} } = twin.image;
-  const ownBackOffs = Object.entries(backOffs).map(([key, backOff]) => [
-    renamed(key, (word) => names.get(word)),
-    backOff,
-  ]);
-  return { ...saved, hosts: Object.fromEntries(hosts), nextCall, backOffs: Object.fromEntries(ownBackOffs) };
+  const { nextCall = 1, backOffs, hooks, countdowns } = twin.image;
+  const waiting = renamed(JSON.stringify({ backOffs, hooks, countdowns }), (word) => names.get(word));
+  return { ...saved, hosts: Object.fromEntries(hosts), nextCall, ...(JSON.parse(waiting) as Partial<ClusterImage>) };
+}
+
+/**
+ * Adds the users of containers, which 91dc6d9f did not save.
+ * @param origin  image from which its session began; it ran the containers of that one as root
+ */
+export function withUsers(
+  saved: ClusterImage,
+  origin: ClusterImage | undefined,
+  own: OwnImages | undefined,
+): ClusterImage {
+  const hosts = mapValues(saved.hosts, (host, name) => {
+    const { runtime } = host;
+    if (runtime === undefined) return host;
+    const containers = mapValues(runtime.containers, (container, id) => {
+      if (origin?.hosts[name]?.runtime?.containers[id] !== undefined) return container;
+      const { imageRef, user } = container.config;
+      return { ...container, user: containerUser(runtime.images[imageRef]?.name, user, own) };
+    });
+    return { ...host, runtime: { ...runtime, containers } };
+  });
+  return { ...saved, hosts };
 }
 
 /** `web-5d8c-x7k2p` → `web-5d8c-`; undefined for a name that is not generated. */
@@ -144,7 +168,7 @@ function containerNames([own, other]: Pair<Running>): readonly Pair<string>[] {
   ];
 }
 
-/** The main process of the twin's container and its children. Programs without data start again, which is safer. */
+/** The main process of the twin's container and its children. Programs without data start again, because their caches describe the twin. */
 function processesOf(
   own: Running,
   other: Running,
@@ -153,8 +177,9 @@ function processesOf(
 ): readonly (readonly [string, ProcessImage])[] {
   const all = hosts[other.host]?.processes ?? {};
   const main = other.container.process;
-  const holdsData = programs.get(all[main]?.program ?? '')?.saving?.holdsData === true;
-  if (!holdsData && other.container.config.expected?.ends === undefined) return [];
+  const mainProgram = all[main]?.program ?? '';
+  const holdsData = programs.get(mainProgram)?.saving?.holdsData === true;
+  if (!holdsData && !WEB_SERVERS.has(mainProgram) && other.container.config.expected?.ends === undefined) return [];
   const rename = (word: string) => (word === other.sandbox.ip ? own.sandbox.ip : names.get(word));
   return Object.entries(all)
     .filter(([name]) => name === main || name.startsWith(`${main}/`))

@@ -1,10 +1,10 @@
 /** Saves what kubelets know of containers and cannot read anywhere. Without it, every crashing container would restart when a cluster is opened. */
 import type { KernelState, Process } from '../kernel/state.ts';
 import type { KubeletMemory } from '../kubelet/memory.ts';
-import type { ContainerWorker } from '../kubelet/worker.ts';
+import { type ContainerWorker, containerSpec, type PodWorker } from '../kubelet/worker.ts';
 import type { BackOffImage, ClusterImage } from './cluster-image.ts';
 
-type KubeletImages = Pick<ClusterImage, 'backOffs' | 'readyStatic'>;
+type KubeletImages = Pick<ClusterImage, 'backOffs' | 'readyStatic' | 'hooks'>;
 
 export function kubeletImages({ processes }: KernelState): KubeletImages {
   const backOffs: Record<string, BackOffImage> = {};
@@ -18,7 +18,15 @@ export function kubeletImages({ processes }: KernelState): KubeletImages {
       if (backOffMs > 0 || pullBackOffMs > 0)
         backOffs[key] = { restart: [backOffMs, backOffAtMs], pull: [pullBackOffMs, pullBackOffAtMs, pullError] };
     }
-  return { backOffs, readyStatic };
+  return { backOffs, readyStatic, hooks: pods.flatMap(unfinishedHooks) };
+}
+
+function unfinishedHooks({ key, pod, containers }: PodWorker): readonly string[] {
+  return containers.flatMap(({ name, state }) => {
+    if (state === 'PostStartHook') return [`${key}/${name} (postStart)`];
+    const hasPreStop = containerSpec(pod, name)?.lifecycle?.preStop !== undefined;
+    return state === 'Stopping' && hasPreStop ? [`${key}/${name} (preStop)`] : [];
+  });
 }
 
 export function restoreKubelet({ memory }: Process, { backOffs = {}, readyStatic = [] }: KubeletImages): void {

@@ -19,6 +19,7 @@ import { isFiltered, routeConnection } from '../routing.ts';
 import { allHostsOf } from '../spec/hosts.ts';
 import type { ClusterSpec } from '../spec.ts';
 import type { ClusterImage, HostImage } from './cluster-image.ts';
+import { restoreCountdowns } from './countdowns.ts';
 import { etcdDisk } from './etcd-data.ts';
 import { restoreKubelet } from './kubelet-data.ts';
 import { restoreNetwork } from './network-data.ts';
@@ -29,7 +30,7 @@ import { restoreRuntime, startContainers } from './runtime-data.ts';
 
 export interface OpenedImage {
   readonly state: KernelState;
-  /** Programs started from a shell, containers whose image this version does not know, and programs that have lost their memory. */
+  /** Programs started from a shell, containers whose image this version does not know, programs that have lost their memory, and unfinished hooks. */
   readonly lost: readonly string[];
 }
 
@@ -63,6 +64,7 @@ export function openImage(spec: ClusterSpec, seed: number, saved: ClusterImage):
     changeMachine: (on, host, change) => changeMachine(on, spec, host, change),
     resume(process) {
       if (process.program === 'kubelet') restoreKubelet(process, image);
+      restoreCountdowns(kernel, process, image);
       return resumer.resume(kernel, process);
     },
   });
@@ -108,7 +110,7 @@ export function openImage(spec: ClusterSpec, seed: number, saved: ClusterImage):
   // Restore the logs last, which discards the messages of the restart. Containers that have started since keep theirs.
   for (const host of state.hosts.values()) restoreLogs(state, host, image.hosts[host.name]!);
   resumer.release(kernel);
-  return { state, lost: [...lost, ...resumer.lost] };
+  return { state, lost: [...lost, ...resumer.lost, ...(image.hooks ?? [])] };
 }
 
 function restoreHost(state: KernelState, host: Host, image: HostImage): void {

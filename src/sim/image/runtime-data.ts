@@ -46,6 +46,7 @@ export function runtimeImage({ name: hostName, disks }: Host): RuntimeImage | un
       reason,
       message,
       process: container.process.slice(hostName.length + 1),
+      ...(container.user && { user: container.user }),
     };
   }
   const addresses = disks.get(IPAM_DISK) as IpamState | undefined;
@@ -80,13 +81,13 @@ export function restoreRuntime({ name: hostName, disks }: Host, image: RuntimeIm
     disk.sandboxes.set(id, { id, config: Object.freeze(config), ready: isReady, ip, createdAtMs, shim, ...more });
     addTo(disk.byPod, config.uid, id);
   }
-  for (const [id, { sandbox, config, process, ...times }] of Object.entries(image.containers)) {
+  for (const [id, { sandbox, config, process, ...rest }] of Object.entries(image.containers)) {
     disk.containers.set(id, {
       id,
       sandboxId: sandbox,
       podUid: disk.sandboxes.get(sandbox)?.config.uid ?? '',
       config: Object.freeze(config),
-      ...times,
+      ...rest,
       process: process === '' ? '' : `${hostName}/${process}`,
       memoryBytes: 0,
     });

@@ -46,7 +46,7 @@ export function saveProcesses({ state, programs }: Kernel): ReadonlyMap<string, 
   return hosts;
 }
 
-/** Services and the main processes of containers are; commands of `kubectl exec` and of probes end with their clients. */
+/** True for services and the main processes of containers. Commands of `kubectl exec` and of probes end with their clients. */
 function isStartedAtOpening({ processes }: KernelState, { parent, config }: Process): boolean {
   const starter = processes.get(parent)?.program;
   return starter === 'systemd' || (starter === 'containerd-shim' && containerConfigOf(config)?.isInit === true);

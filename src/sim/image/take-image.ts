@@ -9,6 +9,7 @@ import { mountsOf } from '../kernel/mounts.ts';
 import type { Host, KernelState, Link, LogLine, Process } from '../kernel/state.ts';
 import { isEtcdDisk } from '../observe.ts';
 import type { ClusterImage, EtcdImage, HostImage, LinkImage, UnitImage } from './cluster-image.ts';
+import { saveCountdowns } from './countdowns.ts';
 import { etcdImage } from './etcd-data.ts';
 import { kubeletImages } from './kubelet-data.ts';
 import { networkImage } from './network-data.ts';
@@ -35,6 +36,7 @@ export function takeImage(kernel: Kernel, faults: readonly ActiveFault[]): Clust
     startMs: state.startMs,
     nextCall: state.nextCall,
     ...kubeletImages(state),
+    countdowns: saveCountdowns(state),
   };
 }
 

@@ -107,6 +107,7 @@ export const containerdMachine = setup({
         if (container !== undefined) container.memoryBytes = event.bytes;
       },
     },
+    STOP_TIMEOUT: { actions: ({ context, event }) => stopTimedOut(context.io, event.container) },
     EXITED: { actions: ({ context, event }) => shimDied(context.me, context.io, event.process) },
   },
   states: {
@@ -139,7 +140,6 @@ export const containerdMachine = setup({
         STAND_IN: {
           actions: ({ context, event }) => reportStandIn(context.me, context.io, event.container, event.message),
         },
-        STOP_TIMEOUT: { actions: ({ context, event }) => stopTimedOut(context.io, event.container) },
         FILE_CHANGED: {
           actions: ({ context, event }) => reloadCni(context.me, context.io, event.path),
         },

@@ -1,25 +1,17 @@
 /** Lifecycle of a container in containerd: create, start, stop, remove, and recover after a restart. */
-import type { ContainerConfig, ContainerUser, CriRequestOf } from '../api/cri.ts';
+import type { ContainerConfig, CriRequestOf } from '../api/cri.ts';
 import type { CallId, Io } from '../kernel/io.ts';
 import { SECOND } from '../kernel/units.ts';
 import { appArmorProblem } from './confinement.ts';
 import type { ContainerdMemory, ShimTask } from './containerd.machine.ts';
-import {
-  type ContainerdDisk,
-  containerdDisk,
-  findImage,
-  newId,
-  rootfs,
-  type StoredContainer,
-} from './containerd-state.ts';
+import { containerdDisk, findImage, newId, rootfs, type StoredContainer } from './containerd-state.ts';
 import { failed, notify, ok } from './cri-answer.ts';
 import { detach } from './exec.ts';
-import { userOf } from './image-user.ts';
 import { lookUpImage } from './images.ts';
 import { mountProblem } from './mount-problem.ts';
 import { stopSandboxIfEmpty } from './sandbox-end.ts';
 import { profileProblem, readFilter, verdictOn } from './seccomp.ts';
-import { cpuOf, taskSpec } from './task-spec.ts';
+import { containerUser, cpuOf, taskSpec } from './task-spec.ts';
 
 const RUNC =
   'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init';
@@ -73,7 +65,7 @@ export function createContainer(io: Io, call: CallId, sandboxId: string, config:
     message: '',
     process: '',
     memoryBytes: 0,
-    user: containerUser(io, disk, config),
+    user: containerUser(findImage(disk, config.imageRef)?.name, config.user, io.published()),
   };
   disk.containers.set(container.id, container);
   let siblings = disk.bySandbox.get(sandboxId);
@@ -319,14 +311,4 @@ function ended(
   detach(me, io, container.id);
   notify(me, io, { type: 'CONTAINER_STOPPED', podUid: container.podUid, id: container.id });
   stopSandboxIfEmpty(me, io, container.sandboxId);
-}
-
-function containerUser(io: Io, disk: ContainerdDisk, { imageRef, user }: ContainerConfig): ContainerUser {
-  const found = lookUpImage(findImage(disk, imageRef)?.name ?? '', io.published());
-  if (!found.ok) return userOf('', user, () => undefined);
-  const { files, user: own } = found.image;
-  return userOf(own, user, (path) => {
-    const file = files[path];
-    return typeof file === 'string' ? file : file?.text;
-  });
 }

@@ -12,10 +12,22 @@ import {
   type StoredContainer,
   type StoredSandbox,
 } from './containerd-state.ts';
+import { userOf } from './image-user.ts';
 import { type ImageConfig, imageFiles, lookUpImage } from './images.ts';
 import { type Disk, resolveIn } from './scripts.ts';
 import { HOST_PIDS } from './shell/process-list.ts';
 import { type TaskSpec, TERMINAL } from './shim.machine.ts';
+
+/** The user that the pod asks for, or else the one of the image with this name. */
+export function containerUser(image = '', asked: ContainerConfig['user'], own: OwnImages | undefined): ContainerUser {
+  const found = lookUpImage(image, own);
+  if (!found.ok) return userOf('', asked, () => undefined);
+  const { files, user } = found.image;
+  return userOf(user, asked, (path) => {
+    const file = files[path];
+    return typeof file === 'string' ? file : file?.text;
+  });
+}
 
 /** Root without supplementary groups has every permission, so its accesses need no check. */
 function isPlainRoot({ uid, groups }: ContainerUser = { uid: 0, gid: 0, groups: [0] }): boolean {
