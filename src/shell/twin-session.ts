@@ -19,14 +19,17 @@ export function* runTwin({ spec, seed, origin, inputs, step, at }: History): Gen
   const adapter = createAdapter(world);
   let hasDiverged = false;
   let isFaithful = true;
+  /** How many more events than the original the twin had run at the last input. */
+  let lead = 0;
 
   /** Of the events at exactly that time, those run that had run in the original. */
   function* runTo(time: number, steps: number): Generator<number, void, void> {
     const { state } = world.kernel;
-    const isDue = (next = Number.POSITIVE_INFINITY) => next < time || (next === time && state.steps < steps);
+    const isDue = (next = Number.POSITIVE_INFINITY) => next < time || (next === time && state.steps < steps + lead);
     while (isDue(world.kernel.nextAt()) && world.step()) if (state.steps % PIECE_STEPS === 0) yield state.now / at;
     if (world.now < time) world.runUntil(time);
-    hasDiverged ||= state.steps !== steps;
+    lead = state.steps - steps;
+    hasDiverged ||= lead !== 0;
   }
 
   for (const logged of inputs) {

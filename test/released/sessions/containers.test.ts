@@ -62,3 +62,19 @@ test('a toleration and the stabilization window of an autoscaler end on time', (
     `show() { kubectl get pod guest -o name; kubectl get deployment web -o jsonpath='{.spec.replicas}{"\\n"}'; }; show; sleep 90; show`,
     'pod/guest\n2\n1\n',
   ));
+
+test('a simulator that takes fewer steps runs no event between inputs that had none between them', async () => {
+  const world = createWorld(NAMED_CLUSTERS.single, 4);
+  world.advance(49 * SECOND);
+  // The server reads /etc/exports in its first event, which comes after the last of these inputs.
+  await run(
+    world,
+    `ssh cp-1 'apt-get install -y nfs-kernel-server; mkdir /srv/x; echo "/srv/x *(rw)" >> /etc/exports'
+     kubectl run user --image=redis:7 --override-type=strategic --overrides='{"spec":{"volumes":[{"name":"v","nfs":{"server":"cp-1","path":"/srv/x"}}],"containers":[{"name":"user","volumeMounts":[{"name":"v","mountPath":"/v"}]}]}}'
+     sleep 20; kubectl exec user -- redis-cli set a 1`,
+  );
+  const saved = asSecondRelease(world.save());
+  const inputs = saved.inputs.map((logged) => ({ ...logged, step: logged.step + 1_000 }));
+  const opened = await openSession({ ...saved, inputs, step: saved.step + 1_000 }, undefined, 0);
+  expect(await run(opened.world, 'kubectl exec user -- redis-cli get a')).toBe('1\n');
+});
