@@ -283,6 +283,7 @@ function clusterOf(
       const shell = guardWhy(options.openShell(gateway, prepared), whyGuard);
       return {
         ...shell,
+        lost: left?.lost,
         run(line, write, signal) {
           const before = world.inputs.length;
           return shell.run(line, write, signal).finally(() => onCommandEnd(before));

@@ -48,7 +48,7 @@ export interface Session {
   /** Opens the placement test. */
   place(): void;
   /** Opens a sandbox with this world. @param isOld  true for a saved world, which starts paused */
-  openSandbox(world: World, isOld: boolean): void;
+  openSandbox(world: World, isOld: boolean, lost?: readonly string[]): void;
   /** Saves the sandbox for the next start if the user changed something. */
   keepSandbox(): void;
   /** Shows a message in the last row until a long operation is done. */
@@ -290,9 +290,9 @@ export function createSession(
       state.sticky = sentence;
       draw(false);
     },
-    openSandbox(world, isOld) {
+    openSandbox(world, isOld, lost = []) {
       shell?.interrupt();
-      home = options.openCluster(world, isOld);
+      home = options.openCluster(world, isOld, lost);
       sandboxShell = undefined;
       cluster = home;
       enter(undefined);

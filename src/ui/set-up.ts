@@ -122,7 +122,7 @@ export async function setUpTutor(
       now: () => new Date().toISOString(),
       watch: opening.isWatched ? await watchIn(files) : undefined,
     }),
-    openCluster: (world = opening.world, isOld = opening.isOld === true) => {
+    openCluster: (world = opening.world, isOld = opening.isOld === true, lost = opening.continued?.lost) => {
       const written = readBuildOutput(files, 'small-cluster.json');
       if (written !== undefined)
         rememberKubeadmFiles(NAMED_CLUSTERS.small, written as Record<string, Record<string, string>>);
@@ -130,8 +130,10 @@ export async function setUpTutor(
         world: world ?? createWorld(NAMED_CLUSTERS.small, seedOfHome),
         attach,
         hasBooted: isOld,
-        openShell: (gateway) =>
-          laptopShell(async () => (await import('../shell/shell.ts')).createShell(gateway, shellOptions)),
+        openShell: (gateway) => ({
+          ...laptopShell(async () => (await import('../shell/shell.ts')).createShell(gateway, shellOptions)),
+          lost,
+        }),
         speed: speed ?? homeSpeed,
         earliestUs: 0,
       });

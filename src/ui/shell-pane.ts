@@ -49,6 +49,7 @@ export function createShellPane(
   };
   let running: AbortController | undefined;
   const home = terminal.prompt;
+  if (session.lost?.length) print(terminal.scrollback, `${text().save.notCarriedOver(session.lost)}\n`);
   print(terminal.scrollback, `${text().shell.welcome(session.firstCommand ?? 'kubectl get nodes')}\n`);
 
   /** Keys typed while a command or completion runs; handled afterwards, in order. */

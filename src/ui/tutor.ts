@@ -42,7 +42,7 @@ export interface TutorOptions {
   readonly onLanguage?: ((language: Language) => void) | undefined;
   readonly lessons: LessonProvider;
   /** Creates a cluster for the first screen and the sandbox. */
-  readonly openCluster: (world?: World, isOld?: boolean) => ClusterProvider;
+  readonly openCluster: (world?: World, isOld?: boolean, lost?: readonly string[]) => ClusterProvider;
   /** Starts the clock of a practice exam. */
   readonly beginExam?: (plan: ExamPlan) => Promise<ExamRun>;
   /** Start on the page before this exam. */

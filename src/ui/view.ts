@@ -231,6 +231,8 @@ export interface LessonView {
 export interface ShellSession {
   /** A command to begin with, other than `kubectl get nodes`. */
   readonly firstCommand?: string;
+  /** What its saved cluster could not carry over. The status line has no room for a long list. */
+  readonly lost?: readonly string[] | undefined;
   prompt(): string;
   /** @returns the exit status; never rejects */
   run(line: string, write: (text: string) => void, signal: AbortSignal): Promise<number>;

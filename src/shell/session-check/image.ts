@@ -112,6 +112,7 @@ const container = fields<ContainerImage>({
   message: text,
   process: text,
   user: optional(fields({ uid: number, gid: number, groups: listOf(number) })),
+  notSimulated: optional(text),
 });
 
 const runtime = fields<RuntimeImage>({

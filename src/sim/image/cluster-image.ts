@@ -189,6 +189,8 @@ export interface ContainerImage {
   readonly process: string;
   /** Absent if version 0.1.0 created it. It then runs as root, because its files have no owners. */
   readonly user?: ContainerUser;
+  /** What its program has reported as not simulated. */
+  readonly notSimulated?: string;
 }
 
 export interface NetworkImage {

@@ -47,6 +47,7 @@ export function runtimeImage({ name: hostName, disks }: Host): RuntimeImage | un
       message,
       process: container.process.slice(hostName.length + 1),
       ...(container.user && { user: container.user }),
+      ...(container.notSimulated !== undefined && { notSimulated: container.notSimulated }),
     };
   }
   const addresses = disks.get(IPAM_DISK) as IpamState | undefined;

@@ -99,7 +99,7 @@ export function menuActions(session: Session) {
     }
     const { world, continued } = opened;
     session.say(continued ? sandbox.continued(continued.lost) : sandbox.opened(formatTime(world.now, false)));
-    session.openSandbox(world, true);
+    session.openSandbox(world, true, continued?.lost);
   };
   const tell = (work: Promise<void>) =>
     session.prepare(

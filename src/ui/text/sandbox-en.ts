@@ -41,7 +41,7 @@ export const sandboxEnglish = {
   stillOpening: (percent: number) =>
     `Replaying a long session: ${percent} %. Ctrl-C stops it; the file stays as it is.`,
   continued: (lost: readonly string[]) =>
-    `Another version saved this moment: it continues from there, and nothing before can be rewound.${lost.length === 0 ? '' : ` Not carried over: ${lost.join(', ')}. These programs have ended, or begin again without what they held in memory.`}`,
+    `Another version saved this moment: it continues from there with its components restarted, and nothing before can be rewound.${lost.length === 0 ? '' : ` Not carried over: ${lost.join(', ')}. These programs have ended, or begin again without what they held in memory.`}`,
   copy: 'A copy of your cluster. What stands in or is left out: cat copy.txt',
   failed: (reason: string) => `That did not work: ${reason}`,
   unopened: ({ problem, place }: Unopened) =>

@@ -38,7 +38,7 @@ export const sandboxSpanish: SandboxText = {
   opened: (time) => `Este es el momento guardado: ${time}. Con espacio el tiempo sigue.`,
   stillOpening: (percent) => `Repitiendo una sesión larga: ${percent} %. Ctrl-C la detiene; el archivo no cambia.`,
   continued: (lost) =>
-    `Otra versión guardó este momento: sigue desde ahí, y no se puede rebobinar más atrás.${lost.length === 0 ? '' : ` No se pudo conservar: ${lost.join(', ')}. Esos programas terminaron, o empiezan de nuevo sin lo que tenían en memoria.`}`,
+    `Otra versión guardó este momento: sigue desde ahí con sus componentes reiniciados, y no se puede rebobinar más atrás.${lost.length === 0 ? '' : ` No se pudo conservar: ${lost.join(', ')}. Esos programas terminaron, o empiezan de nuevo sin lo que tenían en memoria.`}`,
   copy: 'Una copia de tu clúster. Qué se sustituyó u omitió: cat copy.txt',
   failed: (reason) => `No funcionó: ${reason}`,
   unopened: ({ problem, place }) =>
