@@ -17,6 +17,7 @@ import { checkInformer, type SeenInformers } from './informer-invariants.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { QueueRow } from './kernel/queue.ts';
 import type { KernelState, Process } from './kernel/state.ts';
+import type { KubeletMemory } from './kubelet/memory.ts';
 import { createObjectHistory, type ObjectHistory, takeChanges } from './object-history.ts';
 import { etcdDiskOf, isOver, objectsOf, truth } from './observe.ts';
 import { checkAnswer, type OpenRequests, recordRequest } from './request-invariants.ts';
@@ -73,7 +74,7 @@ function checkStore(laws: InvariantState, state: KernelState): Violation[] {
   if (store === undefined || store.revision <= laws.history.revision) return violations;
   const changes = takeChanges(laws.history, store);
   if (changes.some(({ key }) => ROLES_AND_BINDINGS.test(key))) laws.rights.clear();
-  violations.push(...checkChanges(laws, store, changes));
+  violations.push(...checkChanges(laws, state, store, changes));
   return violations;
 }
 
@@ -125,7 +126,12 @@ const UPDATE_CHECKS: readonly ((key: string, before: KubeObject, after: KubeObje
 ];
 
 /** Compares an object before and after a change. */
-function checkChanges(laws: InvariantState, store: Mvcc, changes: readonly StoredKeyValue[]): Violation[] {
+function checkChanges(
+  laws: InvariantState,
+  state: KernelState,
+  store: Mvcc,
+  changes: readonly StoredKeyValue[],
+): Violation[] {
   const violations: Violation[] = [];
   for (const change of changes) {
     const before = previousValue(store, change)?.value as unknown as KubeObject | undefined;
@@ -137,9 +143,23 @@ function checkChanges(laws: InvariantState, store: Mvcc, changes: readonly Store
       continue;
     }
     if (after.metadata?.uid !== before.metadata.uid) continue;
-    for (const check of UPDATE_CHECKS) violations.push(...check(change.key, before, after));
+    const found = UPDATE_CHECKS.flatMap((check) => check(change.key, before, after));
+    violations.push(...found.filter(({ law }) => law !== 'K17' || !hasListedStalePod(state, store, change, before)));
   }
   return violations;
+}
+
+/** A kubelet that has restarted may get its first list from a stale cache, and then reports the past, as a real one does (kubernetes#59848). */
+function hasListedStalePod(
+  { processes }: KernelState,
+  store: Mvcc,
+  change: StoredKeyValue,
+  before: KubeObject,
+): boolean {
+  const kubelet = processes.get(`${(before as Pod).spec.nodeName}/kubelet`)?.memory as KubeletMemory | undefined;
+  const worker = kubelet?.pods.get(before.metadata.uid ?? '');
+  const seen = Number(worker?.pod.metadata.resourceVersion);
+  return worker?.reportedVersion === 0 && seen < (previousValue(store, change)?.modRevision ?? 0);
 }
 
 /** Invariants that hold at any moment, also during faults. */

@@ -1,7 +1,7 @@
 /** Finds where a connection to an address ends, using the hosts' routes and netfilter rules. */
 
 import { contains, parseCidr, parseIp } from './api/address.ts';
-import { NETWORK, type Route, setRoute } from './client/netlink.ts';
+import { BRIDGE_CONFIG, NETWORK, type Route, setRoute } from './client/netlink.ts';
 import { networkOf, simulateConnection } from './host/connection-routing.ts';
 import {
   addRoutes,
@@ -59,7 +59,9 @@ function wireCluster(kernel: Kernel, spec: ClusterSpec, only: string | undefined
     if (only !== undefined && only !== name) continue;
     const host = kernel.state.hosts.get(name);
     if (host === undefined) continue;
-    const network = newHostNetwork(name, ip, podCidr === '' ? undefined : podCidr);
+    // In a cloud, a node may have moved to another range; the CNI plugin then creates the bridge.
+    const hasMoved = spec.cloud !== undefined && host.files.get(BRIDGE_CONFIG)?.content.includes(podCidr) === false;
+    const network = newHostNetwork(name, ip, podCidr === '' || hasMoved ? undefined : podCidr);
     host.linux.set(NETWORK, network);
     if (subnets.size > 1) joinSubnets(network, ip, subnets);
     if (ipv6 !== undefined) {

@@ -68,6 +68,14 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
     expect(fuzzSeed(920_396, { patienceSeconds: 20 }).violations).toEqual([]);
   });
 
+  it('boots a cloud whose nodes register in another order than that of their names', () => {
+    expect(fuzzSeed(930_023, { stormSeconds: 0 }).notConverged).toEqual([]);
+  });
+
+  it('allows a restarted kubelet to report what a stale API server has listed', () => {
+    expect(fuzzSeed(930_333, { patienceSeconds: 30 }).violations).toEqual([]);
+  });
+
   it.each<[string, Bug, RegExp]>([
     ['an API server that binds a pod twice', bindsTwice, /^K4: .* moved from /],
     ['a CNI plugin that assigns one address to two pods', forgetsAddresses, /^K6: .* both have IP /],

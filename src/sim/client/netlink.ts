@@ -105,3 +105,6 @@ export function randomMac(io: Io): string {
 function isSameRoute(one: Route, other: Route): boolean {
   return one.via === other.via && one.dev === other.dev && one.src === other.src && one.protocol === other.protocol;
 }
+
+/** The CNI configuration of machines that were created with a pod network. */
+export const BRIDGE_CONFIG = '/etc/cni/net.d/10-bridge.conflist';

@@ -7,6 +7,7 @@
 
 import { isIpv6 } from '../api/address.ts';
 import { quantityMilliValue, quantityValue } from '../api/quantity.ts';
+import { BRIDGE_CONFIG } from '../client/netlink.ts';
 import { CPU_QUOTA_FILE } from '../kernel/cpu.ts';
 import { type InstalledPackage, PACKAGE_LIST, writePackageList } from '../kernel/packages.ts';
 import { nextUint32, randomStream } from '../kernel/random.ts';
@@ -20,15 +21,13 @@ import { PKI } from './pki.ts';
 import { KUBERNETES_VERSION, minorOf } from './releases.ts';
 import { yamlOf } from './yaml.ts';
 
-const CNI_CONFIG = '/etc/cni/net.d/10-bridge.conflist';
-
 const CNI_PLUGINS = ['bridge', 'host-local', 'loopback', 'portmap'];
 
 /** Files of a machine that belongs to a cluster. */
 export function nodeFiles(spec: ClusterSpec, host: HostSpec): Record<string, string> {
   return {
     ...preparedFiles(spec, host),
-    ...(host.podCidr === '' ? {} : { [CNI_CONFIG]: cniConfig(host) }),
+    ...(host.podCidr === '' ? {} : { [BRIDGE_CONFIG]: cniConfig(host) }),
     ...cniPlugins(),
     ...(spec.kubernetesVersion === undefined ? {} : packageFiles(spec.kubernetesVersion)),
     '/var/lib/kubelet/config.yaml': kubeletConfiguration(configurationOf(spec)),

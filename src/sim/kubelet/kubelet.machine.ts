@@ -29,6 +29,7 @@ import { askRuntime } from './node-runtime.ts';
 import { readMachine } from './node-status.ts';
 import { NODE_PERIOD_US, registerNode, renewLease, syncNodeStatus } from './node-sync.ts';
 import { refreshObjects, refreshToken } from './objects.ts';
+import { followPodRange } from './pod-range.ts';
 import { cleanUpOrphans, deadlineExceeded, podDelta } from './pods.ts';
 import { probeDue } from './probes.ts';
 import { recordNodeEvent } from './record.ts';
@@ -301,7 +302,10 @@ function informerEvent(me: KubeletMemory, io: Io, event: KernelEvent): boolean {
   const hadNode = me.node !== undefined;
   const mine = informers.event(me.informers, me.client, io, event, (name, delta) => {
     if (name === 'pods') podDelta(me, io, delta);
-    else if (name === 'nodes') me.node = delta.type === 'deleted' ? undefined : (delta.object as Node);
+    else if (name === 'nodes') {
+      me.node = delta.type === 'deleted' ? undefined : (delta.object as Node);
+      followPodRange(me, io, delta);
+    }
   });
   if (!mine) return false;
   if (!hadPods && me.informers.pods.synced) cleanUpOrphans(me, io);

@@ -168,7 +168,7 @@ function nodeAddresses({ config, copy, node, ip, host }: KubeletMemory): NonNull
 }
 
 /** Keeps pods away until the cloud controller manager has initialized the node. */
-const UNINITIALIZED: Taint = {
+export const UNINITIALIZED: Taint = {
   key: 'node.cloudprovider.kubernetes.io/uninitialized',
   value: 'true',
   effect: 'NoSchedule',
