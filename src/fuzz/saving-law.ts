@@ -18,6 +18,8 @@ const SCRIPT =
 const START_US = 20 * SECOND;
 /** The token of a controller is not valid yet if a control plane with a fast clock has issued it. */
 const PATIENCE_US = 2_000 * SECOND;
+/** The longest back-off of a container, and the time until its clients are back. */
+const RESTART_US = 400 * SECOND;
 const REST_US = 25 * SECOND;
 const LISTS = [
   ...['pods', 'nodes', 'services', 'configmaps', 'persistentvolumeclaims'].map((plural) => `/api/v1/${plural}`),
@@ -41,6 +43,14 @@ const LATER_COMMANDS: readonly HttpRequest[] = [exec('script', 'cat', '/tmp/log'
 export function checkSaving(run: World, changeImage = (json: string) => json): readonly Violation[] {
   const original = run.fork();
   original.stopKeyframes();
+  // An API server keeps a client certificate that was expired at its start. It could not reach the kubelets, but would after opening.
+  if (
+    run.inputs.some(({ input }) => input.type === 'fault' && JSON.stringify(input.fault).includes('kubelet-client.'))
+  ) {
+    for (const { id, program } of [...original.kernel.state.processes.values()])
+      if (program === 'kube-apiserver') original.inject({ type: 'signal', process: id, signal: 'SIGKILL' });
+    original.advance(RESTART_US);
+  }
   const waitFor = (plural: string, count: number, isRight = (_: KubeObject) => true) => {
     const isThere = () => objectsOf(original.kernel.state, plural, 'saved').filter(isRight).length >= count;
     for (const end = original.now + PATIENCE_US; !isThere() && original.now < end; ) original.advance(SECOND);
@@ -54,11 +64,14 @@ export function checkSaving(run: World, changeImage = (json: string) => json): r
     return [{ law: 'S', detail: 'the pods in the namespace saved do not start' }];
   original.advance(START_US);
   answerTo(original, exec('cache', 'redis-cli', 'set', 'key', 'value'));
-  const image = JSON.parse(changeImage(JSON.stringify(original.save().image))) as ClusterImage;
+  const json = JSON.stringify(original.save().image);
+  const image = JSON.parse(changeImage(json)) as ClusterImage;
+  // A controller that retries after a back-off creates objects at other times, and with other names.
+  const wasSaved = ({ metadata }: KubeObject) => json.includes(`"uid":"${metadata.uid}"`);
   const { world: opened, lost } = worldFromImage(run.spec, run.seed, image);
   original.runUntil(opened.now);
   const [expected, found] = [original, opened].map((world) => {
-    const first = FIRST_COMMANDS.flatMap((request) => answerTo(world, request));
+    const first = FIRST_COMMANDS.flatMap((request) => answerTo(world, request, wasSaved));
     world.advance(REST_US);
     return [...first, ...LATER_COMMANDS.flatMap((request) => answerTo(world, request))];
   }) as [string[], string[]];
@@ -97,22 +110,26 @@ function exec(name: string, ...command: string[]): HttpRequest {
 }
 
 /** @returns the answer as lines, without what chance or the clock decide */
-function answerTo(world: World, request: HttpRequest): readonly string[] {
+function answerTo(world: World, request: HttpRequest, isCompared = (_: KubeObject) => true): readonly string[] {
   const call = send(world, request);
   const answers: string[] = [];
   let hasEnded = call === undefined;
   const stop = world.onAnswer(call ?? 0, ({ type, item, body, error }) => {
     hasEnded = type === 'REPLY';
     if (!hasEnded) answers.push(JSON.stringify(item));
-    else answers.push(...(body === undefined ? [String(error)] : linesOf(request, body as HttpResponse)));
+    else answers.push(...(body === undefined ? [String(error)] : linesOf(request, body as HttpResponse, isCompared)));
   });
   world.runUntil(world.now + 30 * SECOND, () => hasEnded);
   stop();
   return answers.map((answer) => `${request.method} ${request.path}: ${answer}`);
 }
 
-function linesOf({ method }: HttpRequest, { status, body }: HttpResponse): readonly string[] {
-  if (method === 'GET' && status === 200) return (body as KubeList).items.flatMap(summaryOf);
+function linesOf(
+  { method }: HttpRequest,
+  { status, body }: HttpResponse,
+  isCompared: (object: KubeObject) => boolean,
+): readonly string[] {
+  if (method === 'GET' && status === 200) return (body as KubeList).items.filter(isCompared).flatMap(summaryOf);
   const { data, message } = (body ?? {}) as { readonly data?: unknown; readonly message?: unknown };
   return [JSON.stringify({ status, data, message })];
 }

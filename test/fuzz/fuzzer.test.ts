@@ -76,6 +76,10 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
     expect(fuzzSeed(930_333, { patienceSeconds: 30 }).violations).toEqual([]);
   });
 
+  it('sees a volume move to another node after its pod was deleted before the mount', () => {
+    expect(fuzzSeed(940_033, { patienceSeconds: 400 }).notConverged).toEqual([]);
+  });
+
   it.each<[string, Bug, RegExp]>([
     ['an API server that binds a pod twice', bindsTwice, /^K4: .* moved from /],
     ['a CNI plugin that assigns one address to two pods', forgetsAddresses, /^K6: .* both have IP /],

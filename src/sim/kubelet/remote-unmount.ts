@@ -5,8 +5,9 @@ import { atOnce, csi, runTask, type Steps, sleep } from '../client/steps.ts';
 import type { Io } from '../kernel/io.ts';
 import { isWithin, parentOf } from '../kernel/paths.ts';
 import type { KubeletMemory } from './memory.ts';
-import { IN_USE, NOTE, readNote, STAGING, stagingOf, uniqueName } from './remote-volumes.ts';
+import { IN_USE, NOTE, readNote, remoteVolumes, STAGING, stagingOf, uniqueName } from './remote-volumes.ts';
 import { podDirectory, removePodFiles } from './volumes.ts';
+import type { PodWorker } from './worker.ts';
 
 const FIRST_RETRY_MS = 500;
 const MAX_RETRY_MS = 122_000;
@@ -25,10 +26,29 @@ export function unmountsRemotely(me: KubeletMemory, io: Io, uid: string): boolea
   const directory = podDirectory(uid);
   if (!me.volumeTasks.has(`unmount/${uid}`)) {
     const isMounted = [...io.mounts().keys()].some((path) => isWithin(path, directory));
-    if (!isMounted && notesOf(io, uid).length === 0) return true;
+    if (!isMounted && notesOf(io, uid).length === 0) {
+      releaseUnmounted(me, io, uid);
+      return true;
+    }
     me.volumeTasks.delete(`mount/${uid}`);
   }
   return runTask(me.volumeTasks, `unmount/${uid}`, () => unmountAll(me, io, uid), io, me.client) !== undefined;
+}
+
+/** A volume is reported as in use before it is mounted. If the pod ends in between, it must be released, or it would never be detached. */
+function releaseUnmounted(me: KubeletMemory, io: Io, uid: string): void {
+  const pod = me.volumesInUse.size === 0 ? undefined : me.pods.get(uid);
+  for (const { csi: source } of pod === undefined ? [] : remoteVolumes(pod)) {
+    if (source === undefined || !me.volumesInUse.has(uniqueName(source)) || isPublished(io, source)) continue;
+    const wantsIt = (other: PodWorker) =>
+      other !== pod &&
+      other.state !== 'Terminated' &&
+      remoteVolumes(other).some(({ csi: own }) => own !== undefined && uniqueName(own) === uniqueName(source));
+    if ([...me.pods.values()].some(wantsIt)) continue;
+    me.volumeTasks.delete(`mount/${uid}`);
+    me.volumesInUse.delete(uniqueName(source));
+    io.setTimer(IN_USE, 0, { type: IN_USE });
+  }
 }
 
 function notesOf(io: Io, uid: string): string[] {
