@@ -18,7 +18,7 @@ import { runInteractiveShell } from './interactive-shell.ts';
 import { wholeNumber } from './numbers.ts';
 import { aboutContinued, isSharedText, withSession } from './saved-session.ts';
 
-/** How long a script may go on when nobody reads its output. It may have no end, as with `kubectl get --watch`. */
+/** How long a script may go on when nobody reads its output. It may have no end. */
 const UNREAD_LIMIT_MS = 5_000;
 
 export const runShell: CommandRun = async (parsed, context) => {

@@ -15,7 +15,7 @@ describe.concurrent('after a closed pipe', () => {
     ['k8s-descompuesto lessons --lessons nosuch', 1],
     ['k8s-descompuesto verify nosuch --lessons nosuch --json', 1],
     ["k8s-descompuesto shell -c 'kubectl get nodes; sleep 1; kubectl get nodes; exit 3'", 3],
-    ["k8s-descompuesto shell -c 'kubectl get pods -A --watch'", 141],
+    ["k8s-descompuesto shell -c 'while true; do kubectl get pods -A; done'", 141],
     ['k8s-descompuesto --help', 0],
   ])('%s ends with %i', async (line, status) => {
     expect((await run(`${line} | true`)).status).toBe(status);
