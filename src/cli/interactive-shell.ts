@@ -156,7 +156,7 @@ export async function runInteractiveShell(
       startReading();
     };
     startReading();
-    // Nobody sees the prompt any more.
+    // End the shell when its stdout is closed.
     process.stdout.once('error', () => {
       isLeft = true;
       running?.abort();

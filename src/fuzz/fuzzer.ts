@@ -102,7 +102,6 @@ const REPLAY_EVERY = 10;
 const REOPEN_AT = 5;
 /** These seeds end with law S, see saving-law.ts. The period shares no factor with the others, so it meets every kind of cluster. */
 const SAVE_EVERY = 3;
-const SAVE_AT = 0;
 /** The third after each has a storage driver, and StatefulSets with volumes. */
 const VOLUMES_AT = 3;
 /** The machines of these seeds are in a cloud. */
@@ -120,7 +119,7 @@ export function fuzzSeed(seed: number, options: FuzzOptions = {}): SeedResult {
   let notConverged: string[] = [];
   try {
     notConverged = runPhases(run, options);
-    if (violations.length + notConverged.length === 0 && seed % SAVE_EVERY === SAVE_AT)
+    if (violations.length + notConverged.length === 0 && seed % SAVE_EVERY === 0)
       note(run, checkSaving(run.world, options.changeImage));
     if (violations.length === 0 && seed % REPLAY_EVERY === 0) replay(run);
   } catch (error) {

@@ -3,13 +3,14 @@
  * @source staging/src/k8s.io/kubectl/pkg/cmd/set/set_env.go
  */
 import { decodeBase64 } from '../api/base64.ts';
+import { matchesGlob } from '../api/regex/glob.ts';
 import type { JsonObject } from './client.ts';
 import { checkVariable } from './create-data.ts';
 import { KubectlError } from './errors.ts';
 import { at, has, objects, record, sortedEntries, text, withField } from './fields.ts';
 import { type Info, queryOf, selectAll } from './resources.ts';
 import type { Session } from './session.ts';
-import { changeEach, matchesContainer, podSpecPath, withContainers } from './set.ts';
+import { changeEach, podSpecPath, withContainers } from './set.ts';
 import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from './subcommand.ts';
 import type { Task } from './task.ts';
 
@@ -100,7 +101,7 @@ function changed(session: Session, info: Info, changes: Changes): JsonObject {
   const pattern = session.flags.text('containers');
   let matched = false;
   const after = withContainers(info.object, (container) => {
-    if (!matchesContainer(pattern, text(container, 'name'))) return container;
+    if (!matchesGlob(pattern, text(container, 'name'))) return container;
     matched = true;
     return withEnv(session, container, changes);
   });
@@ -135,7 +136,7 @@ function* listing(session: Session, resources: readonly string[]): Task<undefine
   for (const info of infos) {
     const spec = at(info.object, ...podSpecPath(info.object));
     for (const container of [...objects(spec, 'containers'), ...objects(spec, 'initContainers')]) {
-      if (!matchesContainer(session.flags.text('containers'), text(container, 'name'))) continue;
+      if (!matchesGlob(session.flags.text('containers'), text(container, 'name'))) continue;
       session.out(`# ${info.resource.kind} ${info.name}, container ${text(container, 'name')}\n`);
       for (const variable of objects(container, 'env')) session.out(yield* variableLine(session, info, variable));
     }

@@ -114,11 +114,6 @@ function splitPairs(args: readonly string[], pair: string): { resources: string[
   return { resources, pairs };
 }
 
-/** Whether a container matches a name with wildcards; `*` matches every container. */
-export function matchesContainer(pattern: string, name: string): boolean {
-  return matchesGlob(pattern, name);
-}
-
 function* setImage(session: Session): Task<undefined> {
   const { resources, pairs } = splitPairs(session.flags.args, 'image');
   const images = new Map(pairs.map((pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)]));
@@ -163,7 +158,7 @@ function* setResources(session: Session): Task<undefined> {
   const change = ({ object }: Info): JsonObject => {
     let found = false;
     const after = withContainers(object, (container) => {
-      if (!matchesContainer(flags.text('containers'), text(container, 'name'))) return container;
+      if (!matchesGlob(flags.text('containers'), text(container, 'name'))) return container;
       found = true;
       const resources = { ...record(container, 'resources') };
       if (limits !== undefined) resources['limits'] = { ...record(resources, 'limits'), ...limits };

@@ -17,8 +17,6 @@ export interface Answer {
   readonly rows: readonly (readonly Value[])[];
 }
 
-/** Limit for the rows of a join, which protects the simulator from huge results. */
-
 export function scopeOf(session: Session, sources: readonly SourceRow[] = [], above?: Scope): Scope {
   return {
     session,
