@@ -7,7 +7,7 @@ import { readPlacement } from '../src/lessons/placement.ts';
 import { nodeFiles } from '../src/node/files.ts';
 import { kubeadmFiles } from '../src/sim/kubeadm/files.ts';
 import { createWorld, NAMED_CLUSTERS } from '../src/sim/world.ts';
-import { createClusterLook } from '../src/ui/cluster-view.ts';
+import { createClusterLook } from '../src/tutor/cluster/cluster-view.ts';
 import { kubernetesDescriptions } from './descriptions.ts';
 
 /** @returns file contents by name; throws if a lesson has errors */

@@ -1,5 +1,5 @@
 /** Test data: a cluster with many nodes and pods, some of them unhealthy. */
-import type { ClusterView, Health, NodeView, PartView, PodView } from '../ui/view.ts';
+import type { ClusterView, Health, NodeView, PartView, PodView } from '../tutor/view.ts';
 
 const part = (host: string, name: string, state: string, health: Health = 'good', isLeader = false): PartView => ({
   id: `${host}/${name}`,

@@ -1,6 +1,7 @@
 /** Cost of one frame at 120×40 after one pod has changed, including React and Ink. */
+
+import { staticCluster } from '../tutor/cluster/static-cluster.ts';
 import { mountApp } from '../ui/mount.tsx';
-import { staticCluster } from '../ui/static-cluster.ts';
 import { atMost, type Benchmark, cpuMs, median } from './benchmark.ts';
 import { bigCluster, withOneChange } from './fake-cluster.ts';
 import { fail, openMap } from './open-tutor.ts';

@@ -2,11 +2,11 @@
 import { createNodePlatform } from '../node/platform.ts';
 import type { Device } from '../platform/terminal.ts';
 import type { World } from '../sim/world.ts';
+import { createWorldProvider } from '../tutor/cluster/provider.ts';
+import type { ClusterProvider } from '../tutor/view.ts';
 import { mountApp, type Painter } from '../ui/mount.tsx';
-import { createWorldProvider } from '../ui/provider.ts';
 import { createTheme } from '../ui/theme.ts';
 import { createTutor, type Tutor } from '../ui/tutor.ts';
-import type { ClusterProvider } from '../ui/view.ts';
 
 const size = { width: 120, height: 40 };
 

@@ -5,8 +5,8 @@ import { asAdmin, look } from '../lessons/goals.ts';
 import { enter } from '../lessons/prepare.ts';
 import { createGateway } from '../shell/gateway.ts';
 import { type ClusterSpec, createWorld, NAMED_CLUSTERS, type World } from '../sim/world.ts';
-import { createWorldProvider } from '../ui/provider.ts';
-import type { ShellSession } from '../ui/view.ts';
+import { createWorldProvider } from '../tutor/cluster/provider.ts';
+import type { ShellSession } from '../tutor/view.ts';
 import { atLeast, atMost, type Benchmark, cpuMs, median } from './benchmark.ts';
 
 const SECOND = 1_000_000;

@@ -6,7 +6,7 @@ import type { Report } from '../check/verdict.ts';
 import { bootedWorld } from '../lessons/booted-world.ts';
 import { progressDirectory } from '../node/state-folder.ts';
 import { isDnsLabel } from '../sim/api/names.ts';
-import { reportCrashes } from '../ui/crash-report.ts';
+import { reportCrashes } from '../tutor/cluster/crash-report.ts';
 import { clusterFromFlags } from './cluster-flags.ts';
 import { type CommandRun, complain, exitStatus } from './command.ts';
 import { readManifestFiles } from './manifest-files.ts';

@@ -2,7 +2,7 @@
 
 import { clusterFor } from '../library/cluster-for.ts';
 import type { ClusterSpec } from '../sim/world.ts';
-import { decideLanguage } from '../ui/text/language.ts';
+import { decideLanguage } from '../tutor/text/language.ts';
 import type { CommandContext } from './command.ts';
 import type { Parsed } from './flags.ts';
 

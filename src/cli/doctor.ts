@@ -5,8 +5,8 @@ import { dirname } from 'node:path';
 import { terminalSize } from '../node/device.ts';
 import { readText } from '../node/read-text.ts';
 import { progressDirectory } from '../node/state-folder.ts';
-import { progressPath, progressVersion } from '../ui/progress-file.ts';
-import { decideLanguage } from '../ui/text/language.ts';
+import { progressPath, progressVersion } from '../tutor/saving/progress-file.ts';
+import { decideLanguage } from '../tutor/text/language.ts';
 import { decideAscii, decideColour } from '../ui/theme.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from './command.ts';
 

@@ -1,7 +1,7 @@
 /** `handout`: prints lessons as a single HTML file without dependencies, for the phones of an audience. */
 import type { Lesson } from '../lessons/lesson.ts';
 import { openLessons } from '../lessons/open-lessons.ts';
-import { decideLanguage, type Language, textFor } from '../ui/text/language.ts';
+import { decideLanguage, type Language, textFor } from '../tutor/text/language.ts';
 import { complain, exitStatus, withPlainOutput } from './command.ts';
 import { escaped, html, htmlPage, inline } from './export/html.ts';
 import { ownRoots } from './lesson-roots.ts';

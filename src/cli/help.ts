@@ -1,5 +1,5 @@
 /** The text of --help, generated from the tables of commands and flags. */
-import { cells, wrap } from '../ui/line.ts';
+import { cells, wrap } from '../tutor/line.ts';
 import type { Command } from './command.ts';
 import type { Flag } from './flags.ts';
 

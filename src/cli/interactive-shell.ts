@@ -8,7 +8,7 @@ import { cleanText } from '../shell/clean-text.ts';
 import type { Gateway, Pace } from '../shell/gateway.ts';
 import type { Shell } from '../shell/shell.ts';
 import type { World } from '../sim/world.ts';
-import { decideLanguage, textFor } from '../ui/text/language.ts';
+import { decideLanguage, textFor } from '../tutor/text/language.ts';
 import type { CommandContext } from './command.ts';
 
 const CLEAR_SCREEN = '\x1b[H\x1b[2J';

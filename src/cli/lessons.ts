@@ -2,8 +2,8 @@
 import { loadLibrary } from '../lessons/library.ts';
 import { formatComplaint } from '../lessons/load.ts';
 import { progressDirectory } from '../node/state-folder.ts';
-import { loadProgress, progressPath } from '../ui/progress-file.ts';
-import { decideLanguage, textFor } from '../ui/text/language.ts';
+import { loadProgress, progressPath } from '../tutor/saving/progress-file.ts';
+import { decideLanguage, textFor } from '../tutor/text/language.ts';
 import { complain, exitStatus, withPlainOutput } from './command.ts';
 import { ownRoots } from './lesson-roots.ts';
 

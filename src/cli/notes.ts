@@ -1,11 +1,11 @@
 /** `notes`: shows speaker notes, the next beat and a clock in a second terminal, in sync with `learn --present`. */
 
 import { progressDirectory } from '../node/state-folder.ts';
-import { listenForKeys } from '../ui/key-input.ts';
+import { boardTime, readBoard } from '../tutor/present/board.ts';
+import { decideLanguage, textFor } from '../tutor/text/language.ts';
+import { listenForKeys } from '../ui/input/key-input.ts';
+import { composeNotes } from '../ui/parts/notes-screen.ts';
 import { plainFrame } from '../ui/plain-frame.ts';
-import { boardTime, readBoard } from '../ui/present/board.ts';
-import { composeNotes } from '../ui/present/notes-screen.ts';
-import { decideLanguage, textFor } from '../ui/text/language.ts';
 import { createTheme, decideAscii, decideColour } from '../ui/theme.ts';
 import { complain, exitStatus, withPlainOutput } from './command.ts';
 

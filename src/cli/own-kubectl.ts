@@ -2,7 +2,7 @@
 import { homedir } from 'node:os';
 import { attach } from '../serve/attach.ts';
 import { quote } from '../shell/bash-text.ts';
-import type { Attach } from '../ui/provider.ts';
+import type { Attach } from '../tutor/cluster/provider.ts';
 
 export const attachOwnKubectl: Attach = async (gateway, directory, isShown) => {
   const served = await attach(gateway, directory, isShown);

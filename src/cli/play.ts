@@ -2,7 +2,7 @@
 
 import { terminalSize } from '../node/device.ts';
 import { readText } from '../node/read-text.ts';
-import { listenForKeys } from '../ui/key-input.ts';
+import { listenForKeys } from '../ui/input/key-input.ts';
 import { createPlayer, readRecording } from '../ui/player.ts';
 import { type CommandRun, complain, exitStatus } from './command.ts';
 

@@ -2,8 +2,8 @@
 import { readText } from '../node/read-text.ts';
 import { progressDirectory } from '../node/state-folder.ts';
 import { explainSaveProblem } from '../platform/save-problem.ts';
-import { joinProgress, packProgress, unpackProgress } from '../ui/portable-progress.ts';
-import { loadProgress, progressPath, saveProgress } from '../ui/progress-file.ts';
+import { joinProgress, packProgress, unpackProgress } from '../tutor/saving/portable-progress.ts';
+import { loadProgress, progressPath, saveProgress } from '../tutor/saving/progress-file.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from './command.ts';
 
 export const runProgress: CommandRun = async (parsed, context) => {

@@ -3,8 +3,8 @@ import type { Lesson } from '../lessons/lesson.ts';
 import { type Listening, servePage } from '../serve/page/page-server.ts';
 import { openRoom } from '../serve/page/room.ts';
 import { createSite } from '../serve/page/site.ts';
-import type { Room } from '../ui/present/room.ts';
-import { type Language, textFor } from '../ui/text/language.ts';
+import type { Room } from '../tutor/present/room.ts';
+import { type Language, textFor } from '../tutor/text/language.ts';
 import type { CommandContext } from './command.ts';
 import { exportLessons } from './export/export.ts';
 

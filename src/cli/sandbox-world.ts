@@ -2,8 +2,8 @@
 import { bootedWorld, bootUntilReady } from '../lessons/booted-world.ts';
 import { openSession } from '../shell/open-session.ts';
 import { createWorld, NAMED_CLUSTERS } from '../sim/world.ts';
-import type { TutorOpening } from '../ui/set-up.ts';
-import type { Language } from '../ui/text/language.ts';
+import type { TutorOpening } from '../tutor/set-up.ts';
+import type { Language } from '../tutor/text/language.ts';
 import { clusterFromFlags } from './cluster-flags.ts';
 import type { CommandContext } from './command.ts';
 import type { Parsed } from './flags.ts';

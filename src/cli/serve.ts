@@ -8,7 +8,7 @@ import { steerWorld } from '../serve/steered-world.ts';
 import { quote } from '../shell/bash-text.ts';
 import { afterTrial } from '../sim/copy/trial.ts';
 import { createWorld } from '../sim/world.ts';
-import { reportCrashes } from '../ui/crash-report.ts';
+import { reportCrashes } from '../tutor/cluster/crash-report.ts';
 import { clusterFromFlags } from './cluster-flags.ts';
 import { type CommandRun, complain, exitStatus } from './command.ts';
 import { wholeNumber } from './numbers.ts';

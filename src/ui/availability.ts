@@ -1,7 +1,8 @@
 /** Which actions are available on the current screen, and why the others are not. */
-import { type ActionId, keymap, type Place } from './keymap.ts';
+
+import type { Scene } from '../tutor/scene.ts';
+import { type ActionId, keymap, type Place } from './input/keymap.ts';
 import { ofLessons, ofSandbox } from './parts/frame-ends.ts';
-import type { Scene } from './screens/scene.ts';
 
 /** Places that are not named to the user: a question is part of a lesson, a window covers another place. */
 const unnamed: readonly Place[] = ['overlay', 'question', 'reading'];

@@ -1,5 +1,5 @@
 /** Which command of a step to offer next: in text order, each once, whether it was inserted or typed by hand. */
-import type { Editor } from './editor.ts';
+import type { Editor } from '../tutor/shell/editor.ts';
 
 export interface CommandOffer {
   /** Number of commands already offered. */

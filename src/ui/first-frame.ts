@@ -4,19 +4,19 @@
  */
 import { builtInLessonHeads, readBuildOutput } from '../lessons/build-output.ts';
 import type { Files } from '../platform/files.ts';
-import { listLessons } from './lesson-list.ts';
-import { arrange } from './lesson-order.ts';
-import { beside } from './line.ts';
+import { staticCluster } from '../tutor/cluster/static-cluster.ts';
+import { listLessons } from '../tutor/lessons/lesson-list.ts';
+import { arrange } from '../tutor/lessons/lesson-order.ts';
+import { beside } from '../tutor/line.ts';
+import { loadProgress, progressPath } from '../tutor/saving/progress-file.ts';
+import type { Scene } from '../tutor/scene.ts';
+import { createState, smallestScreen } from '../tutor/state.ts';
+import { type Language, textFor } from '../tutor/text/language.ts';
+import type { ClusterView } from '../tutor/view.ts';
 import { headerLine, keysLine } from './parts/frame-ends.ts';
 import { homePanes } from './parts/home.ts';
 import { plainPane } from './parts/pane.ts';
-import { loadProgress, progressPath } from './progress-file.ts';
-import type { Scene } from './screens/scene.ts';
-import { createState, smallestScreen } from './state.ts';
-import { staticCluster } from './static-cluster.ts';
-import { type Language, textFor } from './text/language.ts';
 import { asciiLine, type Theme } from './theme.ts';
-import type { ClusterView } from './view.ts';
 
 export interface FirstFrame {
   readonly files: Files;

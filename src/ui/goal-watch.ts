@@ -1,6 +1,6 @@
 /** Detects changes of the goals, so that the learner is told on any page of the lesson. */
-import type { Text } from './text/en.ts';
-import type { LessonView } from './view.ts';
+import type { Text } from '../tutor/text/en.ts';
+import type { LessonView } from '../tutor/view.ts';
 
 /** `goals`: a goal on this page changed, or there is a new remark. `solved`: the last goal was met while another page was open. */
 export type GoalNews = 'goals' | 'solved' | undefined;

@@ -1,9 +1,9 @@
 /** Which panes the lesson screen shows, and how large. */
 
-import type { Scene } from './screens/scene.ts';
-import { type PaneId, paneOrder, type UiState } from './state.ts';
-import { moveTrace } from './trace-scroll.ts';
-import type { LessonView } from './view.ts';
+import { moveTrace } from '../tutor/cluster/trace-scroll.ts';
+import type { Scene } from '../tutor/scene.ts';
+import { type PaneId, paneOrder, type UiState } from '../tutor/state.ts';
+import type { LessonView } from '../tutor/view.ts';
 
 /** Rows for the border, the command and the next prompt. */
 const rowsAroundOutput = 4;

@@ -3,15 +3,15 @@
  * cluster starts. Like the first frame, it is plain ANSI text.
  */
 import { builtInLesson, builtInLessonHeads } from '../lessons/build-output.ts';
+import { wrap } from '../tutor/line.ts';
+import { loadProgress, progressPath } from '../tutor/saving/progress-file.ts';
+import { createState, smallestScreen } from '../tutor/state.ts';
+import { textFor } from '../tutor/text/language.ts';
 import type { FirstFrame } from './first-frame.ts';
 import { lessonTextWidth } from './lesson-layout.ts';
-import { wrap } from './line.ts';
 import { headerLine } from './parts/frame-ends.ts';
 import { composeMarkdown } from './parts/markdown.ts';
 import { inside, plainPane } from './parts/pane.ts';
-import { loadProgress, progressPath } from './progress-file.ts';
-import { createState, smallestScreen } from './state.ts';
-import { textFor } from './text/language.ts';
 
 /** @returns the lines of the frame; none for an unknown lesson, or in a terminal that is too small */
 export function lessonPreview(id: string, options: FirstFrame, width: number, height: number): string[] {

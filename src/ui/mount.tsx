@@ -1,8 +1,8 @@
 /** Runs `<App>` on a terminal that already shows the first frame. */
 import { render } from 'ink';
+import type { Scene } from '../tutor/scene.ts';
 import { App } from './components/app.tsx';
 import { plainFrame } from './plain-frame.ts';
-import type { Scene } from './screens/scene.ts';
 import { asciiLine } from './theme.ts';
 
 export interface Painter {

@@ -1,7 +1,8 @@
 /** The most likely next actions, shown first in the footer. */
+
+import type { Scene } from '../tutor/scene.ts';
 import { nextOffered } from './command-offer.ts';
-import type { ActionId } from './keymap.ts';
-import type { Scene } from './screens/scene.ts';
+import type { ActionId } from './input/keymap.ts';
 
 export function nextActions({ lesson, state }: Pick<Scene, 'lesson' | 'state'>): readonly ActionId[] {
   if (!lesson) return [];

@@ -1,14 +1,15 @@
 /** The command palette: finds actions, lessons, and parts and objects of the cluster by name. */
+
+import { partsInOrder } from '../tutor/cluster/cluster-map.ts';
+import { stateIn } from '../tutor/cluster/state-words.ts';
+import type { Asking } from '../tutor/find.ts';
+import { neutralise } from '../tutor/line.ts';
+import { rank } from '../tutor/matching.ts';
+import { placeOf, type Scene } from '../tutor/scene.ts';
+import { textFor } from '../tutor/text/language.ts';
 import { whyNot } from './availability.ts';
-import type { Asking } from './find.ts';
-import { type ActionId, type Binding, keymap, type Place } from './keymap.ts';
+import { type ActionId, type Binding, keymap, type Place } from './input/keymap.ts';
 import { openPanes } from './lesson-layout.ts';
-import { neutralise } from './line.ts';
-import { stateIn } from './map/state-words.ts';
-import { rank } from './matching.ts';
-import { partsInOrder } from './parts/cluster-map.ts';
-import { placeOf, type Scene } from './screens/scene.ts';
-import { textFor } from './text/language.ts';
 
 export type Choice =
   | { readonly kind: 'action'; readonly action: ActionId; readonly key: string }

@@ -4,23 +4,23 @@
  */
 
 import { InputError } from '../platform/input-error.ts';
-import { aboutArrival } from './arrival.ts';
-import { describeChanges, describeCluster } from './cluster-words.ts';
-import { createFind } from './find.ts';
-import { homeChoices, progressIn } from './home-choices.ts';
-import { type Arrangement, arrange } from './lesson-order.ts';
-import { neutralise } from './line.ts';
-import { holds } from './matching.ts';
+import { partsInOrder } from '../tutor/cluster/cluster-map.ts';
+import { describeChanges, describeCluster } from '../tutor/cluster/cluster-words.ts';
+import { createFind } from '../tutor/find.ts';
+import { aboutArrival } from '../tutor/lessons/arrival.ts';
+import { homeChoices, progressIn } from '../tutor/lessons/home-choices.ts';
+import { type Arrangement, arrange } from '../tutor/lessons/lesson-order.ts';
+import { neutralise } from '../tutor/line.ts';
+import { holds } from '../tutor/matching.ts';
+import type { Remote } from '../tutor/remote.ts';
+import type { VerdictView } from '../tutor/task-view.ts';
+import { type Language, textFor } from '../tutor/text/language.ts';
+import type { ClusterProvider, ClusterView, LessonRun, ShellSession } from '../tutor/view.ts';
 import { formatMoment, formatTime } from './parts/clock.ts';
-import { partsInOrder } from './parts/cluster-map.ts';
 import { describeUndone } from './parts/lesson-text.ts';
 import { composeMarkdown } from './parts/markdown.ts';
 import { composeTab } from './parts/xray/compose-tab.ts';
-import type { Remote } from './remote.ts';
-import type { VerdictView } from './task-view.ts';
-import { type Language, textFor } from './text/language.ts';
 import type { TutorOptions } from './tutor.ts';
-import type { ClusterProvider, ClusterView, LessonRun, ShellSession } from './view.ts';
 
 const passEveryMs = 50;
 const passBudgetMs = 15;

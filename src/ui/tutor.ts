@@ -4,31 +4,31 @@ import type { EditorProblem } from '../platform/outside-editor.ts';
 import type { Platform } from '../platform/platform.ts';
 import type { Device } from '../platform/terminal.ts';
 import type { World } from '../sim/world.ts';
+import { autoplay } from '../tutor/autoplay.ts';
+import { crashText } from '../tutor/cluster/crash-report.ts';
+import type { ExamRun } from '../tutor/exam/exam-state.ts';
+import type { Talk } from '../tutor/present/talk.ts';
+import type { Remote } from '../tutor/remote.ts';
+import { isShellListening, placeOf, type Scene } from '../tutor/scene.ts';
+import { createSession } from '../tutor/session.ts';
+import { remoteOf } from '../tutor/session-remote.ts';
+import { smallestScreen } from '../tutor/state.ts';
+import type { Language } from '../tutor/text/language.ts';
+import type { ClusterProvider, LessonProvider } from '../tutor/view.ts';
 import { createActions } from './actions/actions.ts';
 import { clearFilters, pasteFind, typeFind } from './actions/find.ts';
 import { createPointer, type Pointer } from './actions/pointer.ts';
-import { autoplay } from './autoplay.ts';
-import { crashText } from './crash-report.ts';
-import type { ExamRun } from './exam/exam-state.ts';
 import { createFrameGate } from './frame-gate.ts';
 import { createGoalWatch, describeGoals } from './goal-watch.ts';
-import { listenForKeys } from './key-input.ts';
-import { bindingFor } from './keymap.ts';
-import { type Input, pasteLimit } from './keys.ts';
+import { listenForKeys } from './input/key-input.ts';
+import { bindingFor } from './input/keymap.ts';
+import { type Input, pasteLimit } from './input/keys.ts';
+import { createTypedAhead } from './input/typed-ahead.ts';
 import { isTextInSight } from './lesson-layout.ts';
 import type { Painter } from './mount.tsx';
 import { ofLessons } from './parts/frame-ends.ts';
-import type { Talk } from './present/talk.ts';
-import type { Remote } from './remote.ts';
-import { isShellListening, placeOf, type Scene } from './screens/scene.ts';
-import { createSession } from './session.ts';
-import { remoteOf } from './session-remote.ts';
-import { smallestScreen } from './state.ts';
-import type { Language } from './text/language.ts';
 import type { Theme } from './theme.ts';
-import { createTypedAhead } from './typed-ahead.ts';
 import { createVerdictWatch } from './verdict-watch.ts';
-import type { ClusterProvider, LessonProvider } from './view.ts';
 
 /** The cluster runs every `passEveryMs` for at most `passBudgetMs`; the rest of the time is for keys and drawing. */
 export const passEveryMs = 50;
@@ -108,8 +108,8 @@ export function createTutor(options: TutorOptions): Tutor {
 
   const presentOn = async (talk: Talk) => {
     const [{ present }, { tickMs }] = await Promise.all([
-      import('./present/talk.ts'),
-      import('./present/presenter.ts'),
+      import('../tutor/present/talk.ts'),
+      import('../tutor/present/presenter.ts'),
     ]);
     const presenter = present(session, talk);
     session.presenter = presenter;

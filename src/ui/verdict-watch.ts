@@ -1,5 +1,5 @@
 /** Detects a verdict that appears on the open page, because the output of a command or a met goal has decided an answer. */
-import type { LessonView } from './view.ts';
+import type { LessonView } from '../tutor/view.ts';
 
 /** The returned function reports the part of the text that has a new verdict since its last call. */
 export function createVerdictWatch(): (lesson: LessonView | undefined) => 'verdicts' | 'reply' | undefined {

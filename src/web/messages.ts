@@ -1,5 +1,5 @@
 /** The messages between the page, which has the screen and the storage, and its Web Worker, which runs the tutor. */
-import type { FollowerReport, SpeakerPlace } from '../ui/present/room.ts';
+import type { FollowerReport, SpeakerPlace } from '../tutor/present/room.ts';
 import type { Link } from './link.ts';
 
 export type PageLanguage = 'en' | 'es';

@@ -11,7 +11,7 @@ import { didYouMean } from '../../src/lessons/did-you-mean.ts';
 import { createNodePlatform } from '../../src/node/platform.ts';
 import { parseDuration } from '../../src/sim/api/time.ts';
 import { NAMED_CLUSTERS } from '../../src/sim/world.ts';
-import { cells } from '../../src/ui/line.ts';
+import { cells } from '../../src/tutor/line.ts';
 import { oracleCases } from '../scheduler/oracle-cases.ts';
 
 async function type(words: readonly string[], environment: Record<string, string> = {}) {

@@ -5,7 +5,7 @@ import { loadLessons } from '../../src/lessons/load.ts';
 import { prepare } from '../../src/lessons/prepare.ts';
 import { createRun } from '../../src/lessons/run.ts';
 import { nodeFiles } from '../../src/node/files.ts';
-import { viewOf } from '../../src/ui/lesson-view.ts';
+import { viewOf } from '../../src/tutor/lessons/lesson-view.ts';
 
 test('the remark appears after the deletion and disappears when the container has restarted', async () => {
   const { lessons } = loadLessons(nodeFiles, [

@@ -7,8 +7,8 @@ import { expect, test } from 'vitest';
 import type { Lesson } from '../../src/lessons/lesson.ts';
 import { formatComplaint, loadLessons } from '../../src/lessons/load.ts';
 import { nodeFiles } from '../../src/node/files.ts';
-import { createLessonReload } from '../../src/ui/lesson-reload.ts';
-import type { LessonView } from '../../src/ui/view.ts';
+import { createLessonReload } from '../../src/tutor/lessons/lesson-reload.ts';
+import type { LessonView } from '../../src/tutor/view.ts';
 import { fakeLesson } from '../ui/fake-cluster.ts';
 
 const original = fileURLToPath(new URL('../../lessons-content/proxy/01-selector', import.meta.url));

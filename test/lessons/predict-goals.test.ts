@@ -5,7 +5,7 @@ import { loadLessons } from '../../src/lessons/load.ts';
 import { prepare } from '../../src/lessons/prepare.ts';
 import { createRun, type Run } from '../../src/lessons/run.ts';
 import { nodeFiles } from '../../src/node/files.ts';
-import { viewOf } from '../../src/ui/lesson-view.ts';
+import { viewOf } from '../../src/tutor/lessons/lesson-view.ts';
 
 const second = 1_000_000;
 

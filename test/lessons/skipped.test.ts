@@ -5,7 +5,7 @@ import { loadLessons } from '../../src/lessons/load.ts';
 import { prepare } from '../../src/lessons/prepare.ts';
 import { createRun } from '../../src/lessons/run.ts';
 import { nodeFiles } from '../../src/node/files.ts';
-import { viewOf } from '../../src/ui/lesson-view.ts';
+import { viewOf } from '../../src/tutor/lessons/lesson-view.ts';
 
 const { lessons } = loadLessons(nodeFiles, [fileURLToPath(new URL('../../lessons-content/tour', import.meta.url))]);
 

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { prepare } from '../../src/lessons/prepare.ts';
 import { createRun, type Run } from '../../src/lessons/run.ts';
-import { viewOf } from '../../src/ui/lesson-view.ts';
-import { guardWhy } from '../../src/ui/why-guard.ts';
+import { viewOf } from '../../src/tutor/lessons/lesson-view.ts';
+import { guardWhy } from '../../src/tutor/lessons/why-guard.ts';
 import { lessons } from './all-lessons.ts';
 
 async function open(id: string) {

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../src/node/files.ts';
 import { joinPath } from '../../src/platform/path.ts';
-import { setUpTutor } from '../../src/ui/set-up.ts';
+import { setUpTutor } from '../../src/tutor/set-up.ts';
 import { createTheme } from '../../src/ui/theme.ts';
 import { createTutor } from '../../src/ui/tutor.ts';
 import { memoryPlatform } from '../memory-platform.ts';

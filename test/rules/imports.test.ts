@@ -87,12 +87,26 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   lessons: ['platform', 'shell'],
   check: ['shell', 'why'],
   fuzz: ['lessons', 'shell'],
-  serve: ['lessons', 'node', 'platform', 'shell', 'ui'],
-  ui: ['lessons', 'platform', 'shell', 'why'],
-  web: ['lessons', 'platform', 'shell', 'ui'],
+  serve: ['lessons', 'node', 'platform', 'shell', 'tutor', 'ui'],
+  tutor: ['lessons', 'platform', 'shell', 'ui', 'why'],
+  ui: ['lessons', 'platform', 'tutor', 'shell', 'why'],
+  web: ['lessons', 'platform', 'shell', 'tutor', 'ui'],
   library: ['lessons', 'node', 'platform', 'serve', 'shell'],
-  bench: ['fuzz', 'lessons', 'library', 'node', 'platform', 'serve', 'shell', 'ui'],
-  cli: ['bench', 'check', 'fuzz', 'lessons', 'library', 'node', 'platform', 'released', 'serve', 'shell', 'ui'],
+  bench: ['fuzz', 'lessons', 'library', 'node', 'platform', 'serve', 'shell', 'tutor', 'ui'],
+  cli: [
+    'bench',
+    'check',
+    'fuzz',
+    'lessons',
+    'library',
+    'node',
+    'platform',
+    'released',
+    'serve',
+    'shell',
+    'tutor',
+    'ui',
+  ],
 };
 
 function importsOf(file: string): Import[] {
@@ -196,7 +210,7 @@ describe('the simulation', () => {
 });
 
 describe('code that also runs in a browser', () => {
-  const parts = ['fuzz', 'lessons', 'platform', 'shell', 'sim', 'ui', 'why'];
+  const parts = ['fuzz', 'lessons', 'platform', 'shell', 'sim', 'tutor', 'ui', 'why'];
   const portable = sources.filter((file) => parts.includes(file.split('/')[1] ?? ''));
   const modules = /(from|import|import\(|getBuiltinModule\(|require\()\s*['"]node:/;
   const globals = /\bprocess\.(arch|argv|cwd|env|exit|kill|nextTick|off|on|once|pid|platform|std\w+|versions?)\b/;

@@ -5,7 +5,7 @@ import { afterAll, expect, it } from 'vitest';
 import { bootedWorld } from '../../src/lessons/booted-world.ts';
 import { attach } from '../../src/serve/attach.ts';
 import { NAMED_CLUSTERS } from '../../src/sim/world.ts';
-import { createWorldProvider } from '../../src/ui/provider.ts';
+import { createWorldProvider } from '../../src/tutor/cluster/provider.ts';
 import { runReal } from './real-tools.ts';
 import { wordsOf } from './served-cluster.ts';
 

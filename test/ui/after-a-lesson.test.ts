@@ -1,7 +1,7 @@
 /** Which lesson is recommended after one. */
 import { expect, test } from 'vitest';
 import type { LessonHead } from '../../src/lessons/lesson.ts';
-import { listLessons } from '../../src/ui/lesson-list.ts';
+import { listLessons } from '../../src/tutor/lessons/lesson-list.ts';
 
 const head = (id: string): LessonHead => {
   const words = { title: id, summary: '' };

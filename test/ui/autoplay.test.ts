@@ -1,6 +1,6 @@
 /** `learn --auto` presses the keys by itself. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { autoplay } from '../../src/ui/autoplay.ts';
+import { autoplay } from '../../src/tutor/autoplay.ts';
 import { fakeLessonProvider, fakeQuestion } from './fake-cluster.ts';
 
 afterEach(() => vi.useRealTimers());

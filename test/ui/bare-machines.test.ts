@@ -1,9 +1,9 @@
 /** Machines that are no cluster yet are not shown as broken. */
 import { expect, test } from 'vitest';
 import { createWorld, NAMED_CLUSTERS } from '../../src/sim/world.ts';
-import { createClusterLook } from '../../src/ui/cluster-view.ts';
-import { clusterRemark } from '../../src/ui/parts/cluster-map.ts';
-import { textFor } from '../../src/ui/text/language.ts';
+import { clusterRemark } from '../../src/tutor/cluster/cluster-map.ts';
+import { createClusterLook } from '../../src/tutor/cluster/cluster-view.ts';
+import { textFor } from '../../src/tutor/text/language.ts';
 
 test('bare machines are well although no kubelet runs', () => {
   const world = createWorld(NAMED_CLUSTERS.bare, 1);

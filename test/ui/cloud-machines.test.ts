@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { enter } from '../../src/lessons/prepare.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../src/sim/world.ts';
-import { createClusterLook } from '../../src/ui/cluster-view.ts';
+import { createClusterLook } from '../../src/tutor/cluster/cluster-view.ts';
 
 test('the map shows a machine of the cloud once it exists', async () => {
   const world = createWorld({ ...NAMED_CLUSTERS.cloud, addons: NAMED_CLUSTERS.single.addons }, 1);

@@ -1,8 +1,8 @@
 /** Descriptions of the cluster for screen readers. */
 import { expect, test } from 'vitest';
-import { describeChanges, describeCluster } from '../../src/ui/cluster-words.ts';
-import { textFor } from '../../src/ui/text/language.ts';
-import type { ClusterView } from '../../src/ui/view.ts';
+import { describeChanges, describeCluster } from '../../src/tutor/cluster/cluster-words.ts';
+import { textFor } from '../../src/tutor/text/language.ts';
+import type { ClusterView } from '../../src/tutor/view.ts';
 import { fakeCluster } from './fake-cluster.ts';
 
 const en = textFor('en');

@@ -3,14 +3,14 @@ import { Box } from 'ink';
 import { cleanup, render } from 'ink-testing-library';
 import type { ReactNode } from 'react';
 import { afterEach, expect, test, vi } from 'vitest';
+import { withoutColours } from '../../src/tutor/line.ts';
+import type { Scene } from '../../src/tutor/scene.ts';
 import { App } from '../../src/ui/components/app.tsx';
 import { Footer } from '../../src/ui/components/footer.tsx';
 import { Header } from '../../src/ui/components/header.tsx';
 import { Pane } from '../../src/ui/components/pane.tsx';
 import { SceneContext } from '../../src/ui/hooks/use-scene.ts';
-import { withoutColours } from '../../src/ui/line.ts';
 import { MenuScreen } from '../../src/ui/screens/menu-screen.tsx';
-import type { Scene } from '../../src/ui/screens/scene.ts';
 import { fakeScene } from './fake-cluster.ts';
 
 afterEach(cleanup);

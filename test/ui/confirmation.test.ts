@@ -1,10 +1,10 @@
 /** Restarting, revealing the solution, skipping and quitting need a confirmation. */
 import { beforeEach, expect, test } from 'vitest';
-import { createKeyReader } from '../../src/ui/keys.ts';
-import { textFor } from '../../src/ui/text/language.ts';
+import { textFor } from '../../src/tutor/text/language.ts';
+import type { LessonView } from '../../src/tutor/view.ts';
+import { createKeyReader } from '../../src/ui/input/keys.ts';
 import { createTheme } from '../../src/ui/theme.ts';
 import { createTutor } from '../../src/ui/tutor.ts';
-import type { LessonView } from '../../src/ui/view.ts';
 import { memoryPlatform } from '../memory-platform.ts';
 import { fakeLesson, fakeLessonProvider, fakeProvider, fakeQuestion } from './fake-cluster.ts';
 import { frameOf } from './render.tsx';

@@ -3,12 +3,12 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { composeExam } from '../../src/lessons/exam.ts';
 import { loadLibrary } from '../../src/lessons/library.ts';
 import { nodeFiles } from '../../src/node/files.ts';
-import { examWordOf, isForbiddenAid } from '../../src/ui/exam/exam-commands.ts';
-import { createKeyReader } from '../../src/ui/keys.ts';
-import { cells, withoutColours } from '../../src/ui/line.ts';
+import { examWordOf, isForbiddenAid } from '../../src/tutor/exam/exam-commands.ts';
+import { cells, withoutColours } from '../../src/tutor/line.ts';
+import type { TutorOpening } from '../../src/tutor/set-up.ts';
+import type { Language } from '../../src/tutor/text/language.ts';
+import { createKeyReader } from '../../src/ui/input/keys.ts';
 import { rowStrip } from '../../src/ui/parts/exam.ts';
-import type { TutorOpening } from '../../src/ui/set-up.ts';
-import type { Language } from '../../src/ui/text/language.ts';
 import { createTheme } from '../../src/ui/theme.ts';
 import { openTutor } from './open-tutor.ts';
 

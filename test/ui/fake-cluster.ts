@@ -1,16 +1,14 @@
 /** A small fake cluster and lesson without a simulation, for tests of the screens. */
 import { FAULTS } from '../../src/sim/world.ts';
-import { offerFromStart } from '../../src/ui/command-offer.ts';
-import { createEditor } from '../../src/ui/editor.ts';
-import { createExamState } from '../../src/ui/exam/exam-state.ts';
-import { createFind } from '../../src/ui/find.ts';
-import { arrange } from '../../src/ui/lesson-order.ts';
-import type { Hop, TrafficView } from '../../src/ui/map/traffic-view.ts';
-import type { Scene } from '../../src/ui/screens/scene.ts';
-import { createScrollback, print } from '../../src/ui/scrollback.ts';
-import type { UiState } from '../../src/ui/state.ts';
-import { type Language, textFor } from '../../src/ui/text/language.ts';
-import { createTheme } from '../../src/ui/theme.ts';
+import type { Hop, TrafficView } from '../../src/tutor/cluster/traffic-view.ts';
+import { createExamState } from '../../src/tutor/exam/exam-state.ts';
+import { createFind } from '../../src/tutor/find.ts';
+import { arrange } from '../../src/tutor/lessons/lesson-order.ts';
+import type { Scene } from '../../src/tutor/scene.ts';
+import { createEditor } from '../../src/tutor/shell/editor.ts';
+import { createScrollback, print } from '../../src/tutor/shell/scrollback.ts';
+import type { UiState } from '../../src/tutor/state.ts';
+import { type Language, textFor } from '../../src/tutor/text/language.ts';
 import type {
   ClusterProvider,
   ClusterView,
@@ -24,8 +22,10 @@ import type {
   TraceRow,
   WhyLineView,
   XRayView,
-} from '../../src/ui/view.ts';
-import { createXRayPlace } from '../../src/ui/xray/place.ts';
+} from '../../src/tutor/view.ts';
+import { createXRayPlace } from '../../src/tutor/xray/place.ts';
+import { offerFromStart } from '../../src/ui/command-offer.ts';
+import { createTheme } from '../../src/ui/theme.ts';
 
 const part = (host: string, name: string, state: string, health: Health = 'good') => ({
   id: `${host}/${name}`,

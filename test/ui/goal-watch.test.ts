@@ -1,8 +1,8 @@
 /** Changes of goals are reported on any page of a lesson. */
 import { expect, test } from 'vitest';
+import { textFor } from '../../src/tutor/text/language.ts';
 import { createGoalWatch, describeGoals } from '../../src/ui/goal-watch.ts';
 import { isTextInSight } from '../../src/ui/lesson-layout.ts';
-import { textFor } from '../../src/ui/text/language.ts';
 import { fakeLesson, fakeState } from './fake-cluster.ts';
 
 const goal = { text: 'Three pods of `web` are Ready.', detail: '' };

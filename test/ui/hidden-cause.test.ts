@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { prepare } from '../../src/lessons/prepare.ts';
 import { createRun } from '../../src/lessons/run.ts';
-import { createClusterLook } from '../../src/ui/cluster-view.ts';
-import { describeCluster } from '../../src/ui/cluster-words.ts';
-import { taskOf } from '../../src/ui/lesson-view.ts';
+import { clusterRemark } from '../../src/tutor/cluster/cluster-map.ts';
+import { createClusterLook } from '../../src/tutor/cluster/cluster-view.ts';
+import { describeCluster } from '../../src/tutor/cluster/cluster-words.ts';
+import { taskOf } from '../../src/tutor/lessons/lesson-view.ts';
+import { textFor } from '../../src/tutor/text/language.ts';
 import { composePicture } from '../../src/ui/map/picture.ts';
-import { clusterRemark } from '../../src/ui/parts/cluster-map.ts';
-import { textFor } from '../../src/ui/text/language.ts';
 import { createTheme } from '../../src/ui/theme.ts';
 import { lessons } from '../lessons/all-lessons.ts';
 

@@ -5,8 +5,8 @@
 import { afterAll, expect, test } from 'vitest';
 import { openLessons } from '../../src/lessons/open-lessons.ts';
 import { nodeFiles } from '../../src/node/files.ts';
-import { createKeyReader } from '../../src/ui/keys.ts';
-import { textFor } from '../../src/ui/text/language.ts';
+import { textFor } from '../../src/tutor/text/language.ts';
+import { createKeyReader } from '../../src/ui/input/keys.ts';
 import { bytesOf, createWanderer } from './monkey.ts';
 import { openTutor } from './open-tutor.ts';
 

@@ -7,9 +7,9 @@ import { enter, type Prepared, prepare } from '../../src/lessons/prepare.ts';
 import { createRun, type Run } from '../../src/lessons/run.ts';
 import { canBeSeen } from '../../src/lessons/verify.ts';
 import { nodeFiles } from '../../src/node/files.ts';
-import { viewOf } from '../../src/ui/lesson-view.ts';
+import { viewOf } from '../../src/tutor/lessons/lesson-view.ts';
+import { textFor } from '../../src/tutor/text/language.ts';
 import { composeLessonText } from '../../src/ui/parts/lesson-text.ts';
-import { textFor } from '../../src/ui/text/language.ts';
 import { createTheme } from '../../src/ui/theme.ts';
 
 let lesson: Lesson;

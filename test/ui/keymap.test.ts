@@ -1,11 +1,11 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type ActionId, footerBindings, keymap, type Place } from '../../src/ui/keymap.ts';
-import { cells } from '../../src/ui/line.ts';
+import { cells } from '../../src/tutor/line.ts';
+import type { Text } from '../../src/tutor/text/en.ts';
+import { decideLanguage, textFor } from '../../src/tutor/text/language.ts';
+import { type ActionId, footerBindings, keymap, type Place } from '../../src/ui/input/keymap.ts';
 import { keysLine } from '../../src/ui/parts/frame-ends.ts';
-import type { Text } from '../../src/ui/text/en.ts';
-import { decideLanguage, textFor } from '../../src/ui/text/language.ts';
 import { createTheme } from '../../src/ui/theme.ts';
 
 const places = [...new Set(keymap.flatMap((binding) => binding.places))];
@@ -182,7 +182,7 @@ test('docs/KEYS.md matches the keymap', () => {
     return `## ${text.places[place]}\n\n| Key | What it does |\n|---|---|\n${rows.join('\n')}\n`;
   });
   const editing = text.editorKeys.map(([keys, what]) => `| ${keys} | ${what} |`).join('\n');
-  const page = `# Keys\n\nGenerated from \`src/ui/keymap.ts\`. To update it: \`UPDATE_GOLDEN=1 npx vitest run test/ui/keymap.test.ts\`.\n\n${sections.join('\n')}\n## ${text.help.editor}\n\n| Key | What it does |\n|---|---|\n${editing}\n`;
+  const page = `# Keys\n\nGenerated from \`src/ui/input/keymap.ts\`. To update it: \`UPDATE_GOLDEN=1 npx vitest run test/ui/keymap.test.ts\`.\n\n${sections.join('\n')}\n## ${text.help.editor}\n\n| Key | What it does |\n|---|---|\n${editing}\n`;
   const path = join(import.meta.dirname, '../../docs/KEYS.md');
   if (process.env['UPDATE_GOLDEN'] || !existsSync(path)) writeFileSync(path, page);
   expect(readFileSync(path, 'utf8')).toBe(page);

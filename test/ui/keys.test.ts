@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createKeyReader, type Input, pasteLimit } from '../../src/ui/keys.ts';
+import { createKeyReader, type Input, pasteLimit } from '../../src/ui/input/keys.ts';
 
 const names = (inputs: readonly Input[]) =>
   inputs.map((input) => (input.type === 'key' ? input.name : `${input.type}`));

@@ -1,12 +1,12 @@
 /** The lesson pane always shows what to do next, even on a small screen. */
 import { describe, expect, test } from 'vitest';
-import type { Place } from '../../src/ui/keymap.ts';
-import { createKeyReader } from '../../src/ui/keys.ts';
+import { textFor } from '../../src/tutor/text/language.ts';
+import type { LessonView } from '../../src/tutor/view.ts';
+import type { Place } from '../../src/ui/input/keymap.ts';
+import { createKeyReader } from '../../src/ui/input/keys.ts';
 import { composeLessonText } from '../../src/ui/parts/lesson-text.ts';
-import { textFor } from '../../src/ui/text/language.ts';
 import { createTheme } from '../../src/ui/theme.ts';
 import { createTutor } from '../../src/ui/tutor.ts';
-import type { LessonView } from '../../src/ui/view.ts';
 import { memoryPlatform } from '../memory-platform.ts';
 import { fakeLesson, fakeLessonProvider, fakeProvider, fakeQuestion } from './fake-cluster.ts';
 import { frameOf } from './render.tsx';

@@ -1,9 +1,9 @@
 /** Presses random keys in the tutor. K8SD_MONKEY=100000 sets the number of keys. */
 import { expect, onTestFinished, test } from 'vitest';
 import { LANGUAGES } from '../../src/lessons/lesson.ts';
-import { createKeyReader } from '../../src/ui/keys.ts';
-import { cells } from '../../src/ui/line.ts';
-import { textFor } from '../../src/ui/text/language.ts';
+import { cells } from '../../src/tutor/line.ts';
+import { textFor } from '../../src/tutor/text/language.ts';
+import { createKeyReader } from '../../src/ui/input/keys.ts';
 import { bytesOf, createMonkey, createWanderer, type MonkeyAction } from './monkey.ts';
 import { openTutor } from './open-tutor.ts';
 

@@ -1,6 +1,6 @@
 /** Generates random keys for tests, from all keys of the keymap, with a seed to reproduce failures. */
 import { nextInt, type RandomStream, randomStream } from '../../src/sim/kernel/random.ts';
-import { keymap } from '../../src/ui/keymap.ts';
+import { keymap } from '../../src/ui/input/keymap.ts';
 
 export type MonkeyAction =
   | { readonly kind: 'bytes'; readonly bytes: string }

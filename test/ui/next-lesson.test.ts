@@ -9,8 +9,8 @@ import { loadLessons } from '../../src/lessons/load.ts';
 import { prepare } from '../../src/lessons/prepare.ts';
 import { createRun } from '../../src/lessons/run.ts';
 import { nodeFiles } from '../../src/node/files.ts';
-import { createLessonProvider } from '../../src/ui/lesson-provider.ts';
-import { loadProgress, type Progress } from '../../src/ui/progress-file.ts';
+import { createLessonProvider } from '../../src/tutor/lessons/lesson-provider.ts';
+import { loadProgress, type Progress } from '../../src/tutor/saving/progress-file.ts';
 
 test('the first screen selects the most recent lesson, not the first', async () => {
   const { lessons } = loadLessons(nodeFiles, [fileURLToPath(new URL('../../lessons-content/tour', import.meta.url))]);

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { setUp } from '../../src/cli/tutor.ts';
 import { createOutsideEditor } from '../../src/node/outside-editor.ts';
 import { createNodePlatform } from '../../src/node/platform.ts';
-import type { Input } from '../../src/ui/keys.ts';
-import type { Scene } from '../../src/ui/screens/scene.ts';
-import type { TutorOpening } from '../../src/ui/set-up.ts';
-import type { Language } from '../../src/ui/text/language.ts';
+import type { Scene } from '../../src/tutor/scene.ts';
+import type { TutorOpening } from '../../src/tutor/set-up.ts';
+import type { Language } from '../../src/tutor/text/language.ts';
+import type { Input } from '../../src/ui/input/keys.ts';
 import { createTutor, type Tutor } from '../../src/ui/tutor.ts';
 import { frameOf } from './render.tsx';
 

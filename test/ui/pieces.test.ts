@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { nodeFiles } from '../../src/node/files.ts';
-import { cells, clip, neutralise, toWidth, wrap } from '../../src/ui/line.ts';
+import { clusterRemark } from '../../src/tutor/cluster/cluster-map.ts';
+import { cells, clip, neutralise, toWidth, wrap } from '../../src/tutor/line.ts';
+import { loadProgress, type Progress, progressPath, saveProgress } from '../../src/tutor/saving/progress-file.ts';
+import { createScrollback, print, visibleRows } from '../../src/tutor/shell/scrollback.ts';
+import { textFor } from '../../src/tutor/text/language.ts';
 import { nextSpeed } from '../../src/ui/parts/clock.ts';
-import { clusterRemark } from '../../src/ui/parts/cluster-map.ts';
 import { composeMarkdown } from '../../src/ui/parts/markdown.ts';
-import { loadProgress, type Progress, progressPath, saveProgress } from '../../src/ui/progress-file.ts';
-import { createScrollback, print, visibleRows } from '../../src/ui/scrollback.ts';
-import { textFor } from '../../src/ui/text/language.ts';
 import { createTheme, decideAscii, decideColour } from '../../src/ui/theme.ts';
 
 const plain = createTheme({ hasColour: false, isAscii: false });

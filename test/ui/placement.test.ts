@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { loadLibrary } from '../../src/lessons/library.ts';
 import { loadPlacement, readPlacement } from '../../src/lessons/placement.ts';
 import { nodeFiles } from '../../src/node/files.ts';
-import { createPlacementRun } from '../../src/ui/placement-run.ts';
+import { createPlacementRun } from '../../src/tutor/lessons/placement-run.ts';
 import { fakeProvider } from './fake-cluster.ts';
 
 const { lessons } = loadLibrary(nodeFiles);

@@ -2,8 +2,8 @@
 import { afterAll, expect, test } from 'vitest';
 import { openLessons } from '../../src/lessons/open-lessons.ts';
 import { nodeFiles } from '../../src/node/files.ts';
-import { createKeyReader } from '../../src/ui/keys.ts';
-import { type Language, textFor } from '../../src/ui/text/language.ts';
+import { type Language, textFor } from '../../src/tutor/text/language.ts';
+import { createKeyReader } from '../../src/ui/input/keys.ts';
 import { openTutor } from './open-tutor.ts';
 import { type Played, playByScreen, until } from './screen-player.ts';
 

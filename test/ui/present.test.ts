@@ -2,12 +2,12 @@ import { encode } from 'uqr';
 import { describe, expect, test } from 'vitest';
 import { loadLibrary } from '../../src/lessons/library.ts';
 import { nodeFiles } from '../../src/node/files.ts';
-import { cells } from '../../src/ui/line.ts';
-import { beatsOf, checkpointsOf } from '../../src/ui/present/beats.ts';
-import type { Presentation } from '../../src/ui/present/board.ts';
-import { composeLastSlide } from '../../src/ui/present/last-slide.ts';
-import { composeNotes } from '../../src/ui/present/notes-screen.ts';
-import { textFor } from '../../src/ui/text/language.ts';
+import { cells } from '../../src/tutor/line.ts';
+import { beatsOf, checkpointsOf } from '../../src/tutor/present/beats.ts';
+import type { Presentation } from '../../src/tutor/present/board.ts';
+import { textFor } from '../../src/tutor/text/language.ts';
+import { composeLastSlide } from '../../src/ui/parts/last-slide.ts';
+import { composeNotes } from '../../src/ui/parts/notes-screen.ts';
 import { createTheme } from '../../src/ui/theme.ts';
 
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { createKeyReader } from '../../src/ui/keys.ts';
+import { createKeyReader } from '../../src/ui/input/keys.ts';
 import { onTerminal } from './golden.ts';
 import { openTutor } from './open-tutor.ts';
 

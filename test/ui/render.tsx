@@ -1,7 +1,7 @@
 /** Renders the tutor at the size of a scene, without a terminal. ink-testing-library cannot, because it always has 100 columns. */
 import { renderToString } from 'ink';
+import type { Scene } from '../../src/tutor/scene.ts';
 import { App } from '../../src/ui/components/app.tsx';
-import type { Scene } from '../../src/ui/screens/scene.ts';
 
 /** @returns the whole frame, one string per row, with colours */
 export function frameOf(scene: Scene): string[] {

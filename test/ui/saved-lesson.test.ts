@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { setUp } from '../../src/cli/tutor.ts';
 import { createOutsideEditor } from '../../src/node/outside-editor.ts';
 import { createNodePlatform } from '../../src/node/platform.ts';
-import type { LessonRun } from '../../src/ui/view.ts';
+import type { LessonRun } from '../../src/tutor/view.ts';
 
 const settled = {
   ok: true,

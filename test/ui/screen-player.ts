@@ -1,5 +1,5 @@
 /** Plays an open lesson to its end with only what the screen shows: the keys in the last row, the questions, the hints and their commands. */
-import { type Language, textFor } from '../../src/ui/text/language.ts';
+import { type Language, textFor } from '../../src/tutor/text/language.ts';
 
 /** The tutor in the test process or in a browser. Its screen must be large enough to show the longest debrief. */
 export interface Played {

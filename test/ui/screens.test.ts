@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { cells, withoutColours } from '../../src/tutor/line.ts';
+import type { Scene } from '../../src/tutor/scene.ts';
+import type { UiState } from '../../src/tutor/state.ts';
+import type { Language } from '../../src/tutor/text/language.ts';
 import { plainHome } from '../../src/ui/first-frame.ts';
-import { cells, withoutColours } from '../../src/ui/line.ts';
 import { mountApp } from '../../src/ui/mount.tsx';
-import type { Scene } from '../../src/ui/screens/scene.ts';
-import type { UiState } from '../../src/ui/state.ts';
-import type { Language } from '../../src/ui/text/language.ts';
 import { asciiLine, createTheme } from '../../src/ui/theme.ts';
 import { isInSample } from '../sample.ts';
 import { fakeLesson, fakeQuestion, fakeScene } from './fake-cluster.ts';

@@ -1,10 +1,10 @@
 /** Typing in the shell: completion, unfinished commands and input typed ahead. */
 import { expect, test, vi } from 'vitest';
+import { createShellPane } from '../../src/tutor/shell/shell-pane.ts';
+import { textFor } from '../../src/tutor/text/language.ts';
+import type { ShellSession } from '../../src/tutor/view.ts';
 import { composeTerminal } from '../../src/ui/parts/terminal.ts';
-import { createShellPane } from '../../src/ui/shell-pane.ts';
-import { textFor } from '../../src/ui/text/language.ts';
 import { createTheme } from '../../src/ui/theme.ts';
-import type { ShellSession } from '../../src/ui/view.ts';
 
 const text = textFor('en');
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { loadLibrary } from '../../src/lessons/library.ts';
 import { nodeFiles } from '../../src/node/files.ts';
-import { createTalkClock, isRehearsal, planFor } from '../../src/ui/present/talk-clock.ts';
+import { createTalkClock, isRehearsal, planFor } from '../../src/tutor/present/talk-clock.ts';
 
 const { lessons } = loadLibrary(nodeFiles);
 const [enter, quorum] = ['press-enter', 'etcd-quorum'].map((id) => lessons.find((lesson) => lesson.id === id)!);

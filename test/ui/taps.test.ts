@@ -1,6 +1,6 @@
 /** Taps on the tutor's real frames. */
 import { afterAll, expect, test } from 'vitest';
-import { withoutColours } from '../../src/ui/line.ts';
+import { withoutColours } from '../../src/tutor/line.ts';
 import { openTutor } from './open-tutor.ts';
 
 const tutor = await openTutor(1);

@@ -3,7 +3,7 @@ import { enter } from '../../src/lessons/prepare.ts';
 import { oneSlice } from '../../src/shell/run-in-slices.ts';
 import { objectNamed } from '../../src/sim/observe.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../src/sim/world.ts';
-import { createWorldProvider, type WorldProvider } from '../../src/ui/provider.ts';
+import { createWorldProvider, type WorldProvider } from '../../src/tutor/cluster/provider.ts';
 
 const SECOND = 1_000_000;
 

@@ -1,9 +1,9 @@
 /** Text typed while a lesson is being opened waits for its shell. */
 import { expect, test } from 'vitest';
-import { createKeyReader } from '../../src/ui/keys.ts';
+import type { LessonRun } from '../../src/tutor/view.ts';
+import { createKeyReader } from '../../src/ui/input/keys.ts';
 import { createTheme } from '../../src/ui/theme.ts';
 import { createTutor } from '../../src/ui/tutor.ts';
-import type { LessonRun } from '../../src/ui/view.ts';
 import { memoryPlatform } from '../memory-platform.ts';
 import { fakeLessonProvider, fakeProvider } from './fake-cluster.ts';
 

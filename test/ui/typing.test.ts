@@ -1,7 +1,7 @@
 /** Text typed at a visible prompt always goes to the shell, never to shortcuts. */
 import { describe, expect, test } from 'vitest';
-import { createKeyReader } from '../../src/ui/keys.ts';
-import type { Language } from '../../src/ui/text/language.ts';
+import type { Language } from '../../src/tutor/text/language.ts';
+import { createKeyReader } from '../../src/ui/input/keys.ts';
 import { createTheme } from '../../src/ui/theme.ts';
 import { createTutor } from '../../src/ui/tutor.ts';
 import { memoryPlatform } from '../memory-platform.ts';

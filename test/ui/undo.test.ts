@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { enter } from '../../src/lessons/prepare.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../src/sim/world.ts';
-import { createWorldProvider } from '../../src/ui/provider.ts';
+import { createWorldProvider } from '../../src/tutor/cluster/provider.ts';
 
 test('undo removes a created directory together with its file', async () => {
   const world = createWorld(NAMED_CLUSTERS.single, 1);

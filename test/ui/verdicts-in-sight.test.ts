@@ -1,7 +1,7 @@
 /** On a small terminal, the learner sees a verdict when it appears, and is told if the shell has cut off its evidence. */
 import { afterAll, expect, test } from 'vitest';
-import { createKeyReader } from '../../src/ui/keys.ts';
-import { withoutColours } from '../../src/ui/line.ts';
+import { withoutColours } from '../../src/tutor/line.ts';
+import { createKeyReader } from '../../src/ui/input/keys.ts';
 import { openTutor } from './open-tutor.ts';
 
 const tutor = await openTutor(1, 'en', { lessonId: 'first-look' });

@@ -2,7 +2,7 @@
 
 import type { Lesson } from '../../lessons/lesson.ts';
 import { plainText } from '../../lessons/plain-text.ts';
-import type { Language } from '../../ui/text/language.ts';
+import type { Language } from '../../tutor/text/language.ts';
 import { escaped, html, htmlPage, inline } from './html.ts';
 import { fenced, safeLine, safeMarkdown } from './markdown.ts';
 import { type Block, playLesson } from './played-lesson.ts';

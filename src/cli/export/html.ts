@@ -3,7 +3,7 @@ import { getDefaults, type MarkedOptions, Parser, Renderer, type Tokens } from '
 import type { Lesson } from '../../lessons/lesson.ts';
 import { blockTokensOf, inlineTokensOf } from '../../lessons/markdown-tokens.ts';
 import { plainText } from '../../lessons/plain-text.ts';
-import type { Language } from '../../ui/text/language.ts';
+import type { Language } from '../../tutor/text/language.ts';
 
 const style = `:root{color-scheme:light dark}body{font:17px/1.5 system-ui,sans-serif;max-width:48rem;margin:auto;padding:1rem}
 pre{overflow-x:auto;padding:.7rem;border-radius:.4rem;background:#8882}code{font-size:.9em}

@@ -5,11 +5,11 @@ import type { Lesson } from '../../lessons/lesson.ts';
 import { prepare } from '../../lessons/prepare.ts';
 import { createRun, type Run } from '../../lessons/run.ts';
 import { nodeFiles } from '../../node/files.ts';
-import { createClusterLook } from '../../ui/cluster-view.ts';
-import { neutralise, withoutColours } from '../../ui/line.ts';
+import { createClusterLook } from '../../tutor/cluster/cluster-view.ts';
+import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
+import { neutralise, withoutColours } from '../../tutor/line.ts';
+import { type Language, textFor } from '../../tutor/text/language.ts';
 import { composePicture } from '../../ui/map/picture.ts';
-import type { TrafficView } from '../../ui/map/traffic-view.ts';
-import { type Language, textFor } from '../../ui/text/language.ts';
 import { createTheme } from '../../ui/theme.ts';
 
 export type Block =

@@ -4,7 +4,7 @@
  */
 import type { IncomingMessage } from 'node:http';
 import { type WebSocket, WebSocketServer } from 'ws';
-import { type Room, roomIsFull, type SpeakerPlace } from '../../ui/present/room.ts';
+import { type Room, roomIsFull, type SpeakerPlace } from '../../tutor/present/room.ts';
 import type { PageServer } from './page-server.ts';
 import { createRateLimit } from './rate-limit.ts';
 import { createSeats, type Seat } from './seats.ts';

@@ -1,6 +1,7 @@
 /** Combines the handlers of all actions in the keymap; each file beside this one has those of one subject. */
-import type { ActionId } from '../keymap.ts';
-import type { Session } from '../session.ts';
+
+import type { Session } from '../../tutor/session.ts';
+import type { ActionId } from '../input/keymap.ts';
 import { attachActions } from './attach.ts';
 import { clockActions } from './clock.ts';
 import { copyActions } from './copy.ts';

@@ -1,7 +1,7 @@
 /** `K`: gives the user's own kubectl access to the cluster on screen. */
 import { folderOf } from '../../platform/path.ts';
-import type { Session } from '../session.ts';
-import type { Attached, ClusterProvider } from '../view.ts';
+import type { Session } from '../../tutor/session.ts';
+import type { Attached, ClusterProvider } from '../../tutor/view.ts';
 
 export function attachActions(session: Session) {
   let open: { readonly to: ClusterProvider; readonly attached: Attached } | undefined;

@@ -1,11 +1,11 @@
 /** Clock actions: speed, pause, single step, rewind. */
 
-import { shownKey } from '../keymap.ts';
-import { neutralise } from '../line.ts';
+import { neutralise } from '../../tutor/line.ts';
+import type { Session } from '../../tutor/session.ts';
+import { shownKey } from '../input/keymap.ts';
 import { formatMoment, nextSpeed } from '../parts/clock.ts';
 import { isOnItsWay } from '../parts/lesson-text.ts';
 import { markLine } from '../parts/timeline.ts';
-import type { Session } from '../session.ts';
 
 const rewindUs = 10_000_000;
 

@@ -1,10 +1,11 @@
 /** `y`: copies the content in view to the clipboard. Nothing is ever copied automatically. */
-import { copyLimit, copySequence } from '../clipboard.ts';
-import { withoutColours } from '../line.ts';
+
+import { withoutColours } from '../../tutor/line.ts';
+import type { Session } from '../../tutor/session.ts';
+import { copyLimit, copySequence } from '../../tutor/shell/clipboard.ts';
 import { formatMoment } from '../parts/clock.ts';
 import { markedPart } from '../parts/map.ts';
 import { openTab } from '../parts/xray/open-tab.ts';
-import type { Session } from '../session.ts';
 
 /** Maximum number of trace rows to copy. */
 const traceRows = 500;

@@ -1,8 +1,8 @@
 /** Keys of the practice exam. */
 import { EXAMS, MOST_TASKS } from '../../lessons/exam-plan.ts';
-import { endQuestion } from '../exam/pages.ts';
-import { shownAs } from '../keymap.ts';
-import type { Session } from '../session.ts';
+import type { Session } from '../../tutor/session.ts';
+import { shownAs } from '../input/keymap.ts';
+import { endQuestion } from '../parts/exam-pages.ts';
 
 export function examActions(session: Session) {
   const { exam, state } = session;

@@ -1,13 +1,13 @@
 /** Filters and the command palette, and running the selected row of the palette or the help. */
 
+import { type Asking, filtersInSight, filterTarget, startAsking } from '../../tutor/find.ts';
+import { homeChoices } from '../../tutor/lessons/home-choices.ts';
+import type { Session } from '../../tutor/session.ts';
+import { createEditor, insert, pressKey } from '../../tutor/shell/editor.ts';
 import { whyNot } from '../availability.ts';
-import { createEditor, insert, pressKey } from '../editor.ts';
-import { type Asking, filtersInSight, filterTarget, startAsking } from '../find.ts';
-import { homeChoices } from '../home-choices.ts';
-import type { ActionId } from '../keymap.ts';
+import type { ActionId } from '../input/keymap.ts';
 import { type Choice, type PaletteRow, paletteRows } from '../palette.ts';
 import { helpRows, placeBelow } from '../parts/help.ts';
-import type { Session } from '../session.ts';
 import { openXRay } from './xray.ts';
 
 /** @param run  runs an action of the keymap, as its key would */

@@ -1,7 +1,7 @@
 /** Opens lists of lessons on the first screen: a path, a certificate's lessons, the reviews. */
-import { homeChoices } from '../home-choices.ts';
-import { type Arrangement, isOpen, nextCertificate } from '../lesson-order.ts';
-import type { Session } from '../session.ts';
+import { homeChoices } from '../../tutor/lessons/home-choices.ts';
+import { type Arrangement, isOpen, nextCertificate } from '../../tutor/lessons/lesson-order.ts';
+import type { Session } from '../../tutor/session.ts';
 
 /** Opens a list and selects its recommended or first unsolved lesson. */
 export function openPath(session: Session, path: Arrangement): void {

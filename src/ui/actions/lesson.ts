@@ -1,11 +1,12 @@
 /** Lesson actions: answer, hint, next and previous step, insert a command from the text. */
+
+import { lastChange } from '../../tutor/cluster/trace-scroll.ts';
+import { neutralise } from '../../tutor/line.ts';
+import type { Session } from '../../tutor/session.ts';
+import type { LessonRun } from '../../tutor/view.ts';
 import { nextOffered, offerFromStart } from '../command-offer.ts';
-import { type ActionId, shownAs, shownKey } from '../keymap.ts';
-import { neutralise } from '../line.ts';
+import { type ActionId, shownAs, shownKey } from '../input/keymap.ts';
 import { describeUndone } from '../parts/lesson-text.ts';
-import type { Session } from '../session.ts';
-import { lastChange } from '../trace-scroll.ts';
-import type { LessonRun } from '../view.ts';
 
 export function lessonActions(session: Session) {
   const { state } = session;

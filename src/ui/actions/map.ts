@@ -1,8 +1,9 @@
 /** Map actions: move the selection, zoom into a node, enlarge. */
+
+import type { Session } from '../../tutor/session.ts';
 import { nodeOf } from '../map/close-up.ts';
 import { type Direction, walk } from '../map/walk.ts';
 import { markedPart, pictureOf } from '../parts/map.ts';
-import type { Session } from '../session.ts';
 
 export function mapActions(session: Session) {
   const { state } = session;

@@ -3,12 +3,12 @@
 import { sessionFromText } from '../../shell/session-text.ts';
 import { tryToOpen } from '../../shell/try-session.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../sim/world.ts';
-import { askForName } from '../find.ts';
-import { type MenuChoice, type MenuKind, type MenuState, menuRows } from '../menu.ts';
+import { askForName } from '../../tutor/find.ts';
+import { type MenuChoice, type MenuKind, type MenuState, menuRows } from '../../tutor/menu.ts';
+import { lastMomentPath, sandboxDirectory, saveLesson, saveMoment } from '../../tutor/saving/sandbox-files.ts';
+import { keepLastAside } from '../../tutor/saving/unopened-session.ts';
+import type { Session } from '../../tutor/session.ts';
 import { formatTime } from '../parts/clock.ts';
-import { lastMomentPath, sandboxDirectory, saveLesson, saveMoment } from '../sandbox-files.ts';
-import type { Session } from '../session.ts';
-import { keepLastAside } from '../unopened-session.ts';
 
 export function menuActions(session: Session) {
   const { state } = session;

@@ -1,13 +1,13 @@
 /** Navigation: screens, panes, rows, windows, quit. */
 
-import { homeChoices } from '../home-choices.ts';
+import { homeChoices } from '../../tutor/lessons/home-choices.ts';
+import type { Session } from '../../tutor/session.ts';
+import { isExamScreen } from '../../tutor/state.ts';
 import { openPanes, scrollOn, scrollTrace } from '../lesson-layout.ts';
 import { paletteRows } from '../palette.ts';
 import { glossaryLines } from '../parts/glossary.ts';
 import { helpRows, placeBelow } from '../parts/help.ts';
 import { inside } from '../parts/pane.ts';
-import type { Session } from '../session.ts';
-import { isExamScreen } from '../state.ts';
 import { leavePath, openPath } from './learning.ts';
 import { markNext, markTowards } from './map.ts';
 import { leaveOpened, nextSubject, openMarked, readOn } from './xray.ts';

@@ -1,7 +1,8 @@
 /** Taps, clicks, swipes and the mouse wheel in the web page. */
-import type { Input } from '../keys.ts';
-import type { Session } from '../session.ts';
-import { type Tap, tappedOn } from '../taps.ts';
+
+import type { Session } from '../../tutor/session.ts';
+import type { Input } from '../input/keys.ts';
+import { type Tap, tappedOn } from '../input/taps.ts';
 import type { Actions } from './actions.ts';
 
 export interface Pointer {

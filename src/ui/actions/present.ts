@@ -1,7 +1,7 @@
 /** Actions of `learn --present`; they do nothing in other modes. */
-import { homeChoices } from '../home-choices.ts';
-import type { Session } from '../session.ts';
-import { paneOrder } from '../state.ts';
+import { homeChoices } from '../../tutor/lessons/home-choices.ts';
+import type { Session } from '../../tutor/session.ts';
+import { paneOrder } from '../../tutor/state.ts';
 
 export function presentActions(session: Session) {
   const { state } = session;

@@ -1,8 +1,9 @@
 /** Timeline actions: move by cells or marks, fork from a past moment, return to now. */
+
+import type { Session } from '../../tutor/session.ts';
 import { formatTime } from '../parts/clock.ts';
 import { inside } from '../parts/pane.ts';
 import { shownSpan } from '../parts/timeline.ts';
-import type { Session } from '../session.ts';
 
 /** Size of a large step, in cells. */
 const farCells = 10;

@@ -1,5 +1,5 @@
 /** Actions of the `why` screen, which explains a problem, and the jump to the moment it began. */
-import type { Session } from '../session.ts';
+import type { Session } from '../../tutor/session.ts';
 
 export function whyActions(session: Session, openTimeline: () => void) {
   const { state } = session;

@@ -1,9 +1,9 @@
 /** X-ray actions: switch tabs, move between rows, open a row's subject and return. */
 
+import type { Session } from '../../tutor/session.ts';
+import { startOver } from '../../tutor/xray/place.ts';
 import { openedId, openIndex, openTab } from '../parts/xray/open-tab.ts';
 import { beginning, moveBy, pageBy, windowOf } from '../parts/xray/tab-lines.ts';
-import type { Session } from '../session.ts';
-import { startOver } from '../xray/place.ts';
 
 export function xrayActions(session: Session) {
   const { state } = session;

@@ -1,6 +1,8 @@
 /** The root component of the tutor: provides the scene and shows the current screen. */
 import { Box } from 'ink';
 import { type ComponentType, useSyncExternalStore } from 'react';
+import type { Scene } from '../../tutor/scene.ts';
+import { type Overlay, type Screen, smallestScreen } from '../../tutor/state.ts';
 import { SceneContext, useScene } from '../hooks/use-scene.ts';
 import { ExamResultScreen, ExamScreen, ExamStartScreen } from '../screens/exam-screen.tsx';
 import { GlossaryScreen } from '../screens/glossary-screen.tsx';
@@ -9,12 +11,10 @@ import { HomeScreen } from '../screens/home-screen.tsx';
 import { LessonScreen } from '../screens/lesson-screen.tsx';
 import { MapScreen } from '../screens/map-screen.tsx';
 import { MenuScreen } from '../screens/menu-screen.tsx';
-import type { Scene } from '../screens/scene.ts';
 import { SettingsScreen } from '../screens/settings-screen.tsx';
 import { TimelineScreen } from '../screens/timeline-screen.tsx';
 import { WhyScreen } from '../screens/why-screen.tsx';
 import { XRayScreen } from '../screens/xray-screen.tsx';
-import { type Overlay, type Screen, smallestScreen } from '../state.ts';
 import { Lines } from './lines.tsx';
 import { LongMessage } from './long-message.tsx';
 import { Palette } from './palette.tsx';

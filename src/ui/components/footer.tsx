@@ -1,12 +1,12 @@
 /** The last row of every screen: an open filter, a message, the active filters, or the most useful keys. */
-import { type Asking, type FilterTarget, filtersInSight, filterTarget } from '../find.ts';
+import { type Asking, type FilterTarget, filtersInSight, filterTarget } from '../../tutor/find.ts';
+import { cells, toWidth } from '../../tutor/line.ts';
+import { placeOf } from '../../tutor/scene.ts';
 import { useScene } from '../hooks/use-scene.ts';
-import type { Place } from '../keymap.ts';
-import { cells, toWidth } from '../line.ts';
+import type { Place } from '../input/keymap.ts';
 import { nextActions } from '../next-actions.ts';
 import { keysLine } from '../parts/frame-ends.ts';
 import { withCursor } from '../parts/terminal.ts';
-import { placeOf } from '../screens/scene.ts';
 import { Line } from './lines.tsx';
 
 export function Footer() {

@@ -1,14 +1,14 @@
 /** The text of the current step, with its question, goals and hints. */
 import { useLayoutEffect } from 'react';
+import { placeOf } from '../../tutor/scene.ts';
+import { cutsOff } from '../../tutor/shell/scrollback.ts';
+import type { UiState } from '../../tutor/state.ts';
+import type { Text } from '../../tutor/text/en.ts';
+import type { LessonView } from '../../tutor/view.ts';
 import { useScene } from '../hooks/use-scene.ts';
-import { shownKey } from '../keymap.ts';
+import { shownKey } from '../input/keymap.ts';
 import { composeLessonText } from '../parts/lesson-text.ts';
 import { inside, type PaneFrame } from '../parts/pane.ts';
-import { placeOf } from '../screens/scene.ts';
-import { cutsOff } from '../scrollback.ts';
-import type { UiState } from '../state.ts';
-import type { Text } from '../text/en.ts';
-import type { LessonView } from '../view.ts';
 import { Pane } from './pane.tsx';
 
 export function LessonPane({ lesson, ...frame }: PaneFrame & { readonly lesson: LessonView }) {

@@ -2,7 +2,7 @@
 
 import { Box, Text } from 'ink';
 import { memo } from 'react';
-import { neutralise } from '../line.ts';
+import { neutralise } from '../../tutor/line.ts';
 
 export const Line = memo(function Line({ text }: { readonly text: string }) {
   // Ink gives an empty text no height, and it lets some escape sequences pass.

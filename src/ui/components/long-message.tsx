@@ -1,7 +1,7 @@
 /** A message that does not fit in the footer, over the last rows of the screen. */
 import { Box } from 'ink';
+import { toWidth, wrap } from '../../tutor/line.ts';
 import { useScene } from '../hooks/use-scene.ts';
-import { toWidth, wrap } from '../line.ts';
 import { Lines } from './lines.tsx';
 
 const maxRows = 3;

@@ -1,6 +1,7 @@
 /** The map of the cluster in a part of the screen, without a selection. */
+
+import { clusterRemark } from '../../tutor/cluster/cluster-map.ts';
 import { useScene } from '../hooks/use-scene.ts';
-import { clusterRemark } from '../parts/cluster-map.ts';
 import { mapInPane } from '../parts/map.ts';
 import { inside, type PaneFrame } from '../parts/pane.ts';
 import { Pane } from './pane.tsx';

@@ -1,8 +1,8 @@
 /** The command palette, over the top of the current screen. */
 import { Box } from 'ink';
-import type { Asking } from '../find.ts';
+import type { Asking } from '../../tutor/find.ts';
+import { ends, firstAround } from '../../tutor/line.ts';
 import { useScene } from '../hooks/use-scene.ts';
-import { ends, firstAround } from '../line.ts';
 import { type PaletteRow, paletteRows } from '../palette.ts';
 import { inside } from '../parts/pane.ts';
 import { withCursor } from '../parts/terminal.ts';

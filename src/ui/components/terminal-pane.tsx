@@ -1,9 +1,10 @@
 /** The shell of the laptop. */
+
+import { isShellListening, placeOf, type Scene } from '../../tutor/scene.ts';
 import { useScene } from '../hooks/use-scene.ts';
-import { shownKey } from '../keymap.ts';
+import { shownKey } from '../input/keymap.ts';
 import { inside, type PaneFrame } from '../parts/pane.ts';
 import { composeTerminal, type Keyboard } from '../parts/terminal.ts';
-import { isShellListening, placeOf, type Scene } from '../screens/scene.ts';
 import { Pane } from './pane.tsx';
 
 export function TerminalPane(frame: PaneFrame) {

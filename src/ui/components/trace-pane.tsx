@@ -1,9 +1,9 @@
 /** The messages between the components of the cluster, at the current scroll position. */
 import { useLayoutEffect } from 'react';
+import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
 import { useScene } from '../hooks/use-scene.ts';
 import { inside, type PaneFrame } from '../parts/pane.ts';
 import { composeTrace } from '../parts/trace.ts';
-import { traceInSight } from '../trace-scroll.ts';
 import { Pane } from './pane.tsx';
 
 export function TracePane(frame: PaneFrame) {

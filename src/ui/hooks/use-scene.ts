@@ -1,6 +1,6 @@
 /** What the current frame shows. `App` provides it once; components read it here instead of passing it down. */
 import { createContext, useContext } from 'react';
-import type { Scene } from '../screens/scene.ts';
+import type { Scene } from '../../tutor/scene.ts';
 
 export const SceneContext = createContext<Scene | undefined>(undefined);
 

@@ -1,7 +1,7 @@
 /** Draws the number of ready pods of a machine in large digits, readable from the back of a room. */
 
+import type { NodeView, PodView } from '../../tutor/view.ts';
 import { healthStyle, type Style } from '../theme.ts';
-import type { NodeView, PodView } from '../view.ts';
 import type { Sketch } from './sketch.ts';
 
 /** Each digit has five rows of three dots; a dot is two cells wide and one high. */

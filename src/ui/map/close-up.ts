@@ -1,6 +1,7 @@
 /** Draws one node in detail: its link to the API servers, its process tree and its pods. */
+
+import { type ClusterView, isPlain, type NodeView, type PodView, type ProcessView } from '../../tutor/view.ts';
 import { glyphs, healthStyle } from '../theme.ts';
-import { type ClusterView, isPlain, type NodeView, type PodView, type ProcessView } from '../view.ts';
 import { linkTroubles } from './link-faults.ts';
 import { podsByNode } from './nodes.ts';
 import { addItem, podSign, type Sketch, shorten } from './sketch.ts';

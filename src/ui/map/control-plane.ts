@@ -1,5 +1,5 @@
 /** Draws the upper half of the map: clients, API servers and the other control plane components. */
-import { type ClusterView, isPlain, type PartView } from '../view.ts';
+import { type ClusterView, isPlain, type PartView } from '../../tutor/view.ts';
 import type { Point } from './canvas.ts';
 import { addItem, partSign, podSign, type Sketch, shorten } from './sketch.ts';
 

@@ -1,4 +1,4 @@
-import { isPlain, type PodView } from '../view.ts';
+import { isPlain, type PodView } from '../../tutor/view.ts';
 import { addItem, podSign, type Sketch, shorten } from './sketch.ts';
 
 /** Minimum width of a pod's name: `…9j` still distinguishes the replicas. */

@@ -1,8 +1,8 @@
 /** Draws messages on the map as a highlighted path with a head that moves from sender to receiver. */
 
+import type { Hop, TrafficView } from '../../tutor/cluster/traffic-view.ts';
 import { cellsAlong, type Point } from './canvas.ts';
 import type { Sketch } from './sketch.ts';
-import type { Hop, TrafficView } from './traffic-view.ts';
 
 export function drawTraffic(sketch: Sketch, { flying, progress, busy }: TrafficView): void {
   for (const pair of busy) {

@@ -1,6 +1,7 @@
 /** Draws a large cluster: node counts by state, unhealthy nodes by name, and a bar chart of pods per node. */
+
+import type { ClusterView, Health, NodeView, PodView } from '../../tutor/view.ts';
 import { glyphs, healthStyle } from '../theme.ts';
-import type { ClusterView, Health, NodeView, PodView } from '../view.ts';
 import type { Trunk } from './control-plane.ts';
 import { drawPod } from './draw-pod.ts';
 import { drawNodeLines } from './node-lines.ts';

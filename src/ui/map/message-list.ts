@@ -1,11 +1,12 @@
 /** Lists the messages shown on the map as text, newest first. */
-import { neutralise, wrap } from '../line.ts';
+
+import type { Hop, TrafficView } from '../../tutor/cluster/traffic-view.ts';
+import { neutralise, wrap } from '../../tutor/line.ts';
+import type { Text } from '../../tutor/text/en.ts';
+import type { ClusterView } from '../../tutor/view.ts';
 import { formatMoment } from '../parts/clock.ts';
-import type { Text } from '../text/en.ts';
 import type { Style } from '../theme.ts';
-import type { ClusterView } from '../view.ts';
 import type { Sketch } from './sketch.ts';
-import type { Hop, TrafficView } from './traffic-view.ts';
 
 const silenceUs = 5_000_000;
 /** Below this width, the text uses two rows and no time is shown. */

@@ -1,7 +1,7 @@
 /** Draws nodes without frames, one line each: `├─ ● node-1 Ready  ● ● web-…abcde ✗ bad-…98xln ImagePullBackOff`. */
-import { isPart } from '../parts/cluster-map.ts';
+import { isPart } from '../../tutor/cluster/cluster-map.ts';
+import { type ClusterView, isPlain, type NodeView, type PodView } from '../../tutor/view.ts';
 import { glyphs, healthStyle, type Style } from '../theme.ts';
-import { type ClusterView, isPlain, type NodeView, type PodView } from '../view.ts';
 import type { Trunk } from './control-plane.ts';
 import { linkTroubles } from './link-faults.ts';
 import { addItem, partSign, podSign, type Sketch, shorten } from './sketch.ts';

@@ -1,8 +1,8 @@
 /** Draws the lower half of the map: the nodes with their parts and pods, connected to the API servers. */
 
-import { clusterNodes, isPart } from '../parts/cluster-map.ts';
+import { clusterNodes, isPart } from '../../tutor/cluster/cluster-map.ts';
+import { type ClusterView, isPlain, type NodeView, type PodView } from '../../tutor/view.ts';
 import { glyphs, healthStyle } from '../theme.ts';
-import { type ClusterView, isPlain, type NodeView, type PodView } from '../view.ts';
 import { drawReady, isDown } from './big-number.ts';
 import type { Point } from './canvas.ts';
 import { drawWaiting, type Trunk } from './control-plane.ts';

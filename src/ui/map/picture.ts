@@ -1,15 +1,16 @@
 /** Draws the whole map: control plane, nodes, and messages as symbols and text. */
-import type { Text } from '../text/en.ts';
+
+import { nodeWithStatesIn, stateIn, withStatesIn } from '../../tutor/cluster/state-words.ts';
+import type { Hop, TrafficView } from '../../tutor/cluster/traffic-view.ts';
+import type { Text } from '../../tutor/text/en.ts';
+import type { ClusterView, NodeView, ProcessView } from '../../tutor/view.ts';
 import type { Theme } from '../theme.ts';
-import type { ClusterView, NodeView, ProcessView } from '../view.ts';
 import { drawCloseUp } from './close-up.ts';
 import { drawControlPlane, type Form, heightOf } from './control-plane.ts';
 import { drawTraffic } from './flights.ts';
 import { drawMessageList } from './message-list.ts';
 import { drawNodes } from './nodes.ts';
 import { createSketch, type MapItem } from './sketch.ts';
-import { nodeWithStatesIn, stateIn, withStatesIn } from './state-words.ts';
-import type { Hop, TrafficView } from './traffic-view.ts';
 
 export interface PictureOptions {
   readonly width: number;

@@ -1,7 +1,7 @@
 /** The virtual clock in the header. */
-import type { Text } from '../text/en.ts';
+import type { Text } from '../../tutor/text/en.ts';
+import type { ClockView } from '../../tutor/view.ts';
 import type { Theme } from '../theme.ts';
-import type { ClockView } from '../view.ts';
 
 /** Speeds selected with `+` and `-`, in simulated seconds per real second. */
 export const speeds: readonly number[] = [0.01, 0.1, 1, 2, 5, 10, 30, 100, 300, 1000];

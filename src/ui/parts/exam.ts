@@ -3,11 +3,11 @@
 import { curricula } from '../../lessons/certificates.ts';
 import { type ExamPlan, minutesOf } from '../../lessons/exam-plan.ts';
 import type { GradedTask } from '../../lessons/exam-result.ts';
-import { type ExamTaskView, stateOfTask } from '../exam/exam-state.ts';
-import { type PageLook, percentCell } from '../exam/pages.ts';
-import { cells, clip, firstAround, toWidth, wrap } from '../line.ts';
-import type { Text } from '../text/en.ts';
+import { type ExamTaskView, stateOfTask } from '../../tutor/exam/exam-state.ts';
+import { cells, clip, firstAround, toWidth, wrap } from '../../tutor/line.ts';
+import type { Text } from '../../tutor/text/en.ts';
 import type { Style, Theme } from '../theme.ts';
+import { type PageLook, percentCell } from './exam-pages.ts';
 
 /** A task, or a page of the result, in the list of all. */
 export interface ExamRow {

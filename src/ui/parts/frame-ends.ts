@@ -1,7 +1,8 @@
 /** The lines of header and footer. */
-import { type ActionId, type Binding, footerBindings, type Place } from '../keymap.ts';
-import { cells, ends, toWidth } from '../line.ts';
-import type { Text } from '../text/en.ts';
+
+import { cells, ends, toWidth } from '../../tutor/line.ts';
+import type { Text } from '../../tutor/text/en.ts';
+import { type ActionId, type Binding, footerBindings, type Place } from '../input/keymap.ts';
 import type { Theme } from '../theme.ts';
 
 /** Space for the program's name and the clock. */

@@ -1,8 +1,8 @@
 /** Terms and their explanations: those of the lesson's page first, then all others. */
 import { mentions } from '../../lessons/terms.ts';
-import { wrap } from '../line.ts';
-import { holds } from '../matching.ts';
-import type { Scene } from '../screens/scene.ts';
+import { wrap } from '../../tutor/line.ts';
+import { holds } from '../../tutor/matching.ts';
+import type { Scene } from '../../tutor/scene.ts';
 
 export function glossaryLines({ lesson, state, text, theme }: Scene, width: number): string[] {
   const { explanations, nameOf, onThisPage, others } = text.glossary;

@@ -1,12 +1,12 @@
 /** The rows and lines of the help: all keys, beginning with those of the current place. */
 
-import { type Binding, keymap, type Place } from '../keymap.ts';
-import { cells, toWidth, wrap } from '../line.ts';
+import { cells, toWidth, wrap } from '../../tutor/line.ts';
+import { holds } from '../../tutor/matching.ts';
+import { placeOf, type Scene } from '../../tutor/scene.ts';
+import { textFor } from '../../tutor/text/language.ts';
+import type { Health } from '../../tutor/view.ts';
+import { type Binding, keymap, type Place } from '../input/keymap.ts';
 import { podSign } from '../map/sketch.ts';
-import { holds } from '../matching.ts';
-import { placeOf, type Scene } from '../screens/scene.ts';
-import { textFor } from '../text/language.ts';
-import type { Health } from '../view.ts';
 
 const placeOrder: readonly Place[] = [
   'home',

@@ -3,13 +3,13 @@
  * first frame shows them before Ink is loaded.
  */
 import { CERTIFICATES, coverage } from '../../lessons/certificates.ts';
-import { type HomeChoice, homeChoices, progressIn } from '../home-choices.ts';
-import { cells, firstAround, toWidth, wrap } from '../line.ts';
-import type { Scene } from '../screens/scene.ts';
-import type { Text } from '../text/en.ts';
+import { clusterRemark } from '../../tutor/cluster/cluster-map.ts';
+import { type HomeChoice, homeChoices, progressIn } from '../../tutor/lessons/home-choices.ts';
+import { cells, firstAround, toWidth, wrap } from '../../tutor/line.ts';
+import type { Scene } from '../../tutor/scene.ts';
+import type { Text } from '../../tutor/text/en.ts';
 import type { Theme } from '../theme.ts';
 import { composeClock } from './clock.ts';
-import { clusterRemark } from './cluster-map.ts';
 import { composeMastery, groupLine, lessonLine, pathLine } from './lesson-list.ts';
 import { mapInPane } from './map.ts';
 import { inside, type PaneView } from './pane.ts';

@@ -1,10 +1,10 @@
 /** Draws the list of lessons and the learner's progress in each track. */
-import { type PathChoice, progressIn } from '../home-choices.ts';
-import { isDue } from '../lesson-order.ts';
-import { cells, ends, toWidth } from '../line.ts';
-import type { Text } from '../text/en.ts';
+import { type PathChoice, progressIn } from '../../tutor/lessons/home-choices.ts';
+import { isDue } from '../../tutor/lessons/lesson-order.ts';
+import { cells, ends, toWidth } from '../../tutor/line.ts';
+import type { Text } from '../../tutor/text/en.ts';
+import type { LessonSummary, Standing } from '../../tutor/view.ts';
 import type { Style, Theme } from '../theme.ts';
-import type { LessonSummary, Standing } from '../view.ts';
 
 const signs: Readonly<Record<Standing, readonly [string, Style]>> = {
   new: ['○', 'dim'],

@@ -1,14 +1,15 @@
 /** Draws the lesson pane: text of the step, question, goals, hints, and what to do next. */
-import { type Place, shownKey } from '../keymap.ts';
-import { cells, neutralise, toWidth, wrap } from '../line.ts';
-import { roomQuestionLines } from '../present/room-question.ts';
-import type { LessonPart, StageState } from '../state.ts';
-import type { GoalView, QuestionView, VerdictView } from '../task-view.ts';
-import type { Text } from '../text/en.ts';
+
+import { cells, neutralise, toWidth, wrap } from '../../tutor/line.ts';
+import type { LessonPart, StageState } from '../../tutor/state.ts';
+import type { GoalView, QuestionView, VerdictView } from '../../tutor/task-view.ts';
+import type { Text } from '../../tutor/text/en.ts';
+import type { DifferenceView, LessonView, UndoneCommand } from '../../tutor/view.ts';
+import { type Place, shownKey } from '../input/keymap.ts';
 import { glyphs, type Theme } from '../theme.ts';
-import type { DifferenceView, LessonView, UndoneCommand } from '../view.ts';
 import { composeDebrief } from './debrief.ts';
 import { composeMarkdown } from './markdown.ts';
+import { roomQuestionLines } from './room-question.ts';
 
 export interface LessonText {
   /** The visible lines, with what to do next at the bottom. */

@@ -2,7 +2,7 @@
 import type { Token, Tokens } from 'marked';
 import { blockTokensOf } from '../../lessons/markdown-tokens.ts';
 import { plainText } from '../../lessons/plain-text.ts';
-import { cells, neutralise, splitAt, toWidth, wrap } from '../line.ts';
+import { cells, neutralise, splitAt, toWidth, wrap } from '../../tutor/line.ts';
 import type { Style, Theme } from '../theme.ts';
 
 interface Span {

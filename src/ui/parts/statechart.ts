@@ -1,8 +1,8 @@
 /** Draws a statechart: one line per state with its targets; the current state has a frame and all its transitions. */
-import { cells, toWidth } from '../line.ts';
-import type { Text } from '../text/en.ts';
+import { cells, toWidth } from '../../tutor/line.ts';
+import type { Text } from '../../tutor/text/en.ts';
+import type { ChartView, MoveView, StateView, TransitionView } from '../../tutor/view.ts';
 import type { Theme } from '../theme.ts';
-import type { ChartView, MoveView, StateView, TransitionView } from '../view.ts';
 
 /** A statechart with its last transitions, if known. */
 type Chart = ChartView & { readonly recent?: readonly MoveView[] };

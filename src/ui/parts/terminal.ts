@@ -1,10 +1,11 @@
 /** Draws the shell pane: output, prompt, command line and cursor. */
-import { type CompletionMenu, menuRows } from '../completion-menu.ts';
-import { type Editor, searchResult } from '../editor.ts';
-import { neutralise } from '../line.ts';
-import { type Scrollback, visibleRows } from '../scrollback.ts';
-import type { Text } from '../text/en.ts';
+
+import { neutralise } from '../../tutor/line.ts';
+import { type Editor, searchResult } from '../../tutor/shell/editor.ts';
+import { type Scrollback, visibleRows } from '../../tutor/shell/scrollback.ts';
+import type { Text } from '../../tutor/text/en.ts';
 import type { Theme } from '../theme.ts';
+import { type CompletionMenu, menuRows } from './completion-menu.ts';
 
 export interface TerminalState {
   readonly scrollback: Scrollback;

@@ -1,9 +1,9 @@
 /** Draws the timeline with its marks, the selected moment and the events around it. */
-import { clip, neutralise, toWidth } from '../line.ts';
-import type { Scene } from '../screens/scene.ts';
-import type { Text } from '../text/en.ts';
+import { clip, neutralise, toWidth } from '../../tutor/line.ts';
+import type { Scene } from '../../tutor/scene.ts';
+import type { Text } from '../../tutor/text/en.ts';
+import type { DifferenceView, MarkKind, MarkView } from '../../tutor/view.ts';
 import type { Style, Theme } from '../theme.ts';
-import type { DifferenceView, MarkKind, MarkView } from '../view.ts';
 import { formatTime } from './clock.ts';
 
 export interface TimelineState {

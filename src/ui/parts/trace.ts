@@ -1,8 +1,8 @@
 /** Draws the trace: messages between components, newest at the bottom. */
-import { cells, neutralise, toWidth } from '../line.ts';
-import type { Text } from '../text/en.ts';
+import { cells, neutralise, toWidth } from '../../tutor/line.ts';
+import type { Text } from '../../tutor/text/en.ts';
+import type { TraceRow } from '../../tutor/view.ts';
 import type { Style, Theme } from '../theme.ts';
-import type { TraceRow } from '../view.ts';
 import { formatMoment } from './clock.ts';
 
 const kindStyle: Readonly<Record<TraceRow['kind'], Style | undefined>> = {

@@ -2,17 +2,17 @@
 import { Box } from 'ink';
 import { type ReactNode, useLayoutEffect } from 'react';
 import type { GradedTask } from '../../lessons/exam-result.ts';
+import { neutralise } from '../../tutor/line.ts';
+import type { UiState } from '../../tutor/state.ts';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Line } from '../components/lines.tsx';
 import { Pane } from '../components/pane.tsx';
 import { TerminalPane } from '../components/terminal-pane.tsx';
-import { debriefLines, scoreLines, taskLines } from '../exam/pages.ts';
 import { useScene } from '../hooks/use-scene.ts';
-import { neutralise } from '../line.ts';
 import { type ExamRow, examClock, resultRows, rowLines, rowStrip, startLines, taskRows } from '../parts/exam.ts';
+import { debriefLines, scoreLines, taskLines } from '../parts/exam-pages.ts';
 import { inside, type PaneFrame, type PaneSize } from '../parts/pane.ts';
-import type { UiState } from '../state.ts';
 
 /** From this width on, the list of tasks is a pane; below, it is one line. */
 const wide = 110;

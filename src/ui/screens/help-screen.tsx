@@ -1,9 +1,10 @@
 /** The help: all keys. They can be filtered, and Enter runs the selected one. */
+
+import { firstAround } from '../../tutor/line.ts';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Pane } from '../components/pane.tsx';
 import { useScene } from '../hooks/use-scene.ts';
-import { firstAround } from '../line.ts';
 import { helpLines } from '../parts/help.ts';
 import { inside } from '../parts/pane.ts';
 

@@ -1,5 +1,8 @@
 /** The lesson screen: text, cluster, trace and shell together, or one at a time on a small terminal. */
 import { Box } from 'ink';
+import { cells } from '../../tutor/line.ts';
+import type { Scene } from '../../tutor/scene.ts';
+import type { PaneId, UiState } from '../../tutor/state.ts';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { LessonPane } from '../components/lesson-pane.tsx';
@@ -19,11 +22,8 @@ import {
   shellRows,
   widestStack,
 } from '../lesson-layout.ts';
-import { cells } from '../line.ts';
+import { composeLastSlide } from '../parts/last-slide.ts';
 import type { PaneSize } from '../parts/pane.ts';
-import { composeLastSlide } from '../present/last-slide.ts';
-import type { PaneId, UiState } from '../state.ts';
-import type { Scene } from './scene.ts';
 
 /** Maximum line length for comfortable reading; above it, another pane is shown beside the text. */
 const maxReadingWidth = 100;

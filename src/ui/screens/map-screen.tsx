@@ -1,11 +1,11 @@
 /** The map screen: the whole cluster, with parts, nodes and pods to select and open. */
 import { Box } from 'ink';
+import { clusterRemark } from '../../tutor/cluster/cluster-map.ts';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Line } from '../components/lines.tsx';
 import { Pane } from '../components/pane.tsx';
 import { useScene } from '../hooks/use-scene.ts';
-import { clusterRemark } from '../parts/cluster-map.ts';
 import { hasLegend, legendLine, mapSize, markedPart, pictureOf } from '../parts/map.ts';
 import { inside, type PaneSize } from '../parts/pane.ts';
 import { composeStatechart } from '../parts/statechart.ts';

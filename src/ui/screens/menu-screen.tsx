@@ -1,10 +1,11 @@
 /** A menu of the sandbox, with a description of each row. */
+
+import { firstAround, toWidth } from '../../tutor/line.ts';
+import { type MenuRow, menuRows } from '../../tutor/menu.ts';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Pane } from '../components/pane.tsx';
 import { useScene } from '../hooks/use-scene.ts';
-import { firstAround, toWidth } from '../line.ts';
-import { type MenuRow, menuRows } from '../menu.ts';
 import { inside } from '../parts/pane.ts';
 import type { Theme } from '../theme.ts';
 

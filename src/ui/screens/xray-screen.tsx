@@ -1,15 +1,16 @@
 /** The X-ray screen: the tabs of a part, a node or an object. */
+
+import { cells, neutralise } from '../../tutor/line.ts';
+import type { Scene } from '../../tutor/scene.ts';
 import { BorderedBox } from '../components/bordered-box.tsx';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Pane } from '../components/pane.tsx';
 import { useScene } from '../hooks/use-scene.ts';
-import { cells, neutralise } from '../line.ts';
 import { composeClock } from '../parts/clock.ts';
 import { type OpenTab, openedId, openIndex, openTab } from '../parts/xray/open-tab.ts';
 import { windowOf } from '../parts/xray/tab-lines.ts';
 import { placeInTab, tabBorder, tabLinesInSight } from '../parts/xray/tab-pane.ts';
-import type { Scene } from './scene.ts';
 
 export function XRayScreen() {
   const scene = useScene();

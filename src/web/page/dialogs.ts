@@ -1,6 +1,6 @@
 /** The page's modal dialogs: a message, a list of buttons, a text to edit. */
 import { decodeText } from '../../platform/decode-text.ts';
-import type { PageText } from '../../ui/text/page.ts';
+import type { PageText } from '../../tutor/text/page.ts';
 import { button, element } from './element.ts';
 
 /** Shows a dialog until one of its buttons, or Esc, is pressed. The browser then returns the focus. */

@@ -1,5 +1,5 @@
 /** A row of buttons for the keys that a touch keyboard lacks or hides. */
-import type { PageText } from '../../ui/text/page.ts';
+import type { PageText } from '../../tutor/text/page.ts';
 import { button, element } from './element.ts';
 
 export interface KeyBar {

@@ -1,5 +1,5 @@
 /** The page's menu: what a terminal does with flags, files and its own window. */
-import type { PageText } from '../../ui/text/page.ts';
+import type { PageText } from '../../tutor/text/page.ts';
 import type { ToWorker } from '../messages.ts';
 import { askForText, showDialog } from './dialogs.ts';
 import { button, element } from './element.ts';

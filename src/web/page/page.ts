@@ -1,5 +1,5 @@
 /** Entry point of the page. The tutor runs in a Web Worker; this thread has only its screen, its storage and the menu. */
-import { pageText } from '../../ui/text/page.ts';
+import { pageText } from '../../tutor/text/page.ts';
 import { formatLink, type Link, parseLink } from '../link.ts';
 import type { PageLanguage, ToPage, ToWorker } from '../messages.ts';
 import { copyText } from './clipboard.ts';

@@ -1,5 +1,5 @@
 /** The screen for screen readers: the sentences of `--screen-reader` in a live region, and a field for the next line. */
-import type { PageText } from '../../ui/text/page.ts';
+import type { PageText } from '../../tutor/text/page.ts';
 import type { ToWorker } from '../messages.ts';
 import { button, element } from './element.ts';
 import type { Screen } from './screen.ts';

@@ -1,6 +1,6 @@
 /** A follower's connection to the speaker, and the line at the top of the page that says where the speaker is. */
-import { type FollowerReport, roomIsFull, type SpeakerPlace } from '../../ui/present/room.ts';
-import type { PageText } from '../../ui/text/page.ts';
+import { type FollowerReport, roomIsFull, type SpeakerPlace } from '../../tutor/present/room.ts';
+import type { PageText } from '../../tutor/text/page.ts';
 import type { ToWorker } from '../messages.ts';
 import { button, element } from './element.ts';
 import { preference, setPreference } from './preferences.ts';

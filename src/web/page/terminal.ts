@@ -1,7 +1,7 @@
 /** The screen of the full tutor: xterm.js shows the worker's output, and sends it keys, taps and the size. */
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
-import type { PageText } from '../../ui/text/page.ts';
+import type { PageText } from '../../tutor/text/page.ts';
 import type { ToWorker } from '../messages.ts';
 import { copyText } from './clipboard.ts';
 import { element } from './element.ts';

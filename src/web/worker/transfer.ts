@@ -1,13 +1,13 @@
 /** Moves progress and saved moments into and out of the browser, in the formats of the terminal. */
 import type { Files } from '../../platform/files.ts';
 import { needsBrotli, type ReadSession, sessionFromText, sessionToText } from '../../shell/session-text.ts';
-import { joinProgress, packProgress, unpackProgress } from '../../ui/portable-progress.ts';
-import { loadProgress, progressPath, saveProgress } from '../../ui/progress-file.ts';
-import type { Remote } from '../../ui/remote.ts';
-import { momentName, sandboxDirectory, saveMoment } from '../../ui/sandbox-files.ts';
-import type { TutorSettings } from '../../ui/set-up.ts';
-import { type Language, textFor } from '../../ui/text/language.ts';
-import { pageText } from '../../ui/text/page.ts';
+import type { Remote } from '../../tutor/remote.ts';
+import { joinProgress, packProgress, unpackProgress } from '../../tutor/saving/portable-progress.ts';
+import { loadProgress, progressPath, saveProgress } from '../../tutor/saving/progress-file.ts';
+import { momentName, sandboxDirectory, saveMoment } from '../../tutor/saving/sandbox-files.ts';
+import type { TutorSettings } from '../../tutor/set-up.ts';
+import { type Language, textFor } from '../../tutor/text/language.ts';
+import { pageText } from '../../tutor/text/page.ts';
 import type { ToPage } from '../messages.ts';
 import { onMessage, send } from './scope.ts';
 

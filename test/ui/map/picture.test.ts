@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { bigCluster, withOneChange } from '../../../src/bench/fake-cluster.ts';
-import { cells } from '../../../src/ui/line.ts';
+import type { Hop, TrafficView } from '../../../src/tutor/cluster/traffic-view.ts';
+import { cells } from '../../../src/tutor/line.ts';
+import { textFor } from '../../../src/tutor/text/language.ts';
+import type { ClusterView } from '../../../src/tutor/view.ts';
 import { composePicture, type Picture } from '../../../src/ui/map/picture.ts';
-import type { Hop, TrafficView } from '../../../src/ui/map/traffic-view.ts';
-import { textFor } from '../../../src/ui/text/language.ts';
 import { createTheme } from '../../../src/ui/theme.ts';
-import type { ClusterView } from '../../../src/ui/view.ts';
 import { fakeCluster } from '../fake-cluster.ts';
 import { expectGolden } from '../golden.ts';
 

@@ -3,8 +3,8 @@ import { beforeAll, expect, test } from 'vitest';
 import { createGateway } from '../../../src/shell/gateway.ts';
 import { createShell } from '../../../src/shell/shell.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/sim/world.ts';
-import type { Hop, HopAct } from '../../../src/ui/map/traffic-view.ts';
-import { createWorldProvider, type WorldProvider } from '../../../src/ui/provider.ts';
+import { createWorldProvider, type WorldProvider } from '../../../src/tutor/cluster/provider.ts';
+import type { Hop, HopAct } from '../../../src/tutor/cluster/traffic-view.ts';
 
 const bootedUs = 60_000_000;
 const passMs = 50;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { cells } from '../../../src/ui/line.ts';
-import type { Language } from '../../../src/ui/text/language.ts';
-import type { TabView } from '../../../src/ui/xray/inspection.ts';
+import { cells } from '../../../src/tutor/line.ts';
+import type { Language } from '../../../src/tutor/text/language.ts';
+import type { TabView } from '../../../src/tutor/xray/inspection.ts';
 import { fakeProvider, fakeScene } from '../fake-cluster.ts';
 import { expectGolden, onTerminal } from '../golden.ts';
 import { frameOf } from '../render.tsx';

@@ -1,8 +1,8 @@
 /** Navigating in the X-ray with the keys of the footer. */
 import { beforeAll, expect, test } from 'vitest';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/sim/world.ts';
-import { createKeyReader } from '../../../src/ui/keys.ts';
-import { createWorldProvider } from '../../../src/ui/provider.ts';
+import { createWorldProvider } from '../../../src/tutor/cluster/provider.ts';
+import { createKeyReader } from '../../../src/ui/input/keys.ts';
 import { createTheme } from '../../../src/ui/theme.ts';
 import { createTutor, type Tutor } from '../../../src/ui/tutor.ts';
 import { memoryPlatform } from '../../memory-platform.ts';

@@ -3,9 +3,9 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { createGateway } from '../../../src/shell/gateway.ts';
 import { createShell } from '../../../src/shell/shell.ts';
 import { createWorld, type Fault, NAMED_CLUSTERS, type World } from '../../../src/sim/world.ts';
-import { inspect } from '../../../src/ui/xray/inspect.ts';
-import type { TabId, TabView } from '../../../src/ui/xray/inspection.ts';
-import { subjectsOf } from '../../../src/ui/xray/subjects.ts';
+import { inspect } from '../../../src/tutor/xray/inspect.ts';
+import type { TabId, TabView } from '../../../src/tutor/xray/inspection.ts';
+import { subjectsOf } from '../../../src/tutor/xray/subjects.ts';
 
 const SECOND = 1_000_000;
 let world: World;

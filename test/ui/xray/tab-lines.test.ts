@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cells } from '../../../src/ui/line.ts';
+import { cells } from '../../../src/tutor/line.ts';
 import { fold } from '../../../src/ui/parts/xray/fold.ts';
 import {
   beginning,

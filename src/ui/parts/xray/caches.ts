@@ -1,8 +1,8 @@
 /** Draws one row per cache: its size, its revision and its differences from the store. */
-import { cells, neutralise, toWidth } from '../../line.ts';
-import type { Text } from '../../text/en.ts';
+import { cells, neutralise, toWidth } from '../../../tutor/line.ts';
+import type { Text } from '../../../tutor/text/en.ts';
+import type { CachesTab, CacheView } from '../../../tutor/xray/caches.ts';
 import type { Theme } from '../../theme.ts';
-import type { CachesTab, CacheView } from '../../xray/caches.ts';
 import { rows } from './rows.ts';
 import type { TabLines } from './tab-lines.ts';
 

@@ -1,7 +1,7 @@
 /** Draws any X-ray tab. */
-import type { Text } from '../../text/en.ts';
+import type { Text } from '../../../tutor/text/en.ts';
+import type { TabView } from '../../../tutor/xray/inspection.ts';
 import type { Theme } from '../../theme.ts';
-import type { TabView } from '../../xray/inspection.ts';
 import { composeCaches } from './caches.ts';
 import { composeConfig } from './config.ts';
 import { composeDecisions } from './decisions.ts';

@@ -1,9 +1,10 @@
 /** Draws the flags, then each file they refer to: its content, and when a certificate expires. */
+
+import { cells, neutralise, toWidth } from '../../../tutor/line.ts';
+import type { Text } from '../../../tutor/text/en.ts';
+import type { CertificateView, ConfigTab, FileView } from '../../../tutor/xray/config.ts';
 import { storyOf } from '../../../why/then-and-now.ts';
-import { cells, neutralise, toWidth } from '../../line.ts';
-import type { Text } from '../../text/en.ts';
 import type { Theme } from '../../theme.ts';
-import type { CertificateView, ConfigTab, FileView } from '../../xray/config.ts';
 import { formatDuration } from './format-duration.ts';
 import { paintYaml } from './object.ts';
 import type { TabLines } from './tab-lines.ts';

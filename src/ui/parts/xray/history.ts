@@ -1,8 +1,8 @@
 /** Draws the changes between an object's revisions, and who set each field. */
-import { neutralise } from '../../line.ts';
-import type { Text } from '../../text/en.ts';
+import { neutralise } from '../../../tutor/line.ts';
+import type { Text } from '../../../tutor/text/en.ts';
+import type { FieldsTab, HistoryStep, HistoryTab } from '../../../tutor/xray/history.ts';
 import type { Theme } from '../../theme.ts';
-import type { FieldsTab, HistoryStep, HistoryTab } from '../../xray/history.ts';
 import { formatMoment } from '../clock.ts';
 import type { TabLines } from './tab-lines.ts';
 

@@ -1,8 +1,8 @@
 /** Draws the path of a packet through a node's iptables rules: Service, KUBE-SVC, KUBE-SEP, pod. */
-import { neutralise } from '../../line.ts';
-import type { Text } from '../../text/en.ts';
+import { neutralise } from '../../../tutor/line.ts';
+import type { Text } from '../../../tutor/text/en.ts';
+import type { EndpointRules, IptablesTab, ServiceRules } from '../../../tutor/xray/iptables.ts';
 import type { Theme } from '../../theme.ts';
-import type { EndpointRules, IptablesTab, ServiceRules } from '../../xray/iptables.ts';
 import { rows } from './rows.ts';
 import type { TabLines } from './tab-lines.ts';
 

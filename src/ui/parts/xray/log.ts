@@ -1,9 +1,10 @@
 /** Draws a log, newest line at the bottom. */
+
+import { neutralise } from '../../../tutor/line.ts';
+import type { Text } from '../../../tutor/text/en.ts';
+import type { LogTab } from '../../../tutor/xray/log.ts';
 import { storyOf } from '../../../why/then-and-now.ts';
-import { neutralise } from '../../line.ts';
-import type { Text } from '../../text/en.ts';
 import type { Theme } from '../../theme.ts';
-import type { LogTab } from '../../xray/log.ts';
 import type { TabLines } from './tab-lines.ts';
 
 export function composeLog({ command, lines, retired = [] }: LogTab, theme: Theme, text: Text): TabLines {

@@ -1,9 +1,9 @@
 /** Draws a component's statechart, its last transitions with their causes, and its memory. */
-import { cells, neutralise, toWidth } from '../../line.ts';
-import type { Text } from '../../text/en.ts';
+import { cells, neutralise, toWidth } from '../../../tutor/line.ts';
+import type { Text } from '../../../tutor/text/en.ts';
+import type { MoveView, TraceRow } from '../../../tutor/view.ts';
+import type { MachineTab } from '../../../tutor/xray/machine.ts';
 import type { Theme } from '../../theme.ts';
-import type { MoveView, TraceRow } from '../../view.ts';
-import type { MachineTab } from '../../xray/machine.ts';
 import { formatMoment } from '../clock.ts';
 import { composeStatechart, currentRow } from '../statechart.ts';
 import { fold } from './fold.ts';

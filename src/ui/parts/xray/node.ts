@@ -1,8 +1,8 @@
 /** Draws a node's conditions, lease and resources, then its pods. */
-import { cells, neutralise, toWidth } from '../../line.ts';
-import type { Text } from '../../text/en.ts';
+import { cells, neutralise, toWidth } from '../../../tutor/line.ts';
+import type { Text } from '../../../tutor/text/en.ts';
+import type { NodeTab, ResourceShare } from '../../../tutor/xray/node.ts';
 import type { Theme } from '../../theme.ts';
-import type { NodeTab, ResourceShare } from '../../xray/node.ts';
 import { formatDuration } from './format-duration.ts';
 import { rows } from './rows.ts';
 import type { TabLines } from './tab-lines.ts';

@@ -1,11 +1,12 @@
 /** Draws an object's YAML, owner tree and Events. */
+
+import { neutralise } from '../../../tutor/line.ts';
+import type { Text } from '../../../tutor/text/en.ts';
+import type { EventsTab } from '../../../tutor/xray/events.ts';
+import type { YamlTab } from '../../../tutor/xray/inspect-object.ts';
+import type { OwnersTab } from '../../../tutor/xray/owners.ts';
 import { storyOf } from '../../../why/then-and-now.ts';
-import { neutralise } from '../../line.ts';
-import type { Text } from '../../text/en.ts';
 import type { Theme } from '../../theme.ts';
-import type { EventsTab } from '../../xray/events.ts';
-import type { YamlTab } from '../../xray/inspect-object.ts';
-import type { OwnersTab } from '../../xray/owners.ts';
 import { formatMoment } from '../clock.ts';
 import { rows } from './rows.ts';
 import type { TabLines } from './tab-lines.ts';

@@ -1,9 +1,9 @@
 /** The open X-ray tab of the current scene. */
-import { holds } from '../../matching.ts';
-import type { Scene } from '../../screens/scene.ts';
-import type { Text } from '../../text/en.ts';
+import { holds } from '../../../tutor/matching.ts';
+import type { Scene } from '../../../tutor/scene.ts';
+import type { Text } from '../../../tutor/text/en.ts';
+import type { Inspection } from '../../../tutor/xray/inspection.ts';
 import type { Theme } from '../../theme.ts';
-import type { Inspection } from '../../xray/inspection.ts';
 import { markedPart } from '../map.ts';
 import { inside } from '../pane.ts';
 import { composeTab } from './compose-tab.ts';

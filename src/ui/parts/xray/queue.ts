@@ -1,9 +1,9 @@
 /** Draws the work queues of a component, failing items first. */
-import { neutralise, toWidth } from '../../line.ts';
-import type { Text } from '../../text/en.ts';
+import { neutralise, toWidth } from '../../../tutor/line.ts';
+import type { Text } from '../../../tutor/text/en.ts';
+import type { Health } from '../../../tutor/view.ts';
+import type { QueueItem, QueueTab } from '../../../tutor/xray/queue.ts';
 import type { Theme } from '../../theme.ts';
-import type { Health } from '../../view.ts';
-import type { QueueItem, QueueTab } from '../../xray/queue.ts';
 import { formatDuration } from './format-duration.ts';
 import { rows } from './rows.ts';
 import type { TabLines } from './tab-lines.ts';

@@ -1,8 +1,8 @@
 /** Draws the raft logs of the etcd members: a column per member and a row per entry with its state, newest at the bottom. */
-import { cells, neutralise, toWidth } from '../../line.ts';
-import type { Text } from '../../text/en.ts';
+import { cells, neutralise, toWidth } from '../../../tutor/line.ts';
+import type { Text } from '../../../tutor/text/en.ts';
+import type { RaftCell, RaftMember, RaftTab } from '../../../tutor/xray/raft.ts';
 import type { Style, Theme } from '../../theme.ts';
-import type { RaftCell, RaftMember, RaftTab } from '../../xray/raft.ts';
 import type { TabLines } from './tab-lines.ts';
 
 const marks: Readonly<Record<RaftCell['state'], readonly [glyph: string, style: Style]>> = {

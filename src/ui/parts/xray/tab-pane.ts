@@ -1,5 +1,5 @@
 /** The parts of the pane of an X-ray: its tabs in the top border, and the visible lines. */
-import { cells, clip, toWidth } from '../../line.ts';
+import { cells, clip, toWidth } from '../../../tutor/line.ts';
 import type { Theme } from '../../theme.ts';
 import { borderPainter, inside } from '../pane.ts';
 import { rowsOf, type TabLines, type Window } from './tab-lines.ts';

@@ -1,8 +1,8 @@
 /** Draws the clients of an API server with their watches. */
-import { neutralise } from '../../line.ts';
-import type { Text } from '../../text/en.ts';
+import { neutralise } from '../../../tutor/line.ts';
+import type { Text } from '../../../tutor/text/en.ts';
+import type { WatchersTab } from '../../../tutor/xray/watchers.ts';
 import type { Theme } from '../../theme.ts';
-import type { WatchersTab } from '../../xray/watchers.ts';
 import { rows } from './rows.ts';
 import type { TabLines } from './tab-lines.ts';
 

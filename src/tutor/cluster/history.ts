@@ -1,0 +1,218 @@
+/** History of a cluster: marks on the timeline, views of past moments, and other branches left by a fork. */
+
+import { oneSlice } from '../../shell/run-in-slices.ts';
+import { compareStates } from '../../sim/compare.ts';
+import { createMilestoneReader } from '../../sim/milestones.ts';
+import { describeFault, isChange, type World, type WorldInSteps } from '../../sim/world.ts';
+import type { CourseView, DifferenceView, HistoryProvider, MarkView } from '../view.ts';
+
+/** Maximum number of marks; those about pods are dropped first. */
+const markLimit = 2_000;
+const courseLimit = 5;
+/** Replaying to a past moment takes at most this long in one go; if it needs longer, progress is shown. */
+const atOnceMs = 40;
+
+export interface History extends HistoryProvider {
+  /** The world on screen: a past one while the user looks back, else the current one. */
+  readonly shown: World;
+  /** Continues replaying to the requested moment until `endMs` (`performance.now()`). @returns false when nothing was left to do */
+  travel(endMs: number): boolean;
+  readonly commands: readonly TypedCommand[];
+  /** Records a shell command, so that it can be undone. */
+  typed(line: string): void;
+  /** Adds marks for new events. Call it before the trace's ring buffer overwrites them. @returns the first new mark */
+  catchUp(): MarkView | undefined;
+  /** Removes and returns the last command that may have changed something. */
+  lastChange(): TypedCommand | undefined;
+  /** Call after the world was rewound. */
+  wentBack(): void;
+}
+
+/** A shell command and the moment it was typed. */
+export interface TypedCommand {
+  readonly line: string;
+  readonly atUs: number;
+  /** Number of inputs before it. */
+  readonly inputs: number;
+}
+
+interface Course extends CourseView {
+  readonly world: World;
+  readonly told: readonly MarkView[];
+  readonly commands: readonly TypedCommand[];
+}
+
+/**
+ * @param earliestUs  earlier events get no marks: in a lesson, they would reveal the cause
+ * @param onTurn      called when the world is replaced
+ * @param earlier     commands typed before the world was saved
+ */
+export function createHistory(
+  world: World,
+  earliestUs: number,
+  onTurn: () => void,
+  earlier: readonly TypedCommand[] = [],
+): History {
+  const reader = createMilestoneReader();
+  /** Marks from components and the lesson; those of faults and commands are derived from the input log. */
+  let told: MarkView[] = [];
+  let commands: TypedCommand[] = [...earlier];
+  let others: Course[] = [];
+  /** Marks from the lesson since the last `catchUp`. */
+  const noted: MarkView[] = [];
+  let past: World | undefined;
+  let journey: { readonly pieces: WorldInSteps; share: number } | undefined;
+  let lookingAtUs: number | undefined;
+  let compared: { readonly key: string; readonly differences: readonly DifferenceView[] } | undefined;
+  let cached: { readonly key: string; readonly marks: readonly MarkView[] } | undefined;
+  if (earliestUs > 0 && earliestUs >= world.now) reader.skip(world.kernel.trace);
+
+  const travel = (endMs: number) => {
+    if (!journey) return false;
+    const piece = oneSlice(journey.pieces, endMs);
+    if (piece.done === true) {
+      past = piece.value;
+      journey = undefined;
+    } else journey.share = piece.value;
+    return true;
+  };
+  /** While replaying to a moment, the previously shown world. */
+  const shownNow = () => (lookingAtUs === undefined ? world : (past ?? world));
+  const forget = () => {
+    told = told.filter(({ atUs }) => atUs <= world.now);
+    commands = commands.filter(({ atUs, inputs }) => atUs <= world.now && inputs <= world.inputs.length);
+    reader.skip(world.kernel.trace);
+    cached = undefined;
+  };
+  const present = (): Course => ({
+    endUs: world.now,
+    forkedAtUs: lookingAtUs ?? world.now,
+    world: world.fork(),
+    told,
+    commands,
+  });
+  const turnTo = (next: World) => {
+    world.become(next);
+    past = undefined;
+    journey = undefined;
+    lookingAtUs = undefined;
+    forget();
+    onTurn();
+  };
+
+  return {
+    get commands() {
+      return commands;
+    },
+    get nowUs() {
+      return world.now;
+    },
+    get lookingAtUs() {
+      return lookingAtUs;
+    },
+    get others() {
+      return others;
+    },
+    get shown() {
+      return shownNow();
+    },
+    get travelled() {
+      return journey?.share;
+    },
+    travel,
+    look(atUs) {
+      const wanted = atUs === undefined || atUs >= world.now ? undefined : Math.max(earliestUs, Math.round(atUs));
+      if (wanted === lookingAtUs) return;
+      lookingAtUs = wanted;
+      journey = wanted === undefined ? undefined : { pieces: world.forkInPieces(wanted), share: 0 };
+      if (wanted === undefined) past = undefined;
+      travel(performance.now() + atOnceMs);
+    },
+    marks() {
+      const key = `${told.length} ${world.inputs.length} ${commands.length}`;
+      if (cached?.key !== key) {
+        const all = [...told, ...faultMarks(world), ...commandMarks(world, commands)];
+        cached = { key, marks: all.filter(({ atUs }) => atUs >= earliestUs).sort((a, b) => a.atUs - b.atUs) };
+      }
+      return cached.marks;
+    },
+    differences() {
+      if (lookingAtUs === undefined || journey) return [];
+      const key = `${lookingAtUs} ${world.kernel.state.steps}`;
+      if (compared?.key !== key)
+        compared = { key, differences: compareStates(shownNow().kernel.state, world.kernel.state) };
+      return compared.differences;
+    },
+    fork() {
+      if (lookingAtUs === undefined) return;
+      travel(Number.POSITIVE_INFINITY);
+      const next = shownNow();
+      others = [present(), ...others].slice(0, courseLimit);
+      turnTo(next);
+    },
+    takeOther(index) {
+      const other = others[index];
+      if (!other) return;
+      lookingAtUs = undefined;
+      const left = { ...present(), forkedAtUs: other.forkedAtUs };
+      others = [left, ...others.filter((each) => each !== other)];
+      turnTo(other.world);
+      told = [...other.told];
+      commands = [...other.commands];
+    },
+    note(kind, what) {
+      noted.push({ atUs: world.now, kind, subject: '', what });
+    },
+    typed(line) {
+      commands.push({ line, atUs: world.now, inputs: world.inputs.length });
+    },
+    catchUp() {
+      const fresh = [...noted, ...reader.read(world.kernel.trace, world.kernel.state)];
+      noted.length = 0;
+      told.push(...fresh);
+      if (told.length > markLimit) {
+        const pods = told.length - markLimit / 2;
+        told = told.filter(({ kind }, index) => kind !== 'pod' || index >= pods).slice(-markLimit);
+      }
+      return fresh[0];
+    },
+    lastChange() {
+      const at = commands.findLastIndex(({ inputs }) =>
+        world.inputs.slice(inputs).some(({ input }) => isChange(input)),
+      );
+      const found = commands[at];
+      if (found) commands.length = at;
+      return found;
+    },
+    wentBack() {
+      past = undefined;
+      journey = undefined;
+      lookingAtUs = undefined;
+      forget();
+    },
+  };
+}
+
+function faultMarks({ inputs }: World): MarkView[] {
+  return inputs.flatMap(({ input, at, refused }) =>
+    input.type === 'fault' && refused !== true
+      ? {
+          atUs: at,
+          kind: input.heal ? ('healed' as const) : ('fault' as const),
+          subject: '',
+          what: describeFault(input.fault),
+        }
+      : [],
+  );
+}
+
+/** Read-only commands get no mark, nor do those that inject a fault, which has its own mark. */
+function commandMarks({ inputs }: World, commands: readonly TypedCommand[]): MarkView[] {
+  return commands
+    .filter((command, index) =>
+      inputs
+        .slice(command.inputs, commands[index + 1]?.inputs)
+        .some(({ input }) => input.type !== 'fault' && isChange(input)),
+    )
+    .map(({ line, atUs }) => ({ atUs, kind: 'command', subject: '', what: line }));
+}

@@ -1,0 +1,46 @@
+/** A `ClusterProvider` in which nothing happens, for the time before the simulator is loaded and for benchmarks. */
+import type { ClusterProvider, ClusterView } from '../view.ts';
+
+export function staticCluster(view: () => ClusterView): ClusterProvider {
+  return {
+    revision: 0,
+    repro: '',
+    crashes: [],
+    cluster: view,
+    trace: () => [],
+    processes: () => [],
+    traffic: () => ({ flying: [], progress: 1, arrived: [], busy: new Set<string>() }),
+    clock: () => ({ atUs: 0, isPaused: true, speed: 1, earliestUs: 0 }),
+    xray: () => undefined,
+    inspect: () => undefined,
+    subjects: () => [],
+    shell: () => ({ prompt: () => '', run: async () => 0, complete: async () => ({ from: 0, candidates: [] }) }),
+    pass: () => {},
+    setPaused: () => {},
+    setSpeed: () => {},
+    step: () => {},
+    rewind: () => {},
+    moment: () => ({ atUs: 0, inputs: 0 }),
+    returnTo: () => {},
+    letPass: () => {},
+    arrive: () => {},
+    undo: () => undefined,
+    history: {
+      marks: () => [],
+      nowUs: 0,
+      lookingAtUs: undefined,
+      look: () => {},
+      differences: () => [],
+      fork: () => {},
+      others: [],
+      takeOther: () => {},
+      note: () => {},
+    },
+    seek: () => {},
+    why: () => [],
+    faults: { broken: () => [], next: () => ({ asks: 'KIND', words: [] }), about: () => '' },
+    save: () => '{}',
+    attach: async () => 'nothing to attach to',
+    lesson: async () => ({}),
+  };
+}

@@ -1,0 +1,78 @@
+/** Applies the filters to the scene before it is drawn, so that screens need not know about filters. */
+import type { FindState } from './find.ts';
+import { holds, holdsPhrase, rank } from './matching.ts';
+import type { Scene } from './scene.ts';
+import type { ClusterProvider, ClusterView, LessonSummary } from './view.ts';
+
+/** Maximum number of trace rows to search for matches. */
+const traceReach = 5_000;
+
+/** @returns the matching lessons: first those with the exact phrase in the title, then those with all words */
+export function filterLessons(lessons: readonly LessonSummary[], { filters }: FindState): readonly LessonSummary[] {
+  const query = filters.lessons ?? '';
+  if (query === '') return lessons;
+  const found = lessons.filter(({ id, track, title, summary, words = '', terms = '' }) =>
+    holds(`${title} ${summary} ${track} ${id} ${words} ${terms}`, query),
+  );
+  const byTitle = rank(
+    found.filter(({ title, words = '' }) => holds(`${title} ${words}`, query)),
+    query,
+    ({ title }) => title,
+  );
+  const whole = found.filter(({ title, words = '' }) => holdsPhrase(`${title} ${words}`, query));
+  return [...new Set([...whole, ...byTitle, ...found])];
+}
+
+export function filteredScene(scene: Scene): Scene {
+  const { state, cluster, text } = scene;
+  if (state.screen === 'home') return scene;
+  const { map = '', trace = '' } = state.find.filters;
+  if (map + trace === '') return scene;
+  const { none } = text.find;
+  return {
+    ...scene,
+    cluster: filteredCluster(cluster, { map, trace }),
+    text: {
+      ...text,
+      cluster: map === '' ? text.cluster : { ...text.cluster, noNodes: none },
+      trace: trace === '' ? text.trace : { ...text.trace, none },
+    },
+  };
+}
+
+function filteredCluster(
+  cluster: ClusterProvider,
+  { map, trace }: Readonly<Record<'map' | 'trace', string>>,
+): ClusterProvider {
+  const filtered: Pick<ClusterProvider, 'cluster' | 'trace'> = {
+    cluster: () => filterCluster(cluster.cluster(), map),
+    trace: (count) =>
+      trace === ''
+        ? cluster.trace(count)
+        : cluster
+            .trace(traceReach)
+            .filter(({ from, to, what }) => holds(`${from} ${to} ${what}`, trace))
+            .slice(-count),
+  };
+  return Object.setPrototypeOf(filtered, cluster);
+}
+
+/** Keeps matching parts and pods on their nodes; a matching node keeps all of its own. */
+function filterCluster(view: ClusterView, query: string): ClusterView {
+  if (query === '') return view;
+  const whole = new Set(
+    view.nodes.filter(({ name, state, role }) => holds(`${name} ${state} ${role}`, query)).map(({ name }) => name),
+  );
+  const pods = view.pods.filter(
+    ({ namespace, name, node, state }) => whole.has(node) || holds(`${namespace}/${name} ${state} ${node}`, query),
+  );
+  const hosts = new Set(pods.map(({ node }) => node));
+  const nodes = view.nodes
+    .map((node) =>
+      whole.has(node.name)
+        ? node
+        : { ...node, parts: node.parts.filter(({ id, state }) => holds(`${id} ${state}`, query)) },
+    )
+    .filter(({ name, parts }) => whole.has(name) || parts.length > 0 || hosts.has(name));
+  return { ...view, nodes, pods };
+}

@@ -1,0 +1,139 @@
+/** Creates the `LessonView` of the current step for the screens. */
+
+import { commandsIn } from '../../lessons/commands-in.ts';
+import { isCreated } from '../../lessons/created.ts';
+import type { Run } from '../../lessons/run.ts';
+import { hasShown, isHypothesis, observedAt, type Verdict, verdictOn, verdictsAt } from '../../lessons/verdicts.ts';
+import type { GoalView, QuestionView, TaskView, VerdictView } from '../task-view.ts';
+import { type Language, textFor } from '../text/language.ts';
+import type { LessonView } from '../view.ts';
+
+const microsecondsPerSecond = 1_000_000;
+
+/** @param farthest  index of the last step reached so far */
+export function viewOf(run: Run, farthest: number, language: Language): LessonView {
+  const { lesson, state } = run;
+  const text = lesson.texts[language];
+  const step = lesson.steps[state.stepIndex];
+  if (!step) throw new Error(`${lesson.id}: no step ${state.stepIndex}`);
+  const isLast = state.stepIndex === lesson.steps.length - 1;
+  // If the learner moved on early, keep showing the goals of the unfinished task.
+  const passed = isLast
+    ? Object.keys(lesson.goals)
+    : lesson.steps.slice(0, state.stepIndex).flatMap(({ goals }) => goals);
+  const goals = step.goals.length > 0 ? step.goals : passed.filter((goal) => !state.solved.includes(goal));
+  // Hints disappear when the task is done; the solution stays on the task's page, to compare.
+  const needsHelp = !run.isSolved();
+  // A remark about what the learner did must not answer the question beside it.
+  const asksForCause = step.ask !== undefined && isHypothesis(step.ask) && state.answers[step.id] === undefined;
+  const solution = state.isSolutionShown && (needsHelp || step.goals.length > 0) ? (lesson.solutions[0] ?? []) : [];
+  const hintInMs = run.hintInMs();
+  const isMissing = (what: string) => !isCreated(run.prepared.world.kernel.state, what);
+  const skipped = run.isSolved()
+    ? []
+    : lesson.steps.slice(0, state.stepIndex).filter(({ creates }) => creates.some(isMissing));
+  const skippedCommands = skipped.flatMap(({ id }) => commandsIn(text.steps[id] ?? ''));
+  return {
+    id: lesson.id,
+    title: text.title,
+    stepIndex: state.stepIndex,
+    stepCount: lesson.steps.length,
+    text: `${describeSkipped(
+      skipped.flatMap(({ creates }) => creates.filter(isMissing)),
+      skippedCommands,
+      language,
+    )}${text.steps[step.id] ?? ''}`,
+    kind: step.ask ? 'predict' : step.goals.length > 0 ? 'do' : isLast ? 'debrief' : 'read',
+    question: step.ask && questionOf(run, step.id, farthest, language),
+    verdicts: verdictsAt(run, state.stepIndex).map((verdict) => verdictView(run, verdict, language)),
+    goals: goals.map((id) => goalOf(run, id, language)),
+    shortCut: state.shortCut?.[language] ?? '',
+    remarks: [
+      ...(state.isMirrorDeleted && !asksForCause ? [textFor(language).learning.mirrorDeleted] : []),
+      ...state.remarks.flatMap((key) => text.hints[key] ?? []),
+      ...state.weak.flatMap((key) => text.weak[key] ?? []),
+    ],
+    changeLog: state.stepIndex === 0 || step.goals.length > 0 ? lesson.changeLog.map((entry) => entry[language]) : [],
+    hints: needsHelp ? state.hints.flatMap((key) => text.hints[key] ?? []) : [],
+    solution,
+    commands: solution.length > 0 ? solution : [...skippedCommands, ...commandsIn(text.steps[step.id] ?? '')],
+    missing: step.creates.filter(isMissing),
+    canHint: hintInMs === 0,
+    hintInSeconds: Number.isFinite(hintInMs) ? Math.ceil(hintInMs / 1_000) : undefined,
+    show: step.show,
+    isStepDone: run.isStepDone(),
+    isSolved: run.isSolved(),
+    isFinished: run.isFinished(),
+  };
+}
+
+/** Markdown that lists the missing objects and the skipped commands that create them. */
+function describeSkipped(objects: readonly string[], commands: readonly string[], language: Language): string {
+  if (objects.length === 0) return '';
+  const names = objects.map((object) => `\`${object}\``).join(', ');
+  const block = `\`\`\`sh\n${commands.map((command) => `$ ${command}`).join('\n')}\n\`\`\``;
+  return `${textFor(language).learning.skipped(names, block)}\n\n`;
+}
+
+/** Until the learner has answered or skipped the question, the map must not reveal the cause. */
+export function taskOf({ lesson, state }: Run, farthest: number): TaskView {
+  const isOpen = Object.keys(lesson.goals).some((id) => !state.solved.includes(id));
+  const isUndecided = lesson.steps.some(
+    ({ id, ask }, index) => ask !== undefined && isHypothesis(ask) && index >= farthest && !state.answers[id],
+  );
+  return { isOpen, isSecret: isOpen && isUndecided && !state.isSolutionShown };
+}
+
+function questionOf(run: Run, stepId: string, farthest: number, language: Language): QuestionView | undefined {
+  const { lesson, state } = run;
+  const index = state.stepIndex;
+  const ask = lesson.steps[index]?.ask;
+  if (!ask) return undefined;
+  const verdict = verdictOn(run, stepId);
+  // A correct hypothesis is confirmed once its evidence was printed; a prediction once its result can be seen.
+  const at = observedAt(lesson, index);
+  const isShown = isHypothesis(ask)
+    ? verdict?.isRight === true && verdict.seen !== ''
+    : at <= index || farthest > at || (farthest === at && hasShown(run, index));
+  const isRevealed = verdict !== undefined && (isShown || run.isSolved());
+  const seen = isHypothesis(ask) ? (verdict?.seen ?? run.seen(ask) ?? '') : undefined;
+  return {
+    options: ask.options.map((id) => ({ id, text: optionOf(run, stepId, id, language) })),
+    chosen: verdict?.chosen,
+    answer: isRevealed ? verdict.answer : undefined,
+    explanation: '',
+    isOpen: verdict === undefined || (seen !== undefined && !isRevealed),
+    seen,
+  };
+}
+
+function verdictView(run: Run, { question, chosen, answer, isRight, seen }: Verdict, language: Language): VerdictView {
+  const ask = run.lesson.steps.find(({ id }) => id === question)?.ask;
+  return {
+    isPrediction: ask !== undefined && !isHypothesis(ask),
+    chosen: optionOf(run, question, chosen, language),
+    answer: optionOf(run, question, answer, language),
+    isRight,
+    seen,
+  };
+}
+
+function optionOf({ lesson }: Run, stepId: string, option: string, language: Language): string {
+  return lesson.texts[language].options[`${stepId}/${option}`] ?? option;
+}
+
+function goalOf({ lesson, prepared, state }: Run, id: string, language: Language): GoalView {
+  const text = lesson.texts[language].goals[id] ?? id;
+  const goal = state.goals[id];
+  if (goal?.since === undefined) {
+    const comesInSeconds = Math.ceil(((goal?.expectedAt ?? 0) - prepared.world.now) / microsecondsPerSecond);
+    return { text, state: 'open', detail: goal?.detail[language] ?? '', ...(comesInSeconds > 0 && { comesInSeconds }) };
+  }
+  const together = lesson.steps.find(({ goals }) => goals.includes(id))?.goals ?? [id];
+  const isCondition = !goal.wasOpen && !state.solved.includes(id);
+  if (isCondition && together.some((other) => state.goals[other]?.wasOpen)) return { text, state: 'kept', detail: '' };
+  if (goal.met) return { text, state: 'met', detail: '' };
+  const wantedUs = (lesson.goals[id]?.stableForSeconds ?? 0) * microsecondsPerSecond;
+  const leftSeconds = Math.max(0, Math.ceil((wantedUs - (prepared.world.now - goal.since)) / microsecondsPerSecond));
+  return { text, state: 'holding', detail: `${leftSeconds} s` };
+}

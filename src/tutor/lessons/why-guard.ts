@@ -1,0 +1,43 @@
+/** Guards the command `why` in a lesson: it reveals the answer, so the first use only warns, and the second counts as help. */
+import { shownKey } from '../../ui/input/keymap.ts';
+import { type Language, textFor } from '../text/language.ts';
+import type { ShellSession } from '../view.ts';
+
+export interface WhyGuard {
+  /** False once the lesson is solved; then `why` is not guarded. */
+  isOpen(): boolean;
+  /** Called with the cause that `why` printed. */
+  onCause(cause: string): void;
+  language(): Language;
+}
+
+const asksWhy = /(^|[;&|(]\s*)why(\s|$)/;
+/** Matches `└─ 1:02.003 kubectl patch …  ← this is where it began`. */
+const rootLine = /^[\s└─]*(.+?)\s+← /m;
+
+/** @returns the shell with a guarded `why` */
+export function guardWhy(shell: ShellSession, guard: WhyGuard): ShellSession {
+  let wasWarned = false;
+  return {
+    ...shell,
+    async run(line, write, signal) {
+      if (!guard.isOpen() || !asksWhy.test(line)) return shell.run(line, write, signal);
+      if (!wasWarned) {
+        wasWarned = true;
+        write(`${textFor(guard.language()).time.why.answerInShell(shownKey('hint', 'shell'))}\n`);
+        return 1;
+      }
+      let output = '';
+      const exitCode = await shell.run(
+        line,
+        (piece) => {
+          output += piece;
+          write(piece);
+        },
+        signal,
+      );
+      if (output !== '') guard.onCause(rootLine.exec(output)?.[1] ?? '');
+      return exitCode;
+    },
+  };
+}

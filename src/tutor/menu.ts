@@ -1,0 +1,80 @@
+/** The two sandbox menus: faults to inject, and actions for the whole cluster. */
+
+import { formatTime } from '../ui/parts/clock.ts';
+import { holds } from './matching.ts';
+import type { Scene } from './scene.ts';
+
+export type MenuKind = 'faults' | 'sandbox';
+
+export interface MenuState {
+  readonly kind: MenuKind;
+  /** The choices so far, such as `['cut', 'node-1']`. */
+  path: readonly string[];
+  row: number;
+}
+
+export type MenuChoice =
+  /** The next word of a fault command. */
+  | { readonly kind: 'word'; readonly word: string }
+  /** A command for the shell; `isWhole` is false if the user must complete it. */
+  | { readonly kind: 'command'; readonly line: string; readonly isWhole: boolean }
+  | { readonly kind: 'cluster'; readonly name: string }
+  | { readonly kind: 'open'; readonly path: string }
+  | { readonly kind: 'lesson' | 'save' | 'share' };
+
+export interface MenuRow {
+  readonly label: string;
+  readonly about: string;
+  readonly choice: MenuChoice;
+}
+
+export const clusterNames = ['single', 'small', 'ha', 'big', 'lab', 'bare', 'cloud', 'pair'] as const;
+
+export function menuRows(scene: Scene): readonly MenuRow[] {
+  const { filters } = scene.state.find;
+  const rows = scene.state.menu.kind === 'faults' ? faultRows(scene) : sandboxRows(scene);
+  return rows.filter(({ label, about }) => holds(`${label} ${about}`, filters.menu ?? ''));
+}
+
+function faultRows({ state, text, cluster }: Scene): readonly MenuRow[] {
+  const { path } = state.menu;
+  const { asks, words } = cluster.faults.next(path);
+  if (path.length > 0) return words.map((word) => ({ label: word, about: '', choice: { kind: 'word', word } }));
+  const broken = cluster.faults.broken();
+  const heal = (which: string, label: string): MenuRow => ({
+    label: `${text.sandbox.heal} ${label}`,
+    about: text.sandbox.healAbout,
+    choice: { kind: 'command', line: `fault heal ${which}`, isWhole: true },
+  });
+  return [
+    ...broken.map((fault, index) => heal(String(index + 1), fault)),
+    ...(broken.length > 1 ? [heal('all', text.sandbox.everything)] : []),
+    ...(asks === 'KIND' ? words : []).map(
+      (word): MenuRow => ({
+        label: word,
+        about: cluster.faults.about(word, state.language),
+        choice: { kind: 'word', word },
+      }),
+    ),
+  ];
+}
+
+function sandboxRows({ text, cluster, savedMoments }: Scene): readonly MenuRow[] {
+  const { sandbox } = text;
+  const time = formatTime(cluster.clock().atUs, false);
+  return [
+    { label: sandbox.save, about: sandbox.saveAbout(time), choice: { kind: 'save' } },
+    { label: sandbox.share, about: sandbox.shareAbout, choice: { kind: 'share' } },
+    { label: sandbox.lesson, about: sandbox.lessonAbout, choice: { kind: 'lesson' } },
+    ...clusterNames.map(
+      (name): MenuRow => ({
+        label: `${sandbox.newCluster} ${name}`,
+        about: sandbox.clusters[name],
+        choice: { kind: 'cluster', name },
+      }),
+    ),
+    ...savedMoments().map(
+      ({ name, path }): MenuRow => ({ label: `${sandbox.open} ${name}`, about: path, choice: { kind: 'open', path } }),
+    ),
+  ];
+}

@@ -1,0 +1,92 @@
+/** The X-ray tabs of an API object; pods and nodes have additional ones. */
+
+import { summarizePod } from '../../sim/api/pod-row.ts';
+import type { KubeObject, Node, Pod } from '../../sim/api/types.ts';
+import { toYaml } from '../../sim/kubectl/yaml.ts';
+import type { World } from '../../sim/world.ts';
+import { type Retired, retiredIn } from '../../why/then-and-now.ts';
+import { nodeHealth, podHealth } from '../cluster/cluster-view.ts';
+import { cachesTabOf, hasCaches } from './caches.ts';
+import { decisionsTabOf } from './decisions.ts';
+import { eventsTabOf } from './events.ts';
+import { fieldsTabOf, historyTabOf } from './history.ts';
+import type { Look, Subject } from './inspection.ts';
+import { iptablesTabOf } from './iptables.ts';
+import { lastChangeOf } from './last-change.ts';
+import { podLogOf } from './log.ts';
+import { memoizeLast } from './memoize-last.ts';
+import { nodeTabOf } from './node.ts';
+import { type StoredObject, storedObject } from './object.ts';
+import { type OwnersTab, ownersTabOf, stateOf } from './owners.ts';
+import { podMachinesOf, processesOfPod } from './pod-machines.ts';
+
+export interface YamlTab {
+  readonly tab: 'yaml';
+  readonly text: string;
+  /** Its retired kind, annotations and fields. */
+  readonly retired?: readonly Retired[];
+}
+
+const tree = memoizeLast<OwnersTab>();
+
+export function objectSubject(world: World, id: string): Subject | undefined {
+  const { state, trace } = world.kernel;
+  const found = storedObject(state, id);
+  if (!found) return undefined;
+  const looks: readonly Look[] = [
+    ['yaml', () => yamlTabOf(found.object)],
+    ['owners', () => tree([id, state, lastChangeOf(state)], () => ownersTabOf(found))],
+    ['history', () => historyTabOf(found, trace)],
+    ['fields', () => fieldsTabOf(found, trace)],
+    ['events', () => eventsTabOf(found)],
+  ];
+  if (found.isDeleted)
+    return { health: 'off', state: 'deleted', looks: looks.filter(([tab]) => tab !== 'owners' && tab !== 'fields') };
+  if (isPod(found)) return podSubject(world, found.object, looks);
+  if (isNode(found)) return nodeSubject(world, found.object, looks);
+  const own = stateOf(found.object);
+  return { health: own?.health ?? 'good', state: own?.word ?? found.kind.kind, looks };
+}
+
+function podSubject(world: World, pod: Pod & KubeObject, looks: readonly Look[]): Subject {
+  const { state } = world.kernel;
+  const { namespace = '', name } = pod.metadata;
+  const { status, ready, total } = summarizePod(pod);
+  const host = state.hosts.get(pod.spec.nodeName ?? '');
+  const own: Look[] = [];
+  const machines = podMachinesOf(world, pod);
+  if (machines) own.push(['machine', () => machines]);
+  own.push(['decisions', () => decisionsTabOf(state, undefined, `${namespace}/${name}`)]);
+  const caching = processesOfPod(state, pod).find(hasCaches);
+  if (caching) own.push(['caches', () => cachesTabOf(state, caching)]);
+  if (host) own.push(['log', () => podLogOf(host, namespace, name)]);
+  return { health: podHealth(status, ready === total), state: status, looks: [...own, ...looks] };
+}
+
+function nodeSubject(world: World, node: Node & KubeObject, looks: readonly Look[]): Subject {
+  const { state } = world.kernel;
+  const { name } = node.metadata;
+  const host = state.hosts.get(name);
+  const own: Look[] = [['node', () => nodeTabOf(state, node)]];
+  if (host?.powered === true) own.push(['iptables', () => iptablesTabOf(state, name)]);
+  return { ...nodeHealth(node, host?.powered !== false), looks: [...own, ...looks] };
+}
+
+function isPod(found: StoredObject): found is StoredObject & { readonly object: Pod & KubeObject } {
+  return found.kind.kind === 'Pod';
+}
+
+function isNode(found: StoredObject): found is StoredObject & { readonly object: Node & KubeObject } {
+  return found.kind.kind === 'Node';
+}
+
+const texts = new WeakMap<KubeObject, YamlTab>();
+
+function yamlTabOf(object: KubeObject): YamlTab {
+  let tab = texts.get(object);
+  if (!tab) {
+    tab = { tab: 'yaml', text: toYaml(object), retired: retiredIn(object) };
+    texts.set(object, tab);
+  }
+  return tab;
+}

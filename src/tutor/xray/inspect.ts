@@ -1,0 +1,58 @@
+/** Entry point of the X-ray: the tabs of a part, a node or an object, and the content of one of them. */
+
+import type { KubeObject, Node } from '../../sim/api/types.ts';
+import type { ApiServer } from '../../sim/apiserver/memory.ts';
+import type { World } from '../../sim/world.ts';
+import { partView, processOf } from '../cluster/cluster-view.ts';
+import { cachesTabOf, hasCaches } from './caches.ts';
+import { configTabOf } from './config.ts';
+import { decisionsTabOf } from './decisions.ts';
+import { objectSubject } from './inspect-object.ts';
+import type { Inspection, Look, Subject, TabId } from './inspection.ts';
+import { iptablesTabOf } from './iptables.ts';
+import { lastLogOf, partLogOf } from './log.ts';
+import { machineTabOf } from './machine.ts';
+import { nodeTabOf } from './node.ts';
+import { storedObject } from './object.ts';
+import { hasQueue, queueTabOf } from './queue.ts';
+import { raftTabOf } from './raft.ts';
+import { watchersTabOf } from './watchers.ts';
+
+/** @returns undefined if there is nothing with this id */
+export function inspect(world: World, id: string, tab?: TabId): Inspection | undefined {
+  const subject = partSubject(world, id) ?? objectSubject(world, id);
+  const look = subject?.looks.find(([name]) => name === tab) ?? subject?.looks[0];
+  const view = look?.[1]();
+  if (!subject || !view) return undefined;
+  const { health, state, looks } = subject;
+  return { id, health, state, tabs: looks.map(([name]) => name), view };
+}
+
+function partSubject(world: World, id: string): Subject | undefined {
+  const { kernel } = world;
+  const { state } = kernel;
+  const slash = id.indexOf('/');
+  const host = state.hosts.get(id.slice(0, slash));
+  if (!host) return undefined;
+  const program = id.slice(slash + 1);
+  const process = processOf(state, id);
+  const part = partView(host.name, program, process, host.powered, true);
+  const looks: Look[] = [];
+  if (process) looks.push(['machine', () => machineTabOf(world, process)]);
+  if (program === 'etcd') looks.push(['raft', () => raftTabOf(state, host.name)]);
+  if (process && program === 'kube-scheduler') looks.push(['decisions', () => decisionsTabOf(state, host.name)]);
+  if (program === 'kube-proxy' && host.powered) looks.push(['iptables', () => iptablesTabOf(state, host.name)]);
+  if (program === 'kubelet') {
+    const node = storedObject(state, `node/${host.name}`);
+    if (node) looks.push(['node', () => nodeTabOf(state, node.object as Node & KubeObject)]);
+  }
+  if (process && hasQueue(process)) looks.push(['queue', () => queueTabOf(state, process)]);
+  if (process && hasCaches(process)) looks.push(['caches', () => cachesTabOf(state, process)]);
+  if (process && program === 'kube-apiserver')
+    looks.push(['watchers', () => watchersTabOf(state, process.memory as ApiServer)]);
+  const config: Look = ['config', () => configTabOf(kernel, host, program, process)];
+  const log: Look = ['log', () => (process ? partLogOf : lastLogOf)(kernel, host, program)];
+  // If the component is down, show its log first.
+  looks.push(...(process ? [config, log] : [log, config]));
+  return { health: part.health, state: part.state, looks };
+}

@@ -1,0 +1,51 @@
+/** The menu of completions below the command line; each Tab selects the next one. */
+import { cells, clip, neutralise, toWidth } from '../../tutor/line.ts';
+import type { Theme } from '../theme.ts';
+
+export interface CompletionMenu {
+  /** Index in the line at which the completed word starts. */
+  readonly from: number;
+  readonly candidates: readonly string[];
+  /** Index of the selected candidate, which is inserted in the line; -1 for none. */
+  readonly marked: number;
+}
+
+export function nextCandidate(menu: CompletionMenu, step: -1 | 1): CompletionMenu {
+  const count = menu.candidates.length;
+  const marked = menu.marked === -1 && step === -1 ? count - 1 : (menu.marked + step + count) % count;
+  return { ...menu, marked };
+}
+
+/** @returns at most `height` rows around the selected candidate; the last one says how many more there are */
+export function menuRows(
+  { candidates, marked }: CompletionMenu,
+  width: number,
+  height: number,
+  theme: Theme,
+): string[] {
+  const names = candidates.map((candidate) => neutralise(lastPart(candidate)));
+  const columnWidth = Math.min(width, Math.max(...names.map(cells)) + 2);
+  const columns = Math.max(1, Math.floor(width / columnWidth));
+  const rowCount = Math.ceil(names.length / columns);
+  const isWhole = rowCount <= height;
+  const room = isWhole ? rowCount : Math.max(1, height - 1);
+  const first = Math.max(0, Math.min(Math.floor(marked / columns) - Math.floor(room / 2), rowCount - room));
+  const rows = Array.from({ length: room }, (_, row) =>
+    names
+      .slice((first + row) * columns, (first + row + 1) * columns)
+      .map((name, column) => {
+        const cell = clip(name, columnWidth - 1);
+        const isMarked = (first + row) * columns + column === marked;
+        return toWidth(isMarked ? theme.paint('selected', cell) : cell, columnWidth);
+      })
+      .join(''),
+  );
+  const hidden = names.length - room * columns;
+  return isWhole || height < 2 ? rows : [...rows, theme.paint('dim', `… ${hidden}`)];
+}
+
+/** @returns the last segment of a path or `pod/NAME`, in which the candidates differ */
+function lastPart(candidate: string): string {
+  const slash = candidate.lastIndexOf('/', candidate.length - 2);
+  return candidate.slice(slash + 1);
+}
