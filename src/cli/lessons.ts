@@ -23,6 +23,7 @@ export const runLessons = withPlainOutput(async (parsed, context) => {
     level,
     minutes,
     title: { en: texts.en.title, es: texts.es.title },
+    subject: { en: texts.en.subject, es: texts.es.subject },
     certs,
     done: progress.lessons[id]?.done === true,
   }));
@@ -34,7 +35,7 @@ export const runLessons = withPlainOutput(async (parsed, context) => {
     for (const row of rows) {
       const track = (text.tracks[row.track] ?? row.track).padEnd(14);
       context.stdout.write(
-        `${row.done ? '✓' : ' '} ${row.id.padEnd(width)}  ${track}  ${text.home.minutes(row.minutes).padStart(6)}  ${row.title[language]}\n`,
+        `${row.done ? '✓' : ' '} ${row.id.padEnd(width)}  ${track}  ${text.home.minutes(row.minutes).padStart(6)}  ${[row.title[language], row.subject[language]].filter(Boolean).join(' · ')}\n`,
       );
     }
   }

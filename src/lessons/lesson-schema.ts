@@ -46,6 +46,10 @@ export const lessonShape = fields('A lesson', {
     settle: seconds('How long the cluster may settle, before and after the timeline', 20),
     timeline: list('What breaks, and when', timelineEntry),
   }),
+  picture: list(
+    'What the picture shows; without it, that follows from the goals',
+    text('An object or a component: service/web, etcd'),
+  ),
   changeLog: list(
     'What was changed lately, as an on-call person would be told; shown where the lesson begins and where something has to be fixed',
     fields('In both languages', { en: text('14:02 web: new version'), es: text('14:02 web: versión nueva') }),

@@ -3,6 +3,8 @@
  *
  *     # Title
  *     One paragraph with the summary.
+ *     ## subject              one line: what the lesson teaches (default: its first concepts)
+ *     ## success              one sentence to keep, and the command that failed before
  *     ## <step id>            text of the step; a list item `- **option**: text` describes an option of its question
  *     ## hint <key>           text of a hint
  *     ## goal <id>            one line: the condition to meet
@@ -16,11 +18,12 @@ import { MAX_NESTING, tooDeepLine } from './markdown-tokens.ts';
 import type { Complaint } from './yaml-place.ts';
 
 const MAX_BYTES = 256 * 1024;
+const SUBJECT_CONCEPTS = 3;
 
 export function readLessonText(
   file: string,
   markdown: string,
-  data: Pick<LessonData, 'goals' | 'hints' | 'steps'> & Partial<Pick<LessonData, 'weak'>>,
+  data: Pick<LessonData, 'goals' | 'hints' | 'steps'> & Partial<Pick<LessonData, 'concepts' | 'weak'>>,
   complaints: Complaint[],
 ): LessonText {
   const complain = (line: number, field: string, message: string) => complaints.push({ file, line, field, message });
@@ -39,6 +42,7 @@ export function readLessonText(
   const goals: Record<string, string> = {};
   const weak: Record<string, string> = {};
   const notes: Record<string, string> = {};
+  const single = { subject: (data.concepts ?? []).slice(0, SUBJECT_CONCEPTS).join(', '), success: '' };
   const places = new Map(Object.entries({ hint: hints, goal: goals, weak, notes }));
   for (const section of sections.slice(1)) {
     const [word = '', rest = ''] = section.heading.split(/\s+(.*)/);
@@ -49,6 +53,10 @@ export function readLessonText(
       continue;
     }
     const step = data.steps.find(({ id }) => id === section.heading);
+    if (step === undefined && (section.heading === 'subject' || section.heading === 'success')) {
+      single[section.heading] = section.text;
+      continue;
+    }
     if (step === undefined) {
       complain(section.line, section.heading, `is no step; steps: ${data.steps.map(({ id }) => id).join(', ')}`);
       continue;
@@ -76,7 +84,8 @@ export function readLessonText(
     if (weak[say] === undefined) complain(1, say, `has no words; add a heading ## weak ${say}`);
   for (const goal of Object.keys(data.goals))
     if (goals[goal] === undefined) complain(1, goal, `has no words; add a heading ## goal ${goal}`);
-  return { title, summary, steps, options, hints, goals, weak, notes };
+  const subject = single.subject.replace(/\s+/g, ' ');
+  return { title, subject, summary, success: single.success, steps, options, hints, goals, weak, notes };
 }
 
 interface Section {

@@ -38,6 +38,8 @@ export interface Lesson {
   readonly mode: Mode;
   readonly sources: readonly string[];
   readonly world: LessonWorld;
+  /** What the picture shows, such as `service/web` or `etcd`; if empty, it follows from the goals. */
+  readonly picture: readonly string[];
   /** Recent changes, as an on-call engineer would be told. */
   readonly changeLog: readonly Readonly<Record<LessonLanguage, string>>[];
   readonly steps: readonly Step[];
@@ -241,17 +243,17 @@ export interface LessonHead
   readonly glossaryTerms: readonly string[];
   /** It comes from a folder that the user named. */
   readonly isFromPack?: boolean;
-  readonly texts: Readonly<Record<LessonLanguage, Pick<LessonText, 'title' | 'summary'>>>;
+  readonly texts: Readonly<Record<LessonLanguage, Pick<LessonText, 'title' | 'subject' | 'summary'>>>;
 }
 
 /** The rest of a lesson. */
 export interface LessonBody extends Omit<Lesson, keyof LessonHead> {
-  readonly texts: Readonly<Record<LessonLanguage, Omit<LessonText, 'title' | 'summary'>>>;
+  readonly texts: Readonly<Record<LessonLanguage, Omit<LessonText, 'title' | 'subject' | 'summary'>>>;
 }
 
 export function headOf(lesson: Lesson): LessonHead {
   const { id, track, level, minutes, certs, concepts, mode, sources, solutions, texts } = lesson;
-  const ofList = ({ title, summary }: LessonText) => ({ title, summary });
+  const ofList = ({ title, subject, summary }: LessonText) => ({ title, subject, summary });
   const shown = Object.values(texts.en.steps).flatMap(commandsIn);
   const commands = new Set([...shown, ...solutions.flat()].map(withoutArguments));
   return {
@@ -270,7 +272,7 @@ function withoutArguments(line: string): string {
 export function splitLesson(lesson: Lesson): [LessonHead, LessonBody] {
   const { id: _id, track: _track, level: _level, minutes: _minutes, certs: _certs, ...others } = lesson;
   const { concepts: _concepts, mode: _mode, sources: _sources, texts, ...body } = others;
-  const rest = ({ title: _title, summary: _summary, ...words }: LessonText) => words;
+  const rest = ({ title: _title, subject: _subject, summary: _summary, ...words }: LessonText) => words;
   return [headOf(lesson), { ...body, texts: { en: rest(texts.en), es: rest(texts.es) } }];
 }
 
@@ -284,7 +286,11 @@ export function joinLesson(
 /** The texts of a lesson in one language. */
 export interface LessonText {
   readonly title: string;
+  /** What it teaches, in plain words: the area, not the cause. */
+  readonly subject: string;
   readonly summary: string;
+  /** Shown when it is solved, Markdown: one sentence to keep, and the command that failed before. Empty if the author wrote none. */
+  readonly success: string;
   /** Markdown by step id. */
   readonly steps: Readonly<Record<string, string>>;
   /** Texts of the options, by `<step>/<option>`. */
