@@ -4,7 +4,7 @@ import type { LessonHead } from '../../src/lessons/lesson.ts';
 import { listLessons } from '../../src/tutor/lessons/lesson-list.ts';
 
 const head = (id: string): LessonHead => {
-  const words = { title: id, summary: '' };
+  const words = { title: id, subject: '', summary: '' };
   return {
     ...{ id, level: 1, minutes: 5, certs: [], concepts: [], commands: [], glossaryTerms: [], mode: 'fix', sources: [] },
     track: id.startsWith('etcd') ? 'etcd' : 'tour',
