@@ -16,18 +16,23 @@ export function createOutsideEditor(
   directory: string,
   environment: Readonly<Record<string, string | undefined>>,
 ): OutsideEditor {
+  const own = environment['KUBE_EDITOR'] || environment['EDITOR'];
+  let hasExplainedVi = false;
   const outside: OutsideEditor = {
     handOver: (action) => action(),
     tell: () => {},
     aboutVi: () => '',
+    wants: (asked = 'editor') => asked === 'vi' || asked === 'vim' || (asked === 'editor' && Boolean(own)),
     async edit(text, path, asked) {
       // Imported lazily to keep the first frame fast.
       const { spawnSync } = await import('node:child_process');
       const isWindows = process.platform === 'win32';
-      const own = environment['KUBE_EDITOR'] || environment['EDITOR'];
       const hasNano = () => spawnSync('command -v nano', { shell: true, env: environment }).status === 0;
       const command = own || (isWindows ? 'notepad' : asked === 'nano' && hasNano() ? 'nano' : 'vi');
-      const about = own || command !== 'vi' ? '' : outside.aboutVi();
+      const isViByDefault = !own && command === 'vi';
+      if (isViByDefault && asked === 'nano') outside.tell('noNano', command);
+      const about = isViByDefault && !hasExplainedVi ? outside.aboutVi() : '';
+      hasExplainedVi ||= isViByDefault;
       const first = about === '' ? '' : 'printf "%s" "$K8SD_ABOUT"; read -r _; ';
       const folder = join(directory, `edit-${process.pid}`);
       const file = join(folder, basename(path) || 'object.yaml');

@@ -2,19 +2,24 @@
 
 /**
  * Why nothing was edited: the editor does not exist, failed, or returned at once (as graphical editors do), or the temporary copy could not
- * be written.
+ * be written. `noNano` says why vi opens instead.
  */
-export type EditorProblem = 'failed' | 'instant' | 'missing' | 'noCopy';
+export type EditorProblem = 'failed' | 'instant' | 'missing' | 'noCopy' | 'noNano';
 
 export interface OutsideEditor {
   /** Releases the terminal while `action` runs; set once there is a terminal. */
   handOver: (action: () => void) => void;
   /** Shows why nothing was edited; set once the UI is ready. The subject is the editor's command, or the folder of the copy. */
   tell: (problem: EditorProblem, subject: string) => void;
-  /** Help shown before vi opens for users who have not chosen an editor: newcomers do not know how to quit it. */
+  /** Shown once before vi opens for users who have not chosen an editor: newcomers do not know how to quit it. */
   aboutVi: () => string;
   /**
-   * @param asked  an editor requested by name; nano is used if installed
+   * @param asked  the shell's command: `vi`, `vim`, `nano`, `edit`, or `editor`, which is the default of `kubectl edit`
+   * @returns true if the user's own editor must open rather than a built-in one
+   */
+  wants(asked: string | undefined): boolean;
+  /**
+   * @param asked  as for `wants`; nano is used if it is asked for and installed
    * @returns the saved text; undefined if the editor failed
    */
   edit(text: string, path: string, asked?: string): Promise<string | undefined>;

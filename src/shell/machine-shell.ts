@@ -103,7 +103,7 @@ export function createMachineShell(options: MachineOptions): MachineShell {
     SHELL: '/bin/bash',
     TERM: 'xterm-256color',
     HOSTNAME: host,
-    EDITOR: 'vi',
+    EDITOR: 'editor',
     LANG: 'C.UTF-8',
     PATH: '/usr/local/bin:/usr/bin:/bin',
     PWD: home,

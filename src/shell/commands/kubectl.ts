@@ -97,11 +97,12 @@ export function contextOf(io: CommandIo, userAgent?: string): CommandContext {
 }
 
 /**
- * Runs $KUBE_EDITOR or $EDITOR on a file and returns the new text; `vi` opens the tutor's editor if there is one. @source
- * staging/src/k8s.io/kubectl/pkg/cmd/util/editor/editor.go
+ * Runs $KUBE_EDITOR or $EDITOR on a file and returns the new text. The default is Debian's `editor` instead of `vi`, so that
+ * the tutor can tell it from a request for vi.
+ * @source staging/src/k8s.io/kubectl/pkg/cmd/util/editor/editor.go
  */
 async function edited(io: CommandIo, text: string, path: string): Promise<string> {
-  const editor = io.env.get('KUBE_EDITOR') || io.env.get('EDITOR') || 'vi';
+  const editor = io.env.get('KUBE_EDITOR') || io.env.get('EDITOR') || 'editor';
   await io.fs.writeFile(path, text);
   const { exitCode } = await io.runInPlace(`${editor} ${path}`);
   if (exitCode !== 0) throw new KubectlError(`there was a problem with the editor ${JSON.stringify(editor)}`);

@@ -253,5 +253,5 @@ export const machineCommands: readonly ShellCommand[] = [
   ls,
   touch,
   watch,
-  ...['vi', 'vim', 'nano', 'edit'].map(editor),
+  ...['vi', 'vim', 'nano', 'edit', 'editor'].map(editor),
 ];
