@@ -1,0 +1,56 @@
+/** The chain user → binding → role → verb, by RBAC's own rules. */
+import type { Predicate } from '../../lessons/lesson.ts';
+import type { RbacSubject, RoleBindingObject } from '../../sim/api/types.ts';
+import { ruleAllows } from '../../sim/apiserver/authorize/rbac.ts';
+import { type Box, plainLink, type State, untold } from './picture.ts';
+import { box, broken, good, idOf, named, type Sight } from './sight.ts';
+
+export function accessChain(sight: Sight, asked: Extract<Predicate, { kind: 'canI' }>): Box[] {
+  const { words, isSecret } = sight;
+  const { as: user, verb, namespace } = asked;
+  const [, accountNamespace, account] = /^system:serviceaccount:([^:]+):(.+)$/.exec(user) ?? [];
+  const groups = ['system:authenticated'];
+  if (account) groups.push('system:serviceaccounts', `system:serviceaccounts:${accountNamespace}`);
+  const [path = '', ...group] = asked.resource.split('.');
+  const [resource = '', subresource = ''] = path.split('/');
+  const request = { verb, resource, subresource, namespace, group: group.join('.') };
+  const attributes = {
+    ...request,
+    user: { name: user, groups, uid: '', extra: {} },
+    version: '',
+    name: '',
+    path: '',
+    fields: [],
+  };
+  const isUser = ({ kind, name, namespace: home }: RbacSubject, { metadata }: RoleBindingObject) =>
+    kind === 'ServiceAccount'
+      ? name === account && (home ?? metadata.namespace) === accountNamespace
+      : kind === 'User' && name === user;
+  const held = [...sight.all('RoleBinding', namespace), ...sight.all('ClusterRoleBinding')].flatMap((binding) => {
+    const { subjects, roleRef } = binding;
+    const isOwn = subjects?.some((subject) => isUser(subject, binding)) === true;
+    if (!isOwn && !subjects?.some(({ kind, name }) => kind === 'Group' && groups.includes(name))) return [];
+    const role = named(roleRef.kind === 'Role' ? sight.all('Role', namespace) : sight.all('ClusterRole'), roleRef.name);
+    return [{ binding, role, isOwn, allows: role?.rules?.some((rule) => ruleAllows(rule, attributes)) === true }];
+  });
+  const { binding, role, allows = false } = held.find((each) => each.allows) ?? held.find(({ isOwn }) => isOwn) ?? {};
+  const verdict = (allows === asked.allowed ? good : broken)(allows ? words.allowed : words.forbidden);
+  const link = (state: State) => ({ ...plainLink, ...state });
+  const who = box(account ? 'ServiceAccount' : words.user, account ?? user, {
+    id: account && `serviceaccount/${accountNamespace}/${account}`,
+  });
+  const what = box('', `${verb} ${path}`, { ...verdict, detail: words.inNamespace(namespace) });
+  if (isSecret) return [who, box('', 'RBAC'), what];
+  // A right that must not be there lacks nothing.
+  const lack = (word: string) => (asked.allowed ? broken(word) : untold);
+  if (!binding) return [who, box('', 'RoleBinding', lack(words.none)), box('', 'Role'), what];
+  const { kind, name } = binding.roleRef;
+  return [
+    who,
+    box('', binding.kind, { id: idOf(binding), detail: binding.metadata.name }),
+    role
+      ? box('', kind, { id: idOf(role), detail: name, link: link(allows ? untold : lack(words.noRule)) })
+      : box('', kind, { ...lack(words.missing), detail: name }),
+    what,
+  ];
+}

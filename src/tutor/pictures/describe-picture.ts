@@ -1,0 +1,25 @@
+/** A picture in sentences, for screen readers. */
+import { neutralise } from '../line.ts';
+import { type Box, isTrouble, type Picture, type State } from './picture.ts';
+import { wordsIn } from './words.ts';
+
+/** @returns one line for each chain, with a sentence for each box and for each link that has a state */
+export function describePicture({ chains, language }: Picture): string[] {
+  const words = wordsIn[language];
+  const title = ({ kind, name }: Box) => `${kind} ${name}`.trim();
+  const sentence = (subject: string, state: State, detail = '') => {
+    const facts = [state.word, detail].filter((fact) => fact !== '').join(', ');
+    return `${isTrouble(state) ? `${words.problem}: ` : ''}${subject}${facts === '' ? '' : `: ${facts}`}.`;
+  };
+  return chains.map((chain) => {
+    const sentences = chain.flatMap((box, index) => {
+      const { link } = box;
+      const next = chain[index + 1];
+      const own = sentence(title(box), box, box.detail);
+      if (!link || !next || link.word === '') return [own];
+      const [from, to] = link.direction === 'back' ? [next, box] : [box, next];
+      return [own, sentence(words.leadsTo(title(from), title(to)), link)];
+    });
+    return neutralise(sentences.join(' ').replaceAll('\n', ' '));
+  });
+}

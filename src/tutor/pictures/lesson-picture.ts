@@ -1,0 +1,219 @@
+/**
+ * The picture of a lesson. `picture:` in lesson.yaml lists the entries of its first chain, from left to right. Every goal that this chain
+ * does not show gets a chain that follows from the goal and the track.
+ *
+ * | Entry                              | Draws                                                                                |
+ * |------------------------------------|--------------------------------------------------------------------------------------|
+ * | `pod/client`, `laptop`, `node-1`   | a client; its link shows the next goal that sends a request from it                  |
+ * | `http://web/`                      | the Ingress, Gateway or node port behind this URL, its Service and its pods          |
+ * | `service/web`, `dns`               | a Service, its endpoints and its pods; `dns` is one box for the cluster's DNS        |
+ * | `rules`, `rules/node-1`            | the iptables rules for the next Service, on the client's node or on this one         |
+ * | `deployment/web`, `job/report`, …  | a workload and its pods; with its ReplicaSets if it is the only entry                |
+ * | `pods/app=web`, `pods/web-`        | pods by labels, or by how their names begin                                          |
+ * | `nodes`, `node/node-1`             | the nodes; after pods, whether these fit them                                        |
+ * | `pvc/data`                         | a claim, its class and its volume                                                    |
+ * | `release/shop`                     | a Helm release                                                                       |
+ * | `access`                           | user, binding, role and verb of the next `canI` goal                                 |
+ * | `control-plane`                    | kubectl, the load balancer, the API server and etcd                                  |
+ * | `kubectl`, `api-server`            | one of them                                                                          |
+ * | `watches`                          | the scheduler and the controllers, each with its watch on the API server             |
+ * | `etcd`, `etcd/UNIT`, `keys`        | the members of the cluster's etcd or of a systemd unit; the keys of `etcdKey` goals  |
+ * | `KIND/NAME`, `KIND/NAMESPACE/NAME` | any other object with its status; if it is the only entry, also its owner            |
+ *
+ * Every name may have a namespace before it. An entry that begins with `cause:` is left out while the cause is secret. An entry that names
+ * nothing is drawn as missing.
+ */
+import type { Lesson, Predicate } from '../../lessons/lesson.ts';
+import { claimNameOf } from '../../sim/api/pod-claims.ts';
+import { objectNamed, partsOfTarget } from '../../sim/observe.ts';
+import type { World } from '../../sim/world.ts';
+import { storedObject } from '../xray/object.ts';
+import { accessChain } from './access.ts';
+import {
+  apiServerBox,
+  controlPlaneHosts,
+  etcdBoxes,
+  keysBox,
+  kubectlBox,
+  requestChain,
+  watchChain,
+} from './control-plane.ts';
+import { nodeBox, nodeBoxes, placementChain } from './nodes.ts';
+import { claimChain, objectBox, releaseBox } from './objects.ts';
+import { type Box, type Chain, isTrouble, type Picture, plainLink } from './picture.ts';
+import { box, broken, fullTarget, type PictureOptions, type Sight, sightOf, targetOf, textAt } from './sight.ts';
+import { clientBox, entranceBox, entriesOfUrl, routeBox, rulesBox, serviceChain, serviceOf } from './traffic.ts';
+import { groupOf, labelsOf, podsBox, selects, workloadChain, workloadKinds } from './workloads.ts';
+
+export function pictureOf(world: World, lesson: Lesson, options: PictureOptions): Picture {
+  const sight = sightOf(world, lesson, options);
+  const chains = [chainOf(sight, lesson.picture)].filter((chain) => chain.length > 0);
+  for (const goal of sight.goals) {
+    // Further goals often name the cause; a request is only a symptom.
+    const isWithheld = options.isSecret && chains.length > 0 && !('from' in goal.predicate);
+    if (!sight.drawn.has(goal) && !isWithheld) chains.push(chainOf(sight, entriesOf(sight, lesson, goal.predicate)));
+  }
+  return { language: options.language, chains: chains.length > 0 ? chains : [chainOf(sight, ['control-plane'])] };
+}
+
+const programs: Partial<Record<Lesson['track'], string>> = {
+  etcd: 'etcd',
+  apiserver: 'kube-apiserver',
+  scheduler: 'kube-scheduler',
+  controllers: 'kube-controller-manager',
+  kubelet: 'kubelet',
+  nodes: 'kubelet',
+  proxy: 'kube-proxy',
+};
+
+/** The X-ray id of the lesson's component, or of its main object. It follows from the secret picture, so it gives nothing away. */
+export function componentOf(world: World, lesson: Lesson): string {
+  const { state } = world.kernel;
+  const boxes = pictureOf(world, lesson, { isSecret: true, language: 'en', goals: {} }).chains.flat();
+  const ids = [...boxes.filter(isTrouble), ...boxes].flatMap(({ id }) => id ?? []);
+  const [controlPlane] = controlPlaneHosts(world);
+  const program = programs[lesson.track];
+  if (program === undefined) {
+    const objects = ids.filter((id) => storedObject(state, id));
+    return objects.find((id) => !id.startsWith('pod/')) ?? objects[0] ?? `${controlPlane}/kube-apiserver`;
+  }
+  if (program !== 'kubelet' && program !== 'kube-proxy') {
+    const holder = textAt(objectNamed(state, `lease/kube-system/${program}`), 'spec.holderIdentity').split('_')[0];
+    return `${holder && state.hosts.has(holder) ? holder : controlPlane}/${program}`;
+  }
+  const hosts = ids.flatMap((id) => [textAt(objectNamed(state, id), 'spec.nodeName'), ...id.split('/').slice(0, 2)]);
+  return `${hosts.find((host) => state.hosts.has(host)) ?? controlPlane}/${program}`;
+}
+
+/** The entries of the chain that shows a goal. */
+function entriesOf(sight: Sight, { track }: Lesson, goal: Predicate): string[] {
+  switch (goal.kind) {
+    case 'reach':
+    case 'share':
+      return [goal.from, ...(track === 'proxy' && goal.from.includes('/') ? ['rules'] : []), goal.to];
+    case 'podsReady': {
+      const { namespace, selector } = goal;
+      const workloads = workloadKinds.flatMap((kind) => sight.all(kind, namespace));
+      const workload = workloads.find((each) => selects(selector, labelsOf(each)));
+      const entry = workload ? targetOf(workload) : `pods/${namespace}/${selector}`;
+      if (/^component=kube-(scheduler|controller)/.test(selector)) return ['watches'];
+      if (selector === 'component=kube-apiserver') return ['control-plane'];
+      if (track === 'scheduler' || goal.nodes !== undefined) return [`pods/${namespace}/${selector}`, 'nodes'];
+      const [pod] = track === 'storage' ? groupOf(sight, entry).pods : [];
+      const claim = pod?.spec.volumes?.flatMap((volume) => claimNameOf(pod, volume) ?? [])[0];
+      return claim ? [`pods/${namespace}/${selector}`, `pvc/${namespace}/${claim}`] : [entry];
+    }
+    case 'containers':
+    case 'log':
+      return [`pods/${goal.pods}`];
+    case 'object':
+    case 'exists':
+      return goal.target.startsWith('node/') ? ['api-server', 'nodes'] : [goal.target];
+    case 'release':
+      return [`release/${goal.namespace}/${goal.name}`];
+    case 'nodesReady':
+      return ['api-server', 'nodes'];
+    case 'answers':
+      return goal.path.includes('/nodes/') ? ['api-server', 'nodes'] : ['control-plane'];
+    case 'apiWritable':
+      return track === 'etcd' ? ['kubectl', 'api-server', 'etcd'] : ['control-plane'];
+    case 'etcdHealthy':
+    case 'etcdLeader':
+      return ['etcd'];
+    case 'etcdUnit':
+      return [`etcd/${goal.unit}`];
+    case 'etcdKey':
+      return ['etcd', 'keys'];
+    case 'canI':
+      return ['access'];
+    case 'file':
+    case 'room':
+      return [`node/${goal.host}`];
+    case 'process':
+      return [`node/${goal.process.split('/')[0]}`];
+  }
+}
+
+function chainOf(sight: Sight, listed: readonly string[]): Chain {
+  const entries = listed
+    .filter((entry) => !(sight.isSecret && entry.startsWith('cause:')))
+    .map((entry) => entry.replace(/^cause:/, ''))
+    .flatMap((entry, _, [client = '']) => (entry.includes('://') ? entriesOfUrl(sight, entry, client) : [entry]));
+  const boxes: Box[] = [];
+  for (const [index, entry] of entries.entries()) {
+    const before = entries[index - 1];
+    const last = entry === 'nodes' ? boxes.pop() : undefined;
+    if (!last || before === undefined) boxes.push(...boxesOf(sight, entry, entries));
+    else if (before !== 'api-server') boxes.push(...placementChain(sight, last, groupOf(sight, before)));
+    else boxes.push({ ...last, link: { ...plainLink, direction: 'back' } }, ...nodeBoxes(sight));
+  }
+  return boxes.map((each, index) => (index === boxes.length - 1 ? { ...each, link: undefined } : each));
+}
+
+/** @param entries  the whole chain */
+function boxesOf(sight: Sight, entry: string, entries: readonly string[]): Box[] {
+  const { state } = sight.world.kernel;
+  const { namespace, name } = partsOfTarget(entry);
+  const kind = entry.startsWith('pods/') ? 'pods' : (fullTarget(entry).split('/')[0] ?? '');
+  if (state.hosts.has(entry)) return [clientBox(sight, entry)];
+  if (entry === 'nodes') return nodeBoxes(sight);
+  if (workloadKinds.some((each) => each.toLowerCase() === kind))
+    return workloadChain(sight, entry, entries.length === 1);
+  switch (kind) {
+    case 'pod':
+      return [clientBox(sight, entry)];
+    case 'pods':
+      return [podsBox(sight, groupOf(sight, entry))];
+    case 'service':
+      return serviceChain(sight, entry);
+    case 'dns':
+      return [dnsBox(sight)];
+    case 'ingress':
+    case 'gateway':
+      return [entranceBox(sight, entry)];
+    case 'httproute':
+      return [routeBox(sight, entry)];
+    case 'rules': {
+      const node = name || textAt(objectNamed(state, entries[0] ?? ''), 'spec.nodeName');
+      const service = entries.find((each) => fullTarget(each).startsWith('service/'));
+      return node === '' ? [] : [rulesBox(sight, node, serviceOf(sight, service ?? ''))];
+    }
+    case 'node':
+      return [nodeBox(sight, name)];
+    case 'persistentvolumeclaim':
+      return claimChain(sight, entry);
+    case 'release':
+      return [releaseBox(sight, entry)];
+    case 'access':
+      for (const goal of sight.goals) {
+        if (goal.predicate.kind !== 'canI' || sight.drawn.has(goal)) continue;
+        sight.drawn.add(goal);
+        return accessChain(sight, goal.predicate);
+      }
+      break;
+    case 'control-plane':
+      return requestChain(sight);
+    case 'kubectl':
+      return [kubectlBox(sight)];
+    case 'api-server':
+      return [apiServerBox(sight)];
+    case 'watches':
+      return watchChain(sight);
+    case 'etcd': {
+      const [whole, ...members] = etcdBoxes(sight, name || undefined);
+      return members.length > 1 ? [whole, ...members] : [{ ...whole, link: plainLink }];
+    }
+    case 'keys':
+      return [keysBox(sight)];
+  }
+  if (name === '') return [box('', entry, broken(sight.words.missing))];
+  const owner = entries.length === 1 ? objectNamed(state, entry)?.metadata.ownerReferences?.[0] : undefined;
+  return [...(owner ? [objectBox(sight, `${owner.kind}/${namespace}/${owner.name}`)] : []), objectBox(sight, entry)];
+}
+
+/** The cluster's DNS as one box: the state of its pods, or else of its Service. */
+function dnsBox(sight: Sight): Box {
+  const [service, pods] = serviceChain(sight, 'service/kube-system/kube-dns');
+  const { health, word } = [pods, service, service?.link].find(isTrouble) ?? pods ?? broken(sight.words.missing);
+  return box('', 'DNS', { health, word, id: pods?.id });
+}

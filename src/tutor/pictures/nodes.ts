@@ -1,0 +1,117 @@
+/** The nodes side by side: their health, or whether a pod fits their room, taints and labels. */
+import { matchesRequiredNodeAffinity } from '../../sim/api/node-selector.ts';
+import { formatBytes, formatMilli } from '../../sim/api/quantity.ts';
+import { firstUntoleratedTaint } from '../../sim/api/tolerations.ts';
+import type { Node, Pod } from '../../sim/api/types.ts';
+import { isOver, isTrue } from '../../sim/observe.ts';
+import { amounts, podRequests } from '../../sim/scheduler/resources.ts';
+import { processOf } from '../cluster/cluster-view.ts';
+import { objectBox } from './objects.ts';
+import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
+import { box, broken, good, isUnmet, named, type Sight, take, worstOf } from './sight.ts';
+import type { PodGroup } from './workloads.ts';
+
+/** More nodes than this are drawn only if something is wrong with them. */
+const MOST_NODES = 6;
+
+export function nodeBoxes(sight: Sight): Box[] {
+  const nodes = sight.all('Node');
+  const boxes = nodes.map(({ metadata }) => nodeBox(sight, metadata.name));
+  const absent = Math.max(0, ...take(sight, 'nodesReady').map(({ predicate }) => predicate.count - nodes.length));
+  if (absent > 0) boxes.push(box('', sight.words.nodes(absent), broken(sight.words.missing)));
+  return sideBySide(boxes);
+}
+
+function sideBySide(boxes: readonly Box[]): Box[] {
+  const kept = new Set([...boxes.filter(isTrouble), ...boxes].filter(firstOnce).slice(0, MOST_NODES));
+  return boxes.filter((each) => kept.has(each)).map((each) => ({ ...each, link: undefined }));
+}
+
+const firstOnce = (each: Box, index: number, all: readonly Box[]) => all.indexOf(each) === index;
+
+/** A node or another machine, with the goals that are about it. */
+export function nodeBox(sight: Sight, name: string): Box {
+  const { words, isSecret, world } = sight;
+  const { state } = world.kernel;
+  const node = named(sight.all('Node'), name);
+  const isHere = ({ host }: { readonly host: string }) => host === name;
+  const answers = take(sight, 'answers', ({ path }) => path.includes(`/nodes/${name}/`));
+  const pressure = node?.status?.conditions?.find(({ type, status }) => type !== 'Ready' && status === 'True')?.type;
+  const version = take(sight, 'object', ({ target, path }) => target === `node/${name}` && path.endsWith('Version'));
+  const kubeletVersion = node?.status?.nodeInfo?.['kubeletVersion'] ?? '';
+  const own = worstOf(
+    node && (isTrue(node, 'Ready') ? good('Ready') : broken('NotReady')),
+    node?.spec?.unschedulable === true && { health: 'warning', word: words.cordoned },
+    !isSecret && pressure !== undefined && broken(pressure),
+    answers.some(isUnmet) && broken(words.noAnswer),
+    version.some(isUnmet) && { health: 'warning', word: kubeletVersion },
+    take(sight, 'room', isHere).some(isUnmet) && !isSecret && broken(words.diskFull),
+    take(sight, 'file', isHere).some(isUnmet) && !isSecret && { health: 'warning', word: words.needsChange },
+    take(sight, 'process', ({ process }) => process.startsWith(`${name}/`)).some(isUnmet) &&
+      !isSecret && { health: 'warning', word: words.needsChange },
+  );
+  if (!node) return box('', name, state.hosts.has(name) ? own : broken(words.missing));
+  const dead = state.hosts.has(name) && ['containerd', 'kubelet'].find((each) => !processOf(state, `${name}/${each}`));
+  const detail = dead && !isSecret ? words.isDown(dead) : version.length > 0 && !isTrouble(own) ? kubeletVersion : '';
+  return { ...objectBox(sight, `node/${name}`, { ...own, detail }), kind: '' };
+}
+
+/** Completes the box of a group of pods, and adds the nodes on which they run or could run. */
+export function placementChain(sight: Sight, podsBox: Box, { pods }: PodGroup): Box[] {
+  const { words, isSecret } = sight;
+  const alive = pods.filter((pod) => !isOver(pod));
+  const waiting = alive.find(({ spec }) => !spec.nodeName);
+  const nodes = sight.all('Node');
+  const hasPods = (node: Node) => alive.filter(({ spec }) => spec.nodeName === node.metadata.name).length;
+  const workers = nodes.filter(
+    (node) => hasPods(node) > 0 || node.metadata.labels?.['node-role.kubernetes.io/control-plane'] === undefined,
+  );
+  const boxes = (workers.length > 0 ? workers : nodes).map((node): Box => {
+    const own = nodeBox(sight, node.metadata.name);
+    if (isTrouble(own)) return own;
+    const obstacle = waiting && !isSecret ? obstacleOn(sight, node, waiting) : untold;
+    return isTrouble(obstacle) ? { ...own, ...obstacle } : { ...own, ...untold, detail: words.pods(hasPods(node)) };
+  });
+  const link = { ...plainLink, ...(waiting ? broken(words.noNode) : alive.length > 0 && good(words.scheduled)) };
+  const detail = waiting && !isSecret ? needsOf(sight, waiting) : '';
+  return [{ ...podsBox, detail, link }, ...sideBySide(boxes)];
+}
+
+const resources = [
+  { name: 'cpu', format: (millis: number) => `${formatMilli(millis)} CPU` },
+  { name: 'memory', format: (bytes: number) => formatBytes(Math.floor(bytes / 2 ** 20) * 2 ** 20) },
+];
+
+/** The first of the scheduler's filters for taints, labels and room that rejects the node. */
+function obstacleOn(sight: Sight, node: Node, pod: Pod): State {
+  const { words } = sight;
+  if (firstUntoleratedTaint(node, pod.spec.tolerations, false)) return broken('taint');
+  if (!matchesRequiredNodeAffinity(pod.spec, node)) return broken(words.otherLabels);
+  const short = shortOn(sight, node, pod);
+  return short ? broken(words.free(short.format(Math.max(0, short.free)))) : untold;
+}
+
+function shortOn(sight: Sight, node: Node, pod: Pod) {
+  const allocatable = amounts(node.status?.allocatable);
+  const others = sight.all('Pod').filter((each) => each.spec.nodeName === node.metadata.name && !isOver(each));
+  const used = others.map((each) => podRequests(each));
+  const wanted = podRequests(pod);
+  return resources
+    .map(({ name, format }) => ({
+      format,
+      wanted: wanted.get(name) ?? 0,
+      free: used.reduce((rest, each) => rest - (each.get(name) ?? 0), allocatable.get(name) ?? 0),
+    }))
+    .find(({ wanted: amount, free }) => amount > 0 && amount > free);
+}
+
+function needsOf(sight: Sight, pod: Pod): string {
+  const { nodeSelector = {}, schedulerName = 'default-scheduler', affinity } = pod.spec;
+  const [label] = Object.entries(nodeSelector ?? {});
+  const node = sight.all('Node').at(-1);
+  const short = node && shortOn(sight, node, pod);
+  if (schedulerName !== 'default-scheduler') return sight.words.needs(schedulerName);
+  if (label) return sight.words.needs(label.join('='));
+  if (short) return sight.words.needs(short.format(short.wanted));
+  return affinity?.podAntiAffinity ? 'podAntiAffinity' : '';
+}

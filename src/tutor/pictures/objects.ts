@@ -1,0 +1,125 @@
+/** Boxes of single objects of any kind, of Helm releases, and the chain claim → class → volume. */
+import { findKind } from '../../sim/api/kinds.ts';
+import type { KubeObject } from '../../sim/api/types.ts';
+import { objectNamed, partsOfTarget } from '../../sim/observe.ts';
+import { type Box, plainLink, type State, untold } from './picture.ts';
+import {
+  box,
+  broken,
+  fullTarget,
+  good,
+  idOf,
+  isUnmet,
+  listAt,
+  named,
+  type Sight,
+  take,
+  textAt,
+  worstOf,
+} from './sight.ts';
+
+const shortKinds: Readonly<Record<string, string>> = {
+  CertificateSigningRequest: 'CSR',
+  CustomResourceDefinition: 'CRD',
+  HorizontalPodAutoscaler: 'HPA',
+  MutatingWebhookConfiguration: 'webhook',
+  PersistentVolume: 'PV',
+  PersistentVolumeClaim: 'PVC',
+  PodDisruptionBudget: 'PDB',
+  ValidatingWebhookConfiguration: 'webhook',
+};
+
+/** The column of `kubectl get` that says most about an object of this kind. */
+const tellingColumns: Readonly<Record<string, string>> = {
+  CronJob: 'Schedule',
+  HorizontalPodAutoscaler: 'MaxPods',
+  Ingress: 'Class',
+  NetworkPolicy: 'Pod-Selector',
+  PersistentVolume: 'Access Modes',
+  PodDisruptionBudget: 'Allowed disruptions',
+  PriorityClass: 'Value',
+  StorageClass: 'Provisioner',
+};
+
+/** An object works only if these conditions are true. */
+const vitalConditions = /^(Ready|Available|Accepted|Programmed|ScalingActive)$/;
+
+/**
+ * @param target  `configmap/shop/menu`
+ * @param own     the state and detail that a routine knows about this kind
+ */
+export function objectBox(sight: Sight, target: string, own: Partial<Box> = {}): Box {
+  const { words, world } = sight;
+  const object = objectNamed(world.kernel.state, target);
+  const { kind: kindName, name } = partsOfTarget(target);
+  const kind = object?.kind ?? findKind(kindName)?.kind ?? kindName;
+  const isThis = (goal: { readonly target: string }) => fullTarget(goal.target) === fullTarget(target);
+  take(sight, 'exists', isThis);
+  const goals = take(sight, 'object', isThis);
+  const mustGo = goals.some(({ predicate }) => predicate.path === 'metadata.name' && predicate.equals === '<none>');
+  if (!object) return box(shortKinds[kind] ?? kind, name, mustGo ? good(words.gone) : broken(words.missing));
+  const state = worstOf(
+    object.metadata.deletionTimestamp !== undefined && { health: 'warning', word: 'Terminating' },
+    own.health === undefined ? statusOf(sight, object) : { health: own.health, word: own.word ?? '' },
+    goals.some(isUnmet) && { health: 'warning', word: mustGo ? words.stillThere : words.needsChange },
+    goals.length > 0 && good(words.asWanted),
+  );
+  return box(shortKinds[kind] ?? kind, name, { id: idOf(object), detail: detailOf(sight, object), ...own, ...state });
+}
+
+function statusOf({ isSecret, words }: Sight, object: KubeObject): State {
+  const conditions = listAt(object, 'status.conditions').filter((one) => vitalConditions.test(textAt(one, 'type')));
+  const failed = conditions.find((one) => textAt(one, 'status') !== 'True');
+  if (failed) return broken((isSecret ? '' : textAt(failed, 'reason')) || words.not(textAt(failed, 'type')));
+  const phase = textAt(object, 'status.phase');
+  if (phase !== '') return /^(Active|Available|Bound|Running)$/.test(phase) ? good(phase) : broken(phase);
+  return conditions.length > 0 ? good(textAt(conditions.at(-1), 'type')) : untold;
+}
+
+function detailOf({ isSecret }: Sight, object: KubeObject): string {
+  const { deletionTimestamp, finalizers = [] } = object.metadata;
+  if (isSecret) return '';
+  if (deletionTimestamp !== undefined && finalizers.length > 0) return `finalizer ${finalizers[0]}`;
+  const kind = findKind(object.kind);
+  const column = tellingColumns[object.kind];
+  const index = kind?.columns.findIndex(({ name }) => name === column) ?? -1;
+  if (index < 0 || kind?.apiVersion !== object.apiVersion) return '';
+  return `${column?.toLowerCase()} ${kind.row(object, 0)[index]}`;
+}
+
+/** Helm stores each revision of a release as a Secret with the labels name, version and status. */
+export function releaseBox(sight: Sight, target: string): Box {
+  const { namespace, name } = partsOfTarget(target);
+  const goals = take(sight, 'release', (goal) => goal.name === name && goal.namespace === namespace);
+  const [newest] = sight
+    .all('Secret', namespace)
+    .map(({ metadata }) => metadata.labels ?? {})
+    .filter((labels) => labels['owner'] === 'helm' && labels['name'] === name)
+    .sort((a, b) => Number(b['version']) - Number(a['version']));
+  if (!newest) return box('release', name, broken(sight.words.missing));
+  const { status = '?', version = '' } = newest;
+  const isWell = goals.length > 0 ? !goals.some(isUnmet) : status === 'deployed';
+  return box('release', name, { ...(isWell ? good : broken)(status), detail: sight.words.revision(version) });
+}
+
+export function claimChain(sight: Sight, target: string): Box[] {
+  const { words, isSecret } = sight;
+  const { namespace, name } = partsOfTarget(target);
+  const claim = named(sight.all('PersistentVolumeClaim', namespace), name);
+  if (!claim) return [objectBox(sight, target)];
+  const { accessModes = [], storageClassName, volumeName } = claim.spec;
+  const isDeleted = claim.metadata.deletionTimestamp !== undefined;
+  const own = objectBox(sight, target, isSecret || isDeleted ? {} : { detail: accessModes.join(',') });
+  const volumes = sight.all('PersistentVolume');
+  const bound = named(volumes, volumeName);
+  const sameClass = volumes.filter(({ spec }) => (spec.storageClassName ?? '') === (storageClassName ?? ''));
+  const volume = bound ?? sameClass.find(({ status }) => status?.phase !== 'Bound');
+  const storageClass = objectBox(sight, `storageclass/${storageClassName}`);
+  // Volumes that were made by hand match by the name of a class that need not exist.
+  const hasClass = !!storageClassName && (storageClass.id !== undefined || volume === undefined);
+  const last = volume
+    ? objectBox(sight, `persistentvolume/${volume.metadata.name}`)
+    : box('', 'PV', { ...broken(words.none), detail: storageClassName || isSecret ? '' : words.noClass });
+  const link = bound ? plainLink : { ...plainLink, ...broken(words.notBound) };
+  return hasClass ? [own, { ...storageClass, link }, last] : [{ ...own, link }, last];
+}

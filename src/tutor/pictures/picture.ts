@@ -1,0 +1,48 @@
+/** The picture of a lesson's subject as plain data, so that the terminal, the screen reader and a web page show the same thing. */
+import type { Health } from '../view.ts';
+
+export interface Picture {
+  readonly language: 'en' | 'es';
+  /** The most important one first. */
+  readonly chains: readonly Chain[];
+}
+
+/** Boxes from left to right. */
+export type Chain = readonly Box[];
+
+/** `word` names the state, and is empty exactly if `health` is `untold`: there is no state, or it is not known or not revealed yet. */
+export interface State {
+  readonly health: Health;
+  readonly word: string;
+}
+
+export interface Box extends State {
+  /** `Service`; empty if the name says it. */
+  readonly kind: string;
+  readonly name: string;
+  /** One telling fact, such as `selector app=web`; may be empty. */
+  readonly detail: string;
+  /** If the box stands for several things, such as pods: the health of each, the worst last. */
+  readonly members?: readonly Health[];
+  /** What the X-ray opens for it. */
+  readonly id?: string | undefined;
+  /** To the next box. Without it the two only stand side by side. */
+  readonly link?: Link | undefined;
+}
+
+export interface Link extends State {
+  /** `back` points at the box that has the link; `both` joins peers. */
+  readonly direction: 'forward' | 'back' | 'both';
+}
+
+export const untold: State = { health: 'untold', word: '' };
+export const plainLink: Link = { ...untold, direction: 'forward' };
+
+/** Whether the state is not as it should be. `off` is no trouble: a finished pod, a workload scaled to zero. */
+export function isTrouble(state: Pick<State, 'health'> | undefined): boolean {
+  return state !== undefined && state.health !== 'good' && state.health !== 'untold' && state.health !== 'off';
+}
+
+export function hasTrouble(chain: Chain): boolean {
+  return chain.some((box) => isTrouble(box) || isTrouble(box.link));
+}

@@ -1,0 +1,190 @@
+/** Groups of pods, and the chain workload → ReplicaSets → pods. */
+import { summarizePod } from '../../sim/api/pod-row.ts';
+import { matchesSelector, parseSelector } from '../../sim/api/selector.ts';
+import type { KubeObject, Pod, StringMap } from '../../sim/api/types.ts';
+import { isOver, objectNamed, partsOfTarget } from '../../sim/observe.ts';
+import { podHealth } from '../cluster/cluster-view.ts';
+import type { Health } from '../view.ts';
+import { objectBox } from './objects.ts';
+import { type Box, isTrouble, type State, untold } from './picture.ts';
+import { box, broken, fullTarget, good, idOf, isUnmet, type Sight, take, targetOf, textAt, worstOf } from './sight.ts';
+
+export const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob'] as const;
+
+export interface PodGroup {
+  readonly namespace: string;
+  readonly pods: readonly Pod[];
+  /** What the group is called; pods that do not exist yet would have these labels and a name that begins like this. */
+  readonly name: string;
+  readonly labels?: StringMap | undefined;
+  /** How many its workload asks for. */
+  readonly wanted?: number;
+}
+
+/** @param entry  a workload, `pods/shop/app=web` or `pods/shop/web-`; any other has no pods */
+export function groupOf(sight: Sight, entry: string): PodGroup {
+  const { kind, namespace, name } = partsOfTarget(entry);
+  const all = sight.all('Pod', namespace);
+  if (kind === 'pods') {
+    const pods = all.filter((pod) =>
+      name.includes('=') ? selects(name, pod.metadata.labels) : pod.metadata.name.startsWith(name),
+    );
+    const pairs = name.split(',').map((pair) => pair.split('='));
+    return { namespace, pods, name: pairs[0]?.at(-1) ?? '', labels: Object.fromEntries(pairs) };
+  }
+  const workload = workloadOf(sight, entry);
+  if (!workload) return { namespace, pods: [], name };
+  const owners = [workload, ...childrenOf(sight, workload)];
+  const pods = all.filter((pod) => owners.some((owner) => owns(owner, pod)));
+  return { namespace, pods, name, labels: labelsOf(workload), wanted: wantedBy(workload) };
+}
+
+export function workloadOf(sight: Sight, entry: string) {
+  const target = fullTarget(entry);
+  const kind = workloadKinds.find((each) => target.startsWith(`${each.toLowerCase()}/`));
+  return kind && sight.all(kind, partsOfTarget(entry).namespace).find((each) => targetOf(each) === target);
+}
+
+type Workload = NonNullable<ReturnType<typeof workloadOf>>;
+
+export function labelsOf(workload: Workload): StringMap | undefined {
+  return (workload.kind === 'CronJob' ? workload.spec.jobTemplate : workload).spec.template.metadata?.labels;
+}
+
+export function selects(selector: string, labels: StringMap | undefined): boolean {
+  const parsed = parseSelector(selector);
+  return parsed.ok && matchesSelector(parsed.selector, labels);
+}
+
+function wantedBy(workload: Workload): number {
+  return Number(textAt(workload, workload.kind === 'DaemonSet' ? 'status.desiredNumberScheduled' : 'spec.replicas'));
+}
+
+function owns(owner: KubeObject, { metadata }: KubeObject): boolean {
+  return metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid) === true;
+}
+
+function childrenOf(sight: Sight, workload: Workload): readonly KubeObject[] {
+  const kind = workload.kind === 'CronJob' ? 'Job' : 'ReplicaSet';
+  return sight.all(kind, workload.metadata.namespace).filter((child) => owns(workload, child));
+}
+
+/** @param withReplicaSets  false to leave room for other boxes */
+export function workloadChain(sight: Sight, entry: string, withReplicaSets: boolean): Box[] {
+  const { words, isSecret } = sight;
+  const workload = workloadOf(sight, entry);
+  const group = groupOf(sight, entry);
+  if (!workload) return [objectBox(sight, entry), podsBox(sight, group)];
+  const own = objectBox(sight, entry, workloadState(sight, workload, group.wanted ?? 0));
+  if (workload.kind !== 'Deployment' || !withReplicaSets) return [own, podsBox(sight, group)];
+  const revision = (set: KubeObject) =>
+    Number(set.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? Number.NaN) || 0;
+  const [newest, ...older] = childrenOf(sight, workload).toSorted((a, b) => revision(b) - revision(a));
+  if (!newest) return [own, box('', 'ReplicaSet', broken(words.missing)), podsBox(sight, group)];
+  const count = (sets: readonly KubeObject[], path: string) =>
+    sets.reduce((sum, set) => sum + Number(textAt(set, path)), 0);
+  const ready = (sets: readonly KubeObject[]) =>
+    `${count(sets, 'status.readyReplicas')}/${count(sets, 'spec.replicas')}`;
+  const active = older.filter((set) => count([set], 'spec.replicas') > 0);
+  const isRefused = !isSecret && textAt(newest, 'status.conditions.0.type') === 'ReplicaFailure';
+  const sets = box('', active.length > 0 ? `${active.length + 1} ReplicaSets` : 'ReplicaSet', {
+    id: idOf(newest),
+    ...(isRefused && broken(textAt(newest, 'status.conditions.0.reason') || words.fails)),
+    detail:
+      active.length > 0
+        ? words.revisions(ready([newest]), ready(active))
+        : words.wants(count([newest], 'spec.replicas')),
+  });
+  return [own, sets, podsBox(sight, group)];
+}
+
+function workloadState({ words }: Sight, workload: Workload, wanted: number): State {
+  if (workload.kind === 'CronJob') return untold;
+  if (workload.kind === 'Job') {
+    const end = workload.status?.conditions?.find(({ type }) => type === 'Complete' || type === 'Failed')?.type;
+    return end === undefined ? { health: 'working', word: 'Running' } : (end === 'Failed' ? broken : good)(end);
+  }
+  const isDaemon = workload.kind === 'DaemonSet';
+  const ready = Number(textAt(workload, isDaemon ? 'status.numberReady' : 'status.readyReplicas'));
+  const updated = Number(textAt(workload, isDaemon ? 'status.updatedNumberScheduled' : 'status.updatedReplicas'));
+  if (ready < wanted) return { health: ready === 0 ? 'broken' : 'warning', word: words.readyOf(ready, wanted) };
+  if (updated < wanted) return { health: 'working', word: words.updatedOf(updated, wanted) };
+  return { health: wanted === 0 ? 'off' : 'good', word: words.readyOf(ready, wanted) };
+}
+
+export function podState({ words }: Sight, pod: Pod): State {
+  const { status, ready, total } = summarizePod(pod);
+  if (status !== 'Running') return { health: podHealth(status, false), word: status };
+  return ready === total ? good('Ready') : { health: 'warning', word: words.notReady };
+}
+
+const order: readonly Health[] = ['off', 'good', 'working', 'warning', 'broken'];
+
+/** One box for all pods of a group, with the state of the worst. It also shows the goals that are about them. */
+export function podsBox(sight: Sight, group: PodGroup, detail?: string): Box {
+  const { words } = sight;
+  const { namespace, name, labels } = group;
+  // Finished pods matter only while there are no others.
+  const pods = group.pods.every(isOver) ? group.pods : group.pods.filter((pod) => !isOver(pod));
+  const ranked = pods
+    .map((pod) => ({ pod, ...podState(sight, pod) }))
+    .sort((a, b) => order.indexOf(a.health) - order.indexOf(b.health));
+  const worst = ranked.at(-1);
+  const alike = ranked.filter(({ word }) => word === worst?.word);
+  const hasPrefix = ({ pods: prefix }: { readonly pods: string }) =>
+    [`${name}-`, ...pods.map(({ metadata }) => metadata.name)].some((each) =>
+      `${namespace}/${each}`.startsWith(prefix),
+    );
+  const counts = take(
+    sight,
+    'podsReady',
+    (goal) =>
+      goal.namespace === namespace &&
+      [labels, ...pods.map(({ metadata }) => metadata.labels)].some((each) => selects(goal.selector, each)),
+  ).filter(isUnmet);
+  const containers = take(sight, 'containers', hasPrefix);
+  const logs = take(sight, 'log', hasPrefix);
+  const wanted = Math.max(group.wanted ?? 0, ...counts.map(({ predicate }) => predicate.count));
+  const ready = ranked.filter(({ health }) => health === 'good').length;
+  const extra = containers.find(isUnmet)?.predicate;
+  const state = worstOf(
+    worst && { health: worst.health, word: `${alike.length < pods.length ? `${alike.length} ` : ''}${worst.word}` },
+    ready < wanted && { health: ready === 0 ? 'broken' : 'warning', word: words.missingPods(wanted - ready) },
+    counts.length > 0 && { health: 'warning', word: words.tooFewNodes },
+    extra && broken(extra.count > 0 ? words.wrongContainers : words.stillRuns(extra.host ?? '')),
+    logs.some(isUnmet) && { health: 'warning', word: words.notInLog },
+    containers.length > 0 && good(words.gone),
+    { health: 'off', word: words.none },
+  );
+  const absent = Array.from({ length: Math.min(20, Math.max(0, wanted - pods.length)) }, (): Health => 'off');
+  const members = [...ranked.map(({ health }) => health), ...absent];
+  const shown = isTrouble(worst) ? alike.map(({ pod }) => pod) : pods;
+  return box('', words.pods(pods.length), {
+    ...state,
+    // If every pod looks well, only the box's own glyph can show the trouble.
+    ...((!isTrouble(state) || isTrouble(worst) || absent.length > 0) && members.length > 0 && { members }),
+    id: worst && idOf(worst.pod),
+    detail: detail ?? podsDetail(sight, shown),
+  });
+}
+
+/** The image that cannot be pulled, the exit code of a crash, or else the nodes. */
+function podsDetail({ words, isSecret }: Sight, pods: readonly Pod[]): string {
+  const { containerStatuses = [], initContainerStatuses = [] } = pods[0]?.status ?? {};
+  const stuck = [...initContainerStatuses, ...containerStatuses].find(({ ready }) => !ready);
+  if (isSecret) return '';
+  if (/Image/.test(stuck?.state?.waiting?.reason ?? '')) return stuck?.image ?? '';
+  const exitCode = (stuck?.state?.terminated ?? stuck?.lastState?.terminated)?.exitCode;
+  if (exitCode !== undefined) return words.exitCode(exitCode);
+  const nodes = [...new Set(pods.flatMap(({ spec }) => spec.nodeName || []))].sort();
+  return nodes.length === 0 ? '' : words.on(nodes.length > 2 ? words.nodes(nodes.length) : nodes.join(', '));
+}
+
+/** One pod by its name. */
+export function podBox(sight: Sight, target: string): Box {
+  const { namespace } = partsOfTarget(target);
+  const object = objectNamed(sight.world.kernel.state, target);
+  const pod = sight.all('Pod', namespace).find(({ metadata }) => metadata.uid === object?.metadata.uid);
+  const own = pod && { ...podState(sight, pod), detail: podsDetail(sight, [pod]) };
+  return { ...objectBox(sight, target, own), kind: 'pod' };
+}
