@@ -1,6 +1,7 @@
 /** `handout`: prints lessons as a single HTML file without dependencies, for the phones of an audience. */
 import type { Lesson } from '../lessons/lesson.ts';
 import { openLessons } from '../lessons/open-lessons.ts';
+import { optionOrder } from '../lessons/option-order.ts';
 import { decideLanguage, type Language, textFor } from '../tutor/text/language.ts';
 import { complain, exitStatus, withPlainOutput } from './command.ts';
 import { escaped, html, htmlPage, inline } from './export/html.ts';
@@ -39,7 +40,7 @@ function lessonSection(lesson: Lesson, language: Language): string {
   const { learning, lesson: text } = textFor(language);
   const repair = lesson.steps.findIndex(({ goals }) => goals.length > 0);
   const steps = lesson.steps.map(({ id, ask }, index) => {
-    const options = (ask?.options ?? []).map((option) => {
+    const options = optionOrder(lesson, { id, ask }, lesson.world.seed).map((option) => {
       const isAnswer = option === ask?.answer;
       return `<li${isAnswer ? ' class="answer"' : ''}>${isAnswer ? '✓ ' : ''}${inline(words.options[`${id}/${option}`] ?? option)}</li>`;
     });

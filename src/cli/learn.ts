@@ -6,6 +6,7 @@ import { createInterface } from 'node:readline/promises';
 import { commandsBeforeAnswer, demonstrate } from '../lessons/demonstration.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { openLessons } from '../lessons/open-lessons.ts';
+import { optionOrder } from '../lessons/option-order.ts';
 import { prepare } from '../lessons/prepare.ts';
 import { createRun } from '../lessons/run.ts';
 import { progressDirectory } from '../node/state-folder.ts';
@@ -193,9 +194,7 @@ async function transcribe(lesson: Lesson, language: Language, context: CommandCo
       say(`\n${text.lesson.changeLog}`);
       for (const entry of lesson.changeLog) say(`· ${entry[language]}`);
     }
-    if (step.ask) {
-      for (const option of step.ask.options) say(`  · ${wordsOf(option)}`);
-    }
+    for (const option of optionOrder(lesson, step, lesson.world.seed)) say(`  · ${wordsOf(option)}`);
     for (const line of commandsBeforeAnswer(lesson, index, language)) {
       // Stop once the evidence for the answer has been printed, and do not repeat commands.
       if (step.ask && run.seen(step.ask) !== undefined) break;
@@ -212,9 +211,9 @@ async function transcribe(lesson: Lesson, language: Language, context: CommandCo
     if (step.goals.length > 0 && !isSolved) isSolved = await waitUntilMet(run, solutionTimeoutSeconds);
     for (const goal of step.goals) {
       const isMet = run.state.goals[goal]?.met === true;
-      say(
-        `${isMet ? '✓' : '✗'} ${(words.goals[goal] ?? goal).replaceAll('`', '')} ${isMet ? text.lesson.goal.met : `${text.lesson.goal.open} (${run.state.goals[goal]?.detail[language] ?? ''})`}`,
-      );
+      const detail = run.state.goals[goal]?.detail[language];
+      const state = isMet ? text.lesson.goal.met : `${text.lesson.goal.open}${detail ? ` (${detail})` : ''}`;
+      say(`${isMet ? '✓' : '✗'} ${(words.goals[goal] ?? goal).replaceAll('`', '')} ${state}`);
     }
     run.next();
   }

@@ -27,6 +27,8 @@ export interface EvidenceRecorder {
   predicted(outcome: readonly string[], command?: string): void;
   /** Pods that kubectl reported as deleted: `kube-system/etcd-cp-1`. */
   deletedPods(): readonly string[];
+  /** Call after a rewind. */
+  forgetDeletedPods(): void;
 }
 
 /** kubectl's message for a deleted pod; a dry run appends more words, so it does not match. */
@@ -78,6 +80,7 @@ export function createEvidenceRecorder(lesson: Pick<Lesson, 'steps'>, kept?: Sav
       outcomes.forget(texts);
     },
     deletedPods: () => [...deletedPods],
+    forgetDeletedPods: () => deletedPods.clear(),
   };
 }
 
@@ -132,6 +135,6 @@ function excerptWith(line: string, text: string): string | undefined {
   return `${from > 0 ? '… ' : ''}${whole.slice(from, end)}${end < whole.length ? ' …' : ''}`;
 }
 
-function oneBlank(text: string): string {
+export function oneBlank(text: string): string {
   return text.replace(/\s+/g, ' ').trim();
 }

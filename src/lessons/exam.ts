@@ -1,11 +1,12 @@
 /** A practice exam: lessons as unlabelled tasks, chosen by the weights of a certificate's domains and graded by their goals. */
 import { nextTurn } from '../platform/next-turn.ts';
 import { createGateway, type Gateway } from '../shell/gateway.ts';
-import { nextInt, type RandomStream, randomStream } from '../sim/kernel/random.ts';
+import { nextInt, randomStream } from '../sim/kernel/random.ts';
 import type { World } from '../sim/world.ts';
 import { type Certificate, curricula, type Domain } from './certificates.ts';
 import { firstShortCut, stableSeconds, unmetIn } from './goals-in-copy.ts';
 import type { Lesson } from './lesson.ts';
+import { shuffle } from './shuffle.ts';
 
 export interface ExamTask {
   readonly lesson: Lesson;
@@ -64,15 +65,6 @@ function isFor({ certs }: Lesson, certificate: Certificate, { competences, words
     const [name, word = ''] = cert.split('/');
     return name === certificate && (word in competences || words.includes(word));
   });
-}
-
-function shuffle<T>(things: readonly T[], random: RandomStream): T[] {
-  const shuffled = [...things];
-  for (let last = shuffled.length - 1; last > 0; last--) {
-    const other = nextInt(random, 0, last + 1);
-    [shuffled[last], shuffled[other]] = [shuffled[other]!, shuffled[last]!];
-  }
-  return shuffled;
 }
 
 /** @returns the ids of the unmet goals; the world does not change */

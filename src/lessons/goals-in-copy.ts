@@ -2,22 +2,23 @@
 import type { Gateway } from '../shell/gateway.ts';
 import type { World } from '../sim/world.ts';
 import type { LocalizedText } from './findings.ts';
-import { check, checkByRequest, look, violation } from './goals.ts';
-import { isPassive, type Lesson } from './lesson.ts';
+import { type Checker, checkGoal, sendsRequests } from './goal-check.ts';
+import { check, checkByRequest, violation } from './goals.ts';
+import type { Lesson } from './lesson.ts';
 
 /**
  * Yields the ids of the unmet goals, first those that need no request, so that a caller who needs only one can stop early.
  * @param copy  connected to a world that nobody else uses; requests let its time pass
  */
 export async function* unmetIn(copy: Gateway, lesson: Lesson): AsyncGenerator<string, void> {
-  const goals = Object.entries(lesson.goals);
-  for (const [id, { predicate }] of goals) if (isPassive(predicate) && !look(copy.world, predicate).met) yield id;
-  for (const [id, { predicate }] of goals) {
-    if (isPassive(predicate)) continue;
-    // Reading needs no further copy. Other checks write to the API.
-    const isReading = predicate.kind === 'reach' || predicate.kind === 'answers';
-    if (!(await (isReading ? checkByRequest(copy, predicate) : check(copy.world, predicate))).met) yield id;
-  }
+  const ids = Object.keys(lesson.goals);
+  // Reading needs no further copy. Other checks write to the API.
+  const checker: Checker = (predicate) =>
+    predicate.kind === 'reach' || predicate.kind === 'answers'
+      ? checkByRequest(copy, predicate)
+      : check(copy.world, predicate);
+  for (const id of ids.sort((a, b) => Number(sendsRequests(lesson, a)) - Number(sendsRequests(lesson, b))))
+    if (!(await checkGoal(lesson, id, checker)).met) yield id;
 }
 
 /** How long all goals must hold together. */

@@ -21,7 +21,7 @@ import { type Forbidden, isPassive, type PassivePredicate, type Predicate } from
 
 export interface Finding {
   readonly met: boolean;
-  /** What was found instead; empty if the goal is met. */
+  /** What was found instead; empty if the goal is met, or if that would give the cause away. */
   readonly detail: LocalizedText;
 }
 
@@ -31,7 +31,8 @@ const PROBE_TIMEOUT_MS = 3_000;
 const SHARE_REQUESTS = 40;
 const SHARE_TOLERANCE = 10;
 
-const found: Finding = { met: true, detail: localized((words) => words.nothing) };
+const noDetail = localized((words) => words.nothing);
+const found: Finding = { met: true, detail: noDetail };
 const missing = (detail: LocalizedText): Finding => ({ met: false, detail });
 
 export async function check(world: World, predicate: Predicate): Promise<Finding> {
@@ -83,10 +84,8 @@ function findMissing(world: World, predicate: PassivePredicate): LocalizedText |
       return releaseLack(world, predicate);
     case 'process': {
       const process = state.processes.get(predicate.process);
-      if (process === undefined) return localized((words) => words.notRunning(predicate.process));
-      if (process.paused) return localized((words) => words.stopped(predicate.process));
-      const isThere = predicate.state === undefined || process.state === predicate.state;
-      return isThere ? undefined : localized((words) => words.state(predicate.process, process.state));
+      const isRunning = process !== undefined && !process.paused;
+      return isRunning && (predicate.state ?? process.state) === process.state ? undefined : noDetail;
     }
     case 'containers': {
       const { pods, host, count } = predicate;
@@ -94,26 +93,22 @@ function findMissing(world: World, predicate: PassivePredicate): LocalizedText |
       const running = [...state.processes.values()].filter(
         (process) => process.log.startsWith(directory) && (host === undefined || process.host === host),
       ).length;
-      return running === count ? undefined : localized((words) => words.containers(pods, running, count, host));
+      if (running === count) return undefined;
+      if (count === 0) return localized((words) => words.stillRunning(running));
+      return running < count ? localized((words) => words.containers(running, count)) : noDetail;
     }
     case 'file': {
       const { host, path, has } = predicate;
       const isThere = state.hosts.get(host)?.files.get(path)?.content.includes(has) === true;
-      return isThere ? undefined : localized((words) => words.fileLacks(`${host}:${path}`));
+      return isThere ? undefined : noDetail;
     }
-    case 'log': {
-      const { pods, has } = predicate;
-      const directory = logDirectory(pods);
-      const isThere = [...state.hosts.values()].some(({ logs }) =>
-        [...logs].some(([name, lines]) => name.startsWith(directory) && lines.some(({ text }) => text.includes(has))),
-      );
-      return isThere ? undefined : localized((words) => words.logLacks(pods, has));
-    }
+    case 'log':
+      return isLogged(world, predicate) ? undefined : localized((words) => words.logLacks);
     case 'room': {
       const { host, path, kilobytes } = predicate;
       const machine = state.hosts.get(host);
       const hasRoom = machine !== undefined && !isFull(machine, `${path}/.room`, kilobytes * 1_024);
-      return hasRoom ? undefined : localized((words) => words.full(`${host}:${path}`));
+      return hasRoom ? undefined : localized((words) => words.full);
     }
     case 'etcdHealthy':
       return etcdLack(world, predicate.members);
@@ -133,10 +128,24 @@ function findMissing(world: World, predicate: PassivePredicate): LocalizedText |
       const value = store === undefined ? undefined : currentValue(store, key)?.value;
       const seen = value === undefined ? '' : typeof value === 'string' ? value : JSON.stringify(value);
       if (seen === equals) return undefined;
-      if (equals === '') return localized((words) => words.keyPresent(key));
-      return localized((words) => (seen === '' ? words.keyMissing(key) : words.key(key, seen, equals)));
+      if (equals === '') return localized((words) => words.keyPresent);
+      return localized((words) => (seen === '' ? words.keyMissing : words.otherValue));
     }
   }
+}
+
+function isLogged({ kernel: { state } }: World, { pods, has, withinSeconds }: Extract<Predicate, { kind: 'log' }>) {
+  const directory = logDirectory(pods);
+  if (withinSeconds === undefined)
+    return [...state.hosts.values()].some(({ logs }) =>
+      [...logs].some(([name, lines]) => name.startsWith(directory) && lines.some(({ text }) => text.includes(has))),
+    );
+  const from = state.now - withinSeconds * 1_000_000;
+  return [...state.processes.values()].some(({ host, log, startedAt }) => {
+    if (!log.startsWith(directory)) return false;
+    const lines = state.hosts.get(host)?.logs.get(log) ?? [];
+    return startedAt > from || lines.some(({ at, text }) => at > from && text.includes(has));
+  });
 }
 
 /** Where the nodes keep the logs of pods with this name prefix: `default/web-`. */
@@ -173,9 +182,8 @@ export function accessLack(
   isAllowed: boolean,
   wanted: Extract<Predicate, { kind: 'canI' }>,
 ): LocalizedText | undefined {
-  const { as, verb, resource, namespace } = wanted;
   if (isAllowed === wanted.allowed) return undefined;
-  return localized((words) => (isAllowed ? words.may : words.mayNot)(shortUser(as), verb, resource, namespace));
+  return localized((words) => (isAllowed ? words.may : words.mayNot));
 }
 
 /** @param pods  those of the predicate's namespace */
@@ -191,35 +199,46 @@ export function podsLack(
       pod.metadata.deletionTimestamp === undefined &&
       isReady(pod),
   );
-  const { count, nodes: wanted = 0 } = predicate;
+  const { count, nodes: wanted = 0, owned = false, runs = '', probe } = predicate;
   if (ready.length < count) return localized((words) => words.podsReady(ready.length, count));
-  const nodes = new Set(ready.map(({ spec }) => spec.nodeName)).size;
+  const own = ready.filter(({ metadata }) => !owned || (metadata.ownerReferences ?? []).length > 0);
+  if (own.length < count) return localized((words) => words.unowned);
+  const working = own.filter(({ spec }) => spec.containers.some((container) => programOf(container).includes(runs)));
+  if (working.length < count) return localized((words) => words.otherProgram);
+  const probed = working.filter(
+    ({ spec }) =>
+      probe === undefined || spec.containers.some(({ readinessProbe }) => textOf(readinessProbe ?? '').includes(probe)),
+  );
+  if (probed.length < count) return localized((words) => words.otherProbe);
+  const nodes = new Set(probed.map(({ spec }) => spec.nodeName)).size;
   return nodes >= wanted ? undefined : localized((words) => words.spread(nodes, wanted));
+}
+
+/** The command line of a container. The image stands for its own program, unless the arguments name another one. */
+function programOf({ image, command = [], args = [] }: Pod['spec']['containers'][number]): string {
+  const isImages = command.length === 0 && (args[0] ?? '-').startsWith('-');
+  return [...(isImages ? [image] : command), ...args].join(' ');
 }
 
 export function fieldLack(
   object: KubeObject | undefined,
-  { target, path, equals }: Extract<PassivePredicate, { kind: 'object' }>,
+  { target, path, equals, isPart }: Extract<PassivePredicate, { kind: 'object' }>,
 ): LocalizedText | undefined {
   const value = object === undefined ? undefined : fieldAt(object, path);
-  const seen = value === undefined ? '<none>' : typeof value === 'object' ? JSON.stringify(value) : String(value);
-  if (seen === equals) return undefined;
-  if (equals === '<none>') return localized((words) => words.present(target));
+  const seen = value === undefined ? '<none>' : textOf(value);
+  if (isPart ? value !== undefined && seen.includes(equals) : seen === equals) return undefined;
   if (object === undefined) return localized((words) => words.absent(target));
-  if (path.endsWith('.image')) return localized((words) => words.image(target, seen));
-  if (path === 'status.updatedReplicas')
-    return localized((words) => words.updated(target, value === undefined ? '0' : seen, equals));
-  if (value === undefined) return localized((words) => words.fieldMissing(target, firstMissing(object, path)));
-  if (path.startsWith('status.')) return localized((words) => words.field(target, path, seen, equals));
-  // The wanted value of a setting is what the learner has to find out.
-  return localized((words) => words.setting(target, path, seen));
+  const count = value === undefined ? '0' : seen;
+  if (path === 'metadata.name') return localized((words) => words.present);
+  if (path === 'status.updatedReplicas') return localized((words) => words.updated(count, equals));
+  if (path === 'status.replicas') return localized((words) => words.replicas(count, equals));
+  if (path === 'status.phase' && value !== undefined) return localized((words) => words.phase(seen));
+  // Which setting is wrong is what the learner has to find out.
+  return noDetail;
 }
 
-/** The first missing field of a path: `livenessProbe` for `….livenessProbe.successThreshold` if there is no probe. */
-function firstMissing(object: KubeObject, path: string): string {
-  const parts = path.split('.');
-  const index = parts.findIndex((_, at) => fieldAt(object, parts.slice(0, at + 1).join('.')) === undefined);
-  return parts[index] ?? path;
+function textOf(value: unknown): string {
+  return typeof value === 'object' ? JSON.stringify(value) : String(value);
 }
 
 /** Helm stores each revision of a release as a Secret with the labels name, version and status. */
@@ -233,7 +252,7 @@ function releaseLack(
     .sort((a, b) => Number(b['version']) - Number(a['version']));
   const newest = revisions[0]?.['status'];
   if (newest === undefined) return localized((words) => words.noRelease(name));
-  return newest === status ? undefined : localized((words) => words.release(name, newest));
+  return newest === status ? undefined : noDetail;
 }
 
 function etcdLack(world: World, members: number): LocalizedText | undefined {
@@ -278,13 +297,17 @@ function unitLack(
   return localized((words) => words.unit(unit, biggest.running, members));
 }
 
-async function reach(trial: Gateway, { from, to, status }: Extract<Predicate, { kind: 'reach' }>): Promise<Finding> {
+async function reach(
+  trial: Gateway,
+  { from, to, status, says = '' }: Extract<Predicate, { kind: 'reach' }>,
+): Promise<Finding> {
   const place = placeOf(trial.world, from);
   if (place === undefined) return missing(localized((words) => words.absent(from)));
   const answer = await fetchUrl(trial, to, place, PROBE_TIMEOUT_MS);
   if (status === 0 && !answer.ok) return found;
-  if (answer.ok && answer.status === status) return found;
-  return missing(localized((words) => failureWords(words, to, answer)));
+  if (answer.ok && answer.status === status)
+    return says === '' || answer.text.includes(says) ? found : missing(localized((words) => words.otherPage));
+  return missing(localized((words) => failureWords(words, answer)));
 }
 
 async function share(
@@ -296,20 +319,20 @@ async function share(
   let count = 0;
   for (let i = 0; i < SHARE_REQUESTS; i++) {
     const answer = await fetchUrl(trial, to, place, PROBE_TIMEOUT_MS);
-    if (!answer.ok) return missing(localized((words) => failureWords(words, to, answer)));
+    if (!answer.ok) return missing(localized((words) => failureWords(words, answer)));
     if (answer.text.includes(says)) count++;
   }
   const seen = Math.round((count * 100) / SHARE_REQUESTS);
   if (Math.abs(seen - percent) < SHARE_TOLERANCE) return found;
-  return missing(localized((words) => words.share(says, seen, percent)));
+  return missing(localized((words) => words.share(seen)));
 }
 
-function failureWords(words: Words, url: string, answer: FetchResult): string {
-  if (answer.ok) return words.answered(url, answer.status);
+function failureWords(words: Words, answer: FetchResult): string {
+  if (answer.ok) return words.answered(answer.status);
   const { error } = answer;
   if (answer.unresolved !== undefined) return words.unresolved(answer.unresolved);
-  if (error.includes('refused')) return words.refused(url);
-  return /timeout|timed out|deadline/.test(error) ? words.silent(url) : words.failed(url, error);
+  if (error.includes('refused')) return words.refused;
+  return /timeout|timed out|deadline/.test(error) ? words.silent : words.failed;
 }
 
 /** `system:serviceaccount:shop:robot` → `robot`. */
@@ -368,8 +391,7 @@ async function apiWritable(gateway: Gateway): Promise<Finding> {
     body: { apiVersion: 'v1', kind: 'ConfigMap', metadata },
   });
   if (created === undefined) return missing(localized((words) => words.serverSilent));
-  if (created.status >= 400 && created.status !== 409)
-    return missing(localized((words) => words.serverRefuses(String((created.body as { message?: string }).message))));
+  if (created.status >= 400 && created.status !== 409) return missing(localized((words) => words.serverRefuses));
   // Each request opens a new connection, to detect a load balancer that still uses a dead server.
   for (const method of ['GET', 'DELETE'] as const) {
     const answer = await asAdmin(gateway, { method, path: `${path}/write-probe` });
@@ -380,9 +402,9 @@ async function apiWritable(gateway: Gateway): Promise<Finding> {
 
 async function answers(gateway: Gateway, path: string): Promise<Finding> {
   const answer = await asAdmin(gateway, { method: 'GET', path });
-  if (answer === undefined) return missing(localized((words) => words.silent(path)));
+  if (answer === undefined) return missing(localized((words) => words.silent));
   if (answer.status < 400) return found;
-  return missing(localized((words) => words.answered(path, answer.status)));
+  return missing(localized((words) => words.answered(answer.status)));
 }
 
 /** Sends a request with the admin kubeconfig of the laptop; undefined without a response. */
@@ -399,12 +421,16 @@ function isReady(object: Pod | Node): boolean {
   return object.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
 }
 
-/** Value at a path such as `spec.replicas` or `status.conditions[0].type`. */
+/** Value at a path such as `spec.replicas` or `spec.ports[0].port`; `conditions[type=Ready]` picks an item by a field. */
 function fieldAt(object: KubeObject, path: string): unknown {
   let value: unknown = object;
   for (const part of path.split(/[.[\]]/).filter((text) => text !== '')) {
     if (typeof value !== 'object' || value === null) return undefined;
-    value = (value as Record<string, unknown>)[part];
+    const [field = '', wanted] = part.split('=');
+    value =
+      wanted !== undefined && Array.isArray(value)
+        ? value.find((item) => item?.[field] === wanted)
+        : (value as Record<string, unknown>)[part];
   }
   return value;
 }

@@ -1,5 +1,5 @@
 /**
- * Gradual hints: where to look, which component, which command, and finally a solution. Hints that match the situation, such as "you
+ * Gradual hints: where to look, which component, which command. Hints that match the situation, such as "you
  * restarted the pods, but the rules are still the old ones", come first.
  */
 import type { World } from '../sim/world.ts';
@@ -16,6 +16,7 @@ export interface Situation {
   tries(predicate: Predicate): Promise<boolean>;
   /** Commands the learner has typed. */
   readonly typed: readonly string[];
+  /** Whether the goal holds now, even if not yet for long enough. */
   isMet(goal: string): boolean;
 }
 
@@ -29,23 +30,42 @@ export function findingIn(world: World): Pick<Situation, 'finds' | 'tries'> {
 
 /** @returns the next hint; undefined when only the solution is left */
 export function nextHint({ hints }: Lesson, situation: Situation): Hint | undefined {
-  const left = hints.filter(({ say, unasked }) => !unasked && !situation.given.includes(say));
-  const fits = left.find(({ when }) => when.length > 0 && when.every((condition) => holds(condition, situation)));
+  const left = hints.filter(
+    (hint) => !hint.unasked && !situation.given.includes(hint.say) && !isOutdated(hint, situation),
+  );
+  const fits = left.find(({ when }) => when.length > 0 && allHold(when, situation));
   return fits ?? left.find(({ when }) => when.length === 0);
+}
+
+/** @returns the keys of the hints given so far, without those about something that is repaired by now */
+export function currentHints({ hints }: Lesson, situation: Situation): readonly string[] {
+  return situation.given.filter((say) => hints.some((hint) => hint.say === say && !isOutdated(hint, situation)));
+}
+
+function isOutdated({ goals, until, when }: Hint, situation: Situation): boolean {
+  return (
+    goals?.every(situation.isMet) === true ||
+    (until !== undefined && allHold(until, situation)) ||
+    when.some((condition) => condition.kind === 'goal' && !condition.met && situation.isMet(condition.goal))
+  );
+}
+
+export function allHold(conditions: readonly HintCondition[], situation: Situation): boolean {
+  return conditions.every((condition) => holds(condition, situation));
 }
 
 /** @returns hints for the current situation that are shown without being requested */
 export function unaskedHints({ hints }: Lesson, situation: Situation): readonly string[] {
   return hints
-    .filter(({ unasked, when }) => unasked && when.every((condition) => holds(condition, situation)))
+    .filter((hint) => hint.unasked && allHold(hint.when, situation) && !isOutdated(hint, situation))
     .map(({ say }) => say);
 }
 
 /** @returns keys of the remarks on a working but weak solution */
 export async function weakFixRemarks({ weak }: Lesson, situation: Situation): Promise<readonly string[]> {
   const left: string[] = [];
-  for (const { say, when } of weak) {
-    let isSo = true;
+  for (const { say, when, keepsOpen } of weak) {
+    let isSo = keepsOpen === undefined;
     for (const condition of when) isSo &&= await isTrue(condition, situation);
     if (isSo && !left.includes(say)) left.push(say);
   }

@@ -1,7 +1,7 @@
 /** Schema of `lesson.yaml`. Editors use it as JSON Schema: `lessons-content/lesson.schema.json`. */
 import { clock, timelineEntry } from './fault-shapes.ts';
 import { MODES, TRACKS } from './lesson.ts';
-import { forbidden, goal, hint, weakFix } from './predicate-shapes.ts';
+import { conditions, forbidden, goal, hint, weakFix } from './predicate-shapes.ts';
 import { choice, fields, flag, type JsonSchema, list, named, number, optional, seconds, text } from './shape.ts';
 
 const commands = list('Commands, as a learner types them', text('A command'), 1);
@@ -18,6 +18,7 @@ const question = fields('A question; with evidence it is a hypothesis, without i
     'What commands print when one can see how a prediction went; the verdict waits for one of these',
     text('Plain text of a line'),
   ),
+  testedBy: optional(conditions('A prediction about a repair gets a verdict only if all of this is so afterwards')),
   also: list(
     'Other options that are right for whoever has already seen more',
     fields('An option', {
@@ -70,7 +71,7 @@ export const lessonShape = fields('A lesson', {
   ),
   goals: named('What must be true in the end; the words of each stand under: ## goal <name>', goal),
   forbid: list('Short cuts that do not count', forbidden),
-  hints: list('The ladder of hints; a solution follows by itself', hint),
+  hints: list('The ladder of hints', hint),
   solutions: list('Ways to fix it; each is proved to work', commands, 1),
   weak: list('Fixes that work and that an engineer would not leave so', weakFix),
   decoys: list('Wrong ways to fix it; each is proved not to work', commands),

@@ -1,6 +1,6 @@
 /** Parses `lesson.yaml`, or returns complaints that say what is wrong, where, and how to fix it. */
 import { didYouMean } from './did-you-mean.ts';
-import type { Goal, Lesson, Question } from './lesson.ts';
+import type { Goal, Lesson, Question, WeakCondition } from './lesson.ts';
 import { lessonShape } from './lesson-schema.ts';
 import { type Complaint, type Place, readYaml } from './yaml-place.ts';
 
@@ -37,19 +37,27 @@ function checkReferences(root: Place, { steps, hints, weak, presenter }: LessonD
     if (known.includes(name)) return;
     place.complain(`there is no ${kind} '${name}'${didYouMean(name, known) || `; there is: ${known.join(', ')}`}`);
   };
+  const checkGoals = (place: Place, conditions: readonly WeakCondition[] = []) => {
+    for (const condition of conditions) if (condition.kind === 'goal') must(place, 'goal', condition.goal, goals);
+  };
   for (const [index, { id, goals: wanted, ask }] of steps.entries()) {
     const place = root.at('steps').item(index);
     if (ids.indexOf(id) !== index) place.at('id').complain(`there are two steps '${id}'`);
     for (const goal of wanted) must(place.at('goals'), 'goal', goal, goals);
     if (ask) checkQuestion(place.at('ask'), ask, ids, must);
+    checkGoals(place.at('ask').at('testedBy'), ask?.testedBy);
   }
-  for (const [index, { when }] of hints.entries())
-    for (const condition of when)
-      if (condition.kind === 'goal')
-        must(root.at('hints').item(index).at('when').at('goal'), 'goal', condition.goal, goals);
-  for (const [index, { when }] of weak.entries())
-    for (const condition of when)
-      if (condition.kind === 'goal') must(root.at('weak').item(index).at('when'), 'goal', condition.goal, goals);
+  for (const [index, hint] of hints.entries()) {
+    const place = root.at('hints').item(index);
+    checkGoals(place.at('when').at('goal'), hint.when);
+    checkGoals(place.at('until').at('goal'), hint.until);
+    for (const goal of hint.goals ?? []) must(place.at('goals'), 'goal', goal, goals);
+  }
+  for (const [index, { when, keepsOpen }] of weak.entries()) {
+    const place = root.at('weak').item(index);
+    checkGoals(place.at('when'), when);
+    if (keepsOpen !== undefined) must(place.at('keepsOpen'), 'goal', keepsOpen, goals);
+  }
   for (const step of presenter.checkpoints) must(root.at('presenter').at('checkpoints'), 'step', step, ids);
 }
 

@@ -102,19 +102,29 @@ export interface Question {
   readonly evidence: readonly string[];
   /** For a prediction: output that shows the outcome. The verdict waits for one of these lines. */
   readonly shownBy: readonly string[];
+  /** For a prediction about a repair: what holds if the learner's repair put it to the test. Otherwise there is no verdict. */
+  readonly testedBy?: readonly HintCondition[] | undefined;
   /** Other options that count as right if the learner has already seen one of these lines. */
   readonly also: readonly { readonly answer: string; readonly evidence: readonly string[] }[];
 }
 
-/** An observable outcome, defined by exactly one predicate. */
+/** An observable outcome. */
 export interface Goal {
   readonly predicate: Predicate;
+  /** What else must hold for the goal's sentence to be true. */
+  readonly and?: readonly Predicate[] | undefined;
   readonly stableForSeconds: number;
 }
 
 export type Predicate =
-  /** An HTTP request from a pod or host returns this status; 0 = no answer. */
-  | { readonly kind: 'reach'; readonly from: string; readonly to: string; readonly status: number }
+  /** An HTTP request from a pod or host returns this status, and a page with this text if given; 0 = no answer. */
+  | {
+      readonly kind: 'reach';
+      readonly from: string;
+      readonly to: string;
+      readonly status: number;
+      readonly says?: string | undefined;
+    }
   /** About this share of the requests returns a page with this text. */
   | {
       readonly kind: 'share';
@@ -130,10 +140,22 @@ export type Predicate =
       readonly selector: string;
       readonly count: number;
       readonly nodes?: number | undefined;
+      /** Only pods that belong to a controller count. */
+      readonly owned?: boolean | undefined;
+      /** Only pods count in which a container's command, or without one its image, contains this text. */
+      readonly runs?: string | undefined;
+      /** Only pods count in which a readiness probe contains this text. */
+      readonly probe?: string | undefined;
     }
   | { readonly kind: 'nodesReady'; readonly count: number }
-  /** A field of an object has this text. `target`: `deployment/web`; `path`: JSONPath without braces. */
-  | { readonly kind: 'object'; readonly target: string; readonly path: string; readonly equals: string }
+  /** A field of an object is this text, or with `isPart` contains it. `target`: `deployment/web`; `path`: JSONPath without braces. */
+  | {
+      readonly kind: 'object';
+      readonly target: string;
+      readonly path: string;
+      readonly equals: string;
+      readonly isPart?: boolean;
+    }
   | { readonly kind: 'exists'; readonly target: string }
   /** This many etcd members agree on a leader and have applied the same entries. */
   | { readonly kind: 'etcdHealthy'; readonly members: number }
@@ -148,7 +170,13 @@ export type Predicate =
   /** A file on a machine contains this text. */
   | { readonly kind: 'file'; readonly host: string; readonly path: string; readonly has: string }
   /** The log of a container, as `kubectl logs` shows it, contains this text. `pods`: how its pod's name begins. */
-  | { readonly kind: 'log'; readonly pods: string; readonly has: string }
+  | {
+      readonly kind: 'log';
+      readonly pods: string;
+      readonly has: string;
+      /** Only running containers count, and only lines of the last so many seconds. A younger container gets that long to write one. */
+      readonly withinSeconds?: number | undefined;
+    }
   /** The disk at this path has this much free space. */
   | { readonly kind: 'room'; readonly host: string; readonly path: string; readonly kilobytes: number }
   /** Number of containers that actually run on the nodes, or on one `host`, for pods with this name prefix. */
@@ -192,12 +220,14 @@ export function isPassive(predicate: Predicate): predicate is PassivePredicate {
   return PASSIVE.some((kind) => kind === predicate.kind);
 }
 
-/** A fix that works but that an engineer would not leave in place. It counts as solved, with a remark. */
+/** A fix that works but that an engineer would not leave in place. It counts as solved, with a remark, unless it keeps a goal open. */
 export interface WeakFix {
   /** Key of the remark: heading `weak <say>` in the texts. */
   readonly say: string;
   /** Conditions that all hold after this fix, but not after a good solution. */
   readonly when: readonly WeakCondition[];
+  /** The goal whose sentence stays false after this fix. The remark is then shown as the reason. */
+  readonly keepsOpen?: string | undefined;
   /** Commands of this fix. */
   readonly run: readonly string[];
 }
@@ -222,6 +252,10 @@ export interface Hint {
   readonly when: readonly HintCondition[];
   /** Key of the hint: heading `hint <say>` in the texts. */
   readonly say: string;
+  /** The goals that it is about: it is not given while all of them hold. */
+  readonly goals?: readonly string[] | undefined;
+  /** It is not given once all of these hold, because its fault is then repaired. */
+  readonly until?: readonly HintCondition[] | undefined;
   /** Shown as soon as its conditions hold, without being requested; does not count as help. */
   readonly unasked: boolean;
 }

@@ -28,15 +28,25 @@ const looking = {
       selector: text('By labels: app=web'),
       count: number('How many', 0, 100_000),
       nodes: optional(number('On at least so many nodes', 1, 5_000)),
+      owned: optional(flag('Only pods that belong to a controller count', false)),
+      runs: optional(text('Only pods count whose command, or without one whose image, contains this text')),
+      probe: optional(text('Only pods count whose readiness probe contains this text')),
     }),
   ),
   nodesReady: optional(number('So many nodes are Ready', 0, 5_000)),
   object: optional(
-    fields('A field of an object has this value', {
-      target,
-      path: text('spec.replicas, status.conditions[0].type'),
-      equals: text('The value, as text'),
-    }),
+    turned(
+      fields('A field of an object has this value', {
+        target,
+        path: text('spec.replicas, spec.ports[0].port, status.conditions[type=Ready].status'),
+        equals: optional(text('The value, as text; <none> if there is none')),
+        has: optional(text('Or a part of the value; lists and maps are compared as JSON')),
+      }),
+      ({ equals, has, ...field }, place) => {
+        if ((equals === undefined) === (has === undefined)) place.complain('needs either equals or has');
+        return has === undefined ? { ...field, equals: equals ?? '' } : { ...field, equals: has, isPart: true };
+      },
+    ),
   ),
   exists: optional(text('This object is there: deployment/web')),
   release: optional(
@@ -76,10 +86,14 @@ const looking = {
     }),
   ),
   log: optional(
-    fields('The log of a container contains this text', {
-      pods: text('How the names of its pods begin: default/web-'),
-      has: text('The text'),
-    }),
+    turned(
+      fields('The log of a container contains this text', {
+        pods: text('How the names of its pods begin: default/web-'),
+        has: text('The text'),
+        within: optional(seconds('A running container writes it at least this often', 0)),
+      }),
+      ({ within, ...log }) => ({ ...log, withinSeconds: within }),
+    ),
   ),
   room: optional(
     fields('So much room is left on a disk', {
@@ -102,6 +116,7 @@ const trying = {
       from: text('pod/client, or a machine'),
       to: text('http://web/'),
       status: number('HTTP status; 0: no answer', 0, 599, 200),
+      says: optional(text('A part of the page')),
     }),
   ),
   share: optional(
@@ -164,17 +179,27 @@ function predicatesOf(read: Partial<ReadAll<typeof looking & typeof trying>>): P
   return found.filter((predicate) => predicate !== undefined);
 }
 
+function onlyPredicate(read: Parameters<typeof predicatesOf>[0], place: Place): Predicate | undefined {
+  const [predicate, another] = predicatesOf(read);
+  if (predicate && !another) return predicate;
+  place.complain(`needs exactly one of ${Object.keys({ ...looking, ...trying }).join(', ')}`);
+  return undefined;
+}
+
 export const goal: Shape<Goal | undefined> = turned(
   fields('What must be true; exactly one of these', {
     ...looking,
     ...trying,
+    and: list(
+      'What else must hold for the sentence of the goal to be true',
+      turned(fields('Exactly one of these', { ...looking, ...trying }), onlyPredicate),
+    ),
     stableFor: seconds('For how long it must hold', 5),
   }),
   (read, place) => {
-    const [predicate, another] = predicatesOf(read);
-    if (predicate && !another) return { predicate, stableForSeconds: read.stableFor };
-    place.complain(`needs exactly one of ${Object.keys({ ...looking, ...trying }).join(', ')}`);
-    return undefined;
+    const predicate = onlyPredicate(read, place);
+    const and = read.and.filter((other) => other !== undefined);
+    return predicate && { predicate, ...(and.length > 0 && { and }), stableForSeconds: read.stableFor };
   },
 );
 
@@ -190,27 +215,29 @@ function conditionsOf(
   { run, notRun, goal: id, met, ...seen }: ReadAll<typeof situation>,
   place: Place,
 ): HintCondition[] {
-  const conditions: HintCondition[] = [];
-  if (run !== undefined) conditions.push({ kind: 'run', text: run });
-  if (notRun !== undefined) conditions.push({ kind: 'notRun', text: notRun });
-  if (id !== undefined) conditions.push({ kind: 'goal', goal: id, met });
-  for (const predicate of predicatesOf(seen))
-    if (isPassive(predicate)) conditions.push({ kind: 'world', predicate, met });
-  if (conditions.length === 0) place.complain(`needs run, notRun, goal or one of ${PASSIVE.join(', ')}`);
-  return conditions;
+  const all: HintCondition[] = [];
+  if (run !== undefined) all.push({ kind: 'run', text: run });
+  if (notRun !== undefined) all.push({ kind: 'notRun', text: notRun });
+  if (id !== undefined) all.push({ kind: 'goal', goal: id, met });
+  for (const predicate of predicatesOf(seen)) if (isPassive(predicate)) all.push({ kind: 'world', predicate, met });
+  if (all.length === 0) place.complain(`needs run, notRun, goal or one of ${PASSIVE.join(', ')}`);
+  return all;
 }
 
-const when = turned(fields('The hint comes first while all of this is so, and never else', situation), conditionsOf);
+export const conditions = (description: string): Shape<HintCondition[]> =>
+  turned(fields(description, situation), conditionsOf);
 
 export const hint: Shape<Hint> = turned(
   fields('A hint, from where to look to the command', {
     say: text('Its words stand under the heading: ## hint <say>'),
-    when: optional(when),
+    when: optional(conditions('The hint comes first while all of this is so, and never else')),
+    goals: optional(list('The goals that it is about; it is not given while all of them hold', text('A goal'), 1)),
+    until: optional(conditions('It is not given once all of this is so')),
     unasked: flag('It is said as soon as all of that is so, without being asked for', false),
   }),
-  ({ say, when: conditions = [], unasked }, place) => {
-    if (unasked && conditions.length === 0) place.complain('needs when: it would be said at once');
-    return { say, when: conditions, unasked };
+  ({ when = [], ...rest }, place) => {
+    if (rest.unasked && when.length === 0) place.complain('needs when: it would be said at once');
+    return { ...rest, when };
   },
 );
 
@@ -221,16 +248,22 @@ const weakWhen = turned(
 );
 
 export const weakFix: Shape<WeakFix> = turned(
-  fields('A fix that works, and that an engineer would not leave so: it counts, and a remark says why', {
+  fields('A fix that works, and that an engineer would not leave so; a remark says why', {
     say: text('The words of the remark stand under the heading: ## weak <say>'),
     when: list('By what it is known; all of this is so', weakWhen, 1),
+    keepsOpen: optional(text('The goal whose sentence stays false after this fix; without it, the fix counts')),
     run: list(
-      'Commands that lead there, as a learner types them; it is proved that they work and bring the remark',
+      'Commands that lead there, as a learner types them; it is proved that they bring the remark',
       text('A command'),
       1,
     ),
   }),
-  ({ say, when: conditions, run }) => ({ say, when: conditions.flat(), run }),
+  (read, place) => {
+    const when = read.when.flat();
+    if (read.keepsOpen !== undefined && !when.every((condition) => 'predicate' in condition))
+      place.at('when').complain('must read the cluster if the fix keeps a goal open: leave out run, notRun and goal');
+    return { ...read, when };
+  },
 );
 
 export const forbidden: Shape<Forbidden | undefined> = turned(

@@ -3,8 +3,9 @@
  * takes effect only at the next retry, and until then looks like a wrong one.
  */
 import type { World } from '../sim/world.ts';
+import { checkGoal } from './goal-check.ts';
 import { checkByRequest } from './goals.ts';
-import type { Goal } from './lesson.ts';
+import type { Goal, Lesson } from './lesson.ts';
 import { enter } from './prepare.ts';
 
 const SECOND = 1_000_000;
@@ -20,9 +21,10 @@ const restMs = 16;
  */
 export async function lookAhead(
   world: World,
-  goals: Readonly<Record<string, Goal>>,
+  lesson: Pick<Lesson, 'goals' | 'weak'>,
   isWanted: () => boolean,
 ): Promise<Readonly<Record<string, number>>> {
+  const { goals } = lesson;
   const { gateway, world: copy } = enter(world.fork());
   const end = copy.now + longestSeconds * SECOND;
   const since = new Map<string, number>();
@@ -30,8 +32,8 @@ export async function lookAhead(
     copy.now - (since.get(id) ?? copy.now) >= Math.max(1, stableForSeconds) * SECOND;
   while (isWanted() && copy.now < end && !Object.entries(goals).every(hasHeld)) {
     await run(copy, copy.now + SECOND);
-    for (const [id, { predicate }] of Object.entries(goals)) {
-      if (!(await checkByRequest(gateway, predicate)).met) since.delete(id);
+    for (const id of Object.keys(goals)) {
+      if (!(await checkGoal(lesson, id, (predicate) => checkByRequest(gateway, predicate))).met) since.delete(id);
       else if (!since.has(id)) since.set(id, copy.now);
     }
   }

@@ -1,29 +1,22 @@
 /** The state of one lesson in progress: steps, predictions, goals, hints. Immutable, updated with Immer. */
-import { produce } from 'immer';
+import { type Draft, produce } from 'immer';
 import type { Shell } from '../shell/shell.ts';
-import { createEvidenceRecorder, type EvidenceRecorder, type SavedEvidence } from './evidence.ts';
-import { type LocalizedText, localized } from './findings.ts';
-import { check, type Finding, violation } from './goals.ts';
-import { findingIn, nextHint, unaskedHints, weakFixRemarks } from './hints.ts';
-import { isPassive, type Lesson, type Question } from './lesson.ts';
+import { createActivity, type KeptActivity } from './activity.ts';
+import { commandsIn } from './commands-in.ts';
+import { createEvidenceRecorder, oneBlank, type SavedEvidence } from './evidence.ts';
+import type { LocalizedText } from './findings.ts';
+import { checkGoal, type GoalFinding, sendsRequests } from './goal-check.ts';
+import { type GoalState, rewoundGoal, unseen, updatedGoal } from './goal-state.ts';
+import { check } from './goals.ts';
+import { firstShortCut } from './goals-in-copy.ts';
+import { allHold, currentHints, findingIn, nextHint, unaskedHints, weakFixRemarks } from './hints.ts';
+import type { HintCondition, Lesson, Question } from './lesson.ts';
 import { isOnlyMirror } from './mirror-pod.ts';
 import { lookAhead } from './predict-goals.ts';
 import type { Prepared } from './prepare.ts';
+import { watchRewinds } from './rewinds.ts';
 import { stepAfterEdit, stepIdsOf } from './step-after-edit.ts';
-import { showingCommand } from './verdicts.ts';
-
-export interface GoalState {
-  /** Virtual time since which it has held; undefined if it does not. */
-  readonly since: number | undefined;
-  /** What is still missing. */
-  readonly detail: LocalizedText;
-  /** It has held long enough at least once. */
-  readonly met: boolean;
-  /** It was not met at some point, so the learner has something to do; otherwise it only has to stay met. */
-  readonly wasOpen: boolean;
-  /** Virtual time at which it will be met without further action. */
-  readonly expectedAt?: number | undefined;
-}
+import { awaitedPredictions, showingCommand } from './verdicts.ts';
 
 export interface RunState {
   readonly stepIndex: number;
@@ -41,10 +34,12 @@ export interface RunState {
   readonly isMirrorDeleted: boolean;
   /** Keys of the remarks on a weak fix, once the lesson is solved. */
   readonly weak: readonly string[];
+  /** Ids of the predictions whose outcome cannot be seen any more, because the learner repaired the cluster first. */
+  readonly overtaken: readonly string[];
   /** The cause that `why` named before the lesson was solved. */
   readonly cause: string | undefined;
   readonly goals: Readonly<Record<string, GoalState>>;
-  /** Goals that were met together with all others of their step. They stay solved, whatever happens to the cluster later. */
+  /** Goals that were met together with all others of their step. Only a rewind to before that moment opens them again. */
   readonly solved: readonly string[];
   /** The forbidden shortcut that was taken. */
   readonly shortCut: LocalizedText | undefined;
@@ -57,6 +52,8 @@ export interface KeptRun {
   readonly stepIds?: readonly string[];
   /** Commands the learner has run. */
   readonly typed: readonly string[];
+  /** Absent in older files. */
+  readonly activity?: KeptActivity;
   readonly witness: SavedEvidence;
 }
 
@@ -70,7 +67,9 @@ export interface Run {
   answer(option: string): void;
   /** Shows the next hint for the current situation; false if it is too early or none is left. */
   hint(): boolean;
-  /** Real time until the next hint, ms. The pause between hints ends when the learner runs a command. */
+  /** Keys of the hints shown so far that are about something still broken. */
+  currentHints(): readonly string[];
+  /** Real time until the next hint, ms; infinite if none is left. The pause between hints ends when the learner runs a command. */
   hintInMs(): number;
   /** Shows a solution immediately. */
   peek(): void;
@@ -84,11 +83,13 @@ export interface Run {
   shown(question: Question): string | undefined;
   /** True if the learner has run this command and it has finished. */
   hasRun(line: string): boolean;
+  /** True if all these conditions hold now. */
+  holds(conditions: readonly HintCondition[]): boolean;
   /** Records that `why` named this cause, which counts as help. */
   nameCause(cause: string): void;
   /** Replaces the lesson after the author changed it, keeping step and cluster. */
   rewrite(next: Lesson): void;
-  /** Checks the goals, at most once per virtual second. Returns true if something changed. */
+  /** Checks the goals, at most once per virtual second or change. Returns true if something changed. */
   observe(): Promise<boolean>;
   /**
    * Predicts when the open goals will be met without further action.
@@ -106,7 +107,10 @@ export interface Run {
 
 const SECOND = 1_000_000;
 const hintPauseMs = 15_000;
-const unseen: GoalState = { since: undefined, detail: localized((words) => words.nothing), met: false, wasOpen: false };
+/** Checks that send requests run every second for this long after a change. */
+const busyUs = 30 * SECOND;
+/** Afterwards they run at this interval, so that an idle lesson costs little. */
+const idleUs = 10 * SECOND;
 
 /**
  * @param clock  real time, ms, so that hints become available while the cluster is paused
@@ -115,10 +119,30 @@ const unseen: GoalState = { since: undefined, detail: localized((words) => words
 export function createRun(first: Lesson, entered: Prepared, clock = () => performance.now(), kept?: KeptRun): Run {
   let lesson = first;
   let witness = createEvidenceRecorder(lesson, kept?.witness);
-  const prepared = { ...entered, shell: recordingShell(entered.shell, () => witness) };
-  let observedAt = Number.NEGATIVE_INFINITY;
+  const { world } = entered;
+  const rewound = watchRewinds(world);
+  const activity = createActivity(world, kept && (kept.activity ?? activityIn(kept.typed)));
+  const shell: Shell = {
+    ...entered.shell,
+    async run(line, write, signal) {
+      noticeRewind();
+      const end = activity.begin(line, isFromText(lesson, line));
+      const hear = (output: string) => {
+        witness.hear(output);
+        write(output);
+      };
+      const exitCode = await entered.shell.run(line, hear, signal).finally(end);
+      witness.ran(line);
+      return exitCode;
+    },
+  };
+  const prepared = { ...entered, shell };
+  let observed = { atUs: Number.NEGATIVE_INFINITY, changedAtUs: Number.NEGATIVE_INFINITY };
+  let requestedAtUs: number | undefined;
+  /** Numbers of the last observation that began and of the last one that was applied; requests make them overlap. */
+  const observations = { begun: 0, applied: 0 };
   let hinted: { readonly atMs: number; readonly typed: number } | undefined;
-  const typed = () => prepared.shell.history();
+  const typed = () => shell.history();
   let state: RunState = {
     stepIndex: 0,
     farthest: 0,
@@ -128,6 +152,7 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     remarks: [],
     isMirrorDeleted: false,
     weak: [],
+    overtaken: [],
     cause: undefined,
     solved: [],
     shortCut: undefined,
@@ -137,30 +162,85 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
   state = fitted(state, kept?.stepIds, lesson);
 
   const step = () => lesson.steps[state.stepIndex]!;
-  const set = (change: (draft: Draft) => void) => {
-    state = produce(state, change as (draft: RunState) => void);
+  const set = (change: (draft: Draft<RunState>) => void) => {
+    state = produce(state, change);
   };
-  const unsolved = () => Object.keys(lesson.goals).filter((goal) => !state.solved.includes(goal));
-  const isMet = (goal: string) => state.goals[goal]?.met === true && state.shortCut === undefined;
-  const situation = () => ({ given: state.hints, ...findingIn(prepared.world), typed: typed(), isMet });
-  /** Solved goals that are no longer checked → virtual time since when. They are checked again after a rewind to before that. */
-  const settled = new Map(state.solved.map((goal) => [goal, prepared.world.now]));
+  const unsolved = () => Object.keys(lesson.goals).filter((goal) => !run.state.solved.includes(goal));
+  const isMet = (goal: string) => run.state.goals[goal]?.since !== undefined;
+  const situation = () => ({ given: run.state.hints, ...findingIn(world), typed: activity.typed(), isMet });
+  /** Solved goals → virtual time since when. */
+  const solvedAt = new Map(state.solved.map((goal) => [goal, world.now]));
+  const isAsked = () => lesson.steps.slice(0, state.farthest + 1).some(({ goals }) => goals.length > 0);
+  /** Before the task, only the learner's own changes count: the text's commands may meet the goals on the way. */
+  const isGraded = () => isAsked() || activity.hasOwnChange();
 
-  const settle = (goal: string, now: number) => {
-    if (!settled.has(goal)) settled.set(goal, now);
-    if (!state.solved.includes(goal))
-      set((draft) => {
-        draft.solved.push(goal);
-      });
+  /** Takes back all that was concluded from the part of the history that is gone. */
+  const noticeRewind = () => {
+    const rewind = rewound();
+    if (rewind === undefined) return;
+    activity.forget(rewind);
+    witness.forgetDeletedPods();
+    observations.applied = ++observations.begun;
+    observed = { ...observed, atUs: Number.NEGATIVE_INFINITY };
+    requestedAtUs = undefined;
+    for (const [goal, atUs] of solvedAt) if (atUs > rewind.atUs) solvedAt.delete(goal);
+    set((draft) => {
+      for (const [id, goal] of Object.entries(state.goals)) draft.goals[id] = rewoundGoal(goal, rewind.atUs);
+      draft.solved = state.solved.filter((goal) => solvedAt.has(goal));
+      draft.shortCut = undefined;
+      draft.remarks = [];
+      draft.weak = [];
+      draft.isMirrorDeleted = false;
+    });
   };
 
-  /** A shortcut that was undone no longer counts. */
-  const firstViolation = async () => {
-    for (const forbidden of lesson.forbid) {
-      const taken = await violation(prepared.world, forbidden);
-      if (taken !== undefined) return taken;
-    }
-    return undefined;
+  /** Whether it is time for the checks that cost a copy of the cluster. */
+  const mayRequest = (now: number) => {
+    if (requestedAtUs === undefined) return true;
+    if (!isGraded()) return false;
+    const changedAtUs = activity.changedAtUs();
+    if (now - changedAtUs < busyUs || changedAtUs >= requestedAtUs) return true;
+    const isDue = ({ since, met, expectedAt }: GoalState) =>
+      since === undefined ? (expectedAt ?? Number.POSITIVE_INFINITY) <= now + SECOND : !met;
+    const isAllMet = run.isSolved() && Object.values(state.goals).every(({ met }) => met);
+    return Object.values(state.goals).some(isDue) || (!isAllMet && now - requestedAtUs >= idleUs);
+  };
+
+  /** @param isComplete  every goal and short cut was checked */
+  const record = (findings: ReadonlyMap<string, GoalFinding>, now: number, isComplete: boolean) =>
+    set((draft) => {
+      for (const [id, finding] of findings) {
+        const before = state.goals[id] ?? unseen;
+        const goal = updatedGoal(before, finding, now, lesson.goals[id]?.stableForSeconds ?? 0);
+        if (goal !== before) draft.goals[id] = goal;
+      }
+      if (!isComplete || !isGraded() || draft.shortCut !== undefined) return;
+      const done = tasksOf(lesson).filter((goals) => goals.every((id) => draft.goals[id]?.met === true));
+      for (const id of done.flat()) {
+        if (solvedAt.has(id)) continue;
+        solvedAt.set(id, now);
+        draft.solved.push(id);
+      }
+    });
+
+  /** Updates what follows from the goals: remarks, and which predictions can still be judged. */
+  const conclude = (weak: readonly string[]) => {
+    const isSolved = run.isSolved();
+    const isRepaired =
+      activity.hasOwnChange() &&
+      (isSolved ||
+        Object.values(state.goals).some((goal) => goal.wasOpen && (goal.since ?? goal.reason) !== undefined));
+    const awaited = awaitedPredictions(run);
+    const lists = {
+      weak,
+      remarks: isSolved ? [] : unaskedHints(lesson, situation()),
+      overtaken: [...state.overtaken.filter((id) => !awaited.includes(id)), ...(isRepaired ? awaited : [])].sort(),
+    };
+    set((draft) => {
+      for (const name of ['weak', 'remarks', 'overtaken'] as const)
+        if (lists[name].join() !== state[name].join()) draft[name] = [...lists[name]];
+      draft.isMirrorDeleted = !isSolved && witness.deletedPods().some((pod) => isOnlyMirror(world, pod));
+    });
   };
 
   const run: Run = {
@@ -169,6 +249,7 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     },
     prepared,
     get state() {
+      noticeRewind();
       return state;
     },
     next: () =>
@@ -189,20 +270,19 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
         draft.answers[id] = option;
       });
     },
+    currentHints: () => currentHints(lesson, situation()),
     hintInMs() {
-      if (state.isSolutionShown || run.isSolved()) return Number.POSITIVE_INFINITY;
+      if (state.isSolutionShown || run.isSolved() || !nextHint(lesson, situation())) return Number.POSITIVE_INFINITY;
       if (hinted === undefined || typed().length > hinted.typed) return 0;
       return Math.max(0, hinted.atMs + hintPauseMs - clock());
     },
     hint() {
-      if (run.hintInMs() > 0) return false;
-      const hint = nextHint(lesson, situation());
+      const hint = run.hintInMs() > 0 ? undefined : nextHint(lesson, situation());
+      if (hint === undefined) return false;
       hinted = { atMs: clock(), typed: typed().length };
-      if (hint === undefined) run.peek();
-      else
-        set((draft) => {
-          draft.hints.push(hint.say);
-        });
+      set((draft) => {
+        draft.hints.push(hint.say);
+      });
       return true;
     },
     peek: () =>
@@ -214,6 +294,7 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     saw: (texts) => witness.seen(texts),
     shown: ({ shownBy }) => witness.shown(shownBy),
     hasRun: (line) => witness.hasRun(line),
+    holds: (conditions) => allHold(conditions, situation()),
     nameCause(cause) {
       if (run.isSolved()) return;
       set((draft) => {
@@ -222,60 +303,68 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     },
     rewrite(next) {
       state = fitted(state, stepIdsOf(lesson), next);
-      for (const goal of settled.keys()) if (!state.solved.includes(goal)) settled.delete(goal);
+      for (const goal of solvedAt.keys()) if (!state.solved.includes(goal)) solvedAt.delete(goal);
+      observations.applied = ++observations.begun;
+      requestedAtUs = undefined;
       lesson = next;
       witness = createEvidenceRecorder(next);
     },
     async observe() {
-      const { now } = prepared.world;
-      if (now - observedAt < SECOND && now >= observedAt) return false;
-      observedAt = now;
-      const before = state;
-      for (const [goal, since] of settled) if (now < since) settled.delete(goal);
-      // Goals that send requests are checked only after the learner has seen the task, then on every page.
-      const isAsked = lesson.steps.slice(0, state.farthest + 1).some(({ goals }) => goals.length > 0);
-      for (const [id, { predicate, stableForSeconds }] of Object.entries(lesson.goals)) {
-        if (settled.has(id) || (!isPassive(predicate) && !isAsked)) continue;
-        const finding = await check(prepared.world, predicate);
-        // A request that fails takes long: a later observation may have solved the goal in the meantime.
-        if (settled.has(id)) continue;
-        set((draft) => {
-          draft.goals[id] = updatedGoal(state.goals[id], finding, now, stableForSeconds);
-        });
+      const before = run.state;
+      const [now, changedAtUs] = [world.now, activity.changedAtUs()];
+      if (now - observed.atUs < SECOND && changedAtUs === observed.changedAtUs) return false;
+      observed = { atUs: now, changedAtUs };
+      const number = ++observations.begun;
+      const isOutdated = () => {
+        noticeRewind();
+        return observations.applied > number;
+      };
+      const findings = new Map<string, GoalFinding>();
+      const checkGoals = async (withRequests: boolean) => {
+        for (const id of Object.keys(lesson.goals))
+          if (sendsRequests(lesson, id) === withRequests)
+            findings.set(id, await checkGoal(lesson, id, (predicate) => check(world, predicate)));
+      };
+      await checkGoals(false);
+      // A task may be complete now: its other goals and the short cuts must be up to date.
+      const isNews = [...findings].some(([id, { met }]) => met !== isMet(id));
+      const isComplete = mayRequest(now) || (isNews && isGraded()) || (isAsked() && isUnrecorded(lesson, state));
+      if (isComplete) {
+        requestedAtUs = now;
+        await checkGoals(true);
       }
-      if (isAsked && settled.size < Object.keys(lesson.goals).length) {
-        const taken = await firstViolation();
-        set((draft) => {
-          draft.shortCut = taken;
-        });
-        for (const goals of tasksOf(lesson)) if (goals.every(isMet)) for (const goal of goals) settle(goal, now);
-      }
-      const remarks = run.isSolved() ? [] : unaskedHints(lesson, situation());
-      const weak = run.isSolved() ? await weakFixRemarks(lesson, situation()) : [];
-      const isMirrorDeleted = !run.isSolved() && witness.deletedPods().some((pod) => isOnlyMirror(prepared.world, pod));
-      if (remarks.join() !== state.remarks.join() || weak.join() !== state.weak.join())
-        set((draft) => {
-          draft.remarks = [...remarks];
-          draft.weak = [...weak];
-        });
-      if (isMirrorDeleted !== state.isMirrorDeleted)
-        set((draft) => {
-          draft.isMirrorDeleted = isMirrorDeleted;
-        });
+      const shortCut = isComplete && isGraded() ? await firstShortCut(world, lesson) : state.shortCut;
+      if (isOutdated()) return state !== before;
+      observations.applied = number;
+      set((draft) => {
+        if (shortCut?.en !== state.shortCut?.en) draft.shortCut = shortCut;
+      });
+      record(findings, now, isComplete);
+      const isFixed = run.isSolved() && shortCut === undefined && Object.keys(lesson.goals).every(isMet);
+      const weak = !isFixed ? [] : isComplete ? await weakFixRemarks(lesson, situation()) : state.weak;
+      if (!isOutdated()) conclude(weak);
       return state !== before;
     },
     async lookAhead(isWanted) {
-      const open = Object.entries(lesson.goals).filter(([id]) => !state.solved.includes(id));
-      const expected = await lookAhead(prepared.world, Object.fromEntries(open), isWanted);
+      const open = unsolved();
+      const goals = Object.fromEntries(Object.entries(lesson.goals).filter(([id]) => open.includes(id)));
+      const expected = await lookAhead(world, { goals, weak: lesson.weak }, isWanted);
       set((draft) => {
-        for (const [id] of open) draft.goals[id] = { ...(draft.goals[id] ?? unseen), expectedAt: expected[id] };
+        for (const [id, goal] of Object.entries(draft.goals))
+          if (goal.expectedAt !== expected[id]) goal.expectedAt = expected[id];
       });
     },
-    keep: () => ({ state, stepIds: stepIdsOf(lesson), typed: typed(), witness: witness.keep() }),
+    keep: () => ({
+      state: run.state,
+      stepIds: stepIdsOf(lesson),
+      typed: typed(),
+      activity: activity.keep(),
+      witness: witness.keep(),
+    }),
     isStepDone() {
       const { ask, goals, id } = step();
       return (
-        (ask === undefined || state.answers[id] !== undefined) && goals.every((goal) => state.solved.includes(goal))
+        (ask === undefined || state.answers[id] !== undefined) && goals.every((goal) => run.state.solved.includes(goal))
       );
     },
     isSolved: () => unsolved().length === 0 && Object.keys(lesson.goals).length > 0,
@@ -313,48 +402,21 @@ function tasksOf({ goals, steps }: Lesson): readonly (readonly string[])[] {
   return [...named, Object.keys(goals).filter((goal) => !named.some((each) => each.includes(goal)))];
 }
 
-/** The same shell, with its output also sent to the evidence recorder. */
-function recordingShell(shell: Shell, witness: () => EvidenceRecorder): Shell {
-  return {
-    ...shell,
-    async run(line, write, signal) {
-      const hear = (output: string) => {
-        witness().hear(output);
-        write(output);
-      };
-      const exitCode = await shell.run(line, hear, signal);
-      witness().ran(line);
-      return exitCode;
-    },
-  };
+/** True if all goals of a task are met but it is not recorded as solved, as when they were met before it was set. */
+function isUnrecorded(lesson: Lesson, { goals, solved, shortCut }: RunState): boolean {
+  const isDone = (task: readonly string[]) =>
+    task.every((id) => goals[id]?.met) && task.some((id) => !solved.includes(id));
+  return shortCut === undefined && tasksOf(lesson).some(isDone);
 }
 
-type Draft = { -readonly [K in keyof RunState]: RunState[K] } & {
-  answers: Record<string, string>;
-  hints: string[];
-  goals: Record<string, GoalState>;
-  solved: string[];
-  remarks: string[];
-  weak: string[];
-};
+/** True for a command that the steps before the first task show. All languages show the same commands. */
+function isFromText({ steps, texts }: Lesson, line: string): boolean {
+  const task = steps.findIndex(({ goals }) => goals.length > 0);
+  const shown = steps.slice(0, Math.max(0, task)).flatMap(({ id }) => commandsIn(texts.en.steps[id] ?? ''));
+  return shown.some((command) => oneBlank(command) === oneBlank(line));
+}
 
-function updatedGoal(
-  before: GoalState | undefined,
-  finding: Finding,
-  now: number,
-  stableForSeconds: number,
-): GoalState {
-  const { expectedAt = 0 } = before ?? {};
-  if (!finding.met)
-    return {
-      since: undefined,
-      detail: finding.detail,
-      met: false,
-      wasOpen: true,
-      expectedAt: expectedAt > now ? expectedAt : undefined,
-    };
-  const wasOpen = before?.wasOpen === true;
-  // After a rewind this time may be in the future.
-  const since = before?.since === undefined || before.since > now ? now : before.since;
-  return { since, detail: finding.detail, met: now - since >= stableForSeconds * SECOND, wasOpen };
+/** Older files have only the shell's history. */
+function activityIn(typed: readonly string[]): KeptActivity {
+  return { commands: typed.map((line) => ({ line, inputs: 0 })) };
 }

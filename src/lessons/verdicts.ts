@@ -1,6 +1,6 @@
 /**
  * Verdicts on answers: whether an answer was right given what the learner had seen, and when to show that. Never before the learner can see
- * the outcome, and at the latest where the lesson explains it.
+ * the outcome, and at the latest where the lesson explains it. A prediction gets none if this cluster did something else than the script.
  */
 
 import { commandsIn } from './commands-in.ts';
@@ -15,18 +15,44 @@ export interface Verdict {
   readonly isRight: boolean;
   /** The printed line that shows it; '' if there is none. */
   readonly seen: string;
+  /** A prediction whose outcome the learner did not bring about: the answer is what would have happened. */
+  readonly isUntried: boolean;
 }
 
-/** @returns the verdict on this step's answer; undefined without an answer */
+/** @returns the verdict on this step's answer; undefined without an answer, or if this cluster does not bear it out */
 export function verdictOn(run: Run, question: string): Verdict | undefined {
-  const ask = run.lesson.steps.find(({ id }) => id === question)?.ask;
+  const index = run.lesson.steps.findIndex(({ id }) => id === question);
+  const ask = run.lesson.steps[index]?.ask;
   const chosen = run.state.answers[question];
-  if (ask === undefined || chosen === undefined) return undefined;
+  if (ask === undefined || chosen === undefined || isVoid(run, index)) return undefined;
   const other = ask.also.find(({ answer }) => answer === chosen);
   const seenEarlier = other && run.saw(other.evidence);
   const isRight = chosen === ask.answer || seenEarlier !== undefined;
   const seen = seenEarlier ?? (isHypothesis(ask) ? run.seen(ask) : run.shown(ask)) ?? '';
-  return { question, chosen, answer: isRight ? chosen : ask.answer, isRight, seen };
+  const isOnLastPage = observedAt(run.lesson, index) === run.lesson.steps.length - 1;
+  const isTried = seen !== '' || ask.testedBy !== undefined || (!isOnLastPage && hasShown(run, index));
+  const isUntried = !isHypothesis(ask) && !isTried;
+  return { question, chosen, answer: isRight ? chosen : ask.answer, isRight, seen, isUntried };
+}
+
+/** True for a prediction that the learner's repair overtook or did not test, or whose command printed something else. */
+function isVoid(run: Run, question: number): boolean {
+  const { id = '', ask } = run.lesson.steps[question] ?? {};
+  if (ask === undefined || isHypothesis(ask)) return false;
+  if (run.state.overtaken.includes(id)) return true;
+  if (ask.testedBy !== undefined) return !run.holds(ask.testedBy);
+  const command = showingCommand(run.lesson, question);
+  return ask.shownBy.length > 0 && run.shown(ask) === undefined && command !== undefined && run.hasRun(command);
+}
+
+/** @returns the ids of the predictions about the broken cluster whose outcome the learner has not seen yet */
+export function awaitedPredictions(run: Run): readonly string[] {
+  const { steps } = run.lesson;
+  const repair = steps.findIndex(({ goals }) => goals.length > 0);
+  return steps.flatMap(({ id, ask }, index) => {
+    if (ask === undefined || isHypothesis(ask) || observedAt(run.lesson, index) >= repair) return [];
+    return run.state.answers[id] !== undefined && hasShown(run, index) ? [] : [id];
+  });
 }
 
 /** @returns the verdicts on earlier answers to show on this page */

@@ -1,6 +1,6 @@
 /**
  * Verifies a lesson: the goals are unmet at the start and stay so without action; every solution meets them without a forbidden shortcut,
- * no decoy does; weak fixes work and trigger their remarks; all commands in the texts run.
+ * no decoy does; weak fixes trigger their remarks, and pass unless they keep a goal open; all commands in the texts run.
  */
 import type { Files } from '../platform/files.ts';
 import type { Gateway } from '../shell/gateway.ts';
@@ -9,6 +9,7 @@ import { commandsIn } from './commands-in.ts';
 import { isCreated } from './created.ts';
 import { commandsAt, readingSeconds } from './demonstration.ts';
 import { createEvidenceRecorder } from './evidence.ts';
+import { checkGoal } from './goal-check.ts';
 import { check } from './goals.ts';
 import { firstShortCut, stableSeconds, unmetIn } from './goals-in-copy.ts';
 import { findingIn, weakFixRemarks } from './hints.ts';
@@ -113,9 +114,17 @@ export async function runTrial({ lesson, seed, withTexts }: Trial, files?: Files
     const left = await leftBehind(prepared, lesson, script);
     say(`solution ${index + 1} needs no remark`, left.length === 0, left.join(', '));
   }
-  for (const { say: remark, run: script } of lesson.weak) {
+  for (const { say: remark, run: script, keepsOpen } of lesson.weak) {
     const prepared = again();
     const output = await type(prepared, script);
+    if (keepsOpen !== undefined) {
+      const isSaid = await bringsReason(prepared, lesson, keepsOpen, remark);
+      const detail = isSaid ? '' : `${(await unmet(prepared, lesson)) || 'every goal is met'}; ${output}`;
+      say(`weak fix ${remark} brings its remark`, isSaid, detail);
+      const passes = await metWithin(prepared, lesson, WATCH_SECONDS);
+      say(`weak fix ${remark} does not pass`, !passes, passes ? script.join('; ') : '');
+      continue;
+    }
     const cut = await shortCut(prepared, lesson);
     const met = await metWithin(prepared, lesson, PATIENCE_SECONDS);
     const detail = met ? (cut ?? '') : `${await unmet(prepared, lesson)}; ${output}`;
@@ -208,6 +217,20 @@ async function metWithin(prepared: Prepared, lesson: Lesson, seconds: number): P
   return false;
 }
 
+/** True if the goal shows this remark as its reason before it has held long enough to count. */
+async function bringsReason({ world }: Prepared, lesson: Lesson, id: string, remark: string): Promise<boolean> {
+  const end = world.now + PATIENCE_SECONDS * SECOND;
+  let since: number | undefined;
+  while (world.now < end) {
+    const { met, reason } = await checkGoal(lesson, id, (predicate) => check(world, predicate));
+    if (reason === remark) return true;
+    since = met ? (since ?? world.now) : undefined;
+    if (since !== undefined && world.now - since >= (lesson.goals[id]?.stableForSeconds ?? 0) * SECOND) return false;
+    world.advance(LOOK_SECONDS * SECOND);
+  }
+  return false;
+}
+
 /** Keys of the remarks that this fix triggers. */
 function leftBehind({ world }: Prepared, lesson: Lesson, typed: readonly string[]): Promise<readonly string[]> {
   return weakFixRemarks(lesson, { given: [], ...findingIn(world), typed, isMet: () => true });
@@ -215,9 +238,9 @@ function leftBehind({ world }: Prepared, lesson: Lesson, typed: readonly string[
 
 async function unmet({ world }: Prepared, lesson: Lesson): Promise<string> {
   const texts: string[] = [];
-  for (const [id, { predicate }] of Object.entries(lesson.goals)) {
-    const { met, detail } = await check(world, predicate);
-    if (!met) texts.push(`${id}: ${detail.en}`);
+  for (const id of Object.keys(lesson.goals)) {
+    const { met, detail, reason } = await checkGoal(lesson, id, (predicate) => check(world, predicate));
+    if (!met) texts.push(`${id}: ${reason === undefined ? detail.en || 'not met' : `kept open by weak fix ${reason}`}`);
   }
   return texts.join(', ');
 }

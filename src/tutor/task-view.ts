@@ -12,14 +12,17 @@ export interface GoalView {
   readonly text: string;
   /** `kept`: it has been true from the start and must stay true. */
   readonly state: 'holding' | 'kept' | 'met' | 'open';
-  /** Why it is not met yet, or how long it must still hold. */
+  /** What is found instead, or how long it must still hold; may be empty. */
   readonly detail: string;
+  /** Why the learner's fix leaves the sentence false, Markdown. Only for an open goal. */
+  readonly reason?: string;
   /** Seconds until it will be met without further action, if that is predicted. */
   readonly comesInSeconds?: number;
 }
 
 export interface QuestionView {
-  readonly options: readonly { readonly id: string; readonly text: string }[];
+  /** In the order to show. `place`: the option's index in `lesson.yaml`, which is the same for every seed. */
+  readonly options: readonly { readonly id: string; readonly text: string; readonly place?: number }[];
   readonly chosen: string | undefined;
   /** The right answer; undefined until it may be shown. */
   readonly answer: string | undefined;
@@ -41,4 +44,6 @@ export interface VerdictView {
   readonly isRight: boolean;
   /** The output line that shows it; may be empty. */
   readonly seen: string;
+  /** A prediction that was not tried in this cluster: the answer is what would happen, not what happened. */
+  readonly isUntried?: boolean;
 }

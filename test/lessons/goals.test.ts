@@ -34,18 +34,15 @@ test('a path of the API server that leads to a kubelet is answered only if its p
   await enter(world).shell.runScript('ssh node-1 iptables -A INPUT -p tcp --dport 10250 -j DROP');
   expect(await check(world, { kind: 'answers', path })).toEqual({
     met: false,
-    detail: { en: `Nobody answers at ${path}.`, es: `En ${path} no contesta nadie.` },
+    detail: { en: 'Nobody answers.', es: 'No contesta nadie.' },
   });
 });
 
-test('an unmet goal does not print the setting that the learner has to find', async () => {
+test('an unmet goal names no field, file or value that the learner has to find', async () => {
   const world = await bootedWorld(NAMED_CLUSTERS.single, 1);
   await enter(world).shell.runScript('kubectl create configmap press --from-literal=paper=A4');
-  const field = await check(world, { kind: 'object', target: 'configmap/press', path: 'data.paper', equals: 'A3' });
-  expect(field.detail).toEqual({
-    en: 'data.paper of configmap/press is A4.',
-    es: 'data.paper de configmap/press es A4.',
-  });
-  const file = await check(world, { kind: 'file', host: 'node-1', path: '/etc/hosts', has: 'printer' });
-  expect(file.detail).toEqual({ en: 'node-1:/etc/hosts is not right yet.', es: 'node-1:/etc/hosts aún no está bien.' });
+  const silent = { met: false, detail: { en: '', es: '' } };
+  for (const path of ['data.paper', 'data.ink'])
+    expect(await check(world, { kind: 'object', target: 'configmap/press', path, equals: 'A3' })).toEqual(silent);
+  expect(await check(world, { kind: 'file', host: 'node-1', path: '/etc/hosts', has: 'printer' })).toEqual(silent);
 });

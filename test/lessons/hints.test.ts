@@ -22,7 +22,7 @@ beforeAll(async () => {
 const begin = () => createRun(lesson, enter(start.world.fork()), () => nowMs);
 const type = (run: Run, line: string) => run.prepared.shell.run(line, () => {}, new AbortController().signal);
 
-test('hints come one by one up to the solution, with a pause that ends when the learner runs a command', async () => {
+test('hints come one by one and never show the solution, with a pause that ends when the learner runs a command', async () => {
   const run = begin();
   expect(run.hint()).toBe(true);
   expect(run.hint()).toBe(false);
@@ -32,8 +32,8 @@ test('hints come one by one up to the solution, with a pause that ends when the 
   expect(run.hint()).toBe(true);
   expect(run.state.hints).toEqual(['where', 'who', 'command']);
   nowMs += 20_000;
-  expect(run.hint()).toBe(true);
-  expect(run.state.isSolutionShown).toBe(true);
+  expect(run.hint()).toBe(false);
+  expect(run.state.isSolutionShown).toBe(false);
   expect(run.hintInMs()).toBe(Number.POSITIVE_INFINITY);
 });
 

@@ -1,4 +1,4 @@
-/** A solved lesson is reported as solved, whatever page is open and whatever happens to the cluster later. */
+/** A solved lesson is reported as solved, whatever page is open, until the repair is undone. */
 import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, test, vi } from 'vitest';
 import * as goals from '../../src/lessons/goals.ts';
@@ -7,7 +7,7 @@ import { loadLessons } from '../../src/lessons/load.ts';
 import { enter, type Prepared, prepare } from '../../src/lessons/prepare.ts';
 import { createRun, type Run } from '../../src/lessons/run.ts';
 import { nodeFiles } from '../../src/node/files.ts';
-import { viewOf } from '../../src/tutor/lessons/lesson-view.ts';
+import { stepAfterRepair, viewOf } from '../../src/tutor/lessons/lesson-view.ts';
 
 const second = 1_000_000;
 let lesson: Lesson;
@@ -65,19 +65,62 @@ test('a repair after opening the last page counts', async () => {
   expect(run.isFinished()).toBe(true);
 });
 
-test('a solved lesson stays solved when the cluster breaks again or is rewound', async () => {
+test('a solved lesson stays solved when the cluster breaks again, but its goal is not shown as met', async () => {
   const run = atTheTask();
-  const broken = run.prepared.world.now;
   await type(run, ...(lesson.solutions[0] ?? []));
   await live(run, 15);
   expect([run.isStepDone(), goalStates(run)]).toEqual([true, ['met']]);
-  await type(run, 'kubectl delete service web');
+  await type(run, 'kubectl scale deployment web --replicas=0');
   await live(run, 5);
-  run.prepared.world.rewind(broken);
-  await live(run, 3);
-  expect(goalStates(run)).toEqual(['open']);
+  expect([run.isSolved(), goalStates(run)]).toEqual([true, ['open']]);
   run.next();
   expect(run.isFinished()).toBe(true);
+});
+
+test('undoing the repair opens the goal at once, and it can be met again', async () => {
+  const run = atTheTask();
+  const { world } = run.prepared;
+  const [atUs, inputs] = [world.now, world.inputs.length];
+  await type(run, ...(lesson.solutions[0] ?? []));
+  await live(run, 15);
+  world.rewind(atUs, inputs);
+  expect([run.isSolved(), run.isStepDone(), goalStates(run)]).toEqual([false, false, ['open']]);
+  await type(run, ...(lesson.solutions[0] ?? []));
+  await live(run, 15);
+  expect([run.isSolved(), goalStates(run)]).toEqual([true, ['met']]);
+});
+
+test("the shell's rewind opens the goal too, even if more time has passed since", async () => {
+  const run = atTheTask();
+  await live(run, 10);
+  await type(run, ...(lesson.solutions[0] ?? []));
+  await live(run, 15);
+  await type(run, 'rewind 20s; sleep 60');
+  expect([run.isSolved(), goalStates(run)]).toEqual([false, ['open']]);
+});
+
+test('a repair at the first step is noticed', async () => {
+  const run = createRun(lesson, enter(start.world.fork()));
+  await live(run, 2);
+  expect(stepAfterRepair(run)).toBeUndefined();
+  await type(run, ...(lesson.solutions[0] ?? []));
+  await live(run, 15);
+  expect(stepAfterRepair(run)).toBe(lesson.steps.findIndex(({ id }) => id === 'fix') + 1);
+  while (viewOf(run, 0, 'en').kind !== 'do') run.next();
+  expect(stepAfterRepair(run)).toBeUndefined();
+});
+
+test.each([
+  ['before the task', () => createRun(lesson, enter(start.world.fork())), 0],
+  ['at the task', atTheTask, 6],
+])('an idle lesson keeps its state and rarely copies the cluster %s', async (_, begin, copies) => {
+  const run = begin();
+  await live(run, 1);
+  const { state } = run;
+  const fork = vi.spyOn(run.prepared.world, 'fork');
+  await live(run, 60);
+  expect(run.state).toBe(state);
+  expect(fork).toHaveBeenCalledTimes(copies);
 });
 
 test('no hints are offered once the task is done', async () => {

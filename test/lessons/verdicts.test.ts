@@ -84,7 +84,7 @@ test('a wrong hypothesis gets its verdict when the lesson is solved', async () =
   run.next();
   await live(run, 2);
   expect(view().goals.map(({ state }) => state)).toEqual(['kept', 'open', 'kept']);
-  expect(view('es').goals[1]?.detail).toMatch(/^\d de 3 pods de deployment\/web tienen la versión nueva\.$/);
+  expect(view('es').goals[1]?.detail).toMatch(/^\d de 3 pods son de la versión nueva\.$/);
   await type(run, run.lesson.solutions[0]![0]!);
   await live(run, 60);
   expect(view().goals.map(({ state }) => state)).toEqual(['met', 'met', 'met']);
@@ -93,12 +93,12 @@ test('a wrong hypothesis gets its verdict when the lesson is solved', async () =
   expect(view().question).toMatchObject({ chosen: 'busy', answer: 'itself', isOpen: false });
 }, 60_000);
 
-test('a forbidden shortcut is reported once, and each goal keeps its own state', async () => {
+test('a forbidden shortcut is reported once, and no goal counts meanwhile', async () => {
   const { run, view } = await open('service-selector');
   goTo(run, 'fix');
   await type(run, 'kubectl label pods -l app=web app=wbe --overwrite');
   await live(run, 12);
-  expect(view().goals).toMatchObject([{ state: 'met' }]);
+  expect(view().goals).toMatchObject([{ state: 'open', detail: '' }]);
   expect(view().shortCut).toMatch(/^web-\S+ belongs to no controller any more/);
   expect(run.isSolved()).toBe(false);
 }, 60_000);
@@ -107,7 +107,7 @@ test('a weak fix counts as solved, with a remark', async () => {
   const { run, view } = await open('rbac-forbidden');
   goTo(run, 'fix');
   await live(run, 2);
-  expect(view().goals[0]?.detail).toBe('robot may not list pods in shop.');
+  expect(view().goals[0]?.detail).toBe('It is forbidden.');
   await type(run, 'kubectl create rolebinding robot-views -n shop --clusterrole=view --serviceaccount=shop:robot');
   await live(run, 6);
   run.next();

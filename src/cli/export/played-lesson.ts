@@ -2,6 +2,7 @@
 
 import { demonstrate, demonstrationOf, goalLimitUs } from '../../lessons/demonstration.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
+import { optionOrder } from '../../lessons/option-order.ts';
 import { prepare } from '../../lessons/prepare.ts';
 import { createRun, type Run } from '../../lessons/run.ts';
 import { nodeFiles } from '../../node/files.ts';
@@ -54,7 +55,9 @@ export async function playLesson(lesson: Lesson, language: Language): Promise<Pl
       const option = (name: string) => words.options[`${id}/${name}`] ?? name;
       blocks.push({
         kind: 'list',
-        items: ask.options.map((name) => `${name === ask.answer ? '✓ ' : ''}${option(name)}`),
+        items: optionOrder(lesson, { id, ask }, lesson.world.seed).map(
+          (name) => `${name === ask.answer ? '✓ ' : ''}${option(name)}`,
+        ),
       });
       run.answer(ask.answer);
     }

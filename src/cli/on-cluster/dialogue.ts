@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { nextHint, type Situation, weakFixRemarks } from '../../lessons/hints.ts';
 import type { Predicate } from '../../lessons/lesson.ts';
+import { optionOrder } from '../../lessons/option-order.ts';
 import { simulatedCommandIn } from '../../lessons/real/commands.ts';
 import { type Kubectl, lackOn } from '../../lessons/real/real-goals.ts';
 import { isObservable, type RealLesson } from '../../lessons/real/real-lesson.ts';
@@ -71,9 +72,10 @@ async function follow(dialogue: Dialogue, progress: Progress, line: string): Pro
   const { shell, language, lesson } = dialogue;
   const simulated = simulatedCommandIn(line);
   const { ask, id } = lesson.steps[progress.step]!;
+  const chosen = optionOrder(lesson, { id, ask }, lesson.world.seed)[Number(line) - 1];
   if (line.startsWith(':')) await tutorWord(dialogue, progress, line);
-  else if (ask?.options[Number(line) - 1] !== undefined) {
-    const mark = ask.options[Number(line) - 1] === ask.answer ? '✓' : '✗';
+  else if (ask !== undefined && chosen !== undefined) {
+    const mark = chosen === ask.answer ? '✓' : '✗';
     show(
       dialogue,
       `${mark} ${ON_CLUSTER_TEXT[language].answer(lesson.texts[language].options[`${id}/${ask.answer}`] ?? ask.answer)}`,
@@ -132,7 +134,7 @@ function showStep(dialogue: Dialogue, { step: index }: Progress): void {
   show(dialogue, steps[id] ?? '');
   if (index === 0 && lesson.changeLog.length > 0)
     shell.say([`\n${text.changeLog}`, ...lesson.changeLog.map((entry) => entry[language])].join('\n· '));
-  for (const [number, option] of (ask?.options ?? []).entries())
+  for (const [number, option] of optionOrder(lesson, { id, ask }, lesson.world.seed).entries())
     shell.say(`  ${number + 1}. ${(options[`${id}/${option}`] ?? option).replaceAll('`', '')}`);
   showGoals(dialogue, goals);
 }
@@ -141,10 +143,12 @@ function showGoals({ shell, lesson, language, watch }: Dialogue, goals: readonly
   const states = textFor(language).lesson.goal;
   for (const goal of goals) {
     const lack = watch.lackOf(goal)?.[language];
-    const state = lack === undefined ? states[watch.isMet(goal) ? 'met' : 'holding'] : `${states.open}: ${lack}`;
-    shell.say(
-      `${watch.isMet(goal) ? '✓' : '✗'} ${(lesson.texts[language].goals[goal] ?? goal).replaceAll('`', '')} (${state})`,
-    );
+    const isOpen = lack !== undefined || watch.shortCut() !== undefined;
+    const state = isOpen
+      ? [states.open, lack].filter(Boolean).join(': ')
+      : states[watch.isMet(goal) ? 'met' : 'holding'];
+    const line = `${watch.isMet(goal) ? '✓' : '✗'} ${lesson.texts[language].goals[goal] ?? goal} (${state})`;
+    shell.say(line.replaceAll('`', '').replaceAll('\n', ' '));
   }
 }
 
@@ -162,6 +166,7 @@ async function tellNews(dialogue: Dialogue, progress: Progress): Promise<void> {
 
 async function showHint(dialogue: Dialogue, progress: Progress): Promise<void> {
   const { lesson, language, shell } = dialogue;
+  await dialogue.watch.observe();
   const hint = nextHint(lesson, await situationOf(dialogue, progress));
   if (hint === undefined) return shell.say(textFor(language).lesson.noHint);
   progress.hints.push(hint.say);
@@ -180,7 +185,16 @@ async function situationOf(
       () => false,
     ));
   const holding = new Set<Predicate>();
-  for (const condition of [...lesson.hints, ...lesson.weak].flatMap(({ when }) => when))
+  for (const condition of [
+    ...lesson.hints.flatMap(({ when, until = [] }) => [...when, ...until]),
+    ...lesson.weak.flatMap(({ when }) => when),
+  ])
     if (condition.kind === 'world' && (await tries(condition.predicate))) holding.add(condition.predicate);
-  return { given: hints, typed, isMet: watch.isMet, finds: (predicate) => holding.has(predicate), tries };
+  return {
+    given: hints,
+    typed,
+    isMet: (goal) => watch.lackOf(goal) === undefined,
+    finds: (predicate) => holding.has(predicate),
+    tries,
+  };
 }

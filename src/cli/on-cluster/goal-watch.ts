@@ -1,5 +1,6 @@
 /** Follows the goals of a lesson on a real cluster. */
-import type { LocalizedText } from '../../lessons/findings.ts';
+import { type LocalizedText, localized } from '../../lessons/findings.ts';
+import { type Checker, checkGoal } from '../../lessons/goal-check.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { type Kubectl, lackOn, violationOn } from '../../lessons/real/real-goals.ts';
 
@@ -15,7 +16,8 @@ export interface GoalWatch {
   isSolved(): boolean;
 }
 
-export function watchGoals({ goals, forbid }: Lesson, kubectl: Kubectl): GoalWatch {
+export function watchGoals(lesson: Lesson, kubectl: Kubectl): GoalWatch {
+  const { goals, forbid, texts } = lesson;
   const lacks = new Map<string, LocalizedText | undefined>();
   const heldSinceMs = new Map<string, number>();
   const met = new Set<string>();
@@ -24,11 +26,20 @@ export function watchGoals({ goals, forbid }: Lesson, kubectl: Kubectl): GoalWat
   let observing = Promise.resolve();
   // A cluster that does not answer meets no goal.
   const failure = ({ message }: Error): LocalizedText => ({ en: message, es: message });
+  const check: Checker = async (predicate) => {
+    const lack = await lackOn(kubectl, predicate);
+    return { met: lack === undefined, detail: lack ?? localized((words) => words.nothing) };
+  };
+  const lackOf = async (id: string): Promise<LocalizedText | undefined> => {
+    const { met: holds, detail, reason } = await checkGoal(lesson, id, check);
+    if (reason !== undefined) return { en: texts.en.weak[reason] ?? '', es: texts.es.weak[reason] ?? '' };
+    return holds ? undefined : detail;
+  };
 
   async function observe(): Promise<void> {
     if (isSolved) return;
-    for (const [id, { predicate, stableForSeconds }] of Object.entries(goals)) {
-      const lack = await lackOn(kubectl, predicate).catch(failure);
+    for (const [id, { stableForSeconds }] of Object.entries(goals)) {
+      const lack = await lackOf(id).catch(failure);
       const nowMs = performance.now();
       lacks.set(id, lack);
       if (lack !== undefined) heldSinceMs.delete(id);

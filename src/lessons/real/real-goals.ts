@@ -1,6 +1,6 @@
 /** Checks a lesson's goals on a real cluster, with the same findings as in the simulation. It stores nothing there. */
 import type { KubeObject, Pod } from '../../sim/api/types.ts';
-import { at, objects } from '../../sim/kubectl/fields.ts';
+import { at, objects, text } from '../../sim/kubectl/fields.ts';
 import { partsOfTarget } from '../../sim/observe.ts';
 import { type LocalizedText, localized } from '../findings.ts';
 import { accessLack, accessReview, fieldLack, orphanAmong, podsLack, tooMuchAccess } from '../goals.ts';
@@ -9,8 +9,8 @@ import type { Forbidden, Predicate } from '../lesson.ts';
 /** Runs kubectl in the lesson's context and namespace. @returns its output @throws with its message if it fails */
 export type Kubectl = (words: readonly string[], stdin?: string) => Promise<string>;
 
-/** Prints the HTTP status of the URL in `$0`, with the client that the image has. */
-const FETCH = `if command -v curl >/dev/null; then curl -s -o /dev/null -m 3 -w 'HTTP/1.1 %{http_code}' "$0"; else wget -S -T 3 -O /dev/null "$0" 2>&1; fi; true`;
+/** Prints the HTTP status and the page of the URL in `$0`, with the client that the image has. */
+const FETCH = `if command -v curl >/dev/null; then curl -si -m 3 "$0"; else wget -S -T 3 -O - "$0" 2>&1; fi; true`;
 
 /** @returns what is missing; undefined if the predicate holds */
 export async function lackOn(kubectl: Kubectl, predicate: Predicate): Promise<LocalizedText | undefined> {
@@ -59,18 +59,23 @@ async function isAllowed(kubectl: Kubectl, asked: Parameters<typeof accessReview
   );
 }
 
-async function reachLack(kubectl: Kubectl, { from, to, status }: Extract<Predicate, { kind: 'reach' }>) {
+async function reachLack(kubectl: Kubectl, { from, to, status, says = '' }: Extract<Predicate, { kind: 'reach' }>) {
   const output = await kubectl(['exec', `pod/${partsOfTarget(from).name}`, '--', 'sh', '-c', FETCH, to]);
   const seen = Number(/HTTP\/[\d.]+ (\d{3})/.exec(output)?.[1] ?? 0);
-  if (seen === status) return undefined;
-  return localized((words) => (seen === 0 ? words.silent(to) : words.answered(to, seen)));
+  if (seen === status) return output.includes(says) ? undefined : localized((words) => words.otherPage);
+  return localized((words) => (seen === 0 ? words.silent : words.answered(seen)));
 }
 
-async function logLack(kubectl: Kubectl, { pods, has }: Extract<Predicate, { kind: 'log' }>) {
+async function logLack(kubectl: Kubectl, { pods, has, withinSeconds }: Extract<Predicate, { kind: 'log' }>) {
   const running = (await podsOn(kubectl)).filter(
     ({ metadata, status }) => `${metadata.namespace}/${metadata.name}`.startsWith(pods) && status?.phase === 'Running',
   );
-  for (const { metadata } of running)
-    if ((await kubectl(['logs', `pod/${metadata.name}`, '--all-containers'])).includes(has)) return undefined;
-  return localized((words) => words.logLacks(pods, has));
+  const since = withinSeconds === undefined ? [] : [`--since=${withinSeconds}s`];
+  for (const { metadata, status } of running) {
+    const startedMs = Date.parse(text(status?.containerStatuses?.[0], 'state', 'running', 'startedAt'));
+    if (withinSeconds !== undefined && Math.abs(Date.now() - startedMs) < withinSeconds * 1_000) return undefined;
+    const log = await kubectl(['logs', `pod/${metadata.name}`, '--all-containers', ...since]);
+    if (log !== '' && log.includes(has)) return undefined;
+  }
+  return localized((words) => words.logLacks);
 }

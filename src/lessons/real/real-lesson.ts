@@ -79,7 +79,7 @@ export function realLessonOf(given: Lesson, namespace: string): RealLesson | Obs
     .filter(({ name }) => files[name] !== '')
     .map(({ name }) => ['apply', '-f', name]);
   return {
-    lesson,
+    lesson: withObservableConditions(lesson, namespace),
     namespace,
     namespaceLabels: withPodSecurity(labels),
     files,
@@ -160,6 +160,14 @@ function staysInside(line: string, scope: Scope): boolean {
 function hasRealGoals({ goals, forbid }: Lesson, namespace: string): boolean {
   const conditions = [...Object.values(goals).map(({ predicate }) => predicate), ...forbid];
   return Object.keys(goals).length > 0 && conditions.every((condition) => isObservable(condition, namespace));
+}
+
+/** Leaves out the further conditions of goals, and the weak fixes, that kubectl cannot check. */
+function withObservableConditions(lesson: Lesson, namespace: string): Lesson {
+  const canSee = (predicate: Predicate) => isObservable(predicate, namespace);
+  const goals = Object.entries(lesson.goals).map(([id, goal]) => [id, { ...goal, and: goal.and?.filter(canSee) }]);
+  const weak = lesson.weak.filter(({ when }) => when.every((each) => !('predicate' in each) || canSee(each.predicate)));
+  return { ...lesson, goals: Object.fromEntries(goals), weak };
 }
 
 /** Whether kubectl can check it from what lies in the namespace. */

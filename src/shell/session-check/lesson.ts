@@ -13,9 +13,17 @@ const state = fields({
   remarks: optional(texts),
   isMirrorDeleted: optional(flag),
   weak: optional(texts),
+  overtaken: optional(texts),
   cause: optional(text),
   goals: mapOf(
-    fields({ since: optional(time), detail: localized, met: flag, wasOpen: flag, expectedAt: optional(time) }),
+    fields({
+      since: optional(time),
+      detail: localized,
+      reason: optional(text),
+      met: flag,
+      wasOpen: flag,
+      expectedAt: optional(time),
+    }),
   ),
   solved: texts,
   shortCut: optional(localized),
@@ -23,11 +31,13 @@ const state = fields({
 
 const witness = fields({ evidence: textMap, outcomes: textMap, commands: texts, deletedPods: optional(texts) });
 
+const activity = fields({ commands: listOf(fields({ line: text, inputs: count })), ownChange: optional(count) });
+
 export const lesson = fields({
   seed: count,
   describedAs: text,
   beganAtUs: time,
   inputsBefore: count,
-  run: fields({ state, stepIds: optional(texts), typed: texts, witness }),
+  run: fields({ state, stepIds: optional(texts), typed: texts, activity: optional(activity), witness }),
   commands: listOf(fields({ line: text, atUs: time, inputs: count })),
 });

@@ -1,5 +1,6 @@
 /** History of a cluster: marks on the timeline, views of past moments, and other branches left by a fork. */
 
+import { watchRewinds } from '../../lessons/rewinds.ts';
 import { oneSlice } from '../../shell/run-in-slices.ts';
 import { compareStates } from '../../sim/compare.ts';
 import { createMilestoneReader } from '../../sim/milestones.ts';
@@ -59,7 +60,7 @@ export function createHistory(
   let commands: TypedCommand[] = [...earlier];
   let others: Course[] = [];
   /** Marks from the lesson since the last `catchUp`. */
-  const noted: MarkView[] = [];
+  let noted: MarkView[] = [];
   let past: World | undefined;
   let journey: { readonly pieces: WorldInSteps; share: number } | undefined;
   let lookingAtUs: number | undefined;
@@ -78,9 +79,14 @@ export function createHistory(
   };
   /** While replaying to a moment, the previously shown world. */
   const shownNow = () => (lookingAtUs === undefined ? world : (past ?? world));
+  const rewound = watchRewinds(world);
+  /** Drops what came after the moment that the world was rewound to. The shell's `rewind` does not announce itself. */
   const forget = () => {
-    told = told.filter(({ atUs }) => atUs <= world.now);
-    commands = commands.filter(({ atUs, inputs }) => atUs <= world.now && inputs <= world.inputs.length);
+    const rewind = rewound();
+    if (!rewind) return;
+    told = told.filter(({ atUs }) => atUs <= rewind.atUs);
+    noted = noted.filter(({ atUs }) => atUs <= rewind.atUs);
+    commands = commands.filter(({ atUs, inputs }) => atUs <= rewind.atUs && inputs <= rewind.inputs);
     reader.skip(world.kernel.trace);
     cached = undefined;
   };
@@ -102,6 +108,7 @@ export function createHistory(
 
   return {
     get commands() {
+      forget();
       return commands;
     },
     get nowUs() {
@@ -129,6 +136,7 @@ export function createHistory(
       travel(performance.now() + atOnceMs);
     },
     marks() {
+      forget();
       const key = `${told.length} ${world.inputs.length} ${commands.length}`;
       if (cached?.key !== key) {
         const all = [...told, ...faultMarks(world), ...commandMarks(world, commands)];
@@ -161,12 +169,15 @@ export function createHistory(
       commands = [...other.commands];
     },
     note(kind, what) {
+      forget();
       noted.push({ atUs: world.now, kind, subject: '', what });
     },
     typed(line) {
+      forget();
       commands.push({ line, atUs: world.now, inputs: world.inputs.length });
     },
     catchUp() {
+      forget();
       const fresh = [...noted, ...reader.read(world.kernel.trace, world.kernel.state)];
       noted.length = 0;
       told.push(...fresh);
@@ -177,6 +188,7 @@ export function createHistory(
       return fresh[0];
     },
     lastChange() {
+      forget();
       const at = commands.findLastIndex(({ inputs }) =>
         world.inputs.slice(inputs).some(({ input }) => isChange(input)),
       );

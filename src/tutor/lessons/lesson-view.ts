@@ -2,6 +2,7 @@
 
 import { commandsIn } from '../../lessons/commands-in.ts';
 import { isCreated } from '../../lessons/created.ts';
+import { optionOrder } from '../../lessons/option-order.ts';
 import type { Run } from '../../lessons/run.ts';
 import { hasShown, isHypothesis, observedAt, type Verdict, verdictOn, verdictsAt } from '../../lessons/verdicts.ts';
 import type { GoalView, QuestionView, TaskView, VerdictView } from '../task-view.ts';
@@ -47,14 +48,14 @@ export function viewOf(run: Run, farthest: number, language: Language): LessonVi
     question: step.ask && questionOf(run, step.id, farthest, language),
     verdicts: verdictsAt(run, state.stepIndex).map((verdict) => verdictView(run, verdict, language)),
     goals: goals.map((id) => goalOf(run, id, language)),
-    shortCut: state.shortCut?.[language] ?? '',
+    shortCut: needsHelp || goals.length > 0 ? (state.shortCut?.[language] ?? '') : '',
     remarks: [
       ...(state.isMirrorDeleted && !asksForCause ? [textFor(language).learning.mirrorDeleted] : []),
       ...state.remarks.flatMap((key) => text.hints[key] ?? []),
       ...state.weak.flatMap((key) => text.weak[key] ?? []),
     ],
     changeLog: state.stepIndex === 0 || step.goals.length > 0 ? lesson.changeLog.map((entry) => entry[language]) : [],
-    hints: needsHelp ? state.hints.flatMap((key) => text.hints[key] ?? []) : [],
+    hints: needsHelp ? run.currentHints().flatMap((key) => text.hints[key] ?? []) : [],
     solution,
     commands: solution.length > 0 ? solution : [...skippedCommands, ...commandsIn(text.steps[step.id] ?? '')],
     missing: step.creates.filter(isMissing),
@@ -65,6 +66,13 @@ export function viewOf(run: Run, farthest: number, language: Language): LessonVi
     isSolved: run.isSolved(),
     isFinished: run.isFinished(),
   };
+}
+
+/** @returns the index of the step after the last task, if the learner has solved the lesson before reaching that task */
+export function stepAfterRepair(run: Run): number | undefined {
+  const { steps } = run.lesson;
+  const task = steps.findLastIndex(({ goals }) => goals.length > 0);
+  return run.isSolved() && run.state.farthest < task ? Math.min(task + 1, steps.length - 1) : undefined;
 }
 
 /** Markdown that lists the missing objects and the skipped commands that create them. */
@@ -98,16 +106,21 @@ function questionOf(run: Run, stepId: string, farthest: number, language: Langua
   const isRevealed = verdict !== undefined && (isShown || run.isSolved());
   const seen = isHypothesis(ask) ? (verdict?.seen ?? run.seen(ask) ?? '') : undefined;
   return {
-    options: ask.options.map((id) => ({ id, text: optionOf(run, stepId, id, language) })),
-    chosen: verdict?.chosen,
+    options: optionOrder(lesson, { id: stepId, ask }, run.prepared.world.seed).map((id) => ({
+      id,
+      text: optionOf(run, stepId, id, language),
+      place: ask.options.indexOf(id),
+    })),
+    chosen: state.answers[stepId],
     answer: isRevealed ? verdict.answer : undefined,
     explanation: '',
-    isOpen: verdict === undefined || (seen !== undefined && !isRevealed),
+    isOpen: state.answers[stepId] === undefined || (seen !== undefined && !isRevealed),
     seen,
   };
 }
 
-function verdictView(run: Run, { question, chosen, answer, isRight, seen }: Verdict, language: Language): VerdictView {
+function verdictView(run: Run, verdict: Verdict, language: Language): VerdictView {
+  const { question, chosen, answer, isRight, seen, isUntried } = verdict;
   const ask = run.lesson.steps.find(({ id }) => id === question)?.ask;
   return {
     isPrediction: ask !== undefined && !isHypothesis(ask),
@@ -115,6 +128,7 @@ function verdictView(run: Run, { question, chosen, answer, isRight, seen }: Verd
     answer: optionOf(run, question, answer, language),
     isRight,
     seen,
+    ...(isUntried && { isUntried }),
   };
 }
 
@@ -123,11 +137,18 @@ function optionOf({ lesson }: Run, stepId: string, option: string, language: Lan
 }
 
 function goalOf({ lesson, prepared, state }: Run, id: string, language: Language): GoalView {
-  const text = lesson.texts[language].goals[id] ?? id;
+  const { goals, weak } = lesson.texts[language];
+  const text = goals[id] ?? id;
   const goal = state.goals[id];
+  const detail = goal?.detail[language] ?? '';
+  // Nothing counts while a short cut is taken, and waiting does not help.
+  if (state.shortCut !== undefined) return { text, state: 'open', detail };
+  const reason = goal?.reason === undefined ? undefined : weak[goal.reason];
   if (goal?.since === undefined) {
     const comesInSeconds = Math.ceil(((goal?.expectedAt ?? 0) - prepared.world.now) / microsecondsPerSecond);
-    return { text, state: 'open', detail: goal?.detail[language] ?? '', ...(comesInSeconds > 0 && { comesInSeconds }) };
+    // A correct repair may pass through a state that looks like a weak one.
+    if (comesInSeconds > 0) return { text, state: 'open', detail, comesInSeconds };
+    return { text, state: 'open', detail, ...(reason !== undefined && { reason }) };
   }
   const together = lesson.steps.find(({ goals }) => goals.includes(id))?.goals ?? [id];
   const isCondition = !goal.wasOpen && !state.solved.includes(id);

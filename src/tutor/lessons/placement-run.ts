@@ -1,6 +1,7 @@
 /** The placement test, shown like a lesson beside the cluster of the first screen, in which the learner may try things out. */
 
 import type { Lesson } from '../../lessons/lesson.ts';
+import { optionOrder } from '../../lessons/option-order.ts';
 import { type PlacementTest, skippable } from '../../lessons/placement.ts';
 import type { SaveProblem } from '../../platform/save-problem.ts';
 import type { QuestionView } from '../task-view.ts';
@@ -11,11 +12,13 @@ export interface PlacementOptions {
   readonly test: PlacementTest;
   readonly lessons: readonly Lesson[];
   readonly cluster: ClusterProvider;
+  /** Decides the order of the options. */
+  readonly seed?: number;
   /** @returns the problem if saving failed */
   readonly save: (placed: readonly string[]) => SaveProblem | undefined;
 }
 
-export function createPlacementRun({ test, lessons, cluster, save }: PlacementOptions): LessonRun {
+export function createPlacementRun({ test, lessons, cluster, save, seed = 1 }: PlacementOptions): LessonRun {
   const { questions, texts } = test;
   let index = 0;
   let answers: Readonly<Record<string, string>> = {};
@@ -28,7 +31,11 @@ export function createPlacementRun({ test, lessons, cluster, save }: PlacementOp
     const { id, options, answer } = question;
     const chosen = answers[id];
     return {
-      options: options.map((option) => ({ id: option, text: texts[language].options[`${id}/${option}`] ?? option })),
+      options: optionOrder({ id: 'placement' }, { id, ask: question }, seed).map((option) => ({
+        id: option,
+        text: texts[language].options[`${id}/${option}`] ?? option,
+        place: options.indexOf(option),
+      })),
       chosen,
       answer: chosen === undefined ? undefined : answer,
       explanation: texts[language].notes[id] ?? '',
