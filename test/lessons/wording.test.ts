@@ -10,7 +10,7 @@ const lessonFiles = readdirSync(`${root}lessons-content`, { recursive: true, enc
   (name) => `${root}lessons-content/${name}`,
 );
 const screenWords = [
-  ...readdirSync(`${root}src/ui/text`).map((name) => `${root}src/ui/text/${name}`),
+  ...readdirSync(`${root}src/tutor/text`).map((name) => `${root}src/tutor/text/${name}`),
   ...readdirSync(`${root}src/why`).map((name) => `${root}src/why/${name}`),
 ];
 const english = [
