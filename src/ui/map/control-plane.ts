@@ -50,16 +50,35 @@ export function drawControlPlane(sketch: Sketch, view: ClusterView, form: Form):
   const isNarrow = width < narrow;
   const middle = Math.floor(width / 2);
   const wide = isFramed ? Math.min(30, Math.floor(width * 0.3)) : Math.floor(isNarrow ? (width - 3) / 2 : width * 0.3);
-  const [left, centre, right] = [0, isNarrow ? 0 : middle - Math.floor(wide / 2), width - wide];
+  const right = width - wide;
+  // Without a frame, the title of the API servers stands above the three lines that lead to them.
+  const centre = Math.max(0, middle - (isFramed ? Math.floor(wide / 2) : isNarrow ? 8 : 7));
+  const storeX = isNarrow ? centre + wide : right;
   const second = !isFramed ? 1 : form === 'tight' ? 3 : Math.max(1, servers.length) + 2;
   const foot = { x: middle, y: isFramed ? second - 1 : 1 };
   const trunk = { x: middle, y: heightOf(form, servers.length) };
   const term = isFramed ? (view.term ?? 0) : 0;
-
-  const api = drawBlock(sketch, { title: 'API server', members: servers, x: centre, y: 0, width: wide }, form);
-  for (const server of servers) sketch.ways.set(server.id, emptyPath);
-  const store = { title: text.map.etcd(term), members: named('etcd'), x: right, y: 0, width: wide };
   const row = isFramed ? 1 : 0;
+  const apart = isFramed ? 4 : isNarrow ? 1 : 2;
+
+  // The scheduler and the controllers each have a line of their own to the API servers; the trunk leads to the nodes.
+  const aside = (title: string, name: string, x: number, room: number, door: number) => {
+    const block = { title, members: named(name), x, y: second, width: Math.min(wide, room) };
+    const { start, end } = drawBlock(sketch, block, form);
+    const corner = { x: door, y: second + row };
+    link(sketch, [{ x: x === 0 ? end : start, y: corner.y }, corner, { x: door, y: foot.y }], block.members);
+    canvas.line([corner, { x: door, y: second - 1 }]);
+    return end;
+  };
+  const controllersX = Math.max(right, middle + apart + 3);
+  aside(text.map.controllers, 'kube-controller-manager', controllersX, width - controllersX, middle + apart);
+  const schedulerEnd = aside('scheduler', 'kube-scheduler', 0, middle - apart - 2, middle - apart);
+  canvas.line([{ x: middle, y: second - 1 }, trunk]);
+
+  const room = Math.min(wide, storeX - centre - (isNarrow ? 2 : 3));
+  const api = drawBlock(sketch, { title: 'API server', members: servers, x: centre, y: 0, width: room }, form);
+  for (const server of servers) sketch.ways.set(server.id, emptyPath);
+  const store = { title: text.map.etcd(term), members: named('etcd'), x: storeX, y: 0, width: width - storeX };
   link(
     sketch,
     [
@@ -69,20 +88,8 @@ export function drawControlPlane(sketch: Sketch, view: ClusterView, form: Form):
     store.members,
   );
   if (!isNarrow) drawClient(sketch, named('haproxy')[0], { x: api.start, y: row }, isFramed);
-
-  // The trunk connects the API servers with the scheduler, the controllers and the nodes below.
-  canvas.line([foot, trunk]);
-  const aside = (title: string, name: string, x: number) => {
-    const block = { title, members: named(name), x, y: second, width: wide };
-    const { start, end } = drawBlock(sketch, block, form);
-    const y = second + row;
-    link(sketch, [{ x: x === left ? end : start, y }, { x: middle, y }, foot], block.members);
-    return end;
-  };
-  aside(text.map.controllers, 'kube-controller-manager', right);
-  const schedulerEnd = aside('scheduler', 'kube-scheduler', left);
-  const waiting = { ...(isFramed ? { x: 1, y: trunk.y - 1 } : { x: schedulerEnd, y: second }), end: middle - 1 };
-  return { ...trunk, foot, form, waiting };
+  const start = isFramed ? { x: 1, y: trunk.y - 1 } : { x: schedulerEnd, y: second };
+  return { ...trunk, foot, form, waiting: { ...start, end: middle - apart - 1 } };
 }
 
 /** Draws a line and records it as the message path of these parts. */
@@ -131,9 +138,9 @@ function drawBlock(sketch: Sketch, block: Block, form: Form): { readonly start: 
   const { canvas } = sketch;
   const { x, y, width, members, title } = block;
   if (form === 'bare') {
-    // With a single member, leave room for its state and cut the title instead.
+    // Leave room for the members, and for the state of a single one; cut the title instead.
     const [only, ...others] = members;
-    const taken = only && others.length === 0 && !isPlain(only.health) ? only.state.length + 3 : 0;
+    const taken = only && others.length === 0 && !isPlain(only.health) ? only.state.length + 3 : 2 * members.length;
     const used = canvas.write(x, y, title, 'bold', Math.max(minHostWidth, width - taken));
     return { start: x - 1, end: drawInRow(sketch, members, x + used, y, width - used) + 1 };
   }

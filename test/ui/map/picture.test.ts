@@ -108,3 +108,17 @@ test('a highlighted path does not hide the branches to other parts', () => {
   const cards = draw(fakeCluster, 116, 34, { ...quiet, busy }).lines.join('\n');
   expect(cards).toMatch(/┻|┳/);
 });
+
+test.each([
+  [38, 8],
+  [56, 8],
+  [78, 6],
+  [78, 14],
+  [116, 34],
+])('at %i×%i the scheduler and the controllers each have their own line to the API server', (width, height) => {
+  const { lines } = draw(fakeCluster, width, height);
+  const row = lines.findIndex((line) => /─╯ *│ *╰─/.test(line));
+  const [from, to] = [lines[row]?.indexOf('─╯') ?? 0, lines[row]?.indexOf('╰─') ?? 0];
+  const above = lines.slice(0, row).map((line) => line.slice(from + 1, to + 1));
+  expect(above.findLast((part) => !part.includes('│'))).toMatch(/^┬─+┬─+┬$|^[API server]+$/);
+});
