@@ -26,7 +26,7 @@ export function* complete(argv: readonly string[], context: CommandContext): Tas
     return matching(specs.flatMap((spec) => [`--${spec.name}`, ...(spec.short === '' ? [] : [`-${spec.short}`])]));
   }
   const children = subcommandsOf(path);
-  if (children.length > 0 && rest.length === 0) return matching(children);
+  if (children.length > 0 && rest.length === 0 && !wantsValue(before.at(-1))) return matching(children);
   try {
     return matching(yield* fromCluster(context, path, before, word));
   } catch (error) {
@@ -37,17 +37,22 @@ export function* complete(argv: readonly string[], context: CommandContext): Tas
 
 /** The command in a list of words, which flags may precede, and its arguments. */
 function commandIn(words: readonly string[]): { path: string; rest: readonly string[] } {
-  const wantsValue = parseSpecs(globalFlags)
-    .filter(({ kind }) => kind !== 'switch')
-    .flatMap(({ name, short }) => [`--${name}`, `-${short}`]);
   let path = '';
   for (const [index, word] of words.entries()) {
-    if (word.startsWith('-') || wantsValue.includes(words[index - 1] ?? '')) continue;
+    if (word.startsWith('-') || wantsValue(words[index - 1])) continue;
     const found = resolveCommand(path, word);
     if (found === undefined) return { path, rest: words.slice(index) };
     path = found;
   }
   return { path, rest: [] };
+}
+
+/** Whether the word is a global flag whose value follows. The shell splits `--namespace=x` after the `=`. */
+function wantsValue(word = ''): boolean {
+  const flag = word.replace(/=$/, '');
+  return parseSpecs(globalFlags).some(
+    ({ kind, name, short }) => kind !== 'switch' && (flag === `--${name}` || (short !== '' && flag === `-${short}`)),
+  );
 }
 
 const verbs = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'];
