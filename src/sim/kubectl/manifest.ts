@@ -183,6 +183,18 @@ function* yamlDocuments(content: string, source: string): Generator<string> {
   if (lines.some((each) => each !== '')) yield `${lines.join('\n')}\n`;
 }
 
+/** @returns what client-side validation finds in one document, or '' */
+export function validationProblem(document: string): string {
+  // `parseManifests` refuses it with its own message.
+  if (document.length > MOST_YAML_BYTES) return '';
+  try {
+    return problemsOf(parseYaml(document));
+  } catch (error) {
+    if (error instanceof YamlComplaint) return `yaml: ${error.message}`;
+    throw error;
+  }
+}
+
 /** @source staging/src/k8s.io/kubectl/pkg/validation/schema.go */
 function problemsOf(value: unknown): string {
   if (!isObject(value)) return 'invalid object to validate';

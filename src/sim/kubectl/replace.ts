@@ -17,7 +17,7 @@ import { pathOf, qualifiedName } from './discovery.ts';
 import { asOne, KubectlError, RawExit, StatusError, throwAll, withSource } from './errors.ts';
 import { nameOf, objects, sameValue, text, withField } from './fields.ts';
 import { toJson } from './json.ts';
-import { parseManifests } from './manifest.ts';
+import { parseManifests, validationProblem } from './manifest.ts';
 import { withoutManagedFields } from './printers.ts';
 import { sendRaw } from './raw.ts';
 import { collect, type Info, queryOf, select } from './resources.ts';
@@ -127,11 +127,19 @@ function* editOne(session: Session, info: Info, print: ResultPrinter): Task<void
       throw new KubectlError(message);
     };
     if (problem !== '' && edited === content) return yield* failed('Edit cancelled, no valid changes were saved.');
+    content = edited;
+    const invalid = ['false', 'ignore'].includes(session.flags.text('validate')) ? '' : validationProblem(edited);
+    if (invalid !== '') {
+      session.err(`error: ${name} is invalid\n`);
+      problem = reopened(`${name} was not valid`, [
+        `<nil>: Invalid value: "The edited file failed validation": ${invalid}`,
+      ]);
+      continue;
+    }
     if (edited.trim() === '') {
       session.err('Edit cancelled, saved file was empty.\n');
       return;
     }
-    content = edited;
     const after = parseEdited(edited);
     if (typeof after === 'string') {
       problem = reopened(`The edited file had a syntax error: ${after}`);
