@@ -151,7 +151,40 @@ describe('a terminal', () => {
     expect(await candidates('helm status sh')).toEqual([]);
   });
 
-  it('kubectl edit uses the given editor', async () => {
+  it.each([
+    ['kubectl -n kube-sy', ['kube-system']],
+    ['kubectl --namespace kube-sy', ['kube-system']],
+    ['kubectl --namespace=kube-sy', ['kube-system']],
+    ['kubectl -n=kube-sy', ['kube-system']],
+    ['kubectl --context=', ['kubernetes-admin@kubernetes']],
+    ['kubectl --namesp', ['--namespace']],
+    ['kubectl --namespace=kube-system desc', ['describe']],
+    ['kubectl --namespace=kube-system logs etc', ['etcd-cp-1']],
+    ['kubectl -nkube-system logs etc', ['etcd-cp-1']],
+    ['kubectl -n kube-system get pods etc', ['etcd-cp-1']],
+    ['kubectl -n x get podt', ['podtemplates']],
+    ['kubectl -n kube-system rollout restart deploy core', ['coredns']],
+    ['kubectl --insecure-skip-tls-verify ge', ['get']],
+    ['kubectl --kubeconfig /etc/hostn', ['/etc/hostname']],
+  ])('completes with flags before the verb: %s', async (line, candidates) => {
+    expect((await stage().shell.complete(line, line.length)).candidates).toEqual(candidates);
+  });
+
+  it.each([
+    ['kubectl edit node node-1', ['editor']],
+    ['KUBE_EDITOR=nano kubectl edit node node-1', ['nano']],
+    ['EDITOR=vi kubectl edit node node-1', ['vi']],
+    ['KUBE_EDITOR=true kubectl edit node node-1', []],
+    ['$EDITOR file; nano file; edit file; vim file', ['editor', 'nano', 'edit', 'vim']],
+    ['ssh node-1 systemctl edit kubelet', ['editor']],
+  ])('says which editor is asked for: %s', async (line, editors) => {
+    const asked: (string | undefined)[] = [];
+    const edit = async (text: string, _path: string, name?: string) => (asked.push(name) > 0 ? text : undefined);
+    await say(createShell(createGateway(stage().world), { edit }), line);
+    expect(asked).toEqual(editors);
+  });
+
+  it('vi uses the given editor', async () => {
     const { world } = stage();
     const shell = createShell(createGateway(world), { edit: async (text) => `${text}10.0.0.9 printer\n` });
     await say(shell, 'vi /etc/hosts');

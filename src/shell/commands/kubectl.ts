@@ -14,6 +14,7 @@ import { absentDownload, knownUrl } from '../known-urls.ts';
 import { versionOf } from '../kubeadm/installed.ts';
 import { asTask, perform } from '../perform.ts';
 import type { PodTerminal } from '../pod-terminal.ts';
+import { editorOf, runEditor } from '../run-editor.ts';
 
 export const kubectl: ShellCommand = {
   name: 'kubectl',
@@ -96,18 +97,11 @@ export function contextOf(io: CommandIo, userAgent?: string): CommandContext {
   };
 }
 
-/**
- * Runs $KUBE_EDITOR or $EDITOR on a file and returns the new text. The default is Debian's `editor` instead of `vi`, so that
- * the tutor can tell it from a request for vi.
- * @source staging/src/k8s.io/kubectl/pkg/cmd/util/editor/editor.go
- */
+/** @source staging/src/k8s.io/kubectl/pkg/cmd/util/editor/editor.go */
 async function edited(io: CommandIo, text: string, path: string): Promise<string> {
-  const editor = io.env.get('KUBE_EDITOR') || io.env.get('EDITOR') || 'editor';
-  await io.fs.writeFile(path, text);
-  const { exitCode } = await io.runInPlace(`${editor} ${path}`);
-  if (exitCode !== 0) throw new KubectlError(`there was a problem with the editor ${JSON.stringify(editor)}`);
-  const saved = await io.fs.readFile(path);
-  await io.fs.rm(path);
+  const editor = editorOf(io, 'KUBE_EDITOR');
+  const saved = await runEditor(io, editor, text, path);
+  if (saved === undefined) throw new KubectlError(`there was a problem with the editor ${JSON.stringify(editor)}`);
   return saved;
 }
 

@@ -1,6 +1,7 @@
 /** Small commands about the machine itself: host name, kernel messages, power. */
 
 import { loadAverages } from '../../sim/kernel/cpu.ts';
+import { parentOf } from '../../sim/kernel/paths.ts';
 import { quote } from '../bash-text.ts';
 import { fail, notSimulated, type ShellCommand } from '../command.ts';
 import { formatDate } from '../date-format.ts';
@@ -227,9 +228,12 @@ const editor = (name: string): ShellCommand => ({
   async run(args, io) {
     const path = args.filter((word) => !word.startsWith('-') && !word.startsWith('+')).at(-1);
     if (path === undefined) return fail(io, `${name}: say which file: ${name} FILE`);
+    const full = io.fs.resolvePath(io.cwd, path);
+    const isDirectory = async (each: string) => (await io.fs.exists(each)) && (await io.fs.stat(each)).isDirectory;
+    if (await isDirectory(full)) return fail(io, `${name}: ${path}: Is a directory`);
+    if (!(await isDirectory(parentOf(full)))) return fail(io, `${name}: ${parentOf(full)}: No such directory`);
     if (io.memory.edit === undefined)
       return fail(io, `${name}: there is no editor here; change the file with sed -i, cat > FILE or a here-document`);
-    const full = io.fs.resolvePath(io.cwd, path);
     const before = (await io.fs.exists(full)) ? await io.fs.readFile(full) : '';
     const after = await io.gateway.waitOutside(io.memory.edit(before, full, name));
     if (after !== undefined && after !== before) await io.fs.writeFile(full, after);

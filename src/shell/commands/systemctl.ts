@@ -5,6 +5,7 @@ import { type CommandIo, fail, notSimulated, type ShellCommand } from '../comman
 import { formatDate, syslogTime } from '../date-format.ts';
 import { columns, machineOf, stateOf, systemdAge, systemdOf } from '../machine-state.ts';
 import { journalLines } from './journalctl.ts';
+import { editUnits } from './systemctl-edit.ts';
 
 const ACTIONS = ['start', 'stop', 'restart', 'reload', 'reset-failed'];
 
@@ -57,6 +58,8 @@ export const systemctl: ShellCommand = {
         );
       case 'cat':
         return showFiles(units, io);
+      case 'edit':
+        return editUnits(units, flags, io);
       case 'show':
         return showProperties(units, io);
       case 'daemon-reload':
@@ -71,7 +74,7 @@ export const systemctl: ShellCommand = {
         return (await io.run(verb)).exitCode;
     }
     if (!ACTIONS.includes(verb)) {
-      return ['mask', 'unmask', 'edit', 'kill', 'isolate', 'get-default', 'list-timers', 'list-sockets'].includes(verb)
+      return ['mask', 'unmask', 'kill', 'isolate', 'get-default', 'list-timers', 'list-sockets'].includes(verb)
         ? notSimulated(io, `systemctl ${verb}`)
         : fail(io, `Unknown command verb '${verb}'.`);
     }
@@ -92,6 +95,7 @@ export const systemctl: ShellCommand = {
       'list-unit-files',
       'daemon-reload',
       'cat',
+      'edit',
       'show',
     ];
     const names = words.length > 2 ? loadedUnits(io.gateway.world.kernel, io.host) : verbs;
