@@ -2,8 +2,9 @@
 import type { Language } from './command.ts';
 
 const english = {
-  wentBack: (now: string, undone: string) =>
-    `It is ${now} s since the cluster was made; the ${undone} s after that have not happened.`,
+  wentBack: (seconds: number, time: string) => `Went back ${seconds} s, to ${time}`,
+  insteadOfDocker:
+    'The nodes run containerd. List containers with `kubectl get pods -A`, or on a node (`ssh NODE`) with `crictl ps`.',
   undecided: (pod: string) =>
     `No scheduler remembers a decision about ${pod}: it was bound too long ago, named its node itself, or has not been tried yet.`,
   decided: (pod: string, node: string, attempt: number, at: string) =>
@@ -30,8 +31,9 @@ explain SUBJECT   what replaced it, and since when; the subjects are below`,
 };
 
 const spanish: typeof english = {
-  wentBack: (now, undone) =>
-    `Han pasado ${now} s desde que se creó el clúster; los ${undone} s siguientes no han ocurrido.`,
+  wentBack: (seconds, time) => `Retrocediste ${seconds} s, hasta ${time}`,
+  insteadOfDocker:
+    'Los nodos usan containerd. Lista los contenedores con `kubectl get pods -A`, o en un nodo (`ssh NODO`) con `crictl ps`.',
   undecided: (pod) =>
     `Ningún scheduler recuerda una decisión sobre ${pod}: se asignó hace demasiado, eligió él mismo su nodo o todavía no le ha tocado.`,
   decided: (pod, node, attempt, at) =>

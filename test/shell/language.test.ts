@@ -22,7 +22,7 @@ test("our own commands use the learner's current language", async () => {
   expect(trace).toMatch(/tú → kube-apiserver@cp-1 {2}GET nodes\n/);
   expect(trace).toMatch(/kube-proxy@node-1 {2}escribe las reglas de /);
   expect(await say('fault inject power node-1; sleep 60; why node-1')).toContain('node-1 está sin corriente.');
-  expect(await say('rewind 5s')).toMatch(/^Han pasado /);
+  expect(await say('rewind 5s')).toMatch(/^Retrocediste 5 s, hasta \d:\d\d\n/);
   language = 'en';
   expect(await say('help')).toContain('try something in a copy of the cluster');
   expect(await say('why node-1')).toContain('node-1 has no power.');

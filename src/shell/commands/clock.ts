@@ -36,7 +36,7 @@ const advance: ShellCommand = {
   name: 'advance',
   async run(args, io) {
     const ms = durationMs(args.join(''));
-    if (ms === undefined) return fail(io, 'advance: say for how long: advance 30s', 2);
+    if (ms === undefined) return fail(io, 'advance: expected a duration, for example: advance 30s', 2);
     // `advance` skips time at full speed, even in slow motion.
     await io.gateway.skip(ms, io.signal);
     return io.signal.aborted ? INTERRUPTED : 0;
@@ -49,7 +49,7 @@ const clock: ShellCommand = {
     const { world } = io.gateway;
     const seconds = (world.now / 1e6).toFixed(3);
     io.stdout(
-      `${formatDate(io.gateway.now(io.host), '%Y-%m-%dT%H:%M:%S.%3NZ')}  ${seconds} s since the cluster was made\n`,
+      `${formatDate(io.gateway.now(io.host), '%Y-%m-%dT%H:%M:%S.%3NZ')}  ${seconds} s since the cluster was created\n`,
     );
     for (const { name, clockSkewMs } of world.kernel.state.hosts.values()) {
       if (clockSkewMs !== 0) io.stdout(`${name}: ${clockSkewMs > 0 ? '+' : ''}${clockSkewMs / 1_000} s off\n`);

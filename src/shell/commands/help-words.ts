@@ -18,7 +18,7 @@ const english: Rows = [
   ['explain [SUBJECT]', 'what replaced an old flag, field or API, and since when'],
   ['trace [WORD]', 'what the programs of the cluster said to each other'],
   ['sleep 30, advance 30s, clock', 'let time pass in the cluster; see what time it is there'],
-  ['rewind 30s', 'take the whole cluster back'],
+  ['rewind 30s', 'return the whole cluster to an earlier time'],
   ["fork 'COMMANDS'", 'try something in a copy of the cluster'],
   ['fault list|inject|heal', 'break things, and repair them'],
 ];

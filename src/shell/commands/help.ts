@@ -1,6 +1,7 @@
 /** `help`, `history`, and the message for real programs that are not simulated, instead of "command not found". */
 import { type CommandIo, notSimulated, runOriginal, type ShellCommand } from '../command.ts';
 import { columns } from '../machine-state.ts';
+import { ownWords } from '../own-messages.ts';
 import { helpRows } from './help-words.ts';
 
 const help: ShellCommand = {
@@ -123,7 +124,15 @@ const pager = (name: string): ShellCommand => ({
 });
 
 const elsewhere = ELSEWHERE.filter((name) => name !== 'less' && name !== 'more').map(
-  (name): ShellCommand => ({ name, run: (_args, io: CommandIo) => notSimulated(io, name) }),
+  (name): ShellCommand => ({
+    name,
+    run(_args, io: CommandIo) {
+      const exitCode = notSimulated(io, name);
+      if (['docker', 'nerdctl', 'podman'].includes(name))
+        io.stderr(`${ownWords(io.memory.language()).insteadOfDocker}\n`);
+      return exitCode;
+    },
+  }),
 );
 
 export const helpCommands: readonly ShellCommand[] = [

@@ -11,17 +11,26 @@ const rewind: ShellCommand = {
   name: 'rewind',
   run(args, io) {
     const ms = durationMs(args.join(''));
-    if (ms === undefined || ms <= 0) return fail(io, 'rewind: say by how much: rewind 30s', 2);
+    if (ms === undefined || ms <= 0) return fail(io, 'rewind: expected a duration, for example: rewind 30s', 2);
     const { world } = io.gateway;
     const from = world.now;
     const to = Math.max(0, from - ms * 1_000);
     world.rewind(to);
-    io.stdout(
-      `${ownWords(io.memory.language()).wentBack((world.now / 1e6).toFixed(3), ((from - world.now) / 1e6).toFixed(3))}\n`,
-    );
+    const seconds = Math.round((from - world.now) / 1_000) / 1_000;
+    io.stdout(`${ownWords(io.memory.language()).wentBack(seconds, elapsed(world.now))}\n`);
     return 0;
   },
 };
+
+/** @returns `2:45`, or `1:02:45` from one hour on */
+function elapsed(us: number): string {
+  const seconds = Math.floor(us / 1e6);
+  const parts = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
+  return parts
+    .slice(seconds < 3600 ? 1 : 0)
+    .map((part, index) => String(part).padStart(index === 0 ? 1 : 2, '0'))
+    .join(':');
+}
 
 const fork: ShellCommand = {
   name: 'fork',
@@ -29,7 +38,7 @@ const fork: ShellCommand = {
     if (args.length === 0)
       return fail(
         io,
-        "usage: fork COMMAND…: runs it in a copy of the cluster and throws the copy away: fork 'kubectl delete node node-1; sleep 60; kubectl get pods'",
+        "usage: fork COMMAND…\nRuns the command in a temporary copy of the cluster, for example: fork 'kubectl delete node node-1; sleep 60; kubectl get pods'",
         2,
       );
     const copy = createGateway(io.gateway.world.fork());
