@@ -50,6 +50,28 @@ test('without a configured editor, the tutor explains how to leave vi before ope
   expect(await outside.edit('1\n', 'web.yaml', 'nano')).toBe('nano\n');
 });
 
+test('without nano, vi opens and the tutor says why; how to leave vi is explained once', async () => {
+  const programs = mkdtempSync(join(tmpdir(), 'k8sd-bin-'));
+  writeFileSync(join(programs, 'vi'), '#!/bin/sh\necho "vi $K8SD_ABOUT" > "$1"\n', { mode: 0o755 });
+  const outside = createOutsideEditor(mkdtempSync(join(tmpdir(), 'k8sd-edit-')), { PATH: programs });
+  const told: string[] = [];
+  outside.tell = (problem) => told.push(problem);
+  outside.aboutVi = () => 'Leave with :wq';
+  expect(await outside.edit('1\n', 'web.yaml', 'nano')).toBe('vi Leave with :wq\n');
+  expect(await outside.edit('1\n', 'web.yaml', 'vi')).toBe('vi \n');
+  expect(told).toEqual(['noNano']);
+});
+
+test.each([
+  [{}, ['vi', 'vim']],
+  [{ EDITOR: '' }, ['vi', 'vim']],
+  [{ EDITOR: 'emacs' }, ['vi', 'vim', 'editor']],
+  [{ KUBE_EDITOR: 'emacs' }, ['vi', 'vim', 'editor']],
+])("with %j, the user's own editor opens for %j", (environment, wanted) => {
+  const outside = createOutsideEditor(tmpdir(), environment);
+  expect(['vi', 'vim', 'nano', 'edit', 'editor'].filter(outside.wants)).toEqual(wanted);
+});
+
 test('if the temporary file cannot be written, nothing is edited and the folder is named', async () => {
   const file = join(mkdtempSync(join(tmpdir(), 'k8sd-edit-')), 'file');
   writeFileSync(file, '');

@@ -35,8 +35,8 @@ export function indentAfter(line: string, isYaml: boolean): string {
 }
 
 export interface YamlField {
-  /** Keys and list indexes, joined by dots: `spec.ports.0.port`. */
-  readonly path: string;
+  /** Keys and list indexes. */
+  readonly path: readonly string[];
   readonly value: string;
   /** Index in the text of the key, or of the list item's dash. */
   readonly at: number;
@@ -45,7 +45,7 @@ export interface YamlField {
 /** @returns every key and list item of block-style YAML, in order */
 export function yamlFields(text: string): YamlField[] {
   const fields: YamlField[] = [];
-  const parents: { readonly depth: number; readonly path: string; items: number }[] = [];
+  const parents: { readonly depth: number; readonly path: readonly string[]; items: number }[] = [];
   let start = 0;
   for (const line of text.split('\n')) {
     const { lead, key, value } = splitYamlLine(line);
@@ -54,7 +54,7 @@ export function yamlFields(text: string): YamlField[] {
       const depth = name === undefined ? column + 0.5 : column;
       while ((parents.at(-1)?.depth ?? -1) >= depth) parents.pop();
       const parent = parents.at(-1);
-      const path = parent ? `${parent.path}.${name ?? parent.items++}` : (name ?? '');
+      const path = parent ? [...parent.path, name ?? String(parent.items++)] : [name ?? ''];
       parents.push({ depth, path, items: 0 });
       fields.push({ path, value: value.trim(), at: start + column });
     };
