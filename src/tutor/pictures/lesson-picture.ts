@@ -162,8 +162,10 @@ function boxesOf(sight: Sight, entry: string, entries: readonly string[]): Box[]
   switch (kind) {
     case 'pod':
       return [clientBox(sight, entry)];
-    case 'pods':
-      return [podsBox(sight, groupOf(sight, entry))];
+    case 'pods': {
+      const group = groupOf(sight, entry);
+      return [{ ...podsBox(sight, group), kind: 'pods', name: group.name || namespace }];
+    }
     case 'service':
       return serviceChain(sight, entry);
     case 'dns':

@@ -30,7 +30,7 @@ export function groupOf(sight: Sight, entry: string): PodGroup {
       name.includes('=') ? selects(name, pod.metadata.labels) : pod.metadata.name.startsWith(name),
     );
     const pairs = name.split(',').map((pair) => pair.split('='));
-    return { namespace, pods, name: pairs[0]?.at(-1) ?? '', labels: Object.fromEntries(pairs) };
+    return { namespace, pods, name: pairs[0]?.at(-1)?.replace(/-$/, '') ?? '', labels: Object.fromEntries(pairs) };
   }
   const workload = workloadOf(sight, entry);
   if (!workload) return { namespace, pods: [], name };
