@@ -43,7 +43,7 @@ export function accessChain(sight: Sight, asked: Extract<Predicate, { kind: 'can
   if (isSecret) return [who, box('', 'RBAC'), what];
   // A right that must not be there lacks nothing.
   const lack = (word: string) => (asked.allowed ? broken(word) : untold);
-  if (!binding) return [who, box('', 'RoleBinding', lack(words.none)), box('', 'Role'), what];
+  if (!binding) return [who, box('', 'RoleBinding', lack(words.noneFor(account ?? user))), box('', 'Role'), what];
   const { kind, name } = binding.roleRef;
   return [
     who,

@@ -5,9 +5,10 @@ import type { EtcdMemory } from '../../sim/etcd/server-memory.ts';
 import type { Process } from '../../sim/kernel/state.ts';
 import { etcdDiskOf } from '../../sim/observe.ts';
 import { allHostsOf, type World } from '../../sim/world.ts';
+import { partView, processOf } from '../cluster/cluster-view.ts';
 import type { Health } from '../view.ts';
 import { type Box, type Link, plainLink, type State, untold } from './picture.ts';
-import { box, broken, good, isUnmet, type Sight, take, worstOf } from './sight.ts';
+import { box, broken, good, isUnmet, type Sight, take, warning, worstOf } from './sight.ts';
 import { selects } from './workloads.ts';
 
 export function controlPlaneHosts({ spec }: World): string[] {
@@ -25,17 +26,23 @@ function running({ kernel }: World, program: string): Process[] {
 function componentBox(sight: Sight, program: string, name: string): Box {
   const { words, world, isSecret } = sight;
   const hosts = controlPlaneHosts(world);
-  const processes = running(world, program);
-  const up = hosts.filter((host) => processes.some((each) => each.host === host));
-  const pod = take(sight, 'podsReady', ({ selector }) => selects(selector, { component: program }));
-  const id = `${(isSecret ? hosts : [...up, ...hosts])[0]}/${program}`;
-  if (isSecret) return box('', name, { id });
-  if (up.length === 0) return box('', name, { id, ...broken(words.down) });
-  if (pod.some(isUnmet)) return box('', name, { id, health: 'warning', word: words.notReady });
-  if (hosts.length === 1) return box('', name, { id, ...good(words.up) });
-  // The others take over, so one that is down is no trouble in itself.
-  const members = hosts.map((host): Health => (up.includes(host) ? 'good' : 'off'));
-  return box('', name, { id, members, ...good(words.upOf(up.length, hosts.length)) });
+  const parts = hosts.map((host) =>
+    partView(host, program, processOf(world.kernel.state, `${host}/${program}`), true, true),
+  );
+  const up = parts.filter(({ health }) => health === 'good');
+  const isUnready = take(sight, 'podsReady', ({ selector }) => selects(selector, { component: program })).some(isUnmet);
+  const id = (isSecret ? parts : [...up, ...parts])[0]?.id;
+  // That the API server is not Ready is a symptom; a missing scheduler would be the cause.
+  if (isSecret) return box('', name, { id, ...(isUnready && program === 'kube-apiserver' && warning(words.notReady)) });
+  const members = parts.map(({ health }): Health => (health === 'good' ? health : 'off'));
+  const state = worstOf(
+    up.length === 0 && parts.some(({ health }) => health === 'working') && { health: 'working', word: words.starting },
+    up.length === 0 && broken(parts.some(({ health }) => health === 'warning') ? words.frozen : words.down),
+    isUnready && warning(words.notReady),
+    // The others take over, so one that is down is no trouble in itself.
+    good(hosts.length === 1 ? words.up : words.upOf(up.length, hosts.length)),
+  );
+  return box('', name, { id, ...state, ...(state.health === 'good' && { members }) });
 }
 
 export function apiServerBox(sight: Sight): Box {
@@ -69,10 +76,12 @@ export function requestChain(sight: Sight): Box[] {
 export function watchChain(sight: Sight): Box[] {
   const { words, world, isSecret } = sight;
   const { calls } = world.kernel.state;
-  const watching = new Set<string | undefined>();
+  const watching = new Set<string>();
   for (const server of isSecret ? [] : running(world, 'kube-apiserver'))
-    for (const { call } of (server.memory as ApiServer).watchers.values())
-      watching.add(calls.get(call)?.caller.program);
+    for (const { call } of (server.memory as ApiServer).watchers.values()) {
+      const caller = calls.get(call)?.caller;
+      if (caller?.paused === false) watching.add(caller.program);
+    }
   const watch = (program: string, direction: Link['direction']): Link => ({
     direction,
     ...(isSecret ? untold : watching.has(program) ? good(words.watches) : broken(words.noWatch)),
@@ -99,7 +108,9 @@ export function etcdBoxes(sight: Sight, unit?: string): [Box, ...Box[]] {
   const leader = servers.find(({ raft }) => raft.role === 'leader');
   const firstHost = unit === undefined ? state.hosts.get(hosts[0] ?? '') : undefined;
   const store = (leader ?? servers[0])?.disk.store ?? (firstHost && etcdDiskOf(state, firstHost)?.store);
-  const members = [...(store?.members.values() ?? [])].sort((a, b) => (a.name || '~').localeCompare(b.name || '~'));
+  // A member has no name until it has started, and kubectl knows nothing of it.
+  const all = [...(store?.members.values() ?? [])].filter(({ name }) => name !== '' || !isSecret);
+  const members = all.sort((a, b) => ((a.name || '~') < (b.name || '~') ? -1 : 1));
   const following = servers.filter(({ raft }) => raft.lead !== NONE && raft.lead === leader?.disk.memberId).length;
   const goals = unit === undefined ? take(sight, 'etcdHealthy') : take(sight, 'etcdUnit', (goal) => goal.unit === unit);
   const leads = unit === undefined ? take(sight, 'etcdLeader').filter(isUnmet) : [];
@@ -107,26 +118,27 @@ export function etcdBoxes(sight: Sight, unit?: string): [Box, ...Box[]] {
   const count = words.membersOf(following, members.length);
   const alarm = store?.alarms[0]?.alarm;
   const whole = isSecret
-    ? worstOf(goals.some(isUnmet) && broken(words.unhealthy))
+    ? worstOf((goals.some(isUnmet) || leads.length > 0 || hasFile) && warning(words.needsChange))
     : worstOf(
         servers.length === 0 && broken(unit === undefined ? words.down : words.notStarted),
         !leader && broken(words.noLeader),
         alarm !== undefined && broken(alarm),
-        (following < members.length || goals.some(isUnmet)) && { health: 'warning', word: count },
-        hasFile && { health: 'warning', word: words.needsChange },
+        goals.some(isUnmet) && warning(count),
+        hasFile && warning(words.needsChange),
         good(members.length > 1 ? count : words.up),
       );
   const boxes = members.map(({ id, name }): Box => {
     const server = servers.find(({ disk }) => disk.memberId === id);
     const host = server?.host ?? name;
     const own = { id: state.hosts.has(host) ? `${host}/etcd` : undefined, link: peerLink };
-    if (isSecret) return box('', name || '?', own);
-    if (!server) return box('', name || '?', { ...own, ...broken(name === '' ? words.notStarted : words.down) });
+    if (isSecret) return box('', name, own);
+    if (!server)
+      return box('', name || words.newMember, { ...own, ...broken(name === '' ? words.notStarted : words.down) });
     const { role, term, vote, lead } = server.raft;
     const voted = members.find((member) => member.id === vote)?.name;
     const isWrongLeader = role === 'leader' && leads.length > 0;
     const health = isWrongLeader ? 'warning' : lead === NONE ? 'working' : 'good';
-    const detail = role === 'follower' && voted ? words.voted(voted) : words.term(term);
+    const detail = role !== 'follower' ? words.term(term) : voted && !leader ? words.voted(voted) : '';
     const standing: State = { health, word: isWrongLeader ? words.mustNotLead : role };
     return box('', name, { ...own, ...standing, detail });
   });

@@ -17,8 +17,11 @@ export function describePicture({ chains, language }: Picture): string[] {
       const next = chain[index + 1];
       const own = sentence(title(box), box, box.detail);
       if (!link || !next || link.word === '') return [own];
-      const [from, to] = link.direction === 'back' ? [next, box] : [box, next];
-      return [own, sentence(words.leadsTo(title(from), title(to)), link)];
+      if (link.direction === 'back') return [own, sentence(words.leadsTo(title(next), title(box)), link)];
+      // A link to the first of several boxes that stand side by side leads to all of them.
+      const later = chain.slice(index + 1);
+      const ends = later.every((each) => !each.link) ? later : [next];
+      return [own, sentence(words.leadsTo(title(box), ends.map(title).join(', ')), link)];
     });
     return neutralise(sentences.join(' ').replaceAll('\n', ' '));
   });

@@ -6,10 +6,12 @@
  * |------------------------------------|--------------------------------------------------------------------------------------|
  * | `pod/client`, `laptop`, `node-1`   | a client; its link shows the next goal that sends a request from it                  |
  * | `http://web/`                      | the Ingress, Gateway or node port behind this URL, its Service and its pods          |
- * | `service/web`, `dns`               | a Service, its endpoints and its pods; `dns` is one box for the cluster's DNS        |
+ * | `service/web`                      | a Service, its endpoints and its pods                                                |
+ * | `dns`, `dns/shop.example`          | the cluster's DNS; a name in the public DNS                                          |
  * | `rules`, `rules/node-1`            | the iptables rules for the next Service, on the client's node or on this one         |
  * | `deployment/web`, `job/report`, …  | a workload and its pods; with its ReplicaSets if it is the only entry                |
  * | `pods/app=web`, `pods/web-`        | pods by labels, or by how their names begin                                          |
+ * | `containers`                       | after pods, the containers of the worst one                                          |
  * | `nodes`, `node/node-1`             | the nodes; after pods, whether these fit them                                        |
  * | `pvc/data`                         | a claim, its class and its volume                                                    |
  * | `release/shop`                     | a Helm release                                                                       |
@@ -40,20 +42,58 @@ import {
 } from './control-plane.ts';
 import { nodeBox, nodeBoxes, placementChain } from './nodes.ts';
 import { claimChain, objectBox, releaseBox } from './objects.ts';
-import { type Box, type Chain, isTrouble, type Picture, plainLink } from './picture.ts';
-import { box, broken, fullTarget, type PictureOptions, type Sight, sightOf, targetOf, textAt } from './sight.ts';
-import { clientBox, entranceBox, entriesOfUrl, routeBox, rulesBox, serviceChain, serviceOf } from './traffic.ts';
-import { groupOf, labelsOf, podsBox, selects, workloadChain, workloadKinds } from './workloads.ts';
+import { type Box, type Chain, hasTrouble, isTrouble, type Picture, plainLink } from './picture.ts';
+import {
+  box,
+  broken,
+  fullTarget,
+  type PictureOptions,
+  type Sight,
+  sightOf,
+  targetOf,
+  textAt,
+  type Verdict,
+  warning,
+} from './sight.ts';
+import {
+  clientBox,
+  entriesOfUrl,
+  gatewayBox,
+  ingressBox,
+  routeBox,
+  rulesBox,
+  serviceChain,
+  serviceOf,
+} from './traffic.ts';
+import { containerBoxes, groupOf, labelsOf, podsBox, selects, workloadChain, workloadKinds } from './workloads.ts';
 
 export function pictureOf(world: World, lesson: Lesson, options: PictureOptions): Picture {
   const sight = sightOf(world, lesson, options);
-  const chains = [chainOf(sight, lesson.picture)].filter((chain) => chain.length > 0);
+  const chains: Chain[] = [];
+  const add = (entries: readonly string[], goal?: Verdict) => {
+    const before = new Set(sight.drawn);
+    const chain = chainOf(sight, entries);
+    const shown = [...sight.drawn, ...(goal ? [goal] : [])].filter((each) => !before.has(each));
+    if (chain.length > 0) chains.push(shown.some(({ isOpen }) => isOpen) ? withTrouble(sight, chain) : chain);
+  };
+  add(lesson.picture);
   for (const goal of sight.goals) {
+    const { predicate, isOpen } = goal;
     // Further goals often name the cause; a request is only a symptom.
-    const isWithheld = options.isSecret && chains.length > 0 && !('from' in goal.predicate);
-    if (!sight.drawn.has(goal) && !isWithheld) chains.push(chainOf(sight, entriesOf(sight, lesson, goal.predicate)));
+    const isWithheld = options.isSecret && !('from' in predicate);
+    const isGuard = predicate.kind === 'exists' && !isOpen;
+    if (sight.drawn.has(goal) || (chains.length > 0 && (isWithheld || isGuard))) continue;
+    add(entriesOf(sight, lesson, predicate), goal);
   }
-  return { language: options.language, chains: chains.length > 0 ? chains : [chainOf(sight, ['control-plane'])] };
+  if (chains.length === 0) add(['control-plane']);
+  return { language: options.language, chains };
+}
+
+/** A chain never looks well while one of its goals is open. */
+function withTrouble({ words }: Sight, chain: Chain): Chain {
+  if (hasTrouble(chain)) return chain;
+  const subject = chain.find(({ id }) => id !== undefined) ?? chain[0];
+  return chain.map((each) => (each === subject ? { ...each, ...warning(words.needsChange), members: [] } : each));
 }
 
 const programs: Partial<Record<Lesson['track'], string>> = {
@@ -75,7 +115,8 @@ export function componentOf(world: World, lesson: Lesson): string {
   const program = programs[lesson.track];
   if (program === undefined) {
     const objects = ids.filter((id) => storedObject(state, id));
-    return objects.find((id) => !id.startsWith('pod/')) ?? objects[0] ?? `${controlPlane}/kube-apiserver`;
+    const main = objects.find((id) => !/^(pod|node)\//.test(id));
+    return main ?? objects[0] ?? `${controlPlane}/kube-apiserver`;
   }
   if (program !== 'kubelet' && program !== 'kube-proxy') {
     const holder = textAt(objectNamed(state, `lease/kube-system/${program}`), 'spec.holderIdentity').split('_')[0];
@@ -89,8 +130,11 @@ export function componentOf(world: World, lesson: Lesson): string {
 function entriesOf(sight: Sight, { track }: Lesson, goal: Predicate): string[] {
   switch (goal.kind) {
     case 'reach':
-    case 'share':
-      return [goal.from, ...(track === 'proxy' && goal.from.includes('/') ? ['rules'] : []), goal.to];
+    case 'share': {
+      const node = [...sight.world.kernel.state.hosts.keys()].find((host) => goal.to.includes(`//${host}:`));
+      const rules = node === undefined ? 'rules' : `rules/${node}`;
+      return [goal.from, ...(track === 'proxy' ? [rules] : []), goal.to];
+    }
     case 'podsReady': {
       const { namespace, selector } = goal;
       const workloads = workloadKinds.flatMap((kind) => sight.all(kind, namespace));
@@ -99,6 +143,7 @@ function entriesOf(sight: Sight, { track }: Lesson, goal: Predicate): string[] {
       if (/^component=kube-(scheduler|controller)/.test(selector)) return ['watches'];
       if (selector === 'component=kube-apiserver') return ['control-plane'];
       if (track === 'scheduler' || goal.nodes !== undefined) return [`pods/${namespace}/${selector}`, 'nodes'];
+      if (track === 'kubelet') return [`pods/${namespace}/${selector}`, 'containers'];
       const [pod] = track === 'storage' ? groupOf(sight, entry).pods : [];
       const claim = pod?.spec.volumes?.flatMap((volume) => claimNameOf(pod, volume) ?? [])[0];
       return claim ? [`pods/${namespace}/${selector}`, `pvc/${namespace}/${claim}`] : [entry];
@@ -142,8 +187,9 @@ function chainOf(sight: Sight, listed: readonly string[]): Chain {
   const boxes: Box[] = [];
   for (const [index, entry] of entries.entries()) {
     const before = entries[index - 1];
-    const last = entry === 'nodes' ? boxes.pop() : undefined;
-    if (!last || before === undefined) boxes.push(...boxesOf(sight, entry, entries));
+    const last = entry === 'nodes' && before !== undefined ? boxes.pop() : undefined;
+    if (entry === 'containers') boxes.push(...containerBoxes(sight, groupOf(sight, before ?? '')));
+    else if (!last || before === undefined) boxes.push(...boxesOf(sight, entry, entries));
     else if (before !== 'api-server') boxes.push(...placementChain(sight, last, groupOf(sight, before)));
     else boxes.push({ ...last, link: { ...plainLink, direction: 'back' } }, ...nodeBoxes(sight));
   }
@@ -169,10 +215,11 @@ function boxesOf(sight: Sight, entry: string, entries: readonly string[]): Box[]
     case 'service':
       return serviceChain(sight, entry);
     case 'dns':
-      return [dnsBox(sight)];
+      return [name === '' ? dnsBox(sight) : box('DNS', name)];
     case 'ingress':
+      return [ingressBox(sight, entry)];
     case 'gateway':
-      return [entranceBox(sight, entry)];
+      return [gatewayBox(sight, entry)];
     case 'httproute':
       return [routeBox(sight, entry)];
     case 'rules': {

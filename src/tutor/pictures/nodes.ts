@@ -1,6 +1,5 @@
 /** The nodes side by side: their health, or whether a pod fits their room, taints and labels. */
 import { matchesRequiredNodeAffinity } from '../../sim/api/node-selector.ts';
-import { formatBytes, formatMilli } from '../../sim/api/quantity.ts';
 import { firstUntoleratedTaint } from '../../sim/api/tolerations.ts';
 import type { Node, Pod } from '../../sim/api/types.ts';
 import { isOver, isTrue } from '../../sim/observe.ts';
@@ -8,8 +7,8 @@ import { amounts, podRequests } from '../../sim/scheduler/resources.ts';
 import { processOf } from '../cluster/cluster-view.ts';
 import { objectBox } from './objects.ts';
 import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
-import { box, broken, good, isUnmet, named, type Sight, take, worstOf } from './sight.ts';
-import type { PodGroup } from './workloads.ts';
+import { box, broken, good, isUnmet, named, type Sight, take, warning, worstOf } from './sight.ts';
+import { type PodGroup, podState } from './workloads.ts';
 
 /** More nodes than this are drawn only if something is wrong with them. */
 const MOST_NODES = 6;
@@ -23,11 +22,9 @@ export function nodeBoxes(sight: Sight): Box[] {
 }
 
 function sideBySide(boxes: readonly Box[]): Box[] {
-  const kept = new Set([...boxes.filter(isTrouble), ...boxes].filter(firstOnce).slice(0, MOST_NODES));
-  return boxes.filter((each) => kept.has(each)).map((each) => ({ ...each, link: undefined }));
+  const kept = [...new Set([...boxes.filter(isTrouble), ...boxes])].slice(0, MOST_NODES);
+  return boxes.filter((each) => kept.includes(each)).map((each) => ({ ...each, link: undefined }));
 }
-
-const firstOnce = (each: Box, index: number, all: readonly Box[]) => all.indexOf(each) === index;
 
 /** A node or another machine, with the goals that are about it. */
 export function nodeBox(sight: Sight, name: string): Box {
@@ -40,15 +37,16 @@ export function nodeBox(sight: Sight, name: string): Box {
   const version = take(sight, 'object', ({ target, path }) => target === `node/${name}` && path.endsWith('Version'));
   const kubeletVersion = node?.status?.nodeInfo?.['kubeletVersion'] ?? '';
   const own = worstOf(
+    node?.spec?.unschedulable === true && { health: 'off', word: words.cordoned },
     node && (isTrue(node, 'Ready') ? good('Ready') : broken('NotReady')),
-    node?.spec?.unschedulable === true && { health: 'warning', word: words.cordoned },
     !isSecret && pressure !== undefined && broken(pressure),
     answers.some(isUnmet) && broken(words.noAnswer),
-    version.some(isUnmet) && { health: 'warning', word: kubeletVersion },
+    version.some(isUnmet) && warning(kubeletVersion),
     take(sight, 'room', isHere).some(isUnmet) && !isSecret && broken(words.diskFull),
-    take(sight, 'file', isHere).some(isUnmet) && !isSecret && { health: 'warning', word: words.needsChange },
+    take(sight, 'file', isHere).some(isUnmet) && !isSecret && warning(words.needsChange),
     take(sight, 'process', ({ process }) => process.startsWith(`${name}/`)).some(isUnmet) &&
-      !isSecret && { health: 'warning', word: words.needsChange },
+      !isSecret &&
+      warning(words.needsChange),
   );
   if (!node) return box('', name, state.hosts.has(name) ? own : broken(words.missing));
   const dead = state.hosts.has(name) && ['containerd', 'kubelet'].find((each) => !processOf(state, `${name}/${each}`));
@@ -62,15 +60,22 @@ export function placementChain(sight: Sight, podsBox: Box, { pods }: PodGroup): 
   const alive = pods.filter((pod) => !isOver(pod));
   const waiting = alive.find(({ spec }) => !spec.nodeName);
   const nodes = sight.all('Node');
-  const hasPods = (node: Node) => alive.filter(({ spec }) => spec.nodeName === node.metadata.name).length;
+  const podsOn = (node: Node) => alive.filter(({ spec }) => spec.nodeName === node.metadata.name);
   const workers = nodes.filter(
-    (node) => hasPods(node) > 0 || node.metadata.labels?.['node-role.kubernetes.io/control-plane'] === undefined,
+    (node) => podsOn(node).length > 0 || node.metadata.labels?.['node-role.kubernetes.io/control-plane'] === undefined,
   );
   const boxes = (workers.length > 0 ? workers : nodes).map((node): Box => {
     const own = nodeBox(sight, node.metadata.name);
-    if (isTrouble(own)) return own;
-    const obstacle = waiting && !isSecret ? obstacleOn(sight, node, waiting) : untold;
-    return isTrouble(obstacle) ? { ...own, ...obstacle } : { ...own, ...untold, detail: words.pods(hasPods(node)) };
+    const here = podsOn(node);
+    const unready = here.filter((pod) => isTrouble(podState(sight, pod))).length;
+    const state = worstOf(
+      isTrouble(own) && own,
+      waiting && !isSecret && obstacleOn(sight, node, waiting),
+      unready > 0 && warning(`${unready} ${words.notReady}`),
+      own.health === 'off' && own,
+      { health: here.length > 0 ? 'good' : 'off', word: words.pods(here.length) },
+    );
+    return { ...own, health: state.health, word: state.word };
   });
   const link = { ...plainLink, ...(waiting ? broken(words.noNode) : alive.length > 0 && good(words.scheduled)) };
   const detail = waiting && !isSecret ? needsOf(sight, waiting) : '';
@@ -78,13 +83,14 @@ export function placementChain(sight: Sight, podsBox: Box, { pods }: PodGroup): 
 }
 
 const resources = [
-  { name: 'cpu', format: (millis: number) => `${formatMilli(millis)} CPU` },
-  { name: 'memory', format: (bytes: number) => formatBytes(Math.floor(bytes / 2 ** 20) * 2 ** 20) },
+  { name: 'cpu', format: (millis: number) => `${Math.floor(millis / 100) / 10} CPU` },
+  { name: 'memory', format: (bytes: number) => `${Math.floor((bytes * 10) / 2 ** 30) / 10}Gi` },
 ];
 
-/** The first of the scheduler's filters for taints, labels and room that rejects the node. */
+/** The first of the scheduler's filters for cordons, taints, labels and room that rejects the node. */
 function obstacleOn(sight: Sight, node: Node, pod: Pod): State {
   const { words } = sight;
+  if (node.spec?.unschedulable === true) return broken(words.cordoned);
   if (firstUntoleratedTaint(node, pod.spec.tolerations, false)) return broken('taint');
   if (!matchesRequiredNodeAffinity(pod.spec, node)) return broken(words.otherLabels);
   const short = shortOn(sight, node, pod);

@@ -33,10 +33,8 @@ const shortKinds: Readonly<Record<string, string>> = {
 const tellingColumns: Readonly<Record<string, string>> = {
   CronJob: 'Schedule',
   HorizontalPodAutoscaler: 'MaxPods',
-  Ingress: 'Class',
   NetworkPolicy: 'Pod-Selector',
-  PersistentVolume: 'Access Modes',
-  PodDisruptionBudget: 'Allowed disruptions',
+  PodDisruptionBudget: 'Allowed Disruptions',
   PriorityClass: 'Value',
   StorageClass: 'Provisioner',
 };
@@ -46,9 +44,13 @@ const vitalConditions = /^(Ready|Available|Accepted|Programmed|ScalingActive)$/;
 
 /**
  * @param target  `configmap/shop/menu`
- * @param own     the state and detail that a routine knows about this kind
+ * @param own     the state and detail that a routine knows about this kind; no detail is shown while the cause is secret
  */
-export function objectBox(sight: Sight, target: string, own: Partial<Box> = {}): Box {
+export function objectBox(
+  sight: Sight,
+  target: string,
+  own: Partial<Pick<Box, 'detail' | 'health' | 'word'>> = {},
+): Box {
   const { words, world } = sight;
   const object = objectNamed(world.kernel.state, target);
   const { kind: kindName, name } = partsOfTarget(target);
@@ -64,7 +66,11 @@ export function objectBox(sight: Sight, target: string, own: Partial<Box> = {}):
     goals.some(isUnmet) && { health: 'warning', word: mustGo ? words.stillThere : words.needsChange },
     goals.length > 0 && good(words.asWanted),
   );
-  return box(shortKinds[kind] ?? kind, name, { id: idOf(object), detail: detailOf(sight, object), ...own, ...state });
+  return box(shortKinds[kind] ?? kind, name, {
+    id: idOf(object),
+    detail: detailOf(sight, object, own.detail),
+    ...state,
+  });
 }
 
 function statusOf({ isSecret, words }: Sight, object: KubeObject): State {
@@ -76,15 +82,16 @@ function statusOf({ isSecret, words }: Sight, object: KubeObject): State {
   return conditions.length > 0 ? good(textAt(conditions.at(-1), 'type')) : untold;
 }
 
-function detailOf({ isSecret }: Sight, object: KubeObject): string {
+function detailOf({ isSecret }: Sight, object: KubeObject, own: string | undefined): string {
   const { deletionTimestamp, finalizers = [] } = object.metadata;
   if (isSecret) return '';
-  if (deletionTimestamp !== undefined && finalizers.length > 0) return `finalizer ${finalizers[0]}`;
+  if (deletionTimestamp !== undefined && finalizers.length > 0) return `finalizer ${finalizers[0]?.split('/').at(-1)}`;
+  if (own !== undefined) return own;
   const kind = findKind(object.kind);
   const column = tellingColumns[object.kind];
   const index = kind?.columns.findIndex(({ name }) => name === column) ?? -1;
   if (index < 0 || kind?.apiVersion !== object.apiVersion) return '';
-  return `${column?.toLowerCase()} ${kind.row(object, 0)[index]}`;
+  return `${column?.toUpperCase()} ${kind.row(object, 0)[index]}`;
 }
 
 /** Helm stores each revision of a release as a Secret with the labels name, version and status. */
@@ -107,9 +114,9 @@ export function claimChain(sight: Sight, target: string): Box[] {
   const { namespace, name } = partsOfTarget(target);
   const claim = named(sight.all('PersistentVolumeClaim', namespace), name);
   if (!claim) return [objectBox(sight, target)];
-  const { accessModes = [], storageClassName, volumeName } = claim.spec;
-  const isDeleted = claim.metadata.deletionTimestamp !== undefined;
-  const own = objectBox(sight, target, isSecret || isDeleted ? {} : { detail: accessModes.join(',') });
+  const { storageClassName, volumeName } = claim.spec;
+  const modesOf = (object: KubeObject) => listAt(object, 'spec.accessModes').join(',');
+  const own = objectBox(sight, target, { detail: modesOf(claim) });
   const volumes = sight.all('PersistentVolume');
   const bound = named(volumes, volumeName);
   const sameClass = volumes.filter(({ spec }) => (spec.storageClassName ?? '') === (storageClassName ?? ''));
@@ -118,7 +125,10 @@ export function claimChain(sight: Sight, target: string): Box[] {
   // Volumes that were made by hand match by the name of a class that need not exist.
   const hasClass = !!storageClassName && (storageClass.id !== undefined || volume === undefined);
   const last = volume
-    ? objectBox(sight, `persistentvolume/${volume.metadata.name}`)
+    ? {
+        ...objectBox(sight, `pv/${volume.metadata.name}`, { detail: modesOf(volume) }),
+        name: volume.metadata.name.replace(/^(pvc-.{4}).{32}$/, '$1…'),
+      }
     : box('', 'PV', { ...broken(words.none), detail: storageClassName || isSecret ? '' : words.noClass });
   const link = bound ? plainLink : { ...plainLink, ...broken(words.notBound) };
   return hasClass ? [own, { ...storageClass, link }, last] : [{ ...own, link }, last];

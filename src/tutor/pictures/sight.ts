@@ -31,8 +31,10 @@ export interface Verdict<Of extends Predicate = Predicate> {
   readonly predicate: Of;
   /** Undefined until the goal's request has been sent. */
   readonly isMet: boolean | undefined;
-  /** Why it is not met, in English. */
-  readonly reason: string;
+  /** Why its request failed, in English. */
+  readonly detail: string;
+  /** The goal is open, although its predicate may hold: there are further conditions, or a weak fix. */
+  readonly isOpen: boolean;
 }
 
 interface Kinds {
@@ -63,10 +65,17 @@ export function sightOf(world: World, lesson: Lesson, { isSecret, language, goal
     words: wordsIn[language],
     isSecret,
     drawn: new Set(),
-    goals: Object.entries(lesson.goals).map(([id, { predicate }]) => {
-      if (isPassive(predicate)) return { predicate, isMet: look(world, predicate).met, reason: '' };
-      const { since, wasOpen = false, detail } = goals[id] ?? {};
-      return { predicate, isMet: since !== undefined || (wasOpen ? false : undefined), reason: detail?.en ?? '' };
+    goals: Object.entries(lesson.goals).map(([id, { predicate, and = [] }]): Verdict => {
+      const { since, wasOpen = false, detail, reason } = goals[id] ?? {};
+      const isKeptOpen = reason !== undefined;
+      const hasFailed = since === undefined && wasOpen;
+      if (!isPassive(predicate)) {
+        const isMet = since !== undefined || isKeptOpen || (hasFailed ? false : undefined);
+        return { predicate, isMet, detail: detail?.en ?? '', isOpen: isKeptOpen || (hasFailed && and.length > 0) };
+      }
+      const isMet = look(world, predicate).met;
+      const lacksMore = and.some((each) => (isPassive(each) ? !look(world, each).met : hasFailed));
+      return { predicate, isMet, detail: '', isOpen: !isMet || isKeptOpen || lacksMore };
     }),
     all<Kind extends keyof Kinds>(kind: Kind, namespace?: string) {
       const key = `${kind}/${namespace}`;
@@ -94,6 +103,7 @@ export function take<Kind extends Predicate['kind']>(
 
 export const isUnmet = ({ isMet }: Verdict): boolean => isMet === false;
 export const good = (word: string): State => ({ health: 'good', word });
+export const warning = (word: string): State => ({ health: 'warning', word });
 export const broken = (word: string): State => ({ health: 'broken', word });
 
 /** The first state that is a trouble, else the first that says anything. */
@@ -107,7 +117,7 @@ export function box(kind: string, name: string, rest: Partial<Box> = {}): Box {
   return { kind, name, detail: '', ...untold, link: plainLink, ...rest };
 }
 
-export function named<Item extends Api.KubeObject>(objects: readonly Item[], name: string | null | undefined) {
+export function named<Item extends Api.KubeObject>(objects: readonly Item[], name: unknown): Item | undefined {
   return objects.find(({ metadata }) => metadata.name === name);
 }
 

@@ -1,12 +1,28 @@
 /** The way of a request: client → a node's rules or an Ingress or a Gateway → Service → endpoints → pods. */
 import { formatSelector, matchesSelector, selectorOfMap } from '../../sim/api/selector.ts';
 import type { KubeObject, Service } from '../../sim/api/types.ts';
+import { networkOf } from '../../sim/host/connection-routing.ts';
+import type { Host, KernelState } from '../../sim/kernel/state.ts';
 import { customObjects, objectNamed, partsOfTarget } from '../../sim/observe.ts';
 import { processOf } from '../cluster/cluster-view.ts';
-import { iptablesTabOf } from '../xray/iptables.ts';
+import { type IptablesTab, iptablesTabOf, type ServiceRules } from '../xray/iptables.ts';
+import { lastChangeOf } from '../xray/last-change.ts';
+import { memoizeLast } from '../xray/memoize-last.ts';
 import { objectBox } from './objects.ts';
 import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
-import { box, broken, fullTarget, good, listAt, named, type Sight, targetOf, textAt, type Verdict } from './sight.ts';
+import {
+  box,
+  broken,
+  fullTarget,
+  good,
+  listAt,
+  named,
+  type Sight,
+  targetOf,
+  textAt,
+  type Verdict,
+  worstOf,
+} from './sight.ts';
 import { groupOf, podBox, podsBox } from './workloads.ts';
 
 /** A pod or machine. Its link shows the first goal not yet drawn that sends a request from it. */
@@ -21,16 +37,19 @@ export function clientBox(sight: Sight, from: string): Box {
   return { ...client, link: { ...plainLink, ...(goal && requestState(sight, goal)) } };
 }
 
-function requestState({ words, isSecret }: Sight, { predicate, isMet, reason }: Verdict): State {
+function requestState({ words, isSecret }: Sight, { predicate, isMet, detail }: Verdict): State {
   if (isMet === undefined) return untold;
   if (predicate.kind === 'reach' && predicate.status === 0)
     return isMet ? good(words.blocked) : broken(words.getsThrough);
   if (isMet) return good(words.answers);
-  if (isSecret) return broken(words.fails);
-  if (reason.includes('%')) return broken(words.wrongAnswers);
-  if (reason.includes('resolve')) return broken(words.unknownName);
-  if (reason.includes('refused')) return broken(words.refused);
-  return broken(/HTTP \d+/.exec(reason)?.[0] ?? words.noAnswer);
+  const failures: readonly (readonly [RegExp, string])[] = [
+    [/refused/, words.refused],
+    [/resolve/, words.unknownName],
+    [/Nobody answers/, words.noAnswer],
+    [/page/, words.wrongPage],
+  ];
+  const failure = /HTTP \d+/.exec(detail)?.[0] ?? failures.find(([pattern]) => pattern.test(detail))?.[1];
+  return broken((isSecret ? undefined : failure) ?? words.fails);
 }
 
 /** What stands between a client and the pods that answer `url`, as entries of a picture. */
@@ -40,7 +59,7 @@ export function entriesOfUrl(sight: Sight, url: string, from: string): string[] 
   const services = sight.all('Service');
   if (state.hosts.has(host)) {
     const service = services.find(({ spec }) => spec.ports?.some(({ nodePort }) => String(nodePort) === port));
-    return [`rules/${host}`, service ? targetOf(service) : `service/:${port}`];
+    return [service ? targetOf(service) : `node/${host}`];
   }
   for (const ingress of sight.all('Ingress')) {
     const paths = ingress.spec.rules?.find((rule) => rule.host === host)?.http?.paths;
@@ -57,30 +76,37 @@ export function entriesOfUrl(sight: Sight, url: string, from: string): string[] 
   const known = services.find(
     ({ spec, metadata }) => spec.clusterIP === host || Object.values(metadata.annotations ?? {}).includes(host),
   );
-  if (known) return [targetOf(known)];
+  const outside = from.includes('/') || known?.spec.clusterIP === host ? [] : [`dns/${host}`];
+  if (known) return [...outside, targetOf(known)];
   const [name, namespace = from.includes('/') ? partsOfTarget(from).namespace : 'default'] = host.split('.');
-  return [`service/${namespace}/${name}`];
+  return [...outside, `service/${namespace}/${name}`];
 }
 
 function backendEntry({ metadata }: KubeObject, service: string | undefined): string[] {
   return service ? [`service/${metadata.namespace}/${service}`] : [];
 }
 
-/** An Ingress or a Gateway works once a controller has given it an address. */
-export function entranceBox(sight: Sight, target: string): Box {
-  const object = objectNamed(sight.world.kernel.state, target);
-  const addresses = [...listAt(object, 'status.loadBalancer.ingress'), ...listAt(object, 'status.addresses')];
-  const className = textAt(object, 'spec.gatewayClassName');
+/** Not every controller writes an address into an Ingress, so only a request tells whether it works. */
+export function ingressBox(sight: Sight, target: string): Box {
+  const { namespace, name } = partsOfTarget(target);
+  const spec = named(sight.all('Ingress', namespace), name)?.spec;
+  const exact = spec?.rules?.[0]?.http?.paths.find(({ pathType }) => pathType === 'Exact');
+  const className = spec?.ingressClassName ? `class ${spec.ingressClassName}` : sight.words.noClass;
+  return objectBox(sight, target, { detail: exact ? `Exact ${exact.path}` : className });
+}
+
+export function gatewayBox(sight: Sight, target: string): Box {
+  const gateway = objectNamed(sight.world.kernel.state, target);
   return objectBox(sight, target, {
-    ...(addresses.length === 0 ? broken(sight.words.noAddress) : good(sight.words.hasAddress)),
-    ...(className !== '' && !sight.isSecret && { detail: `class ${className}` }),
+    ...(listAt(gateway, 'status.addresses').length === 0 && broken(sight.words.noAddress)),
+    detail: `class ${textAt(gateway, 'spec.gatewayClassName')}`,
   });
 }
 
 export function routeBox(sight: Sight, target: string): Box {
   const backends = listAt(objectNamed(sight.world.kernel.state, target), 'spec.rules.0.backendRefs');
   const weights = backends.map((backend) => `${textAt(backend, 'name')} ${textAt(backend, 'weight')}`);
-  return objectBox(sight, target, { detail: sight.isSecret || weights.length < 2 ? '' : weights.join(', ') });
+  return objectBox(sight, target, { detail: weights.length < 2 ? '' : weights.join(', ') });
 }
 
 export function serviceOf(sight: Sight, target: string): Service | undefined {
@@ -124,28 +150,51 @@ export function serviceChain(sight: Sight, target: string): Box[] {
   const [own, theirs] =
     isOtherPort && selected.length > 0
       ? [ports, words.port(String(declared[0]?.containerPort))]
-      : [`selector ${formatSelector(selector)}`, compared.length > 0 ? words.label(compared.join(',')) : ''];
+      : isLocal(service) && selected.length > 0
+        ? ['traffic policy Local', '']
+        : [`selector ${formatSelector(selector)}`, compared.length > 0 ? words.label(compared.join(',')) : ''];
   const pods = podsBox(sight, group);
   return [
-    { ...objectBox(sight, target, { detail: isSecret ? '' : own }), link },
-    isSecret || isTrouble(pods) ? pods : { ...pods, detail: theirs },
+    { ...objectBox(sight, target, { detail: own }), link },
+    isSecret || isTrouble(pods) ? pods : { ...pods, detail: theirs || pods.detail },
   ];
+}
+
+function isLocal({ spec }: Service): boolean {
+  return spec.externalTrafficPolicy === 'Local' || spec.internalTrafficPolicy === 'Local';
+}
+
+/** The X-ray remembers the rules of only one node, and a picture may show several. */
+const rulesByHost = new WeakMap<Host, ReturnType<typeof memoizeLast<IptablesTab>>>();
+
+function rulesOf(state: KernelState, host: Host): readonly ServiceRules[] {
+  const remember = rulesByHost.get(host) ?? memoizeLast<IptablesTab>();
+  rulesByHost.set(host, remember);
+  const { tables } = networkOf(state, host.name).netfilter;
+  const chains = [...tables.values()].flatMap((table) => [...table.chains.values()]);
+  return remember([lastChangeOf(state), ...chains], () => iptablesTabOf(state, host.name)).services;
 }
 
 /** What the node's iptables rules do with a packet for the Service, compared with what the API says. */
 export function rulesBox(sight: Sight, node: string, service: Service | undefined): Box {
   const { words, isSecret, world } = sight;
   const { state } = world.kernel;
-  if (!state.hosts.has(node)) return box(words.rules, node, broken(words.missing));
+  const host = state.hosts.get(node);
+  if (!host) return box(words.rules, node, broken(words.missing));
   const id = `${node}/kube-proxy`;
-  if (isSecret || !service) return box(words.rules, node, { id });
-  const own = `${service.metadata.namespace}/${service.metadata.name}`;
-  const rules = iptablesTabOf(state, node).services.find(({ port }) => port.split(':')[0] === own);
+  if (isSecret) return box(words.rules, node, { id });
+  const all = rulesOf(state, host);
+  const own = service && `${service.metadata.namespace}/${service.metadata.name}`;
+  const rules = all.find((each) => (own ? each.port.split(':')[0] === own : each.state === 'deleted'));
   const isProxyDown = processOf(state, id) === undefined;
-  const detail = isProxyDown ? words.isDown('kube-proxy') : '';
-  const isStale = rules?.endpoints.some((endpoint) => endpoint.state !== 'current') === true;
-  // A running kube-proxy may write nftables instead.
-  const absent = isProxyDown ? broken(words.noRule) : untold;
-  const found = isStale ? broken(words.outOfDate) : good(words.upToDate);
-  return box(words.rules, node, { id, detail, ...(!rules || rules.state === 'unknown' ? absent : found) });
+  // Without any rule, a running kube-proxy may be writing nftables.
+  const usesIptables = isProxyDown || all.some(({ chain }) => chain !== '');
+  const verdict = worstOf(
+    rules?.state === 'unknown' && usesIptables && broken(words.noRule),
+    rules?.state === 'deleted' && broken(words.outOfDate),
+    rules?.state !== 'unknown' && rules?.endpoints.some((each) => each.state !== 'current') && broken(words.outOfDate),
+    // Which pods a policy Local leaves is not read from the rules.
+    rules?.state === 'current' && service && !isLocal(service) && good(words.to(words.pods(rules.endpoints.length))),
+  );
+  return box(words.rules, node, { id, detail: isProxyDown ? words.isDown('kube-proxy') : '', ...verdict });
 }

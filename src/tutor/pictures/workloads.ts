@@ -1,15 +1,29 @@
 /** Groups of pods, and the chain workload → ReplicaSets → pods. */
 import { summarizePod } from '../../sim/api/pod-row.ts';
 import { matchesSelector, parseSelector } from '../../sim/api/selector.ts';
-import type { KubeObject, Pod, StringMap } from '../../sim/api/types.ts';
-import { isOver, objectNamed, partsOfTarget } from '../../sim/observe.ts';
+import type { Container, ContainerStatus, KubeObject, Pod, StringMap } from '../../sim/api/types.ts';
+import { isOver, partsOfTarget } from '../../sim/observe.ts';
 import { podHealth } from '../cluster/cluster-view.ts';
 import type { Health } from '../view.ts';
 import { objectBox } from './objects.ts';
 import { type Box, isTrouble, type State, untold } from './picture.ts';
-import { box, broken, fullTarget, good, idOf, isUnmet, type Sight, take, targetOf, textAt, worstOf } from './sight.ts';
+import {
+  box,
+  broken,
+  fullTarget,
+  good,
+  idOf,
+  isUnmet,
+  named,
+  type Sight,
+  take,
+  targetOf,
+  textAt,
+  warning,
+  worstOf,
+} from './sight.ts';
 
-export const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob'] as const;
+export const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job'] as const;
 
 export interface PodGroup {
   readonly namespace: string;
@@ -115,17 +129,25 @@ function workloadState({ words }: Sight, workload: Workload, wanted: number): St
 export function podState({ words }: Sight, pod: Pod): State {
   const { status, ready, total } = summarizePod(pod);
   if (status !== 'Running') return { health: podHealth(status, false), word: status };
-  return ready === total ? good('Ready') : { health: 'warning', word: words.notReady };
+  return ready === total ? good('Ready') : warning(words.notReady);
 }
 
 const order: readonly Health[] = ['off', 'good', 'working', 'warning', 'broken'];
 
 /** One box for all pods of a group, with the state of the worst. It also shows the goals that are about them. */
-export function podsBox(sight: Sight, group: PodGroup, detail?: string): Box {
+export function podsBox(sight: Sight, group: PodGroup): Box {
   const { words } = sight;
   const { namespace, name, labels } = group;
-  // Finished pods matter only while there are no others.
-  const pods = group.pods.every(isOver) ? group.pods : group.pods.filter((pod) => !isOver(pod));
+  const extra = (count: number, node = '') => broken(count > 0 ? words.wrongContainers : words.stillRuns(node));
+  const counts = take(
+    sight,
+    'podsReady',
+    (goal) =>
+      goal.namespace === namespace &&
+      [labels, ...group.pods.map(({ metadata }) => metadata.labels)].some((each) => selects(goal.selector, each)),
+  ).filter(isUnmet);
+  // Finished pods matter only while no others exist or are wanted.
+  const pods = group.pods.every(isOver) && counts.length === 0 ? group.pods : group.pods.filter((pod) => !isOver(pod));
   const ranked = pods
     .map((pod) => ({ pod, ...podState(sight, pod) }))
     .sort((a, b) => order.indexOf(a.health) - order.indexOf(b.health));
@@ -135,24 +157,18 @@ export function podsBox(sight: Sight, group: PodGroup, detail?: string): Box {
     [`${name}-`, ...pods.map(({ metadata }) => metadata.name)].some((each) =>
       `${namespace}/${each}`.startsWith(prefix),
     );
-  const counts = take(
-    sight,
-    'podsReady',
-    (goal) =>
-      goal.namespace === namespace &&
-      [labels, ...pods.map(({ metadata }) => metadata.labels)].some((each) => selects(goal.selector, each)),
-  ).filter(isUnmet);
   const containers = take(sight, 'containers', hasPrefix);
   const logs = take(sight, 'log', hasPrefix);
   const wanted = Math.max(group.wanted ?? 0, ...counts.map(({ predicate }) => predicate.count));
   const ready = ranked.filter(({ health }) => health === 'good').length;
-  const extra = containers.find(isUnmet)?.predicate;
-  const state = worstOf(
-    worst && { health: worst.health, word: `${alike.length < pods.length ? `${alike.length} ` : ''}${worst.word}` },
-    ready < wanted && { health: ready === 0 ? 'broken' : 'warning', word: words.missingPods(wanted - ready) },
-    counts.length > 0 && { health: 'warning', word: words.tooFewNodes },
-    extra && broken(extra.count > 0 ? words.wrongContainers : words.stillRuns(extra.host ?? '')),
-    logs.some(isUnmet) && { health: 'warning', word: words.notInLog },
+  const own = worst && { ...worst, word: alike.length < pods.length ? `${alike.length} ${worst.word}` : worst.word };
+  const { health, word } = worstOf(
+    isTrouble(worst) && own,
+    ready < wanted && (ready === 0 ? broken : warning)(words.missingPods(wanted - ready)),
+    counts.some(({ predicate }) => predicate.nodes !== undefined) && warning(words.tooFewNodes),
+    ...containers.filter(isUnmet).map(({ predicate }) => extra(predicate.count, predicate.host)),
+    ...logs.filter(isUnmet).map(({ predicate }) => warning(words.notInLog(predicate.has))),
+    own,
     containers.length > 0 && good(words.gone),
     { health: 'off', word: words.none },
   );
@@ -160,31 +176,59 @@ export function podsBox(sight: Sight, group: PodGroup, detail?: string): Box {
   const members = [...ranked.map(({ health }) => health), ...absent];
   const shown = isTrouble(worst) ? alike.map(({ pod }) => pod) : pods;
   return box('', words.pods(pods.length), {
-    ...state,
+    health,
+    word,
     // If every pod looks well, only the box's own glyph can show the trouble.
-    ...((!isTrouble(state) || isTrouble(worst) || absent.length > 0) && members.length > 0 && { members }),
+    ...((!isTrouble({ health }) || isTrouble(worst) || absent.length > 0) && members.length > 0 && { members }),
     id: worst && idOf(worst.pod),
-    detail: detail ?? podsDetail(sight, shown),
+    detail: podsDetail(sight, shown),
   });
 }
 
-/** The image that cannot be pulled, the exit code of a crash, or else the nodes. */
+/** The image that cannot be pulled, or else the nodes. */
 function podsDetail({ words, isSecret }: Sight, pods: readonly Pod[]): string {
   const { containerStatuses = [], initContainerStatuses = [] } = pods[0]?.status ?? {};
   const stuck = [...initContainerStatuses, ...containerStatuses].find(({ ready }) => !ready);
-  if (isSecret) return '';
+  if (isSecret || pods.every(isOver)) return '';
   if (/Image/.test(stuck?.state?.waiting?.reason ?? '')) return stuck?.image ?? '';
-  const exitCode = (stuck?.state?.terminated ?? stuck?.lastState?.terminated)?.exitCode;
-  if (exitCode !== undefined) return words.exitCode(exitCode);
   const nodes = [...new Set(pods.flatMap(({ spec }) => spec.nodeName || []))].sort();
   return nodes.length === 0 ? '' : words.on(nodes.length > 2 ? words.nodes(nodes.length) : nodes.join(', '));
 }
 
+/** The containers of the group's worst pod, in the order in which they start. */
+export function containerBoxes(sight: Sight, { pods }: PodGroup): Box[] {
+  const pod = pods.find((each) => isTrouble(podState(sight, each))) ?? pods.find((each) => !isOver(each)) ?? pods[0];
+  const { containerStatuses = [], initContainerStatuses = [] } = pod?.status ?? {};
+  const { containers = [], initContainers = [] } = pod?.spec ?? {};
+  return [...initContainers, ...containers].map((container, index) => {
+    const kind = index < initContainers.length ? 'init' : sight.words.container;
+    const own = box(kind, container.name, { id: pod && idOf(pod), ...(kind !== 'init' && { link: undefined }) });
+    const status = [...initContainerStatuses, ...containerStatuses].find(({ name }) => name === container.name);
+    const isDone = pod?.status?.phase === 'Succeeded' || (kind === 'init' && status?.state?.terminated?.exitCode === 0);
+    return sight.isSecret || !status ? own : { ...own, ...containerState(sight, container, status, isDone) };
+  });
+}
+
+function containerState(
+  { words }: Sight,
+  container: Container,
+  status: ContainerStatus,
+  isDone: boolean,
+): State & Partial<Box> {
+  const { ready, state, lastState } = status;
+  const end = state?.terminated ?? (state?.running && ready ? undefined : lastState?.terminated);
+  if (end && isDone) return { health: 'off', word: words.exitCode(end.exitCode) };
+  if (end?.reason === 'OOMKilled')
+    return { ...broken(end.reason), detail: `limit ${textAt(container, 'resources.limits.memory') || '?'}` };
+  if (end) return { ...broken(words.exitCode(end.exitCode)), detail: container.livenessProbe ? 'livenessProbe' : '' };
+  if (!state?.running) return { health: 'working', word: words.waits, detail: container.image ?? '' };
+  return { ...(ready ? good('Ready') : warning(words.notReady)), detail: container.image ?? '' };
+}
+
 /** One pod by its name. */
 export function podBox(sight: Sight, target: string): Box {
-  const { namespace } = partsOfTarget(target);
-  const object = objectNamed(sight.world.kernel.state, target);
-  const pod = sight.all('Pod', namespace).find(({ metadata }) => metadata.uid === object?.metadata.uid);
+  const { namespace, name } = partsOfTarget(target);
+  const pod = named(sight.all('Pod', namespace), name);
   const own = pod && { ...podState(sight, pod), detail: podsDetail(sight, [pod]) };
   return { ...objectBox(sight, target, own), kind: 'pod' };
 }

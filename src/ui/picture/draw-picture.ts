@@ -25,19 +25,41 @@ interface Column {
   readonly boxWidth: number;
 }
 
-/** What is left of a chain that has to become narrower. */
-interface Cut {
-  readonly hasGoodWords: boolean;
-  readonly hasKinds: boolean;
+interface Sizes {
   readonly nameCells: number;
   readonly mostMembers: number;
 }
 
+/** What is left of a chain that has to become narrower. */
+interface Cut extends Sizes {
+  /** The details at a trouble must fit. */
+  readonly needsDetails: boolean;
+  readonly hasGoodWords: boolean;
+  /** Which boxes keep their name beside their kind. The others have it as their detail, if they have no other. */
+  readonly named: 'all' | 'troubled' | 'none';
+}
+
+const narrower = [
+  { hasGoodWords: true, named: 'all', nameCells: 24, mostMembers: 10 },
+  { hasGoodWords: false, named: 'all', nameCells: 16, mostMembers: 8 },
+  { hasGoodWords: false, named: 'troubled', nameCells: 16, mostMembers: 6 },
+] as const;
 const cuts: readonly Cut[] = [
-  { hasGoodWords: true, hasKinds: true, nameCells: 32, mostMembers: 10 },
-  { hasGoodWords: false, hasKinds: true, nameCells: 16, mostMembers: 6 },
-  { hasGoodWords: false, hasKinds: false, nameCells: 16, mostMembers: 6 },
-  { hasGoodWords: false, hasKinds: false, nameCells: 11, mostMembers: 3 },
+  ...[true, false].flatMap((needsDetails) => narrower.map((cut) => ({ ...cut, needsDetails }))),
+  { needsDetails: false, hasGoodWords: false, named: 'none', nameCells: 13, mostMembers: 3 },
+];
+
+interface Frame extends Sizes {
+  /** Between the frame and its text. */
+  readonly pad: '' | ' ';
+}
+
+const frames: readonly Frame[] = [
+  { nameCells: 36, mostMembers: 10, pad: ' ' },
+  { nameCells: 22, mostMembers: 10, pad: ' ' },
+  { nameCells: 22, mostMembers: 8, pad: '' },
+  { nameCells: 16, mostMembers: 6, pad: '' },
+  { nameCells: 10, mostMembers: 3, pad: '' },
 ];
 
 const FRAMED_ROWS = 5;
@@ -50,7 +72,7 @@ export function drawPicture(picture: Picture, width: number, height: number, the
     const left = height - drawn.lines.length;
     const safe = chain.map(withSafeText);
     const framed = left - later * 2 >= FRAMED_ROWS ? framedColumns(safe, width, theme) : undefined;
-    const columns = framed ?? rowColumns(safe, width, left - later >= 2, theme);
+    const columns = framed ?? rowColumns(safe, width, left >= 2, theme);
     const rows = columns[0]?.lines.map((_, row) => columns.map(({ lines }) => lines[row]).join('')) ?? [];
     let from = 0;
     for (const { id, boxWidth, lines } of columns) {
@@ -65,12 +87,10 @@ export function drawPicture(picture: Picture, width: number, height: number, the
   return drawn;
 }
 
-/** Those with trouble come first, and may get one row each; any other needs two. They keep their order. */
+/** As many as have two rows each, or a frame for the first; those with trouble are preferred. They keep their order. */
 function chosen(chains: readonly Chain[], height: number): readonly Chain[] {
-  const troubled = chains.filter(hasTrouble).slice(0, Math.max(0, height));
-  const room = height < FRAMED_ROWS ? Math.floor(height / 2) : 1 + Math.floor((height - FRAMED_ROWS) / 2);
-  const count = Math.max(troubled.length, room, Math.min(1, height));
-  const kept = [...new Set([...troubled, ...chains])].slice(0, count);
+  const room = Math.ceil(height < FRAMED_ROWS ? height / 3 : (height - FRAMED_ROWS - 1) / 2 + 1);
+  const kept = [...new Set([...chains.filter(hasTrouble), ...chains])].slice(0, Math.max(0, room));
   return chains.filter((chain) => kept.includes(chain));
 }
 
@@ -86,7 +106,9 @@ function rowColumns(chain: Chain, width: number, hasSecondRow: boolean, theme: T
     chain.findLastIndex((box) => isTrouble(box) || isTrouble(box.link)),
   );
   const weight = (box: Box, index: number) =>
-    (isTrouble(box) || isTrouble(box.link) ? 200 : isTrouble(chain[index - 1]?.link) ? 100 : 0) -
+    (isTrouble(box.link) ? 400 : 0) +
+    (isTrouble(box) ? 200 : 0) +
+    (isTrouble(chain[index - 1]?.link) ? 100 : 0) -
     Math.abs(index - fault);
   const leastFirst = chain
     .map((box, index) => ({ box, weight: weight(box, index) }))
@@ -116,26 +138,39 @@ function cutColumns(
 ): Column[] {
   const parts = chain.map((box, index) => {
     const isLast = index === chain.length - 1;
-    const word = cut.hasGoodWords || isTrouble(box) || hasSecondRow ? painted(box, box.word, theme) : '';
-    const kind = cut.hasKinds && box.kind !== '' ? `${box.kind} ` : '';
-    const title = `${glyphsOf(box, cut, theme)}${kind}${theme.paint('bold', shortened(box.name, cut.nameCells))}`;
+    const isAtTrouble = isTrouble(box) || isTrouble(box.link) || isTrouble(chain[index - 1]?.link);
+    // In the narrowest form, a client has the word of its link below it.
+    const isWordBelow = hasSecondRow && cut.named === 'none' && index === 0 && box.word === '';
+    const state = (isWordBelow && box.link) || box;
+    const word = cut.hasGoodWords || isTrouble(box) || hasSecondRow ? painted(state, state.word, theme) : '';
+    const name = shortened(box.name, cut.nameCells);
+    const isNamed = box.kind === '' || cut.named === 'all' || (cut.named === 'troubled' && isAtTrouble);
+    const title =
+      glyphsOf(box, cut, theme) + (isNamed ? `${box.kind} ${theme.paint('bold', name)}`.trimStart() : box.kind);
+    const fact = box.detail || (isNamed ? '' : name);
+    // A client's link is the lesson's symptom, so it says longest that it works.
+    const isClient = index === 0 && box.word === '' && cut.named !== 'none';
+    const hasWord = !isWordBelow && (cut.hasGoodWords || isClient || isTrouble(box.link));
     const head = hasSecondRow || word === '' ? title : `${title} ${word}`;
     const hasLink = box.link !== undefined && (!isLast || isTrouble(box.link));
     const tail = (extra: number) => {
-      if (box.link && hasLink) return ` ${linkLine(box.link, cut.hasGoodWords, extra, theme)}${isLast ? '' : ' '}`;
+      if (box.link && hasLink)
+        return ` ${linkLine(box.link, hasWord, extra, theme)}${box.isGap ? ' …' : ''}${isLast ? '' : ' '}`;
       return (box.isGap ? theme.paint('dim', ' … ') : isLast ? '' : '  ') + ' '.repeat(extra);
     };
-    const detail = box.detail === '' ? '' : theme.paint('dim', `${word === '' ? '' : ' · '}${box.detail}`);
+    const detail = fact === '' ? '' : theme.paint('dim', `${word === '' ? '' : ' · '}${fact}`);
     const top = cells(head + tail(0));
     const gap = isLast ? 0 : 2;
-    const least = hasSecondRow ? Math.max(top, cells(word) + gap) : top;
-    return { box, head, tail, word, detail, top, gap, least, wanted: Math.max(least, cells(word + detail) + gap) };
+    const wanted = Math.max(top, cells(word + detail) + gap);
+    const least = !hasSecondRow ? top : cut.needsDetails && isAtTrouble ? wanted : Math.max(top, cells(word) + gap);
+    return { box, head, tail, word, detail, top, gap, least, wanted, isAtTrouble };
   });
   let spare = width - parts.reduce((sum, { least }) => sum + least, 0);
   // The details nearest to a trouble get their room first.
-  const urgency = ({ box }: (typeof parts)[number]) => Number(isTrouble(box) || isTrouble(box.link));
   const widths = new Map(parts.map((part) => [part, part.least]));
-  for (const part of hasSecondRow ? parts.toReversed().sort((a, b) => urgency(b) - urgency(a)) : []) {
+  for (const part of hasSecondRow
+    ? parts.toReversed().sort((a, b) => Number(b.isAtTrouble) - Number(a.isAtTrouble))
+    : []) {
     if (part.wanted - part.least > spare) continue;
     spare -= part.wanted - part.least;
     widths.set(part, part.wanted);
@@ -152,36 +187,38 @@ function cutColumns(
 
 /** @returns undefined if the chain is too wide for frames */
 function framedColumns(chain: Chain, width: number, theme: Theme): Column[] | undefined {
-  for (const [index, mostCells] of [40, 24, 18, 14].entries()) {
-    const cut = { hasGoodWords: true, hasKinds: true, nameCells: mostCells - 2, mostMembers: index < 2 ? 10 : 4 };
-    const columns = chain.map((box, at) => framedColumn(box, at === chain.length - 1, cut, mostCells, theme));
+  for (const frame of frames) {
+    const columns = chain.map((box, index) => framedColumn(box, index === chain.length - 1, frame, theme));
     if (widthOf(columns) <= width) return columns;
   }
   return undefined;
 }
 
-function framedColumn(box: Box, isLast: boolean, cut: Cut, mostCells: number, theme: Theme): Column {
-  const { link } = box;
-  const name = glyphsOf(box, cut, theme) + theme.paint('bold', shortened(box.name, cut.nameCells));
-  const word = painted(box, box.word, theme);
-  const details = wrap(box.detail, Math.max(mostCells, cells(word))).map((line) => theme.paint('dim', line));
-  const facts = word === '' ? details : [word, ...details];
-  const texts = [name, ...(facts.length > 2 ? [word] : facts)];
-  const inner = Math.max(cells(box.kind) + 1, ...texts.map(cells));
+function framedColumn(box: Box, isLast: boolean, sizes: Frame, theme: Theme): Column {
+  const { nameCells, pad } = sizes;
+  const link = isLast ? undefined : box.link;
+  const name = glyphsOf(box, sizes, theme) + theme.paint('bold', shortened(box.name, nameCells));
+  // A single word, such as CrashLoopBackOff, is never broken.
+  const room = Math.max(nameCells, cells(name), ...box.word.split(' ').map(cells));
+  const lines = (text: string) => (text === '' ? [] : wrap(text, room));
+  const words = lines(box.word).map((line) => painted(box, line, theme));
+  const details = lines(box.detail).map((line) => theme.paint('dim', line));
+  const texts = [name, ...words, ...(words.length + details.length > 2 ? [] : details)];
+  const kind = box.kind === '' ? '' : `${pad}${box.kind}${pad}`;
+  const inner = Math.max(cells(kind), ...texts.map((text) => cells(text) + 2 * pad.length));
   const border = (text: string) => theme.paint(isTrouble(box) ? healthStyle[box.health] : 'border', text);
-  const kind = box.kind === '' ? '' : ` ${box.kind} `;
   const frame = [
-    `${border('╭')}${kind}${border(`${'─'.repeat(inner + 2 - cells(kind))}╮`)}`,
-    ...[0, 1, 2].map((row) => `${border('│')} ${toWidth(texts[row] ?? '', inner)} ${border('│')}`),
-    border(`╰${'─'.repeat(inner + 2)}╯`),
+    `${border('╭')}${kind}${border(`${'─'.repeat(inner - cells(kind))}╮`)}`,
+    ...[0, 1, 2].map((row) => `${border('│')}${toWidth(pad + (texts[row] ?? ''), inner)}${border('│')}`),
+    border(`╰${'─'.repeat(inner)}╯`),
   ];
-  const words = link && link.word !== '' ? (mostCells > 24 ? [link.word] : link.word.split(/ (.*)/, 2)) : [];
-  const span = isLast ? 0 : link ? Math.max(4, ...words.map((each) => cells(each) + 2)) : 1;
-  const beside =
-    link && !isLast
-      ? ['', framedLink(link, span, theme), ...words.map((each) => ` ${painted(link, each, theme)}`)]
-      : [];
-  return { id: box.id, boxWidth: inner + 4, lines: frame.map((line, row) => line + toWidth(beside[row] ?? '', span)) };
+  const label = !link || (pad === '' && !isTrouble(link)) ? '' : link.word;
+  const labels = label === '' ? [] : nameCells > 24 ? [label] : label.split(/ (.*)/, 2);
+  const span = link ? Math.max(3, ...labels.map(cells)) + 2 * pad.length : isLast ? 0 : pad.length;
+  const beside = link
+    ? ['', framedLink(link, span, theme), ...labels.map((each) => pad + painted(link, each, theme))]
+    : [];
+  return { id: box.id, boxWidth: inner + 2, lines: frame.map((line, row) => line + toWidth(beside[row] ?? '', span)) };
 }
 
 function framedLink(link: Link, span: number, theme: Theme): string {
@@ -191,8 +228,8 @@ function framedLink(link: Link, span: number, theme: Theme): string {
 }
 
 /** `─✗ no endpoints ─▸`, longer by `extra` cells. */
-function linkLine(link: Link, hasGoodWord: boolean, extra: number, theme: Theme): string {
-  const word = link.word !== '' && (hasGoodWord || isTrouble(link)) ? ` ${link.word} ─` : '';
+function linkLine(link: Link, hasWord: boolean, extra: number, theme: Theme): string {
+  const word = link.word !== '' && hasWord ? ` ${link.word} ─` : '';
   const before = Math.floor(extra / 2);
   return arrow(link, `${'─'.repeat(before)}${markOf(link)}${word}${'─'.repeat(extra - before)}`, theme);
 }
@@ -206,7 +243,7 @@ function markOf(link: Link): string {
   return link.health === 'untold' ? '─' : isTrouble(link) ? '✗' : '✓';
 }
 
-function glyphsOf({ health, members = [] }: Box, { mostMembers }: Cut, theme: Theme): string {
+function glyphsOf({ health, members = [] }: Box, { mostMembers }: Sizes, theme: Theme): string {
   if (health === 'untold') return '';
   const shown = members.length > 0 && members.length <= mostMembers ? members : [health];
   return `${shown.map((each) => theme.glyph(each)).join('')} `;
