@@ -43,14 +43,14 @@ async function measureFrames(workers: number, pods: number): Promise<{ cpuMs: nu
       written += Buffer.byteLength(text);
     },
   };
-  const painter = mountApp(terminal, app.scene(), fail);
+  const painter = mountApp(terminal, app, fail);
   const cpus: number[] = [];
   const bytes: number[] = [];
   for (let frame = 1; frame <= frames + warmUpFrames; frame++) {
     view = withOneChange(view);
     const before = written;
     const spent = await cpuMs(async () => {
-      painter.show(app.scene());
+      app.session.send({ type: 'frame' });
       await new Promise((resolve) => setTimeout(resolve, settleMs));
     });
     if (frame <= warmUpFrames) continue;

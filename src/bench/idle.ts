@@ -16,7 +16,7 @@ export const idleBenchmarks: readonly Benchmark[] = [
   {
     name: 'quiet-cpu',
     what: 'The same while time runs at 1× and only heartbeats happen.',
-    run: async () => atMost('quiet-cpu', await measureIdle(false), '% of a core', 10),
+    run: async () => atMost('quiet-cpu', await measureIdle(false), '% of a core', 5),
   },
 ];
 

@@ -16,18 +16,20 @@ export function fail(error: unknown): never {
 
 /** The map at 120×40, not yet connected to a terminal. */
 export function openMap(cluster: ClusterProvider): Tutor {
-  const app = createTutor({
-    platform: createNodePlatform({}),
-    theme: createTheme({ hasColour: true, isAscii: false }),
-    language: 'en',
-    lessons: { list: () => [], keep: () => {}, start: async () => undefined, placement: async () => undefined },
-    openCluster: () => cluster,
-    progressPath: '',
-    message: '',
-    onQuit: () => {},
-    onBug: fail,
-  });
-  app.resize(size.width, size.height);
+  const app = createTutor(
+    {
+      platform: createNodePlatform({}),
+      language: 'en',
+      lessons: { list: () => [], keep: () => {}, start: async () => undefined, placement: async () => undefined },
+      openCluster: () => cluster,
+      progressPath: '',
+      message: '',
+      onQuit: () => {},
+      onBug: fail,
+    },
+    createTheme({ hasColour: true, isAscii: false }),
+  );
+  app.session.set(size);
   app.input([{ type: 'key', name: 'm', text: 'm' }]);
   return app;
 }
@@ -51,10 +53,11 @@ export function openTutor(
     onTyped: () => {},
     onResize: () => {},
     onResume: () => {},
+    listenToMouse: () => {},
     suspend: () => {},
     handOver: (action) => action(),
     leave: () => {},
   };
-  const painter = mountApp(device, app.scene(), fail);
-  return { app, cluster, painter, stop: app.start(device, painter) };
+  const painter = mountApp(device, app, fail);
+  return { app, cluster, painter, stop: app.start(device, painter.redraw) };
 }

@@ -1,7 +1,7 @@
 /** Delay between a keypress and its frame while the cluster is busy. */
 import { bootedWorld } from '../lessons/booted-world.ts';
 import { NAMED_CLUSTERS } from '../sim/world.ts';
-import { passBudgetMs, passEveryMs } from '../ui/tutor.ts';
+import { passBudgetMs, passEveryMs } from '../tutor/main-loop.ts';
 import { atMost, type Benchmark, cpuMs } from './benchmark.ts';
 import { openTutor } from './open-tutor.ts';
 
@@ -15,7 +15,7 @@ export const tutorBenchmarks: readonly Benchmark[] = [
     what: 'CPU time from a keypress to its frame at 120×40, when the simulation runs at 100× and has just started a time slice; 95th percentile. If it is longer, typing feels slow.',
     run: async () => {
       const sorted = (await measureKeys()).sort((a, b) => a - b);
-      return atMost('key-to-screen', sorted[Math.floor(sorted.length * 0.95)] ?? Number.NaN, 'ms CPU', 30);
+      return atMost('key-to-screen', sorted[Math.floor(sorted.length * 0.95)] ?? Number.NaN, 'ms CPU', 25);
     },
   },
 ];

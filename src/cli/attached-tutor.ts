@@ -1,7 +1,7 @@
 /** Sets up a tutor whose clusters the user's own kubectl can reach. Loaded after the first frame, because it imports the whole simulation. */
 
+import type { TutorOptions } from '../tutor/options.ts';
 import { setUpTutor, type TutorOpening, type TutorSettings } from '../tutor/set-up.ts';
-import type { TutorOptions } from '../ui/tutor.ts';
 import { attachOwnKubectl } from './own-kubectl.ts';
 
 export function setUpAttachedTutor(

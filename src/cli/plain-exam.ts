@@ -6,17 +6,10 @@ import { beginSitting, gradeAll, type Sitting } from '../lessons/exam-sitting.ts
 import { openLessons } from '../lessons/open-lessons.ts';
 import { InputError } from '../platform/input-error.ts';
 import type { World } from '../sim/world.ts';
-import { examWordOf, isForbiddenAid } from '../tutor/exam/exam-commands.ts';
+import { endQuestion, examWordOf, isForbiddenAid, taskListLines } from '../tutor/exam/exam-commands.ts';
 import { neutralise } from '../tutor/line.ts';
 import { type Language, textFor } from '../tutor/text/language.ts';
-import {
-  debriefLines,
-  endQuestion,
-  type PageLook,
-  scoreLines,
-  taskLines,
-  taskListLines,
-} from '../ui/parts/exam-pages.ts';
+import { debriefLines, type PageLook, scoreLines, taskLines } from '../ui/parts/exam-pages.ts';
 import { createTheme } from '../ui/theme.ts';
 import { type CommandContext, exitStatus } from './command.ts';
 import { runInteractiveShell, type ShellHost } from './interactive-shell.ts';

@@ -7,8 +7,8 @@ import { newestFirst } from '../sim/kernel/trace.ts';
 import { SIMULATOR_ID } from '../sim/simulator-id.ts';
 import { type TraceRow, traceRowsOf } from '../sim/trace-words.ts';
 import { replayInPieces } from '../sim/world.ts';
+import { formatMoment } from '../tutor/format-time.ts';
 import { decideLanguage } from '../tutor/text/language.ts';
-import { formatMoment } from '../ui/parts/clock.ts';
 import { type CommandRun, complain, exitStatus } from './command.ts';
 import { withSession } from './saved-session.ts';
 

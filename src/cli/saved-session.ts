@@ -3,8 +3,8 @@ import { readText } from '../node/read-text.ts';
 import type { OpenedSession } from '../shell/open-session.ts';
 import { type SavedSession, sessionFromText, type Unopened } from '../shell/session-text.ts';
 import { trySession } from '../shell/try-session.ts';
+import { formatMoment } from '../tutor/format-time.ts';
 import { type Language, textFor } from '../tutor/text/language.ts';
-import { formatMoment } from '../ui/parts/clock.ts';
 import { readRecording } from '../ui/player.ts';
 import type { CommandContext } from './command.ts';
 

@@ -4,13 +4,13 @@ import { firstFrameVariable } from '../bench/first-frame-variable.ts';
 import { createOutsideEditor } from '../node/outside-editor.ts';
 import { progressDirectory } from '../node/state-folder.ts';
 import type { OutsideEditor } from '../platform/outside-editor.ts';
+import type { TutorOptions } from '../tutor/options.ts';
 import type { TutorOpening } from '../tutor/set-up.ts';
 import { decideLanguage, type Language, textFor } from '../tutor/text/language.ts';
 import { type FirstFrame, firstFrame } from '../ui/first-frame.ts';
 import { plainFrame } from '../ui/plain-frame.ts';
 import { bugReporter, startTutor } from '../ui/start.ts';
 import { createTheme, decideAscii, decideColour, type Theme } from '../ui/theme.ts';
-import type { TutorOptions } from '../ui/tutor.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from './command.ts';
 import type { Parsed } from './flags.ts';
 import { ownRoots } from './lesson-roots.ts';
@@ -100,6 +100,7 @@ export async function openTutor(
   else
     await startTutor({
       platform,
+      theme: themeFor(environment),
       hasAlternateScreen: settled.hasAlternateScreen,
       recording: opening.recording,
       outside,
@@ -112,15 +113,13 @@ export async function openTutor(
 }
 
 async function openPlainTutor(tutor: Omit<TutorOptions, 'onBug' | 'onQuit'>, outside: OutsideEditor): Promise<void> {
-  const { language, lessonId, lessons } = tutor;
+  const { language } = tutor;
   outside.tell = (problem, command) => {
     process.stdout.write(`${textFor(language).outsideEditor[problem](command)}\n`);
   };
   const { startPlainTutor } = await import('../ui/plain.ts');
   await startPlainTutor({
     ...tutor,
-    theme: createTheme({ hasColour: false, isAscii: false, isPlain: true }),
-    lessonId: lessonId === 'next' ? lessons.list(language).find(({ isNext }) => isNext)?.id : lessonId,
     onBug: bugReporter(tutor.platform.program, () => undefined),
   });
 }
@@ -142,8 +141,7 @@ export async function setUp(
 ): Promise<Omit<TutorOptions, 'onBug' | 'onQuit'>> {
   const { setUpAttachedTutor } = await import('./attached-tutor.ts');
   const directory = progressDirectory(environment);
-  const theme = themeFor(environment);
-  return setUpAttachedTutor({ platform, directory, theme, language, lessonFolders, speed, isLarge, outside }, opening);
+  return setUpAttachedTutor({ platform, directory, language, lessonFolders, speed, isLarge, outside }, opening);
 }
 
 /** For the benchmark `first-frame-*`: does what the tutor does until its first frame, then exits. */

@@ -12,6 +12,8 @@ const hideCursor = '\x1b[?25l';
 const showCursor = '\x1b[?25h';
 const bracketedPasteOn = '\x1b[?2004h';
 const bracketedPasteOff = '\x1b[?2004l';
+const mouseOn = '\x1b[?1000h\x1b[?1006h';
+const mouseOff = '\x1b[?1006l\x1b[?1000l';
 const autowrapOff = '\x1b[?7l';
 
 /**
@@ -26,13 +28,14 @@ export function openDevice(options: DeviceOptions, first: (width: number, height
   let onResize: () => void = () => {};
   let onResume: () => void = () => {};
   let isEntered = false;
+  let hasMouse = false;
   /** While another program has the terminal, Ctrl-C is meant for that program, although we receive the signal too. */
   let isHandedOver = false;
 
   const enter = (then: string) => {
     isEntered = true;
     const screen = options.hasAlternateScreen ? enterAlternate : '\n'.repeat(Math.max(0, terminalSize().rows - 1));
-    const output = screen + hideCursor + bracketedPasteOn + autowrapOff + then;
+    const output = screen + hideCursor + bracketedPasteOn + (hasMouse ? mouseOn : '') + autowrapOff + then;
     stdout.write(output);
     onOutput?.(output);
   };
@@ -41,7 +44,7 @@ export function openDevice(options: DeviceOptions, first: (width: number, height
     if (!isEntered) return;
     isEntered = false;
     const screen = options.hasAlternateScreen ? leaveAlternate : '\r\n';
-    const output = `${restoreModes}${bracketedPasteOff}${screen}${showCursor}`;
+    const output = `${restoreModes}${hasMouse ? mouseOff : ''}${bracketedPasteOff}${screen}${showCursor}`;
     writeNow(output);
     onOutput?.(output);
   };
@@ -112,6 +115,10 @@ export function openDevice(options: DeviceOptions, first: (width: number, height
     },
     onResume: (listener) => {
       onResume = listener;
+    },
+    listenToMouse(isOn) {
+      if (isEntered && isOn !== hasMouse) stdout.write(isOn ? mouseOn : mouseOff);
+      hasMouse = isOn;
     },
     suspend,
     handOver(action) {

@@ -13,6 +13,8 @@ export interface Device {
   onResize(listener: () => void): void;
   /** Called after the process resumes from Ctrl-Z: everything must be redrawn. */
   onResume(listener: () => void): void;
+  /** While this is on, clicks and the wheel arrive as input, and most terminals select text only with Shift. */
+  listenToMouse(isOn: boolean): void;
   suspend(): void;
   /** Releases the terminal while `action` runs, then takes it back. */
   handOver(action: () => void): void;

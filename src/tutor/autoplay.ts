@@ -1,6 +1,6 @@
-/** Plays a lesson automatically by simulating key presses; the user may press keys too. */
-import type { Input } from '../ui/input/keys.ts';
-import type { LessonRun, LessonView } from './view.ts';
+/** Plays a lesson by itself, typing at the prompt as a learner would; the user may type too. */
+import type { Session } from './session.ts';
+import { isLastPage, isUnanswered } from './step.ts';
 
 const tickMs = 60;
 /** Time to read a text, in ticks per character, with a minimum and a maximum. */
@@ -8,56 +8,47 @@ const ticksPerCharacter = 0.25;
 const minTicks = 30;
 const maxTicks = 250;
 
-export interface Played {
-  run(): LessonRun | undefined;
-  view(): LessonView | undefined;
-  isBusy(): boolean;
-  isShell(): boolean;
-  press(inputs: readonly Input[]): void;
-}
-
-export function autoplay(played: Played): void {
-  let step = -1;
+export function autoplay(session: Session): void {
+  let place = '';
+  let stepIndex = -1;
   let wait = 0;
-  /** Remaining keys of the command being typed. */
+  /** Remaining characters of the command being typed. */
   let keys: string[] = [];
   let commands: readonly string[] = [];
   const typed = new Set<string>();
-  const key = (name: string, text = '') => played.press([{ type: 'key', name, text }]);
   setInterval(() => {
-    const view = played.view();
-    const run = played.run();
-    if (!view || !run) return;
-    if (view.stepIndex !== step) {
-      step = view.stepIndex;
-      wait = Math.min(maxTicks, Math.max(minTicks, view.text.length * ticksPerCharacter));
-      // Do not repeat commands, except those of a solution.
-      commands = run.autoplay.commands.filter((command) => view.kind === 'do' || !typed.has(command));
+    const { run, shell, state } = session;
+    const { lesson, reading } = state;
+    if (!lesson || !run || !shell) return;
+    if (place !== `${lesson.stepIndex} ${reading.page}`) {
+      place = `${lesson.stepIndex} ${reading.page}`;
+      wait = Math.min(maxTicks, Math.max(minTicks, (lesson.text.length / reading.pages.length) * ticksPerCharacter));
     }
-    if (wait-- > 0 || played.isBusy()) return;
-    const { question } = view;
-    const isAsked = question?.isOpen === true && question.chosen === undefined;
+    if (stepIndex !== lesson.stepIndex) {
+      ({ stepIndex } = lesson);
+      // Do not repeat commands, except those of a solution.
+      commands = run.autoplay.commands.filter((command) => lesson.kind === 'do' || !typed.has(command));
+    }
+    if (wait-- > 0 || shell.terminal.isBusy) return;
+    if (!isLastPage(state)) return session.give('next');
     // Once the evidence has been printed, answer without running more commands.
-    if (isAsked && question.seen) commands = [];
+    if (isUnanswered(lesson) && lesson.question?.seen) commands = [];
     const [next] = commands;
     if (keys.length === 0 && next !== undefined) {
       commands = commands.slice(1);
       typed.add(next);
       keys = [...next, 'enter'];
     }
-    if (keys.length > 0) {
-      if (!played.isShell()) return key('enter');
-      const pressed = keys.shift() ?? '';
-      if (pressed === 'enter') {
-        key('enter');
-        wait = minTicks;
-      } else key(pressed === ' ' ? 'space' : pressed, pressed);
-    } else if (isAsked && run.autoplay.answer !== undefined) {
-      if (played.isShell()) return key('esc');
-      key(String(run.autoplay.answer));
-      wait = minTicks;
-    } else if (view.isStepDone && !view.isFinished) {
-      key('f6');
-    }
+    const key = keys.shift();
+    if (key === 'enter') shell.press('enter', '');
+    else if (key !== undefined) shell.press(key === ' ' ? 'space' : key, key);
+    else if (isUnanswered(lesson))
+      session.give(
+        'answer',
+        String((lesson.question?.options.findIndex(({ id }) => id === run.autoplay.answer) ?? 0) + 1),
+      );
+    else if (lesson.isStepDone && !lesson.isFinished) session.give('nextStep');
+    if (key === 'enter' || key === undefined) wait = minTicks;
+    session.view.onChange();
   }, tickMs);
 }

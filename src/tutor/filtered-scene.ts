@@ -1,7 +1,7 @@
 /** Applies the filters to the scene before it is drawn, so that screens need not know about filters. */
 import type { FindState } from './find.ts';
 import { holds, holdsPhrase, rank } from './matching.ts';
-import type { Scene } from './scene.ts';
+import type { TutorScene } from './scene.ts';
 import type { ClusterProvider, ClusterView, LessonSummary } from './view.ts';
 
 /** Maximum number of trace rows to search for matches. */
@@ -23,9 +23,9 @@ export function filterLessons(lessons: readonly LessonSummary[], { filters }: Fi
   return [...new Set([...whole, ...byTitle, ...found])];
 }
 
-export function filteredScene(scene: Scene): Scene {
+export function filteredScene(scene: TutorScene): TutorScene {
   const { state, cluster, text } = scene;
-  if (state.screen === 'home') return scene;
+  if (!scene.overlay) return scene;
   const { map = '', trace = '' } = state.find.filters;
   if (map + trace === '') return scene;
   const { none } = text.find;

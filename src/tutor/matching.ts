@@ -62,7 +62,7 @@ function lettersOfText(text: string): (word: string) => string {
 }
 
 /** Lower case without accents; ñ is kept because it is a separate letter. */
-function plainLetters(text: string): string {
+export function plainLetters(text: string): string {
   // Fast path: most names are ASCII, and every key press searches thousands of them.
   return /^[\x00-\x7f]*$/.test(text)
     ? text.toLowerCase()

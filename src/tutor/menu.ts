@@ -1,16 +1,16 @@
 /** The two sandbox menus: faults to inject, and actions for the whole cluster. */
 
-import { formatTime } from '../ui/parts/clock.ts';
+import { formatTime } from './format-time.ts';
 import { holds } from './matching.ts';
-import type { Scene } from './scene.ts';
+import type { TutorScene } from './scene.ts';
 
 export type MenuKind = 'faults' | 'sandbox';
 
 export interface MenuState {
   readonly kind: MenuKind;
   /** The choices so far, such as `['cut', 'node-1']`. */
-  path: readonly string[];
-  row: number;
+  readonly path: readonly string[];
+  readonly row: number;
 }
 
 export type MenuChoice =
@@ -30,13 +30,13 @@ export interface MenuRow {
 
 export const clusterNames = ['single', 'small', 'ha', 'big', 'lab', 'bare', 'cloud', 'pair'] as const;
 
-export function menuRows(scene: Scene): readonly MenuRow[] {
+export function menuRows(scene: TutorScene): readonly MenuRow[] {
   const { filters } = scene.state.find;
   const rows = scene.state.menu.kind === 'faults' ? faultRows(scene) : sandboxRows(scene);
   return rows.filter(({ label, about }) => holds(`${label} ${about}`, filters.menu ?? ''));
 }
 
-function faultRows({ state, text, cluster }: Scene): readonly MenuRow[] {
+function faultRows({ state, text, cluster }: TutorScene): readonly MenuRow[] {
   const { path } = state.menu;
   const { asks, words } = cluster.faults.next(path);
   if (path.length > 0) return words.map((word) => ({ label: word, about: '', choice: { kind: 'word', word } }));
@@ -59,7 +59,7 @@ function faultRows({ state, text, cluster }: Scene): readonly MenuRow[] {
   ];
 }
 
-function sandboxRows({ text, cluster, savedMoments }: Scene): readonly MenuRow[] {
+function sandboxRows({ text, cluster, savedMoments }: TutorScene): readonly MenuRow[] {
   const { sandbox } = text;
   const time = formatTime(cluster.clock().atUs, false);
   return [

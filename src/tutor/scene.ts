@@ -1,43 +1,35 @@
-/** The read-only data from which screens are drawn. */
-
-import type { Place } from '../ui/input/keymap.ts';
-import type { Theme } from '../ui/theme.ts';
+/** Everything that a view of the tutor may read: the machine's snapshot, and the cluster and the shell at that moment. */
 import type { ExamRun } from './exam/exam-state.ts';
+import type { Whereabouts } from './machine.ts';
 import type { SavedMoment } from './saving/sandbox-files.ts';
-import type { UiState } from './state.ts';
+import type { TerminalState } from './shell/shell-pane.ts';
+import type { TutorState } from './state.ts';
 import type { Text } from './text/en.ts';
 import type { ClusterProvider, LessonSummary, LessonView } from './view.ts';
 
-export interface Scene {
-  readonly state: UiState;
-  readonly theme: Theme;
+export interface TutorScene extends Whereabouts {
+  readonly state: TutorState;
   readonly text: Text;
   readonly cluster: ClusterProvider;
+  /** The lessons in sight, in order. */
   readonly lessons: readonly LessonSummary[];
   /** All lessons, unfiltered, in the order of the tracks. */
   readonly allLessons: readonly LessonSummary[];
-  /** The open lesson; undefined on the first screen and in the sandbox. */
+  /** The open lesson, and the one that follows it. */
   readonly lesson: LessonView | undefined;
+  readonly following?: LessonSummary | undefined;
+  /** The shell of the lesson, the sandbox or the exam's task. */
+  readonly terminal?: TerminalState | undefined;
   /** The practice exam, from its start until its result is closed. */
   readonly exam?: ExamRun | undefined;
-  /** Where progress is kept, as shown in the settings. */
+  /** Where progress is kept. */
   readonly progressPath: string;
   /** @returns the clusters saved in the sandbox */
   savedMoments(): readonly SavedMoment[];
 }
 
-/** @returns the place in the keymap that currently applies */
-export function placeOf({ state, lesson }: Pick<Scene, 'state' | 'lesson'>): Place {
-  if (state.overlay) return 'overlay';
-  if (state.screen === 'exam' && state.focus === 'shell') return 'examShell';
-  if (state.screen !== 'lesson') return state.screen;
-  if (state.focus === 'shell') return 'shell';
-  if (state.isPresented && lesson) return 'presented';
-  if (state.areLettersKeys) return 'lesson';
-  return lesson?.question?.isOpen ? 'question' : 'reading';
-}
-
-/** @returns whether typed text goes to the shell */
-export function isShellListening(place: Place): boolean {
-  return place === 'shell' || place === 'examShell' || place === 'reading' || place === 'question';
+/** Whether the user sees a prompt and types in it. */
+export function isAtPrompt({ screen, overlay, window, isImprovising }: Whereabouts): boolean {
+  if (overlay || window) return false;
+  return screen === 'lesson' || screen === 'sandbox' || screen === 'exam' || isImprovising;
 }

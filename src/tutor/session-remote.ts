@@ -1,34 +1,27 @@
-/** The `Remote` of the full-screen tutor. */
-import { turnPage } from '../ui/actions/lesson.ts';
+/** The `Remote` of a session. */
 import { type Remote, until } from './remote.ts';
 import type { Session } from './session.ts';
 
-/** @param draw  draws a frame */
-export function remoteOf(session: Session, draw: () => void): Remote {
-  const { state } = session;
-  const untilPrepared = () => until(() => !session.isPreparing);
-  const untilFree = () => until(() => !state.terminal.isBusy);
+export function remoteOf(session: Session): Remote {
+  const untilLoaded = () => until(() => !session.scene().isLoading);
+  const untilFree = () => until(() => session.shell?.terminal.isBusy !== true);
   return {
-    language: () => state.language,
+    language: () => session.state.language,
     run: () => session.run,
     cluster: () => session.cluster,
-    isInSandbox: () => session.run === undefined && [state.screen, ...state.cameFrom].includes('lesson'),
-    typed: () => state.terminal.editor.history,
+    isInSandbox: () => session.scene().screen === 'sandbox',
+    typed: () => session.shell?.terminal.editor.history ?? [],
     async open(id) {
-      await untilPrepared();
-      if (session.run?.view(state.language).id !== id) session.begin(id);
-      await untilPrepared();
-      draw();
+      await untilLoaded();
+      if (session.state.lesson?.id !== id) session.begin(id);
+      await untilLoaded();
     },
-    turn(direction) {
-      turnPage(session, direction);
-      draw();
-    },
+    turn: (direction) => session.give(direction === 'next' ? 'nextStep' : 'previousStep'),
     async type(line) {
-      if (state.terminal.isBusy) session.shell?.interrupt();
+      session.shell?.interrupt();
       await untilFree();
-      session.shell?.suggest(line);
-      session.shell?.press('enter', '');
+      session.view.echo?.(`$ ${line}\n`);
+      session.shell?.submit(line);
       await untilFree();
     },
   };

@@ -1,48 +1,61 @@
-/** The open cluster, lesson and shell of the tutor, and switching between screens and lessons. */
+/**
+ * Runs the tutor's machine. The session holds what is not plain data (the cluster, the lesson's run, the shell), carries out the effects that the
+ * machine emits, and reports back what they changed.
+ */
+import { type Actor, createActor } from 'xstate';
 import { InputError } from '../platform/input-error.ts';
 import type { World } from '../sim/world.ts';
-import { offerFromStart } from '../ui/command-offer.ts';
-import type { ActionId } from '../ui/input/keymap.ts';
-import type { TutorOptions } from '../ui/tutor.ts';
+import { type CommandId, type Commands, createCommands } from './commands/commands.ts';
 import { createExamSession, type ExamSession } from './exam/exam-session.ts';
 import { filteredScene, filterLessons } from './filtered-scene.ts';
+import { withFilter } from './find.ts';
+import { createLessonTeller } from './lesson-teller.ts';
 import { aboutArrival } from './lessons/arrival.ts';
-import { arrange, followUp } from './lessons/lesson-order.ts';
+import { arrange, lessonAfter } from './lessons/lesson-order.ts';
+import { type Effect, type TutorEvent, type TutorSnapshot, tutorMachine, whereaboutsOf } from './machine.ts';
+import { literal } from './notes.ts';
+import type { TutorOptions, ViewPort } from './options.ts';
 import type { Presenter } from './present/presenter.ts';
 import { hasLastMoment, keepLastMoment, sandboxDirectory, savedMoments } from './saving/sandbox-files.ts';
 import { keepLastAside } from './saving/unopened-session.ts';
-import type { Scene } from './scene.ts';
-import { createShellPane, type ShellPane } from './shell/shell-pane.ts';
-import { createState, type Screen, type UiState } from './state.ts';
+import { isAtPrompt, type TutorScene } from './scene.ts';
+import { openPrompt } from './shell/prompt.ts';
+import type { ShellPane } from './shell/shell-pane.ts';
+import { createState, type Positions, type Settings, type TutorState } from './state.ts';
 import type { Text } from './text/en.ts';
 import { textFor } from './text/language.ts';
 import type { ClusterProvider, LessonRun, LessonSummary, ShellSession } from './view.ts';
-import { startOver } from './xray/place.ts';
+import { nameOf } from './words.ts';
 
 export interface Session {
   readonly options: TutorOptions;
-  readonly state: UiState;
+  readonly view: ViewPort;
+  readonly actor: Actor<typeof tutorMachine>;
+  readonly state: TutorState;
   /** The current cluster: that of the lesson, or of the first screen and the sandbox. */
   readonly cluster: ClusterProvider;
   /** Undefined on the first screen and in the sandbox. */
   readonly run: LessonRun | undefined;
   readonly shell: ShellPane | undefined;
-  /** The lessons in sight, in order. */
-  readonly lessons: readonly LessonSummary[];
-  readonly allLessons: readonly LessonSummary[];
   readonly exam: ExamSession;
   /** Set while presenting. */
   presenter: Presenter | undefined;
   text(): Text;
-  /** @returns what the next frame shows */
-  scene(): Scene;
-  /** Shows a message in the last row until the next keypress. */
+  scene(snapshot?: TutorSnapshot): TutorScene;
+  /** Sends an event to the machine, and carries out the effects that it emits. */
+  send(event: TutorEvent): void;
+  move(to: Partial<Positions>): void;
+  set(settings: Partial<Settings>): void;
+  /** Carries out a command. @param how  the key or word that gave it */
+  give(command: CommandId, how?: string, argument?: string): void;
+  /** Runs an action of the user; a question for confirmation does not outlast it. */
+  perform(action: () => void): void;
+  /** Asks to give the same command again before something is lost. @returns true the second time */
+  confirms(command: CommandId, question: string): boolean;
+  /** Tells the user something: above the prompt if there is one, else in the last row. Backticks mark what can be typed. */
   say(sentence: string): void;
-  /** Asks to press the same key again before something is lost. @returns true on that second press */
-  confirms(action: ActionId, question: string): boolean;
-  /** Opens a screen; `back` returns to the current one. */
-  go(screen: Screen): void;
-  back(): void;
+  /** Reads the lesson again after something may have changed it. */
+  refresh(): void;
   /** Opens a lesson, or the sandbox without an id. */
   begin(id: string | undefined): void;
   /** Opens the placement test. */
@@ -51,282 +64,235 @@ export interface Session {
   openSandbox(world: World, isOld: boolean, lost?: readonly string[]): void;
   /** Saves the sandbox for the next start if the user changed something. */
   keepSandbox(): void;
-  /** Shows a message in the last row until a long operation is done. */
-  sayMeanwhile(sentence: string): void;
-  /** True while a long operation runs. */
-  readonly isPreparing: boolean;
-  /** Runs a long operation; until it is done, nothing else can be opened. */
-  prepare(work: Promise<void>): Promise<void>;
   restart(): void;
-  leaveShell(): void;
-  setLanguage(language: UiState['language']): void;
+  /** Leaves the lesson or the sandbox for the list of lessons. */
+  leave(): void;
+  /** Runs a long operation; until it is done, nothing else can be opened. */
+  load(work: Promise<void>): Promise<void>;
+  /** Creates a prompt for a shell, at which the tutor's words work. */
+  openShell(shell: ShellSession): ShellPane;
 }
 
-/**
- * @param draw        draws a frame, immediately if urgent, otherwise at the normal frame rate
- * @param onPrepared  called when a long operation is done
- */
-export function createSession(
-  options: TutorOptions,
-  draw: (isUrgent: boolean) => void,
-  onPrepared: () => void,
-): Session {
+/** A cluster with its shell, and the lesson that it belongs to. */
+interface Workplace {
+  readonly cluster: ClusterProvider;
+  readonly shell: ShellPane;
+  readonly run?: LessonRun;
+}
+
+export function createSession(options: TutorOptions, view: ViewPort): Session {
   const { files } = options.platform;
-  /** The cluster of the first screen and the sandbox; it is paused while a lesson is open. */
+  const directory = sandboxDirectory(options.progressPath);
+  const actor = createActor(tutorMachine, {
+    input: { ...createState(options.language), isLarge: options.isLarge === true },
+  });
+  const effects: Effect[] = [];
+  actor.on('effect', ({ effect }) => effects.push(effect));
+  actor.subscribe({ error: options.onBug });
+  actor.start();
+
+  /** The cluster of the first screen and the sandbox; it stands still while a lesson is open. */
   let home = options.openCluster();
-  const state = createState(options.language, options.message);
-  state.isLarge = options.isLarge === true;
-  state.isPresented = options.talk !== undefined;
-  let cluster = home;
-  let run: LessonRun | undefined;
-  let shell: ShellPane | undefined;
-  let sandboxShell: ShellPane | undefined;
+  let open: Workplace | undefined;
+  let sandbox: Workplace | undefined;
+  /** The last lesson stays in memory until another one is opened. */
+  let kept: (Workplace & { readonly id: string }) | undefined;
   let lessons = options.lessons.list(options.language);
   let history: readonly string[] = [];
-  let isPreparing = false;
-  /** The last lesson stays in memory until another one is opened. */
-  let kept: { readonly id: string; readonly run: LessonRun; readonly shell: ShellPane } | undefined;
+  const scenes = new WeakMap<TutorSnapshot, TutorScene>();
 
-  const text = () => textFor(state.language);
-  const shownLessons = () => {
+  const shownLessons = (state: TutorState) => {
     const isSearching = (state.find.filters.lessons ?? '') !== '';
     // A search from the suggestions finds all lessons.
     const arrangement = isSearching && state.arrangement === 'start' ? 'tracks' : state.arrangement;
-    return filterLessons(arrange(lessons, arrangement, text()), state.find);
+    return filterLessons(arrange(lessons, arrangement, textFor(state.language)), state.find);
   };
-  const mark = (isWanted: (lesson: LessonSummary) => boolean) => {
-    const row = shownLessons().findIndex(isWanted);
-    if (row >= 0) state.homeRow = row;
-  };
-  const markNext = () => mark((lesson) => lesson.isNext);
-  /** After a lesson on a path, selects the next one there. */
-  const markAfter = (id: string) => {
-    const next = state.arrangement === 'start' ? undefined : followUp(shownLessons(), id);
-    if (next) mark((lesson) => lesson.id === next.id);
-    else markNext();
-  };
-  markNext();
-
-  /** Wraps the shell to tell the user when a paused clock runs for a command. */
-  const withClockMessages = (itsCluster: ClusterProvider): ShellSession => {
-    const opened = itsCluster.shell();
-    return {
-      ...opened,
-      async run(line, write, signal) {
-        const before = itsCluster.clock();
-        // Scroll the trace to the end, to show the effects of the command.
-        state.scroll.trace = undefined;
-        const status = await opened.run(line, write, signal);
-        const after = itsCluster.clock();
-        const ranUs = after.atUs - before.atUs;
-        if (before.isPaused && after.isPaused && ranUs > 0 && itsCluster === cluster && !state.isPresented)
-          session.say(text().clock.ranFor((ranUs / 1_000_000).toFixed(ranUs < 1_000_000 ? 3 : 1)));
-        return status;
-      },
-    };
-  };
-  const openShell = () => {
-    if (!run && sandboxShell) shell = sandboxShell;
-    else shell = createShellPane(withClockMessages(cluster), history, text, () => draw(false), session.leaveShell);
-    state.terminal = shell.terminal;
-    state.commandOffer = offerFromStart(state.terminal.editor);
-    if (!run) sandboxShell = shell;
-  };
-  const enter = (started: LessonRun | undefined) => {
-    shell?.interrupt();
-    run = started;
-    cluster = started?.cluster ?? cluster;
-    state.cameFrom = ['home'];
-    state.screen = 'lesson';
-    state.focus = started ? 'lesson' : 'shell';
-    state.areLettersKeys = false;
-    state.isZoomed = false;
-    state.scroll.lesson = 0;
-    // The first screen runs fast; the sandbox runs at 1×, so that a fault is visible before the cluster repairs it.
-    if (!started && !sandboxShell) {
-      cluster.setSpeed(1);
-      protectLastCluster();
-    }
-    openShell();
-  };
-  const protectLastCluster = () => {
-    const aside = keepLastAside(files, sandboxDirectory(options.progressPath));
-    if (aside) state.message = `${text().save.lastCluster} ${text().save.keptAside(aside)} ${state.message}`.trim();
-  };
-  const comeBack = (left: LessonRun, itsShell: ShellPane) => {
-    run = left;
-    cluster = left.cluster;
-    shell = itsShell;
-    state.terminal = itsShell.terminal;
-    state.cameFrom = ['home'];
-    state.screen = 'lesson';
-    state.focus = 'lesson';
-    state.areLettersKeys = false;
-  };
-  const goHome = () => {
-    if (options.isOnlyLesson) return session.say(text().lesson.onlyLesson);
-    const left = run?.view(state.language).id;
-    shell?.interrupt();
-    options.lessons.keep();
-    history = state.terminal.editor.history;
-    lessons = options.lessons.list(state.language);
-    if (run) cluster = home;
-    run = undefined;
-    state.screen = 'home';
-    state.cameFrom = [];
-    state.find.filters.lessons = '';
-    if (left === undefined) markNext();
-    else markAfter(left);
-  };
-  const fail = (error: unknown) => (error instanceof InputError ? session.say(error.message) : options.onBug(error));
-  /** Until the cluster has booted, nothing else can be opened. */
-  const prepare = (work: Promise<void>): Promise<void> => {
-    isPreparing = true;
-    state.sticky = text().lesson.preparing;
-    return work.catch(fail).finally(() => {
-      isPreparing = false;
-      state.sticky = '';
-      onPrepared();
+  const sceneOf = (snapshot: TutorSnapshot): TutorScene => {
+    const { context: state } = snapshot;
+    const text = textFor(state.language);
+    const where = whereaboutsOf(snapshot);
+    const { lesson } = state;
+    return filteredScene({
+      ...where,
+      state,
+      text,
+      cluster: session.cluster,
+      lessons: where.screen === 'welcome' || where.screen === 'list' ? shownLessons(state) : [],
+      allLessons: lessons,
+      lesson,
+      following: lesson?.isFinished ? lessonAfter(lessons, lesson.id, state.arrangement, text) : undefined,
+      terminal: session.shell?.terminal,
+      exam: exam.run,
+      progressPath: options.platform.download ? text.help.browser : options.progressPath,
+      savedMoments: () => savedMoments(files, directory),
     });
   };
+  const mark = (isWanted: (lesson: LessonSummary) => boolean) =>
+    session.move({ homeRow: Math.max(0, shownLessons(session.state).findIndex(isWanted)) });
 
-  const sayShare = (share: number) => session.sayMeanwhile(text().lesson.comingBack(Math.floor(100 * share)));
-
-  const exam = createExamSession({
-    state,
-    begin: async (plan) => options.beginExam?.(plan),
-    text,
-    draw: () => draw(false),
-    leaveShell: () => session.leaveShell(),
-    onBug: fail,
-  });
+  const enter = (workplace: Workplace) => {
+    session.shell?.interrupt();
+    open = workplace;
+    const id = workplace.run?.view(session.state.language).id;
+    // The placement test cannot be presented.
+    const screen = id === undefined ? 'sandbox' : options.talk?.lessonOf(id) ? 'talk' : 'lesson';
+    session.send({ type: 'lesson.change', lesson: undefined, pages: [0] });
+    session.send({ type: 'screen.open', screen });
+    session.move({ partId: '', closeUp: '', trace: undefined });
+    session.set({ isZoomed: false });
+  };
+  const enterLesson = (run: LessonRun) => {
+    const workplace = { run, cluster: run.cluster, shell: session.openShell(run.cluster.shell()) };
+    kept = { ...workplace, id: run.view(session.state.language).id };
+    enter(workplace);
+    if (run.arrival !== 'new')
+      session.say(aboutArrival(run, session.text(), nameOf('restart', session.state.language)));
+  };
+  const enterSandbox = () => {
+    const isNew = sandbox === undefined;
+    sandbox ??= { cluster: home, shell: session.openShell(home.shell()) };
+    enter(sandbox);
+    if (!isNew) return;
+    // The first screen runs fast; the sandbox runs at 1×, so that a fault is visible before the cluster repairs it.
+    home.setSpeed(1);
+    const aside = keepLastAside(files, directory);
+    const { save } = session.text();
+    if (aside) session.say(`${save.lastCluster} ${save.keptAside(aside)}`);
+  };
+  const fail = (error: unknown) => (error instanceof InputError ? session.say(error.message) : options.onBug(error));
 
   const session: Session = {
     options,
-    state,
+    view,
+    actor,
+    presenter: undefined,
+    get state() {
+      return actor.getSnapshot().context;
+    },
     get cluster() {
-      return cluster;
+      return open?.cluster ?? home;
     },
     get run() {
-      return run;
+      return open?.run;
     },
     get shell() {
-      return exam.shell ?? shell;
+      return exam.shell ?? open?.shell;
     },
-    exam,
-    get lessons() {
-      return shownLessons();
+    get exam() {
+      return exam;
     },
-    get allLessons() {
-      return lessons;
+    text: () => textFor(session.state.language),
+    scene(snapshot = actor.getSnapshot()) {
+      const scene = scenes.get(snapshot) ?? sceneOf(snapshot);
+      scenes.set(snapshot, scene);
+      return scene;
     },
-    presenter: undefined,
-    get isPreparing() {
-      return isPreparing;
+    send(event) {
+      actor.send(event);
+      for (const effect of effects.splice(0)) commands[effect]('enter', '');
     },
-    text,
-    scene: () =>
-      filteredScene({
-        state,
-        theme: options.theme,
-        text: text(),
-        cluster,
-        lessons: session.lessons,
-        allLessons: lessons,
-        lesson: run?.view(state.language),
-        exam: exam.run,
-        progressPath: options.platform.download ? text().settings.browser : options.progressPath,
-        savedMoments: () => savedMoments(files, sandboxDirectory(options.progressPath)),
-      }),
-    say(sentence) {
-      state.message = sentence;
+    move: (to) => session.send({ type: 'move', to }),
+    set(settings) {
+      const { language = session.state.language } = settings;
+      if (language !== session.state.language) {
+        options.onLanguage?.(language);
+        lessons = options.lessons.list(language);
+      }
+      session.send({ type: 'set', settings });
+      session.refresh();
     },
-    confirms(action, question) {
-      if (state.wasAsking === action) return true;
-      state.asking = action;
+    give: (command, how = '', argument = '') => session.perform(() => commands[command](how, argument)),
+    perform(action) {
+      const { asking } = session.state;
+      action();
+      if (asking !== undefined && session.state.asking === asking) session.send({ type: 'ask', command: undefined });
+      session.refresh();
+      session.send({ type: 'frame' });
+    },
+    confirms(command, question) {
+      if (session.state.asking === command) return true;
+      session.send({ type: 'ask', command });
       session.say(question);
       return false;
     },
-    go(screen) {
-      // When returning to a screen already in the history, drop the screens after it, so that `back` does not loop.
-      const before = state.cameFrom.indexOf(screen);
-      if (before >= 0) state.cameFrom.splice(before);
-      else if (screen !== state.screen) state.cameFrom.push(state.screen);
-      state.screen = screen;
-      startOver(state.xray);
+    say(message) {
+      const scene = session.scene();
+      if (!isAtPrompt(scene) || scene.screen === 'talk') return session.send({ type: 'say', message });
+      const markdown = message.split('`').map((part, at) => (at % 2 === 0 ? literal(part) : part));
+      session.shell?.tell({ tone: 'info', markdown: markdown.join('`') });
     },
-    back() {
-      if (state.overlay) state.overlay = undefined;
-      else if (state.isZoomed) state.isZoomed = false;
-      else if (state.screen === 'map' && state.closeUp !== '') state.closeUp = '';
-      else if (state.screen === 'lesson') goHome();
-      else state.screen = state.cameFrom.pop() ?? 'home';
+    refresh() {
+      const before = session.scene();
+      const lesson = open?.run?.view(before.state.language);
+      if (lesson?.isFinished && !before.lesson?.isFinished) lessons = options.lessons.list(before.state.language);
+      const pages = view.pages({ ...before, lesson });
+      if (JSON.stringify([lesson, pages]) === JSON.stringify([before.lesson, before.state.reading.pages])) return;
+      session.send({ type: 'lesson.change', lesson, pages });
+      tellNews();
     },
     begin(id) {
-      if (isPreparing) return;
-      if (options.isOnlyLesson && run) return session.say(text().lesson.onlyLesson);
+      if (session.scene().isLoading) return;
+      if (options.isOnlyLesson && open) return session.say(session.text().lesson.onlyLesson);
       if (id === undefined) {
-        const isFirstVisit = !sandboxShell && !options.isSandbox;
-        enter(undefined);
-        if (isFirstVisit && hasLastMoment(files, sandboxDirectory(options.progressPath)))
-          session.say(text().sandbox.lastKept);
-        return;
+        const isFirstVisit = !sandbox && !options.isSandbox;
+        enterSandbox();
+        if (isFirstVisit && hasLastMoment(files, directory)) session.say(session.text().sandbox.lastKept);
+      } else if (kept?.id === id && kept.run?.view(session.state.language).isFinished === false) enter(kept);
+      else {
+        const onShare = (share: number) =>
+          session.send({ type: 'loading.progress', sticky: session.text().lesson.comingBack(Math.floor(100 * share)) });
+        void session.load(options.lessons.start(id, onShare).then((run) => run && enterLesson(run)));
       }
-      if (kept?.id === id && !kept.run.view(state.language).isFinished) return comeBack(kept.run, kept.shell);
-      mark((lesson) => lesson.id === id);
-      prepare(
-        options.lessons.start(id, sayShare).then((started) => {
-          if (!started) return;
-          enter(started);
-          if (shell) kept = { id, run: started, shell };
-          if (started.arrival !== 'new') session.say(aboutArrival(started, text(), 'Esc r'));
-        }),
-      );
     },
     place() {
-      if (!isPreparing) prepare(options.lessons.placement(home).then((started) => started && enter(started)));
-    },
-    sayMeanwhile(sentence) {
-      state.sticky = sentence;
-      draw(false);
+      if (!session.scene().isLoading)
+        void session.load(options.lessons.placement(home).then((run) => run && enterLesson(run)));
     },
     openSandbox(world, isOld, lost = []) {
-      shell?.interrupt();
       home = options.openCluster(world, isOld, lost);
-      sandboxShell = undefined;
-      cluster = home;
-      enter(undefined);
+      sandbox = undefined;
+      enterSandbox();
     },
     keepSandbox() {
-      if (home.history.marks().some(({ kind }) => kind === 'command'))
-        keepLastMoment(files, sandboxDirectory(options.progressPath), home.save());
+      if (home.history.marks().some(({ kind }) => kind === 'command')) keepLastMoment(files, directory, home.save());
     },
-    prepare,
     restart() {
-      const restarting = run;
-      if (!restarting || isPreparing) return;
-      shell?.interrupt();
-      prepare(
-        restarting.restart().then(() => {
-          if (run !== restarting) return;
-          cluster = restarting.cluster;
-          openShell();
-          if (kept && shell) kept = { ...kept, shell };
-          state.scroll.lesson = 0;
-          session.say(text().lesson.restarted);
+      const { run } = session;
+      if (!run || session.scene().isLoading) return;
+      session.shell?.interrupt();
+      void session.load(
+        run.restart().then(() => {
+          if (session.run !== run) return;
+          enterLesson(run);
+          session.say(session.text().lesson.restarted);
         }),
       );
     },
-    leaveShell() {
-      state.areLettersKeys = true;
-      state.terminal.longestOutput = 0;
-      if (state.focus === 'shell') state.focus = run || exam.shell ? 'lesson' : 'cluster';
-    },
-    setLanguage(language) {
-      state.language = language;
-      options.onLanguage?.(language);
+    leave() {
+      if (options.isOnlyLesson) return session.say(session.text().lesson.onlyLesson);
+      const { arrangement, find, language, lesson } = session.state;
+      session.shell?.interrupt();
+      options.lessons.keep();
+      history = open?.shell.terminal.editor.history ?? history;
       lessons = options.lessons.list(language);
+      open = undefined;
+      session.send({ type: 'screen.open', screen: 'list' });
+      session.move({ find: withFilter(find, 'lessons', '') });
+      session.refresh();
+      const after = lesson?.isFinished ? lessonAfter(lessons, lesson.id, arrangement, session.text()) : lesson;
+      mark(({ id, isNext }) => (after ? id === after.id : isNext));
     },
+    load(work) {
+      session.send({ type: 'loading.begin', sticky: session.text().lesson.preparing });
+      return work.catch(fail).finally(() => {
+        session.send({ type: 'loading.end' });
+        view.onLoaded?.();
+      });
+    },
+    openShell: (shell) => openPrompt(session, shell, session.shell?.terminal.editor.history ?? history),
   };
+  const exam = createExamSession(session, fail);
+  const commands: Commands = { ...createCommands(session), ...view.commands };
+  const tellNews = createLessonTeller(session);
   return session;
 }

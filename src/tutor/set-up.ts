@@ -8,17 +8,16 @@ import type { OutsideEditor } from '../platform/outside-editor.ts';
 import type { Platform } from '../platform/platform.ts';
 import type { OpenedSession } from '../shell/open-session.ts';
 import { createWorld, NAMED_CLUSTERS, rememberKubeadmFiles, type World } from '../sim/world.ts';
-import { homeSpeed } from '../ui/first-frame.ts';
-import type { Theme } from '../ui/theme.ts';
-import type { TutorOptions } from '../ui/tutor.ts';
 import { type Attach, createWorldProvider } from './cluster/provider.ts';
 import { createLessonProvider } from './lessons/lesson-provider.ts';
 import type { Watch } from './lessons/lesson-reload.ts';
+import type { Edit, TutorOptions } from './options.ts';
 import type { OpenedTalk } from './present/saved-talk.ts';
 import type { Talk } from './present/talk.ts';
 import { type LoadedProgress, loadProgress, progressPath, progressVersion } from './saving/progress-file.ts';
 import type { KeptAside } from './saving/unopened-session.ts';
 import { laptopShell } from './shell/laptop-shell.ts';
+import { homeSpeed } from './state.ts';
 import { type Language, textFor } from './text/language.ts';
 
 /** Time spent booting the cluster before the first frame; the rest of the boot is visible. */
@@ -30,7 +29,6 @@ export interface TutorSettings {
   readonly platform: Platform;
   /** Directory for progress and unfinished lessons. */
   readonly directory: string;
-  readonly theme: Theme;
   readonly language: Language;
   /** Folders with additional lessons. */
   readonly lessonFolders: readonly string[];
@@ -71,24 +69,29 @@ export async function setUpTutor(
   settings: TutorSettings,
   opening: TutorOpening,
 ): Promise<Omit<TutorOptions, 'onBug' | 'onQuit'>> {
-  const { attach, directory, outside, platform, speed, theme } = settings;
+  const { attach, directory, outside, platform, speed } = settings;
   const { brotli, files } = platform;
   const path = progressPath(directory);
   const loaded = opening.talk ? freshProgress : loadProgress(files, path);
   const { heads, lessons, lessonOf, complaint } = await openLessons(files, settings.lessonFolders, opening.isWatched);
   let { language } = settings;
   if (outside) outside.aboutVi = () => textFor(language).outsideEditor.aboutVi;
-  const shellOptions = { brotli, edit: settings.edit ?? outside?.edit, language: () => language };
+  let editInside: Edit | undefined;
+  const edit: OutsideEditor['edit'] = async (text, path, asked) =>
+    editInside && !outside?.wants(asked) ? editInside(text, path) : outside?.edit(text, path, asked);
+  const shellOptions = { brotli, edit: settings.edit ?? edit, language: () => language };
   const interrupted =
     opening.talk && (await (await import('./present/saved-talk.ts')).openTalk(files, directory, opening.talk.resumed));
   /** The cluster of an interrupted talk, used once: if its lesson is opened again, it starts with a new cluster. */
   let resumed = interrupted && 'talk' in interrupted ? interrupted : undefined;
   return {
     platform,
-    theme,
     language,
     onLanguage: (chosen) => {
       language = chosen;
+    },
+    lendEditor(own) {
+      editInside = own;
     },
     lessons: createLessonProvider({
       files,

@@ -1,139 +1,160 @@
-/** The state of the user interface: open screen, focus, selection and scroll positions. The content comes from the providers. */
-
-import { type CommandOffer, offerFromStart } from '../ui/command-offer.ts';
-import type { ActionId } from '../ui/input/keymap.ts';
-import type { LastSlide } from '../ui/parts/last-slide.ts';
-import type { TerminalState } from '../ui/parts/terminal.ts';
-import type { TimelineState } from '../ui/parts/timeline.ts';
+/** The context of the tutor's machine: plain, frozen data. Which screen is open is the machine's state; the cluster and the shell are in the session. */
+import { type ExamPlan, USUAL_TASKS } from '../lessons/exam-plan.ts';
 import type { TraceTop } from './cluster/trace-scroll.ts';
-import { createExamState, type ExamState } from './exam/exam-state.ts';
-import { createFind, type FindState } from './find.ts';
+import type { FindState } from './find.ts';
 import type { Arrangement } from './lessons/lesson-order.ts';
 import type { MenuState } from './menu.ts';
-import { createEditor } from './shell/editor.ts';
-import { createScrollback } from './shell/scrollback.ts';
 import type { Language } from './text/language.ts';
-import type { WhyLineView } from './view.ts';
-import { createXRayPlace, type XRayPlace } from './xray/place.ts';
+import type { TextDocument } from './text-editor/document.ts';
+import type { LessonView, WhyLineView } from './view.ts';
+import type { TabId } from './xray/inspection.ts';
 
-export type PaneId = 'lesson' | 'cluster' | 'shell' | 'trace';
-type ExamScreen = 'exam' | 'examResult' | 'examStart';
-export type Screen = ExamScreen | 'home' | 'lesson' | 'map' | 'menu' | 'timeline' | 'why' | 'xray';
-export type Overlay = 'glossary' | 'help' | 'settings';
+/** Views that open over a screen. */
+export const OVERLAYS = ['map', 'xray', 'trace', 'timeline', 'why', 'menu', 'editor'] as const;
+export type Overlay = (typeof OVERLAYS)[number];
 
-/** State of a presentation. */
+/** Reference pages, which also open over an overlay. */
+export type Window = 'glossary' | 'help';
+
+/** A slide with a link: the last one of a talk, or the one that invites the audience to its room. */
+export interface LinkSlide {
+  readonly link: string;
+  /** Set on the invitation: how many have joined. */
+  readonly followers?: number;
+  /** Rows of the link's QR code; true is a dark module. */
+  readonly code: readonly (readonly boolean[])[];
+}
+
+export const STAGE_PANES = ['lesson', 'cluster', 'trace', 'shell'] as const;
+
+/** What the audience of a talk sees. */
 export interface StageState {
   /** The pane of the current beat, which gets the most space. */
-  readonly pane: PaneId;
-  /** Votes of the audience, by option. */
+  readonly pane: (typeof STAGE_PANES)[number];
+  /** Hands in the room, by option id. */
   readonly votes: Readonly<Record<string, number>>;
-  /** Guesses from the audience's browsers, by number of the option, from 0. */
-  readonly guesses?: readonly number[];
+  /** Guesses from the audience's browsers, by the option's place in the lesson's file. */
+  readonly guesses?: readonly number[] | undefined;
   /** The right option, once revealed. */
   readonly answer: string | undefined;
-  /** Covers the lesson with a black screen, so that the audience looks at the speaker, or with a slide that shows a link. */
-  readonly cover: 'black' | LastSlide | undefined;
+  /** Covers the lesson with a black screen, so that the audience looks at the speaker, or with a slide. */
+  readonly cover: 'black' | LinkSlide | undefined;
 }
 
-export interface WhyState {
-  /** The object to explain; empty for all problems. */
-  readonly name: string;
-  readonly lines: readonly WhyLineView[];
-  /** The selected line. */
-  row: number;
+/** Scroll position and selected link in an X-ray tab; undefined until the user moves. */
+export interface ReadingPlace {
+  readonly top: number | undefined;
+  readonly marked: number | undefined;
 }
 
-export interface UiState {
-  screen: Screen;
-  /** History of screens for `back`. */
-  cameFrom: Screen[];
-  overlay: Overlay | undefined;
-  language: Language;
-  width: number;
-  height: number;
-  /** Message in the last row, until the next keypress. */
-  message: string;
-  /** Like `message`, but stays until it no longer applies. */
-  sticky: string;
-  /** True while presenting; other key bindings apply. */
-  isPresented: boolean;
-  stage: StageState;
-  /** The action that waits for the same key again as confirmation, and its value before the current keypress. */
-  asking: ActionId | undefined;
-  wasAsking: ActionId | undefined;
-  homeRow: number;
-  /** Order and selection of the lessons on the first screen. */
-  arrangement: Arrangement;
-  focus: PaneId;
-  /** True after Esc: letters are shortcuts until the shell is used or the step changes. */
-  areLettersKeys: boolean;
-  isZoomed: boolean;
-  /** Scroll positions in rows. */
-  readonly scroll: {
-    lesson: number | LessonPart;
-    trace: TraceTop | undefined;
-    /** What the last frame showed: the first row of the text, and the number of rows of the trace. */
-    readonly drawn: { lessonTop: number; traceRows: number };
-  };
-  /** Id of the part, node or object selected on the map, which the X-ray opens. */
-  partId: string;
-  readonly xray: XRayPlace;
+export const beginning: ReadingPlace = { top: undefined, marked: undefined };
+
+export interface XRayPlace {
+  /** The selected tab; kept for the next subject if it has the same tab. */
+  readonly tab: TabId | undefined;
+  readonly reading: ReadingPlace;
+  /** Subjects left by following a link, oldest first. */
+  readonly opened: readonly { readonly id: string; readonly tab: TabId | undefined; readonly reading: ReadingPlace }[];
+}
+
+/** What is selected and how far it is scrolled, in each view. */
+export interface Positions {
+  readonly arrangement: Arrangement;
+  readonly homeRow: number;
+  /** Id of the part, node or object that is selected on the map and open in the X-ray. */
+  readonly partId: string;
   /** The node that the map shows in detail; empty for all nodes. */
-  closeUp: string;
-  /** Large print for a projector: fewer items with more space. */
-  isLarge: boolean;
-  terminal: TerminalState;
-  commandOffer: CommandOffer;
+  readonly closeUp: string;
+  readonly xray: XRayPlace;
+  /** Undefined follows the newest rows. */
+  readonly trace: TraceTop | undefined;
+  /** `spanUs`: length of the visible past, undefined for all of it. `isComparing`: differences to now replace the map. */
+  readonly timeline: { readonly spanUs: number | undefined; readonly isComparing: boolean };
+  /** `name` is empty for all problems. */
+  readonly why: { readonly name: string; readonly lines: readonly WhyLineView[]; readonly row: number };
+  readonly menu: MenuState;
+  /** `page`: the open task from 0, or of the result 0 for the score and then the debriefs. `top`: page of a task, first line of a result. */
+  readonly exam: { readonly plan: ExamPlan; readonly page: number; readonly top: number };
+  /** First visible line of the help or the glossary. */
+  readonly windowTop: number;
   readonly find: FindState;
-  timeline: TimelineState;
-  why: WhyState;
-  menu: MenuState;
-  readonly exam: ExamState;
 }
 
-export function isExamScreen(screen: Screen): screen is ExamScreen {
-  return screen === 'exam' || screen === 'examResult' || screen === 'examStart';
+export interface Settings {
+  readonly language: Language;
+  readonly width: number;
+  readonly height: number;
+  /** Large print for a projector: fewer items with more space. */
+  readonly isLarge: boolean;
+  /** The shell's output takes the room of the text and the picture. */
+  readonly isZoomed: boolean;
+  /** False leaves the mouse to the terminal, for selecting text. */
+  readonly hasMouse: boolean;
+}
+
+/** The learner's place within a step. */
+export interface Reading {
+  /** For each page, how many of the step's commands stand on it and before it. */
+  readonly pages: readonly number[];
+  readonly page: number;
+  /** Indexes of the step's commands that have run. */
+  readonly ran: readonly number[];
+  /** Index of the command that Enter put into the prompt: it counts as run even if the learner edits it. */
+  readonly offered: number | undefined;
+}
+
+export interface TutorState extends Positions, Settings {
+  /** Counts the changes of the cluster and the shell, so that views read them again. */
+  readonly frame: number;
+  /** Message in the last row, until the next key. */
+  readonly message: string;
+  /** Like `message`, but stays until it no longer applies. */
+  readonly sticky: string;
+  /** The command that waits to be given again, as confirmation. */
+  readonly asking: string | undefined;
+  readonly lesson: LessonView | undefined;
+  readonly reading: Reading;
+  /** The open overlays, the visible one last. */
+  readonly overlays: readonly Overlay[];
+  readonly stage: StageState;
+  /** The text in the editor. */
+  readonly document: TextDocument | undefined;
 }
 
 /** The smallest terminal in which the tutor works. */
 export const smallestScreen = { width: 40, height: 10 };
 
-export const paneOrder: readonly PaneId[] = ['lesson', 'cluster', 'trace', 'shell'];
+/** Speed of the cluster on the first screen: fast enough to show activity, slow enough to follow. */
+export const homeSpeed = 10;
 
-/** @returns the initial state: the first screen */
-export function createState(language: Language, message: string): UiState {
+export function createState(language: Language): TutorState {
   return {
-    screen: 'home',
-    cameFrom: [],
-    overlay: undefined,
     language,
     width: 80,
     height: 24,
-    message,
-    sticky: '',
-    isPresented: false,
-    stage: { pane: 'lesson', votes: {}, answer: undefined, cover: undefined },
-    asking: undefined,
-    wasAsking: undefined,
-    homeRow: 0,
-    arrangement: 'start',
-    focus: 'lesson',
-    areLettersKeys: false,
-    isZoomed: false,
-    scroll: { lesson: 0, trace: undefined, drawn: { lessonTop: 0, traceRows: 1 } },
-    partId: '',
-    xray: createXRayPlace(),
-    closeUp: '',
     isLarge: false,
-    terminal: { scrollback: createScrollback(), editor: createEditor(), prompt: '', isBusy: false, longestOutput: 0 },
-    commandOffer: offerFromStart(createEditor()),
-    find: createFind(),
-    timeline: { spanUs: undefined, isComparing: false, wasRunning: false },
+    isZoomed: false,
+    hasMouse: true,
+    arrangement: 'start',
+    homeRow: 0,
+    partId: '',
+    closeUp: '',
+    xray: { tab: undefined, reading: beginning, opened: [] },
+    trace: undefined,
+    timeline: { spanUs: undefined, isComparing: false },
     why: { name: '', lines: [], row: 0 },
     menu: { kind: 'sandbox', path: [], row: 0 },
-    exam: createExamState(),
+    exam: { plan: { certificate: 'CKA', tasks: USUAL_TASKS }, page: 0, top: 0 },
+    windowTop: 0,
+    find: { asking: undefined, filters: {} },
+    frame: 0,
+    message: '',
+    sticky: '',
+    asking: undefined,
+    lesson: undefined,
+    reading: { pages: [0], page: 0, ran: [], offered: undefined },
+    overlays: [],
+    stage: { pane: 'lesson', votes: {}, answer: undefined, cover: undefined },
+    document: undefined,
   };
 }
-
-/** What the lesson pane can scroll to: the goals, the reply to this step's answer, the verdicts on earlier answers, or the newest hint. */
-export type LessonPart = 'goals' | 'reply' | 'verdicts' | 'help';

@@ -1,11 +1,13 @@
 /**
  * The data that the screens show. Screens depend only on these types and the two providers at the end, not on the simulation or the lessons.
- * `provider.ts` implements them for a simulated cluster; tests use fake ones.
+ * `cluster/provider.ts` implements them for a simulated cluster; tests use fake ones.
  */
 
+import type { Cure } from '../lessons/cure.ts';
 import type { SaveProblem } from '../platform/save-problem.ts';
 import type { Crash } from '../sim/world.ts';
 import type { TrafficView } from './cluster/traffic-view.ts';
+import type { Picture } from './pictures/picture.ts';
 import type { KeptAside } from './saving/unopened-session.ts';
 import type { GoalView, QuestionView, TaskView, VerdictView } from './task-view.ts';
 import type { Text } from './text/en.ts';
@@ -162,8 +164,9 @@ export interface LessonSummary {
   readonly level: number;
   readonly minutes: number;
   readonly title: string;
+  readonly subject: string;
   readonly summary: string;
-  /** Its titles in both languages, so that searches find it by either. */
+  /** Its titles and subjects in both languages, so that searches find it by either. */
   readonly words?: string;
   /** Its concepts and commands, for searches. */
   readonly terms?: string;
@@ -183,8 +186,8 @@ export interface LessonSummary {
   readonly isNext: boolean;
 }
 
-/** An open lesson at its current step. */
-export interface LessonView {
+/** The current step of a lesson. */
+export interface StepView {
   readonly id: string;
   readonly title: string;
   readonly stepIndex: number;
@@ -208,8 +211,6 @@ export interface LessonView {
   readonly hints: readonly string[];
   /** Terms of the glossary that the learner meets for the first time in this step. */
   readonly newTerms?: readonly string[];
-  /** Those quotes of the output, in the question and the verdicts, that the shell pane cuts off. */
-  readonly cutQuotes?: readonly string[];
   /** Commands of the solution, once shown. */
   readonly solution: readonly string[];
   /** Commands to offer for the shell, in order: those of the text or, once shown, of the solution. */
@@ -225,6 +226,22 @@ export interface LessonView {
   /** All goals were met; there may be more pages to read. */
   readonly isSolved: boolean;
   readonly isFinished: boolean;
+}
+
+/** An open lesson at its current step. */
+export interface LessonView extends StepView {
+  readonly subject: string;
+  /** One sentence to remember, Markdown; may be empty. */
+  readonly keep: string;
+  /** The debrief goes on, with history and real cases, if the learner asks for it. */
+  readonly hasMore: boolean;
+  /** The sentences of all goals, Markdown. */
+  readonly allGoals: readonly string[];
+  /** Index of the first step with an open goal. */
+  readonly taskStep: number;
+  /** Set if the lesson was solved before it asked for that: the step to go on with. */
+  readonly stepAfterRepair: number | undefined;
+  readonly picture: Picture | undefined;
 }
 
 /** The laptop's shell. Output arrives in pieces, and simulated time passes while a command runs. */
@@ -329,7 +346,7 @@ export interface Moment {
 
 /** A running cluster. All returned views are snapshots. */
 export interface ClusterProvider {
-  /** Increases whenever a view may have changed. */
+  /** Changes whenever a view may have changed. */
   readonly revision: number;
   /** How to reproduce this run, such as the seed, in one line. */
   readonly repro: string;
@@ -403,8 +420,8 @@ export interface LessonProvider {
 
 /** What to do at a step when the lesson plays automatically. */
 export interface Autoplay {
-  /** Number of the right option. */
-  readonly answer: number | undefined;
+  /** Id of the right option. */
+  readonly answer: string | undefined;
   /** Commands to run before answering; once the evidence is printed, the rest can be skipped. */
   readonly commands: readonly string[];
 }
@@ -435,6 +452,12 @@ export interface LessonRun {
   nameCause(cause: string): void;
   /** Shows a solution; the lesson then does not count as solved without help. */
   peek(): void;
+  /** Replaces the cause on the last step with the rest of the debrief, until the step changes. */
+  showMore(): void;
+  /** @returns the X-ray's id of the component or object that the lesson is about */
+  component(): string | undefined;
+  /** Runs the command that failed before, in a copy of the cluster. */
+  cure(language: Language): Promise<Cure | undefined>;
   /** Restarts the lesson with a new cluster, which replaces `cluster`. */
   restart(): Promise<void>;
   /** Runs at full speed until the goals predicted to be met are met. */

@@ -3,15 +3,13 @@
  * cluster starts. Like the first frame, it is plain ANSI text.
  */
 import { builtInLesson, builtInLessonHeads } from '../lessons/build-output.ts';
-import { wrap } from '../tutor/line.ts';
+import { block, wrap } from '../tutor/line.ts';
 import { loadProgress, progressPath } from '../tutor/saving/progress-file.ts';
 import { createState, smallestScreen } from '../tutor/state.ts';
 import { textFor } from '../tutor/text/language.ts';
 import type { FirstFrame } from './first-frame.ts';
-import { lessonTextWidth } from './lesson-layout.ts';
-import { headerLine } from './parts/frame-ends.ts';
-import { composeMarkdown } from './parts/markdown.ts';
-import { inside, plainPane } from './parts/pane.ts';
+import { geometryOf } from './work/geometry.ts';
+import { markdownRows } from './work/pages.ts';
 
 /** @returns the lines of the frame; none for an unknown lesson, or in a terminal that is too small */
 export function lessonPreview(id: string, options: FirstFrame, width: number, height: number): string[] {
@@ -24,15 +22,13 @@ export function lessonPreview(id: string, options: FirstFrame, width: number, he
   const isResumed = (progress.lessons[id]?.step ?? 0) > 0;
   const markdown = isResumed ? '' : (texts[language].steps[steps[0]?.id ?? ''] ?? '');
   const footer = wrap(text.lesson.preparing, width - 2).map((line) => ` ${theme.paint('dim', line)}`);
-  const size = {
-    // As wide as in the lesson, so that the lines do not change under the reader's eyes.
-    width: lessonTextWidth({ ...createState(language, ''), width, height }),
-    height: height - 1 - footer.length,
-  };
-  const lines = composeMarkdown(markdown, inside(size.width, size.height).width, theme);
-  return [
-    headerLine(texts[language].title, '', width, theme),
-    ...plainPane({ ...size, title: text.panes.lesson, isFocused: true, lines }, theme),
-    ...footer,
-  ];
+  // Where the lesson will show it, so that the lines do not move under the reader's eyes.
+  const { isWide, textWidth } = geometryOf({
+    screen: 'lesson',
+    lesson: undefined,
+    state: { ...createState(language), width, height },
+  });
+  const rows = markdownRows(markdown, textWidth, theme).map((row) => ` ${row.text}`);
+  const lines = [` ${theme.paint('heading', texts[language].title)}`, ...(isWide ? [''] : []), ...rows];
+  return [...block(lines, width, height - footer.length), ...footer];
 }

@@ -1,14 +1,12 @@
 /** Runs `<App>` on a terminal that already shows the first frame. */
 import { render } from 'ink';
-import type { Scene } from '../tutor/scene.ts';
 import { App } from './components/app.tsx';
 import { plainFrame } from './plain-frame.ts';
 import { asciiLine } from './theme.ts';
+import type { Tutor } from './tutor.ts';
 
 export interface Painter {
-  /** Draws the scene in one React commit; Ink writes only the rows that changed. */
-  show(scene: Scene): void;
-  /** Call when the terminal's content was lost or its size changed: the next frame writes every row. */
+  /** Call when the terminal's content was lost or its size changed: it writes every row. */
   redraw(width: number, height: number): void;
   close(): void;
 }
@@ -20,21 +18,10 @@ export interface PainterTarget {
 }
 
 /** @param onBug  called with an error thrown by a component; nothing is drawn afterwards */
-export function mountApp(target: PainterTarget, first: Scene, onBug: (error: unknown) => void): Painter {
-  let scene = first;
-  let onScene = () => {};
-  const screen = createScreen(target, first.theme.isAscii);
-  const store = {
-    scene: () => scene,
-    subscribe(listener: () => void) {
-      onScene = listener;
-      return () => {
-        onScene = () => {};
-      };
-    },
-  };
+export function mountApp(target: PainterTarget, tutor: Tutor, onBug: (error: unknown) => void): Painter {
+  const screen = createScreen(target, tutor.scene().theme.isAscii);
   // The platform handles input, signals, the cursor and the alternate screen.
-  const instance = render(<App store={store} />, {
+  const instance = render(<App tutor={tutor} />, {
     stdout: screen.stream as unknown as NodeJS.WriteStream,
     exitOnCtrlC: false,
     patchConsole: false,
@@ -43,15 +30,14 @@ export function mountApp(target: PainterTarget, first: Scene, onBug: (error: unk
     isScreenReaderEnabled: false,
     maxFps: 1_000,
   });
+  let redraws = 0;
   instance.waitUntilExit().catch(onBug);
   return {
-    show(next) {
-      scene = next;
-      onScene();
-    },
     redraw(width, height) {
       screen.whileMuted(instance.clear);
       screen.clear(width, height);
+      // Another key draws everything again, also if nothing has changed.
+      instance.rerender(<App key={++redraws} tutor={tutor} />);
     },
     close: () => screen.whileMuted(instance.unmount),
   };

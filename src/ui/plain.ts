@@ -1,428 +1,198 @@
 /**
- * The tutor as plain lines of text, for screen readers and terminals without cursor positioning. Lessons, cluster and shell are the same, but lines are only
- * appended, never redrawn.
+ * The tutor as plain lines of text, for screen readers and terminals without cursor positioning. It is a second view of the same session: it says
+ * what the screen shows, but only appends lines and never redraws them.
  */
 
-import { InputError } from '../platform/input-error.ts';
-import { partsInOrder } from '../tutor/cluster/cluster-map.ts';
-import { describeChanges, describeCluster } from '../tutor/cluster/cluster-words.ts';
-import { createFind } from '../tutor/find.ts';
-import { aboutArrival } from '../tutor/lessons/arrival.ts';
+import type { CommandId } from '../tutor/commands/commands.ts';
 import { homeChoices, progressIn } from '../tutor/lessons/home-choices.ts';
-import { type Arrangement, arrange } from '../tutor/lessons/lesson-order.ts';
 import { neutralise } from '../tutor/line.ts';
-import { holds } from '../tutor/matching.ts';
-import type { Remote } from '../tutor/remote.ts';
-import type { VerdictView } from '../tutor/task-view.ts';
-import { type Language, textFor } from '../tutor/text/language.ts';
-import type { ClusterProvider, ClusterView, LessonRun, ShellSession } from '../tutor/view.ts';
-import { formatMoment, formatTime } from './parts/clock.ts';
-import { describeUndone } from './parts/lesson-text.ts';
+import { openFirstScreen, startClock } from '../tutor/main-loop.ts';
+import type { TutorOptions } from '../tutor/options.ts';
+import { describePicture } from '../tutor/pictures/describe-picture.ts';
+import { type Remote, until } from '../tutor/remote.ts';
+import { createSession, type Session } from '../tutor/session.ts';
+import { remoteOf } from '../tutor/session-remote.ts';
+import type { Note } from '../tutor/shell/scrollback.ts';
+import { commandOnOffer } from '../tutor/step.ts';
+import { readWord } from '../tutor/words.ts';
 import { composeMarkdown } from './parts/markdown.ts';
-import { composeTab } from './parts/xray/compose-tab.ts';
-import type { TutorOptions } from './tutor.ts';
+import { helpSections, windowLines } from './parts/window.ts';
+import { createClusterTeller } from './plain-cluster.ts';
+import { createTheme } from './theme.ts';
+import { splitQuestion } from './work/pages.ts';
+import { pinnedRows, successOf } from './work/pinned.ts';
 
-const passEveryMs = 50;
-const passBudgetMs = 15;
-const rewindUs = 10_000_000;
-const traceRows = 10;
-/** Wait until nothing has changed for this long, then report all changes together. */
-const settleMs = 1_500;
 /** Lines are not wrapped here; the screen reader or terminal does it. */
 const width = 10_000;
-/** Width of tables. */
-const tableWidth = 80;
-
-export type PlainOptions = Pick<
-  TutorOptions,
-  | 'isOnlyLesson'
-  | 'isSandbox'
-  | 'language'
-  | 'lessonId'
-  | 'lessons'
-  | 'message'
-  | 'onBug'
-  | 'openCluster'
-  | 'platform'
-  | 'theme'
->;
+const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
+/** Commands after a colon that have another name, or none, among the words. */
+const afterColon = new Map(
+  Object.entries<CommandId>({
+    next: 'nextStep',
+    back: 'previousStep',
+    goals: 'goal',
+    home: 'lessons',
+    lang: 'language',
+    marks: 'timeline',
+    rewind: 'rewind',
+  }),
+);
+const homeKeys = new Map(
+  Object.entries<CommandId>({ '': 'start', s: 'sandbox', p: 'placement', l: 'language', q: 'quit' }),
+);
 
 /** Exits the process when the user quits. */
-export async function startPlainTutor(options: PlainOptions): Promise<Remote> {
-  let language: Language = options.language;
-  let cluster: ClusterProvider = options.openCluster();
-  let run: LessonRun | undefined;
-  let shell: ShellSession | undefined;
-  let running: AbortController | undefined;
-  let wasDone = false;
-  let judged: readonly string[] = [];
-  let wasWarned = false;
-  let wasFinished = false;
-  /** The cluster as last reported, and as last seen. */
-  let told: ClusterView | undefined;
-  let lastSeen: ClusterView | undefined;
-  let settledAt = 0;
-  let isQuiet = false;
-  const text = () => textFor(language);
+export async function startPlainTutor(options: Omit<TutorOptions, 'onQuit'>): Promise<Remote> {
   /** Input is read while a command runs, for Ctrl-C; lines typed meanwhile are queued here. */
   let work = Promise.resolve();
-  const tellMistake = (error: unknown) => {
-    if (!(error instanceof InputError)) throw error;
-    say(error.message);
-  };
-  const inTurn = (action: () => void | Promise<void>) => {
-    work = work.then(action).catch(tellMistake).then(ask).catch(options.onBug);
-    return work;
-  };
-  const typed: string[] = [];
+  let isWorking = false;
+  let isInLine = false;
+  /** What was said last, to say only what has changed. */
+  let told = { page: '', todo: '', picture: '' };
   const conversation = await options.platform.openConversation({
-    onLine: (line) => void inTurn(() => (shell ? inLesson(line) : atHome(line.trim()))),
-    onInterrupt() {
-      if (running) running.abort();
-      else conversation.end();
-    },
+    onLine: (line) => void inTurn(() => (session.shell ? atPrompt(line) : atHome(line.trim()))),
+    onInterrupt: () => (session.shell?.terminal.isBusy ? session.shell.interrupt() : conversation.end()),
     onEnd: () => options.platform.program.exit(0),
-    complete: async (line) => shell?.complete(line, line.length) ?? { from: line.length, candidates: [] },
+    complete: async (line) => session.shell?.complete(line, line.length) ?? { from: line.length, candidates: [] },
   });
-  const say = (line: string) => conversation.write(`${neutralise(line)}\n`);
-  const ask = () => conversation.ask(shell ? neutralise(shell.prompt()) : '> ');
-  const show = (markdown: string) => {
-    for (const line of composeMarkdown(markdown, width, options.theme)) say(line);
+  let hasSpoken = false;
+  const say = (...lines: readonly string[]) => {
+    if (lines.length > 0) conversation.write(`${isInLine ? '\n' : ''}${neutralise(lines.join('\n'))}\n`);
+    isInLine &&= lines.length === 0;
+    hasSpoken ||= lines.length > 0;
   };
+  const markdownLines = (markdown: string) => composeMarkdown(markdown, width, theme);
+  /** Notes wait for the text of their step. */
+  const notes: Note[] = [];
+  const echo = (output: Note | string) => {
+    if (typeof output !== 'string') return void notes.push(output);
+    conversation.write(neutralise(output, true));
+    if (output !== '') isInLine = !output.endsWith('\n');
+  };
+  const ask = () => conversation.ask(neutralise(session.shell?.terminal.prompt ?? '> '));
+  const cluster = createClusterTeller(() => session, say, theme);
+  const session: Session = createSession(
+    { ...options, onQuit: () => conversation.end() },
+    {
+      pages: () => [0],
+      echo,
+      onChange() {
+        if (isWorking || conversation.isTyping) return;
+        hasSpoken = false;
+        tellNews();
+        cluster.listen();
+        if (hasSpoken) ask();
+      },
+      commands: {
+        ...cluster.commands,
+        help: () =>
+          say(
+            ...helpSections(session.scene()).flatMap(([, entries]) => entries.map((entry) => entry.join(': '))),
+            session.text().plain.more,
+          ),
+        // A line cannot be put into this prompt, so Enter runs the command.
+        takeCommand() {
+          const command = commandOnOffer(session.scene());
+          if (command === undefined) return;
+          say(`$ ${command}`);
+          session.shell?.submit(command);
+        },
+      },
+    },
+  );
 
-  /** The open list of lessons. */
-  let path: Arrangement = 'start';
-  const choices = () => {
-    const allLessons = options.lessons.list(language);
-    const lessons = arrange(allLessons, path, text());
-    const all = homeChoices({ state: { arrangement: path, find: createFind(), language }, lessons, allLessons });
-    // In plain lines, the command `exam` offers the practice exam.
-    return all.filter(({ kind }) => kind !== 'exam');
-  };
-  const home = () => {
-    if (options.isOnlyLesson) return say(text().lesson.onlyLesson);
-    run = undefined;
-    shell = undefined;
-    say(text().plain.intro);
-    const { home: words, learning, tracks } = text();
-    for (const [index, choice] of choices().entries()) {
-      if (choice.kind === 'path') {
-        const { done } = progressIn(choice.lessons);
-        say(`${index + 1}. ${learning.arrangements[choice.path]}: ${words.done(done, choice.lessons.length)}.`);
-      } else if (choice.kind === 'lesson') {
-        const { title, track, minutes, standing, isNext } = choice.lesson;
-        const word = isNext ? words.startHere : learning.standing[standing];
-        say(`${index + 1}. ${title}. ${tracks[track] ?? track}, ${words.minutes(minutes)}, ${word}.`);
-      }
-    }
-  };
-  const tellStep = () => {
-    const view = run?.view(language);
-    if (!view) return;
-    say('');
-    say(`${view.title}, ${text().lesson.step(view.stepIndex + 1, view.stepCount)}.`);
-    show(view.text);
-    for (const [index, option] of (view.question?.options ?? []).entries()) say(`${index + 1}. ${option.text}`);
-    if (view.question && view.question.chosen === undefined)
-      say(text().lesson.choose(`1–${view.question.options.length}`));
-    tellAnswer();
-    judged = [];
-    tellVerdicts();
-    if (view.changeLog.length > 0) say(`${text().lesson.changeLog}:`);
-    for (const entry of view.changeLog) say(entry);
-    tellGoals();
-    wasDone = view.isStepDone;
-    wasFinished = view.isFinished;
-  };
-  const tellAnswer = () => {
-    const question = run?.view(language).question;
-    if (question?.chosen === undefined) return;
-    const { answer, chosen, options: choices, seen } = question;
-    const { learning, lesson } = text();
-    const right = choices.find((option) => option.id === answer)?.text ?? '';
-    const [yes, no] = seen === undefined ? [lesson.wasRight, lesson.wasWrong] : [learning.right, learning.wrong];
-    if (answer !== undefined) say(answer === chosen ? yes : `${no} ${right}`);
-    else if (seen === '') say(learning.noWitness);
-    else if (seen !== undefined) say(learning.doubt);
-    if (question.explanation !== '' && answer !== undefined) show(question.explanation);
-    if (seen) say(answer === undefined ? seen : `${learning.inOutput} ${seen}`);
-  };
-  /** Prints the verdicts not yet reported on this page. */
-  const tellVerdicts = () => {
-    const { verdicts = [] } = run?.view(language) ?? {};
-    for (const verdict of verdicts.filter(({ chosen }) => !judged.includes(chosen))) tellVerdict(verdict);
-    judged = verdicts.map(({ chosen }) => chosen);
-  };
-  const tellVerdict = ({ isPrediction, chosen, answer, isRight, seen }: VerdictView) => {
-    const { learning, lesson } = text();
-    const [right, wrong] = isPrediction ? [lesson.wasRight, lesson.wasWrong] : [learning.right, learning.wrong];
-    say(
-      `${isPrediction ? learning.expected : learning.suspected} ${chosen}. ${isRight ? right : `${wrong} ${answer}.`}`,
-    );
-    if (seen !== '') say(`${learning.inOutput} ${seen}`);
-  };
-  const tellGoals = () => {
-    for (const goal of run?.view(language).goals ?? [])
-      say(text().plain.goal(goal.text, text().lesson.goal[goal.state], goal.detail));
-  };
-  const tellCluster = (word: string) => {
-    told = cluster.cluster();
-    for (const sentence of describeCluster(told, text(), word !== '')) say(sentence);
-  };
-  /** @returns whether there were changes to report */
-  const tellChanges = () => {
-    const now = cluster.cluster();
-    const changes = told ? describeChanges(told, now, text()) : [];
-    told = now;
-    if (changes.length > 0) say('');
-    for (const change of changes) say(change);
-    return changes.length > 0;
-  };
-  /** Reports changes once the cluster has settled, and not while the user types. */
-  const listen = () => {
-    if (!shell || isQuiet || running || conversation.isTyping) return;
-    const now = cluster.cluster();
-    if (now !== lastSeen) {
-      if (!lastSeen || !told || describeChanges(lastSeen, now, text()).length > 0)
-        settledAt = performance.now() + settleMs;
-      lastSeen = now;
-    }
-    if (performance.now() > settledAt && tellChanges()) ask();
-  };
-  /** @param asked  subject and optional tab: `cp-1/etcd`, `etcd raft`, `pod/default/web-…` */
-  const tellXRay = (asked: string) => {
-    const [name = '', wanted = ''] = asked.split(' ');
-    const words = text().xray;
-    const id = cluster.subjects().find((each) => each === name || each.endsWith(`/${name}`)) ?? '';
-    const tabs = cluster.inspect(id)?.tabs ?? [];
-    const tab = tabs.find((each) => wanted !== '' && (each === wanted || words.tabs[each].startsWith(wanted)));
-    const inspection = tab && cluster.inspect(id, tab);
-    if (inspection && tab !== 'machine') {
-      const { head = [], lines } = composeTab(inspection.view, tableWidth, options.theme, text());
-      for (const line of [...head, ...lines]) say(line.trimEnd());
-      return;
-    }
-    const xray = cluster.xray(id);
-    if (tabs.length > 0) say(words.title(`${id}: ${tabs.map((each) => words.tabs[each]).join(', ')}`));
-    if (tabs.length > 0 && !xray) return;
-    if (!xray)
-      return say(
-        partsInOrder(cluster.cluster())
-          .map(({ id }) => id)
-          .join(', '),
+  const tellNews = () => {
+    session.refresh();
+    const scene = { ...session.scene(), theme };
+    const { lesson, screen, state, text } = scene;
+    const page = JSON.stringify([
+      screen,
+      state.language,
+      lesson ? [lesson.id, lesson.stepIndex, lesson.text] : state.arrangement,
+    ]);
+    const isNewPage = page !== told.page;
+    if (state.message !== '') say(state.message);
+    if (scene.window) say(...windowLines({ ...scene, state: { ...state, width } }));
+    session.send({ type: 'say', message: '' });
+    session.send({ type: 'window.close' });
+    if (isNewPage && lesson) {
+      say(
+        '',
+        `${[lesson.title, lesson.subject, text.lesson.step(lesson.stepIndex + 1, lesson.stepCount)].filter(Boolean).join('. ')}.`,
       );
-    say(text().plain.xray(id, xray.current));
-    for (const state of xray.states) {
-      const ways = state.transitions.map((way) => `${way.label} → ${way.target}`).join(', ');
-      say(`${state.name}${state.name === xray.current ? ` (${text().xray.now})` : ''}: ${ways}`);
-    }
-  };
-  const tellClock = () => {
-    const { atUs, speed, isPaused } = cluster.clock();
-    say(text().plain.clock(formatTime(atUs, isPaused), speed, isPaused));
-  };
-  const openLesson = (id: string) => {
-    say(text().lesson.preparing);
-    return open(options.lessons.start(id));
-  };
-  const open = async (starting: Promise<LessonRun | undefined>) => {
-    const started = await starting;
-    if (!started) return;
-    run = started;
-    cluster = started.cluster;
-    shell = cluster.shell();
-    told = cluster.cluster();
-    if (started.arrival !== 'new') say(aboutArrival(started, text(), ':restart'));
-    say(text().plain.lessonHelp);
-    tellStep();
-  };
-  const openSandbox = () => {
-    shell = cluster.shell();
-    say(text().home.sandboxAbout);
-    say(text().plain.lessonHelp);
-    tellCluster('');
+      say(...markdownLines(lesson.question ? splitQuestion(lesson.text)[0] : lesson.text));
+      say(
+        ...(lesson.newTerms ?? []).map((term) => `${text.glossary.nameOf(term)}: ${text.glossary.explanations[term]}`),
+      );
+    } else if (isNewPage && screen === 'sandbox') {
+      say(...markdownLines(text.home.sandboxAbout));
+      cluster.commands.map();
+    } else if (isNewPage) say(...homeLines(session));
+    const picture = lesson?.picture ? describePicture(lesson.picture) : [];
+    // The picture is described again only after the learner's own input; other changes are reported when they have settled.
+    if (isWorking && picture.join() !== told.picture) say(...picture);
+    for (const { markdown, output = [] } of notes.splice(0)) say(...markdownLines(markdown), ...output);
+    const todo = session.shell ? [successOf(scene) ?? [], pinnedRows(scene, width).map((row) => row.text)].flat() : [];
+    // Seconds that count down are no news.
+    const gist = todo.join().replace(/\d+ s\b/g, '');
+    if (isNewPage || gist !== told.todo) say(...todo);
+    told = { page, todo: gist, picture: isWorking ? picture.join() : told.picture };
   };
 
-  const commands: Readonly<Record<string, (word: string) => void | Promise<void>>> = {
-    next: () => {
-      run?.next();
-      tellStep();
-    },
-    back: () => {
-      run?.back();
-      tellStep();
-    },
-    text: tellStep,
-    hint: () => {
-      if (!run) return;
-      const { canHint, hintInSeconds, hints } = run.view(language);
-      const { hintPause, noHint } = text().lesson;
-      if (!canHint) return say(hintInSeconds === undefined ? noHint : hintPause(hintInSeconds));
-      run.hint();
-      const { hints: given, solution } = run.view(language);
-      for (const hint of given.slice(hints.length)) show(hint);
-      for (const command of solution) say(command);
-    },
-    peek: () => {
-      run?.peek();
-      for (const command of run?.view(language).solution ?? []) say(command);
-    },
-    undo: () => {
-      const command = cluster.undo();
-      cluster.setPaused(false);
-      say(command ? describeUndone(command, text()) : text().learning.nothingToUndo);
-    },
-    goals: tellGoals,
-    cluster: tellCluster,
-    changes: () => {
-      if (!tellChanges()) say(text().words.noChange);
-    },
-    quiet: () => {
-      isQuiet = !isQuiet;
-      say(isQuiet ? text().words.quiet : text().words.aloud);
-    },
-    trace: (word) => {
-      const rows = cluster.trace(5_000).filter(({ from, to, what }) => holds(`${from} ${to} ${what}`, word));
-      for (const row of rows.slice(-traceRows))
-        say(`${formatMoment(row.atUs)} ${row.from}${row.to === '' ? '' : ` → ${row.to}`}: ${row.what}`);
-    },
-    xray: tellXRay,
-    pause: () => {
-      cluster.setPaused(!cluster.clock().isPaused);
-      tellClock();
-    },
-    speed: (word) => {
-      if (Number(word) > 0) cluster.setSpeed(Number(word));
-      tellClock();
-    },
-    clock: tellClock,
-    why: (word) => {
-      const isOpen = run !== undefined && !run.view(language).isFinished;
-      if (isOpen && !wasWarned) {
-        wasWarned = true;
-        return say(text().time.why.answerAhead(':why'));
-      }
-      wasWarned = false;
-      const lines = cluster.why(word === '' ? undefined : word, text().why);
-      if (lines.length === 0) say(text().why.allWell);
-      for (const line of lines) say(`${line.depth === 0 ? '' : '← '}${line.text}`);
-      if (isOpen) run?.nameCause(lines.find(({ isRoot }) => isRoot)?.text ?? '');
-    },
-    marks: () => {
-      for (const { atUs, kind, subject, what } of cluster.history.marks().slice(-traceRows))
-        say(`${formatTime(atUs, false)} ${text().time.marks[kind]}: ${subject} ${what}`);
-    },
-    rewind: () => {
-      cluster.rewind(Math.min(rewindUs, cluster.clock().atUs - cluster.clock().earliestUs));
-      tellClock();
-    },
-    restart: async () => {
-      if (!run) return;
-      say(text().lesson.preparing);
-      await run.restart();
-      cluster = run.cluster;
-      told = cluster.cluster();
-      shell = cluster.shell();
-      tellStep();
-    },
-    home,
-    lang: () => {
-      language = language === 'en' ? 'es' : 'en';
-      if (run) tellStep();
-    },
-    help: () => say(text().plain.lessonHelp),
-    quit: () => conversation.end(),
-  };
-
-  const atHome = async (line: string) => {
-    const choice = choices()[Number(line) - 1];
-    if (line === 'q') conversation.end();
-    else if (line === 's') openSandbox();
-    else if (line === 'p') await open(options.lessons.placement(cluster));
-    else if (line === 'l') {
-      language = language === 'en' ? 'es' : 'en';
-      home();
-    } else if (choice?.kind === 'lesson') await openLesson(choice.lesson.id);
-    else if (line !== '') {
-      path = choice?.kind === 'path' ? choice.path : 'start';
-      home();
-    }
-  };
-  const inLesson = async (line: string) => {
-    const question = run?.view(language).question;
-    const option = question?.isOpen ? question.options[Number(line) - 1] : undefined;
-    if (line.startsWith(':')) {
-      const [name = '', word = ''] = line.slice(1).split(/\s+/);
-      const command = commands[name];
-      if (command) await command(word);
-      else say(text().plain.unknown(line));
-    } else if (option) {
-      run?.answer(option.id);
-      tellAnswer();
-    } else if (shell) {
-      typed.push(line);
-      running = new AbortController();
-      let last = '\n';
-      const write = (output: string) => {
-        conversation.write(neutralise(output, true));
-        last = output.at(-1) ?? last;
-      };
-      await shell.run(line, write, running.signal);
-      running = undefined;
-      // Start the prompt on a new line if the output did not end with one.
-      if (last !== '\n') say('');
-      tellVerdicts();
-    }
-  };
-
-  let passedAt = performance.now();
-  setInterval(() => {
-    const now = performance.now();
-    cluster.pass(Math.min(now - passedAt, 4 * passEveryMs), passBudgetMs);
-    passedAt = now;
-    listen();
-    void run
-      ?.observe()
-      .then(() => {
-        const view = run?.view(language);
-        if (!view || (view.isStepDone === wasDone && view.isFinished === wasFinished)) return;
-        const isNewlyDone = view.goals.length > 0 && view.isStepDone && !wasDone;
-        const isNewlyFinished = view.isFinished && !wasFinished;
-        wasDone = view.isStepDone;
-        wasFinished = view.isFinished;
-        if (!isNewlyDone && !isNewlyFinished) return;
-        say('');
-        tellGoals();
-        tellVerdicts();
-        say(view.isFinished ? text().plain.finished : text().plain.stepDone);
+  const inTurn = (action: () => void) => {
+    work = work
+      .then(async () => {
+        isWorking = true;
+        action();
+        if (session.scene().isLoading) say(session.state.sticky);
+        await until(() => !session.scene().isLoading && session.shell?.terminal.isBusy !== true);
+        if (isInLine) say('');
+        tellNews();
+        isWorking = false;
         ask();
       })
       .catch(options.onBug);
-  }, passEveryMs);
-
-  if (options.message !== '') say(options.message);
-  if (options.lessonId === undefined) {
-    if (options.isSandbox) openSandbox();
-    else home();
-    ask();
-  } else {
-    const { lessonId } = options;
-    void inTurn(() => openLesson(lessonId));
-  }
-  return {
-    language: () => language,
-    run: () => run,
-    cluster: () => cluster,
-    isInSandbox: () => shell !== undefined && run === undefined,
-    typed: () => typed,
-    open: (id) => inTurn(() => (run?.view(language).id === id ? undefined : openLesson(id))),
-    turn: (direction) => void commands[direction]?.(''),
-    type(line) {
-      running?.abort();
-      return inTurn(() => {
-        say(`$ ${line}`);
-        return inLesson(line);
-      });
-    },
+    return work;
   };
+  const atHome = (line: string) => {
+    const homeRow = rowsOnOffer(session)[Number(line) - 1];
+    const command = homeKeys.get(line);
+    told = { ...told, page: '' };
+    if (command) return session.give(command);
+    if (homeRow === undefined) return session.give('list');
+    session.move({ homeRow });
+    session.give('choose');
+  };
+  const atPrompt = (line: string) => {
+    if (!line.startsWith(':')) return session.shell?.submit(line);
+    const [name = '', ...rest] = line.slice(1).split(/\s+/);
+    const command = afterColon.get(name) ?? readWord(name)?.word.command;
+    if (name === 'text') told = { page: '', todo: '', picture: '' };
+    else if (name === 'peek') session.run?.peek();
+    else if (Object.hasOwn(cluster.others, name)) cluster.others[name]?.(rest.join(' '));
+    else if (command) session.give(command, `:${name}`, rest.join(' '));
+    else say(session.text().plain.unknown(line));
+  };
+
+  void inTurn(() => openFirstScreen(session));
+  startClock(session);
+  return { ...remoteOf(session), open: (id) => inTurn(() => session.state.lesson?.id !== id && session.begin(id)) };
+}
+
+/** @returns the rows of the list that a number chooses; the exam and the sandbox have their own command and letter */
+function rowsOnOffer(session: Session): number[] {
+  return homeChoices(session.scene()).flatMap(({ kind }, row) => (kind === 'lesson' || kind === 'path' ? [row] : []));
+}
+
+function homeLines(session: Session): string[] {
+  const scene = session.scene();
+  const { home, learning, plain } = scene.text;
+  const lines = homeChoices(scene).flatMap((choice) => {
+    if (choice.kind === 'path')
+      return `${learning.arrangements[choice.path]}: ${home.done(progressIn(choice.lessons).done, choice.lessons.length)}.`;
+    if (choice.kind !== 'lesson') return [];
+    const { title, subject, minutes, standing, isNext } = choice.lesson;
+    return `${title}. ${[subject, home.minutes(minutes), isNext ? home.startHere : learning.standing[standing]].filter(Boolean).join(', ')}.`;
+  });
+  return [home.sentence, plain.intro, ...lines.map((line, index) => `${index + 1}. ${line}`)];
 }

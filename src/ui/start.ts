@@ -3,12 +3,16 @@ import { plainText } from '../lessons/plain-text.ts';
 import { InputError } from '../platform/input-error.ts';
 import type { OutsideEditor } from '../platform/outside-editor.ts';
 import type { Platform, Program } from '../platform/platform.ts';
+import { crashText } from '../tutor/cluster/crash-report.ts';
+import type { TutorOptions } from '../tutor/options.ts';
 import type { Painter } from './mount.tsx';
 import { plainFrame } from './plain-frame.ts';
-import type { Tutor, TutorOptions } from './tutor.ts';
+import type { Theme } from './theme.ts';
+import type { Tutor } from './tutor.ts';
 
 export interface StartOptions {
   readonly platform: Platform;
+  readonly theme: Theme;
   readonly hasAlternateScreen: boolean;
   /** File for an asciicast of the terminal. */
   readonly recording?: string | undefined;
@@ -50,7 +54,7 @@ export async function startTutor({ platform, outside, ...options }: StartOptions
   let leave = () => {};
   const fail = (error: unknown) => {
     leave();
-    bugReporter(program, () => tutor?.repro())(error);
+    bugReporter(program, () => tutor?.session.cluster.repro)(error);
   };
   program.onBug(fail);
 
@@ -63,7 +67,11 @@ export async function startTutor({ platform, outside, ...options }: StartOptions
   const end = (status: number) => {
     painter?.close();
     device.leave();
-    program.complain(created.crashReport());
+    const {
+      crashes: [crash],
+      repro,
+    } = created.session.cluster;
+    if (crash) program.complain(crashText(crash, repro));
     program.exit(status);
   };
 
@@ -72,18 +80,19 @@ export async function startTutor({ platform, outside, ...options }: StartOptions
     import('./mount.tsx'),
     options.setUp(),
   ]);
-  const created = createTutor({ ...settings, onQuit: end, onBug: fail });
+  const created = createTutor({ ...settings, onQuit: end, onBug: fail }, options.theme);
+  const { session } = created;
   tutor = created;
   program.onExit((status) => {
-    if (status !== bugStatus) created.keepSandbox();
+    if (status !== bugStatus) session.keepSandbox();
   });
   if (outside) {
     outside.handOver = (action) => device.handOver(action);
-    outside.tell = created.tellOfEditor;
+    outside.tell = (problem, command) => session.say(session.text().outsideEditor[problem](command));
   }
   if (options.waitsForLesson && settings.lessonId !== undefined) await created.remote.open(settings.lessonId);
-  created.resize(device.width, device.height);
-  painter = mountApp(device, created.scene(), fail);
-  created.start(device, painter);
+  session.set({ width: device.width, height: device.height });
+  painter = mountApp(device, created, fail);
+  created.start(device, painter.redraw);
   return created;
 }

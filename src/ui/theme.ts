@@ -20,6 +20,7 @@ export type Style =
   /** Black on white with any terminal palette. */
   | 'paper'
   | 'selected'
+  | 'success'
   | 'warn';
 
 export interface ThemeOptions {
@@ -66,7 +67,8 @@ const coloured: Readonly<Record<Style, Sgr>> = {
   bold: ['1', '22'],
   border: ['2', '22'],
   borderFocused: ['36', '39'],
-  code: ['33', '39'],
+  // Of the sixteen colours, magenta is the one that reads well on both black and white.
+  code: ['35', '39'],
   dim: ['2', '22'],
   good: ['32', '39'],
   heading: ['1;36', '39;22'],
@@ -75,6 +77,7 @@ const coloured: Readonly<Record<Style, Sgr>> = {
   key: ['1', '22'],
   paper: ['30;107', '39;49'],
   selected: ['7', '27'],
+  success: ['1;7;32', '39;27;22'],
   warn: ['33', '39'],
 };
 
@@ -88,6 +91,7 @@ const colourless: Readonly<Record<Style, Sgr | undefined>> = {
   heading: ['1', '22'],
   info: undefined,
   paper: undefined,
+  success: ['1;7', '27;22'],
   warn: undefined,
 };
 
@@ -185,6 +189,8 @@ const asciiFor: Readonly<Record<string, string>> = {
   '▇': '7',
   '⏎': '<',
   '␣': '_',
+  '⇧': '^',
+  '¿': '?',
 };
 
 /** Replaces each special character with one ASCII character. */

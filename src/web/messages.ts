@@ -27,7 +27,7 @@ export type ToWorker =
   | { readonly type: 'typed'; readonly text: string }
   | { readonly type: 'resize'; readonly width: number; readonly height: number }
   /** `rows` is the text on the screen. */
-  | { readonly type: 'tap'; readonly rows: readonly string[]; readonly row: number; readonly column: number }
+  | { readonly type: 'tap'; readonly row: number; readonly column: number }
   | { readonly type: 'scroll'; readonly rows: number }
   /** For screen readers: a whole line, whether one is being typed, and Ctrl-C. */
   | { readonly type: 'line'; readonly text: string }

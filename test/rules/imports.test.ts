@@ -88,7 +88,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   check: ['shell', 'why'],
   fuzz: ['lessons', 'shell'],
   serve: ['lessons', 'node', 'platform', 'shell', 'tutor', 'ui'],
-  tutor: ['lessons', 'platform', 'shell', 'ui', 'why'],
+  tutor: ['lessons', 'platform', 'shell', 'why'],
   ui: ['lessons', 'platform', 'tutor', 'shell', 'why'],
   web: ['lessons', 'platform', 'shell', 'tutor', 'ui'],
   library: ['lessons', 'node', 'platform', 'serve', 'shell'],

@@ -4,7 +4,7 @@ import { cleanup, render } from 'ink-testing-library';
 import type { ReactNode } from 'react';
 import { afterEach, expect, test, vi } from 'vitest';
 import { withoutColours } from '../../src/tutor/line.ts';
-import type { Scene } from '../../src/tutor/scene.ts';
+import type { Scene } from '../../src/ui/scene.ts';
 import { App } from '../../src/ui/components/app.tsx';
 import { Footer } from '../../src/ui/components/footer.tsx';
 import { Header } from '../../src/ui/components/header.tsx';

@@ -9,7 +9,7 @@ import {
   rememberMore,
   replaceWord,
   searchResult,
-} from '../../src/tutor/shell/editor.ts';
+} from '../../src/tutor/shell/line-editor.ts';
 
 /** Types text; names in angle brackets are keys. */
 function type(editor: Editor, story: string): { editor: Editor; effects: Effect[] } {

@@ -5,7 +5,7 @@ import { cells } from '../../src/tutor/line.ts';
 import type { Text } from '../../src/tutor/text/en.ts';
 import { decideLanguage, textFor } from '../../src/tutor/text/language.ts';
 import { type ActionId, footerBindings, keymap, type Place } from '../../src/ui/input/keymap.ts';
-import { keysLine } from '../../src/ui/parts/frame-ends.ts';
+import { keysLine } from '../../src/ui/parts/header.ts';
 import { createTheme } from '../../src/ui/theme.ts';
 
 const places = [...new Set(keymap.flatMap((binding) => binding.places))];

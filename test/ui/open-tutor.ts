@@ -5,22 +5,36 @@ import { join } from 'node:path';
 import { setUp } from '../../src/cli/tutor.ts';
 import { createOutsideEditor } from '../../src/node/outside-editor.ts';
 import { createNodePlatform } from '../../src/node/platform.ts';
-import type { Scene } from '../../src/tutor/scene.ts';
+import { withoutColours } from '../../src/tutor/line.ts';
 import type { TutorOpening } from '../../src/tutor/set-up.ts';
 import type { Language } from '../../src/tutor/text/language.ts';
 import type { Input } from '../../src/ui/input/keys.ts';
+import { createTheme } from '../../src/ui/theme.ts';
 import { createTutor, type Tutor } from '../../src/ui/tutor.ts';
 import { frameOf } from './render.tsx';
 
 export interface OpenTutor {
+  readonly session: Tutor['session'];
+  readonly tutor: Tutor;
   /** The current frame, with colours. */
   frame(): readonly string[];
+  /** The same as one text, without colours. */
+  screen(): string;
   /** How often the tutor tried to quit. */
   quits(): number;
   /** The first unexpected error. */
   bug(): unknown;
   input(inputs: readonly Input[]): void;
-  readonly pointer: Tutor['pointer'];
+  /** Presses keys by their names: `enter`, `f5`, `q`. */
+  press(...names: readonly string[]): void;
+  /** Types a line, presses Enter, and waits until the prompt is back. */
+  run(line: string): Promise<void>;
+  /** Clicks on the first place where the screen has this text. */
+  click(text: string): void;
+  /** Waits until nothing is loading and no command runs. */
+  settled(): Promise<void>;
+  /** Waits until the screen has this text. */
+  sees(text: RegExp | string): Promise<void>;
   resize(width: number, height: number): void;
   /** Redraws everything, as after Ctrl-Z and `fg`. */
   resume(): void;
@@ -28,15 +42,22 @@ export interface OpenTutor {
   close(): void;
 }
 
-/** @param speed  simulated seconds per real second in lessons */
+/** Ample, because a machine that is busy with other things is slow, not wrong. */
+const patienceMs = 120_000;
+
+/**
+ * @param speed  simulated seconds per real second in lessons
+ * @param more   environment variables
+ */
 export async function openTutor(
   speed: number,
   language: Language = 'en',
   opening: TutorOpening = {},
+  more: Readonly<Record<string, string>> = {},
 ): Promise<OpenTutor> {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-tutor-'));
-  const environment = { XDG_STATE_HOME: home, KUBE_EDITOR: 'true' };
-  const settled = {
+  const environment = { XDG_STATE_HOME: home, ...more };
+  const settings = {
     ok: true,
     language,
     lessonFolders: [],
@@ -47,24 +68,24 @@ export async function openTutor(
   } as const;
   let quits = 0;
   let bug: unknown;
-  const app = createTutor({
-    ...(await setUp(
-      settled,
-      { environment, platform: createNodePlatform(environment) },
-      opening,
-      createOutsideEditor(home, environment),
-    )),
-    onQuit: () => quits++,
-    onBug: (error) => {
-      bug = error;
+  const app = createTutor(
+    {
+      ...(await setUp(
+        settings,
+        { environment, platform: createNodePlatform(environment) },
+        opening,
+        createOutsideEditor(home, environment),
+      )),
+      onQuit: () => quits++,
+      onBug: (error) => {
+        bug ??= error;
+      },
     },
-  });
+    createTheme({ hasColour: true, isAscii: false }),
+  );
   let [width, height] = [80, 24];
   let onResize = () => {};
   let onResume = () => {};
-  let shown: Scene | undefined;
-  /** The rendered scene; undefined until somebody looks at it. */
-  let frame: readonly string[] | undefined;
   const device = {
     get width() {
       return width;
@@ -80,27 +101,59 @@ export async function openTutor(
     onResume: (listener: () => void) => {
       onResume = listener;
     },
+    listenToMouse: () => {},
     suspend: () => {},
     handOver: (action: () => void) => action(),
     leave: () => {},
   };
-  const close = app.start(device, {
-    show: (scene) => {
-      shown = scene;
-      frame = undefined;
-    },
-    redraw: () => {},
-    close: () => {},
-  });
+  const close = app.start(device, () => {});
+  const { session } = app;
+  const frame = () => {
+    // The frame gate would do this a moment later.
+    session.refresh();
+    session.send({ type: 'frame' });
+    return frameOf(app);
+  };
+  const screen = () => withoutColours(frame().join('\n'));
+  const until = async (what: string, holds: () => boolean, everyMs: number) => {
+    for (const end = Date.now() + patienceMs; !holds(); await new Promise((resolve) => setTimeout(resolve, everyMs)))
+      if (bug !== undefined || Date.now() > end) throw bug ?? new Error(`waited in vain for ${what}:\n${screen()}`);
+  };
+  const settled = () => until('the prompt', () => !app.scene().isLoading && session.shell?.terminal.isBusy !== true, 2);
+  const press = (...names: readonly string[]) =>
+    app.input(
+      names.map((name) => ({
+        type: 'key',
+        name: name === ' ' ? 'space' : name,
+        text: [...name].length === 1 ? name : '',
+      })),
+    );
   return {
-    frame() {
-      frame ??= shown ? frameOf(shown) : [];
-      return frame;
-    },
+    session,
+    tutor: app,
+    frame,
+    screen,
     quits: () => quits,
     bug: () => bug,
     input: app.input,
-    pointer: app.pointer,
+    press,
+    run(line) {
+      press(...line, 'enter');
+      return settled();
+    },
+    click(text) {
+      const rows = screen().split('\n');
+      const row = rows.findIndex((each) => each.includes(text));
+      if (row < 0) throw new Error(`no ${text} on the screen:\n${rows.join('\n')}`);
+      const cell = { row, column: rows[row]!.indexOf(text) };
+      app.input([
+        { type: 'press', ...cell },
+        { type: 'release', ...cell },
+      ]);
+    },
+    settled,
+    sees: (text) =>
+      until(String(text), () => (typeof text === 'string' ? screen().includes(text) : text.test(screen())), 100),
     resize(newWidth, newHeight) {
       [width, height] = [newWidth, newHeight];
       onResize();

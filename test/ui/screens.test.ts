@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { cells, withoutColours } from '../../src/tutor/line.ts';
-import type { Scene } from '../../src/tutor/scene.ts';
+import type { Scene } from '../../src/ui/scene.ts';
 import type { UiState } from '../../src/tutor/state.ts';
 import type { Language } from '../../src/tutor/text/language.ts';
 import { plainHome } from '../../src/ui/first-frame.ts';

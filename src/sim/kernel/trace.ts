@@ -20,6 +20,8 @@ export interface Trace {
   readonly rows: TraceRow[];
   /** Number of rows, from the oldest, that have been filtered already. */
   sifted: number;
+  /** Grows with each row for which `tells` is true. */
+  told: number;
   /**
    * For each row not yet filtered: seq, cause, and 1 if `tells` is true for it. Kept apart because rows are scattered in memory.
    * Allocated at full length: an array that grew again after each filtering would leave a large one to garbage collection each time.
@@ -46,11 +48,11 @@ export function createTrace(
   capacity: number,
   tells: Trace['tells'] = ({ before, after, notes }) => notes.length > 0 || before !== after,
 ): Trace {
-  return { capacity, rows: [], sifted: 0, links: new Float64Array(MOST_LINKS), tells };
+  return { capacity, rows: [], sifted: 0, told: 0, links: new Float64Array(MOST_LINKS), tells };
 }
 
 /** A trace with these rows, as `record` has left them. */
-export function restoreTrace({ capacity, rows, sifted, tells }: Omit<Trace, 'links'>): Trace {
+export function restoreTrace({ capacity, rows, sifted, tells }: Omit<Trace, 'links' | 'told'>): Trace {
   const trace = { ...createTrace(capacity, tells), rows: rows.slice(0, sifted), sifted };
   for (const row of rows.slice(sifted)) record(trace, row);
   return trace;
@@ -63,6 +65,7 @@ export function record(trace: Trace, traced: TraceRow): void {
   links[link] = traced.row.seq;
   links[link + 1] = traced.row.cause;
   links[link + 2] = trace.tells(traced) ? 1 : 0;
+  trace.told += links[link + 2]!;
   if (link + LINK === MOST_LINKS) filterOldRows(trace, WHOLE_ROWS);
 }
 
@@ -94,10 +97,10 @@ function filterOldRows(trace: Trace, whole: number): void {
   trace.sifted -= excess;
 }
 
-export function copyTrace({ capacity, rows, sifted, links, tells }: Trace): Trace {
+export function copyTrace({ capacity, rows, sifted, told, links, tells }: Trace): Trace {
   const all = new Float64Array(MOST_LINKS);
   all.set(links);
-  return { capacity, rows: rows.slice(), sifted, links: all, tells };
+  return { capacity, rows: rows.slice(), sifted, told, links: all, tells };
 }
 
 /** A smaller copy, for snapshots of the world. */

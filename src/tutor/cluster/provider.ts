@@ -158,7 +158,8 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
     world,
     gateway,
     get revision() {
-      return world.kernel.state.steps + changes;
+      // Heartbeats, probes and leases change nothing on the screen that cannot wait for the clock's next second.
+      return Math.floor(world.now / 1_000_000) + world.kernel.trace.told + changes;
     },
     get repro() {
       const { spec, seed, now, inputs } = world;
@@ -254,7 +255,7 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
       if (running > 0 || targetUs <= world.now) return;
       runFor(world, Math.floor(targetUs), end, () => false);
       stopThere();
-      changes++;
+      if (isPaused) changes++;
     },
     setPaused(paused) {
       seeking = undefined;

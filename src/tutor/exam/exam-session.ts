@@ -1,13 +1,10 @@
 /** Leads through a practice exam: the page before it, the tasks with one shell each, and the result. */
 
-import type { ExamPlan } from '../../lessons/exam-plan.ts';
-import { endQuestion, taskListLines } from '../../ui/parts/exam-pages.ts';
+import type { Session } from '../session.ts';
 import { laptopShell } from '../shell/laptop-shell.ts';
-import { createShellPane, type ShellPane } from '../shell/shell-pane.ts';
-import type { UiState } from '../state.ts';
-import type { Text } from '../text/en.ts';
+import type { ShellPane } from '../shell/shell-pane.ts';
 import type { ShellSession } from '../view.ts';
-import { examWordOf, isForbiddenAid } from './exam-commands.ts';
+import { endQuestion, examWordOf, isForbiddenAid, taskListLines } from './exam-commands.ts';
 import type { ExamRun } from './exam-state.ts';
 
 export interface ExamSession {
@@ -28,41 +25,21 @@ export interface ExamSession {
   pass(elapsedMs: number, budgetMs: number): void;
 }
 
-/** What an exam needs from the tutor. */
-export interface ExamHost {
-  readonly state: UiState;
-  /** @returns undefined in a tutor that has no exams */
-  readonly begin: (plan: ExamPlan) => Promise<ExamRun | undefined>;
-  readonly text: () => Text;
-  readonly draw: () => void;
-  readonly leaveShell: () => void;
-  readonly onBug: (error: unknown) => void;
-}
-
-export function createExamSession(host: ExamHost): ExamSession {
-  const { draw, leaveShell, onBug, state, text } = host;
+export function createExamSession(session: Session, onError: (error: unknown) => void): ExamSession {
   let run: ExamRun | undefined;
   let isBeginning = false;
   let shownSeconds = 0;
   const shells = new Map<number, ShellPane>();
-  const openShell = () => (state.screen === 'exam' ? shells.get(state.exam.page) : undefined);
+  let shell: ShellPane | undefined;
+  const draw = () => session.view.onChange();
 
-  const openTask = (its: ExamRun, index: number) => {
+  const shellOfTask = (its: ExamRun, index: number) => {
     const opening = its.open(index);
-    opening.then(draw, onBug);
-    const laptop = () =>
-      withExamCommands(
-        laptopShell(async () => (await opening).shell()),
-        exam,
-        host,
-      );
-    // The welcome of other shells suggests a first command.
-    const words = () => ({ ...text(), shell: { ...text().shell, welcome: () => text().exam.commands } });
-    const shell =
-      shells.get(index) ?? createShellPane(laptop(), state.terminal.editor.history, words, draw, leaveShell);
-    shells.set(index, shell);
-    state.terminal = shell.terminal;
-    state.focus = 'shell';
+    opening.then(draw, onError);
+    const laptop = laptopShell(async () => (await opening).shell());
+    const opened = shells.get(index) ?? session.openShell(withExamCommands(laptop, session));
+    shells.set(index, opened);
+    return opened;
   };
 
   const exam: ExamSession = {
@@ -70,58 +47,53 @@ export function createExamSession(host: ExamHost): ExamSession {
       return run;
     },
     get shell() {
-      return openShell();
+      return shell;
     },
-    show() {
-      state.screen = run ? 'examResult' : 'examStart';
-    },
+    show: () => session.send({ type: 'screen.open', screen: run ? 'examResult' : 'examStart' }),
     begin() {
-      if (isBeginning) return;
-      isBeginning = true;
-      const enter = (begun: ExamRun | undefined) => {
+      const { plan } = session.state.exam;
+      const enter = (begun: ExamRun) => {
         isBeginning = false;
-        if (state.screen !== 'examStart') return;
-        if (!begun?.tasks.length) {
-          state.message = text().learning.noLessonsFor(state.exam.plan.certificate);
-          return;
-        }
+        if (session.scene().screen !== 'examStart') return;
+        if (begun.tasks.length === 0) return session.say(session.text().learning.noLessonsFor(plan.certificate));
         run = begun;
-        state.screen = 'exam';
+        session.send({ type: 'screen.open', screen: 'exam' });
         exam.turnTo(0);
       };
-      host.begin(state.exam.plan).then(enter).then(draw, onBug);
+      if (!isBeginning) session.options.beginExam?.(plan).then(enter).catch(onError);
+      isBeginning = true;
     },
-    turnTo(page) {
+    turnTo(wanted) {
       if (!run) return;
-      const count = run.tasks.length + (state.screen === 'examResult' ? 1 : 0);
-      openShell()?.interrupt();
-      state.exam.page = (page + count) % count;
-      state.exam.top = 0;
-      if (state.screen === 'exam') openTask(run, state.exam.page);
+      const isResult = session.scene().screen === 'examResult';
+      const count = run.tasks.length + (isResult ? 1 : 0);
+      const page = (wanted + count) % count;
+      shell?.interrupt();
+      shell = isResult ? undefined : shellOfTask(run, page);
+      session.move({ exam: { ...session.state.exam, page, top: 0 } });
+      session.refresh();
     },
     end() {
-      openShell()?.interrupt();
       shells.clear();
-      state.screen = 'examResult';
-      state.overlay = undefined;
-      state.find.asking = undefined;
+      session.send({ type: 'screen.open', screen: 'examResult' });
+      session.move({ find: { ...session.state.find, asking: undefined } });
       exam.turnTo(0);
-      run?.end().then(draw, onBug);
+      run?.end().then(draw, onError);
     },
     close() {
+      const { plan } = session.state.exam;
       // The next exam has other tasks.
-      if (run) state.exam.plan = { ...state.exam.plan, seed: undefined };
+      session.move({ exam: { plan: run ? { ...plan, seed: undefined } : plan, page: 0, top: 0 } });
       run = undefined;
-      state.exam.top = 0;
-      state.screen = 'home';
+      session.send({ type: 'screen.open', screen: 'list' });
     },
     pass(elapsedMs, budgetMs) {
       if (!run) return;
-      run.clusterOf(state.exam.page)?.pass(elapsedMs, budgetMs);
+      run.clusterOf(session.state.exam.page)?.pass(elapsedMs, budgetMs);
       const seconds = Math.ceil(run.leftMs() / 1_000);
       if (seconds === 0) {
         exam.end();
-        state.message = text().exam.timeIsUp;
+        session.say(session.text().exam.timeIsUp);
       }
       if (seconds !== shownSeconds) draw();
       shownSeconds = seconds;
@@ -130,17 +102,18 @@ export function createExamSession(host: ExamHost): ExamSession {
   return exam;
 }
 
-/** Adds the command `exam`, for keyboards without function keys, and takes away the commands that give the answer. */
-function withExamCommands(shell: ShellSession, exam: ExamSession, { state, text }: ExamHost): ShellSession {
+/** Adds the command `exam`, and takes away the commands that give the answer. */
+function withExamCommands(shell: ShellSession, session: Session): ShellSession {
+  const { exam, text } = session;
   let isEnding = false;
   /** @returns the lines to print */
   const obey = (word: string, run: ExamRun): readonly string[] => {
-    const { page } = state.exam;
+    const { page } = session.state.exam;
     if (word === '') return taskListLines(run.tasks, page, text());
     if (word === 'end' && !isEnding) return [endQuestion(run.tasks, 'exam end', text())];
     if (word === 'end') exam.end();
     else if (word === 'flag') run.toggleFlag(page);
-    else if (word === 'task') state.focus = 'lesson';
+    else if (word === 'task') session.set({ isZoomed: false });
     else if (word === 'next') exam.turnTo(page + 1);
     else if (run.tasks[Number(word) - 1]) exam.turnTo(Number(word) - 1);
     else return [text().exam.noTask(run.tasks.length)];

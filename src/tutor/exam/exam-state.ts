@@ -1,21 +1,7 @@
-/** The state of the exam's screens, and what they show of an exam. */
-import { type ExamPlan, USUAL_TASKS } from '../../lessons/exam-plan.ts';
+/** What the screens show of a practice exam. */
 import type { ExamResult } from '../../lessons/exam-result.ts';
 import type { Lesson, LessonLanguage } from '../../lessons/lesson.ts';
 import type { ClusterProvider } from '../view.ts';
-
-export interface ExamState {
-  /** The next exam, or the one under way. */
-  plan: ExamPlan;
-  /** The open task, from 0. Of the result, 0 is the score and the debriefs follow. */
-  page: number;
-  /** First visible line of the page; drawing corrects a value beyond the end. */
-  top: number;
-}
-
-export function createExamState(): ExamState {
-  return { plan: { certificate: 'CKA', tasks: USUAL_TASKS }, page: 0, top: 0 };
-}
 
 export interface ExamTaskView {
   readonly lesson: Lesson;

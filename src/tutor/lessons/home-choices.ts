@@ -1,6 +1,8 @@
-/** The rows of the first screen: lessons, paths through the lessons, the practice exam and the sandbox. */
+/** The rows of the first screen: lessons, paths through them, the practice exam, the sandbox, and the words that a search finds. */
 
-import type { UiState } from '../state.ts';
+import { holds, rank } from '../matching.ts';
+import type { TutorState } from '../state.ts';
+import type { Text } from '../text/en.ts';
 import { textFor } from '../text/language.ts';
 import type { LessonSummary } from '../view.ts';
 import { type Arrangement, arrange, isOpen, PATHS } from './lesson-order.ts';
@@ -12,30 +14,54 @@ export interface PathChoice {
   readonly lessons: readonly LessonSummary[];
 }
 
+/** An entry of the glossary. */
+export interface Term {
+  readonly kind: 'word';
+  readonly name: string;
+  readonly about: string;
+}
+
 export type HomeChoice =
   | PathChoice
+  | Term
   | { readonly kind: 'lesson'; readonly lesson: LessonSummary }
   | { readonly kind: 'exam' }
   | { readonly kind: 'sandbox' };
 
 export interface HomeLists {
-  readonly state: Pick<UiState, 'arrangement' | 'find' | 'language'>;
+  readonly state: Pick<TutorState, 'arrangement' | 'find' | 'language'>;
   /** The lessons in sight, in order. */
   readonly lessons: readonly LessonSummary[];
   readonly allLessons: readonly LessonSummary[];
 }
 
 export function homeChoices({ state, lessons, allLessons }: HomeLists): readonly HomeChoice[] {
-  const isStart = state.arrangement === 'start' && (state.find.filters.lessons ?? '') === '';
+  const query = state.find.filters.lessons ?? '';
+  const isStart = state.arrangement === 'start' && query === '';
   return [
     ...lessons.map((lesson): HomeChoice => ({ kind: 'lesson', lesson })),
+    ...(query === '' ? [] : findTerms(textFor(state.language), query)),
     ...(isStart ? pathChoices(allLessons, state.language) : []),
     ...(isStart && allLessons.length > 0 ? [{ kind: 'exam' } as const] : []),
     ...(isStart || lessons.length === 0 ? [{ kind: 'sandbox' } as const] : []),
   ];
 }
 
-function pathChoices(lessons: readonly LessonSummary[], language: UiState['language']): readonly PathChoice[] {
+/** @returns the glossary's entries with this in their English or Spanish name, best first */
+export function findTerms({ glossary }: Text, query: string): readonly Term[] {
+  const terms = Object.entries(glossary.explanations)
+    .map(([term, about]) => ({
+      kind: 'word' as const,
+      name: glossary.nameOf(term),
+      about,
+      names: `${term} ${textFor('es').glossary.nameOf(term)}`,
+    }))
+    .filter(({ names }) => holds(names, query.replace(/(?<=...)s$/, '')))
+    .sort((a, b) => a.name.length - b.name.length);
+  return [...new Set([...rank(terms, query, ({ name }) => name), ...terms])];
+}
+
+function pathChoices(lessons: readonly LessonSummary[], language: TutorState['language']): readonly PathChoice[] {
   return [...PATHS, 'tracks' as const]
     .map((path): PathChoice => ({ kind: 'path', path, lessons: arrange(lessons, path, textFor(language)) }))
     .filter((choice) => choice.lessons.length > 0);

@@ -22,11 +22,11 @@ export function listLessons(
   const next = nextLesson(known, Object.keys(progress.lessons));
   return known.map((lesson) => {
     const { id, track, level, minutes, certs, concepts, commands, mode, sources, standing, texts } = lesson;
-    const { title, summary } = texts[language];
+    const { title, subject, summary } = texts[language];
     const success = progress.lessons[id];
     return {
-      ...{ id, track, level, minutes, title, summary, certs, mode, standing },
-      words: `${texts.en.title} ${texts.es.title}`,
+      ...{ id, track, level, minutes, title, subject, summary, certs, mode, standing },
+      words: `${texts.en.title} ${texts.es.title} ${texts.en.subject} ${texts.es.subject}`,
       terms: [...concepts, ...commands].join(' '),
       talk: sources.flatMap((source) => /^talk (\d+):/.exec(source)?.[1] ?? []).map(Number),
       isFromPack: lesson.isFromPack === true,

@@ -122,8 +122,21 @@ export function nextLesson<L extends Candidate>(lessons: readonly L[], latest: r
   return lessons.find((lesson) => lesson.id === id) ?? [...inFirstSteps(lessons), ...lessons].find(isOpen);
 }
 
+/** @returns the open lesson that follows this one on the chosen path, or else the recommended one */
+export function lessonAfter(
+  lessons: readonly LessonSummary[],
+  id: string,
+  path: Arrangement,
+  text: Text,
+): LessonSummary | undefined {
+  const others = lessons.filter((lesson) => lesson.id !== id && isOpen(lesson));
+  const onPath = path === 'start' ? [] : arrange(lessons, path, text);
+  const later = onPath.slice(onPath.findIndex((lesson) => lesson.id === id) + 1);
+  return later.find((lesson) => lesson.id !== id && isOpen(lesson)) ?? others.find(({ isNext }) => isNext) ?? others[0];
+}
+
 /** @returns the lesson itself while it is unsolved, then the next open one of its group */
-export function followUp<L extends Candidate>(lessons: readonly L[], id: string): L | undefined {
+function followUp<L extends Candidate>(lessons: readonly L[], id: string): L | undefined {
   const at = lessons.findIndex((lesson) => lesson.id === id);
   const left = lessons[at];
   return left && lessons.slice(at).find((lesson) => groupOf(lesson) === groupOf(left) && isOpen(lesson));

@@ -44,7 +44,7 @@ export function createLessonReload(first: Lesson, run: Pick<Run, 'rewrite'>, wat
     },
     remark(view, language) {
       const isOld = JSON.stringify(lesson.world) !== currentWorld;
-      const remark = complaint || (isOld ? textFor(language).learning.otherWorld('r') : '');
+      const remark = complaint || (isOld ? textFor(language).learning.otherWorld : '');
       return remark === '' ? view : { ...view, text: `> ${remark}\n\n${view.text}` };
     },
   };

@@ -1,4 +1,4 @@
-/** Creates the `LessonView` of the current step for the screens. */
+/** Creates the `StepView` of the current step for the screens. */
 
 import { commandsIn } from '../../lessons/commands-in.ts';
 import { isCreated } from '../../lessons/created.ts';
@@ -7,12 +7,12 @@ import type { Run } from '../../lessons/run.ts';
 import { hasShown, isHypothesis, observedAt, type Verdict, verdictOn, verdictsAt } from '../../lessons/verdicts.ts';
 import type { GoalView, QuestionView, TaskView, VerdictView } from '../task-view.ts';
 import { type Language, textFor } from '../text/language.ts';
-import type { LessonView } from '../view.ts';
+import type { StepView } from '../view.ts';
 
 const microsecondsPerSecond = 1_000_000;
 
 /** @param farthest  index of the last step reached so far */
-export function viewOf(run: Run, farthest: number, language: Language): LessonView {
+export function viewOf(run: Run, farthest: number, language: Language): StepView {
   const { lesson, state } = run;
   const text = lesson.texts[language];
   const step = lesson.steps[state.stepIndex];

@@ -1,5 +1,6 @@
 /** An open lesson: its run and its cluster. Both are saved continuously, so that nothing is lost when the learner leaves. */
 
+import { showCure } from '../../lessons/cure.ts';
 import { commandsBeforeAnswer } from '../../lessons/demonstration.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { afterSuccess } from '../../lessons/review.ts';
@@ -9,6 +10,7 @@ import type { SaveProblem } from '../../platform/save-problem.ts';
 import { hashText } from '../../sim/kernel/hash.ts';
 import { isChange } from '../../sim/world.ts';
 import { createWorldProvider, type WorldProvider } from '../cluster/provider.ts';
+import { componentOf } from '../pictures/lesson-picture.ts';
 import type { LessonProgress } from '../saving/progress-file.ts';
 import {
   keepLesson,
@@ -20,6 +22,7 @@ import {
 import type { TaskView } from '../task-view.ts';
 import type { Language } from '../text/language.ts';
 import type { Autoplay, LessonRun } from '../view.ts';
+import { framed } from './lesson-frame.ts';
 import type { LessonProviderOptions } from './lesson-provider.ts';
 import { createLessonReload } from './lesson-reload.ts';
 import { taskOf, viewOf } from './lesson-view.ts';
@@ -105,6 +108,7 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
   let reported = run.state;
   let saveProblem: SaveProblem | undefined;
   let spoken: Language = 'en';
+  let showsMore = false;
   if (!left) for (let step = 0; step < resumeAt; step++) run.next();
   /** Whether this success is already saved in the progress. */
   let isCounted = left !== undefined && wasSolved(left.lesson.run);
@@ -156,8 +160,11 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
   keepProgress();
 
   const newTerms = newTermsByStep(first, options.knownTerms);
+  let arrival: LessonRun['arrival'] = left ? 'back' : keptAside || resumeAt > 0 ? 'lost' : 'new';
   const lessonRun: LessonRun = {
-    arrival: left ? 'back' : keptAside || resumeAt > 0 ? 'lost' : 'new',
+    get arrival() {
+      return arrival;
+    },
     arrivalNotes: { keptAside, lost: left?.lost ?? [], hasOldCluster: begun.describedAs !== describe(first) },
     typedBefore: left?.lesson.run.typed ?? [],
     get autoplay() {
@@ -172,13 +179,22 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
     view(language) {
       spoken = language;
       const view = viewOf(run, run.state.farthest, language);
-      return rewriting.remark({ ...view, newTerms: newTerms[view.stepIndex] ?? [] }, language);
+      const step = { ...view, newTerms: newTerms[view.stepIndex] ?? [] };
+      return rewriting.remark(framed(step, run, language, showsMore), language);
     },
     next() {
       run.next();
       keepProgress();
     },
-    back: () => run.back(),
+    back() {
+      showsMore = false;
+      run.back();
+    },
+    showMore() {
+      showsMore = true;
+    },
+    component: () => componentOf(run.prepared.world, run.lesson),
+    cure: (language) => showCure(run.lesson, run.prepared.world, language),
     answer: (option) => {
       run.answer(option);
       keepProgress();
@@ -198,6 +214,8 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
       cluster = openCluster();
       isCounted = false;
       isOver = false;
+      showsMore = false;
+      arrival = 'new';
       marked.clear();
       // With --watch, the author continues at the same step.
       if (options.watch) for (let step = 0; step < stepIndex; step++) run.next();
@@ -310,7 +328,7 @@ function clusterOf(
 function autoplayOf({ lesson, state }: Run, language: Language): Autoplay {
   const ask = lesson.steps[state.stepIndex]?.ask;
   return {
-    answer: ask && ask.options.indexOf(ask.answer) + 1,
+    answer: ask?.answer,
     commands: commandsBeforeAnswer(lesson, state.stepIndex, language),
   };
 }

@@ -81,6 +81,13 @@ export function createPlacementRun({ test, lessons, cluster, save, seed = 1 }: P
         hintInSeconds: undefined,
         show: [],
         isStepDone: question?.chosen !== undefined,
+        subject: '',
+        keep: '',
+        hasMore: false,
+        allGoals: [],
+        taskStep: 0,
+        stepAfterRepair: undefined,
+        picture: undefined,
         isSolved: false,
         isFinished: question === undefined,
       };
@@ -99,6 +106,9 @@ export function createPlacementRun({ test, lessons, cluster, save, seed = 1 }: P
     hint: () => {},
     peek: () => {},
     nameCause: () => {},
+    showMore: () => {},
+    component: () => undefined,
+    cure: async () => undefined,
     async restart() {
       index = 0;
       answers = {};

@@ -1,5 +1,4 @@
 /** Guards the command `why` in a lesson: it reveals the answer, so the first use only warns, and the second counts as help. */
-import { shownKey } from '../../ui/input/keymap.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { ShellSession } from '../view.ts';
 
@@ -24,7 +23,7 @@ export function guardWhy(shell: ShellSession, guard: WhyGuard): ShellSession {
       if (!guard.isOpen() || !asksWhy.test(line)) return shell.run(line, write, signal);
       if (!wasWarned) {
         wasWarned = true;
-        write(`${textFor(guard.language()).time.why.answerInShell(shownKey('hint', 'shell'))}\n`);
+        write(`${textFor(guard.language()).time.why.answerInShell}\n`);
         return 1;
       }
       let output = '';

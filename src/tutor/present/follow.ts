@@ -100,11 +100,10 @@ export function createFollower(remote: Remote, lessonOf: (id: string) => Lesson 
       const here = view();
       if (!here || !isAt(speaker) || moving) return undefined;
       const { question, goals, isStepDone } = here;
-      const guess = question?.options.findIndex(({ id }) => id === question.chosen) ?? -1;
       return {
         lesson: here.id,
         step: here.stepIndex,
-        guess: guess < 0 ? undefined : guess,
+        guess: question?.options.find(({ id }) => id === question.chosen)?.place,
         isSolved: goals.length > 0 && isStepDone,
       };
     },

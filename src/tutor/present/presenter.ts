@@ -4,10 +4,9 @@
  * Going back, or continuing after an improvised change, restores the cluster and shell of that beat.
  */
 import { goalLimitUs, readingSeconds } from '../../lessons/demonstration.ts';
-import type { LastSlide } from '../../ui/parts/last-slide.ts';
 import type { Session } from '../session.ts';
-import { clear } from '../shell/scrollback.ts';
-import type { PaneId } from '../state.ts';
+import type { LinkSlide, StageState } from '../state.ts';
+import { isLastPage } from '../step.ts';
 import type { ClusterProvider, Moment } from '../view.ts';
 import type { Beat, Script } from './beats.ts';
 
@@ -35,7 +34,7 @@ export interface PresenterOptions {
   /** @returns the lesson that follows this one in the talk */
   readonly lessonAfter: (lessonId: string) => string | undefined;
   /** Shown after the last beat of the last lesson. */
-  readonly lastSlide: LastSlide;
+  readonly lastSlide: LinkSlide;
   /** @returns the saved progress of an interrupted presentation, when its lesson is opened */
   readonly resume: (lessonId: string) => Progress | undefined;
 }
@@ -51,7 +50,7 @@ export interface Presenter {
   interrupt(): boolean;
   /** Shows or hides the address of the room; absent without one. */
   invite?(): void;
-  /** Call every `tickMs`. @returns whether the screen changed */
+  /** Call every `tickMs`. @returns whether the shell or the cluster changed */
   tick(): boolean;
 }
 
@@ -66,12 +65,11 @@ const watchedUs = readingSeconds * 1_000_000;
 /** Speed while waiting for goals, in simulated seconds per real second. */
 const fastForwardSpeed = 100;
 
-/** The pane and scroll position for each kind of beat; the answer and the goals are below the text. */
-const inSight: Readonly<Record<Beat['kind'], { readonly pane: PaneId; readonly scroll: number | 'goals' }>> = {
-  answer: { pane: 'lesson', scroll: Number.MAX_SAFE_INTEGER },
-  command: { pane: 'shell', scroll: 0 },
-  goals: { pane: 'cluster', scroll: 'goals' },
-  text: { pane: 'lesson', scroll: 0 },
+const paneOfBeat: Readonly<Record<Beat['kind'], StageState['pane']>> = {
+  answer: 'lesson',
+  command: 'shell',
+  goals: 'shell',
+  text: 'lesson',
 };
 
 type Phase =
@@ -95,7 +93,6 @@ interface Play {
 }
 
 export function createPresenter(session: Session, options: PresenterOptions): Presenter {
-  const { state } = session;
   const plays = new WeakMap<ClusterProvider, Play>();
   let lastCluster: ClusterProvider | undefined;
   /** Where the presenter left the script to improvise. */
@@ -110,20 +107,23 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
   let keystroke = 0;
   let readingLeft = 0;
 
+  const isBusy = () => session.shell?.terminal.isBusy === true;
+  const stage = (change: Partial<StageState>) => session.send({ type: 'stage.change', stage: change });
+  const stick = (sticky: string) => session.send({ type: 'loading.progress', sticky });
   const words = () => session.text().present;
   const bookmark = (): Bookmark => ({
     ...session.cluster.moment(),
-    lines: state.terminal.scrollback.lines.length,
+    lines: session.shell?.terminal.scrollback.lines.length ?? 1,
   });
   const returnTo = (place: Bookmark) => {
     session.cluster.returnTo(place);
-    const { scrollback } = state.terminal;
-    if (place.lines <= scrollback.lines.length) scrollback.lines.splice(place.lines - 1, Number.POSITIVE_INFINITY, '');
-    scrollback.offset = 0;
+    const { lines = [] } = session.shell?.terminal.scrollback ?? {};
+    if (place.lines <= lines.length) lines.splice(place.lines - 1, Number.POSITIVE_INFINITY, '');
+    session.shell?.scrollTo(0, 0);
     session.shell?.suggest('');
   };
   const whenFree = (act: () => void) => {
-    if (!state.terminal.isBusy) return act();
+    if (!isBusy()) return act();
     session.shell?.interrupt();
     afterwards = act;
   };
@@ -131,7 +131,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
   const showStep = (step: number) => {
     const { run } = session;
     if (!run) return;
-    let index = run.view(state.language).stepIndex;
+    let index = run.view(session.state.language).stepIndex;
     for (; index < step; index++) run.next();
     for (; index > step; index--) run.back();
   };
@@ -144,30 +144,30 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
     const answer = beats.slice(0, play.beat + 1).find((each) => each.kind === 'answer' && each.step === beat.step);
     const isAnswered = answer?.kind === 'answer';
     if (isAnswered) session.run?.answer(answer.option);
-    state.focus = 'lesson';
-    state.isZoomed = false;
-    state.stage = {
-      pane: inSight[beat.kind].pane,
-      votes: beat.kind === 'text' ? {} : state.stage.votes,
+    session.send({ type: 'talk.resume' });
+    stage({
+      pane: paneOfBeat[beat.kind],
+      votes: beat.kind === 'text' ? {} : session.state.stage.votes,
+      guesses: undefined,
       answer: isAnswered ? answer.option : undefined,
       cover: undefined,
-    };
-    state.scroll.lesson = inSight[beat.kind].scroll;
-    readingLeft = timeFor(beat);
+    });
+    session.set({ isZoomed: false });
+    session.send({ type: 'page.turn', page: beat.kind === 'text' ? 0 : Number.POSITIVE_INFINITY });
+    readingLeft = timeFor(beat.kind);
     options.onBeat(play.script, play.beat);
   };
-  const timeFor = (beat: Beat): number => {
-    if (beat.kind !== 'text') return lookingTicks;
-    const { length } = session.run?.view(state.language).text ?? '';
+  const timeFor = (kind: Beat['kind']): number => {
+    if (kind !== 'text') return lookingTicks;
+    const length = (session.state.lesson?.text.length ?? 0) / session.state.reading.pages.length;
     return Math.max(readingTicks.fewest, Math.min(readingTicks.most, length * readingTicks.perCharacter));
   };
 
   /** @returns the state of the lesson on screen; a reopened lesson continues where it was */
   const playNow = (): Play | undefined => {
     const { cluster, run } = session;
-    if (!run) {
+    if (!run || session.scene().screen !== 'talk') {
       lastCluster = undefined;
-      state.isPresented = true;
       return undefined;
     }
     const known = plays.get(cluster);
@@ -176,11 +176,9 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
     left = undefined;
     goal = undefined;
     afterwards = undefined;
-    state.sticky = '';
-    const { id } = run.view(state.language);
+    stick('');
+    const { id } = run.view(session.state.language);
     const script = known?.script ?? options.scriptOf(id);
-    // The placement test cannot be presented; it uses the normal keys.
-    state.isPresented = script !== undefined;
     if (!script) return undefined;
     const before = known ? undefined : options.resume(id);
     const play: Play = known ?? {
@@ -191,8 +189,6 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
       phase: 'resting',
       typed: 0,
     };
-    // Remove the shell's welcome text, which is for learners, to save two rows.
-    if (!known && !before) clear(state.terminal.scrollback);
     plays.set(cluster, play);
     cluster.setPaused(true);
     play.bookmarks[0] ??= bookmark();
@@ -230,9 +226,8 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
     } else rest(play);
   };
   const runTyped = (play: Play) => {
-    session.shell?.suggest(lineOf(play));
     play.phase = 'running';
-    session.shell?.press('enter', '');
+    session.shell?.submit(lineOf(play));
   };
   const hurry = () => {
     const { speed } = session.cluster.clock();
@@ -240,15 +235,16 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
     usualSpeed ??= speed;
     session.cluster.setSpeed(fastForwardSpeed);
   };
-  const isMet = () => session.run?.view(state.language).goals.every((each) => each.state === 'met') !== false;
+  const isMet = () =>
+    session.run?.view(session.state.language).goals.every(({ state }) => state === 'met' || state === 'kept') !== false;
 
   /** Returns from improvising to the script. */
   const comeBack = (play: Play, place: Bookmark) =>
     whenFree(() => {
       left = undefined;
       returnTo(place);
-      if (state.screen !== 'lesson') session.go('lesson');
-      state.focus = 'lesson';
+      session.send({ type: 'overlay.closeAll' });
+      session.send({ type: 'talk.resume' });
       if (play.phase === 'typing') session.shell?.suggest(lineOf(play).slice(0, play.typed));
       if (play.phase === 'waiting') session.cluster.letPass(goalLimitUs);
       session.say(words().cameBack);
@@ -260,7 +256,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
     if (play.phase !== 'resting') rest(play);
     if (play.beat + 1 < beats.length) return enter(play, play.beat + 1);
     const following = options.lessonAfter(lesson.id);
-    if (following === undefined) state.stage = { ...state.stage, cover: options.lastSlide };
+    if (following === undefined) stage({ cover: options.lastSlide });
     else session.begin(following);
   };
   const watch = (play: Play) => {
@@ -268,7 +264,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
     session.cluster.letPass(watchedUs);
   };
   const forward = (play: Play) => {
-    if (play.phase === 'running' && !state.terminal.isBusy) watch(play);
+    if (play.phase === 'running' && !isBusy()) watch(play);
     switch (play.phase) {
       case 'typing':
         return runTyped(play);
@@ -280,7 +276,9 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
         hurry();
         return session.say(words().hurried);
       default:
-        return next(play);
+        if (play.script.beats[play.beat]?.kind !== 'text' || isLastPage(session.state)) return next(play);
+        session.send({ type: 'page.turn', page: session.state.reading.page + 1 });
+        readingLeft = timeFor('text');
     }
   };
 
@@ -288,9 +286,9 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
   const atScript = (): Play | undefined => {
     const play = playNow();
     goal = undefined;
-    state.sticky = '';
-    if (state.stage.cover) {
-      state.stage = { ...state.stage, cover: undefined };
+    stick('');
+    if (session.state.stage.cover) {
+      stage({ cover: undefined });
       return undefined;
     }
     if (!play || !left) return play;
@@ -306,6 +304,9 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
     back() {
       const play = atScript();
       if (!play) return;
+      const { page } = session.state.reading;
+      if (play.script.beats[play.beat]?.kind === 'text' && page > 0)
+        return session.send({ type: 'page.turn', page: page - 1 });
       const place = play.bookmarks[play.beat];
       if (play.beat === 0 || !place) return session.say(words().beginning);
       whenFree(() => {
@@ -331,14 +332,14 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
         return following === undefined ? session.say(words().noCheckpoint) : session.begin(following);
       }
       const step = beats[goal]?.step ?? 0;
-      state.sticky = words().jumping(step + 1, lesson.steps.length);
+      stick(words().jumping(step + 1, lesson.steps.length));
     },
     vote(index) {
-      const option = session.run?.view(state.language).question?.options[index];
-      const { answer, votes } = state.stage;
+      const option = session.run?.view(session.state.language).question?.options[index];
+      const { answer, votes } = session.state.stage;
       if (!option || answer !== undefined) return;
-      state.stage = { ...state.stage, votes: { ...votes, [option.id]: (votes[option.id] ?? 0) + 1 } };
-      state.scroll.lesson = Number.MAX_SAFE_INTEGER;
+      stage({ votes: { ...votes, [option.id]: (votes[option.id] ?? 0) + 1 } });
+      session.send({ type: 'page.turn', page: Number.POSITIVE_INFINITY });
     },
     interrupt() {
       const play = playNow();
@@ -359,7 +360,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
     },
     tick() {
       const play = playNow();
-      if (!play || state.terminal.isBusy) return false;
+      if (!play || isBusy()) return false;
       if (afterwards) {
         const act = afterwards;
         afterwards = undefined;
@@ -404,12 +405,13 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
           if (play.beat < goal) next(play);
           else {
             goal = undefined;
-            state.sticky = '';
+            stick('');
           }
           return true;
       }
       if (!options.isAuto || readingLeft-- > 0) return false;
-      if (play.phase === 'typing' || play.beat + 1 < play.script.beats.length) forward(play);
+      if (play.phase === 'typing' || !isLastPage(session.state) || play.beat + 1 < play.script.beats.length)
+        forward(play);
       return true;
     },
   };

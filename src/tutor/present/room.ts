@@ -14,7 +14,7 @@ export interface SpeakerPlace {
 export interface FollowerReport {
   readonly lesson: string;
   readonly step: number;
-  /** The chosen option, from 0. */
+  /** The chosen option, by its place in the lesson's file, because a follower's options may be in another order. */
   readonly guess?: number | undefined;
   readonly isSolved: boolean;
 }

@@ -1,6 +1,7 @@
 /** A talk of one or more lessons: creates the presenter, measures the time and updates the file for `notes`. */
 import { encode } from 'uqr';
 import type { Lesson } from '../../lessons/lesson.ts';
+import { optionOrder } from '../../lessons/option-order.ts';
 import { soon } from '../../platform/next-turn.ts';
 import type { Session } from '../session.ts';
 import type { Text } from '../text/en.ts';
@@ -37,7 +38,6 @@ export interface Talk {
 
 export function present(session: Session, talk: Talk): Presenter {
   const { directory, lessonOf, now, resumed } = talk;
-  const { state } = session;
   const { platform } = session.options;
   const { files } = platform;
   const link = talk.link ?? ownAddress;
@@ -60,7 +60,7 @@ export function present(session: Session, talk: Talk): Presenter {
     for (const id of ended) {
       const lesson = lessonOf(id);
       const seconds = spent[id] ?? [];
-      if (lesson && isRehearsal(lesson, state.language, seconds)) keepRehearsal(files, directory, id, seconds);
+      if (lesson && isRehearsal(lesson, session.state.language, seconds)) keepRehearsal(files, directory, id, seconds);
     }
   };
   const tell = (script: Script, beat: number) => {
@@ -82,13 +82,13 @@ export function present(session: Session, talk: Talk): Presenter {
     board = {
       version: 2,
       pid: platform.program.id,
-      language: state.language,
-      title: lesson.texts[state.language].title,
+      language: session.state.language,
+      title: lesson.texts[session.state.language].title,
       step,
       stepCount: lesson.steps.length,
       beat,
       beatCount: beats.length,
-      notes: notesFor(lesson, step, state.language, session.text()),
+      notes: notesFor(lesson, step, session.state.language, session.text()),
       next: nextWords(lesson, beats[beat + 1]),
       startedAtMs: clock.startedAtMs,
       stepAtMs: clock.stepAtMs,
@@ -100,13 +100,13 @@ export function present(session: Session, talk: Talk): Presenter {
   const lessonAfter = (id: string) => program[program.indexOf(id) + 1];
   const nextWords = (lesson: Lesson, beat: Beat | undefined): string => {
     const { present: words } = session.text();
-    const { steps, title } = lesson.texts[state.language];
+    const { steps, title } = lesson.texts[session.state.language];
     if (beat?.kind === 'command') return `$ ${beat.line}`;
     if (beat?.kind === 'answer') return words.room;
     if (beat?.kind === 'goals') return words.untilMet;
     if (beat) return firstSentence(steps[lesson.steps[beat.step]?.id ?? ''] ?? title);
     const following = lessonOf(lessonAfter(lesson.id) ?? '');
-    return following ? words.nextLesson(following.texts[state.language].title) : words.end;
+    return following ? words.nextLesson(following.texts[session.state.language].title) : words.end;
   };
 
   // Also record the last step's time, however the program exits.
@@ -115,7 +115,7 @@ export function present(session: Session, talk: Talk): Presenter {
   const presenter = createPresenter(session, {
     scriptOf(id) {
       const lesson = lessonOf(id);
-      if (lesson && !scripts.has(id)) scripts.set(id, scriptOf(lesson, state.language));
+      if (lesson && !scripts.has(id)) scripts.set(id, scriptOf(lesson, session.state.language));
       return scripts.get(id);
     },
     isAuto: talk.isAuto,
@@ -136,7 +136,7 @@ export function present(session: Session, talk: Talk): Presenter {
           lesson: id,
           progress,
           steps: stepsOfBeats(script),
-          screen: state.terminal.scrollback.lines,
+          screen: session.shell?.terminal.scrollback.lines.filter((line) => typeof line === 'string') ?? [''],
           session: cluster.save(),
         });
       };
@@ -148,7 +148,7 @@ export function present(session: Session, talk: Talk): Presenter {
     resume(id) {
       const before = toResume?.lesson === id ? toResume : undefined;
       toResume = undefined;
-      if (before) state.terminal.scrollback.lines.splice(0, Number.POSITIVE_INFINITY, ...before.screen);
+      if (before) session.shell?.terminal.scrollback.lines.splice(0, Number.POSITIVE_INFINITY, ...before.screen);
       const script = scripts.get(id);
       return before && script && progressIn(script, before);
     },
@@ -167,7 +167,12 @@ export function present(session: Session, talk: Talk): Presenter {
 export function notesFor(lesson: Lesson, step: number, language: Language, { present: words }: Text): string {
   const { notes, options, steps } = lesson.texts[language];
   const { id = '', ask } = lesson.steps[step] ?? {};
-  const answer = ask && words.rightAnswer(ask.options.indexOf(ask.answer) + 1, options[`${id}/${ask.answer}`] ?? '');
+  const answer =
+    ask &&
+    words.rightAnswer(
+      optionOrder(lesson, { id, ask }, lesson.world.seed).indexOf(ask.answer) + 1,
+      options[`${id}/${ask.answer}`] ?? '',
+    );
   return [answer, notes[id] ?? steps[id]].filter((part) => part !== undefined && part !== '').join('\n\n');
 }
 

@@ -1,28 +1,41 @@
-/** The shell's output, with scrolling. */
-
-import { breakAnywhere, rowsOf, widestTable } from '../../ui/parts/wide-output.ts';
-import { cells, neutralise, withoutColours } from '../line.ts';
-import { holds } from '../matching.ts';
+/** The shell's output and the tutor's notes between its lines. */
+import { cells, neutralise } from '../line.ts';
 
 const lineLimit = 5_000;
 const lengthLimit = 10_000;
 const clearScreen = /\x1b\[[0-3]?J|\x1bc/;
 
+/** Something that the tutor says. Views wrap it when they draw it, so that it fits any width. */
+export interface Note {
+  readonly key?: string;
+  readonly tone: 'hint' | 'info' | 'remark' | 'right' | 'wrong';
+  readonly markdown: string;
+  /** Lines that are shown like the shell's own. */
+  readonly output?: readonly string[];
+}
+
 export interface Scrollback {
-  /** All lines; the last one may be incomplete. */
-  readonly lines: string[];
+  /** All lines and notes; the last entry is the unfinished line. */
+  readonly lines: (Note | string)[];
   /** Rows scrolled up from the bottom. */
   offset: number;
   /** Horizontal scroll position of tables, in cells. */
   column: number;
-  /** Width of visible tables beyond the pane, in cells; 0 or less if they fit. */
-  cutCells: number;
-  /** Width of the pane when it was last drawn. */
-  width: number;
 }
 
 export function createScrollback(): Scrollback {
-  return { lines: [''], offset: 0, column: 0, cutCells: 0, width: Number.POSITIVE_INFINITY };
+  return { lines: [''], offset: 0, column: 0 };
+}
+
+/** Adds a note above the unfinished line, and scrolls to it. */
+export function addNote(scrollback: Scrollback, note: Note): void {
+  scrollback.lines.splice(-1, 0, note);
+  scrollback.offset = 0;
+}
+
+export function removeNote({ lines }: Scrollback, key: string): void {
+  const at = lines.findLastIndex((line) => typeof line !== 'string' && line.key === key);
+  if (at >= 0) lines.splice(at, 1);
 }
 
 /** Adds output. A clear-screen sequence clears; other control characters are made visible. */
@@ -30,9 +43,10 @@ export function print(scrollback: Scrollback, text: string): void {
   const cleared = text.split(clearScreen);
   if (cleared.length > 1) clear(scrollback);
   const { lines } = scrollback;
-  const safe = neutralise((cleared.at(-1) ?? '').replaceAll('\r\n', '\n'), true, cells(lines.at(-1) ?? ''));
+  const unfinished = String(lines.at(-1));
+  const safe = neutralise((cleared.at(-1) ?? '').replaceAll('\r\n', '\n'), true, cells(unfinished));
   const [first = '', ...rest] = safe.split('\n');
-  lines[lines.length - 1] = cutLong(`${lines.at(-1) ?? ''}${first}`);
+  lines[lines.length - 1] = cutLong(`${unfinished}${first}`);
   for (const line of rest) lines.push(cutLong(line));
   if (lines.length > lineLimit) lines.splice(0, lines.length - lineLimit);
 }
@@ -46,49 +60,6 @@ export function clear(scrollback: Scrollback): void {
   scrollback.lines.splice(0, scrollback.lines.length, '');
   scrollback.offset = 0;
   scrollback.column = 0;
-}
-
-/**
- * @param extra   rows below the output, for the prompt
- * @param filter  shows only lines that contain these words
- * @returns at most `height` rows at the scroll position, wrapped to `width`, and whether there are more above
- */
-export function visibleRows(
-  scrollback: Scrollback,
-  extra: readonly string[],
-  width: number,
-  height: number,
-  filter = '',
-): string[] {
-  const wanted = height + scrollback.offset;
-  const below = extra.flatMap((line) => breakAnywhere(line, width));
-  const inSight: string[] = [];
-  let count = below.length;
-  const { lines } = scrollback;
-  const last = lines.at(-1) === '' ? lines.length - 2 : lines.length - 1;
-  for (let index = last; index >= 0 && count < wanted; index--) {
-    const line = lines[index] ?? '';
-    if (filter !== '' && !holds(withoutColours(line), filter)) continue;
-    inSight.unshift(line);
-    count += rowsOf(line, width).length;
-  }
-  scrollback.width = width;
-  scrollback.cutCells = widestTable(inSight) - width;
-  scrollback.column = Math.max(0, Math.min(scrollback.column, scrollback.cutCells));
-  const rows = [...inSight.flatMap((line) => rowsOf(line, width, scrollback.column)), ...below];
-  scrollback.offset = Math.max(0, Math.min(scrollback.offset, rows.length - height));
-  const end = rows.length - scrollback.offset;
-  return rows.slice(Math.max(0, end - height), end);
-}
-
-/** Whether a part of the quote lies beyond the right edge of the pane. @param quote  from one line; `…` marks a shortened end */
-export function cutsOff({ lines, width }: Scrollback, quote: string): boolean {
-  const wanted = quote.replace(/[\s…]+/g, '');
-  const has = (output: string) =>
-    withoutColours(output)
-      .replace(/[\s…]+/g, '')
-      .includes(wanted);
-  return lines.some((line) => line.length > width && has(line) && !has(rowsOf(line, width).join('')));
 }
 
 function cutLong(line: string): string {

@@ -1,21 +1,62 @@
 /** Handles keys in the shell pane: editing, running, completing and interrupting commands. Output is added to the scrollback as it arrives. */
-
-import { type CompletionMenu, nextCandidate } from '../../ui/parts/completion-menu.ts';
-import type { TerminalState } from '../../ui/parts/terminal.ts';
 import { withoutColours } from '../line.ts';
 import type { Text } from '../text/en.ts';
 import type { ShellSession } from '../view.ts';
-import { copyLimit } from './clipboard.ts';
-import { createEditor, type Effect, insert, pressKey, remember, rememberMore, replaceWord } from './editor.ts';
-import { clear, createScrollback, freshLine, print } from './scrollback.ts';
+import { commandsOfLine } from '../words.ts';
+import {
+  createEditor,
+  type Editor,
+  type Effect,
+  insert,
+  pressKey,
+  remember,
+  rememberMore,
+  replaceWord,
+} from './line-editor.ts';
+import {
+  addNote,
+  clear,
+  createScrollback,
+  freshLine,
+  type Note,
+  print,
+  removeNote,
+  type Scrollback,
+} from './scrollback.ts';
 
+/** Most bytes that can be copied: as base64 they make the 74,994 that xterm accepts. Other terminals accept at least that. */
+export const copyLimit = 56_244;
 /** Maximum length of a command line in characters. */
 const lineLimit = 64 * 1024;
 const completionLimitMs = 1_500;
 /** bash's prompt for the rest of an unfinished command (PS2). */
 const continued = '> ';
+/** The prompt of a shell, unlike that of a program such as psql, which has its own `help` and `quit`. */
+const shellPrompt = /(@.*| )[$#] $/;
 /** After this time, show how to stop the command. */
 const longMs = 1_500;
+
+export interface CompletionMenu {
+  /** Index in the line at which the completed word starts. */
+  readonly from: number;
+  readonly candidates: readonly string[];
+  /** Index of the selected candidate, which is inserted in the line; -1 for none. */
+  readonly marked: number;
+}
+
+export interface TerminalState {
+  readonly scrollback: Scrollback;
+  editor: Editor;
+  /** It changes with directory and host. */
+  prompt: string;
+  /** True while a command runs; then no prompt is shown. */
+  isBusy: boolean;
+  /** The command has been running for a while: show how to stop it. */
+  isWaiting?: boolean;
+  /** Output of the last command, without colours; undefined before the first. */
+  lastOutput?: string;
+  menu?: CompletionMenu | undefined;
+}
 
 export interface ShellPane {
   readonly terminal: TerminalState;
@@ -26,32 +67,55 @@ export interface ShellPane {
   paste(text: string): void;
   /** Replaces the command line with this command as soon as no command is running; does not run it. */
   suggest(command: string): void;
-  scroll(rows: number): void;
+  /** Like `suggest`, followed by Enter. */
+  submit(line: string): void;
+  complete(line: string, cursor: number): ReturnType<ShellSession['complete']>;
+  tell(note: Note): void;
+  takeBack(key: string): void;
+  /** @param offset  rows above the end. @param column  cells to the right */
+  scrollTo(offset: number, column: number): void;
   interrupt(): void;
 }
 
-/**
- * @param onChange  called when the pane may look different
- * @param onLeave   called on Ctrl-D in an empty line
- */
-export function createShellPane(
-  session: ShellSession,
-  history: readonly string[],
-  text: () => Text,
-  onChange: () => void,
-  onLeave: () => void,
-): ShellPane {
+/** What a pane needs from the tutor. */
+export interface ShellHost {
+  readonly text: () => Text;
+  /** Called when the pane may look different. */
+  readonly onChange: () => void;
+  /** Offers a line to the tutor first. @returns false if it is for the shell */
+  readonly obey: (line: string) => boolean;
+  /** Called on Ctrl-D in an empty line. */
+  readonly onLeave: () => void;
+  /** The tutor's words, for completion. */
+  readonly words: () => readonly string[];
+  /** Called when the shell starts a line, and when it has ended. */
+  readonly onRun: (line: string) => void;
+  readonly onEnd: () => void;
+  /** Receives output and notes as they arrive, for a view that only appends. */
+  readonly echo?: ((output: Note | string) => void) | undefined;
+}
+
+export function createShellPane(session: ShellSession, history: readonly string[], host: ShellHost): ShellPane {
+  const { text, onChange } = host;
   const terminal: TerminalState = {
     scrollback: createScrollback(),
     editor: createEditor(history),
     prompt: session.prompt(),
     isBusy: false,
-    longestOutput: 0,
   };
   let running: AbortController | undefined;
   const home = terminal.prompt;
-  if (session.lost?.length) print(terminal.scrollback, `${text().save.notCarriedOver(session.lost)}\n`);
-  print(terminal.scrollback, `${text().shell.welcome(session.firstCommand ?? 'kubectl get nodes')}\n`);
+  const write = (output: string) => {
+    print(terminal.scrollback, output);
+    host.echo?.(output);
+  };
+  const tell = (note: Note) => {
+    addNote(terminal.scrollback, note);
+    host.echo?.(note);
+    onChange();
+  };
+  if (session.lost?.length) write(`${text().save.notCarriedOver(session.lost)}\n`);
+  const isAtShell = () => terminal.prompt === home || shellPrompt.test(terminal.prompt);
 
   /** Keys typed while a command or completion runs; handled afterwards, in order. */
   const typedAhead: (() => void)[] = [];
@@ -71,28 +135,27 @@ export function createShellPane(
     running = new AbortController();
     terminal.isBusy = true;
     terminal.lastOutput = '';
-    let printed = 0;
     const { signal } = running;
     const longer = setTimeout(() => {
       terminal.isWaiting = true;
       onChange();
     }, longMs);
+    const onOutput = (output: string) => {
+      write(output);
+      const kept = terminal.lastOutput ?? '';
+      // One character over the limit is enough to detect that the output is too long to copy.
+      if (kept.length <= copyLimit) terminal.lastOutput = (kept + withoutColours(output)).slice(0, copyLimit + 1);
+      onChange();
+    };
+    host.onRun(line);
     try {
-      await session.run(
-        line,
-        (output) => {
-          print(terminal.scrollback, output);
-          printed += output.split('\n').length - 1;
-          terminal.longestOutput = Math.max(terminal.longestOutput, printed);
-          const kept = terminal.lastOutput ?? '';
-          // One character over the limit is enough to detect that the output is too long to copy.
-          if (kept.length <= copyLimit) terminal.lastOutput = (kept + withoutColours(output)).slice(0, copyLimit + 1);
-          onChange();
-        },
-        signal,
-      );
+      const commands = isAtShell() ? commandsOfLine(line) : [line];
+      for (const command of commands) {
+        if (commands.length === 1 || !host.obey(command)) await session.run(command, onOutput, signal);
+        if (signal.aborted) break;
+      }
     } catch (error) {
-      print(terminal.scrollback, `${text().shell.crashed(error instanceof Error ? error.message : String(error))}\n`);
+      write(`${text().shell.crashed(error instanceof Error ? error.message : String(error))}\n`);
     }
     freshLine(terminal.scrollback);
     clearTimeout(longer);
@@ -100,9 +163,17 @@ export function createShellPane(
     terminal.isBusy = false;
     running = undefined;
     terminal.prompt = session.prompt();
+    host.onEnd();
     catchUp();
   };
 
+  const candidatesFor: ShellPane['complete'] = async (line, cursor) => {
+    const found = await session.complete(line, cursor);
+    const typed = line.slice(0, cursor).trimStart();
+    const words = isAtShell() && /^\S+$/.test(typed) ? host.words().filter((word) => word.startsWith(typed)) : [];
+    if (words.length === 0) return found;
+    return { from: cursor - typed.length, candidates: [...new Set([...words, ...found.candidates])] };
+  };
   /** Completion may query the cluster, so give up after a timeout instead of blocking the input. */
   const complete = async () => {
     isCompleting = true;
@@ -111,7 +182,7 @@ export function createShellPane(
       stopCompleting = () => resolve(undefined);
     });
     const timer = setTimeout(stopCompleting, completionLimitMs);
-    const found = await Promise.race([session.complete(line, cursor).catch(() => undefined), tooLate]);
+    const found = await Promise.race([candidatesFor(line, cursor).catch(() => undefined), tooLate]);
     clearTimeout(timer);
     isCompleting = false;
     if (found) offer(found.from, found.candidates);
@@ -128,7 +199,8 @@ export function createShellPane(
     }
   };
   const takeCandidate = (menu: CompletionMenu, step: -1 | 1) => {
-    terminal.menu = nextCandidate(menu, step);
+    const count = menu.candidates.length;
+    terminal.menu = { ...menu, marked: (Math.max(menu.marked, step < 0 ? 0 : -1) + step + count) % count };
     terminal.editor = replaceWord(terminal.editor, menu.from, menu.candidates[terminal.menu.marked] ?? '');
   };
 
@@ -144,19 +216,24 @@ export function createShellPane(
   const effects: Readonly<Record<Exclude<Effect, 'interrupt'>, () => void>> = {
     submit: () => {
       const { line } = terminal.editor;
-      print(terminal.scrollback, `${terminal.prompt}${line}\n`);
+      const { prompt } = terminal;
+      // A digit or a word of the tutor leaves no line in the output; an answer is not worth recalling either.
       terminal.editor =
-        terminal.prompt === continued ? rememberMore(terminal.editor, line) : remember(terminal.editor, line);
+        prompt === continued
+          ? rememberMore(terminal.editor, line)
+          : remember(terminal.editor, /^\s*\d\s*$/.test(line) ? '' : line);
+      if (isAtShell() && host.obey(line)) return;
+      print(terminal.scrollback, `${prompt}${line}\n`);
       if (line.trim() === 'clear' || line.trim() === 'reset') clear(terminal.scrollback);
-      else if (line.trim() !== '' || placeOf(terminal.prompt) !== placeOf(home)) void run(line);
+      else if (line.trim() !== '' || placeOf(prompt) !== placeOf(home)) void run(line);
     },
     complete: () => void complete(),
     clear: () => clear(terminal.scrollback),
     end: () => {
-      // As in bash, Ctrl-D ends the innermost level: here-document, ssh session, then the shell.
+      // As in bash, Ctrl-D ends the innermost level: a here-document, or an ssh session.
       if (terminal.prompt === continued) giveUp();
       else if (placeOf(terminal.prompt) !== placeOf(home)) void run('exit');
-      else onLeave();
+      else host.onLeave();
     },
   };
 
@@ -176,11 +253,16 @@ export function createShellPane(
     if (pressed.editor.line.length <= lineLimit) terminal.editor = pressed.editor;
     if (pressed.effect === 'interrupt') {
       print(terminal.scrollback, `${terminal.prompt}${typedLine}${text().shell.interrupted}\n`);
+      if (typedLine === '' && terminal.prompt === home) tell({ tone: 'info', markdown: text().shell.howToQuit });
       giveUp();
     } else if (pressed.effect) {
       effects[pressed.effect]();
     }
     return true;
+  };
+
+  const suggest = (line: string) => {
+    terminal.editor = { ...terminal.editor, line, cursor: line.length, search: undefined };
   };
 
   return {
@@ -209,13 +291,18 @@ export function createShellPane(
         );
       });
     },
-    suggest(command) {
+    suggest: (command) => whenFree(() => suggest(command)),
+    submit(line) {
       whenFree(() => {
-        terminal.editor = { ...terminal.editor, line: command, cursor: command.length, search: undefined };
+        suggest(line);
+        pressNow('enter', '');
       });
     },
-    scroll(rows) {
-      terminal.scrollback.offset = Math.max(0, terminal.scrollback.offset + rows);
+    complete: candidatesFor,
+    tell,
+    takeBack: (key) => removeNote(terminal.scrollback, key),
+    scrollTo(offset, column) {
+      Object.assign(terminal.scrollback, { offset, column });
     },
     interrupt() {
       running?.abort();

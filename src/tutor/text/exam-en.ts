@@ -17,7 +17,7 @@ export const examEnglish = {
   task: (number: number, count: number) => `Task ${number} of ${count}`,
   taskNumber: (number: number) => `Task ${number}`,
   context: (number: number, context: string) => `Cluster ${number} · context ${context === '' ? 'not set' : context}`,
-  lately: 'Changed lately:',
+  lately: 'Recent changes:',
   wanted: 'In the end:',
   left: (minutes: number) => `${minutes} min left`,
   clock: (time: string) => `${time} left`,

@@ -3,29 +3,36 @@ import type { Arrangement } from '../lessons/lesson-order.ts';
 
 export const learningEnglish = {
   suspect: 'What do you suspect?',
-  choose: (keys: string) => `Choose with ${keys}.`,
-  mayLook: 'Type a command if you want to look around first.',
-  right: 'Right.',
+  expect: 'What do you expect?',
   inOutput: 'In the output:',
-  cutOff: (keys: string) => `The shell cuts this line off; ${keys} scroll it.`,
-  newVerdict: 'The lesson now has a reply to your answer.',
-  doubt: 'But the output also has this. Does it fit? Choose again if it does not.',
-  noWitness: 'Could be! But nothing that your shell has printed speaks for it yet.',
-  lookFirst: (look: string, next: string) => `${look} to look around, or ${next} to go on all the same.`,
-  expected: 'You expected:',
-  suspected: 'You suspected:',
+  doubt: 'Does your answer fit this? If not, choose again:',
+  noWitness: 'Could be, but no output shows it yet. Look with a command, or go on.',
+  verdict: {
+    prediction: {
+      right: (chosen: string) => `As you expected: ${chosen}`,
+      wrong: (chosen: string, answer: string) => `You expected: ${chosen}  \nWhat happened: ${answer}`,
+    },
+    untried: {
+      right: (chosen: string) => `You did not try it, but you are right: ${chosen}`,
+      wrong: (chosen: string, answer: string) => `You expected: ${chosen}  \nWhat would happen: ${answer}`,
+    },
+    hypothesis: {
+      right: (chosen: string) => `Right: ${chosen}`,
+      wrong: (chosen: string, answer: string) => `You chose: ${chosen}  \nThe right answer: ${answer}`,
+    },
+  },
   remark: 'One more thing',
   solution: 'One way to fix it',
-  peeked: 'This time does not count as unaided. The lesson will come back, looking a little different.',
-  otherWay: (key: string) => `You have solved this. ${key} takes you back to the task, where a solution can be shown.`,
+  otherWay: 'You have solved this. Go `back` to the task to see another solution.',
   /** Questions before an action that cannot be undone. */
   ask: {
-    peek: (key: string) => `This shows a whole solution. h has a hint; ${key} again shows it all the same.`,
-    restart: (key: string) => `This throws your cluster away and starts the lesson over. ${key} again does it.`,
-    skipQuestion: (key: string) => `You have not answered yet, and a guess is enough. ${key} again skips the question.`,
-    skipCommands: (what: string, key: string) =>
-      `Later pages need ${what}, which the command of this page creates. ${key} again goes on without it.`,
-    skipTask: (key: string) => `The task of this page is still open. ${key} again goes on without it.`,
+    solution: (how: string) => `With a solution, this time does not count as unaided. Type \`${how}\` again to see it.`,
+    restart: (how: string) => `This throws your cluster away. Type \`${how}\` again to start the lesson over.`,
+    skipQuestion: (how: string) =>
+      `You have not answered yet, and a guess is enough. \`${how}\` again skips the question.`,
+    skipCommands: (what: string, how: string) =>
+      `Later pages need ${what}, which the command of this page creates. \`${how}\` again goes on without it.`,
+    skipTask: (how: string) => `The task is still open. \`${how}\` again goes on without it.`,
   },
   undone: (line: string) => `Undone: ${line}.`,
   nothingToUndo: 'You have changed nothing yet that could be undone.',
@@ -70,7 +77,6 @@ export const learningEnglish = {
   inDays: (days: number) => (days === 1 ? 'tomorrow' : `in ${days} days`),
   nothingToReview: 'Nothing to review yet. Lessons that you solve come back here after some days, on another cluster.',
   noLessonsFor: (certificate: string) => `No lesson is for ${certificate} yet.`,
-  wrong: 'No, it’s another one.',
   maySkip: 'You may skip these lessons. They stay open, and have the sign » in the list.',
   nothingToSkip: 'Begin at the beginning: the first lessons are made for you.',
   /** @param commands  in Markdown */
@@ -79,6 +85,5 @@ export const learningEnglish = {
   /** Shown after a static pod was deleted with kubectl. */
   mirrorDeleted:
     'That deleted only its mirror in the API, and the kubelet has made a new one: that is why AGE is so short. The container never stopped. `crictl` on the machine can stop it.',
-  otherWorld: (key: string) =>
-    `The cluster of this lesson is described differently now: ${key} starts it again, at this step.`,
+  otherWorld: 'The cluster of this lesson is described differently now: `restart` starts it again, at this step.',
 };

@@ -2,31 +2,35 @@ import type { learningEnglish } from './learning-en.ts';
 
 export const learningSpanish: typeof learningEnglish = {
   suspect: '¿De qué sospechas?',
-  choose: (keys) => `Elige con ${keys}.`,
-  mayLook: 'Si antes quieres mirar, escribe un comando.',
-  right: 'Correcto.',
+  expect: '¿Qué esperas que pase?',
   inOutput: 'En la salida:',
-  cutOff: (keys) => `La terminal corta esta línea; desplázala con ${keys}.`,
-  newVerdict: 'La lección ya tiene un comentario sobre tu respuesta.',
-  doubt: 'Pero la salida también dice esto. ¿Encaja? Si no, elige otra.',
-  noWitness: '¡Puede ser! Pero nada de lo que salió en tu terminal lo apoya todavía.',
-  lookFirst: (look, next) => `${look} para mirar, o ${next} para seguir de todos modos.`,
-  expected: 'Esperabas:',
-  suspected: 'Sospechabas:',
+  doubt: '¿Encaja tu respuesta con esto? Si no, elige otra:',
+  noWitness: 'Puede ser, pero ninguna salida lo muestra aún. Mira con un comando, o sigue.',
+  verdict: {
+    prediction: {
+      right: (chosen) => `Como esperabas: ${chosen}`,
+      wrong: (chosen, answer) => `Esperabas: ${chosen}  \nLo que pasó: ${answer}`,
+    },
+    untried: {
+      right: (chosen) => `No lo probaste, pero tienes razón: ${chosen}`,
+      wrong: (chosen, answer) => `Esperabas: ${chosen}  \nLo que pasaría: ${answer}`,
+    },
+    hypothesis: {
+      right: (chosen) => `Correcto: ${chosen}`,
+      wrong: (chosen, answer) => `Elegiste: ${chosen}  \nLa respuesta correcta: ${answer}`,
+    },
+  },
   remark: 'Una cosa más',
   solution: 'Una manera de arreglarlo',
-  peeked: 'Esta vez no cuenta como resuelta sin ayuda. La lección volverá, un poco distinta.',
-  otherWay: (key) => `Esto ya lo has resuelto. Con ${key} vuelves a la tarea, donde puedes ver una solución.`,
+  otherWay: 'Esto ya lo resolviste. Vuelve a la tarea con `atrás` para ver otra solución.',
   ask: {
-    peek: (key) =>
-      `Esto te muestra una solución completa. Con h tienes una pista; si la quieres ver, pulsa ${key} otra vez.`,
-    restart: (key) =>
-      `Esto borra tu clúster y empieza la lección de nuevo. Si es lo que quieres, pulsa ${key} otra vez.`,
-    skipQuestion: (key) =>
-      `Todavía no has respondido, y basta con apostar. Para saltarte la pregunta, pulsa ${key} otra vez.`,
-    skipCommands: (what, key) =>
-      `Las páginas siguientes necesitan ${what}, que se crea con el comando de esta. Para seguir sin eso, pulsa ${key} otra vez.`,
-    skipTask: (key) => `La tarea de esta página sigue pendiente. Para seguir sin ella, pulsa ${key} otra vez.`,
+    solution: (how) =>
+      `Con la solución, esta vez no cuenta como resuelta sin ayuda. Escribe \`${how}\` otra vez para verla.`,
+    restart: (how) => `Esto borra tu clúster. Escribe \`${how}\` otra vez para empezar la lección de nuevo.`,
+    skipQuestion: (how) => `Todavía no respondiste, y basta con apostar. Repite \`${how}\` para saltarte la pregunta.`,
+    skipCommands: (what, how) =>
+      `Las páginas siguientes necesitan ${what}, que se crea con el comando de esta. Repite \`${how}\` para seguir sin eso.`,
+    skipTask: (how) => `La tarea sigue pendiente. Repite \`${how}\` para seguir sin ella.`,
   },
   undone: (line) => `Deshecho: ${line}.`,
   nothingToUndo: 'Todavía no has cambiado nada que se pueda deshacer.',
@@ -71,13 +75,12 @@ export const learningSpanish: typeof learningEnglish = {
   nothingToReview:
     'Todavía no hay nada que repasar. Lo que resuelvas vuelve aquí al cabo de unos días, en otro clúster.',
   noLessonsFor: (certificate) => `Todavía no hay lecciones para ${certificate}.`,
-  wrong: 'No, es otra.',
   maySkip: 'Puedes saltarte estas lecciones. Siguen abiertas, y llevan el signo » en la lista.',
   nothingToSkip: 'Empieza por el principio: las primeras lecciones están hechas para ti.',
   skipped: (what, commands) =>
     `Esta página necesita ${what}, que no existe. Se crea en una página anterior:\n\n${commands}`,
   mirrorDeleted:
     'Eso solo borró su reflejo en la API, y el kubelet hizo otro: por eso AGE es tan corto. El contenedor no paró en ningún momento. `crictl`, en la máquina, sí lo puede parar.',
-  otherWorld: (key) =>
-    `El clúster de esta lección ahora se describe de otra forma: ${key} lo arranca de nuevo, en este paso.`,
+  otherWorld:
+    'El clúster de esta lección ahora se describe de otra forma: `reiniciar` lo arranca de nuevo, en este paso.',
 };

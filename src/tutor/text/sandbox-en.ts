@@ -35,9 +35,9 @@ export const sandboxEnglish = {
   name: 'Name',
   lessonMade: (id: string, folder: string) =>
     `Write its words, then: k8s-descompuesto verify ${id} --lessons ${folder}`,
-  lastKept: 'Your last cluster was kept: Esc, then S opens it.',
+  lastKept: 'Your last cluster was kept: `menu` opens it.',
   opening: (percent: number) => `Replaying it, up to where it was saved: ${percent} %`,
-  opened: (time: string) => `This is the moment that was saved: ${time}. Space lets time run on.`,
+  opened: (time: string) => `This is the moment that was saved: ${time}. \`pause\` lets time run.`,
   stillOpening: (percent: number) =>
     `Replaying a long session: ${percent} %. Ctrl-C stops it; the file stays as it is.`,
   continued: (lost: readonly string[]) =>

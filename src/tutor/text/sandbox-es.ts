@@ -33,9 +33,9 @@ export const sandboxSpanish: SandboxText = {
     `Mueve los archivos descargados a una carpeta ${id}, escribe sus textos y luego: k8s-descompuesto verify ${id} --lessons ${id}`,
   name: 'Nombre',
   lessonMade: (id, folder) => `Escribe sus textos y luego: k8s-descompuesto verify ${id} --lessons ${folder}`,
-  lastKept: 'Tu último clúster se guardó: con Esc y luego S lo abres.',
+  lastKept: 'Tu último clúster se guardó: con `menú` lo abres.',
   opening: (percent) => `Reviviéndolo hasta donde se guardó: ${percent} %`,
-  opened: (time) => `Este es el momento guardado: ${time}. Con espacio el tiempo sigue.`,
+  opened: (time) => `Este es el momento guardado: ${time}. Con \`pausa\` el tiempo sigue.`,
   stillOpening: (percent) => `Repitiendo una sesión larga: ${percent} %. Ctrl-C la detiene; el archivo no cambia.`,
   continued: (lost) =>
     `Otra versión guardó este momento: sigue desde ahí con sus componentes reiniciados, y no se puede rebobinar más atrás.${lost.length === 0 ? '' : ` No se pudo conservar: ${lost.join(', ')}. Esos programas terminaron, o empiezan de nuevo sin lo que tenían en memoria.`}`,

@@ -26,10 +26,9 @@ export const timeEnglish = {
     title: (name: string) => `Why: ${name}`,
     all: 'what is not well',
     beforeYou: 'That happened before you came: there is no going back so far.',
-    answerAhead: (key: string) =>
-      `This gives the whole answer away, and counts as help. h has a hint; ${key} again shows it all the same.`,
-    answerInShell: (hint: string) =>
-      `This gives the whole answer away, and counts as help. ${hint} has a hint; the same command again shows it all the same.`,
+    answerAhead: (key: string) => `This gives the whole answer away, and counts as help. ${key} again shows it.`,
+    answerInShell:
+      'This gives the whole answer away, and counts as help. Type hint for less, or the same command again.',
   },
   noDifferences: 'Nothing that matters is different.',
   pickMoment: 'This is now. Go back with ← and compare from there.',

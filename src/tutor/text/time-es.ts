@@ -1,7 +1,7 @@
 import type { TimeText } from './time-en.ts';
 
 export const timeSpanish: TimeText = {
-  title: 'Línea de tiempo',
+  title: 'Cronología',
   now: 'ahora',
   ago: (time) => `hace ${time}`,
   asItWas: (time) => `El clúster tal como estaba en ${time}`,
@@ -25,17 +25,16 @@ export const timeSpanish: TimeText = {
     title: (name) => `El porqué: ${name}`,
     all: 'lo que no va bien',
     beforeYou: 'Eso pasó antes de que llegaras: hasta allí no se puede volver.',
-    answerAhead: (key) =>
-      `Esto te muestra la respuesta completa y cuenta como ayuda. Con h tienes una pista; si la quieres ver de todos modos, pulsa ${key} otra vez.`,
-    answerInShell: (hint) =>
-      `Esto te muestra la respuesta completa y cuenta como ayuda. Con ${hint} tienes una pista; si la quieres ver de todos modos, repite el comando.`,
+    answerAhead: (key) => `Esto muestra la respuesta completa y cuenta como ayuda. Pulsa ${key} otra vez para verla.`,
+    answerInShell:
+      'Esto muestra la respuesta completa y cuenta como ayuda. Escribe pista para ver menos, o repite el comando.',
   },
   noDifferences: 'No ha cambiado nada que importe.',
   pickMoment: 'Esto es ahora. Retrocede con ← y compara desde allí.',
   change: { added: 'nuevo', changed: 'cambiado', removed: 'ya no está' },
   more: (count) => `… ${count} más`,
   forked: (time) =>
-    `El tiempo sigue desde ${time}. Lo que vino después se guarda: con B vuelves a ello desde la línea de tiempo.`,
+    `El tiempo sigue desde ${time}. Lo que vino después se guarda: con B vuelves a ello desde la cronología.`,
   cannotFork: 'Retrocede antes con ←: desde ahora el tiempo ya sigue solo.',
   otherCourse: (end) => `Esta es la rama que había llegado hasta ${end}. Con B cambias otra vez.`,
   noOther: 'Todavía no hay otra rama: con g abres una desde un momento anterior.',

@@ -1,65 +1,84 @@
-/** The root component of the tutor: provides the scene and shows the current screen. */
+/** The root component of the tutor: shows the view that is on top. */
 import { Box } from 'ink';
-import { type ComponentType, useSyncExternalStore } from 'react';
-import type { Scene } from '../../tutor/scene.ts';
-import { type Overlay, type Screen, smallestScreen } from '../../tutor/state.ts';
-import { SceneContext, useScene } from '../hooks/use-scene.ts';
-import { ExamResultScreen, ExamScreen, ExamStartScreen } from '../screens/exam-screen.tsx';
-import { GlossaryScreen } from '../screens/glossary-screen.tsx';
-import { HelpScreen } from '../screens/help-screen.tsx';
-import { HomeScreen } from '../screens/home-screen.tsx';
-import { LessonScreen } from '../screens/lesson-screen.tsx';
+import type { ComponentType } from 'react';
+import type { Screen } from '../../tutor/machine.ts';
+import { type Overlay, smallestScreen } from '../../tutor/state.ts';
+import { TutorContext, useTutor } from '../hooks/use-scene.ts';
+import type { Scene } from '../scene.ts';
+import { EditorScreen } from '../screens/editor-screen.tsx';
+import { ExamPageScreen } from '../screens/exam-screen.tsx';
+import { ListScreen, WelcomeScreen } from '../screens/home-screen.tsx';
 import { MapScreen } from '../screens/map-screen.tsx';
 import { MenuScreen } from '../screens/menu-screen.tsx';
-import { SettingsScreen } from '../screens/settings-screen.tsx';
 import { TimelineScreen } from '../screens/timeline-screen.tsx';
+import { TraceScreen } from '../screens/trace-screen.tsx';
 import { WhyScreen } from '../screens/why-screen.tsx';
+import { WindowScreen } from '../screens/window-screen.tsx';
+import { CoverScreen, WorkScreen } from '../screens/work-screen.tsx';
 import { XRayScreen } from '../screens/xray-screen.tsx';
+import type { Tutor } from '../tutor.ts';
 import { Lines } from './lines.tsx';
 import { LongMessage } from './long-message.tsx';
 import { Palette } from './palette.tsx';
 
-/** Gives `App` a new scene for each frame. */
-export interface SceneStore {
-  subscribe(onScene: () => void): () => void;
-  scene(): Scene;
-}
-
-export function App({ store }: { readonly store: SceneStore }) {
-  const scene = useSyncExternalStore(store.subscribe, store.scene);
-  const { width, height, find, overlay, screen } = scene.state;
-  const isTooSmall = width < smallestScreen.width || height < smallestScreen.height;
-  const CurrentScreen = isTooSmall ? TooSmall : screens[overlay ?? screen];
+export function App({ tutor }: { readonly tutor: Pick<Tutor, 'scene' | 'session'> }) {
   return (
-    <SceneContext value={scene}>
-      <Box flexDirection="column" width={width} height={height}>
-        <CurrentScreen />
-        {!isTooSmall && find.asking?.kind === 'palette' && <Palette asking={find.asking} />}
-        {!isTooSmall && <LongMessage />}
-      </Box>
-    </SceneContext>
+    <TutorContext value={tutor}>
+      <TopView />
+    </TutorContext>
   );
 }
 
-const screens: Readonly<Record<Overlay | Screen, ComponentType>> = {
-  exam: ExamScreen,
-  examResult: ExamResultScreen,
-  examStart: ExamStartScreen,
-  glossary: GlossaryScreen,
-  help: HelpScreen,
-  home: HomeScreen,
-  lesson: LessonScreen,
+const views: Readonly<Record<Overlay | Screen | 'cover' | 'tooSmall' | 'window', ComponentType>> = {
+  welcome: WelcomeScreen,
+  list: ListScreen,
+  lesson: WorkScreen,
+  sandbox: WorkScreen,
+  talk: WorkScreen,
+  cover: CoverScreen,
+  examStart: ExamPageScreen,
+  exam: WorkScreen,
+  examResult: ExamPageScreen,
+  editor: EditorScreen,
   map: MapScreen,
   menu: MenuScreen,
-  settings: SettingsScreen,
   timeline: TimelineScreen,
+  trace: TraceScreen,
   why: WhyScreen,
   xray: XRayScreen,
+  window: WindowScreen,
+  tooSmall: TooSmall,
 };
 
+function viewOf({ overlay, screen, state, window }: Scene): keyof typeof views {
+  if (state.width < smallestScreen.width || state.height < smallestScreen.height) return 'tooSmall';
+  return window ? 'window' : (overlay ?? (screen === 'talk' && state.stage.cover ? 'cover' : screen));
+}
+
+function TopView() {
+  const { view, width, height } = useTutor((scene) => ({
+    view: viewOf(scene),
+    width: scene.state.width,
+    height: scene.state.height,
+  }));
+  const View = views[view];
+  return (
+    <Box flexDirection="column" width={width} height={height}>
+      <View />
+      {view !== 'tooSmall' && <Palette />}
+      {view !== 'tooSmall' && <LongMessage />}
+    </Box>
+  );
+}
+
 function TooSmall() {
-  const { state, text } = useScene();
-  const { width, height } = smallestScreen;
-  const lines = [text.size.tooSmall, text.size.need(width, height), text.size.have(state.width, state.height)];
-  return <Lines lines={[...lines, state.message].slice(0, state.height)} />;
+  const lines = useTutor(({ state, text: { size } }) =>
+    [
+      size.tooSmall,
+      size.need(smallestScreen.width, smallestScreen.height),
+      size.have(state.width, state.height),
+      state.message,
+    ].slice(0, state.height),
+  );
+  return <Lines lines={lines} />;
 }

@@ -1,6 +1,6 @@
 /** A box around lines. Its first row, the top border, is drawn by the caller and may contain text. */
 import { Box, type BoxProps } from 'ink';
-import { useScene } from '../hooks/use-scene.ts';
+import { useTheme } from '../hooks/use-scene.ts';
 import { borderPainter, bottomBorder, inside } from '../parts/pane.ts';
 import type { Theme } from '../theme.ts';
 import { Line, Lines } from './lines.tsx';
@@ -14,7 +14,7 @@ interface BorderedBoxProps {
 }
 
 export function BorderedBox({ topBorder, width, height, isFocused, lines }: BorderedBoxProps) {
-  const { theme } = useScene();
+  const theme = useTheme();
   const room = inside(width, height);
   return (
     <Box flexDirection="column" width={width} height={height} flexShrink={0}>

@@ -1,7 +1,7 @@
 /** The first row of every screen. */
-import { useScene } from '../hooks/use-scene.ts';
+import { useTutor } from '../hooks/use-scene.ts';
 import { composeClock } from '../parts/clock.ts';
-import { headerLine } from '../parts/frame-ends.ts';
+import { headerLine } from '../parts/header.ts';
 import { Line } from './lines.tsx';
 
 interface HeaderProps {
@@ -12,7 +12,8 @@ interface HeaderProps {
 }
 
 export function Header({ title, right }: HeaderProps) {
-  const { cluster, state, text, theme } = useScene();
-  const end = right ?? composeClock(cluster.clock(), theme, text, state.isLarge);
-  return <Line text={headerLine(title, end, state.width, theme)} />;
+  const line = useTutor(({ cluster, state, text, theme }) =>
+    headerLine(title, right ?? composeClock(cluster.clock(), theme, text), state.width, theme),
+  );
+  return <Line text={line} />;
 }

@@ -3,6 +3,7 @@
 import { Box, Text } from 'ink';
 import { memo } from 'react';
 import { neutralise } from '../../tutor/line.ts';
+import type { Row } from '../rows.ts';
 
 export const Line = memo(function Line({ text }: { readonly text: string }) {
   // Ink gives an empty text no height, and it lets some escape sequences pass.
@@ -18,4 +19,8 @@ export function Lines({ lines }: { readonly lines: readonly string[] }) {
       ))}
     </Box>
   );
+}
+
+export function Rows({ rows }: { readonly rows: readonly Row[] }) {
+  return <Lines lines={rows.map(({ text }) => text)} />;
 }

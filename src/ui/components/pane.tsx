@@ -1,10 +1,10 @@
 /** A box with a title, and a remark at the right end of the title's row. */
-import { useScene } from '../hooks/use-scene.ts';
+import { useTheme } from '../hooks/use-scene.ts';
 import { type PaneView, titleBorder } from '../parts/pane.ts';
 import { BorderedBox } from './bordered-box.tsx';
 
 export function Pane({ lines, ...frame }: PaneView) {
-  const { theme } = useScene();
+  const theme = useTheme();
   const { width, height, isFocused = false } = frame;
   return (
     <BorderedBox

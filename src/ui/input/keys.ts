@@ -1,15 +1,20 @@
 /**
- * Parses terminal input into named keys (`a`, `ctrl+r`, `alt+b`, `shift+tab`, `up`, `f5`) and pasted text.
+ * Parses terminal input into named keys (`a`, `ctrl+r`, `alt+b`, `shift+tab`, `up`, `f5`), pasted text and the mouse.
  * Input may be split anywhere: an incomplete escape sequence is kept until its end arrives. A lone Esc is recognized when nothing follows.
  */
 export type Input =
   | { readonly type: 'key'; readonly name: string; readonly text: string }
   | { readonly type: 'paste'; readonly text: string }
-  | { readonly type: 'pasteTooLong'; readonly size: number };
+  | { readonly type: 'pasteTooLong'; readonly size: number }
+  /** The left button of the mouse, at a cell counted from 0. */
+  | { readonly type: 'press' | 'release'; readonly row: number; readonly column: number }
+  /** Positive is down. */
+  | { readonly type: 'wheel'; readonly rows: number };
 
 /** Maximum length of a paste in characters; the rest is discarded. */
 export const pasteLimit = 64 * 1024;
 
+const wheelRows = 2;
 const pasteStart = '\x1b[200~';
 const pasteEnd = '\x1b[201~';
 
@@ -167,6 +172,8 @@ function escapeSequence(text: string, index: number): string | undefined {
 
 function nameOf(sequence: string): Input | undefined {
   if (sequence === '\x1b') return key('esc');
+  const mouse = /^\x1b\[<(\d+);(\d+);(\d+)([Mm])$/.exec(sequence);
+  if (mouse) return mouseInput(Number(mouse[1]), Number(mouse[3]) - 1, Number(mouse[2]) - 1, mouse[4] === 'M');
   const control = /^\x1b(?:\[|O)([0-9;]*)([A-Z~])$/.exec(sequence);
   if (control) {
     const [, parameters = '', final = ''] = control;
@@ -179,6 +186,12 @@ function nameOf(sequence: string): Input | undefined {
   if (linux) return key(`f${'ABCDE'.indexOf(linux[1] ?? 'A') + 1}`);
   if (sequence.startsWith('\x1b[') || sequence.startsWith('\x1bO')) return undefined;
   return withAlt(plainKey(sequence.slice(1)));
+}
+
+/** @param button  as in xterm's SGR mouse mode: 0 is the left one, 64 and 65 are the wheel */
+function mouseInput(button: number, row: number, column: number, isDown: boolean): Input | undefined {
+  if (button === 64 || button === 65) return { type: 'wheel', rows: button === 64 ? -wheelRows : wheelRows };
+  return button === 0 ? { type: isDown ? 'press' : 'release', row, column } : undefined;
 }
 
 /** xterm's modifier parameter is 1 plus a bit set: 1 shift, 2 alt, 4 control. */

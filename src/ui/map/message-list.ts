@@ -1,10 +1,10 @@
 /** Lists the messages shown on the map as text, newest first. */
 
 import type { Hop, TrafficView } from '../../tutor/cluster/traffic-view.ts';
+import { formatMoment } from '../../tutor/format-time.ts';
 import { neutralise, wrap } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { ClusterView } from '../../tutor/view.ts';
-import { formatMoment } from '../parts/clock.ts';
 import type { Style } from '../theme.ts';
 import type { Sketch } from './sketch.ts';
 

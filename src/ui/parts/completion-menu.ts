@@ -1,20 +1,7 @@
 /** The menu of completions below the command line; each Tab selects the next one. */
 import { cells, clip, neutralise, toWidth } from '../../tutor/line.ts';
+import type { CompletionMenu } from '../../tutor/shell/shell-pane.ts';
 import type { Theme } from '../theme.ts';
-
-export interface CompletionMenu {
-  /** Index in the line at which the completed word starts. */
-  readonly from: number;
-  readonly candidates: readonly string[];
-  /** Index of the selected candidate, which is inserted in the line; -1 for none. */
-  readonly marked: number;
-}
-
-export function nextCandidate(menu: CompletionMenu, step: -1 | 1): CompletionMenu {
-  const count = menu.candidates.length;
-  const marked = menu.marked === -1 && step === -1 ? count - 1 : (menu.marked + step + count) % count;
-  return { ...menu, marked };
-}
 
 /** @returns at most `height` rows around the selected candidate; the last one says how many more there are */
 export function menuRows(

@@ -1,7 +1,7 @@
 /** The texts of a practice exam as lines: a task, the score and a debrief. The plain shell and the tutor's screen show the same. */
 import type { ExamResult, GradedTask, Score } from '../../lessons/exam-result.ts';
-import type { Lesson, LessonLanguage, Predicate } from '../../lessons/lesson.ts';
-import { type ExamTaskView, stateOfTask } from '../../tutor/exam/exam-state.ts';
+import type { Lesson, LessonLanguage } from '../../lessons/lesson.ts';
+import { goalsOfTask } from '../../tutor/exam/exam-commands.ts';
 import { wrap } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { Theme } from '../theme.ts';
@@ -15,40 +15,17 @@ export interface PageLook {
 
 /** What a task tells: the situation and what must be true in the end, but neither its title nor its part of the cluster. */
 export function taskLines(lesson: Lesson, language: LessonLanguage, look: PageLook): string[] {
-  const { goals, summary } = lesson.texts[language];
+  const { summary } = lesson.texts[language];
   const { exam } = look.text;
   return [
     ...composeMarkdown(summary, look.width, look.theme),
-    ...listLines(
-      exam.wanted,
-      Object.entries(lesson.goals).map(([id, { predicate }]) => `${goals[id] ?? id}${requestOf(predicate)}`),
-      look,
-    ),
+    ...listLines(exam.wanted, goalsOfTask(lesson, language), look),
     ...listLines(
       exam.lately,
       lesson.changeLog.map((entry) => entry[language]),
       look,
     ),
   ];
-}
-
-/** A goal speaks of its story, such as a door that opens. Without the lesson's pages, the learner needs the request that tests it. */
-function requestOf(predicate: Predicate): string {
-  const isRequest = predicate.kind === 'reach' || predicate.kind === 'share';
-  return isRequest ? ` (\`${predicate.from}\` → \`${predicate.to}\`)` : '';
-}
-
-/** The answer to the command `exam`. */
-export function taskListLines(tasks: readonly ExamTaskView[], at: number, { exam }: Text): string[] {
-  return tasks.map(
-    (task, index) => `${index === at ? '▸' : ' '} ${String(index + 1).padStart(2)}  ${exam.state[stateOfTask(task)]}`,
-  );
-}
-
-/** @param how  the key or command that ends the exam when it is used again */
-export function endQuestion(tasks: readonly ExamTaskView[], how: string, { exam }: Text): string {
-  const untouched = tasks.filter(({ isBegun }) => !isBegun);
-  return exam.endAgain(untouched.length, tasks.filter(({ isFlagged }) => isFlagged).length, how);
 }
 
 export function debriefLines({ debrief, isBegun, isShortCut, unmet }: GradedTask, look: PageLook): string[] {

@@ -1,74 +1,115 @@
-/**
- * The panes of the first screen: lessons by track with progress, a summary of the selected one, and a running cluster. They are plain data, because the
- * first frame shows them before Ink is loaded.
- */
+/** Lays out the first screen and the lists of lessons. */
 import { CERTIFICATES, coverage } from '../../lessons/certificates.ts';
 import { clusterRemark } from '../../tutor/cluster/cluster-map.ts';
 import { type HomeChoice, homeChoices, progressIn } from '../../tutor/lessons/home-choices.ts';
-import { cells, firstAround, toWidth, wrap } from '../../tutor/line.ts';
-import type { Scene } from '../../tutor/scene.ts';
+import { block, firstAround, neutralise, toWidth, wrap } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
-import type { Theme } from '../theme.ts';
-import { composeClock } from './clock.ts';
-import { composeMastery, groupLine, lessonLine, pathLine } from './lesson-list.ts';
-import { mapInPane } from './map.ts';
+import { composePicture, type Picture } from '../map/picture.ts';
+import type { Scene } from '../scene.ts';
+import { footerRow } from './footer.ts';
+import { headerLine } from './header.ts';
+import { choiceLine, composeMastery, groupLine } from './lesson-list.ts';
 import { inside, type PaneView } from './pane.ts';
-import { composeTrace } from './trace.ts';
 
-export interface HomePanes {
-  readonly list: PaneView;
-  /** Beside the list; absent on a narrow terminal. */
-  readonly about: PaneView | undefined;
-  /** Below both; absent on a small terminal. */
-  readonly cluster: PaneView | undefined;
+/** From this width on, the description stands beside the list. */
+const besideFrom = 130;
+/** A wider map only has longer lines. */
+const widestMap = 140;
+
+/** One sentence, the running cluster, and what Enter does. */
+export function welcomeLayout(scene: Scene): { above: string[]; map: Picture; below: string[] } {
+  const { allLessons, cluster, state, text, theme } = scene;
+  const width = state.width - 2;
+  const space = state.height >= 20 ? [''] : [];
+  const next = allLessons.find(({ isNext }) => isNext);
+  const isNew = allLessons.every(({ standing }) => standing === 'new');
+  const action = next ? text.home[isNew ? 'begin' : 'goOn'](neutralise(next.title)) : text.prompt.toList;
+  const above = [...space, ...wrap(text.home.sentence, width).map((line) => theme.paint('bold', line)), ...space];
+  const below = [...space, theme.paint('success', ` ${text.prompt.enter} ▸ ${action} `), ...space];
+  const height = Math.max(0, state.height - 2 - above.length - below.length);
+  const size = { width: Math.min(width, widestMap), height, marked: '', isLarge: state.isLarge };
+  const { lines, items } = composePicture(cluster.cluster(), cluster.traffic(), { ...size, theme, text });
+  return { above, map: { lines: block(lines, size.width, height), items }, below };
 }
 
-export function homePanes(scene: Scene): HomePanes {
-  const { width, height } = scene.state;
-  const { nodes } = scene.cluster.cluster();
-  const isTiny = height < 20 || width < 70;
-  const clusterHeight = isTiny ? 0 : Math.min(Math.max(6, Math.floor(height / 3)), nodes.length + 4, 14);
-  const listHeight = height - 2 - clusterHeight;
-  const listWidth = isTiny && width < 64 ? width : Math.floor(width * 0.55);
+/** @returns all rows of the first screen; they are also shown before Ink is loaded */
+export function welcomeLines(scene: Scene): string[] {
+  const { cluster, state, text, theme } = scene;
+  const { above, map, below } = welcomeLayout(scene);
+  const remark = state.width < 60 ? '' : theme.paint('dim', clusterRemark(cluster.cluster(), text));
+  return [
+    headerLine('', remark, state.width, theme),
+    ...[...above, ...map.lines, ...below].map((line) => ` ${line}`),
+    footerRow(scene).text,
+  ];
+}
+
+export interface HomeLayout {
+  readonly list: PaneView;
+  /** For each visible line of the list, the index of its choice; undefined for a heading. */
+  readonly indexes: readonly (number | undefined)[];
+  /** Describes the selected row; absent on a small terminal. */
+  readonly about: PaneView | undefined;
+  readonly isBeside: boolean;
+}
+
+export function homeLayout(scene: Scene): HomeLayout {
+  const { state } = scene;
   const choices = homeChoices(scene);
+  const isBeside = state.width >= besideFrom;
+  const height = state.height - 2;
+  const aboutHeight = isBeside ? height : height >= 30 ? 8 : height >= 18 ? 5 : 0;
+  const listSize = isBeside
+    ? { width: Math.min(110, Math.floor(state.width * 0.66)), height }
+    : { width: state.width, height: height - aboutHeight };
+  const aboutWidth = isBeside ? state.width - listSize.width : state.width;
   return {
-    list: listPane(scene, choices, listWidth, listHeight),
-    about:
-      listWidth < width ? aboutPane(scene, choices[scene.state.homeRow], width - listWidth, listHeight) : undefined,
-    cluster: isTiny ? undefined : clusterPane(scene, width, clusterHeight),
+    ...listPane(scene, choices, listSize.width, listSize.height),
+    about: aboutHeight > 0 ? aboutPane(scene, choices[state.homeRow], aboutWidth, aboutHeight) : undefined,
+    isBeside,
   };
 }
 
-function listPane(scene: Scene, choices: readonly HomeChoice[], width: number, height: number): PaneView {
+function listPane(scene: Scene, choices: readonly HomeChoice[], width: number, height: number) {
   const { state, theme, text, lessons, allLessons } = scene;
   const room = inside(width, height);
-  const lines: string[] = [];
-  let markedLine = 0;
+  const rows: { readonly line: string; readonly index?: number }[] = [];
   let heading = '';
   const title = text.learning.arrangements[state.arrangement];
   // Search results are sorted by relevance, not grouped.
   const isFiltered = (state.find.filters.lessons ?? '') !== '';
-  for (const [row, choice] of choices.entries()) {
+  if (lessons.length === 0 && choices.length < 2)
+    rows.push({ line: theme.paint('dim', isFiltered ? text.find.none : text.home.none) });
+  for (const [index, choice] of choices.entries()) {
     const itsHeading = isFiltered ? '' : headingOf(choice, text);
     if (itsHeading !== '' && itsHeading !== heading && itsHeading !== title) {
       heading = itsHeading;
-      lines.push(headingLine(heading, scene, room.width));
+      rows.push({ line: headingLine(heading, scene, room.width) });
     }
-    const isMarked = row === state.homeRow;
-    if (isMarked) markedLine = lines.length;
-    lines.push(choiceLine(choice, isMarked, room.width, theme, text));
+    rows.push({ line: choiceLine(choice, index === state.homeRow, room.width, scene), index });
   }
-  if (lessons.length === 0) lines.unshift(theme.paint('dim', isFiltered ? text.find.none : text.home.none));
-  const { done } = progressIn(state.arrangement === 'start' ? allLessons : lessons);
-  const count = state.arrangement === 'start' ? allLessons.length : lessons.length;
-  return {
+  const first = firstAround(
+    rows.findIndex(({ index }) => index === state.homeRow),
+    rows.length,
+    room.height,
+  );
+  const shown = rows.slice(first, first + room.height);
+  const counted = state.arrangement === 'start' && !isFiltered ? allLessons : lessons;
+  const hidden = rows.length - first - shown.length;
+  const remarks = [
+    ...(counted.length > 0 ? [text.home.done(progressIn(counted).done, counted.length)] : []),
+    ...(first > 0 ? [`↑ ${first}`] : []),
+    ...(hidden > 0 ? [`↓ ${hidden}`] : []),
+  ];
+  const list = {
     title,
-    remark: lessons.length > 0 ? text.home.done(done, count) : '',
+    remark: remarks.join(' · '),
     width,
     height,
     isFocused: true,
-    lines: lines.slice(firstAround(markedLine, lines.length, room.height)),
+    lines: shown.map(({ line }) => line),
   };
+  return { list, indexes: shown.map(({ index }) => index) };
 }
 
 function headingOf(choice: HomeChoice, text: Text): string {
@@ -85,32 +126,18 @@ function headingLine(heading: string, { state, lessons, text, theme }: Scene, wi
   return groupLine(heading, same, width, theme);
 }
 
-function choiceLine(choice: HomeChoice, isMarked: boolean, width: number, theme: Theme, text: Text): string {
-  switch (choice.kind) {
-    case 'lesson':
-      return lessonLine(choice.lesson, isMarked, width, theme, text);
-    case 'path':
-      return pathLine(choice, isMarked, width, theme, text);
-    case 'exam':
-    case 'sandbox': {
-      const name = choice.kind === 'exam' ? text.exam.title : text.home.sandbox;
-      return isMarked ? theme.paint('selected', toWidth(` ▸ ${name}`, width)) : toWidth(`   ${name}`, width);
-    }
-  }
-}
-
 function aboutPane(scene: Scene, choice: HomeChoice | undefined, width: number, height: number): PaneView {
   const { theme, text, allLessons } = scene;
   const room = inside(width, height);
-  const [heading, facts, about] = describeChoice(choice, text);
-  const lines = wrap(heading, room.width).map((line) => theme.paint('heading', line));
-  if (facts !== '') lines.push('', theme.paint('dim', facts));
-  lines.push('', ...wrap(about.replaceAll('`', ''), room.width));
-  lines.push('', ...wrap(text.home.press('⏎'), room.width).map((line) => theme.paint('accent', line)));
+  const [title, facts, about] = describeChoice(choice, text);
+  const lines = [
+    ...wrap(neutralise(about).replaceAll('`', '').replace(/\s+/g, ' '), room.width),
+    theme.paint('dim', facts),
+  ];
   const mastery = allLessons.length === 0 ? [] : composeMastery(allLessons, room.width, theme, text);
   if (mastery.length > 0 && lines.length + mastery.length + 2 <= room.height)
     lines.push('', theme.paint('bold', text.learning.whatYouKnow), ...mastery);
-  return { title: text.home.about, width, height, lines };
+  return { title: neutralise(title), width, height, lines };
 }
 
 /** @returns name, facts and description */
@@ -128,29 +155,7 @@ function describeChoice(choice: HomeChoice | undefined, text: Text): [string, st
     const covers = competences ? ` ${learning.covers(competences.covered, competences.all)}` : '';
     return [learning.arrangements[choice.path], facts, `${learning.about[choice.path]}${covers}`];
   }
+  if (choice?.kind === 'word') return [choice.name, '', choice.about];
   if (choice?.kind === 'exam') return [text.exam.title, '', text.exam.about];
   return [home.sandbox, '', home.sandboxAbout];
-}
-
-function clusterPane(scene: Scene, width: number, height: number): PaneView {
-  const { theme, text, cluster } = scene;
-  const view = cluster.cluster();
-  const room = inside(width, height);
-  const clock = composeClock(cluster.clock(), theme, text);
-  const rowsForTrace = width >= 100 ? 0 : 1;
-  const mapWidth = width >= 100 ? Math.floor(room.width * 0.55) : room.width;
-  const map = mapInPane(scene, mapWidth, room.height - rowsForTrace);
-  const frame = { title: `${text.home.cluster} · ${view.name}`, remark: clusterRemark(view, text), width, height };
-  if (rowsForTrace > 0) {
-    const last = composeTrace(cluster.trace(1), room.width - cells(clock) - 2, 1, theme, text)[0] ?? '';
-    return { ...frame, lines: [...map, `${clock}  ${last}`] };
-  }
-  const traceWidth = room.width - mapWidth - 3;
-  const trace = [clock, ...composeTrace(cluster.trace(room.height - 1), traceWidth, room.height - 1, theme, text)];
-  const divider = theme.paint('border', ' │ ');
-  const lines = Array.from(
-    { length: room.height },
-    (_, row) => `${toWidth(map[row] ?? '', mapWidth)}${divider}${toWidth(trace[row] ?? '', traceWidth)}`,
-  );
-  return { ...frame, lines };
 }

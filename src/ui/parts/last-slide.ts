@@ -1,21 +1,14 @@
 /** Draws a slide with a link as text and QR code: the last one of a talk, or the one that invites the audience to its room. */
 import { beside, toWidth, wrap } from '../../tutor/line.ts';
+import type { LinkSlide } from '../../tutor/state.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { Theme } from '../theme.ts';
-
-export interface LastSlide {
-  readonly link: string;
-  /** Set on the invitation: how many have joined. */
-  readonly followers?: number;
-  /** Rows of the link's QR code; true is a dark module. */
-  readonly code: readonly (readonly boolean[])[];
-}
 
 /** Light border that scanners need to find the code. */
 const margin = 3;
 
 export function composeLastSlide(
-  { link, code, followers }: LastSlide,
+  { link, code, followers }: LinkSlide,
   width: number,
   height: number,
   theme: Theme,
@@ -49,7 +42,7 @@ function centred(lines: readonly string[], height: number): string[] {
 }
 
 /** Draws two rows of the code per screen row. Without colours, a dark background is assumed, so the light modules are drawn. */
-function codeLines(code: LastSlide['code'], theme: Theme): string[] {
+function codeLines(code: LinkSlide['code'], theme: Theme): string[] {
   const isDrawn = (x: number, y: number) => (code[y - margin]?.[x - margin] ?? false) === theme.hasColour;
   const side = code.length + 2 * margin;
   return Array.from({ length: Math.ceil(side / 2) }, (_, row) => {

@@ -1,9 +1,10 @@
 /** Draws the list of lessons and the learner's progress in each track. */
-import { type PathChoice, progressIn } from '../../tutor/lessons/home-choices.ts';
+import { type HomeChoice, progressIn } from '../../tutor/lessons/home-choices.ts';
 import { isDue } from '../../tutor/lessons/lesson-order.ts';
-import { cells, ends, toWidth } from '../../tutor/line.ts';
+import { cells, ends, neutralise, toWidth } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { LessonSummary, Standing } from '../../tutor/view.ts';
+import type { Scene } from '../scene.ts';
 import type { Style, Theme } from '../theme.ts';
 
 const signs: Readonly<Record<Standing, readonly [string, Style]>> = {
@@ -20,26 +21,30 @@ export function groupLine(name: string, lessons: readonly LessonSummary[], width
   return ends(theme.paint('bold', toWidth(name, Math.min(cells(name), width - cells(right) - 1))), right, width);
 }
 
-export function lessonLine(lesson: LessonSummary, isMarked: boolean, width: number, theme: Theme, text: Text): string {
+/** @returns the row of a lesson with its subject, of a path with its progress, or of anything else to choose */
+export function choiceLine(choice: HomeChoice, isMarked: boolean, width: number, { text, theme }: Scene): string {
+  const paint: Theme['paint'] = (style, words) => (isMarked ? words : theme.paint(style, words));
+  const row = (left: string, right = '') => {
+    const line = ends(`${isMarked ? '▸' : ' '} ${left}`, right, width);
+    return isMarked ? theme.paint('selected', line) : line;
+  };
+  if (choice.kind === 'exam') return row(text.exam.title);
+  if (choice.kind === 'sandbox') return row(text.home.sandbox);
+  if (choice.kind === 'word')
+    return row(`${choice.name}  ${paint('dim', choice.about)}`, paint('dim', ` ${text.find.kinds.word}`));
+  if (choice.kind === 'path')
+    return row(
+      text.learning.arrangements[choice.path],
+      paint('dim', `${progressIn(choice.lessons).done}/${choice.lessons.length}`),
+    );
+  const { lesson } = choice;
   const [sign, style] = signs[lesson.standing];
-  const word = wordFor(lesson, text);
-  const right = ` ${word}  ${text.home.minutes(lesson.minutes)} `;
-  if (isMarked) return theme.paint('selected', ends(` ▸ ${sign} ${lesson.title}`, right, width));
-  const rightStyle = lesson.isNext || isDue(lesson) ? 'accent' : 'dim';
-  return ends(`   ${theme.paint(style, sign)} ${lesson.title}`, theme.paint(rightStyle, right), width);
-}
-
-export function pathLine(
-  { path, lessons }: PathChoice,
-  isMarked: boolean,
-  width: number,
-  theme: Theme,
-  text: Text,
-): string {
-  const name = text.learning.arrangements[path];
-  const right = `${progressIn(lessons).done}/${lessons.length} `;
-  if (isMarked) return theme.paint('selected', ends(` ▸ ${name}`, right, width));
-  return ends(`   ${name}`, theme.paint('dim', right), width);
+  const title = neutralise(lesson.title);
+  const column = Math.floor(width * 0.36);
+  const name = cells(title) < column && width >= 70 ? toWidth(title, column) : `${title} `;
+  const word = width < 70 ? '' : wordFor(lesson, text);
+  const right = word === '' ? paint('dim', ` ${text.home.minutes(lesson.minutes)}`) : paint('accent', ` ${word}`);
+  return row(`${paint(style, sign)} ${name} ${paint('dim', neutralise(lesson.subject))}`, right);
 }
 
 /** @returns one line per track with its progress as symbols and a word */
@@ -72,5 +77,5 @@ function wordFor(lesson: LessonSummary, { home, learning }: Text): string {
   if (lesson.isNext) return standing === 'started' ? home.continueHere : home.startHere;
   if (isDue(lesson)) return learning.again;
   if (lesson.heading === learning.dueLater && reviewInDays !== undefined) return learning.inDays(reviewInDays);
-  return standing === 'new' ? '' : learning.standing[standing];
+  return '';
 }

@@ -1,8 +1,8 @@
 /** The map of the cluster in the current scene, and its selected item. */
 
-import type { Scene } from '../../tutor/scene.ts';
 import type { Health } from '../../tutor/view.ts';
 import { composePicture, type Picture } from '../map/picture.ts';
+import type { Scene } from '../scene.ts';
 import { inside } from './pane.ts';
 
 const legendOrder: readonly Health[] = ['good', 'working', 'warning', 'broken', 'off'];

@@ -12,7 +12,11 @@ interface Span {
 
 /** @returns the lines at `width` cells; none for empty text */
 export function composeMarkdown(markdown: string, width: number, theme: Theme): string[] {
-  return withoutLastBlank(blockLines(blockTokensOf(neutralise(markdown)), width, theme));
+  return composeTokens(blockTokensOf(neutralise(markdown)), width, theme);
+}
+
+export function composeTokens(tokens: readonly Token[], width: number, theme: Theme): string[] {
+  return withoutLastBlank(blockLines(tokens, width, theme));
 }
 
 function blockLines(tokens: readonly Token[], width: number, theme: Theme): string[] {
@@ -48,7 +52,7 @@ function oneBlock(token: Token, width: number, theme: Theme): string[] {
 }
 
 /** Long commands are wrapped and indented, never cut, because the learner has to type them. */
-function codeLines(line: string, width: number, theme: Theme): string[] {
+export function codeLines(line: string, width: number, theme: Theme): string[] {
   const rows = cells(line) <= width - 2 ? [line] : wrap(line, width - 4);
   return rows.map((row, index) => `${index === 0 ? '  ' : '    '}${theme.paint('code', row)}`);
 }

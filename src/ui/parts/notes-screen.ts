@@ -3,7 +3,7 @@ import { block, neutralise, toWidth, wrap } from '../../tutor/line.ts';
 import type { Presentation } from '../../tutor/present/board.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { Theme } from '../theme.ts';
-import { headerLine } from './frame-ends.ts';
+import { headerLine } from './header.ts';
 import { composeMarkdown } from './markdown.ts';
 import { inside, plainPane } from './pane.ts';
 

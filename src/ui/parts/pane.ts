@@ -23,7 +23,15 @@ export function inside(width: number, height: number): PaneSize {
   return { width: Math.max(0, width - 4), height: Math.max(0, height - 2) };
 }
 
-/** Draws the pane without Ink, for the first frame and `notes`. @returns exactly `height` lines of `width` cells */
+/** @returns the pane from this line on, with a mark if more follows */
+export function scrolled(pane: PaneView, top: number): PaneView {
+  const { height } = inside(pane.width, pane.height);
+  const first = Math.max(0, Math.min(top, pane.lines.length - height));
+  const below = pane.lines.length - first - height;
+  return { ...pane, lines: pane.lines.slice(first, first + height), remark: below > 0 ? `↓ ${below}` : '' };
+}
+
+/** Draws the pane without Ink's boxes. @returns exactly `height` lines of `width` cells */
 export function plainPane({ lines, ...frame }: PaneView, theme: Theme): string[] {
   const { width, height, isFocused = false } = frame;
   const border = borderPainter(theme, isFocused);

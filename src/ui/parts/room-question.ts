@@ -15,7 +15,9 @@ export function roomQuestionLines(
   theme: Theme,
   { present: words }: Text,
 ): string[] {
-  const votes = Object.fromEntries(options.map(({ id }, index) => [id, (hands[id] ?? 0) + (guesses[index] ?? 0)]));
+  const votes = Object.fromEntries(
+    options.map(({ id, place }, index) => [id, (hands[id] ?? 0) + (guesses[place ?? index] ?? 0)]),
+  );
   const hasBars = guesses.some((count) => count > 0);
   const counts = Object.values(votes).filter((count) => count > 0);
   const most = Math.max(0, ...counts);
@@ -39,11 +41,11 @@ export function roomQuestionLines(
     return rows.map((row, at) => toWidth(`${at === 0 ? number : '     '}${row}`, width));
   });
   if (answer === undefined)
-    return [...lines, '', ...wrap(words.vote(options.length), width).map((line) => theme.paint('accent', line))];
+    return [...lines, ...wrap(words.vote(options.length), width).map((line) => theme.paint('accent', line))];
   if (said < 0) return lines;
   const isRight = options[said]?.id === answer;
   const verdict = isRight ? words.roomWasRight : words.roomSaid(said + 1);
-  return [...lines, '', theme.paint(isRight ? 'good' : 'warn', verdict)];
+  return [...lines, theme.paint(isRight ? 'good' : 'warn', verdict)];
 }
 
 function bar(count: number, most: number, width: number, style: Style, theme: Theme): string {

@@ -1,34 +1,11 @@
 /** Draws the timeline with its marks, the selected moment and the events around it. */
+
+import type { Span } from '../../tutor/commands/timeline.ts';
+import { formatTime } from '../../tutor/format-time.ts';
 import { clip, neutralise, toWidth } from '../../tutor/line.ts';
-import type { Scene } from '../../tutor/scene.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { DifferenceView, MarkKind, MarkView } from '../../tutor/view.ts';
 import type { Style, Theme } from '../theme.ts';
-import { formatTime } from './clock.ts';
-
-export interface TimelineState {
-  /** Length of the visible past; undefined for all of it. */
-  spanUs: number | undefined;
-  /** Differences to now are shown in place of the cluster. */
-  isComparing: boolean;
-  /** Whether time was running when the timeline was opened; it continues when it is closed. */
-  wasRunning: boolean;
-}
-
-export interface Span {
-  readonly fromUs: number;
-  readonly toUs: number;
-}
-
-/** @returns the visible part of the timeline, which always includes the selected moment */
-export function shownSpan({ state, cluster }: Pick<Scene, 'state' | 'cluster'>): Span {
-  const { nowUs, lookingAtUs = nowUs } = cluster.history;
-  const { earliestUs } = cluster.clock();
-  const { spanUs } = state.timeline;
-  if (spanUs === undefined || spanUs >= nowUs - earliestUs) return { fromUs: earliestUs, toUs: nowUs };
-  const fromUs = Math.max(earliestUs, Math.min(nowUs - spanUs, lookingAtUs - spanUs / 2));
-  return { fromUs, toUs: fromUs + spanUs };
-}
 
 /** Symbols of the marks; if two share a cell, the later one in this list wins. */
 const signs: Readonly<Record<MarkKind, readonly [sign: string, style: Style]>> = {
@@ -44,13 +21,13 @@ const signs: Readonly<Record<MarkKind, readonly [sign: string, style: Style]>> =
 };
 const importance = Object.keys(signs);
 
-export function markSign({ kind }: MarkView, theme: Theme): string {
+function markSign({ kind }: MarkView, theme: Theme): string {
   const [sign, style] = signs[kind];
   return theme.paint(style, sign);
 }
 
 /** @returns for example `✗ 0:10:02 fault     power node-2` */
-export function markLine(mark: MarkView, theme: Theme, text: Text): string {
+function markLine(mark: MarkView, theme: Theme, text: Text): string {
   const what = mark.subject === '' ? mark.what : `${mark.subject}  ${mark.what}`;
   const kind = theme.paint('dim', toWidth(text.time.marks[mark.kind], 8));
   return `${markSign(mark, theme)} ${formatTime(mark.atUs, true)} ${kind} ${neutralise(what).replaceAll('\n', ' ')}`;

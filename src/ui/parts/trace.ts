@@ -1,9 +1,10 @@
 /** Draws the trace: messages between components, newest at the bottom. */
-import { cells, neutralise, toWidth } from '../../tutor/line.ts';
+
+import { formatMoment } from '../../tutor/format-time.ts';
+import { cells, neutralise, wrap } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { TraceRow } from '../../tutor/view.ts';
 import type { Style, Theme } from '../theme.ts';
-import { formatMoment } from './clock.ts';
 
 const kindStyle: Readonly<Record<TraceRow['kind'], Style | undefined>> = {
   call: undefined,
@@ -14,27 +15,38 @@ const kindStyle: Readonly<Record<TraceRow['kind'], Style | undefined>> = {
   state: 'good',
 };
 
-/** A row looks like `0:00:04.2  kubelet@node-1 → kube-apiserver@cp-1  PUT /api/v1/…`. */
+/** From this width on, the messages stand in a column. */
+const columnsFrom = 110;
+const widestWho = 44;
+const mostLines = 3;
+
+/**
+ * A row looks like `0:04.200 kubelet@node-1 → apiserver@cp-1  PUT /api/v1/…`, wrapped where one line would cut it.
+ * @param isFromTop  whether to keep the first rows or the last, if not all fit
+ */
 export function composeTrace(
   rows: readonly TraceRow[],
   width: number,
   height: number,
   theme: Theme,
   text: Text,
+  isFromTop = false,
 ): string[] {
   if (rows.length === 0) return [theme.paint('dim', text.trace.none)];
-  const shown = rows.slice(-height);
-  const whoWidth = Math.min(Math.max(...shown.map((row) => cells(who(row, text)))), Math.floor(width / 2));
-  return shown.map((row) => {
-    const what = neutralise(text.trace.said(row.what)).replaceAll('\n', ' ');
+  const whoWidth = width < columnsFrom ? 0 : Math.min(widestWho, Math.max(...rows.map((row) => cells(who(row, text)))));
+  const lines = rows.flatMap((row) => {
+    const said = `${row.kind === 'fault' ? '✗ ' : ''}${neutralise(text.trace.said(row.what)).replaceAll('\n', ' ')}`;
+    const [time, names] = [formatMoment(row.atUs), `${who(row, text)}:`.padEnd(whoWidth + 1)];
     const style = kindStyle[row.kind];
-    const time = theme.paint('dim', formatMoment(row.atUs));
-    const marked = row.kind === 'fault' ? `✗ ${what}` : what;
-    return toWidth(
-      `${time} ${toWidth(who(row, text), whoWidth)} ${style ? theme.paint(style, marked) : marked}`,
-      width,
-    );
+    const paint = (words: string) => (style ? theme.paint(style, words) : words);
+    const [first = '', ...rest] = wrap(`${names} ${said}`, width - time.length - 1).slice(0, mostLines);
+    const head = theme.paint('bold', first.slice(0, names.length)) + paint(first.slice(names.length));
+    return [
+      `${theme.paint('dim', time)} ${head}`,
+      ...rest.map((line) => `${' '.repeat(time.length + 1)}${paint(line)}`),
+    ];
   });
+  return isFromTop ? lines.slice(0, height) : lines.slice(-height);
 }
 
 function who(row: TraceRow, text: Text): string {

@@ -1,22 +1,29 @@
+/** The first screen, and the lists of lessons. */
 import { Box } from 'ink';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
+import { Lines } from '../components/lines.tsx';
 import { Pane } from '../components/pane.tsx';
-import { useScene } from '../hooks/use-scene.ts';
-import { homePanes } from '../parts/home.ts';
+import { useTutor } from '../hooks/use-scene.ts';
+import { homeLayout, welcomeLines } from '../parts/home.ts';
 
-export function HomeScreen() {
-  const scene = useScene();
-  const { state, text, theme } = scene;
-  const { list, about, cluster } = homePanes(scene);
+export function WelcomeScreen() {
+  return <Lines lines={useTutor(welcomeLines)} />;
+}
+
+export function ListScreen() {
+  const { title, language, list, about, isBeside } = useTutor((scene) => ({
+    ...homeLayout(scene),
+    title: scene.theme.paint('dim', scene.text.tagline),
+    language: scene.state.language.toUpperCase(),
+  }));
   return (
     <>
-      <Header title={theme.paint('dim', text.tagline)} right={state.language.toUpperCase()} />
-      <Box>
+      <Header title={title} right={language} />
+      <Box flexDirection={isBeside ? 'row' : 'column'}>
         <Pane {...list} />
         {about && <Pane {...about} />}
       </Box>
-      {cluster && <Pane {...cluster} />}
       <Footer />
     </>
   );

@@ -1,13 +1,14 @@
 /** The timeline screen: the cluster at the selected moment, with the timeline below. */
 import { Box } from 'ink';
+import { shownSpan } from '../../tutor/commands/timeline.ts';
+import { formatTime } from '../../tutor/format-time.ts';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { MapPane } from '../components/map-pane.tsx';
 import { Pane } from '../components/pane.tsx';
 import { useScene } from '../hooks/use-scene.ts';
-import { formatTime } from '../parts/clock.ts';
 import { inside, type PaneSize } from '../parts/pane.ts';
-import { composeDifferences, composeTimeline, shownSpan } from '../parts/timeline.ts';
+import { composeDifferences, composeTimeline } from '../parts/timeline.ts';
 import { composeTrace } from '../parts/trace.ts';
 
 /** Minimum width to show the trace beside the cluster. */

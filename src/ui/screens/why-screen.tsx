@@ -1,14 +1,14 @@
 /** The `why` screen: explains each symptom by its causes. */
 
+import { formatTime } from '../../tutor/format-time.ts';
 import { firstAround, toWidth, wrap } from '../../tutor/line.ts';
-import type { Scene } from '../../tutor/scene.ts';
 import type { WhyLineView } from '../../tutor/view.ts';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Pane } from '../components/pane.tsx';
 import { useScene } from '../hooks/use-scene.ts';
-import { formatTime } from '../parts/clock.ts';
 import { inside } from '../parts/pane.ts';
+import type { Scene } from '../scene.ts';
 
 export function WhyScreen() {
   const scene = useScene();

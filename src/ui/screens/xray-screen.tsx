@@ -1,21 +1,22 @@
 /** The X-ray screen: the tabs of a part, a node or an object. */
 
 import { cells, neutralise } from '../../tutor/line.ts';
-import type { Scene } from '../../tutor/scene.ts';
 import { BorderedBox } from '../components/bordered-box.tsx';
 import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Pane } from '../components/pane.tsx';
 import { useScene } from '../hooks/use-scene.ts';
 import { composeClock } from '../parts/clock.ts';
-import { type OpenTab, openedId, openIndex, openTab } from '../parts/xray/open-tab.ts';
+import { markedPart } from '../parts/map.ts';
+import { type OpenTab, openIndex, openTab } from '../parts/xray/open-tab.ts';
 import { windowOf } from '../parts/xray/tab-lines.ts';
 import { placeInTab, tabBorder, tabLinesInSight } from '../parts/xray/tab-pane.ts';
+import type { Scene } from '../scene.ts';
 
 export function XRayScreen() {
   const scene = useScene();
   const { state, text } = scene;
-  const id = neutralise(openedId(scene));
+  const id = neutralise(markedPart(scene));
   const open = openTab(scene);
   return (
     <>
@@ -48,8 +49,8 @@ function Tab({ open: { inspection, rows, tab } }: { readonly open: OpenTab }) {
 
 /** @returns the subject with its state, shortened to leave room for the clock */
 function titleOf(id: string, open: OpenTab | undefined, { cluster, state, text, theme }: Scene): string {
-  const { width, isLarge } = state;
-  const clock = composeClock(cluster.clock(), theme, text, isLarge);
+  const { width } = state;
+  const clock = composeClock(cluster.clock(), theme, text);
   const word = open ? `  ${theme.state(open.inspection.health, open.inspection.state)}` : '';
   const room = width - cells(clock) - cells(word) - (width < 70 ? 9 : 22);
   const long = text.xray.title(id);

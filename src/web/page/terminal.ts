@@ -66,11 +66,10 @@ export function openTerminal(parent: HTMLElement, words: PageText, send: (messag
   listenForGestures(terminal, {
     onScroll: (rows) => send({ type: 'scroll', rows }),
     onTap(row, column) {
-      const { active } = terminal.buffer;
-      const rows = Array.from({ length: terminal.rows }, (_, y) => active.getLine(y)?.translateToString() ?? '');
+      const line = terminal.buffer.active.getLine(row)?.translateToString() ?? '';
       // Phones open their keyboard only during the tap itself, so this cannot wait for the worker.
-      if (/\S+@\S+[$#] /.test(rows[row] ?? '')) showKeyboard(true);
-      send({ type: 'tap', rows, row, column });
+      if (/\S+@\S+[$#] /.test(line)) showKeyboard(true);
+      send({ type: 'tap', row, column });
     },
   });
   guardAgainstClosing();

@@ -3,6 +3,7 @@
 import { similarTo } from '../../lessons/did-you-mean.ts';
 import { type OpenedLessons, openLessons } from '../../lessons/open-lessons.ts';
 import { tryToOpen } from '../../shell/try-session.ts';
+import type { TutorOptions } from '../../tutor/options.ts';
 import { createFollower } from '../../tutor/present/follow.ts';
 import type { Remote } from '../../tutor/remote.ts';
 import { progressPath } from '../../tutor/saving/progress-file.ts';
@@ -12,7 +13,6 @@ import { setUpTutor, type TutorOpening, type TutorSettings } from '../../tutor/s
 import { textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import { bugStatus } from '../../ui/start.ts';
-import type { TutorOptions } from '../../ui/tutor.ts';
 import type { Link } from '../link.ts';
 import type { Start, ToPage } from '../messages.ts';
 import { onMessage, send } from './scope.ts';

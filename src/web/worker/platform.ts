@@ -64,6 +64,8 @@ function openDevice(start: Start, first: (width: number, height: number) => stri
         listener();
       }),
     onResume: () => {},
+    // The page sends taps and swipes itself, and leaves selecting to xterm.js.
+    listenToMouse: () => {},
     suspend: () => {},
     handOver: (action) => action(),
     leave: () => {},

@@ -26,22 +26,28 @@ async function run(start: Start): Promise<void> {
   const { files, program } = platform;
   const { language, link, isPlain } = start;
   describeWith(() => files.asset('descriptions') ?? '');
-  const theme = createTheme({ hasColour: !isPlain, isAscii: false, isPlain });
+  const theme = createTheme({ hasColour: true, isAscii: false });
   const loading = import('./page-tutor.ts').then(({ setUpPageTutor }) =>
-    setUpPageTutor({ platform, directory, theme, language, lessonFolders: [] }, start),
+    setUpPageTutor({ platform, directory, language, lessonFolders: [] }, start),
   );
   // The shell loads beside the simulator instead of after it.
   if (link.lesson !== undefined) void Promise.all([import('../../lessons/prepare.ts'), import('just-bash')]);
   if (isPlain) return runPlain(platform, loading);
   const tutor = await startTutor({
     platform,
+    theme,
     hasAlternateScreen: true,
     first: (width, height) => firstFrameFor(link, { files, directory, theme, language }, width, height),
     waitsForLesson: true,
     setUp: async () => (await loading).options,
   });
-  onMessage('tap', tutor.pointer.tap);
-  onMessage('scroll', ({ rows }) => tutor.pointer.scroll(rows));
+  onMessage('tap', ({ row, column }) =>
+    tutor.input([
+      { type: 'press', row, column },
+      { type: 'release', row, column },
+    ]),
+  );
+  onMessage('scroll', ({ rows }) => tutor.input([{ type: 'wheel', rows }]));
   program.onExit((await loading).connect(tutor.remote));
 }
 

@@ -1,9 +1,10 @@
 /** Draws the scheduler's decisions: a row per node, a column per filter and score, and the reason why a node was rejected. */
+
+import { formatMoment } from '../../../tutor/format-time.ts';
 import { cells, neutralise, toWidth, wrap } from '../../../tutor/line.ts';
 import type { Text } from '../../../tutor/text/en.ts';
 import type { DecisionsTab, DecisionView, NodeVerdict } from '../../../tutor/xray/decisions.ts';
 import type { Theme } from '../../theme.ts';
-import { formatMoment } from '../clock.ts';
 import { type Rows, rows } from './rows.ts';
 import type { TabLines } from './tab-lines.ts';
 

@@ -1,9 +1,10 @@
 /** Draws the changes between an object's revisions, and who set each field. */
+
+import { formatMoment } from '../../../tutor/format-time.ts';
 import { neutralise } from '../../../tutor/line.ts';
 import type { Text } from '../../../tutor/text/en.ts';
 import type { FieldsTab, HistoryStep, HistoryTab } from '../../../tutor/xray/history.ts';
 import type { Theme } from '../../theme.ts';
-import { formatMoment } from '../clock.ts';
 import type { TabLines } from './tab-lines.ts';
 
 const fieldsShown = 12;

@@ -1,10 +1,11 @@
 /** Draws a component's statechart, its last transitions with their causes, and its memory. */
+
+import { formatMoment } from '../../../tutor/format-time.ts';
 import { cells, neutralise, toWidth } from '../../../tutor/line.ts';
 import type { Text } from '../../../tutor/text/en.ts';
 import type { MoveView, TraceRow } from '../../../tutor/view.ts';
 import type { MachineTab } from '../../../tutor/xray/machine.ts';
 import type { Theme } from '../../theme.ts';
-import { formatMoment } from '../clock.ts';
 import { composeStatechart, currentRow } from '../statechart.ts';
 import { fold } from './fold.ts';
 import type { TabLines } from './tab-lines.ts';

@@ -1,5 +1,6 @@
 /** Draws an object's YAML, owner tree and Events. */
 
+import { formatMoment } from '../../../tutor/format-time.ts';
 import { neutralise } from '../../../tutor/line.ts';
 import type { Text } from '../../../tutor/text/en.ts';
 import type { EventsTab } from '../../../tutor/xray/events.ts';
@@ -7,7 +8,6 @@ import type { YamlTab } from '../../../tutor/xray/inspect-object.ts';
 import type { OwnersTab } from '../../../tutor/xray/owners.ts';
 import { storyOf } from '../../../why/then-and-now.ts';
 import type { Theme } from '../../theme.ts';
-import { formatMoment } from '../clock.ts';
 import { rows } from './rows.ts';
 import type { TabLines } from './tab-lines.ts';
 

@@ -1,18 +1,13 @@
 /** The open X-ray tab of the current scene. */
 import { holds } from '../../../tutor/matching.ts';
-import type { Scene } from '../../../tutor/scene.ts';
 import type { Text } from '../../../tutor/text/en.ts';
 import type { Inspection } from '../../../tutor/xray/inspection.ts';
+import type { Scene } from '../../scene.ts';
 import type { Theme } from '../../theme.ts';
 import { markedPart } from '../map.ts';
 import { inside } from '../pane.ts';
 import { composeTab } from './compose-tab.ts';
 import { filterLines, foldLines, rowsOf, type TabLines } from './tab-lines.ts';
-
-/** @returns the id of the open subject (default: the part selected on the map) */
-export function openedId(scene: Pick<Scene, 'state' | 'cluster'>): string {
-  return scene.state.partId || markedPart(scene);
-}
 
 export interface OpenTab {
   readonly inspection: Inspection;
@@ -24,7 +19,7 @@ export interface OpenTab {
 /** @returns undefined if the subject no longer exists */
 export function openTab(scene: Scene): OpenTab | undefined {
   const { state, theme, text, cluster } = scene;
-  const inspection = cluster.inspect(openedId(scene), state.xray.tab);
+  const inspection = cluster.inspect(markedPart(scene), state.xray.tab);
   if (!inspection) return undefined;
   const height = state.height - 2;
   const whole = wholeTab(inspection.view, inside(state.width, height).width, theme, text);

@@ -1,4 +1,5 @@
 /** The drawn lines of an X-ray tab with their links, and scrolling through them. */
+import type { ReadingPlace } from '../../../tutor/state.ts';
 import { inside } from '../pane.ts';
 import { fold } from './fold.ts';
 
@@ -46,15 +47,6 @@ export function rowsOf({ head = [] }: TabLines, width: number, height: number): 
   const headRows = head.length <= room / 2 ? head.length : 0;
   return { head: headRows, body: room - headRows };
 }
-
-/** Scroll position and selection in a tab; undefined until the user moves. */
-export interface ReadingPlace {
-  readonly top: number | undefined;
-  /** Row of the selected link. */
-  readonly marked: number | undefined;
-}
-
-export const beginning: ReadingPlace = { top: undefined, marked: undefined };
 
 /** The visible part of the lines. */
 export interface Window {

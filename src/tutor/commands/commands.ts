@@ -1,0 +1,38 @@
+/** Everything that the tutor can be asked to do, by a word, a key, a click or the machine. Each file beside this one has the commands of one subject. */
+import type { Session } from '../session.ts';
+import { attachCommands } from './attach.ts';
+import { clockCommands } from './clock.ts';
+import { editorCommands } from './editor.ts';
+import { examCommands } from './exam.ts';
+import { homeCommands } from './home.ts';
+import { lessonCommands } from './lesson.ts';
+import { menuCommands } from './menu.ts';
+import { presentCommands } from './present.ts';
+import { timelineCommands } from './timeline.ts';
+import { viewCommands } from './views.ts';
+import { whyCommands } from './why.ts';
+
+/**
+ * @param how       the word, or the key as the keymap names it
+ * @param argument  what followed the word
+ */
+export type Command = (how: string, argument: string) => void;
+
+export type CommandId = keyof ReturnType<typeof createCommands>;
+export type Commands = Readonly<Record<CommandId, Command>>;
+
+export function createCommands(session: Session) {
+  return {
+    ...attachCommands(session),
+    ...clockCommands(session),
+    ...editorCommands(session),
+    ...examCommands(session),
+    ...homeCommands(session),
+    ...lessonCommands(session),
+    ...menuCommands(session),
+    ...presentCommands(session),
+    ...timelineCommands(session),
+    ...viewCommands(session),
+    ...whyCommands(session),
+  };
+}

@@ -1,0 +1,66 @@
+/** Commands of the first screen and the lists of lessons. */
+import { withFilter } from '../find.ts';
+import { homeChoices } from '../lessons/home-choices.ts';
+import { type Arrangement, isOpen, nextCertificate } from '../lessons/lesson-order.ts';
+import type { Session } from '../session.ts';
+import { shownAs } from '../words.ts';
+
+export function homeCommands(session: Session) {
+  /** Opens a list and selects its recommended or first unsolved lesson. */
+  const show = (arrangement: Arrangement, whenEmpty = '') => {
+    const { arrangement: before, find } = session.state;
+    session.move({ arrangement, find: withFilter(find, 'lessons', '') });
+    const { lessons } = session.scene();
+    if (lessons.length === 0 && whenEmpty !== '') {
+      session.move({ arrangement: before });
+      return session.say(whenEmpty);
+    }
+    const next = lessons.findIndex(({ isNext }) => isNext);
+    session.move({ homeRow: Math.max(0, next >= 0 ? next : lessons.findIndex(isOpen)) });
+    session.send({ type: 'screen.open', screen: 'list' });
+  };
+  return {
+    start() {
+      const next = session.scene().allLessons.find(({ isNext }) => isNext);
+      if (next) session.begin(next.id);
+      else show('start');
+    },
+    list: () => show('start'),
+    /** Goes from a path to the suggestions, with that path selected, and from there to the first screen. */
+    listBack() {
+      const left = session.state.arrangement;
+      if (left === 'start') return session.send({ type: 'screen.open', screen: 'welcome' });
+      show('start');
+      const row = homeChoices(session.scene()).findIndex((choice) => choice.kind === 'path' && choice.path === left);
+      session.move({ homeRow: Math.max(0, row) });
+    },
+    choose() {
+      const choice = homeChoices(session.scene())[session.state.homeRow];
+      if (choice?.kind === 'path') show(choice.path);
+      else if (choice?.kind === 'exam') session.exam.show();
+      else if (choice?.kind === 'word') session.give('word', '', choice.name);
+      else session.begin(choice?.kind === 'lesson' ? choice.lesson.id : undefined);
+    },
+    certificate() {
+      const certificate = nextCertificate(session.state.arrangement);
+      show(certificate, session.text().learning.noLessonsFor(certificate));
+    },
+    review: () =>
+      show(session.state.arrangement === 'review' ? 'start' : 'review', session.text().learning.nothingToReview),
+    placement: () => session.place(),
+    sandbox: () => session.begin(undefined),
+    lessons: () => session.leave(),
+    /** The word and Ctrl-Q quit at once, unless that ends a talk or an exam; a key that may be a slip asks first. */
+    quit(how: string) {
+      const { exam, present, quitAgain } = session.text();
+      const warning = session.options.talk
+        ? present.quitAgain
+        : session.scene().screen === 'exam'
+          ? exam.quitAgain
+          : undefined;
+      const isSlip = ['q', 'ctrl+c', 'ctrl+d'].includes(how);
+      if ((warning === undefined && !isSlip) || session.confirms('quit', warning ?? quitAgain(shownAs(how))))
+        session.options.onQuit(0);
+    },
+  };
+}

@@ -1,0 +1,16 @@
+/** Simulated time as text. */
+
+/** @returns for example `0:01:23.4` */
+export function formatTime(atUs: number, hasTenths: boolean): string {
+  const seconds = Math.floor(atUs / 1_000_000);
+  const two = (value: number) => String(value).padStart(2, '0');
+  const time = `${Math.floor(seconds / 3600)}:${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}`;
+  return hasTenths ? `${time}.${Math.floor(atUs / 100_000) % 10}` : time;
+}
+
+/** @returns for example `1:23.456`, with milliseconds to distinguish messages */
+export function formatMoment(atUs: number): string {
+  const seconds = Math.floor(atUs / 1_000_000);
+  const milliseconds = String(Math.floor(atUs / 1_000) % 1_000).padStart(3, '0');
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}.${milliseconds}`;
+}

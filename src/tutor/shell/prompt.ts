@@ -1,0 +1,63 @@
+/** The tutor's one prompt: Enter alone, a digit and the tutor's words go to the tutor, and everything else to the shell. */
+import type { Session } from '../session.ts';
+import type { ClockView, ShellSession } from '../view.ts';
+import { readWord, wordsOn } from '../words.ts';
+import { createShellPane, type ShellPane } from './shell-pane.ts';
+
+export function openPrompt(session: Session, shell: ShellSession, history: readonly string[]): ShellPane {
+  let clockBefore: ClockView | undefined;
+
+  const obey = (line: string): boolean => {
+    const { lesson, screen, text } = session.scene();
+    const typed = line.trim();
+    if (typed === '') {
+      session.perform(() => session.send({ type: 'enter' }));
+      return screen !== 'talk';
+    }
+    if (/^\d$/.test(typed) && lesson) {
+      session.give('answer', typed);
+      return true;
+    }
+    const { word, argument = '' } = readWord(line) ?? {};
+    if (!word) return false;
+    const [name = ''] = typed.split(/\s/, 1);
+    if (word.screens.includes(screen)) session.give(word.command, name, argument);
+    else session.say(text.prompt.notHere(name));
+    return true;
+  };
+
+  const pane: ShellPane = createShellPane(withHelp(shell), history, {
+    text: session.text,
+    echo: session.view.echo,
+    onChange: session.view.onChange,
+    obey,
+    onLeave: () => session.give('quit', 'ctrl+d'),
+    words: () =>
+      wordsOn(session.scene().screen).flatMap((word) =>
+        session.state.language === 'en' ? word.en : [word.es, word.en],
+      ),
+    onRun(line) {
+      clockBefore = session.cluster.clock();
+      session.perform(() => session.send({ type: 'command.run', line }));
+    },
+    onEnd() {
+      if (session.shell !== pane) return;
+      const { atUs, isPaused } = session.cluster.clock();
+      const ranUs = clockBefore?.isPaused && isPaused ? atUs - clockBefore.atUs : 0;
+      // A paused clock runs for a command that needs time. The usual milliseconds are not worth a line.
+      if (ranUs >= 1_000_000 && session.scene().screen !== 'talk')
+        session.say(session.text().clock.ranFor((ranUs / 1_000_000).toFixed(1)));
+      session.refresh();
+    },
+  });
+  return pane;
+}
+
+/** `help` alone is the tutor's word, so the shell's own list needs another line. */
+function withHelp(shell: ShellSession): ShellSession {
+  return {
+    ...shell,
+    run: (line, write, signal) =>
+      shell.run(/^\s*(help commands|ayuda comandos)\s*$/.test(line) ? 'help' : line, write, signal),
+  };
+}

@@ -1,0 +1,69 @@
+/** Keys of the input line of a filter, of the palette, and of the question for a name. */
+import { type Asking, filterTarget, withAsking, withFilter } from '../../tutor/find.ts';
+import type { Session } from '../../tutor/session.ts';
+import { createEditor, insert, pressKey } from '../../tutor/shell/line-editor.ts';
+import { paletteRows } from '../parts/palette.ts';
+import type { Click } from '../rows.ts';
+import type { Scene } from '../scene.ts';
+
+export function findActions(session: Session, look: () => Scene, follow: (click: Click) => void) {
+  const closeLine = () => session.move({ find: { ...session.state.find, asking: undefined } });
+  return {
+    palette() {
+      const { find } = session.state;
+      if (find.asking?.kind === 'palette') closeLine();
+      // It would lead out of the exam, to the lessons that its tasks come from.
+      else if (look().screen === 'exam') session.say(session.text().exam.noSearch);
+      else session.move({ find: withAsking(find, 'palette') });
+    },
+    filter() {
+      if (look().screen === 'welcome' && filterTarget(look()) === 'lessons') session.give('list');
+      session.move({ find: withAsking(withFilter(session.state.find, filterTarget(look()), ''), 'filter') });
+    },
+    cancelFind() {
+      if (session.state.find.asking?.kind === 'filter') clearFilter(session);
+      closeLine();
+    },
+    runMarked() {
+      const scene = look();
+      const { asking } = scene.state.find;
+      const row = asking?.kind === 'palette' ? paletteRows(scene, asking)[asking.row] : undefined;
+      if (!asking || (asking.kind === 'palette' && !row)) return;
+      closeLine();
+      if (row) {
+        session.send({ type: 'window.close' });
+        follow(row.click);
+      } else if (asking.kind === 'name') session.give('saveAs', '', asking.editor.line.trim());
+      // After a search, Enter also opens what is selected.
+      else if (filterTarget(scene) === 'lessons') session.give('choose');
+      else if (filterTarget(scene) === 'menu') session.give('menuChoose');
+    },
+  };
+}
+
+/** Keys without an action, and pasted text, edit the line. */
+export function typeFind(session: Session, asking: Asking, name: string, text: string): void {
+  const before = text !== '' && asking.isProposal ? createEditor() : asking.editor;
+  const editor = name === 'paste' ? insert(before, text.split('\n', 1)[0] ?? '') : pressKey(before, name, text)?.editor;
+  if (!editor) return;
+  const isOther = editor.line !== asking.editor.line;
+  const { find, menu } = session.state;
+  const changed = {
+    ...find,
+    asking: { kind: asking.kind, editor: { ...editor, search: undefined }, row: isOther ? 0 : asking.row },
+  };
+  session.move({ find: changed });
+  if (asking.kind !== 'filter' || !isOther) return;
+  const target = filterTarget(session.scene());
+  session.move({ find: withFilter(changed, target, editor.line.trim()), windowTop: 0, menu: { ...menu, row: 0 } });
+  if (target === 'lessons') session.move({ homeRow: 0 });
+}
+
+/** @returns whether the view on top had a filter */
+export function clearFilter(session: Session): boolean {
+  const { find } = session.state;
+  const target = filterTarget(session.scene());
+  if (!find.filters[target]) return false;
+  session.move({ find: withFilter(find, target, '') });
+  return true;
+}

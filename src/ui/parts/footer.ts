@@ -1,0 +1,81 @@
+/** The last row of every screen: an open filter, a message, or the most useful words or keys, always in the same order. */
+import { filterTarget } from '../../tutor/find.ts';
+import { cells, toWidth } from '../../tutor/line.ts';
+import { nameOf, type WordCommand } from '../../tutor/words.ts';
+import { footerBindings, type Place } from '../input/keymap.ts';
+import { type Click, joined, type Row, rowsFrom } from '../rows.ts';
+import { keyPlaceOf, type Scene } from '../scene.ts';
+import { withCursor } from '../work/output.ts';
+
+const footerWords: Readonly<Partial<Record<Scene['screen'], readonly WordCommand[]>>> = {
+  lesson: ['back', 'hint', 'undo', 'map', 'help', 'quit'],
+  sandbox: ['faults', 'sandboxMenu', 'map', 'undo', 'help', 'quit'],
+  exam: ['next', 'back', 'help'],
+};
+
+export function footerRow(scene: Scene): Row {
+  const { state, text, theme } = scene;
+  const { asking, filters } = state.find;
+  const target = filterTarget(scene);
+  const place = keyPlaceOf(scene);
+  if (asking && asking.kind !== 'palette') {
+    const label =
+      asking.kind === 'name' ? text.sandbox.name : `${theme.paint('key', '/')} ${text.find.filters[target]}`;
+    return keysRow(` ${label}: ${withCursor(asking.editor, theme)} `, place, scene);
+  }
+  const message = state.message || state.sticky;
+  if (message !== '')
+    return { text: toWidth(` ${theme.paint('warn', '▲')} ${message.replaceAll('`', '')}`, state.width) };
+  // An active filter stays visible; otherwise, filtered items would seem to be missing.
+  if (!asking && filters[target]) {
+    const filter = theme.paint('bold', `/ ${text.find.filters[target]}: ${filters[target]}`);
+    return keysRow(` ${filter}  ${theme.paint('key', 'Esc')} ${theme.paint('dim', text.find.clear)} `, place, scene);
+  }
+  return place === 'prompt' || place === 'exam' ? wordsRow(scene) : keysRow('', place, scene);
+}
+
+function button(text: string, click: Click): Row {
+  return rowsFrom([text], click)[0] ?? { text };
+}
+
+/** @returns the row with as many of the pieces as fit */
+function filled(start: Row, pieces: readonly Row[], width: number): Row {
+  return pieces.reduce(
+    (row, piece) => (cells(row.text) + cells(piece.text) <= width ? joined(row, piece) : row),
+    start,
+  );
+}
+
+function keysRow(start: string, place: Place, { state, text, theme }: Scene): Row {
+  const keys = footerBindings(place).map(({ keys: [first = '', second = first], label, shown }) => {
+    const painted = ` ${theme.paint('key', shown)} ${theme.paint('dim', text.keys[label])} `;
+    // Of two keys such as `← →`, the second one is meant unless the first one is hit.
+    const edge = shown.includes(' ') ? shown.indexOf(' ') + 2 : cells(painted);
+    const spot = (from: number, to: number, name: string) => ({ from, to, click: { kind: 'key' as const, name } });
+    return {
+      text: painted,
+      spots: /[–…]/.test(shown) ? [] : [spot(0, edge, first), spot(edge, cells(painted), second)],
+    };
+  });
+  return filled({ text: start }, keys, state.width);
+}
+
+function wordsRow({ lesson, screen, state, text, theme }: Scene): Row {
+  const commands = [...(footerWords[screen] ?? []), ...(lesson?.hasMore ? (['more'] as const) : [])];
+  const words = commands.map((command) => {
+    const how = nameOf(command, state.language);
+    return button(how, { kind: 'command', command, how });
+  });
+  const lines =
+    screen === 'exam' ? ['exam', 'exam flag', 'exam end'].map((line) => button(line, { kind: 'line', line })) : [];
+  const [first = { text: '' }, ...others] = [...words, ...lines];
+  const dot = theme.paint('dim', ' · ');
+  const row = filled(
+    joined(' ', first),
+    others.map((word) => joined(dot, word)),
+    state.width,
+  );
+  const scroll = `PgUp PgDn ${text.keys.scroll} `;
+  const space = state.width - cells(row.text) - cells(scroll);
+  return space < 2 ? row : joined(row, ' '.repeat(space), theme.paint('dim', scroll));
+}

@@ -1,0 +1,28 @@
+/** The editor, with the task in view. */
+import { Line, Lines, Rows } from '../components/lines.tsx';
+import { useTutor } from '../hooks/use-scene.ts';
+import { drawDocument } from '../text-editor/draw-document.ts';
+import { editorPanes } from '../work/editor-panes.ts';
+import { workHeader } from '../work/header.ts';
+import { WithText } from './work-screen.tsx';
+
+export function EditorScreen() {
+  const { header, lines, task, text, textWidth } = useTutor((scene) => {
+    const { document, language } = scene.state;
+    const panes = editorPanes(scene);
+    return {
+      ...panes,
+      header: workHeader(scene),
+      lines: document ? drawDocument(document, panes.width, panes.height, scene.theme, language) : [],
+    };
+  });
+  return (
+    <>
+      <Line text={header.text} />
+      <WithText rows={text} width={textWidth}>
+        <Rows rows={task} />
+        <Lines lines={lines} />
+      </WithText>
+    </>
+  );
+}

@@ -1,0 +1,24 @@
+/** The help and the glossary. */
+import { Footer } from '../components/footer.tsx';
+import { Header } from '../components/header.tsx';
+import { Pane } from '../components/pane.tsx';
+import { useTutor } from '../hooks/use-scene.ts';
+import { scrolled } from '../parts/pane.ts';
+import { windowLines } from '../parts/window.ts';
+
+export function WindowScreen() {
+  const pane = useTutor((scene) => {
+    const { state, text, window = 'help' } = scene;
+    return scrolled(
+      { title: text[window].title, width: state.width, height: state.height - 2, lines: windowLines(scene) },
+      state.windowTop,
+    );
+  });
+  return (
+    <>
+      <Header title={pane.title} right="" />
+      <Pane {...pane} isFocused />
+      <Footer />
+    </>
+  );
+}

@@ -1,0 +1,38 @@
+/** Lays out the editor below the task that it was opened for. */
+import { type Row, toHeight } from '../rows.ts';
+import type { Scene } from '../scene.ts';
+import { geometryOf } from './geometry.ts';
+import { indented, textRows } from './panes.ts';
+import { taskRows } from './pinned.ts';
+
+/** The editor's title, its keys and a few lines. */
+const fewestRows = 7;
+
+export interface EditorPanes {
+  /** As in `WorkPanes`. */
+  readonly textWidth: number;
+  readonly text: readonly Row[];
+  readonly task: readonly Row[];
+  readonly top: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+export function editorPanes(scene: Scene): EditorPanes {
+  const { height, width } = scene.state;
+  const { isWide, mainWidth, textWidth } = geometryOf(scene);
+  const task = taskRows(scene, mainWidth).slice(0, Math.max(1, height - 1 - fewestRows));
+  const page = textRows(scene);
+  const used = page.slice(0, page.findLastIndex(({ text }) => text !== '') + 1);
+  const above = !isWide && used.length + task.length <= height * 0.4 ? used : [];
+  const top = 1 + above.length + task.length;
+  const left = isWide ? textWidth + 3 : 0;
+  return {
+    textWidth: left,
+    text: indented(isWide ? toHeight([{ text: '' }, ...used], height - 1) : above),
+    task: indented(task),
+    top,
+    width: width - left,
+    height: height - top,
+  };
+}

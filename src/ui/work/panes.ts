@@ -1,0 +1,152 @@
+/** Lays out the screen of a lesson, the sandbox, a talk and an exam: text, picture, output, what to do now, and the prompt. */
+import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
+import { cells, clip } from '../../tutor/line.ts';
+import { nameOf } from '../../tutor/words.ts';
+import { menuRows } from '../parts/completion-menu.ts';
+import { footerRow } from '../parts/footer.ts';
+import { mapInPane } from '../parts/map.ts';
+import { composeTrace } from '../parts/trace.ts';
+import { drawPicture } from '../picture/draw-picture.ts';
+import { type Click, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
+import { isTyping, type Scene } from '../scene.ts';
+import type { Style } from '../theme.ts';
+import { geometryOf } from './geometry.ts';
+import { workHeader } from './header.ts';
+import { type Output, outputOf, promptRows } from './output.ts';
+import { pinnedRows, successOf } from './pinned.ts';
+import { stepTextOf } from './step-text.ts';
+
+export interface WorkPanes {
+  readonly header: Row;
+  /** On a wide terminal the text stands at the left, this many cells wide; otherwise this is 0 and it stands on top. */
+  readonly textWidth: number;
+  readonly text: readonly Row[];
+  readonly picture: readonly Row[];
+  /** These two begin with a rule. */
+  readonly output: readonly Row[];
+  readonly pinned: readonly Row[];
+  readonly prompt: readonly Row[];
+  readonly footer: Row;
+  readonly scroll: Omit<Output, 'rows'> & { readonly height: number };
+}
+
+export function workPanes(scene: Scene): WorkPanes {
+  const { state, terminal, theme } = scene;
+  const { isWide, mainWidth, textWidth, gap } = geometryOf(scene);
+  // What to do now and the prompt come first, then a row of output, the text, and the picture.
+  let room = state.height - 2;
+  const take = (rows: readonly Row[]) => {
+    const taken = rows.slice(0, Math.max(0, room));
+    room -= taken.length;
+    return taken;
+  };
+  const todo = pinnedRows(scene, mainWidth).slice(1 - room);
+  const promptHeight = Math.max(1, Math.min(Math.ceil(room / 2), room - todo.length));
+  const prompt = take(terminal ? promptRows(terminal, isTyping(scene), mainWidth, promptHeight, scene) : []);
+  room -= todo.length;
+  const frame = Math.min(3, room);
+  room -= frame;
+  const text = isWide ? toHeight([{ text: '' }, ...textRows(scene)], state.height - 2) : take(textRows(scene));
+  const above = toHeight([], isWide || text.length > 0 ? gap : 0);
+  const drawn = topRows(scene, mainWidth);
+  const picture = drawn.length > 0 && above.length + drawn.length <= room ? take([...above, ...drawn]) : [];
+
+  const height = Math.max(0, room + frame - 2);
+  const menu = terminal?.menu
+    ? rowsFrom(menuRows(terminal.menu, mainWidth, Math.ceil(height / 2), theme)).slice(0, height)
+    : [];
+  const { rows, ...scroll } = terminal
+    ? outputOf(terminal.scrollback, mainWidth, height - menu.length, theme, state.find.filters.shell)
+    : { rows: [], offset: 0, column: 0, cutCells: 0 };
+  const output = [upperRule(scene, mainWidth), ...toHeight(rows, height - menu.length), ...menu];
+  return {
+    header: workHeader(scene),
+    textWidth: isWide ? textWidth + 3 : 0,
+    text: indented(text),
+    picture: indented(picture),
+    output: indented(frame > 1 ? output : []),
+    pinned: indented([...(frame > 0 ? [lowerRule(scene, scroll, mainWidth)] : []), ...todo]),
+    prompt: indented(prompt),
+    footer: footerRow(scene),
+    scroll: { ...scroll, height },
+  };
+}
+
+/** @returns the row of the screen at this position, and the column at which it begins */
+export function rowAt(panes: WorkPanes, row: number, column: number): [Row | undefined, number] {
+  const { text, picture, output, pinned, prompt, textWidth } = panes;
+  if (column < textWidth) return [text[row - 1], 0];
+  return [[...(textWidth > 0 ? [] : text), ...picture, ...output, ...pinned, ...prompt][row - 1], textWidth];
+}
+
+export function indented(rows: readonly Row[]): Row[] {
+  return rows.map((row) => joined(' ', row));
+}
+
+/** @returns the open page, filled up to the step's highest page and to a usual height, so that the panes below seldom move */
+export function textRows(scene: Scene): readonly Row[] {
+  const { screen, state } = scene;
+  const { isWide } = geometryOf(scene);
+  if (screen === 'sandbox' || state.isZoomed || (screen === 'talk' && state.stage.pane !== 'lesson' && !isWide))
+    return [];
+  const { pages, size } = stepTextOf(scene);
+  const index = Math.min(screen === 'exam' ? state.exam.top : state.reading.page, pages.length - 1);
+  const { rows = [] } = pages[index] ?? {};
+  const highest = Math.max(Math.floor(state.height / 5), ...pages.map((page) => page.rows.length));
+  const most = index === pages.length - 1 ? size.lastRows : size.rows;
+  // In large print, empty rows separate the lines if there is room.
+  if (state.isLarge && rows.length * 2 <= most) return rows.flatMap((row) => [{ text: '' }, row]);
+  return toHeight(rows, Math.max(rows.length, Math.min(highest, most)));
+}
+
+/** The lesson's picture; or the whole map or the trace, where a step or a presenter asks for them and they can be read. */
+function topRows(scene: Scene, width: number): readonly Row[] {
+  const { cluster, lesson, screen, state, text, theme } = scene;
+  const { isWide, pictureRows } = geometryOf(scene);
+  if (state.isZoomed || pictureRows === 0) return [];
+  const asked = screen === 'talk' ? [state.stage.pane] : [];
+  const wanted = [...asked, ...(isWide ? (lesson?.show ?? []).filter((name) => name !== 'cluster') : [])];
+  const height = Math.floor(state.height * (screen === 'sandbox' && !state.isLarge ? 0.28 : 0.4));
+  if (wanted.includes('trace')) {
+    const { rows } = traceInSight(cluster, state.trace, height);
+    return toHeight(rowsFrom(composeTrace(rows, width, height, theme, text, state.trace !== undefined)), height);
+  }
+  if (!lesson?.picture || wanted.includes('cluster') || wanted.includes('map'))
+    return toHeight(rowsFrom(mapInPane(scene, width, height), { kind: 'command', command: 'map' }), height);
+  const { lines, targets } = drawPicture(lesson.picture, width - 2, pictureRows, theme);
+  const rows = lines.map((line, index) =>
+    joined(' ', {
+      text: line,
+      spots: targets
+        .filter(({ row }) => row === index)
+        .map(({ id, from, to }) => ({ from, to, click: { kind: 'command', command: 'xray', argument: id } })),
+    }),
+  );
+  return toHeight(rows, pictureRows);
+}
+
+/** Names the new terms that the page has no room to explain. */
+function upperRule(scene: Scene, width: number): Row {
+  const { screen, state, text } = scene;
+  const terms = screen === 'lesson' ? stepTextOf(scene).unexplained : [];
+  const label =
+    terms.length === 0 ? '' : text.glossary.newWords(terms.join(', '), `${nameOf('word', state.language)} ${terms[0]}`);
+  return rule(label, 'border', scene, width, { kind: 'command', command: 'word' });
+}
+
+/** Announces success, or says that the output is scrolled or cut. */
+function lowerRule(scene: Scene, { offset, cutCells }: Omit<Output, 'rows'>, width: number): Row {
+  const { text, theme } = scene;
+  if (offset > 0) return rule(text.shell.scrolled(offset), 'warn', scene, width);
+  const success = successOf(scene);
+  if (success === undefined) return rule(cutCells > 0 ? text.shell.wider : '', 'border', scene, width);
+  const label = ` ${success} `;
+  return { text: theme.paint('success', label) + theme.paint('good', '━'.repeat(Math.max(0, width - cells(label)))) };
+}
+
+function rule(label: string, style: Style, { theme }: Scene, width: number, click?: Click): Row {
+  if (label === '') return { text: theme.paint(style, '─'.repeat(width)) };
+  const shown = clip(` ${label} `, width - 4);
+  const line = theme.paint(style, `${'─'.repeat(Math.max(0, width - cells(shown) - 2))}${shown}──`);
+  return rowsFrom([line], click)[0] ?? { text: '' };
+}

@@ -1,0 +1,149 @@
+/** Draws what to do now, which stands directly above the prompt: the question, the goals, and what Enter does. */
+import { goalsOfTask } from '../../tutor/exam/exam-commands.ts';
+import { cells, neutralise, wrap } from '../../tutor/line.ts';
+import { literal } from '../../tutor/notes.ts';
+import { commandOnOffer, isLastPage, isUnanswered } from '../../tutor/step.ts';
+import type { GoalView, QuestionView } from '../../tutor/task-view.ts';
+import type { LessonView } from '../../tutor/view.ts';
+import { composeMarkdown } from '../parts/markdown.ts';
+import { roomQuestionLines } from '../parts/room-question.ts';
+import { type Click, type Row, rowsFrom } from '../rows.ts';
+import type { Scene } from '../scene.ts';
+import type { Style } from '../theme.ts';
+import { splitQuestion } from './pages.ts';
+
+const enter: Click = { kind: 'key', name: 'enter' };
+const goalSigns: Readonly<Record<GoalView['state'], readonly [string, Style]>> = {
+  open: ['○', 'bold'],
+  holding: ['◐', 'info'],
+  kept: ['•', 'dim'],
+  met: ['✓', 'good'],
+};
+
+export function pinnedRows(scene: Scene, width: number): Row[] {
+  const { lesson, screen } = scene;
+  const isTaskInView = screen === 'exam' || isLastPage(scene.state);
+  const news = lesson && isTaskInView ? obstacleRows(lesson, scene, width) : [];
+  return [...(isTaskInView ? taskRows(scene, width) : []), ...news, ...actionRows(scene, width)];
+}
+
+/** The question, the goals, or the sentence to keep. Their height does not depend on the state of the cluster. */
+export function taskRows(scene: Scene, width: number): Row[] {
+  const { exam, lesson, screen, state, theme } = scene;
+  const task = screen === 'exam' ? exam?.tasks[state.exam.page] : undefined;
+  if (task) return goalsOfTask(task.lesson, state.language).flatMap((goal) => hanging('○ ', goal, scene, width));
+  if (!lesson) return [];
+  if (lesson.isFinished && lesson.keep !== '')
+    return hanging(`${theme.paint('good', '◆')} `, `**${lesson.keep.replaceAll('**', '')}**`, scene, width);
+  const question =
+    lesson.question && lesson.stepAfterRepair === undefined ? questionRows(lesson, lesson.question, scene, width) : [];
+  return [...lesson.goals.flatMap((goal) => goalRows(goal, scene, width)), ...question];
+}
+
+/** @returns the announcement of success, if there is one */
+export function successOf({ lesson, step, text }: Scene): string | undefined {
+  if (lesson?.isFinished && lesson.isSolved) return `✓ ${text.lesson.complete}`;
+  if (step !== 'solved' && step !== 'repairedEarly') return undefined;
+  return `✓ ${lesson?.isSolved ? text.lesson.solved : text.lesson.goalMet}`;
+}
+
+/** @returns the row that offers a command, or several for a long one */
+export function commandRows(command: string, { text, theme }: Scene, width: number): Row[] {
+  const lead = `${text.prompt.enter} ▸ `;
+  const lines = wrap(neutralise(command), width - cells(lead)).map(
+    (line, row) => (row === 0 ? theme.paint('key', lead) : ' '.repeat(cells(lead))) + theme.paint('code', line),
+  );
+  return rowsFrom(lines, { kind: 'line', line: command });
+}
+
+/** Markdown after a sign, with the following rows indented to match. */
+function hanging(sign: string, markdown: string, { theme }: Scene, width: number, click?: Click): Row[] {
+  const lines = composeMarkdown(markdown, width - cells(sign), theme);
+  return rowsFrom(
+    lines.map((line, row) => (row === 0 ? sign : ' '.repeat(cells(sign))) + line),
+    click,
+  );
+}
+
+function questionRows(lesson: LessonView, question: QuestionView, scene: Scene, width: number): Row[] {
+  const { screen, state, text, theme } = scene;
+  const [, asked] = splitQuestion(lesson.text);
+  const fallback = question.seen === undefined ? text.learning.expect : text.learning.suspect;
+  const head = hanging('', asked || fallback, scene, width).map(({ text: line }) => ({
+    text: theme.paint('bold', line),
+  }));
+  if (screen === 'talk') return [...head, ...rowsFrom(roomQuestionLines(question, state.stage, width, theme, text))];
+  const { answer, chosen, options } = question;
+  const signOf = (id: string) => {
+    if (id === answer) return theme.paint('good', '✓');
+    return id !== chosen ? ' ' : answer === undefined ? theme.paint('accent', '▸') : theme.paint('bad', '✗');
+  };
+  return [
+    ...head,
+    ...options.flatMap(({ id, text: option }, index) => {
+      const how = String(index + 1);
+      return hanging(`${signOf(id)} ${theme.paint('key', how)}  `, option, scene, width, {
+        kind: 'command',
+        command: 'answer',
+        how,
+      });
+    }),
+  ];
+}
+
+/** The status stands beside the goal if there is room; if not, `actionRows` shows it. */
+function goalRows(goal: GoalView, scene: Scene, width: number): Row[] {
+  const [sign, style] = goalSigns[goal.state];
+  const rows = hanging(`${scene.theme.paint(style, sign)} `, goal.text, scene, width);
+  const last = `${rows.at(-1)?.text}   ${scene.theme.paint('dim', statusOf(goal, scene))}`;
+  return statusOf(goal, scene) !== '' && cells(last) <= width ? [...rows.slice(0, -1), { text: last }] : rows;
+}
+
+function statusOf({ comesInSeconds, detail, reason, state }: GoalView, { text: { lesson } }: Scene): string {
+  if (state === 'holding') return `${lesson.goal.holding}: ${detail}`;
+  if (state !== 'open') return lesson.goal[state];
+  if (comesInSeconds !== undefined) return lesson.comes(comesInSeconds);
+  return detail === '' || reason ? '' : `${lesson.now} ${neutralise(detail)}`;
+}
+
+/** Why the learner's fix does not count. */
+function obstacleRows({ goals, shortCut }: LessonView, scene: Scene, width: number): Row[] {
+  const reasons = new Set(goals.flatMap(({ reason }) => reason ?? []));
+  if (shortCut !== '') reasons.add(`${literal(shortCut)} ${scene.text.lesson.shortCut}`);
+  return [...reasons].flatMap((reason) => hanging(`${scene.theme.paint('bad', '✗')} `, reason, scene, width));
+}
+
+function actionRows(scene: Scene, width: number): Row[] {
+  const { following, isImprovising, lesson, screen, state, step, terminal, text, theme } = scene;
+  const words = text.prompt;
+  const { page, pages, offered } = state.reading;
+  const onEnter = (what: string) =>
+    hanging(theme.paint('key', `${words.enter} ▸ `), literal(what), scene, width, enter);
+  const advice = (markdown: string) => hanging('', markdown, scene, width);
+  const command = commandOnOffer(scene);
+  if (screen === 'sandbox') return command === undefined ? [] : commandRows(command, scene, width);
+  if (screen === 'exam') return pages.length > 1 ? onEnter(words.otherPage(state.exam.top + 1, pages.length)) : [];
+  if (screen === 'talk') return isImprovising ? advice(text.present.toScript('F9')) : [];
+  switch (step) {
+    case 'command':
+      return offered !== undefined && terminal?.editor.line !== ''
+        ? onEnter(words.runIt)
+        : commandRows(command ?? '', scene, width);
+    case 'page':
+      return onEnter(words.readOn(page + 1, pages.length));
+    case 'question':
+      return advice(words.answer(lesson?.question?.options.length ?? 0));
+    case 'task': {
+      const unseen = lesson?.goals.find(
+        (goal) => goal.state === 'open' && !goalRows(goal, scene, width).at(-1)?.text.includes(statusOf(goal, scene)),
+      );
+      return advice(unseen ? literal(statusOf(unseen, scene)) : words.yourTurn);
+    }
+    case 'finished':
+      return onEnter(following ? words.nextLesson(following.title) : words.toList);
+    case 'read':
+      return onEnter(lesson?.question?.isOpen && !isUnanswered(lesson) ? words.goOnOrChange : words.step.read);
+    default:
+      return step ? onEnter(words.step[step]) : [];
+  }
+}

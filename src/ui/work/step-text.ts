@@ -1,0 +1,82 @@
+/** The text of a step or of an exam's task, in pages that leave room for the picture, the shell and what is pinned. */
+
+import { mentions } from '../../lessons/terms.ts';
+import { wrap } from '../../tutor/line.ts';
+import { literal } from '../../tutor/notes.ts';
+import { rowsFrom } from '../rows.ts';
+import type { Scene } from '../scene.ts';
+import { geometryOf } from './geometry.ts';
+import { type Page, type PageSize, paginate, splitQuestion } from './pages.ts';
+import { commandRows, taskRows } from './pinned.ts';
+
+export interface StepText {
+  readonly pages: readonly Page[];
+  readonly size: PageSize;
+  /** New terms whose explanation found no room on the page. */
+  readonly unexplained: readonly string[];
+}
+
+let last: { readonly key: string; readonly theme: Scene['theme']; readonly stepText: StepText } | undefined;
+
+export function stepTextOf(scene: Scene): StepText {
+  const { lesson, state, theme } = scene;
+  const markdown = markdownOf(scene);
+  const size = pageSizeOf(scene);
+  const key = JSON.stringify([markdown, size, state.language, lesson?.newTerms]);
+  if (last?.key !== key || last.theme !== theme)
+    last = { key, theme, stepText: withTerms(paginate(markdown, size, theme), size, scene) };
+  return last.stepText;
+}
+
+/** @returns for each page, how many commands stand on it and before it */
+export function commandsByPage(scene: Scene): readonly number[] {
+  let count = 0;
+  return stepTextOf(scene).pages.map(({ commands }) => {
+    count += commands;
+    return count;
+  });
+}
+
+function markdownOf({ exam, lesson, screen, state, text }: Scene): string {
+  const task = screen === 'exam' ? exam?.tasks[state.exam.page]?.lesson : undefined;
+  if (!task) return lesson?.question ? splitQuestion(lesson.text)[0] : (lesson?.text ?? '');
+  const changes = task.changeLog.map((entry) => literal(entry[state.language])).join('  \n');
+  return `${task.texts[state.language].summary}${changes === '' ? '' : `  \n**${text.exam.lately}** ${changes}`}`;
+}
+
+function pageSizeOf(scene: Scene): PageSize {
+  const { lesson, screen, state } = scene;
+  const { isWide, mainWidth, roomForText, textWidth } = geometryOf(scene);
+  if (isWide) return { width: textWidth, rows: roomForText, lastRows: roomForText };
+  const commands = lesson?.solution.length ? [] : (lesson?.commands ?? []);
+  const action = Math.max(1, ...commands.map((command) => commandRows(command, scene, mainWidth).length));
+  // An audience reads the text first and sees the output at the next beat.
+  const [forWork, forReading] =
+    screen === 'talk' ? [0, 0] : [Math.max(3, Math.floor(state.height / 4)), Math.max(2, Math.floor(state.height / 6))];
+  const task = taskRows(scene, mainWidth).length;
+  const isWorking = lesson?.kind !== 'predict' && (lesson?.kind !== 'read' || commands.length > 0);
+  const lastRows = roomForText - action - task - (isWorking ? forWork : forReading);
+  const rows = Math.max(
+    2,
+    task === 0 || screen === 'exam' ? lastRows : roomForText - action - (commands.length > 0 ? forWork : forReading),
+    lastRows,
+  );
+  return { width: textWidth, rows, lastRows: task === 0 || screen === 'exam' ? rows : lastRows };
+}
+
+/** Explains the new terms below a text that leaves room for that. A term in bold is explained by the text itself. */
+function withTerms(
+  pages: readonly Page[],
+  size: PageSize,
+  { lesson, screen, text: { glossary }, theme }: Scene,
+): StepText {
+  const bold = lesson?.text.match(/\*\*[^*]+\*\*/g)?.join(' ') ?? '';
+  const terms =
+    screen === 'lesson' ? (lesson?.newTerms ?? []).filter((term) => !mentions(bold, glossary.nameOf(term))) : [];
+  const lines = terms.flatMap((term) => wrap(`${glossary.nameOf(term)}: ${glossary.explanations[term]}`, size.width));
+  const [only] = pages;
+  if (!only || terms.length === 0 || pages.length > 1 || only.rows.length + 1 + lines.length > size.lastRows)
+    return { pages, size, unexplained: terms.map(glossary.nameOf) };
+  const rows = [...only.rows, ...rowsFrom(['', ...lines].map((line) => theme.paint('dim', line)))];
+  return { pages: [{ ...only, rows }], size, unexplained: [] };
+}
