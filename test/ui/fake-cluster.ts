@@ -1,13 +1,10 @@
 /** A small fake cluster and lesson without a simulation, for tests of the screens. */
 import { FAULTS } from '../../src/sim/world.ts';
 import type { Hop, TrafficView } from '../../src/tutor/cluster/traffic-view.ts';
-import { createExamState } from '../../src/tutor/exam/exam-state.ts';
-import { createFind } from '../../src/tutor/find.ts';
 import { arrange } from '../../src/tutor/lessons/lesson-order.ts';
-import type { Scene } from '../../src/ui/scene.ts';
 import { createEditor } from '../../src/tutor/shell/line-editor.ts';
 import { createScrollback, print } from '../../src/tutor/shell/scrollback.ts';
-import type { UiState } from '../../src/tutor/state.ts';
+import { createState, type TutorState } from '../../src/tutor/state.ts';
 import { type Language, textFor } from '../../src/tutor/text/language.ts';
 import type {
   ClusterProvider,
@@ -23,8 +20,7 @@ import type {
   WhyLineView,
   XRayView,
 } from '../../src/tutor/view.ts';
-import { createXRayPlace } from '../../src/tutor/xray/place.ts';
-import { offerFromStart } from '../../src/ui/command-offer.ts';
+import type { Scene } from '../../src/ui/scene.ts';
 import { createTheme } from '../../src/ui/theme.ts';
 
 const part = (host: string, name: string, state: string, health: Health = 'good') => ({
@@ -325,6 +321,7 @@ export const fakeLessons: readonly LessonSummary[] = [
     level: 1,
     minutes: 5,
     title: 'A first look inside',
+    subject: 'The parts of a cluster',
     summary: 'Meet every part of a cluster and see who talks to whom.',
     standing: 'solved',
     certs: ['CKA/services'],
@@ -339,6 +336,7 @@ export const fakeLessons: readonly LessonSummary[] = [
     level: 2,
     minutes: 8,
     title: 'Losing the leader, then the quorum',
+    subject: 'etcd: quorum',
     summary: 'Three members agree by majority. Take the leader away, then one more.',
     standing: 'started',
     certs: ['CKA/services'],
@@ -353,6 +351,7 @@ export const fakeLessons: readonly LessonSummary[] = [
     level: 1,
     minutes: 6,
     title: 'A Service that leads nowhere',
+    subject: 'Services: selectors',
     summary: 'Everything runs and nothing answers.',
     standing: 'new',
     certs: ['CKA/services'],
@@ -366,6 +365,7 @@ export const fakeLessons: readonly LessonSummary[] = [
 export const fakeLesson: LessonView = {
   id: 'service-selector-mismatch',
   title: 'A Service that leads nowhere',
+  subject: 'Services: selectors',
   stepIndex: 2,
   stepCount: 4,
   kind: 'do',
@@ -389,6 +389,12 @@ export const fakeLesson: LessonView = {
   isStepDone: false,
   isSolved: false,
   isFinished: false,
+  keep: 'A Service finds its pods by their labels.',
+  hasMore: false,
+  allGoals: ['The client pod reaches http://web with status 200', 'It holds for 10 seconds'],
+  taskStep: 2,
+  stepAfterRepair: undefined,
+  picture: undefined,
 };
 
 export const fakeQuestion: LessonView = {
@@ -456,7 +462,10 @@ function fakeRun(): LessonRun {
     hint: () => {},
     nameCause: () => {},
     peek: () => {},
-    autoplay: { answer: 2, commands: ['kubectl label pod web app=web'] },
+    showMore: () => {},
+    component: () => 'cp-1/etcd',
+    cure: async () => undefined,
+    autoplay: { answer: 'selector', commands: ['kubectl label pod web app=web'] },
     arrival: 'new',
     typedBefore: [],
     saveProblem: undefined,
@@ -469,62 +478,36 @@ function fakeRun(): LessonRun {
   };
 }
 
-export function fakeState(changes: Partial<UiState> = {}): UiState {
+/** The first screen, unless `scene` names another one or an overlay. */
+export function fakeScene(changes: Partial<TutorState> = {}, scene: Partial<Scene> = {}): Scene {
+  const state: TutorState = {
+    ...createState('en'),
+    why: { name: '', lines: fakeWhy, row: 2 },
+    menu: { kind: 'faults', path: [], row: 2 },
+    lesson: scene.lesson,
+    ...changes,
+  };
   const scrollback = createScrollback();
   print(
     scrollback,
     'NAME     STATUS   ROLES           AGE   VERSION\ncp-1     Ready    control-plane   42s   v1.36.2\n',
   );
+  const editor = { ...createEditor(), line: 'kubectl get nodes', cursor: 17 };
   return {
-    screen: 'home',
-    cameFrom: [],
+    screen: 'welcome',
+    step: undefined,
+    isImprovising: false,
     overlay: undefined,
-    language: 'en',
-    width: 80,
-    height: 24,
-    message: '',
-    sticky: '',
-    isPresented: false,
-    stage: { pane: 'lesson', votes: {}, answer: undefined, cover: undefined },
-    asking: undefined,
-    wasAsking: undefined,
-    homeRow: 0,
-    arrangement: 'start',
-    focus: 'lesson',
-    areLettersKeys: false,
-    isZoomed: false,
-    scroll: { lesson: 0, trace: undefined, drawn: { lessonTop: 0, traceRows: 1 } },
-    partId: '',
-    find: createFind(),
-    xray: createXRayPlace(),
-    closeUp: '',
-    isLarge: false,
-    terminal: {
-      scrollback,
-      editor: { ...createEditor(), line: 'kubectl get nodes', cursor: 17 },
-      prompt: 'laptop:~$ ',
-      isBusy: false,
-      longestOutput: 0,
-    },
-    commandOffer: offerFromStart(createEditor()),
-    timeline: { spanUs: undefined, isComparing: false, wasRunning: false },
-    why: { name: '', lines: fakeWhy, row: 2 },
-    exam: createExamState(),
-    menu: { kind: 'faults', path: [], row: 2 },
-    ...changes,
-  };
-}
-
-export function fakeScene(changes: Partial<UiState> = {}, scene: Partial<Scene> = {}): Scene {
-  const state = fakeState(changes);
-  return {
+    window: undefined,
+    isLoading: false,
     state,
     theme: createTheme({ hasColour: false, isAscii: false }),
     text: textFor(state.language),
     cluster: fakeProvider(),
     lessons: arrange(fakeLessons, 'start', textFor(state.language)),
     allLessons: fakeLessons,
-    lesson: undefined,
+    lesson: state.lesson,
+    terminal: { scrollback, editor, prompt: 'laptop:~$ ', isBusy: false },
     progressPath: '/home/you/.local/state/k8s-descompuesto',
     savedMoments: () => [],
     ...scene,

@@ -7,11 +7,11 @@ import { fakeLessonProvider, fakeProvider } from './fake-cluster.ts';
 export async function run(): Promise<void> {
   await startTutor({
     platform: createNodePlatform(process.env),
+    theme: createTheme({ hasColour: decideColour(process.env, true), isAscii: decideAscii(process.env) }),
     hasAlternateScreen: true,
     first: () => [],
     setUp: async () => ({
       platform: createNodePlatform(process.env),
-      theme: createTheme({ hasColour: decideColour(process.env, true), isAscii: decideAscii(process.env) }),
       language: process.env['K8SD_LANG'] === 'es' ? 'es' : 'en',
       lessons: fakeLessonProvider(),
       openCluster: fakeProvider,
