@@ -11,6 +11,7 @@ export const SAMPLING_FILES = [
   'released/commands',
   'ui/screens',
   'lessons/proofs',
+  'pictures/lessons',
 ].map(pathOf);
 
 /** CI runs every second one of these, and the others for the next commit, to stay below 30 minutes. Neighbours take about the same time. */
@@ -66,6 +67,7 @@ export const SLOW_FILES = [
   'ui/taps',
   'why/everyday',
   'why/why',
+  'pictures/routines',
   'e2e/monkey',
   'e2e/sandbox',
   'e2e/verdicts',
