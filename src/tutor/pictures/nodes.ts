@@ -83,8 +83,12 @@ export function placementChain(sight: Sight, podsBox: Box, { pods }: PodGroup): 
 }
 
 const resources = [
-  { name: 'cpu', format: (millis: number) => `${Math.floor(millis / 100) / 10} CPU` },
-  { name: 'memory', format: (bytes: number) => `${Math.floor((bytes * 10) / 2 ** 30) / 10}Gi` },
+  { name: 'cpu', format: (millis: number) => `${millis < 1_000 ? `${millis}m` : Math.floor(millis / 100) / 10} CPU` },
+  {
+    name: 'memory',
+    format: (bytes: number) =>
+      bytes < 2 ** 30 ? `${Math.floor(bytes / 2 ** 20)}Mi` : `${Math.floor((bytes * 10) / 2 ** 30) / 10}Gi`,
+  },
 ];
 
 /** The first of the scheduler's filters for cordons, taints, labels and room that rejects the node. */
