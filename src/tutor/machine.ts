@@ -126,7 +126,10 @@ const takeLesson = change<'lesson.change'>((draft, { lesson, pages }) => {
     lesson?.kind === 'do' &&
     (lesson.solution.length !== before?.solution.length || (lesson.isStepDone && !before.isStepDone));
   const last = pages.length - 1;
-  draft.reading.page = isOtherStep ? 0 : isDecided ? last : Math.min(draft.reading.page, last);
+  // Whoever has reached the question keeps it when the terminal shrinks.
+  const wasAtEnd =
+    before?.text === lesson?.text && isLastPage(draft) && lesson?.kind !== 'read' && lesson?.kind !== 'debrief';
+  draft.reading.page = isOtherStep ? 0 : isDecided || wasAtEnd ? last : Math.min(draft.reading.page, last);
   draft.reading.pages = [...pages];
   draft.lesson = castDraft(lesson);
 });

@@ -1,5 +1,6 @@
 /** The text of a step or of an exam's task, in pages that leave room for the picture, the shell and what is pinned. */
 
+import { withoutCommands } from '../../lessons/commands-in.ts';
 import { mentions } from '../../lessons/terms.ts';
 import { wrap } from '../../tutor/line.ts';
 import { literal } from '../../tutor/notes.ts';
@@ -70,9 +71,11 @@ function withTerms(
   size: PageSize,
   { lesson, screen, text: { glossary }, theme }: Scene,
 ): StepText {
-  const bold = lesson?.text.match(/\*\*[^*]+\*\*/g)?.join(' ') ?? '';
-  const terms =
-    screen === 'lesson' ? (lesson?.newTerms ?? []).filter((term) => !mentions(bold, glossary.nameOf(term))) : [];
+  const prose = withoutCommands(lesson?.text ?? '');
+  const bold = prose.match(/\*\*[^*]+\*\*/g)?.join(' ') ?? '';
+  const isUnexplained = (term: string) =>
+    mentions(prose, glossary.nameOf(term)) && !mentions(bold, glossary.nameOf(term));
+  const terms = screen === 'lesson' ? (lesson?.newTerms ?? []).filter(isUnexplained) : [];
   const lines = terms.flatMap((term) => wrap(`${glossary.nameOf(term)}: ${glossary.explanations[term]}`, size.width));
   const [only] = pages;
   if (!only || terms.length === 0 || pages.length > 1 || only.rows.length + 1 + lines.length > size.lastRows)
