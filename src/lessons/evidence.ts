@@ -3,6 +3,8 @@ import type { Lesson } from './lesson.ts';
 
 const longestLine = 2_000;
 const excerptLength = 100;
+/** An excerpt begins at most this far before the text, so that a narrow screen still shows the text. */
+const leadLength = 36;
 
 /** The recorded evidence as plain data: expected text → the line that contained it. */
 export interface SavedEvidence {
@@ -120,19 +122,34 @@ function createMemory(texts: readonly string[], kept: Readonly<Record<string, st
 
 /**
  * Finds a text in a line, treating any run of spaces as one, because column widths differ between clusters.
- * @returns the line, shortened around the text if very long; undefined if the text is not in it
+ * @returns the line, shortened to whole clauses around the text if very long; undefined if the text is not in it
  */
 function excerptWith(line: string, text: string): string | undefined {
   const [whole, wanted] = [oneBlank(line), oneBlank(text)];
   const at = whole.indexOf(wanted);
   if (at < 0 || whole.length <= excerptLength) return at < 0 ? undefined : whole;
-  const around = Math.max(0, Math.floor((excerptLength - wanted.length) / 2));
-  const firstBlank = whole.indexOf(' ', at - around);
-  const start = at <= around ? 0 : firstBlank < 0 ? at : firstBlank + 1;
-  const lastBlank = whole.lastIndexOf(' ', at + wanted.length + around);
-  const end = lastBlank > at + wanted.length ? lastBlank : at + wanted.length;
-  const from = Math.min(start, at);
-  return `${from > 0 ? '… ' : ''}${whole.slice(from, end)}${end < whole.length ? ' …' : ''}`;
+  const end = endOfClause(whole, at + wanted.length, at + excerptLength);
+  const start = startOfClause(whole, at, end - excerptLength);
+  return `${start > 0 ? '… ' : ''}${whole.slice(start, end)}${end < whole.length ? ' …' : ''}`;
+}
+
+/** A clause ends at a punctuation mark before a space, or with the line. */
+const clauseEnd = /[.,:;"](?= |$)|\S$/g;
+
+function clauseEnds(line: string): number[] {
+  return Array.from(line.matchAll(clauseEnd), ({ index }) => index + 1);
+}
+
+/** @returns the end of the last clause that fits, because a message's key word tends to come last; `from` if none does */
+function endOfClause(line: string, from: number, limit: number): number {
+  return clauseEnds(line).findLast((end) => end >= from && end <= limit) ?? from;
+}
+
+/** @returns the start of the clause around `at` if it is near and fits; else that of the word, if it fits */
+function startOfClause(line: string, at: number, limit: number): number {
+  const clause = (clauseEnds(line).findLast((end) => end < at) ?? -1) + 1;
+  const word = line.lastIndexOf(' ', at) + 1;
+  return [clause, word].find((start) => start >= Math.max(limit, at - leadLength)) ?? at;
 }
 
 export function oneBlank(text: string): string {

@@ -367,18 +367,25 @@ async function canI(gateway: Gateway, asked: Access): Promise<boolean | undefine
 
 /** The request that asks the API server whether it would allow something. */
 export function accessReview(asked: Access): HttpRequest {
-  const [path = '', group = ''] = asked.resource.split('.');
+  const [path = '', ...domain] = asked.resource.split('.');
+  const group = domain.join('.');
   const [resource = '', subresource = ''] = path.split('/');
-  const groups = asked.as.startsWith('system:serviceaccount:')
-    ? ['system:serviceaccounts', `system:serviceaccounts:${asked.as.split(':')[2]}`, 'system:authenticated']
-    : ['system:authenticated'];
   const spec = {
     user: asked.as,
-    groups,
+    groups: [...groupsOf(asked.as), 'system:authenticated'],
     resourceAttributes: { verb: asked.verb, resource, subresource, group, namespace: asked.namespace },
   };
   const body = { apiVersion: 'authorization.k8s.io/v1', kind: 'SubjectAccessReview', metadata: { name: '' }, spec };
   return { method: 'POST', path: '/apis/authorization.k8s.io/v1/subjectaccessreviews', body };
+}
+
+/** The groups that authentication adds for a ServiceAccount, and for a bootstrap token of kubeadm. */
+function groupsOf(user: string): readonly string[] {
+  if (user.startsWith('system:bootstrap:'))
+    return ['system:bootstrappers', 'system:bootstrappers:kubeadm:default-node-token'];
+  return user.startsWith('system:serviceaccount:')
+    ? ['system:serviceaccounts', `system:serviceaccounts:${user.split(':')[2]}`]
+    : [];
 }
 
 /** Creates and deletes a ConfigMap. */

@@ -46,7 +46,7 @@ function isOutdated({ goals, until, when }: Hint, situation: Situation): boolean
   return (
     goals?.every(situation.isMet) === true ||
     (until !== undefined && allHold(until, situation)) ||
-    when.some((condition) => condition.kind === 'goal' && !condition.met && situation.isMet(condition.goal))
+    when.some((condition) => 'met' in condition && !holds(condition, situation))
   );
 }
 

@@ -2,7 +2,19 @@
 import { clock, timelineEntry } from './fault-shapes.ts';
 import { MODES, TRACKS } from './lesson.ts';
 import { conditions, forbidden, goal, hint, weakFix } from './predicate-shapes.ts';
-import { choice, fields, flag, type JsonSchema, list, named, number, optional, seconds, text } from './shape.ts';
+import {
+  choice,
+  fields,
+  flag,
+  type JsonSchema,
+  list,
+  named,
+  number,
+  optional,
+  seconds,
+  text,
+  turned,
+} from './shape.ts';
 
 const commands = list('Commands, as a learner types them', text('A command'), 1);
 
@@ -18,7 +30,16 @@ const question = fields('A question; with evidence it is a hypothesis, without i
     'What commands print when one can see how a prediction went; the verdict waits for one of these',
     text('Plain text of a line'),
   ),
-  testedBy: optional(conditions('A prediction about a repair gets a verdict only if all of this is so afterwards')),
+  testedBy: optional(
+    turned(
+      list(
+        'A prediction about a repair gets a verdict only if all of this is so afterwards',
+        conditions('A condition'),
+        1,
+      ),
+      (all) => all.flat(),
+    ),
+  ),
   also: list(
     'Other options that are right for whoever has already seen more',
     fields('An option', {

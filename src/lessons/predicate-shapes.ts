@@ -242,9 +242,12 @@ export const hint: Shape<Hint> = turned(
 );
 
 const weakWhen = turned(
-  fields('Is so once it was fixed this way', { ...situation, canI: optional(fields('Somebody may do this', access)) }),
+  fields('Is so once it was fixed this way', {
+    ...situation,
+    canI: optional(fields('Somebody may do this; with met: false, may not', access)),
+  }),
   ({ canI, ...rest }, place): WeakCondition[] =>
-    canI ? [{ kind: 'tried', predicate: { kind: 'canI', ...canI, allowed: true } }] : conditionsOf(rest, place),
+    canI ? [{ kind: 'tried', predicate: { kind: 'canI', ...canI, allowed: rest.met } }] : conditionsOf(rest, place),
 );
 
 export const weakFix: Shape<WeakFix> = turned(

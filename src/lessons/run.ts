@@ -85,6 +85,8 @@ export interface Run {
   hasRun(line: string): boolean;
   /** True if all these conditions hold now. */
   holds(conditions: readonly HintCondition[]): boolean;
+  /** True if the learner has changed more than the steps before the task told them to. */
+  hasOwnChange(): boolean;
   /** Records that `why` named this cause, which counts as help. */
   nameCause(cause: string): void;
   /** Replaces the lesson after the author changed it, keeping step and cluster. */
@@ -137,7 +139,11 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     },
   };
   const prepared = { ...entered, shell };
-  let observed = { atUs: Number.NEGATIVE_INFINITY, changedAtUs: Number.NEGATIVE_INFINITY };
+  let observed = {
+    atUs: Number.NEGATIVE_INFINITY,
+    changedAtUs: Number.NEGATIVE_INFINITY,
+    isGraded: (kept?.state.solved.length ?? 0) > 0,
+  };
   let requestedAtUs: number | undefined;
   /** Numbers of the last observation that began and of the last one that was applied; requests make them overlap. */
   const observations = { begun: 0, applied: 0 };
@@ -194,6 +200,16 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     });
   };
 
+  /** Goals that send requests were not watched until now, so nobody knows how long they have held. */
+  const beginGrading = () => {
+    requestedAtUs = undefined;
+    set((draft) => {
+      for (const [id, goal] of Object.entries(state.goals))
+        if (goal.since !== undefined && sendsRequests(lesson, id))
+          draft.goals[id] = { ...goal, since: world.now, met: false };
+    });
+  };
+
   /** Whether it is time for the checks that cost a copy of the cluster. */
   const mayRequest = (now: number) => {
     if (requestedAtUs === undefined) return true;
@@ -211,7 +227,9 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     set((draft) => {
       for (const [id, finding] of findings) {
         const before = state.goals[id] ?? unseen;
-        const goal = updatedGoal(before, finding, now, lesson.goals[id]?.stableForSeconds ?? 0);
+        // A broken cluster may meet a predicate for a moment; a reason is about the learner's fix.
+        const reason = activity.hasOwnChange() ? finding.reason : undefined;
+        const goal = updatedGoal(before, { ...finding, reason }, now, lesson.goals[id]?.stableForSeconds ?? 0);
         if (goal !== before) draft.goals[id] = goal;
       }
       if (!isComplete || !isGraded() || draft.shortCut !== undefined) return;
@@ -226,10 +244,8 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
   /** Updates what follows from the goals: remarks, and which predictions can still be judged. */
   const conclude = (weak: readonly string[]) => {
     const isSolved = run.isSolved();
-    const isRepaired =
-      activity.hasOwnChange() &&
-      (isSolved ||
-        Object.values(state.goals).some((goal) => goal.wasOpen && (goal.since ?? goal.reason) !== undefined));
+    const holds = ({ since, reason }: GoalState) => since !== undefined || reason !== undefined;
+    const isRepaired = activity.hasOwnChange() && (isSolved || Object.values(state.goals).every(holds));
     const awaited = awaitedPredictions(run);
     const lists = {
       weak,
@@ -295,6 +311,10 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     shown: ({ shownBy }) => witness.shown(shownBy),
     hasRun: (line) => witness.hasRun(line),
     holds: (conditions) => allHold(conditions, situation()),
+    hasOwnChange() {
+      noticeRewind();
+      return activity.hasOwnChange();
+    },
     nameCause(cause) {
       if (run.isSolved()) return;
       set((draft) => {
@@ -312,8 +332,9 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     async observe() {
       const before = run.state;
       const [now, changedAtUs] = [world.now, activity.changedAtUs()];
-      if (now - observed.atUs < SECOND && changedAtUs === observed.changedAtUs) return false;
-      observed = { atUs: now, changedAtUs };
+      if (isGraded() && !observed.isGraded) beginGrading();
+      else if (now - observed.atUs < SECOND && changedAtUs === observed.changedAtUs) return false;
+      observed = { atUs: now, changedAtUs, isGraded: isGraded() };
       const number = ++observations.begun;
       const isOutdated = () => {
         noticeRewind();
@@ -416,7 +437,7 @@ function isFromText({ steps, texts }: Lesson, line: string): boolean {
   return shown.some((command) => oneBlank(command) === oneBlank(line));
 }
 
-/** Older files have only the shell's history. */
+/** Older files have only the shell's history, in which any command may have changed something. */
 function activityIn(typed: readonly string[]): KeptActivity {
-  return { commands: typed.map((line) => ({ line, inputs: 0 })) };
+  return { commands: typed.map((line) => ({ line, inputs: 0 })), ownChange: typed.length > 0 ? 0 : undefined };
 }

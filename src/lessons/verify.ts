@@ -7,6 +7,7 @@ import type { Gateway } from '../shell/gateway.ts';
 import type { World } from '../sim/world.ts';
 import { commandsIn } from './commands-in.ts';
 import { isCreated } from './created.ts';
+import { cureProblem } from './cure.ts';
 import { commandsAt, readingSeconds } from './demonstration.ts';
 import { createEvidenceRecorder } from './evidence.ts';
 import { checkGoal } from './goal-check.ts';
@@ -110,6 +111,10 @@ export async function runTrial({ lesson, seed, withTexts }: Trial, files?: Files
       met && cut === undefined,
       met ? (cut ?? '') : `${await unmet(prepared, lesson)}; ${output}`,
     );
+    if (met && index === 0 && LANGUAGES.some((lang) => commandsIn(lesson.texts[lang].success).length > 0)) {
+      const problem = await cureProblem(lesson, start.world, prepared.world);
+      say('the command of success shows the repair', problem === undefined, problem);
+    }
     if (!met || lesson.weak.length === 0) continue;
     const left = await leftBehind(prepared, lesson, script);
     say(`solution ${index + 1} needs no remark`, left.length === 0, left.join(', '));

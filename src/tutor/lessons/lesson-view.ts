@@ -136,7 +136,8 @@ function optionOf({ lesson }: Run, stepId: string, option: string, language: Lan
   return lesson.texts[language].options[`${stepId}/${option}`] ?? option;
 }
 
-function goalOf({ lesson, prepared, state }: Run, id: string, language: Language): GoalView {
+function goalOf(run: Run, id: string, language: Language): GoalView {
+  const { lesson, prepared, state } = run;
   const { goals, weak } = lesson.texts[language];
   const text = goals[id] ?? id;
   const goal = state.goals[id];
@@ -154,6 +155,8 @@ function goalOf({ lesson, prepared, state }: Run, id: string, language: Language
   const isCondition = !goal.wasOpen && !state.solved.includes(id);
   if (isCondition && together.some((other) => state.goals[other]?.wasOpen)) return { text, state: 'kept', detail: '' };
   if (goal.met) return { text, state: 'met', detail: '' };
+  // A fault that comes and goes meets a goal for a while; waiting does not repair it.
+  if (!run.hasOwnChange()) return { text, state: 'open', detail: '' };
   const wantedUs = (lesson.goals[id]?.stableForSeconds ?? 0) * microsecondsPerSecond;
   const leftSeconds = Math.max(0, Math.ceil((wantedUs - (prepared.world.now - goal.since)) / microsecondsPerSecond));
   return { text, state: 'holding', detail: `${leftSeconds} s` };
