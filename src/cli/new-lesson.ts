@@ -50,6 +50,7 @@ world:
   manifests: [web.yaml]   # applied before the lesson starts
   timeline:               # ✎ what breaks: a command, or a fault (fault: pause, …)
     - { at: 5s, run: "kubectl patch service web -p '{\\"spec\\":{\\"selector\\":{\\"app\\":\\"wbe\\"}}}'" }
+picture: [pod/client, service/web]   # ✎ what is drawn; without it, that follows from the goals
 changeLog:                # ✎ recent changes, as an on-call engineer would be told: true, but not the answer
   - { en: "11:30 service manifests cleaned up", es: "11:30 limpieza en los manifiestos de los Services" }
 steps:
@@ -61,15 +62,16 @@ steps:
 goals:                    # ✎ the outcome, never the command: any fix that works counts
   reachable: { reach: { from: pod/client, to: "http://web/", status: 200 }, stableFor: 5s }
 forbid: [{ deleted: service/web }]
-hints:                    # ✎ where to look, which part, which field; the tutor offers the solution after the last one
+hints:                    # ✎ where to look, which part, which field; goals: not given while these hold
   - { when: { run: "rollout restart" }, say: restarted }   # shown after this command
   - { say: where }
-  - { say: field }
+  - { say: field, goals: [reachable] }
 solutions:                # ✎ at least two, where two exist
   - ["kubectl get service web -o wide", "kubectl set selector service web app=web"]
   - ["kubectl patch service web -p '{\\"spec\\":{\\"selector\\":{\\"app\\":\\"web\\"}}}'"]
-weak:                     # ✎ fixes that work but leave a problem: they count, and the remark is shown
+weak:                     # ✎ fixes that work but leave a problem: the remark is shown
   - say: orphans
+    keepsOpen: reachable  # the goal's sentence stays false; without this line, the fix counts
     when: [{ object: { target: service/web, path: spec.selector.app, equals: wbe } }]
     run: ["kubectl label pods -l app=web app=wbe --overwrite"]
 decoys:                   # ✎ what people try first, and does not help
@@ -106,6 +108,9 @@ spec:
     'en.md': `# ✎ A title that makes people curious
 ✎ One sentence: what the learner will find out.
 
+## subject
+✎ Services and their endpoints
+
 ## look
 ✎ What somebody on call would notice first, in two sentences. Commands to look around with:
 
@@ -123,6 +128,13 @@ $ kubectl get endpointslices -l kubernetes.io/service-name=web
 
 ## fix
 ✎ What the outcome should be. Not how.
+
+## success
+✎ One sentence to keep, and the command that failed before.
+
+\`\`\`sh
+$ kubectl exec client -- wget -q -T 2 -O - http://web/
+\`\`\`
 
 ## debrief
 **Why.** ✎ The cause, in a sentence or two.
@@ -146,10 +158,13 @@ You restarted the pods. The new ones wear the same labels: does the Service find
 ✎ It answers. But these pods belong to no Deployment any more: when they die, nobody replaces them.
 
 ## goal reachable
-The Service answers.
+The Service answers, from the pods of the Deployment.
 `,
     'es.md': `# ✎ Un título que dé curiosidad
 ✎ Una frase: qué va a descubrir quien aprende.
+
+## subject
+✎ Services y sus endpoints
 
 ## look
 ✎ Lo primero que notaría alguien de guardia, en dos frases. Comandos para mirar alrededor:
@@ -168,6 +183,13 @@ $ kubectl get endpointslices -l kubernetes.io/service-name=web
 
 ## fix
 ✎ Cómo debe quedar. No cómo se hace.
+
+## success
+✎ Una frase para recordar, y el comando que antes fallaba.
+
+\`\`\`sh
+$ kubectl exec client -- wget -q -T 2 -O - http://web/
+\`\`\`
 
 ## debrief
 **Por qué.** ✎ La causa, en una o dos frases.
@@ -191,7 +213,7 @@ Reiniciaste los pods. Los nuevos llevan las mismas etiquetas: ¿los encuentra el
 ✎ Responde. Pero esos pods ya no pertenecen a ningún Deployment: si mueren, nadie los reemplaza.
 
 ## goal reachable
-El Service responde.
+El Service responde, desde los pods del Deployment.
 `,
   };
 }

@@ -28,8 +28,15 @@ test('a very long line is shortened around the text', () => {
   const words = 'one two three four five six seven eight nine ten eleven twelve ';
   witness.hear(`${words}0/4 nodes are available: 3 Insufficient cpu. ${words}\n`);
   const seen = witness.seen(['Insufficient cpu']) ?? '';
-  expect(seen).toMatch(/^… .*nodes are available: 3 Insufficient cpu\. one .* …$/);
+  expect(seen).toMatch(/^… 3 Insufficient cpu\. one .* twelve$/);
   expect(seen.length).toBeLessThan(110);
+});
+
+test('a message is not cut before its last word', () => {
+  const witness = createEvidenceRecorder(lessonAsking('KubeletNotReady'));
+  const time = 'Thu, 01 Jan 2026 18:50:21 +0000';
+  witness.hear(`Ready False ${time} ${time} KubeletNotReady container runtime is down\n`);
+  expect(witness.seen(['KubeletNotReady'])).toMatch(/KubeletNotReady container runtime is down$/);
 });
 
 test('a command that ran before a prediction must run again to show its outcome', () => {
