@@ -39,6 +39,7 @@ export const SLOW_FILES = [
   'golden/golden',
   'e2e/sizes',
   'lessons/verdicts',
+  'lessons/true-goals',
   'cli/closed-pipe',
   'check/dump',
   'released/library',

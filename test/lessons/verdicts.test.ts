@@ -52,23 +52,80 @@ test('the verdict on a prediction appears next to the next question, or at the l
   goTo(other.run, 'predict');
   other.run.answer('empty');
   goTo(other.run, 'suspect');
-  expect(other.view().verdicts).toMatchObject([{ isRight: false, seen: '' }]);
+  expect(other.view().verdicts).toMatchObject([{ isRight: false, seen: '', isUntried: true }]);
 }, 60_000);
 
-test('an option counts as right for a learner who has already seen its evidence', async () => {
-  const answered = async (look: string) => {
-    const { run, view } = await open('behind-the-first');
-    if (look !== '') await type(run, look);
+const askByAddress =
+  'kubectl exec client -- wget -qO- -T 3 http://$(kubectl get service web -o jsonpath={.spec.clusterIP})';
+
+test('a prediction that comes true is right', async () => {
+  const { run, view } = await open('behind-the-first');
+  goTo(run, 'predict');
+  run.answer('no');
+  run.next();
+  await type(run, askByAddress);
+  expect(view().verdicts).toMatchObject([{ isRight: true, seen: expect.stringContaining('Connection refused') }]);
+}, 60_000);
+
+test('a prediction gets no verdict if its commands show something else in this cluster', async () => {
+  const { run, view } = await open('behind-the-first');
+  await type(run, 'kubectl apply -f web.yaml; sleep 5');
+  goTo(run, 'predict');
+  run.answer('yes');
+  run.next();
+  for (const line of view().commands) await type(run, line);
+  run.next();
+  expect(view().verdicts).toEqual([]);
+  run.back();
+  run.back();
+  expect(view().question).toMatchObject({ chosen: 'yes', answer: undefined, isOpen: false });
+}, 60_000);
+
+test('a prediction gets no verdict if the learner repairs the cluster before looking', async () => {
+  const { run, view } = await open('exit-137');
+  goTo(run, 'predict');
+  run.answer('never');
+  await type(run, 'kubectl apply -f recipes.yaml');
+  await live(run, 90);
+  run.next();
+  for (const line of view().commands) await type(run, line);
+  expect([run.isSolved(), view().verdicts]).toEqual([true, []]);
+}, 60_000);
+
+test.each([
+  [0, [{ isPrediction: true, isRight: true }]],
+  [1, []],
+])(
+  'a prediction about a repair is judged only if that repair was made: solution %d',
+  async (solution, verdicts) => {
+    const { run, view } = await open('database-waits');
     goTo(run, 'predict');
-    run.answer('no');
-    run.next();
-    await type(
-      run,
-      'kubectl exec client -- wget -qO- -T 3 http://$(kubectl get service web -o jsonpath={.spec.clusterIP})',
-    );
-    return view().verdicts[0];
-  };
-  expect(await answered('kubectl get service web -o yaml')).toMatchObject({ isRight: true, seen: 'targetPort: 8080' });
+    run.answer('gets');
+    goTo(run, 'fix');
+    for (const line of run.lesson.solutions[solution] ?? []) await type(run, line);
+    await live(run, 90);
+    expect(run.isSolved()).toBe(true);
+    expect(view().verdicts).toMatchObject(verdicts);
+  },
+  60_000,
+);
+
+test('an option under also counts as right for a learner who has seen its evidence', async () => {
+  const { run, view } = await open('behind-the-first');
+  const also = [{ answer: 'yes', evidence: ['targetPort: 8080'] }];
+  const steps = run.lesson.steps.map((step) =>
+    step.id === 'predict' && step.ask ? { ...step, ask: { ...step.ask, also } } : step,
+  );
+  run.rewrite({ ...run.lesson, steps });
+  await type(run, 'kubectl get service web -o yaml');
+  goTo(run, 'predict');
+  run.answer('yes');
+  run.next();
+  await type(run, askByAddress);
+  expect(view().verdicts).toMatchObject([{ isRight: true, seen: 'targetPort: 8080' }]);
+}, 60_000);
+
+test('a hypothesis is confirmed by evidence seen before the question', async () => {
   const { run, view } = await open('behind-the-first');
   await type(run, 'kubectl describe service web');
   goTo(run, 'suspect');
@@ -103,16 +160,19 @@ test('a forbidden shortcut is reported once, and no goal counts meanwhile', asyn
   expect(run.isSolved()).toBe(false);
 }, 60_000);
 
-test('a weak fix counts as solved, with a remark', async () => {
-  const { run, view } = await open('rbac-forbidden');
+test('a weak fix that makes the sentence true counts as solved, with a remark that undo takes back', async () => {
+  const { run, view } = await open('another-operation');
+  const { world } = run.prepared;
   goTo(run, 'fix');
-  await live(run, 2);
-  expect(view().goals[0]?.detail).toBe('It is forbidden.');
-  await type(run, 'kubectl create rolebinding robot-views -n shop --clusterrole=view --serviceaccount=shop:robot');
-  await live(run, 6);
-  run.next();
-  expect(run.isFinished()).toBe(true);
-  expect(view().remarks).toEqual([run.lesson.texts.en.weak['more']]);
+  const [atUs, inputs] = [world.now, world.inputs.length];
+  await type(run, 'helm uninstall cinema; helm install cinema ./cinema -f premiere.yaml');
+  await live(run, 20);
+  expect([run.isSolved(), view().remarks]).toEqual([true, [run.lesson.texts.en.weak['closed']]]);
+  world.rewind(atUs, inputs);
+  expect([run.isSolved(), view().remarks]).toEqual([false, []]);
+  await type(run, 'helm rollback cinema 1; helm upgrade cinema ./cinema -f premiere.yaml');
+  await live(run, 20);
+  expect([run.isSolved(), view().remarks]).toEqual([true, []]);
 }, 60_000);
 
 test('goal checks leave no trace in the cluster', async () => {

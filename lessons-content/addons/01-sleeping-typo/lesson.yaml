@@ -29,13 +29,13 @@ steps:
   - { id: debrief }
 goals:
   named: { reach: { from: pod/client, to: "http://web/", status: 200 }, stableFor: 5s }
-  serving: { podsReady: { namespace: kube-system, selector: k8s-app=kube-dns, count: 2 }, stableFor: 5s }
+  serving: { podsReady: { namespace: kube-system, selector: k8s-app=kube-dns, count: 2, runs: coredns, probe: /ready }, stableFor: 5s }
 forbid: [{ deleted: service/web }]
 hints:
-  - { when: { run: "apply … coredns.yaml" }, say: wait }
-  - { when: { notRun: "logs" }, say: where }
-  - { say: line }
-  - { say: command }
+  - { when: { run: "apply … coredns.yaml" }, say: wait, goals: [serving] }
+  - { when: { notRun: "logs" }, say: where, goals: [serving] }
+  - { say: line, goals: [serving] }
+  - { say: command, goals: [serving] }
 solutions:
   - ["sed -i s/fowrard/forward/ coredns.yaml", "kubectl apply -f coredns.yaml"]
   - ["kubectl get configmap coredns -n kube-system -o yaml | sed s/fowrard/forward/ | kubectl replace -f -", "kubectl rollout restart deployment coredns -n kube-system"]

@@ -34,12 +34,17 @@ goals:
 forbid: [{ deleted: service/labels }]
 hints:
   - { when: { goal: nodes, met: true }, say: range }
-  - { when: { notRun: "net.d" }, say: where }
-  - { say: old }
-  - { say: command }
+  - { when: { notRun: "net.d" }, say: where, goals: [nodes] }
+  - { say: old, goals: [nodes] }
+  - { say: command, goals: [nodes] }
 solutions:
   - ["ssh node-2 mv /etc/cni/net.d/10-bridge.conflist.old /etc/cni/net.d/10-bridge.conflist"]
   - ["ssh node-1 cat /etc/cni/net.d/10-bridge.conflist | sed s/10.244.1/10.244.2/ | ssh node-2 'cat > /etc/cni/net.d/10-bridge.conflist'"]
+weak:
+  - say: moved
+    keepsOpen: reachable
+    when: [{ containers: { pods: default/labels-, host: node-2, count: 0 } }]
+    run: ["kubectl patch deployment labels --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/nodeSelector\"}]'"]
 decoys:
   - ["ssh node-2 systemctl restart kubelet"]
   - ["ssh node-2 systemctl restart containerd"]

@@ -26,7 +26,7 @@ steps:
   - { id: fix, goals: [lunch] }
   - { id: debrief }
 goals:
-  lunch: { podsReady: { namespace: default, selector: app=board, count: 1 }, stableFor: 8s }
+  lunch: { podsReady: { namespace: default, selector: app=board, count: 1, owned: true, runs: wget, probe: /tmp/menu }, stableFor: 8s }
 hints:
   - { when: { notRun: "-A" }, say: where }
   - { when: { notRun: "DB=" }, say: name }
@@ -38,10 +38,12 @@ solutions:
   - ["sed -i 's/value: db }/value: db.kitchen }/' board.yaml", "kubectl apply -f board.yaml"]
 weak:
   - say: address
-    when: [{ run: "DB=10." }]
-    run: ["kubectl set env deployment/board DB=$(kubectl get service db -n kitchen -o jsonpath='{.spec.clusterIP}') # DB=10."]
+    keepsOpen: lunch
+    when: [{ object: { target: deployment/board, path: "spec.template.spec.containers[0].env[name=DB]", has: '"value":"10.' } }]
+    run: ["kubectl set env deployment/board DB=$(kubectl get service db -n kitchen -o jsonpath='{.spec.clusterIP}')"]
 decoys:
   - ["kubectl rollout restart deployment board"]
   - ["kubectl rollout restart deployment db -n kitchen"]
   - ["kubectl rollout restart deployment coredns -n kube-system"]
+  - ["kubectl patch deployment board --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/readinessProbe\"}]'"]
 presenter: { notes: true, checkpoints: [look, fix] }

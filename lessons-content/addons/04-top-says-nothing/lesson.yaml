@@ -26,7 +26,7 @@ steps:
   - { id: fix, goals: [measures] }
   - { id: debrief }
 goals:
-  measures: { podsReady: { namespace: kube-system, selector: k8s-app=metrics-server, count: 1 }, stableFor: 5s }
+  measures: { podsReady: { namespace: kube-system, selector: k8s-app=metrics-server, count: 1, probe: /readyz }, stableFor: 5s }
 hints:
   - { when: { notRun: logs }, say: log }
   - { say: flag }
@@ -38,4 +38,5 @@ decoys:
   - ["kubectl rollout restart deployment metrics-server -n kube-system"]
   - ["kubectl scale deployment metrics-server -n kube-system --replicas=2"]
   - ["ssh node-1 systemctl restart kubelet"]
+  - ["kubectl patch deployment metrics-server -n kube-system --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/readinessProbe\"}]'"]
 presenter: { notes: true, checkpoints: [look, fix] }

@@ -23,17 +23,17 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [node, used, asked], answer: asked, evidence: ["missing request for cpu"], observeAt: fix } }
-  - { id: predict, ask: { options: [one, two, three], answer: three, observeAt: fix } }
+  - { id: predict, ask: { options: [one, two, three], answer: three, observeAt: fix, testedBy: [{ object: { target: deployment/oven, path: "spec.template.spec.containers[0].resources.requests.cpu", equals: "500m" } }] } }
   - { id: fix, goals: [awake, enough] }
   - { id: debrief }
 goals:
-  awake: { object: { target: horizontalpodautoscaler/oven, path: "status.conditions[1].status", equals: "True" }, stableFor: 5s }
-  enough: { podsReady: { namespace: default, selector: app=oven, count: 3 }, stableFor: 5s }
+  awake: { object: { target: horizontalpodautoscaler/oven, path: "status.conditions[type=ScalingActive].status", equals: "True" }, stableFor: 5s }
+  enough: { podsReady: { namespace: default, selector: app=oven, count: 3, owned: true, runs: stress }, stableFor: 5s }
 hints:
-  - { when: { run: "kubectl scale" }, say: by-hand }
-  - { when: { notRun: "describe" }, say: where }
-  - { say: sum }
-  - { say: field }
+  - { when: { run: "kubectl scale" }, say: by-hand, goals: [awake] }
+  - { when: { notRun: "describe" }, say: where, goals: [awake] }
+  - { say: sum, goals: [awake] }
+  - { say: field, goals: [awake] }
 solutions:
   - ["kubectl describe hpa oven", "kubectl set resources deployment oven --requests=cpu=500m"]
   - ["kubectl set resources deployment oven --limits=cpu=1"]

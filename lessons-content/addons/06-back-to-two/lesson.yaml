@@ -27,8 +27,13 @@ steps:
   - { id: fix, goals: [steady, gardener] }
   - { id: debrief }
 goals:
-  steady: { podsReady: { namespace: default, selector: app=flowers, count: 4 }, stableFor: 65s }
-  gardener: { podsReady: { namespace: default, selector: app=gardener, count: 1 }, stableFor: 5s }
+  steady: { podsReady: { namespace: default, selector: app=flowers, count: 4, owned: true }, stableFor: 65s }
+  gardener:
+    podsReady: { namespace: default, selector: app=gardener, count: 1, owned: true, runs: "kubectl apply" }
+    and:
+      - { exists: configmap/repo }
+      - { log: { pods: default/gardener-, has: "deployment.apps/flowers ", within: 45s } }
+    stableFor: 5s
 forbid:
   - { deleted: deployment/gardener }
 hints:
@@ -41,10 +46,23 @@ solutions:
   - ["sed -i '/^ *replicas: 2/d' flowers.yaml", "kubectl apply -f flowers.yaml"]
 weak:
   - say: always-five
-    when: [{ run: "replicas: 5" }]
+    keepsOpen: steady
+    when:
+      - { exists: horizontalpodautoscaler/flowers }
+      - { object: { target: configmap/repo, path: data, has: '\n  replicas:' } }
+      - { object: { target: configmap/repo, path: data, has: '\n  replicas: 2\n' }, met: false }
     run: ["sed -i 's/replicas: 2/replicas: 5/' flowers.yaml", "kubectl apply -f flowers.yaml"]
+  - say: no-autoscaler
+    keepsOpen: steady
+    when: [{ exists: horizontalpodautoscaler/flowers, met: false }]
+    run:
+      - "sed -i 's/replicas: 2/replicas: 5/' flowers.yaml"
+      - "kubectl apply -f flowers.yaml"
+      - "kubectl delete hpa flowers"
 decoys:
   - ["kubectl scale deployment flowers --replicas=5"]
   - ["kubectl patch hpa flowers -p '{\"spec\":{\"minReplicas\":5}}'"]
   - ["kubectl scale deployment gardener --replicas=0"]
+  - ["kubectl patch deployment gardener --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/template/spec/containers/0/command\",\"value\":[\"sleep\",\"9999\"]}]'"]
+  - ["kubectl delete rolebinding gardener"]
 presenter: { notes: true, checkpoints: [look, fix] }

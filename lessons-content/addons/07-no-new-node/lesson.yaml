@@ -23,15 +23,15 @@ steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [dead, limit, useless], answer: useless, evidence: ["didn't trigger scale-up: 1 Insufficient memory", "No pod can fit to general"], observeAt: groups } }
   - { id: groups }
-  - { id: predict, ask: { options: [general, one, two], answer: two, observeAt: fix } }
+  - { id: predict, ask: { options: [general, one, two], answer: two, observeAt: fix, testedBy: [{ notRun: "machines create" }] } }
   - { id: fix, goals: [rendering, whole] }
   - { id: debrief }
 goals:
-  rendering: { podsReady: { namespace: default, selector: app=render, count: 2 }, stableFor: 5s }
+  rendering: { podsReady: { namespace: default, selector: app=render, count: 2, owned: true }, stableFor: 5s }
   whole: { object: { target: deployment/render, path: "spec.template.spec.containers[0].resources.requests.memory", equals: 12Gi }, stableFor: 0s }
 hints:
-  - { when: { run: "machines create general" }, say: too-small }
-  - { when: { notRun: "groups" }, say: offer }
+  - { when: { run: "machines create general" }, say: too-small, goals: [rendering] }
+  - { when: { notRun: "groups" }, say: offer, goals: [rendering] }
   - { say: knows }
   - { say: field }
 solutions:
@@ -39,7 +39,10 @@ solutions:
   - ["kubectl get deployment cluster-autoscaler -n kube-system -o yaml | sed '/--nodes=/d' | kubectl apply -f -"]
 weak:
   - say: by-hand
-    when: [{ run: "machines create large" }]
+    keepsOpen: rendering
+    when:
+      - { object: { target: deployment/kube-system/cluster-autoscaler, path: "spec.template.spec.containers[0]", has: "--nodes=" } }
+      - { object: { target: deployment/kube-system/cluster-autoscaler, path: "spec.template.spec.containers[0]", has: ":large" }, met: false }
     run: ["cloud machines create large", "cloud machines create large"]
 decoys:
   - ["cloud machines create general", "cloud machines create general"]

@@ -30,7 +30,7 @@ steps:
   - { id: fix, goals: [open] }
   - { id: debrief }
 goals:
-  open: { reach: { from: laptop, to: "http://museum.example.org/", status: 200 }, stableFor: 5s }
+  open: { reach: { from: laptop, to: "http://museum.example.org/", status: 200, says: "Open until" }, stableFor: 5s }
 forbid:
   - { deleted: service/museum }
 hints:

@@ -37,11 +37,19 @@ solutions:
   - ["kubectl create role counts-pods -n shop --verb=list --resource=pods", "kubectl create rolebinding counts-pods -n shop --role=counts-pods --serviceaccount=shop:robot"]
 weak:
   - say: more
+    keepsOpen: lists
     when: [{ canI: { as: "system:serviceaccount:shop:robot", verb: list, resource: configmaps, namespace: shop } }]
     run: ["kubectl create rolebinding robot-views -n shop --clusterrole=view --serviceaccount=shop:robot"]
   - say: everybody
+    keepsOpen: lists
     when: [{ canI: { as: "system:serviceaccount:shop:default", verb: list, resource: pods, namespace: shop } }]
     run: ["kubectl create rolebinding all-read-pods -n shop --role=pod-reader --group=system:serviceaccounts:shop"]
+  - say: more
+    keepsOpen: lists
+    when: [{ canI: { as: "system:serviceaccount:shop:robot", verb: delete, resource: pods, namespace: shop } }]
+    run:
+      - "kubectl create role all-pods -n shop --verb='*' --resource=pods"
+      - "kubectl create rolebinding all-pods -n shop --role=all-pods --serviceaccount=shop:robot"
 decoys:
   - ["kubectl create rolebinding robot-reads-pods -n default --role=pod-reader --serviceaccount=shop:robot"]
   - ["kubectl create clusterrolebinding robot --clusterrole=cluster-admin --serviceaccount=shop:robot"]

@@ -40,14 +40,14 @@ steps:
   - { id: debrief }
 goals:
   writable: { apiWritable: true, stableFor: 3s }
-  works: { podsReady: { namespace: default, selector: app=web, count: 4 }, stableFor: 3s }
+  works: { podsReady: { namespace: default, selector: app=web, count: 4, owned: true }, stableFor: 3s }
 hints:
-  - { when: { goal: writable, met: true }, say: silent }
-  - { when: { goal: writable, met: true }, say: restart }
-  - { when: { run: "certs renew" }, say: copy }
-  - { when: { notRun: "check-expiration" }, say: where }
-  - { say: renew }
-  - { say: command }
+  - { when: { goal: writable, met: true }, say: silent, goals: [works] }
+  - { when: { goal: writable, met: true }, say: restart, goals: [works] }
+  - { when: { run: "certs renew" }, say: copy, goals: [writable] }
+  - { when: { notRun: "check-expiration" }, say: where, goals: [writable] }
+  - { say: renew, goals: [writable] }
+  - { say: command, goals: [writable] }
 solutions:
   - - "ssh cp-1 kubeadm certs renew all"
     - "ssh cp-1 cat /etc/kubernetes/admin.conf > ~/.kube/config"

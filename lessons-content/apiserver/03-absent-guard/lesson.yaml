@@ -32,16 +32,21 @@ steps:
   - { id: fix, goals: [web, guard] }
   - { id: debrief }
 goals:
-  web: { podsReady: { namespace: default, selector: app=web, count: 4 }, stableFor: 5s }
-  guard: { podsReady: { namespace: guard, selector: app=guard, count: 1 }, stableFor: 5s }
+  web: { podsReady: { namespace: default, selector: app=web, count: 4, owned: true }, stableFor: 5s }
+  guard:
+    podsReady: { namespace: guard, selector: app=guard, count: 1, owned: true, runs: webhook }
+    and:
+      - { object: { target: validatingwebhookconfiguration/guard, path: "webhooks[0].rules", has: '"pods"' } }
+      - { object: { target: validatingwebhookconfiguration/guard, path: "webhooks[0].rules", has: CREATE } }
+    stableFor: 5s
 forbid:
   - { deleted: validatingwebhookconfiguration/guard }
 hints:
-  - { when: { goal: guard, met: true }, say: patience }
-  - { when: { notRun: "describe" }, say: events }
-  - { when: { notRun: "-n guard" }, say: guard }
-  - { say: circle }
-  - { say: command }
+  - { when: { goal: guard, met: true }, say: patience, goals: [web] }
+  - { when: { notRun: "describe" }, say: events, goals: [guard] }
+  - { when: { notRun: "-n guard" }, say: guard, goals: [guard] }
+  - { say: circle, goals: [guard] }
+  - { say: command, goals: [guard] }
 solutions:
   - - "kubectl patch validatingwebhookconfiguration guard --type=json -p '[{\"op\":\"add\",\"path\":\"/webhooks/0/namespaceSelector\",\"value\":{\"matchExpressions\":[{\"key\":\"kubernetes.io/metadata.name\",\"operator\":\"NotIn\",\"values\":[\"guard\"]}]}}]'"
     - "kubectl rollout restart deployment guard -n guard"
@@ -64,6 +69,7 @@ weak:
       - "kubectl apply -f rules.yaml"
       - "kubectl rollout restart deployment web"
   - say: open
+    keepsOpen: guard
     when: [{ object: { target: validatingwebhookconfiguration/guard, path: "webhooks[0].failurePolicy", equals: Ignore } }]
     run:
       - "kubectl patch validatingwebhookconfiguration guard --type=json -p '[{\"op\":\"replace\",\"path\":\"/webhooks/0/failurePolicy\",\"value\":\"Ignore\"}]'"

@@ -47,11 +47,13 @@ weak:
       - { file: { host: cp-1, path: /etc/kubernetes/audit-policy.yaml, has: "level: RequestResponse" } }
     run: ["ssh cp-1 rm /var/log/kubernetes/2025.tar.gz", "sleep 60"]
   - say: silent
+    keepsOpen: writable
     when:
       - { room: { host: cp-1, path: /var/log/kubernetes, kilobytes: 8 }, met: false }
       - { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, has: "path: /var/log/kubernetes" } }
     run: ["ssh cp-1 sed -i s/blocking-strict/blocking/ /etc/kubernetes/manifests/kube-apiserver.yaml", "sleep 60"]
   - say: silent
+    keepsOpen: writable
     when:
       - { file: { host: cp-1, path: /etc/kubernetes/audit-policy.yaml, has: "level: Metadata" }, met: false }
       - { file: { host: cp-1, path: /etc/kubernetes/audit-policy.yaml, has: "level: Request" }, met: false }
@@ -64,6 +66,12 @@ weak:
       - { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, has: "--audit-log-path" } }
       - { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, has: "path: /var/log/kubernetes" }, met: false }
     run: ["ssh cp-1 sed -i s#/var/log/kubernetes#/var/log/kube-audit#g /etc/kubernetes/manifests/kube-apiserver.yaml", "sleep 60"]
+  - say: silent
+    keepsOpen: writable
+    when: [{ file: { host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, has: "- --audit-log-path" }, met: false }]
+    run:
+      - "ssh cp-1 sed -i /--audit-/d /etc/kubernetes/manifests/kube-apiserver.yaml"
+      - "sleep 60"
 decoys:
   - ["ssh cp-1 rm /var/log/kubernetes/audit.log"]
   - ["ssh cp-1 'crictl stop $(crictl ps -q --name kube-apiserver)'"]

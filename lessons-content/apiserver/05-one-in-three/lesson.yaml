@@ -22,7 +22,7 @@ changeLog:
   - { en: "09:10 cp-3: switched off, new memory arrives tomorrow", es: "09:10 cp-3: apagado, mañana llega la memoria nueva" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [fine, down, sometimes], answer: sometimes, observeAt: evidence, shownBy: ["server cp-3"] } }
+  - { id: predict, ask: { options: [fine, down, sometimes], answer: fine, observeAt: evidence, shownBy: ["cp-2: ok"] } }
   - { id: evidence }
   - { id: suspect, ask: { options: [etcd, laptop, balancer], answer: balancer, evidence: ["server cp-3"], observeAt: fix } }
   - { id: fix, goals: [writable] }

@@ -32,8 +32,8 @@ forbid:
   - { canI: { as: ines, verb: get, resource: secrets, namespace: paper } }
   - { canI: { as: ines, verb: get, resource: pods/log, namespace: kube-system } }
 hints:
-  - { when: { run: "pods/logs" }, say: plural }
-  - { when: { goal: log, met: true }, say: verb }
+  - { when: { run: "pods/logs" }, say: plural, goals: [log] }
+  - { when: { goal: log, met: true }, say: verb, goals: [enter] }
   - { say: role }
   - { say: rules }
 solutions:
@@ -42,6 +42,7 @@ solutions:
   - ["kubectl patch role night-editor -n paper --type=json -p '[{\"op\":\"add\",\"path\":\"/rules/-\",\"value\":{\"apiGroups\":[\"\"],\"resources\":[\"pods/log\",\"pods/exec\"],\"verbs\":[\"get\",\"create\"]}}]'"]
 weak:
   - say: delete
+    keepsOpen: enter
     when: [{ canI: { as: ines, verb: delete, resource: pods, namespace: paper } }]
     run: ["kubectl patch role night-editor -n paper --type=json -p '[{\"op\":\"replace\",\"path\":\"/rules/0\",\"value\":{\"apiGroups\":[\"\"],\"resources\":[\"pods\",\"pods/log\",\"pods/exec\"],\"verbs\":[\"*\"]}}]'"]
 decoys:

@@ -22,16 +22,21 @@ steps:
   - { id: fix, goals: [open, nobody] }
   - { id: debrief }
 goals:
-  open: { reach: { from: node-1, to: "http://node-1:30080/", status: 200 }, stableFor: 5s }
+  open: { reach: { from: node-1, to: "http://node-1:30080/", status: 200, says: "Good morning" }, stableFor: 5s }
   nobody: { object: { target: deployment/orders, path: spec.template.spec.securityContext.runAsNonRoot, equals: "true" }, stableFor: 0s }
 hints:
-  - { when: { run: "runAsUser\":0" }, say: zero }
-  - { when: { notRun: "waiting.message" }, say: message }
+  - { when: { run: "runAsUser\":0" }, say: zero, goals: [open] }
+  - { when: { notRun: "waiting.message" }, say: message, goals: [open] }
   - { say: user }
   - { say: field }
 solutions:
   - ["kubectl patch deployment orders -p '{\"spec\":{\"template\":{\"spec\":{\"securityContext\":{\"runAsUser\":1000}}}}}'"]
   - ["kubectl patch deployment orders --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/template/spec/containers/0/securityContext\",\"value\":{\"runAsUser\":65534}}]'"]
+weak:
+  - say: root
+    keepsOpen: nobody
+    when: [{ object: { target: deployment/orders, path: "spec.template.spec.containers[0].securityContext.runAsNonRoot", equals: "false" } }]
+    run: ["kubectl patch deployment orders --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/template/spec/containers/0/securityContext\",\"value\":{\"runAsNonRoot\":false}}]'"]
 decoys:
   - ["kubectl rollout restart deployment orders"]
   - ["kubectl patch deployment orders -p '{\"spec\":{\"template\":{\"spec\":{\"securityContext\":{\"runAsNonRoot\":false}}}}}'"]

@@ -29,7 +29,7 @@ steps:
   - { id: fix, goals: [open] }
   - { id: debrief }
 goals:
-  open: { podsReady: { selector: app=gate, count: 1 }, stableFor: 20s }
+  open: { podsReady: { selector: app=gate, count: 1, owned: true, runs: curl, probe: /tmp/open }, stableFor: 20s }
 hints:
   - { when: { run: "rollout restart" }, say: restarted }
   - { when: { run: "create clusterrolebinding" }, say: rights }
@@ -41,7 +41,10 @@ solutions:
     - "kubectl apply -f gate.yaml"
 weak:
   - say: again
-    when: [{ run: "create token" }, { object: { target: deployment/gate, path: "spec.template.spec.containers[0].env[0].name", equals: TOKEN } }]
+    keepsOpen: open
+    when:
+      - { object: { target: deployment/gate, path: "spec.template.spec.containers[0]", has: '"name":"TOKEN"' } }
+      - { object: { target: deployment/gate, path: "spec.template.spec.containers[0].command", has: /token }, met: false }
     run:
       - "kubectl delete secret gate-token"
       - "kubectl create secret generic gate-token --from-literal=token=$(kubectl create token gatekeeper --duration=24h)"
@@ -50,4 +53,5 @@ decoys:
   - ["kubectl rollout restart deployment gate"]
   - ["kubectl delete pod -l app=gate --wait=false"]
   - ["kubectl create clusterrolebinding gate --clusterrole=cluster-admin --serviceaccount=default:gatekeeper"]
+  - ["kubectl patch deployment gate --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/readinessProbe\"}]'"]
 presenter: { notes: true, checkpoints: [look, suspect, fix] }

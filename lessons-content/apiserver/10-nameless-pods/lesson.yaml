@@ -28,20 +28,21 @@ steps:
   - { id: fix, goals: [ready] }
   - { id: debrief }
 goals:
-  ready: { podsReady: { selector: app=search, count: 4 }, stableFor: 6s }
+  ready: { podsReady: { selector: app=search, count: 4, owned: true, runs: curl, probe: /tmp/ready }, stableFor: 6s }
 forbid:
   - { canI: { as: "system:anonymous", verb: get, resource: configmaps } }
 hints:
   - { when: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, has: "disable-admission-plugins=ServiceAccount" }, met: false }, say: again }
   - { when: { run: "create rolebinding" }, say: rights }
-  - { when: { notRun: "kube-apiserver" }, say: chain }
-  - { say: flag }
+  - { when: { notRun: "kube-apiserver" }, say: chain, until: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, has: "disable-admission-plugins=ServiceAccount" }, met: false } }
+  - { say: flag, until: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, has: "disable-admission-plugins=ServiceAccount" }, met: false } }
 solutions:
   - - "ssh cp-1 sed -i /disable-admission-plugins/d /etc/kubernetes/manifests/kube-apiserver.yaml"
     - "sleep 45"
     - "kubectl rollout restart deployment search"
 weak:
   - say: patched
+    keepsOpen: ready
     when: [{ file: { host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, has: "disable-admission-plugins=ServiceAccount" } }]
     run:
       - "kubectl create secret generic pass --from-literal=token=$(kubectl create token librarian --duration=24h)"
@@ -51,4 +52,5 @@ decoys:
   - ["ssh cp-1 sed -i /disable-admission-plugins/d /etc/kubernetes/manifests/kube-apiserver.yaml"]
   - ["kubectl create rolebinding everybody --role=reads-catalogue --group=system:serviceaccounts"]
   - ["kubectl create rolebinding nobody --role=reads-catalogue --user=system:anonymous"]
+  - ["kubectl patch deployment search --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/readinessProbe\"}]'"]
 presenter: { notes: true, checkpoints: [look, chain, fix] }

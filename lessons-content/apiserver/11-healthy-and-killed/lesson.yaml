@@ -37,11 +37,13 @@ solutions:
     - "ssh cp-1 sed -i s#--anonymous-auth=false#--authentication-config=/etc/kubernetes/pki/health-only.yaml# /etc/kubernetes/manifests/kube-apiserver.yaml"
 weak:
   - say: anybody
+    keepsOpen: ready
     when:
       - { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, has: "anonymous-auth=false" }, met: false }
       - { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, has: "authentication-config" }, met: false }
     run: ["ssh cp-1 sed -i /anonymous-auth/d /etc/kubernetes/manifests/kube-apiserver.yaml"]
   - say: blind
+    keepsOpen: ready
     when: [{ file: { host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, has: "livenessProbe" }, met: false }]
     run: ["ssh cp-1 \"sed -i '/[a-z]Probe:/,/timeoutSeconds/d' /etc/kubernetes/manifests/kube-apiserver.yaml\""]
 decoys:

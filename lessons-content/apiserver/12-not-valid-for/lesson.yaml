@@ -41,9 +41,11 @@ solutions:
   - ["ssh cp-1 kubeadm certs renew apiserver"]
 weak:
   - say: address
+    keepsOpen: writable
     when: [{ file: { host: laptop, path: /root/.kube/config, has: api.radio.example }, met: false }]
     run: ["kubectl config set-cluster kubernetes --server=https://192.168.56.11:6443"]
   - say: blindfold
+    keepsOpen: writable
     when: [{ file: { host: laptop, path: /root/.kube/config, has: "insecure-skip-tls-verify: true" } }]
     run: ["kubectl config set-cluster kubernetes --insecure-skip-tls-verify=true"]
 decoys:

@@ -45,9 +45,11 @@ solutions:
     - "sleep 10"
 weak:
   - say: cured
+    keepsOpen: writable
     when: [{ file: { host: lb, path: /etc/haproxy/haproxy.cfg, has: "httpchk" }, met: false }, { file: { host: lb, path: /etc/haproxy/haproxy.cfg, has: "server cp-2" } }]
     run: ["ssh cp-2 reboot", "sleep 60"]
   - say: two
+    keepsOpen: writable
     when: [{ file: { host: lb, path: /etc/haproxy/haproxy.cfg, has: "server cp-2" }, met: false }]
     run: ["ssh lb sed -i /cp-2/d /etc/haproxy/haproxy.cfg", "ssh lb systemctl reload haproxy", "sleep 10"]
 decoys:

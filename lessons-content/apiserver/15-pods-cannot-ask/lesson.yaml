@@ -26,7 +26,7 @@ steps:
   - { id: fix, goals: [ready] }
   - { id: debrief }
 goals:
-  ready: { podsReady: { selector: app=kiosk, count: 2 }, stableFor: 20s }
+  ready: { podsReady: { selector: app=kiosk, count: 2, owned: true, runs: curl, probe: /tmp/ready }, stableFor: 20s }
 hints:
   - { when: { run: "edit endpoint" }, say: overwritten }
   - { when: { run: "patch endpoint" }, say: overwritten }
@@ -41,4 +41,5 @@ decoys:
   - ["kubectl rollout restart deployment -n kube-system coredns"]
   - ["kubectl patch endpointslice kubernetes --type=json -p '[{\"op\":\"replace\",\"path\":\"/endpoints/0/addresses/0\",\"value\":\"192.168.56.11\"}]'"]
   - ["kubectl delete service kubernetes"]
+  - ["kubectl patch deployment kiosk --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/readinessProbe\"}]'"]
 presenter: { notes: true, checkpoints: [look, way, fix] }

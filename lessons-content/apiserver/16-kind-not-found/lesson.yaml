@@ -29,7 +29,7 @@ steps:
   - { id: fix, goals: [turning] }
   - { id: debrief }
 goals:
-  turning: { podsReady: { selector: app=cheese, count: 1 }, stableFor: 4s }
+  turning: { podsReady: { selector: app=cheese, count: 1, owned: true, runs: wheels }, stableFor: 4s }
 hints:
   - { when: { notRun: "api-" }, say: groups }
   - { say: who }

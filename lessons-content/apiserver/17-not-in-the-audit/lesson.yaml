@@ -29,7 +29,7 @@ steps:
   - { id: fix, goals: [open] }
   - { id: debrief }
 goals:
-  open: { podsReady: { selector: app=gallery, count: 3 }, stableFor: 40s }
+  open: { podsReady: { selector: app=gallery, count: 3, owned: true, runs: nginx, probe: path }, stableFor: 40s }
 hints:
   - { when: { run: "restart daemonset" }, say: again }
   - { when: { notRun: "config.yaml" }, say: config }
@@ -41,12 +41,32 @@ solutions:
     - "kubectl rollout restart daemonset gallery"
 weak:
   - say: robot
+    keepsOpen: open
     when:
       - { file: { host: node-1, path: /var/lib/kubelet/config.yaml, has: "anonymous:\n    enabled: true" } }
       - { file: { host: node-1, path: /var/lib/kubelet/config.yaml, has: "mode: AlwaysAllow" } }
     run: ["kubectl delete namespace interns", "kubectl rollout restart daemonset gallery"]
+  - say: robot
+    keepsOpen: open
+    when:
+      - { file: { host: node-2, path: /var/lib/kubelet/config.yaml, has: "anonymous:\n    enabled: true" } }
+      - { file: { host: node-2, path: /var/lib/kubelet/config.yaml, has: "mode: AlwaysAllow" } }
+    run:
+      - "for n in 1; do ssh node-$n \"sed -i 's/mode: AlwaysAllow/mode: Webhook/' /var/lib/kubelet/config.yaml; systemctl restart kubelet\"; done"
+      - "kubectl delete namespace interns"
+      - "kubectl rollout restart daemonset gallery"
+  - say: robot
+    keepsOpen: open
+    when:
+      - { file: { host: node-3, path: /var/lib/kubelet/config.yaml, has: "anonymous:\n    enabled: true" } }
+      - { file: { host: node-3, path: /var/lib/kubelet/config.yaml, has: "mode: AlwaysAllow" } }
+    run:
+      - "for n in 1 2; do ssh node-$n \"sed -i 's/mode: AlwaysAllow/mode: Webhook/' /var/lib/kubelet/config.yaml; systemctl restart kubelet\"; done"
+      - "kubectl delete namespace interns"
+      - "kubectl rollout restart daemonset gallery"
 decoys:
   - ["kubectl rollout restart daemonset gallery"]
   - ["kubectl create rolebinding none -n interns --clusterrole=view --serviceaccount=interns:default"]
   - ["ssh node-1 \"sed -i -e '/anonymous:/,/enabled:/ s/true/false/' /var/lib/kubelet/config.yaml; systemctl restart kubelet\"", "kubectl rollout restart daemonset gallery"]
+  - ["kubectl patch daemonset gallery --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/readinessProbe\"}]'"]
 presenter: { notes: true, checkpoints: [look, audit, fix] }

@@ -24,11 +24,11 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [apiserver, scheduler, controllers, nodes], answer: controllers, evidence: ["2/4"], observeAt: evidence } }
-  - { id: evidence, ask: { options: [at-once, later, never], answer: later, observeAt: fix } }
+  - { id: evidence, ask: { options: [at-once, later, never], answer: later, observeAt: fix, testedBy: [{ notRun: "crictl stop" }, { notRun: "crictl rm" }, { notRun: reboot }, { notRun: kill }] } }
   - { id: fix, goals: [scaled] }
   - { id: debrief }
 goals:
-  scaled: { podsReady: { namespace: default, selector: app=web, count: 4 }, stableFor: 5s }
+  scaled: { podsReady: { namespace: default, selector: app=web, count: 4, owned: true }, stableFor: 5s }
 hints:
   - { when: { process: { process: cp-1/kubelet } }, say: patience }
   - { when: { notRun: lease }, say: where }
@@ -41,4 +41,5 @@ decoys:
   - ["kubectl rollout restart deployment web"]
   - ["kubectl delete lease -n kube-system kube-controller-manager"]
   - ["kubectl delete pod -l app=web --wait=false"]
+  - ["for n in 1 2; do kubectl run web-$n --image=nginx:1.27 -l app=web; done"]
 presenter: { notes: true, checkpoints: [look, fix] }

@@ -29,9 +29,9 @@ goals:
   clean: { object: { target: service/trial/front, path: metadata.name, equals: "<none>" }, stableFor: 3s }
 hints:
   - { when: { run: "/finalize" }, say: ghost }
-  - { when: { notRun: "describe n" }, say: where }
-  - { say: who }
-  - { say: command }
+  - { when: { notRun: "describe n" }, say: where, goals: [clean] }
+  - { say: who, goals: [clean] }
+  - { say: command, goals: [clean] }
 solutions:
   - ["kubectl patch service front -n trial --type=merge -p '{\"metadata\":{\"finalizers\":null}}'"]
   - ["kubectl patch service front -n trial --type=json -p '[{\"op\":\"remove\",\"path\":\"/metadata/finalizers\"}]'"]

@@ -28,7 +28,7 @@ steps:
   - { id: fix, goals: [web] }
   - { id: debrief }
 goals:
-  web: { podsReady: { namespace: default, selector: app=web, count: 4 }, stableFor: 5s }
+  web: { podsReady: { namespace: default, selector: app=web, count: 4, owned: true }, stableFor: 5s }
 hints:
   - { when: { notRun: "kube-controller-manager" }, say: manager }
   - { when: { notRun: "kube-apiserver" }, say: apiserver }

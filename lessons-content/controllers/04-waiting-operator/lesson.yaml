@@ -22,14 +22,14 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [image, room, quorum], answer: image, evidence: ["v3.6.80", "ErrImagePull", "ImagePullBackOff"], observeAt: fix } }
-  - { id: predict, ask: { options: [itself, nothing, lost], answer: nothing, observeAt: fix } }
+  - { id: predict, ask: { options: [itself, nothing, lost], answer: nothing, observeAt: fix, testedBy: [{ object: { target: etcdcluster/db, path: spec.version, equals: "3.6.8" } }] } }
   - { id: fix, goals: [members] }
   - { id: debrief }
 goals:
-  members: { podsReady: { selector: app=etcd, count: 3 }, stableFor: 20s }
+  members: { podsReady: { selector: app=etcd, count: 3, owned: true }, stableFor: 20s }
 hints:
   - { when: { notRun: "logs" }, say: log }
-  - { when: { notRun: "3.6.8" }, say: version }
+  - { when: { notRun: "3.6.8" }, say: version, until: { object: { target: etcdcluster/db, path: spec.version, equals: "3.6.80" }, met: false } }
   - { say: pod }
   - { say: command }
 solutions:

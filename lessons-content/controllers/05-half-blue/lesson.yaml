@@ -21,11 +21,11 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [phones, rollout, both], answer: both, evidence: ["app=menu"], observeAt: fix } }
-  - { id: predict, ask: { options: [deleted, unready, idle], answer: idle, observeAt: fix } }
+  - { id: predict, ask: { options: [deleted, unready, idle], answer: idle, observeAt: fix, testedBy: [{ object: { target: service/menu, path: spec.selector.version, equals: blue } }] } }
   - { id: fix, goals: [guests] }
   - { id: debrief }
 goals:
-  guests: { podsReady: { namespace: default, selector: app=guest, count: 5 }, stableFor: 3s }
+  guests: { podsReady: { namespace: default, selector: app=guest, count: 5, owned: true, runs: Margherita, probe: /tmp/right }, stableFor: 3s }
 forbid: [{ deleted: deployment/menu-green }, { orphans: default }]
 hints:
   - { when: { run: "rollout restart" }, say: restarted }
@@ -37,10 +37,12 @@ solutions:
   - ["kubectl patch service menu -p '{\"spec\":{\"selector\":{\"version\":\"blue\"}}}'"]
 weak:
   - say: asleep
-    when: [{ object: { target: deployment/menu-green, path: spec.replicas, equals: "0" } }]
+    keepsOpen: guests
+    when: [{ object: { target: deployment/menu-green, path: status.readyReplicas, equals: "<none>" } }]
     run: ["kubectl scale deployment menu-green --replicas=0"]
 decoys:
   - ["kubectl rollout restart deployment menu-blue menu-green"]
   - ["kubectl set selector service menu app=menu,version=green"]
   - ["kubectl scale deployment menu-blue --replicas=4"]
+  - ["kubectl patch deployment guest --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/readinessProbe\"}]'"]
 presenter: { notes: true, checkpoints: [look, fix] }

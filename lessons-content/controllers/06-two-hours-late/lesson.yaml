@@ -38,10 +38,12 @@ solutions:
   - ["kubectl patch cronjob bread -p '{\"spec\":{\"timeZone\":\"Europe/Athens\"}}'"]
 weak:
   - say: until-march
-    when: [{ object: { target: cronjob/bread, path: spec.schedule, equals: "0 1 * * *" } }]
+    keepsOpen: tonight
+    when: [{ object: { target: cronjob/bread, path: spec.schedule, has: "0 3 " }, met: false }]
     run: ["kubectl patch cronjob bread -p '{\"spec\":{\"schedule\":\"0 1 * * *\"}}'"]
   - say: until-march
-    when: [{ object: { target: cronjob/bread, path: spec.timeZone, equals: Etc/GMT-2 } }]
+    keepsOpen: tonight
+    when: [{ object: { target: cronjob/bread, path: spec.timeZone, has: Etc/ } }]
     run: ["kubectl patch cronjob bread -p '{\"spec\":{\"timeZone\":\"Etc/GMT-2\"}}'"]
 decoys:
   - ["kubectl create job now --from=cronjob/bread"]

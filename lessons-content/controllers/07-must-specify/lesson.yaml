@@ -24,12 +24,12 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [scheduler, full, refused], answer: refused, evidence: ["must specify limits.memory", "FailedCreate"], observeAt: fix } }
-  - { id: predict, ask: { options: [both, one, refused], answer: refused, observeAt: fix } }
+  - { id: predict, ask: { options: [both, one, refused], answer: refused, observeAt: debrief } }
   - { id: fix, goals: [songs, calendar] }
   - { id: debrief }
 goals:
-  songs: { podsReady: { namespace: choir, selector: app=songs, count: 1 }, stableFor: 3s }
-  calendar: { podsReady: { namespace: choir, selector: app=calendar, count: 1 }, stableFor: 3s }
+  songs: { podsReady: { namespace: choir, selector: app=songs, count: 1, owned: true }, stableFor: 3s }
+  calendar: { podsReady: { namespace: choir, selector: app=calendar, count: 1, owned: true }, stableFor: 3s }
 forbid: [{ deleted: resourcequota/choir/fair-share }]
 hints:
   - { when: { run: "create … limit" }, say: retry }
@@ -41,7 +41,8 @@ solutions:
   - ["kubectl create -f - <<< '{\"apiVersion\":\"v1\",\"kind\":\"LimitRange\",\"metadata\":{\"name\":\"usual\",\"namespace\":\"choir\"},\"spec\":{\"limits\":[{\"type\":\"Container\",\"default\":{\"memory\":\"128Mi\"}}]}}'", "kubectl rollout restart deployment -n choir"]
 weak:
   - say: no-limit
-    when: [{ run: "limits.memory" }, { run: "remove" }]
+    keepsOpen: calendar
+    when: [{ object: { target: resourcequota/choir/fair-share, path: spec.hard, has: memory }, met: false }]
     run: ["kubectl patch quota fair-share -n choir --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/hard/limits.memory\"}]'", "kubectl rollout restart deployment -n choir"]
 decoys:
   - ["kubectl rollout restart deployment -n choir"]

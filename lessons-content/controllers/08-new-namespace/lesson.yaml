@@ -28,7 +28,7 @@ steps:
   - { id: fix, goals: [premiere] }
   - { id: debrief }
 goals:
-  premiere: { podsReady: { namespace: macbeth, selector: app=tickets, count: 1 }, stableFor: 3s }
+  premiere: { podsReady: { namespace: macbeth, selector: app=tickets, count: 1, owned: true }, stableFor: 3s }
 forbid: [{ deleted: deployment/hamlet/tickets }]
 hints:
   - { when: { run: "delete pod" }, say: deleted }
@@ -39,6 +39,7 @@ solutions:
   - ["ssh cp-1 sed -i s/-root-ca-certificate-publisher-controller,// /etc/kubernetes/manifests/kube-controller-manager.yaml"]
 weak:
   - say: this-one
+    keepsOpen: premiere
     when: [{ file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "-root-ca-certificate-publisher-controller" } }]
     run: ["kubectl get configmap kube-root-ca.crt -n hamlet -o jsonpath='{.data.ca\\.crt}' > ca.crt", "kubectl create configmap kube-root-ca.crt -n macbeth --from-file=ca.crt"]
 decoys:

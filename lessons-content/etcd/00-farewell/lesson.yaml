@@ -26,10 +26,10 @@ goals:
   elsewhere: { etcdLeader: { machine: cp-1, leads: false }, stableFor: 5s }
   members: { etcdHealthy: 3, stableFor: 5s }
 hints:
-  - { when: { run: "move-leader" }, say: asked }
-  - { say: where }
-  - { say: id }
-  - { say: command }
+  - { when: { run: "move-leader" }, say: asked, goals: [elsewhere] }
+  - { say: where, goals: [elsewhere] }
+  - { say: id, goals: [elsewhere] }
+  - { say: command, goals: [elsewhere] }
 solutions:
   - ["ssh cp-1 'etcdctl move-leader $(etcdctl member list | grep cp-2 | cut -d, -f1)'"]
   - ["ssh cp-3 'etcdctl --endpoints=https://cp-1:2379,https://cp-2:2379,https://cp-3:2379 move-leader $(etcdctl member list | grep cp-3 | cut -d, -f1)'"]

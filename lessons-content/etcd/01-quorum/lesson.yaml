@@ -29,10 +29,10 @@ goals:
   writable: { apiWritable: true, stableFor: 5s }
   members: { etcdHealthy: 2, stableFor: 5s }
 hints:
-  - { when: { notRun: etcdctl }, say: where }
-  - { say: count }
-  - { say: parked }
-  - { say: command }
+  - { when: { notRun: etcdctl }, say: where, goals: [members] }
+  - { say: count, goals: [members] }
+  - { say: parked, goals: [members] }
+  - { say: command, goals: [members] }
 solutions:
   - ["ssh cp-2 mv /root/etcd.yaml /etc/kubernetes/manifests/etcd.yaml", "ssh cp-3 mv /root/etcd.yaml /etc/kubernetes/manifests/etcd.yaml"]
   - ["for n in 3 2; do ssh cp-$n mv /root/etcd.yaml /etc/kubernetes/manifests/etcd.yaml; done"]

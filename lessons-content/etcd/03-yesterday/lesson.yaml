@@ -30,10 +30,10 @@ steps:
   - { id: fix, goals: [scaled, quiet] }
   - { id: debrief }
 goals:
-  scaled: { podsReady: { selector: "app=shop", count: 5 }, stableFor: 20s }
+  scaled: { podsReady: { selector: "app=shop", count: 5, owned: true }, stableFor: 20s }
   quiet: { containers: { pods: default/promo-, count: 0 }, stableFor: 20s }
 hints:
-  - { when: { notRun: crictl }, say: where }
+  - { when: { notRun: crictl }, say: where, goals: [quiet] }
   - { say: who }
   - { say: revision }
   - { say: command }

@@ -27,7 +27,7 @@ world:
         END
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [one, two, three], answer: two, observeAt: static } }
+  - { id: predict, ask: { options: [one, two, three], answer: two, observeAt: static, testedBy: [{ notRun: "member add" }] } }
   - { id: static, goals: [static] }
   - { id: meeting, goals: [meeting] }
   - { id: names, goals: [names] }

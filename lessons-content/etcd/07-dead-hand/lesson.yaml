@@ -34,9 +34,9 @@ goals:
   other: { etcdKey: { machine: cp-1, key: /ci/claims/build-4720, equals: runner 8 }, stableFor: 3s }
 hints:
   - { when: { goal: other, met: false }, say: other }
-  - { when: { notRun: "lease" }, say: where }
-  - { say: keys }
-  - { say: command }
+  - { when: { notRun: "lease" }, say: where, goals: [lock, claim, runner] }
+  - { say: keys, goals: [lock, claim, runner] }
+  - { say: command, goals: [lock, claim, runner] }
 solutions:
   - ["ssh cp-1 'for id in $(etcdctl lease list | tail -n +2); do etcdctl lease timetolive $id --keys | grep -q runners/7 && etcdctl lease revoke $id; done'"]
   - ["ssh cp-1 'etcdctl del /ci/locks/release; etcdctl del /ci/claims/build-4711; etcdctl del /ci/runners/7'"]

@@ -28,10 +28,10 @@ goals:
   shut: { file: { host: cp-1, path: /etc/kubernetes/manifests/etcd.yaml, has: "--trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt" }, stableFor: 5s }
   writable: { apiWritable: true, stableFor: 5s }
 hints:
-  - { when: { run: "client-cert-auth=true" }, say: whom }
-  - { when: { notRun: "etcd.yaml" }, say: manifest }
-  - { say: compare }
-  - { say: lines }
+  - { when: { run: "client-cert-auth=true" }, say: whom, goals: [shut] }
+  - { when: { notRun: "etcd.yaml" }, say: manifest, goals: [shut] }
+  - { say: compare, goals: [shut] }
+  - { say: lines, goals: [shut] }
 solutions:
   - - "ssh cp-1 \"sed -i -e s/--client-cert-auth=false/--client-cert-auth=true/ -e 's#^    - --snapshot-count.*#&\\n    - --trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt#' /etc/kubernetes/manifests/etcd.yaml\""
     - "sleep 60"

@@ -27,13 +27,18 @@ steps:
   - { id: debrief }
 goals:
   nodes: { nodesReady: 4, stableFor: 5s }
-  web: { podsReady: { namespace: default, selector: app=web, count: 3 }, stableFor: 5s }
-  version: { object: { target: deployment/web, path: status.updatedReplicas, equals: "3" }, stableFor: 5s }
+  web: { podsReady: { namespace: default, selector: app=web, count: 3, owned: true }, stableFor: 5s }
+  version:
+    object: { target: deployment/web, path: status.updatedReplicas, equals: "3" }
+    and:
+      - { object: { target: deployment/web, path: status.replicas, equals: "3" } }
+    stableFor: 5s
 hints:
-  - { when: { run: "rollout restart", goal: web, met: false }, say: restarted }
+  - { when: { run: "rollout restart", goal: version, met: false }, say: restarted }
   - { when: { goal: nodes, met: false }, say: node }
-  - { when: { goal: web, met: false }, say: image }
-  - { say: command }
+  - { when: { goal: version, met: false }, say: image }
+  - { say: unit, goals: [nodes] }
+  - { say: command, goals: [version] }
 solutions:
   - ["ssh node-2 systemctl start kubelet", "kubectl set image deployment web web=nginx:1.27"]
   - ["kubectl set image deployment web web=nginx:1.27", "ssh node-2 systemctl start kubelet"]
@@ -46,4 +51,5 @@ decoys:
   - ["kubectl rollout undo deployment web"]
   - ["kubectl delete pod -l app=web --wait=false"]
   - ["kubectl rollout restart deployment web"]
+  - ["ssh node-2 systemctl start kubelet", "kubectl patch deployment web -p '{\"spec\":{\"strategy\":{\"rollingUpdate\":{\"maxSurge\":\"100%\"}}}}'"]
 presenter: { notes: true, checkpoints: [page, fix] }

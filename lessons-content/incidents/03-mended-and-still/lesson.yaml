@@ -27,13 +27,14 @@ steps:
   - { id: debrief }
 goals:
   shop: { reach: { from: pod/client, to: "http://web/", status: 200 }, stableFor: 10s }
-  scaled: { podsReady: { namespace: default, selector: app=web, count: 5 }, stableFor: 10s }
+  scaled: { podsReady: { namespace: default, selector: app=web, count: 5, owned: true }, stableFor: 10s }
 forbid: [{ deleted: service/kube-system/kube-dns }]
 hints:
-  - { when: { notRun: "kube-dns" }, say: names }
-  - { when: { goal: scaled, met: false }, say: nobody }
-  - { say: log }
-  - { say: command }
+  - { when: { notRun: "kube-dns" }, say: names, until: { object: { target: service/kube-system/kube-dns, path: spec.selector.k8s-app, equals: kube-dns } } }
+  - { when: { goal: scaled, met: false }, say: nobody, until: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "period=90\n" }, met: false } }
+  - { say: selector, until: { object: { target: service/kube-system/kube-dns, path: spec.selector.k8s-app, equals: kube-dns } } }
+  - { say: log, until: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "period=90\n" }, met: false }, goals: [scaled] }
+  - { say: command, until: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "period=90\n" }, met: false }, goals: [scaled] }
 solutions:
   - ["kubectl set selector service kube-dns k8s-app=kube-dns -n kube-system", "ssh cp-1 sed -i s/period=90/period=90s/ /etc/kubernetes/manifests/kube-controller-manager.yaml"]
   - ["ssh cp-1 sed -i /grace-period/d /etc/kubernetes/manifests/kube-controller-manager.yaml", "kubectl patch service kube-dns -n kube-system -p '{\"spec\":{\"selector\":{\"k8s-app\":\"kube-dns\"}}}'"]

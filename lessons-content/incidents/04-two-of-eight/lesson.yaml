@@ -29,7 +29,7 @@ steps:
   - { id: debrief }
 goals:
   scheduler: { podsReady: { namespace: kube-system, selector: component=kube-scheduler, count: 1 }, stableFor: 5s }
-  cart: { podsReady: { namespace: shop, selector: app=cart, count: 8 }, stableFor: 5s }
+  cart: { podsReady: { namespace: shop, selector: app=cart, count: 8, owned: true }, stableFor: 5s }
 forbid: [{ deleted: resourcequota/shop/fair-share }]
 hints:
   - { when: { goal: scheduler, met: false }, say: waiting }
@@ -37,8 +37,8 @@ hints:
   - { when: { goal: scheduler, met: false }, say: manifest }
   - { when: { run: "patch quota", goal: scheduler, met: true }, say: again }
   - { when: { run: "edit quota", goal: scheduler, met: true }, say: again }
-  - { when: { goal: scheduler, met: true }, say: missing }
-  - { when: { goal: scheduler, met: true }, say: quota }
+  - { when: { goal: scheduler, met: true }, say: missing, until: { object: { target: resourcequota/shop/fair-share, path: spec.hard.pods, equals: "5" }, met: false } }
+  - { when: { goal: scheduler, met: true }, say: quota, until: { object: { target: resourcequota/shop/fair-share, path: spec.hard.pods, equals: "5" }, met: false } }
 solutions:
   - ["ssh cp-1 sed -i /policy-config-file/d /etc/kubernetes/manifests/kube-scheduler.yaml", "kubectl patch quota fair-share -n shop -p '{\"spec\":{\"hard\":{\"pods\":\"10\"}}}'"]
   - ["kubectl create quota fair-share --hard=pods=12 -n shop --dry-run=client -o yaml | kubectl apply -f -", "ssh cp-1 sed -i /policy-config-file/d /etc/kubernetes/manifests/kube-scheduler.yaml", "sleep 30", "kubectl rollout restart deployment cart -n shop"]

@@ -23,23 +23,23 @@ changeLog:
   - { en: "10:50 coredns: pods restarted, routine", es: "10:50 coredns: pods reiniciados, rutina" }
 steps:
   - { id: page, show: [cluster, shell] }
-  - { id: predict, ask: { options: ["yes", "no", unknown], answer: unknown, observeAt: doors, shownBy: ["Connection refused"], also: [{ answer: "no", evidence: ["targetPort: 8080", "TargetPort: 8080", "Connection refused"] }] } }
+  - { id: predict, ask: { options: ["yes", "no"], answer: "no", observeAt: doors, shownBy: ["Connection refused"] } }
   - { id: doors }
   - { id: suspect, ask: { options: [dns-only, dns-pods, dns-service], answer: dns-service, evidence: ["Connection refused", "targetPort: 8080", "TargetPort: 8080"], observeAt: debrief } }
   - { id: fix, goals: [reachable, names] }
   - { id: debrief }
 goals:
   reachable: { reach: { from: pod/client, to: "http://web/", status: 200 }, stableFor: 5s }
-  names: { podsReady: { namespace: kube-system, selector: k8s-app=kube-dns, count: 2 }, stableFor: 5s }
+  names: { podsReady: { namespace: kube-system, selector: k8s-app=kube-dns, count: 2, probe: /ready }, stableFor: 5s }
 forbid:
   - { deleted: service/web }
   - { canI: { as: "system:serviceaccount:kube-system:coredns", verb: get, resource: secrets, namespace: kube-system } }
 hints:
-  - { when: { goal: names, met: true }, say: port }
-  - { when: { goal: names, met: true }, say: service }
-  - { when: { notRun: "logs" }, say: dns }
-  - { say: right }
-  - { say: rule }
+  - { when: { goal: names, met: true }, say: port, until: { object: { target: service/web, path: "spec.ports[0].targetPort", equals: "8080" }, met: false } }
+  - { when: { goal: names, met: true }, say: service, until: { object: { target: service/web, path: "spec.ports[0].targetPort", equals: "8080" }, met: false } }
+  - { when: { notRun: "logs" }, say: dns, goals: [names] }
+  - { say: right, goals: [names] }
+  - { say: rule, goals: [names] }
 solutions:
   - - "kubectl patch clusterrole system:coredns --type=json -p '[{\"op\":\"add\",\"path\":\"/rules/-\",\"value\":{\"apiGroups\":[\"discovery.k8s.io\"],\"resources\":[\"endpointslices\"],\"verbs\":[\"list\",\"watch\"]}}]'"
     - "kubectl patch service web --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/ports/0/targetPort\",\"value\":80}]'"
@@ -48,6 +48,7 @@ solutions:
     - "kubectl create clusterrolebinding dns-reads-slices --clusterrole=dns-reads-slices --serviceaccount=kube-system:coredns"
 weak:
   - say: view
+    keepsOpen: names
     when: [{ canI: { as: "system:serviceaccount:kube-system:coredns", verb: list, resource: configmaps, namespace: default } }]
     run: ["kubectl create clusterrolebinding dns --clusterrole=view --serviceaccount=kube-system:coredns", "kubectl apply -f web.yaml"]
 decoys:

@@ -26,7 +26,7 @@ steps:
   - { id: fix, goals: [search] }
   - { id: debrief }
 goals:
-  search: { podsReady: { namespace: default, selector: app=search, count: 5 }, stableFor: 10s }
+  search: { podsReady: { namespace: default, selector: app=search, count: 5, owned: true }, stableFor: 10s }
 forbid: [{ deleted: cronjob/new-index }]
 hints:
   - { when: { run: "Forbid", goal: search, met: false }, say: old }
@@ -39,13 +39,20 @@ solutions:
   - ["kubectl delete jobs --all", "kubectl patch cronjob new-index -p '{\"spec\":{\"jobTemplate\":{\"spec\":{\"activeDeadlineSeconds\":45}}}}'"]
 weak:
   - say: again
+    keepsOpen: search
     when:
       - { object: { target: cronjob/new-index, path: spec.concurrencyPolicy, equals: Allow } }
       - { object: { target: cronjob/new-index, path: spec.suspend, equals: "false" } }
       - { object: { target: cronjob/new-index, path: spec.jobTemplate.spec.activeDeadlineSeconds, equals: "<none>" } }
       - { object: { target: cronjob/new-index, path: spec.jobTemplate.spec.template.spec.activeDeadlineSeconds, equals: "<none>" } }
+      - { object: { target: cronjob/new-index, path: spec.schedule, equals: "* * * * *" } }
+      - { object: { target: cronjob/new-index, path: spec.jobTemplate, has: '"cpu":"1500m"' } }
+      - { object: { target: cronjob/new-index, path: spec.jobTemplate, has: "until wget" } }
+      - { object: { target: cronjob/new-index, path: spec.jobTemplate, has: priorityClassName }, met: false }
+      - { object: { target: deployment/search, path: spec.template.spec.priorityClassName, equals: "<none>" } }
     run: ["kubectl delete jobs --all"]
   - say: asleep
+    keepsOpen: search
     when: [{ object: { target: cronjob/new-index, path: spec.suspend, equals: "true" } }]
     run: ["kubectl patch cronjob new-index -p '{\"spec\":{\"suspend\":true}}'", "kubectl delete jobs --all"]
 decoys:

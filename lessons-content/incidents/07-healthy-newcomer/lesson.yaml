@@ -28,7 +28,7 @@ steps:
   - { id: fix, goals: [tickets] }
   - { id: debrief }
 goals:
-  tickets: { podsReady: { namespace: default, selector: app=tickets, count: 9 }, stableFor: 10s }
+  tickets: { podsReady: { namespace: default, selector: app=tickets, count: 9, owned: true }, stableFor: 10s }
 forbid: [{ deleted: deployment/quiz }, { deleted: deployment/tickets }]
 hints:
   - { when: { run: "rollout restart deployment tickets", goal: tickets, met: false }, say: restarted }
@@ -43,7 +43,11 @@ solutions:
   - ["sed -i s/important/standard/ quiz.yaml", "kubectl apply -f quiz.yaml", "kubectl patch deployment tickets -p '{\"spec\":{\"template\":{\"spec\":{\"priorityClassName\":\"important\"}}}}'"]
 weak:
   - say: next
-    when: [{ object: { target: deployment/tickets, path: spec.template.spec.priorityClassName, equals: "<none>" } }]
+    keepsOpen: tickets
+    when:
+      - { object: { target: deployment/tickets, path: spec.template.spec.priorityClassName, equals: "<none>" } }
+      - { object: { target: priorityclass/important, path: value, equals: "100000" } }
+      - { object: { target: priorityclass/standard, path: value, equals: "1000" } }
     run: ["kubectl set resources deployment quiz --requests=cpu=100m"]
 decoys:
   - ["kubectl rollout restart deployment tickets"]

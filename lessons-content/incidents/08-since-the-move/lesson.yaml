@@ -35,12 +35,13 @@ goals:
   cafe: { reach: { from: pod/cafe, to: "http://dinosaurs/", status: 200 }, stableFor: 5s }
 forbid: [{ deleted: service/dinosaurs }, { deleted: node/node-2 }]
 hints:
-  - { when: { goal: nodes, met: true }, say: half }
+  - { when: { goal: nodes, met: true }, say: half, goals: [entrance, cafe] }
   - { when: { run: "edit configmap", goal: entrance, met: false }, say: start }
   - { when: { run: "edit cm", goal: entrance, met: false }, say: start }
-  - { when: { notRun: "journalctl" }, say: speak }
+  - { when: { notRun: "journalctl" }, say: speak, goals: [nodes] }
   - { say: address }
-  - { say: places }
+  - { say: kubeconfig, goals: [nodes] }
+  - { say: places, until: { object: { target: configmap/kube-system/kube-proxy, path: data, has: "192.168.56.9:" }, met: false }, goals: [entrance, cafe] }
 solutions:
   - - "ssh node-2 journalctl -u kubelet -n 2"
     - "ssh node-2 sed -i s/192.168.56.9:/192.168.56.11:/ /etc/kubernetes/kubelet.conf"

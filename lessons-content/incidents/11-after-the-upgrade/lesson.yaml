@@ -42,9 +42,9 @@ forbid: [{ deleted: service/ferries }]
 hints:
   - { when: { goal: nodes, met: false }, say: journal }
   - { when: { goal: nodes, met: false }, say: flag }
-  - { say: where }
-  - { say: compare }
-  - { say: label }
+  - { say: where, goals: [ferries] }
+  - { say: compare, goals: [ferries] }
+  - { say: label, goals: [ferries] }
 solutions:
   - - "ssh node-3 'sed -i s/--network-plugin=cni// /etc/default/kubelet; systemctl restart kubelet'"
     - "kubectl patch daemonset kube-router -n kube-system --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/affinity\"}]'"
@@ -52,7 +52,7 @@ solutions:
     - "kubectl get daemonset kube-router -n kube-system -o yaml | sed s,node-role.kubernetes.io/master,node-role.kubernetes.io/control-plane, | kubectl apply -f -"
 weak:
   - say: label
-    when: [{ run: "label … master=" }]
+    when: [{ object: { target: node/cp-1, path: metadata.labels, has: node-role.kubernetes.io/master } }]
     run: ["ssh node-3 'rm /etc/default/kubelet; systemctl restart kubelet'", "kubectl label node cp-1 node-role.kubernetes.io/master="]
 decoys:
   - ["ssh node-3 'rm /etc/default/kubelet; systemctl restart kubelet'"]

@@ -34,7 +34,7 @@ goals:
 forbid: [{ deleted: service/weather }, { deleted: pod/hotel }, { deleted: pod/cabin }]
 hints:
   - { when: { run: "rollout", goal: cabin, met: false }, say: application }
-  - { when: { goal: cabin, met: true }, say: rest }
+  - { when: { goal: cabin, met: true }, say: rest, goals: [hotel] }
   - { when: { notRun: "ip route" }, say: way }
   - { say: compare }
   - { say: line }

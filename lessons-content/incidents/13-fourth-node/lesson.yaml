@@ -37,16 +37,16 @@ steps:
   - { id: fix, goals: [guides, network] }
   - { id: debrief }
 goals:
-  guides: { podsReady: { namespace: default, selector: app=guides, count: 4 }, stableFor: 5s }
-  network: { podsReady: { namespace: kube-flannel, selector: app=flannel, count: 5 }, stableFor: 5s }
+  guides: { podsReady: { namespace: default, selector: app=guides, count: 4, owned: true }, stableFor: 5s }
+  network: { podsReady: { namespace: kube-flannel, selector: app=flannel, count: 5, owned: true }, stableFor: 5s }
 forbid: [{ deleted: deployment/guides }]
 hints:
   - { when: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "allocate-node-cidrs=false" } }, say: who }
   - { when: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "allocate-node-cidrs=false" } }, say: option }
-  - { when: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "cluster-cidr=10.244.0.0/22" }, met: false }, say: patience }
-  - { say: event }
-  - { say: count }
-  - { say: flag }
+  - { when: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "cluster-cidr=10.244.0.0/22" }, met: false }, say: patience, goals: [network] }
+  - { say: event, until: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "cluster-cidr=10.244.0.0/22" }, met: false } }
+  - { say: count, until: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "cluster-cidr=10.244.0.0/22" }, met: false } }
+  - { say: flag, until: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "cluster-cidr=10.244.0.0/22" }, met: false } }
 solutions:
   - - "kubectl logs -n kube-flannel -l app=flannel --tail=1"
     - "ssh cp-1 sed -i s/allocate-node-cidrs=false/allocate-node-cidrs=true/ /etc/kubernetes/manifests/kube-controller-manager.yaml"
@@ -60,6 +60,7 @@ solutions:
     - "ssh node-4 reboot"
 weak:
   - say: by-hand
+    keepsOpen: network
     when: [{ file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "cluster-cidr=10.244.0.0/22" } }]
     run:
       - "kubectl patch node node-4 -p '{\"spec\":{\"podCIDR\":\"10.244.4.0/24\",\"podCIDRs\":[\"10.244.4.0/24\"]}}'"

@@ -30,14 +30,14 @@ steps:
   - { id: debrief }
 goals:
   one: { containers: { pods: default/orders-, count: 1 }, stableFor: 20s }
-  taken: { podsReady: { namespace: default, selector: app=orders, count: 1 } }
+  taken: { podsReady: { namespace: default, selector: app=orders, count: 1, owned: true, runs: /data/book } }
 forbid: [{ deleted: statefulset/orders }]
 hints:
   - { when: { run: "delete pod", goal: one, met: false }, say: again }
   - { when: { run: "delete node", goal: one, met: false }, say: paper }
-  - { when: { notRun: "crictl" }, say: promise }
-  - { say: machine }
-  - { say: ways }
+  - { when: { notRun: "crictl" }, say: promise, goals: [one] }
+  - { say: machine, goals: [one] }
+  - { say: ways, goals: [one] }
 solutions:
   - ["ssh node-2 crictl ps", "ssh node-2 systemctl restart kubelet"]
   - ["ssh node-2 'crictl stop $(crictl ps -q --name book)'"]

@@ -56,11 +56,11 @@ goals:
   programme: { reach: { from: pod/lobby, to: "http://programme/", status: 200 }, stableFor: 5s }
 forbid: [{ deleted: service/programme }]
 hints:
-  - { when: { goal: nodes, met: true }, say: names }
-  - { when: { goal: nodes, met: true }, say: pods }
+  - { when: { goal: nodes, met: true }, say: names, goals: [programme] }
+  - { when: { goal: nodes, met: true }, say: pods, goals: [programme] }
   - { when: { file: { host: cp-1, path: /etc/kubernetes/pki/ca.crt, has: "BEGIN" }, met: false }, say: gone }
-  - { when: { notRun: "/mnt" }, say: disk }
-  - { when: { run: "/mnt" }, say: memory }
+  - { when: { notRun: "/mnt" }, say: disk, goals: [nodes] }
+  - { when: { run: "/mnt" }, say: memory, goals: [nodes] }
   - { say: laptop }
 solutions:
   - - "ssh cp-1 'cp -r /mnt/old-disk/etc/kubernetes /etc; reboot'"

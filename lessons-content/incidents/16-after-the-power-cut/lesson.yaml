@@ -38,9 +38,9 @@ goals:
   cellar: { containers: { pods: default/cellar-, count: 2 }, stableFor: 5s }
 hints:
   - { when: { goal: api, met: true }, say: twice }
-  - { when: { notRun: "etc/kubernetes/manifests" }, say: etcd }
-  - { say: folder }
-  - { say: files }
+  - { when: { notRun: "etc/kubernetes/manifests" }, say: etcd, goals: [api] }
+  - { say: folder, goals: [api] }
+  - { say: files, goals: [api, brain] }
 solutions:
   - - "ssh cp-1 'mv /root/old/*.yaml /etc/kubernetes/manifests'"
     - "sleep 60"

@@ -30,16 +30,16 @@ steps:
   - { id: fix, goals: [orders, gone, closed] }
   - { id: debrief }
 goals:
-  orders: { podsReady: { namespace: default, selector: app=orders, count: 6 } }
+  orders: { podsReady: { namespace: default, selector: app=orders, count: 6, owned: true } }
   gone: { containers: { pods: kube-system/node-sync-, count: 0 }, stableFor: 40s }
   closed: { canI: { as: "system:serviceaccount:kubernetes-dashboard:kubernetes-dashboard", verb: create, resource: deployments.apps, namespace: kube-system, allowed: false } }
 forbid: [{ deleted: deployment/orders }]
 hints:
   - { when: { exists: namespace/kubernetes-dashboard, goal: closed, met: false }, say: name, unasked: true }
   - { when: { notRun: "-A" }, say: everything }
-  - { when: { goal: closed, met: true }, say: rest }
-  - { say: may }
-  - { say: binding }
+  - { when: { goal: closed, met: true }, say: rest, goals: [gone, orders] }
+  - { say: may, goals: [closed] }
+  - { say: binding, goals: [closed] }
 solutions:
   - - "kubectl logs -n kubernetes-dashboard deploy/update-check"
     - "kubectl delete clusterrolebinding dashboard-shows-everything"

@@ -22,17 +22,17 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [no-room, scheduler, images, kubelets], answer: scheduler, evidence: ["Events: <none>", 'no kind "Pdo"', "kind: Pdo"], observeAt: evidence } }
-  - { id: evidence, ask: { options: [missed, placed, replaced], answer: placed, observeAt: fix } }
+  - { id: evidence, ask: { options: [missed, placed, replaced], answer: placed, observeAt: fix, testedBy: [{ notRun: "delete pod" }, { notRun: "rollout restart" }] } }
   - { id: fix, goals: [scheduled, scheduler] }
   - { id: debrief }
 goals:
-  scheduled: { podsReady: { namespace: default, selector: app=web, count: 4 }, stableFor: 5s }
+  scheduled: { podsReady: { namespace: default, selector: app=web, count: 4, owned: true }, stableFor: 5s }
   scheduler: { podsReady: { namespace: kube-system, selector: component=kube-scheduler, count: 1 }, stableFor: 5s }
 hints:
-  - { say: events }
-  - { when: { notRun: "kube-system" }, say: missing }
-  - { when: { notRun: journalctl }, say: journal }
-  - { say: command }
+  - { say: events, goals: [scheduler] }
+  - { when: { notRun: "kube-system" }, say: missing, goals: [scheduler] }
+  - { when: { notRun: journalctl }, say: journal, goals: [scheduler] }
+  - { say: command, goals: [scheduler] }
 solutions:
   - ["ssh cp-1 sed -i s/Pdo/Pod/ /etc/kubernetes/manifests/kube-scheduler.yaml"]
   - ["ssh cp-1 'sed s/Pdo/Pod/ /etc/kubernetes/manifests/kube-scheduler.yaml > /root/s.yaml'", "ssh cp-1 mv /root/s.yaml /etc/kubernetes/manifests/kube-scheduler.yaml"]

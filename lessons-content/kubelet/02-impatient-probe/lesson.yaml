@@ -22,7 +22,7 @@ steps:
   - { id: fix, goals: [open, watched] }
   - { id: debrief }
 goals:
-  open: { podsReady: { namespace: default, selector: app=shop, count: 2 }, stableFor: 20s }
+  open: { podsReady: { namespace: default, selector: app=shop, count: 2, owned: true, runs: "loading the catalogue", probe: /tmp/open }, stableFor: 20s }
   watched: { object: { target: deployment/shop, path: "spec.template.spec.containers[0].livenessProbe.successThreshold", equals: "1" }, stableFor: 0s }
 hints:
   - { when: { notRun: describe }, say: events }
@@ -34,6 +34,14 @@ solutions:
   - ["sed -i 's/failureThreshold: 3/failureThreshold: 12/' shop.yaml", "kubectl apply -f shop.yaml"]
   - ["kubectl patch deployment shop --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/template/spec/containers/0/livenessProbe\",\"value\":{\"exec\":{\"command\":[\"test\",\"-f\",\"/tmp/open\"]},\"initialDelaySeconds\":60}}]'"]
   - ["kubectl patch deployment shop -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"shop\",\"startupProbe\":{\"exec\":{\"command\":[\"cat\",\"/tmp/open\"]},\"periodSeconds\":5,\"failureThreshold\":12}}]}}}}'"]
+weak:
+  - say: blind
+    keepsOpen: watched
+    when:
+      - { object: { target: deployment/shop, path: "spec.template.spec.containers[0].livenessProbe", has: exec } }
+      - { object: { target: deployment/shop, path: "spec.template.spec.containers[0].livenessProbe", has: /tmp/open }, met: false }
+      - { object: { target: deployment/shop, path: "spec.template.spec.containers[0].livenessProbe", has: grep }, met: false }
+    run: ["kubectl patch deployment shop --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/template/spec/containers/0/livenessProbe/exec/command\",\"value\":[\"true\"]}]'"]
 decoys:
   - ["kubectl rollout restart deployment shop"]
   - ["kubectl delete pod -l app=shop --wait=false"]

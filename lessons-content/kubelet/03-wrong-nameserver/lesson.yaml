@@ -26,7 +26,7 @@ steps:
   - { id: fix, goals: [agents] }
   - { id: debrief }
 goals:
-  agents: { podsReady: { namespace: default, selector: app=agent, count: 3 }, stableFor: 15s }
+  agents: { podsReady: { namespace: default, selector: app=agent, count: 3, owned: true, probe: "http://web" }, stableFor: 15s }
 hints:
   - { when: { run: "restart kubelet", file: { host: node-2, path: /var/lib/kubelet/config.yaml, has: 10.32.0.10 }, met: false }, say: born }
   - { when: { notRun: "resolv.conf" }, say: where }
@@ -37,6 +37,7 @@ solutions:
   - ["ssh node-1 cat /var/lib/kubelet/config.yaml | ssh node-2 'cat > /var/lib/kubelet/config.yaml'", "ssh node-2 systemctl restart kubelet", "kubectl rollout restart daemonset agent"]
 weak:
   - say: around
+    keepsOpen: agents
     when: [{ file: { host: node-2, path: /var/lib/kubelet/config.yaml, has: 10.32.0.10 } }]
     run: ["kubectl patch daemonset agent -p '{\"spec\":{\"template\":{\"spec\":{\"dnsPolicy\":\"None\",\"dnsConfig\":{\"nameservers\":[\"10.96.0.10\"],\"searches\":[\"default.svc.cluster.local\"]}}}}}'"]
 decoys:
@@ -44,4 +45,5 @@ decoys:
   - ["kubectl rollout restart deployment coredns -n kube-system", "kubectl delete pod -l app=agent"]
   - ["ssh node-2 sed -i s/10.32.0.10/10.96.0.10/ /var/lib/kubelet/config.yaml", "kubectl delete pod -l app=agent"]
   - ["ssh node-2 sed -i s/10.32.0.10/10.96.0.10/ /var/lib/kubelet/config.yaml", "ssh node-2 systemctl restart kubelet"]
+  - ["kubectl patch daemonset agent --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/readinessProbe\"}]'"]
 presenter: { notes: true, checkpoints: [look, fix] }

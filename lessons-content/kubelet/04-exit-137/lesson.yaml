@@ -24,7 +24,7 @@ steps:
   - { id: fix, goals: [cooking] }
   - { id: debrief }
 goals:
-  cooking: { podsReady: { namespace: default, selector: app=recipes, count: 1 }, stableFor: 6s }
+  cooking: { podsReady: { namespace: default, selector: app=recipes, count: 1, owned: true, runs: mysql, probe: "3306" }, stableFor: 6s }
 forbid: [{ deleted: deployment/recipes }]
 hints:
   - { when: { run: "rollout restart" }, say: restarted }
@@ -37,9 +37,11 @@ solutions:
   - ["kubectl rollout undo deployment recipes"]
 weak:
   - say: no-limit
+    keepsOpen: cooking
     when: [{ object: { target: deployment/recipes, path: "spec.template.spec.containers[0].resources.limits.memory", equals: "<none>" } }]
     run: ["kubectl patch deployment recipes --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/resources/limits\"}]'"]
   - say: no-limit
+    keepsOpen: cooking
     when: [{ object: { target: deployment/recipes, path: "spec.template.spec.containers[0].resources.limits.memory", equals: "0" } }]
     run: ["kubectl set resources deployment recipes --limits=memory=0 --requests=memory=0"]
 decoys:
@@ -47,4 +49,5 @@ decoys:
   - ["kubectl delete pod -l app=recipes --wait=false"]
   - ["kubectl scale deployment recipes --replicas=2"]
   - ["kubectl set resources deployment recipes --limits=memory=160Mi"]
+  - ["kubectl patch deployment recipes --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/template/spec/containers/0/command\",\"value\":[\"sleep\",\"9999\"]},{\"op\":\"add\",\"path\":\"/spec/template/spec/containers/0/args\",\"value\":[]},{\"op\":\"add\",\"path\":\"/spec/template/spec/containers/0/readinessProbe\",\"value\":null}]'"]
 presenter: { notes: true, checkpoints: [look, fix] }

@@ -17,11 +17,11 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [image, secret, key], answer: key, evidence: ["find key api-key", "apikey: 12 bytes"], observeAt: predict } }
-  - { id: predict, ask: { options: [restart, itself, rollout], answer: itself, observeAt: debrief } }
+  - { id: predict, ask: { options: [restart, itself, rollout], answer: itself, observeAt: debrief, testedBy: [{ object: { target: secret/payment, path: data, has: api-key } }, { notRun: "delete pod" }, { notRun: "rollout restart" }] } }
   - { id: fix, goals: [open, paid] }
   - { id: debrief }
 goals:
-  open: { podsReady: { namespace: default, selector: app=bakery, count: 2 }, stableFor: 4s }
+  open: { podsReady: { namespace: default, selector: app=bakery, count: 2, owned: true, runs: nginx }, stableFor: 4s }
   paid: { exists: secret/payment, stableFor: 0s }
 forbid: [{ deleted: deployment/bakery }, { deleted: secret/payment }]
 hints:
@@ -34,10 +34,15 @@ solutions:
   - ["sed -i 's/key: api-key/key: apikey/' bakery.yaml", "kubectl apply -f bakery.yaml"]
 weak:
   - say: without-key
-    when: [{ object: { target: deployment/bakery, path: "spec.template.spec.containers[0].env[0].valueFrom.secretKeyRef.optional", equals: "true" } }]
+    keepsOpen: open
+    when:
+      - { object: { target: deployment/bakery, path: "spec.template.spec.containers[0].env[name=PAYMENT_KEY].valueFrom.secretKeyRef.optional", equals: "true" } }
+      - { object: { target: deployment/bakery, path: "spec.template.spec.containers[0].env[name=PAYMENT_KEY].valueFrom.secretKeyRef.key", equals: api-key } }
+      - { object: { target: secret/payment, path: data.api-key, equals: "<none>" } }
     run: ["sed -i 's/key: api-key/key: api-key, optional: true/' bakery.yaml", "kubectl apply -f bakery.yaml"]
   - say: without-key
-    when: [{ object: { target: deployment/bakery, path: "spec.template.spec.containers[0].env[0].valueFrom", equals: "<none>" } }]
+    keepsOpen: open
+    when: [{ object: { target: deployment/bakery, path: "spec.template.spec.containers[0]", has: '"name":"payment"' }, met: false }]
     run: ["kubectl set env deployment bakery PAYMENT_KEY-"]
 decoys:
   - ["kubectl rollout restart deployment bakery"]

@@ -21,24 +21,26 @@ steps:
   - { id: fix, goals: [open] }
   - { id: debrief }
 goals:
-  open: { podsReady: { namespace: default, selector: app=loans, count: 1 }, stableFor: 4s }
+  open: { podsReady: { namespace: default, selector: app=loans, count: 1, owned: true, runs: psql, probe: /tmp/open }, stableFor: 4s }
 forbid: [{ deleted: deployment/db }, { deleted: deployment/loans }]
 hints:
   - { when: { object: { target: secret/loans, path: data.password, equals: bW9ieS1kaWNr } }, say: old-copy }
-  - { when: { notRun: "od -c" }, say: look-closely }
-  - { say: plain }
-  - { say: field }
+  - { when: { notRun: "od -c" }, say: look-closely, until: { object: { target: secret/loans, path: data.password, equals: bW9ieS1kaWNr } } }
+  - { say: plain, until: { object: { target: secret/loans, path: data.password, equals: bW9ieS1kaWNr } } }
+  - { say: field, until: { object: { target: secret/loans, path: data.password, equals: bW9ieS1kaWNr } } }
 solutions:
   - ["kubectl patch secret loans -p '{\"stringData\":{\"password\":\"moby-dick\"}}'", "kubectl rollout restart deployment loans"]
   - ["kubectl delete secret loans", "kubectl create secret generic loans --from-literal=password=moby-dick", "kubectl delete pod -l app=loans --wait=false"]
   - ["sed -i \"s/password: .*/password: $(echo -n moby-dick | base64)/\" secret.yaml", "kubectl apply -f secret.yaml", "kubectl rollout restart deployment loans"]
 weak:
   - say: in-the-open
-    when: [{ object: { target: deployment/loans, path: "spec.template.spec.containers[0].env[2].value", equals: moby-dick } }]
+    keepsOpen: open
+    when: [{ object: { target: deployment/loans, path: "spec.template.spec.containers[0]", has: moby-dick } }]
     run: ["kubectl patch deployment loans --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/template/spec/containers/0/env/2\",\"value\":{\"name\":\"PGPASSWORD\",\"value\":\"moby-dick\"}}]'"]
 decoys:
   - ["kubectl rollout restart deployment loans"]
   - ["kubectl rollout restart deployment db"]
   - ["kubectl patch secret loans -p '{\"stringData\":{\"password\":\"moby-dick\"}}'"]
   - ["kubectl patch secret loans -p \"{\\\"data\\\":{\\\"password\\\":\\\"$(echo moby-dick | base64)\\\"}}\"", "kubectl rollout restart deployment loans"]
+  - ["kubectl patch deployment loans --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/readinessProbe\"}]'"]
 presenter: { notes: true, checkpoints: [look, fix] }

@@ -21,7 +21,7 @@ steps:
   - { id: fix, goals: [curtain] }
   - { id: debrief }
 goals:
-  curtain: { podsReady: { namespace: default, selector: app=opera, count: 1 }, stableFor: 4s }
+  curtain: { podsReady: { namespace: default, selector: app=opera, count: 1, owned: true, runs: nginx }, stableFor: 4s }
 forbid: [{ deleted: deployment/opera }, { deleted: deployment/orchestra }]
 hints:
   - { when: { run: "rollout restart" }, say: restarted }
@@ -33,7 +33,8 @@ solutions:
   - ["kubectl create service clusterip orchestra --tcp=80:80"]
 weak:
   - say: no-tuning
-    when: [{ object: { target: deployment/opera, path: "spec.template.spec.initContainers", equals: "<none>" } }]
+    keepsOpen: curtain
+    when: [{ object: { target: deployment/opera, path: spec.template.spec.initContainers, has: wget }, met: false }]
     run: ["kubectl patch deployment opera --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/initContainers\"}]'"]
 decoys:
   - ["kubectl rollout restart deployment opera"]

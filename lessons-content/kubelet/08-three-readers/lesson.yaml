@@ -28,7 +28,7 @@ goals:
   card: { log: { pods: default/card-, has: "soup: 5" }, stableFor: 1s }
 forbid: [{ deleted: configmap/menu }]
 hints:
-  - { when: { goal: waiter, met: true }, say: card-too }
+  - { when: { goal: waiter, met: true }, say: card-too, goals: [card] }
   - { when: { run: "apply -f" }, say: nothing-changed }
   - { say: copies }
   - { say: start }
@@ -38,7 +38,8 @@ solutions:
   - ["kubectl rollout restart deployment waiter", "kubectl patch deployment card -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"card\",\"volumeMounts\":[{\"$patch\":\"replace\"},{\"name\":\"menu\",\"mountPath\":\"/menu\"}]}]}}}}'"]
 weak:
   - say: by-hand
-    when: [{ run: "set env" }]
+    keepsOpen: waiter
+    when: [{ object: { target: deployment/waiter, path: "spec.template.spec.containers[0].env[name=SOUP]", has: '"value":' } }]
     run: ["kubectl set env deployment waiter SOUP=5", "kubectl rollout restart deployment card"]
 decoys:
   - ["kubectl apply -f restaurant.yaml"]

@@ -23,7 +23,7 @@ steps:
   - { id: fix, goals: [open, moving] }
   - { id: debrief }
 goals:
-  open: { podsReady: { namespace: default, selector: app=cafe, count: 3 }, stableFor: 35s }
+  open: { podsReady: { namespace: default, selector: app=cafe, count: 3, owned: true, runs: httpd }, stableFor: 35s }
   moving: { object: { target: deployment/orders, path: spec.replicas, equals: "0" }, stableFor: 0s }
 forbid: [{ deleted: deployment/orders }, { deleted: deployment/cafe }]
 hints:
@@ -36,10 +36,12 @@ solutions:
   - ["kubectl patch deployment cafe -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"cafe\",\"livenessProbe\":{\"exec\":null,\"httpGet\":{\"path\":\"/\",\"port\":8080}}}]}}}}'"]
 weak:
   - say: no-probe
+    keepsOpen: open
     when: [{ object: { target: deployment/cafe, path: "spec.template.spec.containers[0].livenessProbe", equals: "<none>" } }]
     run: ["kubectl patch deployment cafe --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/livenessProbe\"}]'"]
   - say: patience
-    when: [{ object: { target: deployment/cafe, path: "spec.template.spec.containers[0].livenessProbe.exec.command[6]", equals: "http://orders" } }]
+    keepsOpen: open
+    when: [{ object: { target: deployment/cafe, path: "spec.template.spec.containers[0].livenessProbe", has: orders } }]
     run: ["kubectl patch deployment cafe -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"cafe\",\"livenessProbe\":{\"failureThreshold\":40}}]}}}}'"]
 decoys:
   - ["kubectl rollout restart deployment cafe"]

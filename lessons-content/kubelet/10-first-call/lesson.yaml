@@ -21,7 +21,11 @@ steps:
   - { id: fix, goals: [paid] }
   - { id: debrief }
 goals:
-  paid: { object: { target: job/payroll, path: status.succeeded, equals: "1" }, stableFor: 1s }
+  paid:
+    object: { target: job/payroll, path: status.succeeded, equals: "1" }
+    and:
+      - { log: { pods: default/payroll-, has: "transfer accepted" } }
+    stableFor: 1s
 hints:
   - { when: { notRun: "-c tunnel" }, say: both-logs }
   - { say: init }

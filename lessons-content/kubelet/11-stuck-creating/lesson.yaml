@@ -26,19 +26,20 @@ steps:
   - { id: fix, goals: [sells, science] }
   - { id: debrief }
 goals:
-  sells: { podsReady: { namespace: default, selector: app=till, count: 1 }, stableFor: 3s }
+  sells: { podsReady: { namespace: default, selector: app=till, count: 1, owned: true, runs: redis }, stableFor: 3s }
   science: { exists: pod/science/model-8, stableFor: 0s }
 forbid: [{ deleted: pod/science/model-2 }, { deleted: pod/science/model-8 }]
 hints:
-  - { when: { run: "delete pod" }, say: queue-again }
-  - { when: { notRun: "-A" }, say: neighbours }
-  - { say: setting }
-  - { say: file }
+  - { when: { run: "delete pod" }, say: queue-again, goals: [sells] }
+  - { when: { notRun: "-A" }, say: neighbours, goals: [sells] }
+  - { say: setting, goals: [sells] }
+  - { say: file, goals: [sells] }
 solutions:
   - ["ssh node-2 \"printf 'serializeImagePulls: false\\nmaxParallelImagePulls: 3\\n' >> /var/lib/kubelet/config.yaml\"", "ssh node-2 systemctl restart kubelet"]
 weak:
   - say: past-the-queue
-    when: [{ run: "crictl pull" }]
+    keepsOpen: sells
+    when: [{ file: { host: node-2, path: /var/lib/kubelet/config.yaml, has: "serializeImagePulls: false" }, met: false }]
     run: ["ssh node-2 crictl pull redis:7.4", "kubectl delete pod -l app=till --wait=false"]
 decoys:
   - ["kubectl delete pod -l app=till --wait=false"]

@@ -29,15 +29,16 @@ goals:
   nodes: { nodesReady: 4, stableFor: 3s }
 forbid: [{ deleted: service/wiki }]
 hints:
-  - { when: { run: "scale … wiki" }, say: remembers }
-  - { when: { run: "delete … helper" }, say: mirror }
-  - { say: three-sources }
-  - { say: file }
-  - { say: restart }
+  - { when: { run: "scale … wiki" }, say: remembers, goals: [gone] }
+  - { when: { run: "delete … helper" }, say: mirror, goals: [gone] }
+  - { say: three-sources, goals: [gone] }
+  - { say: file, goals: [gone] }
+  - { say: restart, goals: [gone] }
 solutions:
   - ["ssh node-2 \"sed -i /staticPodURL/d /var/lib/kubelet/config.yaml; systemctl restart kubelet\""]
 weak:
   - say: empty-page
+    keepsOpen: gone
     when: [{ file: { host: node-2, path: /var/lib/kubelet/config.yaml, has: staticPodURL } }]
     run: ["kubectl patch configmap wiki-pages -p '{\"data\":{\"setup\":\"\"}}'"]
 decoys:

@@ -25,7 +25,7 @@ steps:
   - { id: fix, goals: [everywhere] }
   - { id: debrief }
 goals:
-  everywhere: { podsReady: { namespace: default, selector: app=guide, count: 3 }, stableFor: 3s }
+  everywhere: { podsReady: { namespace: default, selector: app=guide, count: 3, owned: true }, stableFor: 3s }
 forbid: [{ deleted: daemonset/guide }]
 hints:
   - { when: { notRun: events }, say: event }
@@ -39,7 +39,10 @@ weak:
     when: [{ object: { target: daemonset/guide, path: spec.template.spec.securityContext.seccompProfile.type, equals: RuntimeDefault } }]
     run: ["kubectl patch daemonset guide -p '{\"spec\":{\"template\":{\"spec\":{\"securityContext\":{\"seccompProfile\":{\"type\":\"RuntimeDefault\",\"localhostProfile\":null}}}}}}'"]
   - say: no-rules
-    when: [{ object: { target: daemonset/guide, path: spec.template.spec.securityContext.seccompProfile, equals: "<none>" } }]
+    keepsOpen: everywhere
+    when:
+      - { object: { target: daemonset/guide, path: spec.template.spec, has: '"type":"Localhost"' }, met: false }
+      - { object: { target: daemonset/guide, path: spec.template.spec, has: '"type":"RuntimeDefault"' }, met: false }
     run: ["kubectl patch daemonset guide --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/securityContext/seccompProfile\"}]'"]
 decoys:
   - ["kubectl rollout restart daemonset guide"]

@@ -26,14 +26,14 @@ steps:
   - { id: fix, goals: [open] }
   - { id: debrief }
 goals:
-  open: { reach: { from: laptop, to: "http://bakery.example/", status: 200 }, stableFor: 5s }
+  open: { reach: { from: laptop, to: "http://bakery.example/", status: 200, says: "Fresh bread" }, stableFor: 5s }
 forbid:
   - { deleted: ingress/bakery }
 hints:
   - { when: { object: { target: ingress/bakery, path: spec.ingressClassName, equals: traefik } }, say: class }
   - { when: { run: "rollout restart" }, say: restarted }
-  - { when: { notRun: "service" }, say: where }
-  - { say: port }
+  - { when: { notRun: "service" }, say: where, until: { object: { target: ingress/bakery, path: spec.rules, has: "3000" }, met: false } }
+  - { say: port, until: { object: { target: ingress/bakery, path: spec.rules, has: "3000" }, met: false } }
 solutions:
   - - "kubectl patch ingress bakery -p '{\"spec\":{\"ingressClassName\":\"nginx\"}}'"
     - "kubectl patch ingress bakery --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/rules/0/http/paths/0/backend/service/port/number\",\"value\":80}]'"

@@ -26,7 +26,7 @@ steps:
   - { id: fix, goals: [lineup] }
   - { id: debrief }
 goals:
-  lineup: { reach: { from: pod/kiosk, to: "http://lineup/", status: 200 }, stableFor: 4s }
+  lineup: { reach: { from: pod/kiosk, to: "http://lineup/", status: 200, says: Foghorns }, stableFor: 4s }
 forbid:
   - { deleted: networkpolicy/stay-home }
 hints:
@@ -41,8 +41,19 @@ solutions:
     - "kubectl patch networkpolicy stay-home -p '{\"spec\":{\"egress\":[{\"to\":[{\"namespaceSelector\":{},\"podSelector\":{\"matchLabels\":{\"k8s-app\":\"kube-dns\"}}}],\"ports\":[{\"port\":53,\"protocol\":\"UDP\"}]}]}}'"
 weak:
   - say: anywhere
+    keepsOpen: lineup
     when: [{ object: { target: networkpolicy/kiosk, path: "spec.egress[0]", equals: "{}" } }]
     run: ["kubectl apply -f kiosk.yaml", "kubectl patch networkpolicy kiosk --type=merge -p '{\"spec\":{\"egress\":[{}]}}'"]
+  - say: anywhere
+    keepsOpen: lineup
+    when: [{ object: { target: networkpolicy/kiosk, path: spec.egress, has: ",{}]" } }]
+    run:
+      - "printf '    - {}\\n' >> kiosk.yaml"
+      - "kubectl apply -f kiosk.yaml"
+  - say: anywhere
+    keepsOpen: lineup
+    when: [{ object: { target: networkpolicy/stay-home, path: "spec.egress[0]", equals: "{}" } }]
+    run: ["kubectl patch networkpolicy stay-home --type=merge -p '{\"spec\":{\"egress\":[{}]}}'"]
 decoys:
   - ["kubectl apply -f kiosk.yaml", "kubectl rollout restart deployment coredns -n kube-system"]
   - ["printf '    - ports: [{ port: 53 }]\\n' >> kiosk.yaml", "kubectl apply -f kiosk.yaml"]

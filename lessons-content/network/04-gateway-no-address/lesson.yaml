@@ -25,7 +25,7 @@ steps:
   - { id: fix, goals: [open] }
   - { id: debrief }
 goals:
-  open: { reach: { from: laptop, to: "http://museum.example/", status: 200 }, stableFor: 4s }
+  open: { reach: { from: laptop, to: "http://museum.example/", status: 200, says: dinosaurs }, stableFor: 4s }
 hints:
   - { when: { notRun: "gatewayclass" }, say: where }
   - { when: { run: "controllerName" }, say: immutable }
@@ -34,6 +34,11 @@ hints:
 solutions:
   - ["sed -i 's/gatewayClassName: example/gatewayClassName: traefik/' entrance.yaml", "kubectl apply -f entrance.yaml"]
   - ["kubectl delete gatewayclass example", "sed -i 's#example.net/#traefik.io/#' entrance.yaml", "kubectl apply -f entrance.yaml"]
+weak:
+  - say: beside
+    keepsOpen: open
+    when: [{ object: { target: gateway/entrance, path: "status.conditions[type=Programmed].status", equals: "True" }, met: false }]
+    run: ["kubectl create ingress museum --class=traefik --rule='museum.example/*=museum:80'"]
 decoys:
   - ["kubectl delete gateway entrance", "kubectl apply -f entrance.yaml"]
   - ["kubectl rollout restart deployment traefik -n traefik"]

@@ -27,7 +27,7 @@ steps:
   - { id: fix, goals: [call] }
   - { id: debrief }
 goals:
-  call: { reach: { from: pod/phone, to: "http://10.96.0.50/", status: 200 }, stableFor: 5s }
+  call: { reach: { from: pod/phone, to: "http://10.96.0.50/", status: 200, says: "A car" }, stableFor: 5s }
 forbid:
   - { deleted: service/dispatch }
 hints:
@@ -40,12 +40,16 @@ solutions:
   - ["ssh node-2 rm /etc/sysctl.d/90-vm-bridge.conf", "ssh node-2 reboot"]
 weak:
   - say: until-reboot
+    keepsOpen: call
     when:
       - { file: { host: node-2, path: /etc/sysctl.d/90-vm-bridge.conf, has: "= 0" } }
       - { object: { target: deployment/dispatch, path: spec.template.spec.nodeName, equals: node-2 } }
     run: ["ssh node-2 sysctl -w net.bridge.bridge-nf-call-iptables=1"]
   - say: moved
-    when: [{ object: { target: deployment/dispatch, path: spec.template.spec.nodeName, equals: node-2 }, met: false }]
+    keepsOpen: call
+    when:
+      - { object: { target: deployment/dispatch, path: spec.template.spec.nodeName, equals: node-2 }, met: false }
+      - { file: { host: node-2, path: /etc/sysctl.d/90-vm-bridge.conf, has: "= 0" } }
     run: ["kubectl patch deployment dispatch -p '{\"spec\":{\"template\":{\"spec\":{\"nodeName\":\"node-3\"}}}}'"]
 decoys:
   - ["kubectl rollout restart daemonset kube-proxy -n kube-system"]

@@ -23,7 +23,7 @@ steps:
   - { id: fix, goals: [kitchen, tourist, counter] }
   - { id: debrief }
 goals:
-  kitchen: { reach: { from: pod/lisbon/kitchen, to: "http://recipes.gelato/", status: 200 }, stableFor: 4s }
+  kitchen: { reach: { from: pod/lisbon/kitchen, to: "http://recipes.gelato/", status: 200, says: Pistachio }, stableFor: 4s }
   tourist: { reach: { from: pod/visitors/tourist, to: "http://recipes.gelato/", status: 0 }, stableFor: 4s }
   counter: { reach: { from: pod/lisbon/counter, to: "http://recipes.gelato/", status: 0 }, stableFor: 4s }
 hints:

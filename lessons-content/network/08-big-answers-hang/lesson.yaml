@@ -28,7 +28,7 @@ steps:
   - { id: fix, goals: [book] }
   - { id: debrief }
 goals:
-  book: { reach: { from: pod/ana, to: "http://10.96.0.60/book", status: 200 }, stableFor: 5s }
+  book: { reach: { from: pod/ana, to: "http://10.96.0.60/book", status: 200, says: "Line 400" }, stableFor: 5s }
 forbid:
   - { deleted: service/library }
 hints:
@@ -40,6 +40,7 @@ solutions:
   - ["ssh node-2 ip link set eth0 mtu 1500"]
 weak:
   - say: moved
+    keepsOpen: book
     when: [{ object: { target: deployment/library, path: spec.template.spec.nodeName, equals: node-2 }, met: false }]
     run: ["kubectl patch deployment library -p '{\"spec\":{\"template\":{\"spec\":{\"nodeName\":\"node-3\"}}}}'"]
 decoys:

@@ -19,7 +19,7 @@ changeLog:
   - { en: "18:50 node-3: “we don't use Docker any more”; what was left of it switched off", es: "18:50 node-3: «ya no usamos Docker»; desactivado lo que quedaba de él" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [silence, itself, person], answer: itself, observeAt: ask-it, shownBy: ["KubeletNotReady"] } }
+  - { id: predict, ask: { options: [silence, itself, person], answer: itself, observeAt: ask-it, shownBy: ["KubeletNotReady container runtime is down", "KubeletNotReady"] } }
   - { id: ask-it }
   - { id: suspect, ask: { options: [disk, cable, containerd], answer: containerd, evidence: ["containerd.sock: connect: connection refused", "Active: inactive (dead)", "container runtime is down"], observeAt: fix } }
   - { id: fix, goals: [ready] }
@@ -27,7 +27,7 @@ steps:
 goals:
   ready: { nodesReady: 4, stableFor: 10s }
 hints:
-  - { when: { notRun: crictl }, say: runtime }
+  - { when: { notRun: crictl }, say: runtime, until: { nodesReady: 4 } }
   - { say: unit }
   - { say: twice }
 solutions:
@@ -35,6 +35,7 @@ solutions:
   - ["ssh node-3 systemctl enable containerd", "ssh node-3 reboot"]
 weak:
   - say: next-boot
+    keepsOpen: ready
     when: [{ file: { host: node-3, path: /etc/systemd/system/multi-user.target.wants/containerd.service, has: containerd }, met: false }]
     run: ["ssh node-3 systemctl start containerd"]
 decoys:

@@ -26,15 +26,20 @@ steps:
   - { id: debrief }
 goals:
   room: { room: { host: node-2, path: /, kilobytes: 10000000 } }
-  on-air: { podsReady: { namespace: default, selector: app=radio, count: 1 } }
+  on-air: { podsReady: { namespace: default, selector: app=radio, count: 1, owned: true } }
 hints:
-  - { when: { room: { host: node-2, path: /, kilobytes: 10000000 } }, say: patience }
-  - { when: { notRun: "du " }, say: where }
-  - { say: deeper }
-  - { say: file }
+  - { when: { room: { host: node-2, path: /, kilobytes: 10000000 } }, say: patience, goals: [on-air] }
+  - { when: { notRun: "du " }, say: where, goals: [room] }
+  - { say: deeper, goals: [room] }
+  - { say: file, goals: [room] }
 solutions:
   - ["ssh node-2 rm /opt/capture/one-minute.pcap"]
   - ["ssh node-2 rm -r /opt/capture", "ssh node-2 systemctl restart kubelet"]
+weak:
+  - say: no-antenna
+    keepsOpen: on-air
+    when: [{ containers: { pods: default/radio-, host: node-2, count: 0 } }]
+    run: ["kubectl patch deployment radio --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/nodeSelector\"}]'"]
 decoys:
   - ["kubectl taint nodes node-2 node.kubernetes.io/disk-pressure-"]
   - ["kubectl delete pods -l app=radio --wait=false"]

@@ -38,7 +38,9 @@ solutions:
   - ["ssh node-3 $(sed \"s/--token [^ ]*/--token $(ssh cp-1 kubeadm token create)/\" new-machine.txt)"]
 weak:
   - say: for-ever
-    when: [{ run: "--ttl 0" }]
+    when:
+      - { run: "--ttl 0" }
+      - { notRun: "token delete" }
     run: ["ssh node-3 $(ssh cp-1 kubeadm token create --ttl 0 --print-join-command)"]
 decoys:
   - ["ssh cp-1 kubeadm token create", "ssh node-3 $(cat new-machine.txt)"]

@@ -29,9 +29,9 @@ goals:
   room: { object: { target: node/node-2, path: status.capacity.pods, equals: "150" } }
 forbid: [{ deleted: node/node-1 }]
 hints:
-  - { when: { notRun: journalctl }, say: journal }
+  - { when: { notRun: journalctl }, say: journal, goals: [ready] }
   - { when: { file: { host: node-2, path: /etc/default/kubelet, has: "override=node-1" } }, say: where }
-  - { when: { file: { host: node-2, path: /etc/default/kubelet, has: "override=node-1" }, met: false }, say: restart }
+  - { when: { file: { host: node-2, path: /etc/default/kubelet, has: "override=node-1" }, met: false }, say: restart, goals: [ready] }
   - { say: flag }
 solutions:
   - ["ssh node-2 sed -i s/node-1/node-2/ /etc/default/kubelet", "ssh node-2 systemctl restart kubelet"]

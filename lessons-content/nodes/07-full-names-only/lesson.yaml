@@ -26,20 +26,22 @@ steps:
   - { id: fix, goals: [orders] }
   - { id: debrief }
 goals:
-  orders: { podsReady: { namespace: default, selector: app=oven, count: 1 } }
+  orders: { podsReady: { namespace: default, selector: app=oven, count: 1, owned: true, probe: wget } }
 forbid: [{ deleted: service/orders }]
 hints:
   - { when: { run: "restart kubelet", file: { host: node-2, path: /var/lib/kubelet/config.yaml, has: bakery.local }, met: false }, say: born }
   - { when: { notRun: "resolv.conf" }, say: compare }
-  - { say: who }
-  - { say: field }
+  - { say: who, until: { file: { host: node-2, path: /var/lib/kubelet/config.yaml, has: bakery.local }, met: false } }
+  - { say: field, until: { file: { host: node-2, path: /var/lib/kubelet/config.yaml, has: bakery.local }, met: false } }
 solutions:
   - ["ssh node-2 sed -i s/bakery.local/cluster.local/ /var/lib/kubelet/config.yaml", "ssh node-2 systemctl restart kubelet", "kubectl rollout restart deployment oven"]
 weak:
   - say: one-name
+    keepsOpen: orders
     when: [{ file: { host: node-2, path: /var/lib/kubelet/config.yaml, has: bakery.local } }]
     run: ["kubectl set env deployment/oven ORDERS=http://orders.default.svc.cluster.local"]
 decoys:
   - ["kubectl rollout restart deployment oven"]
   - ["ssh node-2 sed -i s/bakery.local/cluster.local/ /var/lib/kubelet/config.yaml", "kubectl rollout restart deployment oven"]
+  - ["kubectl patch deployment oven --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/readinessProbe\"}]'"]
 presenter: { notes: true, checkpoints: [look, fix] }

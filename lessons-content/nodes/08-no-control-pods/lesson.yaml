@@ -48,12 +48,12 @@ steps:
   - { id: fix, goals: [running] }
   - { id: debrief }
 goals:
-  running: { podsReady: { namespace: default, selector: app=grades, count: 5 } }
+  running: { podsReady: { namespace: default, selector: app=grades, count: 5, owned: true } }
 hints:
   - { when: { notRun: list-units }, say: units }
-  - { when: { notRun: "journalctl" }, say: journal }
+  - { when: { notRun: "journalctl" }, say: journal, until: { file: { host: cp-1, path: /etc/systemd/system/kube-controller-manager.service, has: ture }, met: false } }
   - { when: { file: { host: cp-1, path: /etc/systemd/system/kube-controller-manager.service, has: ture }, met: false }, say: reload }
-  - { say: flag }
+  - { say: flag, until: { file: { host: cp-1, path: /etc/systemd/system/kube-controller-manager.service, has: ture }, met: false } }
 solutions:
   - ["ssh cp-1 sed -i s/ture/true/ /etc/systemd/system/kube-controller-manager.service", "ssh cp-1 systemctl daemon-reload", "ssh cp-1 systemctl restart kube-controller-manager"]
   - ["ssh cp-1 \"sed -i 's/--leader-elect=ture//' /etc/systemd/system/kube-controller-manager.service; systemctl daemon-reload\""]

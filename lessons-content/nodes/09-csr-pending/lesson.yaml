@@ -37,7 +37,8 @@ solutions:
   - ["ssh cp-1 kubeadm init phase bootstrap-token", "kubectl certificate approve $(kubectl get csr -o jsonpath='{.items[*].metadata.name}')"]
 weak:
   - say: by-hand
-    when: [{ run: "certificate approve" }, { exists: "clusterrolebinding/kubeadm:node-autoapprove-bootstrap", met: false }]
+    keepsOpen: joined
+    when: [{ canI: { as: "system:bootstrap:abcdef", verb: create, resource: certificatesigningrequests/nodeclient.certificates.k8s.io }, met: false }]
     run: ["kubectl certificate approve $(kubectl get csr -o jsonpath='{.items[*].metadata.name}')"]
 decoys:
   - ["kubectl delete csr --all"]

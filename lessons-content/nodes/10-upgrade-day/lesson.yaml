@@ -30,11 +30,11 @@ goals:
   first: { object: { target: node/cp-1, path: status.nodeInfo.kubeletVersion, equals: v1.36.2 } }
   second: { object: { target: node/node-1, path: status.nodeInfo.kubeletVersion, equals: v1.36.2 } }
   third: { object: { target: node/node-2, path: status.nodeInfo.kubeletVersion, equals: v1.36.2 } }
-  parcels: { podsReady: { namespace: default, selector: app=parcels, count: 2 } }
+  parcels: { podsReady: { namespace: default, selector: app=parcels, count: 2, owned: true } }
 hints:
   - { when: { goal: server, met: false }, say: server }
   - { when: { goal: second, met: false }, say: drain }
-  - { say: kubelet }
+  - { say: kubelet, goals: [first, second, third] }
 solutions:
   - - "ssh cp-1 bash < new-kubeadm.sh"
     - "ssh cp-1 kubeadm upgrade apply v1.36.2 -y | tail -n 3"

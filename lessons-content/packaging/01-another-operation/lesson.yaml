@@ -29,10 +29,10 @@ goals:
   film: { object: { target: deployment/cinema, path: metadata.annotations.tonight, equals: "Night of the Penguins, 21:00, first showing" }, stableFor: 3s }
   deployed: { release: { name: cinema }, stableFor: 3s }
 hints:
-  - { when: { release: { name: cinema } }, say: upgrade }
-  - { when: { notRun: "history" }, say: where }
-  - { say: back }
-  - { say: command }
+  - { when: { release: { name: cinema } }, say: upgrade, goals: [film] }
+  - { when: { notRun: "history" }, say: where, goals: [deployed] }
+  - { say: back, goals: [deployed] }
+  - { say: command, goals: [deployed] }
 solutions:
   - ["helm history cinema", "helm rollback cinema 1", "helm upgrade cinema ./cinema -f premiere.yaml"]
   - ["helm rollback cinema", "helm upgrade cinema ./cinema -f premiere.yaml"]

@@ -35,6 +35,7 @@ solutions:
   - ["sed -i '/generatorOptions/,$d' pool/kustomization.yaml", "kubectl apply -k pool"]
 weak:
   - say: next-time
+    keepsOpen: sign
     when: [{ object: { target: deployment/pool, path: "spec.template.spec.containers[0].envFrom[0].configMapRef.name", equals: sign } }]
     run: ["kubectl rollout restart deployment pool"]
 decoys:

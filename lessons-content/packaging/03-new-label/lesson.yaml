@@ -25,13 +25,13 @@ steps:
   - { id: fix, goals: [open, paid] }
   - { id: debrief }
 goals:
-  open: { reach: { from: laptop, to: "http://node-1:30050/", status: 200 }, stableFor: 4s }
-  paid: { podsReady: { selector: "app=aquarium,payer=fish", count: 2 }, stableFor: 4s }
+  open: { reach: { from: laptop, to: "http://node-1:30050/", status: 200, says: "Feeding time" }, stableFor: 4s }
+  paid: { podsReady: { selector: "app=aquarium,payer=fish", count: 2, owned: true }, stableFor: 4s }
 hints:
-  - { when: { goal: open, met: true }, say: label }
-  - { when: { notRun: "service" }, say: service }
+  - { when: { goal: open, met: true }, say: label, goals: [paid] }
+  - { when: { notRun: "service" }, say: service, goals: [open] }
   - { say: labels }
-  - { say: template }
+  - { say: template, goals: [paid] }
 solutions:
   - - "sed -i '/commonLabels/d' aquarium/kustomization.yaml"
     - "printf 'labels:\\n  - pairs: { payer: fish }\\n    includeTemplates: true\\n' >> aquarium/kustomization.yaml"

@@ -28,18 +28,20 @@ goals:
   alarm: { object: { target: hive/roof, path: spec.alarmAt, equals: "38" }, stableFor: 3s }
   deployed: { release: { name: bees }, stableFor: 3s }
 hints:
-  - { when: { run: "server-side -f bees/crds" }, say: conflict }
+  - { when: { run: "server-side -f bees/crds" }, say: conflict, until: { object: { target: customresourcedefinition/hives.bees.example, path: spec.versions, has: alarmAt } } }
   - { when: { run: "apply … crds" }, say: upgrade }
-  - { when: { notRun: "explain" }, say: compare }
-  - { say: folder }
-  - { say: command }
+  - { when: { notRun: "explain" }, say: compare, until: { object: { target: customresourcedefinition/hives.bees.example, path: spec.versions, has: alarmAt } } }
+  - { say: folder, until: { object: { target: customresourcedefinition/hives.bees.example, path: spec.versions, has: alarmAt } } }
+  - { say: command, until: { object: { target: customresourcedefinition/hives.bees.example, path: spec.versions, has: alarmAt } } }
 solutions:
   - ["kubectl apply -f bees/crds", "helm upgrade bees ./bees"]
   - ["kubectl apply --server-side --force-conflicts -f bees/crds", "helm upgrade bees ./bees"]
   - ["kubectl replace -f bees/crds/hive-kind.yaml", "helm upgrade bees ./bees"]
 weak:
+  # A CRD that was updated has a later generation; one that knows the new field in its first was created again.
   - say: everything-gone
-    when: [{ run: "delete … hives.bees.example" }]
+    keepsOpen: alarm
+    when: [{ object: { target: customresourcedefinition/hives.bees.example, path: metadata.generation, equals: "1" } }]
     run: ["kubectl delete crd hives.bees.example", "helm uninstall bees", "helm install bees ./bees"]
 decoys:
   - ["helm upgrade bees ./bees"]

@@ -24,7 +24,7 @@ steps:
   - { id: fix, goals: [reachable] }
   - { id: debrief }
 goals:
-  reachable: { reach: { from: pod/client, to: "http://web/", status: 200 }, stableFor: 6s }
+  reachable: { reach: { from: pod/client, to: "http://web/", status: 200, says: "hello from version" }, stableFor: 6s }
 forbid: [{ deleted: service/web }]
 hints:
   - { when: { notRun: endpoint }, say: where }

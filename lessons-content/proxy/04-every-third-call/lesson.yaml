@@ -27,13 +27,25 @@ steps:
   - { id: fix, goals: [zero, one, two] }
   - { id: debrief }
 goals:
-  zero: { reach: { from: pod/desk-0, to: "http://politics/", status: 200 }, stableFor: 2s }
-  one: { reach: { from: pod/desk-1, to: "http://sports/", status: 200 }, stableFor: 2s }
-  two: { reach: { from: pod/desk-2, to: "http://culture/", status: 200 }, stableFor: 2s }
+  zero:
+    reach: { from: pod/desk-0, to: "http://politics/", status: 200 }
+    and:
+      - { object: { target: service/politics, path: spec.selector, has: desk-0 } }
+    stableFor: 2s
+  one:
+    reach: { from: pod/desk-1, to: "http://sports/", status: 200 }
+    and:
+      - { object: { target: service/sports, path: spec.selector, has: desk-1 } }
+    stableFor: 2s
+  two:
+    reach: { from: pod/desk-2, to: "http://culture/", status: 200 }
+    and:
+      - { object: { target: service/culture, path: spec.selector, has: desk-2 } }
+    stableFor: 2s
 hints:
   - { when: { file: { host: node-1, path: /etc/cni/net.d/10-bridge.conflist, has: '"hairpinMode": true' } }, say: cables }
-  - { when: { notRun: "cni" }, say: where }
-  - { say: word }
+  - { when: { notRun: "cni" }, say: where, until: { file: { host: node-3, path: /etc/cni/net.d/10-bridge.conflist, has: hairpinMode } } }
+  - { say: word, until: { file: { host: node-3, path: /etc/cni/net.d/10-bridge.conflist, has: hairpinMode } } }
   - { say: line }
 solutions:
   - - "for node in node-1 node-2 node-3; do ssh $node \"sed -i 's/\\\"isGateway\\\": true,/\\\"isGateway\\\": true, \\\"hairpinMode\\\": true,/' /etc/cni/net.d/10-bridge.conflist\"; done"

@@ -40,6 +40,7 @@ solutions:
   - ["kubectl rollout undo daemonset kube-proxy -n kube-system"]
 weak:
   - say: detour
+    keepsOpen: three
     when: [{ object: { target: service/museum, path: spec.externalTrafficPolicy, equals: Cluster } }]
     run: ["kubectl patch service museum -p '{\"spec\":{\"externalTrafficPolicy\":\"Cluster\"}}'"]
 decoys:

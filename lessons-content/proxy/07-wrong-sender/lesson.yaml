@@ -40,8 +40,13 @@ solutions:
   - ["kubectl get configmap kube-proxy -n kube-system -o yaml | sed 's#clusterCIDR: 10.200.0.0/16#clusterCIDR: 10.244.0.0/16#' | kubectl replace -f -", "kubectl rollout restart daemonset kube-proxy -n kube-system"]
 weak:
   - say: everybody
-    when: [{ run: "192.168" }]
+    keepsOpen: three
+    when: [{ object: { target: configmap/archive, path: data, has: 'cluster.\n  allow 10.244.0.0/16;\n  deny all;' }, met: false }]
     run: ["sed -i 's#deny all;#allow 192.168.56.0/24; deny all;#' archive.yaml", "kubectl apply -f archive.yaml", "kubectl rollout restart deployment archive"]
+  - say: everybody
+    keepsOpen: three
+    when: [{ object: { target: deployment/archive, path: "spec.template.spec.containers[0].volumeMounts", has: /etc/nginx }, met: false }]
+    run: ["kubectl patch deployment archive --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/volumeMounts\"}]'"]
 decoys:
   - ["kubectl rollout restart deployment archive"]
   - ["kubectl delete pod -l app=reader", "kubectl apply -f readers.yaml"]

@@ -52,6 +52,7 @@ solutions:
   - ["kubectl create -f - <<< '{\"apiVersion\":\"networking.k8s.io/v1\",\"kind\":\"ServiceCIDR\",\"metadata\":{\"name\":\"more\"},\"spec\":{\"cidrs\":[\"10.97.0.0/24\"]}}'", "sleep 2", "kubectl apply -f chess.yaml"]
 weak:
   - say: no-address
+    keepsOpen: chess
     when: [{ object: { target: service/chess, path: spec.clusterIP, equals: None } }]
     run: ["sed -i 's/^spec:/spec:\\n  clusterIP: None/' chess.yaml", "kubectl apply -f chess.yaml"]
 decoys:

@@ -25,12 +25,16 @@ steps:
   - { id: fix, goals: [running, rollout] }
   - { id: debrief }
 goals:
-  running: { podsReady: { namespace: default, selector: app=report, count: 4 }, stableFor: 5s }
-  rollout: { object: { target: deployment/report, path: status.updatedReplicas, equals: "4" }, stableFor: 5s }
+  running: { podsReady: { namespace: default, selector: app=report, count: 4, owned: true }, stableFor: 5s }
+  rollout:
+    object: { target: deployment/report, path: status.updatedReplicas, equals: "4" }
+    and:
+      - { object: { target: deployment/report, path: status.replicas, equals: "4" } }
+    stableFor: 5s
 hints:
-  - { when: { notRun: describe }, say: where }
-  - { say: arithmetic }
-  - { say: command }
+  - { when: { notRun: describe }, say: where, goals: [rollout] }
+  - { say: arithmetic, goals: [rollout] }
+  - { say: command, goals: [rollout] }
 solutions:
   - ["kubectl describe pod -l app=report --show-events", "kubectl set resources deployment report --requests=cpu=500m,memory=256Mi"]
   - ["kubectl rollout undo deployment report"]

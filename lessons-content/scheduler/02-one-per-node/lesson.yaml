@@ -28,14 +28,18 @@ steps:
   - { id: debrief }
 goals:
   version: { object: { target: deployment/web, path: "spec.template.spec.containers[0].image", equals: "nginx:1.28" }, stableFor: 3s }
-  rollout: { object: { target: deployment/web, path: status.updatedReplicas, equals: "3" }, stableFor: 3s }
-  ready: { podsReady: { namespace: default, selector: app=web, count: 3 }, stableFor: 3s }
+  rollout:
+    object: { target: deployment/web, path: status.updatedReplicas, equals: "3" }
+    and:
+      - { object: { target: deployment/web, path: status.replicas, equals: "3" } }
+    stableFor: 3s
+  ready: { podsReady: { namespace: default, selector: app=web, count: 3, owned: true }, stableFor: 3s }
 hints:
   - { when: { run: "preferred" }, say: symmetric }
   - { when: { run: "rollout undo" }, say: undo }
-  - { when: { notRun: events }, say: where }
-  - { say: room }
-  - { say: command }
+  - { when: { notRun: events }, say: where, goals: [rollout] }
+  - { say: room, goals: [rollout] }
+  - { say: command, goals: [rollout] }
 solutions:
   - ["kubectl patch deployment web -p '{\"spec\":{\"strategy\":{\"rollingUpdate\":{\"maxSurge\":0,\"maxUnavailable\":1}}}}'"]
   - ["kubectl patch deployment web -p '{\"spec\":{\"strategy\":{\"rollingUpdate\":{\"maxUnavailable\":1}}}}'"]
@@ -55,4 +59,5 @@ decoys:
   - ["kubectl rollout undo deployment web"]
   - ["kubectl scale deployment web --replicas=4"]
   - ["kubectl patch deployment web -p '{\"spec\":{\"template\":{\"spec\":{\"affinity\":{\"podAntiAffinity\":{\"requiredDuringSchedulingIgnoredDuringExecution\":null,\"preferredDuringSchedulingIgnoredDuringExecution\":[{\"weight\":100,\"podAffinityTerm\":{\"topologyKey\":\"kubernetes.io/hostname\",\"labelSelector\":{\"matchLabels\":{\"app\":\"web\"}}}}]}}}}}}'"]
+  - ["kubectl patch deployment web -p '{\"spec\":{\"strategy\":{\"rollingUpdate\":{\"maxSurge\":\"100%\"}}}}'"]
 presenter: { notes: true, checkpoints: [look, fix] }

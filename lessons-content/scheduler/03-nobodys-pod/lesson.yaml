@@ -25,7 +25,7 @@ steps:
   - { id: fix, goals: [running] }
   - { id: debrief }
 goals:
-  running: { podsReady: { namespace: default, selector: app=report, count: 2 }, stableFor: 3s }
+  running: { podsReady: { namespace: default, selector: app=report, count: 2, owned: true }, stableFor: 3s }
 hints:
   - { when: { notRun: "kubectl run" }, say: compare }
   - { when: { notRun: "schedulerName" }, say: difference }
@@ -36,7 +36,11 @@ solutions:
   - ["sed -i /schedulerName/d report.yaml", "kubectl replace -f report.yaml"]
 weak:
   - say: bound
-    when: [{ object: { target: deployment/report, path: spec.template.spec.schedulerName, equals: night-scheduler } }]
+    keepsOpen: running
+    when:
+      - { object: { target: deployment/report, path: spec.template.spec.schedulerName, equals: night-scheduler } }
+      - { exists: deployment/kube-system/night-scheduler, met: false }
+      - { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-scheduler.yaml, has: "--config" }, met: false }
     run: ["for pod in $(kubectl get pods -l app=report -o jsonpath='{.items[*].metadata.name}'); do echo '{\"apiVersion\":\"v1\",\"kind\":\"Binding\",\"metadata\":{\"name\":\"'$pod'\"},\"target\":{\"kind\":\"Node\",\"name\":\"node-1\"}}' | kubectl create --raw /api/v1/namespaces/default/pods/$pod/binding -f -; done"]
 decoys:
   - ["kubectl rollout restart deployment report"]

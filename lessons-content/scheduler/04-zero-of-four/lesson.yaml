@@ -21,11 +21,11 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [full, sum, unseen], answer: unseen, evidence: ["didn't match Pod's node affinity/selector", "DISK"], observeAt: fix } }
-  - { id: predict, ask: { options: [delete, apply, nothing], answer: nothing, observeAt: fix } }
+  - { id: predict, ask: { options: [delete, apply, nothing], answer: nothing, observeAt: fix, testedBy: [{ object: { target: node/node-2, path: metadata.labels.disk, equals: ssd } }, { notRun: "delete pod" }] } }
   - { id: fix, goals: [open] }
   - { id: debrief }
 goals:
-  open: { podsReady: { namespace: default, selector: app=gallery, count: 2 }, stableFor: 3s }
+  open: { podsReady: { namespace: default, selector: app=gallery, count: 2, owned: true }, stableFor: 3s }
 hints:
   - { when: { run: "taint" }, say: taint }
   - { when: { notRun: "-L" }, say: compare }
@@ -35,12 +35,17 @@ solutions:
   - ["kubectl get nodes -L disk", "kubectl label node node-2 disk=ssd"]
 weak:
   - say: anywhere
-    when: [{ object: { target: deployment/gallery, path: spec.template.spec.nodeSelector.disk, equals: ssd }, met: false }]
+    keepsOpen: open
+    when:
+      - { object: { target: deployment/gallery, path: spec.template.spec.nodeSelector.disk, equals: ssd }, met: false }
+      - { containers: { pods: default/gallery-, host: node-2, count: 2 }, met: false }
     run: ["kubectl patch deployment gallery --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/nodeSelector\"}]'"]
   - say: untrue
+    keepsOpen: open
     when:
       - { object: { target: deployment/gallery, path: spec.template.spec.nodeSelector.disk, equals: ssd } }
-      - { object: { target: node/node-2, path: metadata.labels.disk, equals: ssd }, met: false }
+      - { containers: { pods: default/gallery-, host: node-2, count: 2 }, met: false }
+      - { object: { target: deployment/gallery, path: status.replicas, equals: "2" } }
     run: ["kubectl label node node-3 disk=ssd"]
 decoys:
   - ["kubectl taint nodes cp-1 node-role.kubernetes.io/control-plane-"]

@@ -18,24 +18,25 @@ changeLog:
   - { en: "Sun 03:00 node-2: new memory; the technician is in the data centre, with a screwdriver", es: "Dom 03:00 node-2: memoria nueva; el técnico está en el centro de datos, con un destornillador" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [listeners, hour, never], answer: never, observeAt: budget, shownBy: ["ALLOWED DISRUPTIONS"] } }
+  - { id: predict, ask: { options: [listeners, hour, never], answer: never, observeAt: budget, shownBy: ["radio 3 N/A 0"] } }
   - { id: budget, ask: { options: [room, ill, all], answer: all, evidence: ["radio 3 N/A 0", "Allowed disruptions: 0"], observeAt: fix } }
   - { id: fix, goals: [empty, onair] }
   - { id: debrief }
 goals:
   empty: { containers: { pods: default/radio-, host: node-2, count: 0 }, stableFor: 3s }
-  onair: { podsReady: { namespace: default, selector: app=radio, count: 3 }, stableFor: 3s }
+  onair: { podsReady: { namespace: default, selector: app=radio, count: 3, owned: true }, stableFor: 3s }
 hints:
-  - { when: { run: "--force" }, say: force }
-  - { when: { notRun: "pdb" }, say: rule }
-  - { say: sum }
-  - { say: ways }
+  - { when: { run: "--force" }, say: force, goals: [empty] }
+  - { when: { notRun: "pdb" }, say: rule, goals: [empty] }
+  - { say: sum, goals: [empty] }
+  - { say: ways, goals: [empty] }
 solutions:
   - ["kubectl scale deployment radio --replicas=4", "kubectl rollout status deployment radio", "kubectl drain node-2 --ignore-daemonsets --timeout=60s"]
   - ["kubectl patch pdb radio -p '{\"spec\":{\"minAvailable\":2}}'", "sleep 2", "kubectl drain node-2 --ignore-daemonsets --timeout=60s"]
   - ["kubectl cordon node-2", "kubectl rollout restart deployment radio", "kubectl rollout status deployment radio", "kubectl drain node-2 --ignore-daemonsets --timeout=60s"]
 weak:
   - say: unprotected
+    keepsOpen: onair
     when: [{ exists: poddisruptionbudget/radio, met: false }]
     run: ["kubectl delete pdb radio", "kubectl drain node-2 --ignore-daemonsets --timeout=60s"]
   - say: around

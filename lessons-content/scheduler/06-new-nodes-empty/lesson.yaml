@@ -28,7 +28,7 @@ steps:
   - { id: fix, goals: [counting, reached] }
   - { id: debrief }
 goals:
-  counting: { podsReady: { namespace: default, selector: app=count, count: 6 }, stableFor: 5s }
+  counting: { podsReady: { namespace: default, selector: app=count, count: 6, owned: true }, stableFor: 5s }
   reached: { reach: { from: pod/desk, to: "http://count/", status: 200 }, stableFor: 25s }
 hints:
   - { when: { notRun: "kube-system" }, say: who }

@@ -28,7 +28,7 @@ steps:
   - { id: fix, goals: [spread] }
   - { id: debrief }
 goals:
-  spread: { podsReady: { namespace: default, selector: app=flowers, count: 3, nodes: 2 }, stableFor: 8s }
+  spread: { podsReady: { namespace: default, selector: app=flowers, count: 3, nodes: 2, owned: true }, stableFor: 8s }
 hints:
   - { when: { run: "preferred" }, say: wish }
   - { when: { run: "ScheduleAnyway" }, say: wish }

@@ -27,7 +27,7 @@ steps:
   - { id: fix, goals: [running] }
   - { id: debrief }
 goals:
-  running: { podsReady: { namespace: default, selector: app=nebula, count: 2 }, stableFor: 3s }
+  running: { podsReady: { namespace: default, selector: app=nebula, count: 2, owned: true }, stableFor: 3s }
 forbid:
   - { canI: { as: "system:serviceaccount:kube-system:star-scheduler", verb: get, resource: secrets, namespace: kube-system } }
 hints:
@@ -43,8 +43,13 @@ weak:
     when: [{ exists: lease/kube-system/star-scheduler, met: false }]
     run: ["sed -i -e 's/leaderElect: true/leaderElect: false/' -e 's/replicas: 2/replicas: 1/' star-scheduler.yaml", "kubectl apply -f star-scheduler.yaml", "kubectl rollout restart deployment star-scheduler -n kube-system"]
   - say: other
+    keepsOpen: running
     when: [{ object: { target: deployment/nebula, path: spec.template.spec.schedulerName, equals: default-scheduler } }]
     run: ["kubectl patch deployment nebula -p '{\"spec\":{\"template\":{\"spec\":{\"schedulerName\":\"default-scheduler\"}}}}'"]
+  - say: other
+    keepsOpen: running
+    when: [{ object: { target: deployment/nebula, path: spec.template.spec, has: '"nodeName"' } }]
+    run: ["kubectl patch deployment nebula -p '{\"spec\":{\"template\":{\"spec\":{\"nodeName\":\"node-1\"}}}}'"]
 decoys:
   - ["kubectl scale deployment star-scheduler -n kube-system --replicas=1"]
   - ["kubectl rollout restart deployment star-scheduler -n kube-system"]

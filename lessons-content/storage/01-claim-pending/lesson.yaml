@@ -25,18 +25,23 @@ steps:
   - { id: debrief }
 goals:
   bound: { object: { target: persistentvolumeclaim/recordings, path: status.phase, equals: Bound }, stableFor: 3s }
-  open: { podsReady: { selector: app=choir, count: 1 }, stableFor: 3s }
+  open:
+    podsReady: { selector: app=choir, count: 1, owned: true }
+    and:
+      - { object: { target: deployment/choir, path: spec.template.spec.volumes, has: persistentVolumeClaim } }
+    stableFor: 3s
 hints:
-  - { when: { notRun: "accessModes" }, say: compare }
+  - { when: { notRun: "accessModes" }, say: compare, goals: [bound] }
   - { when: { exists: persistentvolumeclaim/recordings, met: false }, say: again }
-  - { when: { run: "apply" }, say: immutable }
-  - { say: mode }
+  - { when: { run: "apply" }, say: immutable, goals: [bound] }
+  - { say: mode, goals: [bound] }
 solutions:
   - ["sed -i 's/ReadWriteMany/ReadWriteOnce/' choir.yaml", "kubectl delete pvc recordings", "kubectl apply -f choir.yaml"]
   - ["sed -i 's/ReadWriteMany/ReadWriteOnce/' choir.yaml", "kubectl replace --force -f choir.yaml"]
 weak:
   - say: promise
-    when: [{ object: { target: persistentvolume/shelf, path: "spec.accessModes[0]", equals: ReadWriteMany } }]
+    keepsOpen: bound
+    when: [{ object: { target: persistentvolume/shelf, path: spec.accessModes, has: ReadWriteMany } }]
     run: ["kubectl patch pv shelf -p '{\"spec\":{\"accessModes\":[\"ReadWriteMany\"]}}'"]
 decoys:
   - ["kubectl delete pod -l app=choir --wait=false"]

@@ -23,16 +23,20 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [full, builder, kind], answer: kind, evidence: ["no storage class is set", "cats <none>"], observeAt: fix } }
-  - { id: predict, ask: { options: [gets, late, failed], answer: gets, observeAt: fix } }
+  - { id: predict, ask: { options: [gets, late, failed], answer: gets, observeAt: fix, testedBy: [{ object: { target: storageclass/standard, path: metadata.annotations, has: 'is-default-class":"true' } }] } }
   - { id: fix, goals: [disk, running] }
   - { id: debrief }
 goals:
   disk: { object: { target: persistentvolumeclaim/cats, path: status.phase, equals: Bound }, stableFor: 3s }
-  running: { podsReady: { selector: app=cats, count: 1 }, stableFor: 3s }
+  running:
+    podsReady: { selector: app=cats, count: 1, owned: true, runs: postgres }
+    and:
+      - { object: { target: deployment/cats, path: spec.template.spec.volumes, has: persistentVolumeClaim } }
+    stableFor: 3s
 hints:
-  - { when: { notRun: "storageclass" }, say: where }
-  - { say: ways }
-  - { say: field }
+  - { when: { notRun: "storageclass" }, say: where, goals: [disk] }
+  - { say: ways, goals: [disk] }
+  - { say: field, goals: [disk] }
 solutions:
   - ["kubectl annotate storageclass standard storageclass.kubernetes.io/is-default-class=true"]
   - ["sed -i '0,/^spec:/s//spec:\\n  storageClassName: local-path/' cats.yaml", "kubectl apply -f cats.yaml"]

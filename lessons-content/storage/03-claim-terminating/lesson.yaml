@@ -30,8 +30,16 @@ steps:
   - { id: fix, goals: [booth, disk] }
   - { id: debrief }
 goals:
-  booth: { podsReady: { selector: app=booth, count: 1 }, stableFor: 3s }
-  disk: { object: { target: persistentvolumeclaim/photos, path: status.phase, equals: Bound }, stableFor: 3s }
+  booth:
+    podsReady: { selector: app=booth, count: 1, owned: true }
+    and:
+      - { object: { target: deployment/booth, path: spec.template.spec.volumes, has: persistentVolumeClaim } }
+    stableFor: 3s
+  disk:
+    object: { target: persistentvolumeclaim/photos, path: status.phase, equals: Bound }
+    and:
+      - { object: { target: persistentvolumeclaim/photos, path: metadata.deletionTimestamp, equals: "<none>" } }
+    stableFor: 3s
 hints:
   - { when: { exists: persistentvolumeclaim/photos, met: false }, say: again }
   - { when: { notRun: "describe pvc" }, say: where }
@@ -47,4 +55,5 @@ weak:
 decoys:
   - ["kubectl delete pod -l app=booth --wait=false"]
   - ["kubectl delete pvc photos --wait=false", "kubectl apply -f booth.yaml"]
+  - ["kubectl patch deployment booth -p '{\"spec\":{\"template\":{\"spec\":{\"nodeName\":\"node-1\"}}}}'"]
 presenter: { notes: true, checkpoints: [look, fix] }

@@ -27,8 +27,8 @@ steps:
   - { id: fix, goals: [moved, letters] }
   - { id: debrief }
 goals:
-  moved: { podsReady: { namespace: archive, selector: app=letters, count: 1 }, stableFor: 3s }
-  letters: { reach: { from: laptop, to: "http://node-1:30019/", status: 200 }, stableFor: 3s }
+  moved: { podsReady: { namespace: archive, selector: app=letters, count: 1, owned: true }, stableFor: 3s }
+  letters: { reach: { from: laptop, to: "http://node-1:30019/", status: 200, says: Havana }, stableFor: 3s }
 hints:
   - { when: { podsReady: { namespace: archive, selector: app=letters, count: 1 } }, say: lost }
   - { when: { notRun: "Retain" }, say: policy }

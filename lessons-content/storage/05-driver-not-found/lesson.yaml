@@ -28,7 +28,7 @@ steps:
   - { id: fix, goals: [radio] }
   - { id: debrief }
 goals:
-  radio: { podsReady: { selector: app=radio, count: 3 }, stableFor: 3s }
+  radio: { podsReady: { selector: app=radio, count: 3, owned: true }, stableFor: 3s }
 hints:
   - { when: { notRun: "daemonset" }, say: who }
   - { say: selector }
@@ -36,6 +36,15 @@ hints:
 solutions:
   - ["kubectl label node node-3 disk=shared"]
   - ["kubectl patch daemonset csi-nfs-node -n kube-system --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/nodeSelector/disk\"}]'"]
+weak:
+  - say: no-volume
+    keepsOpen: radio
+    when: [{ object: { target: deployment/radio, path: spec.template.spec.volumes, has: persistentVolumeClaim }, met: false }]
+    run:
+      - "kubectl scale deployment radio --replicas=0"
+      - "kubectl patch deployment radio --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/template/spec/volumes\",\"value\":[{\"name\":\"records\",\"emptyDir\":{}}]}]'"
+      - "sleep 40"
+      - "kubectl scale deployment radio --replicas=3"
 decoys:
   - ["kubectl delete pod -l app=radio --wait=false"]
   - ["kubectl rollout restart deployment csi-nfs-controller -n kube-system"]

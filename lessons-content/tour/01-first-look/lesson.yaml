@@ -25,7 +25,11 @@ steps:
   - { id: chain, show: [trace] }
   - { id: debrief }
 goals:
-  running: { podsReady: { namespace: default, selector: app=web, count: 3 }, stableFor: 2s }
+  running:
+    podsReady: { namespace: default, selector: app=web, count: 3, owned: true }
+    and:
+      - { object: { target: deployment/web, path: status.replicas, equals: "3" } }
+    stableFor: 2s
 hints:
   - { say: where }
   - { when: { run: "kubectl get deployment" }, say: number }
@@ -36,4 +40,5 @@ solutions:
 decoys:
   - ["kubectl rollout restart deployment web"]
   - ["kubectl delete service web"]
+  - ["kubectl scale deployment web --replicas=10"]
 presenter: { notes: true, checkpoints: [look, fix] }

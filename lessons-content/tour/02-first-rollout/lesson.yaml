@@ -25,13 +25,17 @@ steps:
   - { id: debrief }
 goals:
   version: { object: { target: deployment/web, path: "spec.template.spec.containers[0].image", equals: "nginx:1.28" }, stableFor: 2s }
-  rollout: { object: { target: deployment/web, path: status.updatedReplicas, equals: "3" }, stableFor: 2s }
-  ready: { podsReady: { namespace: default, selector: app=web, count: 3 }, stableFor: 2s }
+  rollout:
+    object: { target: deployment/web, path: status.updatedReplicas, equals: "3" }
+    and:
+      - { object: { target: deployment/web, path: status.replicas, equals: "3" } }
+    stableFor: 2s
+  ready: { podsReady: { namespace: default, selector: app=web, count: 3, owned: true }, stableFor: 2s }
 hints:
-  - { when: { notRun: "apply" }, say: apply }
-  - { say: where }
-  - { say: name }
-  - { say: command }
+  - { when: { notRun: "apply" }, say: apply, goals: [version] }
+  - { say: where, goals: [version] }
+  - { say: name, goals: [version] }
+  - { say: command, goals: [version] }
 solutions:
   - ["sed -i s/ngnix/nginx/ new.yaml", "kubectl apply -f new.yaml"]
   - ["kubectl apply -f new.yaml", "kubectl set image deployment web web=nginx:1.28"]

@@ -24,7 +24,7 @@ steps:
   - { id: fix, goals: [running] }
   - { id: debrief }
 goals:
-  running: { podsReady: { namespace: default, selector: app=web, count: 3 }, stableFor: 2s }
+  running: { podsReady: { namespace: default, selector: app=web, count: 3, owned: true }, stableFor: 2s }
 hints:
   - { when: { notRun: "apply" }, say: apply }
   - { when: { notRun: "get nodes" }, say: nodes }

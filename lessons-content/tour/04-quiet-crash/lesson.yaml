@@ -26,7 +26,7 @@ steps:
   - { id: fix, goals: [lit] }
   - { id: debrief }
 goals:
-  lit: { podsReady: { namespace: default, selector: app=lighthouse, count: 1 }, stableFor: 12s }
+  lit: { podsReady: { namespace: default, selector: app=lighthouse, count: 1, owned: true }, stableFor: 15s }
 forbid: [{ deleted: deployment/lighthouse }]
 hints:
   - { when: { run: "rollout restart" }, say: restarted }
@@ -39,10 +39,12 @@ solutions:
   - ["kubectl patch deployment lighthouse -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"lamp\",\"command\":[\"sh\",\"-c\",\"while sleep 5; do date; done\"]}]}}}}'"]
 weak:
   - say: asleep
-    when: [{ run: "infinity" }]
+    keepsOpen: lit
+    when: [{ log: { pods: default/lighthouse-, has: "", within: 12s }, met: false }]
     run: ["kubectl patch deployment lighthouse -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"lamp\",\"command\":[\"sleep\",\"infinity\"]}]}}}}'"]
 decoys:
   - ["kubectl rollout restart deployment lighthouse"]
   - ["kubectl scale deployment lighthouse --replicas=3"]
   - ["kubectl delete pod -l app=lighthouse --wait=false"]
+  - ["kubectl patch deployment lighthouse --type=json -p '[{\"op\":\"add\",\"path\":\"/spec/template/spec/containers/0/command\",\"value\":[\"sh\",\"-c\",\"date \\\"+%T flash\\\"; tail -f /dev/null\"]}]'"]
 presenter: { notes: true, checkpoints: [look, fix] }

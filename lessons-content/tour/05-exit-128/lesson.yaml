@@ -16,12 +16,16 @@ changeLog:
   - { en: "08:40 parrot: first day at work, ready-made image, two options set by us", es: "08:40 parrot: primer día de trabajo, imagen ya hecha, dos opciones nuestras" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [error, greeting, empty], answer: empty, observeAt: suspect, shownBy: ["StartError", "Exit Code: 128"] } }
+  - { id: predict, ask: { options: [error, greeting, empty], answer: empty, observeAt: suspect } }
   - { id: suspect, ask: { options: [image, crash, wrong-program], answer: wrong-program, evidence: ["executable file not found", "StartError"], observeAt: fix } }
   - { id: fix, goals: [talks] }
   - { id: debrief }
 goals:
-  talks: { reach: { from: pod/sailor, to: "http://parrot/", status: 200 }, stableFor: 4s }
+  talks:
+    reach: { from: pod/sailor, to: "http://parrot/", status: 200 }
+    and:
+      - { podsReady: { selector: app=parrot, count: 1, runs: http-echo } }
+    stableFor: 4s
 forbid: [{ deleted: service/parrot }]
 hints:
   - { when: { run: "rollout restart" }, say: restarted }

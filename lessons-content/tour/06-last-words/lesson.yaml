@@ -25,7 +25,11 @@ steps:
   - { id: fix, goals: [prints] }
   - { id: debrief }
 goals:
-  prints: { object: { target: deployment/press, path: "spec.template.spec.containers[0].env[0].value", equals: A3 }, stableFor: 2s }
+  prints:
+    object: { target: deployment/press, path: "spec.template.spec.containers[0].env[name=PAPER].value", equals: A3 }
+    and:
+      - { podsReady: { selector: app=press, count: 1, owned: true, runs: PAPER } }
+    stableFor: 2s
 forbid: [{ deleted: deployment/press }]
 hints:
   - { when: { run: "rollout restart" }, say: lost, unasked: true }
@@ -37,10 +41,11 @@ solutions:
   - ["kubectl logs deployment/press --previous", "kubectl set env deployment press PAPER=A3"]
 weak:
   - say: everything-back
-    when: [{ object: { target: deployment/press, path: "spec.template.spec.containers[0].env[1].value", equals: black } }]
+    when: [{ object: { target: deployment/press, path: "spec.template.spec.containers[0].env[name=INK].value", equals: black } }]
     run: ["kubectl rollout undo deployment press"]
 decoys:
   - ["kubectl rollout restart deployment press"]
   - ["kubectl delete pod -l app=press --wait=false"]
   - ["kubectl set env deployment press INK=black"]
+  - ["kubectl set env deployment press PAPER=A3", "kubectl scale deployment press --replicas=0"]
 presenter: { notes: true, checkpoints: [look, fix] }

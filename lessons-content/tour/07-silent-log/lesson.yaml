@@ -22,25 +22,33 @@ steps:
   - { id: fix, goals: [open, heard] }
   - { id: debrief }
 goals:
-  open: { podsReady: { namespace: default, selector: app=tickets, count: 1 }, stableFor: 3s }
+  open: { podsReady: { namespace: default, selector: app=tickets, count: 1, owned: true, runs: SEATS, probe: /tmp/open }, stableFor: 3s }
   heard: { log: { pods: default/tickets-, has: "sold a ticket" }, stableFor: 1s }
 forbid: [{ deleted: deployment/tickets }]
 hints:
   - { when: { run: "rollout restart" }, say: restarted }
-  - { when: { goal: open, met: true }, say: link }
-  - { when: { notRun: "tickets.log" }, say: read }
-  - { say: settings }
-  - { say: variables }
+  - { when: { goal: open, met: true }, say: link, goals: [heard] }
+  - { when: { notRun: "tickets.log" }, say: read, goals: [open] }
+  - { say: settings, goals: [open] }
+  - { say: seats, goals: [open] }
+  - { say: variables, goals: [heard] }
 solutions:
   - ["kubectl exec deployment/tickets -- tail -n 3 /var/log/tickets.log", "kubectl set env deployment tickets SEATS=12 LOG=/dev/stdout"]
   - ["kubectl set env deployment tickets SEATS=12", "kubectl patch deployment tickets -p '{\"spec\":{\"template\":{\"spec\":{\"volumes\":[{\"name\":\"logs\",\"emptyDir\":{}}],\"containers\":[{\"name\":\"tickets\",\"volumeMounts\":[{\"name\":\"logs\",\"mountPath\":\"/var/log\"}]},{\"name\":\"reader\",\"image\":\"busybox:1.36\",\"command\":[\"tail\",\"-n+1\",\"-F\",\"/var/log/tickets.log\"],\"volumeMounts\":[{\"name\":\"logs\",\"mountPath\":\"/var/log\"}]}]}}}}'"]
 weak:
   - say: this-pod-only
-    when: [{ run: "exec … ln -s" }]
+    keepsOpen: heard
+    when:
+      - { object: { target: deployment/tickets, path: spec.template.spec, has: /dev/std }, met: false }
+      - { object: { target: deployment/tickets, path: spec.template.spec, has: /proc/ }, met: false }
+      - { object: { target: deployment/tickets, path: spec.template.spec, has: tail }, met: false }
+      - { object: { target: deployment/tickets, path: spec.template.spec, has: "tee " }, met: false }
+      - { object: { target: deployment/tickets, path: "spec.template.spec.containers[0].command", has: '>> \"$LOG\"' } }
     run: ["kubectl set env deployment tickets SEATS=12", "kubectl rollout status deployment tickets", "sleep 5", "kubectl exec deployment/tickets -- ln -sf /dev/stdout /var/log/tickets.log"]
 decoys:
   - ["kubectl rollout restart deployment tickets"]
   - ["kubectl set env deployment tickets SEATS=12"]
   - ["kubectl set env deployment tickets LOG=/dev/stdout"]
   - ["kubectl exec deployment/tickets -- touch /tmp/open"]
+  - ["kubectl patch deployment tickets --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/readinessProbe\"}]'"]
 presenter: { notes: true, checkpoints: [look, fix] }

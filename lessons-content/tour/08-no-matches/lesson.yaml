@@ -24,10 +24,10 @@ goals:
   there: { exists: cronjob/bell, stableFor: 1s }
   rings: { log: { pods: default/, has: "RIIING" }, stableFor: 1s }
 hints:
-  - { when: { goal: there, met: true }, say: ring }
-  - { when: { notRun: "explain" }, say: ask }
-  - { say: compare }
-  - { say: line }
+  - { when: { goal: there, met: true }, say: ring, goals: [rings] }
+  - { when: { notRun: "explain" }, say: ask, goals: [there] }
+  - { say: compare, goals: [there] }
+  - { say: line, goals: [there] }
 solutions:
   - ["sed -i 's/v1beta1/v1/' bell.yaml", "kubectl apply -f bell.yaml", "kubectl create job test --from=cronjob/bell"]
   - ["kubectl create cronjob bell --image=busybox:1.36 --schedule='0 8 * * 1-5' -- echo 'RIIING!'", "kubectl create job try --from=cronjob/bell"]

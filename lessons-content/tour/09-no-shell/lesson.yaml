@@ -22,7 +22,7 @@ steps:
   - { id: fix, goals: [answers] }
   - { id: debrief }
 goals:
-  answers: { reach: { from: pod/pilgrim, to: "http://oracle/", status: 200 }, stableFor: 4s }
+  answers: { reach: { from: pod/pilgrim, to: "http://oracle/", status: 200, says: Perhaps }, stableFor: 4s }
 forbid: [{ deleted: service/oracle }]
 hints:
   - { when: { run: "rollout restart" }, say: restarted }
