@@ -235,6 +235,7 @@ export interface LessonView extends StepView {
   readonly keep: string;
   /** The debrief goes on, with history and real cases, if the learner asks for it. */
   readonly hasMore: boolean;
+  readonly showsMore?: boolean;
   /** The sentences of all goals, Markdown. */
   readonly allGoals: readonly string[];
   /** Index of the first step with an open goal. */
@@ -453,7 +454,7 @@ export interface LessonRun {
   /** Shows a solution; the lesson then does not count as solved without help. */
   peek(): void;
   /** Replaces the cause on the last step with the rest of the debrief, until the step changes. */
-  showMore(): void;
+  showMore(isShown?: boolean): void;
   /** @returns the X-ray's id of the component or object that the lesson is about */
   component(): string | undefined;
   /** Runs the command that failed before, in a copy of the cluster. */

@@ -36,9 +36,10 @@ export function lessonCommands(session: Session) {
     const question = whyStay(lesson, shownAs(how), session.text());
     if (question === '' || session.confirms('next', question)) stepBy(1);
   });
-  const back = inLesson(({ stepIndex }) => {
+  const back = inLesson(({ showsMore, stepIndex }) => {
     const { page } = session.state.reading;
     if (page > 0) turnPage(page - 1);
+    else if (showsMore) session.run?.showMore(false);
     else if (stepIndex > 0) stepBy(-1);
     else session.say(session.text().lesson.firstStep);
   });

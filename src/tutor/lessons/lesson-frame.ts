@@ -25,6 +25,7 @@ export function framed(step: StepView, run: Run, language: Language, showsMore: 
     subject: texts.subject,
     keep,
     hasMore: more.length > 0 && !showsMore,
+    showsMore,
     allGoals: Object.keys(lesson.goals).map((id) => texts.goals[id] ?? id),
     taskStep: Math.max(0, openStep),
     stepAfterRepair: stepAfterRepair(run),

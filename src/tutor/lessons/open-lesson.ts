@@ -190,8 +190,8 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
       showsMore = false;
       run.back();
     },
-    showMore() {
-      showsMore = true;
+    showMore(isShown = true) {
+      showsMore = isShown;
     },
     component: () => componentOf(run.prepared.world, run.lesson),
     cure: (language) => showCure(run.lesson, run.prepared.world, language),

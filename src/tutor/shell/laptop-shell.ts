@@ -2,8 +2,8 @@
 import { InputError } from '../../platform/input-error.ts';
 import type { ShellSession } from '../view.ts';
 
-/** The prompt shown until the shell is loaded. */
-const firstPrompt = 'kubernetes-admin@laptop:~$ ';
+/** The first prompt, which is also shown until the shell is loaded. */
+export const laptopPrompt = 'kubernetes-admin@laptop:~$ ';
 /** Load the shell in the background after this delay, so that loading does not block the first keys. */
 const warmUpAfterMs = 400;
 
@@ -28,7 +28,7 @@ export function laptopShell(load: () => Promise<Shell>): ShellSession {
     warmUpAfterMs,
   );
   return {
-    prompt: () => shell?.prompt() ?? firstPrompt,
+    prompt: () => shell?.prompt() ?? laptopPrompt,
     run: (line, write, signal) =>
       open().then(
         (opened) => opened.run(line, write, signal),

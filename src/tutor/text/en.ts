@@ -185,6 +185,7 @@ export const en = {
   },
   shell: {
     howToQuit: 'To leave the tutor, type `quit`.',
+    above: '↑ PgUp shows the beginning',
     wider: 'Shift-← Shift-→ show the rest of the table',
     search: 'search',
     noMatch: 'nothing found',

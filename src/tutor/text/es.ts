@@ -190,6 +190,7 @@ export const es: Text = {
   },
   shell: {
     howToQuit: 'Para dejar el tutor, escribe `salir`.',
+    above: '↑ PgUp muestra el principio',
     wider: 'Mayús-← y Mayús-→ muestran el resto de la tabla',
     search: 'buscar',
     noMatch: 'no aparece',

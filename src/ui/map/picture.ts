@@ -21,6 +21,8 @@ export interface PictureOptions {
   readonly marked: string;
   /** Large print for a projector: fewer items with more space. */
   readonly isLarge: boolean;
+  /** Leaves out the list of the latest messages. */
+  readonly isQuiet?: boolean;
   /** Shows only this node in detail, with its processes. */
   readonly closeUp?: { readonly node: NodeView; readonly processes: readonly ProcessView[] } | undefined;
 }
@@ -54,6 +56,7 @@ export function composePicture(view: ClusterView, traffic: TrafficView, options:
     known.height === options.height &&
     known.marked === options.marked &&
     known.isLarge === options.isLarge &&
+    known.isQuiet === options.isQuiet &&
     !options.closeUp &&
     !known.closeUp &&
     known.text === options.text &&
@@ -69,7 +72,7 @@ function draw(cluster: ClusterView, traffic: TrafficView, options: PictureOption
   if (view.nodes.length === 0) return { lines: [theme.paint('dim', text.cluster.noNodes)], items: [] };
   const sketch = createSketch(width, height, options);
   const machines = view.nodes.filter(({ parts }) => parts.some(({ name }) => name === 'etcd')).length;
-  const news = options.isLarge ? 0 : height >= 30 ? 4 : height >= 16 ? 2 : height >= 8 ? 1 : 0;
+  const news = options.isLarge || options.isQuiet ? 0 : height >= 30 ? 4 : height >= 16 ? 2 : height >= 8 ? 1 : 0;
   const { closeUp } = options;
   const seen = closeUp ? trafficOf(traffic, closeUp.node.name) : traffic;
   const end = closeUp

@@ -1,6 +1,5 @@
 /** Lays out the first screen and the lists of lessons. */
 import { CERTIFICATES, coverage } from '../../lessons/certificates.ts';
-import { clusterRemark } from '../../tutor/cluster/cluster-map.ts';
 import { type HomeChoice, homeChoices, progressIn } from '../../tutor/lessons/home-choices.ts';
 import { block, firstAround, neutralise, toWidth, wrap } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
@@ -27,18 +26,17 @@ export function welcomeLayout(scene: Scene): { above: string[]; map: Picture; be
   const above = [...space, ...wrap(text.home.sentence, width).map((line) => theme.paint('bold', line)), ...space];
   const below = [...space, theme.paint('success', ` ${text.prompt.enter} ▸ ${action} `), ...space];
   const height = Math.max(0, state.height - 2 - above.length - below.length);
-  const size = { width: Math.min(width, widestMap), height, marked: '', isLarge: state.isLarge };
+  const size = { width: Math.min(width, widestMap), height, marked: '', isLarge: state.isLarge, isQuiet: true };
   const { lines, items } = composePicture(cluster.cluster(), cluster.traffic(), { ...size, theme, text });
   return { above, map: { lines: block(lines, size.width, height), items }, below };
 }
 
 /** @returns all rows of the first screen; they are also shown before Ink is loaded */
 export function welcomeLines(scene: Scene): string[] {
-  const { cluster, state, text, theme } = scene;
+  const { state, theme } = scene;
   const { above, map, below } = welcomeLayout(scene);
-  const remark = state.width < 60 ? '' : theme.paint('dim', clusterRemark(cluster.cluster(), text));
   return [
-    headerLine('', remark, state.width, theme),
+    headerLine('', '', state.width, theme),
     ...[...above, ...map.lines, ...below].map((line) => ` ${line}`),
     footerRow(scene).text,
   ];

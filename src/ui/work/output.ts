@@ -1,6 +1,7 @@
 /** Draws the shell's output with the tutor's notes, and the prompt. */
 import { neutralise, withoutColours } from '../../tutor/line.ts';
 import { holds } from '../../tutor/matching.ts';
+import { laptopPrompt } from '../../tutor/shell/laptop-shell.ts';
 import { type Editor, searchResult } from '../../tutor/shell/line-editor.ts';
 import type { Note, Scrollback } from '../../tutor/shell/scrollback.ts';
 import type { TerminalState } from '../../tutor/shell/shell-pane.ts';
@@ -33,7 +34,9 @@ export function outputOf(scrollback: Scrollback, width: number, height: number, 
   const { lines } = scrollback;
   const inSight: (Note | string)[] = [];
   const rowsOfEntry = (entry: Note | string, column: number) =>
-    typeof entry === 'string' ? rowsFrom(rowsOf(entry, width, column)) : noteRows(entry, width, theme);
+    typeof entry === 'string'
+      ? rowsFrom(rowsOf(withShortPrompt(entry, theme), width, column))
+      : noteRows(entry, width, theme);
   let count = 0;
   for (
     let index = lines.length - (lines.at(-1) === '' ? 2 : 1);
@@ -51,6 +54,11 @@ export function outputOf(scrollback: Scrollback, width: number, height: number, 
   const offset = Math.max(0, Math.min(scrollback.offset, rows.length - height));
   const end = rows.length - offset;
   return { rows: rows.slice(Math.max(0, end - height), end), offset, column, cutCells };
+}
+
+/** The laptop's whole prompt stands below; in the output it would only push the command into a second row. */
+function withShortPrompt(line: string, theme: Theme): string {
+  return line.startsWith(laptopPrompt) ? theme.paint('bold', `$ ${line.slice(laptopPrompt.length)}`) : line;
 }
 
 const drawnNotes = new WeakMap<Note, { readonly width: number; readonly rows: readonly Row[] }>();

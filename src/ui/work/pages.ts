@@ -7,6 +7,9 @@ import { codeLines, composeMarkdown, composeTokens } from '../parts/markdown.ts'
 import { type Row, rowsFrom } from '../rows.ts';
 import type { Theme } from '../theme.ts';
 
+/** A paragraph of at most this many characters stays in one piece with its question. */
+const shortParagraph = 110;
+
 /** A part of a text that stays on one page. */
 interface Piece {
   readonly rows: readonly Row[];
@@ -68,7 +71,7 @@ export function splitQuestion(markdown: string): [string, string] {
   if (last?.type !== 'paragraph') return [markdown, ''];
   const sentences = sentencesOf(last.raw.trim());
   const asked = sentences.findLastIndex((sentence) => /\?\W*$/.test(sentence));
-  const first = asked < 0 ? sentences.length - 1 : asked;
+  const first = last.raw.trim().length <= shortParagraph ? 0 : asked < 0 ? sentences.length - 1 : asked;
   const before = markdown.slice(0, markdown.lastIndexOf(last.raw.trim()));
   return [`${before}${sentences.slice(0, first).join(' ')}`.trim(), sentences.slice(first).join(' ')];
 }

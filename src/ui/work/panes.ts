@@ -58,7 +58,15 @@ export function workPanes(scene: Scene): WorkPanes {
   const { rows, ...scroll } = terminal
     ? outputOf(terminal.scrollback, mainWidth, height - menu.length, theme, state.find.filters.shell)
     : { rows: [], offset: 0, column: 0, cutCells: 0 };
-  const output = [upperRule(scene, mainWidth), ...toHeight(rows, height - menu.length), ...menu];
+  const output = [
+    upperRule(
+      scene,
+      scroll.offset > 0 ? 0 : (terminal?.lastOutput?.trimEnd().split('\n').length ?? 0) - height,
+      mainWidth,
+    ),
+    ...toHeight(rows, height - menu.length),
+    ...menu,
+  ];
   return {
     header: workHeader(scene),
     textWidth: isWide ? textWidth + 3 : 0,
@@ -125,9 +133,10 @@ function topRows(scene: Scene, width: number): readonly Row[] {
   return toHeight(rows, pictureRows);
 }
 
-/** Names the new terms that the page has no room to explain. */
-function upperRule(scene: Scene, width: number): Row {
+/** Says that the output begins further up, or names the new terms that the page has no room to explain. */
+function upperRule(scene: Scene, linesAbove: number, width: number): Row {
   const { screen, state, text } = scene;
+  if (linesAbove > 0) return rule(text.shell.above, 'border', scene, width, { kind: 'key', name: 'pageup' });
   const terms = screen === 'lesson' ? stepTextOf(scene).unexplained : [];
   const label =
     terms.length === 0 ? '' : text.glossary.newWords(terms.join(', '), `${nameOf('word', state.language)} ${terms[0]}`);

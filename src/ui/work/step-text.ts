@@ -47,22 +47,17 @@ function markdownOf({ exam, lesson, screen, state, text }: Scene): string {
 
 function pageSizeOf(scene: Scene): PageSize {
   const { lesson, screen, state } = scene;
-  const { isWide, mainWidth, roomForText, textWidth } = geometryOf(scene);
-  if (isWide) return { width: textWidth, rows: roomForText, lastRows: roomForText };
+  const { isWide, mainWidth, roomForText, textWidth: width } = geometryOf(scene);
+  if (isWide) return { width, rows: roomForText, lastRows: roomForText };
   const commands = lesson?.solution.length ? [] : (lesson?.commands ?? []);
   const action = Math.max(1, ...commands.map((command) => commandRows(command, scene, mainWidth).length));
-  // An audience reads the text first and sees the output at the next beat.
-  const [forWork, forReading] =
-    screen === 'talk' ? [0, 0] : [Math.max(3, Math.floor(state.height / 4)), Math.max(2, Math.floor(state.height / 6))];
+  const isReading = commands.length === 0 && (lesson?.kind === 'read' || lesson?.kind === 'predict');
+  // An audience reads the text first, and sees the output at the next beat.
+  const output = screen === 'talk' ? 0 : Math.max(isReading ? 2 : 3, Math.floor(state.height / (isReading ? 6 : 4.5)));
   const task = taskRows(scene, mainWidth).length;
-  const isWorking = lesson?.kind !== 'predict' && (lesson?.kind !== 'read' || commands.length > 0);
-  const lastRows = roomForText - action - task - (isWorking ? forWork : forReading);
-  const rows = Math.max(
-    2,
-    task === 0 || screen === 'exam' ? lastRows : roomForText - action - (commands.length > 0 ? forWork : forReading),
-    lastRows,
-  );
-  return { width: textWidth, rows, lastRows: task === 0 || screen === 'exam' ? rows : lastRows };
+  // The goals of an exam are pinned on every page.
+  const rows = Math.max(2, roomForText - action - output - (screen === 'exam' ? task : 0));
+  return { width, rows, lastRows: screen === 'exam' || task === 0 ? rows : roomForText - action - output - task };
 }
 
 /** Explains the new terms below a text that leaves room for that. A term in bold is explained by the text itself. */
