@@ -1,0 +1,118 @@
+/** What a line means to the plain tutor: a key of the first screen, a command after a colon, or a line for the prompt. */
+import type { CommandId, Commands } from '../tutor/commands/commands.ts';
+import type { Session } from '../tutor/session.ts';
+import { commandOnOffer } from '../tutor/step.ts';
+import { plainTexts } from '../tutor/text/plain.ts';
+import { readWord, wordsOn } from '../tutor/words.ts';
+import type { ClusterTeller } from './plain-cluster.ts';
+import type { News } from './plain-news.ts';
+import { numberedRows } from './plain-screen.ts';
+
+interface PlainView {
+  readonly say: (...lines: readonly string[]) => void;
+  readonly news: News;
+  readonly cluster: ClusterTeller;
+}
+
+const homeKeys = new Map(
+  Object.entries<CommandId>({
+    '': 'start',
+    s: 'sandbox',
+    p: 'placement',
+    l: 'language',
+    q: 'quit',
+    quit: 'quit',
+    salir: 'quit',
+  }),
+);
+
+export function obeyLine(line: string, session: Session, view: PlainView): void {
+  const { shell } = session;
+  if (line.trim() === '') view.news.forget('action');
+  if (!shell) atHome(line.trim(), session, view);
+  else if (line.startsWith(':')) afterColon(line, session, view);
+  else shell.submit(line);
+}
+
+/** The commands that this view carries out in its own way. */
+export function plainCommands(session: () => Session, { cluster, say }: PlainView): Partial<Commands> {
+  const words = () => plainTexts[session().state.language];
+  const needsScreen = () => say(words().needsScreen);
+  return {
+    map: () => cluster.describe(true),
+    xray: (_how, name) => cluster.xray(name || (session().run?.component() ?? '')),
+    trace: (_how, word) => cluster.trace(word),
+    timeline: cluster.marks,
+    pause() {
+      session().cluster.setPaused(!session().cluster.clock().isPaused);
+      cluster.clock();
+    },
+    faults: () => session().shell?.submit('fault list'),
+    sandboxMenu: needsScreen,
+    mouse: needsScreen,
+    zoom: needsScreen,
+    help() {
+      const { screen, state, text } = session().scene();
+      const entries = wordsOn(screen)
+        .filter(({ command }) => !['mouse', 'sandboxMenu', 'zoom'].includes(command))
+        .map((word) => [
+          `${word[state.language]} ${word.takes ? text.help.takes[word.takes] : ''}`.trim(),
+          text.wordsAbout[word.command],
+        ]);
+      say(...[...text.help.basics, ...entries, text.help.shell].map((entry) => entry.join(': ')), words().more);
+    },
+    // A line cannot be put into this prompt, so Enter runs the command.
+    takeCommand() {
+      const command = commandOnOffer(session().scene());
+      if (command === undefined) return;
+      say(`$ ${command}`);
+      session().shell?.submit(command);
+    },
+  };
+}
+
+function atHome(line: string, session: Session, { news }: PlainView): void {
+  const homeRow = numberedRows(session.scene())[Number(line) - 1];
+  news.forget();
+  if (homeRow !== undefined) session.move({ homeRow });
+  session.give(homeRow === undefined ? (homeKeys.get(line) ?? 'list') : 'choose');
+}
+
+/** These commands act at once, where the words would ask first. Every word also works after a colon. */
+function afterColon(line: string, session: Session, { cluster, news, say }: PlainView): void {
+  const [name = '', ...rest] = line.slice(1).trim().split(/\s+/);
+  const argument = rest.join(' ');
+  const { run, shell } = session;
+  const commands: Readonly<Record<string, () => void>> = {
+    next: () => session.give('nextStep'),
+    back: () => session.give('previousStep'),
+    text: () => news.forget(),
+    goals: () => news.forget('goal', 'detail'),
+    peek: () => (session.state.lesson?.solution.length ? session.give('solution') : run?.peek()),
+    restart() {
+      news.forget();
+      session.restart();
+    },
+    home: () => session.leave(),
+    lang: () => session.give('language'),
+    cluster: () => cluster.describe(argument !== ''),
+    changes: cluster.changes,
+    quiet: cluster.toggleQuiet,
+    clock: cluster.clock,
+    marks: cluster.marks,
+    xray: () => cluster.xray(argument),
+    why: () => shell?.submit(`why ${argument}`),
+    speed() {
+      if (argument !== '') session.give('speed', ':speed', argument);
+      cluster.clock();
+    },
+    rewind() {
+      session.give('rewind');
+      cluster.clock();
+    },
+  };
+  const word = readWord(name)?.word;
+  if (Object.hasOwn(commands, name)) commands[name]?.();
+  else if (word) session.give(word.command, `:${name}`, argument);
+  else say(plainTexts[session.state.language].unknown(line));
+}

@@ -1,0 +1,61 @@
+/** Remembers what the plain tutor has said, so that it says each thing once. */
+import type { TutorScene } from '../tutor/scene.ts';
+import type { Note } from '../tutor/shell/scrollback.ts';
+import { plainTexts } from '../tutor/text/plain.ts';
+import { noteLines, remarksOn, type Statement, spoken, statementsOn } from './plain-screen.ts';
+
+export interface News {
+  /** A note waits for the next call of `take`, so that it follows the text of its step. */
+  add(note: Note): void;
+  /** @param isAsked  the user has just entered a line. @returns the lines that are new since the last call */
+  take(scene: TutorScene, isAsked: boolean): string[];
+  /** Makes statements of these kinds new again; all of them without a kind. */
+  forget(...kinds: readonly Statement['kind'][]): void;
+}
+
+export function createNews(): News {
+  let known: readonly Statement[] = [];
+  /** Said since the user's last line. A goal that comes and goes with a crashing pod is not reported again and again. */
+  const unasked = new Set<string>();
+  const notes: Note[] = [];
+  let remarked = { place: '', remarks: [] as readonly string[] };
+
+  const takenBack = (scene: TutorScene): string[] => {
+    const { language, lesson } = scene.state;
+    const before = remarked;
+    remarked = { place: `${language} ${lesson?.id} ${lesson?.stepIndex}`, remarks: remarksOn(scene) };
+    if (before.place !== remarked.place) return [];
+    return before.remarks
+      .filter((remark) => !remarked.remarks.includes(remark))
+      .map((remark) =>
+        plainTexts[language].takenBack(
+          spoken(remark)[0]
+            ?.split(/(?<=[.!?]) /, 1)
+            .join() ?? '',
+        ),
+      );
+  };
+
+  return {
+    add: (note) => void notes.push(note),
+    take(scene, isAsked) {
+      const [above, pinned] = statementsOn(scene);
+      if (isAsked) unasked.clear();
+      const keys = new Set([...known.map(({ key }) => key), ...unasked]);
+      const isNew = ({ key }: Statement) => !keys.has(key);
+      const all = [...above, ...pinned];
+      const noted = [...takenBack(scene), ...notes.splice(0).flatMap((note) => noteLines(note, scene))];
+      const isWorthSaying = (each: Statement) => isNew(each) && each.kind !== 'picture' && each.kind !== 'detail';
+      if (!isAsked && noted.length === 0 && !all.some(isWorthSaying)) return [];
+      known = all;
+      if (!isAsked) for (const { key } of all.filter(isNew)) unasked.add(key);
+      const linesOf = (statements: readonly Statement[]) => statements.filter(isNew).map(({ line }) => line);
+      const picture = linesOf(above.filter(({ kind }) => kind === 'picture')).join(' ');
+      const text = linesOf(above.filter(({ kind }) => kind !== 'picture'));
+      return [...text, ...(picture === '' ? [] : [picture]), ...noted, ...linesOf(pinned)];
+    },
+    forget(...kinds) {
+      known = known.filter(({ kind }) => kinds.length > 0 && !kinds.includes(kind));
+    },
+  };
+}

@@ -1,0 +1,156 @@
+/** What the screen shows, as statements for a screen reader. The plain tutor says those that are new. */
+import { describeCluster } from '../tutor/cluster/cluster-words.ts';
+import { homeChoices, progressIn } from '../tutor/lessons/home-choices.ts';
+import { literal } from '../tutor/notes.ts';
+import { describePicture } from '../tutor/pictures/describe-picture.ts';
+import type { TutorScene } from '../tutor/scene.ts';
+import type { Note } from '../tutor/shell/scrollback.ts';
+import type { GoalView } from '../tutor/task-view.ts';
+import { plainTexts } from '../tutor/text/plain.ts';
+import type { LessonView } from '../tutor/view.ts';
+import { composeMarkdown } from './parts/markdown.ts';
+import { createTheme } from './theme.ts';
+import { splitQuestion } from './work/pages.ts';
+import { pinnedRows, successOf } from './work/pinned.ts';
+
+export interface Statement {
+  /** `picture` and `detail` change often, so they are said only after input or together with other news. */
+  readonly kind: 'action' | 'detail' | 'goal' | 'picture' | 'text';
+  /** The same for statements that differ only in a countdown. */
+  readonly key: string;
+  readonly line: string;
+}
+
+/** Lines are not wrapped here; the screen reader or terminal does it. */
+export const unwrapped = 10_000;
+export const plainTheme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
+
+/** @returns the lines of a text, without Markdown syntax, empty lines and the signs that stand for a colour */
+export function spoken(markdown: string): string[] {
+  return composeMarkdown(markdown, unwrapped, plainTheme)
+    .map((line) => line.replace(/^[✓✗▌] /, '').trimEnd())
+    .filter((line) => line !== '');
+}
+
+export function noteLines({ key, markdown, output = [] }: Note, { state }: TutorScene): string[] {
+  return [...(key === 'cure' ? [plainTexts[state.language].cure] : []), ...spoken(markdown), ...output];
+}
+
+/** @returns the remarks that stand on the screen until their cause is gone, Markdown */
+export function remarksOn({ lesson }: TutorScene): string[] {
+  return lesson ? [...lesson.remarks, ...reasonsOf(lesson)] : [];
+}
+
+/** @returns what stands above the shell's output, and what is pinned below it */
+export function statementsOn(scene: TutorScene): readonly [above: Statement[], pinned: Statement[]] {
+  const { lesson, screen, state, terminal, text } = scene;
+  const place = `${state.language} ${screen} ${lesson?.id} ${lesson?.stepIndex}`;
+  const statements = (kind: Statement['kind'], lines: readonly string[], scope = place) =>
+    lines.map((line) => ({ kind, line, key: `${scope} ${line.replace(/\d+ s\b/g, '')}` }));
+  if (!terminal) return [statements('text', homeLines(scene)), []];
+  const themed = { ...scene, theme: plainTheme };
+  const action = pinnedRows(themed, unwrapped)
+    .slice(-1)
+    .map((row) => row.text.replace(' ▸ ', ': '));
+  const greeting = statements('text', [plainTexts[state.language].atPrompt], '');
+  if (!lesson) {
+    // Its changes are reported one by one.
+    const cluster: Statement = {
+      kind: 'text',
+      key: place,
+      line: describeCluster(scene.cluster.cluster(), text, false).join(' '),
+    };
+    return [
+      [...statements('text', spoken(text.home.sandboxAbout)), ...greeting, cluster],
+      statements('action', action),
+    ];
+  }
+  const picture = lesson.picture ? describePicture(lesson.picture).flatMap((chain) => chain.split(/(?<=\.) /)) : [];
+  const success = successOf(themed);
+  return [
+    [
+      ...greeting,
+      ...statements('text', stepLines(lesson, scene)),
+      ...statements('picture', picture, `${state.language} ${lesson.id}`),
+    ],
+    [
+      ...lesson.goals.flatMap((goal) => [
+        ...statements('goal', goalLines(goal, scene)),
+        ...statements('detail', detailLines(goal, scene), `${place} ${goal.text}`),
+      ]),
+      ...statements('goal', reasonsOf(lesson, text.lesson.shortCut).flatMap(spoken)),
+      ...statements(
+        'text',
+        success ? spoken(`${success}.`) : [],
+        `${state.language} ${lesson.id} ${lesson.isSolved || place}`,
+      ),
+      ...statements('text', taskLines(lesson, scene)),
+      ...statements('action', action),
+    ],
+  ];
+}
+
+/** @returns the rows of the list that a number chooses; the exam and the sandbox have their own command and letter */
+export function numberedRows(scene: TutorScene): number[] {
+  return homeChoices(scene).flatMap(({ kind }, row) => (kind === 'lesson' || kind === 'path' ? [row] : []));
+}
+
+function homeLines(scene: TutorScene): string[] {
+  const { home, learning } = scene.text;
+  const lines = homeChoices(scene).flatMap((choice) => {
+    if (choice.kind === 'path')
+      return `${learning.arrangements[choice.path]}: ${home.done(progressIn(choice.lessons).done, choice.lessons.length)}.`;
+    if (choice.kind !== 'lesson') return [];
+    const { title, subject, minutes, standing, isNext } = choice.lesson;
+    const facts = [subject, home.minutes(minutes), isNext ? home.startHere : learning.standing[standing]];
+    return `${sentence(title)} ${sentence(facts.filter(Boolean).join(', '))}`;
+  });
+  const { intro } = plainTexts[scene.state.language];
+  return [home.sentence, intro, ...lines.map((line, index) => `${index + 1}. ${line}`)];
+}
+
+function stepLines(lesson: LessonView, { text: { glossary, lesson: words } }: TutorScene): string[] {
+  const { newTerms = [], question, stepCount, stepIndex, subject, text, title } = lesson;
+  const step = words.step(stepIndex + 1, stepCount);
+  return [
+    stepIndex > 0 || subject === '' ? `${title}, ${step}.` : `${title}, ${step}. ${sentence(subject)}`,
+    ...spoken(question ? splitQuestion(text)[0] : text),
+    ...newTerms.map((term) => `${glossary.nameOf(term)}: ${glossary.explanations[term]}`),
+  ];
+}
+
+function goalLines({ comesInSeconds, state, text: goal }: GoalView, scene: TutorScene): string[] {
+  const { lesson } = scene.text;
+  const status = comesInSeconds === undefined ? lesson.goal[state] : lesson.comes(comesInSeconds);
+  return spoken(plainTexts[scene.state.language].goal(status, goal));
+}
+
+function detailLines({ comesInSeconds, detail, reason, state }: GoalView, { text }: TutorScene): string[] {
+  const isShown = state === 'open' && comesInSeconds === undefined && reason === undefined && detail !== '';
+  return isShown ? [`${text.lesson.now} ${sentence(detail)}`] : [];
+}
+
+/** Why the learner's fix does not count. */
+function reasonsOf({ goals, shortCut }: LessonView, advice = ''): string[] {
+  const reasons = new Set(goals.flatMap(({ reason }) => reason ?? []));
+  return [...reasons, ...(shortCut === '' ? [] : [`${literal(shortCut)} ${advice}`])];
+}
+
+/** The question, or the sentence to keep. */
+function taskLines(lesson: LessonView, { state, text: { learning } }: TutorScene): string[] {
+  const words = plainTexts[state.language];
+  const { hasMore, isFinished, keep, question, stepAfterRepair } = lesson;
+  if (isFinished) return [...(keep === '' ? [] : spoken(words.keep(keep))), ...(hasMore ? [words.hasMore] : [])];
+  if (!question || stepAfterRepair !== undefined) return [];
+  const chosen = question.options.findIndex(({ id }) => id === question.chosen);
+  return [
+    ...spoken(splitQuestion(lesson.text)[1] || (question.seen === undefined ? learning.expect : learning.suspect)),
+    ...question.options.map(({ text }, index) => `${index + 1}. ${spoken(text).join(' ')}`),
+    // A verdict names the answer itself.
+    ...(chosen >= 0 && question.answer === undefined ? [words.chosen(chosen + 1)] : []),
+  ];
+}
+
+function sentence(words: string): string {
+  return /[.!?…][”»]?$/.test(words) ? words : `${words}.`;
+}
