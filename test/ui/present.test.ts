@@ -1,14 +1,19 @@
 import { encode } from 'uqr';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { loadLibrary } from '../../src/lessons/library.ts';
 import { nodeFiles } from '../../src/node/files.ts';
 import { cells } from '../../src/tutor/line.ts';
 import { beatsOf, checkpointsOf } from '../../src/tutor/present/beats.ts';
 import type { Presentation } from '../../src/tutor/present/board.ts';
+import { readBoard } from '../../src/tutor/present/board.ts';
+import type { Room } from '../../src/tutor/present/room.ts';
+import type { TutorOpening } from '../../src/tutor/set-up.ts';
 import { textFor } from '../../src/tutor/text/language.ts';
 import { composeLastSlide } from '../../src/ui/parts/last-slide.ts';
+import { composeMarkdown } from '../../src/ui/parts/markdown.ts';
 import { composeNotes } from '../../src/ui/parts/notes-screen.ts';
 import { createTheme } from '../../src/ui/theme.ts';
+import { openTutor } from './open-tutor.ts';
 
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
 
@@ -95,4 +100,94 @@ test('the last slide has the link, and its QR code if it fits', () => {
     expect(lines.join('\n').includes('▀')).toBe(height > 15);
   }
   expect(compose(120, 40, true).join('\n')).not.toContain('▀');
+});
+
+describe('a talk', () => {
+  const lesson = loadLibrary(nodeFiles).lessons.find(({ id }) => id === 'first-look')!;
+  const lettersOf = (text: string) => text.replace(/\s/g, '');
+
+  async function give(language: 'en' | 'es', opening: TutorOpening = {}, room?: Room) {
+    const tutor = await openTutor(100, language, {
+      lessonId: lesson.id,
+      talk: { lessons: [lesson.id], room },
+      ...opening,
+    });
+    onTestFinished(tutor.close);
+    const board = () => readBoard(nodeFiles, tutor.session.options.talk?.directory ?? '');
+    await expect.poll(board, { timeout: 120_000 }).toBeDefined();
+    /** Presses the forward key until the screen has this text. @returns all screens on the way */
+    const goTo = async (text: string) => {
+      const screens = [tutor.screen()];
+      while (!tutor.screen().includes(text)) {
+        expect(screens.length).toBeLessThan(2_000);
+        tutor.press(' ');
+        await tutor.settled();
+        await new Promise((resolve) => setTimeout(resolve, 20));
+        screens.push(tutor.screen());
+      }
+      return screens;
+    };
+    return { ...tutor, board, goTo };
+  }
+
+  test.each([
+    ['en', 60, 16, false],
+    ['es', 80, 24, true],
+  ] as const)(
+    'in %s at %i×%i, the forward key shows every sentence of every step',
+    async (language, width, height, isLarge) => {
+      const talk = await give(language);
+      talk.resize(width, height);
+      talk.session.set({ isLarge });
+      const screens = await talk.goTo(textFor(language).present.tryIt);
+      const shown = lettersOf(screens.join(''));
+      const markdown = Object.values(lesson.texts[language].steps).join('\n\n');
+      const sentences = composeMarkdown(markdown, 10_000, theme).flatMap((line) => line.split(/(?<=[.?]) /));
+      expect(sentences.filter((sentence) => !shown.includes(lettersOf(sentence)))).toEqual([]);
+      expect(talk.bug()).toBeUndefined();
+    },
+  );
+
+  test('the back key turns back page by page, also into the step before', async () => {
+    const talk = await give('en');
+    talk.resize(60, 16);
+    await talk.goTo('step 6 of 6');
+    talk.press('left');
+    expect(talk.screen()).toMatch(/step 5 of 6[\s\S]*normal\s+time/);
+    talk.press('left');
+    expect(talk.screen()).toMatch(/step 5 of 6(?![\s\S]*normal\s+time)/);
+  });
+
+  test('guesses of the room stand below their option in any order, and the notes have the number on the wall', async () => {
+    const { options = [] } = lesson.steps[1]?.ask ?? {};
+    const guesses = options.map((id) => ({ nodes: 5, wanted: 2 })[id] ?? 0);
+    const tally = () => ({ followers: 7, solved: 0, guesses });
+    const talk = await give('en', {}, { address: 'http://127.0.0.1:1/', isPublic: false, moveTo: () => {}, tally });
+    await talk.sees('7 in the room');
+    await talk.goTo('step 2 of 6');
+    await talk.sees(/machines are down *\n.*█ 5/);
+    expect(talk.session.state.lesson?.question?.options.map(({ id }) => id)).not.toEqual(options);
+    const right = /(\d) {2}nobody asked/.exec(talk.screen())?.[1] ?? '';
+    expect(talk.board()?.notes).toContain(`**Answer: ${right}**, nobody asked`);
+    talk.press(right);
+    expect(talk.screen()).toMatch(/nobody asked for pods *\n.*░ 3/);
+  });
+
+  test('after improvising, the forward key brings back the cluster and the page', async () => {
+    const talk = await give('en');
+    await talk.goTo('step 2 of 6');
+    const withoutFooter = () => talk.screen().split('\n').slice(0, -1);
+    const before = withoutFooter();
+    talk.press('i');
+    await talk.run('kubectl delete deployment web');
+    await talk.run('map');
+    talk.press('q', 'f9');
+    await talk.sees('Back in the script');
+    expect(withoutFooter()).toEqual(before);
+  });
+
+  test('with --auto, it types and goes on by itself', async () => {
+    const talk = await give('en', { isAuto: true });
+    await talk.sees(/step 2 of 6[\s\S]*0\/0/);
+  });
 });

@@ -44,7 +44,7 @@ export interface Presenter {
   back(): void;
   /** Jumps to the next checkpoint by playing the beats in between at once; repeated calls go further. */
   jump(): void;
-  /** Counts a vote of the audience for an option, numbered from 0. */
+  /** Counts a vote of the audience for an option, numbered from 0 as shown. */
   vote(option: number): void;
   /** Call before the presenter types or injects a fault by hand. @returns false while a scripted command is running */
   interrupt(): boolean;
@@ -61,6 +61,7 @@ const ticksPerCharacter = [1, 2, 1, 1, 2] as const;
 const readingTicks = { perCharacter: 0.3, fewest: 30, most: 400 };
 /** Pause after a command's output, in ticks. */
 const lookingTicks = 50;
+const lastPage = Number.POSITIVE_INFINITY;
 const watchedUs = readingSeconds * 1_000_000;
 /** Speed while waiting for goals, in simulated seconds per real second. */
 const fastForwardSpeed = 100;
@@ -110,6 +111,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
   const isBusy = () => session.shell?.terminal.isBusy === true;
   const stage = (change: Partial<StageState>) => session.send({ type: 'stage.change', stage: change });
   const stick = (sticky: string) => session.send({ type: 'loading.progress', sticky });
+  const turnPage = (page: number) => session.send({ type: 'page.turn', page });
   const words = () => session.text().present;
   const bookmark = (): Bookmark => ({
     ...session.cluster.moment(),
@@ -153,7 +155,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
       cover: undefined,
     });
     session.set({ isZoomed: false });
-    session.send({ type: 'page.turn', page: beat.kind === 'text' ? 0 : Number.POSITIVE_INFINITY });
+    turnPage(beat.kind === 'text' ? 0 : lastPage);
     readingLeft = timeFor(beat.kind);
     options.onBeat(play.script, play.beat);
   };
@@ -276,10 +278,18 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
         hurry();
         return session.say(words().hurried);
       default:
-        if (play.script.beats[play.beat]?.kind !== 'text' || isLastPage(session.state)) return next(play);
-        session.send({ type: 'page.turn', page: session.state.reading.page + 1 });
-        readingLeft = timeFor('text');
+        return hasMoreText(play) ? readOn() : next(play);
     }
+  };
+  const hasMoreText = ({ beat, script }: Play) =>
+    script.beats[beat]?.kind === 'text' && (!isLastPage(session.state) || session.state.lesson?.hasMore === true);
+  /** After the pages of a debrief come those that a learner opens with `more`. */
+  const readOn = () => {
+    const isAtEnd = isLastPage(session.state);
+    if (isAtEnd) session.run?.showMore();
+    session.refresh();
+    turnPage(isAtEnd ? 0 : session.state.reading.page + 1);
+    readingLeft = timeFor('text');
   };
 
   /** @returns the lesson's state; undefined if the keypress only returned from improvising */
@@ -305,8 +315,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
       const play = atScript();
       if (!play) return;
       const { page } = session.state.reading;
-      if (play.script.beats[play.beat]?.kind === 'text' && page > 0)
-        return session.send({ type: 'page.turn', page: page - 1 });
+      if (play.script.beats[play.beat]?.kind === 'text' && page > 0) return turnPage(page - 1);
       const place = play.bookmarks[play.beat];
       if (play.beat === 0 || !place) return session.say(words().beginning);
       whenFree(() => {
@@ -316,6 +325,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
         play.phase = 'resting';
         play.bookmarks.length = play.beat + 2;
         show(play);
+        turnPage(lastPage);
         session.say(words().wentBack);
         options.onRest(play.script, { beat: play.beat, bookmarks: play.bookmarks });
       });
@@ -339,7 +349,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
       const { answer, votes } = session.state.stage;
       if (!option || answer !== undefined) return;
       stage({ votes: { ...votes, [option.id]: (votes[option.id] ?? 0) + 1 } });
-      session.send({ type: 'page.turn', page: Number.POSITIVE_INFINITY });
+      turnPage(lastPage);
     },
     interrupt() {
       const play = playNow();
@@ -410,8 +420,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
           return true;
       }
       if (!options.isAuto || readingLeft-- > 0) return false;
-      if (play.phase === 'typing' || !isLastPage(session.state) || play.beat + 1 < play.script.beats.length)
-        forward(play);
+      if (play.phase === 'typing' || hasMoreText(play) || play.beat + 1 < play.script.beats.length) forward(play);
       return true;
     },
   };

@@ -23,7 +23,7 @@ import { sandboxDirectory } from '../saving/sandbox-files.ts';
 import { readOwnFile } from '../saving/set-aside.ts';
 import { type KeptAside, keepAside } from '../saving/unopened-session.ts';
 import type { Script } from './beats.ts';
-import { readJson, writeJson } from './board.ts';
+import { type Presentation, readJson, writeJson } from './board.ts';
 import type { Progress } from './presenter.ts';
 import type { SpentSeconds } from './talk-clock.ts';
 
@@ -135,16 +135,24 @@ export function stepsOfBeats({ beats, lesson }: Script): readonly string[] {
   return beats.map(({ step }) => lesson.steps[step]?.id ?? '');
 }
 
-/** The same beat of the same step, in a lesson that may have been edited since. */
-export function progressIn(script: Script, { progress, steps }: SavedTalk): Progress {
-  const beat =
-    steps === undefined ? Math.min(progress.beat, script.beats.length - 1) : beatIn(script, steps, progress.beat);
+/**
+ * The same beat of the same step, in a lesson that may have been edited since.
+ * @param board  what the interrupted talk last told `notes`
+ */
+export function progressIn(script: Script, { progress, steps }: SavedTalk, board?: Presentation): Progress {
+  const beat = steps === undefined ? beatByBoard(script, progress.beat, board) : beatIn(script, steps, progress.beat);
   // The bookmarks keep their distance from the current beat.
   const bookmarks = Array.from({ length: beat + 2 }, (_, index) => {
     const was = Math.max(0, index - beat + progress.beat);
     return progress.bookmarks[was] ?? progress.bookmarks.at(-1) ?? [];
   });
   return { beat, bookmarks: bookmarks.flat() };
+}
+
+/** An older file has only the number of its beat. If the lesson has other beats now, the talk continues at the beginning of its step. */
+function beatByBoard({ beats }: Script, beat: number, board: Presentation | undefined): number {
+  const first = board?.beatCount === beats.length ? -1 : beats.findIndex(({ step }) => step === board?.step);
+  return first >= 0 ? first : Math.min(beat, beats.length - 1);
 }
 
 function beatIn({ beats, lesson }: Script, steps: readonly string[], beat: number): number {

@@ -1,13 +1,10 @@
 /** A talk of one or more lessons: creates the presenter, measures the time and updates the file for `notes`. */
 import { encode } from 'uqr';
 import type { Lesson } from '../../lessons/lesson.ts';
-import { optionOrder } from '../../lessons/option-order.ts';
 import { soon } from '../../platform/next-turn.ts';
 import type { Session } from '../session.ts';
-import type { Text } from '../text/en.ts';
-import type { Language } from '../text/language.ts';
 import { type Beat, type Script, scriptOf } from './beats.ts';
-import { keepRehearsal, type Presentation, rehearsalOf, writeBoard } from './board.ts';
+import { keepRehearsal, type Presentation, readBoard, rehearsalOf, writeBoard } from './board.ts';
 import { createPresenter, type Presenter } from './presenter.ts';
 import type { Room } from './room.ts';
 import { withRoom } from './room-stage.ts';
@@ -88,7 +85,7 @@ export function present(session: Session, talk: Talk): Presenter {
       stepCount: lesson.steps.length,
       beat,
       beatCount: beats.length,
-      notes: notesFor(lesson, step, session.state.language, session.text()),
+      notes: notesFor(lesson, step, session),
       next: nextWords(lesson, beats[beat + 1]),
       startedAtMs: clock.startedAtMs,
       stepAtMs: clock.stepAtMs,
@@ -150,7 +147,7 @@ export function present(session: Session, talk: Talk): Presenter {
       toResume = undefined;
       if (before) session.shell?.terminal.scrollback.lines.splice(0, Number.POSITIVE_INFINITY, ...before.screen);
       const script = scripts.get(id);
-      return before && script && progressIn(script, before);
+      return before && script && progressIn(script, before, readBoard(files, directory));
     },
   });
   if (!talk.room) return presenter;
@@ -164,20 +161,17 @@ export function present(session: Session, talk: Talk): Presenter {
 }
 
 /** @returns the step's speaker notes, or its text if it has none; for a question, also the answer */
-export function notesFor(lesson: Lesson, step: number, language: Language, { present: words }: Text): string {
-  const { notes, options, steps } = lesson.texts[language];
+function notesFor(lesson: Lesson, step: number, session: Session): string {
+  const { notes, steps } = lesson.texts[session.state.language];
   const { id = '', ask } = lesson.steps[step] ?? {};
-  const answer =
-    ask &&
-    words.rightAnswer(
-      optionOrder(lesson, { id, ask }, lesson.world.seed).indexOf(ask.answer) + 1,
-      options[`${id}/${ask.answer}`] ?? '',
-    );
+  const options = session.state.lesson?.question?.options ?? [];
+  const shownAt = options.findIndex((option) => option.id === ask?.answer);
+  const answer = ask && session.text().present.rightAnswer(shownAt + 1, options[shownAt]?.text ?? '');
   return [answer, notes[id] ?? steps[id]].filter((part) => part !== undefined && part !== '').join('\n\n');
 }
 
 /** @returns the first sentence of a text, without Markdown syntax */
-export function firstSentence(markdown: string): string {
+function firstSentence(markdown: string): string {
   const prose = markdown.replace(/^(```|~~~)[\s\S]*?^\1/gm, '').trim();
   const plain = prose
     .split(/\n\s*\n/, 1)

@@ -10,7 +10,7 @@ export const presentEnglish = {
   noRoom: 'This talk has no room. Start it with --room, and the audience can follow in their browsers.',
   wentBack: 'The cluster and the shell are as they were before this beat.',
   beginning: 'This is the beginning of the lesson.',
-  cameBack: 'Back in the script: the cluster and the shell are as they were before the question.',
+  cameBack: 'Back in the script: cluster and shell are as they were before the question.',
   noCheckpoint: 'There is no further checkpoint.',
   jumping: (step: number, count: number) => `On the way to step ${step} of ${count}…`,
   hurried: 'Time runs faster until the goals are met.',

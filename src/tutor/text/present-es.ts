@@ -11,7 +11,7 @@ export const presentSpanish: PresentText = {
   noRoom: 'Esta charla no tiene sala. Iníciala con --room, y el público podrá seguirla en su navegador.',
   wentBack: 'El clúster y la terminal están como antes de este compás.',
   beginning: 'Este es el principio de la lección.',
-  cameBack: 'De vuelta en el guion: el clúster y la terminal están como antes de la pregunta.',
+  cameBack: 'De vuelta al guion: clúster y terminal están como antes de la pregunta.',
   noCheckpoint: 'No hay más puntos de control.',
   jumping: (step, count) => `De camino al paso ${step} de ${count}…`,
   hurried: 'El tiempo corre más rápido hasta que se cumplan los objetivos.',

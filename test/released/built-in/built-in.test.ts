@@ -1,0 +1,58 @@
+/**
+ * Files that the second release saved for its own lessons, whose texts and commands have changed since: `service-selector` at step 4, `first-look`
+ * at step 3 with a right answer at step 2, and a talk of `first-look` at the text of step 4.
+ */
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { expect, onTestFinished, test } from 'vitest';
+import { nodeFiles } from '../../../src/node/files.ts';
+import { readTalk } from '../../../src/tutor/present/saved-talk.ts';
+import type { TutorOpening } from '../../../src/tutor/set-up.ts';
+import { openTutor } from '../../ui/open-tutor.ts';
+
+/** @param files  for each path in the tutor's folder, its saved file */
+async function openWith(files: Readonly<Record<string, string>>, opening: (folder: string) => TutorOpening) {
+  const home = mkdtempSync(join(tmpdir(), 'k8sd-built-in-'));
+  const folder = join(home, 'k8s-descompuesto');
+  for (const [path, name] of Object.entries(files)) {
+    const saved = readFileSync(join(import.meta.dirname, name));
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), name.endsWith('.gz') ? gunzipSync(saved) : saved);
+  }
+  const tutor = await openTutor(1, 'en', opening(folder), { XDG_STATE_HOME: home });
+  onTestFinished(() => {
+    tutor.close();
+    rmSync(home, { recursive: true });
+  });
+  return tutor;
+}
+
+test('saved progress continues at the same step', async () => {
+  const tutor = await openWith({ 'progress.json': 'progress.json' }, () => ({ lessonId: 'service-selector' }));
+  await tutor.sees('step 4 of 5');
+});
+
+test('Enter on the first screen continues an unfinished lesson at its step, with its answer', async () => {
+  const files = { 'progress.json': 'progress.json', 'lessons/first-look.json': 'first-look.json.gz' };
+  const tutor = await openWith(files, () => ({}));
+  await tutor.sees('continue: Nobody home');
+  tutor.press('enter');
+  await tutor.sees('step 3 of 6');
+  expect(tutor.session.run?.arrival).toBe('back');
+  await tutor.run('back');
+  expect(tutor.screen()).toMatch(/[▸✓] \d {2}nobody asked for pods/);
+});
+
+test('an interrupted talk continues at its step, although the steps before have fewer commands now', async () => {
+  const lessons = ['first-look'];
+  const tutor = await openWith({ 'talk.json': 'talk.json.gz', 'presentation.json': 'presentation.json' }, (folder) => ({
+    lessonId: 'first-look',
+    talk: { lessons, resumed: readTalk(nodeFiles, folder, lessons, 0) },
+  }));
+  await tutor.sees('step 4 of 6');
+  expect(tutor.screen()).toContain('No resources found');
+  tutor.press(' ');
+  await tutor.sees('~$ kubectl scale deployment web --replicas=3');
+});
