@@ -79,6 +79,7 @@ function createHost({ leftMs, tasks }: Sitting, { language, look, say }: Output)
       task.isFlagged = !task.isFlagged;
       say(task.isFlagged ? text.flagged : text.unflagged);
     } else if (word === 'next') return open((at + 1) % tasks.length);
+    else if (word === 'back') return open((at + tasks.length - 1) % tasks.length);
     else if (tasks[Number(word) - 1]) return open(Number(word) - 1);
     else say(text.noTask(tasks.length));
     return undefined;

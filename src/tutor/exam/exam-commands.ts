@@ -1,16 +1,27 @@
 /** The command lines that a practice exam handles before the shell sees them, and its answers. */
 import type { Lesson, LessonLanguage, Predicate } from '../../lessons/lesson.ts';
 import type { Text } from '../text/en.ts';
+import { readWord } from '../words.ts';
 import { type ExamTaskView, stateOfTask } from './exam-state.ts';
 
-/** @returns what follows `exam` in a command line such as `exam next`; undefined for any other command */
+/** @returns what follows `exam` in a command line such as `exam next`, which the word `next` also means; undefined for any other command */
 export function examWordOf(line: string): string | undefined {
+  const command = readWord(line)?.word.command;
+  if (command === 'next' || command === 'back') return command;
   return /^\s*exam(\s.*|)$/.exec(line)?.[1]?.trim();
 }
 
+/** Where a command can begin: also in a substitution, and behind a keyword or a wrapper. */
+const aid =
+  /(^|[;&|({`!])\s*((\w+=\S*|if|then|else|do|while|until|time|sudo|env|command|exec|watch|eval|fork|(ba)?sh -c)\s+)*(why|fault|trace)($|[\s;&|)`<>])/m;
+
 /** Whether the line uses one of the simulator's own commands that reveal or remove a fault. */
 export function isForbiddenAid(line: string): boolean {
-  return /(^|[;&|(])\s*(why|fault|trace)\s*($|[\s;&|)])/m.test(line);
+  // Quoted text is no command, unless it is a script or has a substitution.
+  const commands = line.replace(/(sh -c |eval |fork )?('[^']*'|"[^"]*")/g, (_, runner, quoted: string) =>
+    runner || /^".*(\$\(|`)/s.test(quoted) ? `;${quoted.slice(1, -1)};` : "''",
+  );
+  return aid.test(commands);
 }
 
 /** @returns the goals of a task, as Markdown */

@@ -115,6 +115,7 @@ function withExamCommands(shell: ShellSession, session: Session): ShellSession {
     else if (word === 'flag') run.toggleFlag(page);
     else if (word === 'task') session.set({ isZoomed: false });
     else if (word === 'next') exam.turnTo(page + 1);
+    else if (word === 'back') exam.turnTo(page - 1);
     else if (run.tasks[Number(word) - 1]) exam.turnTo(Number(word) - 1);
     else return [text().exam.noTask(run.tasks.length)];
     return [];

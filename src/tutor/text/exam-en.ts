@@ -11,7 +11,7 @@ export const examEnglish = {
     'Each task has its own cluster. Solve them in any order, and flag those that you want to come back to. A task that is partly solved earns part of its points. Nothing tells you how you are doing until the end.',
   pressToBegin: (key: string) => `${key} starts the clock. It cannot be paused.`,
   weights: 'The tasks follow the weights of the exam:',
-  commands: 'Type exam (list) · exam next · exam 3 · exam flag · exam task · exam end',
+  commands: 'Type next · back · exam (list) · exam 3 · exam flag · exam task · exam end',
   preparing: 'The cluster of this task is starting …',
   tasks: 'Tasks',
   task: (number: number, count: number) => `Task ${number} of ${count}`,
@@ -24,7 +24,7 @@ export const examEnglish = {
   state: { new: 'not begun', open: 'begun', flagged: 'flagged' },
   flagged: 'Flagged: exam shows it.',
   unflagged: 'No longer flagged.',
-  noTask: (count: number) => `There are tasks 1 to ${count}. Type exam 3, exam next, exam flag, exam task or exam end.`,
+  noTask: (count: number) => `There are tasks 1 to ${count}. Type exam 3, next, back, exam flag, exam task or exam end.`,
   noAid: 'why, trace and fault are not available in an exam, because no real cluster has them.',
   noSearch: 'The search is not available in an exam.',
   /** @param how  the key or command that was used */

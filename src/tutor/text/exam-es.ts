@@ -12,7 +12,7 @@ export const examSpanish: typeof examEnglish = {
     'Cada tarea tiene su propio clúster. Resuélvelas en el orden que quieras y marca las que quieras retomar. Una tarea resuelta en parte da parte de sus puntos. Hasta el final, nada te dice cómo vas.',
   pressToBegin: (key) => `${key} pone en marcha el reloj. No se puede pausar.`,
   weights: 'Las tareas siguen los pesos del examen:',
-  commands: 'Usa exam (lista) · exam next · exam 3 · exam flag · exam task · exam end',
+  commands: 'Usa siguiente · atrás · exam (lista) · exam 3 · exam flag · exam task · exam end',
   preparing: 'El clúster de esta tarea está arrancando …',
   tasks: 'Tareas',
   task: (number, count) => `Tarea ${number} de ${count}`,
@@ -25,7 +25,7 @@ export const examSpanish: typeof examEnglish = {
   state: { new: 'sin empezar', open: 'empezada', flagged: 'marcada' },
   flagged: 'Marcada: la verás con exam.',
   unflagged: 'Ya no está marcada.',
-  noTask: (count) => `Hay tareas de la 1 a la ${count}. Escribe exam 3, exam next, exam flag, exam task o exam end.`,
+  noTask: (count) => `Hay tareas de la 1 a la ${count}. Escribe exam 3, siguiente, atrás, exam flag, exam task o exam end.`,
   noAid: 'why, trace y fault no están disponibles en un examen, porque ningún clúster real los tiene.',
   noSearch: 'La búsqueda no está disponible en un examen.',
   endAgain: (untouched, flagged, how) =>
