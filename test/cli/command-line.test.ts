@@ -162,7 +162,17 @@ describe('the command line', () => {
     const { out, status } = await type(['lessons', '--json']);
     expect(status).toBe(0);
     for (const lesson of JSON.parse(out)) {
-      expect(Object.keys(lesson).sort()).toEqual(['certs', 'done', 'id', 'level', 'minutes', 'title', 'track']);
+      expect(Object.keys(lesson).sort()).toEqual([
+        'certs',
+        'done',
+        'id',
+        'level',
+        'minutes',
+        'subject',
+        'title',
+        'track',
+      ]);
+      expect(lesson.subject).toEqual({ en: expect.stringMatching(/\w/), es: expect.stringMatching(/\w/) });
       expect(Object.keys(lesson.title)).toEqual(['en', 'es']);
     }
   });
