@@ -5,6 +5,7 @@ import { etcdGrpcBenchmarks } from './etcd-grpc.ts';
 import { firstFrameBenchmarks } from './first-frame.ts';
 import { frameBenchmarks } from './frame.ts';
 import { idleBenchmarks } from './idle.ts';
+import { lessonBenchmarks } from './lesson.ts';
 import { libraryBenchmarks } from './library.ts';
 import { pageBenchmarks } from './page.ts';
 import { requestBenchmarks } from './requests.ts';
@@ -19,6 +20,7 @@ export const benchmarks: readonly Benchmark[] = [
   ...frameBenchmarks,
   ...idleBenchmarks,
   ...tutorBenchmarks,
+  ...lessonBenchmarks,
   ...pageBenchmarks,
   ...simulationBenchmarks,
   ...savingBenchmarks,

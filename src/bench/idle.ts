@@ -1,7 +1,7 @@
 /** CPU use of the idle tutor, which drains a laptop's battery. */
 import { createWorld, NAMED_CLUSTERS } from '../sim/world.ts';
 import { atMost, type Benchmark, cpuMs } from './benchmark.ts';
-import { openTutor } from './open-tutor.ts';
+import { clusterOf, connect, openMap } from './open-tutor.ts';
 
 const bootedUs = 90_000_000;
 const settleMs = 2_000;
@@ -23,14 +23,17 @@ export const idleBenchmarks: readonly Benchmark[] = [
 async function measureIdle(isPaused: boolean): Promise<number> {
   const world = createWorld(NAMED_CLUSTERS.small, 1);
   world.advance(bootedUs);
-  const { cluster, painter, stop } = openTutor(world, 1, () => {});
+  const cluster = clusterOf(world, 1);
+  const { close } = connect(openMap(cluster));
   cluster.setPaused(isPaused);
+  return idleShare().finally(close);
+}
+
+/** @returns the CPU use of this process while nobody does anything, in percent of one core */
+export async function idleShare(): Promise<number> {
   const wait = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
   await wait(settleMs);
   const start = performance.now();
   const spent = await cpuMs(() => wait(measuredMs));
-  const share = (100 * spent) / (performance.now() - start);
-  stop();
-  painter.close();
-  return share;
+  return (100 * spent) / (performance.now() - start);
 }

@@ -1,14 +1,15 @@
-/** Opens the tutor for a benchmark: with its map, on a fake terminal. */
+/** Opens the tutor for a benchmark, on a fake terminal. */
 import { createNodePlatform } from '../node/platform.ts';
 import type { Device } from '../platform/terminal.ts';
 import type { World } from '../sim/world.ts';
 import { createWorldProvider } from '../tutor/cluster/provider.ts';
 import type { ClusterProvider } from '../tutor/view.ts';
-import { mountApp, type Painter } from '../ui/mount.tsx';
+import { mountApp } from '../ui/mount.tsx';
 import { createTheme } from '../ui/theme.ts';
 import { createTutor, type Tutor } from '../ui/tutor.ts';
 
 const size = { width: 120, height: 40 };
+export const theme = createTheme({ hasColour: true, isAscii: false });
 
 export function fail(error: unknown): never {
   throw error;
@@ -16,40 +17,36 @@ export function fail(error: unknown): never {
 
 /** The map at 120×40, not yet connected to a terminal. */
 export function openMap(cluster: ClusterProvider): Tutor {
+  const lessons = { list: () => [], keep: () => {}, start: async () => undefined, placement: async () => undefined };
   const app = createTutor(
     {
       platform: createNodePlatform({}),
       language: 'en',
-      lessons: { list: () => [], keep: () => {}, start: async () => undefined, placement: async () => undefined },
+      lessons,
       openCluster: () => cluster,
       progressPath: '',
       message: '',
       onQuit: () => {},
       onBug: fail,
     },
-    createTheme({ hasColour: true, isAscii: false }),
+    theme,
   );
   app.session.set(size);
-  app.input([{ type: 'key', name: 'm', text: 'm' }]);
+  app.session.give('map');
   return app;
 }
 
-/** @param onWrite  called with the text written to the terminal */
-export function openTutor(
-  world: World,
-  speed: number,
-  onWrite: (text: string) => void,
-): { app: Tutor; cluster: ClusterProvider; painter: Painter; stop: () => void } {
-  const cluster = createWorldProvider({
-    world,
-    openShell: () => ({ prompt: () => '', run: async () => 0, complete: async () => ({ from: 0, candidates: [] }) }),
-    speed,
-    earliestUs: 0,
-  });
-  const app = openMap(cluster);
+export function clusterOf(world: World, speed: number): ClusterProvider {
+  const shell = { prompt: () => '', run: async () => 0, complete: async () => ({ from: 0, candidates: [] }) };
+  return createWorldProvider({ world, openShell: () => shell, speed, earliestUs: 0 });
+}
+
+/** Draws the tutor at 120×40 and starts its clock. `written` resolves at the next output. */
+export function connect(app: Tutor): { written: () => Promise<void>; stopClock: () => void; close: () => void } {
+  let onWrite = () => {};
   const device: Device = {
     ...size,
-    write: onWrite,
+    write: () => onWrite(),
     onTyped: () => {},
     onResize: () => {},
     onResume: () => {},
@@ -58,6 +55,18 @@ export function openTutor(
     handOver: (action) => action(),
     leave: () => {},
   };
+  app.session.set(size);
   const painter = mountApp(device, app, fail);
-  return { app, cluster, painter, stop: app.start(device, painter.redraw) };
+  const stopClock = app.start(device, painter.redraw);
+  return {
+    written: () =>
+      new Promise((resolve) => {
+        onWrite = resolve;
+      }),
+    stopClock,
+    close() {
+      stopClock();
+      painter.close();
+    },
+  };
 }

@@ -3,7 +3,7 @@ import { bootedWorld } from '../lessons/booted-world.ts';
 import { NAMED_CLUSTERS } from '../sim/world.ts';
 import { passBudgetMs, passEveryMs } from '../tutor/main-loop.ts';
 import { atMost, type Benchmark, cpuMs } from './benchmark.ts';
-import { openTutor } from './open-tutor.ts';
+import { clusterOf, connect, openMap } from './open-tutor.ts';
 
 const keys = 120;
 /** Long enough for a frame to be written before the next key. */
@@ -13,33 +13,39 @@ export const tutorBenchmarks: readonly Benchmark[] = [
   {
     name: 'key-to-screen',
     what: 'CPU time from a keypress to its frame at 120×40, when the simulation runs at 100× and has just started a time slice; 95th percentile. If it is longer, typing feels slow.',
-    run: async () => {
-      const sorted = (await measureKeys()).sort((a, b) => a - b);
-      return atMost('key-to-screen', sorted[Math.floor(sorted.length * 0.95)] ?? Number.NaN, 'ms CPU', 25);
-    },
+    run: async () => atMost('key-to-screen', await measureKeys(), 'ms CPU', 25),
   },
 ];
 
-async function measureKeys(): Promise<number[]> {
-  let written = () => {};
-  const world = await bootedWorld(NAMED_CLUSTERS.small, 1);
-  const { app, cluster, stop } = openTutor(world, 100, () => written());
+async function measureKeys(): Promise<number> {
+  const cluster = clusterOf(await bootedWorld(NAMED_CLUSTERS.small, 1), 100);
+  const app = openMap(cluster);
+  const { close, stopClock, written } = connect(app);
   // From here on only `cluster.pass` advances the cluster.
-  stop();
+  stopClock();
+  const press = () => {
+    cluster.pass(passEveryMs, passBudgetMs);
+    app.input([{ type: 'key', name: 'tab', text: '' }]);
+  };
+  return slowKeyMs(press, written).finally(close);
+}
+
+/** @returns the 95th percentile of the CPU time from a key to its output */
+export async function slowKeyMs(press: () => void, written: () => Promise<void>): Promise<number> {
   const waits: number[] = [];
   for (let key = 0; key < keys; key++) {
-    const wait = await cpuMs(() => {
-      cluster.pass(passEveryMs, passBudgetMs);
-      app.input([{ type: 'key', name: 'tab', text: '' }]);
-      return new Promise<void>((resolve) => {
-        written = resolve;
-      });
-    });
+    waits.push(
+      await cpuMs(() => {
+        const output = written();
+        press();
+        return output;
+      }),
+    );
     await pause(keyEveryMs);
-    waits.push(wait);
   }
   // The first keys are slow because V8 has not yet compiled the code.
-  return waits.slice(keys / 4);
+  const sorted = waits.slice(keys / 4).sort((a, b) => a - b);
+  return sorted[Math.floor(sorted.length * 0.95)] ?? Number.NaN;
 }
 
 function pause(ms: number): Promise<void> {

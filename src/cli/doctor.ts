@@ -64,7 +64,7 @@ function terminalCheck({ environment, stdin, stdout }: CommandContext): Check {
   return {
     name: 'terminal',
     ok,
-    detail: `${name} ${columns}×${rows}${isSilent ? ', assumed: the terminal does not tell its size' : ''}${ok ? (columns < 80 || rows < 24 ? ': one pane at a time; 80×24 shows all' : '') : ': at least 40×10 is needed'}`,
+    detail: `${name} ${columns}×${rows}${isSilent ? ', assumed: the terminal does not tell its size' : ''}${ok ? (columns < 80 || rows < 24 ? ': steps take more pages; 80×24 is good' : '') : ': at least 40×10 is needed'}`,
   };
 }
 

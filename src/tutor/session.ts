@@ -5,6 +5,7 @@
 import { type Actor, createActor } from 'xstate';
 import { InputError } from '../platform/input-error.ts';
 import type { World } from '../sim/world.ts';
+import { lastChange } from './cluster/trace-scroll.ts';
 import { type CommandId, type Commands, createCommands } from './commands/commands.ts';
 import { createExamSession, type ExamSession } from './exam/exam-session.ts';
 import { filteredScene, filterLessons } from './filtered-scene.ts';
@@ -138,7 +139,7 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
     const screen = id === undefined ? 'sandbox' : options.talk?.lessonOf(id) ? 'talk' : 'lesson';
     session.send({ type: 'lesson.change', lesson: undefined, pages: [0] });
     session.send({ type: 'screen.open', screen });
-    session.move({ partId: '', closeUp: '', trace: undefined });
+    session.move({ partId: '', closeUp: '' });
     session.set({ isZoomed: false });
   };
   const enterLesson = (run: LessonRun) => {
@@ -228,6 +229,9 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
       const pages = view.pages({ ...before, lesson });
       if (JSON.stringify([lesson, pages]) === JSON.stringify([before.lesson, before.state.reading.pages])) return;
       session.send({ type: 'lesson.change', lesson, pages });
+      // A step about the trace shows it from the learner's last change on.
+      if (lesson?.stepIndex !== before.lesson?.stepIndex)
+        session.move({ trace: lesson?.show.includes('trace') ? lastChange(session.cluster) : undefined });
       tellNews();
     },
     begin(id) {

@@ -67,11 +67,11 @@ const coloured: Readonly<Record<Style, Sgr>> = {
   bold: ['1', '22'],
   border: ['2', '22'],
   borderFocused: ['36', '39'],
-  // Of the sixteen colours, magenta is the one that reads well on both black and white.
-  code: ['35', '39'],
+  // Cyan reads on both black and white in the usual palettes. Yellow and bold cyan fade on white, and magenta on black.
+  code: ['36', '39'],
   dim: ['2', '22'],
   good: ['32', '39'],
-  heading: ['1;36', '39;22'],
+  heading: ['1', '22'],
   info: ['34', '39'],
   italic: ['3', '23'],
   key: ['1', '22'],
@@ -88,7 +88,6 @@ const colourless: Readonly<Record<Style, Sgr | undefined>> = {
   borderFocused: ['1', '22'],
   code: ['4', '24'],
   good: undefined,
-  heading: ['1', '22'],
   info: undefined,
   paper: undefined,
   success: ['1;7', '27;22'],
