@@ -1,10 +1,14 @@
 /** Commands of a lesson: turn pages, answer, get help, undo. */
+import { clip } from '../line.ts';
 import { changesNote, solutionNote } from '../notes.ts';
 import type { Session } from '../session.ts';
 import { commandOnOffer, hasOpenTask, isLastPage, isUnanswered, needsOnlyTime } from '../step.ts';
 import type { Text } from '../text/en.ts';
 import type { DifferenceView, LessonView, UndoneCommand } from '../view.ts';
 import { shownAs } from '../words.ts';
+
+/** Enough of a command to recognise it. */
+const longestQuote = 60;
 
 export function lessonCommands(session: Session) {
   const turnPage = (page: number) => session.send({ type: 'page.turn', page });
@@ -119,7 +123,7 @@ function whyStay(lesson: LessonView, how: string, { learning: { ask } }: Text): 
 
 /** @returns the undone command and its most important reverted change */
 function describeUndone({ line, changes }: UndoneCommand, text: Text): string {
-  return `${text.learning.undone(line)} ${changes.slice(0, 1).map(describeChange).join()}`.trim();
+  return `${text.learning.undone(clip(line, longestQuote))} ${changes.slice(0, 1).map(describeChange).join()}`.trim();
 }
 
 /** @returns for example `deployment default/web spec.replicas 0 → 3` */

@@ -1,0 +1,105 @@
+/** What a learner sees on the lesson screen at 80×24. */
+import { expect, onTestFinished, test } from 'vitest';
+import { openTutor } from '../open-tutor.ts';
+
+async function open(lessonId: string, step = 0) {
+  const app = await openTutor(1, 'en', { lessonId });
+  onTestFinished(app.close);
+  await app.settled();
+  for (let index = 0; index < step; index++) app.session.give('nextStep');
+  /** The rows between the last rule and the prompt. */
+  const pinned = () => {
+    const rows = app.screen().split('\n').slice(0, -2);
+    return rows.slice(rows.findLastIndex((row) => /[─━]{2}$/.test(row))).join('\n');
+  };
+  const toLastPage = () => app.session.send({ type: 'page.turn', page: Number.POSITIVE_INFINITY });
+  return { ...app, pinned, toLastPage };
+}
+
+test('Enter alone leads from the first step to the next lesson, and never past a question or a goal', async () => {
+  const app = await open('first-look');
+  await app.run('');
+  expect(app.screen()).toMatch(/laptop:~\$ kubectl get deployment web/);
+  await app.run('');
+  await app.run('');
+  for (const step of [2, 3]) {
+    await app.run('');
+    expect(app.screen()).toContain(`step ${step} of 6`);
+    await app.run('1');
+    await app.run('');
+  }
+  await app.run('');
+  app.press('ctrl+u');
+  await app.run('kubectl get pods');
+  expect(app.pinned()).toContain('Enter ▸ kubectl scale deployment web --replicas=3');
+  await app.run('kubectl scale deployment web --replicas=3');
+  await app.sees('✓ Solved');
+  await app.sees(/\$ kubectl get deployment web\n.*NAME.*\n.*web +3\/3/);
+  while (!app.pinned().includes('Lesson complete')) await app.run('');
+  expect(app.pinned()).toMatch(/You declare how many pods[\s\S]*Enter ▸ next lesson: Stuck halfway/);
+  await app.run('');
+  expect(app.screen()).toMatch(/Stuck halfway .* step 1 of/);
+});
+
+test('the question stays in view after its command has run, and a digit answers it', async () => {
+  const app = await open('first-rollout', 3);
+  app.toLastPage();
+  const options = app.pinned().match(/^ +\d {2}\S.*$/gm) ?? [];
+  expect(options.length).toBeGreaterThan(2);
+  await app.run('');
+  await app.run('');
+  await app.run('kubectl describe nodes');
+  for (const option of options) expect(app.pinned()).toContain(option);
+  await app.run('2');
+  expect(app.session.state.lesson?.question?.chosen).toBe(app.session.state.lesson?.question?.options[1]?.id);
+  expect(app.screen()).not.toContain('command not found');
+});
+
+test('no pane moves while the learner works', async () => {
+  const app = await open('two-faults', 2);
+  app.toLastPage();
+  const above = () =>
+    app
+      .screen()
+      .split('\n')
+      .findIndex((row) => row.startsWith(' ──'));
+  const before = [above(), app.pinned().split('\n').length];
+  for (const line of ['kubectl describe node node-2', 'hint', 'clear', 'sleep 30']) {
+    await app.run(line);
+    expect([above(), app.pinned().split('\n').length]).toEqual(before);
+  }
+});
+
+test('a fix that leaves the lamp dark keeps the goal open and says why, until it is undone', async () => {
+  const app = await open('quiet-crash', 4);
+  app.toLastPage();
+  await app.run(
+    `kubectl patch deployment lighthouse -p '{"spec":{"template":{"spec":{"containers":[{"name":"lamp","command":["sleep","infinity"]}]}}}}'`,
+  );
+  await app.run('sleep 60');
+  await app.sees(/✗ .*\n?.*dark/);
+  expect(app.pinned()).toContain('○ The lamp');
+  expect(app.screen()).not.toContain('Solved');
+  await app.run('undo');
+  await expect.poll(app.pinned, { timeout: 60_000 }).not.toContain('dark');
+});
+
+test('a repair at the first step is noticed, and Enter skips the questions that it made pointless', async () => {
+  const app = await open('first-look');
+  await app.run('kubectl scale deployment web --replicas=3; sleep 10');
+  await app.sees('you have already fixed it');
+  await app.run('');
+  expect(app.screen()).toContain('step 5 of 6');
+});
+
+test('the last step shows the cause, `more` the rest, and `back` returns', async () => {
+  const app = await open('quiet-crash', 5);
+  expect(app.screen()).toContain('Somebody removed a loop');
+  expect(app.pinned()).toContain('back to the open task');
+  await app.run('more');
+  expect(app.screen()).toContain('The model to keep');
+  await app.run('back');
+  expect(app.screen()).toContain('Somebody removed a loop');
+  await app.run('');
+  expect(app.screen()).toContain('step 5 of 6');
+});
