@@ -36,16 +36,13 @@ export interface Binding {
   readonly footer?: number | undefined;
 }
 
-/** One row of the table. @param keys  separated by spaces. @param label  its name in the dictionaries, if that is not the action's */
-function bind(
-  keys: string,
-  shown: string,
-  action: ActionId,
-  places: readonly Place[],
-  footer?: number,
-  label?: Label,
-): Binding {
-  return { keys: keys.split(' '), shown, action, places, footer, label: label ?? (action as Label) };
+/** An action that has a name in the dictionaries, or an action and the name that it has here. */
+type Named = (ActionId & Label) | readonly [ActionId, Label];
+
+/** One row of the table. @param keys  separated by spaces */
+function bind(keys: string, shown: string, named: Named, places: readonly Place[], footer?: number): Binding {
+  const [action, label] = typeof named === 'string' ? [named, named] : named;
+  return { keys: keys.split(' '), shown, action, places, footer, label };
 }
 
 const digits = '1 2 3 4 5 6 7 8 9';
@@ -61,7 +58,7 @@ const finding: readonly Place[] = ['filter', 'palette'];
 export const keymap: readonly Binding[] = [
   bind('enter', '⏎', 'start', ['welcome']),
   bind('down tab j', '↓', 'list', ['welcome'], 1),
-  bind('enter', '⏎', 'choose', ['list'], 1, 'open'),
+  bind('enter', '⏎', ['choose', 'open'], ['list'], 1),
   bind('s', 's', 'sandbox', home, 3),
   bind('E', 'E', 'exam', ['list'], 7),
   bind('E', 'E', 'exam', ['welcome']),
@@ -69,7 +66,7 @@ export const keymap: readonly Binding[] = [
   bind('a', 'a', 'placement', home),
   bind('C', 'C', 'certificate', home),
   bind('S', 'S', 'sandboxMenu', [...home, 'map', 'xray']),
-  bind('q esc left', 'q', 'listBack', ['list'], 6, 'close'),
+  bind('q esc left', 'q', ['listBack', 'close'], ['list'], 6),
   bind('q', 'q', 'quit', ['welcome'], 6),
 
   bind('f5', 'F5', 'hint', ['prompt']),
@@ -83,8 +80,8 @@ export const keymap: readonly Binding[] = [
 
   bind('enter x', '⏎', 'xray', ['map'], 1),
   bind('e', 'e', 'closeUp', ['map'], 3),
-  bind('left right', '← →', 'move', ['map'], undefined, 'leftRight'),
-  bind('enter', '⏎', 'followLink', ['xray'], 3, 'open'),
+  bind('left right', '← →', ['move', 'leftRight'], ['map']),
+  bind('enter', '⏎', ['followLink', 'open'], ['xray'], 3),
   bind('left right', '← →', 'tab', ['xray'], 1),
   bind(digits, '1–9', 'tab', ['xray']),
   bind('tab shift+tab', 'Tab', 'nextPart', ['map', 'xray'], 7),
@@ -95,15 +92,15 @@ export const keymap: readonly Binding[] = [
   bind('K', 'K', 'attach', ['map', 'xray']),
   bind('y', 'y', 'copy', viewing),
   bind('L', 'L', 'large', [...home, 'map', 'xray']),
-  bind('W', 'W', 'word', [...home, ...viewing], 4, 'glossary'),
+  bind('W', 'W', ['word', 'glossary'], [...home, ...viewing], 4),
   bind('space f8', '␣', 'pause', viewing, 5),
   bind('.', '.', 'oneEvent', viewing, 9),
   bind('>', '>', 'seek', viewing, 10),
   bind('+ =', '+', 'faster', viewing, 11),
   bind('-', '-', 'slower', viewing, 12),
   bind(',', ',', 'rewind', viewing, 13),
-  bind('enter right', '⏎', 'menuChoose', ['menu'], 1, 'choose'),
-  bind('q esc left', 'q', 'menuBack', ['menu'], 0, 'close'),
+  bind('enter right', '⏎', ['menuChoose', 'choose'], ['menu'], 1),
+  bind('q esc left', 'q', ['menuBack', 'close'], ['menu'], 0),
   bind('enter t', '⏎', 'toRoot', ['why'], 1),
 
   bind('left right', '← →', 'scrub', ['timeline'], 1),
@@ -115,14 +112,14 @@ export const keymap: readonly Binding[] = [
   bind('home end', 'Home End', 'scrubToEnd', ['timeline']),
   bind('+ =', '+', 'timelineCloser', ['timeline'], 8),
   bind('-', '-', 'timelineWider', ['timeline'], 9),
-  bind('q esc t enter', 'q', 'close', ['timeline'], 0, 'backToNow'),
+  bind('q esc t enter', 'q', ['close', 'backToNow'], ['timeline'], 0),
 
   // Presentation remotes send PgDn and PgUp, and `b` or `.` for a black screen. No other letter changes the cluster in front of an audience.
   bind('space right enter pagedown f9', '␣', 'beatForward', ['presented'], 1),
   bind('left pageup f10', '←', 'beatBack', ['presented'], 3),
   bind('end', 'End', 'checkpoint', ['presented'], 4),
   bind('alt+4 i', 'Alt-4', 'stagePane', ['presented'], 2),
-  bind('alt+1 alt+2 alt+3', 'Alt-1…3', 'stagePane', ['presented'], undefined, 'otherPane'),
+  bind('alt+1 alt+2 alt+3', 'Alt-1…3', ['stagePane', 'otherPane'], ['presented']),
   bind(digits, '1–9', 'vote', ['presented']),
   bind('f', 'f', 'faults', ['presented'], 5),
   bind('r', 'r', 'invite', ['presented']),
@@ -143,30 +140,23 @@ export const keymap: readonly Binding[] = [
   bind('right n', '→', 'examNext', ['examResult'], 1),
   bind('left b', '←', 'examPrevious', ['examResult'], 4),
   bind('enter', '⏎', 'examRepeat', ['examResult'], 2),
-  bind('q esc', 'q', 'examClose', examPages, 5, 'close'),
+  bind('q esc', 'q', ['examClose', 'close'], examPages, 5),
 
-  bind('up down k j', '↑ ↓', 'move', scrolling, undefined, 'upDown'),
-  bind('up down ctrl+p ctrl+n', '↑ ↓', 'move', [...finding, 'presented'], undefined, 'upDown'),
-  bind('home end', 'Home End', 'move', scrolling, undefined, 'ends'),
-  bind('pageup pagedown', 'PgUp PgDn', 'move', ['anywhere'], undefined, 'scroll'),
+  bind('up down k j', '↑ ↓', ['move', 'upDown'], scrolling),
+  bind('up down ctrl+p ctrl+n', '↑ ↓', ['move', 'upDown'], [...finding, 'presented']),
+  bind('home end', 'Home End', ['move', 'ends'], scrolling),
+  bind('pageup pagedown', 'PgUp PgDn', ['move', 'scroll'], ['anywhere']),
   bind('q esc', 'q', 'close', [...viewing, 'why', 'window'], 0),
-  bind('/', '/', 'filter', home, 2, 'search'),
+  bind('/', '/', ['filter', 'search'], home, 2),
   bind('/', '/', 'filter', [...viewing, 'timeline', 'menu', 'window'], 16),
   bind(':', ':', 'palette', withLetters),
   bind('enter', '⏎', 'runMarked', finding, 1),
   bind('esc ctrl+c ctrl+g', 'Esc', 'cancelFind', finding, 4),
-  bind('l', 'l', 'language', home, 5, 'otherLanguage'),
-  bind(
-    'l',
-    'l',
-    'language',
-    [...viewing, 'timeline', 'why', 'menu', 'window', ...examPages],
-    undefined,
-    'otherLanguage',
-  ),
+  bind('l', 'l', ['language', 'otherLanguage'], home, 5),
+  bind('l', 'l', ['language', 'otherLanguage'], [...viewing, 'timeline', 'why', 'menu', 'window', ...examPages]),
   bind('?', '?', 'help', [...withLetters, ...examPages, 'presented'], 6),
   bind('f1', 'F1', 'help', ['anywhere']),
-  bind('f2', 'F2', 'language', ['anywhere'], undefined, 'otherLanguage'),
+  bind('f2', 'F2', ['language', 'otherLanguage'], ['anywhere']),
   bind('f3', 'F3', 'palette', ['anywhere']),
   bind('ctrl+q', 'Ctrl-Q', 'quit', ['anywhere']),
   bind('ctrl+c', 'Ctrl-C', 'quit', [...withLetters, ...examPages, 'presented']),
