@@ -39,6 +39,31 @@ test('an escape sequence split at any byte is one key', () => {
   }
 });
 
+test('a report of the mouse is one input, wherever it is split and however late its rest arrives', () => {
+  const bytes = '\x1b[<0;120;7M\x1b[<0;120;7m\x1b[<64;1;1M\x1b[<65;1;1M';
+  const wanted = [
+    { type: 'press', row: 6, column: 119 },
+    { type: 'release', row: 6, column: 119 },
+    { type: 'wheel', rows: -2 },
+    { type: 'wheel', rows: 2 },
+  ];
+  for (let at = 1; at < bytes.length; at++) {
+    const reader = createKeyReader();
+    const first = reader.push(bytes.slice(0, at));
+    // After a pause, Esc and Alt-[ are keys.
+    const late = /\x1b\[?$/.test(bytes.slice(0, at)) ? [] : reader.flush();
+    expect([at, [...first, ...late, ...reader.push(bytes.slice(at))]]).toEqual([at, wanted]);
+  }
+});
+
+test('other buttons, and the reports of terminals without the SGR mode, type nothing', () => {
+  expect(names(createKeyReader().push('\x1b[<2;5;5M\x1b[<1;5;5m\x1b[<32;5;5M\x1b[M q!a'))).toEqual(['a']);
+});
+
+test('Ctrl-C gets through a sequence whose end was lost', () => {
+  expect(names(createKeyReader().push('\x1b[<0;1\x03a'))).toEqual(['ctrl+c', 'a']);
+});
+
 test('Esc is a key if nothing follows', () => {
   const reader = createKeyReader();
   expect(reader.push('\x1b')).toEqual([]);

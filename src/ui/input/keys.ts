@@ -118,19 +118,25 @@ export function createKeyReader(): KeyReader {
   return {
     push,
     get isWaiting() {
-      return pending !== '' && pasted === undefined;
+      return pending !== '' && !isBegun(pending) && pasted === undefined;
     },
     get isPasting() {
       return pasted !== undefined;
     },
     flush() {
       if (pasted !== undefined) return takePaste(pasteEnd).inputs;
+      if (isBegun(pending)) return [];
       const waiting = pending;
       pending = '';
       if (waiting === '') return [];
       return waiting === '\x1b' ? [key('esc')] : readKeys(waiting.slice(1)).inputs.map(withAlt);
     },
   };
+}
+
+/** No key press sends this much of a sequence, so its rest is on the way, however slow the connection is. */
+function isBegun(text: string): boolean {
+  return text.startsWith('\x1b[') && text.length > 2;
 }
 
 function readKeys(text: string): { inputs: Input[]; rest: string } {
@@ -157,8 +163,12 @@ function escapeSequence(text: string, index: number): string | undefined {
   const second = text[index + 1];
   if (second === undefined) return undefined;
   if (second === '[') {
+    // A terminal without the SGR mode reports the mouse in three more characters, which must not be typed.
+    if (text[index + 2] === 'M') return text.length < index + 6 ? undefined : text.slice(index, index + 6);
     for (let end = index + 2; end < text.length; end++) {
       const code = text.charCodeAt(end);
+      // A control key cancels the sequence, as in a terminal.
+      if (code < 0x20) return text.slice(index, end);
       // The Linux console sends ESC [ [ A for F1.
       if (code === 0x5b && end === index + 2) continue;
       if (code >= 0x40 && code <= 0x7e) return text.slice(index, end + 1);
