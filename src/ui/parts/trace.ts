@@ -20,10 +20,7 @@ const columnsFrom = 110;
 const widestWho = 44;
 const mostLines = 3;
 
-/**
- * A row looks like `0:04.200 kubelet@node-1 → apiserver@cp-1  PUT /api/v1/…`, wrapped where one line would cut it.
- * @param isFromTop  whether to keep the first rows or the last, if not all fit
- */
+/** @param isFromTop  whether to keep the first rows or the last, if not all fit */
 export function composeTrace(
   rows: readonly TraceRow[],
   width: number,
@@ -33,8 +30,14 @@ export function composeTrace(
   isFromTop = false,
 ): string[] {
   if (rows.length === 0) return [theme.paint('dim', text.trace.none)];
+  const lines = traceLines(rows, width, theme, text).flat();
+  return isFromTop ? lines.slice(0, height) : lines.slice(-height);
+}
+
+/** @returns the lines of each row: `0:04.200 kubelet@node-1 → apiserver@cp-1: PUT /api/v1/…`, wrapped where one line would cut it */
+export function traceLines(rows: readonly TraceRow[], width: number, theme: Theme, text: Text): string[][] {
   const whoWidth = width < columnsFrom ? 0 : Math.min(widestWho, Math.max(...rows.map((row) => cells(who(row, text)))));
-  const lines = rows.flatMap((row) => {
+  return rows.map((row) => {
     const said = `${row.kind === 'fault' ? '✗ ' : ''}${neutralise(text.trace.said(row.what)).replaceAll('\n', ' ')}`;
     const [time, names] = [formatMoment(row.atUs), `${who(row, text)}:`.padEnd(whoWidth + 1)];
     const style = kindStyle[row.kind];
@@ -46,7 +49,6 @@ export function composeTrace(
       ...rest.map((line) => `${' '.repeat(time.length + 1)}${paint(line)}`),
     ];
   });
-  return isFromTop ? lines.slice(0, height) : lines.slice(-height);
 }
 
 function who(row: TraceRow, text: Text): string {
