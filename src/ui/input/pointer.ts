@@ -33,13 +33,14 @@ export function clickOn(session: Session, scene: Scene, row: number, column: num
     if (index !== undefined) session.move({ find: { ...state.find, asking: { ...asking, row: index } } });
     return index === undefined ? undefined : enter;
   }
-  if (window) return undefined;
+  if (window || asking?.kind === 'name') return undefined;
   if (overlay === 'map') return onMap(pictureOf(scene).items, row - corner.row, column - corner.column);
   if (overlay === 'xray') return row === 1 ? onTab(scene, column) : undefined;
   if (overlay === 'menu') {
     const { length } = menuRows(scene);
-    const index = firstAround(state.menu.row, length, inside(state.width, state.height - 2).height) + row - corner.row;
-    if (row < corner.row || index >= length) return undefined;
+    const { height } = inside(state.width, state.height - 2);
+    const index = firstAround(state.menu.row, length, height) + row - corner.row;
+    if (row < corner.row || row >= corner.row + height || index >= length) return undefined;
     session.move({ menu: { ...state.menu, row: index } });
     return enter;
   }
@@ -58,7 +59,11 @@ export function clickOn(session: Session, scene: Scene, row: number, column: num
   // A presenter's stray click must not change the cluster.
   if (screen === 'talk') return undefined;
   const [hit, left] = rowAt(workPanes(scene), row, column);
-  return clickAt(hit, column - left);
+  const click = clickAt(hit, column - left);
+  if (click?.kind !== 'key' || click.name !== 'enter' || scene.step === 'command') return click;
+  // The row names what Enter does on an empty prompt; the key itself would run a half-typed command.
+  session.perform(() => session.send({ type: 'enter' }));
+  return undefined;
 }
 
 function onMap(items: readonly MapItem[], row: number, column: number): Click | undefined {
