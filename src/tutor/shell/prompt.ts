@@ -1,4 +1,5 @@
 /** The tutor's one prompt: Enter alone, a digit and the tutor's words go to the tutor, and everything else to the shell. */
+import { plainLetters } from '../matching.ts';
 import type { Session } from '../session.ts';
 import type { ClockView, ShellSession } from '../view.ts';
 import { readWord, wordsOn } from '../words.ts';
@@ -32,9 +33,11 @@ export function openPrompt(session: Session, shell: ShellSession, history: reado
     onChange: session.view.onChange,
     obey,
     onLeave: () => session.give('quit', 'ctrl+d'),
-    words: () =>
-      wordsOn(session.scene().screen).flatMap((word) =>
-        session.state.language === 'en' ? word.en : [word.es, word.en],
+    words: (start) =>
+      wordsOn(session.scene().screen).flatMap(
+        (word) =>
+          [word[session.state.language], word.en].find((name) => plainLetters(name).startsWith(plainLetters(start))) ??
+          [],
       ),
     onRun(line) {
       clockBefore = session.cluster.clock();

@@ -32,7 +32,7 @@ const completionLimitMs = 1_500;
 /** bash's prompt for the rest of an unfinished command (PS2). */
 const continued = '> ';
 /** The prompt of a shell, unlike that of a program such as psql, which has its own `help` and `quit`. */
-const shellPrompt = /(@.*| )[$#] $/;
+const shellPrompt = /(^|@.*| |^(ba)?sh-[\d.]+)[$#] $/;
 /** After this time, show how to stop the command. */
 const longMs = 1_500;
 
@@ -86,8 +86,8 @@ export interface ShellHost {
   readonly obey: (line: string) => boolean;
   /** Called on Ctrl-D in an empty line. */
   readonly onLeave: () => void;
-  /** The tutor's words, for completion. */
-  readonly words: () => readonly string[];
+  /** @returns the tutor's words that begin like this, for completion */
+  readonly words: (start: string) => readonly string[];
   /** Called when the shell starts a line, and when it has ended. */
   readonly onRun: (line: string) => void;
   readonly onEnd: () => void;
@@ -170,7 +170,7 @@ export function createShellPane(session: ShellSession, history: readonly string[
   const candidatesFor: ShellPane['complete'] = async (line, cursor) => {
     const found = await session.complete(line, cursor);
     const typed = line.slice(0, cursor).trimStart();
-    const words = isAtShell() && /^\S+$/.test(typed) ? host.words().filter((word) => word.startsWith(typed)) : [];
+    const words = isAtShell() && /^\S+$/.test(typed) ? host.words(typed) : [];
     if (words.length === 0) return found;
     return { from: cursor - typed.length, candidates: [...new Set([...words, ...found.candidates])] };
   };
