@@ -22,7 +22,7 @@ export const sandboxSpanish: SandboxText = {
     big: '3 control planes, 100 nodos',
     lab: 'small, con gateways, volúmenes y más',
     bare: '3 máquinas, para kubeadm init',
-    cloud: '1 worker, y más máquinas a demanda',
+    cloud: '1 nodo, y más máquinas a demanda',
     pair: '2 clústeres con una misma zona DNS',
   },
   saved: (path) => `Guardado en ${path}`,

@@ -47,7 +47,8 @@ function filled(start: Row, pieces: readonly Row[], width: number): Row {
 }
 
 function keysRow(start: string, place: Place, { state, text, theme }: Scene): Row {
-  const keys = footerBindings(place).map(({ keys: [first = '', second = first], label, shown }) => {
+  const bindings = footerBindings(place);
+  const keys = bindings.map(({ keys: [first = '', second = first], label, shown }) => {
     const painted = ` ${theme.paint('key', shown)} ${theme.paint('dim', text.keys[label])} `;
     // Of two keys such as `← →`, the second one is meant unless the first one is hit.
     const edge = shown.includes(' ') ? shown.indexOf(' ') + 2 : cells(painted);
@@ -57,7 +58,10 @@ function keysRow(start: string, place: Place, { state, text, theme }: Scene): Ro
       spots: /[–…]/.test(shown) ? [] : [spot(0, edge, first), spot(edge, cells(painted), second)],
     };
   });
-  return filled({ text: start }, keys, state.width);
+  // The help lists the keys that find no room, so it always has its own, at the end.
+  const help = keys[bindings.findIndex(({ action }) => action === 'help')] ?? { text: '' };
+  const others = keys.filter((key) => key !== help);
+  return filled(filled({ text: start }, others, state.width - cells(help.text)), [help], state.width);
 }
 
 function wordsRow({ lesson, screen, state, text, theme }: Scene): Row {

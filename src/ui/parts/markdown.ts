@@ -101,6 +101,7 @@ function spansOf(tokens: readonly Token[] | undefined, style?: Style): Span[] {
       case 'codespan':
         return [{ text: decoded(token.text), style: 'code' }];
       case 'link':
+        if (token.raw === token.text) return spansOf(token.tokens, style);
         return [...spansOf(token.tokens, style), { text: ` (${decoded(token.href)})`, style: 'dim' }];
       case 'br':
         return [{ text: '\n', style: undefined }];

@@ -2,6 +2,7 @@
 import { mentions } from '../../lessons/terms.ts';
 import { cells, toWidth, wrap } from '../../tutor/line.ts';
 import { holds } from '../../tutor/matching.ts';
+import { textFor } from '../../tutor/text/language.ts';
 import type { Health } from '../../tutor/view.ts';
 import { wordsOn } from '../../tutor/words.ts';
 import { keymap, type Place } from '../input/keymap.ts';
@@ -9,8 +10,8 @@ import { podSign } from '../map/sketch.ts';
 import { placeOf, type Scene } from '../scene.ts';
 import { inside } from './pane.ts';
 
-/** A name and what it means. */
-type Entry = readonly [string, string];
+/** A name, what it means, and more text by which a filter finds it. */
+type Entry = readonly [name: string, about: string, other?: string];
 type Section = readonly [title: string, entries: readonly Entry[]];
 
 const legendOrder: readonly Health[] = ['good', 'working', 'warning', 'broken', 'off', 'unknown', 'untold'];
@@ -76,7 +77,7 @@ export function helpSections(scene: Omit<Scene, 'theme'> & Partial<Pick<Scene, '
 function glossarySections({ lesson, text }: Scene): Section[] {
   const { explanations, nameOf, onThisPage, others } = text.glossary;
   const entries = Object.entries(explanations)
-    .map(([term, about]): Entry => [nameOf(term), about])
+    .map(([term, about]): Entry => [nameOf(term), about, `${term} ${textFor('es').glossary.nameOf(term)}`])
     .sort(([a], [b]) => a.localeCompare(b, 'en'));
   const isHere = ([name]: Entry) => lesson !== undefined && mentions(lesson.text, name);
   return [
