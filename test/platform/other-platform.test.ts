@@ -4,10 +4,8 @@ import { expect, test } from 'vitest';
 import { nodeFiles } from '../../src/node/files.ts';
 import { joinPath } from '../../src/platform/path.ts';
 import { setUpTutor } from '../../src/tutor/set-up.ts';
-import { createTheme } from '../../src/ui/theme.ts';
-import { createTutor } from '../../src/ui/tutor.ts';
 import { memoryPlatform } from '../memory-platform.ts';
-import { frameOf } from '../ui/render.tsx';
+import { drive } from '../ui/open-tutor.ts';
 
 const written = fileURLToPath(new URL('../../lessons-content/tour/03-press-enter', import.meta.url));
 
@@ -15,14 +13,13 @@ test('a lesson can be left and resumed without disk, terminal or other programs'
   const platform = memoryPlatform();
   for (const name of nodeFiles.list(written) ?? [])
     platform.files.save(joinPath('/lessons/press-enter', name), nodeFiles.read(joinPath(written, name)) ?? '');
-  const theme = createTheme({ hasColour: false, isAscii: false });
-  const open = () =>
-    setUpTutor({ platform, directory: '/kept', theme, language: 'en', lessonFolders: ['/lessons'] }, {});
+  const open = () => setUpTutor({ platform, directory: '/kept', language: 'en', lessonFolders: ['/lessons'] }, {});
 
   const first = await open();
-  const app = createTutor({ ...first, onQuit: () => {}, onBug: (error) => expect(error).toBeUndefined() });
-  app.resize(100, 30);
-  expect(frameOf(app.scene()).join('\n')).toContain('What happens when you press Enter');
+  const tutor = drive(first);
+  expect(tutor.screen()).toContain('What happens when you press Enter');
+  tutor.close();
+  expect(tutor.bug()).toBeUndefined();
   const run = (await first.lessons.start('press-enter'))!;
   let output = '';
   const write = (text: string) => {

@@ -1,36 +1,31 @@
-/** `learn --auto` presses the keys by itself. */
+/** `learn --auto` types by itself. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { autoplay } from '../../src/tutor/autoplay.ts';
 import { fakeLessonProvider, fakeQuestion } from './fake-cluster.ts';
+import { openFake } from './open-fake.ts';
 
 afterEach(() => vi.useRealTimers());
 
 test('autoplay runs commands until the evidence is printed, then answers', async () => {
   vi.useFakeTimers();
-  const run = await fakeLessonProvider().start('first-look');
-  if (!run || !fakeQuestion.question) throw new Error('no lesson');
-  const { question } = fakeQuestion;
+  const lessons = fakeLessonProvider();
+  const run = (await lessons.start('first-look'))!;
   const commands = ['kubectl get pods', 'kubectl get service web', 'kubectl get nodes'];
-  let pressed = '';
-  let isShell = false;
-  autoplay({
-    run: () => ({ ...run, autoplay: { answer: 2, commands } }),
-    view: () => {
-      const seen = pressed.includes('service web\n') ? 'app=wbe' : '';
-      const chosen = pressed.endsWith('2') ? 'selector' : undefined;
-      return { ...fakeQuestion, question: { ...question, seen, chosen, isOpen: chosen === undefined } };
+  const ran: string[] = [];
+  let chosen: string | undefined;
+  const shell = { ...run.cluster.shell(), run: async (line: string) => ran.push(line) && 0 };
+  const start = async () => ({
+    ...run,
+    cluster: { ...run.cluster, shell: () => shell },
+    autoplay: { answer: 'selector', commands },
+    answer: (id: string) => {
+      chosen = id;
     },
-    isBusy: () => false,
-    isShell: () => isShell,
-    press: (inputs) => {
-      for (const input of inputs) {
-        if (input.type !== 'key') continue;
-        if (input.name === 'enter' && !isShell) isShell = true;
-        else if (input.name === 'esc') isShell = false;
-        else pressed += { enter: '\n', space: ' ' }[input.name] ?? (input.text || input.name);
-      }
+    view: () => {
+      const seen = ran.includes('kubectl get service web') ? 'app=wbe' : '';
+      return { ...fakeQuestion, question: { ...fakeQuestion.question!, seen, chosen, isOpen: chosen === undefined } };
     },
   });
-  vi.advanceTimersByTime(60_000);
-  expect(pressed).toBe('kubectl get pods\nkubectl get service web\n2');
+  openFake({ lessons: { ...lessons, start }, lessonId: 'next', isAuto: true });
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect([ran, chosen]).toEqual([commands.slice(0, 2), 'selector']);
 });

@@ -1,112 +1,73 @@
 /** Restarting, revealing the solution, skipping and quitting need a confirmation. */
-import { beforeEach, expect, test } from 'vitest';
-import { textFor } from '../../src/tutor/text/language.ts';
-import type { LessonView } from '../../src/tutor/view.ts';
-import { createKeyReader } from '../../src/ui/input/keys.ts';
-import { createTheme } from '../../src/ui/theme.ts';
-import { createTutor } from '../../src/ui/tutor.ts';
-import { memoryPlatform } from '../memory-platform.ts';
-import { fakeLesson, fakeLessonProvider, fakeProvider, fakeQuestion } from './fake-cluster.ts';
-import { frameOf } from './render.tsx';
-
-/** Calls to the lesson, and `quit`. */
-let done: string[] = [];
-beforeEach(() => {
-  done = [];
-});
-
-/** Opens the tutor at this page of a lesson, or at the list. */
-async function open(view: LessonView | undefined) {
-  const lessons = fakeLessonProvider();
-  const app = createTutor({
-    platform: memoryPlatform(),
-    theme: createTheme({ hasColour: false, isAscii: false, isPlain: true }),
-    language: 'en',
-    lessons: {
-      ...lessons,
-      async start(id) {
-        const run = await lessons.start(id);
-        const restart = async () => void done.push('restart');
-        const note = (what: string) => () => void done.push(what);
-        return run && view && { ...run, view: () => view, next: note('next'), peek: note('peek'), restart };
-      },
-    },
-    openCluster: fakeProvider,
-    progressPath: '',
-    message: '',
-    lessonId: view && 'next',
-    onQuit: () => done.push('quit'),
-    onBug: (error) => {
-      throw error;
-    },
-  });
-  app.resize(100, 30);
-  await new Promise((resolve) => setImmediate(resolve));
-  const reader = createKeyReader();
-  return {
-    lastRow: () => frameOf(app.scene()).at(-1) ?? '',
-    screen: () => frameOf(app.scene()).join('\n'),
-    resize: app.resize,
-    type(bytes: string) {
-      for (const byte of bytes) app.input([...reader.push(byte), ...reader.flush()]);
-    },
-  };
-}
-
-const { ask } = textFor('en').learning;
-/** After Esc, letters are shortcuts. */
-const esc = '\x1b';
+import { expect, test } from 'vitest';
+import { fakeLesson, fakeQuestion } from './fake-cluster.ts';
+import { openFake, openStep } from './open-fake.ts';
 
 test.each([
-  ['r', 'restart', ask.restart('r')],
-  ['p', 'peek', ask.peek('p')],
-  ['n', 'next', ask.skipTask('n')],
-])('%s asks for confirmation and acts when pressed again', async (key, what, question) => {
-  const app = await open(fakeLesson);
-  app.type(esc);
-  app.type(key);
-  expect([done, app.screen().replace(/\s+/g, ' ')]).toEqual([[], expect.stringContaining(question.slice(0, 60))]);
-  // Any other key means no.
-  app.type(`j${key}`);
-  expect(done).toEqual([]);
-  app.type(key);
-  expect(done).toEqual([what]);
+  ['restart', 'restart', 'This throws your cluster away'],
+  ['solution', 'peek', 'does not count as unaided'],
+  ['next', 'next', 'The task is still open'],
+])('%s asks for confirmation and acts when typed again', async (word, call, question) => {
+  const tutor = await openStep(fakeLesson);
+  await tutor.run(word);
+  expect([tutor.calls, tutor.screen()]).toEqual([[], expect.stringContaining(question)]);
+  // Any other command means no.
+  await tutor.run('ls');
+  await tutor.run(word);
+  expect(tutor.calls).toEqual([]);
+  await tutor.run(word);
+  expect(tutor.calls).toEqual([call]);
 });
 
-test('skipping an unanswered question needs a confirmation', async () => {
-  const app = await open(fakeQuestion);
-  app.type(esc);
-  app.type('n');
-  expect([done, app.lastRow()]).toEqual([[], expect.stringContaining('You have not answered yet')]);
-  app.type('n');
-  expect(done).toEqual(['next']);
+test('one word does not confirm another', async () => {
+  const tutor = await openStep(fakeLesson);
+  for (const word of ['restart', 'solution', 'next', 'restart']) await tutor.run(word);
+  expect(tutor.calls).toEqual([]);
+});
+
+test('skipping an unanswered question needs a confirmation, which names the key that was pressed', async () => {
+  const tutor = await openStep(fakeQuestion);
+  tutor.press('f6');
+  expect([tutor.calls, tutor.screen()]).toEqual([[], expect.stringMatching(/You have not answered yet.* F6 again/)]);
+  tutor.press('f6');
+  expect(tutor.calls).toEqual(['next']);
 });
 
 test('continuing from a task that is done, or only has to hold for a while, needs no confirmation', async () => {
-  const holding = { text: 'It answers.', state: 'holding', detail: '6 s' } as const;
-  const app = await open({ ...fakeLesson, goals: [holding] });
-  app.type(esc);
-  app.type('n');
-  expect(done).toEqual(['next']);
+  const tutor = await openStep({ ...fakeLesson, goals: [{ text: 'It answers.', state: 'holding', detail: '6 s' }] });
+  await tutor.run('next');
+  tutor.change({ goals: [{ text: 'It answers.', state: 'met', detail: '' }], isStepDone: true });
+  await tutor.run('next');
+  expect(tutor.calls).toEqual(['next', 'next']);
 });
 
-test('q returns from the reviews to the list, and quits only when pressed again', async () => {
-  const app = await open(undefined);
-  app.type('v');
-  expect(app.screen()).toContain('Review');
-  app.type('q');
-  expect([done, app.screen()]).toEqual([[], expect.stringContaining('Lessons')]);
-  app.type('q');
-  expect([done, app.lastRow()]).toEqual([[], expect.stringContaining('Press again to quit')]);
-  app.type('q');
-  expect(done).toEqual(['quit']);
+test('q returns from the reviews to the list and to the first screen, and quits only when pressed again', () => {
+  const tutor = openFake();
+  tutor.type('v');
+  expect(tutor.screen()).toContain('─ Review');
+  tutor.type('q');
+  expect(tutor.screen()).toContain('─ Lessons');
+  tutor.type('qq');
+  expect([tutor.quits(), tutor.screen()]).toEqual([0, expect.stringContaining('q again quits')]);
+  tutor.type('q');
+  expect(tutor.quits()).toBe(1);
 });
 
-test('in a terminal that is too small, the first q does not quit', async () => {
-  const app = await open(undefined);
-  app.resize(30, 8);
-  app.type('q');
-  expect([done, app.screen()]).toEqual([[], expect.stringContaining('again')]);
-  app.type('q');
-  expect(done).toEqual(['quit']);
+test('at the prompt, the first Ctrl-D does not quit, and Ctrl-C says how to', async () => {
+  const tutor = await openStep(fakeLesson);
+  tutor.press('ctrl+c', 'ctrl+c');
+  expect(tutor.screen()).toContain('To leave the tutor, type quit.');
+  tutor.press('ctrl+d');
+  expect([tutor.quits(), tutor.screen()]).toEqual([0, expect.stringContaining('Ctrl-D again quits')]);
+  tutor.press('ctrl+d');
+  expect(tutor.quits()).toBe(1);
+});
+
+test('in a terminal that is too small, the first q does not quit', () => {
+  const tutor = openFake();
+  tutor.resize(30, 8);
+  tutor.type('q');
+  expect([tutor.quits(), tutor.screen()]).toEqual([0, expect.stringContaining('again')]);
+  tutor.type('q');
+  expect(tutor.quits()).toBe(1);
 });

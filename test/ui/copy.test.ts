@@ -1,7 +1,8 @@
 /** Copying to the clipboard. */
 import { expect, test } from 'vitest';
 import { createNodePlatform } from '../../src/node/platform.ts';
-import { copyLimit, copySequence } from '../../src/ui/input/clipboard.ts';
+import { copyLimit } from '../../src/tutor/shell/shell-pane.ts';
+import { copySequence } from '../../src/ui/input/clipboard.ts';
 
 test('text is copied with one OSC 52 sequence in UTF-8, within the length limit of terminals', () => {
   const sequence = copySequence('señal 👍\n') ?? '';

@@ -2,6 +2,7 @@
 import { FAULTS } from '../../src/sim/world.ts';
 import type { Hop, TrafficView } from '../../src/tutor/cluster/traffic-view.ts';
 import { arrange } from '../../src/tutor/lessons/lesson-order.ts';
+import { plainLink, untold } from '../../src/tutor/pictures/picture.ts';
 import { createEditor } from '../../src/tutor/shell/line-editor.ts';
 import { createScrollback, print } from '../../src/tutor/shell/scrollback.ts';
 import { createState, type TutorState } from '../../src/tutor/state.ts';
@@ -394,7 +395,15 @@ export const fakeLesson: LessonView = {
   allGoals: ['The client pod reaches http://web with status 200', 'It holds for 10 seconds'],
   taskStep: 2,
   stepAfterRepair: undefined,
-  picture: undefined,
+  picture: {
+    language: 'en',
+    chains: [
+      [
+        { ...untold, kind: '', name: 'client', detail: '', link: plainLink },
+        { ...untold, kind: '', name: 'etcd', detail: 'term 3', id: 'cp-1/etcd' },
+      ],
+    ],
+  },
 };
 
 export const fakeQuestion: LessonView = {

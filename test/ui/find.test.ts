@@ -3,44 +3,18 @@ import { expect, test } from 'vitest';
 import { openLessons } from '../../src/lessons/open-lessons.ts';
 import { nodeFiles } from '../../src/node/files.ts';
 import { filterLessons } from '../../src/tutor/filtered-scene.ts';
-import { createFind } from '../../src/tutor/find.ts';
 import { holds, rank } from '../../src/tutor/matching.ts';
-import type { Language } from '../../src/tutor/text/language.ts';
+import { type Language, textFor } from '../../src/tutor/text/language.ts';
 import type { LessonSummary } from '../../src/tutor/view.ts';
-import { createKeyReader } from '../../src/ui/input/keys.ts';
-import { createTheme } from '../../src/ui/theme.ts';
-import { createTutor, type Tutor } from '../../src/ui/tutor.ts';
-import { memoryPlatform } from '../memory-platform.ts';
-import { fakeLessonProvider, fakeProvider } from './fake-cluster.ts';
-import { frameOf } from './render.tsx';
+import { fakeLesson } from './fake-cluster.ts';
+import { openFake, openStep } from './open-fake.ts';
 
-function open(language: Language = 'en', width = 120, height = 40) {
-  const app: Tutor = createTutor({
-    platform: memoryPlatform(),
-    theme: createTheme({ hasColour: false, isAscii: false, isPlain: true }),
-    language,
-    lessons: fakeLessonProvider(),
-    openCluster: fakeProvider,
-    progressPath: '',
-    message: '',
-    onQuit: () => {},
-    onBug: (error) => {
-      throw error;
-    },
-  });
-  app.resize(width, height);
-  const reader = createKeyReader();
-  return {
-    /** Sends terminal input: letters, `\r`, escape sequences. */
-    type: (bytes: string) => {
-      for (const inputs of [reader.push(bytes), reader.flush()]) if (inputs.length > 0) app.input(inputs);
-    },
-    screen: () => frameOf(app.scene()).join('\n'),
-  };
+function open(language: Language = 'en') {
+  const tutor = openFake({ language });
+  tutor.resize(120, 40);
+  return tutor;
 }
 const esc = '\x1b';
-const right = '\x1b[C';
-const f7 = '\x1b[18~';
 
 test('the search matches starts and parts of words and initials, and ignores accents and word order', () => {
   const names = ['next step', 'step before', 'Última estación', 'cluster map'];
@@ -65,11 +39,21 @@ test.each([
 ])('a search for «%s» lists the lesson with that title first', async (query, id) => {
   const { heads } = await openLessons(nodeFiles, []);
   const lessons = heads.map((head): LessonSummary => {
-    const { title, summary } = head.texts.es;
+    const { title, subject, summary } = head.texts.es;
     const words = `${head.texts.en.title} ${title}`;
-    return { ...head, title, summary, words, talk: [], standing: 'new', isNext: false, reviewInDays: undefined };
+    return {
+      ...head,
+      title,
+      subject,
+      summary,
+      words,
+      talk: [],
+      standing: 'new',
+      isNext: false,
+      reviewInDays: undefined,
+    };
   });
-  const find = { ...createFind(), filters: { lessons: query } };
+  const find = { asking: undefined, filters: { lessons: query } };
   expect(filterLessons(lessons, find)[0]?.id).toBe(id);
 });
 
@@ -83,24 +67,27 @@ test('the palette finds actions by words of the other language', () => {
   expect(app.screen()).toContain('● well');
 });
 
-test('the palette says why an action is not available, and stays open', () => {
-  const app = open();
-  app.type(':hint');
-  expect(app.screen()).toMatch(/▸ hint +only in a lesson/);
-  app.type('\r');
-  expect(app.screen()).toContain('hint: only in a lesson');
-  expect(app.screen()).toContain('Find anything');
-  app.type(esc);
-  expect(app.screen()).not.toContain('Find anything');
+test('the palette offers only what works here: the words at a prompt, and the keys elsewhere', async () => {
+  const home = open();
+  home.type(':hint');
+  expect(home.screen()).not.toContain('get a hint');
+  home.type('zzz\r');
+  expect(home.screen()).toMatch(/Find anything[\s\S]*Nothing matches/);
+  home.type(esc);
+  expect(home.screen()).not.toContain('Find anything');
+
+  const lesson = await openStep(fakeLesson);
+  lesson.press('f3');
+  lesson.type('pista');
+  expect(lesson.screen()).toContain('▸ hint: get a hint');
+  lesson.type('\r');
+  expect(lesson.calls).toEqual(['hint']);
 });
 
-test('the palette opens the X-ray of a part, and describes a pod in the shell', async () => {
+test('the palette opens the X-ray of a part', () => {
   const app = open();
   app.type(':cp-1/etcd\r');
   expect(app.screen()).toContain('X-ray: cp-1/etcd');
-  app.type(':fghij\r');
-  await new Promise((resolve) => setTimeout(resolve, 0));
-  expect(app.screen()).toContain('you said kubectl describe pod web-7d4b9c6f5-fghij -n default');
 });
 
 test('/ filters the lessons, and Enter opens the first match', async () => {
@@ -109,6 +96,7 @@ test('/ filters the lessons, and Enter opens the first match', async () => {
   expect(app.screen()).toContain('Losing the leader');
   expect(app.screen()).not.toContain('A first look');
   app.type(esc);
+  expect(app.screen()).not.toContain('/ Lessons');
   expect(app.screen()).toContain('A first look');
   app.type('/quorum\r');
   await new Promise((resolve) => setTimeout(resolve, 0));
@@ -124,7 +112,8 @@ test('an active filter stays visible until Esc clears it', () => {
   expect(app.screen()).toContain('node-3');
   app.type('/zzz');
   expect(app.screen()).toContain('Nothing matches.');
-  app.type(`${esc}:cp-1/etcd\r/term\r`);
+  app.type(esc);
+  app.type(':cp-1/etcd\r/term\r');
   expect(app.screen()).toContain('term');
   expect(app.screen()).not.toContain('votedFor');
 });
@@ -136,37 +125,33 @@ test('filtering the shell output keeps the prompt', async () => {
   app.type('two\r');
   await new Promise((resolve) => setTimeout(resolve, 0));
   app.type('next');
-  app.type(`${esc}/`);
+  app.press('alt+/');
   app.type('said tw\r');
   expect(app.screen()).toContain('you said two');
   expect(app.screen()).not.toContain('you said one');
   expect(app.screen()).toContain('$ next');
 });
 
-test('the help lists the keys of the current place first, can be searched, and runs the selected one', () => {
+test('the help lists the keys of the current place first, and can be searched', () => {
   const app = open('es');
-  app.type('?');
-  const [first = 0, second = 0] = ['Lecciones\n', 'En una lección'].map((title) => app.screen().indexOf(title.trim()));
-  expect(first).toBeLessThan(second);
-  app.type('/radiograf');
-  expect(app.screen()).toMatch(/▸ x +radiografía/);
-  app.type('\r');
-  expect(app.screen()).toContain('radiografía: solo aquí');
-  app.type('/mapa\r');
-  expect(app.screen()).toContain('● bien');
+  app.type('m?');
+  expect(app.screen().split('\n')[2]).toContain(textFor('es').places.map);
+  app.type('/radiograf\r');
+  expect(app.screen()).toMatch(/⏎ +radiografía/);
+  expect(app.screen()).not.toContain('F2');
 });
 
-test('the footer begins with the most likely next action', async () => {
+test('the footer of a lesson stays the same from step to step', async () => {
   const app = open();
   const footer = () => app.screen().split('\n').at(-1);
-  app.type('/leads\r');
-  await new Promise((resolve) => setTimeout(resolve, 0));
-  expect(footer()).toMatch(/^ 1–9 answer/);
-  app.type(`2${right}`);
-  expect(footer()).toMatch(/^ F7 take the command/);
-  app.type(`${f7}\r`);
-  await new Promise((resolve) => setTimeout(resolve, 0));
-  expect(footer()).toMatch(/^ F5 hint/);
+  await app.run('/leads');
+  const first = footer();
+  expect(first).toMatch(/hint · undo · map · help/);
+  for (const line of ['2', 'next', '', '']) {
+    await app.run(line);
+    expect(footer()).toBe(first);
+  }
+  expect(app.screen()).toContain('step 3 of 4');
 });
 
 test('typing replaces a proposed name; editing keys keep it', () => {

@@ -1,11 +1,7 @@
 import { expect, test } from 'vitest';
 import { mentions, termsIn } from '../../src/lessons/terms.ts';
-import { glossaryLines } from '../../src/ui/parts/glossary.ts';
-import { composeLessonText } from '../../src/ui/parts/lesson-text.ts';
-import { fakeLesson, fakeScene } from './fake-cluster.ts';
-
-const linesOf = (scene: Parameters<typeof glossaryLines>[0]) =>
-  glossaryLines(scene, 60).map((line) => line.replace(/\x1b\[\d+m/g, ''));
+import { fakeLesson } from './fake-cluster.ts';
+import { openFake, openStep } from './open-fake.ts';
 
 test('terms are found as whole words, also in the plural', () => {
   expect(mentions('Three **pods** of `web`.', 'pod')).toBe(true);
@@ -14,32 +10,43 @@ test('terms are found as whole words, also in the plural', () => {
   expect(mentions('the kube-controller-manager', 'controller')).toBe(false);
 });
 
-test('the words of the open page come first, and can be searched in both languages', () => {
-  const lesson = { ...fakeLesson, text: 'The Service has no endpoints.' };
-  const lines = linesOf(fakeScene({}, { lesson }));
-  expect(lines.slice(0, 2)).toEqual(['On this page', 'Service']);
-  const spanish = fakeScene({ language: 'es' });
-  spanish.state.find.filters.help = 'node';
-  expect(linesOf(spanish)).toContain('nodo');
-  spanish.state.find.filters.help = 'zzz';
-  expect(linesOf(spanish)).toHaveLength(1);
+test('the words of the open page come first', async () => {
+  const tutor = await openStep({ ...fakeLesson, text: 'The Service has no endpoints.' });
+  await tutor.run('word');
+  expect(tutor.screen()).toMatch(/│ On this page +│\n│ Service /);
 });
 
-test('a step explains its new words below the text, and does not ask the learner to scroll to them', () => {
-  const { text, theme } = fakeScene({ language: 'es' });
-  const lesson = {
-    ...fakeLesson,
-    kind: 'read' as const,
-    text: 'Un nodo.',
-    goals: [],
-    changeLog: [],
-    hints: [],
-    newTerms: ['node'],
-  };
-  const drawn = (height: number) => composeLessonText(lesson, 0, 60, height, theme, text).lines.join('\n');
-  expect(drawn(20)).toMatch(/Palabras nuevas[^·]*· nodo: /);
-  expect(drawn(4)).toContain('Un nodo.');
-  expect(drawn(4)).not.toContain('↓');
+test('the glossary can be searched in both languages', () => {
+  const tutor = openFake({ language: 'es' });
+  tutor.type('W/node');
+  expect(tutor.screen()).toMatch(/│ nodo /);
+  tutor.type('zzz');
+  expect(tutor.screen()).toContain(tutor.session.text().find.none);
+});
+
+test('leaving a filtered glossary returns to the screen below, and opens no lesson', async () => {
+  for (const [keys, screen] of [
+    ['W', 'welcome'],
+    ['jW', 'list'],
+  ]) {
+    const tutor = openFake();
+    tutor.type(`${keys}/taint`);
+    expect(tutor.screen()).toContain('/ Glossary: taint');
+    tutor.type('\r');
+    expect(tutor.screen()).toContain('keeps pods away');
+    tutor.type('q');
+    await tutor.settled();
+    expect(tutor.session.scene()).toMatchObject({ screen, window: undefined, lesson: undefined });
+  }
+});
+
+test('a step explains its new words below the text, or names them if there is no room', async () => {
+  const step = { ...fakeLesson, text: 'Un nodo.', newTerms: ['node'] };
+  const tutor = await openStep(step, { language: 'es' });
+  expect(tutor.screen()).toMatch(/Un nodo\.\s+nodo: /);
+  tutor.resize(60, 14);
+  expect(tutor.screen()).toMatch(/Un nodo\.[\s\S]*palabra nodo/);
+  expect(tutor.session.state.reading.pages).toHaveLength(1);
 });
 
 test('a request is a term only where the text is about resources', () => {

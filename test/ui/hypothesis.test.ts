@@ -8,9 +8,9 @@ import { createRun, type Run } from '../../src/lessons/run.ts';
 import { canBeSeen } from '../../src/lessons/verify.ts';
 import { nodeFiles } from '../../src/node/files.ts';
 import { viewOf } from '../../src/tutor/lessons/lesson-view.ts';
+import { notesOn } from '../../src/tutor/notes.ts';
 import { textFor } from '../../src/tutor/text/language.ts';
-import { composeLessonText } from '../../src/ui/parts/lesson-text.ts';
-import { createTheme } from '../../src/ui/theme.ts';
+import { fakeLesson } from './fake-cluster.ts';
 
 let lesson: Lesson;
 let start: Prepared;
@@ -26,20 +26,19 @@ const atTheQuestion = () => {
   run.next();
   return run;
 };
-const reads = (run: Run) => {
-  const theme = createTheme({ hasColour: false, isAscii: false });
-  const { lines } = composeLessonText(viewOf(run, run.state.stepIndex, 'en'), 0, 100, 40, theme, textFor('en'));
-  return lines.join('\n').replace(/\x1b\[[0-9;]*m/g, '');
-};
+const reads = (run: Run) =>
+  notesOn({ ...fakeLesson, ...viewOf(run, run.state.stepIndex, 'en') }, textFor('en'))
+    .map(({ markdown }) => markdown)
+    .join('\n');
 const type = (run: Run, line: string) => run.prepared.shell.run(line, () => {}, new AbortController().signal);
 
 describe('a hypothesis', () => {
   test('without evidence asks the learner to look first, and is confirmed once it was printed', async () => {
     const run = atTheQuestion();
     run.answer('wanted');
-    expect(reads(run)).toContain('nothing that your shell has printed speaks for it yet');
+    expect(reads(run)).toContain('no output shows it yet');
     await type(run, 'kubectl get deployment web');
-    expect(reads(run)).toMatch(/Right\.\nIn the output:\n {2}web 0\/0 0 0/);
+    expect(reads(run)).toMatch(/✓ Right: .*\nIn the output: `web 0\/0 0 0/);
     expect(viewOf(run, 1, 'en').question?.isOpen).toBe(false);
   });
 
@@ -47,7 +46,7 @@ describe('a hypothesis', () => {
     const run = atTheQuestion();
     await type(run, 'kubectl get deployment web');
     run.answer('nodes');
-    expect(reads(run)).toMatch(/the output also has this\. Does it fit\?.*\n {2}web 0\/0/);
+    expect(reads(run)).toMatch(/Does your answer fit this\?.* `web 0\/0/);
     expect(reads(run)).not.toContain('✓');
     run.answer('wanted');
     expect(reads(run)).toContain('✓');

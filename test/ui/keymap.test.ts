@@ -1,15 +1,28 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { cells } from '../../src/tutor/line.ts';
+import { cells, withoutColours } from '../../src/tutor/line.ts';
+import { OVERLAYS } from '../../src/tutor/state.ts';
 import type { Text } from '../../src/tutor/text/en.ts';
 import { decideLanguage, textFor } from '../../src/tutor/text/language.ts';
-import { type ActionId, footerBindings, keymap, type Place } from '../../src/ui/input/keymap.ts';
-import { keysLine } from '../../src/ui/parts/header.ts';
-import { createTheme } from '../../src/ui/theme.ts';
+import { type Word, type WordCommand, words } from '../../src/tutor/words.ts';
+import { type ActionId, keymap, type Place } from '../../src/ui/input/keymap.ts';
+import { footerRow } from '../../src/ui/parts/footer.ts';
+import { fakeScene } from './fake-cluster.ts';
 
 const places = [...new Set(keymap.flatMap((binding) => binding.places))];
-const theme = createTheme({ hasColour: false, isAscii: false });
+const atPrompt: readonly Place[] = ['prompt', 'exam', 'improvising', 'anywhere'];
+/** Places whose id means nothing to a reader. */
+const placeNames: Readonly<Partial<Record<Place, string>>> = {
+  welcome: 'first screen',
+  window: 'help, glossary',
+  palette: 'search',
+  xray: 'X-ray',
+  presented: 'talk',
+  improvising: 'shell of a talk',
+  examStart: 'exam start',
+  examResult: 'exam result',
+};
 
 test('each key has only one action per place', () => {
   for (const place of places) {
@@ -21,27 +34,17 @@ test('each key has only one action per place', () => {
 test('a letter has the same action everywhere, except while presenting, where remote controls need other keys', () => {
   /** Actions that have the same effect in their place. */
   const same: Readonly<Partial<Record<ActionId, string>>> = {
-    back: 'leave',
-    leaveTimeline: 'leave',
+    close: 'leave',
+    listBack: 'leave',
     menuBack: 'leave',
-    quit: 'leave',
-    menuMove: 'move',
-    whyMove: 'move',
-    down: 'move',
-    up: 'move',
-    timelineCloser: 'more',
-    clockFaster: 'more',
-    timelineWider: 'less',
-    clockSlower: 'less',
-    toRoot: 'timeline',
-    tab: 'number',
-    answer: 'number',
     examClose: 'leave',
-    examEnd: 'leave',
-    examLonger: 'more',
-    examShorter: 'less',
-    examNext: 'nextStep',
-    examPrevious: 'previousStep',
+    quit: 'leave',
+    list: 'move',
+    timelineCloser: 'faster',
+    examLonger: 'faster',
+    timelineWider: 'slower',
+    examShorter: 'slower',
+    toRoot: 'timeline',
     examOther: 'certificate',
   };
   const meanings = new Map<string, Set<string>>();
@@ -65,6 +68,7 @@ test('the shell receives every key that types or edits', () => {
     'end',
     'backspace',
     'space',
+    'delete',
     'ctrl+c',
     'ctrl+r',
     'ctrl+w',
@@ -79,50 +83,30 @@ test('the shell receives every key that types or edits', () => {
     'alt+f',
   ];
   const taken = keymap
-    .filter((binding) => binding.places.some((place) => place === 'shell' || place === 'anywhere'))
+    .filter((binding) => binding.places.some((place) => atPrompt.includes(place)))
     .flatMap((binding) => binding.keys);
   expect(taken.filter((key) => editing.includes(key) || key.length === 1)).toEqual([]);
 });
 
-test('letters at a prompt are never shortcuts; digits answer an open question', () => {
-  const typedIn = (place: Place) =>
-    keymap
-      .filter((binding) => binding.places.includes(place) || binding.places.includes('anywhere'))
-      .flatMap((binding) => binding.keys)
-      .filter((key) => key.length === 1 || ['space', 'backspace', 'delete'].includes(key));
-  expect(typedIn('shell')).toEqual([]);
-  expect(typedIn('examShell')).toEqual([]);
-  expect(typedIn('reading')).toEqual([]);
-  expect(typedIn('question').join('')).toBe('123456789');
+test('every name of a key is used', () => {
+  const used = new Set<string>(keymap.map(({ label }) => label));
+  expect(Object.keys(textFor('en').keys).filter((label) => !used.has(label))).toEqual([]);
 });
 
-test('function keys do the same inside and outside the shell', () => {
-  const meaning = (key: string, among: readonly Place[]) =>
-    keymap.find((binding) => binding.keys.includes(key) && binding.places.some((place) => among.includes(place)))
-      ?.action;
-  for (let number = 1; number <= 12; number++) {
-    const key = `f${number}`;
-    expect([key, meaning(key, ['lesson', 'presented', 'anywhere'])]).toEqual([
-      key,
-      meaning(key, ['shell', 'anywhere']),
-    ]);
-  }
-});
-
-test('the footer shows the help key wherever nothing is typed', () => {
-  const typing: readonly Place[] = ['anywhere', 'examShell', 'filter', 'palette', 'question', 'reading', 'shell'];
-  for (const place of places.filter((place) => !typing.includes(place))) {
-    expect([place, footerBindings(place)[0]?.action]).toEqual([place, 'help']);
-  }
-});
-
-test('the footer fits the width in both languages', () => {
-  for (const language of ['en', 'es'] as const) {
-    for (const place of places) {
-      for (const width of [40, 60, 80, 120])
-        expect(cells(keysLine(place, width, theme, textFor(language)))).toBe(width);
+test('the footer fits the width, and shows the help key wherever nothing is typed', () => {
+  const views = [
+    ...(['welcome', 'list', 'examStart', 'examResult', 'talk'] as const).map((screen) => ({ screen })),
+    ...OVERLAYS.filter((overlay) => overlay !== 'editor').map((overlay) => ({ overlay })),
+    { window: 'help' as const },
+  ];
+  for (const language of ['en', 'es'] as const)
+    for (const view of views) {
+      const footer = (width: number) => withoutColours(footerRow(fakeScene({ language, width }, view)).text);
+      for (const width of [40, 60, 80, 120]) {
+        expect(cells(footer(width))).toBeLessThanOrEqual(width);
+        expect(footer(width)).toMatch(/ \? (help|ayuda) $/);
+      }
     }
-  }
 });
 
 test('both dictionaries are complete and translated', () => {
@@ -152,37 +136,58 @@ test('the language comes from the flag, K8SD_LANG, the locale, or defaults to En
   expect(decideLanguage('fr', {})).toBeUndefined();
 });
 
-test('docs/KEYS.md matches the keymap', () => {
-  const text = textFor('en');
-  const order: readonly Place[] = [
-    'home',
-    'reading',
-    'question',
-    'shell',
-    'lesson',
-    'map',
-    'xray',
-    'timeline',
-    'presented',
-    'why',
-    'menu',
-    'examStart',
-    'examShell',
-    'exam',
-    'examResult',
-    'overlay',
-    'filter',
-    'palette',
-    'anywhere',
-  ];
-  const sections = order.map((place) => {
-    const rows = keymap
-      .filter((binding) => binding.places.includes(place))
-      .map(({ keys, label }) => `| ${keys.map((key) => `\`${key}\``).join(' ')} | ${text.keys[label]} |`);
-    return `## ${text.places[place]}\n\n| Key | What it does |\n|---|---|\n${rows.join('\n')}\n`;
-  });
-  const editing = text.editorKeys.map(([keys, what]) => `| ${keys} | ${what} |`).join('\n');
-  const page = `# Keys\n\nGenerated from \`src/ui/input/keymap.ts\`. To update it: \`UPDATE_GOLDEN=1 npx vitest run test/ui/keymap.test.ts\`.\n\n${sections.join('\n')}\n## ${text.help.editor}\n\n| Key | What it does |\n|---|---|\n${editing}\n`;
+test('docs/KEYS.md matches the words and the keymap', () => {
+  const [en, es] = [textFor('en'), textFor('es')];
+  const table = (head: readonly string[], rows: readonly (readonly string[])[]) =>
+    [head, head.map(() => '---'), ...rows].map((row) => `| ${row.join(' | ')} |`).join('\n');
+  const wordRows = words.map(({ command, takes, screens, ...names }: Word & { command: WordCommand }) => [
+    `\`${names.en}${takes ? ` ${en.help.takes[takes]}` : ''}\``,
+    `\`${names.es}${takes ? ` ${es.help.takes[takes]}` : ''}\``,
+    en.wordsAbout[command],
+    es.wordsAbout[command],
+    screens.join(', '),
+  ]);
+  const basics = [...en.help.basics.entries()].map(([index, [key, about]]) => [key, about, es.help.basics[index]![1]]);
+  const keyTable = (among: readonly Place[]) =>
+    table(
+      ['Key', 'What it does', 'Qué hace', 'Where'],
+      keymap
+        .filter((binding) => among.includes(binding.places[0]!))
+        .map(({ keys, label, places, shown }) => [
+          shown.includes('–') ? shown : keys.map((key) => `\`${key}\``).join(' '),
+          en.keys[label],
+          es.keys[label],
+          places.map((place) => placeNames[place] ?? place).join(', '),
+        ]),
+    );
+  const talk: readonly Place[] = ['presented', 'improvising'];
+  const exam: readonly Place[] = ['examStart', 'exam', 'examResult'];
+  const first: readonly Place[] = ['prompt', 'anywhere'];
+  const page = [
+    '# Words and keys',
+    'In a lesson, the cursor is always in the prompt. Enter, a digit and the words below do everything; the keys are short cuts.',
+    '## Enter and digits',
+    table(['Key', 'What it does', 'Qué hace'], basics),
+    '## Words',
+    'Type a word at the prompt and press Enter. Both names always work, with or without accents, and Tab completes them. A word may follow a command: `sleep 20; goal`. Inside a program such as `psql`, every line belongs to that program. `help commands` lists the commands of the shell.',
+    table(['Word', 'Palabra', 'What it does', 'Qué hace', 'Where'], wordRows),
+    '## Mouse',
+    'A click runs a printed command, answers a question, opens the X-ray of a component, and chooses a row, a tab or an entry of the footer. The wheel scrolls. To select text, hold Shift (Option or Fn on a Mac), or type `mouse`.',
+    `## ${en.places.prompt}`,
+    keyTable(first),
+    `## ${en.help.editor}`,
+    table(
+      ['Key', 'What it does', 'Qué hace'],
+      en.editorKeys.map(([keys, about], index) => [keys, about, es.editorKeys[index]![1]]),
+    ),
+    '## Lists and views',
+    keyTable(places.filter((place) => ![...first, ...talk, ...exam].includes(place))),
+    '## Talks',
+    keyTable(talk),
+    '## Practice exam',
+    keyTable(exam),
+    'This page is generated from `src/tutor/words.ts` and `src/ui/input/keymap.ts`: `UPDATE_GOLDEN=1 npx vitest run test/ui/keymap.test.ts`.\n',
+  ].join('\n\n');
   const path = join(import.meta.dirname, '../../docs/KEYS.md');
   if (process.env['UPDATE_GOLDEN'] || !existsSync(path)) writeFileSync(path, page);
   expect(readFileSync(path, 'utf8')).toBe(page);

@@ -8,8 +8,8 @@ import { progressPath } from '../../src/tutor/saving/progress-file.ts';
 import { lessonPreview } from '../../src/ui/lesson-preview.ts';
 import { createTheme } from '../../src/ui/theme.ts';
 import { memoryFiles } from '../memory-platform.ts';
-import { fakeLesson, fakeScene } from './fake-cluster.ts';
-import { frameOf } from './render.tsx';
+import { fakeLesson } from './fake-cluster.ts';
+import { openStep } from './open-fake.ts';
 
 const lesson = loadLesson(nodeFiles, 'lessons-content/tour/01-first-look', [])!;
 const assets = lessonAssets([lesson]);
@@ -21,31 +21,28 @@ function preview(id: string, width: number, height: number, progress?: object): 
   return lessonPreview(id, { files, directory: '/state', theme, language: 'en' }, width, height).map(withoutColours);
 }
 
-/** The first rows inside the leftmost pane. */
-const textIn = (frame: readonly string[]) =>
-  frame.flatMap((line) => /^│.*?│/.exec(withoutColours(line)) ?? []).slice(0, 5);
-
 test.each([
   [46, 40],
   [80, 24],
   [120, 40],
   [200, 50],
-])('at %i×%i, the first step has the same lines as in the open lesson', (width, height) => {
+])('at %i×%i, the first step has the same lines as in the open lesson', async (width, height) => {
   const text = lesson.texts.en.steps[lesson.steps[0]!.id]!;
-  const open = frameOf(
-    fakeScene({ screen: 'lesson', focus: 'lesson', width, height }, { lesson: { ...fakeLesson, text } }),
-  );
+  const tutor = await openStep({ ...fakeLesson, kind: 'read', goals: [], text });
+  tutor.resize(width, height);
+  const open = tutor.screen().split('\n');
   const lines = preview('first-look', width, height);
   expect(lines).toHaveLength(height);
-  expect(textIn(lines)).toHaveLength(5);
-  expect(textIn(lines)).toEqual(textIn(open));
+  const rows = lines.slice(1, 5).map((line) => line.trimEnd());
+  expect(rows.join(' ')).toContain('broken on purpose');
+  expect(rows.map((row, index) => open[index + 1]?.slice(0, row.length))).toEqual(rows);
   expect(lines.join('\n')).toContain('A fresh cluster is coming up');
 });
 
 test('a lesson that continues at a later step shows only its title', () => {
   const lines = preview('first-look', 80, 24, { step: 2, done: false, unaided: [] });
   expect(lines[0]).toContain('Nobody home');
-  expect(textIn(lines).join('')).toMatch(/^[│ ]+$/);
+  expect(lines.slice(1, -1).join('').trim()).toBe('');
 });
 
 test('an unknown lesson shows nothing', () => {

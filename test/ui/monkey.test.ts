@@ -1,21 +1,20 @@
-/** Presses random keys in the tutor. K8SD_MONKEY=100000 sets the number of keys. */
+/** Types, clicks and scrolls at random in the tutor. K8SD_MONKEY=100000 sets the number of keys. */
 import { expect, onTestFinished, test } from 'vitest';
-import { LANGUAGES } from '../../src/lessons/lesson.ts';
 import { cells } from '../../src/tutor/line.ts';
-import { textFor } from '../../src/tutor/text/language.ts';
+import { isAtPrompt } from '../../src/tutor/scene.ts';
 import { createKeyReader } from '../../src/ui/input/keys.ts';
 import { bytesOf, createMonkey, createWanderer, type MonkeyAction } from './monkey.ts';
 import { openTutor } from './open-tutor.ts';
 
 const presses = Number(process.env['K8SD_MONKEY'] ?? 1_000);
 const seed = Number(process.env['K8SD_MONKEY_SEED'] ?? 1);
-/** After this many keys, the test checks that the normal keys lead back to the first screen and quit. */
+/** After this many keys, the test checks that Esc leads back to a prompt or a list, and `quit` or `q` quits from there. */
 const visitEvery = 500;
-const politePresses = 12;
+const politePresses = 20;
 /** Long timeout for a busy machine. */
 const timeoutMs = Math.max(900_000, 60 * presses);
 
-const name = `${presses} random keys cause no crash and no broken frame, and the user can always quit`;
+const name = `${presses} random inputs cause no crash and no broken frame, and the user can always quit`;
 test(name, { timeout: timeoutMs }, async () => {
   const tutor = await openTutor(100);
   onTestFinished(tutor.close);
@@ -30,8 +29,6 @@ test(name, { timeout: timeoutMs }, async () => {
   const actions: MonkeyAction[] = [];
   let size = { width: 80, height: 24 };
   const story = () => JSON.stringify(actions.slice(-30));
-  const isPreparing = () =>
-    tutor.frame().some((line) => LANGUAGES.some((language) => line.includes(textFor(language).lesson.preparing)));
   const leave = async () => {
     size = { width: 100, height: 30 };
     tutor.resize(size.width, size.height);
@@ -39,15 +36,13 @@ test(name, { timeout: timeoutMs }, async () => {
     const before = tutor.quits();
     for (let press = 0; tutor.quits() === before; press++) {
       // Keys wait while a lesson's cluster boots.
-      while (isPreparing()) await breathe();
-      if (press > politePresses)
-        throw new Error(
-          `no way out after ${story()}:\n${tutor
-            .frame()
-            .join('\n')
-            .replace(/\x1b\[[0-9;]*m/g, '')}`,
-        );
-      type(press < 4 ? '\x1b' : 'q');
+      while (tutor.session.scene().isLoading) await breathe();
+      if (press > politePresses) throw new Error(`no way out after ${story()}:\n${tutor.screen()}`);
+      const scene = tutor.session.scene();
+      if (scene.overlay === 'editor') type('\x18n');
+      else if (press < 4) type('\x1b');
+      // Ctrl-C stops a command, and leaves a here-document.
+      else type(isAtPrompt(scene) ? (press % 2 === 0 ? '\x03' : 'quit\r') : 'q');
       await breathe();
     }
   };
@@ -67,8 +62,10 @@ test(name, { timeout: timeoutMs }, async () => {
       throw new Error(`seed ${seed}, press ${press}, after ${story()}`, { cause: error });
     }
     if (press % 5 === 0) {
-      expect([press, tutor.frame().length]).toEqual([press, size.height]);
-      for (const line of tutor.frame()) expect(cells(line)).toBeLessThanOrEqual(size.width);
+      const frame = tutor.frame();
+      expect([press, frame.length]).toEqual([press, size.height]);
+      for (const line of frame) expect(cells(line)).toBeLessThanOrEqual(size.width);
+      expect(frame.join('\n'), story()).not.toMatch(/undefined|NaN|\[object /);
     }
     if (press % visitEvery === 0) await leave();
   }
@@ -79,38 +76,33 @@ const commands = 30;
 test(`a visible prompt always accepts a whole command, ${commands} times`, {
   timeout: timeoutMs,
 }, async () => {
-  const tutor = await openTutor(1);
+  const tutor = await openTutor(1, 'en', { lessonId: 'first-look' });
   onTestFinished(tutor.close);
-  const reader = createKeyReader();
-  const type = (bytes: string) => tutor.input([...reader.push(bytes), ...reader.flush()]);
-  const screen = () =>
-    tutor
-      .frame()
-      .join('\n')
-      .replace(/\x1b\[[0-9;]*m/g, '');
-  /** State that an accidental shortcut would change: page, answers, clock, hints. */
-  const lesson = () => [/step \d/.exec(screen())?.[0], screen().includes('your answer'), screen().includes('paused')];
+  /** State that an accidental short cut would change. */
+  const lesson = () => {
+    const { lesson, reading } = tutor.session.state;
+    return [
+      lesson?.stepIndex,
+      reading.page,
+      lesson?.question?.chosen,
+      lesson?.hints,
+      tutor.session.cluster.clock().isPaused,
+    ];
+  };
   tutor.resize(120, 40);
-  type(bytesOf('f3'));
-  type('Nobody home\r');
-  while (lesson()[0] === undefined) await new Promise((resolve) => setTimeout(resolve, 50));
-  const drawn = () => new Promise((resolve) => setTimeout(resolve, 60));
+  await tutor.settled();
   const wander = createWanderer(seed);
   let story: string[] = [];
-  for (let typed = 0; typed < commands; ) {
+  for (let typed = 0; typed < commands; typed++) {
     const keys = wander();
     story = [...story.slice(-10), ...keys];
-    for (const key of keys) type(bytesOf(key));
-    // Delete a command inserted from the text.
-    if (keys.includes('f7')) type('\x15');
-    await drawn();
-    if (!/laptop:~\$ *│?$/m.test(screen().slice(screen().lastIndexOf('laptop:~$')))) continue;
+    for (const key of [...keys, 'ctrl+u']) tutor.type(bytesOf(key));
+    await tutor.settled();
     const before = lesson();
-    const command = `${['kubectl get pods', 'grep -r web .', 'ssh cp-1', 'history'][typed % 4]} # ${typed++}`;
-    for (const letter of command) type(letter);
-    await drawn();
-    expect([story, screen()]).toEqual([story, expect.stringContaining(`laptop:~$ ${command}`)]);
+    const command = `${['kubectl get pods', 'grep -r web .', 'ssh cp-1', 'history'][typed % 4]} # ${typed}`;
+    for (const letter of command) tutor.type(letter);
+    expect([story, tutor.screen()]).toEqual([story, expect.stringContaining(`laptop:~$ ${command}`)]);
     expect([story, lesson()]).toEqual([story, before]);
-    type('\x15');
+    tutor.type('\x15');
   }
 });

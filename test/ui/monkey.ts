@@ -1,5 +1,6 @@
-/** Generates random keys for tests, from all keys of the keymap, with a seed to reproduce failures. */
+/** Generates random input for tests: all keys of the keymap, words, digits, commands and the mouse, with a seed to reproduce failures. */
 import { nextInt, type RandomStream, randomStream } from '../../src/sim/kernel/random.ts';
+import { words } from '../../src/tutor/words.ts';
 import { keymap } from '../../src/ui/input/keymap.ts';
 
 export type MonkeyAction =
@@ -10,6 +11,8 @@ export type MonkeyAction =
 const named: Readonly<Record<string, string>> = {
   enter: '\r',
   tab: '\t',
+  'shift+left': '\x1b[1;2D',
+  'shift+right': '\x1b[1;2C',
   'shift+tab': '\x1b[Z',
   esc: '\x1b',
   space: ' ',
@@ -51,6 +54,7 @@ const keys = [...new Set([...keymap.flatMap((binding) => binding.keys), ...Objec
   (key) => !leaving.includes(key) && !ending.includes(key),
 );
 const sizes = [
+  [40, 10],
   [60, 16],
   [80, 24],
   [120, 40],
@@ -76,6 +80,8 @@ const lines = [
   'sleep 100',
   'rewind 5s',
   'cat',
+  'nano notes.yaml',
+  'sleep 1; goal; map',
   'while true; do echo y; done',
   'seq 1 3000',
   "printf '\\033[2J\\033]52;c;aGk=\\007'",
@@ -83,6 +89,9 @@ const lines = [
   "cat <<'E'",
   '',
 ];
+
+const names = words.flatMap(({ en, es }) => [en, es]);
+const wordArguments = ['', '', '', '', '', ' 10', ' 0', ' etcd', ' pod', ' `*[', ' ñ漢'];
 
 const texts = [
   'ñandú 👍 漢字',
@@ -97,9 +106,22 @@ export function createMonkey(seed: number): () => MonkeyAction {
   const chance = randomStream(seed, 'monkey');
   const one = <Thing>(things: readonly Thing[]): Thing => pick(chance, things);
   const bytes = (text: string): MonkeyAction => ({ kind: 'bytes', bytes: text });
+  let size = { width: 80, height: 24 };
+  const resize = (width: number, height: number): MonkeyAction => {
+    size = { width, height };
+    return { kind: 'resize', width, height };
+  };
+  const cell = () => [nextInt(chance, 1, size.width + 1), nextInt(chance, 1, size.height + 1)].join(';');
+  const drag = (from: string, to = from) => bytes(`\x1b[<0;${from}M\x1b[<0;${to}m`);
   return () => {
     const dice = nextInt(chance, 0, 1_000);
-    if (dice < 620) return bytes(bytesOf(one(keys)));
+    if (dice < 380) return bytes(bytesOf(one(keys)));
+    if (dice < 480) return drag(cell());
+    if (dice < 490) return drag(cell(), cell());
+    if (dice < 530) return bytes(`\x1b[<${one([64, 65])};${cell()}M`);
+    if (dice < 610) return bytes(`\x15${one(names)}${one(wordArguments)}\r`);
+    if (dice < 640) return bytes(`\x15${nextInt(chance, 0, 10)}\r`);
+    if (dice < 700) return bytes('\x15\r');
     if (dice < 760) return bytes(String.fromCharCode(nextInt(chance, 0x20, 0x7f)));
     if (dice < 880) return bytes(`${one(lines)}\r`);
     if (dice < 910) return bytes(bytesOf(one(leaving)));
@@ -107,18 +129,20 @@ export function createMonkey(seed: number): () => MonkeyAction {
     if (dice < 950) return bytes(`\x1b[200~${one([...lines, ...texts]).repeat(nextInt(chance, 1, 41))}\x1b[201~`);
     if (dice < 965) return bytes(one(texts));
     // Split in the middle, as on a slow connection.
-    if (dice < 970) return bytes(one(['\x1b[', '\x1b[200~half', '\x1bO', '\x1b[1;']));
-    if (dice < 975) return { kind: 'resize', width: nextInt(chance, 1, 210), height: nextInt(chance, 1, 65) };
+    if (dice < 970) return bytes(one(['\x1b[', '\x1b[200~half', '\x1bO', '\x1b[1;', '\x1b[<0;3']));
+    if (dice < 973) return resize(nextInt(chance, 1, 210), nextInt(chance, 1, 65));
+    if (dice < 985) return resize(nextInt(chance, 40, 201), nextInt(chance, 10, 61));
     const [width, height] = one(sizes);
-    if (dice < 998) return { kind: 'resize', width, height };
+    if (dice < 998) return resize(width, height);
     return { kind: 'stop' };
   };
 }
 
-/** Keys that navigate in a lesson without changing the cluster or pausing time. */
+/** Keys that navigate in a lesson and end at its prompt, without changing the cluster or pausing time. */
 const wandering: readonly (readonly string[])[] = [
-  ...['f6', 'f6', 'right', 'left', 'up', 'down', 'pagedown', 'pageup', 'f5', 'f7'].map((key) => [key]),
-  ...['n', 'b', 'h', 'm', 'x', '?', '+', 'j', 'tab'].map((key) => ['esc', key]),
+  ...['f6', 'f6', 'right', 'left', 'esc', 'pagedown', 'pageup', 'f5', 'f7', 'f4'].map((key) => [key]),
+  ...['next', 'back', 'hint', 'goal', '1'].map((word) => ['ctrl+u', ...word, 'enter']),
+  ...['map', 'xray', 'trace', 'help'].map((word) => ['ctrl+u', ...word, 'enter', 'down', 'tab', 'q']),
 ];
 
 /** Generates random keys that only navigate. @returns the next keys, by name */

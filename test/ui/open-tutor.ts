@@ -6,9 +6,10 @@ import { setUp } from '../../src/cli/tutor.ts';
 import { createOutsideEditor } from '../../src/node/outside-editor.ts';
 import { createNodePlatform } from '../../src/node/platform.ts';
 import { withoutColours } from '../../src/tutor/line.ts';
+import type { TutorOptions } from '../../src/tutor/options.ts';
 import type { TutorOpening } from '../../src/tutor/set-up.ts';
 import type { Language } from '../../src/tutor/text/language.ts';
-import type { Input } from '../../src/ui/input/keys.ts';
+import { createKeyReader, type Input } from '../../src/ui/input/keys.ts';
 import { createTheme } from '../../src/ui/theme.ts';
 import { createTutor, type Tutor } from '../../src/ui/tutor.ts';
 import { frameOf } from './render.tsx';
@@ -25,6 +26,10 @@ export interface OpenTutor {
   /** The first unexpected error. */
   bug(): unknown;
   input(inputs: readonly Input[]): void;
+  /** Sends what a terminal sends: letters, `\r`, escape sequences. */
+  type(bytes: string): void;
+  /** Whether the terminal was told to report the mouse. */
+  hasMouse(): boolean;
   /** Presses keys by their names: `enter`, `f5`, `q`. */
   press(...names: readonly string[]): void;
   /** Types a line, presses Enter, and waits until the prompt is back. */
@@ -66,22 +71,32 @@ export async function openTutor(
     isPlain: false,
     speed,
   } as const;
+  const platform = createNodePlatform(environment);
+  const outside = createOutsideEditor(home, environment);
+  const options = await setUp(settings, { environment, platform }, opening, outside);
+  // The notice about vi waits for Enter on the real terminal.
+  outside.aboutVi = () => '';
+  return drive(options);
+}
+
+/** Starts a tutor on a terminal of 80×24. */
+export function drive(
+  options: Omit<TutorOptions, 'onBug' | 'onQuit'>,
+  theme = createTheme({ hasColour: true, isAscii: false }),
+): OpenTutor {
   let quits = 0;
   let bug: unknown;
+  let hasMouse = false;
+  const reader = createKeyReader();
   const app = createTutor(
     {
-      ...(await setUp(
-        settings,
-        { environment, platform: createNodePlatform(environment) },
-        opening,
-        createOutsideEditor(home, environment),
-      )),
+      ...options,
       onQuit: () => quits++,
       onBug: (error) => {
         bug ??= error;
       },
     },
-    createTheme({ hasColour: true, isAscii: false }),
+    theme,
   );
   let [width, height] = [80, 24];
   let onResize = () => {};
@@ -101,7 +116,9 @@ export async function openTutor(
     onResume: (listener: () => void) => {
       onResume = listener;
     },
-    listenToMouse: () => {},
+    listenToMouse: (isOn: boolean) => {
+      hasMouse = isOn;
+    },
     suspend: () => {},
     handOver: (action: () => void) => action(),
     leave: () => {},
@@ -136,6 +153,8 @@ export async function openTutor(
     quits: () => quits,
     bug: () => bug,
     input: app.input,
+    type: (bytes) => app.input([...reader.push(bytes), ...reader.flush()]),
+    hasMouse: () => hasMouse,
     press,
     run(line) {
       press(...line, 'enter');

@@ -6,14 +6,16 @@ import { nodeFiles } from '../../src/node/files.ts';
 import { clusterRemark } from '../../src/tutor/cluster/cluster-map.ts';
 import { cells, clip, neutralise, toWidth, wrap } from '../../src/tutor/line.ts';
 import { loadProgress, type Progress, progressPath, saveProgress } from '../../src/tutor/saving/progress-file.ts';
-import { createScrollback, print, visibleRows } from '../../src/tutor/shell/scrollback.ts';
+import { createScrollback, print, type Scrollback } from '../../src/tutor/shell/scrollback.ts';
 import { textFor } from '../../src/tutor/text/language.ts';
-import { nextSpeed } from '../../src/ui/parts/clock.ts';
 import { composeMarkdown } from '../../src/ui/parts/markdown.ts';
 import { createTheme, decideAscii, decideColour } from '../../src/ui/theme.ts';
+import { outputOf } from '../../src/ui/work/output.ts';
 
 const plain = createTheme({ hasColour: false, isAscii: false });
 const bare = (lines: readonly string[]) => lines.map((text) => text.replace(/\x1b\[[0-9;]*m/g, ''));
+const visibleRows = (scrollback: Scrollback, width: number, height: number) =>
+  outputOf(scrollback, width, height, plain).rows.map(({ text }) => text);
 
 test('lines are cut and padded by cells, with wide characters and colours', () => {
   expect(toWidth('日本語', 5)).toBe('日本…');
@@ -33,13 +35,13 @@ test('the scrollback wraps, scrolls and has a maximum length', () => {
   const scrollback = createScrollback();
   print(scrollback, 'one\r\ntwo');
   print(scrollback, ' more\nabcdefghij\n');
-  expect(visibleRows(scrollback, ['$ '], 8, 10)).toEqual(['one', 'two more', 'abcdefgh', 'ij', '$ ']);
-  scrollback.offset = 2;
-  expect(visibleRows(scrollback, ['$ '], 8, 2)).toEqual(['two more', 'abcdefgh']);
+  expect(visibleRows(scrollback, 8, 10)).toEqual(['one', 'two more', 'abcdefgh', 'ij']);
+  scrollback.offset = 1;
+  expect(visibleRows(scrollback, 8, 2)).toEqual(['two more', 'abcdefgh']);
   for (let row = 0; row < 20_000; row++) print(scrollback, `row ${row}\n`);
   expect(scrollback.lines.length).toBeLessThanOrEqual(5_001);
   print(scrollback, '\x1b[H\x1b[2Jclean');
-  expect(visibleRows(scrollback, [], 8, 5)).toEqual(['clean']);
+  expect(visibleRows(scrollback, 8, 5)).toEqual(['clean']);
 });
 
 describe('output that is wider than the pane', () => {
@@ -47,7 +49,7 @@ describe('output that is wider than the pane', () => {
     const scrollback = createScrollback();
     print(scrollback, text);
     scrollback.column = column;
-    return visibleRows(scrollback, [], width, 20).map((row) => row.trimEnd());
+    return visibleRows(scrollback, width, 20).map((row) => row.trimEnd());
   };
   const table = [
     'NAME     READY   STATUS    NODE     NOMINATED NODE   READINESS GATES',
@@ -124,6 +126,12 @@ test('Markdown is rendered: headings, styles inside words, lists, code, quotes, 
   ]);
 });
 
+test('a link shows its address once', () => {
+  expect(bare(composeMarkdown('http://web and [this](http://a)', 40, plain))).toEqual([
+    'http://web and this (http://a)',
+  ]);
+});
+
 test('control characters in Markdown are made visible', () => {
   expect(composeMarkdown('a \x1b]0;title\x07 b', 40, plain).join('\n')).not.toMatch(/\x1b\]|\x07/);
 });
@@ -145,12 +153,6 @@ test('NO_COLOR, FORCE_COLOR, CLICOLOR, TERM=dumb and pipes decide the colours', 
   expect(decideAscii({ LANG: 'C' })).toBe(true);
   expect(decideAscii({ LANG: 'es_ES.UTF-8' })).toBe(false);
   expect(decideAscii({})).toBe(false);
-});
-
-test('the speed changes in steps between minimum and maximum', () => {
-  expect(nextSpeed(1, 1)).toBe(2);
-  expect(nextSpeed(1000, 1)).toBe(1000);
-  expect(nextSpeed(0.01, -1)).toBe(0.01);
 });
 
 const someProgress: Progress = {

@@ -4,6 +4,6 @@ import { App } from '../../src/ui/components/app.tsx';
 import type { Tutor } from '../../src/ui/tutor.ts';
 
 /** @returns the whole frame, one string per row, with colours */
-export function frameOf(tutor: Tutor): string[] {
-  return renderToString(<App tutor={tutor} />, { columns: tutor.session.state.width }).split('\n');
+export function frameOf(tutor: Pick<Tutor, 'scene' | 'session'>): string[] {
+  return renderToString(<App tutor={tutor} />, { columns: tutor.scene().state.width }).split('\n');
 }

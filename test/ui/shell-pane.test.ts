@@ -1,13 +1,13 @@
 /** Typing in the shell: completion, unfinished commands and input typed ahead. */
 import { expect, test, vi } from 'vitest';
+import { withoutColours } from '../../src/tutor/line.ts';
 import { createShellPane } from '../../src/tutor/shell/shell-pane.ts';
 import { textFor } from '../../src/tutor/text/language.ts';
 import type { ShellSession } from '../../src/tutor/view.ts';
-import { composeTerminal } from '../../src/ui/parts/terminal.ts';
-import { createTheme } from '../../src/ui/theme.ts';
+import { workPanes } from '../../src/ui/work/panes.ts';
+import { fakeScene } from './fake-cluster.ts';
 
 const text = textFor('en');
-const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
 const soon = () => new Promise((resolve) => setTimeout(resolve, 0));
 
 function open(changes: Partial<ShellSession> = {}) {
@@ -26,13 +26,15 @@ function open(changes: Partial<ShellSession> = {}) {
     },
     ...changes,
   };
-  const pane = createShellPane(
-    session,
-    [],
-    () => text,
-    () => {},
-    () => left++,
-  );
+  const pane = createShellPane(session, [], {
+    text: () => text,
+    obey: () => false,
+    words: () => [],
+    onLeave: () => left++,
+    onChange: () => {},
+    onRun: () => {},
+    onEnd: () => {},
+  });
   return {
     ran,
     left: () => left,
@@ -45,7 +47,10 @@ function open(changes: Partial<ShellSession> = {}) {
       for (const name of names) pane.press(name, '');
       await soon();
     },
-    screen: () => composeTerminal(pane.terminal, 'shell', 60, 12, theme, text).join('\n'),
+    screen() {
+      const { output, prompt } = workPanes(fakeScene({}, { screen: 'sandbox', terminal: pane.terminal }));
+      return withoutColours([...output, ...prompt].map((row) => row.text).join('\n'));
+    },
   };
 }
 
@@ -54,7 +59,7 @@ test('Tab completes the common prefix, shows the candidates, then selects them i
   shell.type('get no');
   await shell.press('tab');
   expect(shell.line()).toBe('get node/node-');
-  expect(shell.screen()).toMatch(/get node\/node- *\nnode-1 +node-2 +node-3/);
+  expect(shell.screen()).toMatch(/node-1 +node-2 +node-3.*\n.*get node\/node- *$/);
   await shell.press('tab', 'tab');
   expect(shell.line()).toBe('get node/node-2');
   await shell.press('shift+tab');
@@ -88,7 +93,7 @@ test('an unfinished command shows `> `, can be cancelled with Ctrl-C, and is one
   });
   shell.type('cat <<E');
   await shell.press('enter');
-  expect(shell.screen()).toMatch(/\n> *$/);
+  expect(shell.screen()).toMatch(/\n > *$/);
   await shell.press('ctrl+c');
   expect(shell.screen()).toMatch(/laptop:~\$ *$/);
   shell.type('cat <<E');

@@ -1,11 +1,8 @@
 /** Text typed while a lesson is being opened waits for its shell. */
 import { expect, test } from 'vitest';
 import type { LessonRun } from '../../src/tutor/view.ts';
-import { createKeyReader } from '../../src/ui/input/keys.ts';
-import { createTheme } from '../../src/ui/theme.ts';
-import { createTutor } from '../../src/ui/tutor.ts';
-import { memoryPlatform } from '../memory-platform.ts';
-import { fakeLessonProvider, fakeProvider } from './fake-cluster.ts';
+import { fakeLessonProvider } from './fake-cluster.ts';
+import { openFake } from './open-fake.ts';
 
 /** The first screen while a lesson is being opened, which takes until `finish` is called. */
 function opening(lessonId = 'next') {
@@ -14,35 +11,21 @@ function opening(lessonId = 'next') {
   const begun = new Promise<void>((resolve) => {
     finish = resolve;
   });
-  let quits = 0;
-  const tutor = createTutor({
-    platform: memoryPlatform(),
-    theme: createTheme({ hasColour: false, isAscii: false }),
-    language: 'en',
-    lessons: {
-      ...lessons,
-      start: async (id): Promise<LessonRun | undefined> => {
-        await begun;
-        return lessons.start(id);
-      },
-    },
-    openCluster: fakeProvider,
-    progressPath: '',
-    message: '',
-    lessonId,
-    onQuit: () => quits++,
-    onBug: (error) => {
-      throw error;
-    },
-  });
-  const reader = createKeyReader();
+  const start = async (id: string): Promise<LessonRun | undefined> => {
+    await begun;
+    return lessons.start(id);
+  };
+  const tutor = openFake({ lessons: { ...lessons, start }, lessonId });
   return {
-    type: (bytes: string) => tutor.input([...reader.push(bytes), ...reader.flush()]),
-    state: () => tutor.scene().state,
-    quits: () => quits,
-    async finish() {
+    ...tutor,
+    finish() {
       finish();
-      await new Promise((resolve) => setImmediate(resolve));
+      return tutor.settled();
+    },
+    line: () => tutor.session.shell?.terminal.editor.line,
+    place() {
+      const { overlay, screen, state, window } = tutor.session.scene();
+      return { screen, above: overlay ?? window ?? state.find.asking, language: state.language };
     },
   };
 }
@@ -51,12 +34,12 @@ test.each(['kubectl logs web', 'ls', 'cat quota.yaml', 'o'])(
   '%j reaches the shell and changes nothing before',
   async (line) => {
     const tutor = opening();
-    const before = { ...tutor.state() };
+    const before = tutor.place();
     tutor.type(line);
-    expect(tutor.state()).toEqual(before);
+    expect(tutor.place()).toEqual(before);
     await tutor.finish();
-    expect(tutor.state()).toMatchObject({ screen: 'lesson', focus: 'shell', language: 'en', overlay: undefined });
-    expect(tutor.state().terminal.editor.line).toBe(line);
+    expect(tutor.place()).toEqual({ screen: 'lesson', language: 'en', above: undefined });
+    expect(tutor.line()).toBe(line);
   },
 );
 
@@ -64,12 +47,12 @@ test('keys that edit the text wait with it; alone, they are ignored', async () =
   const tutor = opening();
   tutor.type('\r\x1b[B ');
   await tutor.finish();
-  expect(tutor.state()).toMatchObject({ screen: 'lesson', focus: 'lesson' });
+  expect([tutor.place().screen, tutor.line()]).toEqual(['lesson', '']);
 
   const other = opening();
   other.type('lsx\x7f');
   await other.finish();
-  expect(other.state().terminal.editor.line).toBe('ls');
+  expect(other.line()).toBe('ls');
 });
 
 test.each([['qq'], ['\x03\x03'], ['\x11'], ['ls\x03\x03'], ['ls', '\x1b', 'q', 'q']])('%j still quits', (...keys) => {
@@ -82,5 +65,5 @@ test('text for a lesson that cannot be opened does nothing on the first screen',
   const tutor = opening('no-such-lesson');
   tutor.type('lo');
   await tutor.finish();
-  expect(tutor.state()).toMatchObject({ screen: 'home', language: 'en', overlay: undefined });
+  expect(tutor.place()).toEqual({ screen: 'welcome', language: 'en', above: undefined });
 });

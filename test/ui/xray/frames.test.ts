@@ -4,7 +4,7 @@ import type { Language } from '../../../src/tutor/text/language.ts';
 import type { TabView } from '../../../src/tutor/xray/inspection.ts';
 import { fakeProvider, fakeScene } from '../fake-cluster.ts';
 import { expectGolden, onTerminal } from '../golden.ts';
-import { frameOf } from '../render.tsx';
+import { frameOfScene } from '../open-fake.ts';
 import { fakeTabs } from './fake-tabs.ts';
 
 const tabs = fakeTabs.slice(0, 9).map(({ tab }) => tab);
@@ -19,7 +19,7 @@ function frame(view: TabView, width: number, height: number, language: Language)
     view,
   };
   const cluster = { ...fakeProvider(), inspect: () => inspection };
-  return frameOf(fakeScene({ screen: 'xray', partId: id, width, height, language }, { cluster }));
+  return frameOfScene(fakeScene({ partId: id, width, height, language }, { overlay: 'xray', cluster }));
 }
 
 for (const language of ['en', 'es'] as const) {

@@ -2,12 +2,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/sim/world.ts';
 import { createWorldProvider } from '../../../src/tutor/cluster/provider.ts';
-import { createKeyReader } from '../../../src/ui/input/keys.ts';
-import { createTheme } from '../../../src/ui/theme.ts';
-import { createTutor, type Tutor } from '../../../src/ui/tutor.ts';
-import { memoryPlatform } from '../../memory-platform.ts';
-import { fakeLessonProvider, fakeProvider } from '../fake-cluster.ts';
-import { frameOf } from '../render.tsx';
+import { fakeProvider } from '../fake-cluster.ts';
+import { openFake } from '../open-fake.ts';
 
 let world: World;
 beforeAll(() => {
@@ -16,27 +12,11 @@ beforeAll(() => {
 });
 
 function open() {
-  const app: Tutor = createTutor({
-    platform: memoryPlatform(),
-    theme: createTheme({ hasColour: false, isAscii: false, isPlain: true }),
-    language: 'en',
-    lessons: fakeLessonProvider(),
+  const tutor = openFake({
     openCluster: () => createWorldProvider({ world, openShell: () => fakeProvider().shell(), speed: 1, earliestUs: 0 }),
-    progressPath: '',
-    message: '',
-    onQuit: () => {},
-    onBug: (error) => {
-      throw error;
-    },
   });
-  app.resize(100, 30);
-  const reader = createKeyReader();
-  return {
-    type: (bytes: string) => {
-      for (const inputs of [reader.push(bytes), reader.flush()]) if (inputs.length > 0) app.input(inputs);
-    },
-    screen: () => frameOf(app.scene()).join('\n'),
-  };
+  tutor.resize(100, 30);
+  return tutor;
 }
 const [left, right] = ['\x1b[D', '\x1b[C'];
 
@@ -56,7 +36,7 @@ test('digits and arrows switch tabs; the key Tab opens the next component at the
 
 test('Enter opens the selected row, and back returns step by step', () => {
   const tutor = open();
-  tutor.type('m:node/node-1 x-ray\r');
+  tutor.type('m:node/node-1\r');
   expect(tutor.screen()).toContain('X-ray: node/node-1');
   expect(tutor.screen()).toMatch(/❯ pod\/kube-system\/kube-proxy-/);
   tutor.type('\r');

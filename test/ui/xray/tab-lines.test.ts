@@ -1,15 +1,8 @@
 import { expect, test } from 'vitest';
 import { cells } from '../../../src/tutor/line.ts';
+import { beginning, type ReadingPlace } from '../../../src/tutor/state.ts';
 import { fold } from '../../../src/ui/parts/xray/fold.ts';
-import {
-  beginning,
-  foldLines,
-  moveBy,
-  pageBy,
-  type ReadingPlace,
-  type TabLines,
-  windowOf,
-} from '../../../src/ui/parts/xray/tab-lines.ts';
+import { foldLines, moveBy, pageBy, type TabLines, windowOf } from '../../../src/ui/parts/xray/tab-lines.ts';
 
 const lines = Array.from({ length: 100 }, (_, row) => `row ${row}`);
 
