@@ -101,6 +101,13 @@ describe.each(['en', 'es'] as const)('in the language %s', (language) => {
   });
 });
 
+test('in an exam, the help speaks of tasks and does not promise to save', () => {
+  const tutor = openFake();
+  tutor.session.send({ type: 'screen.open', screen: 'exam' });
+  tutor.press('f1');
+  expect(tutor.screen()).toMatch(/exam end +end the exam[\s\S]*next +go to the next task[\s\S]*the exam is not saved/);
+});
+
 test('a word of another screen says so', async () => {
   const tutor = openFake({ isSandbox: true });
   await tutor.run('pista');

@@ -60,6 +60,19 @@ export const promptEnglish = {
       ['1, 2, 3 …', 'answer the question'],
     ] as readonly Entry[],
     shell: ['help commands', 'list the commands of the shell, such as kubectl and ssh'] as Entry,
+    /** What words mean in a practice exam, where that differs, and the exam's own commands. */
+    inExam: {
+      next: 'go to the next task',
+      back: 'go to the previous task',
+      quit: 'leave the tutor; the exam is not saved',
+    },
+    exam: [
+      ['exam', 'list the tasks'],
+      ['exam N', 'go to task N'],
+      ['exam task', 'print the whole task'],
+      ['exam flag', 'mark this task, to come back to it'],
+      ['exam end', 'end the exam and see the score'],
+    ] as readonly Entry[],
     takes: { name: '[NAME]', number: 'N', term: '[TERM]' },
     legend: 'What the signs mean',
     editor: 'Typing in the shell',

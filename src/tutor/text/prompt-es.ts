@@ -57,6 +57,18 @@ export const promptSpanish: typeof promptEnglish = {
       ['1, 2, 3 …', 'responder a la pregunta'],
     ],
     shell: ['ayuda comandos', 'ver los comandos de la terminal, como kubectl y ssh'],
+    inExam: {
+      next: 'ir a la tarea siguiente',
+      back: 'ir a la tarea anterior',
+      quit: 'salir del tutor; el examen no se guarda',
+    },
+    exam: [
+      ['exam', 'ver la lista de tareas'],
+      ['exam N', 'ir a la tarea N'],
+      ['exam task', 'mostrar la tarea entera'],
+      ['exam flag', 'marcar esta tarea para volver a ella'],
+      ['exam end', 'terminar el examen y ver la nota'],
+    ],
     takes: { name: '[NOMBRE]', number: 'N', term: '[TÉRMINO]' },
     legend: 'Qué significan los signos',
     editor: 'Escribir en la terminal',

@@ -74,7 +74,7 @@ export const keymap: readonly Binding[] = [
   bind('f7', 'F7', 'takeCommand', ['prompt']),
   bind('f8', 'F8', 'pause', ['prompt', 'improvising', 'presented']),
   bind('f4', 'F4', 'zoom', [...typing, 'presented']),
-  bind('shift+left shift+right', '⇧← ⇧→', 'sideways', typing),
+  bind('shift+left shift+right', '⇧← ⇧→', 'sideways', [...typing, 'presented']),
   bind('alt+w', 'Alt-W', 'copy', typing),
   bind('alt+/', 'Alt-/', 'filter', typing),
 

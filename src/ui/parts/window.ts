@@ -44,16 +44,17 @@ export function helpSections(scene: Omit<Scene, 'theme'> & Partial<Pick<Scene, '
     text.places[place],
     keymap.filter(({ places }) => places.includes(place)).map(({ label, shown }) => [shown, text.keys[label]]),
   ];
+  const about = { ...text.wordsAbout, ...(screen === 'exam' ? text.help.inExam : {}) };
   const words = wordsOn(screen).map(
     (word): Entry => [
       `${word[state.language]}${word.takes ? ` ${text.help.takes[word.takes]}` : ''}`,
-      text.wordsAbout[word.command],
+      about[word.command],
     ],
   );
   const isPrompt = here === 'prompt' || here === 'exam' || here === 'improvising';
   const prompt: Section = [
     text.help.atPrompt,
-    [...(screen === 'lesson' ? text.help.basics : []), ...words, text.help.shell],
+    [...(screen === 'lesson' ? text.help.basics : screen === 'exam' ? text.help.exam : []), ...words, text.help.shell],
   ];
   if (!theme) return [prompt];
   const pods = Object.entries(text.cluster.podSigns).map(([pod, about]): Entry => {
