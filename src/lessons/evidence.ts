@@ -4,7 +4,7 @@ import type { Lesson } from './lesson.ts';
 const longestLine = 2_000;
 const excerptLength = 100;
 /** An excerpt begins at most this far before the text, so that a narrow screen still shows the text. */
-const leadLength = 36;
+const leadLength = 44;
 
 /** The recorded evidence as plain data: expected text → the line that contained it. */
 export interface SavedEvidence {
@@ -140,16 +140,24 @@ function clauseEnds(line: string): number[] {
   return Array.from(line.matchAll(clauseEnd), ({ index }) => index + 1);
 }
 
-/** @returns the end of the last clause that fits, because a message's key word tends to come last; `from` if none does */
+/**
+ * @returns the end of the sentence if it fits, else that of the last clause that does, because a message's key word tends to come last;
+ *          no colon, which announces one, except after a quoted name
+ */
 function endOfClause(line: string, from: number, limit: number): number {
-  return clauseEnds(line).findLast((end) => end >= from && end <= limit) ?? from;
+  const ends = clauseEnds(line).filter(
+    (end) => end >= from && end <= limit && (line[end - 1] !== ':' || line[end - 2] === '"'),
+  );
+  return ends.find((end) => line[end - 1] === '.') ?? ends.at(-1) ?? from;
 }
 
-/** @returns the start of the clause around `at` if it is near and fits; else that of the word, if it fits */
+/** @returns the start of the earliest clause before `at` that fits, else that of the earliest word */
 function startOfClause(line: string, at: number, limit: number): number {
-  const clause = (clauseEnds(line).findLast((end) => end < at) ?? -1) + 1;
-  const word = line.lastIndexOf(' ', at) + 1;
-  return [clause, word].find((start) => start >= Math.max(limit, at - leadLength)) ?? at;
+  const earliest = Math.max(0, limit, at - leadLength);
+  if (earliest === 0) return 0;
+  const clause = clauseEnds(line).find((end) => end + 1 >= earliest && end + 1 < at);
+  const blank = clause ?? line.indexOf(' ', earliest - 1);
+  return blank < 0 ? at : Math.min(at, blank + 1);
 }
 
 export function oneBlank(text: string): string {

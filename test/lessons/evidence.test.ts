@@ -28,7 +28,7 @@ test('a very long line is shortened around the text', () => {
   const words = 'one two three four five six seven eight nine ten eleven twelve ';
   witness.hear(`${words}0/4 nodes are available: 3 Insufficient cpu. ${words}\n`);
   const seen = witness.seen(['Insufficient cpu']) ?? '';
-  expect(seen).toMatch(/^… 3 Insufficient cpu\. one .* twelve$/);
+  expect(seen).toBe('… 3 Insufficient cpu. …');
   expect(seen.length).toBeLessThan(110);
 });
 

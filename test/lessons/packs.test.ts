@@ -82,7 +82,7 @@ test('a saved lesson is reloaded; errors are shown above the text', () => {
   save({ ...lesson, minutes: 7 });
   expect(shown()).toBe(fakeLesson);
   save({ ...lesson, world: { ...lesson.world, seed: 99 } });
-  expect(shown().text).toContain('r starts it again');
+  expect(shown().text).toContain('`restart` starts it again');
   rewriting.restarted();
   expect(shown()).toBe(fakeLesson);
   expect(taken.length).toBe(2);

@@ -21,7 +21,7 @@ changeLog:
   - { en: "06:30 node-2: packages updated", es: "06:30 node-2: paquetes actualizados" }
   - { en: "06:31 web: new version rolled out", es: "06:31 web: desplegada la versión nueva" }
 steps:
-  - { id: page, show: [cluster, shell], ask: { options: [stored, node], answer: node, observeAt: predict, shownBy: ["10250"] } }
+  - { id: page, show: [cluster, shell], ask: { options: [stored, node], answer: node, observeAt: predict, shownBy: ["10250: connect: connection refused", "10250"] } }
   - { id: predict, ask: { options: [one-cause, two-causes, load], answer: two-causes, evidence: ["ErrImagePull", "ImagePullBackOff"], observeAt: debrief } }
   - { id: fix, goals: [nodes, web, version] }
   - { id: debrief }
