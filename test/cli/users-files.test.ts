@@ -79,7 +79,7 @@ it('handout says why a lesson cannot be read', async () => {
   expect(await run('handout', ...words)).toEqual({
     status: 1,
     out: '',
-    errors: expect.stringMatching(/en.md:20: nests/),
+    errors: expect.stringMatching(/en.md:23: nests/),
   });
 });
 
@@ -97,7 +97,7 @@ it.each([
     '## fix\n',
     `## fix\n${'> '.repeat(20_000)}`,
     1,
-    /en.md:20: nests quotes, lists or emphasis more than 50 levels deep/,
+    /en.md:23: nests quotes, lists or emphasis more than 50 levels deep/,
   ],
 ])('a mistake near %j is one line', async (right, wrong, status, message) => {
   const words = await lesson((text) => text.replace(right, wrong));
