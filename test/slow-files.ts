@@ -6,12 +6,13 @@ const pathOf = (name: string) => `test/${name}.test.ts`;
 
 /** Each of these runs a sample of its own cases in `npm test`. */
 export const SAMPLING_FILES = [
+  'ui/work/every-step',
+  'pictures/lessons',
   'ui/play-lessons',
   'shell/stories',
   'released/commands',
   'ui/screens',
   'lessons/proofs',
-  'pictures/lessons',
 ].map(pathOf);
 
 /** CI runs every second one of these, and the others for the next commit, to stay below 30 minutes. Neighbours take about the same time. */

@@ -77,9 +77,12 @@ export async function runInteractiveShell(
   let isLeft = false;
   let endsLine = true;
 
+  /** A pipe can end while its last lines still wait for their turn. */
+  let hasInputEnded = false;
   const ask = () => {
     // readline would overwrite output that does not end with a newline.
     if (!endsLine) write('\n');
+    if (hasInputEnded) return write(cleanText(shell.prompt()));
     lines.setPrompt(cleanText(shell.prompt()));
     lines.prompt();
   };
@@ -142,7 +145,9 @@ export async function runInteractiveShell(
         const hasWaited = waiting++ > 0;
         work = work.then(() => take(line, hasWaited)).finally(() => waiting--);
       });
+      hasInputEnded = false;
       lines.on('close', () => {
+        hasInputEnded = true;
         work = work.then(endOfInput);
       });
       ask();

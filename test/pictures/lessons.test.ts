@@ -5,15 +5,12 @@ import { componentOf, pictureOf } from '../../src/tutor/pictures/lesson-picture.
 import { hasTrouble } from '../../src/tutor/pictures/picture.ts';
 import { inspect } from '../../src/tutor/xray/inspect.ts';
 import { lessons } from '../lessons/all-lessons.ts';
+import { isInSample } from '../sample.ts';
 import { goalsNow } from './scene.ts';
 
-/** The id of one lesson, or `all`. By default one in 32 is tested, and the next commit tests others. */
-const wish = process.env['K8SD_PICTURES'];
-const turn = Number(process.env['K8SD_TURN'] ?? 0);
-const isTested = (id: string, index: number) => (wish ? ['all', id].includes(wish) : (index + turn) % 32 === 0);
 const SECOND = 1_000_000;
 
-test.each(lessons.filter(({ id }, index) => isTested(id, index)))('$id', { timeout: 300_000 }, async (lesson) => {
+test.each(lessons.filter((_, index) => isInSample(index)))('$id', { timeout: 300_000 }, async (lesson) => {
   const { world, shell } = await prepare(lesson);
   world.stopKeyframes();
   const troubled = async (isSecret: boolean) => {

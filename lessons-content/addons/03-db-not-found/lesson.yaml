@@ -16,6 +16,7 @@ world:
   timeline:
     - { at: 5s, run: "kubectl create namespace kitchen && kubectl delete -f db.yaml && kubectl apply -n kitchen -f db.yaml" }
     - { at: 22s, clock: "08:05" }
+picture: [deployment/board, cause:service/kitchen/db]
 changeLog:
   - { en: "07:50 kitchen: tidied up, everything that belongs to it is in one place now", es: "07:50 cocina: limpieza general, ahora todo lo suyo está en un solo sitio" }
 steps:

@@ -16,6 +16,7 @@ world:
   timeline:
     - { at: 1s, run: "kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml" }
     - { at: 40s, clock: "10:45" }
+picture: [kubectl, apiservice/v1beta1.metrics.k8s.io, pods/kube-system/k8s-app=metrics-server]
 changeLog:
   - { en: "10:30 metrics-server installed, as its page says", es: "10:30 metrics-server instalado, tal como dice su página" }
 steps:

@@ -18,6 +18,7 @@ world:
     - { at: 50s, clock: "08:29" }
     # The first measurement after the jump is an average over the time skipped. Wait for two fresh ones.
     - { at: 90s, run: "true" }
+picture: [hpa/oven, deployment/oven]
 changeLog:
   - { en: "08:10 oven: autoscaler switched on, in time for Christmas", es: "08:10 oven: autoescalado activado, a tiempo para Navidad" }
 steps:

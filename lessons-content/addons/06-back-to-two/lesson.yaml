@@ -17,6 +17,7 @@ world:
     - { at: 30s, clock: "09:30" }
     # The first CPU sample after the clock jumps covers the whole half hour and reads almost 0. The lesson opens after it.
     - { at: 60s, run: "true" }
+picture: [hpa/flowers, deployment/flowers]
 changeLog:
   - { en: "Saturday: autoscaler for flowers, because Mother's Day is coming", es: "sábado: autoescalado para flowers, porque viene el Día de la Madre" }
   - { en: "09:00 gardener: now keeps the cluster as the repository says", es: "09:00 gardener: ahora mantiene el clúster como dice el repositorio" }

@@ -21,6 +21,7 @@ world:
     - { at: 16s, run: "kubectl scale deployment guard -n guard --replicas=1" }
     - { at: 20s, clock: "10:15", run: "kubectl scale deployment web --replicas=4" }
     - { at: 22s, clock: "10:25" }
+picture: [cause:validatingwebhookconfiguration/guard, deployment/web]
 changeLog:
   - { en: "10:05 guard: switched off and on again, routine", es: "10:05 guard: apagado y encendido, rutina" }
   - { en: "10:15 web: four pods instead of two, for the afternoon", es: "10:15 web: cuatro pods en vez de dos, para la tarde" }

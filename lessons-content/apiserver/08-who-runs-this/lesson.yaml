@@ -13,6 +13,7 @@ world:
   timeline:
     - { at: 2s, clock: "18:30", run: "kubectl patch deployment orders -p '{\"spec\":{\"template\":{\"spec\":{\"securityContext\":{\"runAsNonRoot\":true}}}}}'" }
     - { at: 20s, clock: "05:10" }
+picture: [deployment/orders, containers]
 changeLog:
   - { en: "18:30 orders: security advice from the insurance company followed", es: "18:30 orders: aplicado el consejo de seguridad de la aseguradora" }
 steps:

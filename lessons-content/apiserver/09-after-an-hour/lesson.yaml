@@ -19,6 +19,7 @@ world:
     - { at: 3s, run: "kubectl apply -f gate.yaml" }
     - { at: 30s, clock: "09:50" }
     - { at: 50s, clock: "10:02" }
+picture: [pods/app=gate, api-server]
 changeLog:
   - { en: "08:55 zoo: new gate, tested with 20 visitors, works", es: "08:55 zoo: puerta nueva, probada con 20 visitantes, funciona" }
 steps:

@@ -17,6 +17,7 @@ world:
   timeline:
     - { at: 2s, clock: "Fri 17:50", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, find: "    - --enable-admission-plugins=NodeRestriction", replace: "    - --disable-admission-plugins=ServiceAccount\n    - --enable-admission-plugins=NodeRestriction" }
     - { at: 45s, clock: "Mon 09:10", run: "kubectl scale deployment search --replicas=4" }
+picture: [pods/app=search, api-server]
 changeLog:
   - { en: "Fri 17:50 API server: workaround for an import that was refused", es: "vie 17:50 API server: arreglo provisional para una importación que se rechazaba" }
   - { en: "Mon 09:10 search: four pods instead of two, school holidays", es: "lun 09:10 search: cuatro pods y no dos, vacaciones escolares" }

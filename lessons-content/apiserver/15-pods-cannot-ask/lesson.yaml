@@ -16,6 +16,7 @@ world:
   timeline:
     - { at: 2s, clock: "02:15", run: "ssh cp-1 'ip addr add 10.0.2.15/24 dev eth0; sed -i s/--advertise-address=.*/--advertise-address=10.0.2.15/ /etc/kubernetes/manifests/kube-apiserver.yaml'" }
     - { at: 60s, clock: "06:50" }
+picture: [pods/app=kiosk, service/kubernetes]
 changeLog:
   - { en: "02:15 cp-1: connected to the backup network (10.0.2.0/24) as well, settings adapted", es: "02:15 cp-1: conectado también a la red de las copias de seguridad (10.0.2.0/24), ajustes adaptados" }
 steps:

@@ -18,6 +18,7 @@ world:
     - { at: 5s, clock: "Tue 23:10" }
     - { at: 105s, fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, find: "    - --secure-port=6443", replace: "    - --runtime-config=batch/v1=false\n    - --secure-port=6443" }
     - { at: 145s, clock: "Wed 06:30" }
+picture: [api-server, pods/app=cheese]
 changeLog:
   - { en: "Tue 23:10 test: would our programs survive an upgrade that removes old APIs?", es: "mar 23:10 prueba: ¿sobrevivirían nuestros programas a una versión sin las API viejas?" }
   - { en: "Tue 23:40 test over, everything as before", es: "mar 23:40 fin de la prueba, todo como antes" }

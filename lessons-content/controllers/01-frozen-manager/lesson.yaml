@@ -18,6 +18,7 @@ world:
     - { at: 5s, clock: "22:07", run: "ssh cp-1 systemctl stop kubelet" }
     - { at: 7s, fault: pause, process: cp-1/kube-controller-manager }
     - { at: 9s, run: "kubectl scale deployment web --replicas=4" }
+picture: [watches, pods/app=web]
 changeLog:
   - { en: "22:07 cp-1: work on the hypervisor; some services stopped “to be safe”", es: "22:07 cp-1: trabajos en el hipervisor; algunos servicios parados «por si acaso»" }
   - { en: "22:07 cp-1: the machine froze for a moment, “everything came back”", es: "22:07 cp-1: la máquina se congeló un momento, «todo volvió»" }

@@ -14,6 +14,7 @@ world:
   timeline:
     - { at: 5s, clock: "Tue 10:00", run: "kubectl delete namespace trial --wait=false" }
     - { at: 45s, clock: "Tue 10:55", run: "kubectl get namespace trial" }
+picture: [namespace/trial, cause:service/trial/front]
 changeLog:
   - { en: "Mon: cluster moved out of the cloud; cloud-controller-manager uninstalled", es: "lun: el clúster sale de la nube; cloud-controller-manager desinstalado" }
   - { en: "Tue 10:00 trial period is over: namespace trial deleted", es: "mar 10:00 se acabó el periodo de prueba: borrado el namespace trial" }

@@ -17,6 +17,7 @@ world:
     - { at: 5s, run: "kubectl apply -f /usr/share/doc/etcd-operator/examples/cluster.yaml" }
     - { at: 60s, clock: "10:15", run: "kubectl patch etcdcluster db --type=merge -p '{\"spec\":{\"version\":\"3.6.80\"}}'" }
     - { at: 100s, run: "true" }
+picture: [etcdcluster/db, pods/app=etcd]
 changeLog:
   - { en: "10:15 db: etcd 3.5 → 3.6, by its operator", es: "10:15 db: etcd 3.5 → 3.6, lo hace su operador" }
 steps:

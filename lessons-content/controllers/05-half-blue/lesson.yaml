@@ -16,6 +16,7 @@ world:
   timeline:
     - { at: 0s, clock: "19:00", run: "kubectl apply -f new-menu.yaml" }
     - { at: 8s, clock: "19:05" }
+picture: [pods/app=guest, service/menu]
 changeLog:
   - { en: "19:00 menu: new version started beside the old one, so that grandma can try it", es: "19:00 menu: arrancada la versión nueva al lado de la vieja, para que la pruebe la abuela" }
 steps:

@@ -17,6 +17,7 @@ world:
     - { at: 0s, clock: "Fri 18:00", run: "kubectl scale deployment songs calendar -n choir --replicas=0" }
     - { at: 2s, clock: "Fri 18:10", run: "kubectl apply -f quota.yaml" }
     - { at: 4s, clock: "Mon 08:00", run: "kubectl scale deployment songs calendar -n choir --replicas=1" }
+picture: [cause:resourcequota/choir/fair-share, deployment/choir/songs]
 changeLog:
   - { en: "Fri 18:00 choir: everything off for the weekend, to save power", es: "Vie 18:00 choir: todo apagado el fin de semana, para ahorrar energía" }
   - { en: "Fri 18:10 every club gets its fair share of the machines", es: "Vie 18:10 a cada club le toca su parte justa de las máquinas" }

@@ -18,6 +18,7 @@ world:
     - { at: 8s, clock: "13:50", run: "kubectl create deployment promo --image=nginx --replicas=3; for i in $(seq 300); do kubectl annotate deployment promo note=$i --overwrite; done" }
     - { at: 40s, clock: "14:20", run: "ssh cp-1 'mv /etc/kubernetes/manifests/etcd.yaml /root; sleep 40; mv /var/lib/etcd /root/broken; etcdutl snapshot restore /root/etcd.db --data-dir /var/lib/etcd; mv /root/etcd.yaml /etc/kubernetes/manifests; sleep 30; crictl stop $(crictl ps -q --name kube-apiserver); sleep 45'" }
     - { at: 41s, clock: "14:30", run: "kubectl scale deployment shop --replicas=5" }
+picture: [etcd, api-server, deployment/shop]
 changeLog:
   - { en: "13:50 the promo pages go live", es: "13:50 se publican las páginas de promo" }
   - { en: "14:20 cp-1: disk damaged, etcd restored from the snapshot of 13:45, API server restarted", es: "14:20 cp-1: disco dañado, etcd restaurado del snapshot de las 13:45, API server reiniciado" }

@@ -15,6 +15,7 @@ world:
     - { at: 30s, clock: "Fri 16:30", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, find: "    - --leader-elect=true", replace: "    - --leader-elect=true\n    - --node-monitor-grace-period=90" }
     - { at: 90s, clock: "Fri 16:50", run: "kubectl scale deployment web --replicas=5" }
     - { at: 92s, clock: "Fri 17:00" }
+picture: [pod/client, cause:dns, service/web]
 changeLog:
   - { en: "16:05 add-ons: labels unified, everything says what it is", es: "16:05 complementos: etiquetas unificadas, cada cosa dice lo que es" }
   - { en: "16:30 cp-1: “be more patient with slow nodes”, 90 seconds instead of 50", es: "16:30 cp-1: «más paciencia con los nodos lentos», 90 segundos en vez de 50" }

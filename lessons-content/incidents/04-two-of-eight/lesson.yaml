@@ -17,6 +17,7 @@ world:
     - { at: 10s, clock: "08:40", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-scheduler.yaml, find: "    - --leader-elect=true", replace: "    - --leader-elect=true\n    - --policy-config-file=/etc/kubernetes/policy.json" }
     - { at: 50s, clock: "08:55", run: "kubectl scale deployment cart -n shop --replicas=8" }
     - { at: 52s, clock: "08:58" }
+picture: [deployment/shop/cart]
 changeLog:
   - { en: "08:10 every namespace gets a quota, so that no team takes it all", es: "08:10 cada namespace tiene su cuota, para que ningún equipo se lo quede todo" }
   - { en: "08:40 scheduler: spreads the pods better now (flag from the old handbook)", es: "08:40 scheduler: ahora reparte mejor los pods (flag del manual antiguo)" }

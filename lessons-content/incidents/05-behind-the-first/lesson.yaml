@@ -17,6 +17,7 @@ world:
     - { at: 10s, clock: "10:40", run: "kubectl patch service web --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/ports/0/targetPort\",\"value\":8080}]'" }
     - { at: 15s, clock: "10:50", run: "kubectl delete pod -n kube-system -l k8s-app=kube-dns" }
     - { at: 60s, clock: "10:55", run: "kubectl get pods" }
+picture: [pod/client, cause:dns, service/web]
 changeLog:
   - { en: "10:30 security review: rights that nobody seemed to use taken away", es: "10:30 revisión de seguridad: retirados los permisos que nadie parecía usar" }
   - { en: "10:40 web: everything prepared for the next version; release postponed", es: "10:40 web: todo preparado para la próxima versión; lanzamiento aplazado" }

@@ -13,6 +13,7 @@ world:
   manifests: [search.yaml, index.yaml]
   settle: 10s
   timeline: [{ at: 180s, run: "kubectl scale deployment search --replicas=5" }]
+picture: [pods/app=search, nodes]
 changeLog:
   - { en: "last week: a third worker node, because search had no room", es: "la semana pasada: un tercer nodo, porque search no tenía espacio" }
   - { en: "07:59 new-index: makes the list of books again every minute; each book can be sold only once", es: "07:59 new-index: rehace la lista de libros cada minuto; cada libro se vende una sola vez" }

@@ -15,6 +15,7 @@ world:
   timeline:
     - { at: 14s, clock: "11:30", run: "kubectl patch configmap menu -p '{\"data\":{\"soup\":\"5\"}}'" }
     - { at: 120s, clock: "12:10", run: "kubectl get pods" }
+picture: [configmap/menu, deployment/waiter]
 changeLog:
   - { en: "11:30 menu: the soup costs 5 instead of 4", es: "11:30 menu: la sopa cuesta 5 en lugar de 4" }
 steps:

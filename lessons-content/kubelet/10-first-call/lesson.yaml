@@ -12,6 +12,7 @@ world:
   clock: "16:00"
   settle: 25s
   manifests: [payroll.yaml]
+picture: [job/payroll, containers]
 changeLog:
   - { en: "16:00 payroll: the bank is reached through an encrypted tunnel now; its container was added to the pod", es: "16:00 payroll: al banco se llega ahora por un túnel cifrado; se añadió su contenedor al pod" }
 steps:

@@ -16,6 +16,7 @@ world:
   files: [stay-home.yaml, kiosk.yaml]
   timeline:
     - { at: 1s, clock: "10:20", run: "kubectl apply -f stay-home.yaml" }
+picture: [pod/kiosk, networkpolicy/stay-home, cause:dns, service/lineup]
 changeLog:
   - { en: "10:20 data protection: our pods have no business outside", es: "10:20 protección de datos: nuestros pods no tienen nada que hacer fuera" }
 steps:

@@ -13,6 +13,7 @@ world:
   clock: "15:00"
   settle: 12s
   manifests: [gelato.yaml, safe.yaml]
+picture: [pod/visitors/tourist, networkpolicy/gelato/safe, service/gelato/recipes]
 changeLog:
   - { en: "15:00 gelato: policy for the recipes; only kitchens may read them, in every branch", es: "15:00 gelato: policy para las recetas; solo las pueden leer las cocinas, en todas las sucursales" }
 steps:

@@ -14,6 +14,7 @@ world:
   timeline:
     - { at: 1s, clock: "Mon 11:10", run: "ssh node-2 'mkdir -p /opt/capture; fallocate -l 54G /opt/capture/one-minute.pcap'" }
     - { at: 40s, clock: "Mon 17:55" }
+picture: [pods/app=radio, nodes]
 changeLog:
   - { en: "Mon 11:10 node-2: network packets recorded for a minute, looking for a hum", es: "lun 11:10 node-2: un minuto grabando paquetes de red, buscando un zumbido" }
 steps:

@@ -16,6 +16,7 @@ world:
   timeline:
     - { at: 1s, clock: "Fri 16:45", run: "ssh node-2 bash < new-kubelet.sh" }
     - { at: 20s, clock: "Sat 10:00" }
+picture: [api-server, nodes]
 changeLog:
   - { en: "Fri 16:45 upgrade to 1.36 begun. First machine done, no problems, rest on Monday", es: "vie 16:45 empezada la actualización a la 1.36. Primera máquina lista, sin problemas, el resto el lunes" }
 steps:

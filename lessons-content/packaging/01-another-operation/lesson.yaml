@@ -17,6 +17,7 @@ world:
     - { at: 2s, run: "helm install cinema ./cinema --wait" }
     - { at: 8s, clock: "17:22", run: "timeout -s KILL 1 helm upgrade cinema ./cinema --set replicas=3 --wait" }
     - { at: 12s, clock: "17:50" }
+picture: [release/cinema, deployment/cinema]
 changeLog:
   - { en: "17:22 cinema: one more pod for tonight (Nora, from the train)", es: "17:22 cinema: un pod más para esta noche (Nora, desde el tren)" }
 steps:

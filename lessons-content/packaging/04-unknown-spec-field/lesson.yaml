@@ -15,6 +15,7 @@ world:
   timeline:
     - { at: 0s, run: "mkdir -p bees/crds bees/templates && mv Chart.yaml bees && mv hive-kind.yaml bees/crds && mv roof.yaml bees/templates && helm install bees ./bees" }
     - { at: 3s, clock: "13:30", run: "sed -i 's/version: 1.0.0/version: 2.0.0/' bees/Chart.yaml; sed -i 's/\\( *\\)place: { type: string }/&\\n\\1alarmAt: { type: integer }/' bees/crds/hive-kind.yaml; echo '  alarmAt: 38' >> bees/templates/roof.yaml" }
+picture: [release/bees, crd/hives.bees.example, hive/roof]
 changeLog:
   - { en: "13:30 bees: version 2.0.0 of the chart is here, with an alarm against the heat", es: "13:30 bees: ya está la versión 2.0.0 del chart, con una alarma contra el calor" }
 steps:

@@ -15,6 +15,7 @@ world:
   manifests: [web.yaml, client.yaml]
   timeline:
     - { at: 5s, clock: "11:30", run: "kubectl patch service web -p '{\"spec\":{\"selector\":{\"app\":\"wbe\"}}}'" }
+picture: [pod/client, service/web]
 changeLog:
   - { en: "11:30 service manifests cleaned up", es: "11:30 limpieza en los manifiestos de los Services" }
 steps:

@@ -14,6 +14,7 @@ world:
   files: [new.yaml]
   timeline:
     - { at: 5s, clock: "11:00", run: "kubectl apply -f new.yaml" }
+picture: [pod/client, service/web]
 changeLog:
   - { en: "11:00 web: version 2 rolled out, all pods Ready, rollout closed as a success", es: "11:00 web: versión 2 desplegada, todos los pods Ready, despliegue cerrado como un éxito" }
 steps:

@@ -18,6 +18,7 @@ world:
     - { at: 12s, clock: "09:20", run: "kubectl delete -f lottery.yaml" }
     - { at: 14s, clock: "09:30", run: "kubectl apply -f coffee.yaml" }
     - { at: 18s, clock: "09:40" }
+picture: [laptop, rules/node-3, pods/app=coffee]
 changeLog:
   - { en: "09:10 node-3: from now on only for the kitchen; kube-proxy taken off it, no Services are needed there", es: "09:10 node-3: a partir de ahora, solo para la cocina; se le quitó kube-proxy, ahí no hacen falta Services" }
   - { en: "09:20 lottery: the draw is over, website deleted", es: "09:20 lottery: el sorteo terminó, sitio web borrado" }

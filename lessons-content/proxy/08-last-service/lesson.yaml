@@ -18,6 +18,7 @@ world:
   timeline:
     - { at: 0s, run: "for club in archery ballet choir drama fencing fishing judo pottery rowing sailing tango yoga; do kubectl expose deployment clubs --name=$club --port=80; done" }
     - { at: 1s, clock: "17:00" }
+picture: [pod/client, service/chess]
 changeLog:
   - { en: "09:00 new cluster, set up by an intern: “small, it is only for the clubs”", es: "09:00 clúster nuevo, instalado por un practicante: «pequeño, que es solo para los clubes»" }
   - { en: "16:00 all twelve clubs have moved in", es: "16:00 ya se mudaron los doce clubes" }

@@ -16,6 +16,7 @@ world:
   manifests: [web.yaml]
   timeline:
     - { at: 5s, clock: "10:05", run: "kubectl set image deployment web web=nginx:1.28" }
+picture: [pods/app=web, nodes]
 changeLog:
   - { en: "10:00 web: never two of its pods on one node any more", es: "10:00 web: nunca más dos de sus pods en un mismo nodo" }
   - { en: "10:05 web: version 1.28 rolled out", es: "10:05 web: desplegada la versión 1.28" }

@@ -13,6 +13,7 @@ world:
   settle: 15s
   manifests: [radio.yaml]
   timeline: [{ at: 0s, clock: "Sun 02:55" }]
+picture: [cause:pdb/radio, pods/app=radio, nodes]
 changeLog:
   - { en: "Fri radio: after the last outage, the boss wants it to be protected “properly”", es: "Vie radio: después del último corte, el jefe la quiere protegida «como debe ser»" }
   - { en: "Sun 03:00 node-2: new memory; the technician is in the data centre, with a screwdriver", es: "Dom 03:00 node-2: memoria nueva; el técnico está en el centro de datos, con un destornillador" }

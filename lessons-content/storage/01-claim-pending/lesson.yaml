@@ -14,6 +14,7 @@ world:
   manifests: [shelf.yaml, choir.yaml]
   timeline:
     - { at: 1s, run: "ssh node-3 mkdir -p /srv/shelf" }
+picture: [pods/app=choir, pvc/recordings]
 changeLog:
   - { en: "08:10 shelf: new disk in node-3, free for whoever asks first", es: "08:10 shelf: disco nuevo en node-3, libre para el primero que lo pida" }
   - { en: "08:30 choir: new website; everybody should be able to listen", es: "08:30 choir: web nueva; que la pueda escuchar todo el mundo" }

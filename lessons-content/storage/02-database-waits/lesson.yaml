@@ -17,6 +17,7 @@ world:
     - { at: 0s, run: "kubectl delete -f cats.yaml" }
     - { at: 6s, clock: "13:00", run: "kubectl annotate storageclass standard storageclass.kubernetes.io/is-default-class-" }
     - { at: 7s, clock: "13:20", run: "kubectl apply -f cats.yaml" }
+picture: [pods/app=cats, pvc/cats]
 changeLog:
   - { en: "13:00 disks: from now on, everybody says which kind they want", es: "13:00 discos: a partir de ahora, cada cual dice de qué tipo lo quiere" }
   - { en: "13:20 cats: database installed, with the same file as this morning's trial", es: "13:20 cats: base de datos instalada, con el mismo archivo que en la prueba de la mañana" }

@@ -16,6 +16,7 @@ world:
   files: [web.yaml]
   timeline:
     - { at: 5s, run: "kubectl cordon node-1 node-2 node-3" }
+picture: [api-server, deployment/web]
 steps:
   - { id: enter, show: [cluster, shell], creates: [deployment/web] }
   - { id: predict, ask: { options: [none, three, starting], answer: none, observeAt: hops } }

@@ -16,6 +16,7 @@ world:
     - at: 12s
       clock: "17:40"
       run: "kubectl patch deployment lighthouse -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"lamp\",\"command\":[\"sh\",\"-c\",\"date \\\"+%T flash\\\"\"]}]}}}}'"
+picture: [pods/app=lighthouse, containers]
 changeLog:
   - { en: "17:40 lighthouse: the lamp's script made shorter and tidier", es: "17:40 lighthouse: el script de la lámpara quedó más corto y ordenado" }
 steps:

@@ -12,6 +12,7 @@ world:
   clock: "19:30"
   settle: 20s
   manifests: [tickets.yaml]
+picture: [pods/app=tickets, containers]
 changeLog:
   - { en: "19:30 tickets: new program for the box office, set up by the cinema's owner herself", es: "19:30 tickets: programa nuevo para la taquilla, configurado por la propia dueña del cine" }
 steps:

@@ -228,7 +228,7 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
           ([id, { expectedAt, since }]) =>
             !here.state.solved.includes(id) && (since !== undefined || expectedAt !== undefined),
         );
-      while (run === here && isComing() && world.now < latest) {
+      while (run === here && here.state.shortCut === undefined && isComing() && world.now < latest) {
         await gateway.skip(1_000);
         await here.observe();
       }

@@ -236,16 +236,6 @@ export const en = {
     quiet: 'Changes are listed only when you ask with :changes.',
     aloud: 'Changes are listed as they happen.',
   },
-  plain: {
-    intro:
-      'Press Enter to begin; in a lesson, type help. Or type a number to open a lesson or a list of lessons, b for the first list, s for a cluster of your own, p for a few questions that tell what you may skip, l for Spanish, q to quit.',
-    more: 'Only here: :text repeats the step, :changes lists what has changed, :quiet stops the reports of changes, :clock tells the time.',
-    noMenu: 'The menu needs the full screen. Here, share prints this moment as text.',
-    unknown: (word: string) => `There is no ${word}. :help lists what there is.`,
-    xray: (part: string, current: string) => `${part} is in state ${current}.`,
-    clock: (time: string, speed: number, isPaused: boolean) =>
-      `It is ${time}, ${isPaused ? 'paused' : `running at ${speed}×`}.`,
-  },
   quitAgain: (key: string) => `${key} again quits. Your progress is saved.`,
 };
 

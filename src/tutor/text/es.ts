@@ -241,14 +241,5 @@ export const es: Text = {
     quiet: 'Los cambios solo se dicen cuando los pides con :changes.',
     aloud: 'Los cambios se dicen a medida que ocurren.',
   },
-  plain: {
-    intro:
-      'Pulsa Enter para empezar; en una lección, escribe ayuda. O escribe un número para abrir una lección o una lista de lecciones, b para volver a la primera lista, s para un clúster propio, p para unas preguntas que dicen qué puedes saltarte, l para inglés, q para salir.',
-    more: 'Solo aquí: :text repite el paso, :changes dice qué cambió, :quiet calla los avisos de cambios, :clock da la hora.',
-    noMenu: 'El menú necesita la pantalla completa. Aquí, share imprime este momento como texto.',
-    unknown: (word) => `No hay ${word}. Con :help ves qué hay.`,
-    xray: (part, current) => `${part} está en el estado ${current}.`,
-    clock: (time, speed, isPaused) => `Son las ${time}, ${isPaused ? 'parado' : `en marcha a ${speed}×`}.`,
-  },
   quitAgain: (key) => `Pulsa ${key} otra vez para salir. Tu progreso está guardado.`,
 };

@@ -24,7 +24,8 @@ export const examEnglish = {
   state: { new: 'not begun', open: 'begun', flagged: 'flagged' },
   flagged: 'Flagged: exam shows it.',
   unflagged: 'No longer flagged.',
-  noTask: (count: number) => `There are tasks 1 to ${count}. Type exam 3, next, back, exam flag, exam task or exam end.`,
+  noTask: (count: number) =>
+    `There are tasks 1 to ${count}. Type exam 3, next, back, exam flag, exam task or exam end.`,
   noAid: 'why, trace and fault are not available in an exam, because no real cluster has them.',
   noSearch: 'The search is not available in an exam.',
   /** @param how  the key or command that was used */

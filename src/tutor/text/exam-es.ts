@@ -25,7 +25,8 @@ export const examSpanish: typeof examEnglish = {
   state: { new: 'sin empezar', open: 'empezada', flagged: 'marcada' },
   flagged: 'Marcada: la verás con exam.',
   unflagged: 'Ya no está marcada.',
-  noTask: (count) => `Hay tareas de la 1 a la ${count}. Escribe exam 3, siguiente, atrás, exam flag, exam task o exam end.`,
+  noTask: (count) =>
+    `Hay tareas de la 1 a la ${count}. Escribe exam 3, siguiente, atrás, exam flag, exam task o exam end.`,
   noAid: 'why, trace y fault no están disponibles en un examen, porque ningún clúster real los tiene.',
   noSearch: 'La búsqueda no está disponible en un examen.',
   endAgain: (untouched, flagged, how) =>
