@@ -28,38 +28,55 @@ function open(size: { width?: number; height?: number } = {}, more: Record<strin
   return person;
 }
 
+const welcome = 'learn it by fixing it';
+
 test('the user can open a lesson, answer a question, use the shell and quit', async () => {
   const app = open({ width: 120, height: 40 });
-  await app.sees('continue here');
-  app.press('down', 'enter');
+  await app.sees(welcome);
+  app.press('enter');
   await app.sees('What do you expect to be wrong?');
-  app.press('2');
-  await app.sees('That is what happened.');
-  app.press('right');
+  app.enters('2');
+  await app.sees('As you expected');
+  app.enters('next');
   await app.sees('Find out why, and repair it.');
-  app.press('f7');
+  app.press('enter');
   await app.sees('laptop:~$ kubectl get endpointslices');
   app.press('enter');
   await app.sees('you said kubectl get endpointslices');
   app.type('kubec');
   app.press('tab');
-  app.type('x');
-  app.press('enter');
+  app.enters('x');
   await app.sees('you said kubectl x');
   app.press('ctrl+r');
   app.type('endp');
   await app.sees("(search) 'endp': kubectl get endpointslices");
   app.press('enter');
-  await app.escape();
-  app.press('m');
+  app.enters('map');
   await app.sees('● well');
   app.press('right', 'enter');
   await app.sees('╔');
   app.press('l');
   await app.sees('Lo que recuerda');
-  app.press('q', 'q', 'q');
-  await app.sees('sigue aquí');
   app.press('q', 'q');
+  app.enters('lecciones');
+  await app.sees('sigue aquí');
+  app.press('q', 'q', 'q');
+  expect(await app.ended()).toMatchObject({ status: 0, restored: true });
+});
+
+test('the mouse clicks until the word mouse leaves it to the terminal', async () => {
+  const app = open();
+  await app.sees(welcome);
+  app.clicks('s sandbox');
+  await app.sees('laptop:~$');
+  expect(app.hasMouse).toBe(true);
+  app.enters('mouse');
+  await app.sees('The mouse now selects text');
+  expect(app.hasMouse).toBe(false);
+  app.enters('mouse');
+  await app.sees('The mouse clicks');
+  expect(app.hasMouse).toBe(true);
+  app.enters('quit');
   expect(await app.ended()).toMatchObject({ status: 0, restored: true });
 });
 
@@ -70,7 +87,8 @@ test('each signal restores the terminal and gives its exit status', async () => 
     ['SIGINT', 130],
   ] as const) {
     const app = open();
-    await app.sees('Sandbox');
+    await app.sees(welcome);
+    await expect.poll(() => app.hasMouse).toBe(true);
     process.kill(app.pid, signal);
     expect([signal, await app.ended()]).toEqual([signal, expect.objectContaining({ status, restored: true })]);
   }
@@ -78,7 +96,7 @@ test('each signal restores the terminal and gives its exit status', async () => 
 
 test('a bug restores the terminal, prints how to report it and exits with status 70', async () => {
   const app = open();
-  await app.sees('Sandbox');
+  await app.sees(welcome);
   app.press('s');
   await app.sees('laptop:~$');
   app.type('crash');
@@ -91,15 +109,17 @@ test('a bug restores the terminal, prints how to report it and exits with status
 
 test('Ctrl-Z restores the terminal while suspended; SIGCONT redraws everything', async () => {
   const app = open();
-  await app.sees('Sandbox');
+  await app.sees(welcome);
   app.press('ctrl+z');
-  await app.sees(/^(?![\s\S]*Sandbox)/);
+  await app.sees(/^(?![\s\S]*fixing it)/);
+  expect(app.hasMouse).toBe(false);
   // The process stops itself shortly after restoring the terminal.
   const goesOn = () => {
     process.kill(app.pid, 'SIGCONT');
     return app.screen();
   };
-  await expect.poll(goesOn, { interval: 200, timeout: 10_000 }).toContain('Sandbox');
+  await expect.poll(goesOn, { interval: 200, timeout: 10_000 }).toContain(welcome);
+  expect(app.hasMouse).toBe(true);
   app.press('q', 'q');
   expect(await app.ended()).toMatchObject({ status: 0, restored: true });
 });
@@ -107,7 +127,7 @@ test('Ctrl-Z restores the terminal while suspended; SIGCONT redraws everything',
 test('on Windows, which cannot stop a process, Ctrl-Z does nothing', async () => {
   const windows = 'data:text/javascript,Object.defineProperty(process,%22platform%22,{value:%22win32%22})';
   const app = open({}, { NODE_OPTIONS: `--import=${windows}` });
-  await app.sees('Sandbox');
+  await app.sees(welcome);
   app.press('ctrl+z', 's');
   await app.sees('laptop:~$');
   app.press('ctrl+q');
@@ -116,9 +136,9 @@ test('on Windows, which cannot stop a process, Ctrl-Z does nothing', async () =>
 
 test('the screen adapts to every terminal size, even too small ones', async () => {
   const app = open({ width: 120, height: 40 });
-  await app.sees('continue here');
+  await app.sees(welcome);
   await app.resize(60, 16);
-  await app.sees('k8s ·');
+  await app.sees(/^.*k8s.*\n(?:.*\n){14}.*lessons/);
   await app.resize(30, 8);
   await app.sees('too small');
   await app.resize(80, 24);
@@ -130,7 +150,7 @@ test('the screen adapts to every terminal size, even too small ones', async () =
 
 test('a paste of 3 MB is refused with a message, and typing still works', async () => {
   const app = open();
-  await app.sees('Sandbox');
+  await app.sees(welcome);
   app.press('s');
   await app.sees('laptop:~$');
   app.type(`\x1b[200~${'x'.repeat(3_000_000)}\x1b[201~`);
@@ -142,6 +162,8 @@ test('a paste of 3 MB is refused with a message, and typing still works', async 
 
 test('only changed rows are written', async () => {
   const app = open({ width: 120, height: 40 });
+  await app.sees(welcome);
+  app.press('down');
   await app.sees('continue here');
   await new Promise((resolve) => setTimeout(resolve, 2_000));
   const before = app.written;

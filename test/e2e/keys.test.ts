@@ -1,9 +1,10 @@
 /** Typing in a lesson without having read a manual. */
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
-import { openTerminal, type TerminalUser } from './terminal.ts';
+import { textFor } from '../../src/tutor/text/language.ts';
+import { digitOf, openTerminal, type TerminalUser } from './terminal.ts';
 
 const bin = join(import.meta.dirname, '..', '..', 'bin/k8s-descompuesto.cjs');
 /** Long timeout for a busy machine. */
@@ -20,36 +21,29 @@ async function openLesson(id: string, language: 'en' | 'es', env: Record<string,
   return person;
 }
 
-test('a new user can type the shown commands, answer with a digit and continue with the arrow keys', async () => {
+test('a new user can type the shown command, answer with a digit and go on with Enter, without leaving the prompt', async () => {
   const app = await openLesson('first-look', 'en');
-  app.type('kubectl get nodes');
-  await app.sees('laptop:~$ kubectl get nodes');
+  app.enters('kubectl get deployment web');
+  await app.sees('Enter ▸ next step', timeoutMs);
   app.press('enter');
-  await app.sees(/node-3 +Ready +<none>/, timeoutMs);
-
-  app.press('f6');
-  await app.sees('step 2 of 6');
-  app.type('2');
-  await app.sees('(your answer)');
+  app.enters(digitOf(await app.sees('step 2 of 6'), 'nobody asked'));
+  await app.sees('Right: nobody asked for pods');
   app.type('ls');
   await app.sees('laptop:~$ ls');
-  expect(app.screen()).toContain('step 2 of 6');
-
   await app.escape();
-  await app.sees('⏎ type in the shell');
-  expect(app.screen()).not.toContain('laptop:~$');
-  app.press('enter');
-  await app.sees('laptop:~$ ls');
+  app.type('n');
+  await app.sees('laptop:~$ lsn');
+  expect(app.screen()).toContain('step 2 of 6');
   app.press('ctrl+q');
   expect(await app.ended()).toMatchObject({ status: 0, restored: true });
 }, 180_000);
 
-test('F7 offers each command of a step once, even while one is running', async () => {
-  const app = await openLesson('first-look', 'es');
-  for (let command = 0; command < 3; command++) app.press('f7', 'enter');
-  await app.sees(/laptop:~\$ kubectl get pods +│[\s\S]*laptop:~\$ +│/, timeoutMs);
+test('Enter offers each command of a step once, even while one is running', async () => {
+  const app = await openLesson('service-selector', 'es');
+  app.press('enter', 'enter', 'enter', 'enter');
+  await app.sees(/Connection refused[\s\S]*Enter ▸ paso siguiente/, timeoutMs);
   app.press('f7');
-  await app.sees('Ese era el último comando de este paso.');
+  await app.sees(textFor('es').lesson.noCommand);
 }, 180_000);
 
 test('a wide table is not wrapped and can be scrolled sideways', async () => {
@@ -61,8 +55,25 @@ test('a wide table is not wrapped and can be scrolled sideways', async () => {
   expect(app.screen()).not.toContain('ENDPOINT');
 }, 180_000);
 
-test('the shell explains how to leave the editor before it opens', async () => {
+test('the shell explains how to leave vi before it opens', async () => {
   const app = await openLesson('first-look', 'en', { KUBE_EDITOR: '', EDITOR: '' });
-  app.type('vi web.yaml\r');
+  app.enters('vi web.yaml');
   await app.sees('Esc, then :q! and Enter', timeoutMs);
+  expect(app.hasMouse).toBe(false);
+}, 180_000);
+
+test("the user's own editor gets the terminal without mouse reports, and gives it back", async () => {
+  const editor = join(mkdtempSync(join(tmpdir(), 'k8sd-editor-')), 'editor');
+  writeFileSync(editor, '#!/bin/sh\necho my editor; read line; sed -i "s/replicas: 0/replicas: $line/" "$1"\n', {
+    mode: 0o755,
+  });
+  const app = await openLesson('first-look', 'en', { KUBE_EDITOR: editor });
+  app.enters('kubectl edit deployment web');
+  await app.sees('my editor', timeoutMs);
+  expect(app.hasMouse).toBe(false);
+  app.enters('2');
+  await app.sees('deployment.apps/web edited', timeoutMs);
+  expect(app.hasMouse).toBe(true);
+  app.enters('quit');
+  expect(await app.ended()).toMatchObject({ status: 0, restored: true });
 }, 180_000);

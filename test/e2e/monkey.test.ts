@@ -14,7 +14,7 @@ test(`${presses} random keys in a real terminal: every exit restores the termina
   const env = { XDG_CACHE_HOME: home, XDG_STATE_HOME: home, KUBE_EDITOR: 'true' };
   const open = async () => {
     const opened = openTerminal(process.execPath, [bin], { env });
-    await opened.sees('k8s-descompuesto ·', 15_000);
+    await opened.sees('k8s-descompuesto', 15_000);
     return opened;
   };
   const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));

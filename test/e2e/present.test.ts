@@ -19,7 +19,7 @@ test('commands are typed, run and undone; the notes follow; progress does not ch
   await stage.sees('next checkpoint', 60_000);
   await notes.sees('beat 1 of', 20_000);
   stage.type(' ');
-  await stage.sees('$ kubectl get pods -o wide', 20_000);
+  await stage.sees('~$ kubectl get pods -o wide', 20_000);
   expect(stage.screen()).not.toContain('RESTARTS   AGE');
   stage.type(' ');
   await stage.sees('RESTARTS   AGE', 20_000);
@@ -29,7 +29,7 @@ test('commands are typed, run and undone; the notes follow; progress does not ch
   await stage.sees('as they were before this beat', 20_000);
   await notes.sees('beat 2 of', 20_000);
   await stage.resize(90, 30);
-  await stage.sees(/ NOM\w*…/, 20_000);
+  await stage.sees(/RESTARTS.*…/, 20_000);
   stage.press('ctrl+q');
   const shown = await stage.sees('The same key again ends the talk');
   stage.press('ctrl+q');
@@ -41,7 +41,9 @@ test('commands are typed, run and undone; the notes follow; progress does not ch
   for (const event of events) expect(JSON.parse(event)).toHaveLength(3);
   // The recording reproduces the screen, even after a resize.
   expect(await played(events.slice(0, -1))).toBe(shown);
-  expect(JSON.parse(events.at(-1) ?? '')[2]).toBe('\x1b[0m\x1b[?7h\x1b[?2004l\x1b[?1049l\x1b[?25h');
+  expect(JSON.parse(events.at(-1) ?? '')[2]).toBe(
+    '\x1b[0m\x1b[?7h\x1b[?1006l\x1b[?1000l\x1b[?2004l\x1b[?1049l\x1b[?25h',
+  );
 
   // After a crash, the same command line from the shell's history resumes the talk.
   const again = open(home, 'learn', 'service-selector', '--present', '--record', recording);

@@ -45,17 +45,17 @@ test('a lesson is solved even if the learner continues before the goal has held 
   app.press('f6');
   await app.sees('step 3 of 5');
   app.press('f6');
-  await app.sees('You have not answered yet');
+  await app.sees(/(You have not answered yet[\s\S]*){2}/);
   app.press('f6');
   await app.sees('step 4 of 5');
   app.press('f6');
-  await app.sees('The task of this page is still open');
+  await app.sees('The task is still open');
   app.type('kubectl set selector service web app=web');
   app.press('enter');
-  await app.sees('holding', timeoutMs);
+  await app.sees('checking', timeoutMs);
   app.press('f6');
-  await app.sees('Almost done');
-  await app.sees('finished and saved', timeoutMs);
+  await app.sees('step 5 of 5');
+  await app.sees('Lesson complete', timeoutMs);
   expect(progressOf('service-selector')).toMatchObject({ done: true });
 }, 180_000);
 
@@ -99,19 +99,20 @@ test('a step that needs a skipped command names it', async () => {
   expect(app.screen()).not.toContain('This page needs');
 }, 180_000);
 
-test('a single wrong key neither restarts the lesson, reveals the answer nor quits', async () => {
+test('a single wrong word or key neither restarts the lesson, reveals the answer nor quits', async () => {
   const app = open('learn', 'first-look');
   await app.sees('step 1 of 6', timeoutMs);
-  await app.escape();
-  app.type('r');
+  app.enters('restart');
   await app.sees('This throws your cluster away');
-  app.type('p');
-  await app.sees('This shows a whole solution');
+  app.enters('solution');
+  await app.sees('does not count as unaided');
   expect(app.screen()).not.toContain('kubectl scale');
-  app.type('q');
+  app.type('\x04');
+  await app.sees('Ctrl-D again quits');
+  app.enters('lessons');
   await app.sees(/0 of \d+ done/);
-  app.type('q');
-  await app.sees('Press again to quit');
+  app.type('qq');
+  await app.sees('q again quits');
   expect(app.hasEnded).toBe(false);
   app.type('q');
   expect(await app.ended()).toMatchObject({ status: 0, restored: true });

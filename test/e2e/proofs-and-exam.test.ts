@@ -19,15 +19,19 @@ test('verify prints the same with one thread and with two', () => {
 }, 600_000);
 
 test('exam reads commands from a pipe, and prints only the result to stdout', () => {
-  const { status, stderr, stdout } = run('exam ckad --tasks 2 --seed 1 --json', 'why\nexam flag\nexam end\nexam end\n');
+  const { status, stderr, stdout } = run(
+    'exam ckad --tasks 3 --seed 1 --json',
+    'why\nexam flag\nnext\nback\nexam end\nexam end\n',
+  );
   expect(stderr).toContain('not available in an exam');
   expect(stderr).toContain('Not begun: 1. Flagged: 1.');
+  expect(stderr.match(/Task \d/g)).toEqual(['Task 1', 'Task 2', 'Task 1']);
   expect(JSON.parse(stdout)).toMatchObject({
     certificate: 'CKAD',
-    minutes: 15,
+    minutes: 23,
     percent: 0,
     competences: expect.arrayContaining([expect.objectContaining({ percent: 0 })]),
-    tasks: [{ isBegun: true }, { isBegun: false }],
+    tasks: [{ isBegun: true }, { isBegun: true }, { isBegun: false }],
   });
   expect(status).toBe(0);
 }, 600_000);

@@ -10,9 +10,8 @@ const open = (args: readonly string[], home: string) => openProgram(home, { widt
 /** The sandbox boots in real time, so increase the speed. */
 async function boot(app: TerminalUser): Promise<void> {
   await app.sees('kubectl get', 20_000);
-  await app.escape();
-  app.type('+++');
-  await app.sees('● ● kube-system', 60_000);
+  app.enters('speed 10');
+  await app.sees(/● cored.*● cored/, 60_000);
 }
 
 test('a fault can be injected from the menu, explained, rewound, forked and shared', async () => {
@@ -20,7 +19,7 @@ test('a fault can be injected from the menu, explained, rewound, forked and shar
   const app = open(['--cluster', 'single'], home);
   await boot(app);
 
-  app.type('f');
+  app.enters('faults');
   await app.sees('a machine loses power');
   for (let i = 0; i < 3; i++) app.press('down');
   app.press('enter');
@@ -28,10 +27,10 @@ test('a fault can be injected from the menu, explained, rewound, forked and shar
   app.press('down');
   app.press('enter');
   await app.sees('power node-1 (fault heal 1 repairs it)', 15_000);
-  await app.escape();
 
+  app.enters('map');
   app.type('>');
-  await app.sees('node-1  Ready → NotReady', 60_000);
+  await app.sees('node-1 Ready → NotReady', 60_000);
   app.type('w');
   await app.sees('somebody injected the fault “power node-1”');
   app.press('enter');
@@ -65,7 +64,6 @@ test('after quitting, the cluster is offered in the menu at the next start', asy
   const home = mkdtempSync(join(tmpdir(), 'k8sd-e2e-'));
   const app = open(['--cluster', 'single'], home);
   await boot(app);
-  app.press('enter');
   app.type('kubectl create configmap mine --from-literal=a=b\r');
   await app.sees('configmap/mine created', 20_000);
   app.press('ctrl+q');
@@ -75,8 +73,7 @@ test('after quitting, the cluster is offered in the menu at the next start', asy
   await again.sees('s sandbox', 60_000);
   again.type('s');
   await again.sees('Your last cluster was kept', 20_000);
-  await again.escape();
-  again.type('S');
+  again.enters('menu');
   await again.sees('Open: last-cluster');
   for (let i = 0; i < 11; i++) again.press('down');
   again.press('enter');

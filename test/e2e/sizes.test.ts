@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { type Language, textFor } from '../../src/tutor/text/language.ts';
+import { nameOf } from '../../src/tutor/words.ts';
 import { openTerminal, type TerminalUser } from './terminal.ts';
 
 const bin = join(import.meta.dirname, '../../bin/k8s-descompuesto.cjs');
@@ -21,28 +22,29 @@ describe.each(sizes)('$width×$height', ({ width, height, languages }) => {
   test.each(languages)(
     'a lesson can be opened, used and left, in %s',
     async (language) => {
-      const { home, keys, lesson, time } = textFor(language);
+      const { home, keys, learning, lesson, prompt, time } = textFor(language);
       const state = mkdtempSync(join(tmpdir(), 'k8sd-size-'));
       const env = { XDG_CACHE_HOME: state, XDG_STATE_HOME: state };
       const app = openTerminal(process.execPath, [bin, '--lang', language], { width, height, env });
       person = app;
-      await app.sees(home.startHere, 30_000);
+      await app.sees(home.sentence.slice(0, 20), 30_000);
       app.press('enter');
       await app.sees(lesson.step(1, 6), 60_000);
-      app.press('f7');
-      // Include the prompt, because the lesson's text has the same words.
-      await app.sees('laptop:~$ kubectl get nodes');
       app.press('enter');
-      await app.sees(/node-3 +Ready +<none>/, 30_000);
-      await app.escape();
-      await app.sees(` n ${keys.nextStep}`);
-      app.press('t');
+      // Include the prompt, because the lesson's text has the same words.
+      await app.sees('laptop:~$ kubectl get deployment web');
+      app.press('enter');
+      await app.sees(/web +0\/0/, 30_000);
+      await app.sees(`${prompt.enter} ▸ `);
+      app.enters(nameOf('timeline', language));
       await app.sees(time.title);
-      app.press('q', 'm');
+      app.press('q');
+      app.enters(nameOf('map', language));
       await app.sees(keys.map);
-      app.press('q', 'q');
-      await app.sees(home.lessons);
-      app.press('q', 'q');
+      app.press('q');
+      app.enters(nameOf('lessons', language));
+      await app.sees(learning.forYou);
+      app.press('q', 'q', 'q');
       expect(await app.ended()).toMatchObject({ status: 0, restored: true });
     },
     180_000,

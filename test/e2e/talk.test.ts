@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { openProgram } from './terminal.ts';
+import { digitOf, openProgram } from './terminal.ts';
 
 /** Long timeout: a cluster boots for each lesson while other tests run. */
 const timeoutMs = 120_000;
@@ -25,32 +25,34 @@ test('a talk of three lessons has one clock and survives an improvised answer an
 
   // The audience votes for a wrong answer.
   stage.type(' ');
-  await stage.sees('$ kubectl apply -f web.yaml', timeoutMs);
+  await stage.sees('~$ kubectl apply -f web.yaml', timeoutMs);
   stage.type(' ');
   await stage.sees('deployment.apps/web created', timeoutMs);
-  await stage.sees('0:01:36.0 paused', timeoutMs);
+  await stage.sees(/created[\s\S]*laptop:~\$ *\n/);
   stage.type(' ');
-  await stage.sees('What does the room say?');
-  await notes.sees('Answer: 1, none', timeoutMs);
-  stage.type('2');
-  await stage.sees('2  three ◂ the room');
+  const question = await stage.sees('What does the room say?');
+  const [right, wrong] = [digitOf(question, 'none'), digitOf(question, 'three *\n')];
+  await notes.sees(`Answer: ${right}, none`, timeoutMs);
+  stage.type(wrong);
+  await stage.sees(`${wrong}  three ◂ the room`);
   stage.type(' ');
-  await stage.sees(/✓ 1 {2}none[\s\S]*✗ 2 {2}three[\s\S]*The room said 2\./);
+  const verdict = await stage.sees(`The room said ${wrong}.`);
+  expect(verdict).toContain(`✓ ${right}  none`);
+  expect(verdict).toContain(`✗ ${wrong}  three`);
 
   // Continue with the next lesson.
   stage.press('end');
-  await stage.sees(/step 3 of 6 +■/, timeoutMs);
+  await stage.sees(/step 3 of 6 *\n/, timeoutMs);
   stage.press('end');
-  await stage.sees(/step 5 of 6 +■/, timeoutMs);
+  await stage.sees(/step 5 of 6 *\n/, timeoutMs);
   stage.press('end');
   await stage.sees('client wants to talk to web', timeoutMs);
   await notes.sees('$ kubectl get pods -o wide', timeoutMs);
   stage.type(' ');
-  await stage.sees('$ kubectl get pods -o wide', timeoutMs);
+  await stage.sees('~$ kubectl get pods -o wide', timeoutMs);
   stage.type(' ');
   await stage.sees('NOMINATED NODE', timeoutMs);
-  const standing = /■ 0:01:36\.\d paused/;
-  const before = standing.exec(await stage.sees(standing, timeoutMs))?.[0] ?? 'no clock';
+  const before = await stage.sees(/Service.*\n.* web /);
 
   // Somebody asks: "What if you delete it? And without etcd?"
   stage.type('u');
@@ -71,8 +73,8 @@ test('a talk of three lessons has one clock and survives an improvised answer an
   await stage.sees('kubectl get pods -w', timeoutMs);
   stage.press('f9');
   await stage.sees('as they were before the question', timeoutMs);
-  await stage.sees(before);
-  expect(stage.screen()).not.toContain('fault inject');
+  // Only the message in the last row is new.
+  await stage.sees(before.slice(0, before.trimEnd().lastIndexOf('\n')));
 
   // The process is killed.
   const asked = talkSeconds(await notes.sees(/\d:\d\d all/, timeoutMs));
@@ -81,19 +83,16 @@ test('a talk of three lessons has one clock and survives an improvised answer an
   stage = open(home, ...talk);
   await stage.sees('Your talk was interrupted', timeoutMs);
   stage.type('\r');
-  await stage.sees('client wants to talk to web', timeoutMs);
-  await stage.sees('RESTARTS   AGE');
-  // Opening the saved cluster takes a few simulated milliseconds.
-  await stage.sees(standing);
+  await stage.sees(/Nobody answers.*step 1 of 5[\s\S]*RESTARTS {3}AGE/, timeoutMs);
   await notes.sees('q leaves', timeoutMs);
   expect(talkSeconds(notes.screen())).toBeGreaterThan(asked);
 
   // The Service still exists, and the presentation continues.
   stage.type(' ');
-  await stage.sees('wget', timeoutMs);
+  await stage.sees('~$ kubectl exec client -- wget', timeoutMs);
   stage.type(' ');
   await stage.sees('Connection refused', timeoutMs);
-  for (const step of [/step 4 of 5 +■/, /step 1 of 6 +■/, /step 4 of 6 +■/]) {
+  for (const step of [/step 4 of 5 *\n/, /step 1 of 6 *\n/, /step 4 of 6 *\n/]) {
     stage.press('end');
     await stage.sees(step, timeoutMs);
   }
@@ -101,7 +100,7 @@ test('a talk of three lessons has one clock and survives an improvised answer an
   stage.type('  ');
   await stage.sees('deployment.apps/web scaled', timeoutMs);
   stage.type(' ');
-  await stage.sees('● met', timeoutMs);
+  await stage.sees('✓ Three pods', timeoutMs);
 
   stage.press('ctrl+q');
   await stage.sees('The same key again ends the talk');

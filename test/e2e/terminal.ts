@@ -30,6 +30,12 @@ export interface TerminalUser {
   readonly pid: number;
   type(text: string): void;
   press(...names: string[]): void;
+  /** Types a line and presses Enter. */
+  enters(line: string): void;
+  /** Clicks on the first place where the screen has this text. */
+  clicks(text: string): void;
+  /** Whether the program gets the mouse, instead of the terminal. */
+  readonly hasMouse: boolean;
   /** Presses Esc and waits until it can no longer be the start of an escape sequence. */
   escape(): Promise<void>;
   resize(width: number, height: number): Promise<void>;
@@ -52,6 +58,13 @@ export function openProgram(home: string, size: { width: number; height: number 
   const person = openTerminal(process.execPath, [bin, ...args], { ...size, env });
   onTestFinished(() => person.stop());
   return person;
+}
+
+/** @param option  a pattern for its beginning. @returns the digit of an option, because options are shuffled */
+export function digitOf(screen: string, option: string): string {
+  const digit = new RegExp(`(\\d)(?: {2}|\\. )${option}`).exec(screen)?.[1];
+  if (digit === undefined) throw new Error(`no option ${option} in:\n${screen}`);
+  return digit;
 }
 
 /** A frame arrives without longer pauses than this. */
@@ -101,7 +114,17 @@ export function openTerminal(
     get hasEnded() {
       return status !== undefined;
     },
+    get hasMouse() {
+      return terminal.modes.mouseTrackingMode !== 'none';
+    },
     type: (text) => child.write(text),
+    enters: (line) => child.write(`${line}\r`),
+    clicks(text) {
+      const rows = screenText(terminal).split('\n');
+      const row = rows.findIndex((each) => each.includes(text));
+      const cell = `0;${(rows[row]?.indexOf(text) ?? 0) + 1};${row + 1}`;
+      child.write(`\x1b[<${cell}M\x1b[<${cell}m`);
+    },
     press: (...names) => {
       for (const name of names) child.write(keys[name] ?? name);
     },
@@ -134,8 +157,9 @@ export function openTerminal(
         () => `still running:\n${screenText(terminal)}`,
       );
       const isRestored = () => {
-        const { bracketedPasteMode, wraparoundMode } = terminal.modes;
-        return terminal.buffer.active.type === 'normal' && !bracketedPasteMode && wraparoundMode && !cursorHidden;
+        const { bracketedPasteMode, mouseTrackingMode, wraparoundMode } = terminal.modes;
+        const hasUsualModes = !bracketedPasteMode && mouseTrackingMode === 'none' && wraparoundMode;
+        return terminal.buffer.active.type === 'normal' && hasUsualModes && !cursorHidden;
       };
       // The exit event may arrive before the last output.
       await until(isRestored, 1_000, () => '').catch(() => undefined);

@@ -27,30 +27,28 @@ function learn(lesson: string, ...flags: string[]): TerminalUser {
 
 test('the map does not reveal the cause until the learner has answered', async () => {
   const app = learn('static-pod-typo');
-  // The first screen says that all is well, until the lesson has covered it whole.
-  await app.sees(/step 1 of 5(?![\s\S]*A living cluster)/, 30_000);
-  expect(app.screen()).not.toMatch(/✗ down|all well/);
-  await app.escape();
-  app.press('f6');
+  await app.sees('step 1 of 5', 30_000);
+  expect(app.screen()).not.toMatch(/down|all well/);
+  app.enters('map');
+  expect(await app.sees('scheduler')).not.toMatch(/cp-1 down|all well/);
+  app.press('q', 'f6');
   await app.sees('step 2 of 5');
-  await app.escape();
-  app.press('2');
-  await app.sees('scheduler ✗ down', 10_000);
+  app.enters('2');
+  app.enters('map');
+  await app.sees('✗ cp-1 down', 10_000);
 }, 60_000);
 
-test('a weak fix solves the lesson, and the last page says what is wrong with it', async () => {
+test('a fix that grants too much keeps the goal open, and the screen says what is wrong with it', async () => {
   const app = learn('rbac-forbidden', '--lang', 'es');
   await app.sees('paso 1 de 5', 30_000);
   for (const step of [2, 3, 4]) {
-    await app.escape();
-    app.type(step === 2 ? 'n' : '2n');
+    if (step > 2) app.enters('2');
+    app.enters('siguiente');
     await app.sees(`paso ${step} de 5`);
   }
-  await app.sees('todavía no: robot no puede', 15_000);
-  app.press('enter');
-  app.type('kubectl create rolebinding views -n shop --clusterrole=view --serviceaccount=shop:robot');
-  app.press('enter');
-  await app.sees('Una cosa más', 30_000);
-  app.press('f6');
-  await app.sees(/Una cosa más\s.*\n.*El robot vuelve a contar/, 10_000);
+  await app.sees('Ahora: Está prohibido', 15_000);
+  app.enters('kubectl create rolebinding views -n shop --clusterrole=view --serviceaccount=shop:robot');
+  await app.sees(/○ [\s\S]*✗ El robot vuelve a contar/, 30_000);
+  app.enters('deshacer');
+  await app.sees(/^(?![\s\S]*El robot vuelve a contar)/, 30_000);
 }, 90_000);
