@@ -29,7 +29,7 @@ export function createLessonTeller(session: Session): () => void {
     said.add('cure');
     run
       .cure(session.state.language)
-      .then((cure) => cure && said.has('cure') && shell.tell(cureNote(cure)))
+      .then((cure) => cure && said.has('cure') && shell.tell(cureNote(cure, text)))
       .catch(session.options.onBug);
   };
 }

@@ -1,4 +1,5 @@
 /** What the tutor says between the lines of the shell: hints, replies to answers, remarks. Every view prints the same notes. */
+import type { Cure } from '../lessons/cure.ts';
 import { neutralise } from './line.ts';
 import type { Note } from './shell/scrollback.ts';
 import type { QuestionView, VerdictView } from './task-view.ts';
@@ -40,8 +41,13 @@ export function solutionNote(commands: readonly string[], { learning }: Text): N
 }
 
 /** The command that failed before, with what it prints now. */
-export function cureNote({ command, output }: { readonly command: string; readonly output: string }): Note {
-  return { key: 'cure', tone: 'right', markdown: '', output: `$ ${command}\n${output}`.trimEnd().split('\n') };
+export function cureNote({ command, output }: Cure, { lesson }: Text): Note {
+  return {
+    key: 'cure',
+    tone: 'right',
+    markdown: `**${lesson.afterFix}** ${quoted(`$ ${command}`)}`,
+    output: output.trimEnd().split('\n'),
+  };
 }
 
 /** @returns Markdown that shows exactly this text */

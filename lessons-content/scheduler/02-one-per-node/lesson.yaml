@@ -33,6 +33,7 @@ goals:
     object: { target: deployment/web, path: status.updatedReplicas, equals: "3" }
     and:
       - { object: { target: deployment/web, path: status.replicas, equals: "3" } }
+      - { object: { target: deployment/web, path: "spec.template.spec.containers[0].image", equals: "nginx:1.28" } }
     stableFor: 3s
   ready: { podsReady: { namespace: default, selector: app=web, count: 3, owned: true }, stableFor: 3s }
 hints:

@@ -121,9 +121,10 @@ function whyStay(lesson: LessonView, how: string, { learning: { ask } }: Text): 
   return hasOpenTask(lesson) && !needsOnlyTime(lesson) ? ask.skipTask(how) : '';
 }
 
-/** @returns the undone command and its most important reverted change */
+/** @returns the undone command and its most important reverted change, if that is short */
 function describeUndone({ line, changes }: UndoneCommand, text: Text): string {
-  return `${text.learning.undone(clip(line, longestQuote))} ${changes.slice(0, 1).map(describeChange).join()}`.trim();
+  const change = changes.slice(0, 1).map(describeChange).join();
+  return `${text.learning.undone(clip(line, longestQuote))}${change === '' || change.length > longestQuote ? '' : ` (${change})`}`;
 }
 
 /** @returns for example `deployment default/web spec.replicas 0 → 3` */

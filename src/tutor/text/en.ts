@@ -57,6 +57,7 @@ export const en = {
     noGoal: 'This lesson has no goal to meet.',
     goalMet: 'Goal met',
     solved: 'Solved',
+    afterFix: 'After your fix:',
     complete: 'Lesson complete',
     hint: 'Hint',
     hintPause: (seconds: number) => `The next hint comes in ${seconds} s, or after your next command.`,

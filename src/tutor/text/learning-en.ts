@@ -34,7 +34,7 @@ export const learningEnglish = {
       `Later pages need ${what}, which the command of this page creates. \`${how}\` again goes on without it.`,
     skipTask: (how: string) => `The task is still open. \`${how}\` again goes on without it.`,
   },
-  undone: (line: string) => `Undone: ${line}.`,
+  undone: (line: string) => `Undone: ${line}`,
   nothingToUndo: 'You have changed nothing yet that could be undone.',
   arrangements: {
     start: 'Lessons',

@@ -32,7 +32,7 @@ export const learningSpanish: typeof learningEnglish = {
       `Las páginas siguientes necesitan ${what}, que se crea con el comando de esta. Repite \`${how}\` para seguir sin eso.`,
     skipTask: (how) => `La tarea sigue pendiente. Repite \`${how}\` para seguir sin ella.`,
   },
-  undone: (line) => `Deshecho: ${line}.`,
+  undone: (line) => `Deshecho: ${line}`,
   nothingToUndo: 'Todavía no has cambiado nada que se pueda deshacer.',
   arrangements: {
     start: 'Lecciones',

@@ -56,6 +56,12 @@ export function outputOf(scrollback: Scrollback, width: number, height: number, 
   return { rows: rows.slice(Math.max(0, end - height), end), offset, column, cutCells };
 }
 
+/** Whether the output of a command needs more than `height` rows. */
+export function isLongerThan(output: string, width: number, height: number): boolean {
+  const lines = output.trimEnd().split('\n', height + 1);
+  return output !== '' && lines.flatMap((line) => rowsOf(line.slice(0, width * (height + 1)), width)).length > height;
+}
+
 /** The laptop's whole prompt stands below; in the output it would only push the command into a second row. */
 function withShortPrompt(line: string, theme: Theme): string {
   return line.startsWith(laptopPrompt) ? theme.paint('bold', `$ ${line.slice(laptopPrompt.length)}`) : line;

@@ -12,7 +12,7 @@ import { isTyping, type Scene } from '../scene.ts';
 import type { Style } from '../theme.ts';
 import { geometryOf } from './geometry.ts';
 import { workHeader } from './header.ts';
-import { type Output, outputOf, promptRows } from './output.ts';
+import { isLongerThan, type Output, outputOf, promptRows } from './output.ts';
 import { pinnedRows, successOf } from './pinned.ts';
 import { stepTextOf } from './step-text.ts';
 
@@ -59,11 +59,7 @@ export function workPanes(scene: Scene): WorkPanes {
     ? outputOf(terminal.scrollback, mainWidth, height - menu.length, theme, state.find.filters.shell)
     : { rows: [], offset: 0, column: 0, cutCells: 0 };
   const output = [
-    upperRule(
-      scene,
-      scroll.offset > 0 ? 0 : (terminal?.lastOutput?.trimEnd().split('\n').length ?? 0) - height,
-      mainWidth,
-    ),
+    upperRule(scene, scroll.offset === 0 && isLongerThan(terminal?.lastOutput ?? '', mainWidth, height), mainWidth),
     ...toHeight(rows, height - menu.length),
     ...menu,
   ];
@@ -134,9 +130,9 @@ function topRows(scene: Scene, width: number): readonly Row[] {
 }
 
 /** Says that the output begins further up, or names the new terms that the page has no room to explain. */
-function upperRule(scene: Scene, linesAbove: number, width: number): Row {
+function upperRule(scene: Scene, beginsAbove: boolean, width: number): Row {
   const { screen, state, text } = scene;
-  if (linesAbove > 0) return rule(text.shell.above, 'border', scene, width, { kind: 'key', name: 'pageup' });
+  if (beginsAbove) return rule(text.shell.above, 'border', scene, width, { kind: 'key', name: 'pageup' });
   const terms = screen === 'lesson' ? stepTextOf(scene).unexplained : [];
   const label =
     terms.length === 0 ? '' : text.glossary.newWords(terms.join(', '), `${nameOf('word', state.language)} ${terms[0]}`);
