@@ -25,7 +25,7 @@ const probe = `
     observer.observe(document, { childList: true, subtree: true });
     look();
   });
-  window.firstScreen = sees('For you now');
+  window.firstScreen = sees('learn it by fixing it');
   window.lessonText = sees('A fresh cluster is coming up');
   window.lesson = sees('step 1 of');`;
 const lessonLink = '#lesson=first-look&lang=en';

@@ -29,6 +29,8 @@ export function lessonPreview(id: string, options: FirstFrame, width: number, he
     state: { ...createState(language), width, height },
   });
   const rows = markdownRows(markdown, textWidth, theme).map((row) => ` ${row.text}`);
-  const lines = [` ${theme.paint('heading', texts[language].title)}`, ...(isWide ? [''] : []), ...rows];
+  const { subject, title } = texts[language];
+  const header = ` ${theme.paint('heading', title)}${subject === '' ? '' : theme.paint('dim', ` · ${subject}`)}`;
+  const lines = [header, ...(isWide ? [''] : []), ...rows];
   return [...block(lines, width, height - footer.length), ...footer];
 }

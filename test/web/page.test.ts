@@ -16,16 +16,26 @@ const folder = () => mkdtempSync(join(tmpdir(), 'k8sd-page-'));
 const run = (args: string[], home = folder()) =>
   execFileSync(process.execPath, [bin, ...args], { encoding: 'utf8', env: { ...process.env, XDG_STATE_HOME: home } });
 
-/** Skips to the task of `first-look`; a question takes two presses. */
+const welcome = 'learn it by fixing it';
+
+/** Skips to the task of `first-look` with the key that the releases have; a question takes two presses. */
 async function toTask(learner: Visitor): Promise<void> {
-  for (let now = await learner.screen(); !now.includes('step 4 of 6'); now = await learner.screen()) {
+  for (let step = Number(/step (\d)/.exec(await learner.screen())?.[1]); step < 4; step++) {
+    if (step > 1) await learner.press('F6');
     await learner.press('F6');
-    await expect
-      .poll(async () => stepAndFooter(await learner.screen()), { timeout: 60_000 })
-      .not.toBe(stepAndFooter(now));
+    await learner.sees(`step ${step + 1} of 6`);
   }
 }
-const stepAndFooter = (screen: string) => `${/step \d/.exec(screen)} ${screen.includes(' ▲ ')}`;
+
+/** @param use  a call of the page's store of files */
+const inStorage = (learner: Visitor, use: string) =>
+  learner.page.evaluate(`new Promise((resolve) => {
+      indexedDB.open('k8s-descompuesto').onsuccess = ({ target }) => {
+        const transaction = target.result.transaction('files', 'readwrite');
+        const request = transaction.objectStore('files').${use};
+        transaction.oncomplete = () => resolve(request.result);
+      };
+    })`);
 
 /** A plain static server. */
 async function serveFiles(read: (path: string) => string | Buffer) {
@@ -49,7 +59,7 @@ async function serveFiles(read: (path: string) => string | Buffer) {
 
 inBrowser('a lesson is solved with keys, survives a reload, and its progress goes to the terminal', async () => {
   const learner = await visit(await serveWeb());
-  await learner.sees('For you now');
+  await learner.sees(welcome);
   await learner.press('Enter');
   await learner.sees('step 1 of 6');
   await learner.page.keyboard.type('kubectl get deploym');
@@ -65,11 +75,12 @@ inBrowser('a lesson is solved with keys, survives a reload, and its progress goe
   await learner.sees('step 2 of 6');
   await expect.poll(() => learner.page.url()).toContain('#lesson=first-look');
   // The cluster is saved once the tutor has time for it.
-  await learner.page.waitForTimeout(3_000);
+  const saved = async () => JSON.stringify(await inStorage(learner, "get('/browser/lessons/first-look.json')"));
+  await expect.poll(saved, { timeout: 120_000, interval: 1_000 }).toMatch(/stepIndex\W+1/);
   await learner.page.reload();
   await learner.sees('step 2 of 6');
   await learner.enters('kubectl get configmap before-reload -o name');
-  await learner.sees('│ configmap/before-reload ');
+  await learner.sees(/^[^$]* configmap\/before-reload *$/m);
 
   await toTask(learner);
   await learner.enters('kubectl edit deployment web');
@@ -77,7 +88,7 @@ inBrowser('a lesson is solved with keys, survives a reload, and its progress goe
   await editor.fill((await editor.inputValue()).replace('replicas: 0', 'replicas: 3'));
   await learner.page.getByRole('button', { name: 'Save' }).click();
   await learner.sees('deployment.apps/web edited');
-  await learner.sees('● met');
+  await learner.sees('✓ Solved');
 
   const downloading = learner.page.waitForEvent('download');
   await learner.chooses('Export progress');
@@ -88,26 +99,59 @@ inBrowser('a lesson is solved with taps on a phone', async () => {
   const learner = await visit(await serveWeb(), { ...phone, locale: 'es-MX' });
   const enter = () => learner.page.getByRole('button', { name: '⏎' }).tap();
   await learner.sees('Menú');
-  await learner.taps('empieza aquí');
+  await learner.taps('Enter ▸ ');
   await learner.taps('$ kubectl get deployment web');
-  await learner.sees('~$ kubectl get');
-  await enter();
   await learner.sees('0/0');
-  await learner.taps('F6 ');
-  await learner.sees('2/6 No hay');
-  await learner.taps('nadie está pidiendo');
-  await learner.sees('✓ 2');
-  await learner.page.getByRole('button', { name: 'F6' }).tap();
-  await learner.sees('3/6 No hay');
-  await learner.taps('aparecen tres pods');
-  await learner.taps('→ para seguir');
-  await learner.sees('4/6 No hay');
-  await learner.taps('$ kubectl scale');
+  await learner.taps('Enter ▸ paso siguiente');
+  await learner.sees('2/6');
+  await learner.taps('nadie pidió');
+  await learner.sees(/✓ \d {2}nadie pidió/);
+  await enter();
+  await learner.sees('3/6');
+  await learner.taps('tres pods');
+  await learner.taps('Enter ▸ paso siguiente');
+  await learner.sees('4/6');
+  await learner.taps('pista');
+  await learner.sees('Pista:');
+  await enter();
   await learner.sees('~$ kubectl scale');
   await enter();
   await learner.sees('deployment.apps/web scaled');
-  await learner.taps('1 Lección');
-  await learner.sees('● cumplido');
+  await learner.sees('✓ Resuelto');
+  await learner.taps('mapa');
+  await learner.sees('node-3');
+  await learner.page.getByRole('button', { name: 'Esc' }).tap();
+  await learner.sees('✓ Resuelto');
+});
+
+inBrowser('on a phone, a swipe scrolls the output, and the key bar edits the line', async () => {
+  const learner = await visit(`${await serveWeb()}#lesson=first-look`, phone);
+  const tapKey = (name: string) => learner.page.getByRole('button', { name, exact: true }).tap();
+  await learner.sees('1/6');
+  await learner.enters('seq 1000 1100');
+  await learner.sees('1100');
+  const touch = await learner.page.context().newCDPSession(learner.page);
+  await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: 200, y: 300 }] });
+  for (const y of [350, 400, 450])
+    await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: 200, y }] });
+  await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  expect(await learner.sees('lines up')).not.toContain('1100');
+  // The browser takes a tap soon after a swipe for the end of that gesture.
+  await learner.page.waitForTimeout(1_500);
+  await tapKey('↑');
+  await learner.sees('~$ seq 1000 1100');
+  await tapKey('^C');
+  await learner.page.keyboard.type('hin');
+  await tapKey('Tab');
+  await tapKey('⏎');
+  await learner.sees('Hint:');
+});
+
+inBrowser('a link shows the first step while its cluster starts', async () => {
+  const learner = await visit(await serveWeb(), phone);
+  await learner.page.context().route(/page-tutor.*\.js/, () => {});
+  await learner.page.goto(`${learner.page.url().split('#')[0]}?again#lesson=first-look`);
+  expect(await learner.sees('A fresh cluster is coming up')).toContain('broken on purpose');
 });
 
 inBrowser('the files of --out work in a folder of any static server, and offline after the first visit', async () => {
@@ -115,7 +159,7 @@ inBrowser('the files of --out work in a folder of any static server, and offline
   run(['web', '--out', join(out, 'course')]);
   const { address, stop } = await serveFiles((path) => readFileSync(join(out, path)));
   const learner = await visit(`${address}course/`, { serviceWorkers: 'allow' });
-  await learner.sees('For you now');
+  await learner.sees(welcome);
   await learner.page.evaluate('navigator.serviceWorker.ready.then(() => {})');
   stop();
   await learner.page.goto('about:blank');
@@ -159,7 +203,7 @@ inBrowser('a bad link or import gets one sentence, and the tutor goes on', async
   await learner.sees('neither exported progress nor a saved moment');
   await close();
   await imports('{"version":1,"lessons":{"first-look":{"step":0,"done":true,"unaided":[1]}}}');
-  await learner.sees(/ 1\/1\d\d /);
+  await learner.sees('Enter ▸ continue: ');
   await learner.page.goto(`${address}#moment=k8sd3.00000000.AAAA`);
   await learner.sees('This moment is damaged');
 });
@@ -167,21 +211,13 @@ inBrowser('a bad link or import gets one sentence, and the tutor goes on', async
 inBrowser('a last cluster that is damaged is set aside, not overwritten', async () => {
   const address = await serveWeb();
   const learner = await visit(address);
-  await learner.sees('Sandbox');
-  const inStorage = (use: string) =>
-    learner.page.evaluate(`new Promise((resolve) => {
-      indexedDB.open('k8s-descompuesto').onsuccess = ({ target }) => {
-        const transaction = target.result.transaction('files', 'readwrite');
-        const request = transaction.objectStore('files').${use};
-        transaction.oncomplete = () => resolve(request.result);
-      };
-    })`);
+  await learner.sees(welcome);
   const path = '/browser/sandbox/last-cluster.k8sd';
   const file = { text: '{"format":"k8s-descompuesto-session","version":2,"seed":1,"spec":null}', changedAtMs: 1 };
-  await inStorage(`put(${JSON.stringify(file)}, '${path}')`);
+  await inStorage(learner, `put(${JSON.stringify(file)}, '${path}')`);
   await learner.page.goto(`${address}?again#saved=last-cluster`);
   await learner.sees('is kept as last-cluster.k8sd.damaged-1. Wrong: spec.');
-  await expect.poll(() => inStorage(`get('${path}.damaged-1')`)).toEqual(file);
+  await expect.poll(() => inStorage(learner, `get('${path}.damaged-1')`)).toEqual(file);
 });
 
 inBrowser('an embedded lesson tells its course page when it is opened and solved, and cannot be left', async () => {
@@ -199,9 +235,7 @@ inBrowser('an embedded lesson tells its course page when it is opened and solved
   await expect
     .poll(() => page.evaluate('heard'), { timeout: 120_000 })
     .toEqual(['opened', 'solved'].map((type) => ({ source: 'k8s-descompuesto', type, lesson: 'first-look' })));
-  await learner.press('Escape');
-  await learner.sees('type in the shell');
-  await learner.press('q');
+  await learner.enters('lessons');
   await learner.sees('This page has only this lesson.');
 });
 
@@ -212,9 +246,10 @@ inBrowser('a screen reader gets plain sentences in a live region', async () => {
   await learner.press('Enter');
   await learner.sees('Nobody home, step 1 of 6.');
   await learner.enters('kubectl get deployment web');
-  await learner.enters(':next');
+  await learner.sees('Enter: next step');
+  await learner.enters('');
   await learner.sees('step 2 of 6.');
-  expect(await learner.page.getByRole('log').textContent()).toMatch(/0\/0[\s\S]*2\. nobody is asking for pods/);
+  expect(await learner.page.getByRole('log').textContent()).toMatch(/0\/0[\s\S]*\d\. nobody asked for pods/);
 });
 
 const played = [
@@ -232,10 +267,9 @@ for (const [lesson, language] of played.filter(
     `${lesson} can be finished in the page with only what the screen shows`,
     async () => {
       const address = `${await serveWeb()}#lesson=${lesson}&lang=${language}`;
-      const learner = await visit(address, { viewport: { width: 1400, height: 1500 } });
+      const learner = await visit(address);
       await learner.sees(/(step|paso) 1 /);
-      const type = (text: string) => learner.page.keyboard.type(text);
-      await playByScreen({ screen: learner.screen, press: learner.press, type, reactionMs: 400 }, language);
+      await playByScreen({ ...learner, reactionMs: 400 }, language);
     },
     400_000,
   );

@@ -3,7 +3,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { openProgram } from '../e2e/terminal.ts';
+import { digitOf, openProgram } from '../e2e/terminal.ts';
 import { inBrowser, phone, sharedBrowser } from './browser.ts';
 
 const visit = sharedBrowser();
@@ -27,28 +27,28 @@ inBrowser(
     const address = /http:\S+/.exec(invitation)![0];
     const [first, second] = [await visit(address), await visit(address, phone)];
     await speaker.sees('2 in the room', slowMs);
-    await Promise.all([first.sees('Nobody home step 1 of 6'), second.sees('1/6 Nobody home')]);
+    await Promise.all([first.sees(/Nobody home.*step 1 of 6/), second.sees(/Nobody home.*1\/6/)]);
 
     await toStep('step 2 of 6');
     // The commands of the first step ran for them.
-    expect(await first.sees('Nobody home step 2 of 6')).toContain('0/0');
-    await first.press('2');
-    await second.taps('the nodes are in trouble');
-    await speaker.sees(/take no pods[^█]*█+ 1 [^█]*asking for pods[^█]*█+ 1 [^█]*░+ 0/, slowMs);
+    expect(await first.sees(/Nobody home.*step 2 of 6/)).toContain('0/0');
+    await first.enters(digitOf(await first.screen(), 'nobody asked'));
+    await second.taps('the machines are down');
+    for (const bar of [/are down *\n.*█ 1/, /asked for pods *\n.*█ 1/, /is missing *\n.*░ 0/])
+      await speaker.sees(bar, slowMs);
 
-    await second.page.getByRole('button', { name: '←' }).tap();
+    await second.taps('back');
     await second.sees('Speaker: step 2 of 6');
     await toStep('step 4 of 6');
-    await first.sees('Nobody home step 4 of 6');
+    await first.sees(/Nobody home.*step 4 of 6/);
     await first.enters('kubectl scale deployment web --replicas=3');
     await notes.sees('1 of 2 in the room have solved this step', slowMs);
-    expect(await second.sees('Speaker: step 4 of 6')).toContain('1/6 Nobody home');
+    expect(await second.sees('Speaker: step 4 of 6')).toMatch(/Nobody home.*1\/6/);
 
     await toStep('step 5 of 6');
     await second.sees('Speaker: step 5 of 6');
     await second.page.getByRole('button', { name: 'Catch up' }).tap();
-    await second.sees('5/6 Nobody home');
-    await second.taps('4 Shell');
+    await second.sees(/Nobody home.*5\/6/);
     await second.enters('kubectl get deployment web');
     await second.sees('3/3');
 
