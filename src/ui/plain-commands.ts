@@ -32,6 +32,8 @@ export function obeyLine(line: string, session: Session, view: PlainView): void 
   if (!shell) atHome(line.trim(), session, view);
   else if (line.startsWith(':')) afterColon(line, session, view);
   else shell.submit(line);
+  // The screen shows the speed in its first row.
+  if (shell && readWord(line.replace(/^:/, ''))?.word.command === 'speed') view.cluster.clock();
 }
 
 /** The commands that this view carries out in its own way. */
@@ -73,7 +75,9 @@ export function plainCommands(session: () => Session, { cluster, say }: PlainVie
 
 function atHome(line: string, session: Session, { news }: PlainView): void {
   const homeRow = numberedRows(session.scene())[Number(line) - 1];
-  news.forget();
+  // Whoever types something else hears again what can be typed.
+  if (homeRow === undefined && line !== 'b') news.forget();
+  else news.forget('action');
   if (homeRow !== undefined) session.move({ homeRow });
   session.give(homeRow === undefined ? (homeKeys.get(line) ?? 'list') : 'choose');
 }
@@ -102,10 +106,7 @@ function afterColon(line: string, session: Session, { cluster, news, say }: Plai
     marks: cluster.marks,
     xray: () => cluster.xray(argument),
     why: () => shell?.submit(`why ${argument}`),
-    speed() {
-      if (argument !== '') session.give('speed', ':speed', argument);
-      cluster.clock();
-    },
+    speed: () => argument !== '' && session.give('speed', ':speed', argument),
     rewind() {
       session.give('rewind');
       cluster.clock();

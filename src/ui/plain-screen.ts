@@ -47,12 +47,14 @@ export function statementsOn(scene: TutorScene): readonly [above: Statement[], p
   const place = `${state.language} ${screen} ${lesson?.id} ${lesson?.stepIndex}`;
   const statements = (kind: Statement['kind'], lines: readonly string[], scope = place) =>
     lines.map((line) => ({ kind, line, key: `${scope} ${line.replace(/\d+ s\b/g, '')}` }));
-  if (!terminal) return [statements('text', homeLines(scene)), []];
+  const words = plainTexts[state.language];
+  if (!terminal)
+    return [statements('text', [text.home.sentence, words.intro], ''), statements('action', choiceLines(scene))];
   const themed = { ...scene, theme: plainTheme };
   const action = pinnedRows(themed, unwrapped)
     .slice(-1)
     .map((row) => row.text.replace(' ▸ ', ': '));
-  const greeting = statements('text', [plainTexts[state.language].atPrompt], '');
+  const greeting = statements('text', [words.atPrompt], '');
   if (!lesson) {
     // Its changes are reported one by one.
     const cluster: Statement = {
@@ -95,7 +97,7 @@ export function numberedRows(scene: TutorScene): number[] {
   return homeChoices(scene).flatMap(({ kind }, row) => (kind === 'lesson' || kind === 'path' ? [row] : []));
 }
 
-function homeLines(scene: TutorScene): string[] {
+function choiceLines(scene: TutorScene): string[] {
   const { home, learning } = scene.text;
   const lines = homeChoices(scene).flatMap((choice) => {
     if (choice.kind === 'path')
@@ -105,8 +107,7 @@ function homeLines(scene: TutorScene): string[] {
     const facts = [subject, home.minutes(minutes), isNext ? home.startHere : learning.standing[standing]];
     return `${sentence(title)} ${sentence(facts.filter(Boolean).join(', '))}`;
   });
-  const { intro } = plainTexts[scene.state.language];
-  return [home.sentence, intro, ...lines.map((line, index) => `${index + 1}. ${line}`)];
+  return lines.map((line, index) => `${index + 1}. ${line}`);
 }
 
 function stepLines(lesson: LessonView, { text: { glossary, lesson: words } }: TutorScene): string[] {

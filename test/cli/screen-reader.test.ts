@@ -148,6 +148,7 @@ test('the commands after a colon do what they did in the releases', async () => 
     [':pause', /running at 20×/],
     [':speed 2', /running at 2×/],
     [':speed', /running at 2×/],
+    ['speed 3', /^It is .* running at 3×/],
     [':clock', /^It is /],
     ['sleep 20', /^/],
     [':rewind', /paused[\s\S]*Went back 10 s/],
@@ -163,11 +164,12 @@ test('the commands after a colon do what they did in the releases', async () => 
     [':home', /Press Enter/],
     ['s', /A cluster of your own[\s\S]*\d nodes, /],
     ['word taint', /^taint: /],
+    ['word', /^taint +\S.*\S$/m],
     [':home', /Press Enter/],
   ];
   for (const [line, answer] of answers) expect.soft(await enters(line), line).toMatch(answer);
   const all = /(\d+)\. All lessons/.exec(await enters('b'))?.[1] ?? '';
-  expect(await enters(all)).toMatch(/^100\. /m);
+  expect(await enters(all)).toMatch(/^1\. [\s\S]*\n100\. /);
   expect(await enters('2')).toContain('step 1 of');
   await enters(':home', 'q');
   expect(isOver()).toBe(true);
