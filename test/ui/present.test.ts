@@ -151,7 +151,9 @@ describe('a talk', () => {
   test('the back key turns back page by page, also into the step before', async () => {
     const talk = await give('en');
     talk.resize(60, 16);
-    await talk.goTo('step 6 of 6');
+    await talk.goTo('Then and now');
+    talk.press('left');
+    expect(talk.screen()).toContain('The model to keep');
     talk.press('left');
     expect(talk.screen()).toMatch(/step 5 of 6[\s\S]*normal\s+time/);
     talk.press('left');

@@ -314,8 +314,14 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
     back() {
       const play = atScript();
       if (!play) return;
-      const { page } = session.state.reading;
-      if (play.script.beats[play.beat]?.kind === 'text' && page > 0) return turnPage(page - 1);
+      const { lesson, reading } = session.state;
+      const isText = play.script.beats[play.beat]?.kind === 'text';
+      if (isText && reading.page > 0) return turnPage(reading.page - 1);
+      if (isText && lesson?.showsMore) {
+        session.run?.showMore(false);
+        session.refresh();
+        return turnPage(lastPage);
+      }
       const place = play.bookmarks[play.beat];
       if (play.beat === 0 || !place) return session.say(words().beginning);
       whenFree(() => {
