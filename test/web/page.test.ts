@@ -124,7 +124,7 @@ inBrowser('a lesson is solved with taps on a phone', async () => {
   await learner.sees('✓ Resuelto');
 });
 
-inBrowser('on a phone, a swipe scrolls the output, and the key bar edits the line', async () => {
+inBrowser('on a phone, a swipe scrolls the output, and the key bar edits the line and moves a wide table', async () => {
   const learner = await visit(`${await serveWeb()}#lesson=first-look`, phone);
   const tapKey = (name: string) => learner.page.getByRole('button', { name, exact: true }).tap();
   await learner.sees('1/6');
@@ -145,6 +145,11 @@ inBrowser('on a phone, a swipe scrolls the output, and the key bar edits the lin
   await tapKey('Tab');
   await tapKey('⏎');
   await learner.sees('Hint:');
+  await learner.enters('kubectl get nodes -o wide');
+  expect(await learner.sees('node-3')).not.toContain('INTERNAL-IP');
+  await tapKey('⇧→');
+  await tapKey('⇧→');
+  await learner.sees('INTERNAL-IP');
 });
 
 inBrowser('a link shows the first step while its cluster starts', async () => {

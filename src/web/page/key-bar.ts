@@ -16,6 +16,8 @@ const keys: readonly (readonly [label: string, sequence: string])[] = [
   ['↓', '\x1b[B'],
   ['→', '\x1b[C'],
   ['⏎', '\r'],
+  ['⇧←', '\x1b[1;2D'],
+  ['⇧→', '\x1b[1;2C'],
   ['^C', '\x03'],
   ['|', '|'],
   ['-', '-'],
