@@ -1,7 +1,9 @@
 /** Types, clicks and scrolls at random in the tutor. K8SD_MONKEY=100000 sets the number of keys. */
 import { expect, onTestFinished, test } from 'vitest';
+import { createWorld, NAMED_CLUSTERS } from '../../src/sim/world.ts';
 import { cells } from '../../src/tutor/line.ts';
 import { isAtPrompt } from '../../src/tutor/scene.ts';
+import type { TutorOpening } from '../../src/tutor/set-up.ts';
 import { createKeyReader } from '../../src/ui/input/keys.ts';
 import { bytesOf, createMonkey, createWanderer, type MonkeyAction } from './monkey.ts';
 import { openTutor } from './open-tutor.ts';
@@ -9,15 +11,24 @@ import { openTutor } from './open-tutor.ts';
 const presses = Number(process.env['K8SD_MONKEY'] ?? 1_000);
 const seed = Number(process.env['K8SD_MONKEY_SEED'] ?? 1);
 /** After this many keys, the test checks that Esc leads back to a prompt or a list, and `quit` or `q` quits from there. */
-const visitEvery = 500;
+const visitEvery = 200;
+/** Each time, the tutor starts at another place, because few random inputs leave a lesson. */
+const openings: readonly (() => TutorOpening)[] = [
+  () => ({ lessonId: 'first-look' }),
+  () => ({}),
+  () => ({ world: createWorld(NAMED_CLUSTERS.small, 1) }),
+  () => ({ lessonId: 'service-selector' }),
+  () => ({ exam: { certificate: 'CKA', tasks: 2 } }),
+];
 const politePresses = 20;
 /** Long timeout for a busy machine. */
 const timeoutMs = Math.max(900_000, 60 * presses);
 
 const name = `${presses} random inputs cause no crash and no broken frame, and the user can always quit`;
 test(name, { timeout: timeoutMs }, async () => {
-  const tutor = await openTutor(100);
-  onTestFinished(tutor.close);
+  const open = (visit: number) => openTutor(100, 'en', openings[(seed + visit) % openings.length]!());
+  let tutor = await open(0);
+  onTestFinished(() => tutor.close());
   const reader = createKeyReader();
   const type = (bytes: string, isAlone = true) => {
     tutor.input(reader.push(bytes));
@@ -28,7 +39,8 @@ test(name, { timeout: timeoutMs }, async () => {
   const monkey = createMonkey(seed);
   const actions: MonkeyAction[] = [];
   let size = { width: 80, height: 24 };
-  const story = () => JSON.stringify(actions.slice(-30));
+  const story = () =>
+    JSON.stringify(actions.slice(-30).map((action) => (action.kind === 'bytes' ? action.bytes : action)));
   const leave = async () => {
     size = { width: 100, height: 30 };
     tutor.resize(size.width, size.height);
@@ -41,8 +53,13 @@ test(name, { timeout: timeoutMs }, async () => {
       const scene = tutor.session.scene();
       if (scene.overlay === 'editor') type('\x18n');
       else if (press < 4) type('\x1b');
-      // Ctrl-C stops a command, and leaves a here-document.
-      else type(isAtPrompt(scene) ? (press % 2 === 0 ? '\x03' : 'quit\r') : 'q');
+      else if (!isAtPrompt(scene)) type('q');
+      else {
+        // Ctrl-C stops a command, and leaves a here-document.
+        type('\x03');
+        await tutor.settled();
+        type('quit\r');
+      }
       await breathe();
     }
   };
@@ -57,6 +74,8 @@ test(name, { timeout: timeoutMs }, async () => {
         tutor.resize(size.width, size.height);
       }
       if (press % 5 === 0) await breathe();
+      // A few inputs arrive while a cluster boots; most would otherwise be spent there.
+      while (press % 10 === 0 && tutor.session.scene().isLoading) await breathe();
       if (tutor.bug()) throw tutor.bug();
     } catch (error) {
       throw new Error(`seed ${seed}, press ${press}, after ${story()}`, { cause: error });
@@ -64,10 +83,18 @@ test(name, { timeout: timeoutMs }, async () => {
     if (press % 5 === 0) {
       const frame = tutor.frame();
       expect([press, frame.length]).toEqual([press, size.height]);
-      for (const line of frame) expect(cells(line)).toBeLessThanOrEqual(size.width);
+      expect(
+        frame.filter((line) => cells(line) > size.width),
+        `seed ${seed}, after ${story()}`,
+      ).toEqual([]);
       expect(frame.join('\n'), story()).not.toMatch(/undefined|NaN|\[object /);
     }
-    if (press % visitEvery === 0) await leave();
+    if (press % visitEvery === 0) {
+      await leave();
+      tutor.close();
+      if (press < presses) tutor = await open(press / visitEvery);
+      tutor.resize(size.width, size.height);
+    }
   }
 });
 
