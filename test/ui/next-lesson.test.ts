@@ -45,6 +45,6 @@ test('the first screen selects the most recent lesson, not the first', async () 
   // Terms are explained until the learner has solved a lesson that uses them.
   const newTerms = async (lessons: Progress['lessons']) =>
     (await open({ version: 1, lessons }).start('first-look'))?.view('en').newTerms;
-  expect(await newTerms({})).toContain('node');
+  expect(await newTerms({})).toContain('Deployment');
   expect(await newTerms({ 'first-look': { ...started, done: true } })).toEqual([]);
 }, 60_000);
