@@ -126,7 +126,8 @@ test('Ctrl-Z restores the terminal while suspended; SIGCONT redraws everything',
 
 test('on Windows, which cannot stop a process, Ctrl-Z does nothing', async () => {
   const windows = 'data:text/javascript,Object.defineProperty(process,%22platform%22,{value:%22win32%22})';
-  const app = open({}, { NODE_OPTIONS: `--import=${windows}` });
+  // Without Windows' TEMP, Node would write its cache into the working directory.
+  const app = open({}, { NODE_OPTIONS: `--import=${windows}`, NODE_DISABLE_COMPILE_CACHE: '1' });
   await app.sees(welcome);
   app.press('ctrl+z', 's');
   await app.sees('laptop:~$');
