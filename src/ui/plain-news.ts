@@ -44,7 +44,7 @@ export function createNews(): News {
       const keys = new Set([...known.map(({ key }) => key), ...unasked]);
       const isNew = ({ key }: Statement) => !keys.has(key);
       const all = [...above, ...pinned];
-      const noted = [...takenBack(scene), ...notes.splice(0).flatMap((note) => noteLines(note, scene))];
+      const noted = [...takenBack(scene), ...notes.splice(0).flatMap(noteLines)];
       const isWorthSaying = (each: Statement) => isNew(each) && each.kind !== 'picture' && each.kind !== 'detail';
       if (!isAsked && noted.length === 0 && !all.some(isWorthSaying)) return [];
       known = all;

@@ -32,8 +32,8 @@ export function spoken(markdown: string): string[] {
     .filter((line) => line !== '');
 }
 
-export function noteLines({ key, markdown, output = [] }: Note, { state }: TutorScene): string[] {
-  return [...(key === 'cure' ? [plainTexts[state.language].cure] : []), ...spoken(markdown), ...output];
+export function noteLines({ markdown, output = [] }: Note): string[] {
+  return [...spoken(markdown), ...output];
 }
 
 /** @returns the remarks that stand on the screen until their cause is gone, Markdown */

@@ -50,14 +50,14 @@ test('--out writes a page with the chosen lesson, and does not overwrite another
 test('--export md has the text, the output, the map, the solution and the debrief', async () => {
   const { stdout, status } = await run('learn first-look --export md');
   expect(status).toBe(0);
-  expect(stdout).toMatch(/^# Nobody home\n[\s\S]*● node-1[\s\S]*web +0\/0[\s\S]*- ✓ nobody is asking for pods/);
+  expect(stdout).toMatch(/^# Nobody home\n[\s\S]*● node-1[\s\S]*web +0\/0[\s\S]*- ✓ nobody asked for pods/);
   expect(stdout).toMatch(
     /~\$ kubectl scale deployment web --replicas=3\ndeployment.apps\/web scaled[\s\S]*● web-[\s\S]*The model to keep/,
   );
 });
 
 test('--export html needs no other file, and output stays text', async () => {
-  const { stdout } = await run('learn first-look --export html --lang es');
+  const { stdout } = await run('learn service-selector --export html --lang es');
   expect(stdout).toContain('<html lang="es">');
   expect(stdout).toContain('&#60;none&#62;');
   expect(stdout).not.toMatch(/<(script|link|img|none)/);
