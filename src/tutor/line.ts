@@ -25,7 +25,8 @@ export function cells(line: string): number {
 }
 
 function measure(line: string): number {
-  return narrowWidth(line) ?? stringWidth(line);
+  // Format characters take no cell, but the joiner of an emoji sequence must stay for that to be measured as one.
+  return narrowWidth(line) ?? stringWidth(line.replace(/(?!\u200d\p{Extended_Pictographic})\p{Cf}/gu, ''));
 }
 
 /** @returns `line` cut (with `…`) or padded to exactly `width` cells */
@@ -61,7 +62,7 @@ export function splitAt(line: string, width: number): [string, string] {
       }
     }
     const character = String.fromCodePoint(line.codePointAt(index) ?? 0);
-    const step = narrowWidth(character) ?? stringWidth(character);
+    const step = measure(character);
     if (filled + step > width) break;
     filled += step;
     index += character.length;

@@ -54,7 +54,6 @@ export function createTutor(options: TutorOptions, theme: Theme): Tutor {
   const handle = createInput(session, scene, () => device);
   const input = (inputs: readonly Input[]) => {
     for (const item of inputs) if (!typedAhead.holds(item)) handle(item);
-    device?.listenToMouse(session.state.hasMouse);
     draw(true);
   };
 
@@ -81,7 +80,8 @@ export function createTutor(options: TutorOptions, theme: Theme): Tutor {
         redraw(terminal.width, terminal.height);
       };
       listenForKeys(terminal, input);
-      terminal.listenToMouse(true);
+      terminal.listenToMouse(session.state.hasMouse);
+      session.actor.subscribe(({ context }) => terminal.listenToMouse(context.hasMouse));
       terminal.onResize(resize);
       terminal.onResume(resize);
       if (options.talk) present(options.talk).catch(options.onBug);

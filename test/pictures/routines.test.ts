@@ -140,7 +140,7 @@ test('healthy pods do not look well while a further condition keeps their goal o
   await run(web);
   const and: Predicate[] = [{ kind: 'exists', target: 'secret/key' }];
   const lesson = lessonWith([], { goals: { ready: { predicate: twoReady, and, stableForSeconds: 0 } } });
-  expect(await says(lesson)).toContain('Problem: Deployment web: needs a change');
+  expect(await says(lesson)).toContain('Problem: Deployment web: goal not met');
 });
 
 test('every entry is drawn when objects are gone and the control plane is down', async () => {

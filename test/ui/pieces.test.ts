@@ -217,3 +217,7 @@ test('a load balancer is not listed as a Kubernetes node', () => {
   const view = { name: 'ha', nodes, pods: [], services: 0 };
   expect(clusterRemark(view, textFor('en'))).toMatch(/^1 node ·/);
 });
+
+test('invisible format characters take no cell', () => {
+  expect(['e\u200b', 'e\u202e', 'e\u200d'].map(cells)).toEqual([1, 1, 1]);
+});

@@ -118,13 +118,13 @@ export function etcdBoxes(sight: Sight, unit?: string): [Box, ...Box[]] {
   const count = words.membersOf(following, members.length);
   const alarm = store?.alarms[0]?.alarm;
   const whole = isSecret
-    ? worstOf((goals.some(isUnmet) || leads.length > 0 || hasFile) && warning(words.needsChange))
+    ? worstOf((goals.some(isUnmet) || leads.length > 0 || hasFile) && warning(words.goalOpen))
     : worstOf(
         servers.length === 0 && broken(unit === undefined ? words.down : words.notStarted),
         !leader && broken(words.noLeader),
         alarm !== undefined && broken(alarm),
         goals.some(isUnmet) && warning(count),
-        hasFile && warning(words.needsChange),
+        hasFile && warning(words.goalOpen),
         good(members.length > 1 ? count : words.up),
       );
   const boxes = members.map(({ id, name }): Box => {

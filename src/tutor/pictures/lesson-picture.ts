@@ -93,7 +93,7 @@ export function pictureOf(world: World, lesson: Lesson, options: PictureOptions)
 function withTrouble({ words }: Sight, chain: Chain): Chain {
   if (hasTrouble(chain)) return chain;
   const subject = chain.find(({ id }) => id !== undefined) ?? chain[0];
-  return chain.map((each) => (each === subject ? { ...each, ...warning(words.needsChange), members: [] } : each));
+  return chain.map((each) => (each === subject ? { ...each, ...warning(words.goalOpen), members: [] } : each));
 }
 
 const programs: Partial<Record<Lesson['track'], string>> = {

@@ -43,10 +43,10 @@ export function nodeBox(sight: Sight, name: string): Box {
     answers.some(isUnmet) && broken(words.noAnswer),
     version.some(isUnmet) && warning(kubeletVersion),
     take(sight, 'room', isHere).some(isUnmet) && !isSecret && broken(words.diskFull),
-    take(sight, 'file', isHere).some(isUnmet) && !isSecret && warning(words.needsChange),
+    take(sight, 'file', isHere).some(isUnmet) && !isSecret && warning(words.goalOpen),
     take(sight, 'process', ({ process }) => process.startsWith(`${name}/`)).some(isUnmet) &&
       !isSecret &&
-      warning(words.needsChange),
+      warning(words.goalOpen),
   );
   if (!node) return box('', name, state.hosts.has(name) ? own : broken(words.missing));
   const dead = state.hosts.has(name) && ['containerd', 'kubelet'].find((each) => !processOf(state, `${name}/${each}`));

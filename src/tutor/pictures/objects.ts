@@ -63,7 +63,7 @@ export function objectBox(
   const state = worstOf(
     object.metadata.deletionTimestamp !== undefined && { health: 'warning', word: 'Terminating' },
     own.health === undefined ? statusOf(sight, object) : { health: own.health, word: own.word ?? '' },
-    goals.some(isUnmet) && { health: 'warning', word: mustGo ? words.stillThere : words.needsChange },
+    goals.some(isUnmet) && { health: 'warning', word: mustGo ? words.stillThere : words.goalOpen },
     goals.length > 0 && good(words.asWanted),
   );
   return box(shortKinds[kind] ?? kind, name, {

@@ -5,7 +5,7 @@ const english = {
   gone: 'gone',
   not: (condition: string) => `not ${condition}`,
   stillThere: 'still there',
-  needsChange: 'needs a change',
+  goalOpen: 'goal not met',
   asWanted: 'as wanted',
   // Requests
   answers: 'answers',
@@ -91,7 +91,7 @@ const spanish: Words = {
   gone: 'borrado',
   not: (condition) => `sin ${condition}`,
   stillThere: 'sigue ahí',
-  needsChange: 'necesita un cambio',
+  goalOpen: 'objetivo pendiente',
   asWanted: 'correcto',
   answers: 'responde',
   fails: 'falla',
