@@ -79,7 +79,11 @@ const tutor = setup({
   },
   guards: {
     isRepairedEarly: ({ context }) => context.lesson?.stepAfterRepair !== undefined,
-    needsOnlyTime: ({ context }) => isLastPage(context) && needsOnlyTime(context.lesson),
+    // The first command of a solution may meet the goals only for a while, so the others come before any wait.
+    needsOnlyTime: ({ context }) =>
+      isLastPage(context) &&
+      needsOnlyTime(context.lesson) &&
+      !(context.lesson?.solution.length && dueCommand(context) !== undefined),
     hasDueCommand: ({ context: state }) =>
       dueCommand(state) !== undefined &&
       state.lesson?.kind !== 'debrief' &&

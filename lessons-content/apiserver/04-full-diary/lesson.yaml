@@ -37,8 +37,8 @@ hints:
   - { say: strict }
   - { say: command }
 solutions:
-  - - "ssh cp-1 'sed -i \"s/^- level: RequestResponse/- level: None\\n  verbs: [get, list, watch]\\n- level: None\\n  resources: [{ group: coordination.k8s.io }]\\n- level: Metadata/\" /etc/kubernetes/audit-policy.yaml; : > /var/log/kubernetes/audit.log'"
-    - "ssh cp-1 'crictl stop $(crictl ps -q --name kube-apiserver)'"
+  - - "ssh cp-1 'sed -i \"s/^- level: RequestResponse/- level: None\\n  verbs: [get, list, watch]\\n- level: None\\n  resources: [{ group: coordination.k8s.io }]\\n- level: Metadata/\" /etc/kubernetes/audit-policy.yaml'"
+    - "ssh cp-1 'crictl stop $(crictl ps -q --name kube-apiserver); : > /var/log/kubernetes/audit.log'"
     - "sleep 60"
 weak:
   - say: archive

@@ -2,6 +2,7 @@
  * Plays every step of every lesson with Enter, digits and `solution`, and runs its commands. After each move, what to do now must stand whole above
  * the prompt, at every size and in both languages.
  */
+import { setTimeout } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { cells, withoutColours } from '../../../src/tutor/line.ts';
 import { commandOnOffer, isLastPage } from '../../../src/tutor/step.ts';
@@ -21,6 +22,7 @@ const sizes = [
   { width: 200, height: 60, isRendered: false },
 ];
 const mostMoves = 200;
+const mostWaits = 15;
 
 /** Without spaces, so that it does not matter where a line was broken. */
 const letters = (text: string) => withoutColours(text).replace(/\s/g, '');
@@ -93,7 +95,7 @@ for (const [index, { id, steps }] of lessons.entries())
       const { session, tutor } = played;
       await played.settled();
       const seen = new Set<number>();
-      for (let moves = 0; ; moves++) {
+      for (let moves = 0, waits = 0; ; moves++) {
         if (moves > mostMoves) throw new Error(`is stuck:\n${played.screen()}`);
         await session.run?.observe();
         session.refresh();
@@ -102,12 +104,21 @@ for (const [index, { id, steps }] of lessons.entries())
         if (!isWaiting || moves % 10 === 0) look(played, !seen.has(lesson?.stepIndex ?? 0));
         seen.add(lesson?.stepIndex ?? 0);
         if (step === 'finished') break;
+        waits = isWaiting ? waits + 1 : 0;
+        // After a slow check the tutor rests in real time, which `sleep` does not shorten.
+        if (waits > mostWaits) await setTimeout(1000);
         if (isWaiting) await played.run('sleep 10');
         else if (step === 'question') await played.run('1');
         else if (step === 'task') await played.run('solution');
         else if (step === 'command') {
           played.press('enter');
-          await played.run('');
+          const opensEditor = /^(kubectl edit|nano) /.test(tutor.scene().terminal?.editor.line ?? '');
+          played.press('enter');
+          if (opensEditor) {
+            await played.sees('Ctrl-X');
+            played.press('ctrl+x');
+          }
+          await played.settled();
           await played.run('sleep 3');
         } else await played.run('');
       }
