@@ -180,6 +180,8 @@ test('docs/KEYS.md matches the words and the keymap', () => {
       ['Key', 'What it does', 'Qué hace'],
       en.editorKeys.map(([keys, about], index) => [keys, about, es.editorKeys[index]![1]]),
     ),
+    '## The editor',
+    "`kubectl edit`, `systemctl edit` and `nano FILE` open the tutor's editor, which shows its keys at the foot: Ctrl-S saves, Ctrl-X leaves, Ctrl-W searches, Ctrl-K cuts a line, Ctrl-U pastes it, and Ctrl-Z undoes. `vi` and a set `$EDITOR` open your own editor.",
     '## Lists and views',
     keyTable(places.filter((place) => ![...first, ...talk, ...exam].includes(place))),
     '## Talks',
