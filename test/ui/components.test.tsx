@@ -100,6 +100,14 @@ test('the lesson screen follows the lesson, the prompt and the size', async () =
   await app.shows(/^(.*\n){29}.*$/);
 });
 
+test('Enter still runs the command in the prompt when the goals are met meanwhile', async () => {
+  const tutor = await openStep(fakeLesson);
+  const app = mount(tutor);
+  tutor.press('enter');
+  tutor.change({ ...fakeLesson, isStepDone: true, isSolved: true });
+  await app.shows(/✓ Solved[\s\S]*Enter ▸ run it\n laptop:~\$ kubectl get endpointslices/);
+});
+
 test('an overlay covers the lesson, the help covers both, and each gives the screen back', async () => {
   const tutor = await openStep(fakeLesson);
   const app = mount(tutor);

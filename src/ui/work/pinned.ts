@@ -124,11 +124,11 @@ function actionRows(scene: Scene, width: number): Row[] {
   if (screen === 'sandbox') return command === undefined ? [] : commandRows(command, scene, width);
   if (screen === 'exam') return pages.length > 1 ? onEnter(words.otherPage(state.exam.top + 1, pages.length)) : [];
   if (screen === 'talk') return isImprovising ? advice(text.present.toScript('F9')) : [];
+  // This holds also when the goals are met while the command stands in the prompt.
+  if (offered !== undefined && terminal?.editor.line !== '') return onEnter(words.runIt);
   switch (step) {
     case 'command':
-      return offered !== undefined && terminal?.editor.line !== ''
-        ? onEnter(words.runIt)
-        : commandRows(command ?? '', scene, width);
+      return commandRows(command ?? '', scene, width);
     case 'page':
       return onEnter(words.readOn(page + 1, pages.length));
     case 'question':
