@@ -23,10 +23,7 @@ for (const [index, lesson] of lessons.entries()) {
       onTestFinished(tutor.close);
       tutor.press(...`:${lesson.texts[language].title}`, 'enter');
       await tutor.sees(textFor(language).lesson.step(1, lesson.steps.length));
-      await playByScreen(
-        { screen: tutor.screen, enters: (line) => tutor.press(...line, 'enter'), reactionMs: 50 },
-        language,
-      );
+      await playByScreen({ screen: tutor.screen, enters: (line) => tutor.type(`${line}\r`), reactionMs: 50 }, language);
       expect(tutor.session.state.lesson).toMatchObject({ id: lesson.id, isFinished: true });
       expect(tutor.bug()).toBeUndefined();
     },

@@ -14,8 +14,10 @@ export interface Played {
 /** Ample, because a machine that is busy with other things is slow, not wrong. */
 const timeoutMs = 180_000;
 const mostMoves = 150;
+const ctrlX = '\x18';
 
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+const isInEditor = (screen: string) => screen.includes('Ctrl-X ');
 
 async function until(tutor: Played, what: string, holds: (screen: string) => boolean): Promise<string> {
   for (const end = Date.now() + timeoutMs; ; await pause(tutor.reactionMs)) {
@@ -39,9 +41,10 @@ export async function playByScreen(tutor: Played, language: Language): Promise<v
   let hasSolution = false;
 
   for (let moves = 0; moves < mostMoves; moves++) {
-    const screen = await until(tutor, 'the prompt', isAtPrompt);
+    const screen = await until(tutor, 'the prompt', (each) => isAtPrompt(each) || isInEditor(each));
     if (screen.includes(`✓ ${lesson.complete}`)) return;
-    if (offersMove(screen)) await move(screen.includes(asksForDigit) ? '1' : '');
+    if (isInEditor(screen)) await move(ctrlX);
+    else if (offersMove(screen)) await move(screen.includes(asksForDigit) ? '1' : '');
     // The fix may take a while to work.
     else if (hasSolution) await until(tutor, 'the goal', offersMove);
     else {
