@@ -21,10 +21,16 @@ test(`${presses} random keys in a real terminal: every exit restores the termina
   let story: string[] = [];
   const monkey = createMonkey(7);
   let app = await open();
-  /** Repeated, because on a busy machine the process may stop only after the first SIGCONT. */
-  const wake = () => {
-    if (!app.hasEnded) process.kill(app.pid, 'SIGCONT');
+  const signal = (name: string) => {
+    try {
+      if (!app.hasEnded) process.kill(app.pid, name);
+    } catch (error) {
+      // A key has ended the process, and the terminal has not reported that yet.
+      if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
+    }
   };
+  /** Repeated, because on a busy machine the process may stop only after the first SIGCONT. */
+  const wake = () => signal('SIGCONT');
   try {
     for (let press = 1; press <= presses; press++) {
       if (app.hasEnded) {
@@ -39,7 +45,7 @@ test(`${presses} random keys in a real terminal: every exit restores the termina
       if (deed.kind === 'bytes') app.type(deed.bytes);
       else if (deed.kind === 'resize') await app.resize(deed.width, deed.height).catch(() => {});
       else {
-        process.kill(app.pid, 'SIGTSTP');
+        signal('SIGTSTP');
         await pause(200);
         wake();
         // Until the tutor controls the terminal again, Ctrl-C is a signal and may end it.
