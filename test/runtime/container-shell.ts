@@ -7,6 +7,7 @@ import type { Piece } from '../../src/sim/kernel/pipe.ts';
 import { SECOND } from '../../src/sim/kernel/units.ts';
 import type { ContainerProcessConfig } from '../../src/sim/runtime/container-process.ts';
 import { CONTAINERD_DISK } from '../../src/sim/runtime/containerd-state.ts';
+import { programFile } from '../../src/sim/runtime/installed-program.ts';
 import { busyboxProgram } from '../../src/sim/runtime/programs/busybox.machine.ts';
 import { type Terminal, typeKeys } from '../../src/sim/runtime/terminal.ts';
 
@@ -26,6 +27,8 @@ export interface ShellOptions {
   readonly user?: ContainerUser;
   /** Image of the container. Default: busybox. */
   readonly image?: string;
+  /** Programs that a package manager has installed. */
+  readonly installed?: readonly string[];
 }
 
 /** Runs a command until it exits, or for a number of simulated seconds. */
@@ -35,6 +38,7 @@ export function runInContainer(argv: readonly string[], options: ShellOptions = 
     stdin,
     user,
     image,
+    installed = [],
     seconds = 60,
     env = { PATH: '/bin:/usr/bin:/sbin:/usr/sbin', HOME: '/root', HOSTNAME: 'box' },
   } = options;
@@ -47,7 +51,12 @@ export function runInContainer(argv: readonly string[], options: ShellOptions = 
       ...(user === undefined ? {} : { user }),
     },
   );
-  const { kernel } = box;
+  const { kernel, host } = box;
+  for (const name of installed) {
+    const path = `/rootfs/usr/bin/${name}`;
+    putFile(host.files, path, { content: programFile(name), modifiedMs: 0 });
+    host.nodes.set(path, { kind: 'file', mode: 0o755, uid: 0, gid: 0, target: '', modifiedMs: 0 });
+  }
   while (box.status() === undefined && (kernel.nextAt() ?? Number.POSITIVE_INFINITY) <= seconds * SECOND) kernel.step();
   const pieces = box.takeOutput();
   const of = (stream: Piece['stream']) => pieces.filter((piece) => piece.stream === stream).map(({ text }) => text).join(''); // biome-ignore format: one expression

@@ -4,6 +4,7 @@ import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { inWordsOfGnu } from './gnu-words.ts';
+import { realOptions } from './real-options.ts';
 
 export interface Options {
   has(letter: string): boolean;
@@ -18,8 +19,12 @@ export interface Options {
 export interface Known {
   /** Letters in getopt's notation: a colon follows options that take a value. */
   readonly letters: string;
+  /**
+   * The letter of each long option. One without a letter is found under its own name, and has '' if it takes no value, '=' if it needs one,
+   * and '?' if one may follow after `=`.
+   */
   readonly long?: Readonly<Record<string, string>>;
-  /** Options of the real tool that are not simulated. */
+  /** Letters of the real tool that are not simulated, if `real-options.ts` does not have the tool. */
   readonly others?: string;
   /** Exit status for invalid options. */
   readonly status?: number;
@@ -31,7 +36,7 @@ export interface Known {
 
 /** @returns the exit status, after an error message, if the options are invalid */
 export function readOptions(run: Run, tool: string, args: readonly string[], known: Known): Options | number {
-  const { letters, long = {}, others = '', status = 1, stops = false, refuse } = known;
+  const { letters, others = '', status = 1, stops = false, refuse } = known;
   const found: (readonly [string, string])[] = [];
   const rest: string[] = [];
   for (let at = 0; at < args.length; at++) {
@@ -49,21 +54,18 @@ export function readOptions(run: Run, tool: string, args: readonly string[], kno
       continue;
     }
     if (arg.startsWith('--')) {
-      const equals = arg.indexOf('=');
-      const name = arg.slice(2, equals < 0 ? undefined : equals);
-      const letter = long[name];
-      if (letter === undefined)
-        return refuse?.(run, arg, false) ?? usage(run, tool, `unrecognized option '${arg}'`, status);
-      const takes = letters[letters.indexOf(letter) + 1] === ':';
-      if (takes && equals < 0 && at === args.length - 1 && refuse !== undefined) return refuse(run, arg, true);
-      found.push([letter, takes ? (equals < 0 ? (args[++at] ?? '') : arg.slice(equals + 1)) : '']);
+      const option = readLong(run, tool, arg, args[at + 1], known);
+      if (typeof option === 'number') return option;
+      found.push([option.key, option.value]);
+      if (option.takesNext) at++;
       continue;
     }
     for (let i = 1; i < arg.length; i++) {
       const letter = arg[i]!;
       const place = letter === ':' ? -1 : letters.indexOf(letter);
       if (place < 0) {
-        if (others.includes(letter)) return notSimulated(run, `${tool} -${letter}`);
+        if ((others + realOptions(tool, hasCoreutils(run)).letters).includes(letter))
+          return notSimulated(run, `${tool} -${letter}`);
         return refuse?.(run, `-${letter}`, false) ?? usage(run, tool, `invalid option -- '${letter}'`, status);
       }
       if (letters[place + 1] !== ':') {
@@ -86,6 +88,52 @@ export function readOptions(run: Run, tool: string, args: readonly string[], kno
     inOrder: found,
     rest,
   };
+}
+
+/** Reads `--name`, `--name=value` or `--name value`. A name may be shortened while it stays unique. @returns the exit status if the tool has to end */
+function readLong(
+  run: Run,
+  tool: string,
+  arg: string,
+  next: string | undefined,
+  known: Known,
+): { readonly key: string; readonly value: string; readonly takesNext: boolean } | number {
+  const { letters, long = {}, status = 1, refuse } = known;
+  const equals = arg.indexOf('=');
+  const given = arg.slice(2, equals < 0 ? undefined : equals);
+  const isGnu = hasCoreutils(run);
+  const names = [...new Set([...Object.keys(long), ...realOptions(tool, isGnu).long])];
+  const fitting = names.includes(given) ? [given] : names.filter((name) => name.startsWith(given));
+  if (isGnu && !names.includes(given) && (given === 'help' || given === 'version')) {
+    write(run, given === 'help' ? helpOf(tool, known) : `${tool} (${packageOf(tool)}\n`);
+    return 0;
+  }
+  const [name] = fitting;
+  if (name === undefined || fitting.length > 1) {
+    const problem = name === undefined ? `unrecognized option '${arg}'` : `option '${arg}' is ambiguous`;
+    return refuse?.(run, arg, false) ?? usage(run, tool, problem, status);
+  }
+  const letter = Object.hasOwn(long, name) ? long[name] : undefined;
+  if (letter === undefined) return notSimulated(run, `${tool} --${name}`);
+  const key = /^[=?]?$/.test(letter) ? name : letter;
+  if (equals >= 0) return { key, value: arg.slice(equals + 1), takesNext: false };
+  if (letter !== '=' && (key === name || !letters.includes(`${letter}:`))) return { key, value: '', takesNext: false };
+  if (next !== undefined) return { key, value: next, takesNext: true };
+  return refuse?.(run, arg, true) ?? usage(run, tool, `option '--${name}' requires an argument`, status);
+}
+
+function helpOf(tool: string, { letters, long = {} }: Known): string {
+  const short = [...letters.matchAll(/([^:])(:?)/g)].map(([, letter, colon]) => `-${letter}${colon ? ' VALUE' : ''}`);
+  const options = [...short, ...Object.keys(long).map((name) => `--${name}`)];
+  return `Usage: ${tool} [OPTION]... [ARGUMENT]...\nSimulated options: ${options.join(', ') || 'none'}\n`;
+}
+
+/** The rest of the first line of `--version` in Debian 13. */
+function packageOf(tool: string): string {
+  if (tool.endsWith('grep')) return 'GNU grep) 3.11';
+  if (tool === 'find' || tool === 'xargs') return 'GNU findutils) 4.10.0';
+  if (tool === 'diff' || tool === 'cmp') return 'GNU diffutils) 3.10';
+  return { sed: 'GNU sed) 4.9', tar: 'GNU tar) 1.35' }[tool] ?? 'GNU coreutils) 9.7';
 }
 
 /** Also ends the script, because it would continue with a wrong result. */

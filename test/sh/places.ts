@@ -1,0 +1,25 @@
+/** The places where a recorded script must give the recorded answer. */
+import { runInContainer } from '../runtime/container-shell.ts';
+import { DIRECTORY, ENVIRONMENT, isForBusybox, type Result } from './table.ts';
+
+type Place = (script: string) => Result | Promise<Result>;
+
+const env = { ...ENVIRONMENT, PATH: '/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin' };
+const inDirectory = (shell: string, script: string) => [
+  'sh',
+  '-c',
+  `cd ${DIRECTORY}; unset OLDPWD; exec ${shell} -c "$1"`,
+  'sh',
+  script,
+];
+
+/** Tools of the machines that Debian's image lacks. */
+const INSTALLED = 'bc clear column curl envsubst free hexdump jq openssl pgrep pkill ps tree watch wget xxd'.split(' ');
+
+const inBusybox: Place = (script) => runInContainer(inDirectory('sh', script), { env });
+const inDebian: Place = (script) =>
+  runInContainer(inDirectory('bash', script), { env, image: 'docker.io/library/debian:12', installed: INSTALLED });
+
+export function placesFor(file: string): Readonly<Record<string, Place>> {
+  return isForBusybox(file) ? { 'a busybox pod': inBusybox } : { 'a Debian pod': inDebian };
+}
