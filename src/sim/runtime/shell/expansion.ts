@@ -7,7 +7,8 @@
 import type { ArithmeticExpressionNode, ScriptNode, WordNode, WordPart } from 'just-bash/parser';
 import { itemsOf } from './arrays.ts';
 import { unexpanded } from './braces.ts';
-import { glob, readText } from './files.ts';
+import { readText } from './files.ts';
+import { glob } from './glob.ts';
 import { allocated, MOST_ITEMS, OutOfMemory } from './memory.ts';
 import { expandParameter } from './parameters.ts';
 import { literalPattern } from './pattern.ts';

@@ -7,7 +7,6 @@ import type { FileNode } from '../../kernel/state.ts';
 import { hasCapability } from '../capabilities.ts';
 import { changeProblem, fileProblem } from '../confinement.ts';
 import { imageFile, imageNames, isImageDirectory } from '../tools/image-files.ts';
-import { matches } from './pattern.ts';
 import { wholeText } from './pipes.ts';
 import type { Stream, TaskContext } from './task.ts';
 
@@ -422,32 +421,6 @@ export function changeTime(run: TaskContext, given: string, modifiedMs: number):
   if (info.kind === 'file' && run.io.readFile(path) === undefined) run.io.writeFile(path, info.text);
   const problem = run.io.touchFile(path, modifiedMs);
   return problem === undefined ? undefined : sentence(problem);
-}
-
-/** Paths that a pattern matches, sorted. */
-export function glob(run: TaskContext, pattern: string): string[] {
-  const parts = pattern.split('/');
-  const isAbsolute = pattern.startsWith('/');
-  let found = [isAbsolute ? '/' : ''];
-  for (const [index, part] of parts.entries()) {
-    if (part === '') continue;
-    const isLast = index === parts.length - 1;
-    const next: string[] = [];
-    for (const directory of found) {
-      const names = /[*?[]/.test(part)
-        ? listNames(run, directory === '' ? '.' : directory).filter(
-            (name) => (!name.startsWith('.') || part.startsWith('.')) && matches(name, part),
-          )
-        : [part.replace(/\\(.)/g, '$1')];
-      for (const name of names) {
-        const path = `${directory}${name}`;
-        const info = stat(run, path, !isLast);
-        if (info !== undefined && (isLast || info.kind === 'directory')) next.push(isLast ? path : `${path}/`);
-      }
-    }
-    found = next;
-  }
-  return pattern.endsWith('/') ? found : found.sort();
 }
 
 /** The open file behind a path such as `/dev/fd/63`. */
