@@ -10,7 +10,7 @@ import { cd, dirs, popd, pushd, pwd } from './directories.ts';
 import { readText, stat } from './files.ts';
 import { whereIs } from './find-command.ts';
 import { popFrame, pushArgv } from './frames.ts';
-import { disown, jobs, kill, trap, waitForJobs } from './jobs.ts';
+import { disown, jobs, kill, waitForJobs } from './jobs.ts';
 import { mapfile } from './mapfile.ts';
 import { exitShell, exportedFunctions, ignoredOnly } from './processes.ts';
 import { listed } from './quoting.ts';
@@ -20,6 +20,7 @@ import { write } from './streams.ts';
 import { type Run, ShellError, withEntry, withoutEntry } from './task.ts';
 import { evaluateTest } from './test-expression.ts';
 import type { Simple, Tool } from './tool.ts';
+import { trap } from './traps.ts';
 import { calculate } from './values.ts';
 
 const exit: Simple = (run, [status]) => {

@@ -1,61 +1,12 @@
-/** Signals and background jobs: `trap`, `wait`, `kill`, `jobs`. */
+/** Signals and background jobs: `wait`, `kill`, `jobs`. */
 
-import { notSimulated } from '../tools/options.ts';
 import { complain, complainAsTool } from './complain.ts';
 import { processes, signalOther } from './process-list.ts';
 import { reap } from './processes.ts';
-import { listed } from './quoting.ts';
 import { signalList, signalName, signalNumber, signalText } from './signals.ts';
 import { write } from './streams.ts';
-import { type Run, ShellError, type ShellMemory, type Task, type Wait, withEntry, withoutEntry } from './task.ts';
+import { type Run, ShellError, type ShellMemory, type Task, type Wait } from './task.ts';
 import type { Simple, Tool } from './tool.ts';
-
-/** bash also has traps without a signal: for errors, and around commands. */
-const BASH_TRAPS: ReadonlySet<string> = new Set(['ERR', 'DEBUG', 'RETURN']);
-
-function trapName({ task }: Run, given: string): string | undefined {
-  const name = given.toUpperCase();
-  return task.isBash && BASH_TRAPS.has(name) ? name : signalName(given);
-}
-
-function listTraps(run: Run, only: readonly string[]): void {
-  const { task } = run;
-  const order = (signal: string) => (BASH_TRAPS.has(signal) ? 100 : signalNumber(signal));
-  for (const [signal, action] of [...task.traps].sort(([a], [b]) => order(a) - order(b))) {
-    if (only.length > 0 && !only.includes(signal)) continue;
-    const shown = task.isBash && order(signal) > 0 && order(signal) < 100 ? `SIG${signal}` : signal;
-    write(run, `trap -- ${listed(task, action)} ${shown}\n`);
-  }
-}
-
-export const trap: Simple = (run, given) => {
-  const { task } = run;
-  const args = given[0] === '--' ? given.slice(1) : given;
-  if (args.length === 0 || args[0] === '-p') {
-    listTraps(
-      run,
-      args.slice(1).flatMap((arg) => trapName(run, arg) ?? []),
-    );
-    return 0;
-  }
-  if (args[0] === '-l') {
-    write(run, signalList(task.isBash));
-    return 0;
-  }
-  const isReset = args[0] === '-' || args.length === 1 || /^\d+$/.test(args[0]!);
-  let status = 0;
-  for (const word of args.length === 1 || (isReset && args[0] !== '-') ? args : args.slice(1)) {
-    const signal = trapName(run, word);
-    if (signal === undefined) {
-      complain(run, `${word}: invalid signal specification`, 'trap');
-      status = 1;
-      if (!task.isBash) return 1;
-    } else if (isReset) task.traps = withoutEntry(task.traps, signal);
-    else if (signal === 'DEBUG' || signal === 'RETURN') return notSimulated(run, `trap … ${signal}`);
-    else task.traps = withEntry(task.traps, signal, args[0]!);
-  }
-  return status;
-};
 
 interface Waiting {
   readonly pids: readonly number[];

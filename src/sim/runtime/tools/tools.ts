@@ -22,6 +22,7 @@ import { PACKAGE_MANAGERS } from './package-managers.ts';
 import { PRINT_TOOLS } from './print.ts';
 import { PRIVILEGE_TOOLS } from './privileges.ts';
 import { sed } from './sed.ts';
+import { SHELLS } from './shells.ts';
 import { SORT_TOOLS } from './sort.ts';
 import { sysctl } from './sysctl.ts';
 import { SYSTEM_TOOLS } from './system.ts';
@@ -47,6 +48,7 @@ export const COMMANDS: Commands = {
       ...ROOT_TOOLS,
       ...PRIVILEGE_TOOLS,
       ...LAUNCHERS,
+      ...SHELLS,
       ...BACKUP_TOOLS,
       'zkCli.sh': zkCli as Tool,
       ...MONGO_TOOLS,
