@@ -1,7 +1,8 @@
 /** Builtins that change the shell itself or its stack. */
-import { CalculationError } from 'just-bash/parser';
+
 import { notSimulated } from '../tools/options.ts';
 import { changedMode } from '../tools/permissions.ts';
+import { CalculationError } from './arithmetic.ts';
 import { getopts, set, shopt } from './builtin-options.ts';
 import { declare, exportNames, local, shift, unset } from './builtin-variables.ts';
 import { command, type } from './command-names.ts';

@@ -1,11 +1,7 @@
 /** Runs `[[ … ]]` and `((…))`. */
-import {
-  type ArithmeticExpressionNode,
-  CalculationError,
-  type ConditionalExpressionNode,
-  type WordNode,
-} from 'just-bash/parser';
+import type { ArithmeticExpressionNode, ConditionalExpressionNode, WordNode } from 'just-bash/parser';
 import { regexOf } from '../tools/regex.ts';
+import { CalculationError } from './arithmetic.ts';
 import { listOf, setItems } from './arrays.ts';
 import { complain, complainAsTool } from './complain.ts';
 import { expandFields, expandPattern, expandRegex, expandText } from './expand.ts';

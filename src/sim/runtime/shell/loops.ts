@@ -1,9 +1,9 @@
 /** Runs loops: `while`, `until`, `for` and bash's `select`. */
 
-import { menuOf } from 'just-bash/parser';
 import { expressionText } from './conditions.ts';
 import { expandAll } from './expand.ts';
 import { pushArgv, setLine } from './frames.ts';
+import { menuOf } from './menu.ts';
 import { traced } from './quoting.ts';
 import { pushList } from './statements.ts';
 import { write } from './streams.ts';

@@ -1,11 +1,11 @@
 /** Runs the tasks of a busybox process in turns until all of them wait, so that pipes stream and loops can be interrupted. No real time passes. */
 
-import { CalculationError } from 'just-bash/parser';
 import { LimitError } from '../../api/limit.ts';
 import { isStackOverflow } from '../../api/stack-overflow.ts';
 import type { Io } from '../../kernel/io.ts';
 import { SECOND } from '../../kernel/units.ts';
 import { runOutOfMemory } from '../container-process.ts';
+import { CalculationError } from './arithmetic.ts';
 import { complain } from './complain.ts';
 import { expandText } from './expand.ts';
 import { Substitution } from './expansion.ts';

@@ -3,8 +3,9 @@
  * are expressions, and expressions assign variables.
  */
 
-import { CalculationError, evaluateText, type Variables, type WordNode } from 'just-bash/parser';
+import type { WordNode } from 'just-bash/parser';
 import { SECOND } from '../../kernel/units.ts';
+import { CalculationError, evaluateText, type Variables } from './arithmetic.ts';
 import { inOrder, itemsOf, replaceItems, setItems } from './arrays.ts';
 import { allocated, MOST_VARIABLE_BYTES, OutOfMemory } from './memory.ts';
 import { quotedWord, unquotedWord } from './parsed-word.ts';

@@ -1,0 +1,335 @@
+/**
+ * Evaluates arithmetic expressions of bash and ash with 64-bit integers. Expansions in them are done
+ * beforehand.
+ */
+
+/** Has the shell's error message; the caller adds the context. */
+export class CalculationError extends Error {}
+
+/** Variables of the shell. An array element has the name `name[key]`. */
+export interface Variables {
+  get(name: string): string | undefined;
+  set(name: string, value: string): void;
+  /** Whether the variable is an associative array. */
+  isNamed(name: string): boolean;
+  readonly isBash: boolean;
+}
+
+interface Token {
+  readonly k: 'number' | 'name' | 'operator' | 'end' | 'wrong';
+  readonly value: string;
+  readonly at: number;
+}
+
+const OPERATORS = /^(?:<<=|>>=|\*\*|\+\+|--|&&|\|\||<<|>>|[-+*/%&|^<>=!]=|[-+*/%&|^<>=!~?:,()])/;
+/** Binary operators from lowest to highest precedence; all are left-associative. */
+const LEVELS: readonly (readonly string[])[] = [
+  ['|'], ['^'], ['&'], ['==', '!='], ['<', '<=', '>', '>='], ['<<', '>>'], ['+', '-'], ['*', '/', '%'],
+]; // biome-ignore format: a table reads best as running text
+const ASSIGNMENTS: ReadonlySet<string> = new Set(
+  ['=', '+=', '-=', '*=', '/=', '%=', '<<=', '>>=', '&=', '|=', '^='],
+); // biome-ignore format: a list of names reads best as running text
+
+const DEEPEST = 50;
+const known = new Map<string, readonly Token[]>();
+
+function tokensOf(text: string, isBash: boolean): readonly Token[] {
+  const name = (isBash ? 'b' : 'a') + text;
+  let tokens = known.get(name);
+  if (tokens === undefined) {
+    tokens = scan(text, isBash);
+    if (known.size > 2_000) known.clear();
+    known.set(name, tokens);
+  }
+  return tokens;
+}
+
+function scan(text: string, isBash: boolean): Token[] {
+  const tokens: Token[] = [];
+  for (let at = 0; at < text.length; ) {
+    const rest = text.slice(at);
+    const blank = /^\s+/.exec(rest)?.[0].length ?? 0;
+    if (blank > 0) {
+      at += blank;
+      continue;
+    }
+    const number = /^\d[\w#@]*/.exec(rest)?.[0];
+    const word = /^[A-Za-z_]\w*/.exec(rest)?.[0];
+    const operator = operatorAt(rest, tokens.at(-1));
+    let value = number ?? word ?? operator;
+    if (word !== undefined && isBash && rest[word.length] === '[') value = rest.slice(0, endOfKey(rest, word.length));
+    if (value === undefined) {
+      tokens.push({ k: 'wrong', value: rest, at });
+      break;
+    }
+    tokens.push({
+      k: number !== undefined ? 'number' : word !== undefined ? 'name' : 'operator',
+      value,
+      at,
+    });
+    at += value.length;
+  }
+  tokens.push({ k: 'end', value: '', at: text.length });
+  return tokens;
+}
+
+/** Reads `1 ++ 2` as 1 + (+2), because only variables can be incremented. */
+function operatorAt(rest: string, before: Token | undefined): string | undefined {
+  const operator = OPERATORS.exec(rest)?.[0];
+  const isChange = operator === '++' || operator === '--';
+  return isChange && before?.k !== 'name' && !/^..\s*[A-Za-z_]/.test(rest) ? operator[0] : operator;
+}
+
+function endOfKey(text: string, from: number): number {
+  let depth = 0;
+  for (let at = from; at < text.length; at++) {
+    if (text[at] === '[') depth++;
+    else if (text[at] === ']' && --depth === 0) return at + 1;
+  }
+  return text.length;
+}
+
+/** Parses `0x1f`, `017` or `2#101`. @returns undefined if it is not a number */
+function numberOf(text: string): bigint | undefined {
+  const based = /^(\d+)#([\w@]+)$/.exec(text);
+  if (based === null) {
+    if (/^0[xX][\da-fA-F]+$/.test(text) || /^(0|[1-9]\d*)$/.test(text)) return cut(BigInt(text));
+    return /^0[0-7]+$/.test(text) ? cut(BigInt(`0o${text.slice(1)}`)) : undefined;
+  }
+  const base = Number(based[1]);
+  if (base < 2 || base > 64) return undefined;
+  const signs = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ@_';
+  let value = 0n;
+  for (const sign of base <= 36 ? based[2]!.toLowerCase() : based[2]!) {
+    const digit = signs.indexOf(sign);
+    if (digit >= base) return undefined;
+    value = value * BigInt(base) + BigInt(digit);
+  }
+  return cut(value);
+}
+
+export function evaluateText(text: string, variables: Variables, depth = 0): bigint {
+  if (/^\s*[-+]?(0|[1-9]\d{0,17})\s*$/.test(text)) return BigInt(text.trim().replace('+', ''));
+  if (/^\s*$/.test(text)) return 0n;
+  const { isBash } = variables;
+  const tokens = tokensOf(text, isBash);
+  let at = 0;
+  /** True in an operand that `&&`, `||` or `?:` skips: it must not change variables. */
+  let isPassed = false;
+
+  const is = (value: string) => tokens[at]!.k === 'operator' && tokens[at]!.value === value;
+  const take = (value: string) => {
+    if (!is(value)) return false;
+    at++;
+    return true;
+  };
+  const fail = (ash: string, bash: string, from: number, to = text.length): never => {
+    if (!isBash) throw new CalculationError(ash);
+    const seen = text.slice(0, to);
+    throw new CalculationError(`${seen.trimStart()}: ${bash} (error token is "${seen.slice(from).trimStart()}")`);
+  };
+  const wrong = (bash: string, token = tokens[at]!) => fail('arithmetic syntax error', bash, token.at);
+  /** bash's error message about a number contains the expression only up to that number. */
+  const wrongNumber = ({ value, at: from }: Token): never => {
+    const base = Number(/^(\d+)#/.exec(value)?.[1] ?? 10);
+    const reason = base < 2 || base > 64 ? 'invalid arithmetic base' : 'value too great for base';
+    return fail('arithmetic syntax error', reason, from, from + value.length);
+  };
+  const passing = <T>(isOff: boolean, read: () => T): T => {
+    const before = isPassed;
+    isPassed ||= isOff;
+    const value = read();
+    isPassed = before;
+    return value;
+  };
+
+  const keyed = (name: string): string => {
+    const bracket = name.indexOf('[');
+    if (bracket < 0 || variables.isNamed(name.slice(0, bracket))) return name;
+    return `${name.slice(0, bracket)}[${evaluateText(name.slice(bracket + 1, -1), variables, depth + 1)}]`;
+  };
+  const numberAt = (name: string, token: Token): bigint => {
+    const value = variables.get(name) ?? '';
+    if (/^-?(?:0|[1-9]\d{0,17})$/.test(value)) return BigInt(value);
+    if (depth > DEEPEST) wrong('expression recursion level exceeded', token);
+    return evaluateText(value, variables, depth + 1);
+  };
+  const assign = (name: string, value: bigint): bigint => {
+    if (!isPassed) variables.set(name, String(value));
+    return value;
+  };
+
+  function sequence(): bigint {
+    let value = assignment();
+    while (take(',')) value = assignment();
+    return value;
+  }
+
+  function assignment(): bigint {
+    const token = tokens[at]!;
+    const next = tokens[at + 1];
+    if (token.k !== 'name' || next?.k !== 'operator' || !ASSIGNMENTS.has(next.value)) return choice();
+    at += 2;
+    const name = keyed(token.value);
+    const from = at;
+    const right = assignment();
+    return assign(
+      name,
+      next.value === '=' ? right : apply(next.value.slice(0, -1), numberAt(name, token), right, from),
+    );
+  }
+
+  function choice(): bigint {
+    const test = either();
+    if (!take('?')) return test;
+    const operand = (read: () => bigint) => {
+      if (isBash && (is(':') || tokens[at]!.k === 'end')) wrong('expression expected', tokens[at - 1]);
+      return read();
+    };
+    const yes = passing(test === 0n, () => operand(sequence));
+    if (!take(':')) fail('malformed ?: operator', "`:' expected for conditional expression", tokens[at - 1]!.at);
+    const no = passing(test !== 0n, () => operand(assignment));
+    return test === 0n ? no : yes;
+  }
+
+  function either(): bigint {
+    let left = both();
+    while (take('||')) {
+      const right = passing(left !== 0n, both);
+      left = truth(left !== 0n || right !== 0n);
+    }
+    return left;
+  }
+
+  function both(): bigint {
+    let left = level(0);
+    while (take('&&')) {
+      const right = passing(left === 0n, () => level(0));
+      left = truth(left !== 0n && right !== 0n);
+    }
+    return left;
+  }
+
+  function level(index: number): bigint {
+    if (index === LEVELS.length) return power();
+    let left = level(index + 1);
+    while (tokens[at]!.k === 'operator' && LEVELS[index]!.includes(tokens[at]!.value)) {
+      const operator = tokens[at++]!.value;
+      const from = at;
+      left = apply(operator, left, level(index + 1), from);
+    }
+    return left;
+  }
+
+  function power(): bigint {
+    const left = unary();
+    if (!take('**')) return left;
+    const from = at;
+    return apply('**', left, power(), from);
+  }
+
+  function unary(): bigint {
+    for (const [sign, by] of [['++', 1n], ['--', -1n]] as const) {
+      if (!take(sign)) continue;
+      const token = tokens[at++]!;
+      if (token.k !== 'name') return wrong('syntax error: operand expected', token);
+      const name = keyed(token.value);
+      return assign(name, cut(numberAt(name, token) + by));
+    } // biome-ignore format: a pair of signs
+    if (take('!')) return truth(unary() === 0n);
+    if (take('~')) return ~unary();
+    if (take('-')) return cut(-unary());
+    if (take('+')) return unary();
+    return primary();
+  }
+
+  function primary(): bigint {
+    const token = tokens[at]!;
+    if (take('(')) {
+      const value = sequence();
+      if (!take(')')) wrong("missing `)'");
+      return value;
+    }
+    if (token.k === 'number') {
+      at++;
+      return numberOf(token.value) ?? wrongNumber(token);
+    }
+    if (token.k !== 'name')
+      return wrong('syntax error: operand expected', token.k === 'end' && at > 0 ? tokens[at - 1] : token);
+    at++;
+    const name = keyed(token.value);
+    for (const [sign, by] of [['++', 1n], ['--', -1n]] as const) {
+      if (!take(sign)) continue;
+      const before = numberAt(name, token);
+      assign(name, cut(before + by));
+      return before;
+    } // biome-ignore format: a pair of signs
+    return numberAt(name, token);
+  }
+
+  function apply(operator: string, left: bigint, right: bigint, from: number): bigint {
+    switch (operator) {
+      case '+':
+        return cut(left + right);
+      case '-':
+        return cut(left - right);
+      case '*':
+        return cut(left * right);
+      case '/':
+      case '%':
+        if (right === 0n && isPassed) return 0n;
+        if (right === 0n) fail('divide by zero', 'division by 0', tokens[from]!.at);
+        return cut(operator === '/' ? left / right : left % right);
+      case '**':
+        if (right < 0n) fail('exponent less than 0', 'exponent less than 0', tokens[from]!.at + 1);
+        return powerOf(left, right);
+      case '<<':
+        return cut(left << (right & 63n));
+      case '>>':
+        return left >> (right & 63n);
+      case '&':
+        return left & right;
+      case '|':
+        return left | right;
+      case '^':
+        return left ^ right;
+      case '<':
+        return truth(left < right);
+      case '<=':
+        return truth(left <= right);
+      case '>':
+        return truth(left > right);
+      case '>=':
+        return truth(left >= right);
+      case '==':
+        return truth(left === right);
+      default:
+        return truth(left !== right);
+    }
+  }
+
+  const value = sequence();
+  const { k, value: rest } = tokens[at]!;
+  if (k === 'wrong') wrong('syntax error: invalid arithmetic operator');
+  if (rest === ':' && !isBash) throw new CalculationError('malformed ?: operator');
+  if (k !== 'end') wrong(ASSIGNMENTS.has(rest) ? 'attempted assignment to non-variable' : 'syntax error in expression');
+  return value;
+}
+
+function powerOf(base: bigint, exponent: bigint): bigint {
+  let result = 1n;
+  let square = base;
+  for (let left = exponent; left > 0n; left >>= 1n) {
+    if ((left & 1n) === 1n) result = cut(result * square);
+    square = cut(square * square);
+  }
+  return result;
+}
+
+function cut(value: bigint): bigint {
+  return BigInt.asIntN(64, value);
+}
+
+function truth(isTrue: boolean): bigint {
+  return isTrue ? 1n : 0n;
+}
