@@ -191,8 +191,12 @@ function endlessDevice({ task }: Run, isInput: boolean, file: string): string | 
 }
 
 /** Lines of a text, whose last newline may be missing. */
-export function linesOf(text: string): string[] {
-  const lines = text.split('\n');
+export function linesOf(text: string, end = '\n'): string[] {
+  const lines = text.split(end);
   if (lines.at(-1) === '') lines.pop();
   return lines;
+}
+
+export function textOfLines(lines: readonly string[], end = '\n'): string {
+  return lines.length === 0 ? '' : lines.join(end) + end;
 }

@@ -277,6 +277,8 @@ export const LAUNCHERS: Readonly<Record<string, Tool>> = {
   nohup: launcher('nohup', '') as Tool,
   setsid: launcher('setsid', 'c') as Tool,
   sleep: sleep as Tool,
+  // Output is never buffered here.
+  stdbuf: launcher('stdbuf', 'i:o:e:', { input: 'i', output: 'o', error: 'e' }) as Tool,
   time: time as Tool,
   timeout: timeout as Tool,
   usleep: {

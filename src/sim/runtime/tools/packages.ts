@@ -22,9 +22,12 @@ function table(text: string): ReadonlyMap<string, Package> {
 export const DEBIAN_PACKAGES = table(`
 apache2-utils 2.4.65-2 213 ab htpasswd
 bash 5.2.37-2+b5 1500 bash
+bc 1.07.1-4 103 bc
 bind9-dnsutils 1:9.20.11-4 162 dig nslookup nsupdate
 dnsutils = bind9-dnsutils
 bind9-host 1:9.20.11-4 50 host
+bsdextrautils 2.41-5 95 column hd hexdump
+bsdmainutils = bsdextrautils
 busybox 1:1.37.0-6+b3 497 busybox
 ca-certificates 20250419 162 update-ca-certificates
 curl 8.14.1-2 269 curl
@@ -68,6 +71,7 @@ tree 2.2.1-1 55 tree
 unzip 6.0-29 171 unzip
 vim 2:9.1.1230-2 1772 vim
 wget 1.25.0-2 984 wget
+xxd 2:9.1.1230-2 102 xxd
 `);
 
 export const ALPINE_PACKAGES = table(`
@@ -76,7 +80,7 @@ bash 5.2.37-r0 460 bash
 bind-tools 9.20.13-r0 150 dig host nslookup
 busybox-extras 1.37.0-r19 40 telnet httpd
 ca-certificates 20250911-r0 130 update-ca-certificates
-coreutils 9.7-r1 430 env
+coreutils 9.7-r1 430 env join stdbuf
 curl 8.14.1-r2 152 curl
 drill 1.8.4-r0 40 drill
 gettext 0.24.1-r0 500 envsubst
@@ -106,6 +110,7 @@ strace 6.14-r0 430 strace
 stress-ng 0.19.00-r0 2400 stress-ng
 tcpdump 4.99.5-r1 510 tcpdump
 tree 2.2.1-r0 30 tree
+util-linux 2.41-r9 2 column
 vim 9.1.1415-r0 900 vim
 wget 1.25.0-r1 200 wget
 `);

@@ -1,17 +1,19 @@
 /** Tools for lines and characters: cat, head, tail, wc, cut, tr, nl, rev, tac, fold, paste, tee and others. */
 
 import { byteLength, sliceBytes } from '../../api/bytes.ts';
-import { readText, stat } from '../shell/files.ts';
 import { openFile, read, write, writeText } from '../shell/streams.ts';
 import type { Stream } from '../shell/task.ts';
 import { INPUT, type Tool } from '../shell/tool.ts';
+import { environmentOf } from '../shell/variables.ts';
 import { tr } from './characters.ts';
 import { cut, expand, fold, nl, paste } from './columns.ts';
-import { linesOf } from './filter.ts';
+import { filter, linesOf, textOfLines } from './filter.ts';
 import { cat, countOf, head, tail } from './head-tail.ts';
 import { fail, notSimulated, readOptions } from './options.ts';
 import { seq, yes } from './sequences.ts';
 import { numbersToShuffle } from './shuffle-range.ts';
+import { comm, join } from './sorted-files.ts';
+import { column } from './table.ts';
 import { eachLine, onlyFiles, whole } from './whole-input.ts';
 import { wc } from './word-count.ts';
 
@@ -99,41 +101,45 @@ const split: Tool = whole(
   },
 );
 
-const comm: Tool = {
-  start(run, args) {
-    const options = readOptions(run, 'comm', args, { letters: '123' });
+/** Replaces `$NAME` and `${NAME}`; with an argument such as '$A $B', only those variables. */
+const envsubst = filter<{ files: readonly string[]; only: readonly string[] | undefined }>({
+  begin(run, args) {
+    const options = readOptions(run, 'envsubst', args, { letters: 'v', long: { variables: 'v' } });
     if (typeof options === 'number') return options;
-    const [left = [], right = []] = options.rest.map((file) =>
-      linesOf(readText(run, file === '-' ? '/dev/stdin' : file) ?? ''),
-    );
-    const missing = options.rest.find((file) => file !== '-' && stat(run, file) === undefined);
-    if (missing !== undefined) return fail(run, `comm: ${missing}: No such file or directory`);
-    const put = (column: number, line: string) => {
-      if (options.has(String(column))) return;
-      const before = [1, 2].filter((one) => one < column && !options.has(String(one))).length;
-      write(run, `${'\t'.repeat(before)}${line}\n`);
-    };
-    let [a, b] = [0, 0];
-    while (a < left.length || b < right.length) {
-      if (b >= right.length || (a < left.length && left[a]! < right[b]!)) put(1, left[a++]!);
-      else if (a >= left.length || right[b]! < left[a]!) put(2, right[b++]!);
-      else {
-        put(3, left[a++]!);
-        b++;
-      }
-    }
+    const [format, extra] = options.rest;
+    if (extra !== undefined) return fail(run, 'envsubst: too many arguments');
+    const only = format?.match(VARIABLE)?.map(nameOf) ?? (format === undefined ? undefined : []);
+    if (!options.has('v')) return { files: [], only };
+    if (only === undefined) return fail(run, 'envsubst: missing arguments');
+    write(run, textOfLines(only));
     return 0;
   },
-};
+  lines(run, { only }, lines, _file, isOpen) {
+    const values = environmentOf(run.task);
+    const text = lines
+      .join('\n')
+      .replace(VARIABLE, (found) =>
+        only?.includes(nameOf(found)) === false ? found : (values.get(nameOf(found)) ?? ''),
+      );
+    write(run, isOpen ? text : `${text}\n`);
+    return undefined;
+  },
+});
+
+const VARIABLE = /\$(?:\{[a-zA-Z_]\w*\}|[a-zA-Z_]\w*)/g;
+const nameOf = (variable: string) => variable.replace(/[${}]/g, '');
 
 export const TEXT_TOOLS: Readonly<Record<string, Tool>> = {
   cat,
+  column,
   comm,
   cut,
   dos2unix: eachLine('dos2unix', (line) => line.replace(/\r$/, '')),
+  envsubst,
   expand,
   fold,
   head,
+  join,
   less: cat,
   more: cat,
   nl,

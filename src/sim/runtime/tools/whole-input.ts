@@ -52,3 +52,25 @@ export function onlyFiles(tool: string) {
     return typeof options === 'number' ? options : { files: options.rest };
   };
 }
+
+/** A tool that needs all its files before it prints anything. It does nothing if one cannot be read. */
+export function together<State extends object>(
+  begin: (run: Run, args: readonly string[], name: string) => number | (State & { readonly files: readonly string[] }),
+  act: (run: Run, state: State, texts: readonly string[]) => number,
+  missing = 1,
+): Tool {
+  return filter<{ files: readonly string[]; inner: State; texts: string[] }>({
+    gathers: true,
+    missing,
+    begin(run, args, name) {
+      const inner = begin(run, args, name);
+      return typeof inner === 'number' ? inner : { files: inner.files, inner, texts: [] };
+    },
+    fileBegins: (_run, { texts }) => void texts.push(''),
+    piece(_run, { texts }, text) {
+      texts[texts.length - 1] += text;
+      return undefined;
+    },
+    end: (run, { files, inner, texts }) => (texts.length < files.length ? missing : act(run, inner, texts)),
+  });
+}
