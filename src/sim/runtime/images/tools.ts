@@ -351,7 +351,7 @@ export const tools = (): Images => ({
     base: 'alpine',
     cmd: ['zsh'],
     programs: { bash: 'busybox', zsh: 'busybox', curl: 'busybox', openssl: 'busybox' },
-    standIn: { tools: 'dig tcpdump iperf3 nmap mtr socat tshark' },
+    standIn: { tools: 'dig jq tcpdump iperf3 nmap mtr socat tshark' },
   },
   'docker.io/polinux/stress': {
     tags: '*',

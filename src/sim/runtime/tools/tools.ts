@@ -15,6 +15,7 @@ import { ROOT_TOOLS } from './enter-root.ts';
 import { FILE_TOOLS } from './file-tools.ts';
 import { find } from './find.ts';
 import { grep } from './grep.ts';
+import { jq } from './jq/jq.ts';
 import { LAUNCHERS } from './launchers.ts';
 import { ls } from './listing.ts';
 import { NETWORK_TOOLS } from './network.ts';
@@ -59,6 +60,7 @@ export const COMMANDS: Commands = {
       fgrep: grep,
       find,
       grep,
+      jq,
       ls: { start: ls },
       sed,
       sysctl: { start: sysctl },

@@ -1,0 +1,101 @@
+/** Builtins that take filters, track paths, or use the process. */
+
+import { type Builtin, countStep, evaluate, type Item, lookUp, pathOf, valuesOf } from './evaluator.ts';
+import { asPath, deletePaths, elementsOf, getKey, getPath, setPath, stepsToMake } from './paths.ts';
+import { fail, isTruthy, plain, type Value } from './values.ts';
+
+const MOST_DEPTH = 200_000;
+
+export const CONTROL_BUILTINS: Record<string, Builtin> = {
+  'empty/0': () => [],
+  'env/0': (_, __, scope) => [{ value: lookUp(scope, '$ENV')?.value ?? null }],
+  'now/0': (_, __, { process }) => [{ value: process.nowMs / 1_000 }],
+  'input_filename/0': (_, __, { process }) => [{ value: process.place()?.filename ?? null }],
+  'input_line_number/0': (_, __, { process }) => [{ value: process.place()?.line ?? 0 }],
+  'builtins/0': (_, __, { process }) => [
+    {
+      value: [...process.builtins.keys()].filter((name) => /^[a-z]/i.test(name)),
+    },
+  ],
+  '_print_error/0'({ value }, _, { process }) {
+    process.printError(String(value));
+    return [];
+  },
+  *'inputs/0'(_, __, { process }) {
+    for (;;) {
+      const value = process.nextInput();
+      if (value === undefined) return;
+      yield { value };
+    }
+  },
+  *'///2'(input, [left, right], scope) {
+    let isFound = false;
+    for (const item of evaluate(left!, input, scope)) {
+      if (!isTruthy(item.value)) continue;
+      isFound = true;
+      yield item;
+    }
+    if (!isFound) yield* evaluate(right!, input, scope);
+  },
+  *'|=/2'({ value: input }, [target, update], scope) {
+    let value = input;
+    const emptied: Value[][] = [];
+    const counted = new Set<Value>();
+    let own = new WeakSet<Value[]>();
+    let depth = 0;
+    for (const item of evaluate(target!, { value, path: [] }, scope)) {
+      const path = pathOf(item);
+      // Only a shorter path or a slice shows the copies of earlier paths to `update`, which may keep them
+      if (path.length < depth || path.some((key) => key instanceof Map)) {
+        own = new WeakSet();
+        counted.clear();
+      }
+      depth = path.length;
+      const [part] = valuesOf(update!, getPath(value, path), scope);
+      if (part === undefined) emptied.push(path);
+      else value = setPath(value, path, part, own);
+      // Each object on the path has been copied, and each array once
+      path.reduce((inner: Value, key) => {
+        if (!counted.has(inner)) countStep(scope.process, stepsToMake(inner));
+        if (Array.isArray(inner) && own.has(inner)) counted.add(inner);
+        return getKey(inner, key);
+      }, value);
+    }
+    yield { value: deletePaths(value, emptied) };
+  },
+  *'path/1'({ value }, [filter], scope) {
+    for (const item of evaluate(filter!, { value, path: [] }, scope)) {
+      yield { value: pathOf(item) };
+    }
+  },
+  *'getpath/1'({ value, path }, [paths], scope) {
+    for (const each of valuesOf(paths!, value, scope)) {
+      const steps = asPath(each);
+      yield { value: getPath(value, steps), path: path && [...path, ...steps] };
+    }
+  },
+  *'_range/0'({ value }, _, { process }) {
+    const bounds = elementsOf(value).map(plain);
+    if (!bounds.every((bound) => typeof bound === 'number')) {
+      return fail('Range bounds must be numeric');
+    }
+    const [from = 0, to = 0, step = 1] = bounds;
+    for (let at = from; (to - at) * step > 0; at += step) {
+      countStep(process);
+      yield { value: at };
+    }
+  },
+  /** Uses its own stack, because `until` and `while` are built on it and go deep. */
+  *'recurse/1'(input, [filter], scope) {
+    const stack: Iterator<Item>[] = [[input].values()];
+    for (let top = stack.at(-1); top !== undefined; top = stack.at(-1)) {
+      const next = top.next();
+      if (next.done) stack.pop();
+      else {
+        yield next.value;
+        stack.push(evaluate(filter!, next.value, scope)[Symbol.iterator]());
+        if (stack.length > MOST_DEPTH) throw new RangeError();
+      }
+    }
+  },
+};

@@ -1,0 +1,86 @@
+/** Prints values as jq does. */
+
+import { checkSize, isLiteral, MOST_CHARACTERS, sortedKeys, typeOf, type Value } from './values.ts';
+
+interface JsonStyle {
+  /** One level of indentation. Without it, the value is printed on one line. */
+  readonly indent?: string | undefined;
+  readonly sortsKeys?: boolean;
+  readonly hasColors?: boolean;
+}
+
+const COLORS: Readonly<Record<string, string>> = {
+  null: '0;90',
+  string: '0;32',
+  array: '1;39',
+  object: '1;39',
+  key: '1;34',
+};
+
+export function toJson(value: Value, { indent, sortsKeys, hasColors }: JsonStyle = {}): string {
+  const paint = (part: string, kind: string) => (hasColors ? `\x1b[${COLORS[kind] ?? '0;39'}m${part}\x1b[0m` : part);
+  const colon = paint(':', 'object') + (indent === undefined ? '' : ' ');
+  const comma = paint(',', 'object');
+  let text = '';
+  const append = (item: Value, margin: string): void => {
+    checkSize(text.length, MOST_CHARACTERS);
+    const inner = margin + (indent ?? '');
+    if (Array.isArray(item) && item.length > 0) {
+      item.forEach((element, i) => {
+        text += (i > 0 ? comma : paint('[', 'array')) + inner;
+        append(element, inner);
+      });
+      text += margin + paint(']', 'array');
+    } else if (item instanceof Map && item.size > 0) {
+      (sortsKeys ? sortedKeys(item) : [...item.keys()]).forEach((key, i) => {
+        text += (i > 0 ? comma : paint('{', 'object')) + inner + paint(quote(key), 'key') + colon;
+        append(item.get(key) ?? null, inner);
+      });
+      text += margin + paint('}', 'object');
+    } else text += paint(leafText(item), typeOf(item));
+  };
+  append(value, indent === undefined ? '' : '\n');
+  return text;
+}
+
+/** A value that contains no others. */
+function leafText(value: Value): string {
+  if (typeof value === 'string') return quote(value);
+  if (typeof value === 'number') return formatNumber(value);
+  if (isLiteral(value)) return value.text;
+  return Array.isArray(value) ? '[]' : value instanceof Map ? '{}' : String(value);
+}
+
+function quote(text: string): string {
+  return JSON.stringify(text).replaceAll('\x7f', '\\u007f');
+}
+
+export function formatNumber(number: number): string {
+  if (Number.isNaN(number)) return 'null';
+  if (Object.is(number, -0)) return '-0';
+  const size = Math.min(Math.abs(number), Number.MAX_VALUE);
+  if (size === 0 || (size >= 1e-4 && size < 1e16)) return String(number);
+  const [mantissa = '', exponent = ''] = size.toExponential().split('e');
+  const digits = mantissa.replace('.', '');
+  const zeros = Number(exponent) + 1 - digits.length;
+  const text =
+    size > 1 && zeros <= 15
+      ? digits + '0'.repeat(zeros)
+      : `${mantissa}e${exponent[0]}${exponent.slice(1).padStart(2, '0')}`;
+  return number < 0 ? `-${text}` : text;
+}
+
+/** A string as it is, anything else as JSON. */
+export function toText(value: Value): string {
+  return typeof value === 'string' ? value : toJson(value);
+}
+
+export function abbreviate(value: Value, most: number): string {
+  const text = toJson(value);
+  return text.length > most ? `${text.slice(0, most - 3)}...` : text;
+}
+
+/** A value in an error message: `string ("abc")`. */
+export function describe(value: Value): string {
+  return `${typeOf(value)} (${abbreviate(value, 14)})`;
+}

@@ -1,0 +1,388 @@
+/** Parses a jq program, and checks that its functions, variables and labels are defined. */
+
+import { parseJson, parseNumber } from './json-input.ts';
+import { compileError, END, KEYWORD, matchAt, type Token, tokenAt } from './lexer.ts';
+import type { Definition, Node, Pattern } from './syntax.ts';
+import { objectOf, QueryError, type Value } from './values.ts';
+
+const IDENTITY: Node = { type: 'identity' };
+const STRING_TEXT = /(?:[^"\\]+|\\[^(])*/y;
+
+/** From the loosest to the tightest. */
+const LEVELS = [
+  ['//'],
+  ['=', '|=', '+=', '-=', '*=', '/=', '%=', '//='],
+  ['or'],
+  ['and'],
+  ['==', '!=', '<', '<=', '>', '>='],
+  ['+', '-'],
+  ['*', '/', '%'],
+];
+
+const literal = (value: Value): Node => ({ type: 'literal', value });
+const pipe = (left: Node, right: Node): Node => ({ type: 'pipe', left, right });
+const call = (name: string, ...args: Node[]): Node => ({
+  type: 'call',
+  name: `${name}/${args.length}`,
+  args,
+});
+const choose = (condition: Node, whenTrue: Node, whenFalse: Node): Node => ({
+  type: 'if',
+  condition,
+  whenTrue,
+  whenFalse,
+});
+
+function binary(operator: string, left: Node, right: Node): Node {
+  const truth = choose(right, literal(true), literal(false));
+  if (operator === 'and') return choose(left, truth, literal(false));
+  if (operator === 'or') return choose(left, literal(true), truth);
+  if (operator === '|=' || !LEVELS[1]!.includes(operator)) {
+    return call(operator, left, right);
+  }
+  // The right side of other assignments sees the whole input, not the part that changes
+  const operand: Node = { type: 'variable', name: 'operand' };
+  const update = operator === '=' ? operand : call(operator.slice(0, -1), IDENTITY, operand);
+  const body = call('|=', left, update);
+  return { type: 'bind', source: right, patterns: ['operand'], body };
+}
+
+export class Parser {
+  /** The builtins that the program calls. */
+  readonly builtinsUsed = new Set<string>();
+  private token: Token;
+  private readonly scope: string[] = [];
+  /** Reported at the end, because a syntax error comes first. */
+  private undefinedName?: [Token, string];
+
+  private readonly source: string;
+  private readonly isPredefined: (name: string) => boolean;
+
+  constructor(source: string, isPredefined: (name: string) => boolean) {
+    this.source = source;
+    this.isPredefined = isPredefined;
+    this.token = tokenAt(source, 0);
+  }
+
+  /** @throws Halt */
+  parse(): Node {
+    if (/^(import|include|module)$/.test(this.token.kind)) {
+      throw compileError(this.source, this.token, 'modules are not simulated');
+    }
+    const program = this.is(END) ? IDENTITY : this.query();
+    if (!this.is(END)) this.unexpected(`, expecting ${END}`);
+    if (this.undefinedName) throw compileError(this.source, ...this.undefinedName);
+    return program;
+  }
+
+  private is(kind: string): boolean {
+    return this.token.kind === kind;
+  }
+
+  private take(): Token {
+    const { token } = this;
+    this.token = tokenAt(this.source, token.at + token.text.length);
+    return token;
+  }
+
+  private accept(kind: string): Token | undefined {
+    return this.is(kind) ? this.take() : undefined;
+  }
+
+  private expect(kind: string): Token {
+    return this.accept(kind) ?? this.unexpected();
+  }
+
+  private unexpected(hint = ''): never {
+    const { kind } = this.token;
+    const name = kind.length === 1 ? `'${kind}'` : kind;
+    const problem = `syntax error, unexpected ${name}${hint}`;
+    throw compileError(this.source, this.token, problem);
+  }
+
+  private resolve(name: string, token: Token): string {
+    if (this.scope.includes(name)) return name;
+    if (this.isPredefined(name)) this.builtinsUsed.add(name);
+    else this.undefinedName ??= [token, `${name} is not defined`];
+    return name;
+  }
+
+  private scoped<T>(names: string[], parse: () => T): T {
+    const { length } = this.scope;
+    this.scope.push(...names);
+    const result = parse();
+    this.scope.length = length;
+    return result;
+  }
+
+  private list<T>(separator: string, end: string, parse: () => T): T[] {
+    const items = [parse()];
+    while (this.accept(separator)) items.push(parse());
+    this.expect(end);
+    return items;
+  }
+
+  private queryUntil(end: string): Node {
+    const query = this.query();
+    this.expect(end);
+    return query;
+  }
+
+  private query(): Node {
+    let left = this.clause();
+    while (this.accept(',')) {
+      left = { type: 'comma', left, right: this.clause() };
+    }
+    return this.accept('|') ? pipe(left, this.query()) : left;
+  }
+
+  /** An expression, or a construct that introduces names for the rest of the query. */
+  private clause(): Node {
+    if (this.accept('def')) {
+      const definition = this.definition();
+      const rest = this.scoped([definition.name], () => (this.is(END) ? IDENTITY : this.query()));
+      return { type: 'define', definition, rest };
+    }
+    if (this.accept('label')) {
+      const name = `$*label-${this.expect('BINDING').text.slice(1)}`;
+      this.expect('|');
+      const body = this.scoped([name], () => this.query());
+      return { type: 'label', name, body };
+    }
+    const source = this.expression();
+    if (!this.accept('as')) return source;
+    const names: string[] = [];
+    const patterns = this.list('?//', '|', () => this.pattern(names));
+    const body = this.scoped(names, () => this.query());
+    return { type: 'bind', source, patterns, body };
+  }
+
+  private definition(): Definition {
+    const word = this.expect('IDENT').text;
+    const parameter = () => (this.accept('BINDING') ?? this.expect('IDENT')).text;
+    const written = this.accept('(') ? this.list(';', ')', parameter) : [];
+    this.expect(':');
+    const name = `${word}/${written.length}`;
+    const parameters = written.map((each) => `${each.replace('$', '')}/0`);
+    const variables = written.filter((each) => each[0] === '$');
+    const body = variables.reduceRight<Node>(
+      (inner, variable) => ({
+        type: 'bind',
+        source: call(variable.slice(1)),
+        patterns: [variable],
+        body: inner,
+      }),
+      this.scoped([name, ...parameters, ...variables], () => this.queryUntil(';')),
+    );
+    return { name, parameters, body };
+  }
+
+  /** @param names  receives the variables of the pattern */
+  private pattern(names: string[]): Pattern {
+    if (this.accept('[')) {
+      const parts = this.list(',', ']', () => this.pattern(names));
+      return parts.map((part, at) => [literal(at), part]);
+    }
+    if (!this.accept('{')) {
+      names.push(this.expect('BINDING').text);
+      return names.at(-1)!;
+    }
+    const parts: [Node, Pattern][] = [];
+    this.list(',', '}', () => {
+      const isVariable = this.is('BINDING');
+      const key = isVariable ? literal(this.token.text.slice(1)) : this.key();
+      if (isVariable) parts.push([key, this.pattern(names)]);
+      if (this.accept(':')) parts.push([key, this.pattern(names)]);
+      else if (!isVariable) this.unexpected(", expecting ':'");
+    });
+    return parts;
+  }
+
+  private expression(level = 0): Node {
+    if (level === LEVELS.length) return this.term();
+    let left = this.expression(level + 1);
+    while (LEVELS[level]!.includes(this.token.kind)) {
+      left = binary(this.take().kind, left, this.expression(level + 1));
+    }
+    return left;
+  }
+
+  private term(): Node {
+    if (this.accept('-')) return pipe(this.term(), call('_negate'));
+    let base = this.is('FIELD') ? IDENTITY : this.primary();
+    for (;;) {
+      const field = this.accept('FIELD');
+      const hasDot = !field && this.accept('.');
+      let key: Node | undefined;
+      if (field) key = literal(field.text.slice(1));
+      else if (this.accept('[')) key = this.subscript();
+      else if (hasDot) key = this.string();
+      else if (this.acceptQuestionMark()) {
+        base = { type: 'try', body: base };
+        continue;
+      } else return base;
+      base = {
+        type: 'index',
+        base,
+        key,
+        isOptional: this.acceptQuestionMark(),
+      };
+    }
+  }
+
+  private acceptQuestionMark(): boolean {
+    return this.accept('?') !== undefined;
+  }
+
+  private subscript(): Node | undefined {
+    if (this.accept(']')) return undefined;
+    const start = this.is(':') ? literal(null) : this.query();
+    if (this.accept(']')) return start;
+    this.expect(':');
+    const end = this.accept(']') ? literal(null) : this.queryUntil(']');
+    return {
+      type: 'object',
+      entries: [
+        [literal('start'), start],
+        [literal('end'), end],
+      ],
+    };
+  }
+
+  private primary(): Node {
+    if (this.is('QQSTRING_START') || this.is('FORMAT')) return this.string();
+    const token = this.take();
+    switch (token.kind) {
+      case '.': {
+        if (!this.is('QQSTRING_START')) return IDENTITY;
+        const key = this.string();
+        const isOptional = this.acceptQuestionMark();
+        return { type: 'index', base: IDENTITY, key, isOptional };
+      }
+      case '..':
+        return call('recurse');
+      case 'LITERAL':
+        return literal(parseNumber(token.text) ?? null);
+      case 'BINDING':
+        return this.variable(token);
+      case 'IDENT': {
+        if (/^(true|false|null)$/.test(token.text)) {
+          return literal(JSON.parse(token.text));
+        }
+        const args = this.accept('(') ? this.list(';', ')', () => this.query()) : [];
+        const name = this.resolve(`${token.text}/${args.length}`, token);
+        return { type: 'call', name, args };
+      }
+      case '(':
+        return this.queryUntil(')');
+      case '[':
+        return this.accept(']') ? literal([]) : { type: 'array', body: this.queryUntil(']') };
+      case '{':
+        return this.object();
+      case 'if':
+        return this.conditional();
+      case 'try':
+        return {
+          type: 'try',
+          body: this.term(),
+          handler: this.accept('catch') && this.term(),
+        };
+      case 'reduce':
+      case 'foreach':
+        return this.loop(token.kind === 'foreach');
+      case 'break': {
+        const name = `$*label-${this.expect('BINDING').text.slice(1)}`;
+        return { type: 'break', name: this.resolve(name, token) };
+      }
+    }
+    this.token = token;
+    return this.unexpected();
+  }
+
+  private variable(token: Token): Node {
+    if (token.text !== '$__loc__') {
+      return { type: 'variable', name: this.resolve(token.text, token) };
+    }
+    const line = this.source.slice(0, token.at).split('\n').length;
+    return literal(objectOf({ file: '<top-level>', line }));
+  }
+
+  private conditional(): Node {
+    const condition = this.queryUntil('then');
+    const whenTrue = this.query();
+    if (this.accept('elif')) return choose(condition, whenTrue, this.conditional());
+    const whenFalse = this.accept('else') ? this.query() : IDENTITY;
+    this.expect('end');
+    return choose(condition, whenTrue, whenFalse);
+  }
+
+  private loop(isForeach: boolean): Node {
+    const source = this.expression();
+    this.expect('as');
+    const names: string[] = [];
+    const pattern = this.pattern(names);
+    this.expect('(');
+    const start = this.queryUntil(';');
+    return this.scoped(names, () => {
+      const update = this.query();
+      let extract: Node | undefined;
+      if (isForeach) extract = this.accept(';') ? this.query() : IDENTITY;
+      this.expect(')');
+      return { type: 'loop', source, pattern, start, update, extract };
+    });
+  }
+
+  private object(): Node {
+    const entries: [Node, Node][] = [];
+    while (!this.accept('}')) {
+      const variable = this.accept('BINDING');
+      const key = variable ? this.variable(variable) : this.key();
+      if (this.accept(':')) {
+        let value = this.expression();
+        while (this.accept('|')) value = pipe(value, this.expression());
+        entries.push([key, value]);
+      } else if (variable) entries.push([literal(variable.text.slice(1)), key]);
+      else entries.push([key, { type: 'index', base: IDENTITY, key, isOptional: false }]);
+      if (!this.is('}') && !this.accept(',')) this.unexpected(", expecting '}'");
+    }
+    return { type: 'object', entries };
+  }
+
+  private key(): Node {
+    if (this.accept('(')) return this.queryUntil(')');
+    return this.is('IDENT') || KEYWORD.test(this.token.kind) ? literal(this.take().text) : this.string();
+  }
+
+  /** A string with its interpolations, a format such as `@csv`, or a format followed by a string. */
+  private string(): Node {
+    const name = this.accept('FORMAT')?.text.slice(1);
+    const format = call('format', literal(name ?? 'text'));
+    if (!this.is('QQSTRING_START')) return name ? format : this.unexpected();
+    let result: Node | undefined;
+    for (;;) {
+      // The current token is the opening quote, or the parenthesis that closes an interpolation
+      const at = this.token.at + 1;
+      const text = matchAt(STRING_TEXT, this.source, at);
+      const part = literal(this.unescape({ kind: '', text, at }));
+      result = result ? call('+', result, part) : part;
+      const end = at + text.length;
+      const isClosed = this.source[end] === '"';
+      this.token = tokenAt(this.source, Math.min(end + (isClosed ? 1 : 2), this.source.length));
+      if (isClosed) return result;
+      result = call('+', result, pipe(this.query(), format));
+      if (!this.is(')')) this.unexpected();
+    }
+  }
+
+  private unescape(token: Token): string {
+    return token.text.replace(/(?:\\u\w{0,4}|\\.)+/gs, (text, offset) => {
+      try {
+        return String(parseJson(`"${text}"`));
+      } catch (error) {
+        if (!(error instanceof QueryError)) throw error;
+        const place = { kind: '', text, at: token.at + offset };
+        throw compileError(this.source, place, String(error.value));
+      }
+    });
+  }
+}
