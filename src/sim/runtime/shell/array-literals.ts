@@ -1,8 +1,9 @@
 /** Array literals: `a=(x [5]=y z)`. */
-import type { WordNode, WordPart } from 'just-bash/parser';
+
 import { inOrder, itemsOf, NO_ITEMS, setItems } from './arrays.ts';
 import { braces } from './braces.ts';
 import { Expansion } from './expansion.ts';
+import type { WordNode, WordPart } from './syntax/tree.ts';
 import type { Run, Words } from './task.ts';
 import { converted, indexOf, setItem } from './values.ts';
 import { referred } from './variables.ts';

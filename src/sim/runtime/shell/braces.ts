@@ -1,7 +1,8 @@
 /** Brace expansion: `a{b,c}` and `{1..9}`. */
-import type { WordPart } from 'just-bash/parser';
+
 import { moreThan } from '../../api/limit.ts';
 import { MOST_ITEMS } from './memory.ts';
+import type { WordPart } from './syntax/tree.ts';
 
 type Braces = Extract<WordPart, { type: 'BraceExpansion' }>;
 

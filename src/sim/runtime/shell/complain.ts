@@ -14,10 +14,14 @@ export function complainOfSyntax(run: Run, message: string, source: string): voi
     complain(run, message);
     return;
   }
-  const text = inWordsOfBash(message, '');
+  const isEval = task.frames.at(-1)?.k === 'eval';
+  if (task.isInteractive && task.origin.name === '') {
+    write(run, `${bashName(task)}: ${message}\n`, 2);
+    return;
+  }
   const isInline = !task.isScript && task.origin.name === '';
-  const from = `${bashName(task)}: ${isInline && !task.isInteractive ? '-c: ' : ''}line ${task.line}: `;
-  write(run, `${from}${text}\n${text.includes('unexpected token') ? `${from}\`${source}'\n` : ''}`, 2);
+  const from = `${bashName(task)}: ${isEval ? 'eval: ' : isInline ? '-c: ' : ''}line ${task.line}: `;
+  write(run, `${from}${message}\n${message.includes('unexpected token') ? `${from}\`${source}'\n` : ''}`, 2);
 }
 
 /** In ash, `test` and `kill` are busybox tools, whose error messages contain neither their name nor a line number. */
@@ -72,12 +76,6 @@ const BASH_WORDS: readonly (readonly [RegExp, string])[] = [
   [/^not in a function$/, 'can only be used in a function'],
   [/^Illegal number: (.*)$/s, '$1: numeric argument required'],
   [/^missing (.*)$/s, "missing `$1'"],
-  [/^syntax error: unexpected end of file \(expecting "\)"\)$/, "unexpected EOF while looking for matching `)'"],
-  [/^syntax error: unexpected end of file.*$/, 'syntax error: unexpected end of file'],
-  [/^syntax error: unterminated quoted string$/, 'unexpected EOF while looking for matching `"\''],
-  [/^syntax error: EOF in backquote substitution$/, "unexpected EOF while looking for matching ``'"],
-  [/^syntax error: unexpected "([^"]*)".*$/s, "syntax error near unexpected token `$1'"],
-  [/^syntax error: unexpected newline.*$/s, "syntax error near unexpected token `newline'"],
   [/^illegal option (.*)$/s, '$1: invalid option'],
 ];
 

@@ -1,5 +1,5 @@
 /** Runs `[[ … ]]` and `((…))`. */
-import type { ArithmeticExpressionNode, ConditionalExpressionNode, WordNode } from 'just-bash/parser';
+
 import { regexOf } from '../tools/regex.ts';
 import { CalculationError } from './arithmetic.ts';
 import { listOf, setItems } from './arrays.ts';
@@ -7,6 +7,7 @@ import { complain, complainAsTool } from './complain.ts';
 import { expandFields, expandPattern, expandRegex, expandText } from './expand.ts';
 import { setLine } from './frames.ts';
 import { matches } from './pattern.ts';
+import type { ArithmeticExpressionNode, ConditionalExpressionNode, WordNode } from './syntax/tree.ts';
 import { type Frame, type Run, ShellError, type Words } from './task.ts';
 import { evaluateTest } from './test-expression.ts';
 import { showTrace } from './trace.ts';

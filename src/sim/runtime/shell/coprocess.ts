@@ -1,7 +1,8 @@
 /** bash's `coproc`: a background command connected to the shell by two pipes. */
-import type { CoprocessNode, StatementNode } from 'just-bash/parser';
+
 import { listOf, setItems } from './arrays.ts';
 import { fork } from './processes.ts';
+import type { CoprocessNode, StatementNode } from './syntax/tree.ts';
 import type { Pipe, Run } from './task.ts';
 import { setVariable } from './values.ts';
 

@@ -1,9 +1,9 @@
 /** Expands words to fields, texts and patterns. */
 
-import type { WordNode } from 'just-bash/parser';
 import { braces } from './braces.ts';
 import { Expansion } from './expansion.ts';
 import { MOST_ITEMS, OutOfMemory } from './memory.ts';
+import type { WordNode } from './syntax/tree.ts';
 import type { Run, Words } from './task.ts';
 
 /** Expands a word to any number of fields and adds them to `words.fields`. */

@@ -4,7 +4,6 @@
  * runs only once.
  */
 
-import type { ArithmeticExpressionNode, ScriptNode, WordNode, WordPart } from 'just-bash/parser';
 import { itemsOf } from './arrays.ts';
 import { unexpanded } from './braces.ts';
 import { readText } from './files.ts';
@@ -13,6 +12,7 @@ import { allocated, MOST_ITEMS, OutOfMemory } from './memory.ts';
 import { expandParameter } from './parameters.ts';
 import { literalPattern } from './pattern.ts';
 import { substituteProcess } from './process-substitution.ts';
+import type { ArithmeticExpressionNode, ScriptNode, WordNode, WordPart } from './syntax/tree.ts';
 import type { Run, Words } from './task.ts';
 import { calculate } from './values.ts';
 

@@ -1,5 +1,5 @@
 /** The text of a function, as `declare -f name` prints it. */
-import type { FunctionDefNode } from 'just-bash/parser';
+import type { FunctionDefNode } from './syntax/tree.ts';
 
 /** Commands inside the body keep their original formatting. */
 export function functionText({ name, body }: FunctionDefNode): string {

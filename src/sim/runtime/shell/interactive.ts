@@ -3,7 +3,7 @@ import { type Terminal, terminalOf } from '../terminal.ts';
 import { inColumns } from '../tools/name-columns.ts';
 import { completeWord } from './completion.ts';
 import { type Editing, firstKey, newEditing, press, redraw, type Screen } from './line-editor.ts';
-import { parseScript } from './parse.ts';
+import { isUnfinished } from './parse.ts';
 import { exitShell } from './processes.ts';
 import { promptText } from './prompt.ts';
 import { type Session, sessionOf } from './session.ts';
@@ -73,16 +73,6 @@ function prompt(run: Run, { text, history }: Session, terminal: Terminal): Editi
 
 function screenOf(run: TaskContext, { columns }: Terminal): Screen {
   return { columns, write: (text) => write(run, text, 2) };
-}
-
-/** Whether the command is incomplete, so that the shell has to read another line. */
-export function isUnfinished(text: string): boolean {
-  if (/(^|[^\\])(\\\\)*\\\n$/.test(text)) return true;
-  const lines = text.split('\n');
-  for (const [, dash, word = ''] of text.matchAll(/<<(-?)\s*\\?["']?(\w+)["']?/g))
-    if (!lines.some((line) => (dash === '' ? line : line.replace(/^\t+/, '')) === word)) return true;
-  const parsed = parseScript(text, true);
-  return !parsed.ok && /end of file|unterminated quoted string|EOF in backquote/.test(parsed.error);
 }
 
 function complete(run: Run, editing: Editing, terminal: Terminal): void {

@@ -1,6 +1,5 @@
 /** Parameter expansion: `$name`, `${name:-word}`, `${name[@]}` and all other forms. */
 
-import type { ArithmeticExpressionNode, ParameterExpansionPart, WordNode } from 'just-bash/parser';
 import { byteLength, bytesOf, joinedBytes, textOfByte } from '../../api/bytes.ts';
 import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { itemsOf, keysOf, valuesOf } from './arrays.ts';
@@ -8,6 +7,7 @@ import type { Expansion } from './expansion.ts';
 import { patternRegex, sourceOf } from './pattern.ts';
 import { quoted } from './quoting.ts';
 import { removed } from './remove-pattern.ts';
+import type { ArithmeticExpressionNode, ParameterExpansionPart, WordNode } from './syntax/tree.ts';
 import { type Items, type Run, ShellError } from './task.ts';
 import { type Place, placeOf, refuseUnset, setVariable } from './values.ts';
 import { getVariable, separator } from './variables.ts';

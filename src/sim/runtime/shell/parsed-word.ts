@@ -1,24 +1,36 @@
 /** Parses texts that are expanded like words, such as a subscript or `$PS4`. */
-import { Parser, type WordNode } from 'just-bash/parser';
+import { isStackOverflow } from '../../api/stack-overflow.ts';
+import { lowerScript } from './syntax/lower-commands.ts';
+import { lowerArithmetic, lowerKey, lowerText, wordOf } from './syntax/lower-words.ts';
+import { newSource, type Source, TooDeep } from './syntax/source.ts';
+import type { WordNode } from './syntax/tree.ts';
+import { literal } from './syntax/unquoted.ts';
 
-const knownWords = new Map<string, WordNode>();
+const MOST_KEPT = 1_000;
 
-function parsedWord(text: string, isQuoted: boolean): WordNode {
-  const name = (isQuoted ? '"' : ' ') + text;
-  let word = knownWords.get(name);
-  if (word === undefined) {
-    word = new Parser().parseWordFromString(text, false, false, false, isQuoted);
-    if (knownWords.size > 1_000) knownWords.clear();
-    knownWords.set(name, word);
-  }
-  return word;
+/** @param lower  returns null if the text stands for itself */
+function cached(lower: (source: Source, text: string) => WordNode | null): (text: string) => WordNode {
+  const known = new Map<string, WordNode>();
+  return (text) => {
+    let word = known.get(text) ?? null;
+    if (word !== null) return word;
+    try {
+      word = lower(newSource('', 1, { isBash: true, depth: 0, lowerScript }), text);
+    } catch (error) {
+      if (!(error instanceof TooDeep) && !isStackOverflow(error)) throw error;
+    }
+    word ??= wordOf([literal(text)]);
+    if (known.size >= MOST_KEPT) known.clear();
+    known.set(text, word);
+    return word;
+  };
 }
 
-/** Parses the text as if it stood between double quotes. */
-export function quotedWord(text: string): WordNode {
-  return parsedWord(text, true);
-}
+/** Parses the subscript of an indexed array: as if it stood between double quotes, and without those that it contains. */
+export const quotedWord = cached((source, text) => lowerArithmetic(source, text, 0).word);
 
-export function unquotedWord(text: string): WordNode {
-  return parsedWord(text, false);
-}
+/** Parses the subscript of an associative array. */
+export const unquotedWord = cached(lowerKey);
+
+/** Parses a prompt, in which quotes are text. */
+export const promptWord = cached((source, text) => lowerText(source, text, 1));

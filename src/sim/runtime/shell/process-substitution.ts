@@ -1,6 +1,7 @@
 /** `<(command)` and `>(command)`: a path under which a tool reads or writes the pipe of a command that runs at the same time. */
-import type { WordPart } from 'just-bash/parser';
+
 import { fork } from './processes.ts';
+import type { WordPart } from './syntax/tree.ts';
 import type { Pipe, Run, Stream } from './task.ts';
 
 /** @returns the path, such as `/dev/fd/63` */

@@ -1,9 +1,10 @@
 /** Starts and ends tasks: fork, spawn, reap, exit. */
-import type { StatementNode } from 'just-bash/parser';
+
 import { complain } from './complain.ts';
 import { isTested, popFrame, pushArgv } from './frames.ts';
 import { signalText } from './signals.ts';
 import { flush, write } from './streams.ts';
+import type { StatementNode } from './syntax/tree.ts';
 import {
   COMMAND_LINE,
   type Files,

@@ -1,11 +1,11 @@
 /** Redirections: `< file`, `2>&1`, `<<< text`. */
 
-import type { RedirectionNode } from 'just-bash/parser';
 import { complain } from './complain.ts';
 import { isConnection, openConnection } from './connection-file.ts';
 import { expandText } from './expand.ts';
 import { stat } from './files.ts';
 import { openFile, partnerOf } from './streams.ts';
+import type { RedirectionNode } from './syntax/tree.ts';
 import type { Files, Run, Stream, Task, Wait, Words } from './task.ts';
 import { getValue, setVariable } from './values.ts';
 

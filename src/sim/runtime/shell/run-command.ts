@@ -1,13 +1,5 @@
 /** Runs a simple command: its words, redirections and assignments, then a function or a tool. */
-import type {
-  AssignmentNode,
-  FunctionDefNode,
-  GroupNode,
-  SimpleCommandNode,
-  StatementNode,
-  WordNode,
-  WordPart,
-} from 'just-bash/parser';
+
 import { fileProblem } from '../confinement.ts';
 import { assignItems } from './array-literals.ts';
 import { itemsOf } from './arrays.ts';
@@ -20,6 +12,15 @@ import { popFrame, setLine } from './frames.ts';
 import { redirect } from './redirect.ts';
 import { pushCommand } from './statements.ts';
 import { read, write } from './streams.ts';
+import type {
+  AssignmentNode,
+  FunctionDefNode,
+  GroupNode,
+  SimpleCommandNode,
+  StatementNode,
+  WordNode,
+  WordPart,
+} from './syntax/tree.ts';
 import { type CommandFrame, type Run, ShellError, type Words, withName } from './task.ts';
 import type { Tool } from './tool.ts';
 import { trace } from './trace.ts';

@@ -1,31 +1,19 @@
 /** Puts the statements and commands of a script on the stack. */
-import type { CommandNode, CoprocessNode, StatementNode } from 'just-bash/parser';
+
 import { complainOfSyntax } from './complain.ts';
 import { startCoprocess } from './coprocess.ts';
 import { commandFrame, setLine } from './frames.ts';
 import { parseScript } from './parse.ts';
 import { exitShell, fork } from './processes.ts';
 import { returnToPrompt } from './session.ts';
+import type { CommandNode, CoprocessNode, StatementNode } from './syntax/tree.ts';
 import { newWords, type Run, withEntry } from './task.ts';
 
 /** Parses a script and pushes it on the stack. Commands before a syntax error still run; then the shell exits with status 2. */
 export function runScript(run: Run, text: string): void {
-  const parsed = parseScript(text, run.task.isBash);
-  const statements: readonly StatementNode[] = parsed.ok ? parsed.script.statements : (parsed.script?.statements ?? []);
-  if (parsed.ok) {
-    if (statements.length > 0) pushList(run, statements);
-    else run.task.status = 0;
-    return;
-  }
-  const mistake: StatementNode = {
-    type: 'Statement',
-    pipelines: [],
-    operators: [],
-    background: false,
-    deferredError: { message: parsed.error, token: text.split('\n')[parsed.line - 1] ?? '' },
-    line: parsed.line,
-  };
-  run.task.frames.push({ k: 'list', items: Object.freeze([...statements, mistake]), at: 0 });
+  const { statements } = parseScript(text, run.task.isBash);
+  if (statements.length > 0) pushList(run, statements);
+  else run.task.status = 0;
 }
 
 export function pushList(run: Run, items: readonly StatementNode[]): void {
@@ -41,9 +29,10 @@ export function pushStatement(run: Run, statement: StatementNode): void {
   const { pipelines, background, deferredError } = Object.freeze(statement);
   if (deferredError !== undefined) {
     setLine(task, statement.line);
-    const message = deferredError.message.replace(/ near unexpected token `(.*)'/, ': unexpected "$1"');
-    complainOfSyntax(run, message, deferredError.token);
-    if (task.isInteractive) returnToPrompt(run, 2);
+    complainOfSyntax(run, deferredError.message, deferredError.token);
+    // In bash, the error ends only the text of `eval`, `source` or a trap, whose last statement this is.
+    if (task.isBash && /^(?:eval|source|trap)$/.test(task.frames.at(-1)?.k ?? '')) task.status = 2;
+    else if (task.isInteractive) returnToPrompt(run, 2);
     else exitShell(run, 2);
     return;
   }

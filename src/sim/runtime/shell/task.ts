@@ -2,6 +2,12 @@
  * State of a busybox process, as plain data. It consists of tasks: its first command, members of pipelines, subshells, background jobs and children of tools.
  * `$$`, `ps` and `kill` see each task as a process. Each has its own variables, open files and stack of frames, and waits independently.
  */
+
+import type { AppRequest } from '../../api/http.ts';
+import type { Io } from '../../kernel/io.ts';
+import type { ContainerProcessConfig } from '../container-process.ts';
+import type { Question } from '../databases/question.ts';
+import type { Fetch } from '../tools/http-client.ts';
 import type {
   ArithmeticCommandNode,
   CaseNode,
@@ -19,12 +25,7 @@ import type {
   UntilNode,
   WhileNode,
   WordNode,
-} from 'just-bash/parser';
-import type { AppRequest } from '../../api/http.ts';
-import type { Io } from '../../kernel/io.ts';
-import type { ContainerProcessConfig } from '../container-process.ts';
-import type { Question } from '../databases/question.ts';
-import type { Fetch } from '../tools/http-client.ts';
+} from './syntax/tree.ts';
 import type { Commands } from './tool.ts';
 
 /** An open file. Processes that inherited it share its position. */

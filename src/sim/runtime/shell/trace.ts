@@ -1,6 +1,6 @@
 /** Prints commands as `set -x` does. */
 import { expandText } from './expand.ts';
-import { quotedWord } from './parsed-word.ts';
+import { promptWord } from './parsed-word.ts';
 import { traced } from './quoting.ts';
 import { write } from './streams.ts';
 import { type CommandFrame, newWords, type Run } from './task.ts';
@@ -23,5 +23,5 @@ export function showTrace(run: Run, text: string): void {
   const { task } = run;
   const sign = task.vars.get('PS4') ?? '+ ';
   const depth = task.isBash ? task.depth : 0;
-  write(run, `${sign.slice(0, 1).repeat(depth)}${expandText(run, newWords(), quotedWord(sign))}${text}\n`, 2);
+  write(run, `${sign.slice(0, 1).repeat(depth)}${expandText(run, newWords(), promptWord(sign))}${text}\n`, 2);
 }

@@ -3,12 +3,12 @@
  * are expressions, and expressions assign variables.
  */
 
-import type { WordNode } from 'just-bash/parser';
 import { SECOND } from '../../kernel/units.ts';
 import { CalculationError, evaluateText, type Variables } from './arithmetic.ts';
 import { inOrder, itemsOf, replaceItems, setItems } from './arrays.ts';
 import { allocated, MOST_VARIABLE_BYTES, OutOfMemory } from './memory.ts';
 import { quotedWord, unquotedWord } from './parsed-word.ts';
+import type { WordNode } from './syntax/tree.ts';
 import { newWords, type Run, ShellError, type Words, withEntry, withName } from './task.ts';
 import { getVariable, referred, refuseReadonly } from './variables.ts';
 

@@ -1,7 +1,8 @@
 /** `sh` and `bash` as programs: their command line, and where they read their commands from. */
 import { turn, turnLong } from '../shell/builtin-options.ts';
 import { readText } from '../shell/files.ts';
-import { continueSession, isUnfinished } from '../shell/interactive.ts';
+import { continueSession } from '../shell/interactive.ts';
+import { isUnfinished } from '../shell/parse.ts';
 import { becomeShell, exitShell, reap, spawn } from '../shell/processes.ts';
 import { newSession, type Session } from '../shell/session.ts';
 import { runScript } from '../shell/statements.ts';
