@@ -19,7 +19,7 @@ export function complainOfSyntax(run: Run, message: string, source: string): voi
     write(run, `${bashName(task)}: ${message}\n`, 2);
     return;
   }
-  const isInline = !task.isScript && task.origin.name === '';
+  const isInline = !task.isScript && task.origin.name === '' && !message.startsWith('warning');
   const from = `${bashName(task)}: ${isEval ? 'eval: ' : isInline ? '-c: ' : ''}line ${task.line}: `;
   write(run, `${from}${message}\n${message.includes('unexpected token') ? `${from}\`${source}'\n` : ''}`, 2);
 }

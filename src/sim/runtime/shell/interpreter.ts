@@ -7,9 +7,10 @@ import { popFrame } from './frames.ts';
 import { runCountedLoop, runFor, runLoop, runSelect } from './loops.ts';
 import { runPipeline } from './pipeline.ts';
 import { reap } from './processes.ts';
+import { readAgain } from './read-again.ts';
 import { redirect } from './redirect.ts';
 import { runCommand } from './run-command.ts';
-import { pushCommand, pushStatement, pushWithoutRedirections } from './statements.ts';
+import { pushCommand, pushList, pushStatement, pushWithoutRedirections } from './statements.ts';
 import { write } from './streams.ts';
 import type { Frame, Run, Words } from './task.ts';
 import { checkFailure } from './traps.ts';
@@ -29,10 +30,12 @@ export function runStep(run: Run, frame: Frame): void {
   if ('words' in frame) settle(run, frame.words);
   switch (frame.k) {
     case 'list': {
-      const statement = frame.items[frame.at++];
+      const line = frame.lines && readAgain(task, frame);
+      const statement = line === undefined ? frame.items[frame.at++] : undefined;
       // Pop the list before its last statement runs, so that recursion uses less of the stack.
       if (frame.at >= frame.items.length) frames.pop();
-      if (statement !== undefined) pushStatement(run, statement);
+      if (line !== undefined) pushList(run, line);
+      else if (statement !== undefined) pushStatement(run, statement);
       return;
     }
     case 'statement': {

@@ -3,23 +3,34 @@ import { parse, type Statement } from 'unbash';
 import { isStackOverflow } from '../../api/stack-overflow.ts';
 import { errorStatement, firstError, TOO_DEEP } from './syntax/errors.ts';
 import { lowerScript, lowerStatement } from './syntax/lower-commands.ts';
-import { newSource, type Source, TooDeep } from './syntax/source.ts';
-import type { StatementNode } from './syntax/tree.ts';
+import { newSource, refuseToken, type Source, TooDeep } from './syntax/source.ts';
+import type { Line, StatementNode } from './syntax/tree.ts';
 
 interface Parsed {
   /** A shell reads line by line, so the lines before a syntax error are here, followed by a statement that reports it. */
   readonly statements: readonly StatementNode[];
+  /** For each statement, the line that begins with it. */
+  readonly lines: readonly (Line | null)[];
   readonly isUnfinished: boolean;
+}
+
+interface Reading {
+  readonly firstLine: number;
+  readonly hasExtglob: boolean;
 }
 
 const MOST_KEPT = 500;
 const parsed = new Map<string, Parsed>();
 
-export function parseScript(text: string, isBash: boolean): Parsed {
-  const name = (isBash ? 'b' : 'a') + text;
+export function parseScript(
+  text: string,
+  isBash: boolean,
+  reading: Reading = { firstLine: 1, hasExtglob: true },
+): Parsed {
+  const name = `${isBash} ${reading.firstLine} ${reading.hasExtglob} ${text}`;
   let result = parsed.get(name);
   if (result === undefined) {
-    result = parseText(text, isBash);
+    result = parseText(text, isBash, reading);
     if (parsed.size >= MOST_KEPT) parsed.clear();
     parsed.set(name, result);
   }
@@ -31,30 +42,78 @@ export function isUnfinished(text: string): boolean {
   return parseScript(text, true).isUnfinished;
 }
 
-function parseText(text: string, isBash: boolean): Parsed {
-  const source = newSource(/[^\n\\]$/.test(text.slice(-1)) ? `${text}\n` : text, 1, { isBash, depth: 0, lowerScript });
+function parseText(text: string, isBash: boolean, { firstLine, hasExtglob }: Reading): Parsed {
+  const ended = text.endsWith('\n') || text.endsWith('\\') ? text : `${text}\n`;
+  const source = newSource(ended, firstLine, { isBash, depth: 0, lowerScript });
   try {
-    return lowerLines(source, isBash ? Infinity : source.lineAt(text.length));
+    const { commands, errors = [] } = parse(ended);
+    for (const error of errors) source.errors.push(error);
+    const lowered = commands.map((statement) => ({ statement, node: lowerStatement(source, statement) }));
+    if (!hasExtglob) for (const pos of source.extendedGlobs) refuseToken(source, pos);
+    // bash reports the end of the file one line after the last, even without a final newline.
+    return inLines(source, lowered, source.lineAt(isBash ? ended.length : text.length));
   } catch (error) {
     if (!(error instanceof TooDeep) && !isStackOverflow(error)) throw error;
-    return { statements: [errorStatement(1, { message: TOO_DEEP, token: '' })], isUnfinished: false };
+    return {
+      statements: [errorStatement(firstLine, { message: TOO_DEEP, token: '' })],
+      lines: [],
+      isUnfinished: false,
+    };
   }
 }
 
-/** @param lastLine  bash reports the end of the file one line after the last, even without a final newline; ash does not */
-function lowerLines(source: Source, lastLine: number): Parsed {
-  const { text, documents } = source;
-  const script = parse(text);
-  for (const error of script.errors ?? []) source.errors.push(error);
-  const lowered = script.commands.map((statement) => lowerStatement(source, statement));
+/** Statements of one line, which starts at `pos`. */
+interface Group {
+  readonly pos: number;
+  readonly nodes: StatementNode[];
+}
+
+function inLines(
+  source: Source,
+  lowered: readonly { statement: Statement; node: StatementNode }[],
+  lastLine: number,
+): Parsed {
+  const { text, openDocuments, lineAt } = source;
   const problem = firstError(source);
-  if (problem !== undefined) {
-    const count = script.commands.findLastIndex((statement) => endOfLine(text, statement) <= problem.pos) + 1;
-    const statement = { ...problem.statement, line: Math.min(lastLine, problem.statement.line ?? 1) };
-    return { statements: [...lowered.slice(0, count), statement], isUnfinished: problem.isUnfinished };
+  const groups: Group[] = [];
+  let open: Group | undefined;
+  for (const { statement, node } of lowered) {
+    if (statement.pos > (problem?.pos ?? Infinity)) break;
+    open ??= { pos: statement.pos, nodes: [] };
+    open.nodes.push(node);
+    if (endOfLine(text, statement) > (problem?.pos ?? text.length)) continue;
+    groups.push(open);
+    open = undefined;
   }
-  const isOpen = documents.some(({ missing }) => missing !== undefined);
-  return { statements: lowered, isUnfinished: isOpen || isContinued(text) };
+  if (problem !== undefined) {
+    const line = Math.min(lastLine, problem.statement.line ?? 1);
+    groups.push({ pos: open?.pos ?? problem.pos, nodes: [{ ...problem.statement, line }] });
+  } else if (open !== undefined) groups.push(open);
+  for (const { pos, delimiter } of source.isBash ? openDocuments.slice(0, 1) : []) {
+    const message = `warning: here-document at line ${lineAt(pos)} delimited by end-of-file (wanted \`${delimiter}')`;
+    groups.at(-1)?.nodes.unshift(errorStatement(lineAt(text.length - 1), { message, token: '', isWarning: true }));
+  }
+  return {
+    statements: groups.flatMap(({ nodes }) => nodes),
+    lines: Object.freeze(linesOf(source, groups)),
+    isUnfinished: problem?.isUnfinished ?? (openDocuments.length > 0 || isContinued(text)),
+  };
+}
+
+function linesOf({ text, extendedGlobs, lineAt }: Source, groups: readonly Group[]): (Line | null)[] {
+  const globs = extendedGlobs.toSorted((a, b) => b - a);
+  return groups.flatMap(({ pos, nodes }, index) => {
+    const end = groups[index + 1]?.pos ?? text.length;
+    const { length } = globs;
+    while ((globs.at(-1) ?? end) < end) globs.pop();
+    const line = {
+      text: text.slice(pos, end),
+      number: lineAt(pos),
+      count: nodes.length,
+      hasExtendedGlob: globs.length < length,
+    };
+    return nodes.map((_node, at) => (at === 0 ? line : null));
+  });
 }
 
 /** The position after the newline that ends a statement; infinite if something else follows on its line. */

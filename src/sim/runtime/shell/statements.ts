@@ -5,15 +5,19 @@ import { startCoprocess } from './coprocess.ts';
 import { commandFrame, setLine } from './frames.ts';
 import { parseScript } from './parse.ts';
 import { exitShell, fork } from './processes.ts';
+import { dependsOnState } from './read-again.ts';
 import { returnToPrompt } from './session.ts';
 import type { CommandNode, CoprocessNode, StatementNode } from './syntax/tree.ts';
 import { newWords, type Run, withEntry } from './task.ts';
 
 /** Parses a script and pushes it on the stack. Commands before a syntax error still run; then the shell exits with status 2. */
 export function runScript(run: Run, text: string): void {
-  const { statements } = parseScript(text, run.task.isBash);
-  if (statements.length > 0) pushList(run, statements);
-  else run.task.status = 0;
+  const { task } = run;
+  const { statements, lines } = parseScript(text, task.isBash);
+  if (statements.length > 1 || lines.some((line) => line !== null && dependsOnState(task, line)))
+    task.frames.push({ k: 'list', items: Object.freeze(statements), at: 0, lines });
+  else if (statements.length > 0) pushList(run, statements);
+  else task.status = 0;
 }
 
 export function pushList(run: Run, items: readonly StatementNode[]): void {
@@ -30,6 +34,7 @@ export function pushStatement(run: Run, statement: StatementNode): void {
   if (deferredError !== undefined) {
     setLine(task, statement.line);
     complainOfSyntax(run, deferredError.message, deferredError.token);
+    if (deferredError.isWarning) return;
     // In bash, the error ends only the text of `eval`, `source` or a trap, whose last statement this is.
     if (task.isBash && /^(?:eval|source|trap)$/.test(task.frames.at(-1)?.k ?? '')) task.status = 2;
     else if (task.isInteractive) returnToPrompt(run, 2);

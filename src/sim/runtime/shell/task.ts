@@ -18,6 +18,7 @@ import type {
   ForNode,
   FunctionDefNode,
   IfNode,
+  Line,
   PipelineNode,
   SelectNode,
   SimpleCommandNode,
@@ -78,7 +79,13 @@ export type Wait =
 export type ToolState = object;
 
 export type Frame =
-  | { readonly k: 'list'; readonly items: readonly StatementNode[]; at: number }
+  /** `lines`: of a script, for each statement the line that begins with it. */
+  | {
+      readonly k: 'list';
+      readonly items: readonly StatementNode[];
+      at: number;
+      readonly lines?: readonly (Line | null)[];
+    }
   | { readonly k: 'statement'; readonly node: StatementNode; at: number }
   | { readonly k: 'pipeline'; readonly node: PipelineNode; pids: readonly number[] | undefined }
   | { readonly k: 'if'; readonly node: IfNode; at: number }

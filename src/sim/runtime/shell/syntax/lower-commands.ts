@@ -239,11 +239,7 @@ function lowerRedirection(source: Source, node: Bash.Redirection): RedirectionNo
     return { ...common, target: node.target === undefined ? wordOf([]) : lowerWord(source, node.target, place) };
   }
   const { delimiter, body, closing, pos } = node;
-  source.documents.push({
-    pos,
-    end: (closing ?? body).end,
-    missing: closing === undefined ? delimiter?.value : undefined,
-  });
+  if (closing === undefined && delimiter !== undefined) source.openDocuments.push({ pos, delimiter: delimiter.value });
   const content = delimiter?.quoted ? wordOf([literal(body.text)]) : lowerDocument(source, body);
   // Tabs are removed from the source, not from the results of expansions.
   return {

@@ -10,19 +10,11 @@ export interface Source {
   readonly errors: ParseError[];
   /** Positions of the `(` of patterns such as `@(a|b)`, which need `shopt -s extglob`. */
   readonly extendedGlobs: number[];
-  /** Here-documents, in the order of their operators. */
-  readonly documents: Document[];
+  /** Here-documents whose delimiter never comes. */
+  readonly openDocuments: { readonly pos: number; readonly delimiter: string }[];
   readonly depth: number;
   /** Lowers the commands of a substitution; words and commands contain each other. */
   readonly lowerScript: (source: Source, script: ParsedScript) => ScriptNode;
-}
-
-interface Document {
-  readonly pos: number;
-  /** End of its last line. */
-  readonly end: number;
-  /** The delimiter, if the text ends before it. */
-  readonly missing: string | undefined;
 }
 
 export function newSource(
@@ -41,7 +33,7 @@ export function newSource(
     }
     return firstLine + low;
   };
-  return { text, isBash, lineAt, errors: [], extendedGlobs: [], documents: [], depth, lowerScript };
+  return { text, isBash, lineAt, errors: [], extendedGlobs: [], openDocuments: [], depth, lowerScript };
 }
 
 /** Trees are run, copied and saved by recursion, so their depth has a limit. */

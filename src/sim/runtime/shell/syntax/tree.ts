@@ -17,15 +17,16 @@ export interface StatementNode {
   readonly sourceText?: string;
   /** A syntax error, reported when the shell gets here. `token` is the source line. */
   readonly deferredError?: { readonly message: string; readonly token: string; readonly isWarning?: true };
-  /** On the first statement of what a shell reads at once: a line, with the further lines of its compound commands and here-documents. */
-  readonly input?: Input;
 }
 
-export interface Input {
+/** What a shell reads at once: a line, with the further lines of its compound commands and here-documents. */
+export interface Line {
   readonly text: string;
-  readonly line: number;
-  /** Number of statements that came from the text. */
+  readonly number: number;
+  /** Number of its statements. */
   readonly count: number;
+  /** It contains a pattern such as `@(a|b)`. */
+  readonly hasExtendedGlob: boolean;
 }
 
 export interface PipelineNode {
