@@ -1,5 +1,6 @@
 /** Runs `if` and `case`. */
 import { expandPattern, expandText } from './expand.ts';
+import { setLine } from './frames.ts';
 import { matches } from './pattern.ts';
 import { pushList } from './statements.ts';
 import type { Frame, Run } from './task.ts';
@@ -26,6 +27,7 @@ export function runIf(run: Run, frame: Extract<Frame, { k: 'if' }>): void {
 export function runCase(run: Run, { node, words }: Extract<Frame, { k: 'case' }>): void {
   const { task } = run;
   if (words.fields.length === 0) {
+    setLine(task, node.line);
     words.fields.push(expandText(run, words, node.word));
     words.memo = [];
   }
@@ -38,16 +40,14 @@ export function runCase(run: Run, { node, words }: Extract<Frame, { k: 'case' }>
       words.memo = [];
       words.at = number + 1;
       if (!isIt) continue;
-      task.status = 0;
       let last = index;
       while (node.items[last]?.terminator === ';&' && last + 1 < node.items.length) last++;
       // `;;&` continues with the next patterns.
       if (node.items[last]?.terminator === ';;&') words.at = (last + 1) * 1_000;
       else task.frames.pop();
-      pushList(
-        run,
-        node.items.slice(index, last + 1).flatMap(({ body }) => body),
-      );
+      const statements = node.items.slice(index, last + 1).flatMap(({ body }) => body);
+      if (statements.length === 0) task.status = 0;
+      else pushList(run, statements);
       return;
     }
   }

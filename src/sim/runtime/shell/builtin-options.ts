@@ -1,94 +1,92 @@
 /** The builtins `set`, `shopt` and `getopts`. */
-import { complain } from './complain.ts';
+import { builtinOptions, misused, refuse } from './builtin-usage.ts';
 import { listed } from './quoting.ts';
-import { optionLetter, optionTable, SHOPT } from './shell-options.ts';
+import { isOn, optionLetter, optionTable, SHOPT, setOption } from './shell-options.ts';
 import { write } from './streams.ts';
-import { type Run, ShellError, withName, withoutName } from './task.ts';
+import { type Run, ShellError, type Task } from './task.ts';
 import type { Simple } from './tool.ts';
 import { setVariable } from './values.ts';
 import { getVariable } from './variables.ts';
 
 export const set: Simple = (run, args) => {
   const { task } = run;
-  if (args.length === 0) {
-    for (const name of [...new Set([...task.vars.keys(), 'IFS'])].sort())
-      write(
-        run,
-        `${name}=${task.isBash ? shortest(task.vars.get(name)) : listed(task, task.vars.get(name) ?? ' \t\n')}\n`,
-      );
-    return 0;
-  }
+  if (args.length === 0) listVariables(run);
   for (let at = 0; at < args.length; at++) {
     const arg = args[at]!;
-    if (arg === '--' || arg === '-' || !/^[-+]./.test(arg)) {
-      task.args = args.slice(arg === '--' || arg === '-' ? at + 1 : at);
+    if (arg === '-') for (const name of ['xtrace', 'verbose']) setOption(task, name, false);
+    if (arg === '--' || arg === '-' || !/^[-+]/.test(arg)) {
+      const rest = args.slice(arg.startsWith('-') ? at + 1 : at);
+      if (arg !== '-' || rest.length > 0) task.args = rest;
       return 0;
     }
-    const isOn = arg.startsWith('-');
+    const on = arg.startsWith('-');
     for (const letter of arg.slice(1)) {
-      if (letter === 'o') {
-        const name = args[++at];
-        if (name === undefined) listOptions(run, isOn);
-        else if (!turnLong(run, name, isOn)) return refuse(run, `${arg.slice(0, 1)}o ${name}`, name);
-      } else if (!turn(run, letter, isOn)) return refuse(run, `-${letter}`, `-${letter}`);
+      const name = letter === 'o' ? args[++at] : undefined;
+      if (letter === 'o' && name === undefined) for (const one of longOptions(task)) showOption(run, one, true, !on);
+      else if (!(name === undefined ? turn(task, letter, on) : turnLong(task, name, on))) {
+        const option = `${arg.slice(0, 1)}${letter}`;
+        if (!task.isBash)
+          throw new ShellError(`illegal option ${option}${name === undefined ? '' : ` ${name}`}`, 2, 'set');
+        return name === undefined
+          ? misused(run, 'set', `${option}: invalid option`)
+          : refuse(run, `${name}: invalid option name`, 2);
+      }
     }
   }
   return 0;
 };
 
-/** bash omits the quotes where possible. */
-function shortest(value = ' \t\n'): string {
-  return /^[\w%+,./:=@-]*$/.test(value) ? value : listed({ isBash: true } as Run['task'], value);
-}
-
-function refuse(run: Run, option: string, name: string): number {
-  if (!run.task.isBash) throw new ShellError(`illegal option ${option}`, 2, 'set');
-  complain(run, `${name}: invalid option${name.startsWith('-') ? '' : ' name'}`);
-  if (name.startsWith('-'))
-    write(run, 'set: usage: set [-abefhkmnptuvxBCEHPT] [-o option-name] [--] [-] [arg ...]\n', 2);
-  return 2;
+function listVariables(run: Run): void {
+  const { task } = run;
+  for (const name of [...new Set([...task.vars.keys(), 'IFS'])].sort()) {
+    const value = task.vars.get(name) ?? ' \t\n';
+    // bash omits the quotes where possible.
+    write(run, `${name}=${task.isBash && /^[\w%+,./:=@-]*$/.test(value) ? value : listed(task, value)}\n`);
+  }
 }
 
 /** @returns false if the option does not exist */
-export function turn({ task }: Pick<Run, 'task'>, letter: string, isOn: boolean): boolean {
-  if (letter === '' || !optionTable(task).some(([one]) => one === letter)) return false;
-  task.options = task.options.replaceAll(letter, '') + (isOn ? letter : '');
+export function turn(task: Task, letter: string, on: boolean): boolean {
+  const name = optionTable(task).find(([one]) => one === letter && one !== '|')?.[1];
+  if (name === '') task.options = task.options.replaceAll(letter, '') + (on ? letter : '');
+  else if (name !== undefined) setOption(task, name, on);
+  return name !== undefined;
+}
+
+export function turnLong(task: Task, name: string, on: boolean): boolean {
+  if (optionLetter(task, name) === undefined) return false;
+  setOption(task, name, on);
   return true;
 }
 
-export function turnLong(run: Pick<Run, 'task'>, name: string, isOn: boolean): boolean {
-  const letter = optionLetter(run.task, name);
-  return letter !== undefined && (letter === '' || turn(run, letter, isOn));
+function longOptions(task: Task): string[] {
+  return optionTable(task).flatMap(([, name]) => (name === '' ? [] : [name]));
 }
 
-function listOptions(run: Run, isTable: boolean): void {
-  const { options, isBash } = run.task;
-  for (const [letter, name] of optionTable(run.task)) {
-    if (name === '') continue;
-    const isOn = letter === '' ? name === 'interactive-comments' : `${isBash ? 'hB' : ''}${options}`.includes(letter);
-    if (isTable) write(run, `${name.padEnd(isBash ? 15 : 16)}${isBash ? '\t' : ''}${isOn ? 'on' : 'off'}\n`);
-    else write(run, `set ${isOn ? '-' : '+'}o ${name}\n`);
-  }
+/** Prints a row of a table, or the command that sets the option as it is. */
+function showOption(run: Run, name: string, isOfSet: boolean, asCommand: boolean): void {
+  const on = isOn(run.task, name);
+  if (!asCommand) write(run, `${name.padEnd(15)}${run.task.isBash ? '\t' : ' '}${on ? 'on' : 'off'}\n`);
+  else write(run, isOfSet ? `set ${on ? '-' : '+'}o ${name}\n` : `shopt -${on ? 's' : 'u'} ${name}\n`);
 }
 
 export const shopt: Simple = (run, args) => {
   const { task } = run;
-  const flags = args.filter((arg) => arg.startsWith('-')).join('');
-  const names = args.filter((arg) => !arg.startsWith('-'));
-  const changes = /[su]/.test(flags);
+  const options = builtinOptions(run, 'shopt', args, 'pqsuo');
+  if (typeof options === 'number') return options;
+  if (options.has('s') && options.has('u')) return refuse(run, 'cannot set and unset shell options simultaneously');
+  const changes = options.has('s') || options.has('u');
+  const known = options.has('o') ? longOptions(task) : SHOPT;
+  const show = (name: string) => options.has('q') || showOption(run, name, options.has('o'), options.has('p'));
+  if (options.rest.length === 0)
+    for (const name of known) if (!changes || isOn(task, name) === options.has('s')) show(name);
   let status = 0;
-  for (const name of names.length === 0 ? SHOPT : names) {
-    const isLong = flags.includes('o');
-    const isKnown = isLong ? optionLetter(task, name) !== undefined : SHOPT.includes(name);
-    if (!isKnown) {
-      complain(run, `${name}: invalid shell option name`);
-      status = 1;
-    } else if (isLong && changes) turnLong(run, name, flags.includes('s'));
-    else if (changes && names.length > 0) task.shopt = (flags.includes('s') ? withName : withoutName)(task.shopt, name);
+  for (const name of options.rest) {
+    if (!known.includes(name)) status = refuse(run, `${name}: invalid ${options.has('o') ? '' : 'shell '}option name`);
+    else if (changes) setOption(task, name, options.has('s'));
     else {
-      const isOn = isLong ? task.options.includes(optionLetter(task, name) || '?') : task.shopt.has(name);
-      if (!flags.includes('q')) write(run, `${name.padEnd(15)}\t${isOn ? 'on' : 'off'}\n`);
-      if (!isOn && names.length > 0) status = 1;
+      show(name);
+      if (!isOn(task, name)) status = 1;
     }
   }
   return status;
@@ -97,14 +95,12 @@ export const shopt: Simple = (run, args) => {
 export const getopts: Simple = (run, [letters, name, ...given]) => {
   const { task } = run;
   if (letters === undefined || name === undefined) {
-    if (task.isBash) write(run, 'getopts: usage: getopts optstring name [arg ...]\n', 2);
-    else complain(run, 'usage: getopts optstring var [arg...]', 'getopts');
-    return 2;
+    return misused(run, 'getopts', task.isBash ? '' : 'usage: getopts optstring var [arg...]');
   }
   const args = given.length > 0 ? given : task.args;
   const isSilent = letters.startsWith(':');
-  let index = Number(getVariable(run, 'OPTIND') ?? 1);
-  if (index < 1) index = 1;
+  const say = (text: string) => getVariable(run, 'OPTERR') === '0' || write(run, text, 2);
+  let index = Math.min(args.length + 1, Math.max(1, Number.parseInt(getVariable(run, 'OPTIND') ?? '', 10) || 1));
   if (task.optionAt >= (args[index - 1]?.length ?? 0)) task.optionAt = 0;
   const arg = args[index - 1];
   task.vars.delete('OPTARG');
@@ -123,7 +119,7 @@ export const getopts: Simple = (run, [letters, name, ...given]) => {
   if (place < 0) {
     value = '?';
     if (isSilent) setVariable(run, 'OPTARG', letter);
-    else write(run, task.isBash ? `${from}illegal option -- ${letter}\n` : `Illegal option -${letter}\n`, 2);
+    else say(task.isBash ? `${from}illegal option -- ${letter}\n` : `Illegal option -${letter}\n`);
   } else if (letters[place + 1] === ':') {
     const attached = arg!.slice(task.optionAt);
     const argument = attached === '' ? args[index++] : attached;
@@ -132,20 +128,16 @@ export const getopts: Simple = (run, [letters, name, ...given]) => {
     else {
       value = isSilent ? ':' : '?';
       if (isSilent) setVariable(run, 'OPTARG', letter);
-      else
-        write(
-          run,
-          task.isBash ? `${from}option requires an argument -- ${letter}\n` : `No arg for -${letter} option\n`,
-          2,
-        );
+      else say(task.isBash ? `${from}option requires an argument -- ${letter}\n` : `No arg for -${letter} option\n`);
     }
-    index++;
+    if (argument !== undefined) index++;
   }
   if (task.optionAt >= arg!.length) {
     task.optionAt = 0;
     index++;
   }
   setVariable(run, 'OPTIND', String(index));
+  if (!/^[A-Za-z_]\w*$/.test(name)) return refuse(run, `${name}: bad variable name`);
   setVariable(run, name, value);
   return 0;
 };

@@ -2,8 +2,8 @@
 import { write } from './streams.ts';
 import { isInFunction, type Run, type Task } from './task.ts';
 
-/** @param command  the builtin that ash names in this message; bash always names it */
-export function complain(run: Run, message: string, command = ''): void {
+/** @param command  the builtin that ash names in this message; bash always names it, unless this is null */
+export function complain(run: Run, message: string, command: string | null = ''): void {
   write(run, message.startsWith('not simulated') ? `${message}\n` : `${fullMessage(run, message, command)}\n`, 2);
 }
 
@@ -15,7 +15,7 @@ export function complainOfSyntax(run: Run, message: string, source: string): voi
     return;
   }
   const isEval = task.frames.at(-1)?.k === 'eval';
-  if (task.isInteractive && task.origin.name === '') {
+  if (isAtPrompt(run) && task.origin.name === '') {
     write(run, `${bashName(task)}: ${message}\n`, 2);
     return;
   }
@@ -30,18 +30,21 @@ export function complainAsTool(run: Run, message: string): void {
   else write(run, `sh: ${message}\n`, 2);
 }
 
-function fullMessage(run: Run, message: string, command: string): string {
+function fullMessage(run: Run, message: string, command: string | null): string {
   const { task } = run;
   const { origin, line, isBash, name, isScript } = task;
   if (isBash) {
-    const own = command === '' ? builtinOf(run) : command;
-    const text = inWordsOfBash(message, own);
-    const place = line > 1 || isScript || /command not found$/.test(text) ? `line ${Math.max(1, line)}: ` : '';
-    return `${bashName(task)}: ${place}${text}`;
+    const text = inWordsOfBash(message, command === '' ? builtinOf(run) : (command ?? ''));
+    return isAtPrompt(run) ? `bash: ${text}` : `${bashName(task)}: line ${Math.max(1, line)}: ${text}`;
   }
-  const from = command === '' ? origin.name : command;
+  const from = command || origin.name;
   const shown = from === '' ? '' : `${from === name ? '' : `${from}: `}line ${line}: `;
   return `${isScript || name !== '' ? name : 'sh'}: ${shown}${message}`;
+}
+
+/** Whether this is an interactive shell or one of its subshells. */
+function isAtPrompt({ me, task }: Run): boolean {
+  return (me.tasks.get(task.shellPid) ?? task).isInteractive;
 }
 
 /** Name at the start of bash's error messages: the script that runs, or the file of the function. */
@@ -56,7 +59,7 @@ function builtinOf({ task, commands }: Run): string {
   const frame = task.frames.at(-1);
   if (frame?.k !== 'command' || (frame.stage !== 'called' && frame.stage !== 'tool')) return '';
   const [name = ''] = frame.words.fields;
-  return commands.builtins.has(name) ? name : '';
+  return commands.builtins.has(name) || commands.bashBuiltins.has(name) ? name : '';
 }
 
 /** bash's wording of ash's messages. */
@@ -76,6 +79,7 @@ const BASH_WORDS: readonly (readonly [RegExp, string])[] = [
   [/^not in a function$/, 'can only be used in a function'],
   [/^Illegal number: (.*)$/s, '$1: numeric argument required'],
   [/^missing (.*)$/s, "missing `$1'"],
+  [/^No arg for (.*) option$/s, '$1: option requires an argument'],
   [/^illegal option (.*)$/s, '$1: invalid option'],
 ];
 

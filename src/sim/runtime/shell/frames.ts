@@ -1,5 +1,5 @@
 /** Frames on the stack of a task. */
-import { type CommandFrame, newWords, type Run, type Task } from './task.ts';
+import { type CommandFrame, newWords, type Run, type Task, withEntry } from './task.ts';
 import { putBack } from './variables.ts';
 
 export function commandFrame(node: CommandFrame['node'], fields: string[] = []): CommandFrame {
@@ -35,21 +35,29 @@ export function popFrame(run: Run): void {
       if (frame.saved !== undefined) task.files = frame.saved;
       return;
     case 'redirected':
+    case 'pipeline':
       if (frame.saved !== undefined) task.files = frame.saved;
       return;
     case 'call':
       for (const [name, before] of frame.locals) putBack(task, name, before);
+      for (const [name, action] of frame.hiddenTraps ?? [])
+        if (!task.traps.has(name)) task.traps = withEntry(task.traps, name, action);
       task.args = frame.args;
+      task.origin = frame.origin ?? task.origin;
+      task.line = frame.line ?? task.line;
       return;
     case 'source':
-      task.args = frame.args;
+      if (frame.sharesArgs !== true) task.args = frame.args;
       task.origin = frame.origin;
+      task.line = frame.line ?? task.line;
       return;
     case 'eval':
       task.origin = frame.origin;
       return;
     case 'trap':
       task.status = frame.status;
+      task.pipeStatus = frame.pipeStatus;
+      task.line = frame.line ?? task.line;
       task.origin = frame.origin;
   }
 }

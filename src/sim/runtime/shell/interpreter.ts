@@ -13,7 +13,7 @@ import { runCommand } from './run-command.ts';
 import { pushCommand, pushList, pushStatement, pushWithoutRedirections } from './statements.ts';
 import { write } from './streams.ts';
 import type { Frame, Run, Words } from './task.ts';
-import { checkFailure } from './traps.ts';
+import { checkFailure, endScope, runDebugTrap } from './traps.ts';
 
 /** Adds the output of a finished command substitution to the memo of its word. */
 function settle(run: Run, words: Words): void {
@@ -28,6 +28,7 @@ export function runStep(run: Run, frame: Frame): void {
   const { task } = run;
   const { frames } = task;
   if ('words' in frame) settle(run, frame.words);
+  if (task.traps.size > 0 && runDebugTrap(run, frame)) return;
   switch (frame.k) {
     case 'list': {
       const line = frame.lines && readAgain(task, frame);
@@ -116,6 +117,6 @@ export function runStep(run: Run, frame: Frame): void {
     case 'source':
     case 'eval':
     case 'trap':
-      popFrame(run);
+      endScope(run, frame);
   }
 }

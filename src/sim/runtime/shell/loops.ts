@@ -1,5 +1,6 @@
 /** Runs loops: `while`, `until`, `for` and bash's `select`. */
 
+import { refuse } from './builtin-usage.ts';
 import { expressionText } from './conditions.ts';
 import { expandAll } from './expand.ts';
 import { pushArgv, setLine } from './frames.ts';
@@ -33,11 +34,18 @@ export function runLoop(run: Run, frame: Extract<Frame, { k: 'loop' }>): void {
 export function runFor(run: Run, frame: Extract<Frame, { k: 'for' }>): void {
   const { task } = run;
   const { node, words } = frame;
+  setLine(task, node.line);
   if (frame.values === undefined) {
+    if (!/^[A-Za-z_]\w*$/.test(node.variable)) {
+      task.frames.pop();
+      task.status = refuse(run, `${node.variable}: bad variable name`);
+      return;
+    }
     if (node.words !== null) expandAll(run, words, node.words);
     frame.values = node.words === null ? task.args : words.fields;
-    task.status = 0;
+    if (frame.values.length === 0) task.status = 0;
   }
+  words.debugged &&= 0;
   const value = frame.values[frame.at++];
   if (value === undefined) {
     task.frames.pop();
@@ -55,17 +63,16 @@ export function runCountedLoop(run: Run, frame: Extract<Frame, { k: 'count' }>):
   const { node, words } = frame;
   const { init, condition, update, body, line } = node;
   setLine(task, line);
+  if (frame.stage === 'begin') task.status = 0;
   if (frame.stage !== 'test') {
     calculate(run, expressionText(run, words, frame.stage === 'begin' ? init : update));
     frame.stage = 'test';
   }
   const isOn = condition === null || calculate(run, expressionText(run, words, condition)) !== 0n;
   frame.stage = 'step';
+  words.debugged &&= 0;
   if (isOn) pushList(run, body);
-  else {
-    task.frames.pop();
-    task.status = 0;
-  }
+  else task.frames.pop();
 }
 
 const SCREEN_WIDTH = 80;

@@ -1,14 +1,16 @@
 /** Runs pipelines. */
+
+import type { SimpleCommandNode } from './syntax-tree.ts';
 import { setLine } from './frames.ts';
 import { fork, reap } from './processes.ts';
 import { pushCommand } from './statements.ts';
-import type { Frame, Run, Stream } from './task.ts';
+import { type Frame, type Run, type Stream, type Task, withoutEntry } from './task.ts';
 import { checkFailure } from './traps.ts';
 
 /** Each command of a pipeline is a task, and all run at the same time. */
 export function runPipeline(run: Run, frame: Extract<Frame, { k: 'pipeline' }>): void {
   const { task } = run;
-  const { commands, negated, pipeStderr } = frame.node;
+  const { commands, negated } = frame.node;
   if (commands.length === 1) {
     if (frame.pids === undefined) {
       frame.pids = [];
@@ -20,30 +22,57 @@ export function runPipeline(run: Run, frame: Extract<Frame, { k: 'pipeline' }>):
     return;
   }
   if (frame.pids === undefined) {
-    setLine(task, commands[0]!.line);
-    const pids: number[] = [];
-    let input = task.files[0];
-    for (const [index, node] of commands.entries()) {
-      const child = fork(run, undefined);
-      if (child === undefined) return;
-      const isLast = index === commands.length - 1;
-      const pipe = { text: '' };
-      const output: Stream | undefined = isLast ? task.files[1] : { k: 'pipe', pipe, end: 'write' };
-      const errors = pipeStderr?.[index] === true ? output : task.files[2];
-      child.files = [input, output, errors, ...task.files.slice(3)];
-      // Set the files before `pushCommand`: a subshell forks there at once and inherits them.
-      pushCommand({ ...run, task: child }, node);
-      input = { k: 'pipe', pipe, end: 'read' };
-      pids.push(child.pid);
-    }
-    frame.pids = pids;
-    task.wait = { k: 'children', pids };
+    startCommands(run, frame);
+    return;
+  }
+  if (frame.saved !== undefined) {
+    task.files = frame.saved;
+    frame.saved = undefined;
+    frame.lastStatus = task.status;
+    task.wait = { k: 'children', pids: frame.pids };
     return;
   }
   task.frames.pop();
   const results = frame.pids.map((pid) => reap(run, pid, task.isBash ? 'silently' : 'aloud'));
+  if (frame.lastStatus !== undefined) results.push(frame.lastStatus);
   task.pipeStatus = results;
   const last = task.options.includes('|') ? results.findLast((status) => status !== 0) : results.at(-1);
   task.status = negated ? ((last ?? 0) === 0 ? 1 : 0) : (last ?? 0);
   if (!negated) checkFailure(run);
+}
+
+function startCommands(run: Run, frame: Extract<Frame, { k: 'pipeline' }>): void {
+  const { task } = run;
+  const { commands, pipeStderr } = frame.node;
+  setLine(task, (commands.findLast(({ type }) => type === 'SimpleCommand') ?? commands[0])?.line);
+  const pids: number[] = [];
+  frame.pids = pids;
+  let input = task.files[0];
+  for (const [index, node] of commands.entries()) {
+    const isLast = index === commands.length - 1;
+    if (isLast && task.shopt.has('lastpipe') && !task.options.includes('m')) {
+      frame.saved = task.files;
+      task.files = [input, ...task.files.slice(1)];
+      pushCommand(run, node);
+      return;
+    }
+    const child = fork(run, undefined);
+    if (child === undefined) return;
+    // The ERR trap for a simple command runs once, in the shell.
+    if (node.type === 'SimpleCommand' && !callsFunction(task, node)) child.traps = withoutEntry(child.traps, 'ERR');
+    const pipe = { text: '' };
+    const output: Stream | undefined = isLast ? task.files[1] : { k: 'pipe', pipe, end: 'write' };
+    const errors = pipeStderr?.[index] === true ? output : task.files[2];
+    child.files = [input, output, errors, ...task.files.slice(3)];
+    // Set the files before `pushCommand`: a subshell forks there at once and inherits them.
+    pushCommand({ ...run, task: child }, node);
+    input = { k: 'pipe', pipe, end: 'read' };
+    pids.push(child.pid);
+  }
+  task.wait = { k: 'children', pids };
+}
+
+function callsFunction({ functions }: Task, { name }: SimpleCommandNode): boolean {
+  const [first] = name?.parts ?? [];
+  return first?.type === 'Literal' && functions.has(first.value);
 }

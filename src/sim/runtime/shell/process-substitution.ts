@@ -19,6 +19,7 @@ export function substituteProcess(
     { k: 'pipe', pipe, end: reads ? 'read' : 'write' },
   ] as const;
   child.files = reads ? [task.files[0], theirs, ...task.files.slice(2)] : [theirs, ...task.files.slice(1)];
+  if (task.isBash) task.lastJob = child.pid;
   const frame = task.frames.at(-1);
   // When the command ends, its saved files are restored, which closes the pipe.
   if (frame !== undefined && 'saved' in frame) frame.saved ??= task.files;

@@ -1,10 +1,12 @@
 /** The builtin `read`. */
 
 import { terminalOf } from '../terminal.ts';
+import type { Options } from '../tools/options.ts';
 import { listOf, setItems } from './arrays.ts';
+import { builtinOptions } from './builtin-usage.ts';
 import { complain } from './complain.ts';
-import { hasTerminal, readLine, read as readPiece, write } from './streams.ts';
-import { type Run, ShellError, type Wait } from './task.ts';
+import { hasInput, hasTerminal, readLine, read as readPiece, write } from './streams.ts';
+import type { Run, Wait } from './task.ts';
 import type { Tool } from './tool.ts';
 import { setVariable } from './values.ts';
 
@@ -23,39 +25,27 @@ interface Reading {
   text: string;
 }
 
-/** Options that take a value: in both shells, and only in bash. */
-const WITH_VALUE = 'pntu';
-const BASH_WITH_VALUE = 'adiN';
-
 export const read: Tool<Reading> = {
   start(run, args, name) {
-    const { isBash } = run.task;
-    const names: string[] = [];
-    const values = new Map<string, string>();
-    for (let at = 0; at < args.length; at++) {
-      const arg = args[at]!;
-      if (!/^-./.test(arg) || names.length > 0) {
-        names.push(arg);
-        continue;
-      }
-      for (let i = 1; i < arg.length; i++) {
-        const letter = arg[i]!;
-        if (WITH_VALUE.includes(letter) || (isBash && BASH_WITH_VALUE.includes(letter)) || letter === 'd') {
-          values.set(letter, arg.slice(i + 1) || (args[++at] ?? ''));
-          break;
-        }
-        if (!'rse'.includes(letter)) throw new ShellError(`illegal option -${letter}`, 2, name);
-        values.set(letter, '');
-      }
-    }
+    const { isBash, files } = run.task;
+    const values = builtinOptions(run, name, args, `rsep:n:t:u:d:${isBash ? 'a:i:N:' : ''}`);
+    if (typeof values === 'number') return values;
+    const names = values.rest;
     const seconds = values.get('t');
-    if (seconds !== undefined && !/^\d*\.?\d*$/.test(seconds)) {
-      complain(run, isBash ? `${seconds}: invalid timeout specification` : 'invalid timeout', name);
+    const fd = Number(values.get('u') ?? 0);
+    const given = values.get('N') ?? values.get('n');
+    const count = Number(given ?? 0);
+    const problem = problemOf(run, values);
+    if (problem !== undefined) {
+      complain(run, problem, name);
       return isBash ? 1 : 2;
     }
-    write(run, values.get('p') ?? '', 2);
-    const fd = Number(values.get('u') ?? 0);
-    const count = Number(values.get('n') ?? values.get('N') ?? 0);
+    if (seconds !== undefined && Number(seconds) === 0) return hasInput(run.me, files[fd]) ? 0 : 1;
+    if (isBash && given !== undefined && count === 0) {
+      assignFields(run, names.length > 0 ? names : ['REPLY'], '', true, true);
+      return 0;
+    }
+    if (hasTerminal(run, fd)) write(run, values.get('p') ?? '', 2);
     const terminal = hasTerminal(run, fd) ? terminalOf(run.io, run.me.config?.terminal) : undefined;
     if (terminal !== undefined) {
       terminal.mode = count > 0 ? 'keys' : 'lines';
@@ -85,38 +75,56 @@ export const read: Tool<Reading> = {
   },
 };
 
+function problemOf({ task }: Run, options: Options): string | undefined {
+  const { t: seconds = '1', u: fd, n, N: count = n ?? '1' } = Object.fromEntries(options.inOrder);
+  if (!/^\d*\.?\d*$/.test(seconds))
+    return task.isBash ? `${seconds}: invalid timeout specification` : 'invalid timeout';
+  if (!/^\d+$/.test(count)) return task.isBash ? `${count}: invalid number` : 'invalid count';
+  if (!task.isBash) return undefined;
+  if (fd !== undefined && task.files[Number(fd)] === undefined)
+    return `${fd}: invalid file descriptor: Bad file descriptor`;
+  const name = [...options.all('a'), ...options.rest].find((one) => !/^[A-Za-z_]\w*(\[.+\])?$/s.test(one));
+  return name === undefined ? undefined : `${name}: bad variable name`;
+}
+
+/** Whether the character at this place follows a backslash that quotes it. */
+function isEscaped(text: string, at: number): boolean {
+  let from = at;
+  while (text[from - 1] === '\\') from--;
+  return (at - from) % 2 === 1;
+}
+
 function readOn(run: Run, state: Reading): number | Wait {
   const { names, list, isRaw, count, isExact, delimiter, fd, until } = state;
   const wait: Wait = until === Number.POSITIVE_INFINITY ? { k: 'input', fd } : { k: 'input', fd, until };
   const isLine = count === 0 && delimiter === '\n';
   for (;;) {
     const piece = isLine ? readLine(run, fd) : readPiece(run, fd, 1);
-    if (piece === null) {
-      if (until > run.io.now) return wait;
-      return run.task.isBash ? 142 : 1;
-    }
+    if (piece === null && until > run.io.now) return wait;
+    if (piece === null && !run.task.isBash) return 1;
     state.text += piece ?? '';
     const { text } = state;
-    const isFull = count > 0 && text.length >= count;
-    const hasLine = text.endsWith(delimiter) && !isExact;
-    if (piece !== undefined && !isLine && !hasLine && !isFull) continue;
+    const isQuoted = !isRaw && isEscaped(text, text.length - 1);
     // A backslash before the end of a line joins it with the next.
-    if (!isRaw && piece !== undefined && /(^|[^\\])(\\\\)*\\\n$/.test(text)) {
+    if (piece && isQuoted && text.endsWith('\n')) {
       state.text = text.slice(0, -2);
       continue;
     }
+    const isFull = count > 0 && text.length >= count && (isRaw || text.replace(/\\(.?)/gs, '$1').length >= count);
+    const hasLine = text.endsWith(delimiter) && !isExact && !isQuoted;
+    if (piece && !hasLine && !isFull) continue;
     const line = hasLine ? text.slice(0, -1) : text;
     if (list !== undefined) setItems(run, list, listOf(wordsOf(run, line, isRaw)));
     else assignFields(run, names.length > 0 ? names : ['REPLY'], line, isRaw, names.length === 0 || isExact);
-    return hasLine || isFull ? 0 : 1;
+    return hasLine || isFull ? 0 : piece === null ? 142 : 1;
   }
 }
 
 function wordsOf(run: Run, text: string, isRaw: boolean): string[] {
   const words: string[] = [];
-  for (let rest = text; rest !== ''; ) {
+  const isBlank = text.trim() === '' && firstField(run, text, isRaw, 'rest').value === '';
+  for (let rest = isBlank ? '' : text; rest !== ''; ) {
     const { value, left } = firstField(run, rest, isRaw);
-    if (value === '' && left === '') break;
     words.push(value);
     rest = left;
   }

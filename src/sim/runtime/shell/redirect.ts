@@ -20,6 +20,7 @@ export function redirect(
   frame.saved ??= task.files;
   while (words.at < redirections.length) {
     const { operator, target, fd, fdVariable } = redirections[words.at]!;
+    const before = task.files;
     let wait: Wait | undefined;
     if (target.type === 'HereDoc') {
       const text = hereText(expandText(run, words, target.content), target.stripTabs);
@@ -45,6 +46,9 @@ export function redirect(
         wait = partnerOf(run, opened);
       }
     }
+    // A descriptor that `{name}> file` has opened or closed stays so after the command.
+    const named = fdVariable === undefined ? Number.NaN : Number(getValue(run, fdVariable));
+    if (named >= 0) keepFile(task, task.frames.length, named, before[named]);
     if (words.memo.length > 0) words.memo = [];
     words.at++;
     if (wait === undefined) continue;
@@ -54,10 +58,35 @@ export function redirect(
   return true;
 }
 
+/** After `exec` without a command, its redirections stay in force. */
+export function keepRedirections(task: Task): void {
+  // In `command exec 3< file`, they belong to the frame below.
+  const at = task.frames.findLastIndex((frame) => frame.k !== 'command' || frame.node !== undefined);
+  const frame = task.frames[at];
+  if (frame?.k !== 'command' || frame.saved === undefined) return;
+  const { saved } = frame;
+  frame.saved = undefined;
+  for (let fd = 0; fd < Math.max(saved.length, task.files.length); fd++)
+    if (saved[fd] !== task.files[fd]) keepFile(task, at, fd, saved[fd]);
+}
+
+/** Keeps the frames below `depth` from restoring a descriptor, down to the first that has redirected it itself. */
+function keepFile(task: Task, depth: number, fd: number, before: Stream | undefined): void {
+  for (const frame of task.frames.slice(0, depth).reverse()) {
+    if (!('saved' in frame) || frame.saved === undefined) continue;
+    if (frame.saved[fd] !== before) return;
+    frame.saved = withFile(frame.saved, fd, task.files[fd]);
+  }
+}
+
+function withFile(files: Files, fd: number, stream: Stream | undefined): Files {
+  const changed = [...files];
+  changed[fd] = stream;
+  return changed;
+}
+
 function setFile(task: Task, place: number, stream: Stream | undefined): void {
-  const files = [...task.files];
-  files[place] = stream;
-  task.files = files;
+  task.files = withFile(task.files, place, stream);
 }
 
 /** `{name}> file` uses the first free file descriptor from 10 on and stores its number in the variable; `{name}>&-` closes it. */
@@ -80,7 +109,8 @@ function connect(run: Run, words: Words, path: string): Stream | undefined {
 
 function openTarget(run: Run, operator: RedirectionNode['operator'], path: string): Stream | undefined {
   const how = operator === '<' ? 'read' : operator === '<>' ? 'both' : operator.endsWith('>>') ? 'append' : 'write';
-  const isKept = operator === '>' && run.task.options.includes('C') && stat(run, path)?.kind === 'file';
+  const isKept =
+    (operator === '>' || operator === '&>') && run.task.options.includes('C') && stat(run, path)?.kind === 'file';
   const opened = isKept ? 'File exists' : openFile(run, path, how);
   if (typeof opened !== 'string') return opened;
   complain(run, `can't ${how === 'read' ? 'open' : 'create'} ${path}: ${opened}`);

@@ -24,7 +24,7 @@ import type {
 import { type CommandFrame, type Run, ShellError, type Words, withName } from './task.ts';
 import type { Tool } from './tool.ts';
 import { trace } from './trace.ts';
-import { checkFailure } from './traps.ts';
+import { checkFailure, hideTraps } from './traps.ts';
 import { changeItem, setVariable } from './values.ts';
 import { getVariable, remember } from './variables.ts';
 
@@ -58,12 +58,20 @@ function prepare(run: Run, frame: CommandFrame, node: SimpleCommandNode): boolea
     frame.stage = 'assignments';
   }
   if (frame.stage !== 'assignments') return true;
+  // Without a command, bash expands assignments with the files of the shell.
+  if (task.isBash && words.fields.length === 0 && node.assignments.length > 0) task.files = frame.saved ?? task.files;
   assign(run, frame);
   frame.stage = 'run';
   if (task.options.includes('x')) trace(run, frame);
   if (words.fields.length > 0) return true;
   // In bash, `$(< FILE)` prints the file.
-  if (task.isBash && task.files[1]?.k === 'capture' && node.redirections[0]?.operator === '<') {
+  if (
+    task.isBash &&
+    task.pid !== task.shellPid &&
+    task.frames.length === 1 &&
+    node.redirections[0]?.operator === '<' &&
+    task.files[1]?.k === 'capture'
+  ) {
     for (let text = read(run); text !== undefined && text !== null; text = read(run)) write(run, text);
   }
   // Without a command, the exit status is that of the last command substitution.
@@ -159,12 +167,26 @@ function start(run: Run, frame: CommandFrame): ReturnType<NonNullable<Tool['go']
   const body = frame.node === undefined ? undefined : task.functions.get(name);
   if (body !== undefined) {
     frame.stage = 'called';
-    task.frames.push({ k: 'call', name, args: task.args, locals: new Map() });
+    const { origin, line } = task;
+    task.frames.push({
+      k: 'call',
+      name,
+      args: task.args,
+      locals: new Map(),
+      origin,
+      line,
+      hiddenTraps: hideTraps(task),
+    });
     task.args = args;
+    task.origin = body.origin ?? origin;
     pushCommand(run, body.redirections.length === 0 ? body.body : groupOf(body));
     return undefined;
   }
-  return startTool(run, frame, name, args);
+  if (task.disabled?.has(name) !== true) return startTool(run, frame, name, args);
+  const program = whereIs(run, name);
+  if (program !== undefined) return startTool(run, frame, program, args);
+  complain(run, `${name}: not found`);
+  return 127;
 }
 
 function startTool(
@@ -219,7 +241,7 @@ function groupOf({ body, redirections }: FunctionDefNode): GroupNode {
 function isTooLong(run: Run, name: string, args: readonly string[]): boolean {
   let total = 0;
   for (const { length } of args) total += length > 131_071 ? 2_097_152 : length + 9;
-  return total >= 2_097_152 && !isBuiltin(run, name);
+  return total >= 2_097_152 && !isBuiltin(run, name) && name !== 'sh-inside';
 }
 
 function assign(run: Run, frame: CommandFrame): void {
@@ -227,7 +249,7 @@ function assign(run: Run, frame: CommandFrame): void {
   const { node, words } = frame;
   const assignments = node?.assignments ?? [];
   if (assignments.length === 0) return;
-  const isTemporary = words.fields.length > 0 && words.fields[0] !== 'exec';
+  const isTemporary = words.fields.length > (words.fields[0] === 'exec' ? 1 : 0);
   while (words.at < assignments.length) {
     const { name, value, array, append } = assignments[words.at]!;
     if (array !== null || name.endsWith(']')) {

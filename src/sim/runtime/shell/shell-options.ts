@@ -1,5 +1,5 @@
 /** Options of `set` and `shopt`. */
-import type { Task } from './task.ts';
+import { type Task, withName, withoutName } from './task.ts';
 
 /** Letters of `set` and their long names, in ash's order. */
 const ASH: readonly (readonly [letter: string, name: string])[] = [
@@ -23,13 +23,40 @@ export function optionLetter(task: Pick<Task, 'isBash'>, name: string): string |
 }
 
 /** `$-` */
-export function shownOptions({ options, isBash }: Task): string {
-  if (isBash) return [...'abefhikmnptuvxBCEHPTcs'].filter((letter) => `hB${options}`.includes(letter)).join('');
+export function shownOptions(task: Task): string {
+  const { options, isBash } = task;
+  const usual = `${isOn(task, 'hashall') ? 'h' : ''}${isOn(task, 'braceexpand') ? 'B' : ''}`;
+  if (isBash) return [...'abefhikmnptuvxBCEHPTcs'].filter((letter) => (usual + options).includes(letter)).join('');
   return ASH.flatMap(([letter]) => (letter !== '|' && options.includes(letter) ? [letter] : [])).reverse().join(''); // biome-ignore format: one expression
 }
 
-/** Options of `shopt`, all off by default. */
+/** Options of `shopt`. */
 export const SHOPT: readonly string[] = [
-  'autocd', 'checkjobs', 'checkwinsize', 'dotglob', 'execfail', 'expand_aliases', 'extglob', 'failglob', 'globstar', 'huponexit',
-  'inherit_errexit', 'lastpipe', 'nocaseglob', 'nocasematch', 'nullglob', 'sourcepath', 'xpg_echo',
+  'autocd', 'assoc_expand_once', 'cdable_vars', 'cdspell', 'checkhash', 'checkjobs', 'checkwinsize', 'cmdhist', 'compat31', 'compat32', 'compat40',
+  'compat41', 'compat42', 'compat43', 'compat44', 'complete_fullquote', 'direxpand', 'dirspell', 'dotglob', 'execfail', 'expand_aliases', 'extdebug',
+  'extglob', 'extquote', 'failglob', 'force_fignore', 'globasciiranges', 'globskipdots', 'globstar', 'gnu_errfmt', 'histappend', 'histreedit',
+  'histverify', 'hostcomplete', 'huponexit', 'inherit_errexit', 'interactive_comments', 'lastpipe', 'lithist', 'localvar_inherit', 'localvar_unset',
+  'login_shell', 'mailwarn', 'no_empty_cmd_completion', 'nocaseglob', 'nocasematch', 'noexpand_translation', 'nullglob', 'patsub_replacement',
+  'progcomp', 'progcomp_alias', 'promptvars', 'restricted_shell', 'shift_verbose', 'sourcepath', 'varredir_close', 'xpg_echo',
 ]; // biome-ignore format: a list of names reads best as running text
+
+const ON_BY_DEFAULT: ReadonlySet<string> = new Set([
+  'braceexpand', 'hashall', 'interactive-comments', 'checkwinsize', 'cmdhist', 'complete_fullquote', 'extquote', 'force_fignore', 'globasciiranges',
+  'globskipdots', 'hostcomplete', 'interactive_comments', 'patsub_replacement', 'progcomp', 'promptvars', 'sourcepath',
+]); // biome-ignore format: a list of names reads best as running text
+
+/** @param name  of an option of `set -o` or `shopt` */
+export function isOn(task: Task, name: string): boolean {
+  if (ON_BY_DEFAULT.has(name)) return !task.shopt.has(`no-${name}`);
+  const letter = optionLetter(task, name);
+  return letter ? task.options.includes(letter) : task.shopt.has(name);
+}
+
+export function setOption(task: Task, name: string, on: boolean): void {
+  const letter = optionLetter(task, name);
+  if (ON_BY_DEFAULT.has(name)) task.shopt = (on ? withoutName : withName)(task.shopt, `no-${name}`);
+  else if (letter) task.options = task.options.replaceAll(letter, '') + (on ? letter : '');
+  else task.shopt = (on ? withName : withoutName)(task.shopt, name);
+  if (on && (name === 'vi' || name === 'emacs')) setOption(task, name === 'vi' ? 'emacs' : 'vi', false);
+  if (on && name === 'posix') task.shopt = withName(withName(task.shopt, 'inherit_errexit'), 'expand_aliases');
+}

@@ -103,7 +103,7 @@ export function pushWithoutRedirections(run: Run, node: Exclude<CommandNode, Cop
       return;
     }
     case 'FunctionDef':
-      task.functions = withEntry(task.functions, node.name, node);
+      task.functions = withEntry(task.functions, node.name, { ...node, origin: task.origin });
       task.status = 0;
       return;
     case 'ConditionalCommand':

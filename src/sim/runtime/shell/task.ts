@@ -87,7 +87,16 @@ export type Frame =
       readonly lines?: readonly (Line | null)[];
     }
   | { readonly k: 'statement'; readonly node: StatementNode; at: number }
-  | { readonly k: 'pipeline'; readonly node: PipelineNode; pids: readonly number[] | undefined }
+  | {
+      readonly k: 'pipeline';
+      readonly node: PipelineNode;
+      pids: readonly number[] | undefined;
+      /** With `lastpipe`: the files from before the last command, while it runs in this shell; then its exit status. */
+      saved?: Files | undefined;
+      lastStatus?: number;
+      /** How often the DEBUG trap has run. */
+      debugged?: number;
+    }
   | { readonly k: 'if'; readonly node: IfNode; at: number }
   | { readonly k: 'loop'; readonly node: WhileNode | UntilNode; isTesting: boolean; hasRun: boolean; status: number }
   | {
@@ -127,11 +136,39 @@ export type Frame =
       readonly name: string;
       readonly args: readonly string[];
       readonly locals: Map<string, Remembered>;
+      /** Where the call stands. */
+      readonly origin?: Origin;
+      readonly line?: number;
+      /** Traps of the caller that the function does not inherit. */
+      readonly hiddenTraps?: ReadonlyMap<string, string> | undefined;
+      /** The RETURN trap has had its turn. */
+      hasReturned?: true;
     }
   /** `.` or `source`; `return` ends it too. */
-  | { readonly k: 'source'; readonly args: readonly string[]; readonly origin: Origin }
+  | {
+      readonly k: 'source';
+      readonly args: readonly string[];
+      readonly origin: Origin;
+      readonly line?: number;
+      /** The file got no arguments of its own, so its `shift` and `set --` last. */
+      readonly sharesArgs?: boolean;
+      hasReturned?: true;
+    }
   | { readonly k: 'eval'; readonly origin: Origin }
-  | { readonly k: 'trap'; readonly status: number; readonly origin: Origin };
+  | {
+      readonly k: 'trap';
+      readonly status: number;
+      readonly origin: Origin;
+      readonly line?: number;
+      readonly pipeStatus?: readonly number[] | undefined;
+      /** Such as `ERR`; empty for a signal. */
+      readonly name?: string;
+      /** The shell ends after the trap. */
+      readonly exits?: boolean;
+    };
+
+/** The options of `complete`, each with its value. */
+export type CompletionRule = readonly (readonly [letter: string, value: string])[];
 
 /** Where the running commands come from, for error messages and `$LINENO`. */
 export interface Origin {
@@ -169,6 +206,8 @@ export interface Words {
   capture: Extract<Stream, { k: 'capture' }> | undefined;
   /** The pid of the last command substitution. */
   child: number;
+  /** How often the DEBUG trap has run for this step. */
+  debugged?: number;
 }
 
 export interface CommandFrame {
@@ -212,7 +251,7 @@ export interface Task {
   /** The exit status of this subshell is tested, so `set -e` does not apply. */
   isTested: boolean;
   isBash: boolean;
-  /** Options turned on by `shopt -s`. */
+  /** Options without a letter that are on, and, after `no-`, default options that are off. */
   shopt: ReadonlySet<string>;
   /** Shows a prompt at a terminal. */
   isInteractive: boolean;
@@ -228,9 +267,12 @@ export interface Task {
   /** These sets and maps are replaced, never changed, so that subshells can share them. */
   exported: ReadonlySet<string>;
   readonlys: ReadonlySet<string>;
-  functions: ReadonlyMap<string, FunctionDefNode>;
+  functions: ReadonlyMap<string, FunctionDefNode & { readonly origin?: Origin }>;
   aliases: ReadonlyMap<string, string>;
   traps: ReadonlyMap<string, string>;
+  /** Builtins turned off by `enable -n`. */
+  disabled?: ReadonlySet<string>;
+  completions?: ReadonlyMap<string, CompletionRule>;
   umask: number;
   /** Position of `getopts` within an argument such as `-abc`. */
   optionAt: number;

@@ -1,15 +1,18 @@
 /** `sh` and `bash` as programs: their command line, and where they read their commands from. */
 import { turn, turnLong } from '../shell/builtin-options.ts';
-import { readText } from '../shell/files.ts';
+import { filesInPath } from '../shell/command-names.ts';
+import { readText, stat } from '../shell/files.ts';
 import { continueSession } from '../shell/interactive.ts';
 import { isUnfinished } from '../shell/parse.ts';
-import { becomeShell, exitShell, reap, spawn } from '../shell/processes.ts';
+import { becomeShell, reap, spawn } from '../shell/processes.ts';
 import { newSession, type Session } from '../shell/session.ts';
+import { SHOPT, setOption } from '../shell/shell-options.ts';
 import { runScript } from '../shell/statements.ts';
 import { hasTerminal, readLine, write } from '../shell/streams.ts';
-import { withName } from '../shell/task.ts';
+import type { Run } from '../shell/task.ts';
 import { INPUT, type Tool } from '../shell/tool.ts';
-import { fail } from './options.ts';
+import { getVariable } from '../shell/variables.ts';
+import { fail, notSimulated } from './options.ts';
 
 /** Starts a separate shell: `sh -c …`, `sh FILE`, or a script on its standard input. */
 const shell: Tool<{ readonly pid: number }> = {
@@ -30,29 +33,17 @@ const shellInside: Tool<{ text: string; readonly isReading: true; linesBefore: n
     const { task } = run;
     task.name = task.isBash ? 'bash' : 'sh';
     if (task.isBash) task.origin = { name: '', linesBefore: 0 };
-    let at = 0;
-    let command: string | undefined;
-    let isInput = false;
-    for (; at < args.length && /^[-+]./.test(args[at]!); at++) {
-      const arg = args[at]!;
-      if (arg === '--') {
-        at++;
-        break;
-      }
-      if (arg.startsWith('--')) continue;
-      for (const letter of arg.slice(1)) {
-        if (letter === 'c') command = '';
-        else if (letter === 's') isInput = true;
-        else if (letter === 'o') turnLong(run, args[++at] ?? '', arg.startsWith('-'));
-        else if (letter === 'O' && task.isBash) task.shopt = withName(task.shopt, args[++at] ?? '');
-        else turn(run, letter, arg.startsWith('-'));
-      }
-    }
-    const rest = args.slice(at);
+    delete task.disabled;
+    delete task.completions;
+    const line = readCommandLine(run, args);
+    if (typeof line === 'number') return line;
+    const { flags, rest } = line;
+    if (flags.includes('i') && task.isBash) setOption(task, 'expand_aliases', true);
     // The script replaces this command on the stack, because the task is now the shell itself.
-    if (command !== undefined) {
+    if (flags.includes('c')) {
       const [script, name, ...others] = rest;
-      if (script === undefined) return fail(run, 'sh: -c requires an argument', 2);
+      if (script === undefined)
+        return fail(run, task.isBash ? 'bash: -c: option requires an argument' : 'sh: -c requires an argument', 2);
       task.frames.length = 0;
       if (name !== undefined) task.name = name;
       task.args = others;
@@ -61,27 +52,8 @@ const shellInside: Tool<{ text: string; readonly isReading: true; linesBefore: n
       return 0;
     }
     const [file, ...others] = rest;
-    if (file !== undefined && !isInput) {
-      const script = readText(run, file);
-      if (script === undefined) {
-        write(
-          run,
-          task.isBash
-            ? `bash: ${file}: No such file or directory\n`
-            : `sh: can't open '${file}': No such file or directory\n`,
-          2,
-        );
-        exitShell(run, task.isBash ? 127 : 2);
-        return 2;
-      }
-      task.frames.length = 0;
-      task.name = file;
-      task.isScript = true;
-      task.origin = { name: file, linesBefore: 0 };
-      task.args = others;
-      runScript(run, script);
-      return 0;
-    }
+    if (file !== undefined && !flags.includes('s')) return runFile(run, file, others);
+    if (task.isBash) task.options += 's';
     task.args = rest;
     if (hasTerminal(run)) {
       task.isInteractive = true;
@@ -110,6 +82,65 @@ const shellInside: Tool<{ text: string; readonly isReading: true; linesBefore: n
     return task.status;
   },
 };
+
+/** Long options that change nothing, because no start-up files are read. */
+const WITHOUT_EFFECT = ['--login', '--noprofile', '--norc', '--noediting'];
+
+/** Sets the options of the shell. @returns the letters that say where its commands come from, and the other arguments; or the exit status */
+function readCommandLine(run: Run, args: readonly string[]): { flags: string; rest: readonly string[] } | number {
+  const { task } = run;
+  const invalid = (option: string) =>
+    fail(run, task.isBash ? `bash: ${option}: invalid option\n${USAGE}` : `sh: illegal option ${option}`, 2);
+  let flags = '';
+  let at = 0;
+  while (/^[-+]/.test(args[at] ?? '')) {
+    const arg = args[at++]!;
+    const on = arg.startsWith('-');
+    if (arg === '--' || arg === '-') break;
+    if (arg.startsWith('--')) {
+      if (!task.isBash || WITHOUT_EFFECT.includes(arg)) continue;
+      if (arg === '--version' || arg === '--help') {
+        write(run, `GNU bash, version ${getVariable(run, 'BASH_VERSION')} (x86_64-pc-linux-gnu)\n`);
+        if (arg === '--help') write(run, `${USAGE}\n`);
+        return 0;
+      }
+      if (/^--(rcfile|init-file|restricted|debugger)$/.test(arg)) return notSimulated(run, `bash ${arg}`);
+      if (!turnLong(task, arg.slice(2), true)) return invalid(arg);
+      continue;
+    }
+    for (const letter of arg.slice(1)) {
+      const name = letter === 'o' || letter === 'O' ? (args[at++] ?? '') : '';
+      if ('csil'.includes(letter)) flags += letter;
+      else if (letter === 'O' && task.isBash) {
+        if (!SHOPT.includes(name)) return fail(run, `bash: line 0: ${name}: invalid shell option name`, 2);
+        setOption(task, name, on);
+      } else if (letter === 'o') {
+        if (!turnLong(task, name, on))
+          return task.isBash ? fail(run, `bash: line 0: bash: ${name}: invalid option name`, 2) : invalid(`-o ${name}`);
+      } else if (!turn(task, letter, on)) return invalid(`-${letter}`);
+    }
+  }
+  return { flags, rest: args.slice(at) };
+}
+
+const USAGE = 'Usage:\tbash [GNU long option] [option] ...\n\tbash [GNU long option] [option] script-file ...';
+
+function runFile(run: Run, file: string, args: readonly string[]): number {
+  const { task } = run;
+  if (task.isBash && stat(run, file)?.kind === 'directory') return fail(run, `${file}: ${file}: Is a directory`, 126);
+  const script = readText(run, file) ?? readText(run, filesInPath(run, file)[0] ?? file);
+  if (script === undefined) {
+    write(run, `${task.isBash ? `bash: ${file}` : `sh: can't open '${file}'`}: No such file or directory\n`, 2);
+    return task.isBash ? 127 : 2;
+  }
+  task.frames.length = 0;
+  task.name = file;
+  task.isScript = true;
+  task.origin = { name: file, linesBefore: 0 };
+  task.args = args;
+  runScript(run, script);
+  return 0;
+}
 
 export const SHELLS: Readonly<Record<string, Tool>> = {
   ash: shell as Tool,

@@ -407,8 +407,9 @@ export const SYSTEM_TOOLS: Readonly<Record<string, Tool>> = {
     start(run, names) {
       const { vars, exported } = run.task;
       for (const name of names.length === 0 ? exported : names)
-        if (vars.has(name)) write(run, `${names.length === 0 ? `${name}=` : ''}${vars.get(name)}\n`);
-      return names.every((name) => vars.has(name)) ? 0 : 1;
+        if (vars.has(name) && exported.has(name))
+          write(run, `${names.length === 0 ? `${name}=` : ''}${vars.get(name)}\n`);
+      return names.every((name) => vars.has(name) && exported.has(name)) ? 0 : 1;
     },
   },
   ps: { start: ps },
