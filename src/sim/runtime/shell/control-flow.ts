@@ -37,8 +37,9 @@ function unwind(run: Run, length: number): void {
 
 export const exit: Simple = (run, args) => {
   const { task } = run;
-  // In a trap, the default is the status from before the trap.
-  const status = statusIn(run, 'exit', args, task.frames.findLast((one) => one.k === 'trap')?.status ?? task.status);
+  // In the EXIT trap, the default is the status from before the trap.
+  const trap = task.frames.findLast((frame) => frame.k === 'trap');
+  const status = statusIn(run, 'exit', args, trap?.name === 'EXIT' ? trap.status : task.status);
   if (task.isInteractive && task.isBash) write(run, 'exit\n', 2);
   task.status = status;
   if (!runExitTrap(run)) exitShell(run, status);

@@ -1,9 +1,9 @@
 /** Runs pipelines. */
 
-import type { SimpleCommandNode } from './syntax-tree.ts';
 import { setLine } from './frames.ts';
 import { fork, reap } from './processes.ts';
 import { pushCommand } from './statements.ts';
+import type { SimpleCommandNode } from './syntax/tree.ts';
 import { type Frame, type Run, type Stream, type Task, withoutEntry } from './task.ts';
 import { checkFailure } from './traps.ts';
 

@@ -165,7 +165,7 @@ function failed(run: Run, frame: Frame, error: unknown): void {
     const child = fork(run, error.script.statements);
     if (child === undefined) return;
     child.files = [task.files[0], capture, ...task.files.slice(2)];
-    child.isTested = false;
+    child.isTested &&= task.isBash;
     child.depth++;
     if (!task.shopt.has('inherit_errexit')) child.options = child.options.replace('e', '');
     frame.words.capture = capture;
@@ -202,8 +202,9 @@ function asShellError(error: unknown): unknown {
 function giveUpLine(run: Run, status: number): void {
   const { task } = run;
   const [bottom] = task.frames;
-  if (status === 127 || bottom?.k !== 'list') {
-    exitShell(run, status === 127 && !task.isScript ? 127 : 1);
+  const isStrict = task.options.includes('e');
+  if (status === 127 || bottom?.k !== 'list' || task.pid !== task.shellPid) {
+    exitShell(run, status === 127 && !task.isScript && !isStrict && task.pid === task.shellPid ? 127 : 1);
     return;
   }
   while (task.frames.length > 1) popFrame(run);
@@ -218,7 +219,7 @@ function endOrRunTrap(run: Run): boolean {
   const trap = task.traps.get('EXIT');
   if (trap !== undefined && trap !== '') {
     task.traps = withoutEntry(task.traps, 'EXIT');
-    runTrap(run, trap);
+    runTrap(run, trap, 'EXIT');
     return false;
   }
   endTask(run, task.status);
