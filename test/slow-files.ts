@@ -81,6 +81,7 @@ export const SLOW_FILES = [
   'ui/hidden-cause',
   'sim/image',
   'released/sessions/sessions',
+  'released/sessions/first-simulator',
   'kubelet/containers',
   'runtime/shell',
   'ui/time',
