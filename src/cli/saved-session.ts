@@ -41,7 +41,7 @@ export async function withSession<Result>(
       `${name} is a recording of the terminal, not a saved cluster. To play it: k8s-descompuesto play ${given}`,
     );
   const progress = createProgressLine(context, language);
-  const read = sessionFromText(content, context.platform.brotli);
+  const read = await sessionFromText(content, context.platform.brotli);
   const tried = await trySession(read, (session) => use(session, progress.show));
   progress.clear();
   return tried.ok ? tried : refuse(`${name} ${describe(tried)}`);

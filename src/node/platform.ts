@@ -27,9 +27,9 @@ const program: Program = {
 };
 
 const brotli: Brotli = {
-  pack(text) {
+  pack(bytes) {
     const { brotliCompressSync, constants } = zlib();
-    return brotliCompressSync(text, {
+    return brotliCompressSync(bytes, {
       params: { [constants.BROTLI_PARAM_QUALITY]: 11, [constants.BROTLI_PARAM_LGWIN]: 22 },
     });
   },

@@ -1,8 +1,8 @@
 /** Compression in zlib's format, which works on every platform. */
 import { deflate, Inflate } from 'pako';
 
-export function deflateText(text: string): Uint8Array {
-  return deflate(text, { level: 9 });
+export function deflateBest(data: string | Uint8Array): Uint8Array {
+  return deflate(data, { level: 9 });
 }
 
 /** @returns undefined if the data is damaged, or if the result would exceed `mostBytes` */

@@ -36,7 +36,7 @@ export interface Program {
 }
 
 export interface Brotli {
-  pack(text: string): Uint8Array;
+  pack(bytes: Uint8Array): Uint8Array;
   /** Throws on invalid data, or if the result would exceed `mostBytes`. */
   unpack(packed: Uint8Array, mostBytes: number): Uint8Array;
 }

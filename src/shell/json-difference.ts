@@ -1,35 +1,12 @@
-/** Difference between two JSON values, as JSON. Saved sessions store how a cluster differs from a fresh one. */
+/** Difference between two JSON values, as JSON. Shared texts of versions 2 and 3 store how a cluster differs from a fresh one. */
 
 type Json = unknown;
 type Fields = Readonly<Record<string, Json>>;
 
 /** Key in the difference of a map or list: names of the removed fields, or the new length. No field of a cluster has this name. */
-export const GONE = '\0';
+const GONE = '\0';
 
-/** @returns undefined if they are equal; both must be parsed JSON */
-export function differenceOf(from: Json, to: Json): Json | undefined {
-  if (from === to) return undefined;
-  if (!isSameSort(from, to)) return to;
-  const [before, after] = [from as Fields, to as Fields];
-  const changes: Record<string, Json> = { [GONE]: 0 };
-  for (const [name, value] of Object.entries(after)) {
-    const change = Object.hasOwn(before, name) ? differenceOf(before[name], value) : value;
-    if (change !== undefined) changes[name] = change;
-  }
-  if (Array.isArray(to)) changes[GONE] = to.length;
-  else {
-    const gone = Object.keys(before).filter((name) => !Object.hasOwn(after, name));
-    if (gone.length > 0) changes[GONE] = gone;
-    // The order of fields is visible to users; if it would change, the whole value is stored.
-    if (Object.keys(applyDifference(before, { ...changes }) as Fields).join(GONE) !== Object.keys(after).join(GONE))
-      return to;
-  }
-  const isEqual =
-    Object.keys(changes).length === 1 && (changes[GONE] === 0 || (from as Json[]).length === changes[GONE]);
-  return isEqual ? undefined : changes;
-}
-
-/** @returns the `to` that `differenceOf` was given */
+/** @param difference  the changed fields or items and `GONE`; anything else replaces `from` */
 export function applyDifference(from: Json, difference: Json): Json {
   if (typeof difference !== 'object' || difference === null || !Object.hasOwn(difference, GONE)) return difference;
   const { [GONE]: gone, ...changes } = difference as Fields;
@@ -48,9 +25,4 @@ export function applyDifference(from: Json, difference: Json): Json {
   return isSorted
     ? Object.fromEntries(Object.entries(fields).sort(([left], [right]) => (left < right ? -1 : 1)))
     : fields;
-}
-
-function isSameSort(left: Json, right: Json): boolean {
-  const isThing = (value: Json) => typeof value === 'object' && value !== null;
-  return isThing(left) && isThing(right) && Array.isArray(left) === Array.isArray(right);
 }

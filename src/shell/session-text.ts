@@ -1,24 +1,29 @@
 /**
- * A session as one line of text for a chat: `k8sd2.<checksum>.<session>`, the session as JSON, compressed with Brotli, base64url. Browsers cannot write
- * Brotli, so theirs begins with `k8sd3` and is compressed with deflate. The images contain only the differences from a fresh cluster (docs/FORMATS.md).
+ * A session as one line of text for a chat: `k8sd4.<checksum>.<session>`. The session is JSON, written as a delta against a fixed dictionary, compressed with
+ * Brotli and encoded in base64url. Browsers cannot write Brotli, so theirs begins with `k8sd5` and is compressed with deflate. Older versions: docs/FORMATS.md.
  */
-import { deflateText, inflateUpTo } from '../platform/deflate.ts';
+import { deflateBest, inflateUpTo } from '../platform/deflate.ts';
 import type { Brotli } from '../platform/platform.ts';
 import type { FirstSession } from '../released/simulator-0.1.0.js';
 import { base64ToBytes, bytesToBase64Url, decodeBase64, textOfUtf8 } from '../sim/api/base64.ts';
 import { hashText } from '../sim/kernel/hash.ts';
 import { kubeadmFiles } from '../sim/kubeadm/files.ts';
 import type { ClusterImage, ClusterSpec, Session } from '../sim/world.ts';
-import { applyDifference, differenceOf } from './json-difference.ts';
+import { decodeDelta, encodeDelta } from './delta.ts';
+import { applyDifference } from './json-difference.ts';
 import { type Damage, damageIn } from './session-check/damage.ts';
 
 const FORMAT = 'k8sd';
-const VERSION = 2;
-const DEFLATED_VERSION = 3;
+/** Of the JSON document. */
+const SESSION_VERSION = 2;
+/** Of the text. Versions 1 and 2 (Brotli) and 3 (deflate) contain no delta, and are only read. */
+const BROTLI_VERSION = 4;
+const DEFLATED_VERSION = 5;
+const OLD_DEFLATED_VERSION = 3;
 /** Limit for decompression, larger than any session, so that a few bytes cannot expand to gigabytes. */
 const LARGEST_BYTES = 256 * 1024 * 1024;
 
-/** In a shared text, `origin` and `image` are differences from a fresh cluster with the same specification and seed. */
+/** In a text of version 2 or 3, `origin` and `image` are differences from a fresh cluster with the same specification and seed. */
 export type SharedSession = Omit<Session, 'origin' | 'image'> & {
   readonly base: 'fresh-0.1.0';
   readonly origin?: unknown;
@@ -46,18 +51,15 @@ export type Unopened = {
 export type ReadSession = { readonly ok: true; readonly session: SavedSession } | Unopened;
 
 export async function sessionToText(session: Session, brotli: Brotli | undefined): Promise<string> {
-  // The JSON round trip copies frozen objects that the world shares, and drops undefined fields before the comparison.
-  const { origin, image, ...rest } = JSON.parse(JSON.stringify(session)) as Session;
-  const fresh = await freshImage(session.spec, session.seed);
-  const shared: SharedSession = {
-    ...rest,
-    base: 'fresh-0.1.0',
-    ...(origin && { origin: differenceOf(fresh, origin) }),
-    image: differenceOf(fresh, image),
-  };
-  const json = withoutCredentials(shared);
-  const packed = bytesToBase64Url(brotli ? brotli.pack(json) : deflateText(json));
-  return `${FORMAT}${brotli ? VERSION : DEFLATED_VERSION}.${checksum(packed)}.${packed}`;
+  const delta = encodeDelta(await dictionary(), new TextEncoder().encode(JSON.stringify(session)));
+  const packed = bytesToBase64Url(brotli ? brotli.pack(delta) : deflateBest(delta));
+  return `${FORMAT}${brotli ? BROTLI_VERSION : DEFLATED_VERSION}.${checksum(packed)}.${packed}`;
+}
+
+/** Sessions of new clusters. The file is itself a delta, which has a tenth of their size. */
+async function dictionary(): Promise<Uint8Array> {
+  const { default: delta } = await import('../released/dictionary.generated.json', { with: { type: 'json' } });
+  return decodeDelta(new Uint8Array(), new TextEncoder().encode(delta), LARGEST_BYTES);
 }
 
 /** Reconstructs an image of a saved session from its difference. */
@@ -80,23 +82,26 @@ async function freshImage(spec: ClusterSpec, seed: number): Promise<unknown> {
 
 /** Whether `sessionFromText` needs Brotli to read this text. */
 export function needsBrotli(text: string): boolean {
-  return !text.trimStart().startsWith('{') && /k8sd[12]\./.test(withoutBreaks(text));
+  return !text.trimStart().startsWith('{') && /k8sd[124]\./.test(withoutBreaks(text));
 }
 
 const withoutBreaks = (text: string) => text.replace(/[^\w.-]/g, '');
 
 /** @param text  output of `sessionToText`, with any line breaks that a terminal or chat has added; a link that ends with it; or the JSON of a saved file */
-export function sessionFromText(text: string, brotli: Pick<Brotli, 'unpack'> | undefined): ReadSession {
+export async function sessionFromText(text: string, brotli: Pick<Brotli, 'unpack'> | undefined): Promise<ReadSession> {
   if (text.trimStart().startsWith('{')) return sessionFromJson(text);
   const clean = withoutBreaks(text);
-  const [, version, sum, packed = ''] = /k8sd(\d+)\.([0-9a-f]{8})\.([\w-]*)/.exec(clean) ?? [];
-  if (version === undefined) return { ok: false, problem: clean.startsWith(FORMAT) ? 'damaged' : 'foreign' };
-  if (Number(version) > DEFLATED_VERSION) return { ok: false, problem: 'newer' };
+  const [, digits, sum, packed = ''] = /k8sd(\d+)\.([0-9a-f]{8})\.([\w-]*)/.exec(clean) ?? [];
+  if (digits === undefined) return { ok: false, problem: clean.startsWith(FORMAT) ? 'damaged' : 'foreign' };
+  const version = Number(digits);
+  if (version > DEFLATED_VERSION) return { ok: false, problem: 'newer' };
   if (checksum(packed) !== sum) return { ok: false, problem: 'damaged' };
+  const known = version < BROTLI_VERSION ? undefined : await dictionary();
   try {
-    const unpack = Number(version) === DEFLATED_VERSION ? inflateUpTo : brotli?.unpack;
-    const json = unpack?.(base64ToBytes(packed) ?? new Uint8Array(), LARGEST_BYTES);
-    const read = sessionFromJson((json && textOfUtf8(json)) ?? '');
+    const unpack = version === DEFLATED_VERSION || version === OLD_DEFLATED_VERSION ? inflateUpTo : brotli?.unpack;
+    const bytes = unpack?.(base64ToBytes(packed) ?? new Uint8Array(), LARGEST_BYTES) ?? new Uint8Array();
+    if (known !== undefined) return sessionFromJson(textOfUtf8(decodeDelta(known, bytes, LARGEST_BYTES)) ?? '');
+    const read = sessionFromJson(textOfUtf8(bytes) ?? '');
     // In sessions of the first format, placeholders refer to credentials of the first simulator; `openSession` replaces them.
     if (!read.ok || read.session.version === 1) return read;
     return { ok: true, session: withCredentials(read.session, credentialsOf(read.session.spec)) };
@@ -105,30 +110,16 @@ export function sessionFromText(text: string, brotli: Pick<Brotli, 'unpack'> | u
   }
 }
 
-/**
- * Every request in a session contains the administrator's certificates, which are most of its size and hardly compress. They can be derived from the
- * cluster's specification, so a placeholder replaces them.
- */
+/** Texts up to version 3 have placeholders for the administrator's certificates, which follow from the cluster's specification. */
 function credentialsOf(spec: ClusterSpec): readonly string[] {
   const config = kubeadmFiles(spec).get('laptop')?.['/root/.kube/config'] ?? '';
   return [...config.matchAll(/-data: (\S+)/g)].map(([, data = '']) => decodeBase64(data) ?? '');
 }
 
-function markOf(index: number): string {
-  return `"\\u0000${index}"`;
-}
-
-function withoutCredentials(session: SharedSession): string {
-  return credentialsOf(session.spec).reduce(
-    (json, credential, index) => json.replaceAll(JSON.stringify(credential), markOf(index)),
-    JSON.stringify(session),
-  );
-}
-
 /** @param credentials  values for the placeholders */
 export function withCredentials<Saved extends SavedSession>(session: Saved, credentials: readonly string[]): Saved {
   const json = credentials.reduce(
-    (text, credential, index) => text.replaceAll(markOf(index), () => JSON.stringify(credential)),
+    (text, credential, index) => text.replaceAll(`"\\u0000${index}"`, () => JSON.stringify(credential)),
     JSON.stringify(session),
   );
   return JSON.parse(json) as Saved;
@@ -149,7 +140,7 @@ export function sessionFromJson(text: string): ReadSession {
     value.format !== 'k8s-descompuesto-session'
   )
     return { ok: false, problem: 'foreign' };
-  if ('version' in value && typeof value.version === 'number' && value.version > VERSION)
+  if ('version' in value && typeof value.version === 'number' && value.version > SESSION_VERSION)
     return { ok: false, problem: 'newer' };
   const damage = damageIn(value);
   return damage === undefined

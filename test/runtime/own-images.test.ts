@@ -125,7 +125,7 @@ describe('an own image', () => {
   });
 
   it('still runs after the session was shared, in this version and in another', async () => {
-    const read = sessionFromText(await sessionToText(world.save(), undefined), undefined);
+    const read = await sessionFromText(await sessionToText(world.save(), undefined), undefined);
     if (!read.ok) throw new Error(read.problem);
     expect((await openSession(read.session)).world.hashChain()).toBe(world.hashChain());
     const { world: later, continued } = await openSession({

@@ -37,7 +37,7 @@ const history = fields({
   hash: text,
 });
 const images = fields({ simulator: text, origin: optional(image), image });
-/** The images of a shared text are differences, which can be checked only after they were applied. */
+/** The images of a shared text of version 2 or 3 are differences, which can be checked only after they were applied. */
 const differences = fields({ simulator: text, base: oneOf('fresh-0.1.0'), image: fields({}) });
 
 /** @param saved  parsed JSON that claims to be a session. Its `lesson` is checked last, so damage there means that the cluster is whole */

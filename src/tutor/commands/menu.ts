@@ -66,7 +66,7 @@ export function menuCommands(session: Session) {
     session.say(download ? sharedInBrowser : shared(path));
   };
   const openFile = async (path: string) => {
-    const opened = await tryToOpen(sessionFromText(files.read(path) ?? '', brotli), (share) =>
+    const opened = await tryToOpen(await sessionFromText(files.read(path) ?? '', brotli), (share) =>
       session.send({ type: 'loading.progress', sticky: session.text().sandbox.opening(Math.floor(100 * share)) }),
     );
     const { sandbox, save } = session.text();

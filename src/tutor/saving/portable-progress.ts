@@ -1,5 +1,5 @@
 /** Exports progress as one line of text, and merges it with the progress on another machine. */
-import { deflateText, inflateUpTo } from '../../platform/deflate.ts';
+import { deflateBest, inflateUpTo } from '../../platform/deflate.ts';
 import { base64ToBytes, bytesToBase64Url, textOfUtf8 } from '../../sim/api/base64.ts';
 import { type LessonProgress, type Progress, parseProgress, progressVersion } from './progress-file.ts';
 
@@ -8,7 +8,7 @@ const prefix = 'k8sd-progress-';
 const maxBytes = 1_000_000;
 
 export function packProgress(progress: Progress): string {
-  return `${prefix}${progressVersion}.${bytesToBase64Url(deflateText(JSON.stringify(progress)))}`;
+  return `${prefix}${progressVersion}.${bytesToBase64Url(deflateBest(JSON.stringify(progress)))}`;
 }
 
 /** Also accepts the content of a progress file. */

@@ -1,7 +1,7 @@
 /** Keeps a file with a session that the tutor cannot continue from, before the tutor saves another under that name. */
 import type { Files } from '../../platform/files.ts';
 import { fileNameOf } from '../../platform/path.ts';
-import { sessionFromText, type Unopened } from '../../shell/session-text.ts';
+import { sessionFromJson, type Unopened } from '../../shell/session-text.ts';
 import { lastMomentPath, momentName, saveMoment } from './sandbox-files.ts';
 import { readOwnFile, setAside } from './set-aside.ts';
 
@@ -36,7 +36,7 @@ export function keepLastAside(files: Files, directory: string, failed?: Unopened
   const path = lastMomentPath(directory);
   const text = readOwnFile(files, path);
   if (text === undefined) return undefined;
-  const read = failed ?? sessionFromText(text, undefined);
+  const read = failed ?? sessionFromJson(text);
   if (read.ok) return undefined;
   return keepAside(
     files,

@@ -40,9 +40,12 @@ test('without a history, Helm still owns its objects, and each program that lost
   expect(await run(world, 'helm upgrade site ./chart --set replicaCount=2')).toContain('STATUS: deployed');
 });
 
-test.each(['second-k8sd2.txt', 'second-k8sd3.txt'])('the shared text %s', async (name) => {
-  const read = sessionFromText(String(bytes(name)), brotli);
-  if (!read.ok) throw new Error(read.problem);
-  const { world } = await openSession(read.session);
-  expect(await run(world, 'kubectl exec cache -- redis-cli get basket')).toBe('3\n');
-});
+test.each(['second-k8sd2.txt', 'second-k8sd3.txt', 'third-k8sd4.txt', 'third-k8sd5.txt'])(
+  'the shared text %s',
+  async (name) => {
+    const read = await sessionFromText(String(bytes(name)), brotli);
+    if (!read.ok) throw new Error(read.problem);
+    const { world } = await openSession(read.session);
+    expect(await run(world, 'kubectl exec cache -- redis-cli get basket')).toBe('3\n');
+  },
+);

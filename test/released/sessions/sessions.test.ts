@@ -13,7 +13,7 @@ const { brotli } = createNodePlatform({});
 const read = (name: string) => readFileSync(join(import.meta.dirname, name), 'utf8');
 
 async function open(text: string) {
-  const session = sessionFromText(text, brotli);
+  const session = await sessionFromText(text, brotli);
   if (!session.ok) throw new Error(session.problem);
   return openSession(session.session);
 }
