@@ -134,7 +134,7 @@ export const webServers = (): Images => ({
     entrypoint: ['/docker-entrypoint.sh'],
     cmd: ['nginx', '-g', 'daemon off;'],
     env: ['NGINX_VERSION={version}'],
-    programs: { nginx: 'nginx', 'docker-entrypoint.sh': 'nginx', curl: 'busybox' },
+    programs: { nginx: 'nginx', 'docker-entrypoint.sh': 'nginx', curl: 'busybox', envsubst: 'busybox' },
     files: NGINX_FILES,
   },
   'docker.io/library/open-liberty': {

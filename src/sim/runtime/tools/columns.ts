@@ -1,99 +1,216 @@
-/** Tools that reshape lines: cut, expand, fold, nl, paste. */
-
-import { bytesOf, textOf } from '../../api/bytes.ts';
+/** Tools that reshape lines: cut, expand, unexpand, fold, nl, paste. */
+import { byteLength, joinedBytes, sliceBytes } from '../../api/bytes.ts';
+import { checkLimit } from '../../api/limit.ts';
 import { stat } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
+import type { Run } from '../shell/task.ts';
 import { hasCoreutils } from './coreutils.ts';
+import { countOf, withCountOption } from './counts.ts';
 import { unescaped } from './escapes.ts';
-import { filter } from './filter.ts';
-import { countOf } from './head-tail.ts';
-import { fail, readOptions } from './options.ts';
+import { filter, textOfLines } from './filter.ts';
+import { fail, readOptions, usage } from './options.ts';
+import { regexOf } from './regex.ts';
 
-/** Parses lists such as `1,3-5,7-`. */
-function ranges(text: string): readonly (readonly [number, number])[] | undefined {
-  const result: (readonly [number, number])[] = [];
-  for (const part of text.split(',')) {
-    const [, from = '', dash = '', to = ''] = /^(\d*)(-?)(\d*)$/.exec(part) ?? [];
-    if (from === '' && to === '') return undefined;
-    result.push([Number(from || 1), to === '' ? (dash === '' ? Number(from) : Number.MAX_SAFE_INTEGER) : Number(to)]);
+type Range = readonly [from: number, to: number];
+
+const LAST = Number.MAX_SAFE_INTEGER;
+const WIDEST = 10_000;
+
+/** Parses lists such as `1,3-5,7-` into ranges that ascend and do not overlap. @returns GNU's message if it is invalid */
+function ranges(text: string, isFields: boolean): Range[] | string {
+  const given: Range[] = [];
+  for (const part of text.split(/[, ]/)) {
+    const [, from, dash, to = ''] = /^(\d*)(-?)(\d*)$/.exec(part) ?? [];
+    if (from === undefined) return `invalid ${isFields ? 'field value' : 'byte/character position'} '${part}'`;
+    if (part === '-') return 'invalid range with no endpoint: -';
+    if (/^0*$/.test(part) || /^0+$/.test(from))
+      return `${isFields ? 'fields' : 'byte/character positions'} are numbered from 1`;
+    given.push([Number(from || 1), to === '' ? (dash === '' ? Number(from) : LAST) : Number(to)]);
   }
-  return result;
+  if (given.some(([from, to]) => to < from)) return 'invalid decreasing range';
+  const joined: [number, number][] = [];
+  for (const [from, to] of given.sort(([a], [b]) => a - b)) {
+    const last = joined.at(-1);
+    if (last !== undefined && from <= last[1]) last[1] = Math.max(last[1], to);
+    else joined.push([from, to]);
+  }
+  return joined;
 }
 
-export const cut = filter<{
-  files: readonly string[];
-  by: 'f' | 'c';
-  parts: readonly (readonly [number, number])[];
-  delimiter: string;
-  output: string;
-  onlyDelimited: boolean;
-}>({
-  begin(run, args) {
-    const options = readOptions(run, 'cut', args, {
-      letters: 'b:c:d:f:ns',
-      long: { 'output-delimiter': 'O' },
-      others: 'DFO',
-    });
-    if (typeof options === 'number') return options;
-    const list = options.get('f') ?? options.get('c') ?? options.get('b');
-    if (list === undefined) return fail(run, 'cut: expected a list of bytes, characters, or fields');
-    const parts = ranges(list);
-    if (parts === undefined) return fail(run, `cut: invalid range '${list}'`);
-    const delimiter = options.get('d') ?? '\t';
-    return {
-      files: options.rest,
-      by: options.has('f') ? 'f' : 'c',
-      parts,
-      delimiter,
-      output: delimiter,
-      onlyDelimited: options.has('s'),
+function gapsOf(parts: readonly Range[]): Range[] {
+  return [0, ...parts.map(([, to]) => to)]
+    .map((to, at): Range => [to + 1, (parts[at]?.[0] ?? LAST) - 1])
+    .filter(([from, to]) => from <= to);
+}
+
+interface Cutting {
+  readonly files: readonly string[];
+  readonly by: 'f' | 'c';
+  readonly parts: readonly Range[];
+  readonly delimiter: string;
+  readonly output: string;
+  /** Between ranges of bytes. */
+  readonly gap?: string;
+  readonly end?: string;
+  readonly onlyDelimited: boolean;
+}
+
+const GNU_CUT = {
+  letters: 'b:c:d:f:nsz',
+  long: { bytes: 'b', characters: 'c', delimiter: 'd', fields: 'f', complement: '', 'only-delimited': 's', 'output-delimiter': '=', 'zero-terminated': 'z' },
+}; // biome-ignore format: a table reads best as running text
+
+function beginCut(run: Run, args: readonly string[]): Cutting | number {
+  const isGnu = hasCoreutils(run);
+  const options = readOptions(
+    run,
+    'cut',
+    args,
+    isGnu ? GNU_CUT : { letters: 'b:c:d:f:ns', long: { 'output-delimiter': '=' } },
+  );
+  if (typeof options === 'number') return options;
+  const [list, second] = [...'fcb'].flatMap(options.all);
+  if (list === undefined) return fail(run, 'cut: expected a list of bytes, characters, or fields');
+  const parts = ranges(list, options.has('f'));
+  if (typeof parts === 'string') return isGnu ? usage(run, 'cut', parts) : fail(run, `cut: invalid range '${list}'`);
+  const delimiter = (options.get('d') ?? '\t') || '\0';
+  if (isGnu && second !== undefined) return usage(run, 'cut', 'only one list may be specified');
+  if (isGnu && byteLength(delimiter) > 1) return usage(run, 'cut', 'the delimiter must be a single character');
+  if (isGnu && options.has('d') && !options.has('f'))
+    return usage(run, 'cut', 'an input delimiter may be specified only when operating on fields');
+  return {
+    files: options.rest,
+    by: options.has('f') ? 'f' : 'c',
+    parts: options.has('complement') ? gapsOf(parts) : parts,
+    delimiter,
+    output: options.get('output-delimiter') ?? delimiter,
+    gap: options.get('output-delimiter') ?? '',
+    end: options.has('z') ? '\0' : '\n',
+    onlyDelimited: options.has('s'),
+  };
+}
+
+export const cut = filter<Cutting>({
+  begin: beginCut,
+  lineEnd: ({ end = '\n' }) => end,
+  lines(run, { by, parts, delimiter, output, gap = '', end, onlyDelimited }, lines) {
+    const picked = (line: string) => {
+      if (by === 'c') return joinedBytes(parts.flatMap(([from, to]) => sliceBytes(line, from - 1, to) || []).join(gap));
+      const fields = line.split(delimiter);
+      if (fields.length === 1) return onlyDelimited ? [] : line;
+      return parts.flatMap(([from, to]) => fields.slice(from - 1, to)).join(output);
     };
-  },
-  lines(run, { by, parts, delimiter, output, onlyDelimited }, lines) {
-    const holds = (index: number) => parts.some(([from, to]) => index + 1 >= from && index + 1 <= to);
-    let out = '';
-    for (const line of lines) {
-      if (by === 'c') out += `${textOf(bytesOf(line).filter((_byte, index) => holds(index)))}\n`;
-      else if (line.includes(delimiter))
-        out += `${line
-          .split(delimiter)
-          .filter((_field, index) => holds(index))
-          .join(output)}\n`;
-      else if (!onlyDelimited) out += `${line}\n`;
-    }
-    write(run, out);
+    // With a newline as the delimiter, the lines are the fields.
+    const all = by === 'f' && delimiter === (end ?? '\n') ? [lines.join(delimiter)] : lines;
+    write(run, textOfLines(all.flatMap(picked), end));
     return undefined;
   },
 });
 
-export const expand = filter<{ files: readonly string[]; width: number }>({
-  begin(run, args) {
-    const options = readOptions(run, 'expand', args, { letters: 't:', others: 'i' });
-    return typeof options === 'number' ? options : { files: options.rest, width: Number(options.get('t') ?? 8) || 8 };
-  },
-  lines(run, { width }, lines, _file, isOpen) {
-    const expanded = lines.map((line) => {
-      let out = '';
-      for (const char of line) out += char === '\t' ? ' '.repeat(width - (out.length % width)) : char;
-      return out;
-    });
-    write(run, `${expanded.join('\n')}${isOpen ? '' : '\n'}`);
-    return undefined;
-  },
+interface Tabs {
+  readonly files: readonly string[];
+  /** Distance of the tab stops, unless they are listed. */
+  readonly width: number;
+  readonly stops?: readonly number[];
+  readonly isLeadingOnly?: boolean;
+}
+
+function nextStop(column: number, { width, stops }: Tabs): number | undefined {
+  return stops === undefined ? column + width - (column % width) : stops.find((stop) => stop > column);
+}
+
+/** A tool that replaces runs of blanks and tabs. @param change  gets a run that goes from one column to another */
+function tabTool(tool: string, change: (blanks: string, from: number, to: number, tabs: Tabs) => string) {
+  return filter<Tabs>({
+    begin(run, args) {
+      const known =
+        tool === 'expand'
+          ? { letters: 'it:', long: { initial: 'i', tabs: 't' } }
+          : { letters: hasCoreutils(run) ? 'at:' : 'aft:', long: { all: 'a', 'first-only': 'f', tabs: 't' } };
+      const options = readOptions(run, tool, withCountOption(args, 't'), known);
+      if (typeof options === 'number') return options;
+      const stops = (options.get('t') ?? '8').split(/[, ]+/).map(Number);
+      if (!stops.every((stop, at) => Number.isInteger(stop) && stop > (stops[at - 1] ?? 0)))
+        return fail(run, `${tool}: ${stops[0] === 0 ? 'tab size cannot be 0' : 'tab sizes must be ascending'}`);
+      checkLimit(stops.at(-1)!, WIDEST, 'columns as a tab stop');
+      const isAll = tool === 'expand' ? !options.has('i') : (options.has('a') || options.has('t')) && !options.has('f');
+      return { files: options.rest, width: stops[0]!, isLeadingOnly: !isAll, ...(stops.length > 1 && { stops }) };
+    },
+    lines(run, tabs, lines, _file, isOpen) {
+      const changed = lines.map((line) => {
+        let column = 0;
+        return line.replace(
+          tabs.isLeadingOnly === true ? /^()([ \t]+)/ : /([^ \t]*)([ \t]*)/g,
+          (_all, word: string, blanks: string) => {
+            const from = column + word.length;
+            column = from;
+            for (const char of blanks) column = (char === '\t' ? nextStop(column, tabs) : undefined) ?? column + 1;
+            return word + change(blanks, from, column, tabs);
+          },
+        );
+      });
+      write(run, `${changed.join('\n')}${isOpen ? '' : '\n'}`);
+      return undefined;
+    },
+  });
+}
+
+export const expand = tabTool('expand', (_blanks, from, to) => ' '.repeat(to - from));
+
+export const unexpand = tabTool('unexpand', (blanks, from, to, tabs) => {
+  if (blanks === ' ') return blanks;
+  let [text, at] = ['', from];
+  for (let stop = nextStop(at, tabs); stop !== undefined && stop <= to; stop = nextStop(at, tabs))
+    [text, at] = [`${text}\t`, stop];
+  return text + ' '.repeat(to - at);
 });
 
-export const nl = filter<{ files: readonly string[]; at: number; all: boolean }>({
+interface Numbering {
+  readonly files: readonly string[];
+  /** The last number that was given. */
+  at: number;
+  readonly all: boolean;
+  /** `t`: lines with text; `n`: none; `pREGEX`: lines that match. */
+  readonly style?: string;
+  readonly step?: number;
+  readonly width?: number;
+  readonly separator?: string;
+  readonly format?: string;
+}
+
+const NL_LONG = {
+  'body-numbering': 'b', 'line-increment': 'i', 'number-format': 'n', 'number-separator': 's', 'starting-line-number': 'v', 'number-width': 'w',
+}; // biome-ignore format: a table reads best as running text
+
+export const nl = filter<Numbering>({
   begin(run, args) {
-    const options = readOptions(run, 'nl', args, { letters: 'b:', others: 'ilnsvw' });
-    return typeof options === 'number' ? options : { files: options.rest, at: 0, all: options.get('b') === 'a' };
+    const options = readOptions(run, 'nl', args, { letters: 'b:i:n:s:v:w:p', long: NL_LONG });
+    if (typeof options === 'number') return options;
+    const [style, format] = [options.get('b') ?? 't', options.get('n') ?? 'rn'];
+    if (!/^[atnp]/.test(style)) return usage(run, 'nl', `invalid body numbering style: '${style}'`);
+    if (!/^(ln|rn|rz)$/.test(format)) return usage(run, 'nl', `invalid line numbering format: '${format}'`);
+    const number = (letter: string, usual: string) => countOf(run, 'nl', options.get(letter) ?? usual);
+    const [first, step, width] = [number('v', '1'), number('i', '1'), number('w', '6')];
+    if (first === undefined || step === undefined || width === undefined) return 1;
+    checkLimit(width, WIDEST, 'columns for a number in nl');
+    const separator = options.get('s') ?? '\t';
+    return { files: options.rest, at: first - step, all: style === 'a', style, step, width, separator, format };
   },
   lines(run, state, lines) {
-    write(
-      run,
-      lines
-        .map((line) => (line === '' && !state.all ? '       \n' : `${String(++state.at).padStart(6)}\t${line}\n`))
-        .join(''),
-    );
+    const { all, style = 't', step = 1, width = 6, separator = '\t', format } = state;
+    const pattern = style.startsWith('p') ? regexOf(style.slice(1), false) : undefined;
+    const numbered = lines.map((line) => {
+      if (!all && !(pattern?.test(line) ?? (style === 't' && line !== '')))
+        return ''.padEnd(width + separator.length) + line;
+      state.at += step;
+      const number = String(state.at);
+      return (
+        (format === 'ln' ? number.padEnd(width) : number.padStart(width, format === 'rz' ? '0' : ' ')) +
+        separator +
+        line
+      );
+    });
+    write(run, textOfLines(numbered));
     return undefined;
   },
 });
@@ -102,38 +219,49 @@ interface Folding {
   files: readonly string[];
   width: number;
   atSpaces: boolean;
+  /** A tab counts as one column. */
+  inBytes?: boolean;
   /** The part of the current line that has not been written yet. */
   line: string;
 }
 
 export const fold = filter<Folding>({
   begin(run, args) {
-    const options = readOptions(run, 'fold', args, { letters: 'bsw:' });
+    const options = readOptions(run, 'fold', withCountOption(args, 'w'), {
+      letters: 'bsw:',
+      long: { bytes: 'b', spaces: 's', width: 'w' },
+    });
     if (typeof options === 'number') return options;
-    const width = countOf(run, 'fold', options.get('w') ?? '80');
+    const width = countOf(run, 'fold', options.get('w') ?? '80', 'number of columns');
     if (width === undefined) return 1;
     if (!hasCoreutils(run) && (width < 1 || width > 10_000))
       return fail(run, `fold: number ${options.get('w')} is not in 1..10000 range`);
-    return { files: options.rest, width: Math.max(1, width), atSpaces: options.has('s'), line: '' };
+    return {
+      files: options.rest,
+      width: Math.max(1, width),
+      atSpaces: options.has('s'),
+      inBytes: options.has('b'),
+      line: '',
+    };
   },
   piece(run, state, text) {
-    let out = '';
-    const lines = (state.line + text).split('\n');
-    for (const [index, line] of lines.entries()) {
-      let rest = line;
-      // A tab is up to eight columns wide.
-      while (columnsOf(rest) > state.width) {
-        let cut = Math.min(state.width, rest.length);
-        while (cut > 1 && columnsOf(rest.slice(0, cut)) > state.width) cut--;
-        const space = state.atSpaces ? rest.lastIndexOf(' ', cut - 1) : -1;
-        const end = space >= 0 ? space + 1 : cut;
-        out += `${rest.slice(0, end)}\n`;
-        rest = rest.slice(end);
+    const all = state.line + text;
+    const out: string[] = [];
+    let [from, column, blank] = [0, 0, -1];
+    for (let at = 0; at < all.length; at++) {
+      const char = all[at];
+      column = char === '\t' && state.inBytes !== true ? (column | 7) + 1 : column + 1;
+      if (char !== '\n' && (column <= state.width || at === from)) {
+        if (state.atSpaces && (char === ' ' || char === '\t')) blank = at;
+        continue;
       }
-      if (index < lines.length - 1) out += `${rest}\n`;
-      else state.line = rest;
+      const end = char !== '\n' && blank >= from ? blank + 1 : at;
+      out.push(all.slice(from, end));
+      from = char === '\n' ? end + 1 : end;
+      [at, column] = [from - 1, 0];
     }
-    write(run, out);
+    state.line = all.slice(from);
+    write(run, textOfLines(out));
     return undefined;
   },
   fileEnds(run, state) {
@@ -141,13 +269,6 @@ export const fold = filter<Folding>({
     state.line = '';
   },
 });
-
-function columnsOf(text: string): number {
-  if (!text.includes('\t')) return text.length;
-  let column = 0;
-  for (const char of text) column += char === '\t' ? 8 - (column % 8) : 1;
-  return column;
-}
 
 interface Pasting {
   readonly files: readonly string[];
@@ -160,7 +281,7 @@ interface Pasting {
 export const paste = filter<Pasting>({
   gathers: true,
   begin(run, args) {
-    const options = readOptions(run, 'paste', args, { letters: 'd:s' });
+    const options = readOptions(run, 'paste', args, { letters: 'd:s', long: { delimiters: 'd', serial: 's' } });
     if (typeof options === 'number') return options;
     const files = options.rest.length === 0 ? ['-'] : options.rest;
     const missing = files.find((file) => file !== '-' && stat(run, file) === undefined);

@@ -6,8 +6,8 @@ import { mustRest } from '../shell/scheduler.ts';
 import { growFile, MOST_KEPT, openFile, read, write } from '../shell/streams.ts';
 import type { Run, Stream } from '../shell/task.ts';
 import { INPUT, type Tool, TURN } from '../shell/tool.ts';
+import { countOf } from './counts.ts';
 import { humanSize } from './disk-usage.ts';
-import { countOf } from './head-tail.ts';
 import { fail, notSimulated } from './options.ts';
 
 const ZEROS_AT_ONCE = 64 * 1_048_576;

@@ -23,10 +23,10 @@ import type { Simple, Tool } from '../shell/tool.ts';
 import { tar } from './archives.ts';
 import { dd } from './copy-blocks.ts';
 import { cp, mv, placeOf } from './copy-files.ts';
+import { countOf } from './counts.ts';
 import { readDate } from './dates.ts';
 import { df, du } from './disk-usage.ts';
 import { statTool } from './file-status.ts';
-import { countOf } from './head-tail.ts';
 import { fail, readOptions, usage } from './options.ts';
 import { changedMode, chmod, chown } from './permissions.ts';
 

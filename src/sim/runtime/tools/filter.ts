@@ -15,6 +15,7 @@ import {
 } from '../shell/streams.ts';
 import type { Run, Wait } from '../shell/task.ts';
 import { type Tool, TURN } from '../shell/tool.ts';
+import { hasCoreutils } from './coreutils.ts';
 import { fail, notSimulated } from './options.ts';
 
 /** State of the input between two pieces. */
@@ -42,6 +43,8 @@ export interface Filter<State extends object> {
   piece?(run: Run, state: State, text: string, file: string): boolean | undefined;
   /** Whether the tool needs lines (default: yes). */
   wantsLines?(state: State): boolean;
+  /** What ends a line (default: a newline). */
+  lineEnd?(state: State): string;
   /** Receives complete lines without their newlines; with `isOpen`, the last one had none. @returns true to skip the rest of the file */
   lines?(run: Run, state: State, lines: readonly string[], file: string, isOpen: boolean): boolean | undefined;
   fileEnds?(run: Run, state: State, file: string): void;
@@ -118,7 +121,7 @@ function readFile<State extends object>(
     const isLast = text === undefined || (!isStream && endless === undefined);
     const hasEnough = text !== undefined && kind.piece?.(run, state, text, file) === true;
     if (kind.lines !== undefined && !hasEnough && kind.wantsLines?.(state) !== false) {
-      const lines = (reading.rest + (text ?? '')).split('\n');
+      const lines = (reading.rest + (text ?? '')).split(kind.lineEnd?.(state) ?? '\n');
       reading.rest = lines.pop()!;
       const isOpen = isLast && reading.rest !== '';
       if (isOpen) lines.push(reading.rest);
@@ -173,7 +176,8 @@ function isReadable<State extends object>(
     : realPath(run, file) === undefined
       ? 'Too many levels of symbolic links'
       : 'No such file or directory';
-  const text = info === undefined || isForbidden ? `${known}: ${why}` : 'read error: Is a directory';
+  const unread = !hasCoreutils(run) ? 'read error' : /^(head|tail)$/.test(name) ? `error reading '${file}'` : file;
+  const text = info === undefined || isForbidden ? `${known}: ${why}` : `${unread}: Is a directory`;
   reading.status = fail(run, `${name}: ${text}`, kind.missing ?? 1);
   return false;
 }

@@ -1,13 +1,15 @@
 /** Tools that print files or parts of them: cat, head, tail. */
 
 import { byteLength, bytesOf, sliceBytes } from '../../api/bytes.ts';
-import { readText } from '../shell/files.ts';
+import { SECOND } from '../../kernel/units.ts';
+import { absolute, readText } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
-import type { Run } from '../shell/task.ts';
+import type { Run, Wait } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
-import { filter } from './filter.ts';
-import { fail, readOptions } from './options.ts';
+import { countOf, withCountOption } from './counts.ts';
+import { filter, textOfLines } from './filter.ts';
+import { fail, type Known, readOptions } from './options.ts';
 
 const CHUNK = 16_384;
 
@@ -33,9 +35,14 @@ function visible(text: string, hasTabs: boolean): string {
   return out;
 }
 
+const GNU_CAT = {
+  letters: 'nbsuvteAET',
+  long: { 'show-all': 'A', 'number-nonblank': 'b', 'show-ends': 'E', number: 'n', 'squeeze-blank': 's', 'show-tabs': 'T', 'show-nonprinting': 'v' },
+}; // biome-ignore format: a table reads best as running text
+
 export const cat = filter<Showing>({
   begin(run, args) {
-    const options = readOptions(run, 'cat', args, { letters: hasCoreutils(run) ? 'nbsuvteAET' : 'nbuvteA' });
+    const options = readOptions(run, 'cat', args, hasCoreutils(run) ? GNU_CAT : { letters: 'nbuvteA' });
     if (typeof options === 'number') return options;
     const has = (letters: string) => [...letters].some((letter) => options.has(letter));
     // `-e` and `-t` include `-v`.
@@ -73,134 +80,154 @@ export const cat = filter<Showing>({
   },
 });
 
-/** Parses numbers of bytes or lines with a unit: `5`, `1k`, `2M`. */
-export function countOf(run: Run, tool: string, text: string): number | undefined {
-  const [, sign = '', digits, unit = ''] = /^([-+]?)(\d+)([bkKmMgG]?)$/.exec(text) ?? [];
-  if (digits === undefined) {
-    fail(run, `${tool}: invalid number '${text}'`);
-    return undefined;
-  }
-  const factor = { '': 1, b: 512, k: 1_024, m: 1_048_576, g: 1_073_741_824 }[unit.toLowerCase()] ?? 1;
-  return Number(digits) * factor * (sign === '-' ? -1 : 1);
-}
-
-/** Converts `head -5` to `head -n 5`. */
-function oldCounts(args: readonly string[]): string[] {
-  return args.flatMap((arg, index) => {
-    if (/^-[nc]$/.test(args[index - 1] ?? '')) return [arg];
-    return /^-\d+$/.test(arg) ? ['-n', arg.slice(1)] : /^\+\d+$/.test(arg) ? ['-n', arg] : [arg];
-  });
-}
-
-interface Heading {
+/** The part of each file that `head` or `tail` prints. */
+interface Part {
   readonly files: readonly string[];
+  readonly count: number;
+  readonly inBytes: boolean;
+  /** Of a line, if not a newline. */
+  readonly end?: string;
   readonly isNamed: boolean;
   isFirst: boolean;
 }
 
-function heading(run: Run, state: Heading, file: string): void {
+function readPart(run: Run, tool: string, args: readonly string[], { letters, long }: Known) {
+  const gnu = { lines: 'n', bytes: 'c', quiet: 'q', silent: 'q', verbose: 'v', 'zero-terminated': 'z', ...long };
+  const known = hasCoreutils(run) ? { letters: `n:c:qvz${letters}`, long: gnu } : { letters: `n:c:qv${letters}` };
+  const options = readOptions(run, tool, withCountOption(args, 'n', tool === 'tail' ? '-+' : '-'), known);
+  if (typeof options === 'number') return options;
+  const [unit, value] = options.inOrder.findLast(([letter]) => letter === 'n' || letter === 'c') ?? ['n', '10'];
+  const count = countOf(run, tool, value, `number of ${unit === 'c' ? 'bytes' : 'lines'}`);
+  if (count === undefined) return 1;
+  const isNamed = (options.rest.length > 1 && !options.has('q')) || options.has('v');
+  const end = options.has('z') ? '\0' : '\n';
+  const part: Part = { files: options.rest, count, inBytes: unit === 'c', end, isNamed, isFirst: true };
+  return { part, options, sign: value[0] };
+}
+
+function heading(run: Run, state: Part, file: string): void {
   if (state.isNamed) write(run, `${state.isFirst ? '' : '\n'}==> ${file === '-' ? 'standard input' : file} <==\n`);
   state.isFirst = false;
 }
 
-export const head = filter<Heading & { count: number; inBytes: boolean; left: number; kept: string[] }>({
-  missing: 1,
+/** Splits a text after `count` lines or bytes. `left` is how many it lacked. */
+function afterFirst(text: string, count: number, { inBytes, end = '\n' }: Part) {
+  if (inBytes)
+    return {
+      first: sliceBytes(text, 0, count),
+      rest: sliceBytes(text, count),
+      left: Math.max(0, count - byteLength(text)),
+    };
+  let [at, left] = [0, count];
+  for (; left > 0; left--) {
+    at = text.indexOf(end, at) + 1;
+    if (at === 0) return { first: text, rest: '', left };
+  }
+  return { first: text.slice(0, at), rest: text.slice(at), left };
+}
+
+/** Splits a text before its last `count` lines or bytes. */
+function beforeLast(text: string, count: number, { inBytes, end = '\n' }: Part): readonly [string, string] {
+  if (inBytes) {
+    const at = Math.max(0, byteLength(text) - count);
+    return [sliceBytes(text, 0, at), sliceBytes(text, at)];
+  }
+  let at = text.length;
+  for (let left = count; left > 0 && at > 0; left--) at = at < 2 ? 0 : text.lastIndexOf(end, at - 2) + 1;
+  return [text.slice(0, at), text.slice(at)];
+}
+
+interface Head extends Part {
+  left: number;
+  /** With a negative count: the lines that may be the last ones, and newer text. */
+  kept: string[];
+  text?: string;
+}
+
+export const head = filter<Head>({
   begin(run, args) {
-    const options = readOptions(run, 'head', oldCounts(args), { letters: 'n:c:qv', long: { lines: 'n', bytes: 'c' } });
-    if (typeof options === 'number') return options;
-    const inBytes = options.has('c');
-    const count = countOf(run, 'head', options.get(inBytes ? 'c' : 'n') ?? '10');
-    if (count === undefined) return 1;
-    const isNamed = (options.rest.length > 1 && !options.has('q')) || options.has('v');
-    return { files: options.rest, count, inBytes, left: count, kept: [], isNamed, isFirst: true };
+    const given = readPart(run, 'head', args, { letters: '' });
+    if (typeof given === 'number') return given;
+    const count = given.sign === '-' && given.part.count === 0 ? Number.MAX_SAFE_INTEGER : given.part.count;
+    return { ...given.part, count, left: count, kept: [] };
   },
   fileBegins(run, state, file) {
     state.left = state.count;
+    state.text = '';
     heading(run, state, file);
   },
-  piece(run, state, text) {
-    if (!state.inBytes) return state.count === 0;
-    write(run, sliceBytes(text, 0, state.left));
-    state.left -= byteLength(text);
-    return state.left <= 0;
-  },
-  wantsLines: ({ inBytes }) => !inBytes,
-  lines(run, state, lines, _file, isOpen) {
+  piece(run, state, text, file) {
     if (state.count < 0) {
-      state.kept.push(...lines);
-      const out = state.kept.splice(0, Math.max(0, state.kept.length + state.count));
-      write(run, out.map((line) => `${line}\n`).join(''));
-      return undefined;
+      const [first, last] = beforeLast((state.text ?? textOfLines(state.kept)) + text, -state.count, state);
+      write(run, first);
+      state.text = last;
+      return false;
     }
-    const out = lines.slice(0, state.left);
-    state.left -= out.length;
-    write(run, out.length === 0 ? '' : `${out.join('\n')}${isOpen && out.length === lines.length ? '' : '\n'}`);
-    return state.left <= 0;
+    const { first, rest, left } = afterFirst(text, state.left, state);
+    write(run, first);
+    state.left = left;
+    // The next command can read on where `head` has stopped, unless the input is a pipe.
+    const [input] = run.task.files;
+    if (file === '-' && input?.k === 'file' && hasCoreutils(run)) input.at -= rest.length;
+    return left <= 0;
   },
 });
 
-interface Tail extends Heading {
-  readonly count: number;
+interface Tail extends Part {
   readonly fromStart: boolean;
-  readonly inBytes: boolean;
   readonly follows: boolean;
   text: string;
-  /** How much of each followed file has been printed. */
+  /** With `+N`: how many lines or bytes are still to be skipped. */
+  left?: number;
+  /** How much of each followed file has been read. */
   readonly seen: Record<string, number>;
   /** `-F`: a missing file may appear later. */
   readonly isPatient: boolean;
+  /** The file that was printed last. */
+  last?: string;
+  /** `--pid`: it follows only while this process runs. */
+  readonly pid?: number;
 }
 
 const tailOnce = filter<Tail>({
   gathers: true,
-  missing: 1,
   begin(run, args) {
-    const given = oldCounts(args);
-    const options = readOptions(run, 'tail', given, {
-      letters: 'n:c:qvfFs:',
-      long: { lines: 'n', bytes: 'c', follow: 'f' },
-    });
-    if (typeof options === 'number') return options;
-    const inBytes = options.has('c');
-    const value = options.get(inBytes ? 'c' : 'n') ?? '10';
-    const count = countOf(run, 'tail', value);
-    if (count === undefined) return 1;
-    const isNamed = (options.rest.length > 1 && !options.has('q')) || options.has('v');
-    const follows = options.has('f') || options.has('F');
+    const long = { follow: 'f', retry: '', 'sleep-interval': 's', pid: '=' };
+    const given = readPart(run, 'tail', args, { letters: 'fFs:', long });
+    if (typeof given === 'number') return given;
+    const { part, options, sign } = given;
     return {
-      files: options.rest,
-      count: Math.abs(count),
-      fromStart: value.startsWith('+'),
-      inBytes,
-      follows,
+      ...part,
+      count: Math.abs(part.count),
+      fromStart: sign === '+',
+      follows: options.has('f') || options.has('F'),
       text: '',
       seen: {},
-      isPatient: options.has('F'),
-      isNamed,
-      isFirst: true,
+      isPatient: options.has('F') || options.has('retry'),
+      pid: Number(options.get('pid')) || 0,
     };
   },
-  fileBegins: heading,
-  piece(_run, state, text) {
-    state.text += text;
-    if (!state.fromStart && state.inBytes && state.text.length > state.count + CHUNK)
-      state.text = state.text.slice(-state.count);
+  fileBegins(run, state, file) {
+    state.left = Math.max(0, state.count - 1);
+    state.seen[file] = 0;
+    state.last = file;
+    heading(run, state, file);
+  },
+  piece(run, state, text, file) {
+    state.seen[file] = (state.seen[file] ?? 0) + text.length;
+    if (!state.fromStart) state.text += text;
+    else {
+      const { rest, left } = afterFirst(state.text + text, state.left ?? Math.max(0, state.count - 1), state);
+      write(run, rest);
+      state.text = '';
+      state.left = left;
+    }
+    if (state.inBytes && state.text.length > 2 * state.count + CHUNK) state.text = state.text.slice(-state.count - 2);
     return undefined;
   },
-  fileEnds(run, state, file) {
-    const { text, count, inBytes, fromStart } = state;
+  fileEnds(run, state) {
+    write(run, beforeLast(state.text, state.count, state)[1]);
     state.text = '';
-    state.seen[file] = text.length;
-    if (inBytes) write(run, sliceBytes(text, Math.max(0, fromStart ? count - 1 : byteLength(text) - count)));
-    else if (fromStart) {
-      let from = 0;
-      for (let line = 1; line < count && from >= 0; line++) from = text.indexOf('\n', from) + 1 || -1;
-      write(run, from < 0 ? '' : text.slice(from));
-    } else {
-      let from = text.endsWith('\n') ? text.length - 1 : text.length;
-      for (let line = 0; line < count && from >= 0; line++) from = from === 0 ? -1 : text.lastIndexOf('\n', from - 1);
-      write(run, count === 0 ? '' : text.slice(from + 1));
-    }
   },
 });
 
@@ -211,25 +238,44 @@ export const tail: Tool<{ state: Tail; reading: object; isFollowing?: boolean }>
   },
   go(run, kept) {
     const { state } = kept;
-    if (kept.isFollowing !== true) {
+    const files = state.files.filter((file) => file !== '-');
+    if (kept.isFollowing === true) for (const file of files) printNews(run, state, file);
+    else {
       const status = tailOnce.go!(run, kept);
-      const files = state.files.filter((file) => file !== '-');
       if (typeof status !== 'number' || files.length === 0) return status;
-      if (Object.keys(state.seen).length === 0 && !state.isPatient) return fail(run, 'tail: no files');
+      if (Object.keys(state.seen).length === 0 && !state.isPatient) {
+        if (!hasCoreutils(run)) return fail(run, 'tail: no files');
+        return state.follows ? fail(run, 'tail: no files remaining') : status;
+      }
       if (!state.follows) return status;
       kept.isFollowing = true;
-      for (const file of files) run.io.watchFiles(file.startsWith('/') ? file : `${run.task.cwd}/${file}`);
-      return { k: 'file' };
+      for (const file of files) run.io.watchFiles(absolute(run, file));
     }
-    for (const file of state.files) {
-      const text = readText(run, file);
-      const seen = state.seen[file];
-      if (text === undefined || text.length === seen || (seen === undefined && !state.isPatient)) continue;
-      if (seen === undefined) write(run, `tail: ${file} has appeared; following end of new file\n`, 2);
-      // A file that has become shorter was rewritten, so it is printed from the start.
-      write(run, seen !== undefined && text.length > seen ? text.slice(seen) : text);
-      state.seen[file] = text.length;
-    }
-    return { k: 'file' };
+    return nextLook(run, state);
   },
 };
+
+function nextLook({ me, io }: Run, { pid = 0 }: Tail): Wait | number {
+  if (pid === 0) return { k: 'file' };
+  return me.tasks.has(pid) ? { k: 'children', pids: [pid], until: io.now + SECOND } : 0;
+}
+
+function printNews(run: Run, state: Tail, file: string): void {
+  const text = readText(run, file);
+  const seen = state.seen[file];
+  if (text === undefined || text.length === seen || (seen === undefined && !state.isPatient)) return;
+  const isGnu = hasCoreutils(run);
+  const isRewritten = seen !== undefined && text.length < seen;
+  if (seen === undefined)
+    fail(
+      run,
+      `tail: ${isGnu ? `'${file}' has appeared;  following` : `${file} has appeared; following end of`} new file`,
+    );
+  if (isRewritten && isGnu) fail(run, `tail: ${file}: file truncated`);
+  if (state.last !== file) heading(run, state, file);
+  write(run, isRewritten ? text : text.slice(seen));
+  state.seen[file] = text.length;
+  state.last = file;
+}
+
+export { countOf };

@@ -1,16 +1,18 @@
-/** Commands that start others, or wait: env, xargs, timeout, nohup, time, watch, sleep. */
+/** Commands that start others, or wait: env, timeout, nohup, time, watch, sleep. */
 
 import { SECOND } from '../../kernel/units.ts';
+import { absolute, stat } from '../shell/files.ts';
 import { whereIs } from '../shell/find-command.ts';
 import { reap, spawn } from '../shell/processes.ts';
 import { signalName } from '../shell/signals.ts';
-import { read, write } from '../shell/streams.ts';
-import type { Run, Stream, Wait } from '../shell/task.ts';
-import { INPUT, type Tool } from '../shell/tool.ts';
+import { hasTerminal, openFile, write } from '../shell/streams.ts';
+import { type Run, type Task, withEntry } from '../shell/task.ts';
+import type { Simple, Tool } from '../shell/tool.ts';
 import { environmentOf } from '../shell/variables.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { formatDate } from './dates.ts';
-import { fail, readOptions, usage } from './options.ts';
+import { textOfLines } from './filter.ts';
+import { fail, type Options, readOptions, usage } from './options.ts';
 
 /** A tool that waits for one child and returns its exit status. */
 interface Child {
@@ -21,50 +23,101 @@ const child: NonNullable<Tool<Child>['go']> = (run, { pid }) =>
   run.me.tasks.has(pid) ? { k: 'children', pids: [pid] } : reap(run, pid, 'aloud');
 
 /** Whether the command exists. If not, prints the error message of the tool that was to start it. */
-function canStart(run: Run, tool: string, argv: readonly string[]): boolean {
-  const [name = ''] = argv;
+export function canStart(run: Run, tool: string, [name = '']: readonly string[]): boolean {
   if (whereIs(run, name) !== undefined) return true;
-  write(
-    run,
-    `${tool}: ${tool === 'xargs' ? '' : "can't execute "}${tool === 'xargs' ? name : `'${name}'`}: No such file or directory\n`,
-    2,
-  );
+  fail(run, `${tool}: ${tool === 'xargs' ? name : `can't execute '${name}'`}: No such file or directory`);
   return false;
 }
 
+/** GNU's tools that start a command keep the small statuses for that command. */
+const ownFailure = (run: Run) => (hasCoreutils(run) ? 125 : 1);
+
 /** A tool that starts a command, after options of its own. */
-function launcher(tool: string, letters: string, long: Readonly<Record<string, string>> = {}): Tool<Child> {
+function launcher(
+  tool: string,
+  letters: string,
+  long: Readonly<Record<string, string>> = {},
+  begin = spawn,
+): Tool<Child> {
   return {
     start(run, args) {
-      const options = readOptions(run, tool, args, { letters, long, stops: true });
+      const status = ownFailure(run);
+      const options = readOptions(run, tool, args, { letters, long, stops: true, status });
       if (typeof options === 'number') return options;
-      if (options.rest.length === 0) return usage(run, tool);
-      return canStart(run, tool, options.rest) ? { pid: spawn(run, options.rest) } : 127;
+      if (options.rest.length === 0) return usage(run, tool, '', status);
+      return canStart(run, tool, options.rest) ? { pid: begin(run, options.rest) } : 127;
     },
     go: child,
   };
 }
 
+/** Starts a command that survives the terminal, and does not use it. */
+function spawnDetached(run: Run, argv: readonly string[]): number {
+  const files = [...run.task.files];
+  const isAtTerminal = (fd: number) => hasTerminal(run, fd) && hasCoreutils(run);
+  const log = isAtTerminal(1) ? openFile(run, 'nohup.out', 'append') : undefined;
+  if (isAtTerminal(0)) files[0] = { k: 'device', name: 'null' };
+  if (typeof log === 'object') {
+    files[1] = log;
+    fail(run, "nohup: ignoring input and appending output to 'nohup.out'");
+  }
+  if (isAtTerminal(2)) files[2] = files[1];
+  const pid = spawn(run, argv, { files });
+  const task = run.me.tasks.get(pid)!;
+  task.traps = withEntry(task.traps, 'HUP', '');
+  return pid;
+}
+
+function printVariables(run: Run, values: ReadonlyMap<string, string>, options: Options): number {
+  const lines = [...values].map(([name, value]) => `${name}=${value}`);
+  write(run, textOfLines(lines, options.has('0') ? '\0' : '\n'));
+  return 0;
+}
+
 const env: Tool<Child> = {
   start(run, args) {
+    const status = ownFailure(run);
+    const long = { 'ignore-environment': 'i', unset: 'u', null: '0', ...(hasCoreutils(run) && { chdir: 'C' }) };
     const options = readOptions(run, 'env', args, {
-      letters: 'iu:0',
+      letters: hasCoreutils(run) ? 'iu:0C:' : 'iu:0',
       stops: true,
-      long: { 'ignore-environment': 'i', unset: 'u' },
+      long,
+      status,
     });
     if (typeof options === 'number') return options;
-    const values = options.has('i') || args[0] === '-' ? new Map<string, string>() : environmentOf(run.task);
+    const rest = [...options.rest];
+    const isEmptied = (rest[0] === '-' && rest.shift() !== undefined) || options.has('i');
+    const values = isEmptied ? new Map<string, string>() : environmentOf(run.task);
     for (const name of options.all('u')) values.delete(name);
-    const rest = options.rest.filter((word, index) => word !== '-' || index > 0);
     while (/^[^=]+=/.test(rest[0] ?? '')) {
       const [pair = ''] = rest.splice(0, 1);
       values.set(pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1));
     }
-    if (rest.length > 0) return canStart(run, 'env', rest) ? { pid: spawn(run, rest, { env: values }) } : 127;
-    write(run, [...values].map(([name, value]) => `${name}=${value}\n`).join('')); // biome-ignore format: one step after the other
-    return 0;
+    if (rest.length === 0) return printVariables(run, values, options);
+    const directory = options.get('C');
+    if (directory !== undefined && stat(run, directory)?.kind !== 'directory')
+      return fail(run, `env: cannot change directory to '${directory}': No such file or directory`, status);
+    const inside = directory === undefined ? run : { ...run, task: { ...run.task, cwd: absolute(run, directory) } };
+    return canStart(inside, 'env', rest) ? { pid: spawn(inside, rest, { env: values }) } : 127;
   },
   go: child,
+};
+
+const printenv: Simple = (run, args) => {
+  const options = readOptions(run, 'printenv', args, { letters: '0', long: { null: '0' }, status: 2 });
+  if (typeof options === 'number') return options;
+  const values = environmentOf(run.task);
+  if (options.rest.length === 0) return printVariables(run, values, options);
+  const found = options.rest.flatMap((name) => values.get(name) ?? []);
+  write(run, textOfLines(found, options.has('0') ? '\0' : '\n'));
+  return found.length === options.rest.length ? 0 : 1;
+};
+
+const tty: Simple = (run, args) => {
+  const options = readOptions(run, 'tty', args, { letters: 's', long: { silent: 's', quiet: 's' }, status: 2 });
+  if (typeof options === 'number') return options;
+  if (!options.has('s')) write(run, hasTerminal(run) ? '/dev/pts/0\n' : 'not a tty\n');
+  return hasTerminal(run) ? 0 : 1;
 };
 
 interface Timeout extends Child {
@@ -73,6 +126,10 @@ interface Timeout extends Child {
   readonly killAfter: number;
   /** GNU's `timeout` returns 124 when the time is up, unless it had to kill the command. */
   readonly tellsTime: boolean;
+  /** It signals the command's children too. */
+  readonly signalsGroup?: boolean;
+  /** `-v`: name of the command, for a message about each signal. */
+  readonly reported?: string | undefined;
   hasAsked: boolean;
 }
 
@@ -87,23 +144,26 @@ const timeout: Tool<Timeout> = {
     const options = readOptions(run, 'timeout', args, {
       letters: `s:k:${hasCoreutils(run) ? 'pfv' : ''}`,
       stops: true,
+      status: ownFailure(run),
       long: { signal: 's', 'kill-after': 'k', 'preserve-status': 'p', foreground: 'f', verbose: 'v' },
     });
     if (typeof options === 'number') return options;
     const [given = '', ...argv] = options.rest;
     const us = secondsOf(given);
-    if (argv.length === 0) return usage(run, 'timeout');
-    if (us === undefined) return fail(run, `timeout: invalid number '${given}'`);
+    if (argv.length === 0) return usage(run, 'timeout', '', ownFailure(run));
+    if (us === undefined) return fail(run, `timeout: invalid number '${given}'`, ownFailure(run));
     if (!canStart(run, 'timeout', argv)) return 127;
     const signal = signalName(options.get('s') ?? 'TERM');
-    if (signal === undefined) return fail(run, `timeout: invalid signal '${options.get('s')}'`);
+    if (signal === undefined) return fail(run, `timeout: invalid signal '${options.get('s')}'`, ownFailure(run));
     return {
       pid: spawn(run, argv),
-      until: run.io.now + us,
+      until: us === 0 && hasCoreutils(run) ? Number.MAX_SAFE_INTEGER : run.io.now + us,
       signal,
       killAfter: secondsOf(options.get('k') ?? '') ?? 0,
       hasAsked: false,
       tellsTime: hasCoreutils(run) && !options.has('p'),
+      signalsGroup: hasCoreutils(run) && !options.has('f'),
+      reported: options.has('v') ? argv[0] : undefined,
     };
   },
   go(run, state) {
@@ -115,90 +175,22 @@ const timeout: Tool<Timeout> = {
       return state.tellsTime && state.hasAsked && status !== 137 ? 124 : status;
     }
     const end = state.hasAsked ? until + killAfter : until;
+    if (until >= Number.MAX_SAFE_INTEGER) return { k: 'children', pids: [pid] };
     if (io.now < end) return { k: 'children', pids: [pid], until: end };
     if (state.hasAsked && killAfter === 0) return { k: 'children', pids: [pid] };
-    task.signals.push(state.hasAsked ? 'KILL' : signal);
+    const sent = state.hasAsked ? 'KILL' : signal;
+    if (state.reported !== undefined) fail(run, `timeout: sending signal ${sent} to command '${state.reported}'`);
+    for (const each of state.signalsGroup === true ? familyOf(run, task) : [task]) each.signals.push(sent);
     state.hasAsked = true;
     return killAfter > 0 ? { k: 'children', pids: [pid], until: until + killAfter } : { k: 'children', pids: [pid] };
   },
 };
 
-interface Arguments {
-  readonly argv: readonly string[];
-  readonly count: number;
-  readonly replaced: string | undefined;
-  readonly delimiter: string | undefined;
-  readonly skipsEmpty: boolean;
-  readonly shows: boolean;
-  text: string;
-  words: string[] | undefined;
-  pid: number;
-  status: number;
-}
-
-const xargs: Tool<Arguments> = {
-  start(run, args) {
-    const options = readOptions(run, 'xargs', args, {
-      letters: `0prtn:s:I:L:P:E:x${hasCoreutils(run) ? 'd:' : ''}`,
-      stops: true,
-      long: { 'no-run-if-empty': 'r', null: '0', 'max-args': 'n' },
-    });
-    if (typeof options === 'number') return options;
-    if (options.rest.length > 0 && !canStart(run, 'xargs', options.rest)) return 127;
-    const count = options.has('L') ? options.get('L') : options.get('n');
-    return {
-      argv: options.rest.length === 0 ? ['echo'] : options.rest,
-      count: count === undefined ? 5_000 : Math.max(1, Number(count)),
-      replaced: options.get('I'),
-      delimiter: options.has('0') ? '\0' : options.get('d')?.replace('\\n', '\n'),
-      skipsEmpty: options.has('r'),
-      shows: options.has('t'),
-      text: '',
-      words: undefined,
-      pid: 0,
-      status: 0,
-    };
-  },
-  go(run, state) {
-    if (state.words === undefined) {
-      for (let text = read(run); text !== undefined; text = read(run)) {
-        if (text === null) return INPUT;
-        state.text += text;
-      }
-      state.words = argumentsIn(state);
-      if (state.words.length === 0 && (state.skipsEmpty || state.replaced !== undefined)) return 0;
-      if (state.words.length === 0) return launch(run, state, state.argv);
-    }
-    if (state.pid > 0) {
-      if (run.me.tasks.has(state.pid)) return { k: 'children', pids: [state.pid] };
-      const status = reap(run, state.pid);
-      if (status === 255) return 124;
-      if (status === 126 || status === 127) return status;
-      if (status !== 0) state.status = 123;
-    }
-    if (state.words.length === 0) return state.status;
-    const { replaced, argv } = state;
-    if (replaced === undefined) return launch(run, state, [...argv, ...state.words.splice(0, state.count)]);
-    const [word = ''] = state.words.splice(0, 1);
-    return launch(run, state, argv.map((arg) => arg.replaceAll(replaced, word))); // biome-ignore format: one step after the other
-  },
-};
-
-function launch(run: Run, state: Arguments, argv: readonly string[]): Wait {
-  if (state.shows) write(run, `${argv.join(' ')}\n`, 2);
-  const nothing: Stream = { k: 'device', name: 'null' };
-  state.pid = spawn(run, argv, { files: [nothing, ...run.task.files.slice(1)] });
-  return { k: 'children', pids: [state.pid] };
-}
-
-function argumentsIn({ text, delimiter, replaced }: Arguments): string[] {
-  if (delimiter !== undefined)
-    return text.split(delimiter).filter((word, index, all) => word !== '' || index < all.length - 1);
-  if (replaced !== undefined) return text.split('\n').flatMap((line) => (line.trim() === '' ? [] : [line.trimStart()]));
-  const words: string[] = [];
-  for (const [word] of text.matchAll(/(?:'[^'\n]*'|"[^"\n]*"|\\[\s\S]|[^\s'"\\])+/g))
-    words.push(word.replace(/'([^'\n]*)'|"([^"\n]*)"|\\([\s\S])/g, (_all, one, two, three) => one ?? two ?? three));
-  return words;
+function familyOf({ me }: Run, first: Task): Task[] {
+  const family = new Map([[first.pid, first]]);
+  // Tasks are in the order of their start, so a parent comes before its children.
+  for (const task of me.tasks.values()) if (family.has(task.parent)) family.set(task.pid, task);
+  return [...family.values()];
 }
 
 const sleep: Tool<{ readonly until: number }> = {
@@ -273,18 +265,19 @@ const watch: Tool<Watching> = {
 export const LAUNCHERS: Readonly<Record<string, Tool>> = {
   env: env as Tool,
   ionice: launcher('ionice', 'c:n:p:') as Tool,
-  nice: launcher('nice', 'n:') as Tool,
-  nohup: launcher('nohup', '') as Tool,
+  nice: launcher('nice', 'n:', { adjustment: 'n' }) as Tool,
+  nohup: launcher('nohup', '', {}, spawnDetached) as Tool,
+  printenv: { start: printenv },
   setsid: launcher('setsid', 'c') as Tool,
   sleep: sleep as Tool,
   // Output is never buffered here.
   stdbuf: launcher('stdbuf', 'i:o:e:', { input: 'i', output: 'o', error: 'e' }) as Tool,
   time: time as Tool,
   timeout: timeout as Tool,
+  tty: { start: tty },
   usleep: {
     start: (run, [us = '0']) => ({ until: run.io.now + Math.max(1_000, Number(us) || 0) }),
     go: sleep.go as NonNullable<Tool['go']>,
   },
   watch: watch as Tool,
-  xargs: xargs as Tool,
 };

@@ -17,7 +17,7 @@ export interface Options {
 }
 
 export interface Known {
-  /** Letters in getopt's notation: a colon follows options that take a value. */
+  /** Letters in getopt's notation: a colon follows options that take a value, and two colons if the value is optional. */
   readonly letters: string;
   /**
    * The letter of each long option. One without a letter is found under its own name, and has '' if it takes no value, '=' if it needs one,
@@ -72,7 +72,7 @@ export function readOptions(run: Run, tool: string, args: readonly string[], kno
         found.push([letter, '']);
         continue;
       }
-      const value = i + 1 < arg.length ? arg.slice(i + 1) : args[++at];
+      const value = i + 1 < arg.length || letters[place + 2] === ':' ? arg.slice(i + 1) : args[++at];
       if (value === undefined)
         return (
           refuse?.(run, `-${letter}`, true) ?? usage(run, tool, `option requires an argument -- '${letter}'`, status)
@@ -117,7 +117,8 @@ function readLong(
   if (letter === undefined) return notSimulated(run, `${tool} --${name}`);
   const key = /^[=?]?$/.test(letter) ? name : letter;
   if (equals >= 0) return { key, value: arg.slice(equals + 1), takesNext: false };
-  if (letter !== '=' && (key === name || !letters.includes(`${letter}:`))) return { key, value: '', takesNext: false };
+  const needsValue = key !== name && letters.includes(`${letter}:`) && !letters.includes(`${letter}::`);
+  if (letter !== '=' && !needsValue) return { key, value: '', takesNext: false };
   if (next !== undefined) return { key, value: next, takesNext: true };
   return refuse?.(run, arg, true) ?? usage(run, tool, `option '--${name}' requires an argument`, status);
 }

@@ -28,6 +28,8 @@ function shaped(format: string, value: number): string {
   );
 }
 
+const numberOf = (text: string) => (/^inf(inity)?$/i.test(text) ? Number.MAX_VALUE : Number(text.trim() || 'none'));
+
 interface Sequence {
   at: number;
   readonly from: number;
@@ -45,21 +47,26 @@ export const seq: Tool<Sequence> = {
     // GNU's seq accepts negative numbers, which busybox reads as options.
     const isGnu = hasCoreutils(run);
     const isOption = (arg: string) => /^-./.test(arg) && !(isGnu && /^-[\d.]/.test(arg));
-    const at = args.findIndex((arg, index) => !isOption(arg) && !/^-[sf]$/.test(args[index - 1] ?? ''));
-    const options = readOptions(run, 'seq', args.slice(0, at < 0 ? args.length : at), {
-      letters: isGnu ? 'ws:f:' : 'ws:',
-    });
+    const takesValue = (arg = '') => /^-(w?[sf]|-separator|-format)$/.test(arg);
+    const at = args.findIndex((arg, index) => !isOption(arg) && !takesValue(args[index - 1]));
+    const known = isGnu
+      ? { letters: 'ws:f:', long: { 'equal-width': 'w', separator: 's', format: 'f' } }
+      : { letters: 'ws:' };
+    const options = readOptions(run, 'seq', args.slice(0, at < 0 ? args.length : at), known);
     if (typeof options === 'number') return options;
     const numbers = at < 0 ? [] : args.slice(at);
     const format = options.get('f');
-    const wrong = numbers.find((arg) => !Number.isFinite(Number(arg)) || arg === '');
+    const wrong = numbers.find((arg) => Number.isNaN(numberOf(arg)));
     if (wrong !== undefined) return fail(run, `seq: invalid number '${wrong}'`);
     if (numbers.length === 0 || numbers.length > 3) return usage(run, 'seq');
-    const last = Number(numbers.at(-1));
+    const last = numberOf(numbers.at(-1)!);
     const from = numbers.length > 1 ? Number(numbers[0]) : 1;
     const step = numbers.length > 2 ? Number(numbers[1]) : 1;
-    const digits = Math.max(...numbers.slice(0, -1).map((text) => text.split('.')[1]?.length ?? 0), 0);
-    const width = options.has('w') ? Math.max(...numbers.map((text) => text.length), String(from).length) : 0;
+    if (isGnu && step === 0) return usage(run, 'seq', `invalid Zero increment value: '${numbers[1]}'`);
+    const digits = Math.min(100, Math.max(...numbers.slice(0, -1).map((text) => text.split('.')[1]?.length ?? 0), 0));
+    const ends = numbers.length > 1 ? [numbers[0]!, numbers.at(-1)!] : numbers;
+    const widest = Math.max(...ends.map((text) => (text.split('.')[0] || '0').length));
+    const width = options.has('w') ? widest + (digits > 0 ? digits + 1 : 0) : 0;
     return { at: 0, from, step, last, digits, width, separator: options.get('s') ?? '\n', format };
   },
   go(run, state) {
@@ -72,7 +79,9 @@ export const seq: Tool<Sequence> = {
         return 0;
       }
       const text = format === undefined ? value.toFixed(digits) : shaped(format, value);
-      out += (state.at === 0 ? '' : separator) + (width === 0 ? text : text.padStart(width, '0'));
+      out +=
+        (state.at === 0 ? '' : separator) +
+        (value < 0 && width > 0 ? `-${text.slice(1).padStart(width - 1, '0')}` : text.padStart(width, '0'));
     }
     write(run, out);
     run.me.burst += 200;

@@ -1,21 +1,12 @@
 /** `sort` and `uniq` */
-
-import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { readText } from '../shell/files.ts';
 import { write, writeText } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
-import { filter } from './filter.ts';
-import { fail, readOptions } from './options.ts';
-
-interface Key {
-  readonly from: number;
-  readonly fromChar: number;
-  readonly to: number;
-  readonly toChar: number;
-  readonly flags: string;
-}
+import { filter, textOfLines } from './filter.ts';
+import { fail, notSimulated, readOptions, usage } from './options.ts';
+import { compareRanks, type Key, keyOf, order, type Rank, rankOf, readKey } from './sort-keys.ts';
 
 interface Sorting {
   readonly files: readonly string[];
@@ -26,141 +17,107 @@ interface Sorting {
   readonly lines: string[];
 }
 
-export const sort = filter<Sorting>({
+const SORT_LONG = {
+  'ignore-leading-blanks': 'b', 'dictionary-order': 'd', 'ignore-case': 'f', 'general-numeric-sort': 'g', 'ignore-nonprinting': 'i', 'month-sort': 'M',
+  'human-numeric-sort': 'h', 'numeric-sort': 'n', 'random-sort': 'R', reverse: 'r', 'version-sort': 'V', check: 'c', key: 'k', merge: 'm', output: 'o',
+  stable: 's', 'buffer-size': 'S', 'field-separator': 't', 'temporary-directory': 'T', unique: 'u', 'zero-terminated': 'z', parallel: '=', sort: '=',
+}; // biome-ignore format: a table reads best as running text
+
+const SORT_WORDS = new Map(
+  Object.entries({ 'general-numeric': 'g', 'human-numeric': 'h', month: 'M', numeric: 'n', random: 'R', version: 'V' }),
+);
+
+const lineEnd = ({ flags }: { readonly flags: string }) => (flags.includes('z') ? '\0' : '\n');
+
+function beginSort(run: Run, args: readonly string[]): Sorting | number {
+  const isGnu = hasCoreutils(run);
+  const letters = `nrughcszbdfik:t:o:VMmT:S:${isGnu ? 'RC' : ''}`;
+  const options = readOptions(run, 'sort', args, { letters, long: isGnu ? SORT_LONG : {}, status: 2 });
+  if (typeof options === 'number') return options;
+  const keys: Key[] = [];
+  for (const text of options.all('k')) {
+    const key = readKey(text);
+    if (key === undefined)
+      return fail(run, isGnu ? `sort: invalid field specification '${text}'` : 'sort: bad field specification', 2);
+    keys.push(key);
+  }
+  const word = options.get('sort');
+  if (word !== undefined && !SORT_WORDS.has(word)) return usage(run, 'sort', `invalid argument '${word}' for '--sort'`);
+  const delimiter = options.get('t')?.replace('\\0', '\0');
+  if (isGnu && delimiter !== undefined && delimiter.length !== 1)
+    return fail(run, delimiter === '' ? 'sort: empty tab' : `sort: multi-character tab '${delimiter}'`, 2);
+  const named =
+    (SORT_WORDS.get(word ?? '') ?? '') + (options.get('c') === 'quiet' || options.get('c') === 'silent' ? 'C' : '');
+  const flags = [...'nrughcCszbdfiVMR'].filter(options.has).join('') + named;
+  return { files: options.rest, flags, keys, delimiter, output: options.get('o'), lines: [] };
+}
+
+interface Ranked {
+  readonly line: string;
+  readonly ranks: readonly Rank[];
+}
+
+/** The lines with their keys, and how two of them compare by these keys. */
+function ranked(run: Run, { lines, flags, keys: given, delimiter }: Sorting) {
+  const isGnu = hasCoreutils(run);
+  const wholeLine = /[bdfghiMnRV]/.test(flags) ? [{ from: 1, fromChar: 1, to: 0, toChar: 0, flags: '' }] : [];
+  const keys = (given.length > 0 ? given : wholeLine).map((key) => {
+    const own = key.flags || flags.replace('b', 'bB');
+    return { ...key, flags: own, sign: own.includes('r') ? -1 : 1 };
+  });
+  const drawn = new Map<string, number>();
+  const rank = (line: string, key: Key): Rank => {
+    const text = keyOf(line, key, delimiter);
+    // busybox reads exponents for `-n` too.
+    if (!isGnu && key.flags.includes('n')) return [Number.parseFloat(text) || 0];
+    if (!key.flags.includes('R')) return rankOf(text, key.flags);
+    if (!drawn.has(text)) drawn.set(text, run.io.random());
+    return [drawn.get(text)!, text];
+  };
+  const sign = flags.includes('r') ? -1 : 1;
+  const byBytes = (a: Ranked, b: Ranked) => sign * order(a.line, b.line);
+  const byKeys = (a: Ranked, b: Ranked) => {
+    for (let at = 0; at < keys.length; at++) {
+      const result = compareRanks(a.ranks[at]!, b.ranks[at]!);
+      if (result !== 0) return keys[at]!.sign * result;
+    }
+    return keys.length === 0 ? byBytes(a, b) : 0;
+  };
+  const isStable = flags.includes('s') || (isGnu && flags.includes('u'));
+  return {
+    rows: lines.map((line): Ranked => ({ line, ranks: keys.map((key) => rank(line, key)) })),
+    byKeys,
+    compare: isStable ? byKeys : (a: Ranked, b: Ranked) => byKeys(a, b) || byBytes(a, b),
+  };
+}
+
+const sort = filter<Sorting>({
   gathers: true,
   missing: 2,
-  begin(run, args) {
-    const options = readOptions(run, 'sort', args, {
-      letters: `nrughcszbdfik:t:o:VMmT:S:${hasCoreutils(run) ? 'R' : ''}`,
-      status: 2,
-    });
-    if (typeof options === 'number') return options;
-    const keys: Key[] = [];
-    for (const text of options.all('k')) {
-      const match = /^(\d+)(?:\.(\d+))?([a-zA-Z]*)(?:,(\d+)(?:\.(\d+))?([a-zA-Z]*))?$/.exec(text);
-      if (match === null) return fail(run, `sort: bad field specification`, 2);
-      const [, from, fromChar = '1', before = '', to = '0', toChar = '0', after = ''] = match;
-      keys.push({
-        from: Number(from),
-        fromChar: Number(fromChar),
-        to: Number(to),
-        toChar: Number(toChar),
-        flags: before + after,
-      });
-    }
-    const flags = [...'nrughcszbdfiVMR'].filter((letter) => options.has(letter)).join('');
-    return { files: options.rest, flags, keys, delimiter: options.get('t'), output: options.get('o'), lines: [] };
-  },
+  begin: beginSort,
+  lineEnd,
   lines(_run, state, lines) {
     for (const line of lines) state.lines.push(line);
     return undefined;
   },
-  end(run, { lines: given, flags, keys, delimiter, output }) {
-    const end = flags.includes('z') ? '\0' : '\n';
-    const lines =
-      end === '\n'
-        ? given
-        : given
-            .map((line) => `${line}\n`)
-            .join('')
-            .replace(/\0$/, '')
-            .split('\0');
-    const compare = comparison(flags, keys, delimiter);
-    if (flags.includes('c')) {
-      const wrong = lines.findIndex((line, index) => index > 0 && compare(lines[index - 1]!, line) > 0);
-      return wrong < 0 ? 0 : fail(run, `Check line ${wrong}`);
+  end(run, state) {
+    const { flags, output } = state;
+    const { rows, byKeys, compare } = ranked(run, state);
+    const isRepeated = (row: Ranked, at: number) => flags.includes('u') && at > 0 && byKeys(rows[at - 1]!, row) === 0;
+    if (/c/i.test(flags)) {
+      const wrong = rows.findIndex((row, at) => isRepeated(row, at) || (at > 0 && compare(rows[at - 1]!, row) > 0));
+      if (wrong < 0 || flags.includes('C')) return wrong < 0 ? 0 : 1;
+      const place = `${state.files[0] ?? '-'}:${wrong + 1}`;
+      return fail(run, hasCoreutils(run) ? `sort: ${place}: disorder: ${rows[wrong]!.line}` : `Check line ${wrong}`);
     }
-    // Lines with equal keys are sorted by their bytes.
-    const last = flags.includes('s') ? () => 0 : (a: string, b: string) => order(a, b) * (flags.includes('r') ? -1 : 1);
-    if (flags.includes('R')) shuffle(lines, run.io.random);
-    else lines.sort((a, b) => compare(a, b) || last(a, b));
-    const kept = flags.includes('u')
-      ? lines.filter((line, index) => index === 0 || compare(lines[index - 1]!, line) !== 0)
-      : lines;
-    const text = kept.map((line) => line + end).join('');
+    const kept = rows.sort(compare).filter((row, at) => !isRepeated(row, at));
+    const text = textOfLines(kept.map(({ line }) => line), lineEnd(state)); // biome-ignore format: one step after the other
     if (output === undefined) write(run, text);
-    else {
-      const problem = writeText(run, output, text);
-      if (problem !== undefined) return fail(run, `sort: can't open '${output}': ${problem}`, 2);
-    }
-    return 0;
+    const problem = output === undefined ? undefined : writeText(run, output, text);
+    if (problem === undefined) return 0;
+    return fail(run, `sort: ${hasCoreutils(run) ? `open failed: ${output}` : `can't open '${output}'`}: ${problem}`, 2);
   },
 });
-
-function shuffle(lines: string[], random: () => number): void {
-  for (let at = lines.length - 1; at > 0; at--) {
-    const other = Math.floor(random() * (at + 1));
-    [lines[at], lines[other]] = [lines[other]!, lines[at]!];
-  }
-}
-
-const MONTHS = ['JAN', 'FEB', 'MAR', 'APR', 'MAY', 'JUN', 'JUL', 'AUG', 'SEP', 'OCT', 'NOV', 'DEC'];
-
-function monthOf(text: string): number {
-  return MONTHS.indexOf(text.trimStart().slice(0, 3).toUpperCase());
-}
-
-function order(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
-}
-
-function comparison(
-  flags: string,
-  keys: readonly Key[],
-  delimiter: string | undefined,
-): (a: string, b: string) => number {
-  const isReversed = flags.includes('r');
-  if (keys.length === 0) return (a, b) => byFlags(flags, a, b) * (isReversed ? -1 : 1);
-  return (a, b) => {
-    for (const key of keys) {
-      const own = key.flags.replace('b', '') === '' ? flags : key.flags;
-      const result = byFlags(own, keyOf(a, key, delimiter), keyOf(b, key, delimiter));
-      if (result !== 0) return own.includes('r') ? -result : result;
-    }
-    return 0;
-  };
-}
-
-function keyOf(line: string, { from, fromChar, to, toChar }: Key, delimiter: string | undefined): string {
-  const fields = delimiter === undefined ? (line.match(/\s*\S+/g) ?? []) : line.split(delimiter);
-  const picked = fields.slice(from - 1, to === 0 ? undefined : to);
-  if (toChar > 0 && picked.length > 0) picked[picked.length - 1] = picked.at(-1)!.slice(0, toChar);
-  return picked.join(delimiter ?? '').slice(fromChar - 1);
-}
-
-const UNITS = ' KMGTPE';
-
-function byFlags(flags: string, left: string, right: string): number {
-  const blanks = /^\s+/;
-  const isNumeric = /[ngh]/.test(flags);
-  let [a, b] = flags.includes('b') || isNumeric ? [left.replace(blanks, ''), right.replace(blanks, '')] : [left, right];
-  if (flags.includes('h')) {
-    const value = (text: string) => {
-      const [, number = '0', unit = ''] = /^(-?[\d.]+)([KMGTPE]?)/i.exec(text) ?? [];
-      return Number(number) * 1_024 ** Math.max(0, UNITS.indexOf(unit.toUpperCase() || ' '));
-    };
-    return value(a) - value(b);
-  }
-  if (flags.includes('n') || flags.includes('g')) {
-    const value = (text: string) => Number.parseFloat(text) || 0;
-    return value(a) - value(b);
-  }
-  if (flags.includes('M')) return monthOf(a) - monthOf(b);
-  if (flags.includes('V')) return byVersion(a, b);
-  if (flags.includes('d')) [a, b] = [a.replace(/[^\w\s]|_/g, ''), b.replace(/[^\w\s]|_/g, '')];
-  if (flags.includes('f')) [a, b] = [a.toUpperCase(), b.toUpperCase()];
-  return order(a, b);
-}
-
-function byVersion(left: string, right: string): number {
-  const [a, b] = [left.match(/\d+|\D+/g) ?? [], right.match(/\d+|\D+/g) ?? []];
-  for (let at = 0; at < Math.min(a.length, b.length); at++) {
-    const areNumbers = /^\d/.test(a[at]!) && /^\d/.test(b[at]!);
-    const result = areNumbers ? Number(a[at]) - Number(b[at]) : order(a[at]!, b[at]!);
-    if (result !== 0) return result;
-  }
-  return a.length - b.length;
-}
 
 interface Unique {
   readonly files: readonly string[];
@@ -169,56 +126,76 @@ interface Unique {
   readonly skipChars: number;
   readonly width: number;
   readonly output: string | undefined;
+  /** The first line of the current group, and the size of the group. */
   line: string | undefined;
   count: number;
 }
 
-export const uniq = filter<Unique>({
-  begin(run, args) {
-    const options = readOptions(run, 'uniq', args, { letters: 'cduif:s:w:z' });
-    if (typeof options === 'number') return options;
-    const number = (letter: string, usual: number) => Number(options.get(letter) ?? usual);
-    return {
-      files: options.rest.slice(0, 1),
-      output: options.rest[1],
-      flags: [...'cdui'].filter((letter) => options.has(letter)).join(''),
-      skipFields: number('f', 0),
-      skipChars: number('s', 0),
-      width: number('w', Number.MAX_SAFE_INTEGER),
-      line: undefined,
-      count: 0,
-    };
-  },
+const UNIQ_LONG = {
+  count: 'c', repeated: 'd', 'all-repeated': 'D', 'skip-fields': 'f', 'ignore-case': 'i', 'skip-chars': 's', unique: 'u', 'zero-terminated': 'z',
+  'check-chars': 'w',
+}; // biome-ignore format: a table reads best as running text
+
+function beginUniq(run: Run, args: readonly string[]): Unique | number {
+  const known = hasCoreutils(run) ? { letters: 'cdDuif:s:w:z', long: UNIQ_LONG } : { letters: 'cduif:s:w:z' };
+  const options = readOptions(run, 'uniq', args, known);
+  if (typeof options === 'number') return options;
+  if (!/^(none)?$/.test(options.get('D') ?? '')) return notSimulated(run, `uniq --all-repeated=${options.get('D')}`);
+  const wrong = [...'fsw'].flatMap(options.all).find((text) => !/^\d+$/.test(text));
+  if (wrong !== undefined) return fail(run, `uniq: invalid number '${wrong}'`);
+  const [input, output, extra] = options.rest;
+  if (extra !== undefined) return usage(run, 'uniq', `extra operand '${extra}'`);
+  const problem = output === undefined || output === '-' ? undefined : writeText(run, output, '');
+  if (problem !== undefined) return fail(run, `uniq: can't open '${output}': ${problem}`);
+  return {
+    files: [input ?? '-'],
+    output: output === '-' ? undefined : output,
+    flags: [...'cdDuiz'].filter(options.has).join(''),
+    skipFields: Number(options.get('f') ?? 0),
+    skipChars: Number(options.get('s') ?? 0),
+    width: Number(options.get('w') ?? Number.MAX_SAFE_INTEGER),
+    line: undefined,
+    count: 0,
+  };
+}
+
+const uniq = filter<Unique>({
+  begin: beginUniq,
+  lineEnd,
   lines(run, state, lines) {
-    const keyOfLine = (line: string) => {
-      const { skipFields, skipChars, width, flags } = state;
-      const key = line
-        .replace(steadyRegex(`^(\\s*\\S+){0,${skipFields}}`), skipFields > 0 ? '' : '$&')
-        .slice(skipChars, skipChars + width);
-      return flags.includes('i') ? key.toLowerCase() : key;
+    const { skipFields, skipChars, width, flags } = state;
+    const key = { from: skipFields + 1, fromChar: skipChars + 1, to: 0, toChar: 0, flags: '' };
+    const compared = (line: string) => {
+      const text = skipFields + skipChars === 0 ? line : keyOf(line, key, undefined);
+      return flags.includes('i') ? text.slice(0, width).toLowerCase() : text.slice(0, width);
     };
+    const out: string[] = [];
     for (const line of lines) {
-      if (state.line !== undefined && keyOfLine(line) === keyOfLine(state.line)) {
-        state.count++;
-        continue;
-      }
-      printUnique(run, state);
-      state.line = line;
-      state.count = 1;
+      if (state.line === undefined || compared(line) !== compared(state.line)) {
+        out.push(...finishedGroup(state));
+        state.line = line;
+        state.count = 0;
+      } else if (flags.includes('D')) out.push(...(state.count === 1 ? [state.line, line] : [line]));
+      state.count++;
     }
+    printUnique(run, state, out);
     return undefined;
   },
   end(run, state) {
-    printUnique(run, state);
+    printUnique(run, state, finishedGroup(state));
     return 0;
   },
 });
 
-function printUnique(run: Run, { line, count, flags, output }: Unique): void {
-  if (line === undefined || (flags.includes('d') && count < 2) || (flags.includes('u') && count > 1)) return;
-  const text = `${flags.includes('c') ? `${String(count).padStart(7)} ` : ''}${line}\n`;
-  if (output === undefined) write(run, text);
-  else writeText(run, output, (readText(run, output) ?? '') + text);
+function finishedGroup({ line, count, flags }: Unique): string[] {
+  if (line === undefined || flags.includes('D') || flags.includes(count > 1 ? 'u' : 'd')) return [];
+  return [flags.includes('c') ? `${String(count).padStart(7)} ${line}` : line];
+}
+
+function printUnique(run: Run, state: Unique, lines: readonly string[]): void {
+  const text = textOfLines(lines, lineEnd(state));
+  if (state.output === undefined) write(run, text);
+  else writeText(run, state.output, (readText(run, state.output) ?? '') + text);
 }
 
 export const SORT_TOOLS: Readonly<Record<string, Tool>> = { sort, uniq };

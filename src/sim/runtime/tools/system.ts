@@ -2,7 +2,7 @@
 import type { ContainerUser } from '../../api/cri.ts';
 import { hasCapability } from '../capabilities.ts';
 import { callProblem } from '../confinement.ts';
-import { readText, stat } from '../shell/files.ts';
+import { readText } from '../shell/files.ts';
 import { whereIs } from '../shell/find-command.ts';
 import { kill } from '../shell/jobs.ts';
 import { processes, programOf } from '../shell/process-list.ts';
@@ -11,8 +11,8 @@ import { hasTerminal, write } from '../shell/streams.ts';
 import type { Run, TaskContext } from '../shell/task.ts';
 import type { Simple, Tool } from '../shell/tool.ts';
 import { terminalOf } from '../terminal.ts';
-import { hasCoreutils } from './coreutils.ts';
-import { formatDate, readDate, readDateBy, readSpokenDate, zoneOffsetMs } from './dates.ts';
+import { date } from './date.ts';
+import { formatDate } from './dates.ts';
 import { nameOf } from './listing.ts';
 import { fail, notSimulated, readOptions } from './options.ts';
 import { regexOf } from './regex.ts';
@@ -23,56 +23,6 @@ function userOf(run: Run): ContainerUser {
   const others = rows.filter((row) => row[3]?.split(',').includes('root') === true).map((row) => Number(row[2]));
   return run.me.config?.user ?? { uid: 0, gid: 0, groups: [0, ...others] };
 }
-
-const ISO_FORMATS: Readonly<Record<string, string>> = {
-  hours: '%FT%H+00:00',
-  minutes: '%FT%H:%M+00:00',
-  seconds: '%FT%T+00:00',
-  ns: '%FT%T,%N+00:00',
-};
-
-const date: Simple = (run, args) => {
-  const precision = args.map((arg) => /^(?:-I|--iso-8601=?)(.*)$/.exec(arg)?.[1]).find((one) => one !== undefined);
-  const rest = args.filter((arg) => !/^(-I|--iso-8601)/.test(arg));
-  const options = readOptions(run, 'date', rest, {
-    letters: 'ud:r:Rs:D:',
-    long: { date: 'd', utc: 'u', universal: 'u', reference: 'r' },
-  });
-  if (typeof options === 'number') return options;
-  const now = run.io.wallMs();
-  const given = options.get('d');
-  const form = options.get('D');
-  const file = options.get('r');
-  const info = file === undefined ? undefined : stat(run, file);
-  if (file !== undefined && info === undefined)
-    return fail(run, `date: can't stat '${file}': No such file or directory`);
-  const zone = options.has('u') ? undefined : run.task.vars.get('TZ');
-  const offsetMs = zoneOffsetMs(zone);
-  const read = hasCoreutils(run) ? readSpokenDate : readDate;
-  const isEpoch = given?.startsWith('@') === true;
-  const found =
-    given === undefined
-      ? (info?.modifiedMs ?? now)
-      : form === undefined
-        ? read(given, now + offsetMs)
-        : readDateBy(given, form, now + offsetMs);
-  if (found === undefined) return fail(run, `date: invalid date '${given}'`);
-  const moment = given === undefined || isEpoch ? found + offsetMs : found;
-  if (options.has('s')) {
-    if (!hasCapability(run.me.config, 'SYS_TIME') || callProblem(run, 'clock_settime') !== undefined) {
-      const gnu = 'date: cannot set date: Operation not permitted';
-      return fail(run, hasCoreutils(run) ? gnu : "date: can't set date: Operation not permitted");
-    }
-    return notSimulated(run, "date -s in a container, which may set its node's clock. Set it on the node");
-  }
-  const usual = options.has('R')
-    ? '%a, %d %b %Y %T +0000'
-    : precision !== undefined
-      ? (ISO_FORMATS[precision] ?? '%F')
-      : '%a %b %e %T UTC %Y';
-  write(run, `${formatDate(moment, options.rest.find((arg) => arg.startsWith('+'))?.slice(1) ?? usual)}\n`);
-  return 0;
-};
 
 /** Home directory from /etc/passwd, as the runtime sets it. */
 export function homeDirectory(run: TaskContext): string {
@@ -403,25 +353,9 @@ export const SYSTEM_TOOLS: Readonly<Record<string, Tool>> = {
   pgrep: { start: pidof },
   pidof: { start: pidof },
   pkill: { start: pidof },
-  printenv: {
-    start(run, names) {
-      const { vars, exported } = run.task;
-      for (const name of names.length === 0 ? exported : names)
-        if (vars.has(name) && exported.has(name))
-          write(run, `${names.length === 0 ? `${name}=` : ''}${vars.get(name)}\n`);
-      return names.every((name) => vars.has(name) && exported.has(name)) ? 0 : 1;
-    },
-  },
   ps: { start: ps },
   stty: { start: stty },
   top: top as Tool,
-  tty: {
-    start(run) {
-      const isTerminal = hasTerminal(run);
-      write(run, isTerminal ? '/dev/pts/0\n' : 'not a tty\n');
-      return isTerminal ? 0 : 1;
-    },
-  },
   umount: { start: (run, [path = '']) => fail(run, `umount: can't unmount ${path}: Operation not permitted`) },
   uname: { start: uname },
   uptime: prints((run) => ` ${upTime(run)},  0 users,  load average: ${run.io.loadAverages().join(', ')}\n`),

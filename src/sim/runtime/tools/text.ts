@@ -1,105 +1,76 @@
-/** Tools for lines and characters: cat, head, tail, wc, cut, tr, nl, rev, tac, fold, paste, tee and others. */
-
-import { byteLength, sliceBytes } from '../../api/bytes.ts';
-import { openFile, read, write, writeText } from '../shell/streams.ts';
+/** Tools for lines and characters: tac, tee, envsubst, and the table of those in other files. */
+import { keepOpen, openFile, read, write } from '../shell/streams.ts';
 import type { Stream } from '../shell/task.ts';
-import { INPUT, type Tool } from '../shell/tool.ts';
+import { INPUT, type Tool, TURN } from '../shell/tool.ts';
 import { environmentOf } from '../shell/variables.ts';
 import { tr } from './characters.ts';
-import { cut, expand, fold, nl, paste } from './columns.ts';
-import { filter, linesOf, textOfLines } from './filter.ts';
-import { cat, countOf, head, tail } from './head-tail.ts';
-import { fail, notSimulated, readOptions } from './options.ts';
+import { cut, expand, fold, nl, paste, unexpand } from './columns.ts';
+import { hasCoreutils } from './coreutils.ts';
+import { filter, textOfLines } from './filter.ts';
+import { cat, head, tail } from './head-tail.ts';
+import { fail, readOptions } from './options.ts';
 import { seq, yes } from './sequences.ts';
-import { numbersToShuffle } from './shuffle-range.ts';
+import { shuf } from './shuffle.ts';
 import { comm, join } from './sorted-files.ts';
+import { split } from './split.ts';
 import { column } from './table.ts';
-import { eachLine, onlyFiles, whole } from './whole-input.ts';
+import { eachLine, whole } from './whole-input.ts';
 import { wc } from './word-count.ts';
 
 /** A byte that is not part of a valid character. */
 const ODD_BYTE = /[\udc80-\udcff]/u;
 
-const tac = whole(onlyFiles('tac'), (run, _state, text) => {
-  write(run, linesOf(text).reverse().map((line) => `${line}\n`).join('')); // biome-ignore format: one step after the other
-  return 0;
-});
+const tac = whole<{ readonly separator?: string; readonly isBefore?: boolean }>(
+  (run, args) => {
+    const known = hasCoreutils(run) ? { letters: 'bs:', long: { before: 'b', separator: 's' } } : { letters: '' };
+    const options = readOptions(run, 'tac', args, known);
+    if (typeof options === 'number') return options;
+    return { files: options.rest, separator: options.get('s') ?? '\n', isBefore: options.has('b') };
+  },
+  (run, { separator = '\n', isBefore }, text) => {
+    const records = text.split(separator || '\0').map((record, at, all) => {
+      if (isBefore === true) return at === 0 ? record : separator + record;
+      return at === all.length - 1 ? record : record + separator;
+    });
+    write(run, records.reverse().join(''));
+    return 0;
+  },
+);
 
-const tee: Tool<{ readonly outputs: readonly Stream[] }> = {
+const tee: Tool<{ readonly outputs: readonly Stream[]; status?: number }> = {
   start(run, args) {
-    const options = readOptions(run, 'tee', args, { letters: 'ai' });
+    const options = readOptions(run, 'tee', args, { letters: 'ai', long: { append: 'a', 'ignore-interrupts': 'i' } });
     if (typeof options === 'number') return options;
     const outputs: Stream[] = [];
+    let status = 0;
     for (const file of options.rest) {
       const opened = openFile(run, file, options.has('a') ? 'append' : 'write');
-      if (typeof opened === 'string')
-        fail(run, `tee: ${file}: ${opened === 'nonexistent directory' ? 'No such file or directory' : opened}`);
-      else outputs.push(opened);
+      if (typeof opened !== 'string') outputs.push(opened);
+      else
+        status = fail(
+          run,
+          `tee: ${file}: ${opened === 'nonexistent directory' ? 'No such file or directory' : opened}`,
+        );
     }
-    return { outputs };
+    // A pipe has a writer only while a task has it open.
+    for (const output of outputs) if (output.k === 'pipe') keepOpen(run, output);
+    return { outputs, status };
   },
-  go(run, { outputs }) {
-    for (let text = read(run); text !== undefined; text = read(run)) {
-      if (text === null) return INPUT;
-      write(run, text);
-      const files = [undefined, undefined, run.task.files[2], ...outputs];
-      const copy = { ...run, task: { ...run.task, files } };
-      for (let fd = 3; fd < files.length; fd++) write(copy, text, fd);
+  go(run, { outputs, status = 0 }) {
+    const text = read(run);
+    if (text === undefined || text === null) return text === null ? INPUT : status;
+    write(run, text);
+    const { task } = run;
+    const { files } = task;
+    for (const output of outputs) {
+      task.files = [...files, output];
+      write(run, text, files.length);
     }
-    return 0;
+    task.files = files;
+    run.me.burst += text.length >> 10;
+    return task.writeError === '' ? TURN : 1;
   },
 };
-
-const shuf = whole(
-  (run, args) => {
-    const options = readOptions(run, 'shuf', args, { letters: 'n:i:e' });
-    if (typeof options === 'number') return options;
-    const count = Number(options.get('n') ?? Number.MAX_SAFE_INTEGER);
-    const given = options.has('e')
-      ? options.rest
-      : options.has('i')
-        ? numbersToShuffle(options.get('i') ?? '', count, () => run.io.random())
-        : undefined;
-    return {
-      files: given === undefined ? options.rest : ['/dev/null'],
-      given,
-      count,
-    };
-  },
-  (run, { given, count }, text) => {
-    const lines = [...(given ?? linesOf(text))];
-    for (let at = lines.length - 1; at > 0; at--) {
-      const other = Math.floor(run.io.random() * (at + 1));
-      [lines[at], lines[other]] = [lines[other]!, lines[at]!];
-    }
-    write(run, lines.slice(0, count).map((line) => `${line}\n`).join('')); // biome-ignore format: one step after the other
-    return 0;
-  },
-);
-
-const split: Tool = whole(
-  (run, args) => {
-    const options = readOptions(run, 'split', args, { letters: 'l:b:a:' });
-    if (typeof options === 'number') return options;
-    const [file = '-', prefix = 'x'] = options.rest;
-    return { files: [file], prefix, lines: Number(options.get('l') ?? 1_000), bytes: options.get('b') };
-  },
-  (run, { prefix, lines, bytes }, text) => {
-    const size = bytes === undefined ? 0 : (countOf(run, 'split', bytes) ?? 0);
-    const all = linesOf(text);
-    const parts: string[] = [];
-    if (size > 0) {
-      const length = byteLength(text);
-      for (let at = 0; at < length; at += size) parts.push(sliceBytes(text, at, at + size));
-    } else for (let at = 0; at < all.length; at += lines) parts.push(`${all.slice(at, at + lines).join('\n')}\n`);
-    for (const [index, part] of parts.entries()) {
-      const name = `${prefix}${String.fromCharCode(97 + Math.floor(index / 26))}${String.fromCharCode(97 + (index % 26))}`;
-      const problem = writeText(run, name, part);
-      if (problem !== undefined) return fail(run, `split: can't open '${name}': ${problem}`);
-    }
-    return 0;
-  },
-);
 
 /** Replaces `$NAME` and `${NAME}`; with an argument such as '$A $B', only those variables. */
 const envsubst = filter<{ files: readonly string[]; only: readonly string[] | undefined }>({
@@ -153,7 +124,7 @@ export const TEXT_TOOLS: Readonly<Record<string, Tool>> = {
   tail: tail as Tool,
   tee: tee as Tool,
   tr,
-  unexpand: { start: (run) => notSimulated(run, 'unexpand') },
+  unexpand,
   wc,
   yes: yes as Tool,
 };

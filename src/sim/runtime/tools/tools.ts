@@ -28,6 +28,7 @@ import { SORT_TOOLS } from './sort.ts';
 import { sysctl } from './sysctl.ts';
 import { SYSTEM_TOOLS } from './system.ts';
 import { TEXT_TOOLS } from './text.ts';
+import { xargs } from './xargs.ts';
 
 /** Passed on in `Run`, because many tools run others. */
 export const COMMANDS: Commands = {
@@ -64,6 +65,7 @@ export const COMMANDS: Commands = {
       ls: { start: ls },
       sed,
       sysctl: { start: sysctl },
+      xargs: xargs as Tool,
       ...BUILTINS,
     }),
   ),
