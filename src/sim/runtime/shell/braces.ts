@@ -4,16 +4,27 @@ import { moreThan } from '../../api/limit.ts';
 import { MOST_ITEMS } from './memory.ts';
 import type { WordPart } from './syntax/tree.ts';
 
+import { joined, withTildes } from './syntax/unquoted.ts';
+
 type Braces = Extract<WordPart, { type: 'BraceExpansion' }>;
 
 /** Expands `a{b,c}` to `ab` and `ac`; only bash does this. */
 export function braces(parts: readonly WordPart[]): readonly (readonly WordPart[])[] {
+  const all = combinations(parts);
+  // A tilde is read afterwards, as in `~{alice,bob}` and `{~,/srv}/data`.
+  return all.map((one) => {
+    const first = one.find((part) => part.type !== 'Literal' || part.value !== '');
+    return first?.type === 'Literal' && first.value.startsWith('~') ? withTildes(joined(one), false) : one;
+  });
+}
+
+function combinations(parts: readonly WordPart[]): readonly (readonly WordPart[])[] {
   const at = parts.findIndex(({ type }) => type === 'BraceExpansion');
   if (at < 0) return [parts];
   const brace = parts[at] as Braces;
-  const rest = braces(parts.slice(at + 1));
+  const rest = combinations(parts.slice(at + 1));
   const choices = brace.items.flatMap((item): readonly (readonly WordPart[])[] =>
-    item.type === 'Word' ? braces(item.word.parts) : range(item).map((value) => [{ type: 'Literal', value }]),
+    item.type === 'Word' ? combinations(item.word.parts) : range(item).map((value) => [{ type: 'Literal', value }]),
   );
   if (choices.length * rest.length > MOST_ITEMS) tooMany();
   return choices.flatMap((choice) => rest.map((behind) => [...parts.slice(0, at), ...choice, ...behind]));
@@ -37,9 +48,13 @@ function range({
   const values: string[] = [];
   for (let value = from; by > 0 ? value <= to : value >= to; value += by) {
     if (values.length >= MOST_ITEMS) tooMany();
-    values.push(isText ? String.fromCharCode(value) : String(value).padStart(width, '0'));
+    values.push(isText ? String.fromCharCode(value) : padded(value, width));
   }
   return values;
+}
+
+function padded(value: number, width: number): string {
+  return value < 0 ? `-${String(-value).padStart(width - 1, '0')}` : String(value).padStart(width, '0');
 }
 
 /** The original text, for places where braces are not expanded. */

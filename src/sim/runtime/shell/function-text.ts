@@ -1,12 +1,12 @@
 /** The text of a function, as `declare -f name` prints it. */
+import { parse } from 'unbash';
+import { printFunction } from './syntax/print.ts';
 import type { FunctionDefNode } from './syntax/tree.ts';
 
-/** Commands inside the body keep their original formatting. */
-export function functionText({ name, body }: FunctionDefNode): string {
-  const statements = body.type === 'Group' ? body.body : [];
-  const lines = statements.map(({ sourceText = '' }, index) => {
-    const text = sourceText.trim().replace(/;$/, '');
-    return `    ${text}${index < statements.length - 1 && !text.endsWith('&') && !text.includes('<<') ? ';' : ''}`;
-  });
-  return `${name} () \n{ \n${lines.join('\n')}\n}`;
+export function functionText({ name, body, sourceText }: FunctionDefNode): string {
+  // Functions of older saved sessions have only the texts of their statements.
+  const statements = body.type === 'Group' ? body.body.map((statement) => statement.sourceText) : [];
+  const source = sourceText ?? `${name}() {\n${statements.join('\n')}\n}`;
+  const definition = parse(source).commands[0]?.command;
+  return definition?.type === 'Function' ? printFunction(source, definition) : source;
 }

@@ -73,7 +73,10 @@ function inLines(
   lowered: readonly { statement: Statement; node: StatementNode }[],
   lastLine: number,
 ): Parsed {
-  const { text, openDocuments, lineAt } = source;
+  const { text, lineAt } = source;
+  const openDocument = source.documents.find(
+    ({ closing, delimiter }) => closing === undefined && delimiter !== undefined,
+  );
   const problem = firstError(source);
   const groups: Group[] = [];
   let open: Group | undefined;
@@ -89,14 +92,15 @@ function inLines(
     const line = Math.min(lastLine, problem.statement.line ?? 1);
     groups.push({ pos: open?.pos ?? problem.pos, nodes: [{ ...problem.statement, line }] });
   } else if (open !== undefined) groups.push(open);
-  for (const { pos, delimiter } of source.isBash ? openDocuments.slice(0, 1) : []) {
-    const message = `warning: here-document at line ${lineAt(pos)} delimited by end-of-file (wanted \`${delimiter}')`;
+  if (openDocument !== undefined && source.isBash) {
+    const { pos, delimiter } = openDocument;
+    const message = `warning: here-document at line ${lineAt(pos)} delimited by end-of-file (wanted \`${delimiter?.value}')`;
     groups.at(-1)?.nodes.unshift(errorStatement(lineAt(text.length - 1), { message, token: '', isWarning: true }));
   }
   return {
     statements: groups.flatMap(({ nodes }) => nodes),
     lines: Object.freeze(linesOf(source, groups)),
-    isUnfinished: problem?.isUnfinished ?? (openDocuments.length > 0 || isContinued(text)),
+    isUnfinished: problem?.isUnfinished ?? (openDocument !== undefined || isContinued(text)),
   };
 }
 

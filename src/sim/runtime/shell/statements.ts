@@ -1,6 +1,6 @@
 /** Puts the statements and commands of a script on the stack. */
 
-import { complainOfSyntax } from './complain.ts';
+import { complain, complainOfSyntax } from './complain.ts';
 import { startCoprocess } from './coprocess.ts';
 import { commandFrame, setLine } from './frames.ts';
 import { parseScript } from './parse.ts';
@@ -103,6 +103,12 @@ export function pushWithoutRedirections(run: Run, node: Exclude<CommandNode, Cop
       return;
     }
     case 'FunctionDef':
+      if (/[$`'"\\]/.test(node.name)) {
+        setLine(task, node.line);
+        complain(run, `${node.name}: bad variable name`);
+        task.status = 1;
+        return;
+      }
       task.functions = withEntry(task.functions, node.name, { ...node, origin: task.origin });
       task.status = 0;
       return;

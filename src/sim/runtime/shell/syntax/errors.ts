@@ -24,7 +24,9 @@ export function firstError(source: Source): SyntaxProblem | undefined {
     at === first.at ? (/^expected '(.*?)'/.exec(message)?.[1] ?? []) : [],
   )[0];
   const quote = QUOTES[open?.message.slice('unterminated '.length) ?? ''];
-  const message = OTHERS.find(([pattern]) => pattern.test(first.message))?.[isBash ? 1 : 2];
+  const other = OTHERS.find(([pattern]) => found.some(({ at, message }) => at === first.at && pattern.test(message)));
+  const isOther = first.token !== '' || first.message.startsWith('maximum');
+  const message = isOther ? other?.[isBash ? 1 : 2].replace('%s', () => first.token) : undefined;
   const isAtQuote = isBash && quote !== undefined && !/substitution/.test(open?.message ?? '');
   const pos = isAtQuote ? (open?.pos ?? 0) : first.at;
   const words =
@@ -48,9 +50,12 @@ export function errorStatement(
 
 export const TOO_DEEP = 'syntax error: nested too deeply';
 
-/** Errors that name no token, in the words of bash and of ash. */
+/** Errors with a message of their own, in the words of bash and of ash. */
 const OTHERS: readonly (readonly [RegExp, string, string])[] = [
   [/^maximum/, TOO_DEEP, TOO_DEEP],
+  [/^expected binary/, 'conditional binary operator expected', 'missing ]]'],
+  [/^expected operand/, "unexpected argument `%s' to conditional unary operator", 'missing ]]'],
+  [/^expected ']]'/, 'syntax error in conditional expression', 'missing ]]'],
   [
     /^bad for loop|^expected three/,
     'syntax error: arithmetic expression required',

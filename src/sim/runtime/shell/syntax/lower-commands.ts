@@ -7,6 +7,7 @@ import type {
   CommandNode,
   CompoundNode,
   ConditionalExpressionNode,
+  FunctionDefNode,
   PipelineNode,
   RedirectionNode,
   ScriptNode,
@@ -77,10 +78,8 @@ function lowerCommand(source: Source, node: Bash.CommandNode | Bash.CompoundList
   switch (node.type) {
     case 'Command':
       return lowerSimple(source, node);
-    case 'Function': {
-      const body = lowerCompound(source, node.body);
-      return { type: 'FunctionDef', line: source.lineAt(node.pos), name: node.name.text, body, redirections: [] };
-    }
+    case 'Function':
+      return lowerFunction(source, node);
     case 'Coproc': {
       const command = lowerCommand(source, node.body);
       if (!source.isBash && command.type === 'SimpleCommand') return calledBy(['coproc'], command);
@@ -90,6 +89,24 @@ function lowerCommand(source: Source, node: Bash.CommandNode | Bash.CompoundList
     default:
       return lowerCompound(source, node);
   }
+}
+
+function lowerFunction(source: Source, node: Bash.Function): FunctionDefNode {
+  const { text, documents } = source;
+  const { length } = documents;
+  const body = lowerCompound(source, node.body);
+  // Here-documents of its last line follow the definition.
+  const behind = documents.slice(length).filter((one) => one.body.pos >= node.end);
+  const rest = behind.map((one) => `\n${text.slice(one.body.pos, (one.closing ?? one.body).end)}`);
+  const sourceText = text.slice(node.pos, node.end) + rest.join('');
+  return {
+    type: 'FunctionDef',
+    line: source.lineAt(node.pos),
+    name: node.name.text,
+    body,
+    redirections: [],
+    sourceText,
+  };
 }
 
 function lowerCompound(source: Source, node: Bash.CompoundCommand | Bash.Redirected | Bash.CompoundList): CompoundNode {
@@ -148,6 +165,8 @@ function lowerCompound(source: Source, node: Bash.CompoundCommand | Bash.Redirec
       return { type: 'Case', ...common, word: lowerWord(source, node.word, 'text'), items };
     }
     case 'TestCommand':
+      if (node.end === node.pos && endsWithWord(node.expression))
+        source.errors.push({ message: 'expected binary operator', pos: node.expression.end });
       return { type: 'ConditionalCommand', ...common, expression: lowerTest(source, node.expression) };
     case 'ArithmeticCommand':
       return { type: 'ArithmeticCommand', ...common, expression: lowerArithmetic(source, node.body, node.pos) };
@@ -155,15 +174,20 @@ function lowerCompound(source: Source, node: Bash.CompoundCommand | Bash.Redirec
 }
 
 function lowerTest(source: Source, node: Bash.TestExpression): ConditionalExpressionNode {
-  // ash expands these words like arguments.
-  const text = (word: Bash.Word) => lowerOperand(source, word, source.isBash ? 'text' : 'pattern');
+  const text = (word: Bash.Word, isPattern = false) => {
+    // unbash takes any token as an operand. In ash, they are all arguments.
+    if (source.isBash && /^(?:\]\]|[;&|()]{1,2})$/.test(word.text)) refuseToken(source, word.pos);
+    return lowerOperand(source, word, isPattern || !source.isBash ? 'pattern' : 'text');
+  };
   switch (node.type) {
     case 'TestUnary':
       if (node.operand.pos === node.pos) return { type: 'CondWord', word: text(node.operand) };
       return { type: 'CondUnary', operator: node.operator, operand: text(node.operand) };
     case 'TestBinary': {
-      const right = /^[=!]?=$/.test(node.operator) ? lowerOperand(source, node.right, 'pattern') : text(node.right);
-      return { type: 'CondBinary', operator: node.operator, left: text(node.left), right };
+      const { operator } = node;
+      const right =
+        operator === '=~' ? lowerOperand(source, node.right, 'text') : text(node.right, operator.endsWith('='));
+      return { type: 'CondBinary', operator, left: text(node.left), right };
     }
     case 'TestNot': {
       const operand = lowerTest(source, node.operand);
@@ -180,6 +204,13 @@ function lowerTest(source: Source, node: Bash.TestExpression): ConditionalExpres
       return { type: operator === '&&' ? 'CondAnd' : 'CondOr', left, right };
     }
   }
+}
+
+function endsWithWord(node: Bash.TestExpression): boolean {
+  if (node.type === 'TestLogical') return endsWithWord(node.operands.at(-1)!);
+  return node.type === 'TestNot'
+    ? endsWithWord(node.operand)
+    : node.type === 'TestUnary' && node.operand.pos === node.pos;
 }
 
 function lowerSimple(source: Source, node: Bash.Command): SimpleCommandNode {
@@ -238,8 +269,8 @@ function lowerRedirection(source: Source, node: Bash.Redirection): RedirectionNo
     const place = operator === '<<<' ? 'text' : 'argument';
     return { ...common, target: node.target === undefined ? wordOf([]) : lowerWord(source, node.target, place) };
   }
-  const { delimiter, body, closing, pos } = node;
-  if (closing === undefined && delimiter !== undefined) source.openDocuments.push({ pos, delimiter: delimiter.value });
+  const { delimiter, body } = node;
+  source.documents.push(node);
   const content = delimiter?.quoted ? wordOf([literal(body.text)]) : lowerDocument(source, body);
   // Tabs are removed from the source, not from the results of expansions.
   return {

@@ -142,7 +142,7 @@ function lowerSubstitution(
   // Backquoted commands are parsed only when they run.
   const source: Source =
     script.source === undefined
-      ? { ...outer, errors: [], extendedGlobs: [], openDocuments: [] }
+      ? { ...outer, errors: [], extendedGlobs: [], documents: [] }
       : newSource(script.source, outer.lineAt(pos), outer);
   const body = source.lowerScript(source, script);
   return source.errors.length === 0 ? body : failing(source);

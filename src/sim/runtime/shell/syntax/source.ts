@@ -1,5 +1,5 @@
 /** A text whose tree is being lowered from unbash's form to ours. */
-import type { ParsedScript, ParseError } from 'unbash';
+import type { HereDoc, ParsedScript, ParseError } from 'unbash';
 import type { ScriptNode } from './tree.ts';
 
 export interface Source {
@@ -10,8 +10,7 @@ export interface Source {
   readonly errors: ParseError[];
   /** Positions of the `(` of patterns such as `@(a|b)`, which need `shopt -s extglob`. */
   readonly extendedGlobs: number[];
-  /** Here-documents whose delimiter never comes. */
-  readonly openDocuments: { readonly pos: number; readonly delimiter: string }[];
+  readonly documents: HereDoc[];
   readonly depth: number;
   /** Lowers the commands of a substitution; words and commands contain each other. */
   readonly lowerScript: (source: Source, script: ParsedScript) => ScriptNode;
@@ -33,7 +32,7 @@ export function newSource(
     }
     return firstLine + low;
   };
-  return { text, isBash, lineAt, errors: [], extendedGlobs: [], openDocuments: [], depth, lowerScript };
+  return { text, isBash, lineAt, errors: [], extendedGlobs: [], documents: [], depth, lowerScript };
 }
 
 /** Trees are run, copied and saved by recursion, so their depth has a limit. */

@@ -79,8 +79,8 @@ export type CaseNode = Command<'Case', { word: WordNode; items: readonly CaseIte
 export type GroupNode = Command<'Group', { body: List }>;
 export type ConditionalCommandNode = Command<'ConditionalCommand', { expression: ConditionalExpressionNode }>;
 export type ArithmeticCommandNode = Command<'ArithmeticCommand', { expression: ArithmeticExpressionNode }>;
-/** `text` is the definition as `declare -f` prints it. */
-export type FunctionDefNode = Command<'FunctionDef', { name: string; body: CompoundNode; text?: string }>;
+
+export type FunctionDefNode = Command<'FunctionDef', { name: string; body: CompoundNode; sourceText?: string }>;
 export type CoprocessNode = Tagged<'Coprocess', { line?: number; name: string; command: CommandNode }>;
 
 interface CaseItem {

@@ -70,28 +70,21 @@ export function withBraces(parts: readonly WordPart[]): readonly WordPart[] {
     const sign = piece.type === 'Literal' ? piece.value : '';
     if (sign === '{') open.push([[]]);
     else if (sign === ',' && open.length > 1) open.at(-1)!.push([]);
-    else if (sign === '}' && open.length > 1) {
-      const choices = open.pop()!.map(joined);
-      add(
-        closed(
-          choices,
-          open.length === 1 && open[0]![0]!.length <= 1 && pieces[0]?.type === 'Literal' && pieces[0].value === '',
-        ),
-      );
-    } else add([piece]);
+    else if (sign === '}' && open.length > 1) add(closed(open.pop()!.map(joined)));
+    else add([piece]);
     if (open.length > DEEPEST_BRACES) throw new TooDeep();
   }
   while (open.length > 1) add(open.pop()!.flatMap((choice, index) => [literal(index === 0 ? '{' : ','), ...choice]));
   return joined(open[0]![0]!);
 }
 
-function closed(choices: readonly (readonly WordPart[])[], beginsWord: boolean): WordPart[] {
+function closed(choices: readonly (readonly WordPart[])[]): WordPart[] {
   const [first = []] = choices;
   if (choices.length > 1) {
     const items = choices.map(
       (parts): BraceItem => ({
         type: 'Word',
-        word: { type: 'Word', parts: withGlobs(beginsWord ? withTildes(parts, false) : parts) },
+        word: { type: 'Word', parts: withGlobs(parts) },
       }),
     );
     return [{ type: 'BraceExpansion', items }];
