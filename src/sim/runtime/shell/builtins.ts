@@ -1,6 +1,7 @@
 /** The table of builtins, and the small ones. */
 
 import { CalculationError } from './arithmetic.ts';
+import { alias, unalias } from './builtin-aliases.ts';
 import { getopts, set, shopt } from './builtin-options.ts';
 import { help } from './builtin-usage.ts';
 import { declare, exportNames, local, shift, unset } from './builtin-variables.ts';
@@ -12,31 +13,15 @@ import { cd, dirs, popd, pushd, pwd } from './directories.ts';
 import { disown, jobs, kill, waitForJobs } from './jobs.ts';
 import { ulimit, umask } from './limits.ts';
 import { mapfile } from './mapfile.ts';
-import { listed } from './quoting.ts';
+
 import { read } from './read-line.ts';
+
 import { write } from './streams.ts';
-import { ShellError, withEntry, withoutEntry } from './task.ts';
+import { ShellError } from './task.ts';
 import { evaluateTest } from './test-expression.ts';
 import type { Simple, Tool } from './tool.ts';
 import { trap } from './traps.ts';
 import { calculate } from './values.ts';
-
-const alias: Simple = (run, args) => {
-  const { task } = run;
-  let status = 0;
-  for (const arg of args.length === 0 ? task.aliases.keys() : args) {
-    const at = arg.indexOf('=');
-    const known = task.aliases.get(arg);
-    if (at > 0) task.aliases = withEntry(task.aliases, arg.slice(0, at), arg.slice(at + 1));
-    else if (known !== undefined) write(run, `${task.isBash ? 'alias ' : ''}${arg}=${listed(task, known)}\n`);
-    else {
-      if (task.isBash) complain(run, `${arg}: not found`, 'alias');
-      else write(run, `alias: ${arg} not found\n`, 2);
-      status = 1;
-    }
-  }
-  return status;
-};
 
 const test: Simple = (run, given, name) => {
   if (name !== 'test' && given.at(-1) !== (name === '[' ? ']' : ']]')) {
@@ -76,10 +61,7 @@ export const BUILTINS: Readonly<Record<string, Tool>> = {
   '[[': simple(test),
   test: simple(test),
   alias: simple(alias),
-  unalias: simple((run, names) => {
-    for (const name of names) run.task.aliases = withoutEntry(run.task.aliases, name);
-    return 0;
-  }),
+  unalias: simple(unalias),
   break: simple(leaveLoop),
   continue: simple(leaveLoop),
   cd: simple(cd),

@@ -29,7 +29,7 @@ export function pushList(run: Run, items: readonly StatementNode[]): void {
 export function pushStatement(run: Run, statement: StatementNode): void {
   const { task } = run;
   // `set -n` parses commands without running them.
-  if (task.options.includes('n') && !task.isInteractive) return;
+  if (task.options.includes('n') && !task.isInteractive && statement.deferredError === undefined) return;
   const { pipelines, background, deferredError } = Object.freeze(statement);
   if (deferredError !== undefined) {
     setLine(task, statement.line);

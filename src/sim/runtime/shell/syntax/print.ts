@@ -7,12 +7,12 @@ interface Printer {
   indent: string;
   /** Bodies of here-documents, which follow the line of their operator. */
   documents: string;
-  /** The text ends with such a body. */
-  isAfterDocument: boolean;
+  /** The statement needs no semicolon, because of such a body or a final `&`. */
+  isClosed: boolean;
 }
 
 export function printFunction(source: string, node: Bash.Function): string {
-  const printer: Printer = { source, text: '', indent: '', documents: '', isAfterDocument: false };
+  const printer: Printer = { source, text: '', indent: '', documents: '', isClosed: false };
   definition(printer, node);
   addDocuments(printer);
   return printer.text;
@@ -20,24 +20,24 @@ export function printFunction(source: string, node: Bash.Function): string {
 
 function add(printer: Printer, text: string): void {
   printer.text += text;
-  printer.isAfterDocument = false;
 }
 
 function addDocuments(printer: Printer): void {
   if (printer.documents === '') return;
   add(printer, `\n${printer.documents}`);
   printer.documents = '';
-  printer.isAfterDocument = true;
+  printer.isClosed = true;
 }
 
 function newLine(printer: Printer, text = ''): void {
   addDocuments(printer);
   add(printer, `\n${printer.indent}${text}`);
+  printer.isClosed = false;
 }
 
 function semicolon(printer: Printer): void {
   addDocuments(printer);
-  if (!printer.isAfterDocument && !printer.text.endsWith(' &')) add(printer, ';');
+  if (!printer.isClosed) add(printer, ';');
 }
 
 function indented(printer: Printer, print: () => void): void {
@@ -63,13 +63,16 @@ function closedBlock(printer: Printer, body: Bash.CompoundList, end: string): vo
 
 function list(printer: Printer, { commands }: Bash.CompoundList): void {
   for (const [index, statement] of commands.entries()) {
-    if (commands[index - 1]?.background) connect(printer, '');
-    else if (index > 0) {
+    if (commands[index - 1]?.background) {
+      connect(printer, '');
+      printer.isClosed = false;
+    } else if (index > 0) {
       semicolon(printer);
       newLine(printer);
     }
     command(printer, statement.command);
     if (statement.background) add(printer, ' &');
+    printer.isClosed ||= statement.background === true;
   }
 }
 
@@ -148,6 +151,7 @@ function compound(printer: Printer, node: Bash.CompoundCommand): void {
       list(printer, node.body);
       addDocuments(printer);
       add(printer, ' )');
+      printer.isClosed = false;
       return;
     case 'If':
       branches(printer, [node, ...node.elif], node.else);
