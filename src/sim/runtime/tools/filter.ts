@@ -16,6 +16,7 @@ import {
 import type { Run, Wait } from '../shell/task.ts';
 import { type Tool, TURN } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
+import { whyUnreadable } from './input-file.ts';
 import { fail, notSimulated } from './options.ts';
 
 /** State of the input between two pieces. */
@@ -38,6 +39,8 @@ export interface Filter<State extends object> {
   /** The tool needs its whole input before it prints anything. */
   readonly gathers?: true;
   begin(run: Run, args: readonly string[], name: string): number | (State & { readonly files: readonly string[] });
+  /** Reports a file that cannot be read, in the tool's own words. @returns the exit status */
+  unreadable?(run: Run, state: State, file: string, why: string): number;
   fileBegins?(run: Run, state: State, file: string): void;
   /** Receives each piece of text. @returns true to skip the rest of the file */
   piece?(run: Run, state: State, text: string, file: string): boolean | undefined;
@@ -88,6 +91,11 @@ function readFile<State extends object>(
   const file = reading.files[reading.at]!;
   const isInput = file === '-' || file === '/dev/stdin';
   if (!reading.hasBegun) {
+    const why = isInput || kind.unreadable === undefined ? undefined : whyUnreadable(run, file);
+    if (why !== undefined) {
+      reading.status = kind.unreadable?.(run, state, file, why) ?? 1;
+      return undefined;
+    }
     if (!isInput && !isReadable(run, kind, reading, name, file)) return undefined;
     reading.hasBegun = true;
     kind.fileBegins?.(run, state, file);

@@ -1,172 +1,163 @@
 /** `grep`, `egrep` and `fgrep` */
-
-import { cached } from '../../api/regex/cached.ts';
-import { quoteRegex } from '../../api/regex/quote.ts';
-import { steadyRegex, validSteadyRegex } from '../../api/regex/steady-regex.ts';
-import { listNames, readText, stat } from '../shell/files.ts';
+import { byteLength } from '../../api/bytes.ts';
+import { allocated } from '../shell/memory.ts';
 import { write } from '../shell/streams.ts';
-import { type Run, ShellError } from '../shell/task.ts';
+import type { Run } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
-import { hasCoreutils } from './coreutils.ts';
 import { filter } from './filter.ts';
-import { fail, readOptions, usage } from './options.ts';
-import { regexOf } from './regex.ts';
-
-interface Search {
-  readonly files: readonly string[];
-  /** 2 if files are missing, which `-s` does not report. */
-  readonly status: number;
-  readonly flags: string;
-  readonly pattern: string;
-  readonly isNamed: boolean;
-  readonly most: number;
-  readonly before: number;
-  readonly after: number;
-  /** Line number and number of matches in the current file. */
-  at: number;
-  count: number;
-  /** Lines kept for `-B`, and number of lines still to print for `-A`. */
-  readonly kept: string[];
-  left: number;
-  printedTo: number;
-  /** In any of the files. */
-  hasMatched: boolean;
-}
-
-/** Perl's patterns are almost the same as JavaScript's; `\K` becomes a lookbehind. */
-function perlSource(pattern: string): string {
-  const at = pattern.indexOf('\\K');
-  const source = at < 0 ? pattern : `(?<=${pattern.slice(0, at)})${pattern.slice(at + 2)}`;
-  if (validSteadyRegex(source) === undefined) throw new ShellError(`invalid regular expression: ${pattern}`);
-  return source;
-}
+import { readSearch, type Search } from './grep-options.ts';
+import { type Matcher, matcherOf } from './matcher.ts';
 
 export const grep: Tool = filter<Search>({
-  missing: 2,
-  begin(run, args, name) {
-    const options = readOptions(run, 'grep', args, {
-      letters: `EFHRiwcnqvslLohrxe:f:m:A:B:C:zI${hasCoreutils(run) ? 'P' : ''}`,
-      long: { color: 'I', include: 'X', 'line-buffered': 'I', colour: 'I' },
-      status: 2,
-    });
-    if (typeof options === 'number') return options;
-    const rest = [...options.rest];
-    const given = [
-      ...options.all('e'),
-      ...options.all('f').flatMap((file) => (readText(run, file) ?? '').replace(/\n$/, '').split('\n')),
-    ];
-    if (given.length === 0) {
-      const first = rest.shift();
-      if (first === undefined) return usage(run, 'grep', '', 2);
-      given.push(...first.split('\n'));
-    }
-    const isExtended = options.has('E') || name.endsWith('egrep');
-    const isFixed = options.has('F') || name.endsWith('fgrep');
-    const flags = [...'iwcnqvslLohxr']
-      .filter((letter) => options.has(letter) || (letter === 'r' && options.has('R')))
-      .join('');
-    // Alpine's C library, musl, knows `\d`.
-    const hasDigits = stat(run, '/etc/alpine-release') !== undefined;
-    const source = (given: string) => {
-      const one =
-        hasDigits && !isFixed ? given.replace(/\\(.)/g, (all, letter) => (letter === 'd' ? '[0-9]' : all)) : given;
-      const plain = isFixed ? quoteRegex(one) : options.has('P') ? perlSource(one) : regexOf(one, isExtended).source;
-      return flags.includes('x') ? `^(?:${plain})$` : flags.includes('w') ? `(?<!\\w)(?:${plain})(?!\\w)` : plain;
-    };
-    let pattern: string;
-    try {
-      pattern = given.map(source).join('|');
-    } catch (error) {
-      if (!(error instanceof ShellError)) throw error;
-      return fail(run, `grep: ${error.message}`, 2);
-    }
-    const files = flags.includes('r')
-      ? (rest.length === 0 ? ['.'] : rest).flatMap((path) => filesBelow(run, path))
-      : rest;
-    const around = Number(options.get('C') ?? 0);
-    const readable = flags.includes('s')
-      ? files.filter((file) => file === '-' || stat(run, file) !== undefined)
-      : files;
-    return {
-      files: files.length > 0 && readable.length === 0 ? ['/dev/null'] : readable,
-      status: readable.length < files.length ? 2 : 0,
-      flags,
-      pattern,
-      isNamed: (files.length > 1 || flags.includes('r') || options.has('H')) && !flags.includes('h'),
-      most: Number(options.get('m') ?? Number.MAX_SAFE_INTEGER),
-      before: Number(options.get('B') ?? around),
-      after: Number(options.get('A') ?? around),
-      at: 0,
-      count: 0,
-      kept: [],
-      left: 0,
-      printedTo: 0,
-      hasMatched: false,
-    };
+  begin: readSearch,
+  unreadable(run, state, file, why) {
+    if (!state.flags.includes('s') && !isSatisfied(state)) write(run, `grep: ${file}: ${why}\n`, 2);
+    state.status = 2;
+    return 0;
   },
   fileBegins(_run, state) {
-    state.at = 0;
-    state.count = 0;
-    state.left = 0;
-    state.printedTo = 0;
+    Object.assign(state, { at: 0, count: 0, left: 0, printedTo: 0, offset: 0, rest: '', isBinary: false });
     state.kept.length = 0;
   },
-  lines(run, state, lines, file) {
-    const { flags, pattern, most, before, after } = state;
-    const regex = compiled(pattern, flags.includes('i') ? 'gi' : 'g');
-    let out = '';
-    const put = (line: string, number: number, mark: string) => {
-      const name = state.isNamed ? `${file === '-' ? '(standard input)' : file}${mark}` : '';
-      out += `${name}${flags.includes('n') ? `${number}${mark}` : ''}${line}\n`;
-    };
-    for (const line of lines) {
-      state.at++;
-      regex.lastIndex = 0;
-      if (regex.test(line) === flags.includes('v')) {
-        if (state.left > 0) {
-          state.left--;
-          put(line, state.at, '-');
-          state.printedTo = state.at;
-        } else if (before > 0 && state.kept.push(line) > before) state.kept.shift();
-        continue;
-      }
-      state.count++;
-      state.hasMatched = true;
-      if (flags.includes('q')) return true;
-      if (/[lL]/.test(flags)) break;
-      if (!flags.includes('c')) {
-        if (flags.includes('o') && !flags.includes('v')) {
-          for (const part of line.match(regex) ?? []) if (part !== '') put(part, state.at, ':');
-        } else {
-          const first = state.at - state.kept.length;
-          if ((before > 0 || after > 0) && state.printedTo > 0 && first > state.printedTo + 1) out += '--\n';
-          for (const [index, kept] of state.kept.entries()) put(kept, first + index, '-');
-          put(line, state.at, ':');
-          state.printedTo = state.at;
-          state.left = after;
-        }
-        state.kept.length = 0;
-      }
-      if (state.count >= most) {
-        write(run, out);
-        return true;
-      }
-    }
-    write(run, out);
-    return /[lL]/.test(flags) && state.count > 0;
+  piece(run, state, text, file) {
+    if (isSatisfied(state)) return true;
+    const hasZeros = !/[az]/.test(state.flags) && text.includes('\0');
+    state.isBinary ||= hasZeros;
+    if (hasZeros && state.flags.includes('I')) return true;
+    if (wantsLines(state)) return false;
+    // In a binary file, zeros end lines too, which keeps them short.
+    const end = state.flags.includes('z') ? '\0' : '\n';
+    const lines = (hasZeros ? text.replace(/\0+/g, end) : text).split(end);
+    lines[0] = allocated((state.rest ?? '') + lines[0]);
+    state.rest = lines.pop()!;
+    return search(run, state, lines, file);
   },
-  fileEnds(run, { flags, count, isNamed }, file) {
-    const name = file === '-' ? '(standard input)' : file;
+  wantsLines,
+  lines: search,
+  fileEnds(run, state, file) {
+    if (state.rest && !isFinished(state)) search(run, state, [state.rest], file);
+    const { flags, count, isNamed } = state;
+    const name = paint(state, 'name', nameOf(state, file));
     if (flags.includes('q')) return;
-    if (flags.includes('l') ? count > 0 : flags.includes('L') && count === 0) write(run, `${name}\n`);
-    else if (flags.includes('c')) write(run, `${isNamed ? `${name}:` : ''}${count}\n`);
+    if (/[lL]/.test(flags)) {
+      if (count > 0 === flags.includes('l')) write(run, name + (flags.includes('Z') ? '\0' : '\n'));
+    } else if (flags.includes('c')) write(run, `${isNamed ? name + afterName(state, ':') : ''}${count}\n`);
   },
-  end: (_run, { hasMatched, status }) => status || (hasMatched ? 0 : 1),
+  end: (_run, state) => (isSatisfied(state) ? 0 : state.status || (state.hasMatched ? 0 : 1)),
 });
 
-const compiled = cached((source, flags) => steadyRegex(source, `${flags}s`));
+function wantsLines({ flags, isBinary }: Search): boolean {
+  return !flags.includes('z') && isBinary !== true;
+}
 
-function filesBelow(run: Run, path: string): string[] {
-  if (stat(run, path)?.kind !== 'directory') return [path];
-  return listNames(run, path).flatMap((name) => filesBelow(run, `${path.replace(/\/$/, '')}/${name}`));
+/** With `-q`, one match in any file is enough. */
+function isSatisfied({ flags, hasMatched }: Search): boolean {
+  return hasMatched && flags.includes('q');
+}
+
+/** Whether the rest of the file cannot change the output. */
+function isFinished({ flags, count, most, left, isBinary }: Search): boolean {
+  if (count > 0 && (/[lLq]/.test(flags) || (isBinary === true && !flags.includes('c')))) return true;
+  return count >= most && left === 0;
+}
+
+function search(run: Run, state: Search, lines: readonly string[], file: string): boolean {
+  const { flags, most, before } = state;
+  const matcher = matcherOf(state.pattern, state.regexFlags ?? (flags.includes('i') ? 'is' : 's'));
+  const isInverted = flags.includes('v');
+  const isPrinted = !/[clLq]/.test(flags);
+  const countsBytes = flags.includes('b');
+  let out = '';
+  let isOver = most === 0;
+  for (const line of lines) {
+    if (isOver) break;
+    state.at++;
+    if (state.count < most && matcher.test(line) !== isInverted) {
+      state.count++;
+      state.hasMatched = true;
+      if (isPrinted && state.isBinary) write(run, `grep: ${nameOf(state, file)}: binary file matches\n`, 2);
+      else if (isPrinted) out += selected(state, matcher, line, file);
+      isOver = isFinished(state);
+    } else if (state.left > 0) {
+      state.left--;
+      state.printedTo = state.at;
+      out += shown(state, matcher, { line, file, number: state.at, offset: state.offset ?? 0, mark: '-' });
+      isOver = isFinished(state);
+    } else if (before > 0 && state.kept.push(line) > before) state.kept.shift();
+    if (countsBytes) state.offset = (state.offset ?? 0) + byteLength(line) + 1;
+  }
+  write(run, out);
+  return isOver;
+}
+
+/** A selected line, after the lines of context before it. */
+function selected(state: Search, matcher: Matcher, line: string, file: string): string {
+  const { kept, before, after, printedTo, separator = before + after > 0 ? '--' : null } = state;
+  const first = state.at - kept.length;
+  const isApart = printedTo > 0 ? first > printedTo + 1 : state.hasPrinted === true;
+  let out = isApart && separator !== null ? `${paint(state, 'mark', separator)}\n` : '';
+  let offset = kept.reduce((at, one) => at - byteLength(one) - 1, state.offset ?? 0);
+  for (const [index, one] of kept.splice(0).entries()) {
+    out += shown(state, matcher, { line: one, file, number: first + index, offset, mark: '-' });
+    offset += byteLength(one) + 1;
+  }
+  state.printedTo = state.at;
+  state.hasPrinted = true;
+  state.left = after;
+  return out + shown(state, matcher, { line, file, number: state.at, offset, mark: ':' });
+}
+
+interface Line {
+  readonly line: string;
+  readonly file: string;
+  readonly number: number;
+  readonly offset: number;
+  /** `:` for a selected line, `-` for context. */
+  readonly mark: string;
+}
+
+function shown(state: Search, matcher: Matcher, place: Line): string {
+  const { flags } = state;
+  const { line, offset, mark } = place;
+  const end = flags.includes('z') ? '\0' : '\n';
+  if (!flags.includes('o') && !state.hasColors) return prefix(state, place, offset) + line + end;
+  const parts = (mark === ':') === flags.includes('v') ? [] : partsOf(state, matcher, line);
+  let out = '';
+  let at = 0;
+  for (const [from, to] of parts) {
+    const part = paint(state, 'match', line.slice(from, to));
+    if (!flags.includes('o')) out += line.slice(at, from) + part;
+    else out += prefix(state, place, flags.includes('b') ? offset + byteLength(line.slice(0, from)) : 0) + part + end;
+    at = to;
+  }
+  return flags.includes('o') ? out : prefix(state, place, offset) + out + line.slice(at) + end;
+}
+
+/** The bounds of the matches that are not empty. */
+function partsOf({ restarts = [] }: Search, matcher: Matcher, line: string): (readonly [number, number])[] {
+  return Array.from(matcher.all(line), ({ 0: text, index, indices }) => {
+    const from = Math.max(index, ...restarts.map((group) => indices?.[group]?.[0] ?? 0));
+    return [from, index + text.length] as const;
+  }).filter(([from, to]) => from < to);
+}
+
+function prefix(state: Search, { file, number, mark }: Line, offset: number): string {
+  let text = state.isNamed ? paint(state, 'name', nameOf(state, file)) + afterName(state, mark) : '';
+  if (state.flags.includes('n')) text += paint(state, 'number', String(number)) + paint(state, 'mark', mark);
+  if (state.flags.includes('b')) text += paint(state, 'number', String(offset)) + paint(state, 'mark', mark);
+  return text;
+}
+
+function nameOf({ label = '(standard input)' }: Search, file: string): string {
+  return file === '-' ? label : file;
+}
+
+function afterName(state: Search, mark: string): string {
+  return state.flags.includes('Z') ? '\0' : paint(state, 'mark', mark);
+}
+
+const COLORS = { match: '01;31', name: '35', number: '32', mark: '36' };
+
+function paint({ hasColors }: Search, kind: keyof typeof COLORS, text: string): string {
+  return hasColors ? `\x1b[${COLORS[kind]}m\x1b[K${text}\x1b[m\x1b[K` : text;
 }

@@ -1,7 +1,7 @@
 /** Reads a file or standard input piece by piece, for tools that may stop or wait at any point: sed, awk, grep and jq. */
 import { allows, realPath, stat } from '../shell/files.ts';
 import { mustRest } from '../shell/scheduler.ts';
-import { close, keepOpen, openFile, partnerOf, read } from '../shell/streams.ts';
+import { close, isFull, keepOpen, openFile, partnerOf, read } from '../shell/streams.ts';
 import type { Run, Wait } from '../shell/task.ts';
 import { TURN } from '../shell/tool.ts';
 
@@ -16,8 +16,8 @@ export interface InputFile {
 /** @returns the C library's words for why the file cannot be read, if so */
 export function whyUnreadable(run: Run, name: string): string | undefined {
   const info = stat(run, name);
-  if (info?.kind === 'directory') return 'Is a directory';
-  if (info !== undefined) return allows(run, info, 4) ? undefined : 'Permission denied';
+  if (info !== undefined && !allows(run, info, 4)) return 'Permission denied';
+  if (info !== undefined) return info.kind === 'directory' ? 'Is a directory' : undefined;
   return realPath(run, name) === undefined ? 'Too many levels of symbolic links' : 'No such file or directory';
 }
 
@@ -34,7 +34,7 @@ export function readPiece(run: Run, file: InputFile): string | Wait | undefined 
   const { fd, opening } = file;
   file.opening = undefined;
   if (opening !== undefined) return opening;
-  if (run.task.signals.length > 0 || mustRest(run.me)) return TURN;
+  if (run.task.signals.length > 0 || mustRest(run.me) || isFull(run, run.task.files[1])) return TURN;
   const text = read(run, fd);
   if (text === null) return { k: 'input', fd };
   run.me.burst += 1 + ((text?.length ?? 0) >> 10);

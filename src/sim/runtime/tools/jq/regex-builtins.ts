@@ -1,7 +1,7 @@
 /** The search behind `test`, `match`, `capture`, `scan`, `sub` and `splits`. */
 
 import { cached } from '../../../api/regex/cached.ts';
-import { perlRegex } from '../regex.ts';
+import { perlRegex } from '../perl-regex.ts';
 import { elementsOf, getKey } from './paths.ts';
 import { reject, type ValueBuiltin } from './value-builtins.ts';
 import { fail, objectOf, type Value } from './values.ts';
