@@ -83,7 +83,9 @@ function operatorAt(rest: string, before: Token | undefined): string | undefined
 function endOfKey(text: string, from: number): number {
   let depth = 0;
   for (let at = from; at < text.length; at++) {
-    if (text[at] === '[') depth++;
+    if (text[at] === '\\') at++;
+    else if (text[at] === "'") at = Math.max(at, text.indexOf("'", at + 1));
+    else if (text[at] === '[') depth++;
     else if (text[at] === ']' && --depth === 0) return at + 1;
   }
   return text.length;
@@ -91,7 +93,7 @@ function endOfKey(text: string, from: number): number {
 
 /** Parses `0x1f`, `017` or `2#101`. @returns undefined if it is not a number */
 function numberOf(text: string): bigint | undefined {
-  const based = /^(\d+)#([\w@]+)$/.exec(text);
+  const based = /^([1-9]\d*)#([\w@]+)$/.exec(text);
   if (based === null) {
     if (/^0[xX][\da-fA-F]+$/.test(text) || /^(0|[1-9]\d*)$/.test(text)) return cut(BigInt(text));
     return /^0[0-7]+$/.test(text) ? cut(BigInt(`0o${text.slice(1)}`)) : undefined;
@@ -145,11 +147,11 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
 
   const keyed = (name: string): string => {
     const bracket = name.indexOf('[');
-    if (bracket < 0 || variables.isNamed(name.slice(0, bracket))) return name;
+    if (bracket < 0 || variables.isNamed(name.slice(0, bracket)) || /[$"]/.test(name)) return name;
     return `${name.slice(0, bracket)}[${evaluateText(name.slice(bracket + 1, -1), variables, depth + 1)}]`;
   };
   const numberAt = (name: string, token: Token): bigint => {
-    const value = variables.get(name) ?? '';
+    const value = isPassed ? '0' : (variables.get(name) ?? '');
     if (/^-?(?:0|[1-9]\d{0,17})$/.test(value)) return BigInt(value);
     if (depth > DEEPEST) wrong('expression recursion level exceeded', token);
     return evaluateText(value, variables, depth + 1);
@@ -281,7 +283,7 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
         if (right === 0n) fail('divide by zero', 'division by 0', tokens[from]!.at);
         return cut(operator === '/' ? left / right : left % right);
       case '**':
-        if (right < 0n) fail('exponent less than 0', 'exponent less than 0', tokens[from]!.at + 1);
+        if (right < 0n && !isPassed) fail('exponent less than 0', 'exponent less than 0', tokens[from]!.at + 1);
         return powerOf(left, right);
       case '<<':
         return cut(left << (right & 63n));

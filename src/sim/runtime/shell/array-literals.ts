@@ -1,103 +1,95 @@
 /** Array literals: `a=(x [5]=y z)`. */
 
-import { inOrder, itemsOf, NO_ITEMS, setItems } from './arrays.ts';
-import { braces } from './braces.ts';
+import { itemsOf, NO_ITEMS, setItems } from './arrays.ts';
+import { complain } from './complain.ts';
 import { Expansion } from './expansion.ts';
+import { parseScript } from './parse.ts';
 import type { WordNode, WordPart } from './syntax/tree.ts';
-import type { Run, Words } from './task.ts';
-import { converted, indexOf, setItem } from './values.ts';
-import { referred } from './variables.ts';
+import { joined, literal, withTildes } from './syntax/unquoted.ts';
+import { type Literal, newWords, type Run, type Words } from './task.ts';
+import { indexOf, setItem } from './values.ts';
+import { AssignmentError, isIdentifier, referred } from './variables.ts';
 
 /** `a=(x [5]=y z)`, `a+=(…)` */
-export function assignItems(
-  run: Run,
-  words: Words,
-  given: string,
-  array: readonly WordNode[],
-  appends: boolean,
-  isNamed = itemsOf(run.task, given).isNamed,
-): void {
+export function assignLiteral(run: Run, given: string, entries: Literal, appends: boolean): void {
   const { task } = run;
   const name = referred(task, given);
-  const entries = expandItems(run, words, array);
-  if (appends && !isNamed && entries.every(([key]) => key === undefined) && task.arrays.has(name)) {
-    for (const [, value] of entries) setItem(run, name, String(itemsOf(task, name).next), value);
-    return;
+  if (given.endsWith(']')) throw new AssignmentError(`${given}: cannot assign list to array member`);
+  if (!isIdentifier(name)) throw new AssignmentError(`${name}: bad variable name`);
+  const before = itemsOf(task, name);
+  const { values, next } = appends ? before : NO_ITEMS;
+  if (!appends || entries.length === 0) setItems(run, name, { isNamed: before.isNamed, values, next });
+  if (before.isNamed) assignNamed(run, name, entries);
+  else assignIndexed(run, name, entries, next);
+}
+
+function assignIndexed(run: Run, name: string, entries: Literal, first: number): void {
+  let next = first;
+  for (const { key, value, appends } of entries) {
+    const index = key === undefined ? String(next) : key && indexOf(run, name, key);
+    if (index === '') complain(run, `[${key}]=${value}: bad array subscript`);
+    else {
+      setItem(run, name, index, value, appends);
+      next = Number(index) + 1;
+    }
   }
-  const before = appends ? itemsOf(task, name) : NO_ITEMS;
-  const values = new Map(before.values);
-  let next = before.next;
+}
+
+/** If the first word has no `[key]=`, keys and values alternate. */
+function assignNamed(run: Run, name: string, entries: Literal): void {
+  const isAlternating = entries[0]?.key === undefined;
   for (let at = 0; at < entries.length; at++) {
-    const [key, value] = entries[at]!;
-    if (isNamed) {
-      // Without `[key]=`, keys and values alternate.
-      const isPair = key === undefined;
-      values.set(isPair ? value : key, converted(run, name, isPair ? (entries[++at]?.[1] ?? '') : value));
-      continue;
-    }
-    const index = key === undefined ? next : Number(indexOf(run, name, key));
-    values.set(String(index), converted(run, name, value));
-    next = index + 1;
+    const entry = entries[at]!;
+    const { key, value, appends } = isAlternating
+      ? { ...entry, key: entry.value, value: entries[++at]?.value ?? '' }
+      : entry;
+    if (key === undefined) complain(run, `${name}: ${value}: must use subscript when assigning associative array`);
+    else if (key === '') complain(run, `[]=${value}: bad array subscript`);
+    else setItem(run, name, key, value, appends);
   }
-  const isSorted = isNamed || entries.every(([key]) => key === undefined);
-  const sorted = isSorted ? values : inOrder(values);
-  const last = isNamed ? undefined : [...sorted.keys()].at(-1);
-  setItems(run, name, { isNamed, values: sorted, next: last === undefined ? 0 : Number(last) + 1 });
 }
 
-/** Expands the words of an array literal to items, some with keys. All words share one memo. */
-function expandItems(
-  run: Run,
-  words: Words,
-  all: readonly WordNode[],
-): (readonly [key: string | undefined, value: string])[] {
-  const items: (readonly [string | undefined, string])[] = [];
-  let used = 0;
-  const textOf = (parts: readonly WordPart[]) => {
-    const expansion = new Expansion(run, words, 'text', [], used);
-    for (const part of parts) expansion.add(part, false);
-    used = expansion.used;
-    return expansion.text;
-  };
-  for (const word of all) {
+/** Expands the words of an array literal. All words share one memo. */
+export function expandLiteral(run: Run, words: Words, all: readonly WordNode[]): Literal {
+  const expansion = new Expansion(run, words, 'fields');
+  const textOf = (parts: readonly WordPart[]) => expansion.nested({ type: 'Word', parts }, 'text');
+  const entries = all.flatMap((word): Literal => {
     const pair = keyAndValue(word.parts);
-    if (pair !== undefined) {
-      items.push([textOf(pair.key), textOf(pair.value)]);
-      continue;
-    }
-    const fields: string[] = [];
-    for (const one of braces(word.parts)) {
-      const expansion = new Expansion(run, words, 'fields', fields, used);
-      for (const part of one) expansion.add(part, false);
-      expansion.endField();
-      used = expansion.used;
-    }
-    for (const field of fields) items.push([undefined, field]);
-    run.me.burst += fields.length;
-  }
-  return items;
+    if (pair !== undefined) return [{ key: textOf(pair.key), value: textOf(pair.value), appends: pair.appends }];
+    expansion.addWord(word);
+    return expansion.fields.splice(0).map((value) => ({ value }));
+  });
+  run.me.burst += entries.length;
+  return entries;
 }
 
-/** `[key]=value`, which the parser reads as a glob. */
-function keyAndValue(
-  parts: readonly WordPart[],
-): { readonly key: readonly WordPart[]; readonly value: readonly WordPart[] } | undefined {
-  const plain = parts.map((part): WordPart => (part.type === 'Glob' ? { type: 'Literal', value: part.pattern } : part));
-  const [first] = plain;
-  if (first?.type !== 'Literal' || !first.value.startsWith('[')) return undefined;
-  const joined: WordPart[] = [];
-  for (const part of plain) {
-    const last = joined.at(-1);
-    if (part.type === 'Literal' && last?.type === 'Literal')
-      joined[joined.length - 1] = { type: 'Literal', value: last.value + part.value };
-    else joined.push(part);
+/** The array of `declare -a 'name=(x y)'`, which is only parsed when the builtin runs. */
+export function literalIn(run: Run, text: string): Literal {
+  const command = parseScript(`_=${text}`, true).statements[0]?.pipelines[0]?.commands[0];
+  const array = command?.type === 'SimpleCommand' ? command.assignments[0]?.array : undefined;
+  if (!array) throw new AssignmentError(`syntax error in the array ${text}`);
+  return expandLiteral(run, { ...newWords(), cannotWait: true }, array);
+}
+
+/** `[key]=value` and `[key]+=value`, which the parser reads as a glob. */
+function keyAndValue(given: readonly WordPart[]) {
+  const parts = joined(given.map((part) => (part.type === 'Glob' ? literal(part.pattern) : part)));
+  if (parts[0]?.type !== 'Literal' || !parts[0].value.startsWith('[')) return undefined;
+  let depth = 0;
+  for (const [index, part] of parts.entries()) {
+    if (part.type !== 'Literal') continue;
+    for (const { 0: bracket, 1: sign, index: at } of part.value.matchAll(/\[|\](\+?=)?/g)) {
+      depth += bracket === '[' ? 1 : -1;
+      if (depth > 0) continue;
+      if (sign === undefined) return undefined;
+      const [first, ...key] = [...parts.slice(0, index), literal(part.value.slice(0, at))];
+      const value = [literal(part.value.slice(at + bracket.length)), ...parts.slice(index + 1)];
+      return {
+        key: [literal(first?.type === 'Literal' ? first.value.slice(1) : ''), ...key],
+        value: withTildes(value, true),
+        appends: sign === '+=',
+      };
+    }
   }
-  const at = joined.findIndex((part) => part.type === 'Literal' && part.value.includes(']='));
-  const middle = joined[at];
-  if (middle?.type !== 'Literal') return undefined;
-  const end = middle.value.indexOf(']=');
-  const key = [...joined.slice(0, at), { type: 'Literal', value: middle.value.slice(0, end) } as const];
-  const [opening] = key;
-  if (opening?.type === 'Literal') key[0] = { type: 'Literal', value: opening.value.slice(1) };
-  return { key, value: [{ type: 'Literal', value: middle.value.slice(end + 2) }, ...joined.slice(at + 1)] };
+  return undefined;
 }

@@ -2,19 +2,20 @@
 
 import { bytesOf } from '../../api/bytes.ts';
 import { MOST_ITEMS, OutOfMemory } from './memory.ts';
-import { type Items, type Run, type Task, withEntry } from './task.ts';
-import { listVariable, referred, refuseReadonly } from './variables.ts';
+import { specialList } from './special-variables.ts';
+import { type Items, type Run, type Task, withEntry, withName } from './task.ts';
+import { referred, refuseReadonly } from './variables.ts';
 
 export const NO_ITEMS: Items = Object.freeze({ isNamed: false, values: new Map<string, string>(), next: 0 });
 
 /** A plain variable counts as an array with one item. */
 export function itemsOf(task: Task, given: string): Items {
-  const name = task.kinds.size > 0 ? referred(task, given) : given;
+  const name = referred(task, given);
   const items = task.arrays.get(name);
   if (items !== undefined) return items;
   const value = task.vars.get(name);
   if (value !== undefined) return listOf([value]);
-  return listOf(listVariable(task, name) ?? []);
+  return listOf(specialList(task, name) ?? []);
 }
 
 export function listOf(values: readonly string[]): Items {
@@ -53,15 +54,36 @@ export function setItems(run: Run, given: string, items: Items): void {
   task.vars.delete(name);
   // Copy the values once; from then on, this shell may change them in place.
   task.arrays = withEntry(task.arrays, name, { ...items, values: new Map(items.values) });
-  task.ownArrays = task.ownArrays.has(name) ? task.ownArrays : new Set(task.ownArrays).add(name);
+  task.ownArrays = withName(task.ownArrays, name);
+}
+
+/** Sets an item, or removes it if the value is undefined. */
+export function putItem(run: Run, name: string, key: string, value: string | undefined): void {
+  const { task } = run;
+  refuseReadonly(run, name);
+  if (!task.ownArrays.has(name) || !task.arrays.has(name)) setItems(run, name, itemsOf(task, name));
+  const { isNamed, values: shared, next, isUnset } = task.arrays.get(name)!;
+  // No subshell shares an own array, nor the table that has it.
+  let values = shared as Map<string, string>;
+  const isInserted = !isNamed && value !== undefined && Number(key) < next && !values.has(key);
+  if (value === undefined) values.delete(key);
+  else values.set(key, value);
+  if (values.size > MOST_ITEMS) throw new OutOfMemory();
+  if (isInserted) {
+    values = inOrder(values);
+    run.me.burst += values.size >> 4;
+  }
+  const end = isNamed ? 0 : endOf(values, Math.max(next, Number(key) + 1));
+  if (end !== next || isInserted || isUnset === true)
+    (task.arrays as Map<string, Items>).set(name, { isNamed, values, next: end });
 }
 
 export function inOrder(values: ReadonlyMap<string, string>): Map<string, string> {
   return new Map([...values].sort(([a], [b]) => Number(a) - Number(b)));
 }
 
-/** Subshells share the table of arrays until one of them changes it. */
-export function replaceItems(task: Task, name: string, items: Items): void {
-  if (task.ownArrays.size === 0) task.arrays = withEntry(task.arrays, name, items);
-  else (task.arrays as Map<string, Items>).set(name, items);
+/** The index after the last item. @param before  what it was before at most one item was removed */
+function endOf(values: ReadonlyMap<string, string>, before: number): number {
+  if (values.has(String(before - 1))) return before;
+  return values.has(String(before - 2)) ? before - 1 : Number([...values.keys()].at(-1) ?? -1) + 1;
 }

@@ -1,7 +1,7 @@
 /** Runs `if` and `case`. */
 import { expandPattern, expandText } from './expand.ts';
 import { setLine } from './frames.ts';
-import { matches } from './pattern.ts';
+import { matches, patternFlags } from './pattern.ts';
 import { pushList } from './statements.ts';
 import type { Frame, Run } from './task.ts';
 
@@ -36,7 +36,7 @@ export function runCase(run: Run, { node, words }: Extract<Frame, { k: 'case' }>
     for (const [place, pattern] of patterns.entries()) {
       const number = index * 1_000 + place;
       if (number < words.at) continue;
-      const isIt = matches(value, expandPattern(run, words, pattern));
+      const isIt = matches(value, expandPattern(run, words, pattern), patternFlags(task, 'nocasematch'));
       words.memo = [];
       words.at = number + 1;
       if (!isIt) continue;

@@ -6,6 +6,7 @@ import { write } from './streams.ts';
 import { type Run, ShellError, type Task } from './task.ts';
 import type { Simple } from './tool.ts';
 import { setVariable } from './values.ts';
+import { assignmentLines } from './variable-text.ts';
 import { getVariable } from './variables.ts';
 
 export const set: Simple = (run, args) => {
@@ -38,11 +39,10 @@ export const set: Simple = (run, args) => {
 
 function listVariables(run: Run): void {
   const { task } = run;
-  for (const name of [...new Set([...task.vars.keys(), 'IFS'])].sort()) {
-    const value = task.vars.get(name) ?? ' \t\n';
-    // bash omits the quotes where possible.
-    write(run, `${name}=${task.isBash && /^[\w%+,./:=@-]*$/.test(value) ? value : listed(task, value)}\n`);
-  }
+  if (task.isBash) write(run, assignmentLines(run));
+  else
+    for (const name of [...new Set([...task.vars.keys(), 'IFS'])].sort())
+      write(run, `${name}=${listed(task, task.vars.get(name) ?? ' \t\n')}\n`);
 }
 
 /** @returns false if the option does not exist */

@@ -98,7 +98,7 @@ export const compgen: Tool<Generating> = {
     }
     const replies = name === undefined ? [] : valuesOf(itemsOf(run.task, 'COMPREPLY'));
     const found = [...candidates(run, state), ...replies].filter(
-      (one) => filter === undefined || matches(one, filter.replace(/^!(?!\()/, ''), true) === /^!(?!\()/.test(filter),
+      (one) => filter === undefined || matches(one, filter.replace(/^!(?!\()/, ''), 'x') === /^!(?!\()/.test(filter),
     );
     const has = (setting: string) => rule.some(([letter, value]) => letter === 'o' && value === setting);
     const fitting = (names: Names) => names(run, word).filter((one) => one.startsWith(word));

@@ -5,14 +5,16 @@ import { CalculationError } from './arithmetic.ts';
 import { listOf, setItems } from './arrays.ts';
 import { complain, complainAsTool } from './complain.ts';
 import { expandFields, expandPattern, expandRegex, expandText } from './expand.ts';
+import { Expansion } from './expansion.ts';
 import { setLine } from './frames.ts';
-import { matches } from './pattern.ts';
+import { matches, patternFlags } from './pattern.ts';
 import type { ArithmeticExpressionNode, ConditionalExpressionNode, WordNode } from './syntax/tree.ts';
 import { type Frame, type Run, ShellError, type Words } from './task.ts';
 import { evaluateTest } from './test-expression.ts';
 import { showTrace } from './trace.ts';
 import { checkFailure } from './traps.ts';
 import { calculate } from './values.ts';
+import { AssignmentError } from './variables.ts';
 
 /** `[[ … ]]` */
 export function runCondition(run: Run, frame: Extract<Frame, { k: 'condition' }>): void {
@@ -56,20 +58,31 @@ function holds(run: Run, words: Words, node: ConditionalExpressionNode): boolean
     case 'CondBinary': {
       const { operator } = node;
       const left = known(expandText, node.left);
-      if (operator === '=~') {
-        const match = regexOf(known(expandRegex, node.right), true).exec(left);
-        if (run.task.isBash) setItems(run, 'BASH_REMATCH', listOf(Array.from(match ?? [], (part) => part ?? '')));
-        return match !== null;
-      }
+      if (operator === '=~') return matchesRegex(run, left, known(expandRegex, node.right));
       const isPattern = operator === '=' || operator === '==' || operator === '!=';
       const right = known(isPattern ? expandPattern : expandText, node.right);
-      if (run.task.isBash && /^-[egln][eqt]$/.test(operator) && operator !== '-nt')
+      if (/^-[egln][eqt]$/.test(operator) && operator !== '-nt')
         return evaluateTest(run, [String(calculate(run, left)), operator, String(calculate(run, right))]);
       return isPattern
-        ? matches(left, right, true) === (operator !== '!=')
+        ? matches(left, right, `x${patternFlags(run.task, 'nocasematch')}`) === (operator !== '!=')
         : evaluateTest(run, [left, operator, right]);
     }
   }
+}
+
+/** `[[` fails with status 2 and without a message. */
+class InvalidRegex extends Error {}
+
+function matchesRegex(run: Run, text: string, source: string): boolean {
+  let regex: RegExp;
+  try {
+    regex = regexOf(source, true, run.task.shopt.has('nocasematch') ? 'i' : '');
+  } catch (error) {
+    throw error instanceof ShellError ? new InvalidRegex() : error;
+  }
+  const match = regex.exec(text);
+  setItems(run, 'BASH_REMATCH', listOf(Array.from(match ?? [], (part) => part ?? '')));
+  return match !== null;
 }
 
 /** ash's `[[` works almost like `[`: words are split and globs expanded before the comparison. */
@@ -144,17 +157,18 @@ function unlessWrong(run: Run, command: string, calculated: () => number): numbe
   try {
     return calculated();
   } catch (error) {
-    if (!(error instanceof CalculationError)) throw error;
-    complain(run, `${command}: ${error.message}`);
+    if (error instanceof InvalidRegex) return 2;
+    if (error instanceof AssignmentError) complain(run, error.message);
+    else if (error instanceof CalculationError) complain(run, `${command}: ${error.message}`);
+    else throw error;
     return 1;
   }
 }
 
 /** The text of an expression after its variables are expanded. */
 export function expressionText(run: Run, words: Words, expression: ArithmeticExpressionNode | null): string {
-  const { text = '', word = null } = expression ?? {};
-  if (word === null) return text;
-  const result = expandText(run, words, word);
+  if (expression === null || expression.word === null) return expression?.text ?? '';
+  const result = new Expansion(run, words, 'text').expressionText(expression);
   words.memo = [];
   return result;
 }

@@ -1,6 +1,5 @@
 /** Expands words to fields, texts and patterns. */
 
-import { braces } from './braces.ts';
 import { Expansion } from './expansion.ts';
 import { MOST_ITEMS, OutOfMemory } from './memory.ts';
 import type { WordNode } from './syntax/tree.ts';
@@ -20,12 +19,9 @@ export function expandFields(run: Run, words: Words, word: WordNode): void {
       return;
     }
   }
-  const fields: string[] = [];
-  for (const one of run.task.isBash && parts.some(({ type }) => type === 'BraceExpansion') ? braces(parts) : [parts]) {
-    const expansion = new Expansion(run, words, 'fields', fields);
-    for (const part of one) expansion.add(part, false);
-    expansion.endField();
-  }
+  const expansion = new Expansion(run, words, 'fields');
+  expansion.addWord(word);
+  const { fields } = expansion;
   for (const field of fields) words.fields.push(field);
   if (words.fields.length > MOST_ITEMS) throw new OutOfMemory();
   run.me.burst += fields.length >> 4;
@@ -35,28 +31,22 @@ export function expandFields(run: Run, words: Words, word: WordNode): void {
 export function expandText(run: Run, words: Words, word: WordNode): string {
   const first = word.parts[0];
   if (word.parts.length === 1 && first?.type === 'Literal') return first.value;
-  const expansion = new Expansion(run, words, 'text', []);
-  for (const part of word.parts) expansion.add(part, false);
-  return expansion.text;
+  return expanded(run, words, word, 'text');
 }
 
 export function expandPattern(run: Run, words: Words, word: WordNode): string {
-  const expansion = new Expansion(run, words, 'pattern', []);
-  for (const part of word.parts) expansion.add(part, false);
-  return expansion.text;
+  return expanded(run, words, word, 'pattern');
 }
 
 /** For `=~`: quoted parts are escaped, so that they match literally. */
 export function expandRegex(run: Run, words: Words, word: WordNode): string {
-  const expansion = new Expansion(run, words, 'text', []);
-  let text = '';
-  for (const part of word.parts) {
-    expansion.text = '';
-    expansion.add(part, false);
-    const isLiteral = part.type === 'DoubleQuoted' || part.type === 'SingleQuoted' || part.type === 'Escaped';
-    text += isLiteral ? expansion.text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&') : expansion.text;
-  }
-  return text;
+  return expanded(run, words, word, 'regex');
+}
+
+function expanded(run: Run, words: Words, word: WordNode, mode: 'text' | 'pattern' | 'regex'): string {
+  const expansion = new Expansion(run, words, mode);
+  for (const part of word.parts) expansion.add(part, false);
+  return expansion.text;
 }
 
 /** Expands several words. Those before a command substitution are not expanded again. */

@@ -4,17 +4,17 @@
  * runs only once.
  */
 
-import { itemsOf } from './arrays.ts';
-import { unexpanded } from './braces.ts';
+import { braces, unexpanded } from './braces.ts';
 import { readText } from './files.ts';
-import { glob } from './glob.ts';
+import { expandGlob } from './glob.ts';
 import { allocated, MOST_ITEMS, OutOfMemory } from './memory.ts';
 import { expandParameter } from './parameters.ts';
 import { literalPattern } from './pattern.ts';
 import { substituteProcess } from './process-substitution.ts';
+import { separator } from './special-variables.ts';
 import type { ArithmeticExpressionNode, ScriptNode, WordNode, WordPart } from './syntax/tree.ts';
-import type { Run, Words } from './task.ts';
-import { calculate } from './values.ts';
+import { type Run, ShellError, type Words } from './task.ts';
+import { calculate, isNamedArray } from './values.ts';
 
 /** Thrown when a command substitution has to run before the expansion can continue. */
 export class Substitution {
@@ -24,52 +24,61 @@ export class Substitution {
   }
 }
 
-/** One expansion. It produces fields, one text, or a pattern in which quoted characters are escaped. */
+/** In a pattern, a regular expression and the replacement of `${x/a/b}`, quoted characters are escaped. */
+type Mode = 'fields' | 'text' | 'pattern' | 'regex' | 'replacement';
+
+/** One expansion. It produces fields, or else one text. */
 export class Expansion {
   readonly run: Run;
-  readonly words: Words;
-  readonly mode: 'fields' | 'text' | 'pattern';
-  readonly fields: string[];
-  /** How many memoised results have been used. */
-  used: number;
+  readonly fields: string[] = [];
   text = '';
-  /** The current field as a pattern, once it contains an unquoted `*`, `?` or `[`. */
+  private readonly words: Words;
+  private readonly mode: Mode;
+  /** How many memoised results have been used. */
+  private used = 0;
+  /** The current field as a pattern, once it contains an unquoted special character. */
   private pattern: string | undefined = undefined;
+  /** The current field exists, even if it is empty. */
   private isOpen = false;
   private afterSpace = false;
+  /** The current double quotes contain `$@` without values, and so make no field by themselves. */
+  private hasEmptyList = false;
 
-  constructor(run: Run, words: Words, mode: Expansion['mode'], fields: string[], used = 0) {
+  constructor(run: Run, words: Words, mode: Mode) {
     this.run = run;
     this.words = words;
     this.mode = mode;
-    this.fields = fields;
-    this.used = used;
   }
 
+  /** Adds the fields of a whole word. */
+  addWord({ parts }: WordNode): void {
+    const hasBraces = this.run.task.isBash && parts.some(({ type }) => type === 'BraceExpansion');
+    for (const one of hasBraces ? braces(parts) : [parts]) {
+      this.afterSpace = false;
+      for (const part of one) this.add(part, false);
+      this.endField();
+    }
+  }
+
+  /** @param splits  the part stands in `${x:-…}`, whose unquoted text is split too */
   add(part: WordPart, isQuoted: boolean, splits = false): void {
     switch (part.type) {
       case 'Literal':
-        if (splits && !isQuoted) this.addExpanded(part.value);
-        else this.addText(part.value, isQuoted || part.value !== '');
+        if (!isQuoted && (splits || this.mode === 'regex' || this.mode === 'replacement')) this.addExpanded(part.value);
+        else this.addText(part.value, false);
         return;
       case 'SingleQuoted':
       case 'Escaped':
         this.addText(part.value, true);
         return;
-      case 'DoubleQuoted': {
-        const [only, more] = part.parts;
-        const isNothing =
-          more === undefined &&
-          only?.type === 'ParameterExpansion' &&
-          only.operation === null &&
-          isEmptyList(this.run, only.parameter);
-        if (!isNothing) this.isOpen = true;
+      case 'DoubleQuoted':
+        if (!isQuoted) this.hasEmptyList = false;
         for (const inner of part.parts) this.add(inner, true);
+        this.isOpen ||= !this.hasEmptyList;
         return;
-      }
       case 'Glob':
-        if (isQuoted) this.addText(part.pattern, true);
-        else this.addGlob(part.pattern, part.pattern);
+        if (isQuoted) this.addText(part.pattern, false);
+        else this.addGlob(part.pattern);
         return;
       case 'TildeExpansion': {
         // Only bash expands the tilde in `echo a=~`.
@@ -84,13 +93,14 @@ export class Expansion {
       }
       case 'CommandSubstitution': {
         const output = this.recall('s');
+        if (output === undefined && this.words.cannotWait === true)
+          throw new ShellError('not simulated: a command substitution in a subscript or an array that is quoted', 64);
         if (output === undefined) throw new Substitution(part.body);
-        if (isQuoted) this.addText(output, true);
-        else this.addExpanded(output);
+        this.addValue(output, isQuoted);
         return;
       }
       case 'ArithmeticExpansion':
-        this.addText(String(this.arithmetic(part.expression)), true);
+        this.addValue(this.calculated(part.expression, ''), isQuoted);
         return;
       case 'ParameterExpansion':
         expandParameter(this, part, isQuoted);
@@ -99,32 +109,69 @@ export class Expansion {
         for (const inner of unexpanded(part)) this.add(inner, isQuoted);
         return;
       case 'ProcessSubstitution':
-        this.addText(this.recall('p') ?? this.begunProcess(part), true);
+        this.addText(
+          this.once(() => substituteProcess(this.run, part), 'p'),
+          true,
+        );
         return;
     }
   }
 
   /** Expands a word inside another expansion, continuing its memo. */
-  nested(word: WordNode, mode: 'text' | 'pattern'): string {
-    const expansion = new Expansion(this.run, this.words, mode, [], this.used);
+  nested(word: WordNode, mode: Exclude<Mode, 'fields'>): string {
+    const expansion = new Expansion(this.run, this.words, mode);
+    expansion.used = this.used;
     for (const part of word.parts) expansion.add(part, false);
     this.used = expansion.used;
     return expansion.text;
   }
 
-  addText(text: string, opens: boolean): void {
-    if (this.mode === 'pattern') {
-      this.text += literalPattern(text);
+  /** Adds the result of an expansion. */
+  addValue(text: string, isQuoted: boolean): void {
+    if (isQuoted) this.addText(text, false);
+    else this.addExpanded(text);
+  }
+
+  /** `"$@"` produces one field per value; in a text, the values are joined. */
+  addList(values: readonly string[], sign: '@' | '*', isQuoted: boolean): void {
+    const { task } = this.run;
+    const between = separator(task);
+    if (this.mode !== 'fields' || (isQuoted && sign === '*')) {
+      this.addValue(values.join(sign === '*' ? between : ' '), isQuoted);
       return;
     }
-    this.text = allocated(this.text + text);
+    this.hasEmptyList ||= values.length === 0;
+    for (const [index, value] of values.entries()) {
+      if (index > 0 && !isQuoted && between !== '' && task.isBash) this.addExpanded(between);
+      else if (index > 0) this.endField();
+      if (isQuoted) this.addText(value, true);
+      else this.addExpanded(value);
+    }
+  }
+
+  /** Adds text that stands for itself. @param opens  it makes a field even if it is empty */
+  private addText(text: string, opens: boolean): void {
+    this.text = allocated(this.text + this.escaped(text));
     if (this.pattern !== undefined) this.pattern += literalPattern(text);
-    this.isOpen ||= opens;
+    this.isOpen ||= opens || text !== '';
     if (text !== '') this.afterSpace = false;
   }
 
+  private escaped(text: string): string {
+    switch (this.mode) {
+      case 'pattern':
+        return literalPattern(text);
+      case 'regex':
+        return isInBrackets(this.text) ? text : text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+      case 'replacement':
+        return text.replace(/[\\&]/g, '\\$&');
+      default:
+        return text;
+    }
+  }
+
   /** Adds the result of an unquoted expansion: split at the characters of IFS, with `*`, `?` and `[` as globs. */
-  addExpanded(text: string): void {
+  private addExpanded(text: string): void {
     if (text === '') return;
     if (this.mode !== 'fields') {
       this.text = allocated(this.text + text);
@@ -132,8 +179,8 @@ export class Expansion {
     }
     const ifs = this.run.task.vars.get('IFS') ?? ' \t\n';
     const piece = (value: string) => {
-      if (/[*?[]/.test(value)) this.addGlob(value, value.replaceAll('\\', '\\\\'));
-      else this.addText(value, value !== '');
+      if (value !== '' && (this.pattern !== undefined || /[*?[(\\]/.test(value))) this.addGlob(value);
+      else this.addText(value, false);
     };
     let from = 0;
     for (let at = 0; at < text.length; at++) {
@@ -155,70 +202,75 @@ export class Expansion {
     piece(from === 0 ? text : text.slice(from));
   }
 
-  private addGlob(text: string, pattern: string): void {
-    if (this.mode === 'fields') {
-      this.pattern ??= literalPattern(this.text);
-      this.pattern += pattern;
-      this.isOpen = true;
-    }
-    this.text += this.mode === 'pattern' ? pattern : text;
+  private addGlob(text: string): void {
+    if (this.mode === 'fields') this.pattern = (this.pattern ?? literalPattern(this.text)) + text;
+    this.text = allocated(this.text + text);
+    this.isOpen = true;
     this.afterSpace = false;
   }
 
-  endField(): void {
+  private endField(): void {
     const { run, fields, text, pattern } = this;
-    if (this.isOpen) {
-      const names = pattern === undefined || run.task.options.includes('f') ? [] : glob(run, pattern);
-      if (names.length > 0) for (const name of names) fields.push(name);
-      else fields.push(text);
-      if (fields.length > MOST_ITEMS) throw new OutOfMemory();
-    }
+    if (pattern !== undefined) for (const name of expandGlob(run, pattern, text)) fields.push(name);
+    else if (this.isOpen) fields.push(text);
+    if (fields.length > MOST_ITEMS) throw new OutOfMemory();
     this.text = '';
     this.pattern = undefined;
     this.isOpen = false;
   }
 
   /** @param purpose  prefix of bash's error message */
-  arithmetic(node: ArithmeticExpressionNode, purpose = ''): bigint {
-    const known = this.recall('n');
-    if (known !== undefined) return BigInt(known);
-    const value = this.computed(node, purpose);
-    if (this.recall('n') === undefined && this.used === this.words.memo.length) {
-      this.words.memo.push(`n${value}`);
-      this.used++;
+  arithmetic(node: ArithmeticExpressionNode, purpose = ''): number {
+    return Number(this.calculated(node, purpose));
+  }
+
+  private calculated(node: ArithmeticExpressionNode, purpose: string): string {
+    const text = this.expressionText(node);
+    return this.once(() => String(calculate(this.run, text, this.run.task.isBash ? purpose : '')));
+  }
+
+  /** The text of an expression after its expansions. A value in the key of an associative array is quoted, because keys are expanded again. */
+  expressionText({ text, word }: ArithmeticExpressionNode): string {
+    if (word === null) return text;
+    let result = '';
+    for (const part of word.parts) {
+      if (part.type === 'Literal') {
+        result += part.value;
+        continue;
+      }
+      const value = this.nested({ type: 'Word', parts: [part] }, 'text');
+      const array = /\W/.test(value) ? /\b(\w+)\[[^[\]]*$/.exec(result)?.[1] : undefined;
+      result += array !== undefined && isNamedArray(this.run, array) ? `'${value.replaceAll("'", `'\\''`)}'` : value;
     }
-    return value;
+    return result;
   }
 
-  private computed({ text, word }: ArithmeticExpressionNode, purpose: string): bigint {
-    const { run } = this;
-    const expanded = word === null ? text : this.nested(word, 'text');
-    if (!run.task.isBash) return calculate(run, expanded);
-    return calculate(run, expanded.replaceAll('"', ''), purpose);
+  /** Computes a result only the first time that the word is expanded. @param kind  marks it in the memo */
+  once(compute: () => string, kind = 'n'): string {
+    const known = this.recall(kind);
+    if (known !== undefined) return known;
+    const result = compute();
+    if (this.used === this.words.memo.length) this.used = this.words.memo.push(kind + result);
+    return result;
   }
 
-  private recall(kind: 's' | 'n' | 'p'): string | undefined {
+  private recall(kind: string): string | undefined {
     const known = this.words.memo[this.used];
     if (known === undefined || known[0] !== kind) return undefined;
     this.used++;
     return known.slice(1);
   }
+}
 
-  private begunProcess(part: Extract<WordPart, { type: 'ProcessSubstitution' }>): string {
-    const path = substituteProcess(this.run, part);
-    this.words.memo.push(`p${path}`);
-    this.used++;
-    return path;
-  }
+/** Whether a regular expression ends inside a bracket expression, where a backslash would be a member. */
+function isInBrackets(regex: string): boolean {
+  return regex
+    .replace(/\[:\w+:\]/g, 'c')
+    .replace(/\\.|\[\^?[^^][^\]]*\]/gs, '')
+    .includes('[');
 }
 
 function homeOf(run: Run, user: string): string | undefined {
   const rows = (readText(run, '/etc/passwd') ?? '').split('\n').map((row) => row.split(':'));
   return rows.find(([name]) => name === user)?.[5];
-}
-
-/** `"$@"` and `"${a[@]}"` without values produce no field. */
-function isEmptyList({ task }: Run, name: string): boolean {
-  if (name === '@') return task.args.length === 0;
-  return name.endsWith('[@]') && itemsOf(task, name.slice(0, -3)).values.size === 0;
 }

@@ -1,237 +1,208 @@
 /** Parameter expansion: `$name`, `${name:-word}`, `${name[@]}` and all other forms. */
 
-import { byteLength, bytesOf, joinedBytes, textOfByte } from '../../api/bytes.ts';
-import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { itemsOf, keysOf, valuesOf } from './arrays.ts';
+import { complain } from './complain.ts';
 import type { Expansion } from './expansion.ts';
-import { patternRegex, sourceOf } from './pattern.ts';
 import { quoted } from './quoting.ts';
-import { removed } from './remove-pattern.ts';
-import type { ArithmeticExpressionNode, ParameterExpansionPart, WordNode } from './syntax/tree.ts';
+import { separator } from './special-variables.ts';
+import type { ParameterExpansionPart, ParameterOperation } from './syntax/tree.ts';
 import { type Items, type Run, ShellError } from './task.ts';
-import { type Place, placeOf, refuseUnset, setVariable } from './values.ts';
-import { getVariable, separator } from './variables.ts';
+import { badSubstitution, transformation } from './transformations.ts';
+import { itemAt, placeOf, refuseUnset, setItem, setVariable } from './values.ts';
+import { declaration, pairsText, variableNames } from './variable-text.ts';
+import { attributesOf, getVariable, isAssignable, isDeclared, isIdentifier, referred } from './variables.ts';
+
+/** What a parameter stands for: one value, or all of `$@` or `${a[@]}`. */
+type Subject = One | All;
+
+interface One {
+  readonly name: string;
+  readonly key?: string;
+  readonly value: string | undefined;
+  readonly sign?: undefined;
+}
+
+interface All {
+  readonly name: string;
+  readonly sign: '@' | '*';
+  /** Undefined for the positional parameters. */
+  readonly items: Items | undefined;
+}
 
 export function expandParameter(expansion: Expansion, part: ParameterExpansionPart, isQuoted: boolean): void {
-  const { run } = expansion;
-  const { parameter: name, operation } = part;
-  const { task } = run;
-  if (operation?.type === 'ArrayKeys') {
-    addValues(expansion, keysOf(itemsOf(task, operation.array)), operation.star ? '*' : '@', isQuoted);
-    return;
-  }
-  if (operation?.type === 'VarNamePrefix') {
-    const names = [...task.vars.keys(), ...task.arrays.keys()].filter((one) => one.startsWith(operation.prefix)).sort();
-    addValues(expansion, names, operation.star ? '*' : '@', isQuoted);
-    return;
-  }
-  if (operation?.type === 'Indirection') {
-    const target = valueAt(expansion, name) ?? '';
-    if (!/^(?:[A-Za-z_]\w*(?:\[.*\])?|\d+|[@*#?$!-])$/s.test(target))
-      throw new ShellError(`${target}: invalid variable name`);
-    expandParameter(expansion, { ...part, parameter: target, operation: operation.innerOp ?? null }, isQuoted);
-    return;
-  }
-  const place = name.endsWith(']') ? placeIn(expansion, name) : undefined;
-  const all = place === undefined ? (name === '@' || name === '*' ? name : undefined) : place.all;
-  if (all !== undefined) {
-    const items = place === undefined ? undefined : itemsOf(task, place.name);
-    const values = items === undefined ? task.args : valuesOf(items);
-    if (operation?.type === 'Length') {
-      expansion.addText(String(values.length), true);
-      return;
-    }
-    if (operation === null || values.length > 0) {
-      addValues(expansion, changedValues(expansion, values, items, operation), all, isQuoted);
-      return;
-    }
-  }
-  const value = place === undefined ? getVariable(run, name) : itemsOf(task, place.name).values.get(place.key);
-  const give = (text: string) => {
-    if (isQuoted) expansion.addText(text, true);
-    else expansion.addExpanded(text);
-  };
-  const giveWord = (word: WordNode | null) => {
-    for (const inner of word?.parts ?? []) expansion.add(inner, isQuoted, true);
-  };
+  const { parameter, operation } = part;
+  const { task } = expansion.run;
   switch (operation?.type) {
-    case 'DefaultValue':
-      if (value === undefined || (operation.checkEmpty && value === '')) giveWord(operation.word);
-      else give(value);
+    case 'BadSubstitution':
+      throw badSubstitution(task, operation.text);
+    case 'ArrayKeys':
+      expansion.addList(keysOf(itemsOf(task, operation.array)), operation.star ? '*' : '@', isQuoted);
       return;
-    case 'UseAlternative':
-      if (value !== undefined && !(operation.checkEmpty && value === '')) giveWord(operation.word);
-      return;
-    case 'AssignDefault': {
-      if (value !== undefined && !(operation.checkEmpty && value === '')) {
-        give(value);
-        return;
-      }
-      const assigned = expansion.nested(operation.word, 'text');
-      setVariable(run, name, assigned);
-      give(assigned);
-      return;
-    }
-    case 'ErrorIfUnset': {
-      if (value !== undefined && !(operation.checkEmpty && value === '')) {
-        give(value);
-        return;
-      }
-      const why = operation.word === null ? '' : expansion.nested(operation.word, 'text');
-      throw new ShellError(
-        `${name}: ${why === '' ? `parameter not set${operation.checkEmpty ? ' or null' : ''}` : why}`,
-        task.isBash ? 127 : 2,
+    case 'VarNamePrefix': {
+      const names = variableNames(task).filter(
+        (name) => name.startsWith(operation.prefix) && hasValue(expansion, name),
       );
+      expansion.addList(names, operation.star ? '*' : '@', isQuoted);
+      return;
     }
+    case 'Indirection':
+      expandIndirect(expansion, parameter, operation.innerOp ?? null, isQuoted);
+      return;
   }
-  if (value === undefined && task.options.includes('u') && name !== '@' && name !== '*') refuseUnset(task, name);
-  if (operation?.type === 'Transform' && value === undefined) return;
-  give(operation === null ? (value ?? '') : transformed(expansion, value ?? '', operation, name));
+  const subject = subjectOf(expansion, parameter);
+  if (operation !== null && 'checkEmpty' in operation)
+    expandFallback(expansion, subject, parameter, operation, isQuoted);
+  else if (subject.sign !== undefined) expandList(expansion, subject, operation, isQuoted);
+  else expandOne(expansion, subject, parameter, operation, isQuoted);
 }
 
-function placeIn(expansion: Expansion, name: string): Place {
-  return placeOf(expansion.run, name, (word) => expansion.nested(word, 'text'));
+function hasValue({ run }: Expansion, name: string): boolean {
+  return run.task.vars.has(name) || itemsOf(run.task, name).values.size > 0 || getVariable(run, name) !== undefined;
 }
 
-function valueAt(expansion: Expansion, name: string): string | undefined {
-  if (!name.endsWith(']')) return getVariable(expansion.run, name);
-  const { name: array, key } = placeIn(expansion, name);
-  return itemsOf(expansion.run.task, array).values.get(key);
+function subjectOf(expansion: Expansion, parameter: string): Subject {
+  const { run } = expansion;
+  if (parameter === '@' || parameter === '*') return { name: parameter, sign: parameter, items: undefined };
+  // A command substitution later in the word changes the status.
+  if (parameter === '?') return { name: parameter, value: expansion.once(() => String(run.task.status), '?') };
+  const name = referred(run.task, parameter);
+  if (name === '') complain(run, `warning: ${parameter}: circular name reference`);
+  if (!name.endsWith(']')) return { name, value: getVariable(run, name) };
+  const place = placeOf(run, name, expansion);
+  if (place.all === undefined) return { name: place.name, key: place.key, value: itemAt(run, place) };
+  return { name: place.name, sign: place.all, items: itemsOf(run.task, place.name) };
 }
 
-type Operation = NonNullable<ParameterExpansionPart['operation']>;
+function listed({ task }: Run, { items }: All): readonly string[] {
+  return items === undefined ? task.args : valuesOf(items);
+}
 
-/** @param items  undefined if the values are the positional parameters */
-function changedValues(
+/** `${!name}`; of a name reference, it is the name that it refers to. */
+function expandIndirect(
+  expansion: Expansion,
+  parameter: string,
+  operation: ParameterOperation | null,
+  isQuoted: boolean,
+): void {
+  const { run } = expansion;
+  const subject = subjectOf(expansion, parameter);
+  const target = subject.sign === undefined ? subject.value : listed(run, subject).join(' ') || undefined;
+  if (run.task.kinds.get(parameter)?.includes('n') === true && operation === null)
+    expansion.addValue(referred(run.task, parameter), isQuoted);
+  else if (target === undefined) {
+    if (isIdentifier(subject.name) && !isDeclared(run.task, subject.name))
+      throw new ShellError(`${parameter}: invalid indirect expansion`);
+    expandParameter(expansion, { type: 'ParameterExpansion', parameter: `!${subject.name}`, operation }, isQuoted);
+  } else if (isAssignable(target) || /^(?:\d+|[@*#?$!-])$/.test(target))
+    expandParameter(expansion, { type: 'ParameterExpansion', parameter: target, operation }, isQuoted);
+  else throw new ShellError(`${target}: invalid variable name`);
+}
+
+/** `${name:-word}`, `${name:+word}`, `${name:=word}` and `${name:?word}`, also without the colon. */
+function expandFallback(
+  expansion: Expansion,
+  subject: Subject,
+  parameter: string,
+  operation: Extract<ParameterOperation, { checkEmpty: boolean }>,
+  isQuoted: boolean,
+): void {
+  const { run } = expansion;
+  const { type, word, checkEmpty } = operation;
+  const values = subject.sign === undefined ? undefined : listed(run, subject);
+  const joined =
+    values?.length === 0 ? undefined : values?.join(isQuoted && subject.sign === '*' ? separator(run.task) : ' ');
+  const value = subject.sign === undefined ? subject.value : joined;
+  const state = value === undefined || (checkEmpty && value === '') ? 'missing' : 'set';
+  // When the word is expanded again, the assignment has happened.
+  const isMissing = (type === 'AssignDefault' ? expansion.once(() => state, '=') : state) === 'missing';
+  if (isMissing === (type === 'UseAlternative')) {
+    if (subject.sign !== undefined) expansion.addList(values ?? [], subject.sign, isQuoted);
+    else expansion.addValue(value ?? '', isQuoted);
+  } else if (type === 'AssignDefault') {
+    const assigned = assignDefault(run, subject, parameter, expansion.nested(word, 'text'));
+    expansion.addValue(assigned, isQuoted);
+  } else if (type === 'ErrorIfUnset') {
+    const why = (word !== null && expansion.nested(word, 'text')) || `parameter not set${checkEmpty ? ' or null' : ''}`;
+    throw new ShellError(`${parameter}: ${why}`, run.task.isBash ? 127 : 2);
+  } else for (const inner of word.parts) expansion.add(inner, isQuoted, true);
+}
+
+/** @returns the value that the variable has then */
+function assignDefault(run: Run, subject: Subject, parameter: string, text: string): string {
+  const { name } = subject;
+  if (!isIdentifier(name))
+    throw new ShellError(run.task.isBash ? `$${name}: cannot assign in this way` : `${name}: bad variable name`);
+  if (subject.sign !== undefined || subject.key === '') throw new ShellError(`${parameter}: bad array subscript`);
+  if (subject.key === undefined) setVariable(run, name, text);
+  else setItem(run, name, subject.key, text);
+  return itemsOf(run.task, name).values.get(subject.key ?? '0') ?? text;
+}
+
+function expandOne(
+  expansion: Expansion,
+  { name, key, value }: One,
+  parameter: string,
+  operation: ParameterOperation | null,
+  isQuoted: boolean,
+): void {
+  const { task } = expansion.run;
+  if (value === undefined && task.options.includes('u') && !(operation?.type === 'Length' && key !== undefined))
+    refuseUnset(task, task.isBash && /^[\d!]$/.test(parameter) ? `$${parameter}` : parameter);
+  if (operation === null) expansion.addValue(value ?? '', isQuoted);
+  else if (operation.type === 'Transform' && operation.operator === 'A' && task.isBash) {
+    const letters = attributesOf(task, name);
+    const assignment = value === undefined ? name : `${name}=${quoted(value)}`;
+    if (letters !== '') expansion.addValue(`declare -${letters} ${assignment}`, isQuoted);
+    else if (value !== undefined && isIdentifier(name)) expansion.addValue(assignment, isQuoted);
+  } else if (
+    value !== undefined ||
+    operation.type === 'Length' ||
+    ('operator' in operation && operation.operator === 'a')
+  )
+    expansion.addValue(transformation(expansion, operation, name)(value ?? ''), isQuoted);
+}
+
+function expandList(expansion: Expansion, subject: All, operation: ParameterOperation | null, isQuoted: boolean): void {
+  const { task } = expansion.run;
+  const { name, items, sign } = subject;
+  if (operation?.type !== 'Length') {
+    expansion.addList(changedValues(expansion, subject, operation), sign, isQuoted);
+    return;
+  }
+  const isUnset = items?.values.size === 0 && (items.isUnset === true || !isDeclared(task, name));
+  if (isUnset && task.options.includes('u')) refuseUnset(task, name);
+  expansion.addValue(String(items?.values.size ?? task.args.length), isQuoted);
+}
+
+function changedValues(expansion: Expansion, subject: All, operation: ParameterOperation | null): readonly string[] {
+  const { run } = expansion;
+  const { name, items } = subject;
+  const values = listed(run, subject);
+  if (operation === null) return values;
+  if (operation.type === 'Substring') return slice(expansion, values, items, operation);
+  const operator = operation.type === 'Transform' ? operation.operator : '';
+  if (operator === 'A' && items === undefined) return values.length === 0 ? [] : ['set', '--', ...values.map(quoted)];
+  if (operator === 'A') return isDeclared(run.task, name) ? [declaration(run, name)] : [];
+  if (operator === 'K' && items !== undefined) return [pairsText(items, (key, value) => `${key} ${value}`)];
+  if (operator === 'k' && items !== undefined) return keysOf(items).flatMap((key) => [key, items.values.get(key)!]);
+  return values.map(transformation(expansion, operation, name));
+}
+
+/** `${a[@]:offset:length}` begins at an index; `${@:2}` counts from 1, because `$0` comes first. */
+function slice(
   expansion: Expansion,
   values: readonly string[],
   items: Items | undefined,
-  operation: Operation | null,
+  operation: Extract<ParameterOperation, { type: 'Substring' }>,
 ): readonly string[] {
-  if (operation === null || ['DefaultValue', 'ErrorIfUnset', 'AssignDefault'].includes(operation.type)) return values;
-  if (operation.type !== 'Substring') return values.map((value) => transformed(expansion, value, operation));
-  // `${@:2}` counts from 1, because `$0` comes first.
   const all = items === undefined ? [expansion.run.task.name, ...values] : values;
-  const keys = items === undefined || items.isNamed ? all.map((_value, index) => index) : keysOf(items).map(Number);
-  const end = (keys.at(-1) ?? -1) + 1;
-  const offset = Number(expansion.arithmetic(operation.offset));
-  const from = offset < 0 ? end + offset : offset;
-  const length = operation.length === null ? all.length : Number(expansion.arithmetic(operation.length));
-  if (from < 0) return [];
+  const firstKey = items === undefined ? 0 : 1;
+  const keys = items?.isNamed === false ? keysOf(items).map(Number) : all.map((_value, index) => firstKey + index);
+  const offset = expansion.arithmetic(operation.offset);
+  const from = offset < 0 ? (keys.at(-1) ?? -1) + 1 + offset : offset;
   const first = keys.findIndex((key) => key >= from);
-  return first < 0 ? [] : all.slice(first, first + length);
-}
-
-/** `"$@"` produces one field per value; in a text, the values are joined. */
-function addValues(expansion: Expansion, values: readonly string[], sign: '@' | '*', isQuoted: boolean): void {
-  if (expansion.mode !== 'fields' || (isQuoted && sign === '*')) {
-    expansion.addText(values.join(sign === '*' ? separator(expansion.run.task) : ' '), isQuoted);
-    return;
-  }
-  for (const [index, value] of values.entries()) {
-    if (index > 0) expansion.endField();
-    if (isQuoted) expansion.addText(value, true);
-    else expansion.addExpanded(value);
-  }
-}
-
-function transformed(expansion: Expansion, value: string, operation: Operation, name = ''): string {
-  switch (operation.type) {
-    case 'Length':
-      return String(lengthOf(expansion.run.task, value));
-    case 'Substring': {
-      const chars = hasCharacters(expansion.run.task) ? [...value] : Array.from(bytesOf(value), textOfByte);
-      const place = (expression: ArithmeticExpressionNode) => Number(expansion.arithmetic(expression, `${name}: `));
-      const offset = place(operation.offset);
-      const from = offset < 0 ? Math.max(0, chars.length + offset) : offset;
-      if (operation.length === null) return joinedBytes(chars.slice(from).join(''));
-      const length = place(operation.length);
-      return joinedBytes(chars.slice(from, length < 0 ? length : from + length).join(''));
-    }
-    case 'PatternRemoval':
-      return removed(
-        value,
-        expansion.nested(operation.pattern, 'pattern'),
-        operation.side === 'prefix',
-        operation.greedy,
-      );
-    case 'PatternReplacement': {
-      const pattern = expansion.nested(operation.pattern, 'pattern');
-      const replacement = operation.replacement === null ? '' : replacementOf(expansion, operation.replacement);
-      const source = sourceOf(pattern);
-      // An empty pattern matches only at an anchor: the beginning or the end.
-      if (source === '' && operation.anchor === null) return value;
-      const anchored =
-        operation.anchor === 'start' ? `^(?:${source})` : operation.anchor === 'end' ? `(?:${source})$` : source;
-      return value.replace(steadyRegex(anchored, operation.all ? 'gsu' : 'su'), (all) =>
-        replacement.replaceAll(MATCH, all),
-      );
-    }
-    case 'CaseModification': {
-      if (!expansion.run.task.isBash) throw new ShellError('syntax error: bad substitution');
-      const only = operation.pattern === null ? undefined : patternRegex(patternText(expansion, operation.pattern));
-      const change = (char: string) =>
-        only?.test(char) === false ? char : operation.direction === 'upper' ? char.toUpperCase() : char.toLowerCase();
-      return [...value].map((char, index) => (operation.all || index === 0 ? change(char) : char)).join('');
-    }
-    case 'Transform':
-      if (!expansion.run.task.isBash) throw new ShellError('syntax error: bad substitution');
-      return rewritten(expansion.run, value, operation.operator, name);
-    case 'BadSubstitution':
-      throw new ShellError(
-        expansion.run.task.isBash ? `\${${operation.text}}: bad substitution` : 'syntax error: bad substitution',
-      );
-    default:
-      throw new ShellError('syntax error: bad substitution');
-  }
-}
-
-/** busybox always counts characters; bash counts bytes unless the locale is UTF-8. */
-export function hasCharacters({ isBash, vars }: Run['task']): boolean {
-  return !isBash || /utf-?8/i.test(vars.get('LC_ALL') || vars.get('LC_CTYPE') || vars.get('LANG') || '');
-}
-
-function lengthOf(task: Run['task'], text: string): number {
-  if (!hasCharacters(task)) return byteLength(text);
-  return /[\ud800-\udfff]/.test(text) ? [...text].length : text.length;
-}
-
-/** The parser reads the pattern of `${x^^[ab]}` as plain text. */
-function patternText(expansion: Expansion, word: WordNode): string {
-  const [only] = word.parts;
-  return only?.type === 'Literal' ? only.value : expansion.nested(word, 'pattern');
-}
-
-/** In bash, an unquoted `&` in the replacement stands for the match; this character marks its place. */
-const MATCH = '\ue026';
-
-function replacementOf(expansion: Expansion, word: WordNode): string {
-  if (!expansion.run.task.isBash) return expansion.nested(word, 'text');
-  return word.parts
-    .map((part) => {
-      const text = expansion.nested({ type: 'Word', parts: [part] }, 'text');
-      const isPlain = part.type === 'Literal' || part.type === 'ParameterExpansion';
-      return isPlain ? text.replace(/(?<!\\)&/g, MATCH).replaceAll('\\&', '&') : text;
-    })
-    .join('');
-}
-
-/** The operators of `${x@Q}`, `${x@U}` and so on. */
-function rewritten({ task }: Run, value: string, operator: string, name: string): string {
-  switch (operator) {
-    case 'Q':
-      return quoted(value);
-    case 'U':
-      return value.toUpperCase();
-    case 'L':
-      return value.toLowerCase();
-    case 'u':
-      return value.slice(0, 1).toUpperCase() + value.slice(1);
-    case 'A':
-      return `${name}=${quoted(value)}`;
-    case 'a':
-      return `${task.arrays.has(name) ? 'a' : ''}${task.kinds.get(name) ?? ''}${task.readonlys.has(name) ? 'r' : ''}${task.exported.has(name) ? 'x' : ''}`;
-    default:
-      throw new ShellError(`not simulated: \${…@${operator}}`, 64);
-  }
+  if (from < 0 || first < 0) return [];
+  const length = operation.length === null ? all.length : expansion.arithmetic(operation.length);
+  if (length < 0) throw new ShellError(`${operation.length?.text}: substring expression < 0`);
+  return all.slice(first, first + length);
 }

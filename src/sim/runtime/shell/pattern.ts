@@ -1,95 +1,32 @@
-/** Shell patterns: `*`, `?`, `[a-z]`. A backslash escapes the next character. */
-import { steadyRegex } from '../../api/regex/steady-regex.ts';
+/**
+ * Shell patterns: `*`, `?`, `[a-z]`. A backslash escapes the next character.
+ * Flags: `x` accepts bash's groups, such as `@(a|b)` and `!(a)`; `i` ignores case.
+ */
+import { cached } from '../../api/regex/cached.ts';
+import { Scan, START } from './pattern-scan.ts';
+import { piecesOf } from './pattern-syntax.ts';
+import type { Task } from './task.ts';
 
-const MOST_KEPT = 1_000;
-const known = new Map<string, RegExp>();
+export const parsedPattern = cached(piecesOf);
 
-/** @param isExtended  accept bash's extended patterns too, such as `@(a|b)` and `!(a)` */
-export function patternRegex(pattern: string, isExtended = false): RegExp {
-  const name = isExtended ? `(${pattern}` : ` ${pattern}`;
-  let regex = known.get(name);
-  if (regex === undefined) {
-    regex = steadyRegex(`^(?:${sourceOf(pattern, isExtended)})$`, 'su');
-    if (known.size >= MOST_KEPT) known.clear();
-    known.set(name, regex);
-  }
-  return regex;
+export function matches(text: string, pattern: string, flags = ''): boolean {
+  const scan = scanOf(text, pattern, flags);
+  return scan.last(scan.ends(parsedPattern(pattern, flags), START)) === text.length;
 }
 
-export function matches(text: string, pattern: string, isExtended = false): boolean {
-  return patternRegex(pattern, isExtended).test(text);
+export function scanOf(text: string, pattern: string, flags: string, isBackward = false): Scan {
+  // U+0130 is the only character whose lower case is longer, which would shift positions.
+  return new Scan(flags.includes('i') ? text.replaceAll('\u0130', 'i').toLowerCase() : text, pattern, isBackward);
+}
+
+/** The flags that `shopt` has set. @param caseOption  the option that ignores case in this place */
+export function patternFlags({ shopt }: Task, caseOption?: 'nocasematch' | 'nocaseglob'): string {
+  return `${shopt.has('extglob') ? 'x' : ''}${caseOption !== undefined && shopt.has(caseOption) ? 'i' : ''}`;
 }
 
 /** Escapes the special characters of a pattern. */
 export function literalPattern(text: string): string {
-  return text.replace(/[\\*?[\]()|]/g, '\\$&');
-}
-
-/** Translates a shell pattern to the source of a regular expression. */
-export function sourceOf(pattern: string, isExtended = false): string {
-  let source = '';
-  for (let i = 0; i < pattern.length; i++) {
-    const char = pattern[i]!;
-    const end = isExtended && pattern[i + 1] === '(' && '@!+*?'.includes(char) ? endOfGroup(pattern, i + 1) : -1;
-    if (end > 0) {
-      const choices = choicesOf(pattern.slice(i + 2, end)).map((choice) => sourceOf(choice, true));
-      const group = `(?:${choices.join('|')})`;
-      const rest = char === '!' ? sourceOf(pattern.slice(end + 1), true) : '';
-      if (char === '!') return `${source}(?!${group}${rest}$).*${rest}`;
-      source += `${group}${char === '@' ? '' : char}`;
-      i = end;
-    } else if (char === '*') source += '.*';
-    else if (char === '?') source += '.';
-    else if (char === '\\' && i + 1 < pattern.length) source += escaped(pattern[++i]!);
-    else if (char === '[') {
-      const end = endOfSet(pattern, i);
-      if (end < 0) source += '\\[';
-      else {
-        source += setSource(pattern.slice(i + 1, end));
-        i = end;
-      }
-    } else source += escaped(char);
-  }
-  return source;
-}
-
-function endOfGroup(pattern: string, from: number): number {
-  let depth = 0;
-  for (let at = from; at < pattern.length; at++) {
-    if (pattern[at] === '\\') at++;
-    else if (pattern[at] === '(') depth++;
-    else if (pattern[at] === ')' && --depth === 0) return at;
-  }
-  return -1;
-}
-
-function choicesOf(inside: string): string[] {
-  const choices = [''];
-  let depth = 0;
-  for (let at = 0; at < inside.length; at++) {
-    const char = inside[at]!;
-    if (char === '(') depth++;
-    if (char === ')') depth--;
-    if (char === '|' && depth === 0) choices.push('');
-    else choices[choices.length - 1] += char === '\\' ? char + (inside[++at] ?? '') : char;
-  }
-  return choices;
-}
-
-function escaped(char: string): string {
-  return /[\\^$.*+?()[\]{}|/-]/.test(char) ? (char === '-' ? '\\x2d' : `\\${char}`) : char;
-}
-
-function endOfSet(pattern: string, from: number): number {
-  let at = from + 1;
-  if (pattern[at] === '!' || pattern[at] === '^') at++;
-  if (pattern[at] === ']') at++;
-  for (; at < pattern.length; at++) {
-    if (pattern[at] === ']') return at;
-    if (pattern[at] === '\\') at++;
-    else if (pattern.startsWith('[:', at)) at = Math.max(at, pattern.indexOf(':]', at) + 1);
-  }
-  return -1;
+  return text.replace(/[\\*?[\]()|!^@+-]/g, '\\$&');
 }
 
 export const CLASSES: Readonly<Record<string, string>> = {

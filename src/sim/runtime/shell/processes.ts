@@ -1,5 +1,5 @@
 /** Starts and ends tasks: fork, spawn, reap, exit. */
-
+import { callStack } from './call-stack.ts';
 import { complain } from './complain.ts';
 import { isTested, popFrame, pushArgv } from './frames.ts';
 import { signalText } from './signals.ts';
@@ -51,6 +51,7 @@ export function fork(run: Run, items: readonly StatementNode[] | undefined): Tas
     signals: [],
     isTested: isTested(task),
     isFromFunction: isInFunction(task),
+    ...(task.isBash && { outerCalls: callStack(task) }),
     isInteractive: false,
     vars: new Map(task.vars),
     traps: inheritedTraps(task),
@@ -102,6 +103,7 @@ export function spawn(
     line: 0,
     depth: 0,
     isFromFunction: false,
+    outerCalls: undefined,
     exported: new Set([...vars.keys(), ...[...task.exported].filter((name) => name.endsWith('()'))]),
     readonlys: NO_NAMES,
     functions: exportedFunctions(task),

@@ -7,8 +7,17 @@ import type { Run } from './task.ts';
 import { getVariable } from './variables.ts';
 
 export function promptText(run: Run, name: 'PS1' | 'PS2'): string {
+  const given = run.task.vars.get(name) ?? (name === 'PS2' ? '> ' : usualPrompt(run));
+  const expanded = given.replace(
+    /\$(?:\{(\w+)\}|(\w+|\?))/g,
+    (_all, braced, plain) => getVariable(run, braced ?? plain) ?? '',
+  );
+  return decodedPrompt(run, expanded);
+}
+
+/** Replaces `\u`, `\w` and so on. @param isExpandedNext  protect what they stand for from the expansion that follows */
+export function decodedPrompt(run: Run, text: string, isExpandedNext = false): string {
   const { io, me, task } = run;
-  const given = task.vars.get(name) ?? (name === 'PS2' ? '> ' : usualPrompt(run));
   const uid = me.config?.user?.uid ?? 0;
   const home = task.vars.get('HOME') ?? homeDirectory(run);
   const directory =
@@ -19,7 +28,10 @@ export function promptText(run: Run, name: 'PS1' | 'PS2'): string {
     '[': '',
     ']': '',
     a: '\x07',
+    A: formatDate(io.wallMs(), '%H:%M'),
+    d: formatDate(io.wallMs(), '%a %b %d'),
     e: '\x1b',
+    j: String(task.jobs.length),
     n: '\n',
     r: '\r',
     '\\': '\\',
@@ -33,9 +45,15 @@ export function promptText(run: Run, name: 'PS1' | 'PS2'): string {
     w: directory,
     W: directory === '/' ? '/' : directory.slice(directory.lastIndexOf('/') + 1),
   };
-  return given
-    .replace(/\$(?:\{(\w+)\}|(\w+))/g, (_all, braced, plain) => getVariable(run, braced ?? plain) ?? '')
-    .replace(/\\(033|x1[bB]|.)/g, (all, letter: string) => (letter.length > 1 ? '\x1b' : (escaped[letter] ?? all)));
+  return text.replace(
+    /\\(?:([0-3][0-7]{2})|D\{([^}]*)\}|(x1[bB]|.))/g,
+    (all, octal?: string, format?: string, letter = '') => {
+      if (octal !== undefined) return String.fromCharCode(Number.parseInt(octal, 8));
+      if (format !== undefined) return formatDate(io.wallMs(), format || '%H:%M:%S');
+      const value = letter.length > 1 ? '\x1b' : escaped[letter];
+      return (isExpandedNext ? value?.replace(/[$`\\]/g, '\\$&') : value) ?? all;
+    },
+  );
 }
 
 /** Default prompt. Debian and its derivatives set one for bash in /etc/bash.bashrc, and their `sh` is dash. */

@@ -13,16 +13,24 @@ const CONTROL_NAMES: Readonly<Record<string, string>> = {
 /** bash uses `$'…'` for texts with control characters. */
 export function quoted(text: string): string {
   if (!hasControls(text)) return `'${text.replaceAll("'", `'\\''`)}'`;
-  const shown = [...text].map(
-    (char) =>
-      CONTROL_NAMES[char] ?? (hasControls(char) ? `\\${char.charCodeAt(0).toString(8).padStart(3, '0')}` : char),
-  );
+  const octal = (char: string) => `\\${(char.charCodeAt(0) & 0xff).toString(8).padStart(3, '0')}`;
+  const shown = [...text].map((char) => CONTROL_NAMES[char] ?? (hasControls(char) ? octal(char) : char));
   return `$'${shown.join('')}'`;
 }
 
+/** Bytes that are not UTF-8 count too. */
 function hasControls(text: string): boolean {
-  for (let at = 0; at < text.length; at++) if (text.charCodeAt(at) < 32 || text.charCodeAt(at) === 127) return true;
-  return false;
+  return /[^ -~\x80-\udc7f\udd00-\u{10ffff}]/u.test(text);
+}
+
+/** As `declare -p` prints a value. */
+export function doubleQuoted(text: string): string {
+  return hasControls(text) ? quoted(text) : `"${text.replace(/["$`\\]/g, '\\$&')}"`;
+}
+
+/** Whether bash would read the text as something else without quotes. */
+export function needsQuotes(text: string): boolean {
+  return /[ !"$&'()*;<>?[\\\]^`{|}]|^[~#]|[=:]~/.test(text) || hasControls(text);
 }
 
 /** As `printf %q` prints it. */

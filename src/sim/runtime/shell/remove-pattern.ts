@@ -1,44 +1,49 @@
-/** Removes a prefix or suffix: `${name#pattern}`, `${name%%pattern}`. */
+/** Removes or replaces what a pattern matches: `${name#pattern}`, `${name%%pattern}`, `${name/pattern/text}`. */
 
-import { byteLength, bytesOf, joinedBytes, textOfByte } from '../../api/bytes.ts';
-import { steadyRegex } from '../../api/regex/steady-regex.ts';
-import { patternRegex, sourceOf } from './pattern.ts';
+import { allocated } from './memory.ts';
+import { parsedPattern, scanOf } from './pattern.ts';
+import { START } from './pattern-scan.ts';
 
-export function removed(given: string, givenPattern: string, isFront: boolean, isGreedy: boolean): string {
-  // These patterns match bytes, not characters; for ASCII text that is the same.
-  const isPlain = byteLength(given) === given.length;
-  const [value, pattern] = isPlain ? [given, givenPattern] : [asBytes(given), asBytes(givenPattern)];
-  const cut = cutAt(value, pattern, isFront, isGreedy);
-  if (cut === undefined) return given;
-  const rest = isFront ? value.slice(cut) : value.slice(0, cut);
-  return isPlain ? rest : joinedBytes(rest);
+export function removed(value: string, pattern: string, flags: string, isFront: boolean, isGreedy: boolean): string {
+  const length = matchLength(value, pattern, flags, isFront, isGreedy) ?? 0;
+  return isFront ? value.slice(length) : value.slice(0, value.length - length);
 }
 
-/** Position where the removed prefix ends or the removed suffix begins. */
-function cutAt(value: string, pattern: string, isFront: boolean, isGreedy: boolean): number | undefined {
-  const { length } = value;
-  if (length > LONG) {
-    // `#` removes the shortest match, so its stars must not be greedy.
-    const source = sourceOf(pattern);
-    const own = isGreedy || !isFront ? source : source.replaceAll('.*', '.*?');
-    const isAnchored = isFront || (isGreedy && source.startsWith('.*'));
-    const whole = isFront ? `^(?:${own})` : isGreedy ? `${isAnchored ? '^' : ''}(?:${own})$` : `^(.*)(?:${own})$`;
-    const found = steadyRegex(whole, 's').exec(value);
-    if (found === null) return undefined;
-    return isFront ? found[0].length : isGreedy ? found.index : found[1]!.length;
-  }
-  const regex = patternRegex(pattern);
-  for (let step = 0; step <= length; step++) {
-    const size = isGreedy ? length - step : step;
-    const piece = isFront ? value.slice(0, size) : value.slice(length - size);
-    if (regex.test(piece)) return isFront ? size : length - size;
-  }
-  return undefined;
+function matchLength(value: string, pattern: string, flags: string, isFront: boolean, isGreedy: boolean) {
+  const scan = scanOf(value, pattern, flags, !isFront);
+  const ends = scan.ends(parsedPattern(pattern, flags), START);
+  return isGreedy ? scan.last(ends) : scan.first(ends);
 }
 
-/** Texts longer than this are not tested prefix by prefix, which would be too slow. */
-const LONG = 500;
-
-function asBytes(text: string): string {
-  return Array.from(bytesOf(text), textOfByte).join('');
+/** @param replacement  texts between which the match is inserted */
+export function replaced(
+  value: string,
+  pattern: string,
+  flags: string,
+  where: 'start' | 'end' | 'first' | 'all',
+  replacement: readonly string[],
+): string {
+  if (where === 'start' || where === 'end') {
+    const length = matchLength(value, pattern, flags, where === 'start', true);
+    if (length === undefined) return value;
+    const from = where === 'start' ? 0 : value.length - length;
+    return value.slice(0, from) + replacement.join(value.slice(from, from + length)) + value.slice(from + length);
+  }
+  if (pattern === '') return value;
+  const pieces = parsedPattern(pattern, flags);
+  // One scan from the end finds all places where a match begins.
+  const backward = scanOf(value, pattern, flags, true);
+  const starts = backward.all(backward.ends(pieces, { at: [], from: 0 }));
+  const forward = scanOf(value, pattern, flags);
+  let result = '';
+  let done = 0;
+  for (let index = starts.length - 1; index >= 0; index--) {
+    const from = value.length - starts[index]!;
+    if (from < done || (from === value.length && value !== '')) continue;
+    const end = forward.last(forward.ends(pieces, { at: [from] })) ?? from;
+    result = allocated(result + value.slice(done, from) + replacement.join(value.slice(from, end)));
+    done = end;
+    if (where === 'first') break;
+  }
+  return result + value.slice(done);
 }

@@ -1,32 +1,21 @@
 /** Runs a simple command: its words, redirections and assignments, then a function or a tool. */
 
 import { fileProblem } from '../confinement.ts';
-import { assignItems } from './array-literals.ts';
-import { itemsOf } from './arrays.ts';
-import { makeLocal } from './builtin-variables.ts';
+import { assign, expandDeclared, isDeclaration } from './assignments.ts';
 import { isBuiltin } from './command-names.ts';
 import { complain, complainAsTool } from './complain.ts';
-import { expandFields, expandText } from './expand.ts';
+import { expandFields } from './expand.ts';
 import { findCommand, whereIs } from './find-command.ts';
 import { popFrame, setLine } from './frames.ts';
 import { redirect } from './redirect.ts';
 import { pushCommand } from './statements.ts';
 import { read, write } from './streams.ts';
-import type {
-  AssignmentNode,
-  FunctionDefNode,
-  GroupNode,
-  SimpleCommandNode,
-  StatementNode,
-  WordNode,
-  WordPart,
-} from './syntax/tree.ts';
-import { type CommandFrame, type Run, ShellError, type Words, withName } from './task.ts';
+import type { FunctionDefNode, GroupNode, SimpleCommandNode, StatementNode } from './syntax/tree.ts';
+import type { CommandFrame, Run } from './task.ts';
 import type { Tool } from './tool.ts';
 import { trace } from './trace.ts';
 import { checkFailure, hideTraps } from './traps.ts';
-import { changeItem, setVariable } from './values.ts';
-import { getVariable, remember } from './variables.ts';
+import { AssignmentError } from './variables.ts';
 
 export function runCommand(run: Run, frame: CommandFrame): void {
   if (frame.node !== undefined && !prepare(run, frame, frame.node)) return;
@@ -35,10 +24,22 @@ export function runCommand(run: Run, frame: CommandFrame): void {
     finishCommand(run, frame, task.status);
     return;
   }
-  const outcome = frame.stage === 'tool' ? findCommand(run, frame.tool)!.go!(run, frame.state!) : start(run, frame);
+  const outcome = advance(run, frame);
   if (outcome === undefined) return;
   if (typeof outcome === 'number') finishCommand(run, frame, outcome);
   else task.wait = outcome;
+}
+
+function advance(run: Run, frame: CommandFrame): ReturnType<typeof start> {
+  try {
+    return frame.stage === 'tool' ? findCommand(run, frame.tool)!.go!(run, frame.state!) : start(run, frame);
+  } catch (error) {
+    if (!(error instanceof AssignmentError && run.task.isBash)) throw error;
+    // The message does not name the builtin.
+    frame.stage = 'run';
+    complain(run, error.message);
+    return 1;
+  }
 }
 
 /** Expands the words, opens the files and sets the variables of a command. @returns false if it waits, has failed or consists only of these */
@@ -46,7 +47,7 @@ function prepare(run: Run, frame: CommandFrame, node: SimpleCommandNode): boolea
   const { task } = run;
   const { words } = frame;
   if (frame.stage === 'words') {
-    expandArguments(run, words, node);
+    expandArguments(run, frame, node);
     words.at = 0;
     frame.stage = 'redirections';
   }
@@ -79,8 +80,9 @@ function prepare(run: Run, frame: CommandFrame, node: SimpleCommandNode): boolea
   return false;
 }
 
-function expandArguments(run: Run, words: Words, { name, args, line }: SimpleCommandNode): void {
+function expandArguments(run: Run, frame: CommandFrame, { name, args, line }: SimpleCommandNode): void {
   const { task } = run;
+  const { words } = frame;
   if (words.at === 0) setLine(task, line);
   if (name === null) return;
   if (words.at === 0) {
@@ -90,74 +92,11 @@ function expandArguments(run: Run, words: Words, { name, args, line }: SimpleCom
   }
   while (words.at <= args.length) {
     const arg = args[words.at - 1]!;
-    if (!isDeclaration(words.fields[0])) expandFields(run, words, arg);
-    else if (task.isBash && isArray(arg)) words.fields.push(declareArray(run, words, arg));
-    else if (isAssignment(arg.parts[0]) && !(task.isBash && hasBraces(arg)))
-      words.fields.push(expandText(run, words, arg));
+    if (isDeclaration(run, frame)) expandDeclared(run, frame, arg);
     else expandFields(run, words, arg);
     words.at++;
     if (words.memo.length > 0) words.memo = [];
   }
-}
-
-const DECLARATIONS: ReadonlySet<string> = new Set(['export', 'local', 'readonly', 'declare', 'typeset']);
-
-function isDeclaration(name: string | undefined): boolean {
-  return name !== undefined && DECLARATIONS.has(name);
-}
-
-function isAssignment(part: WordPart | undefined): boolean {
-  return part?.type === 'Literal' && /^[A-Za-z_]\w*\+?=/.test(part.value);
-}
-
-/** bash expands `export a={1,2}` to two assignments. */
-function hasBraces({ parts }: WordNode): boolean {
-  return parts.some(({ type }) => type === 'BraceExpansion');
-}
-
-/** `local -a names=(a b)`: the parser reads the array as part of the word. */
-function isArray({ parts }: WordNode): boolean {
-  const [first] = parts;
-  const last = parts.at(-1);
-  return (
-    first?.type === 'Literal' &&
-    /^[A-Za-z_]\w*\+?=\(/.test(first.value) &&
-    last?.type === 'Literal' &&
-    last.value.endsWith(')')
-  );
-}
-
-/** Assigns the array as the options before it say. @returns its name */
-function declareArray(run: Run, words: Words, { parts }: WordNode): string {
-  const [first] = parts;
-  if (first?.type !== 'Literal') return '';
-  const { 1: name = '', 2: sign } = /^(\w+)(\+?)=\(/.exec(first.value)!;
-  const inside: WordPart[] = [
-    { type: 'Literal', value: first.value.slice(first.value.indexOf('(') + 1) },
-    ...parts.slice(1),
-  ];
-  const last = inside.at(-1)!;
-  if (last.type === 'Literal') inside[inside.length - 1] = { type: 'Literal', value: last.value.slice(0, -1) };
-  const letters = words.fields.filter((field) => /^-\w/.test(field)).join('');
-  if (words.fields[0] !== 'export' && words.fields[0] !== 'readonly' && !letters.includes('g')) makeLocal(run, name);
-  const isNamed = letters.includes('A') || itemsOf(run.task, name).isNamed;
-  assignItems(run, words, name, splitWords(inside), sign === '+', isNamed);
-  return name;
-}
-
-function splitWords(parts: readonly WordPart[]): WordNode[] {
-  const found: WordPart[][] = [[]];
-  for (const part of parts) {
-    if (part.type !== 'Literal') {
-      found.at(-1)!.push(part);
-      continue;
-    }
-    for (const [index, value] of part.value.split(/\s+/).entries()) {
-      if (index > 0) found.push([]);
-      if (value !== '') found.at(-1)!.push({ type: 'Literal', value });
-    }
-  }
-  return found.filter((word) => word.length > 0).map((word) => ({ type: 'Word', parts: word }));
 }
 
 /** Looks for a function, then a builtin, then a program in $PATH. @returns undefined if the stack has changed */
@@ -244,41 +183,6 @@ function isTooLong(run: Run, name: string, args: readonly string[]): boolean {
   return total >= 2_097_152 && !isBuiltin(run, name) && name !== 'sh-inside';
 }
 
-function assign(run: Run, frame: CommandFrame): void {
-  const { task } = run;
-  const { node, words } = frame;
-  const assignments = node?.assignments ?? [];
-  if (assignments.length === 0) return;
-  const isTemporary = words.fields.length > (words.fields[0] === 'exec' ? 1 : 0);
-  while (words.at < assignments.length) {
-    const { name, value, array, append } = assignments[words.at]!;
-    if (array !== null || name.endsWith(']')) {
-      assignArray(run, words, assignments[words.at]!);
-      words.memo = [];
-      words.at++;
-      continue;
-    }
-    const text = value === null ? '' : expandText(run, words, value);
-    if (words.memo.length > 0) words.memo = [];
-    words.at++;
-    if (isTemporary) {
-      frame.env ??= new Map();
-      if (!frame.env.has(name)) frame.env.set(name, remember(task, name));
-      task.exported = withName(task.exported, name);
-    }
-    if (append && task.kinds.get(name)?.includes('i') === true)
-      setVariable(run, name, `(${getVariable(run, name) || 0})+(${text})`);
-    else setVariable(run, name, append ? (getVariable(run, name) ?? '') + text : text);
-  }
-}
-
-/** `a=(x y)`, `a+=(z)`, `a[1]=x` */
-function assignArray(run: Run, words: Words, { name, value, array, append }: AssignmentNode): void {
-  if (!run.task.isBash) throw new ShellError('syntax error: unexpected "("');
-  if (array !== null) assignItems(run, words, name, array, append);
-  else changeItem(run, name, value === null ? '' : expandText(run, words, value), append);
-}
-
 export function finishCommand(run: Run, frame: CommandFrame, status: number): void {
   const { task } = run;
   if (task.frames.at(-1) !== frame) return;
@@ -290,5 +194,6 @@ export function finishCommand(run: Run, frame: CommandFrame, status: number): vo
     task.status = 1;
   }
   popFrame(run);
+  if (task.isBash && frame.node !== undefined) task.vars.set('_', frame.words.fields.at(-1) ?? '');
   checkFailure(run);
 }

@@ -185,6 +185,20 @@ export interface Items {
   readonly values: ReadonlyMap<string, string>;
   /** Index after the last item. */
   readonly next: number;
+  /** Declared, but never assigned. */
+  readonly isUnset?: true;
+}
+
+/** An expanded array literal: `(x [5]=y [6]+=z)`. */
+export type Literal = readonly { readonly key?: string; readonly value: string; readonly appends?: boolean }[];
+
+/** A running function or sourced file. */
+export interface Call {
+  readonly name: string;
+  /** The file that has its commands. */
+  readonly file: string;
+  /** The line from which it was called. */
+  readonly line: number;
 }
 
 /** A variable as it was before `local x` or `x=1 command`. */
@@ -208,6 +222,8 @@ export interface Words {
   child: number;
   /** How often the DEBUG trap has run for this step. */
   debugged?: number;
+  /** No frame has these words, so a command substitution cannot run. */
+  readonly cannotWait?: true;
 }
 
 export interface CommandFrame {
@@ -219,6 +235,8 @@ export interface CommandFrame {
   saved: Files | undefined;
   /** Variables as they were before `A=1 command`. */
   env: Map<string, Remembered> | undefined;
+  /** The array literals of `declare a=(x y)`, by the index of their field, which has only the name. */
+  literals?: Map<number, { readonly items: Literal; readonly appends: boolean }>;
   tool: string;
   state: ToolState | undefined;
 }
@@ -262,12 +280,16 @@ export interface Task {
   arrays: ReadonlyMap<string, Items>;
   /** Names of arrays that no subshell shares, so that they can be changed in place. */
   ownArrays: ReadonlySet<string>;
-  /** Attributes set by `declare`: integer, lower case, upper case or name reference (`i`, `l`, `u`, `n`). */
+  /** Attributes set by `declare`: integer, lower case, upper case or name reference (`i`, `l`, `u`, `n`); empty if it is only declared. */
   kinds: ReadonlyMap<string, string>;
   /** These sets and maps are replaced, never changed, so that subshells can share them. */
   exported: ReadonlySet<string>;
   readonlys: ReadonlySet<string>;
   functions: ReadonlyMap<string, FunctionDefNode & { readonly origin?: Origin }>;
+  /** The calls that were running when this subshell started. */
+  outerCalls?: readonly Call[] | undefined;
+  /** State of `$RANDOM` after an assignment. */
+  random?: { readonly pid: number; readonly seed: number };
   aliases: ReadonlyMap<string, string>;
   traps: ReadonlyMap<string, string>;
   /** Builtins turned off by `enable -n`. */

@@ -7,6 +7,7 @@ import { optionLetter } from './shell-options.ts';
 import { hasTerminal } from './streams.ts';
 import { type Run, ShellError } from './task.ts';
 import { getValue } from './values.ts';
+import { isAssignable, referred } from './variables.ts';
 
 const UNARY = /^-[abcdefghkLnNOGprsStuwxz]$/;
 const BINARY: ReadonlySet<string> = new Set(
@@ -22,17 +23,22 @@ export function evaluateTest(run: Run, args: readonly string[], hasPatterns = fa
   const [left = '', operator = '', right = ''] = args;
   // With few arguments, POSIX defines by position which one is the operator.
   const { isBash } = run.task;
+  const isBinary = (word = '') => BINARY.has(word) && !(isBash && word === '=~');
+  const isUnary = (word: string) => UNARY.test(word) || (isBash && /^-[vRo]$/.test(word));
   if (args.length === 1) return left !== '';
   if (args.length === 2) {
     if (left === '!') return operator === '';
-    if (!UNARY.test(left) && !(isBash && /^-[vRo]$/.test(left)))
+    if (!isUnary(left))
       throw new ShellError(isBash ? `${left}: unary operator expected` : `${operator}: unknown operand`);
     return unary(run, left, operator);
   }
-  if (args.length === 3 && BINARY.has(operator)) return binary(run, left, operator, right, hasPatterns);
-  if (args.length === 3 && isBash && left !== '!' && left !== '(' && operator !== '-a' && operator !== '-o')
-    throw new ShellError(`${operator}: binary operator expected`);
-  if (args.length === 4 && left === '!') return !evaluateTest(run, args.slice(1), hasPatterns);
+  if (args.length === 3 && isBinary(operator)) return binary(run, left, operator, right, hasPatterns);
+  if (args.length === 3 && isBash && operator === '-a') return left !== '' && right !== '';
+  if (args.length === 3 && isBash && operator === '-o') return left !== '' || right !== '';
+  if (args.length <= 4 && isBash && left === '(' && args.at(-1) === ')') return evaluateTest(run, args.slice(1, -1));
+  if (args.length === 3 && isBash && left !== '!') throw new ShellError(`${operator}: binary operator expected`);
+  if ((args.length === 4 || (isBash && args.length === 3)) && left === '!')
+    return !evaluateTest(run, args.slice(1), hasPatterns);
   let at = 0;
   const either = (): boolean => {
     let result = both();
@@ -65,12 +71,12 @@ export function evaluateTest(run: Run, args: readonly string[], hasPatterns = fa
       if (args[at++] !== ')') throw new ShellError('closing paren expected');
       return result;
     }
-    if (BINARY.has(args[at] ?? '')) {
+    if (isBinary(args[at]) && (!isBash || at + 1 < args.length)) {
       const operation = args[at]!;
       at += 2;
       return binary(run, first, operation, args[at - 1] ?? '', hasPatterns);
     }
-    if (UNARY.test(first) && at < args.length) return unary(run, first, args[at++]!);
+    if (isUnary(first) && at < args.length) return unary(run, first, args[at++]!);
     return first !== '';
   };
   const result = either();
@@ -85,9 +91,11 @@ function unary(run: Run, operator: string, value: string): boolean {
     case '-z':
       return value === '';
     case '-t':
-      return hasTerminal(run, Number(value));
+      return /^\d+$/.test(value) && hasTerminal(run, Number(value));
     case '-v':
-      return getValue(run, value) !== undefined || (run.task.arrays.get(value)?.values.size ?? 0) > 0;
+      return (isAssignable(value) || /^\d+$/.test(value)) && getValue(run, value) !== undefined;
+    case '-R':
+      return referred(run.task, value) !== value;
     case '-o':
       return run.task.options.includes(optionLetter(run.task, value) || '?');
     case '-L':
@@ -136,7 +144,9 @@ function unary(run: Run, operator: string, value: string): boolean {
 function binary(run: Run, left: string, operator: string, right: string, hasPatterns: boolean): boolean {
   const number = (text: string) => {
     if (!/^\s*[-+]?\d+\s*$/.test(text)) throw new ShellError(`${text}: bad number`);
-    return Number(text);
+    if (text.length < 16) return Number(text);
+    if (BigInt.asIntN(64, BigInt(text)) === BigInt(text)) return BigInt(text);
+    throw new ShellError(`${text}: ${run.task.isBash ? 'bad number' : 'out of range'}`);
   };
   const time = (path: string) => stat(run, path)?.modifiedMs ?? -1;
   switch (operator) {
@@ -152,9 +162,9 @@ function binary(run: Run, left: string, operator: string, right: string, hasPatt
     case '>':
       return left > right;
     case '-eq':
-      return number(left) === number(right);
+      return BigInt(number(left)) === BigInt(number(right));
     case '-ne':
-      return number(left) !== number(right);
+      return BigInt(number(left)) !== BigInt(number(right));
     case '-lt':
       return number(left) < number(right);
     case '-le':

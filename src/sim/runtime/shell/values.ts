@@ -3,33 +3,48 @@
  * are expressions, and expressions assign variables.
  */
 
-import { SECOND } from '../../kernel/units.ts';
 import { CalculationError, evaluateText, type Variables } from './arithmetic.ts';
-import { inOrder, itemsOf, replaceItems, setItems } from './arrays.ts';
+import { itemsOf, putItem, valuesOf } from './arrays.ts';
+import { complain } from './complain.ts';
 import { allocated, MOST_VARIABLE_BYTES, OutOfMemory } from './memory.ts';
 import { quotedWord, unquotedWord } from './parsed-word.ts';
+import { restartSpecial } from './special-variables.ts';
 import type { WordNode } from './syntax/tree.ts';
-import { newWords, type Run, ShellError, type Words, withEntry, withName } from './task.ts';
-import { getVariable, referred, refuseReadonly } from './variables.ts';
+import { newWords, type Run, ShellError, withName } from './task.ts';
+import { AssignmentError, getVariable, referred, refuseReadonly } from './variables.ts';
 
 /** Value of a variable, or of an array item such as `a[3]`. */
-export function getValue(run: Run, name: string): string | undefined {
+export function getValue(run: Run, given: string): string | undefined {
+  const name = referred(run.task, given);
   if (!name.endsWith(']')) return getVariable(run, name);
-  const place = placeOf(run, name, (word) => run.expandText(run, newWords(), word));
-  return itemsOf(run.task, place.name).values.get(place.key);
+  const place = placeOf(run, name);
+  if (place.all === undefined) return itemAt(run, place);
+  const values = valuesOf(itemsOf(run.task, place.name));
+  return values.length === 0 ? undefined : values.join(' ');
+}
+
+export function itemAt(run: Run, { name, key }: Place): string | undefined {
+  if (key === '') complain(run, `${name}: bad array subscript`);
+  return itemsOf(run.task, name).values.get(key);
 }
 
 function variablesOf(run: Run): Variables {
   return {
     get: (name) => {
       const value = getValue(run, name);
-      if (value === undefined && run.task.options.includes('u')) refuseUnset(run.task, name);
-      return value;
+      if (value !== undefined || !run.task.options.includes('u')) return value;
+      // A missing item of an existing array counts as 0.
+      const array = referred(run.task, name.replace(/\[.*/s, ''));
+      return name.endsWith(']') && run.task.arrays.has(array) ? undefined : refuseUnset(run.task, array);
     },
-    set: (name, value) => (name.endsWith(']') ? changeItem(run, name, value) : setVariable(run, name, value)),
-    isNamed: (name) => run.task.arrays.get(name)?.isNamed === true,
+    set: (name, value) => setVariable(run, name, value),
+    isNamed: (name) => isNamedArray(run, name),
     isBash: run.task.isBash,
   };
+}
+
+export function isNamedArray({ task }: Run, name: string): boolean {
+  return task.arrays.get(referred(task, name))?.isNamed === true;
 }
 
 /** Evaluates an expression, as `let` and `test` do. @param purpose  prefix of the error message */
@@ -50,89 +65,71 @@ export interface Place {
   readonly name: string;
   /** `[@]` or `[*]`: all items. */
   readonly all?: '@' | '*';
+  /** Empty if the subscript is empty or before the first item. */
   readonly key: string;
 }
 
+/** The expansion in which a subscript stands; it remembers results while a command substitution runs. */
+interface Expander {
+  nested(word: WordNode, mode: 'text'): string;
+  once(compute: () => string): string;
+}
+
 /** Parses a subscript: `name[3]`, `name[$i + 1]`, `name[@]`. */
-export function placeOf(run: Run, text: string, expand: (word: WordNode) => string): Place {
+export function placeOf(run: Run, text: string, expander?: Expander): Place {
   const { task } = run;
   if (!task.isBash) throw new ShellError('syntax error: bad substitution');
   const at = text.indexOf('[');
   const inside = text.slice(at + 1, -1);
   const name = referred(task, text.slice(0, at));
   if (inside === '@' || inside === '*') return { name, all: inside, key: inside };
-  if (task.arrays.get(name)?.isNamed === true) return { name, key: expand(unquotedWord(inside)) };
-  return { name, key: indexOf(run, name, expand(quotedWord(inside))) };
+  if (inside === '') return { name, key: '' };
+  const isNamed = task.arrays.get(name)?.isNamed === true;
+  const word = /[$`"'\\]/.test(inside) ? (isNamed ? unquotedWord : quotedWord)(inside) : undefined;
+  const expanded =
+    word === undefined
+      ? inside
+      : (expander?.nested(word, 'text') ?? run.expandText(run, { ...newWords(), cannotWait: true }, word));
+  if (isNamed) return { name, key: expanded };
+  return { name, key: expander?.once(() => indexOf(run, name, expanded)) ?? indexOf(run, name, expanded) };
 }
 
+/** A negative index counts from the end. @returns an empty text if there is no such index */
 export function indexOf(run: Run, name: string, text: string): string {
   const given = Number(calculate(run, text));
   const index = given < 0 ? itemsOf(run.task, name).next + given : given;
-  if (index < 0 || index > Number.MAX_SAFE_INTEGER) throw new ShellError(`${name}[${text}]: bad array subscript`);
-  return String(index);
+  return index < 0 || index >= Number.MAX_SAFE_INTEGER ? '' : String(index);
 }
 
 /** `a[1]=x`, `a[1]+=x` */
-export function changeItem(run: Run, text: string, value: string, appends = false, words: Words = newWords()): void {
-  const { name, key } = placeOf(run, text, (word) => run.expandText(run, words, word));
+export function changeItem(run: Run, text: string, value: string, appends = false, expander?: Expander): void {
+  const { name, key, all } = placeOf(run, text, expander);
+  if (name.endsWith(']')) throw new AssignmentError(`${name}: bad variable name`);
+  if (key === '' || (all !== undefined && !isNamedArray(run, name)))
+    throw new AssignmentError(`${text}: bad array subscript`);
   setItem(run, name, key, value, appends);
 }
 
 export function setItem(run: Run, name: string, key: string, value: string, appends = false): void {
-  const { task } = run;
-  const items = itemsOf(task, name);
-  const before = items.values.get(key) ?? '';
-  const isSum = appends && task.kinds.get(name)?.includes('i') === true;
-  const text = isSum ? `(${before || 0})+(${value})` : appends ? before + value : value;
-  const changed = converted(run, name, text);
-  const isLast = items.isNamed || Number(key) >= items.next;
-  const next = items.isNamed ? 0 : Math.max(items.next, Number(key) + 1);
-  if (task.arrays.get(name) === items && task.ownArrays.has(name) && (isLast || items.values.has(key))) {
-    // This task has its own copy of the array, so it is changed in place.
-    refuseReadonly(run, name);
-    (items.values as Map<string, string>).set(key, changed);
-    if (next !== items.next) replaceItems(task, name, { ...items, next });
-    return;
-  }
-  const values = new Map(items.values).set(key, changed);
-  setItems(run, name, {
-    isNamed: items.isNamed,
-    values: isLast || items.values.has(key) ? values : inOrder(values),
-    next,
-  });
-}
-
-export function removeItem(run: Run, text: string): void {
-  const { task } = run;
-  const { name, key, all } = placeOf(run, text, (word) => run.expandText(run, newWords(), word));
-  refuseReadonly(run, name);
-  const { isNamed, values } = itemsOf(task, name);
-  const rest = new Map(all === undefined ? values : []);
-  rest.delete(key);
-  const last = isNamed ? undefined : [...rest.keys()].at(-1);
-  setItems(run, name, { isNamed, values: rest, next: last === undefined ? 0 : Number(last) + 1 });
+  const before = appends ? itemsOf(run.task, name).values.get(key) : undefined;
+  putItem(run, name, key, converted(run, name, value, before));
 }
 
 /** Assigns to a variable, or to an array item such as `a[3]`. */
-export function setVariable(run: Run, given: string, text: string): void {
+export function setVariable(run: Run, given: string, text: string, appends = false): void {
   const { task } = run;
-  const name = task.kinds.size > 0 ? referred(task, given) : given;
-  if (task.isBash && name.endsWith(']')) {
-    changeItem(run, name, text);
-    return;
+  const name = referred(task, given);
+  if (name === '' && given !== '') throw new AssignmentError(`warning: ${given}: circular name reference`);
+  if (task.isBash && name.endsWith(']')) changeItem(run, name, text, appends);
+  else if (task.arrays.has(name)) setItem(run, name, '0', text, appends);
+  else {
+    refuseReadonly(run, name);
+    const value = converted(run, name, text, appends ? getVariable(run, name) : undefined);
+    if (restartSpecial(run, name, value)) return;
+    task.vars.set(name, value);
+    if (value.length > LARGE_VALUE) checkVariables(run, value);
+    if (task.options.includes('a')) task.exported = withName(task.exported, name);
   }
-  refuseReadonly(run, name);
-  const value = task.kinds.size > 0 ? converted(run, name, text) : text;
-  if (task.arrays.has(name)) {
-    const items = task.arrays.get(name)!;
-    task.arrays = withEntry(task.arrays, name, { ...items, values: withEntry(items.values, '0', value) });
-  } else task.vars.set(name, allocated(value));
-  if (value.length > LARGE_VALUE) checkVariables(run, value);
-  if (task.isBash && name === 'SECONDS') {
-    task.startedAt = run.io.now - (Number.parseInt(value, 10) || 0) * SECOND;
-    task.vars.delete(name);
-  }
-  if (task.options.includes('a')) task.exported = withName(task.exported, name);
 }
 
 /** Smaller values cannot fill the memory before the process has to rest, so they are not counted. */
@@ -145,10 +142,12 @@ function checkVariables({ me, task }: Run, assigned: string): void {
   if (bytes > MOST_VARIABLE_BYTES) throw new OutOfMemory();
 }
 
-/** Applies the attributes of `declare -i`, `-l` and `-u` to a value. */
-export function converted(run: Run, name: string, value: string): string {
+/** Applies the attributes of `declare -i`, `-l`, `-u` and `-c` to a value. @param before  what `+=` adds it to */
+function converted(run: Run, name: string, value: string, before = ''): string {
   const kind = run.task.kinds.get(name);
-  if (kind === undefined) return value;
-  if (kind.includes('i')) return String(calculate(run, value));
-  return kind.includes('u') ? value.toUpperCase() : kind.includes('l') ? value.toLowerCase() : value;
+  if (kind?.includes('i') === true) return String(BigInt.asIntN(64, calculate(run, before) + calculate(run, value)));
+  const text = allocated(before + value);
+  if (kind === undefined) return text;
+  if (kind.includes('c')) return text.slice(0, 1).toUpperCase() + text.slice(1).toLowerCase();
+  return kind.includes('u') ? text.toUpperCase() : kind.includes('l') ? text.toLowerCase() : text;
 }

@@ -1,6 +1,5 @@
-/** Variables and parameters of the shell. */
-import { SECOND } from '../../kernel/units.ts';
-import { shownOptions } from './shell-options.ts';
+/** Variables of the shell: their attributes, name references and scopes. */
+import { isSpecial, SPECIAL_ATTRIBUTES, specialList, specialValue } from './special-variables.ts';
 import {
   type Remembered,
   type Run,
@@ -12,122 +11,117 @@ import {
   withoutName,
 } from './task.ts';
 
+/** In bash it only fails the builtin that has tried the assignment. */
+export class AssignmentError extends ShellError {}
+
 export function getVariable(run: Run, given: string): string | undefined {
-  const { io, task } = run;
-  const name = task.kinds.size > 0 ? referred(task, given) : given;
-  const value = task.vars.get(name) ?? task.arrays.get(name)?.values.get('0');
-  if (value !== undefined) return value;
-  switch (name) {
-    case '?':
-      return String(task.status);
-    case '$':
-      return String(task.shellPid);
-    case '#':
-      return String(task.args.length);
-    case '@':
-    case '*':
-      return task.args.length === 0 ? undefined : task.args.join(name === '*' ? separator(task) : ' ');
-    case '0':
-      return task.name;
-    case '!':
-      return task.lastJob === 0 ? undefined : String(task.lastJob);
-    case '-':
-      return shownOptions(task);
-    case 'PPID':
-      return String(task.parent);
-    case 'PWD':
-      return task.cwd;
-    case 'LINENO':
-      return String(task.line);
-    case 'RANDOM':
-      return String(Math.floor(io.random() * 32_768));
-  }
-  if (/^[1-9]\d*$/.test(name)) return task.args[Number(name) - 1];
-  return task.isBash ? bashVariable(run, name) : undefined;
+  const { task } = run;
+  const name = referred(task, given);
+  return task.vars.get(name) ?? task.arrays.get(name)?.values.get('0') ?? specialValue(run, name);
 }
 
-function bashVariable({ io, me, task }: Run, name: string): string | undefined {
-  const { uid = 0 } = me.config?.user ?? {};
-  switch (name) {
-    case 'SECONDS':
-      return String(Math.floor((io.now - task.startedAt) / SECOND));
-    case 'EPOCHSECONDS':
-      return String(Math.floor(io.wallMs() / 1_000));
-    case 'EPOCHREALTIME':
-      return (io.wallMs() / 1_000).toFixed(6);
-    case 'UID':
-    case 'EUID':
-      return String(uid);
-    case 'BASHPID':
-      return String(task.pid);
-    case 'BASH':
-      return '/bin/bash';
-    case 'BASH_VERSION':
-      return '5.2.37(1)-release';
-    case 'HOSTNAME':
-      return io.host;
-    case 'HOSTTYPE':
-      return 'x86_64';
-    case 'OSTYPE':
-      return 'linux-gnu';
-    case 'MACHTYPE':
-      return 'x86_64-pc-linux-gnu';
-    case 'SHLVL':
-      return '1';
-    case 'SHELL':
-      return '/bin/bash';
-    case 'BASH_SUBSHELL':
-      return task.pid === task.shellPid ? '0' : '1';
-  }
-  return listVariable(task, name)?.[0];
-}
+const MOST_REFERENCES = 8;
 
-/** Arrays that bash sets itself. */
-export function listVariable(task: Task, name: string): readonly string[] | undefined {
-  if (!task.isBash) return undefined;
-  switch (name) {
-    case 'FUNCNAME':
-      return calledFunctions(task);
-    case 'BASH_SOURCE':
-      return task.isScript ? [...calledFunctions(task).slice(1), 'main'].map(() => task.name) : [];
-    case 'BASH_VERSINFO':
-      return ['5', '2', '37', '1', 'release', 'x86_64-pc-linux-gnu'];
-    case 'PIPESTATUS':
-      return (task.pipeStatus ?? [task.status]).map(String);
-    case 'DIRSTACK':
-      return [task.cwd];
-  }
-  return undefined;
-}
-
-function calledFunctions({ frames, isScript }: Task): string[] {
-  const names = frames.flatMap((frame) => (frame.k === 'call' ? [frame.name] : [])).reverse();
-  return names.length > 0 && isScript ? [...names, 'main'] : names;
-}
-
-/** The character that joins the values of `"$*"`. */
-export function separator(task: Task): string {
-  return (task.vars.get('IFS') ?? ' ')[0] ?? '';
-}
-
-/** Resolves the name references of `declare -n`. */
+/** Resolves the name references of `declare -n`. @returns a name, perhaps with a subscript; empty if they form a circle */
 export function referred({ kinds, vars }: Task, given: string): string {
   let name = given;
-  for (let hops = 0; hops < 10 && kinds.get(name)?.includes('n') === true; hops++) name = vars.get(name) ?? name;
+  for (let hops = 0; kinds.size > 0 && kinds.get(name)?.includes('n') === true && vars.has(name); hops++) {
+    if (hops === MOST_REFERENCES) return '';
+    name = vars.get(name)!;
+  }
   return name;
 }
 
-export function refuseReadonly({ task }: Run, name: string): void {
-  if (task.readonlys.has(name)) throw new ShellError(`${name}: is read only`);
+export function isIdentifier(text: string): boolean {
+  return /^[A-Za-z_]\w*$/.test(text);
 }
 
+/** Whether the text names a variable or an array item. */
+export function isAssignable(text: string): boolean {
+  return /^[A-Za-z_]\w*(?:\[.+\])?$/s.test(text);
+}
+
+/** Whether the variable exists, with a value or without. */
+export function isDeclared(task: Task, name: string): boolean {
+  const { vars, arrays, kinds, exported, readonlys } = task;
+  if (vars.has(name) || arrays.has(name) || exported.has(name) || readonlys.has(name)) return true;
+  return isSpecial(task, name) ? kinds.get(name) !== '' : kinds.has(name);
+}
+
+export function isReadonly({ readonlys, isBash }: Task, name: string): boolean {
+  return readonlys.has(name) || (isBash && SPECIAL_ATTRIBUTES.get(name)?.includes('r') === true);
+}
+
+export function refuseReadonly({ task }: Run, name: string): void {
+  if (isReadonly(task, name)) throw new AssignmentError(`${name}: is read only`);
+}
+
+/** The letters of `declare`, in the order in which bash prints them. */
+export function attributesOf(task: Task, name: string): string {
+  const items = task.arrays.get(name);
+  const letters = [
+    items?.isNamed === true ? 'A' : items !== undefined || specialList(task, name) !== undefined ? 'a' : '',
+    task.kinds.get(name) ?? SPECIAL_ATTRIBUTES.get(name) ?? '',
+    task.readonlys.has(name) ? 'r' : '',
+    task.exported.has(name) ? 'x' : '',
+  ].join('');
+  return [...'aAinrtxclu'].filter((letter) => letters.includes(letter)).join('');
+}
+
+/** Exports a variable, also one whose value the shell supplies. */
+export function exportVariable(run: Run, name: string): void {
+  const { task } = run;
+  const value = task.vars.has(name) || specialList(task, name) !== undefined ? undefined : specialValue(run, name);
+  if (value !== undefined && name !== 'SECONDS' && name !== 'RANDOM') task.vars.set(name, value);
+  task.exported = withName(task.exported, name);
+}
+
+/** The variables that the running function has made local, as they were before. */
+export function localsOf({ frames }: Task): Map<string, Remembered> | undefined {
+  const frame = frames.findLast(({ k }) => k === 'call');
+  return frame?.k === 'call' ? frame.locals : undefined;
+}
+
+/** Makes the variable local: its old value is restored when the function returns. In a subshell of the function, nothing needs restoring. */
+export function makeLocal(task: Task, name: string): void {
+  const locals = localsOf(task);
+  if (locals?.has(name) === true) return;
+  const before = remember(task, name);
+  locals?.set(name, before);
+  // It keeps the value of `name=value function`.
+  const caller = task.frames[task.frames.findLastIndex(({ k }) => k === 'call') - 1];
+  if (task.isBash && !(caller?.k === 'command' && caller.env?.has(name) === true))
+    putBack(task, name, { ...NOTHING_KNOWN, isExported: before.isExported });
+}
+
+/** Runs `change` on the global variable, even where a local one hides it. */
+export function changeGlobal(task: Task, name: string, change: () => void): void {
+  const outermost = task.frames.find((frame) => frame.k === 'call' && frame.locals.has(name));
+  if (outermost?.k !== 'call') {
+    change();
+    return;
+  }
+  const local = remember(task, name);
+  putBack(task, name, outermost.locals.get(name)!);
+  try {
+    change();
+  } finally {
+    outermost.locals.set(name, remember(task, name));
+    putBack(task, name, local);
+  }
+}
+
+/** In bash, unsetting a caller's local variable, or that of `name=value function`, uncovers the one before it. */
 export function unsetVariable(run: Run, name: string): void {
   const { task } = run;
   refuseReadonly(run, name);
-  task.vars.delete(name);
-  task.arrays = withoutEntry(task.arrays, name);
-  task.kinds = withoutEntry(task.kinds, name);
-  task.exported = withoutName(task.exported, name);
+  const scope = task.frames
+    .map((frame) => (frame.k === 'call' ? frame.locals : frame.k === 'command' ? frame.env : undefined))
+    .findLast((known) => known?.has(name));
+  if (task.isBash && scope !== undefined && scope !== localsOf(task)) {
+    putBack(task, name, scope.get(name)!);
+    scope.delete(name);
+  } else putBack(task, name, { ...NOTHING_KNOWN, kind: isSpecial(task, name) ? '' : undefined });
 }
 
 export function remember({ vars, arrays, kinds, exported, readonlys }: Task, name: string): Remembered {
@@ -140,7 +134,7 @@ export function remember({ vars, arrays, kinds, exported, readonlys }: Task, nam
   };
 }
 
-export const NOTHING_KNOWN: Remembered = {
+const NOTHING_KNOWN: Remembered = {
   value: undefined,
   items: undefined,
   kind: undefined,
@@ -154,6 +148,8 @@ export function putBack(task: Task, name: string, known: Remembered): void {
   else task.vars.set(name, value);
   if (items !== undefined) task.arrays = withEntry(task.arrays, name, items);
   else task.arrays = withoutEntry(task.arrays, name);
+  // A subshell may share the array that comes back.
+  task.ownArrays = withoutName(task.ownArrays, name);
   if (kind !== undefined) task.kinds = withEntry(task.kinds, name, kind);
   else task.kinds = withoutEntry(task.kinds, name);
   task.exported = (isExported ? withName : withoutName)(task.exported, name);
@@ -168,4 +164,9 @@ export function environmentOf(task: Task): Map<string, string> {
     if (value !== undefined) environment.set(name, value);
   }
   return environment;
+}
+
+/** busybox always counts characters; bash counts bytes unless the locale is UTF-8. */
+export function hasCharacters({ isBash, vars }: Task): boolean {
+  return !isBash || /utf-?8/i.test(vars.get('LC_ALL') || vars.get('LC_CTYPE') || vars.get('LANG') || '');
 }

@@ -3,12 +3,12 @@
 import { byteLength, bytesOf, joinedBytes, sliceBytes } from '../../api/bytes.ts';
 import { checkLimit } from '../../api/limit.ts';
 import { complain, complainAsTool } from '../shell/complain.ts';
-import { hasCharacters } from '../shell/parameters.ts';
 import { escaped } from '../shell/quoting.ts';
 import { write } from '../shell/streams.ts';
 import { type Run, ShellError } from '../shell/task.ts';
 import type { Simple, Tool } from '../shell/tool.ts';
 import { setVariable } from '../shell/values.ts';
+import { hasCharacters } from '../shell/variables.ts';
 import { formatDate } from './dates.ts';
 import { beforeEnd, type EscapeRules, unescaped } from './escapes.ts';
 import { fail } from './options.ts';

@@ -1,0 +1,96 @@
+/** Assignments in a simple command: those before its name, and the arguments of `export`, `local` and `declare`. */
+import { assignLiteral, expandLiteral } from './array-literals.ts';
+import { complain } from './complain.ts';
+import { expandFields, expandText } from './expand.ts';
+import { Expansion } from './expansion.ts';
+import type { AssignmentNode, WordNode, WordPart } from './syntax/tree.ts';
+import { literal } from './syntax/unquoted.ts';
+import { type CommandFrame, type Run, withName } from './task.ts';
+import { changeItem, setVariable } from './values.ts';
+import { isReadonly, referred, remember } from './variables.ts';
+
+/** `a=1 b=2`. Before a command, they only last while it runs, and are exported. */
+export function assign(run: Run, frame: CommandFrame): void {
+  const { node, words } = frame;
+  const assignments = node?.assignments ?? [];
+  const isTemporary = words.fields.length > (words.fields[0] === 'exec' ? 1 : 0);
+  while (words.at < assignments.length) {
+    const assignment = assignments[words.at]!;
+    if (isTemporary) assignTemporarily(run, frame, assignment);
+    else assignForGood(run, frame, assignment);
+    if (words.memo.length > 0) words.memo = [];
+    words.at++;
+  }
+}
+
+function assignForGood(run: Run, { words }: CommandFrame, { name, value, array, append }: AssignmentNode): void {
+  if (array !== null) assignLiteral(run, name, expandLiteral(run, words, array), append);
+  else if (name.endsWith(']')) {
+    const expansion = new Expansion(run, words, 'text');
+    changeItem(run, name, value === null ? '' : expansion.nested(value, 'text'), append, expansion);
+  } else setVariable(run, name, value === null ? '' : expandText(run, words, value), append);
+}
+
+function assignTemporarily(run: Run, frame: CommandFrame, { name: given, value, array, append }: AssignmentNode): void {
+  const { task } = run;
+  const { words } = frame;
+  // An environment has no arrays.
+  const list =
+    array &&
+    `(${expandLiteral(run, words, array)
+      .map((entry) => entry.value)
+      .join(' ')})`;
+  const text = list ?? (value === null ? '' : expandText(run, words, value));
+  const name = referred(task, given);
+  if (name.endsWith(']')) complain(run, `${name}: bad variable name`);
+  else if (task.isBash && isReadonly(task, name)) complain(run, `${name}: is read only`);
+  else {
+    frame.env ??= new Map();
+    if (!frame.env.has(name)) frame.env.set(name, remember(task, name));
+    task.exported = withName(task.exported, name);
+    setVariable(run, name, text, append);
+  }
+}
+
+const DECLARATIONS: ReadonlySet<string> = new Set(['export', 'local', 'readonly', 'declare', 'typeset']);
+
+/** Whether the command's arguments can be assignments. bash decides that before it expands the name. */
+export function isDeclaration({ task }: Run, { node, words }: CommandFrame): boolean {
+  return (
+    DECLARATIONS.has(words.fields[0] ?? '') && !(task.isBash && node?.name?.parts[0]?.type === 'ParameterExpansion')
+  );
+}
+
+/** Expands an argument of such a command. An assignment is not split into fields. */
+export function expandDeclared(run: Run, frame: CommandFrame, word: WordNode): void {
+  const { words } = frame;
+  const { parts } = word;
+  const [first] = parts;
+  const last = parts.at(-1);
+  const head = first?.type === 'Literal' ? /^([A-Za-z_]\w*)(?:(\+?)=(\()?|\[)/.exec(first.value) : null;
+  if (head?.[3] !== undefined && last?.type === 'Literal' && last.value.endsWith(')')) {
+    const items = expandLiteral(run, words, itemWords(parts, head[0].length));
+    frame.literals ??= new Map();
+    frame.literals.set(words.fields.length, { items, appends: head[2] === '+' });
+    words.fields.push(head[1]!);
+  } else if (head === null || (run.task.isBash && parts.some(({ type }) => type === 'BraceExpansion')))
+    expandFields(run, words, word);
+  else words.fields.push(expandText(run, words, word));
+}
+
+/** In `local -a names=(a b)`, the array is part of the word, and literal spaces separate its items. */
+function itemWords(parts: readonly WordPart[], headLength: number): WordNode[] {
+  const found: WordPart[][] = [[]];
+  for (const [at, part] of parts.entries()) {
+    if (part.type !== 'Literal') {
+      found.at(-1)!.push(part);
+      continue;
+    }
+    const text = part.value.slice(at === 0 ? headLength : 0, at === parts.length - 1 ? -1 : undefined);
+    for (const [index, value] of text.split(/\s+/).entries()) {
+      if (index > 0) found.push([]);
+      if (value !== '') found.at(-1)!.push(literal(value));
+    }
+  }
+  return found.filter((word) => word.length > 0).map((word) => ({ type: 'Word', parts: word }));
+}
