@@ -1,5 +1,5 @@
 /** Words unbash's syntax errors as bash and ash do. */
-import type { ParseError } from 'unbash';
+import { type ParseError, parse } from 'unbash';
 import type { Source } from './source.ts';
 import type { StatementNode } from './tree.ts';
 
@@ -14,7 +14,7 @@ export interface SyntaxProblem {
 /** A shell stops at the first error that it reads. */
 export function firstError(source: Source): SyntaxProblem | undefined {
   const { text, isBash } = source;
-  const errors = source.errors.toSorted((a, b) => a.pos - b.pos).slice(0, MOST_ERRORS);
+  const errors = withInner(text, source.errors.toSorted((a, b) => a.pos - b.pos).slice(0, MOST_ERRORS), 0);
   const found = errors.map((error) => ({ ...error, ...tokenOf(text, error) })).sort((a, b) => a.at - b.at);
   const [first] = found;
   if (first === undefined) return undefined;
@@ -40,6 +40,23 @@ export function firstError(source: Source): SyntaxProblem | undefined {
 }
 
 const MOST_ERRORS = 300;
+const MOST_LEVELS = 3;
+
+/** Of a `$(` that is never closed, unbash reports nothing else; the cause is often an error inside. */
+function withInner(text: string, errors: readonly ParseError[], level: number): readonly ParseError[] {
+  const open = errors.find(({ message }) => /^unterminated \w+ substitution/.test(message));
+  if (open === undefined || level === MOST_LEVELS) return errors;
+  const start = open.pos + 2;
+  const inner = (parse(text.slice(start)).errors ?? []).slice(0, MOST_ERRORS);
+  return [
+    ...errors,
+    ...withInner(
+      text,
+      inner.map(({ message, pos }) => ({ message, pos: start + pos })),
+      level + 1,
+    ),
+  ];
+}
 
 export function errorStatement(
   line: number,
