@@ -1,6 +1,7 @@
 /** Charts that people install in tutorials. They are our own, smaller than the real ones, with the same names, objects and most used values. */
 import { toYaml } from '../../../sim/kubectl/yaml.ts';
 import type { ChartFile } from '../chart.ts';
+import { namedTemplates } from '../named-templates.ts';
 import { unknownValuesNote } from './unknown-values.ts';
 
 const NOTES = 'templates/NOTES.txt';
@@ -48,42 +49,11 @@ export function filesOfChart(chart: PublishedChart, version: string): ChartFile[
   const files = {
     'Chart.yaml': toYaml(metadataOf(chart, version)),
     'values.yaml': chart.values,
-    'templates/_helpers.tpl': helpers(chart.name, chart.longestName ?? 63),
+    'templates/_helpers.tpl': namedTemplates(chart.name, chart.longestName),
     ...own,
     [NOTES]: (own[NOTES] ?? '') + unknownValuesNote(chart.values),
   };
   return Object.entries(files).map(([name, data]) => ({ name, data }));
-}
-
-/** The named templates of `helm create`. */
-function helpers(chart: string, longestName: number): string {
-  return `{{- define "${chart}.name" -}}
-{{- default .Chart.Name .Values.nameOverride | trunc 63 | trimSuffix "-" }}
-{{- end }}
-
-{{- define "${chart}.fullname" -}}
-{{- $name := default .Chart.Name .Values.nameOverride }}
-{{- if .Values.fullnameOverride }}
-{{- .Values.fullnameOverride | trunc ${longestName} | trimSuffix "-" }}
-{{- else if contains $name .Release.Name }}
-{{- .Release.Name | trunc ${longestName} | trimSuffix "-" }}
-{{- else }}
-{{- printf "%s-%s" .Release.Name $name | trunc ${longestName} | trimSuffix "-" }}
-{{- end }}
-{{- end }}
-
-{{- define "${chart}.selectorLabels" -}}
-app.kubernetes.io/name: {{ include "${chart}.name" . }}
-app.kubernetes.io/instance: {{ .Release.Name }}
-{{- end }}
-
-{{- define "${chart}.labels" -}}
-helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
-{{ include "${chart}.selectorLabels" . }}
-app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
-app.kubernetes.io/managed-by: {{ .Release.Service }}
-{{- end }}
-`;
 }
 
 export interface Head {
