@@ -2,8 +2,10 @@
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { hasKubernetesCases, WITHOUT_CASES } from './kubernetes-cases.ts';
 
 export function setup(): () => void {
+  if (!hasKubernetesCases) console.warn(WITHOUT_CASES);
   const folder = mkdtempSync(join(tmpdir(), 'k8sd-'));
   // Some tests run programs as another user.
   chmodSync(folder, 0o755);

@@ -1,8 +1,8 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { allKinds } from '../../src/sim/api/kinds.ts';
 import { parseTime } from '../../src/sim/api/time.ts';
 import type { KubeObject } from '../../src/sim/api/types.ts';
+import { hasKubernetesCases, kubernetesCases } from '../kubernetes-cases.ts';
 
 interface Case {
   readonly id: string;
@@ -13,12 +13,9 @@ interface Case {
   readonly expect: { readonly cells: readonly unknown[] };
 }
 
-const oracle: { readonly cases: readonly Case[] } = JSON.parse(
-  readFileSync(new URL('../oracles/kubectl/get-rows.json', import.meta.url), 'utf8'),
-);
-
-describe('table rows match those of a real API server', () => {
-  for (const { id, kind: kindName, wide, now, object, expect: wanted } of oracle.cases) {
+// test/golden compares whole tables with our own recordings of a real API server.
+describe.skipIf(!hasKubernetesCases)('table rows match those of a real API server', () => {
+  for (const { id, kind: kindName, wide, now, object, expect: wanted } of kubernetesCases<Case>('kubectl/get-rows')) {
     test(`${id} ${kindName} ${object.metadata?.name ?? ''}${wide ? ' -o wide' : ''}`, () => {
       const kind = allKinds.find((candidate) => candidate.kind === kindName);
       if (kind === undefined) throw new Error(`no kind ${kindName}`);

@@ -12,7 +12,7 @@ import { createNodePlatform } from '../../src/node/platform.ts';
 import { parseDuration } from '../../src/sim/api/time.ts';
 import { NAMED_CLUSTERS } from '../../src/sim/world.ts';
 import { cells } from '../../src/tutor/line.ts';
-import { oracleCases } from '../scheduler/oracle-cases.ts';
+import { profileCases } from '../scheduler/oracle-cases.ts';
 
 async function type(words: readonly string[], environment: Record<string, string> = {}) {
   let out = '';
@@ -212,7 +212,7 @@ describe('the command line', () => {
   });
   test('schedule gives the same result as the real scheduler for every node', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'k8sd-'));
-    const [each] = oracleCases('full-profile').filter(({ expect: { total } }) => Object.keys(total ?? {}).length > 1);
+    const [each] = profileCases().filter(({ expect: { total } }) => Object.keys(total ?? {}).length > 1);
     const { pod, nodes, pods, services, otherObjects, expect: real } = each!;
     const items = [pod, ...nodes, ...pods, ...services, ...otherObjects];
     const whole = join(folder, 'whole.json');

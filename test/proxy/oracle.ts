@@ -1,14 +1,15 @@
-/** Recorded iptables rules of the real kube-proxy (v1.36.2), and their inputs in the types of the simulator. */
-import { readFileSync } from 'node:fs';
+/** Cases for kube-proxy, our own and those of Kubernetes' tests (v1.36.2), and their inputs in the types of the simulator. */
+
 import type { EndpointSlice, KubeObject, Service } from '../../src/sim/api/types.ts';
 import type { ProxyNodeConfig } from '../../src/sim/proxy/node-config.ts';
+import { kubernetesCases } from '../kubernetes-cases.ts';
+import { OWN_CASES } from './own-cases.ts';
 
 export interface OracleCase {
   readonly id: string;
-  readonly test: string;
   readonly objects: readonly KubeObject[];
   readonly node: OracleNode;
-  readonly expect: { readonly iptables_save?: string; readonly kind: 'asserted' | 'full-dump' };
+  readonly expect?: { readonly iptables_save?: string; readonly kind: 'asserted' | 'full-dump' };
   readonly flows: readonly {
     readonly from: string;
     readonly to: string;
@@ -31,7 +32,7 @@ interface OracleNode {
 }
 
 export function oracle(): readonly OracleCase[] {
-  return JSON.parse(readFileSync(new URL('../oracles/proxy/iptables.json', import.meta.url), 'utf8')).cases;
+  return [...OWN_CASES, ...kubernetesCases<OracleCase>('proxy/iptables')];
 }
 
 export function configOf(node: OracleNode): ProxyNodeConfig {

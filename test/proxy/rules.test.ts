@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { endpointChain, type ServiceChainKind, serviceChain } from '../../src/sim/proxy/chain-names.ts';
 import { JUMPS, KUBELET_JUMPS, restoreText } from '../../src/sim/proxy/restore-text.ts';
@@ -12,14 +11,27 @@ import {
   tablesOf,
   updateRules,
 } from '../../src/sim/proxy/rules.ts';
+import { hasKubernetesCases, kubernetesCases } from '../kubernetes-cases.ts';
 import { canonical } from './canonical-save.ts';
 import { configOf, oracle, servicesOf, slicesOf } from './oracle.ts';
 
+interface NamedChain {
+  readonly id: string;
+  readonly chain: `${ServiceChainKind}-${string}`;
+  readonly servicePort: string;
+  readonly protocol: string;
+  readonly endpoint?: string;
+}
+
 describe('chain names equal those of the real kube-proxy', () => {
-  const { cases } = JSON.parse(readFileSync(new URL('../oracles/proxy/chain-names.json', import.meta.url), 'utf8'));
+  const cases: readonly NamedChain[] = [
+    { id: 'the API', chain: 'KUBE-SVC-NPX46M4PTMTKRN6Y', servicePort: 'default/kubernetes:https', protocol: 'tcp' },
+    { id: 'DNS', chain: 'KUBE-SVC-TCOU7JCQXEZGVUNU', servicePort: 'kube-system/kube-dns:dns', protocol: 'udp' },
+    ...kubernetesCases<NamedChain>('proxy/chain-names'),
+  ];
   for (const { id, chain, servicePort, protocol, endpoint } of cases)
     it(id, () => {
-      const kind: ServiceChainKind = chain.slice(0, chain.lastIndexOf('-'));
+      const kind = chain.slice(0, chain.lastIndexOf('-')) as ServiceChainKind;
       expect(
         endpoint === undefined
           ? serviceChain(kind, servicePort, protocol)
@@ -28,16 +40,17 @@ describe('chain names equal those of the real kube-proxy', () => {
     });
 });
 
-describe('rules equal those of the real kube-proxy', () => {
-  for (const test of oracle())
-    it(`${test.id} ${test.test}`, () => {
-      const { iptables_save: expected, kind } = test.expect;
-      if (expected === undefined) return;
+describe.skipIf(!hasKubernetesCases)('rules equal those of the real kube-proxy', () => {
+  for (const test of oracle()) {
+    const { iptables_save: expected, kind } = test.expect ?? {};
+    if (expected === undefined) continue;
+    it(test.id, () => {
       const config = configOf(test.node);
       const tables = generateRules(servicesOf(test), slicesOf(test), config);
       const text = restoreText(tables) + (kind === 'full-dump' ? jumpText() : '');
       expect(canonical(text)).toBe(canonical(expected));
     });
+  }
 });
 
 /** The jumps in the built-in chains as iptables-save text, newest first. */

@@ -1,6 +1,5 @@
 /** Reads the oracle cases (answers of the real scheduler) and builds a configuration that runs one plugin alone. */
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import type { KubeObject, Node, Pod } from '../../src/sim/api/types.ts';
 import type { ClusterCache } from '../../src/sim/scheduler/cluster-cache.ts';
 import {
@@ -9,6 +8,7 @@ import {
   type SchedulerConfiguration,
 } from '../../src/sim/scheduler/configuration.ts';
 import { snapshotOf } from '../../src/sim/scheduler/explain.ts';
+import { kubernetesCases } from '../kubernetes-cases.ts';
 
 export interface OracleCase {
   readonly id: string;
@@ -44,9 +44,14 @@ export interface OracleCase {
   };
 }
 
-export function oracleCases(name: string): readonly OracleCase[] {
-  const path = fileURLToPath(new URL(`../oracles/scheduler/${name}.json`, import.meta.url));
-  return (JSON.parse(readFileSync(path, 'utf8')) as { cases: OracleCase[] }).cases;
+/** From Kubernetes' own tests of that plugin. */
+export function pluginCases(plugin: string): readonly OracleCase[] {
+  return kubernetesCases(`scheduler/${plugin}`);
+}
+
+/** Our own clusters, with the answers of the real scheduler under its default profile. */
+export function profileCases(): readonly OracleCase[] {
+  return JSON.parse(readFileSync(new URL('../oracles/scheduler/full-profile.json', import.meta.url), 'utf8')).cases;
 }
 
 export function snapshotOfCase(each: OracleCase): ClusterCache {

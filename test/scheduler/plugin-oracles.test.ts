@@ -6,7 +6,8 @@ import type { Cycle } from '../../src/sim/scheduler/framework.ts';
 import { podInfoOf } from '../../src/sim/scheduler/node-info.ts';
 import { pluginsOf } from '../../src/sim/scheduler/profile-plugins.ts';
 import { scoreNodes } from '../../src/sim/scheduler/scoring.ts';
-import { onlyPlugins, oracleCases, reasonsOf, snapshotOfCase } from './oracle-cases.ts';
+import { hasKubernetesCases } from '../kubernetes-cases.ts';
+import { onlyPlugins, pluginCases, reasonsOf, snapshotOfCase } from './oracle-cases.ts';
 
 const PLUGINS = [
   'ImageLocality',
@@ -26,8 +27,8 @@ const PLUGINS = [
 ];
 
 for (const plugin of PLUGINS) {
-  describe(plugin, () => {
-    it.each(oracleCases(plugin).map((each) => [each.id, each] as const))(
+  describe.skipIf(!hasKubernetesCases)(plugin, () => {
+    it.each(pluginCases(plugin).map((each) => [each.id, each] as const))(
       '%s gives the same result as the real plugin',
       (_id, each) => {
         const configuration = onlyPlugins([plugin], plugin, each);

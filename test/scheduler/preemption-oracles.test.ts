@@ -7,10 +7,11 @@ import { podInfoOf } from '../../src/sim/scheduler/node-info.ts';
 import { findCandidates, whyNotPreempt } from '../../src/sim/scheduler/plugins/default-preemption.ts';
 import { pluginsOf } from '../../src/sim/scheduler/profile-plugins.ts';
 import type { Status, StatusCode } from '../../src/sim/scheduler/status.ts';
-import { onlyPlugins, oracleCases, snapshotOfCase } from './oracle-cases.ts';
+import { hasKubernetesCases } from '../kubernetes-cases.ts';
+import { onlyPlugins, pluginCases, profileCases, snapshotOfCase } from './oracle-cases.ts';
 
-describe('DefaultPreemption', () => {
-  it.each(oracleCases('DefaultPreemption').map((each) => [each.id, each] as const))(
+describe.skipIf(!hasKubernetesCases)('DefaultPreemption', () => {
+  it.each(pluginCases('DefaultPreemption').map((each) => [each.id, each] as const))(
     '%s gives the same result as the real plugin',
     (_id, each) => {
       const configuration = onlyPlugins(
@@ -65,7 +66,7 @@ describe('DefaultPreemption', () => {
 });
 
 describe('the default profile', () => {
-  it.each(oracleCases('full-profile').map((each) => [each.id, each] as const))(
+  it.each(profileCases().map((each) => [each.id, each] as const))(
     '%s gives the same result as the real scheduler',
     (_id, each) => {
       const configuration = defaultConfiguration();
