@@ -20,7 +20,9 @@ export function complainOfSyntax(run: Run, message: string, source: string): voi
     return;
   }
   const isInline = !task.isScript && task.origin.name === '' && !message.startsWith('warning');
-  const from = `${bashName(task)}: ${isEval ? 'eval: ' : isInline ? '-c: ' : ''}line ${task.line}: `;
+  const isBackquoted = task.depth > 0 && task.frames.length === 0;
+  const place = isEval ? 'eval: ' : isBackquoted ? 'command substitution: ' : isInline ? '-c: ' : '';
+  const from = `${bashName(task)}: ${place}line ${task.line}: `;
   write(run, `${from}${message}\n${message.includes('unexpected token') ? `${from}\`${source}'\n` : ''}`, 2);
 }
 

@@ -44,8 +44,10 @@ export function runPipeline(run: Run, frame: Extract<Frame, { k: 'pipeline' }>):
 function startCommands(run: Run, frame: Extract<Frame, { k: 'pipeline' }>): void {
   const { task } = run;
   const { commands, pipeStderr } = frame.node;
-  setLine(task, (commands.findLast(({ type }) => type === 'SimpleCommand') ?? commands[0])?.line);
   const pids: number[] = [];
+  const last = commands.findLast((command) => command.type === 'SimpleCommand');
+  setLine(task, (last ?? commands[0])?.line);
+  task.begun = last?.sourceText ?? task.begun;
   frame.pids = pids;
   let input = task.files[0];
   for (const [index, node] of commands.entries()) {

@@ -72,6 +72,7 @@ export function pushCommand(run: Run, node: CommandNode): void {
 export function pushWithoutRedirections(run: Run, node: Exclude<CommandNode, CoprocessNode>): void {
   const { task } = run;
   const { frames } = task;
+  if (task.isBash && node.type !== 'FunctionDef') task.begun = node.sourceText ?? task.begun;
   switch (node.type) {
     case 'SimpleCommand':
       frames.push(commandFrame(node));

@@ -1,6 +1,7 @@
 /** Lowers statements and commands. unbash reads bash, so the differences of ash are made here. */
 import type * as Bash from 'unbash';
 import { lowerArithmetic, lowerDocument, lowerOperand, lowerWord, wordOf } from './lower-words.ts';
+import { printCommand } from './print.ts';
 import { deeper, refuseToken, type Source } from './source.ts';
 import type {
   AssignmentNode,
@@ -167,9 +168,19 @@ function lowerCompound(source: Source, node: Bash.CompoundCommand | Bash.Redirec
     case 'TestCommand':
       if (node.end === node.pos && endsWithWord(node.expression))
         source.errors.push({ message: 'expected binary operator', pos: node.expression.end });
-      return { type: 'ConditionalCommand', ...common, expression: lowerTest(source, node.expression) };
+      return {
+        type: 'ConditionalCommand',
+        ...common,
+        sourceText: printCommand(source.text, node),
+        expression: lowerTest(source, node.expression),
+      };
     case 'ArithmeticCommand':
-      return { type: 'ArithmeticCommand', ...common, expression: lowerArithmetic(source, node.body, node.pos) };
+      return {
+        type: 'ArithmeticCommand',
+        ...common,
+        sourceText: printCommand(source.text, node),
+        expression: lowerArithmetic(source, node.body, node.pos),
+      };
   }
 }
 
@@ -224,7 +235,11 @@ function lowerSimple(source: Source, node: Bash.Command): SimpleCommandNode {
     word.type === 'Word' ? lowerWord(source, word, 'argument') : lowerDeclaration(source, word),
   );
   const redirections = node.redirects.map((one) => lowerRedirection(source, one));
-  return { type: 'SimpleCommand', line: source.lineAt(node.pos), assignments, name, args, redirections };
+  const command = { type: 'SimpleCommand', assignments, name, args, redirections } as const;
+  if (!source.isBash) return { ...command, line: source.lineAt(node.pos) };
+  // bash takes the line number once it has read an assignment, or the word after the name.
+  const { end } = node.prefix[0] ?? node.suffix[0] ?? node;
+  return { ...command, line: source.lineAt(end - 1), sourceText: printCommand(source.text, node) };
 }
 
 /** unbash skips the parenthesis of `name (word`, which can only begin the definition of a function. */

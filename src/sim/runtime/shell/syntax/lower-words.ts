@@ -96,6 +96,8 @@ function lowerPart(source: Source, part: Bash.WordPart, quoting: Quoting): WordP
     case 'BraceExpansion':
       return enclosed(1);
     case 'SingleQuoted':
+      // In `${name:-'word'}` of a here-document, the quotes are text.
+      if (quoting !== undefined) return [...lowerText(source, part.text, source.lineAt(part.pos)).parts];
       return [{ type: 'SingleQuoted', value: part.value }];
     case 'AnsiCQuoted':
       // unbash replaces bytes that are not UTF-8.
@@ -140,11 +142,9 @@ function lowerSubstitution(
   }
   if (!isBackquoted) return outer.lowerScript(outer, script);
   // Backquoted commands are parsed only when they run.
-  const source: Source =
-    script.source === undefined
-      ? { ...outer, errors: [], extendedGlobs: [], documents: [] }
-      : newSource(script.source, outer.lineAt(pos), outer);
-  const body = source.lowerScript(source, script);
+  const commands = `${script.source ?? outer.text.slice(script.pos, script.end)}\n`;
+  const source = newSource(commands, outer.lineAt(pos), outer);
+  const body = source.lowerScript(source, parse(commands));
   return source.errors.length === 0 ? body : failing(source);
 }
 

@@ -12,10 +12,21 @@ interface Printer {
 }
 
 export function printFunction(source: string, node: Bash.Function): string {
-  const printer: Printer = { source, text: '', indent: '', documents: '', isClosed: false };
+  const printer = newPrinter(source);
   definition(printer, node);
   addDocuments(printer);
   return printer.text;
+}
+
+/** The command as `$BASH_COMMAND` shows it. */
+export function printCommand(source: string, node: Bash.Command | Bash.TestCommand | Bash.ArithmeticCommand): string {
+  const printer = newPrinter(source);
+  command(printer, node);
+  return printer.text;
+}
+
+function newPrinter(source: string): Printer {
+  return { source, text: '', indent: '', documents: '', isClosed: false };
 }
 
 function add(printer: Printer, text: string): void {
@@ -113,15 +124,9 @@ function command(printer: Printer, node: Bash.Statement['command'] | Bash.Compou
         command(printer, member);
       }
       return;
-    case 'Command': {
-      const words = [
-        ...node.prefix.filter((one) => one.type === 'Assignment'),
-        ...(node.name ? [node.name] : []),
-        ...node.args,
-      ];
-      add(printer, [...words.map(wordText), ...node.redirects.map((one) => redirection(printer, one))].join(' '));
+    case 'Command':
+      add(printer, simpleCommand(printer, node));
       return;
-    }
     case 'Redirected':
       command(printer, node.command);
       for (const one of node.redirects) add(printer, ` ${redirection(printer, one)}`);
@@ -137,6 +142,11 @@ function command(printer: Printer, node: Bash.Statement['command'] | Bash.Compou
     default:
       compound(printer, node);
   }
+}
+
+function simpleCommand(printer: Printer, { prefix, name, args, redirects }: Bash.Command): string {
+  const words = [...prefix.filter((one) => one.type === 'Assignment'), ...(name ? [name] : []), ...args];
+  return [...words.map(wordText), ...redirects.map((one) => redirection(printer, one))].join(' ');
 }
 
 function compound(printer: Printer, node: Bash.CompoundCommand): void {

@@ -55,7 +55,11 @@ export type CompoundNode =
   | ArithmeticCommandNode;
 
 type Tagged<Type, Fields = unknown> = Readonly<{ type: Type } & Fields>;
-type Command<Type, Fields> = Tagged<Type, { line?: number; redirections: readonly RedirectionNode[] } & Fields>;
+/** Functions have their definition as `sourceText`; commands without a body have the text for `$BASH_COMMAND`. */
+type Command<Type, Fields> = Tagged<
+  Type,
+  { line?: number; sourceText?: string; redirections: readonly RedirectionNode[] } & Fields
+>;
 
 export type SimpleCommandNode = Command<
   'SimpleCommand',
@@ -80,7 +84,7 @@ export type GroupNode = Command<'Group', { body: List }>;
 export type ConditionalCommandNode = Command<'ConditionalCommand', { expression: ConditionalExpressionNode }>;
 export type ArithmeticCommandNode = Command<'ArithmeticCommand', { expression: ArithmeticExpressionNode }>;
 
-export type FunctionDefNode = Command<'FunctionDef', { name: string; body: CompoundNode; sourceText?: string }>;
+export type FunctionDefNode = Command<'FunctionDef', { name: string; body: CompoundNode }>;
 export type CoprocessNode = Tagged<'Coprocess', { line?: number; name: string; command: CommandNode }>;
 
 interface CaseItem {
