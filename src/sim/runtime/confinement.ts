@@ -99,12 +99,6 @@ export function callProblem(caller: Caller, call: string): string | undefined {
   return verdict === 'refuses' ? 'Operation not permitted' : undefined;
 }
 
-/** Asks seccomp about a call that changes a file, then AppArmor. @returns the error message of a refused call */
-export function changeProblem(caller: Caller, call: string, path: string): string | undefined {
-  if (caller.me.config?.confinement === undefined) return undefined;
-  return callProblem(caller, call) ?? fileProblem(caller, path, 'w', call);
-}
-
 /** Letters in the log for operations that are neither reading nor writing. */
 const MASKS: Readonly<Record<string, string>> = {
   mknod: 'c',

@@ -15,7 +15,7 @@ import { type Context, givenByKernel } from '../kernel/run-machine.ts';
 import type { Confinement } from './confinement.ts';
 import type { ContainerProcessConfig } from './container-process.ts';
 import { auditLine, STARTING, verdictOn } from './seccomp.ts';
-import { HOST_PIDS } from './shell/process-list.ts';
+import { HOST_PIDS } from './container-processes.ts';
 import { takesScript } from './takes-script.ts';
 import { closeTerminal, openTerminal, terminalOf, typeKeys } from './terminal.ts';
 

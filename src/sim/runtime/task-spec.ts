@@ -15,7 +15,7 @@ import {
 import { userOf } from './image-user.ts';
 import { type ImageConfig, imageFiles, lookUpImage } from './images.ts';
 import { type Disk, resolveIn } from './scripts.ts';
-import { HOST_PIDS } from './shell/process-list.ts';
+import { HOST_PIDS } from './container-processes.ts';
 import { type TaskSpec, TERMINAL } from './shim.machine.ts';
 
 /** The user that the pod asks for, or else the one of the image with this name. */

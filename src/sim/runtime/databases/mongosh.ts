@@ -1,9 +1,10 @@
 /** `mongosh`, and its predecessor `mongo` in images up to version 5. @source mongodb-js/mongosh packages/cli-repl/src/cli-repl.ts */
+import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { parseJavaScript } from '../javascript/parse.ts';
 import { readText } from '../shell/files.ts';
 import { hasTerminal, read, write } from '../shell/streams.ts';
-import type { Run, Wait } from '../shell/task.ts';
-import { INPUT, type Tool } from '../shell/tool.ts';
+import type { Wait } from '../shell/task.ts';
+import { INPUT } from '../shell/tool.ts';
 import { environmentOf } from '../shell/variables.ts';
 import { formatDate } from '../tools/dates.ts';
 import { fail, notSimulated } from '../tools/options.ts';
@@ -74,7 +75,7 @@ function targetOf(options: ClientOptions, address: string): Target {
   };
 }
 
-export const mongosh: Tool<State> = {
+export const mongosh: ContainerTool<State> = {
   start(run, args, name) {
     const options = readClientOptions(withPassword(args), {
       names: NAMES,
@@ -138,7 +139,7 @@ export const mongosh: Tool<State> = {
 
 const VERSION = '2.5.10';
 
-function ask(run: Run, state: State, scripts: readonly string[]): void {
+function ask(run: ContainerRun, state: State, scripts: readonly string[]): void {
   const { target, password, connection, isOld } = state;
   const { host, port, user, userDatabase, database } = target;
   state.question = startQuestion(run.io, {
@@ -163,7 +164,7 @@ function ask(run: Run, state: State, scripts: readonly string[]): void {
 }
 
 /** @returns undefined to continue */
-function answered(run: Run, state: State, question: Question): number | Wait | undefined {
+function answered(run: ContainerRun, state: State, question: Question): number | Wait | undefined {
   const { answer } = question;
   if (answer === undefined) return { k: 'question', question };
   state.question = undefined;
@@ -184,7 +185,7 @@ function problemOf({ target: { host, port }, isOld }: State, why: string): strin
 }
 
 function greet(
-  run: Run,
+  run: ContainerRun,
   { options, target, isOld, isTyped }: State,
   { version, isOpen, startedAtMs }: MongoReply,
 ): void {
@@ -216,7 +217,7 @@ function promptOf({ text, database, isOld }: State): string {
 }
 
 /** Reads a line at the prompt. @returns undefined to continue */
-function typed(run: Run, state: State): number | Wait | undefined {
+function typed(run: ContainerRun, state: State): number | Wait | undefined {
   const line = typedLine(run, state.prompt, promptOf(state));
   if (line.k === 'waits') return INPUT;
   if (line.k === 'end') return 0;
@@ -226,7 +227,7 @@ function typed(run: Run, state: State): number | Wait | undefined {
 }
 
 /** Runs the next statement of piped input. As in the real shell, the prompts are printed too. */
-function piped(run: Run, state: State): number | Wait | undefined {
+function piped(run: ContainerRun, state: State): number | Wait | undefined {
   for (let text = state.isOver ? undefined : read(run); text !== undefined; text = read(run)) {
     if (text === null) return INPUT;
     state.text += text;
@@ -249,7 +250,7 @@ function piped(run: Run, state: State): number | Wait | undefined {
   return undefined;
 }
 
-function take(run: Run, state: State, line: string): void {
+function take(run: ContainerRun, state: State, line: string): void {
   state.text += line;
   if (isUnfinished(state.text)) return;
   const { text } = state;
@@ -257,4 +258,4 @@ function take(run: Run, state: State, line: string): void {
   if (text.trim() !== '') ask(run, state, [text]);
 }
 
-export const MONGO_TOOLS: Readonly<Record<string, Tool>> = { mongo: mongosh as Tool, mongosh: mongosh as Tool };
+export const MONGO_TOOLS: Readonly<Record<string, ContainerTool>> = { mongo: mongosh as ContainerTool, mongosh: mongosh as ContainerTool };

@@ -1,8 +1,9 @@
 /** `mysql` and `mariadb`. @source https://dev.mysql.com/doc/refman/9.4/en/mysql-command-options.html */
 
+import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { hasTerminal, read, write } from '../shell/streams.ts';
-import type { Run, Wait } from '../shell/task.ts';
-import { INPUT, type Tool } from '../shell/tool.ts';
+import type { Wait } from '../shell/task.ts';
+import { INPUT } from '../shell/tool.ts';
 import { fail } from '../tools/options.ts';
 import { hasOption, optionOf } from './client-options.ts';
 import { askMysql, isMariadb, mysqlProblem, readMysqlOptions } from './mysql-connection.ts';
@@ -37,7 +38,7 @@ interface State extends Output {
   readonly prompt: Prompt;
 }
 
-export const mysql: Tool<State> = {
+export const mysql: ContainerTool<State> = {
   start(run, args, name) {
     const options = readMysqlOptions(args, NAMES, ['execute', 'database']);
     const isMaria = isMariadb(name, run);
@@ -102,7 +103,7 @@ export const mysql: Tool<State> = {
   },
 };
 
-function ask(run: Run, state: State, asked: readonly Asked[]): void {
+function ask(run: ContainerRun, state: State, asked: readonly Asked[]): void {
   const { options, isInteractive, password, database, connection } = state;
   state.asked = asked;
   state.question = askMysql(run, options, {
@@ -116,7 +117,7 @@ function ask(run: Run, state: State, asked: readonly Asked[]): void {
 }
 
 /** @returns undefined to continue */
-function answered(run: Run, state: State, question: Question): number | Wait | undefined {
+function answered(run: ContainerRun, state: State, question: Question): number | Wait | undefined {
   const { isInteractive, isMaria, asked } = state;
   const { answer } = question;
   if (answer === undefined) return { k: 'question', question };
@@ -139,7 +140,7 @@ function answered(run: Run, state: State, question: Question): number | Wait | u
 }
 
 /** Reads a line at the prompt. @returns undefined to continue */
-function typed(run: Run, state: State): number | Wait | undefined {
+function typed(run: ContainerRun, state: State): number | Wait | undefined {
   const { isMaria, database, text, prompt } = state;
   const first = isMaria ? `MariaDB [${database || '(none)'}]> ` : 'mysql> ';
   const line = typedLine(run, prompt, text === '' ? first : '-> '.padStart(first.length));

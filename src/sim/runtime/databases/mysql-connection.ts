@@ -1,6 +1,6 @@
 /** Connection options and errors of `mysql`, `mysqladmin` and `mysqldump`. */
+import type { ContainerRun } from '../container-run.ts';
 import { readText } from '../shell/files.ts';
-import type { Run } from '../shell/task.ts';
 import { type ClientOptions, type OptionWords, optionOf, readClientOptions } from './client-options.ts';
 import { CONFIG_FILES, optionParts, optionsIn } from './my-cnf.ts';
 import type { Asking, DatabaseRequest } from './protocol.ts';
@@ -27,13 +27,13 @@ export function readMysqlOptions(
   });
 }
 
-export function isMariadb(name: string, { task }: Run): boolean {
+export function isMariadb(name: string, { task }: ContainerRun): boolean {
   const isBitnami = task.vars.get('BITNAMI_APP_NAME') === 'mariadb';
   return name.startsWith('maria') || task.vars.has('MARIADB_VERSION') || isBitnami;
 }
 
 /** An option from the client sections of `my.cnf`. */
-function configuredOption(run: Run, name: string): string | undefined {
+function configuredOption(run: ContainerRun, name: string): string | undefined {
   const home = run.task.vars.get('HOME') ?? '/root';
   const lines = [...CONFIG_FILES, `${home}/.my.cnf`].flatMap((path) =>
     optionsIn(readText(run, path) ?? '', /^(client|mysql)$/),
@@ -47,7 +47,7 @@ export interface MysqlAsking extends Asking {
   readonly password?: string | undefined;
 }
 
-export function askMysql(run: Run, options: ClientOptions, asking: MysqlAsking): Question {
+export function askMysql(run: ContainerRun, options: ClientOptions, asking: MysqlAsking): Question {
   const { io, task } = run;
   const given = (name: string) => optionOf(options, name) ?? configuredOption(run, name);
   const { password, database, connection = 0, stays = false, isForced = false, statements } = asking;

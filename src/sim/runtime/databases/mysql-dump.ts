@@ -1,6 +1,6 @@
 /** `mysqldump`: prints SQL statements that recreate the data. */
+import type { ContainerTool } from '../container-run.ts';
 import { write } from '../shell/streams.ts';
-import type { Tool } from '../shell/tool.ts';
 import { fail } from '../tools/options.ts';
 import { type ClientOptions, hasOption } from './client-options.ts';
 import { askMysql, isMariadb, mysqlProblem, readMysqlOptions } from './mysql-connection.ts';
@@ -29,7 +29,7 @@ const NAMES = {
 
 const OWN = /^(information_schema|performance_schema|mysql|sys)$/;
 
-export const mysqldump: Tool<State> = {
+export const mysqldump: ContainerTool<State> = {
   start(run, args, name) {
     const options = readMysqlOptions(args, NAMES, ['file']);
     if (options.unknown !== undefined) return fail(run, `${name}: [ERROR] unknown option '${options.unknown}'.`, 2);

@@ -1,7 +1,6 @@
 /** Clients of MySQL and MariaDB, by command name. */
+import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { write } from '../shell/streams.ts';
-import type { Run } from '../shell/task.ts';
-import type { Tool } from '../shell/tool.ts';
 import { fail, notSimulated } from '../tools/options.ts';
 import { type ClientOptions, hasOption, optionOf } from './client-options.ts';
 import { mysql } from './mysql-client.ts';
@@ -27,7 +26,7 @@ const COMMANDS: Readonly<Record<string, (args: readonly string[]) => readonly st
   reload: () => ['FLUSH PRIVILEGES'],
 };
 
-const mysqladmin: Tool<Admin> = {
+const mysqladmin: ContainerTool<Admin> = {
   start(run, args, name) {
     const options = readMysqlOptions(
       args,
@@ -90,7 +89,7 @@ const mysqladmin: Tool<Admin> = {
   },
 };
 
-function outcome(run: Run, name: string, command: string, uptime: string): string {
+function outcome(run: ContainerRun, name: string, command: string, uptime: string): string {
   if (command === 'ping') return isMariadb(name, run) ? 'mysqld is alive\n' : 'mysqld is alive\n';
   if (command === 'status')
     return `Uptime: ${uptime}  Threads: 1  Questions: 1  Slow queries: 0  Opens: 119  Flush tables: 3  Open tables: 38  Queries per second avg: 0.010\n`;
@@ -98,7 +97,7 @@ function outcome(run: Run, name: string, command: string, uptime: string): strin
 }
 
 /** MariaDB's health check for probes: tests whether the server accepts TCP connections. It needs no password. */
-const healthcheck: Tool<{ readonly question: Question }> = {
+const healthcheck: ContainerTool<{ readonly question: Question }> = {
   start: (run) => {
     const options = readMysqlOptions(['--protocol=tcp', '--user=healthcheck'], {}, []);
     return { question: askMysql(run, options, { database: '', statements: [] }) };
@@ -109,12 +108,12 @@ const healthcheck: Tool<{ readonly question: Question }> = {
   },
 };
 
-export const MYSQL_TOOLS: Readonly<Record<string, Tool>> = {
-  mysql: mysql as Tool,
-  mariadb: mysql as Tool,
-  mysqladmin: mysqladmin as Tool,
-  'mariadb-admin': mysqladmin as Tool,
-  mysqldump: mysqldump as Tool,
-  'mariadb-dump': mysqldump as Tool,
-  'healthcheck.sh': healthcheck as Tool,
+export const MYSQL_TOOLS: Readonly<Record<string, ContainerTool>> = {
+  mysql: mysql as ContainerTool,
+  mariadb: mysql as ContainerTool,
+  mysqladmin: mysqladmin as ContainerTool,
+  'mariadb-admin': mysqladmin as ContainerTool,
+  mysqldump: mysqldump as ContainerTool,
+  'mariadb-dump': mysqldump as ContainerTool,
+  'healthcheck.sh': healthcheck as ContainerTool,
 };

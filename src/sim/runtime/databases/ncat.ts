@@ -1,8 +1,9 @@
 /** Nmap's `ncat`: transfers data in one direction, from sender to receiver. @source https://nmap.org/ncat/guide/index.html */
+import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { reap, spawn } from '../shell/processes.ts';
 import { read, write } from '../shell/streams.ts';
-import type { Run, Stream, Wait } from '../shell/task.ts';
-import { INPUT, type Tool } from '../shell/tool.ts';
+import type { Stream, Wait } from '../shell/task.ts';
+import { INPUT } from '../shell/tool.ts';
 import { fail } from '../tools/options.ts';
 import { hasOption, optionOf, readClientOptions } from './client-options.ts';
 import { type Question, startQuestion } from './question.ts';
@@ -30,7 +31,7 @@ interface Sending {
   question: Question | undefined;
 }
 
-export const ncat: Tool<Listening | Sending> = {
+export const ncat: ContainerTool<Listening | Sending> = {
   start(run, args) {
     const words = {
       names: NAMES,
@@ -59,7 +60,7 @@ export const ncat: Tool<Listening | Sending> = {
   go: (run, state) => ('isLasting' in state ? serve(run, state) : send(run, state)),
 };
 
-function send(run: Run, state: Sending): number | Wait {
+function send(run: ContainerRun, state: Sending): number | Wait {
   const { host, port, isReader } = state;
   if (state.question === undefined) {
     for (let text = isReader ? undefined : read(run); text !== undefined; text = read(run)) {
@@ -82,7 +83,7 @@ function send(run: Run, state: Sending): number | Wait {
   return fail(run, why === 'timeout' ? 'Ncat: TIMEOUT.' : 'Ncat: Connection refused.');
 }
 
-function serve(run: Run, state: Listening): number | Wait {
+function serve(run: ContainerRun, state: Listening): number | Wait {
   const { me, io, task } = run;
   const { port, command, isLasting } = state;
   for (;;) {

@@ -1,7 +1,7 @@
 /** `pg_dump`: prints rows as INSERT statements, like the real one with `--inserts`. */
 
+import type { ContainerTool } from '../container-run.ts';
 import { write } from '../shell/streams.ts';
-import type { Tool } from '../shell/tool.ts';
 import { fail } from '../tools/options.ts';
 import { hasOption, optionOf } from './client-options.ts';
 import {
@@ -28,7 +28,7 @@ const NAMES = {
   'no-privileges': 'ignored', c: 'clean', clean: 'clean', F: 'format', format: 'format', f: 'file', file: 'file', t: 'table', table: 'table', v: 'ignored', verbose: 'ignored',
 }; // biome-ignore format: a table
 
-export const pgDump: Tool<State> = {
+export const pgDump: ContainerTool<State> = {
   start(run, args) {
     const options = readPostgresOptions(args, NAMES, ['format', 'file', 'table']);
     if (options.unknown !== undefined)

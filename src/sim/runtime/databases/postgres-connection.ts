@@ -1,5 +1,5 @@
 /** Connection options and errors of PostgreSQL's clients. */
-import type { Run } from '../shell/task.ts';
+import type { ContainerRun } from '../container-run.ts';
 import { type ClientOptions, type OptionWords, optionOf, readClientOptions } from './client-options.ts';
 import type { Asking, DatabaseRequest } from './protocol.ts';
 import { type Question, type QuestionAnswer, startQuestion } from './question.ts';
@@ -32,12 +32,12 @@ export interface Target {
 }
 
 /** Directory of the server's socket. Bitnami's images use PostgreSQL's default. */
-function socketDirectory({ task }: Run): string {
+function socketDirectory({ task }: ContainerRun): string {
   return task.vars.has('BITNAMI_APP_NAME') ? '/tmp' : '/var/run/postgresql';
 }
 
 /** @param named  a database or a connection string: `shop`, `postgresql://app:secret@db:5432/shop`, `host=db user=app` */
-export function targetOf(run: Run, options: ClientOptions, named: string | undefined): Target {
+export function targetOf(run: ContainerRun, options: ClientOptions, named: string | undefined): Target {
   const { me, task } = run;
   const env = (name: string) => task.vars.get(name) || undefined;
   const [, user, password, host, port, database] =
@@ -73,7 +73,7 @@ function accountName(uid: number): string {
 }
 
 export function askPostgres(
-  run: Run,
+  run: ContainerRun,
   target: Target,
   { connection = 0, stays = false, isForced = false, statements }: Asking,
 ): Question {
@@ -122,6 +122,6 @@ export function postgresProblem({ host, port, socket, ip }: Question, answer: Qu
   return `${where} failed: ${why}\n\tIs the server ${question}`;
 }
 
-export function postgresVersion({ task }: Run): string {
+export function postgresVersion({ task }: ContainerRun): string {
   return /\d+\.\d+/.exec(task.vars.get('PG_VERSION') ?? task.vars.get('APP_VERSION') ?? '')?.[0] ?? '18.6';
 }

@@ -1,8 +1,7 @@
 /** Clients of PostgreSQL, by command name. */
 
+import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { write } from '../shell/streams.ts';
-import type { Run } from '../shell/task.ts';
-import type { Tool } from '../shell/tool.ts';
 import { fail } from '../tools/options.ts';
 import { hasOption, optionOf } from './client-options.ts';
 import { pgDump } from './pg-dump.ts';
@@ -11,7 +10,7 @@ import { psql } from './psql.ts';
 import type { Question } from './question.ts';
 
 /** @source postgres src/bin/scripts/pg_isready.c */
-const pgIsready: Tool<{ readonly isQuiet: boolean; readonly question: Question }> = {
+const pgIsready: ContainerTool<{ readonly isQuiet: boolean; readonly question: Question }> = {
   start(run, args) {
     const options = readPostgresOptions(args, { t: 'timeout', timeout: 'timeout' }, ['timeout']);
     if (options.unknown !== undefined)
@@ -48,7 +47,7 @@ interface Script {
 }
 
 /** Tools that run a single statement, such as `createdb`. */
-function script(tool: string, failure: string, statement: (name: string, run: Run) => string): Tool<Script> {
+function script(tool: string, failure: string, statement: (name: string, run: ContainerRun) => string): ContainerTool<Script> {
   return {
     start(run, args) {
       const options = readPostgresOptions(
@@ -81,11 +80,11 @@ function script(tool: string, failure: string, statement: (name: string, run: Ru
   };
 }
 
-export const POSTGRES_TOOLS: Readonly<Record<string, Tool>> = {
-  createdb: script('createdb', 'database creation failed', (name) => `CREATE DATABASE ${name}`) as Tool,
-  createuser: script('createuser', 'creation of new role failed', (name) => `CREATE ROLE ${name} LOGIN`) as Tool,
-  dropdb: script('dropdb', 'database removal failed', (name) => `DROP DATABASE ${name}`) as Tool,
-  pg_dump: pgDump as Tool,
-  pg_isready: pgIsready as Tool,
-  psql: psql as Tool,
+export const POSTGRES_TOOLS: Readonly<Record<string, ContainerTool>> = {
+  createdb: script('createdb', 'database creation failed', (name) => `CREATE DATABASE ${name}`) as ContainerTool,
+  createuser: script('createuser', 'creation of new role failed', (name) => `CREATE ROLE ${name} LOGIN`) as ContainerTool,
+  dropdb: script('dropdb', 'database removal failed', (name) => `DROP DATABASE ${name}`) as ContainerTool,
+  pg_dump: pgDump as ContainerTool,
+  pg_isready: pgIsready as ContainerTool,
+  psql: psql as ContainerTool,
 };

@@ -1,7 +1,7 @@
 /** Reads the statements and commands for `psql`: from `-c`, a file, standard input or the prompt. */
+import type { ContainerRun } from '../container-run.ts';
 import { readText } from '../shell/files.ts';
 import { read } from '../shell/streams.ts';
-import type { Run } from '../shell/task.ts';
 import { splitStatements } from '../sql/tokens.ts';
 import { fail } from '../tools/options.ts';
 import { allOf, type ClientOptions, hasOption } from './client-options.ts';
@@ -27,7 +27,7 @@ export interface Input {
 }
 
 /** Reads all statements and commands. @returns null while more input is expected, or an exit status */
-export function gather(run: Run, input: Input): Item[] | number | null {
+export function gather(run: ContainerRun, input: Input): Item[] | number | null {
   const { options, variables } = input;
   const commands = allOf(options, 'command');
   if (hasOption(options, 'list')) return [{ text: '\\l', whole: '', at: 0, place: '', group: 0 }];

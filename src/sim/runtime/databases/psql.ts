@@ -1,8 +1,9 @@
 /** `psql`. @source https://www.postgresql.org/docs/18/app-psql.html */
 
+import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { hasTerminal, write } from '../shell/streams.ts';
-import type { Run, Wait } from '../shell/task.ts';
-import { INPUT, type Tool } from '../shell/tool.ts';
+import type { Wait } from '../shell/task.ts';
+import { INPUT } from '../shell/tool.ts';
 import { type ErrorReport, postgresErrorText } from '../sql/error-text.ts';
 import { type PsqlFormat, psqlTable } from '../sql/text-table.ts';
 import { splitStatements } from '../sql/tokens.ts';
@@ -42,7 +43,7 @@ interface State extends Input {
   isOver: boolean;
 }
 
-export const psql: Tool<State> = {
+export const psql: ContainerTool<State> = {
   start(run, args) {
     const options = readPostgresOptions(args, NAMES, ['command', 'file', 'separator', 'set', 'pset']);
     if (options.unknown !== undefined)
@@ -100,7 +101,7 @@ export const psql: Tool<State> = {
 };
 
 /** @returns undefined to continue */
-function step(run: Run, state: State): number | Wait | undefined {
+function step(run: ContainerRun, state: State): number | Wait | undefined {
   const { question, isInteractive } = state;
   if (state.asksPassword) {
     const password = typedPassword(run);
@@ -123,7 +124,7 @@ function step(run: Run, state: State): number | Wait | undefined {
   return undefined;
 }
 
-function ask(run: Run, state: State, asked: readonly Item[]): void {
+function ask(run: ContainerRun, state: State, asked: readonly Item[]): void {
   const { options, variables, isInteractive, next, target } = state;
   const stops = !isInteractive && (hasOption(options, 'command') || variables.has('ON_ERROR_STOP'));
   state.asked = asked;
@@ -135,7 +136,7 @@ function ask(run: Run, state: State, asked: readonly Item[]): void {
   });
 }
 
-function answered(run: Run, state: State, question: Question): number | Wait | undefined {
+function answered(run: ContainerRun, state: State, question: Question): number | Wait | undefined {
   const { isInteractive, next } = state;
   const { answer } = question;
   if (answer === undefined) return { k: 'question', question };
@@ -166,7 +167,7 @@ function answered(run: Run, state: State, question: Question): number | Wait | u
 }
 
 /** Runs the next command of psql, or sends all statements up to the next one. */
-function nextItems(run: Run, state: State, items: Item[]): void {
+function nextItems(run: ContainerRun, state: State, items: Item[]): void {
   const [first] = items;
   if (first === undefined) return;
   if (isOwn(first.text)) {
@@ -181,7 +182,7 @@ function nextItems(run: Run, state: State, items: Item[]): void {
 }
 
 /** Reads a line at the prompt. @returns undefined to continue */
-function typed(run: Run, state: State): number | Wait | undefined {
+function typed(run: ContainerRun, state: State): number | Wait | undefined {
   const { target, text, isSuperuser } = state;
   const line = typedLine(run, state.prompt, `${target.database}${text === '' ? '=' : '-'}${isSuperuser ? '#' : '>'} `);
   if (line.k === 'waits') return INPUT;
@@ -201,7 +202,7 @@ function isOwn(text: string): boolean {
   return text.startsWith('\\') && !/^\\(d|dt|l|du|dg|dn)\+?(\s|$)/.test(text);
 }
 
-function runOwnCommand(run: Run, state: State, text: string): void {
+function runOwnCommand(run: ContainerRun, state: State, text: string): void {
   const [command = '', first = '', ...rest] = text.replace(/;$/, '').split(/\s+/);
   switch (command) {
     case '\\q':
@@ -250,7 +251,7 @@ function runOwnCommand(run: Run, state: State, text: string): void {
   }
 }
 
-function show(run: Run, state: State, answers: readonly (StatementAnswer | undefined)[]): void {
+function show(run: ContainerRun, state: State, answers: readonly (StatementAnswer | undefined)[]): void {
   const { options, asked, format } = state;
   for (const [index, answer] of answers.entries()) {
     if (answer === undefined) continue;

@@ -1,8 +1,8 @@
 /** Input at the prompts of database clients: lines with editing and history, and hidden passwords. */
 
+import type { ContainerRun } from '../container-run.ts';
 import { type Editing, firstKey, newEditing, press } from '../shell/line-editor.ts';
 import { hasTerminal, readLine, write } from '../shell/streams.ts';
-import type { Run } from '../shell/task.ts';
 import { terminalOf } from '../terminal.ts';
 
 export interface Prompt {
@@ -24,7 +24,7 @@ export function newPrompt(): Prompt {
 }
 
 /** @param text  the prompt: `mysql> ` */
-export function typedLine(run: Run, prompt: Prompt, text: string): Typed {
+export function typedLine(run: ContainerRun, prompt: Prompt, text: string): Typed {
   const terminal = terminalOf(run.io, run.me.config?.terminal);
   const input = run.task.files[0];
   if (terminal === undefined || input?.k !== 'terminal') return { k: 'end' };
@@ -54,7 +54,7 @@ export function typedLine(run: Run, prompt: Prompt, text: string): Typed {
 }
 
 /** @returns null until the line is finished */
-export function typedPassword(run: Run): string | null {
+export function typedPassword(run: ContainerRun): string | null {
   const terminal = hasTerminal(run) ? terminalOf(run.io, run.me.config?.terminal) : undefined;
   if (terminal !== undefined) terminal.echoes = false;
   const line = readLine(run);

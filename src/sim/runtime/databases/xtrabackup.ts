@@ -1,8 +1,8 @@
 /** Percona's `xtrabackup` and `xbstream`, which copy the data files of a running MySQL server. The stream has one line of JSON per file. */
+import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { absolute, listNames, makeDirectory, readText, stat } from '../shell/files.ts';
 import { read, write, writeText } from '../shell/streams.ts';
-import type { Run } from '../shell/task.ts';
-import { INPUT, type Tool } from '../shell/tool.ts';
+import { INPUT } from '../shell/tool.ts';
 import { fail, notSimulated } from '../tools/options.ts';
 import { ncat } from './ncat.ts';
 
@@ -11,7 +11,7 @@ export const REPLICA_FILE = 'replica.json';
 /** Fixed position in the binary log from which a clone continues. */
 const POSITION = { file: 'mysql-bin.000003', at: 154 };
 
-function filesBelow(run: Run, directory: string): string[] {
+function filesBelow(run: ContainerRun, directory: string): string[] {
   return listNames(run, directory).flatMap((name) => {
     const path = `${directory}/${name}`;
     return stat(run, path)?.kind === 'directory' ? filesBelow(run, path) : [path];
@@ -22,7 +22,7 @@ function optionOf(args: readonly string[], name: string): string | undefined {
   return args.find((arg) => arg.startsWith(`--${name}=`))?.slice(name.length + 3);
 }
 
-const xtrabackup: Tool = {
+const xtrabackup: ContainerTool = {
   start(run, args) {
     const directory = optionOf(args, 'datadir') ?? '/var/lib/mysql';
     if (args.includes('--prepare')) {
@@ -53,7 +53,7 @@ const xtrabackup: Tool = {
   },
 };
 
-const xbstream: Tool<{ readonly directory: string; text: string }> = {
+const xbstream: ContainerTool<{ readonly directory: string; text: string }> = {
   start(run, args) {
     if (!args.some((arg) => /^-\w*x/.test(arg))) return notSimulated(run, 'xbstream without -x');
     const at = args.indexOf('-C');
@@ -78,8 +78,8 @@ const xbstream: Tool<{ readonly directory: string; text: string }> = {
   },
 };
 
-export const BACKUP_TOOLS: Readonly<Record<string, Tool>> = {
-  ncat: ncat as Tool,
-  xbstream: xbstream as Tool,
+export const BACKUP_TOOLS: Readonly<Record<string, ContainerTool>> = {
+  ncat: ncat as ContainerTool,
+  xbstream: xbstream as ContainerTool,
   xtrabackup,
 };

@@ -1,8 +1,9 @@
 /** `zkCli.sh`. @source https://zookeeper.apache.org/doc/current/zookeeperCLI.html */
 
+import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { hasTerminal, read, write } from '../shell/streams.ts';
-import type { Run, Wait } from '../shell/task.ts';
-import { INPUT, type Tool } from '../shell/tool.ts';
+import type { Wait } from '../shell/task.ts';
+import { INPUT } from '../shell/tool.ts';
 import { formatDate } from '../tools/dates.ts';
 import type { ZooReply, ZooRequest } from '../zookeeper/server.ts';
 import type { Znode } from '../zookeeper/tree.ts';
@@ -25,7 +26,7 @@ interface State {
   status: number;
 }
 
-export const zkCli: Tool<State> = {
+export const zkCli: ContainerTool<State> = {
   start(run, args) {
     const at = args.indexOf('-server');
     const server = at < 0 ? 'localhost:2181' : (args[at + 1] ?? '');
@@ -68,7 +69,7 @@ export const zkCli: Tool<State> = {
   },
 };
 
-function linesOf(run: Run): string[][] {
+function linesOf(run: ContainerRun): string[][] {
   let text = '';
   for (let part = read(run); typeof part === 'string'; part = read(run)) text += part;
   return text.split('\n').map(wordsOf).filter((words) => words.length > 0); // biome-ignore format: one expression
@@ -78,7 +79,7 @@ function wordsOf(line: string): string[] {
   return Array.from(line.matchAll(/"([^"]*)"|(\S+)/g), ([, quoted, plain]) => quoted ?? plain ?? '');
 }
 
-function typed(run: Run, state: State): number | Wait | undefined {
+function typed(run: ContainerRun, state: State): number | Wait | undefined {
   if (!state.hasConnected) {
     write(run, 'Welcome to ZooKeeper!\nJLine support is enabled\n');
     greet(run, state);
@@ -91,13 +92,13 @@ function typed(run: Run, state: State): number | Wait | undefined {
   return undefined;
 }
 
-function greet(run: Run, state: State): void {
+function greet(run: ContainerRun, state: State): void {
   if (!state.hasConnected) write(run, '\nWATCHER::\n\nWatchedEvent state:SyncConnected type:None path:null\n');
   state.hasConnected = true;
 }
 
 /** Sends a command to the server. @returns an exit status if the client ends instead */
-function ask(run: Run, state: State, words: readonly string[]): number | undefined {
+function ask(run: ContainerRun, state: State, words: readonly string[]): number | undefined {
   const [name = ''] = words;
   if (name === 'quit' || name === 'close') return 0;
   const command = commandOf(words);
@@ -142,7 +143,7 @@ function commandOf([name, ...words]: readonly string[]): ZooRequest['command'] |
 }
 
 /** @returns undefined to continue */
-function answered(run: Run, state: State, { answer }: Question): number | undefined {
+function answered(run: ContainerRun, state: State, { answer }: Question): number | undefined {
   state.question = undefined;
   state.count++;
   const reply = answer?.k === 'body' ? (answer.body as ZooReply) : undefined;

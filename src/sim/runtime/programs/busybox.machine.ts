@@ -6,13 +6,13 @@ import type { Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { containerHost, runShell } from '../container-host.ts';
 import { containerConfigOf } from '../container-process.ts';
 import { continueQuestion } from '../databases/question.ts';
 import { makeDirectory, stat } from '../shell/files.ts';
 import { pushArgv } from '../shell/frames.ts';
 import { redrawPrompt } from '../shell/interactive.ts';
 import { taskRows } from '../shell/process-list.ts';
-import { runTasks } from '../shell/scheduler.ts';
 import { END } from '../shell/streams.ts';
 import { newShellMemory, newTask, type ShellMemory, type Stream, withName } from '../shell/task.ts';
 import { workingDirectory } from '../tools/container-image.ts';
@@ -46,22 +46,23 @@ export const busyboxMachine = setup({
   actions: {
     begin: ({ context: { me, io } }) => {
       const task = me.tasks.get(me.first)!;
-      task.cwd = workingDirectory({ me, io });
+      const run = { me, io: containerHost(io), task };
+      task.cwd = workingDirectory(run);
       if (!task.vars.has('HOME')) {
-        task.vars.set('HOME', homeDirectory({ me, io, task }));
+        task.vars.set('HOME', homeDirectory(run));
         task.exported = withName(task.exported, 'HOME');
       }
       // containerd creates a missing working directory.
-      if (task.cwd !== '/' && stat({ me, io, task }, task.cwd) === undefined) makeDirectory({ me, io, task }, task.cwd);
-      runTasks(me, io, COMMANDS);
+      if (task.cwd !== '/' && stat(run, task.cwd) === undefined) makeDirectory(run, task.cwd);
+      runShell(me, io, COMMANDS);
     },
-    run: ({ context: { me, io } }) => runTasks(me, io, COMMANDS),
+    run: ({ context: { me, io } }) => runShell(me, io, COMMANDS),
     answer: ({ context: { me, io }, event }: Args) => {
       if (event.type !== 'REPLY' && event.type !== 'CONNECTED') return;
       const wait = me.tasks.get(Number(event.tag))?.wait;
-      if (wait?.k === 'fetch') continueFetch(wait.fetch, io, event as unknown as KernelEvent);
+      if (wait?.k === 'fetch') continueFetch(wait.fetch, containerHost(io), event as unknown as KernelEvent);
       if (wait?.k === 'question') continueQuestion(wait.question, io, event as unknown as KernelEvent);
-      runTasks(me, io, COMMANDS);
+      runShell(me, io, COMMANDS);
     },
     accept: ({ context: { me, io }, event }: Args) => {
       if (event.type !== 'REQUEST') return;
@@ -69,16 +70,16 @@ export const busyboxMachine = setup({
       if (typeof body?.path === 'string') me.asked.push({ call, port, request: body });
       else if (isRawText(body)) me.asked.push({ call, port, request: { method: '', path: '', body: body.text } });
       else io.cancel(call, 'connection reset by peer');
-      runTasks(me, io, COMMANDS);
+      runShell(me, io, COMMANDS);
     },
     childEnded: ({ context: { me, io }, event }: Args) => {
       if (event.type === 'EXITED') me.exited.set(event.process, event.exitCode);
-      runTasks(me, io, COMMANDS);
+      runShell(me, io, COMMANDS);
     },
     follow: ({ context: { me, io } }) => {
       for (const task of me.tasks.values())
         if (task.wait?.k === 'file' || task.wait?.k === 'process') task.wait = undefined;
-      runTasks(me, io, COMMANDS);
+      runShell(me, io, COMMANDS);
     },
     input: ({ context: { me, io }, event }: Args) => {
       const stream = inputOf(me);
@@ -92,15 +93,15 @@ export const busyboxMachine = setup({
       if (event.type === 'STDIN') stream.text += event.text;
       else if (me.config?.terminal === undefined) stream.hasEnded = true;
       else stream.text += END;
-      runTasks(me, io, COMMANDS);
+      runShell(me, io, COMMANDS);
     },
     signal: ({ context: { me, io }, event }: Args) => {
       me.tasks.get(me.first)?.signals.push(event.type.slice(3));
-      runTasks(me, io, COMMANDS);
+      runShell(me, io, COMMANDS);
     },
     signalTask: ({ context: { me, io }, event }: Args) => {
       if (event.type === 'SIGNAL') me.tasks.get(event.pid)?.signals.push(event.signal);
-      runTasks(me, io, COMMANDS);
+      runShell(me, io, COMMANDS);
     },
     /** Ctrl-C interrupts all foreground processes. */
     interrupt: ({ context: { me, io }, event }: Args) => {
@@ -114,11 +115,11 @@ export const busyboxMachine = setup({
         return;
       }
       for (const task of me.tasks.values()) if (!jobs.has(task.pid)) task.signals.push(event.type.slice(3));
-      runTasks(me, io, COMMANDS);
+      runShell(me, io, COMMANDS);
     },
     showAgain: ({ context: { me, io }, event }) => {
       for (const { wait } of me.tasks.values()) if (wait?.k === 'process') io.send(wait.process, event);
-      for (const task of me.tasks.values()) redrawPrompt({ me, io, task });
+      for (const task of me.tasks.values()) redrawPrompt({ me, io: containerHost(io), task });
     },
   },
 }).createMachine({

@@ -1,10 +1,11 @@
 /** File access for programs other than the shell: files that were written or mounted take precedence over the image's. */
+import type { ContainerContext } from '../container-run.ts';
 import type { ContainerUser } from '../../api/cri.ts';
 import { parentOf } from '../../kernel/paths.ts';
 import { hasCapability } from '../capabilities.ts';
 import { fileProblem } from '../confinement.ts';
 import { absolute, allows, changeNode, type FileInfo, listNames, readText, stat, writeFile } from '../shell/files.ts';
-import { newShellMemory, newTask, type TaskContext } from '../shell/task.ts';
+import { newShellMemory, newTask } from '../shell/task.ts';
 import { workingDirectory } from '../tools/container-image.ts';
 import type { Run } from './server.ts';
 
@@ -52,7 +53,7 @@ export function workerProblem({ me: { config } }: Parameters<typeof containerFil
   return ['setgid', 'setuid'].find((call) => !hasCapability(config, call.toUpperCase()));
 }
 
-function isForbidden(run: TaskContext, path: string): boolean {
+function isForbidden(run: ContainerContext, path: string): boolean {
   const { config } = run.me;
   if (config?.user === undefined && config?.confinement === undefined) return false;
   const info = stat(run, path);
@@ -65,7 +66,7 @@ function isForbidden(run: TaskContext, path: string): boolean {
 }
 
 /** A shell context that runs nothing. The shell's functions for files need one to check permissions. */
-function shellRun({ me: { config, env }, io }: Parameters<typeof containerFiles>[0]): TaskContext {
+function shellRun({ me: { config, env }, io }: Parameters<typeof containerFiles>[0]): ContainerContext {
   const vars = new Map(Object.entries(env));
   const task = newTask(1, 0, 0, { files: [], cwd: '/', vars, exported: new Set(vars.keys()), umask: 0o022 });
   const me = newShellMemory(config, task);

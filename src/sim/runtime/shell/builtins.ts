@@ -11,7 +11,7 @@ import { compgen, complete, compopt } from './completion-rules.ts';
 import { caller, evaluate, exec, exit, leaveFunction, leaveLoop, source } from './control-flow.ts';
 import { declare, local } from './declare.ts';
 import { cd, dirs, popd, pushd, pwd } from './directories.ts';
-import { disown, jobs, kill, waitForJobs } from './jobs.ts';
+import { disown, foreground, jobs, kill, waitForJobs } from './jobs.ts';
 import { ulimit, umask } from './limits.ts';
 import { mapfile } from './mapfile.ts';
 
@@ -105,6 +105,7 @@ export const BASH_BUILTINS: Readonly<Record<string, Tool>> = {
   compopt: simple(compopt),
   declare: simple(declare),
   dirs: simple(dirs),
+  fg: foreground as Tool,
   disown: simple(disown),
   enable: simple(enable),
   help: simple(help),

@@ -1,12 +1,10 @@
-/** A container's files as its commands see them: written files on top of those of the image. */
+/** Files as commands see them: those on the host's disk, on top of its base files. */
 
 import { byteLength } from '../../api/bytes.ts';
 import { checkLimit } from '../../api/limit.ts';
 import { normalPath, parentOf } from '../../kernel/paths.ts';
 import type { FileNode } from '../../kernel/state.ts';
 import { hasCapability } from '../capabilities.ts';
-import { changeProblem, fileProblem } from '../confinement.ts';
-import { imageFile, imageNames, isImageDirectory } from '../tools/image-files.ts';
 import { wholeText } from './pipes.ts';
 import type { Stream, TaskContext } from './task.ts';
 
@@ -91,13 +89,13 @@ function statPlain(run: TaskContext, given: string, follows: boolean): FileInfo 
   if (open !== undefined) return open.k === 'file' ? stat(run, open.path) : info(undefined, 'fifo', '', 0, 0o600);
   const content = io.readFile(path);
   if (content !== undefined)
-    return { ...info(node, 'file', content, io.modifiedMs(path) || IMAGE_MS, 0o644), sizeOnDisk: io.fileSize(path) };
+    return { ...info(node, 'file', content, io.modifiedMs(path) || IMAGE_MS, 0o644), sizeOnDisk: io.listedSize(path) };
   if (io.isDirectory(path)) return info(node, 'directory', '', node?.modifiedMs ?? IMAGE_MS, usualMode(path));
   if (node?.kind === 'removed') return undefined;
-  if (isImageDirectory(run, path)) return info(node, 'directory', '', IMAGE_MS, usualMode(path));
-  const brought = imageFile(run, path);
+  if (run.io.isBaseDirectory(run, path)) return info(node, 'directory', '', IMAGE_MS, usualMode(path));
+  const brought = run.io.baseFile(run, path);
   if (brought === undefined) return undefined;
-  return info(node, 'file', brought.text, IMAGE_MS, brought.mode);
+  return { ...info(node, 'file', brought.text, IMAGE_MS, brought.mode), sizeOnDisk: io.listedSize(path) };
 }
 
 /** Default mode of a directory. */
@@ -168,7 +166,7 @@ export function readText(run: TaskContext, given: string): string | undefined {
     const real = realPath(run, path);
     return real === undefined || real === path ? undefined : readText(run, real);
   }
-  return imageFile(run, path)?.text;
+  return run.io.baseFile(run, path)?.text;
 }
 
 /**
@@ -181,7 +179,7 @@ export function writeFile(run: TaskContext, given: string, text: string, size?: 
   if (path === undefined) return 'Too many levels of symbolic links';
   if (DEVICES.has(path)) return undefined;
   const isNew = io.readFile(path) === undefined;
-  const refused = fileProblem(run, path, 'w', isNew ? 'mknod' : 'open');
+  const refused = run.io.fileProblem(run, path, 'w', isNew ? 'mknod' : 'open');
   if (refused !== undefined) return refused;
   if (isNew) {
     const before = stat(run, path);
@@ -207,6 +205,11 @@ export function writeFile(run: TaskContext, given: string, text: string, size?: 
   return undefined;
 }
 
+/** Asks seccomp about a call that changes a file, then AppArmor. @returns the error message of a refused call */
+function changeProblem(run: TaskContext, call: string, path: string): string | undefined {
+  return run.io.callProblem(run, call) ?? run.io.fileProblem(run, path, 'w', call);
+}
+
 /** Linux reports a read-only file system before missing permissions. */
 function denied({ io }: TaskContext, path: string): string {
   // Writing the existing entry again changes nothing, but fails on a read-only file system.
@@ -229,7 +232,7 @@ function owner(run: TaskContext, directory: string): { readonly uid: number; rea
 /** Stores a directory that exists only because of its files, so that it remains when the last one is removed. */
 function keepDirectory(run: TaskContext, path: string): void {
   const { io } = run;
-  if (path === '/' || isImageDirectory(run, path) || io.readNode(path) !== undefined || io.readFile(path) !== undefined)
+  if (path === '/' || run.io.isBaseDirectory(run, path) || io.readNode(path) !== undefined || io.readFile(path) !== undefined)
     return;
   io.writeNode(path, { kind: 'directory', mode: 0o755, uid: 0, gid: 0, target: '', modifiedMs: io.wallMs() });
 }
@@ -239,7 +242,7 @@ export function listNames(run: TaskContext, given: string): string[] {
   const { io } = run;
   const path = realPath(run, given) ?? absolute(run, given);
   const written = io.listNames(path);
-  const brought = imageNames(run, path).filter(
+  const brought = run.io.baseNames(run, path).filter(
     (name) => !written.includes(name) && io.readNode(path === '/' ? `/${name}` : `${path}/${name}`)?.kind !== 'removed',
   );
   return brought.length === 0 ? written : [...written, ...brought].sort();
@@ -318,8 +321,8 @@ export function moveFile(run: TaskContext, from: string, to: string): boolean {
   const isLocked = (above?.mode ?? 0) & 0o1000 || (other?.mode ?? 0) & 0o1000;
   if (above === undefined || other?.kind !== 'directory' || (isLocked && run.me.config?.user !== undefined))
     return false;
-  if (!allows(run, above, 2) || !allows(run, other, 2) || io.readFile(source) === undefined) return false;
-  if (imageFile(run, source) !== undefined || io.readNode(source)?.kind === 'link') return false;
+  if (!allows(run, above, 2) || !allows(run, other, 2)) return false;
+  if (run.io.baseFile(run, source) !== undefined || io.readNode(source)?.kind === 'link') return false;
   const isMoved = io.renameFile(source, target);
   if (isMoved) keepDirectory(run, parentOf(source));
   return isMoved;
@@ -363,13 +366,8 @@ export function remove(run: TaskContext, given: string): string | undefined {
   if (above !== undefined && !allows(run, above, 2)) return denied(run, path);
   const isOthers = user !== undefined && user.uid !== info.uid && !hasCapability(run.me.config, 'FOWNER');
   if (above !== undefined && (above.mode & 0o1000) > 0 && isOthers) return 'Operation not permitted';
-  const isBrought = isImageDirectory(run, path) || imageFile(run, path) !== undefined;
-  const gone: FileNode = { kind: 'removed', mode: 0, uid: 0, gid: 0, target: '', modifiedMs: 0 };
-  // Marking the path as removed fails if it is not writable.
-  const problem = io.writeNode(path, gone);
+  const problem = io.remove(run, path);
   if (problem !== undefined) return sentence(problem);
-  if (path !== '/' && info.kind !== 'link') io.removeFile(path);
-  io.writeNode(path, isBrought ? gone : undefined);
   keepDirectory(run, parentOf(path));
   return undefined;
 }

@@ -1,10 +1,5 @@
-/** Finds the command that a name stands for: a builtin, a busybox tool, a script or a program of the image. */
+/** Finds the command that a name stands for: a builtin, or a program of the host. */
 
-import { installedName, startInstalled } from '../installed-program.ts';
-import { takesScript } from '../takes-script.ts';
-import { imageOf } from '../tools/container-image.ts';
-import { isOnNode, NODE_TOOLS } from '../tools/enter-root.ts';
-import { foreignProgram, ownProcess } from '../tools/image-programs.ts';
 import { notSimulated } from '../tools/options.ts';
 import { complain } from './complain.ts';
 import { CONNECT } from './connection-file.ts';
@@ -12,61 +7,23 @@ import { readText, stat } from './files.ts';
 import type { Run } from './task.ts';
 import type { Tool } from './tool.ts';
 
-/** Real commands that are not simulated, which is reported instead of "not found". */
-const KNOWN_ELSEWHERE: ReadonlySet<string> = new Set([
-  'pip', 'pip3', 'npm', 'openssl', 'ss', 'iptables', 'dpkg', 'yum', 'git', 'make', 'gcc', 'jq', 'nano', 'crontab',
-]); // biome-ignore format: a list of names reads best as running text
-
 /** @returns undefined, after the shell's error message, if there is no such command */
 export function findCommand(run: Run, name: string): Tool | undefined {
   const { builtins, bashBuiltins, tools } = run.commands;
   const builtin = builtins.get(name) ?? (run.task.isBash ? bashBuiltins.get(name) : undefined);
   if (builtin !== undefined) return builtin;
   if (name === 'sh-inside' || name === CONNECT) return tools.get(name);
-  const isPath = name.includes('/');
-  const { binaries } = imageOf(run);
-  if (!isPath && Object.hasOwn(binaries, name) && binaries[name] === 'busybox')
-    return tools.get(name) ?? { start: (own) => notSimulated(own, name) };
-  const path = isPath ? (stat(run, name) === undefined ? undefined : name) : inPath(run, name);
-  const installed = path === undefined ? undefined : installedName(readText(run, path));
-  if (installed !== undefined && isExecutable(run, path!)) return installedTool(run, installed);
-  // Programs of the image are stored as empty files.
-  if (path !== undefined && (readText(run, path) !== '' || !isExecutable(run, path))) return scriptAt(run, path);
-  const short = isPath ? programAt(name) : name;
-  const program = Object.hasOwn(binaries, short) ? binaries[short] : undefined;
-  if (program === 'busybox') return tools.get(short) ?? { start: (own) => notSimulated(own, short) };
-  const foreign = foreignProgram(run, name);
-  if (foreign !== undefined) return foreign;
-  if (path !== undefined) return scriptAt(run, path);
-  if (isOnNode(run) && NODE_TOOLS.has(name))
-    return { start: (own) => notSimulated(own, `${name} in a container: use ssh ${own.io.host} ${name}`) };
-  if (!isPath && KNOWN_ELSEWHERE.has(name)) return { start: (own) => notSimulated(own, name) };
-  complain(run, `${name}: not found`);
-  return undefined;
+  const program = run.io.findProgram(run, name);
+  if (program === undefined) complain(run, `${name}: not found`);
+  return program;
 }
 
-/** A program that a package manager has installed. */
-function installedTool(run: Run, name: string): Tool {
-  if (startInstalled(name, []).program === 'busybox')
-    return run.commands.tools.get(name) ?? { start: (own) => notSimulated(own, name) };
-  return ownProcess(name, (own, args) => {
-    const command = startInstalled(name, args);
-    const isRead = own.task.files[0]?.k !== 'terminal' || takesScript(command.program, args);
-    return { ...command, readsInput: isRead };
-  });
-}
-
-/** The name of a program, in whichever directory the image has it. */
-function programAt(path: string): string {
-  return /^\/(usr\/)?(local\/)?s?bin\/[^/]+$/.test(path) ? path.slice(path.lastIndexOf('/') + 1) : path;
-}
-
-function isExecutable(run: Run, path: string): boolean {
+export function isExecutable(run: Run, path: string): boolean {
   const info = stat(run, path);
   return info?.kind === 'file' && (info.mode & 0o111) !== 0;
 }
 
-function scriptAt(run: Run, path: string): Tool {
+export function scriptAt(run: Run, path: string): Tool {
   if (!isExecutable(run, path))
     return {
       start(own) {
@@ -83,38 +40,12 @@ function scriptAt(run: Run, path: string): Tool {
   return { start: (own, args) => shell.start(own, [path, ...args], program), go: shell.go! };
 }
 
-function inPath(run: Run, name: string): string | undefined {
-  if (name === '') return undefined;
-  for (const directory of (run.task.vars.get('PATH') ?? '').split(':')) {
-    const path = `${directory}/${name}`;
-    if (directory.startsWith('/') && run.io.readFile(path) !== undefined) return path;
-  }
-  return undefined;
-}
-
 /** All commands that can be called without a path. */
 export function commandNames(run: Run): string[] {
   const { task } = run;
-  return [
-    ...run.commands.builtins.keys(),
-    ...Object.keys(imageOf(run).binaries),
-    ...task.functions.keys(),
-    ...task.aliases.keys(),
-  ];
+  return [...run.commands.builtins.keys(), ...run.io.programNames(run), ...task.functions.keys(), ...task.aliases.keys()];
 }
 
-/** Path of a command, as `type` and `which` print it. */
 export function whereIs(run: Run, name: string): string | undefined {
-  if (name.includes('/')) {
-    const isThere =
-      stat(run, name) !== undefined ||
-      Object.hasOwn(imageOf(run).binaries, programAt(name)) ||
-      foreignProgram(run, name) !== undefined;
-    return isThere ? name : undefined;
-  }
-  const path = inPath(run, name);
-  if (path !== undefined) return path;
-  if (name === 'sh-inside') return undefined;
-  if (!Object.hasOwn(imageOf(run).binaries, name)) return undefined;
-  return `${run.commands.tools.has(name) ? '/bin' : '/usr/bin'}/${name}`;
+  return run.io.whereIs(run, name);
 }

@@ -11,6 +11,7 @@ import { runTrap } from './traps.ts';
 
 /** A shell runs a trap after the current command; only `wait` and `read` are interrupted for it. */
 export function canHandle(task: Task, signal: string): boolean {
+  if (task.wait?.k === 'host') return false;
   if (signal === 'KILL' || task.wait === undefined) return true;
   const trap = task.traps.get(signal);
   if (trap === undefined) return true;
@@ -23,6 +24,11 @@ function isProtected({ first, config }: ShellMemory, { pid }: Task): boolean {
 }
 
 const HARMLESS: ReadonlySet<string> = new Set(['CHLD', 'CONT', 'WINCH', 'URG']);
+
+/** Whether a signal is waiting that ends the task. */
+export function isDoomed({ signals, traps }: Task): boolean {
+  return signals.some((signal) => signal === 'KILL' || !(traps.has(signal) || HARMLESS.has(signal)));
+}
 
 /** @returns whether a signal has ended the task */
 export function handleSignals(run: Run): boolean {

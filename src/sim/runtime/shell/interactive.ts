@@ -1,5 +1,5 @@
 /** An interactive shell: shows a prompt, edits a line and runs it. */
-import { type Terminal, terminalOf } from '../terminal.ts';
+import type { Terminal } from '../terminal.ts';
 import { inColumns } from '../tools/name-columns.ts';
 import { completeWord } from './completion.ts';
 import { type Editing, firstKey, newEditing, press, redraw, type Screen } from './line-editor.ts';
@@ -14,7 +14,7 @@ import { INPUT, TURN } from './tool.ts';
 
 export function continueSession(run: Run, session: Session): number | Wait {
   const { io, me, task } = run;
-  const terminal = terminalOf(io, me.config?.terminal);
+  const terminal = io.terminal(me);
   const input = task.files[0];
   if (terminal === undefined || input?.k !== 'terminal') return task.status;
   for (;;) {
@@ -96,7 +96,7 @@ function complete(run: Run, editing: Editing, terminal: Terminal): void {
 /** Redraws the line after the terminal was resized or another client attached. */
 export function redrawPrompt(run: TaskContext): void {
   const session = sessionOf(run);
-  const terminal = terminalOf(run.io, run.me.config?.terminal);
+  const terminal = run.io.terminal(run.me);
   if (session?.editing !== undefined && terminal !== undefined)
     redraw(session.editing, session.editing.at, screenOf(run, terminal));
 }

@@ -30,6 +30,9 @@ export function runStep(run: Run, frame: Frame): void {
   if ('words' in frame) settle(run, frame.words);
   if (task.traps.size > 0 && runDebugTrap(run, frame)) return;
   switch (frame.k) {
+    case 'prompt':
+      task.wait = { k: 'host' };
+      return;
     case 'list': {
       const line = frame.lines && readAgain(task, frame);
       const statement = line === undefined ? frame.items[frame.at++] : undefined;

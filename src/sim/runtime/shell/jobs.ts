@@ -1,8 +1,8 @@
-/** Signals and background jobs: `wait`, `kill`, `jobs`. */
+/** Signals and background jobs: `wait`, `kill`, `jobs`, `fg`. */
 
 import { complain, complainAsTool } from './complain.ts';
-import { processes, signalOther } from './process-list.ts';
-import { reap } from './processes.ts';
+import { processes } from './process-list.ts';
+import { familyOf, reap, standsForChildren } from './processes.ts';
 import { signalList, signalName, signalNumber, signalText } from './signals.ts';
 import { write } from './streams.ts';
 import { type Run, ShellError, type ShellMemory, type Task, type Wait } from './task.ts';
@@ -18,11 +18,15 @@ interface Waiting {
 function jobOf({ task, me }: Run, text: string): number {
   if (!text.startsWith('%')) return Number(text);
   const number = /^%(\d+)$/.exec(text)?.[1];
-  if (number !== undefined) return task.jobs[Number(number) - 1] ?? -1;
+  if (number !== undefined) return task.jobs.find((pid) => numberOf(me, task, pid) === Number(number)) ?? -1;
   const name = text.slice(1);
   if (name === '-') return task.jobs.at(-2) ?? -1;
   if (name === '' || name === '%' || name === '+') return task.jobs.at(-1) ?? -1;
-  return task.jobs.find((pid) => me.tasks.get(pid)?.title.startsWith(name)) ?? -1;
+  return task.jobs.find((pid) => me.jobs?.get(pid)?.text.startsWith(name)) ?? -1;
+}
+
+function numberOf(me: ShellMemory, task: Task, pid: number): number {
+  return me.jobs?.get(pid)?.number ?? task.jobs.indexOf(pid) + 1;
 }
 
 export const waitForJobs: Tool<Waiting> = {
@@ -32,7 +36,11 @@ export const waitForJobs: Tool<Waiting> = {
     const given = words.map((arg) => jobOf(run, arg));
     for (const [index, pid] of given.entries()) {
       const word = words[index]!;
-      if (pid === -1) throw new ShellError(`${word}: no such job`, 2, 'wait');
+      if (pid === -1 && !task.isBash) throw new ShellError(`${word}: no such job`, 2, 'wait');
+      if (pid === -1) {
+        complain(run, `${word}: no such job`);
+        return 127;
+      }
       if (!Number.isInteger(pid)) {
         if (!task.isBash) throw new ShellError(`Illegal number: ${word}`, 2, 'wait');
         complain(run, `\`${word}': not a pid or valid job spec`);
@@ -53,27 +61,49 @@ export const waitForJobs: Tool<Waiting> = {
     if (kind === 'any') {
       const first = pids.find(hasEnded);
       if (first === undefined) return { k: 'children', pids, isForAny: true };
-      forgetJob(task, first);
+      forgetJob(run, first);
       return reap(run, first, 'silently');
     }
     if (!pids.every(hasEnded)) return { k: 'children', pids };
     let status = 0;
     for (const pid of pids) {
       status = reap(run, pid, kind === 'all' || task.isBash ? 'silently' : 'aloud');
-      forgetJob(task, pid);
+      forgetJob(run, pid);
     }
     return kind === 'all' ? 0 : status;
   },
 };
 
-function forgetJob({ jobs: known }: Task, pid: number): void {
-  const at = known.indexOf(pid);
-  if (at >= 0) known.splice(at, 1);
+function forgetJob({ me, task }: Run, pid: number): void {
+  const at = task.jobs.indexOf(pid);
+  if (at >= 0) task.jobs.splice(at, 1);
+  me.jobs?.delete(pid);
 }
 
-export const disown: Simple = ({ task }) => {
-  task.jobs.length = 0;
+export const disown: Simple = (run, args) => {
+  const words = args.filter((arg) => !arg.startsWith('-'));
+  const pids = args.includes('-a') ? [...run.task.jobs] : (words.length > 0 ? words : ['%%']).map((word) => jobOf(run, word));
+  if (pids.includes(-1)) {
+    complain(run, `${words[pids.indexOf(-1)] ?? 'current'}: no such job`);
+    return 1;
+  }
+  if (!args.includes('-h')) for (const pid of pids) forgetJob(run, pid);
   return 0;
+};
+
+/** Waits for a job. It no longer counts as one, so Ctrl-C reaches it. */
+export const foreground: Tool<Waiting> = {
+  start(run, [word = '%%']) {
+    const pid = jobOf(run, /^\d+$/.test(word) ? `%${word}` : word);
+    if (!run.task.jobs.includes(pid)) {
+      complain(run, `${word === '%%' ? 'current' : word}: no such job`);
+      return 1;
+    }
+    write(run, `${run.me.jobs?.get(pid)?.text ?? ''}\n`);
+    forgetJob(run, pid);
+    return { pids: [pid], kind: 'given' };
+  },
+  go: (run, state) => waitForJobs.go!(run, state),
 };
 
 function listSignals(run: Run, args: readonly string[]): number {
@@ -131,50 +161,81 @@ function sendSignal(run: Run, arg: string, signal: string): boolean {
     return false;
   }
   // Without job control, a shell and its children form one process group; pid 0 means the caller's own group.
-  const group = pid === 0 ? task.shellPid : -pid;
-  const targets = pid > 0 ? [me.tasks.get(pid)] : [...me.tasks.values()].filter((one) => isBelow(me, one, group));
-  if (targets[0] !== undefined) {
-    for (const target of targets) if (signal !== 'EXIT') target?.signals.push(signal);
+  const isGroup = pid <= 0 || (arg.startsWith('%') && task.isInteractive);
+  const targets = isGroup ? familyOf(me, Math.abs(pid) || task.shellPid) : receiversOf(me, pid);
+  if (targets.length > 0) {
+    if (signal === 'EXIT') return true;
+    for (const target of targets) target.signals.push(signal);
+    const job = me.jobs?.get(pid);
+    if (job !== undefined) job.signal = signal;
     return true;
   }
   // A signal to a zombie (ended, but not waited for) succeeds.
   if (me.ended.has(pid)) return true;
   const other = processes(run).find((row) => row.pid === pid && row.isTool !== 'itself');
-  const problem = other === undefined ? 'No such process' : signalOther(io, other, signal, me);
+  const problem = other === undefined ? 'No such process' : io.signalOther(run, other, signal);
   if (problem === undefined) return true;
   complainAsTool(run, Number.isInteger(pid) ? `can't kill pid ${arg}: ${problem}` : `invalid number '${arg}'`);
   return false;
 }
 
-function isBelow({ tasks }: ShellMemory, task: Task, group: number): boolean {
-  for (let one: Task | undefined = task; one !== undefined; one = tasks.get(one.parent))
-    if (one.pid === group) return true;
-  return false;
+function receiversOf(me: ShellMemory, pid: number): Task[] {
+  const task = me.tasks.get(pid);
+  if (task?.wait?.k !== 'children' || !standsForChildren(task)) return task === undefined ? [] : [task];
+  return task.wait.pids.flatMap((child) => receiversOf(me, child));
 }
 
 export const jobs: Simple = (run, args) => {
   const { me, task } = run;
-  for (const [index, pid] of task.jobs.entries()) {
-    if (args.includes('-p')) {
-      write(run, `${pid}\n`);
-      continue;
-    }
-    const isRunning = me.tasks.has(pid);
-    const mark = index === task.jobs.length - 1 ? '+' : index === task.jobs.length - 2 ? '-' : ' ';
-    const killedBy = me.killed.get(pid);
-    const state = isRunning ? 'Running' : killedBy === undefined ? 'Done' : signalText(killedBy);
-    // Without job control, ash does not store the command lines of its jobs.
-    const title = task.isBash || task.isInteractive ? (me.tasks.get(pid)?.title ?? '') : '';
-    const place = args.includes('-l') ? `${String(pid).padStart(5)} ` : ' ';
-    write(
-      run,
-      `[${index + 1}]${mark} ${place}${state.padEnd(task.isBash ? 24 : 27)}${title}${task.isBash && isRunning ? ' &' : ''}\n`,
-    );
+  const flags = args.filter((arg) => arg.startsWith('-')).join('');
+  const [wrong] = /[^-lprs]/.exec(flags) ?? [];
+  if (wrong !== undefined) {
+    complain(run, `illegal option -${wrong}`, 'jobs');
+    return 2;
   }
-  for (const pid of [...task.jobs])
-    if (!me.tasks.has(pid)) {
-      reap(run, pid, 'silently');
-      forgetJob(task, pid);
-    }
+  // A subshell lists the jobs of its shell: `kill $(jobs -p)`.
+  const owner = task.jobs.length > 0 ? task : (me.tasks.get(task.shellPid) ?? task);
+  const words = args.filter((arg) => !arg.startsWith('-'));
+  const named = words.map((word) => jobOf({ ...run, task: owner }, word.replace(/^\d/, '%$&')));
+  if (named.includes(-1)) {
+    complain(run, `${words[named.indexOf(-1)]}: no such job`, 'jobs');
+    return 1;
+  }
+  const chosen = (named.length > 0 ? named : owner.jobs).filter(
+    (pid) => !flags.includes('s') && (!flags.includes('r') || me.tasks.has(pid)),
+  );
+  for (const pid of chosen) write(run, flags.includes('p') ? `${pid}\n` : jobLine(me, owner, pid, flags.includes('l')));
+  if (owner === task && !flags.includes('p')) forgetEnded(run, chosen);
   return 0;
 };
+
+/** Before a prompt, a shell reports the jobs that have ended. */
+export function reportEndedJobs(run: Run): void {
+  const { me, task } = run;
+  for (const pid of task.jobs) if (!me.tasks.has(pid)) write(run, jobLine(me, task, pid, false), 2);
+  forgetEnded(run, [...task.jobs]);
+}
+
+function forgetEnded(run: Run, pids: readonly number[]): void {
+  for (const pid of pids.filter((each) => !run.me.tasks.has(each))) {
+    // A script can still `wait` for its exit status.
+    if (run.task.isInteractive || !run.task.isBash) reap(run, pid);
+    forgetJob(run, pid);
+  }
+}
+
+/** `[1]+  Running                 sleep 10 &` */
+function jobLine(me: ShellMemory, task: Task, pid: number, showsPid: boolean): string {
+  const { jobs: pids, isBash, isInteractive } = task;
+  const job = me.jobs?.get(pid);
+  const isRunning = me.tasks.has(pid);
+  const mark = pid === pids.at(-1) ? '+' : pid === pids.at(-2) ? '-' : ' ';
+  const status = me.ended.get(pid) ?? 0;
+  const signal = me.killed.get(pid) ?? (status > 128 ? job?.signal : undefined);
+  const ended = status === 0 ? 'Done' : isBash ? `Exit ${status}` : `Done(${status})`;
+  const state = isRunning ? 'Running' : signal === undefined ? ended : signalText(signal);
+  // Without job control, ash does not store the command lines of its jobs.
+  const text = isBash || isInteractive ? (job?.text ?? '') : '';
+  const place = showsPid ? `${String(pid).padStart(5)} ` : ' ';
+  return `[${numberOf(me, task, pid)}]${mark} ${place}${state.padEnd(isBash ? 24 : 27)}${text}${isBash && isRunning ? ' &' : ''}\n`;
+}

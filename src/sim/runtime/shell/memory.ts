@@ -7,7 +7,7 @@ export const MOST_ITEMS = 1_000_000;
 /** All variables of one shell. */
 export const MOST_VARIABLE_BYTES = 256 * 2 ** 20;
 
-/** The kernel kills the container. */
+/** The kernel kills a container for it; a machine refuses the command. */
 export class OutOfMemory extends Error {}
 
 /** @returns the text @throws OutOfMemory */

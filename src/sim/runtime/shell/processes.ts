@@ -1,9 +1,9 @@
 /** Starts and ends tasks: fork, spawn, reap, exit. */
 import { callStack } from './call-stack.ts';
 import { complain } from './complain.ts';
-import { isTested, popFrame, pushArgv } from './frames.ts';
+import { isReplaced, isTested, popFrame, pushArgv } from './frames.ts';
 import { signalText } from './signals.ts';
-import { flush, write } from './streams.ts';
+import { write } from './streams.ts';
 import type { StatementNode } from './syntax/tree.ts';
 import {
   COMMAND_LINE,
@@ -13,6 +13,7 @@ import {
   NO_NAMES,
   type Run,
   ShellError,
+  type ShellMemory,
   type Task,
   withEntry,
 } from './task.ts';
@@ -132,10 +133,23 @@ export function reap(run: Run, pid: number, how: 'aloud' | 'silently' = 'silentl
   const { me } = run;
   const status = me.ended.get(pid) ?? 0;
   const signal = me.killed.get(pid);
-  if (how === 'aloud' && signal !== undefined && signalText(signal) !== '') write(run, `${signalText(signal)}\n`, 2);
+  if (how === 'aloud' && !standsForChildren(run.task) && signal !== undefined && signalText(signal) !== '') write(run, `${signalText(signal)}\n`, 2);
   me.ended.delete(pid);
   me.killed.delete(pid);
   return status;
+}
+
+/** Whether a subshell has nothing left to do after its children. A real shell would have become the child, so signals are meant for them. */
+export function standsForChildren(task: Task): boolean {
+  const top = task.frames.at(-1);
+  const isLauncher = top?.k === 'command' && top.stage === 'tool' && top.tool !== 'wait';
+  return task.pid !== task.shellPid && (top?.k !== 'command' || isLauncher) && isReplaced(task);
+}
+
+/** The task and all that it has started. */
+export function familyOf({ tasks }: ShellMemory, pid: number): Task[] {
+  const pids = new Set([pid]);
+  return [...tasks.values()].filter((task) => (task.pid === pid || pids.has(task.parent)) && pids.add(task.pid));
 }
 
 /** Ends the script. The EXIT trap runs afterwards, in `leave`. */
@@ -152,9 +166,8 @@ export function endTask(run: Run, status: number): void {
   for (const job of task.jobs) {
     me.ended.delete(job);
     me.killed.delete(job);
+    me.jobs?.delete(job);
   }
-  if (task.pid === me.first) {
-    flush(me, io);
-    io.exit(status);
-  } else if (me.tasks.has(task.parent)) me.ended.set(task.pid, status);
+  if (task.pid === me.first) io.exitShell(me, status);
+  else if (me.tasks.has(task.parent)) me.ended.set(task.pid, status);
 }

@@ -1,6 +1,5 @@
 /** The builtin `read`. */
 
-import { terminalOf } from '../terminal.ts';
 import type { Options } from '../tools/options.ts';
 import { listOf, setItems } from './arrays.ts';
 import { builtinOptions } from './builtin-usage.ts';
@@ -46,7 +45,7 @@ export const read: Tool<Reading> = {
       return 0;
     }
     if (hasTerminal(run, fd)) write(run, values.get('p') ?? '', 2);
-    const terminal = hasTerminal(run, fd) ? terminalOf(run.io, run.me.config?.terminal) : undefined;
+    const terminal = hasTerminal(run, fd) ? run.io.terminal(run.me) : undefined;
     if (terminal !== undefined) {
       terminal.mode = count > 0 ? 'keys' : 'lines';
       terminal.echoes = !values.has('s');
@@ -66,7 +65,7 @@ export const read: Tool<Reading> = {
   },
   go(run, state) {
     const status = readOn(run, state);
-    const terminal = terminalOf(run.io, run.me.config?.terminal);
+    const terminal = run.io.terminal(run.me);
     if (typeof status === 'number' && terminal !== undefined) {
       terminal.mode = 'lines';
       terminal.echoes = true;

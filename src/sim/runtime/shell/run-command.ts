@@ -1,6 +1,5 @@
 /** Runs a simple command: its words, redirections and assignments, then a function or a tool. */
 
-import { fileProblem } from '../confinement.ts';
 import { assign, expandDeclared, isDeclaration } from './assignments.ts';
 import { isBuiltin } from './command-names.ts';
 import { complain, complainAsTool } from './complain.ts';
@@ -162,7 +161,7 @@ function startTool(
 /** Whether AppArmor keeps the shell from running a program. */
 function isForbidden(run: Run, name: string): boolean {
   if (run.me.config?.confinement?.appArmor === undefined || run.commands.builtins.has(name)) return false;
-  return fileProblem(run, whereIs(run, name) ?? name, 'x') !== undefined;
+  return run.io.fileProblem(run, whereIs(run, name) ?? name, 'x') !== undefined;
 }
 
 /** Redirections of a function definition apply to each call. */

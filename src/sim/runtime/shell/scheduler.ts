@@ -1,22 +1,20 @@
-/** Runs the tasks of a busybox process in turns until all of them wait, so that pipes stream and loops can be interrupted. No real time passes. */
+/** Runs the tasks of a shell in turns until all of them wait, so that pipes stream and loops can be interrupted. No real time passes. */
 
 import { LimitError } from '../../api/limit.ts';
 import { isStackOverflow } from '../../api/stack-overflow.ts';
-import type { Io } from '../../kernel/io.ts';
-import { SECOND } from '../../kernel/units.ts';
-import { runOutOfMemory } from '../container-process.ts';
 import { CalculationError } from './arithmetic.ts';
 import { complain } from './complain.ts';
 import { expandText } from './expand.ts';
 import { Substitution } from './expansion.ts';
 import { popFrame } from './frames.ts';
 import { canHandle, handleSignals } from './handle-signals.ts';
+import type { Host } from './host.ts';
 import { runStep } from './interpreter.ts';
 import { OutOfMemory } from './memory.ts';
 import { hasEnd } from './pipes.ts';
 import { endTask, exitShell, fork } from './processes.ts';
 import { returnToPrompt } from './session.ts';
-import { hasInput, isFull } from './streams.ts';
+import { breakPipe, hasInput, isFull } from './streams.ts';
 import {
   type Frame,
   type Run,
@@ -36,54 +34,45 @@ const FREE_STEPS = 100_000;
 /** A process that runs without a pause gets fewer steps in each further second, but at least this many. */
 const FEWEST_STEPS = 1_000;
 
-/** A pause of this length restores the full number of steps. */
-const PAUSE_US = 1_000;
-
 const SLICE = 500;
-const READER_US = 100;
 
 const MOST_FRAMES = 5_000;
 
-/** Runs all tasks until each of them waits. */
-export function runTasks(me: ShellMemory, io: Io, commands: Commands): void {
-  if (me.restsUntil > io.now) return;
-  if (me.restsUntil !== io.now && io.now - me.pausedAt >= PAUSE_US) {
-    me.burst = 0;
-    me.rests = 0;
-  }
-  me.pausedAt = io.now;
+/**
+ * Runs the tasks until each of them waits.
+ * @param isOver  whether to stop early
+ * @returns       false if it has stopped early
+ */
+export function runTasks(me: ShellMemory, io: Host, commands: Commands, isOver: () => boolean): boolean {
   for (let hasMoved = true; hasMoved; ) {
     hasMoved = false;
     for (const task of me.tasks.values()) {
       if (!isReady(me, io, task)) continue;
       hasMoved = true;
       runTask({ me, io, task, commands, expandText });
-      if (!me.tasks.has(me.first)) return;
-      if (mustRest(me)) {
-        me.burst = 0;
-        me.rests++;
-        me.restsUntil = io.now + SECOND;
-        io.spin(1);
-        io.setTimer('cpu', SECOND, { type: 'WOKEN' });
-        return;
-      }
+      if (isOver()) return false;
     }
+    hasMoved ||= endFollowers(me, io);
   }
-  let cores = 0;
-  let wakesAt = Number.POSITIVE_INFINITY;
-  let isBlocked = false;
-  for (const { wait } of me.tasks.values()) {
-    if (wait?.k === 'forever' && wait.spins === true) cores++;
-    if (wait?.k === 'sleep' || wait?.k === 'input' || wait?.k === 'children')
-      wakesAt = Math.min(wakesAt, wait.until ?? wakesAt);
-    isBlocked ||= wait?.k === 'turn';
+  return true;
+}
+
+/** A command that follows something, and the filters after it, end with their reader: `tail -f log | grep x | head -1`. @returns whether one does */
+function endFollowers(me: ShellMemory, io: Host): boolean {
+  let isReadyAgain = false;
+  for (const task of me.tasks.values()) {
+    const { wait, files } = task;
+    const output = files[1];
+    if (output?.k !== 'pipe') continue;
+    const input = wait?.k === 'input' ? files[wait.fd] : undefined;
+    if (wait?.k === 'file' || (wait?.k === 'sleep' && wait.isEndless) || (input?.k === 'pipe' && input.pipe.isFollowed))
+      output.pipe.isFollowed = true;
+    if (output.pipe.isFollowed !== true || task.traps.has('PIPE') || hasEnd(me, output.pipe, 'read')) continue;
+    if (task.pid === me.first || wait?.k === 'children') continue;
+    breakPipe(task);
+    isReadyAgain ||= isReady(me, io, task);
   }
-  // A full output pipe blocks a task: try again once the reader has had time to read.
-  if (isBlocked) io.setTimer('output', READER_US, { type: 'WOKEN' });
-  io.spin(cores);
-  if (wakesAt === me.wakesAt || wakesAt === Number.POSITIVE_INFINITY) return;
-  me.wakesAt = wakesAt;
-  io.setTimer('wait', wakesAt - io.now, { type: 'WOKEN' });
+  return isReadyAgain;
 }
 
 /** Whether the process has used up its CPU share of this second. */
@@ -91,11 +80,11 @@ export function mustRest({ burst, rests }: ShellMemory): boolean {
   return burst > Math.max(FEWEST_STEPS, FREE_STEPS / (rests + 1));
 }
 
-function isReady(me: ShellMemory, io: Io, task: Task): boolean {
+function isReady(me: ShellMemory, io: Host, task: Task): boolean {
   return task.signals.some((signal) => canHandle(task, signal)) || hasHappened(me, io, task);
 }
 
-function hasHappened(me: ShellMemory, io: Io, { wait, files }: Task): boolean {
+function hasHappened(me: ShellMemory, io: Host, { wait, files }: Task): boolean {
   switch (wait?.k) {
     case undefined:
       return true;
@@ -180,8 +169,7 @@ function failed(run: Run, frame: Frame, error: unknown): void {
   }
   // The engine refuses a huge text or a deep recursion that no check has caught.
   if (error instanceof OutOfMemory || isStackOverflow(error)) {
-    runOutOfMemory(run.io, run.me.config);
-    task.wait = { k: 'forever' };
+    run.io.outOfMemory(run);
     return;
   }
   const problem = asShellError(error);

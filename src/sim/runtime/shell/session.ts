@@ -25,16 +25,13 @@ export function sessionOf({ task }: TaskContext): Session | undefined {
 /** After Ctrl-C, or an error that would end a script: drops the running commands and shows the prompt again. */
 export function returnToPrompt(run: Run, status: number): void {
   const { task, io } = run;
-  const session = sessionOf(run);
-  if (session === undefined) return;
   if (task.wait?.k === 'process') io.kill(task.wait.process, 'SIGTERM');
-  while (true) {
-    const top = task.frames.at(-1);
-    if (top === undefined || (top.k === 'command' && top.state === session)) break;
-    popFrame(run);
+  while (task.frames.length > 1) popFrame(run);
+  const session = sessionOf(run);
+  if (session !== undefined) {
+    session.text = '';
+    session.editing = undefined;
   }
-  session.text = '';
-  session.editing = undefined;
   task.wait = undefined;
   task.status = status;
 }

@@ -8,6 +8,7 @@ import { exitShell, fork } from './processes.ts';
 import { dependsOnState } from './read-again.ts';
 import { returnToPrompt } from './session.ts';
 import type { CommandNode, CoprocessNode, StatementNode } from './syntax/tree.ts';
+import { write } from './streams.ts';
 import { newWords, type Run, withEntry } from './task.ts';
 
 /** Parses a script and pushes it on the stack. Commands before a syntax error still run; then the shell exits with status 2. */
@@ -46,6 +47,10 @@ export function pushStatement(run: Run, statement: StatementNode): void {
     const child = fork(run, [{ ...statement, background: false }]);
     if (child === undefined) return;
     child.files = [{ k: 'device', name: 'null' }, ...task.files.slice(1)];
+    run.me.jobs ??= new Map();
+    const number = (run.me.jobs.get(task.jobs.at(-1) ?? 0)?.number ?? task.jobs.length) + 1;
+    run.me.jobs.set(child.pid, { number, text: (statement.sourceText ?? '').replace(/\s*&\s*$/, '') });
+    if (task.isInteractive && task.isBash) write(run, `[${number}] ${child.pid}\n`, 2);
     task.lastJob = child.pid;
     task.jobs.push(child.pid);
     task.status = 0;

@@ -1,13 +1,11 @@
 /** Open files of a process: console, files, pipes, devices. */
 
 import { pieceOf, textOf } from '../../api/bytes.ts';
-import type { Io } from '../../kernel/io.ts';
-import { isPipeFull, writePipe } from '../../kernel/pipe.ts';
-import { fileProblem } from '../confinement.ts';
 import { absolute, allows, descriptorOf, readText, realPath, stat, streamAt, writeFile } from './files.ts';
+import type { Host } from './host.ts';
 import { allocated } from './memory.ts';
 import { endOf, hasEnd } from './pipes.ts';
-import type { ShellMemory, Stream, Task, TaskContext, Wait } from './task.ts';
+import type { Pipe, ShellMemory, Stream, Task, TaskContext, Wait } from './task.ts';
 
 /** Capacity of a pipe, as in Linux. */
 export const PIPE_SIZE = 65_536;
@@ -25,7 +23,7 @@ export function openFile(run: TaskContext, given: string, how: 'read' | 'write' 
     return allows(run, info, how === 'read' ? 4 : 2) ? openFifo(run, path, how) : 'Permission denied';
   if (how === 'read') {
     if (info === undefined) return 'no such file';
-    if (!allows(run, info, 4) || fileProblem(run, path, 'r') !== undefined) return 'Permission denied';
+    if (!allows(run, info, 4) || run.io.fileProblem(run, path, 'r') !== undefined) return 'Permission denied';
     return { k: 'file', path, at: 0, appends: false };
   }
   if (info?.kind === 'directory') return 'Is a directory';
@@ -125,7 +123,7 @@ export function read(run: TaskContext, fd = 0, most = PIPE_SIZE): string | null 
     case 'terminal': {
       if (stream.text === '') return stream.hasEnded ? undefined : null;
       if (isEndTyped(run, stream)) return undefined;
-      const end = run.me.config?.terminal === undefined ? -1 : stream.text.indexOf(END);
+      const end = run.io.hasTerminal(run.me) ? stream.text.indexOf(END) : -1;
       const text = pieceOf(stream.text, end < 0 ? most : Math.min(most, end));
       stream.text = stream.text.slice(text.length);
       return text;
@@ -166,8 +164,8 @@ export function readLine(run: TaskContext, fd = 0): string | null | undefined {
 /** Ctrl-D at a terminal ends the input of one program; the next program can continue to read. */
 export const END = '\x04';
 
-function isEndTyped({ me }: TaskContext, stream: Extract<Stream, { k: 'terminal' }>): boolean {
-  if (me.config?.terminal === undefined || !stream.text.startsWith(END)) return false;
+function isEndTyped({ me, io }: TaskContext, stream: Extract<Stream, { k: 'terminal' }>): boolean {
+  if (!io.hasTerminal(me) || !stream.text.startsWith(END)) return false;
   stream.text = stream.text.slice(END.length);
   return true;
 }
@@ -181,7 +179,7 @@ export function hasInput(me: ShellMemory, given: Stream | undefined): boolean {
 /** Whether the next write blocks. */
 export function isFull({ me, io }: Pick<TaskContext, 'me' | 'io'>, given: Stream | undefined): boolean {
   const stream = endOf(given, 'write');
-  if (stream?.k === 'console') return me.config?.output !== undefined && isPipeFull(io, me.config.output);
+  if (stream?.k === 'console') return io.isOutputFull(me);
   if (stream?.k !== 'pipe' || stream.pipe.text.length < PIPE_SIZE || stream.pipe.isGathered === true) return false;
   return hasEnd(me, stream.pipe, 'read');
 }
@@ -196,14 +194,13 @@ export function write(run: TaskContext, text: string, fd = 1): void {
   }
   switch (stream.k) {
     case 'console':
-      print(me, io, text, stream.to);
+      io.print(me, text, stream.to);
       return;
     case 'capture':
       stream.text = allocated(stream.text + text);
       return;
     case 'pipe':
-      if (hasEnd(me, stream.pipe, 'read')) stream.pipe.text += text;
-      else if (!task.signals.includes('PIPE')) task.signals.push('PIPE');
+      writeToPipe(run, stream.pipe, text);
       return;
     case 'file': {
       const before = readText(run, stream.path) ?? '';
@@ -226,6 +223,26 @@ export function write(run: TaskContext, text: string, fd = 1): void {
   }
 }
 
+/** Real programs write to a pipe in blocks of this size. */
+const BLOCK_SIZE = 4_096;
+
+/**
+ * A real `grep` with little output writes it all at once, before its reader has seen anything and could end. So a command that has begun to
+ * write gets no SIGPIPE within its first block, which matters for `set -o pipefail; … | grep x | head -1`.
+ */
+function writeToPipe({ me, task }: TaskContext, pipe: Pipe, text: string): void {
+  const top = task.frames.at(-1);
+  const frame = top?.k === 'command' ? top : undefined;
+  const before = frame?.piped ?? 0;
+  if (frame !== undefined) frame.piped = before + text.length;
+  if (hasEnd(me, pipe, 'read')) pipe.text += text;
+  else if (before === 0 || before + text.length > BLOCK_SIZE || pipe.isFollowed === true) breakPipe(task);
+}
+
+export function breakPipe({ signals }: Task): void {
+  if (!signals.includes('PIPE')) signals.push('PIPE');
+}
+
 /** Replaces the content of a file, or writes to the open file behind a path such as `/dev/fd/63`. @returns an error message, or undefined */
 export function writeText(run: TaskContext, path: string, text: string, size?: number): string | undefined {
   const fd = descriptorOf(realPath(run, path) ?? '');
@@ -241,41 +258,16 @@ export function growFile(run: TaskContext, file: Extract<Stream, { k: 'file' }>,
   return problem;
 }
 
-export function print(me: ShellMemory, io: Io, text: string, stream: 'stdout' | 'stderr'): void {
-  const output = me.config?.output;
-  if (output !== undefined) {
-    writePipe(io, output, { stream, text });
-    return;
-  }
-  if (me.config?.screen !== undefined) writePipe(io, me.config.screen, { stream, text });
-  // Each line of the log is work for the simulator, so a process that floods it must rest.
-  if (text.length > 1_024) me.burst += text.length >> 3;
-  let from = 0;
-  for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', from)) {
-    io.log(me.partial[stream] + text.slice(from, end));
-    me.partial[stream] = '';
-    from = end + 1;
-  }
-  me.partial[stream] += text.slice(from);
-}
-
-export function flush(me: ShellMemory, io: Io): void {
-  for (const stream of ['stdout', 'stderr'] as const) {
-    if (me.partial[stream] !== '') io.log(me.partial[stream]);
-    me.partial[stream] = '';
-  }
-}
-
 /** @returns undefined at the end of input */
-export function deviceText(io: Io, name: string, most: number): string | undefined {
+export function deviceText(io: Host, name: string, most: number): string | undefined {
   if (name === 'zero' || name === 'full') return '\0'.repeat(most);
   if (name !== 'random') return undefined;
   const length = Math.min(most, 4_096);
   return textOf(Uint8Array.from({ length }, () => Math.floor(io.random() * 256)));
 }
 
-export function hasTerminal({ me, task }: TaskContext, fd = 0): boolean {
+export function hasTerminal({ me, io, task }: TaskContext, fd = 0): boolean {
   const stream = task.files[fd];
-  if (me.config?.terminal === undefined) return false;
+  if (!io.hasTerminal(me)) return false;
   return stream?.k === 'terminal' || (stream?.k === 'console' && fd > 0);
 }

@@ -1,10 +1,10 @@
 /**
- * State of a busybox process, as plain data. It consists of tasks: its first command, members of pipelines, subshells, background jobs and children of tools.
+ * State of a shell, as plain data. It consists of tasks: its first command, members of pipelines, subshells, background jobs and children of tools.
  * `$$`, `ps` and `kill` see each task as a process. Each has its own variables, open files and stack of frames, and waits independently.
  */
 
 import type { AppRequest } from '../../api/http.ts';
-import type { Io } from '../../kernel/io.ts';
+import type { Host } from './host.ts';
 import type { ContainerProcessConfig } from '../container-process.ts';
 import type { Question } from '../databases/question.ts';
 import type { Fetch } from '../tools/http-client.ts';
@@ -50,12 +50,15 @@ export interface Pipe {
   text: string;
   /** A reader waits for the whole content, so the pipe is never full. */
   isGathered?: boolean;
+  /** Its writer only waits for more to print, like `tail -f`, and ends with the reader. */
+  isFollowed?: boolean;
   /** How often each end of a FIFO has been opened. */
   opened?: { read: number; write: number };
 }
 
 export type Wait =
-  | { readonly k: 'sleep'; readonly until: number }
+  /** `isEndless`: a pause of a command that repeats until it is stopped, like `watch`. */
+  | { readonly k: 'sleep'; readonly until: number; readonly isEndless?: true }
   /** `spins`: keeps a CPU core busy. */
   | { readonly k: 'forever'; readonly spins?: true }
   | { readonly k: 'input'; readonly fd: number; readonly until?: number }
@@ -68,6 +71,8 @@ export type Wait =
   | { readonly k: 'partner'; readonly pipe: Pipe; readonly end: 'read' | 'write'; readonly seen: number }
   /** Until a separate process on the host ends, such as nginx started by a script. */
   | { readonly k: 'process'; readonly process: string; readonly isShell?: true }
+  /** Until the host wakes the task: for the next line at a prompt, or for the end of a command that the host runs. Signals wait too. */
+  | { readonly k: 'host' }
   | { readonly k: 'connection'; readonly port: number }
   /** Until a followed file changes. */
   | { readonly k: 'file' }
@@ -79,6 +84,8 @@ export type Wait =
 export type ToolState = object;
 
 export type Frame =
+  /** The bottom of a shell whose lines the host reads. */
+  | { readonly k: 'prompt' }
   /** `lines`: of a script, for each statement the line that begins with it. */
   | {
       readonly k: 'list';
@@ -239,6 +246,8 @@ export interface CommandFrame {
   literals?: Map<number, { readonly items: Literal; readonly appends: boolean }>;
   tool: string;
   state: ToolState | undefined;
+  /** Characters that the command has written to a pipe. */
+  piped?: number;
 }
 
 export type Files = readonly (Stream | undefined)[];
@@ -314,6 +323,13 @@ export interface Task {
   isFromFunction: boolean;
 }
 
+export interface Job {
+  readonly number: number;
+  readonly text: string;
+  /** The last signal that `kill` has sent it. */
+  signal?: string;
+}
+
 /** A request to a port on which a task listens. */
 export interface Asked {
   readonly port: number;
@@ -333,6 +349,8 @@ export interface ShellMemory {
   /** Exit statuses of programs that have their own process on the host. */
   readonly exited: Map<string, number>;
   readonly asked: Asked[];
+  /** Background jobs by pid, until their shell forgets them. */
+  jobs?: Map<number, Job>;
   readonly first: number;
   nextPid: number;
   /** Unfinished lines of its log. */
@@ -349,7 +367,7 @@ export interface ShellMemory {
 /** What functions for files and streams need. */
 export interface TaskContext {
   readonly me: ShellMemory;
-  readonly io: Io;
+  readonly io: Host;
   readonly task: Task;
 }
 

@@ -1,7 +1,6 @@
-/** Whether the image has GNU's tools or busybox's. */
-import { readText } from '../shell/files.ts';
+/** Whether the host has GNU's tools or busybox's. */
 import type { Run } from '../shell/task.ts';
 
 export function hasCoreutils(run: Run): boolean {
-  return /^ID(_LIKE)?="?(debian|ubuntu|rhel|fedora)/m.test(readText(run, '/etc/os-release') ?? '');
+  return run.io.isGnu(run);
 }

@@ -1,6 +1,5 @@
 /** `date` */
 import { hasCapability } from '../capabilities.ts';
-import { callProblem } from '../confinement.ts';
 import { stat } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
@@ -63,7 +62,7 @@ function readGiven(run: Run, text: string, form: string | undefined, zoneAt: Zon
 }
 
 function setClock(run: Run): number {
-  if (hasCapability(run.me.config, 'SYS_TIME') && callProblem(run, 'clock_settime') === undefined)
+  if (hasCapability(run.me.config, 'SYS_TIME') && run.io.callProblem(run, 'clock_settime') === undefined)
     return notSimulated(run, 'date -s; use fault inject clock-skew');
   return fail(run, `date: ${hasCoreutils(run) ? 'cannot' : "can't"} set date: Operation not permitted`);
 }

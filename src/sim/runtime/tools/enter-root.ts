@@ -1,9 +1,8 @@
 /** `chroot` and `nsenter`: start a command with another root directory, such as that of the node. */
+import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { hasCapability } from '../capabilities.ts';
 import { readText, stat } from '../shell/files.ts';
 import { processes } from '../shell/process-list.ts';
-import type { Run } from '../shell/task.ts';
-import type { Tool } from '../shell/tool.ts';
 import { imageNameAt } from './container-image.ts';
 import { ownProcess } from './image-programs.ts';
 import { fail } from './options.ts';
@@ -15,12 +14,12 @@ export const NODE_TOOLS: ReadonlySet<string> = new Set([
   'crictl', 'ctr', 'etcdctl', 'ip6tables', 'ip6tables-save', 'iptables', 'iptables-save', 'journalctl', 'kubeadm', 'kubectl', 'reboot', 'shutdown', 'ss', 'systemctl',
 ]); // biome-ignore format: a list of names reads best as running text
 
-export function isOnNode({ me }: Run): boolean {
+export function isOnNode({ me }: ContainerRun): boolean {
   return me.config?.image === NODE_IMAGE;
 }
 
 function enter(
-  run: Run,
+  run: ContainerRun,
   root: string,
   command: readonly string[],
   tool: string,
@@ -66,4 +65,4 @@ const nsenter = ownProcess('nsenter', (run, args) => {
   return enter(run, takesFiles ? root : '/', args.slice(at), 'nsenter');
 });
 
-export const ROOT_TOOLS: Readonly<Record<string, Tool>> = { chroot, nsenter };
+export const ROOT_TOOLS: Readonly<Record<string, ContainerTool>> = { chroot, nsenter };

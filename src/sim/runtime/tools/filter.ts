@@ -1,5 +1,5 @@
 /** Tools that read files or standard input from start to end. */
-import { runOutOfMemory } from '../container-process.ts';
+import { OutOfMemory } from '../shell/memory.ts';
 import { allows, readText, realPath, stat } from '../shell/files.ts';
 import { mustRest } from '../shell/scheduler.ts';
 import {
@@ -138,8 +138,7 @@ function readFile<State extends object>(
     if (hasEnough || isLast) break;
     if (endless !== undefined && (kind.gathers === true || reading.rest.length > LONGEST_LINE)) {
       // The tool waits for an end that never comes, and runs out of memory.
-      runOutOfMemory(run.io, run.me.config);
-      return { k: 'forever' };
+      throw new OutOfMemory();
     }
     reading.gathered = (kind.gathers === true ? reading.gathered : 0) + (text?.length ?? 0);
     if (Math.max(reading.rest.length, kind.gathers === true ? reading.gathered : 0) > MOST_KEPT) {

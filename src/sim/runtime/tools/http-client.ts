@@ -8,7 +8,8 @@ import { inGoOrder } from '../../api/encode.ts';
 import type { AppRequest, AppResponse } from '../../api/http.ts';
 import type { RawText } from '../../api/raw-text.ts';
 import { ipv6OfPod } from '../../client/pod-interfaces.ts';
-import { type ClientTls, ECHO_REPLY, type Io } from '../../kernel/io.ts';
+import { type ClientTls, ECHO_REPLY } from '../../kernel/io.ts';
+import type { Host } from '../shell/host.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { hostsEntry, isAddress, isIpv4, readResolver, searchNames } from '../../kernel/resolver.ts';
 import { answerText } from './netcat-client.ts';
@@ -108,7 +109,7 @@ export function parseUrl(url: string): UrlParts | undefined {
 }
 
 /** Starts a request. `result` is set at once, or later by `continueFetch`. */
-export function startFetch(fetch: Fetch, io: Io): void {
+export function startFetch(fetch: Fetch, io: Host): void {
   const known = fetch.ip || (isAddress(fetch.host) ? fetch.host : hostsEntry(io.readFile, fetch.host));
   if (known !== undefined && fetch.tool !== 'nslookup') {
     connect(fetch, io, known);
@@ -125,7 +126,7 @@ export function startFetch(fetch: Fetch, io: Io): void {
 }
 
 /** Handles a reply to the request. */
-export function continueFetch(fetch: Fetch, io: Io, event: KernelEvent): void {
+export function continueFetch(fetch: Fetch, io: Host, event: KernelEvent): void {
   if (fetch.ip === '') fetch.result = answered(fetch, io, event);
   else if (fetch.opensFor !== undefined)
     fetch.result = event['ok'] === true ? isOpen(fetch) : unconnected(fetch, io, String(event['error']));
@@ -139,7 +140,7 @@ export function continueFetch(fetch: Fetch, io: Io, event: KernelEvent): void {
 const MOST_REDIRECTS = 20;
 
 /** Follows a redirect. @returns whether there was one to follow */
-function follow(fetch: Fetch, io: Io, { status, headers = {}, body }: AppResponse): boolean {
+function follow(fetch: Fetch, io: Host, { status, headers = {}, body }: AppResponse): boolean {
   const location = headers['Location'];
   const isSent = status >= 300 && status < 400 && location !== undefined && 'method' in fetch.request;
   if (!isSent || fetch.follows !== true || fetch.redirects >= MOST_REDIRECTS) return false;
@@ -174,12 +175,12 @@ function follow(fetch: Fetch, io: Io, { status, headers = {}, body }: AppRespons
   return true;
 }
 
-function ask(fetch: Fetch, io: Io): void {
+function ask(fetch: Fetch, io: Host): void {
   const question: DnsQuestion = { name: fetch.names[0] ?? '', type: fetch.question };
   io.request(`${fetch.nameserver}:53`, question, { tag: fetch.tag, timeoutMs: 5_000, protocol: 'udp' });
 }
 
-function answered(fetch: Fetch, io: Io, event: KernelEvent): FetchResult | undefined {
+function answered(fetch: Fetch, io: Host, event: KernelEvent): FetchResult | undefined {
   if (event['ok'] !== true) return unresolved(fetch, 'timeout');
   const answer = event['body'] as DnsAnswer;
   const name = fetch.names.shift() ?? '';
@@ -218,7 +219,7 @@ function answerLine(type: DnsType, name: string, data: string): string {
 }
 
 /** Records the answer to a ping and sends the next one immediately. */
-function echoed(fetch: Fetch, io: Io, isBack: boolean): FetchResult | undefined {
+function echoed(fetch: Fetch, io: Host, isBack: boolean): FetchResult | undefined {
   const { host, ip, trips, count } = fetch;
   trips.push(isBack ? io.now - fetch.sentAt : -1);
   if (trips.length < count) {
@@ -252,7 +253,7 @@ function shownCertificate(event: KernelEvent): FetchResult {
   return { status: 1, err: `error:8000006F:system library:BIO_connect:${why}\nconnect:errno=${number}\n` };
 }
 
-function connect(fetch: Fetch, io: Io, ip: string): void {
+function connect(fetch: Fetch, io: Host, ip: string): void {
   fetch.ip = ip;
   if (fetch.tool === 'openssl' || fetch.opensFor !== undefined) {
     const serverName = fetch.tls.serverName ?? fetch.host;
@@ -305,7 +306,7 @@ function distrusted(fetch: Fetch, error: string): FetchResult {
   return { status, err: wget === 'gnu' && quiet ? '' : `${connecting(fetch)}${text}\n` };
 }
 
-function unconnected(fetch: Fetch, io: Io, error: string): FetchResult {
+function unconnected(fetch: Fetch, io: Host, error: string): FetchResult {
   if (fetch.secure && isTlsError(error)) return distrusted(fetch, error);
   const ms = Math.round((io.now - fetch.startedAt) / 1_000);
   const refused = error.includes('refused');

@@ -1,7 +1,7 @@
 /** Files of a container's image, below those written since. */
 
+import type { ContainerContext } from '../container-run.ts';
 import { type ImageConfig, lookUpImage } from '../images.ts';
-import type { TaskContext } from '../shell/task.ts';
 import { imageNameAt, imageOf } from './container-image.ts';
 import { isKernelDirectory, kernelFile, kernelNames } from './kernel-files.ts';
 
@@ -41,26 +41,26 @@ interface Place {
   readonly image: ImageConfig | undefined;
 }
 
-function placeOf(run: TaskContext, path: string): Place {
+function placeOf(run: ContainerContext, path: string): Place {
   const [root] = /^\/proc\/\d+\/root(?=\/|$)/.exec(path) ?? [];
   if (root === undefined) return { root: '', path, image: imageOf(run) };
   const found = lookUpImage(imageNameAt(run, run.io.sourceOf(root)) ?? '', run.io.published());
   return { root, path: path.slice(root.length) || '/', image: found.ok ? found.image : undefined };
 }
 
-export function isImageDirectory(run: TaskContext, path: string): boolean {
+export function isImageDirectory(run: ContainerContext, path: string): boolean {
   const place = placeOf(run, path);
   if (place.root === '' && isKernelDirectory(run, path)) return true;
   return place.image !== undefined && directoriesOf(place.image).has(place.path) && !isCovered(run, place);
 }
 
 /** A volume hides the image's files below its mount point. */
-function isCovered({ io }: TaskContext, { root, path }: Place): boolean {
+function isCovered({ io }: ContainerContext, { root, path }: Place): boolean {
   return !io.sourceOf(root + path).startsWith(io.sourceOf(root || '/').replace(/\/$/, ''));
 }
 
 export function imageFile(
-  run: TaskContext,
+  run: ContainerContext,
   path: string,
 ): { readonly text: string; readonly mode: number } | undefined {
   const place = placeOf(run, path);
@@ -78,7 +78,7 @@ export function imageFile(
   return isBinary ? { text: '', mode: 0o755 } : undefined;
 }
 
-export function imageNames(run: TaskContext, directory: string): string[] {
+export function imageNames(run: ContainerContext, directory: string): string[] {
   const place = placeOf(run, directory);
   const { image, path: at } = place;
   if (image === undefined) return [];

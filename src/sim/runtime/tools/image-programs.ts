@@ -1,19 +1,19 @@
 /** Programs of an image that are not busybox tools, such as nginx started by a script. Each has its own process on the host. */
 
+import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import type { ContainerUser } from '../../api/cri.ts';
 import { drainPipe } from '../../kernel/pipe.ts';
 import { resolveCommand } from '../command.ts';
 import { isReplaced } from '../shell/frames.ts';
 import { hasTerminal, read, write } from '../shell/streams.ts';
-import type { Run } from '../shell/task.ts';
-import { INPUT, type Tool } from '../shell/tool.ts';
+import { INPUT } from '../shell/tool.ts';
 import { environmentOf } from '../shell/variables.ts';
 import { takesScript } from '../takes-script.ts';
 import { imageOf } from './container-image.ts';
 import { fail } from './options.ts';
 
 /** The program of the image with this name, unless busybox provides it. */
-export function foreignProgram(run: Run, name: string): Tool | undefined {
+export function foreignProgram(run: ContainerRun, name: string): ContainerTool | undefined {
   const image = imageOf(run);
   const resolved = resolveCommand(image, [name]);
   if (!resolved.ok || resolved.program === 'busybox') return undefined;
@@ -39,8 +39,8 @@ interface Launch {
 }
 
 /** @param launch  returns what to start, or an exit status */
-export function ownProcess(name: string, launch: (run: Run, args: readonly string[]) => Launch | number): Tool {
-  const tool: Tool<Foreign> = {
+export function ownProcess(name: string, launch: (run: ContainerRun, args: readonly string[]) => Launch | number): ContainerTool {
+  const tool: ContainerTool<Foreign> = {
     start(own, args) {
       const started = launch(own, args);
       return typeof started === 'number' ? started : { launch: started, input: '', process: '', pipe: pipeFor(own) };
@@ -68,7 +68,7 @@ export function ownProcess(name: string, launch: (run: Run, args: readonly strin
       return status;
     },
   };
-  return tool as Tool;
+  return tool as ContainerTool;
 }
 
 interface Foreign {
@@ -79,13 +79,13 @@ interface Foreign {
   readonly pipe: string;
 }
 
-function pipeFor({ me, io, task }: Run): string {
+function pipeFor({ me, io, task }: ContainerRun): string {
   const [, out, err] = task.files;
   const isPlain = out?.k === 'console' && out.to === 'stdout' && err?.k === 'console' && err.to === 'stderr';
   return isPlain ? '' : `/run/sh/${io.self}/${me.nextPid++}`;
 }
 
-function begin(run: Run, state: Foreign, hasInput: boolean): string | undefined {
+function begin(run: ContainerRun, state: Foreign, hasInput: boolean): string | undefined {
   const { me, io, task } = run;
   const { pipe, input, launch } = state;
   const { program, args, root, image, user } = launch;
@@ -115,7 +115,7 @@ function begin(run: Run, state: Foreign, hasInput: boolean): string | undefined 
 }
 
 /** Passes on the program's output, and its log if it has no other output. */
-function passOn(run: Run, pipe: string): void {
+function passOn(run: ContainerRun, pipe: string): void {
   if (pipe === '') return;
   const { io } = run;
   for (const { stream, text } of drainPipe(io, pipe)) write(run, text, stream === 'stdout' ? 1 : 2);

@@ -1,14 +1,14 @@
 /** Files that the kernel provides in a container: `/proc`, and the limits of its cgroup below `/sys/fs/cgroup`. */
+import type { ContainerContext } from '../container-run.ts';
 import { capabilityMask } from '../capabilities.ts';
 import { appArmorLabel } from '../confinement.ts';
 import type { StoredContainer } from '../containerd-state.ts';
 import { type ProcessRow, processes, programOf } from '../shell/process-list.ts';
-import type { TaskContext } from '../shell/task.ts';
 import { environmentOf } from '../shell/variables.ts';
 import { containerOf } from './container-image.ts';
 import { sysctlValue } from './sysctl-values.ts';
 
-export function kernelFile(run: TaskContext, path: string): string | undefined {
+export function kernelFile(run: ContainerContext, path: string): string | undefined {
   if (path.startsWith(`${CGROUP}/`)) return cgroupFiles[path.slice(CGROUP.length + 1)]?.(run, containerOf(run));
   if (!path.startsWith('/proc/')) return undefined;
   const [, owner = '', name = ''] = /^\/proc\/(\d+|self|thread-self)\/(\w+|attr\/current)$/.exec(path) ?? [];
@@ -18,18 +18,18 @@ export function kernelFile(run: TaskContext, path: string): string | undefined {
   return row === undefined ? undefined : processFiles[name]?.(run, row);
 }
 
-function sysctlFile(run: TaskContext, path: string): string | undefined {
+function sysctlFile(run: ContainerContext, path: string): string | undefined {
   const value = sysctlValue(run, path.replace('/proc/sys/', '').replaceAll('/', '.'));
   return value && `${value}\n`;
 }
 
 /** Which users of the node those of the container are. */
-function userMap(run: TaskContext): string {
+function userMap(run: ContainerContext): string {
   const first = containerOf(run)?.config.security?.firstHostUser;
   return `${[0, first ?? 0, first === undefined ? 2 ** 32 - 1 : 65_536].map((id) => String(id).padStart(10)).join(' ')}\n`;
 }
 
-export function kernelNames(run: TaskContext, directory: string): readonly string[] {
+export function kernelNames(run: ContainerContext, directory: string): readonly string[] {
   if (directory === CGROUP) return Object.keys(cgroupFiles);
   if (directory === '/proc')
     return [
@@ -43,16 +43,16 @@ export function kernelNames(run: TaskContext, directory: string): readonly strin
   return owner === undefined ? [] : Object.keys(processFiles).filter((name) => !name.includes('/'));
 }
 
-export function isKernelDirectory(run: TaskContext, path: string): boolean {
+export function isKernelDirectory(run: ContainerContext, path: string): boolean {
   const pid = /^\/proc\/(\d+)$/.exec(path)?.[1];
   return path === CGROUP || (pid !== undefined && pidsOf(run).includes(pid));
 }
 
-function pidsOf(run: TaskContext): string[] {
+function pidsOf(run: ContainerContext): string[] {
   return processes(run).map(({ pid }) => String(pid));
 }
 
-const machineFiles: Readonly<Record<string, (run: TaskContext) => string>> = {
+const machineFiles: Readonly<Record<string, (run: ContainerContext) => string>> = {
   loadavg: ({ io }) => `${io.loadAverages().join(' ')} 1/162 7\n`,
   mounts: ({ io }) => io.readFile('/proc/mounts') ?? '',
   uptime: ({ io }) => `${(io.now / 1_000_000).toFixed(2)} ${((io.now / 1_000_000) * 1.9).toFixed(2)}\n`,
@@ -61,7 +61,7 @@ const machineFiles: Readonly<Record<string, (run: TaskContext) => string>> = {
   'sys/kernel/osrelease': () => '6.12.48+deb13-amd64\n',
 };
 
-const processFiles: Readonly<Record<string, (run: TaskContext, row: ProcessRow) => string>> = {
+const processFiles: Readonly<Record<string, (run: ContainerContext, row: ProcessRow) => string>> = {
   'attr/current': ({ me }) => `${appArmorLabel(me.config)}\n`,
   cgroup: () => '0::/\n',
   cmdline: (_run, { command }) => (isTitle(command) ? command : `${command.split(' ').join('\0')}\0`),
@@ -79,13 +79,13 @@ function isTitle(command: string): boolean {
   return /^\S+: /.test(command);
 }
 
-function variablesOf({ io, task }: TaskContext, { process, uid }: ProcessRow): Iterable<readonly [string, string]> {
+function variablesOf({ io, task }: ContainerContext, { process, uid }: ProcessRow): Iterable<readonly [string, string]> {
   if (process === undefined) return environmentOf(task);
   const env = io.processes().find(({ id }) => id === process)?.env;
   return Object.entries({ ...env, HOME: env?.['HOME'] ?? (uid === 0 ? '/root' : '/') });
 }
 
-function statusOf({ me }: TaskContext, { pid, parent, uid, command, isTool }: ProcessRow): string {
+function statusOf({ me }: ContainerContext, { pid, parent, uid, command, isTool }: ProcessRow): string {
   const gid = me.config?.user?.gid ?? 0;
   const four = (id: number) => `${id}\t${id}\t${id}\t${id}`;
   const { confinement } = me.config ?? {};
@@ -147,7 +147,7 @@ const limits = [
 const CGROUP = '/sys/fs/cgroup';
 const PERIOD_US = 100_000;
 
-type CgroupFile = (run: TaskContext, container: StoredContainer | undefined) => string;
+type CgroupFile = (run: ContainerContext, container: StoredContainer | undefined) => string;
 
 /** @source kernel:Documentation/admin-guide/cgroup-v2.rst */
 const cgroupFiles: Readonly<Record<string, CgroupFile>> = {

@@ -4,7 +4,6 @@ import { absolute, allows, type FileInfo, fileSize, linksOf, listNames, readText
 import { hasTerminal, write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple } from '../shell/tool.ts';
-import { terminalOf } from '../terminal.ts';
 import { formatDate } from './dates.ts';
 import { inColumns, type ShownName } from './name-columns.ts';
 import { fail, readOptions } from './options.ts';
@@ -66,7 +65,7 @@ export const ls: Simple = (run, args) => {
   const isLong = ['l', 'n', 's', 'i'].some((letter) => options.has(letter));
   const print = (entries: readonly Entry[]) => {
     if ((isShown || options.has('C')) && !isLong && !options.has('1')) {
-      const columns = terminalOf(run.io, run.me.config?.terminal)?.columns || 80;
+      const columns = run.io.terminal(run.me)?.columns || 80;
       write(
         run,
         inColumns(

@@ -137,10 +137,10 @@ function packageOf(tool: string): string {
   return { sed: 'GNU sed) 4.9', tar: 'GNU tar) 1.35' }[tool] ?? 'GNU coreutils) 9.7';
 }
 
-/** Also ends the script, because it would continue with a wrong result. */
+/** In a container, where errors are easily missed, it also ends the script, which would continue with a wrong result. */
 export function notSimulated(run: Run, what: string): number {
   write(run, `not simulated: ${what}\n`, 2);
-  if (!run.task.isInteractive) exitShell(run, 64);
+  if (run.me.config !== undefined && !run.task.isInteractive) exitShell(run, 64);
   return 64;
 }
 

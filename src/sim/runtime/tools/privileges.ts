@@ -1,11 +1,11 @@
 /** Tools that show, need or change the rights of a process: capsh, dmesg, getpcaps, su, unshare. */
+import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { capabilitiesIn, capabilityMask, hasCapability } from '../capabilities.ts';
 import { callProblem } from '../confinement.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../containerd-state.ts';
 import { readText } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
-import type { Run } from '../shell/task.ts';
-import type { Simple, Tool } from '../shell/tool.ts';
+import type { Simple } from '../shell/tool.ts';
 import { containerOf } from './container-image.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { ownProcess } from './image-programs.ts';
@@ -62,7 +62,7 @@ interface Account {
   readonly gid: number;
 }
 
-function accountOf(run: Run, name: string): Account | undefined {
+function accountOf(run: ContainerRun, name: string): Account | undefined {
   const row = (readText(run, '/etc/passwd') ?? '').split('\n').find((line) => line.startsWith(`${name}:`));
   const [, , uid, gid] = row?.split(':') ?? [];
   return uid === undefined ? undefined : { uid: Number(uid), gid: Number(gid) };
@@ -138,7 +138,7 @@ const dmesg: Simple = (run) => {
   return 0;
 };
 
-export const PRIVILEGE_TOOLS: Readonly<Record<string, Tool>> = {
+export const PRIVILEGE_TOOLS: Readonly<Record<string, ContainerTool>> = {
   capsh: { start: capsh },
   dmesg: { start: dmesg },
   getpcaps: { start: getpcaps },

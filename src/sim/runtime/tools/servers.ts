@@ -1,11 +1,12 @@
 /** Tools that listen on a port: `nc -l` and busybox's `httpd`. */
+import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import type { AppRequest, AppResponse } from '../../api/http.ts';
 import type { RawText } from '../../api/raw-text.ts';
 import { readText, stat } from '../shell/files.ts';
 import { reap, spawn } from '../shell/processes.ts';
 import { read, write } from '../shell/streams.ts';
-import type { Asked, Run, Stream } from '../shell/task.ts';
-import { INPUT, type Tool, TURN } from '../shell/tool.ts';
+import type { Asked, Stream } from '../shell/task.ts';
+import { INPUT, TURN } from '../shell/tool.ts';
 import { fail, notSimulated, readOptions, usage } from './options.ts';
 
 /** The text of a request, as it is sent. */
@@ -27,7 +28,7 @@ function answerOf(text: string): AppResponse | undefined {
   return { status: Number(match[1]), headers, body: text.slice(head.length), written: text };
 }
 
-function reply({ io }: Run, { call, request }: Asked, text: string): void {
+function reply({ io }: ContainerRun, { call, request }: Asked, text: string): void {
   const answer = answerOf(text);
   const isTyped = request.written !== undefined || request.method === '';
   if (answer !== undefined) io.reply(call, answer);
@@ -47,7 +48,7 @@ interface Listening {
 }
 
 /** `nc -l -p PORT [-k] [-e COMMAND]` */
-export const ncListener: Tool<Listening> = {
+export const ncListener: ContainerTool<Listening> = {
   start(run, args) {
     const at = args.findIndex((arg) => /^-[a-z]*e$/.test(arg));
     const command = at < 0 ? [] : args.slice(at + 1);
@@ -99,7 +100,7 @@ const TYPES: Readonly<Record<string, string>> = {
   json: 'application/json',
 };
 
-function page(run: Run, home: string, { path, method }: AppRequest): AppResponse {
+function page(run: ContainerRun, home: string, { path, method }: AppRequest): AppResponse {
   if (method !== 'GET' && method !== 'HEAD') return { status: 501, headers: { Connection: 'close' }, body: '' };
   const asked = `${home.replace(/\/$/, '')}${decodePath(path.split('?')[0]!)}`;
   const file = stat(run, asked)?.kind === 'directory' ? `${asked.replace(/\/$/, '')}/index.html` : asked;
@@ -128,7 +129,7 @@ interface Answering {
 }
 
 /** @source busybox:networking/httpd.c send_cgi_and_exit. @returns undefined if the request is not for a script */
-function startScript(run: Run, home: string, asked: Asked): Answering | undefined {
+function startScript(run: ContainerRun, home: string, asked: Asked): Answering | undefined {
   const { method, path, headers = {}, body } = asked.request;
   const [name = '', query = ''] = path.split('?');
   const file = `${home.replace(/\/$/, '')}${decodePath(name)}`;
@@ -172,7 +173,7 @@ interface Serving {
 }
 
 /** busybox's `httpd`: serves the files of a directory, in the background unless `-f` is given. */
-export const httpd: Tool<Serving> = {
+export const httpd: ContainerTool<Serving> = {
   start(run, args) {
     const options = readOptions(run, 'httpd', args, { letters: 'fvip:h:u:c:', others: 'rdem' });
     if (typeof options === 'number') return options;

@@ -1,7 +1,6 @@
 /** Tools about the machine, its processes, users and the time: date, id, ps, free, uptime, uname and others. */
 import type { ContainerUser } from '../../api/cri.ts';
 import { hasCapability } from '../capabilities.ts';
-import { callProblem } from '../confinement.ts';
 import { readText } from '../shell/files.ts';
 import { whereIs } from '../shell/find-command.ts';
 import { kill } from '../shell/jobs.ts';
@@ -10,7 +9,6 @@ import { signalName } from '../shell/signals.ts';
 import { hasTerminal, write } from '../shell/streams.ts';
 import type { Run, TaskContext } from '../shell/task.ts';
 import type { Simple, Tool } from '../shell/tool.ts';
-import { terminalOf } from '../terminal.ts';
 import { date } from './date.ts';
 import { formatDate } from './dates.ts';
 import { nameOf } from './listing.ts';
@@ -281,7 +279,7 @@ function mayMount(run: Run): boolean {
   const { config } = run.me;
   const profile = config?.confinement?.appArmor;
   const isAllowed = profile === 'unconfined' || profile?.allows.some((rule) => rule.startsWith('mount')) === true;
-  return isAllowed && hasCapability(config, 'SYS_ADMIN') && callProblem(run, 'mount') === undefined;
+  return isAllowed && hasCapability(config, 'SYS_ADMIN') && run.io.callProblem(run, 'mount') === undefined;
 }
 
 const mount: Simple = (run, args) => {
@@ -321,7 +319,7 @@ function prints(text: (run: Run) => string): Tool {
 const missing = (what: string): Tool => ({ start: (run) => notSimulated(run, what) });
 
 const stty: Simple = (run, args) => {
-  const terminal = hasTerminal(run) ? terminalOf(run.io, run.me.config?.terminal) : undefined;
+  const terminal = hasTerminal(run) ? run.io.terminal(run.me) : undefined;
   if (terminal === undefined) return fail(run, 'stty: standard input: Not a tty');
   const { rows, columns } = terminal;
   if (args.length === 0 || args[0] === '-a')

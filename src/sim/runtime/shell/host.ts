@@ -1,0 +1,87 @@
+/**
+ * The port between the shell and the place where it runs. A container implements it inside the simulation (`../container-host.ts`). The laptop and the
+ * nodes implement it outside, where every change of the world is a logged input (`src/shell/machine/host.ts`).
+ */
+import type { Io } from '../../kernel/io.ts';
+import type { Terminal } from '../terminal.ts';
+import type { ProcessRow } from './process-list.ts';
+import type { Run, ShellMemory, TaskContext } from './task.ts';
+import type { Tool } from './tool.ts';
+
+export type Host = Machine & Disk & BaseFiles & Guards & Programs & Console & Processes & Network;
+
+type Machine = Pick<Io, 'now' | 'wallMs' | 'random' | 'host' | 'hostname' | 'ip' | 'loadAverages'>;
+
+/** Changes return an error message, or undefined. */
+export interface Disk
+  extends Pick<
+    Io,
+    | 'readFile'
+    | 'writeFile'
+    | 'fileSize'
+    | 'modifiedMs'
+    | 'readNode'
+    | 'writeNode'
+    | 'isDirectory'
+    | 'listNames'
+    | 'renameFile'
+    | 'linkFile'
+    | 'touchFile'
+    | 'inodeOf'
+    | 'diskSpace'
+    | 'squashesRoot'
+    | 'watchFiles'
+  > {
+  /** Removes a file, a link or an empty directory. */
+  remove(run: TaskContext, path: string): string | undefined;
+  /** The size that `ls` shows, for files whose content only stands for the real one. */
+  listedSize(path: string): number;
+}
+
+/** Files below those on the disk: a container's image, a machine's programs, and what the kernel shows. */
+export interface BaseFiles {
+  baseFile(run: TaskContext, path: string): { readonly text: string; readonly mode: number } | undefined;
+  baseNames(run: TaskContext, directory: string): readonly string[];
+  isBaseDirectory(run: TaskContext, path: string): boolean;
+}
+
+/** seccomp and AppArmor. They return the error message of a refused call. */
+interface Guards {
+  callProblem(run: TaskContext, call: string): string | undefined;
+  fileProblem(run: TaskContext, path: string, access: 'r' | 'w' | 'x', operation?: string): string | undefined;
+}
+
+export interface Programs {
+  /** Whether the tools are GNU's or busybox's. */
+  isGnu(run: TaskContext): boolean;
+  /** The program that a name or a path stands for. */
+  findProgram(run: Run, name: string): Tool | undefined;
+  /** Its path, as `type` and `which` print it. */
+  whereIs(run: Run, name: string): string | undefined;
+  programNames(run: Run): readonly string[];
+}
+
+/** Where the first task reads and prints. */
+interface Console {
+  print(me: ShellMemory, text: string, to: 'stdout' | 'stderr'): void;
+  /** Whether the reader of the output is behind, so that a writer has to wait. */
+  isOutputFull(me: ShellMemory): boolean;
+  /** Whether a user types at it. */
+  hasTerminal(me: ShellMemory): boolean;
+  /** The settings of that terminal, if programs can change them. */
+  terminal(me: ShellMemory): Terminal | undefined;
+}
+
+interface Processes extends Pick<Io, 'kill'> {
+  /** The processes that are visible besides the shell's own tasks. */
+  otherProcesses(run: TaskContext): readonly ProcessRow[];
+  /** @returns an error message if the process cannot get the signal */
+  signalOther(run: TaskContext, process: ProcessRow, signal: string): string | undefined;
+  /** A task has grown without end. */
+  outOfMemory(run: Run): void;
+  /** The first task has ended. */
+  exitShell(me: ShellMemory, status: number): void;
+}
+
+/** Answers continue the `fetch` of the task whose pid is their tag. */
+type Network = Pick<Io, 'request' | 'connect'>;
