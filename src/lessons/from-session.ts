@@ -138,7 +138,7 @@ function quoted(word: string): string {
 
 /** kubectl writes its discovery cache to files, which is not a change by the user. */
 function isCache(input: Input): boolean {
-  return (input.type === 'write-file' || input.type === 'set-directory') && input.path.includes('/.kube/');
+  return 'path' in input && input.type !== 'remove-file' && input.path.includes('/.kube/');
 }
 
 function faultFields({ kind, ...fields }: Fault): object {

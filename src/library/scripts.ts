@@ -25,19 +25,9 @@ const LAST_OUTPUT = 500;
 /** A manifest has a space or a brace. */
 const PATH = /^(?=.*[./])[^\s{]+$/;
 
-let loading: ReturnType<typeof loadShell> | undefined;
-
 /** The shell is loaded on first use, because a test with its own client does not need it. */
 export async function openShell({ gateway }: Clock): Promise<Shell> {
-  loading ??= loadShell();
-  return (await loading).createShell(gateway);
-}
-
-/** One import after the other, because Jest fails on concurrent imports that share a module. */
-async function loadShell() {
-  const shell = await import('../shell/shell.ts');
-  await (await import('../shell/machine-shell.ts')).loadBash();
-  return shell;
+  return (await import('../shell/shell.ts')).createShell(gateway);
 }
 
 /** @throws if the script has not ended within its timeout */

@@ -1,15 +1,26 @@
-/**
- * Environment of a new shell: the variables that root's ~/.bashrc exports, which bash also reads for `ssh NODE command`, and the aliases of interactive
- * shells.
- */
+/** What a new shell on a machine begins with. */
 import type { Gateway } from './gateway.ts';
 
-/** Aliases work only in interactive shells. `k` is the one that most Kubernetes administrators use. */
-export const AT_A_TERMINAL = 'shopt -s expand_aliases; alias k=kubectl';
+/** Of interactive shells. Most Kubernetes administrators use `k`. */
+export const ALIASES: ReadonlyMap<string, string> = new Map([['k', 'kubectl']]);
 
-export function exportsOf(gateway: Gateway, host: string): Record<string, string> {
+/** Includes the variables that root's ~/.bashrc exports, which bash also reads for `ssh NODE command`. */
+export function startEnvironment(gateway: Gateway, host: string, user: string): Map<string, string> {
   const text = gateway.world.kernel.state.hosts.get(host)?.files.get('/root/.bashrc')?.content ?? '';
-  return Object.fromEntries(
-    [...text.matchAll(/^export ([A-Za-z_]\w*)=(\S*)$/gm)].map(([, name = '', value = '']) => [name, value]),
+  const exports = [...text.matchAll(/^export ([A-Za-z_]\w*)=(\S*)$/gm)].map(([, name, value]) => [name, value]);
+  return new Map(
+    Object.entries({
+      HOME: '/root',
+      PATH: '/usr/local/bin:/usr/bin:/bin',
+      PWD: '/root',
+      USER: user,
+      LOGNAME: user,
+      SHELL: '/bin/bash',
+      TERM: 'xterm-256color',
+      HOSTNAME: host,
+      EDITOR: 'editor',
+      LANG: 'C.UTF-8',
+      ...Object.fromEntries(exports),
+    }),
   );
 }

@@ -1,5 +1,8 @@
 /** Escapes control characters in output, so that objects and log lines cannot send escape sequences to the terminal. */
 
+/** The only escape sequence that the shell writes, as a piece of its own. */
+export const CLEAR_SCREEN = '\u001b[H\u001b[2J';
+
 /**
  * Makes control characters visible, except newline and tab: ESC becomes `^[`, a carriage return `\r`. One that only ends a line, as in
  * HTTP, is dropped.

@@ -1,6 +1,6 @@
 /** The interface of a command on the virtual machines, and the context that it runs in. */
-import type { IFileSystem, OutputSink } from 'just-bash';
 import type { Gateway } from './gateway.ts';
+import type { MachineFiles } from './machine/files.ts';
 import type { SessionMemory } from './session-memory.ts';
 
 export interface CommandOutput {
@@ -14,7 +14,7 @@ export interface CommandIo {
   /** Name of the machine on which the command runs. */
   readonly host: string;
   readonly user: string;
-  readonly fs: IFileSystem;
+  readonly fs: MachineFiles;
   readonly cwd: string;
   readonly env: ReadonlyMap<string, string>;
   /** The complete standard input; '' if there is none or the command does not declare `readsStdin`. */
@@ -27,20 +27,20 @@ export interface CommandIo {
   readonly isInteractive: boolean;
   /** Whether standard output is the terminal, not a pipe or a file. */
   readonly isTerminal: boolean;
-  /** Receives output immediately: the screen or a pipe. Undefined if output is collected for a file or a variable. */
-  readonly sink: OutputSink | undefined;
+  /** Whether output is read while the command runs: on the screen or from a pipe, not from a file or a variable. */
+  readonly isStreamed: boolean;
+  /** Whether the reader of the output is behind. */
+  isOutputFull(): boolean;
   readonly signal: AbortSignal;
   readonly memory: SessionMemory;
   stdout(text: string): void;
   stderr(text: string): void;
   /** Declares that from now on the command only waits for more output, like `tail -f`: in a pipeline it exits when its reader exits. */
   follow(): void;
-  /** Runs just-bash's own command of the same name. */
-  original(args: readonly string[]): Promise<CommandOutput>;
   /** Runs another command line on this machine and returns its output. */
   run(line: string): Promise<CommandOutput>;
-  /** Runs a command line whose output goes where this command's output goes. @param ms  timeout in virtual time */
-  runInPlace(line: string, ms?: number): Promise<{ readonly exitCode: number; readonly timedOut: boolean }>;
+  /** Runs a command line whose output goes where this command's output goes. @returns its exit status */
+  runInPlace(line: string): Promise<number>;
   /** Runs `work` concurrently with the command. It must wait through the `io` that it is given. */
   runConcurrently<T>(work: (io: CommandIo) => Promise<T>): Promise<T>;
 }
@@ -68,14 +68,6 @@ export function notSimulated(io: CommandIo, what: string): number {
 
 export function fail(io: CommandIo, message: string, exitCode = 1): number {
   io.stderr(`${message}\n`);
-  return exitCode;
-}
-
-/** Runs just-bash's own command of the same name and prints its output. */
-export async function runOriginal(args: readonly string[], io: CommandIo): Promise<number> {
-  const { stdout, stderr, exitCode } = await io.original(args);
-  io.stdout(stdout);
-  io.stderr(stderr);
   return exitCode;
 }
 

@@ -8,7 +8,6 @@ import { clockCommands } from './commands/clock.ts';
 import { cloud } from './commands/cloud.ts';
 import { componentCommands } from './commands/components.ts';
 import { containerd } from './commands/containerd.ts';
-import { cp } from './commands/copying.ts';
 import { crictl } from './commands/crictl.ts';
 import { curl } from './commands/curl.ts';
 import { diskCommands } from './commands/disk.ts';
@@ -20,7 +19,6 @@ import { haproxy } from './commands/haproxy.ts';
 import { helm } from './commands/helm.ts';
 import { helpCommands } from './commands/help.ts';
 import { hexdump } from './commands/hexdump.ts';
-import { jobCommands } from './commands/jobs.ts';
 import { journalctl } from './commands/journalctl.ts';
 import { kubeadm } from './commands/kubeadm.ts';
 import { kubectl } from './commands/kubectl.ts';
@@ -31,7 +29,6 @@ import { networkTools } from './commands/network-tools.ts';
 import { nfsCommands } from './commands/nfs.ts';
 import { openssl } from './commands/openssl.ts';
 import { htpasswd } from './commands/openssl-passwd.ts';
-import { ownerCommands } from './commands/owners.ts';
 import { packageCommands } from './commands/packages.ts';
 import { ping } from './commands/ping.ts';
 import { processCommands } from './commands/processes.ts';
@@ -42,7 +39,6 @@ import { ssh } from './commands/ssh.ts';
 import { sshKeygen } from './commands/ssh-keygen.ts';
 import { swapCommands } from './commands/swap.ts';
 import { service, systemctl } from './commands/systemctl.ts';
-import { tail } from './commands/tail.ts';
 import { timeTravel } from './commands/time-travel.ts';
 import { trace } from './commands/trace.ts';
 import { wget } from './commands/wget.ts';
@@ -80,10 +76,8 @@ const all: readonly ShellCommand[] = [
   ...nfsCommands,
   ...clockCommands,
   ...smallTools,
-  tail,
   bc,
   hexdump,
-  ...jobCommands,
   fault,
   trace,
   explain,
@@ -95,8 +89,6 @@ const all: readonly ShellCommand[] = [
   ...swapCommands,
   hostnamectl,
   containerd,
-  cp,
-  ...ownerCommands,
   gpg,
 ];
 

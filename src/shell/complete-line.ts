@@ -3,7 +3,7 @@
 import { parentOf } from '../sim/kernel/paths.ts';
 import type { ShellCommand } from './command.ts';
 import { resolvePath } from './file-content.ts';
-import type { MachineShell } from './machine-shell.ts';
+import type { MachineShell } from './machine/shell.ts';
 
 export interface Completion {
   readonly from: number;
@@ -25,14 +25,16 @@ export async function completeLine(
   if (variable) {
     const [, start = '', name = ''] = variable;
     return done(
-      [...machine.env.keys()].filter((each) => /^\w+$/.test(each) && each.startsWith(name)).map((each) => start + each),
+      [...machine.task.vars.keys()]
+        .filter((each) => /^\w+$/.test(each) && each.startsWith(name))
+        .map((each) => start + each),
     );
   }
   if (words.length === 0) {
     if (word.includes('/')) return done(await files(machine, word));
     return done(machine.commandNames().filter((name) => name.startsWith(word)));
   }
-  const name = machine.env.get(`BASH_ALIAS_${words[0]}`)?.split(' ')[0] ?? words[0] ?? '';
+  const name = machine.task.aliases.get(words[0] ?? '')?.split(' ')[0] ?? words[0] ?? '';
   const own = commands.get(name)?.complete;
   if (own !== undefined) {
     const found = await own([...words, word], machine.io(new AbortController().signal));
@@ -58,7 +60,8 @@ function wordsOfCommand(text: string): string[] {
   return words;
 }
 
-async function files({ fs, cwd }: MachineShell, word: string): Promise<string[]> {
+async function files(machine: MachineShell, word: string): Promise<string[]> {
+  const { fs, cwd } = machine.io(new AbortController().signal);
   const expanded = word.startsWith('~/') ? `/root/${word.slice(2)}` : word;
   const path = resolvePath(cwd, expanded.endsWith('/') || expanded === '' ? `${expanded}x` : expanded);
   const directory = parentOf(path);
@@ -68,7 +71,7 @@ async function files({ fs, cwd }: MachineShell, word: string): Promise<string[]>
   const candidates: string[] = [];
   for (const name of await fs.readdir(directory)) {
     if (!name.startsWith(start) || (name.startsWith('.') && !start.startsWith('.'))) continue;
-    const isDirectory = (await fs.stat(resolvePath(directory, name))).isDirectory;
+    const isDirectory = (await fs.stat(resolvePath(directory, name)).catch(() => undefined))?.isDirectory === true;
     candidates.push(`${shown}${name}${isDirectory ? '/' : ''}`);
   }
   return candidates;

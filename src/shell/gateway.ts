@@ -56,8 +56,13 @@ export interface Gateway {
   sleep(ms: number, signal?: AbortSignal): Promise<void>;
   /** Like `sleep`, but ignores the pace. */
   skip(ms: number, signal?: AbortSignal): Promise<void>;
-  /** Lets time pass at the current pace until `done`. @param from  start of the wait if this continues one @returns false if it was interrupted */
-  wait(done: () => boolean, signal?: AbortSignal, from?: number): Promise<boolean>;
+  /**
+   * Lets time pass at the current pace until `done`.
+   * @param from     start of the wait if this continues one
+   * @param untilUs  its latest end, if that is known
+   * @returns        false if it was interrupted
+   */
+  wait(done: () => boolean, signal?: AbortSignal, from?: number, untilUs?: number): Promise<boolean>;
   /** Calls `ring` at this virtual time, if a command is waiting then. @returns a function that cancels the alarm */
   alarm(atUs: number, ring: () => void): () => void;
   /**
@@ -65,8 +70,8 @@ export interface Gateway {
    * @param isJob  whether the line that starts it continues as well
    */
   runConcurrently<T>(work: (gateway: Gateway) => Promise<T>, isJob: boolean): Promise<T>;
-  /** Like `runConcurrently`, for a command of a pipeline. It starts when the command before it waits for the first time. */
-  runInPipeline<T>(work: (gateway: Gateway) => Promise<T>): Promise<T>;
+  /** Like `runConcurrently`, for a shell and its commands. Only one of them runs at a time, in the order of their start. */
+  runInTurn<T>(work: (gateway: Gateway) => Promise<T>): Promise<T>;
   /** Waits for something outside the simulation, such as an editor; concurrent tasks continue meanwhile. */
   waitOutside<T>(outside: Promise<T>): Promise<T>;
   /** Waits for concurrent tasks. @param isOver  condition, may be checked at any time @param change  resolves when the condition should be checked again */
@@ -261,14 +266,14 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined): Gateway {
     async skip(ms, signal) {
       await drive(() => false, world.now + Math.round(ms * 1_000), signal, world.now, true);
     },
-    wait: (done, signal, from) => drive(done, Number.MAX_SAFE_INTEGER, signal, from),
+    wait: (done, signal, from, untilUs = Number.MAX_SAFE_INTEGER) => drive(done, untilUs, signal, from),
     async runConcurrently(work, isJob) {
       if (!isJob && mine !== undefined) return work(gateway);
-      return runTask({ waits: new Set(), pipeline: undefined }, work);
+      return runTask({ waits: new Set(), takesTurns: false }, work);
     },
-    runInPipeline(work) {
+    runInTurn(work) {
       const ready: Wait = { until: world.now, done: () => true };
-      const task: ShellTask = { waits: new Set([ready]), pipeline: mine?.pipeline ?? mine ?? shared };
+      const task: ShellTask = { waits: new Set([ready]), takesTurns: true };
       return runTask(task, async (own) => {
         await own.waitForTasks(ready.done, Promise.resolve());
         task.waits.delete(ready);

@@ -4,30 +4,32 @@ import { EXTERNAL } from '../sim/kernel/kernel.ts';
 import type { Process } from '../sim/kernel/state.ts';
 import type { CommandIo } from './command.ts';
 
-export function stateOf(io: CommandIo) {
+type OnMachine = Pick<CommandIo, 'gateway' | 'host'>;
+
+export function stateOf(io: OnMachine) {
   return io.gateway.world.kernel.state;
 }
 
-export function machineOf(io: CommandIo) {
+export function machineOf(io: OnMachine) {
   const host = stateOf(io).hosts.get(io.host);
   if (host === undefined) throw new Error(`no host ${io.host}`);
   return host;
 }
 
 /** Processes of this machine, in the order of their start. */
-export function processesOf(io: CommandIo): Process[] {
+export function processesOf(io: OnMachine): Process[] {
   return [...stateOf(io).processes.values()]
     .filter(({ host, program }) => host === io.host && program !== EXTERNAL)
     .sort((a, b) => a.life - b.life);
 }
 
-export function pidOf(io: CommandIo, process: Process): number {
+export function pidOf(io: OnMachine, process: Process): number {
   if (process.name === 'systemd') return 1;
   for (const unit of systemdOf(io)?.units.values() ?? []) if (unit.process === process.id) return unit.pid;
   return 1_000 + process.life;
 }
 
-export function systemdOf(io: CommandIo): SystemdMemory | undefined {
+export function systemdOf(io: OnMachine): SystemdMemory | undefined {
   return stateOf(io).processes.get(`${io.host}/systemd`)?.memory as SystemdMemory | undefined;
 }
 

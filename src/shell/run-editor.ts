@@ -21,7 +21,7 @@ export async function runEditor(
   path: string,
 ): Promise<string | undefined> {
   await io.fs.writeFile(path, text);
-  const { exitCode } = await io.runInPlace(`${editor} ${quote(path)}`);
+  const exitCode = await io.runInPlace(`${editor} ${quote(path)}`);
   if (exitCode !== 0) return undefined;
   const saved = await io.fs.readFile(path);
   await io.fs.rm(path);

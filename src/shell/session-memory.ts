@@ -4,9 +4,7 @@ import type { KernelEvent } from '../sim/kernel/queue.ts';
 import { type ActiveFault, activeFaults, type World } from '../sim/world.ts';
 import type { Language } from './command.ts';
 import type { Gateway } from './gateway.ts';
-import type { UnwrittenFiles } from './host-files.ts';
-import type { Job } from './job.ts';
-import type { MachineShell } from './machine-shell.ts';
+import type { MachineShell } from './machine/shell.ts';
 import type { PodTerminal } from './pod-terminal.ts';
 
 export interface SessionMemory {
@@ -17,13 +15,12 @@ export interface SessionMemory {
   inputsBefore: number;
   /** Also hides faults from before the world was saved and reopened. */
   isNewcomer: boolean;
-  /** By host. */
-  readonly unwritten: Map<string, UnwrittenFiles>;
-  /** Background jobs, oldest first. */
-  readonly jobs: Job[];
+  /** Shells whose script has ended, but not their background jobs. */
+  readonly unattended: MachineShell[];
   nextPid: number;
   /** Prints a job's output: immediately, or before the next line if no command runs. */
   show(text: string): void;
+  clearScreen(): void;
   /** Compresses the output of `share`. */
   readonly brotli: Brotli | undefined;
   /** Runs the tutor's editor. @returns the new text; undefined if it was not saved */
@@ -54,10 +51,4 @@ export function brokenByHand(
   { inputs, origin }: World,
 ): readonly ActiveFault[] {
   return activeFaults(inputs.slice(inputsBefore), isNewcomer ? [] : origin?.faults);
-}
-
-export function unwrittenOn({ unwritten }: SessionMemory, host: string): UnwrittenFiles {
-  const files: UnwrittenFiles = unwritten.get(host) ?? new Map();
-  unwritten.set(host, files);
-  return files;
 }

@@ -1,7 +1,6 @@
 /**
- * A line at the prompt and background jobs run concurrently: virtual time passes only while all of them wait. Each is a task that waits through its own
- * gateway. So is each command of a pipeline, but only one of them runs at a time, in the order of the line, so that their output and effects have a
- * deterministic order.
+ * Shells and their commands run concurrently: virtual time passes only while all of them wait. Each is a task that waits through its own gateway. Only
+ * one of them runs at a time, in the order of their start, so that their output and effects have a deterministic order.
  */
 
 export interface Wait {
@@ -13,8 +12,8 @@ export interface Wait {
 export interface ShellTask {
   /** What it waits for now; empty while it runs. */
   readonly waits: Set<Wait>;
-  /** Identifies the pipeline; shared by all its commands, including nested pipelines. */
-  readonly pipeline: object | undefined;
+  /** False for work that a command or the library runs beside itself. */
+  readonly takesTurns: boolean;
 }
 
 /** All tasks of a shell. @param mine  the task that asks */
@@ -22,7 +21,7 @@ export interface ShellTasks {
   readonly all: Set<ShellTask>;
   /** Whether another task is running, so that virtual time must not pass. */
   isHeld(now: number, mine: ShellTask | undefined): boolean;
-  /** Whether a command of a pipeline may continue after a wait. */
+  /** Whether a task may continue after a wait. */
   hasTurn(now: number, mine: ShellTask): boolean;
   /** Virtual time in microseconds when the next other task wakes up. */
   nextUs(mine: ShellTask | undefined): number;
@@ -38,12 +37,11 @@ export function createShellTasks(): ShellTasks {
       return false;
     },
     hasTurn(now, mine) {
-      if (mine.pipeline === undefined) return true;
+      if (!mine.takesTurns) return true;
       let isBefore = true;
       for (const task of all) {
         if (task === mine) isBefore = false;
-        else if (task.pipeline === mine.pipeline && (task.waits.size === 0 || (isBefore && isDue(task, now))))
-          return false;
+        else if (task.takesTurns && (task.waits.size === 0 || (isBefore && isDue(task, now)))) return false;
       }
       return true;
     },

@@ -3,13 +3,13 @@
  * `exit`. Virtual time passes while a command waits for the cluster.
  */
 import type { Brotli } from '../platform/platform.ts';
-import { cleanText } from './clean-text.ts';
+import { isUnfinished } from '../sim/runtime/shell/parse.ts';
+import { CLEAR_SCREEN, cleanText } from './clean-text.ts';
 import { INTERRUPTED, type Language } from './command.ts';
 import { commandsFor } from './commands.ts';
 import { completeLine } from './complete-line.ts';
 import type { Gateway } from './gateway.ts';
-import { jobLine } from './job.ts';
-import { createMachineShell, loadBash, type MachineShell, type RunResult, type Screen } from './machine-shell.ts';
+import { createMachineShell, type MachineShell, type RunResult, type Screen } from './machine/shell.ts';
 import type { Place, SessionMemory } from './session-memory.ts';
 
 export interface ShellOptions {
@@ -69,31 +69,40 @@ interface Running {
 
 export const LEARNER = 'kubernetes-admin';
 
+/** @param print  for output that no line waits for */
+export function createSessionMemory(
+  gateway: Gateway,
+  { brotli, edit, earlier, language = () => 'en' }: ShellOptions = {},
+  print: (text: string) => void = () => {},
+): SessionMemory {
+  const memory: SessionMemory = {
+    history: [...(earlier?.history ?? [])],
+    language,
+    inputsBefore: earlier?.inputsBefore ?? 0,
+    isNewcomer: earlier !== undefined,
+    unattended: [],
+    nextPid: 2_000,
+    show: (text) => print(cleanText(text)),
+    clearScreen: () => print(CLEAR_SCREEN),
+    brotli,
+    edit,
+    enter: undefined,
+    open: (host, user, other = gateway) =>
+      createMachineShell({ gateway: other, host, user, memory, commands: commandsFor(other.world, host) }),
+  };
+  return memory;
+}
+
 export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell {
   /** Prints the output of jobs while a line runs; between lines it is collected in `unseen`. */
   let present: ((text: string) => void) | undefined;
   let unseen = '';
-  const { brotli, edit, language = () => 'en' } = options;
-  const memory: SessionMemory = {
-    history: [...(options.earlier?.history ?? [])],
-    language,
-    inputsBefore: options.earlier?.inputsBefore ?? 0,
-    isNewcomer: options.earlier !== undefined,
-    unwritten: new Map(),
-    jobs: [],
-    nextPid: 2_000,
-    show: (text) => {
-      if (present === undefined) unseen += text;
-      else present(text);
-    },
-    brotli,
-    edit,
-    enter: undefined,
-    open: (host, user, other) => open(host, user, other),
-  };
+  const memory = createSessionMemory(gateway, options, (text) => {
+    if (present === undefined) unseen += text;
+    else present(text);
+  });
+  const { open } = memory;
   const firstHost = options.host ?? 'laptop';
-  const open = (host: string, user: string, other: Gateway = gateway): MachineShell =>
-    createMachineShell({ gateway: other, host, user, memory, commands: commandsFor(other.world, host) });
   const terminals: Terminal[] = [
     { machine: open(firstHost, userOn(firstHost)), pod: undefined, leave: () => {}, suspended: undefined },
   ];
@@ -123,7 +132,6 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
     const result = await Promise.race([running.result, arrival]);
     signal.removeEventListener('abort', abort);
     if (result === undefined) return 0;
-    if (result.incomplete) return result.exitCode;
     return result.exited ? leave(result.exitCode, write, signal) : result.exitCode;
   }
 
@@ -163,13 +171,14 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       pod.ended(end);
       return leave(0, write, signal);
     }
+    if (isUnfinished(`${text}\n`)) {
+      unfinished = text;
+      return machine.task.status;
+    }
     const controller = new AbortController();
     const relay = { write };
-    const screen = { out: (piece: string) => relay.write(piece), err: (piece: string) => relay.write(piece) };
-    const result = machine.run(text, screen, controller.signal).then((ended) => {
-      if (ended.incomplete) unfinished = text;
-      return ended;
-    });
+    const show = (piece: string) => relay.write(cleanText(piece));
+    const result = machine.runLine(text, { out: show, err: show }, controller.signal);
     const running: Running = Object.assign(relay, { result, controller });
     return follow(running, write, signal);
   }
@@ -180,8 +189,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       const { machine, pod, question } = last();
       if (question !== undefined) return question.question;
       if (pod !== undefined) return pod.terminal.prompt();
-      const where =
-        machine.cwd === '/root' || machine.cwd.startsWith('/root/') ? `~${machine.cwd.slice(5)}` : machine.cwd;
+      const where = machine.task.cwd.replace(/^\/root(?=\/|$)/, '~');
       return `${machine.user}@${machine.host}:${where}${machine.user === 'root' ? '#' : '$'} `;
     },
     async run(typed, write, signal) {
@@ -205,7 +213,8 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       if (unseen !== '') write(unseen);
       unseen = '';
       try {
-        const status = text.trim() === '' && isAtPrompt() ? last().machine.status : await runHere(text, write, signal);
+        const status =
+          text.trim() === '' && isAtPrompt() ? last().machine.task.status : await runHere(text, write, signal);
         return signal.aborted ? INTERRUPTED : status;
       } catch (error) {
         if (signal.aborted) return INTERRUPTED;
@@ -214,10 +223,6 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
         );
         return 70;
       } finally {
-        for (const job of memory.jobs.filter(({ status }) => status !== undefined)) {
-          write(jobLine(job, memory.jobs));
-          memory.jobs.splice(memory.jobs.indexOf(job), 1);
-        }
         present = undefined;
       }
     },
@@ -230,19 +235,21 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       let stdout = '';
       let stderr = '';
       const collect: Screen = {
-        out(piece) {
+        out(given) {
+          const piece = cleanText(given);
           stdout += piece;
           screen?.out(piece);
         },
-        err(piece) {
+        err(given) {
+          const piece = cleanText(given);
           stderr += piece;
           screen?.err(piece);
         },
       };
       const machine = open(firstHost, userOn(firstHost));
-      const before = memory.jobs.length;
-      const { exitCode } = await machine.run(text, collect, signal, { isScript: true, stdin });
-      for (const job of memory.jobs.splice(before)) void job.stop();
+      const before = memory.unattended.length;
+      const { exitCode } = await machine.runScript(text, collect, signal, stdin);
+      for (const each of memory.unattended.splice(before)) each.hangUp();
       return { stdout, stderr, exitCode };
     },
     history: () => memory.history,
@@ -252,10 +259,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       memory.isNewcomer = true;
     },
     async warmUp() {
-      await loadBash();
-      await open(firstHost, LEARNER).run(':', { out: () => {}, err: () => {} }, new AbortController().signal, {
-        isScript: true,
-      });
+      await shell.runScript(':');
     },
   };
   return shell;

@@ -8,7 +8,7 @@ import { type NetworkCommand, runNetworkCommand } from './host/iptables.machine.
 import type { CommandResult } from './host/iptables-command.ts';
 import type { RouteOutcome } from './host/network.ts';
 import { controlUnit, enableUnit, reloadUnits, type UnitVerb } from './host/systemd-units.ts';
-import { wallMs } from './kernel/hosts.ts';
+import { hostOf, wallMs } from './kernel/hosts.ts';
 import type { Address, CallId, ClientTls } from './kernel/io.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { tracePacket } from './routing.ts';
@@ -42,6 +42,14 @@ export type Input =
       readonly by?: 'kubeadm';
     }
   | { readonly type: 'remove-file'; readonly host: string; readonly path: string; readonly by?: 'kubeadm' }
+  /** `echo … >> PATH` */
+  | { readonly type: 'append-file'; readonly host: string; readonly path: string; readonly content: string }
+  /** `mv PATH TO` of a file. */
+  | { readonly type: 'rename-file'; readonly host: string; readonly path: string; readonly to: string }
+  /** `ln TARGET PATH` */
+  | { readonly type: 'hard-link'; readonly host: string; readonly path: string; readonly target: string }
+  /** `mkfifo PATH` */
+  | { readonly type: 'make-fifo'; readonly host: string; readonly path: string; readonly mode: number }
   /** `ln -s TARGET PATH` */
   | { readonly type: 'link-file'; readonly host: string; readonly path: string; readonly target: string }
   /** `touch PATH` of a file that exists. */
@@ -151,43 +159,17 @@ export function applyInput(kernel: Kernel, spec: ClusterSpec, input: Input): Inp
       if (call !== undefined) kernel.calls.cancel(call.caller, input.call);
       return { ok: true };
     }
-    case 'write-file': {
-      if (!kernel.state.hosts.has(input.host)) return { ok: false, error: `no host ${input.host}` };
-      const error = kernel.files.writeHost(input.host, input.path, input.content, input.size);
-      return error === undefined ? { ok: true } : { ok: false, error };
-    }
+    case 'write-file':
+    case 'append-file':
     case 'remove-file':
-      if (!kernel.state.hosts.has(input.host)) return { ok: false, error: `no host ${input.host}` };
-      kernel.files.removeHost(input.host, input.path);
-      return { ok: true };
-    case 'link-file': {
-      const from = terminal(kernel, input.host, undefined);
-      if (from === undefined) return { ok: false, error: `no host ${input.host}` };
-      const modifiedMs = wallMs(kernel.state, input.host);
-      const link = { kind: 'link', mode: 0o777, uid: 0, gid: 0, target: input.target, modifiedMs } as const;
-      const error = kernel.files.setNode(from, input.path, link);
-      return error === undefined ? { ok: true } : { ok: false, error };
-    }
-    case 'touch-file': {
-      const from = terminal(kernel, input.host, undefined);
-      if (from === undefined) return { ok: false, error: `no host ${input.host}` };
-      const error = kernel.files.touch(from, input.path, input.modifiedMs);
-      return error === undefined ? { ok: true } : { ok: false, error };
-    }
-    case 'set-file-status': {
-      const from = terminal(kernel, input.host, undefined);
-      if (from === undefined) return { ok: false, error: `no host ${input.host}` };
-      const { path, kind, mode, uid, gid } = input;
-      const modifiedMs = kernel.state.hosts.get(input.host)?.nodes.get(path)?.modifiedMs ?? 0;
-      const error = kernel.files.setNode(from, path, { kind, mode, uid, gid, target: '', modifiedMs });
-      return error === undefined ? { ok: true } : { ok: false, error };
-    }
+    case 'rename-file':
+    case 'hard-link':
+    case 'make-fifo':
+    case 'link-file':
+    case 'touch-file':
+    case 'set-file-status':
     case 'set-directory': {
-      const from = terminal(kernel, input.host, undefined);
-      if (from === undefined) return { ok: false, error: `no host ${input.host}` };
-      const modifiedMs = wallMs(kernel.state, input.host);
-      const node = { kind: 'directory', mode: input.mode, uid: 0, gid: 0, target: '', modifiedMs } as const;
-      const error = kernel.files.setNode(from, input.path, node);
+      const error = kernel.state.hosts.has(input.host) ? changeFile(kernel, input) : `no host ${input.host}`;
       return error === undefined ? { ok: true } : { ok: false, error };
     }
     case 'remove-disk':
@@ -246,6 +228,44 @@ export function applyInput(kernel: Kernel, spec: ClusterSpec, input: Input): Inp
       return { ok: true };
     case 'fault':
       return applyFault(kernel, spec, input.fault, input.heal);
+  }
+}
+
+type FileInput = Exclude<Extract<Input, { path: string }>, { type: 'remove-disk' | 'move-disk' | 'restore-etcd' }>;
+
+/** @returns an error message, or undefined */
+function changeFile(kernel: Kernel, input: FileInput): string | undefined {
+  const { files, state } = kernel;
+  const { host, path } = input;
+  const user = () => terminal(kernel, host, undefined)!;
+  const node = { uid: 0, gid: 0, target: '', modifiedMs: wallMs(state, host) };
+  switch (input.type) {
+    case 'write-file':
+      return files.writeHost(host, path, input.content, input.size);
+    case 'append-file': {
+      const { content = '', size } = hostOf(state, host).files.get(path) ?? {};
+      return files.writeHost(host, path, content + input.content, size && size + input.content.length);
+    }
+    case 'remove-file':
+      files.removeHost(host, path);
+      return undefined;
+    case 'rename-file':
+      return files.rename(user(), path, input.to) ? undefined : 'no such file or directory';
+    case 'hard-link':
+      return files.link(user(), input.target, path);
+    case 'make-fifo':
+      return files.setNode(user(), path, { kind: 'fifo', mode: input.mode, ...node });
+    case 'link-file':
+      return files.setNode(user(), path, { kind: 'link', mode: 0o777, ...node, target: input.target });
+    case 'touch-file':
+      return files.touch(user(), path, input.modifiedMs);
+    case 'set-file-status': {
+      const { kind, mode, uid, gid } = input;
+      const modifiedMs = hostOf(state, host).nodes.get(path)?.modifiedMs ?? 0;
+      return files.setNode(user(), path, { kind, mode, uid, gid, target: '', modifiedMs });
+    }
+    case 'set-directory':
+      return files.setNode(user(), path, { kind: 'directory', mode: input.mode, ...node });
   }
 }
 

@@ -203,12 +203,13 @@ function cloudCommand(method: string, collection: CloudCollection, name: string,
 /** The last change of a file. What kubeadm writes is right, and replaces earlier mistakes; so does whoever restores a file. */
 export function inputOnFile(the: Case, host: string, isIt: (path: string) => boolean): Finding | undefined {
   const isWrite = (input: Input) =>
-    (input.type === 'write-file' || input.type === 'link-file') && input.host === host && isIt(input.path);
+    WRITES.has(input.type) && 'path' in input && input.host === host && isIt(input.path);
   const byKubeadm = the.inputs.findLast(({ input }) => isWrite(input) && 'by' in input);
   const contentOf = (path: string) => the.state.hosts.get(host)?.files.get(path)?.content;
   const isChanged = (path: string) => isIt(path) && (contentOf(path) ?? null) !== firstContent(the, host, path);
   const byFault = faultThat((fault) => 'path' in fault && fault.host === host && isChanged(fault.path));
-  const found = newest(the, (input) => {
+  const found = newest(the, (given) => {
+    const input = given.type === 'rename-file' ? renameAs(given, isChanged) : given;
     if (!('path' in input) || input.host !== host || 'by' in input || !isChanged(input.path)) return byFault(input);
     if (input.type === 'remove-file') return (words) => words.fileRemoved(host, input.path);
     if (!isWrite(input)) return undefined;
@@ -218,6 +219,15 @@ export function inputOnFile(the: Case, host: string, isIt: (path: string) => boo
     return (words) => words.fileWritten(host, input.path, isText ? changedLines(before, after, words) : '');
   });
   return byKubeadm !== undefined && byKubeadm.at > (found?.atUs ?? 0) ? undefined : found;
+}
+
+const WRITES: ReadonlySet<Input['type']> = new Set(['write-file', 'append-file', 'link-file', 'hard-link']);
+
+/** A rename writes one path and removes another. */
+function renameAs({ host, path, to }: Extract<Input, { type: 'rename-file' }>, isIt: (path: string) => boolean): Input {
+  return isIt(to) && !isIt(path)
+    ? { type: 'write-file', host, path: to, content: '' }
+    : { type: 'remove-file', host, path };
 }
 
 /** What kubeadm has written to a file, or what the machine came with. */
@@ -232,7 +242,9 @@ function firstContent({ inputs, spec }: Case, host: string, path: string): strin
 /** The removal of the cluster's CA, after which kubeadm has made another one. */
 export function inputOnAuthority(the: Case): Finding | undefined {
   return newest(the, (input) =>
-    input.type === 'remove-file' && !('by' in input) && input.path === '/etc/kubernetes/pki/ca.crt'
+    (input.type === 'remove-file' || input.type === 'rename-file') &&
+    !('by' in input) &&
+    input.path === '/etc/kubernetes/pki/ca.crt'
       ? (words) => words.fileRemoved(input.host, input.path)
       : undefined,
   );

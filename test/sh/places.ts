@@ -1,4 +1,8 @@
 /** The places where a recorded script must give the recorded answer. */
+import { quote } from '../../src/shell/bash-text.ts';
+import { createGateway } from '../../src/shell/gateway.ts';
+import { createSessionMemory } from '../../src/shell/shell.ts';
+import { createWorld, NAMED_CLUSTERS } from '../../src/sim/world.ts';
 import { runInContainer } from '../runtime/container-shell.ts';
 import { DIRECTORY, ENVIRONMENT, isForBusybox, type Result } from './table.ts';
 
@@ -20,6 +24,21 @@ const inBusybox: Place = (script) => runInContainer(inDirectory('sh', script), {
 const inDebian: Place = (script) =>
   runInContainer(inDirectory('bash', script), { env, image: 'docker.io/library/debian:12', installed: INSTALLED });
 
+/** A cluster that has not booted is enough. */
+function onLaptop(script: string): Promise<Result> {
+  const gateway = createGateway(createWorld(NAMED_CLUSTERS.single, 1));
+  const memory = createSessionMemory(gateway);
+  const result = { stdout: '', stderr: '' };
+  const screen = { out: (text: string) => (result.stdout += text), err: (text: string) => (result.stderr += text) };
+  const shell = memory.open('laptop', 'root');
+  return shell
+    .runScript(`cd ${DIRECTORY}; unset OLDPWD; exec bash -c ${quote(script)}`, screen, new AbortController().signal)
+    .then(({ exitCode }) => {
+      shell.hangUp();
+      return { ...result, status: exitCode };
+    });
+}
+
 export function placesFor(file: string): Readonly<Record<string, Place>> {
-  return isForBusybox(file) ? { 'a busybox pod': inBusybox } : { 'a Debian pod': inDebian };
+  return isForBusybox(file) ? { 'a busybox pod': inBusybox } : { 'a Debian pod': inDebian, 'the laptop': onLaptop };
 }

@@ -2,7 +2,7 @@
 
 import { diskSpace, memoryDirectories } from '../../sim/kernel/disks.ts';
 import { isWithin, parentOf } from '../../sim/kernel/paths.ts';
-import { type CommandIo, fail, notSimulated, runOriginal, type ShellCommand } from '../command.ts';
+import { type CommandIo, fail, notSimulated, type ShellCommand } from '../command.ts';
 import { columns, machineOf } from '../machine-state.ts';
 
 /** The mount point of the disk or tmpfs that holds a path. */
@@ -49,65 +49,6 @@ const df: ShellCommand = {
     return rows.length < names.length ? 1 : 0;
   },
 };
-
-const BLOCK_BYTES = 4_096;
-/** File systems of the kernel, which have no blocks, with their names and numbers. */
-const KERNEL_SYSTEMS = [
-  ['/sys/fs/cgroup', 'cgroup2fs', '63677270'],
-  ['/sys', 'sysfs', '62656572'],
-  ['/proc', 'proc', '9fa0'],
-] as const;
-const FILE_SYSTEM_FORMAT =
-  '  File: "%n"\n    ID: %-8i Namelen: %-7l Type: %T\nBlock size: %-10s Fundamental block size: %S\nBlocks: Total: %-10b Free: %-10f Available: %a';
-
-/** Adds `-f` to just-bash's `stat`, and the owner of a machine's files. */
-const stat: ShellCommand = {
-  name: 'stat',
-  async run(args, io) {
-    const words = args
-      .flatMap((word) => {
-        const [, format] = /^--format=(.*)$/s.exec(word) ?? [];
-        const [, rest] = /^-f(.+)$/s.exec(word) ?? [];
-        if (format !== undefined) return ['-c', format];
-        return rest === undefined
-          ? [word.replace(/^--file-system$/, '-f').replace(/^--format$/, '-c')]
-          : ['-f', `-${rest}`];
-      })
-      .flatMap((word) => (/^-c./s.test(word) ? ['-c', word.slice(2)] : word));
-    const at = words.indexOf('-c') + 1;
-    const format = at === 0 ? undefined : words[at];
-    if (!words.includes('-f')) return runOriginal(words, io);
-    const names = words.filter((word, i) => !word.startsWith('-') && (at === 0 || i !== at));
-    if (names.length === 0) return fail(io, 'stat: missing operand');
-    let status = 0;
-    for (const name of names) {
-      const facts = await fileSystemOf(io, name);
-      if (facts === undefined) {
-        status = fail(io, `stat: cannot read file system information for '${name}': No such file or directory`);
-        continue;
-      }
-      const fill = (_all: string, width = '0', letter: string) => String(facts[letter] ?? '?').padEnd(Number(width));
-      io.stdout(`${(format ?? FILE_SYSTEM_FORMAT).replace(/%(?:-(\d+))?(.)/g, fill)}\n`);
-    }
-    return status;
-  },
-};
-
-/** What `stat -f` knows, by the letters of its format. */
-async function fileSystemOf(
-  io: CommandIo,
-  name: string,
-): Promise<Readonly<Record<string, string | number>> | undefined> {
-  const path = io.fs.resolvePath(io.cwd, name);
-  const [root, ...kernel] = KERNEL_SYSTEMS.find(([directory]) => isWithin(path, directory)) ?? [];
-  if (path !== root && !(await io.fs.exists(path))) return undefined;
-  const isMemory = memoryDirectories(machineOf(io)).has(mountPointOf(io, path));
-  const [T = '', t = ''] = root !== undefined ? kernel : isMemory ? ['tmpfs', '1021994'] : ['ext2/ext3', 'ef53'];
-  const { sizeBytes, usedBytes } = root === undefined ? diskSpace(machineOf(io), path) : { sizeBytes: 0, usedBytes: 0 };
-  const free = Math.max(0, Math.floor((sizeBytes - usedBytes) / BLOCK_BYTES));
-  const blocks = { b: Math.floor(sizeBytes / BLOCK_BYTES), f: free, a: free, s: BLOCK_BYTES, S: BLOCK_BYTES };
-  return { n: name, i: 0, l: 255, T, t, '%': '%', ...blocks };
-}
 
 function human(kilobytes: number): string {
   if (kilobytes === 0) return '0';
@@ -223,4 +164,4 @@ function copiedText(bytes: number, block: number, isFull: boolean): string {
   return `${read} records in\n${records} records out\n${bytes} bytes${also} copied, ${seconds} s, 1.0 GB/s\n`;
 }
 
-export const diskCommands: readonly ShellCommand[] = [dd, df, fallocate, stat, truncate];
+export const diskCommands: readonly ShellCommand[] = [dd, df, fallocate, truncate];

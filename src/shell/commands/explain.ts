@@ -35,7 +35,7 @@ export const explain: ShellCommand = {
       return decision(second.includes('/') ? second : `${namespace}/${second}`, io);
     if (second === undefined && !isKind && decisionsOf(io).some(({ pod }) => pod === `${namespace}/${first}`))
       return decision(`${namespace}/${first}`, io);
-    const { exitCode } = await io.runInPlace(`kubectl explain ${rest.join(' ')}`);
+    const exitCode = await io.runInPlace(`kubectl explain ${rest.join(' ')}`);
     if (exitCode !== 0) suggest(first, io);
     else if (retired.length > 0) stories(retired, io);
     return exitCode;

@@ -1,5 +1,6 @@
 /** `help`, `history`, and the message for real programs that are not simulated, instead of "command not found". */
-import { type CommandIo, notSimulated, runOriginal, type ShellCommand } from '../command.ts';
+import { quote } from '../bash-text.ts';
+import { type CommandIo, notSimulated, type ShellCommand } from '../command.ts';
 import { columns } from '../machine-state.ts';
 import { ownWords } from '../own-messages.ts';
 import { helpRows } from './help-words.ts';
@@ -8,7 +9,7 @@ const help: ShellCommand = {
   name: 'help',
   run(args, io) {
     // `help NAME` is bash's own help for its builtins.
-    if (args.length > 0) return runOriginal(args, io);
+    if (args.length > 0) return io.runInPlace(`builtin help ${args.map(quote).join(' ')}`);
     io.stdout(columns(helpRows[io.memory.language()].map(([commands, about]) => [`  ${commands}`, about])));
     return 0;
   },
@@ -101,11 +102,9 @@ const ELSEWHERE = [
   'systemd-analyze',
   'lscpu',
   'mkswap',
-  'sha512sum',
   'pstree',
   'findmnt',
   'logger',
-  'install',
 ];
 
 const pager = (name: string): ShellCommand => ({

@@ -1,10 +1,10 @@
 /** `journalctl`: the log of a machine's services. */
 
+import { validSteadyRegex } from '../../sim/api/regex/steady-regex.ts';
 import { type JournalLine, journal, loadedUnits } from '../../sim/host/systemd-units.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
 import { formatDate, syslogTime } from '../date-format.ts';
 import { machineOf } from '../machine-state.ts';
-import { validUserRegex } from '../user-regex.ts';
 import { durationMs } from './clock.ts';
 
 interface Query {
@@ -199,7 +199,7 @@ function readArguments(args: readonly string[], io: CommandIo): Query | string {
       case '-g':
       case '--grep': {
         const pattern = value();
-        query.grep = validUserRegex(pattern);
+        query.grep = validSteadyRegex(pattern);
         if (query.grep === undefined) return `Bad pattern "${pattern}": invalid regular expression`;
         break;
       }

@@ -31,7 +31,7 @@ async function runPlugin(args: readonly string[], io: CommandIo): Promise<number
     for (const directory of (io.env.get('PATH') ?? '').split(':')) {
       const path = `${directory}/kubectl-${words.join('-')}`;
       if (!(await isExecutable(io, path))) continue;
-      return (await io.runInPlace([path, ...args.slice(count)].map(quote).join(' '))).exitCode;
+      return io.runInPlace([path, ...args.slice(count)].map(quote).join(' '));
     }
   }
   return undefined;

@@ -6,9 +6,6 @@ import { quote } from '../bash-text.ts';
 import { fail, notSimulated, type ShellCommand } from '../command.ts';
 import { formatDate } from '../date-format.ts';
 import { machineOf, processesOf } from '../machine-state.ts';
-import { durationMs } from './clock.ts';
-import { ls } from './list-files.ts';
-import { touch } from './touch.ts';
 
 const hostname: ShellCommand = {
   name: 'hostname',
@@ -159,39 +156,17 @@ const sudo: ShellCommand = {
   async run(args, io) {
     const words = args.filter((word, i) => !(i === 0 && /^-[EnSi]$/.test(word)));
     if (words.length === 0) return fail(io, 'usage: sudo command');
-    return (await io.runInPlace(words.map(quote).join(' '))).exitCode;
+    return io.runInPlace(words.map(quote).join(' '));
   },
 };
 
-const timeout: ShellCommand = {
-  name: 'timeout',
-  async run(args, io) {
-    let keepsStatus = false;
-    let at = 0;
-    for (; args[at]?.startsWith('-') === true; at++) {
-      if (args[at] === '--preserve-status') keepsStatus = true;
-      else if (args[at] === '-s' || args[at] === '-k') at++;
-    }
-    const [duration = '', ...words] = args.slice(at);
-    const ms = durationMs(duration);
-    if (words.length === 0)
-      return fail(io, "timeout: missing operand\nTry 'timeout --help' for more information.", 125);
-    if (ms === undefined)
-      return fail(io, `timeout: invalid time interval '${duration}'\nTry 'timeout --help' for more information.`, 125);
-    const { exitCode, timedOut } = await io.runInPlace(scriptOf(words) ?? words.map(quote).join(' '), ms);
-    return timedOut ? (keepsStatus ? 143 : 124) : exitCode;
+const clear = (name: string): ShellCommand => ({
+  name,
+  run(_args, io) {
+    if (io.isTerminal) io.memory.clearScreen();
+    return 0;
   },
-};
-
-/** The script in `sh -c SCRIPT`, to run in a subshell. */
-function scriptOf([name = '', flag, script, ...rest]: readonly string[]): string | undefined {
-  return /^(\/bin\/)?(ba)?sh$/.test(name) && flag === '-c' && script !== undefined && rest.length === 0
-    ? `(${script}\n)`
-    : undefined;
-}
-
-/** The tutor clears the screen itself. */
-const clear: ShellCommand = { name: 'clear', run: () => 0 };
+});
 
 const watch: ShellCommand = {
   name: 'watch',
@@ -214,7 +189,7 @@ const watch: ShellCommand = {
       io.stdout(
         `Every ${seconds.toFixed(1)}s: ${words.join(' ')}    ${io.host}: ${formatDate(io.gateway.now(io.host), '%a %b %e %H:%M:%S %Y')}\n\n${stdout}${stderr}\n`,
       );
-      if (io.sink === undefined) return 0;
+      if (!io.isStreamed) return 0;
       io.follow();
       const next = io.gateway.world.now + seconds * 1e6;
       await io.gateway.wait(() => io.gateway.world.now >= next, io.signal, from);
@@ -252,10 +227,7 @@ export const machineCommands: readonly ShellCommand[] = [
   reboot,
   poweroff,
   sudo,
-  timeout,
-  clear,
-  ls,
-  touch,
+  ...['clear', 'reset'].map(clear),
   watch,
   ...['vi', 'vim', 'nano', 'edit', 'editor'].map(editor),
 ];

@@ -1,13 +1,11 @@
 /** `ps`, `kill`, `pkill`, `killall`, `pidof`, `pgrep`, `ss`, `netstat`, `top`: processes and their ports. */
 
+import { validSteadyRegex } from '../../sim/api/regex/steady-regex.ts';
 import type { Signal } from '../../sim/inputs.ts';
 import type { Process } from '../../sim/kernel/state.ts';
 import { type CommandIo, fail, notSimulated, type ShellCommand } from '../command.ts';
 import { formatDate } from '../date-format.ts';
-import { findJob } from '../job.ts';
-import { SHELL_PID } from '../machine-shell.ts';
 import { binaryOf, columns, commandLineOf, openPorts, pidOf, processesOf } from '../machine-state.ts';
-import { validUserRegex } from '../user-regex.ts';
 
 /** Signals by name. Signal 0 only checks whether the process exists. */
 const SIGNALS: Readonly<Record<string, Signal | 0>> = {
@@ -113,43 +111,11 @@ function signalOf(
   return { signal, rest: first === '-s' ? others : words.slice(1) };
 }
 
-const kill: ShellCommand = {
-  name: 'kill',
-  async run(args, io) {
-    const read = signalOf(args);
-    if (typeof read === 'string') return fail(io, `bash: kill: ${read}: invalid signal specification`);
-    if (read.rest.length === 0)
-      return fail(
-        io,
-        'kill: usage: kill [-s sigspec | -n signum | -sigspec] pid | jobspec ... or kill -l [sigspec]',
-        2,
-      );
-    let exitCode = 0;
-    for (const word of read.rest) {
-      const job = findJob(io.memory.jobs, word);
-      const process = processesOf(io).find((each) => String(pidOf(io, each)) === word);
-      if (args[0] === '-0' && (job !== undefined || word === `${SHELL_PID}`)) continue;
-      if (job !== undefined) await job.stop();
-      else if (word.startsWith('%')) {
-        io.stderr(`bash: kill: ${word}: no such job\n`);
-        exitCode = 1;
-      } else if (!/^\d+$/.test(word)) {
-        io.stderr(`bash: kill: ${word}: arguments must be process or job IDs\n`);
-        exitCode = 1;
-      } else if (process === undefined) {
-        io.stderr(`bash: kill: (${word}) - No such process\n`);
-        exitCode = 1;
-      } else await send(io, [process], read.signal);
-    }
-    return exitCode;
-  },
-};
-
 /** Finds processes by pattern; undefined if it is invalid. @param args  with `-f`, the whole command line is matched */
 function matching(tool: string, args: readonly string[], io: CommandIo): Process[] | undefined {
   const [word = ''] = args.filter((arg) => !arg.startsWith('-'));
   const isFull = args.some((arg) => /^-\w*f/.test(arg));
-  const pattern = validUserRegex(args.some((arg) => /^-\w*x/.test(arg)) ? `^(${word})$` : word);
+  const pattern = validSteadyRegex(args.some((arg) => /^-\w*x/.test(arg)) ? `^(${word})$` : word);
   if (pattern === undefined) {
     io.stderr(`${tool}: regex error: Invalid regular expression\n`);
     return undefined;
@@ -262,4 +228,4 @@ const netstat: ShellCommand = {
   },
 };
 
-export const processCommands: readonly ShellCommand[] = [ps, kill, pkill, killall, pidof, pgrep, ss, netstat];
+export const processCommands: readonly ShellCommand[] = [ps, pkill, killall, pidof, pgrep, ss, netstat];

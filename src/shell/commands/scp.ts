@@ -2,7 +2,6 @@
  * `scp`: copies files between the laptop and the machines, or between two machines. Connects as ssh does.
  * @source openssh-portable scp.c, which speaks SFTP since 9.0
  */
-import type { IFileSystem } from 'just-bash';
 import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../command.ts';
 import { hostBehind, unreachable } from './ssh.ts';
 
@@ -21,7 +20,7 @@ interface End {
   readonly path: string;
   /** Name of the remote machine; undefined for the local one. */
   readonly remote: string | undefined;
-  readonly fs: IFileSystem;
+  readonly fs: CommandIo['fs'];
   readonly full: string;
 }
 
@@ -90,7 +89,7 @@ async function openEnd(io: CommandIo, name: string): Promise<End | number> {
     fail(io, `${problem}\nscp: Connection closed`);
     return io.signal.aborted ? INTERRUPTED : 255;
   }
-  const { fs } = io.memory.open(host, host === 'laptop' ? 'kubernetes-admin' : 'root');
+  const { fs } = io.memory.open(host, host === 'laptop' ? 'kubernetes-admin' : 'root').io(io.signal);
   return { path, remote: host, fs, full: fs.resolvePath(home, path.replace(/^~(\/|$)/, `${home}/`) || '.') };
 }
 

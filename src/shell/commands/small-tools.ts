@@ -60,24 +60,6 @@ function lettersOf(text: string): string {
   return digits.join('').padEnd(16, 'x');
 }
 
-const realpath: ShellCommand = {
-  name: 'realpath',
-  async run(args, io) {
-    const operands = args.filter((word) => !word.startsWith('-'));
-    if (operands.length === 0)
-      return fail(io, "realpath: missing operand\nTry 'realpath --help' for more information.");
-    let exitCode = 0;
-    for (const name of operands) {
-      const path = io.fs.resolvePath(io.cwd, name);
-      const parent = path.slice(0, path.lastIndexOf('/')) || '/';
-      const isMissing = !(await io.fs.exists(path)) && (args.includes('-e') || !(await io.fs.exists(parent)));
-      if (isMissing && !args.includes('-m')) exitCode = fail(io, `realpath: ${name}: No such file or directory`);
-      else io.stdout(`${(await io.fs.exists(path)) ? await io.fs.realpath(path) : path}\n`);
-    }
-    return exitCode;
-  },
-};
-
 const cmp: ShellCommand = {
   name: 'cmp',
   async run(args, io) {
@@ -138,7 +120,7 @@ const shuf: ShellCommand = {
 
 /** Runs the command that `nohup` or `stdbuf` was given. */
 const launch = async (words: readonly string[], io: CommandIo): Promise<number> =>
-  (await io.runInPlace(words.map(quote).join(' '))).exitCode;
+  await io.runInPlace(words.map(quote).join(' '));
 
 const nohup: ShellCommand = {
   name: 'nohup',
@@ -146,7 +128,7 @@ const nohup: ShellCommand = {
     if (args.length === 0) return fail(io, "nohup: missing operand\nTry 'nohup --help' for more information.", 125);
     if (!io.isTerminal) return launch(args, io);
     io.stderr("nohup: ignoring input and appending output to 'nohup.out'\n");
-    return (await io.runInPlace(`${args.map(quote).join(' ')} >> nohup.out 2>&1`)).exitCode;
+    return io.runInPlace(`${args.map(quote).join(' ')} >> nohup.out 2>&1`);
   },
 };
 
@@ -180,4 +162,4 @@ const whereis: ShellCommand = {
   },
 };
 
-export const smallTools: readonly ShellCommand[] = [envsubst, mktemp, realpath, cmp, shuf, nohup, stdbuf, tty, whereis];
+export const smallTools: readonly ShellCommand[] = [envsubst, mktemp, cmp, shuf, nohup, stdbuf, tty, whereis];

@@ -1,7 +1,7 @@
 /** `ssh`: opens a shell on another machine or runs one command there, over the simulated network. */
 import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../command.ts';
 import { TCP_CONNECT_TIMEOUT_MS } from '../http-fetch.ts';
-import type { Screen } from '../machine-shell.ts';
+import type { Screen } from '../machine/shell.ts';
 import { addressFor } from '../resolver.ts';
 
 const ROUND_TRIP_MS = 40;
@@ -28,10 +28,9 @@ export const ssh: ShellCommand = {
       return io.gateway.waitOutside(enter({ kind: 'host', host, user }));
     }
     const machine = io.memory.open(host, user, io.gateway);
-    const screen: Screen = { out: (text) => io.stdout(text), err: (text) => io.stderr(text), sink: io.sink };
-    const script = command.length === 0 ? io.stdin : command.join(' ');
-    const options = command.length === 0 ? { isScript: true } : { isScript: true, stdin: io.stdin };
-    return (await machine.run(script, screen, io.signal, options)).exitCode;
+    const screen: Screen = { out: io.stdout, err: io.stderr, isFull: io.isOutputFull, follow: io.follow };
+    const [script, stdin] = command.length === 0 ? [io.stdin, undefined] : [command.join(' '), io.stdin || undefined];
+    return (await machine.runScript(script, screen, io.signal, stdin)).exitCode;
   },
   complete(words, io) {
     const word = words.at(-1) ?? '';

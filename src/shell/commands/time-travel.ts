@@ -44,12 +44,11 @@ const fork: ShellCommand = {
     const copy = createGateway(io.gateway.world.fork());
     const machine = io.memory.open(io.host, io.user, copy);
     const line = args.length === 1 ? (args[0] ?? '') : args.map(quote).join(' ');
-    const { exitCode } = await machine.run(
-      `cd ${quote(io.cwd)}; ${line}`,
-      { out: (text) => io.stdout(text), err: (text) => io.stderr(text) },
-      io.signal,
-      { isScript: true },
-    );
+    const { unattended } = io.memory;
+    const before = unattended.length;
+    const screen = { out: io.stdout, err: io.stderr };
+    const { exitCode } = await machine.runScript(`cd ${quote(io.cwd)}; ${line}`, screen, io.signal);
+    for (const each of unattended.splice(before)) each.hangUp();
     return exitCode;
   },
 };

@@ -142,7 +142,7 @@ export async function lock(_client: EtcdClient, options: Options, io: CommandIo)
         return 0;
       }
       const env = `ETCD_LOCK_KEY=${quote(own.key)} ETCD_LOCK_REV=${revision}`;
-      const { exitCode } = await io.runInPlace(`${env} ${command.map(quote).join(' ')}`);
+      const exitCode = await io.runInPlace(`${env} ${command.map(quote).join(' ')}`);
       if (exitCode !== 0) throw new EtcdctlError(`exit status ${exitCode}`, exitCode);
       return 0;
     } finally {

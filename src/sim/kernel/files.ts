@@ -230,10 +230,7 @@ export function createFiles(kernel: Kernel): Files {
     },
     inode(process, path) {
       const found = locate(process, path);
-      const name = found !== undefined && 'host' in found ? found.path : files.hostPath(process, path);
-      let hash = 7;
-      for (let at = 0; at < name.length; at++) hash = (Math.imul(hash, 31) + name.charCodeAt(at)) >>> 0;
-      return 1_000_000 + (hash % 9_000_000);
+      return inodeAt(found !== undefined && 'host' in found ? found.path : files.hostPath(process, path));
     },
     touch(process, path, modifiedMs) {
       const found = locate(process, path);
@@ -382,6 +379,13 @@ export function createFiles(kernel: Kernel): Files {
     },
   };
   return files;
+}
+
+/** The inode number of the file at a path of the host. */
+export function inodeAt(path: string): number {
+  let hash = 7;
+  for (let at = 0; at < path.length; at++) hash = (Math.imul(hash, 31) + path.charCodeAt(at)) >>> 0;
+  return 1_000_000 + (hash % 9_000_000);
 }
 
 /** Translates a path of a process with these mounts to the path on the host's disk. */

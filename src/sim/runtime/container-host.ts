@@ -1,4 +1,5 @@
 /** A container as the host of a shell. */
+import { ipv6OfPod } from '../client/pod-interfaces.ts';
 import type { Io } from '../kernel/io.ts';
 import { isPipeFull, writePipe } from '../kernel/pipe.ts';
 import type { FileNode } from '../kernel/state.ts';
@@ -35,6 +36,10 @@ export function containerHost(io: Io): ContainerHost {
 
 function portOn(io: Io): Omit<Host, keyof Io> {
   return {
+    appendFile(path, text) {
+      const before = io.readFile(path) ?? '';
+      return io.writeFile(path, before + text, Math.max(before.length, io.fileSize(path)) + text.length);
+    },
     remove,
     listedSize: io.fileSize,
     baseFile: imageFile,
@@ -50,11 +55,13 @@ function portOn(io: Io): Omit<Host, keyof Io> {
     isOutputFull: ({ config }) => config?.output !== undefined && isPipeFull(io, config.output),
     hasTerminal: ({ config }) => config?.terminal !== undefined,
     terminal: ({ config }) => terminalOf(io, config?.terminal),
+    hasIpv6: () => ipv6OfPod(io) !== undefined,
     otherProcesses: ({ me }) => otherProcesses(io, me),
     signalOther: ({ me }, process, signal) => signalOther(io, process, signal, me),
     outOfMemory({ me, task }) {
       runOutOfMemory(io, me.config);
       task.wait = { k: 'forever' };
+      return undefined;
     },
     exitShell(me, status) {
       for (const text of [me.partial.stdout, me.partial.stderr]) if (text !== '') io.log(text);
@@ -134,4 +141,3 @@ function print(me: ShellMemory, io: Io, text: string, stream: 'stdout' | 'stderr
   }
   me.partial[stream] += text.slice(from);
 }
-

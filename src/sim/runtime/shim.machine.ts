@@ -14,8 +14,8 @@ import type { KernelEvent } from '../kernel/queue.ts';
 import { type Context, givenByKernel } from '../kernel/run-machine.ts';
 import type { Confinement } from './confinement.ts';
 import type { ContainerProcessConfig } from './container-process.ts';
-import { auditLine, STARTING, verdictOn } from './seccomp.ts';
 import { HOST_PIDS } from './container-processes.ts';
+import { auditLine, STARTING, verdictOn } from './seccomp.ts';
 import { takesScript } from './takes-script.ts';
 import { closeTerminal, openTerminal, terminalOf, typeKeys } from './terminal.ts';
 

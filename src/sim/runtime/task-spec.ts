@@ -5,6 +5,7 @@ import type { CpuShare } from '../kernel/cpu.ts';
 import type { Mount } from '../kernel/io.ts';
 import { commandOf } from './command.ts';
 import { confinementOf, mayStart } from './confinement.ts';
+import { HOST_PIDS } from './container-processes.ts';
 import {
   type ContainerdDisk,
   findImage,
@@ -15,7 +16,6 @@ import {
 import { userOf } from './image-user.ts';
 import { type ImageConfig, imageFiles, lookUpImage } from './images.ts';
 import { type Disk, resolveIn } from './scripts.ts';
-import { HOST_PIDS } from './container-processes.ts';
 import { type TaskSpec, TERMINAL } from './shim.machine.ts';
 
 /** The user that the pod asks for, or else the one of the image with this name. */

@@ -1,4 +1,5 @@
 /** Handles keys in the shell pane: editing, running, completing and interrupting commands. Output is added to the scrollback as it arrives. */
+import { CLEAR_SCREEN } from '../../shell/clean-text.ts';
 import { withoutColours } from '../line.ts';
 import type { Text } from '../text/en.ts';
 import type { ShellSession } from '../view.ts';
@@ -141,6 +142,10 @@ export function createShellPane(session: ShellSession, history: readonly string[
       onChange();
     }, longMs);
     const onOutput = (output: string) => {
+      if (output === CLEAR_SCREEN) {
+        clear(terminal.scrollback);
+        return;
+      }
       write(output);
       const kept = terminal.lastOutput ?? '';
       // One character over the limit is enough to detect that the output is too long to copy.
@@ -224,8 +229,7 @@ export function createShellPane(session: ShellSession, history: readonly string[
           : remember(terminal.editor, /^\s*\d\s*$/.test(line) ? '' : line);
       if (isAtShell() && host.obey(line)) return;
       print(terminal.scrollback, `${prompt}${line}\n`);
-      if (line.trim() === 'clear' || line.trim() === 'reset') clear(terminal.scrollback);
-      else if (line.trim() !== '' || placeOf(prompt) !== placeOf(home)) void run(line);
+      if (line.trim() !== '' || placeOf(prompt) !== placeOf(home)) void run(line);
     },
     complete: () => void complete(),
     clear: () => clear(terminal.scrollback),

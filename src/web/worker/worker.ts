@@ -31,7 +31,7 @@ async function run(start: Start): Promise<void> {
     setUpPageTutor({ platform, directory, language, lessonFolders: [] }, start),
   );
   // The shell loads beside the simulator instead of after it.
-  if (link.lesson !== undefined) void Promise.all([import('../../lessons/prepare.ts'), import('just-bash')]);
+  if (link.lesson !== undefined) void import('../../lessons/prepare.ts');
   if (isPlain) return runPlain(platform, loading);
   const tutor = await startTutor({
     platform,

@@ -258,4 +258,7 @@ function take(run: ContainerRun, state: State, line: string): void {
   if (text.trim() !== '') ask(run, state, [text]);
 }
 
-export const MONGO_TOOLS: Readonly<Record<string, ContainerTool>> = { mongo: mongosh as ContainerTool, mongosh: mongosh as ContainerTool };
+export const MONGO_TOOLS: Readonly<Record<string, ContainerTool>> = {
+  mongo: mongosh as ContainerTool,
+  mongosh: mongosh as ContainerTool,
+};

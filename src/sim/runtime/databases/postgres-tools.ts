@@ -47,7 +47,11 @@ interface Script {
 }
 
 /** Tools that run a single statement, such as `createdb`. */
-function script(tool: string, failure: string, statement: (name: string, run: ContainerRun) => string): ContainerTool<Script> {
+function script(
+  tool: string,
+  failure: string,
+  statement: (name: string, run: ContainerRun) => string,
+): ContainerTool<Script> {
   return {
     start(run, args) {
       const options = readPostgresOptions(
@@ -82,7 +86,11 @@ function script(tool: string, failure: string, statement: (name: string, run: Co
 
 export const POSTGRES_TOOLS: Readonly<Record<string, ContainerTool>> = {
   createdb: script('createdb', 'database creation failed', (name) => `CREATE DATABASE ${name}`) as ContainerTool,
-  createuser: script('createuser', 'creation of new role failed', (name) => `CREATE ROLE ${name} LOGIN`) as ContainerTool,
+  createuser: script(
+    'createuser',
+    'creation of new role failed',
+    (name) => `CREATE ROLE ${name} LOGIN`,
+  ) as ContainerTool,
   dropdb: script('dropdb', 'database removal failed', (name) => `DROP DATABASE ${name}`) as ContainerTool,
   pg_dump: pgDump as ContainerTool,
   pg_isready: pgIsready as ContainerTool,

@@ -6,6 +6,7 @@ import type { Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { COMMANDS } from '../container-commands.ts';
 import { containerHost, runShell } from '../container-host.ts';
 import { containerConfigOf } from '../container-process.ts';
 import { continueQuestion } from '../databases/question.ts';
@@ -18,7 +19,6 @@ import { newShellMemory, newTask, type ShellMemory, type Stream, withName } from
 import { workingDirectory } from '../tools/container-image.ts';
 import { continueFetch } from '../tools/http-client.ts';
 import { homeDirectory } from '../tools/system.ts';
-import { COMMANDS } from '../tools/tools.ts';
 
 type BusyboxEvent =
   | { type: 'WOKEN' }

@@ -1,9 +1,11 @@
 /** File access for programs other than the shell: files that were written or mounted take precedence over the image's. */
-import type { ContainerContext } from '../container-run.ts';
+
 import type { ContainerUser } from '../../api/cri.ts';
 import { parentOf } from '../../kernel/paths.ts';
 import { hasCapability } from '../capabilities.ts';
 import { fileProblem } from '../confinement.ts';
+import { containerHost } from '../container-host.ts';
+import type { ContainerContext } from '../container-run.ts';
 import { absolute, allows, changeNode, type FileInfo, listNames, readText, stat, writeFile } from '../shell/files.ts';
 import { newShellMemory, newTask } from '../shell/task.ts';
 import { workingDirectory } from '../tools/container-image.ts';
@@ -70,6 +72,7 @@ function shellRun({ me: { config, env }, io }: Parameters<typeof containerFiles>
   const vars = new Map(Object.entries(env));
   const task = newTask(1, 0, 0, { files: [], cwd: '/', vars, exported: new Set(vars.keys()), umask: 0o022 });
   const me = newShellMemory(config, task);
-  task.cwd = workingDirectory({ me, io });
-  return { me, io, task };
+  const run = { me, io: containerHost(io), task };
+  task.cwd = workingDirectory(run);
+  return run;
 }

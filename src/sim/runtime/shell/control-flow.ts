@@ -1,4 +1,5 @@
 /** Builtins that change the stack of the shell: `exit`, `return`, `break`, `continue`, `eval`, `source` and `exec`, and `caller`, which shows it. */
+
 import { builtinOptions, misused, refuse } from './builtin-usage.ts';
 import { filesInPath } from './command-names.ts';
 import { complain } from './complain.ts';
@@ -7,6 +8,7 @@ import { whereIs } from './find-command.ts';
 import { popFrame, pushArgv } from './frames.ts';
 import { exitShell, exportedFunctions, ignoredOnly } from './processes.ts';
 import { keepRedirections } from './redirect.ts';
+import { sessionOf } from './session.ts';
 import { runScript } from './statements.ts';
 import { write } from './streams.ts';
 import { NO_NAMES, type Run, ShellError } from './task.ts';
@@ -40,7 +42,7 @@ export const exit: Simple = (run, args) => {
   // In the EXIT trap, the default is the status from before the trap.
   const trap = task.frames.findLast((frame) => frame.k === 'trap');
   const status = statusIn(run, 'exit', args, trap?.name === 'EXIT' ? trap.status : task.status);
-  if (task.isInteractive && task.isBash) write(run, 'exit\n', 2);
+  if (sessionOf(run) !== undefined && task.isBash) write(run, 'exit\n', 2);
   task.status = status;
   if (!runExitTrap(run)) exitShell(run, status);
   return status;

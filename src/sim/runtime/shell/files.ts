@@ -170,10 +170,17 @@ export function readText(run: TaskContext, given: string): string | undefined {
 }
 
 /**
- * @param size  size on disk, if larger than the text
+ * @param size   size on disk, if larger than the text
+ * @param added  the end of the text, if the file already has the rest
  * @returns an error message, or undefined
  */
-export function writeFile(run: TaskContext, given: string, text: string, size?: number): string | undefined {
+export function writeFile(
+  run: TaskContext,
+  given: string,
+  text: string,
+  size?: number,
+  added?: string,
+): string | undefined {
   const { io, task } = run;
   const path = realPath(run, given);
   if (path === undefined) return 'Too many levels of symbolic links';
@@ -193,7 +200,7 @@ export function writeFile(run: TaskContext, given: string, text: string, size?: 
     const before = stat(run, path);
     if (before !== undefined && !allows(run, before, 2)) return denied(run, path);
   }
-  const problem = io.writeFile(path, text, size);
+  const problem = added === undefined || isNew ? io.writeFile(path, text, size) : io.appendFile(path, added);
   if (problem !== undefined) return sentence(problem);
   if (isNew) {
     keepDirectory(run, parentOf(path));
@@ -232,7 +239,12 @@ function owner(run: TaskContext, directory: string): { readonly uid: number; rea
 /** Stores a directory that exists only because of its files, so that it remains when the last one is removed. */
 function keepDirectory(run: TaskContext, path: string): void {
   const { io } = run;
-  if (path === '/' || run.io.isBaseDirectory(run, path) || io.readNode(path) !== undefined || io.readFile(path) !== undefined)
+  if (
+    path === '/' ||
+    run.io.isBaseDirectory(run, path) ||
+    io.readNode(path) !== undefined ||
+    io.readFile(path) !== undefined
+  )
     return;
   io.writeNode(path, { kind: 'directory', mode: 0o755, uid: 0, gid: 0, target: '', modifiedMs: io.wallMs() });
 }
@@ -242,9 +254,12 @@ export function listNames(run: TaskContext, given: string): string[] {
   const { io } = run;
   const path = realPath(run, given) ?? absolute(run, given);
   const written = io.listNames(path);
-  const brought = run.io.baseNames(run, path).filter(
-    (name) => !written.includes(name) && io.readNode(path === '/' ? `/${name}` : `${path}/${name}`)?.kind !== 'removed',
-  );
+  const brought = run.io
+    .baseNames(run, path)
+    .filter(
+      (name) =>
+        !written.includes(name) && io.readNode(path === '/' ? `/${name}` : `${path}/${name}`)?.kind !== 'removed',
+    );
   return brought.length === 0 ? written : [...written, ...brought].sort();
 }
 

@@ -43,7 +43,12 @@ export function scriptAt(run: Run, path: string): Tool {
 /** All commands that can be called without a path. */
 export function commandNames(run: Run): string[] {
   const { task } = run;
-  return [...run.commands.builtins.keys(), ...run.io.programNames(run), ...task.functions.keys(), ...task.aliases.keys()];
+  return [
+    ...run.commands.builtins.keys(),
+    ...run.io.programNames(run),
+    ...task.functions.keys(),
+    ...task.aliases.keys(),
+  ];
 }
 
 export function whereIs(run: Run, name: string): string | undefined {

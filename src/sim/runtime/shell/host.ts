@@ -5,7 +5,7 @@
 import type { Io } from '../../kernel/io.ts';
 import type { Terminal } from '../terminal.ts';
 import type { ProcessRow } from './process-list.ts';
-import type { Run, ShellMemory, TaskContext } from './task.ts';
+import type { Run, ShellError, ShellMemory, TaskContext } from './task.ts';
 import type { Tool } from './tool.ts';
 
 export type Host = Machine & Disk & BaseFiles & Guards & Programs & Console & Processes & Network;
@@ -32,6 +32,7 @@ export interface Disk
     | 'squashesRoot'
     | 'watchFiles'
   > {
+  appendFile(path: string, text: string): string | undefined;
   /** Removes a file, a link or an empty directory. */
   remove(run: TaskContext, path: string): string | undefined;
   /** The size that `ls` shows, for files whose content only stands for the real one. */
@@ -77,11 +78,13 @@ interface Processes extends Pick<Io, 'kill'> {
   otherProcesses(run: TaskContext): readonly ProcessRow[];
   /** @returns an error message if the process cannot get the signal */
   signalOther(run: TaskContext, process: ProcessRow, signal: string): string | undefined;
-  /** A task has grown without end. */
-  outOfMemory(run: Run): void;
+  /** A task has grown without end. @returns the error that ends its script, unless the host kills it */
+  outOfMemory(run: Run): ShellError | undefined;
   /** The first task has ended. */
   exitShell(me: ShellMemory, status: number): void;
 }
 
 /** Answers continue the `fetch` of the task whose pid is their tag. */
-type Network = Pick<Io, 'request' | 'connect'>;
+interface Network extends Pick<Io, 'request' | 'connect'> {
+  hasIpv6(): boolean;
+}

@@ -82,7 +82,9 @@ function forgetJob({ me, task }: Run, pid: number): void {
 
 export const disown: Simple = (run, args) => {
   const words = args.filter((arg) => !arg.startsWith('-'));
-  const pids = args.includes('-a') ? [...run.task.jobs] : (words.length > 0 ? words : ['%%']).map((word) => jobOf(run, word));
+  const pids = args.includes('-a')
+    ? [...run.task.jobs]
+    : (words.length > 0 ? words : ['%%']).map((word) => jobOf(run, word));
   if (pids.includes(-1)) {
     complain(run, `${words[pids.indexOf(-1)] ?? 'current'}: no such job`);
     return 1;

@@ -49,4 +49,3 @@ export function taskRows(me: ShellMemory, now: number, current?: Task): Omit<Pro
   }
   return rows;
 }
-

@@ -133,7 +133,8 @@ export function reap(run: Run, pid: number, how: 'aloud' | 'silently' = 'silentl
   const { me } = run;
   const status = me.ended.get(pid) ?? 0;
   const signal = me.killed.get(pid);
-  if (how === 'aloud' && !standsForChildren(run.task) && signal !== undefined && signalText(signal) !== '') write(run, `${signalText(signal)}\n`, 2);
+  if (how === 'aloud' && !standsForChildren(run.task) && signal !== undefined && signalText(signal) !== '')
+    write(run, `${signalText(signal)}\n`, 2);
   me.ended.delete(pid);
   me.killed.delete(pid);
   return status;

@@ -168,15 +168,13 @@ function failed(run: Run, frame: Frame, error: unknown): void {
     return;
   }
   // The engine refuses a huge text or a deep recursion that no check has caught.
-  if (error instanceof OutOfMemory || isStackOverflow(error)) {
-    run.io.outOfMemory(run);
-    return;
-  }
-  const problem = asShellError(error);
+  const problem =
+    error instanceof OutOfMemory || isStackOverflow(error) ? run.io.outOfMemory(run) : asShellError(error);
+  if (problem === undefined) return;
   if (!(problem instanceof ShellError)) throw error;
   const { status, command, message } = problem;
   complain(run, message, command);
-  if (task.isInteractive) returnToPrompt(run, status);
+  if (task.isInteractive) returnToPrompt(run, task.isBash && status !== 64 ? 1 : status);
   else if (task.isBash && status !== 64) giveUpLine(run, status);
   else exitShell(run, status);
 }

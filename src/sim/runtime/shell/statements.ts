@@ -7,8 +7,8 @@ import { parseScript } from './parse.ts';
 import { exitShell, fork } from './processes.ts';
 import { dependsOnState } from './read-again.ts';
 import { returnToPrompt } from './session.ts';
-import type { CommandNode, CoprocessNode, StatementNode } from './syntax/tree.ts';
 import { write } from './streams.ts';
+import type { CommandNode, CoprocessNode, StatementNode } from './syntax/tree.ts';
 import { newWords, type Run, withEntry } from './task.ts';
 
 /** Parses a script and pushes it on the stack. Commands before a syntax error still run; then the shell exits with status 2. */

@@ -207,13 +207,14 @@ export function write(run: TaskContext, text: string, fd = 1): void {
       const size = Math.max(before.length, io.fileSize(stream.path));
       const at = stream.appends ? size : stream.at;
       const end = at + text.length;
+      const isAdded = at === before.length && at === size && end <= MOST_KEPT;
       const after =
         end > MOST_KEPT
           ? before
           : at === before.length
             ? before + text
             : `${before.slice(0, at).padEnd(at, '\0')}${text}${before.slice(end)}`;
-      const problem = writeFile(run, stream.path, after, Math.max(size, end));
+      const problem = writeFile(run, stream.path, after, Math.max(size, end), isAdded ? text : undefined);
       if (problem === undefined) stream.at = end;
       else task.writeError = problem;
       return;
@@ -270,4 +271,9 @@ export function hasTerminal({ me, io, task }: TaskContext, fd = 0): boolean {
   const stream = task.files[fd];
   if (!io.hasTerminal(me)) return false;
   return stream?.k === 'terminal' || (stream?.k === 'console' && fd > 0);
+}
+
+/** Whether the output goes to a terminal that interprets escape sequences. That of a machine prints them as text. */
+export function showsColors(run: TaskContext): boolean {
+  return hasTerminal(run, 1) && run.io.terminal(run.me) !== undefined;
 }

@@ -4,10 +4,10 @@
  */
 
 import type { AppRequest } from '../../api/http.ts';
-import type { Host } from './host.ts';
 import type { ContainerProcessConfig } from '../container-process.ts';
 import type { Question } from '../databases/question.ts';
 import type { Fetch } from '../tools/http-client.ts';
+import type { Host } from './host.ts';
 import type {
   ArithmeticCommandNode,
   CaseNode,

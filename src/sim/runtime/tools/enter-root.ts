@@ -1,6 +1,7 @@
 /** `chroot` and `nsenter`: start a command with another root directory, such as that of the node. */
-import type { ContainerRun, ContainerTool } from '../container-run.ts';
+
 import { hasCapability } from '../capabilities.ts';
+import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { readText, stat } from '../shell/files.ts';
 import { processes } from '../shell/process-list.ts';
 import { imageNameAt } from './container-image.ts';

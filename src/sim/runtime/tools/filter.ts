@@ -1,6 +1,7 @@
 /** Tools that read files or standard input from start to end. */
-import { OutOfMemory } from '../shell/memory.ts';
+
 import { allows, readText, realPath, stat } from '../shell/files.ts';
+import { OutOfMemory } from '../shell/memory.ts';
 import { mustRest } from '../shell/scheduler.ts';
 import {
   close,

@@ -2,7 +2,7 @@
 import { quoteRegex } from '../../api/regex/quote.ts';
 import { listNames, readText, realPath, stat } from '../shell/files.ts';
 import { matches } from '../shell/pattern.ts';
-import { hasTerminal, write } from '../shell/streams.ts';
+import { showsColors, write } from '../shell/streams.ts';
 import { type Run, ShellError } from '../shell/task.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { linesOf } from './filter.ts';
@@ -94,7 +94,7 @@ export function readSearch(run: Run, args: readonly string[], name: string): Sea
       ...patternOf(run, patterns, options, isGnu),
       isNamed: (last('h', 'H')?.[0] ?? (operands.length > 1 || isTree ? 'H' : 'h')) === 'H',
       label: options.get('label'),
-      hasColors: isGnu && (/^(always|yes|force)$/.test(color) || (/^(auto|tty|)$/.test(color) && hasTerminal(run, 1))),
+      hasColors: isGnu && (/^(always|yes|force)$/.test(color) || (/^(auto|tty|)$/.test(color) && showsColors(run))),
       ...amountsOf(options, isGnu),
       at: 0,
       count: 0,

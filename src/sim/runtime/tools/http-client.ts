@@ -7,11 +7,10 @@ import type { DnsAnswer, DnsQuestion, DnsType } from '../../api/dns.ts';
 import { inGoOrder } from '../../api/encode.ts';
 import type { AppRequest, AppResponse } from '../../api/http.ts';
 import type { RawText } from '../../api/raw-text.ts';
-import { ipv6OfPod } from '../../client/pod-interfaces.ts';
 import { type ClientTls, ECHO_REPLY } from '../../kernel/io.ts';
-import type { Host } from '../shell/host.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { hostsEntry, isAddress, isIpv4, readResolver, searchNames } from '../../kernel/resolver.ts';
+import type { Host } from '../shell/host.ts';
 import { answerText } from './netcat-client.ts';
 import { ALPINE_WGET_PROBLEM, curlProblem, gnuWgetProblem, isTlsError } from './tls-problems.ts';
 
@@ -190,7 +189,7 @@ function answered(fetch: Fetch, io: Host, event: KernelEvent): FetchResult | und
     .filter(({ type, data }) => type === wanted && (type !== 'A' || isIpv4(data)))
     .map(({ data }) => data);
   // A name may have only an IPv6 address.
-  if (addresses.length === 0 && wanted === 'A' && answer.code === 'NOERROR' && ipv6OfPod(io) !== undefined) {
+  if (addresses.length === 0 && wanted === 'A' && answer.code === 'NOERROR' && io.hasIpv6()) {
     fetch.question = 'AAAA';
     fetch.names.unshift(name);
     ask(fetch, io);

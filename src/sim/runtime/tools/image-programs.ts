@@ -1,9 +1,9 @@
 /** Programs of an image that are not busybox tools, such as nginx started by a script. Each has its own process on the host. */
 
-import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import type { ContainerUser } from '../../api/cri.ts';
 import { drainPipe } from '../../kernel/pipe.ts';
 import { resolveCommand } from '../command.ts';
+import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { isReplaced } from '../shell/frames.ts';
 import { hasTerminal, read, write } from '../shell/streams.ts';
 import { INPUT } from '../shell/tool.ts';
@@ -39,7 +39,10 @@ interface Launch {
 }
 
 /** @param launch  returns what to start, or an exit status */
-export function ownProcess(name: string, launch: (run: ContainerRun, args: readonly string[]) => Launch | number): ContainerTool {
+export function ownProcess(
+  name: string,
+  launch: (run: ContainerRun, args: readonly string[]) => Launch | number,
+): ContainerTool {
   const tool: ContainerTool<Foreign> = {
     start(own, args) {
       const started = launch(own, args);

@@ -1,7 +1,8 @@
 /** Files that the kernel provides in a container: `/proc`, and the limits of its cgroup below `/sys/fs/cgroup`. */
-import type { ContainerContext } from '../container-run.ts';
+
 import { capabilityMask } from '../capabilities.ts';
 import { appArmorLabel } from '../confinement.ts';
+import type { ContainerContext } from '../container-run.ts';
 import type { StoredContainer } from '../containerd-state.ts';
 import { type ProcessRow, processes, programOf } from '../shell/process-list.ts';
 import { environmentOf } from '../shell/variables.ts';
@@ -79,7 +80,10 @@ function isTitle(command: string): boolean {
   return /^\S+: /.test(command);
 }
 
-function variablesOf({ io, task }: ContainerContext, { process, uid }: ProcessRow): Iterable<readonly [string, string]> {
+function variablesOf(
+  { io, task }: ContainerContext,
+  { process, uid }: ProcessRow,
+): Iterable<readonly [string, string]> {
   if (process === undefined) return environmentOf(task);
   const env = io.processes().find(({ id }) => id === process)?.env;
   return Object.entries({ ...env, HOME: env?.['HOME'] ?? (uid === 0 ? '/root' : '/') });

@@ -4,12 +4,13 @@ import { addressAt, formatCidr, parseCidr } from '../../api/address.ts';
 import type { AppRequest } from '../../api/http.ts';
 import { ipv6OfPod, mtuOfPod } from '../../client/pod-interfaces.ts';
 import { hasCapability } from '../capabilities.ts';
+import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { CONNECT } from '../shell/connection-file.ts';
 import { stat } from '../shell/files.ts';
 import { processes, programOf } from '../shell/process-list.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
-import type { Simple, Tool } from '../shell/tool.ts';
+import type { Tool } from '../shell/tool.ts';
 import { curl } from './curl.ts';
 import { dig } from './dig.ts';
 import { begin, headersOf, LONGEST_SECONDS, rootsOf, settled } from './fetching.ts';
@@ -140,7 +141,7 @@ const ncProbe = fetching((run, args) => {
 });
 
 /** `nc` listens with `-l`. With input, it exchanges data with a server; otherwise it only tests the port. */
-const nc: Tool = {
+const nc: ContainerTool = {
   start(run, args, name) {
     if (args.some((arg) => /^-[a-z]*l/.test(arg))) return ncListener.start(run, args, name);
     const [input] = run.task.files;
@@ -196,7 +197,7 @@ function hardwareAddress(ip: string): string {
   return ['02', '42', ...ip.split('.').map((part) => Number(part).toString(16).padStart(2, '0'))].join(':');
 }
 
-const ifconfig: Simple = (run, args) => {
+const ifconfig = (run: ContainerRun, args: readonly string[]): number => {
   if (args.length > 1)
     return hasCapability(run.me.config, 'NET_ADMIN')
       ? notSimulated(run, `ifconfig ${args.join(' ')} in a container`)
@@ -209,7 +210,7 @@ const ifconfig: Simple = (run, args) => {
   return 0;
 };
 
-const ipTool: Simple = (run, args) => {
+const ipTool = (run: ContainerRun, args: readonly string[]): number => {
   const { ip } = run.io;
   const [what = ''] = args.filter((arg) => !arg.startsWith('-'));
   const gateway = ip.replace(/\d+$/, '1');
@@ -248,7 +249,7 @@ const ipTool: Simple = (run, args) => {
   return notSimulated(run, `ip ${args.join(' ')} in a container`);
 };
 
-const route: Simple = (run, args) => {
+const route = (run: ContainerRun, args: readonly string[]): number => {
   if (args.some((arg) => !/^-[ne]+$/.test(arg)))
     return hasCapability(run.me.config, 'NET_ADMIN')
       ? notSimulated(run, `route ${args.join(' ')} in a container`)
@@ -267,7 +268,7 @@ const route: Simple = (run, args) => {
   return 0;
 };
 
-const netstat: Simple = (run, args) => {
+const netstat = (run: ContainerRun, args: readonly string[]): number => {
   const options = readOptions(run, 'netstat', args, { letters: 'tulnpaW', others: 'erixw' });
   if (typeof options === 'number') return options;
   const isAll = options.has('a');

@@ -1,10 +1,11 @@
 /** `apt-get`, `apt` and `apk`: print what the real ones print, then the programs are there. Nothing is downloaded. */
+
 import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { SECOND } from '../../kernel/units.ts';
+import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { programFile } from '../installed-program.ts';
 import { changeNode, listNames, makeDirectory, readText, remove, stat } from '../shell/files.ts';
 import { hasTerminal, readLine, write, writeText } from '../shell/streams.ts';
-import type { Run } from '../shell/task.ts';
 import { INPUT, type Tool } from '../shell/tool.ts';
 import { imageOf } from './container-image.ts';
 import { fail, notSimulated } from './options.ts';
@@ -19,7 +20,7 @@ interface Steps {
 /** Virtual time of a download. */
 const DOWNLOAD = 1.5 * SECOND;
 
-const stepByStep: NonNullable<Tool<Steps>['go']> = (run, state) => {
+const stepByStep: NonNullable<ContainerTool<Steps>['go']> = (run, state) => {
   if (run.io.now < state.until) return { k: 'sleep', until: state.until };
   const [step] = state.steps;
   if (step === undefined) return 0;
@@ -31,41 +32,41 @@ const stepByStep: NonNullable<Tool<Steps>['go']> = (run, state) => {
   return state.steps.length === 0 ? 0 : { k: 'sleep', until: state.until };
 };
 
-function isInstalled(run: Run, { programs }: Package): boolean {
+function isInstalled(run: ContainerRun, { programs }: Package): boolean {
   const { binaries } = imageOf(run);
   return programs.every((name) => Object.hasOwn(binaries, name) || stat(run, `/usr/bin/${name}`) !== undefined);
 }
 
-function install(run: Run, { programs }: Package): void {
+function install(run: ContainerRun, { programs }: Package): void {
   for (const name of programs) {
     writeText(run, `/usr/bin/${name}`, programFile(name));
     changeNode(run, `/usr/bin/${name}`, { mode: 0o755 });
   }
 }
 
-function uninstall(run: Run, { programs }: Package): void {
+function uninstall(run: ContainerRun, { programs }: Package): void {
   for (const name of programs) remove(run, `/usr/bin/${name}`);
 }
 
 const LISTS = '/var/lib/apt/lists';
 const STATE = ['Reading package lists...', 'Building dependency tree...', 'Reading state information...'];
 
-function stateText(run: Run): string {
+function stateText(run: ContainerRun): string {
   return STATE.map((line) => `${line}${hasTerminal(run) ? ' Done' : ''}\n`).join('');
 }
 
 /** Debian's release names its archive: `trixie`. */
-function debianRelease(run: Run): { readonly id: string; readonly name: string } {
+function debianRelease(run: ContainerRun): { readonly id: string; readonly name: string } {
   const text = readText(run, '/etc/os-release') ?? '';
   const value = (key: string) => steadyRegex(`^${key}="?([^"\n]*)`, 'm').exec(text)?.[1] ?? '';
   return { id: value('ID'), name: value('VERSION_CODENAME') };
 }
 
-function archive(run: Run): string {
+function archive(run: ContainerRun): string {
   return debianRelease(run).id === 'ubuntu' ? 'http://archive.ubuntu.com/ubuntu' : 'http://deb.debian.org/debian';
 }
 
-const apt: Tool<Steps> = {
+const apt: ContainerTool<Steps> = {
   start(run, args, tool) {
     const words = args.filter((arg) => !arg.startsWith('-'));
     const [action = '', ...names] = words;
@@ -108,7 +109,7 @@ const apt: Tool<Steps> = {
   go: stepByStep,
 };
 
-function updateLists(run: Run, say: (text: string) => void, tool: string): Steps['steps'] {
+function updateLists(run: ContainerRun, say: (text: string) => void, tool: string): Steps['steps'] {
   const { name } = debianRelease(run);
   const from = archive(run);
   return [
@@ -141,7 +142,7 @@ interface Manner {
 }
 
 function changePackages(
-  run: Run,
+  run: ContainerRun,
   packages: readonly Package[],
   isNew: boolean,
   { say, isSure }: Manner,
@@ -204,7 +205,7 @@ function changePackages(
 }
 
 /** Tries to write a lock file. @returns the kernel's error with its number */
-function lockProblem(run: Run, path: string): string | undefined {
+function lockProblem(run: ContainerRun, path: string): string | undefined {
   let problem: string | undefined;
   for (let end = path.indexOf('/', 1); end > 0 && !isReadOnly(problem); end = path.indexOf('/', end + 1))
     problem = makeDirectory(run, path.slice(0, end));
@@ -220,7 +221,7 @@ function isReadOnly(problem: string | undefined): boolean {
   return problem === 'Read-only file system';
 }
 
-const apk: Tool<Steps> = {
+const apk: ContainerTool<Steps> = {
   start(run, args) {
     const [action = '', ...names] = args.filter((arg, index) => !arg.startsWith('-') && args[index - 1] !== '-t');
     if (!['add', 'del', 'update', 'upgrade'].includes(action))
@@ -246,7 +247,7 @@ const apk: Tool<Steps> = {
 };
 
 function changeAlpine(
-  run: Run,
+  run: ContainerRun,
   action: string,
   packages: readonly Package[],
   say: (text: string) => void,

@@ -1,7 +1,8 @@
 /** Tools that show, need or change the rights of a process: capsh, dmesg, getpcaps, su, unshare. */
-import type { ContainerRun, ContainerTool } from '../container-run.ts';
+
 import { capabilitiesIn, capabilityMask, hasCapability } from '../capabilities.ts';
 import { callProblem } from '../confinement.ts';
+import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../containerd-state.ts';
 import { readText } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
@@ -123,7 +124,7 @@ const unshare = ownProcess('unshare', (run, args) => {
 });
 
 /** gVisor has a kernel of its own, whose messages everybody may read. */
-const dmesg: Simple = (run) => {
+const dmesg = (run: ContainerRun): number => {
   const disk = run.io.machineDisk<ContainerdDisk>(CONTAINERD_DISK);
   const handler = disk?.sandboxes.get(containerOf(run)?.sandboxId ?? '')?.config.runtimeHandler;
   if (handler === 'runsc') {

@@ -1,7 +1,8 @@
 /** Tools that listen on a port: `nc -l` and busybox's `httpd`. */
-import type { ContainerRun, ContainerTool } from '../container-run.ts';
+
 import type { AppRequest, AppResponse } from '../../api/http.ts';
 import type { RawText } from '../../api/raw-text.ts';
+import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { readText, stat } from '../shell/files.ts';
 import { reap, spawn } from '../shell/processes.ts';
 import { read, write } from '../shell/streams.ts';

@@ -1,5 +1,5 @@
 /** The kernel parameters that a container sees. */
-import type { TaskContext } from '../shell/task.ts';
+import type { ContainerContext } from '../container-run.ts';
 import { containerOf } from './container-image.ts';
 
 /** Common parameters, with the values of a fresh machine. */
@@ -20,7 +20,7 @@ export const USUAL_SYSCTLS: Readonly<Record<string, string>> = {
 };
 
 /** The pod's own value, or the usual one. */
-export function sysctlValue(run: TaskContext, name: string): string | undefined {
+export function sysctlValue(run: ContainerContext, name: string): string | undefined {
   if (name === 'kernel.hostname') return run.io.hostname;
   return (
     containerOf(run)?.config.security?.sysctls?.[name] ??

@@ -1,11 +1,11 @@
 /** `sysctl`: kernel parameters. There is no real kernel, so new values are accepted without effect. */
+import type { ContainerRun } from '../container-run.ts';
 import { write } from '../shell/streams.ts';
-import type { Simple } from '../shell/tool.ts';
 import { containerOf } from './container-image.ts';
 import { fail, readOptions } from './options.ts';
 import { sysctlValue, USUAL_SYSCTLS } from './sysctl-values.ts';
 
-export const sysctl: Simple = (run, args) => {
+export const sysctl = (run: ContainerRun, args: readonly string[]): number => {
   const options = readOptions(run, 'sysctl', args, { letters: 'neqwap:', long: {} });
   if (typeof options === 'number') return options;
   const show = (name: string, value: string) => write(run, options.has('n') ? `${value}\n` : `${name} = ${value}\n`);

@@ -1,0 +1,97 @@
+/** The laptop or a node as the host of a shell. It reads the world directly, and changes it only by logged inputs. */
+import type { Signal } from '../../sim/inputs.ts';
+import { loadAverages } from '../../sim/kernel/cpu.ts';
+import { hashText, mix } from '../../sim/kernel/hash.ts';
+import { hostOf } from '../../sim/kernel/hosts.ts';
+import type { Host } from '../../sim/runtime/shell/host.ts';
+import { ShellError } from '../../sim/runtime/shell/task.ts';
+import type { Gateway } from '../gateway.ts';
+import { commandLineOf, pidOf, processesOf } from '../machine-state.ts';
+import type { MachineDisk } from './disk.ts';
+import { machinePrograms } from './programs.ts';
+
+export interface HostOptions extends Pick<Host, 'print' | 'isOutputFull' | 'hasTerminal' | 'exitShell'> {
+  readonly gateway: Gateway;
+  readonly host: string;
+  readonly disk: MachineDisk;
+  readonly programs: ReadonlySet<string>;
+  /** Has the answer to a request passed to the task with this pid. */
+  expectAnswer(pid: number, call: number): void;
+}
+
+/** The signals that the simulated components distinguish. */
+const SIGNALS: Readonly<Record<string, Signal>> = {
+  HUP: 'SIGHUP',
+  KILL: 'SIGKILL',
+  CONT: 'SIGCONT',
+  STOP: 'SIGSTOP',
+};
+
+export function createHost(options: HostOptions): Host {
+  const { gateway, host, disk, programs, print, isOutputFull, hasTerminal, exitShell } = options;
+  const state = () => gateway.world.kernel.state;
+  let draws = 0;
+
+  function kill(process: string, signal: string): void {
+    disk.flush();
+    gateway.inject({ type: 'signal', process, signal: SIGNALS[signal.replace(/^SIG/, '')] ?? 'SIGTERM' });
+  }
+
+  return {
+    ...disk,
+    ...machinePrograms(programs),
+    get now() {
+      return gateway.world.now;
+    },
+    get ip() {
+      return hostOf(state(), host).ip;
+    },
+    host,
+    hostname: host,
+    wallMs: () => gateway.now(host),
+    // The world's generators would be changed by a draw, which is not a logged input.
+    random: () =>
+      mix(hashText(`${state().seed} ${host} ${state().now} ${gateway.world.inputs.length}`), draws++) / 2 ** 32,
+    loadAverages: () => loadAverages(state(), host),
+    callProblem: () => undefined,
+    fileProblem: () => undefined,
+    print,
+    isOutputFull,
+    hasTerminal,
+    terminal: () => undefined,
+    exitShell,
+    kill,
+    otherProcesses: () =>
+      processesOf(options).map((process) => {
+        const pid = pidOf(options, process);
+        const command = commandLineOf(process);
+        return {
+          pid,
+          owner: pid,
+          parent: 1,
+          command,
+          startedAt: process.startedAt,
+          uid: 0,
+          isTool: '',
+          process: process.id,
+        };
+      }),
+    signalOther(_run, { process }, signal) {
+      if (process !== undefined && signal !== 'EXIT') kill(process, signal);
+      return undefined;
+    },
+    outOfMemory: () => new ShellError('not simulated: a text, a list or a recursion of this size', 64),
+    hasIpv6: () => false,
+    request(address, body, { tag, protocol, ...rest } = {}) {
+      if (protocol === 'icmp') throw new ShellError('not simulated: this kind of connection from a machine', 64);
+      disk.flush();
+      const result = gateway.inject({ type: 'request', host, address, body, protocol, ...rest });
+      if (!result.ok || result.call === undefined) throw new ShellError(result.ok ? 'no call' : result.error, 1);
+      options.expectAnswer(Number(tag), result.call);
+      return result.call;
+    },
+    connect() {
+      throw new ShellError('not simulated: this kind of connection from a machine', 64);
+    },
+  };
+}
