@@ -46,7 +46,14 @@ const WHOLE_BUSYBOX: Tools = {
   ...BUSYBOX,
   ...Object.fromEntries(['hd', ...MORE_BUSYBOX_NAMES].map((name) => [name, 'busybox'])),
 };
-const GNU: Tools = { ...COREUTILS, bash: 'busybox', join: 'busybox', stdbuf: 'busybox' };
+const GNU: Tools = {
+  ...COREUTILS,
+  bash: 'busybox',
+  fallocate: 'busybox',
+  whereis: 'busybox',
+  join: 'busybox',
+  stdbuf: 'busybox',
+};
 const UBUNTU: Tools = { ...GNU, apt: 'busybox', 'apt-get': 'busybox' };
 /** Commands of the packages procps and psmisc, which Debian's images lack. Most images built on them install these packages. */
 export const PROCESS_TOOLS: Tools = Object.fromEntries(

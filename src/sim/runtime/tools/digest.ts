@@ -1,14 +1,12 @@
-/** Checksums and encodings: md5sum, sha256sum, base64, cksum, gzip. */
+/** Checksums and encodings: md5sum, sha256sum, base64, cksum. */
 
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
-import { gzip } from 'pako';
 import { base64ToBytes, bytesToBase64 } from '../../api/base64.ts';
 import { bytesOf, textOf } from '../../api/bytes.ts';
-import { gunzip } from '../../api/gunzip.ts';
 import { steadyRegex } from '../../api/regex/steady-regex.ts';
-import { readText, remove, stat } from '../shell/files.ts';
-import { write, writeText } from '../shell/streams.ts';
+import { readText, } from '../shell/files.ts';
+import { write, } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
 import { linesOf } from './filter.ts';
@@ -80,34 +78,6 @@ const cksum = whole(onlyFiles('cksum'), (run, _state, text, file) => {
   return 0;
 });
 
-function compressor(tool: string, unpacks: boolean): Tool {
-  const inner = whole(
-    (run, args) => {
-      const options = readOptions(run, tool, args, { letters: 'cdfkqtv123456789' });
-      if (typeof options === 'number') return options;
-      const reverses = unpacks || options.has('d');
-      const toOutput = options.has('c') || tool === 'zcat';
-      const missing = options.rest.find((file) => stat(run, file) === undefined);
-      if (missing !== undefined) return fail(run, `${tool}: ${missing}: No such file or directory`);
-      return { files: options.rest, reverses, toOutput, keeps: options.has('k') };
-    },
-    (run, { reverses, toOutput, keeps }, text, file) => {
-      if (reverses && !toOutput && file !== '-' && !file.endsWith('.gz'))
-        return fail(run, `${tool}: ${file}: unknown suffix - ignored`);
-      const result = reverses ? gunzip(text) : textOf(gzip(bytesOf(text)));
-      if (result === undefined) return fail(run, `${tool}: invalid magic`);
-      if (toOutput || file === '-') {
-        write(run, result);
-        return 0;
-      }
-      const target = reverses ? file.replace(/\.gz$/, '') : `${file}.gz`;
-      const problem = writeText(run, target, result) ?? (keeps ? undefined : remove(run, file));
-      return problem === undefined ? 0 : fail(run, `${tool}: ${target}: ${problem}`);
-    },
-  );
-  return inner;
-}
-
 const strings = whole(
   (run, args) => {
     const options = readOptions(run, 'strings', args, { letters: 'n:a', others: 'fot' });
@@ -122,12 +92,9 @@ const strings = whole(
 export const DIGEST_TOOLS: Readonly<Record<string, Tool>> = {
   base64,
   cksum,
-  gunzip: compressor('gunzip', true),
-  gzip: compressor('gzip', false),
   md5sum: checksum('md5sum', md5),
   sha1sum: checksum('sha1sum', sha1),
   sha256sum: checksum('sha256sum', sha256),
   sha512sum: checksum('sha512sum', sha512),
   strings,
-  zcat: compressor('zcat', true),
 };

@@ -1,94 +1,200 @@
 /** `du` and `df` */
-
-import { absolute, fileSize, listNames, stat } from '../shell/files.ts';
+import { baseName } from '../../kernel/paths.ts';
+import { absolute, allows, fileSize, stat } from '../shell/files.ts';
+import { matches } from '../shell/pattern.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple } from '../shell/tool.ts';
-import { fail, notSimulated, readOptions } from './options.ts';
+import { hasCoreutils } from './coreutils.ts';
+import { type FileSystem, fileSystemOf, fileSystems, isMountPoint, spaceOf } from './file-systems.ts';
+import { cited, inDialect, NO_FILE, pastable, pathsIn, report, statGiven, whyMissing } from './file-words.ts';
+import { type Options, readOptions, usage } from './options.ts';
+import { allocatedBytes, busyboxSize, gnuSize, inUnit, isUnit, readSize } from './sizes.ts';
 
-/** Disk usage below a path. Files with several hard links count once. */
-function bytesOf(run: Run, path: string, seen: Set<number>): number {
-  const info = stat(run, path, false);
-  if (info === undefined) return 0;
-  if (info.links > 1 && info.kind === 'file') {
-    const inode = run.io.inodeOf(absolute(run, path));
-    if (seen.has(inode)) return 0;
-    seen.add(inode);
-  }
-  if (info.kind !== 'directory') return fileSize(info);
-  const base = path === '/' ? '' : path;
-  return listNames(run, path).reduce((sum, name) => sum + bytesOf(run, `${base}/${name}`, seen), 4_096);
+const UNITS: Readonly<Record<string, string>> = { h: 'human', si: 'si', k: '1K', m: '1M', b: '1' };
+const UNIT_OPTIONS = { 'human-readable': 'h', si: '', 'block-size': 'B' };
+
+/** The last option that sets the unit counts. */
+function unitOf(options: Options): string {
+  const [name = 'k', value = ''] =
+    options.inOrder.findLast(([each]) => each === 'B' || Object.hasOwn(UNITS, each)) ?? [];
+  return UNITS[name] ?? value;
 }
 
-export function humanSize(bytes: number): string {
-  if (bytes < 1_024) return String(bytes);
-  let value = bytes;
-  let unit = -1;
-  while (value >= 1_024 && unit < 4) {
-    value /= 1_024;
-    unit++;
-  }
-  return `${value.toFixed(1)}${'KMGTP'[unit]}`;
+function sizeText(run: Run, unit: string): (bytes: number) => string {
+  return unit === 'human' && !hasCoreutils(run) ? busyboxSize : (bytes) => inUnit(bytes, unit);
 }
+
+const DU_OPTIONS = {
+  ...UNIT_OPTIONS, all: 'a', summarize: 's', total: 'c', 'max-depth': 'd', bytes: 'b', 'apparent-size': '', exclude: '=', threshold: 't', null: '0',
+  'one-file-system': 'x', 'count-links': 'l', dereference: 'L', 'dereference-args': 'D', 'no-dereference': 'P', 'separate-dirs': 'S',
+}; // biome-ignore format: a table reads best as running text
 
 export const du: Simple = (run, args) => {
-  const options = readOptions(run, 'du', args, { letters: 'aHLdclsxhmk', others: 'd' });
+  const options = readOptions(
+    run,
+    'du',
+    args,
+    inDialect(run, { letters: 'aHLd:clsxhmkb' }, { letters: 'B:DPSt:0', long: DU_OPTIONS }),
+  );
   if (typeof options === 'number') return options;
-  const show = (bytes: number) => {
-    const blocks = Math.ceil(bytes / 4_096) * 4;
-    return options.has('h')
-      ? humanSize(blocks * 1_024)
-      : options.has('m')
-        ? String(Math.ceil(blocks / 1_024))
-        : String(blocks);
-  };
+  const [unit, levels = options.has('s') ? '0' : '999', least = '0'] = [
+    unitOf(options),
+    options.get('d'),
+    options.get('t'),
+  ];
+  const leastBytes = readSize(least);
+  if (!/^\d+$/.test(levels)) return usage(run, 'du', `invalid maximum depth ${cited(run, levels)}`);
+  if (!isUnit(unit)) return report(run, 'du', `invalid -B argument '${unit}'`);
+  if (leastBytes === undefined) return report(run, 'du', `invalid -t argument '${least}'`);
+  const shown = sizeText(run, unit);
+  const print = (bytes: number, path: string) =>
+    write(run, `${shown(bytes)}\t${path}${options.has('0') ? '\0' : '\n'}`);
+  const isApparent = options.has('b') || options.has('apparent-size');
+  const counted = new Set<number>();
   let status = 0;
-  const visit = (path: string, isTop: boolean) => {
-    const info = stat(run, path, false);
+  const visit = (path: string, depth: number): number => {
+    if (options.all('exclude').some((pattern) => matches(baseName(path), pattern) || matches(path, pattern))) return 0;
+    const info = statGiven(run, path, options.has('L') || (depth === 0 && (options.has('H') || options.has('D'))));
     if (info === undefined) {
-      status = fail(run, `du: ${path}: No such file or directory`);
-      return;
+      status = report(run, 'du', `cannot access '${path}': ${whyMissing(run, path)}`, `${path}: ${NO_FILE}`);
+      return 0;
     }
-    if (info.kind === 'directory' && !options.has('s'))
-      for (const name of listNames(run, path)) visit(`${path.replace(/\/$/, '')}/${name}`, false);
-    if (isTop || info.kind === 'directory' || options.has('a'))
-      write(run, `${show(bytesOf(run, path, new Set()))}\t${path}\n`);
+    const isDirectory = info.kind === 'directory';
+    if (isDirectory && depth > 0 && options.has('x') && isMountPoint(run, path)) return 0;
+    if (isDirectory ? options.has('L') : info.links > 1 && !options.has('l')) {
+      const inode = run.io.inodeOf(absolute(run, path));
+      if (counted.has(inode)) return 0;
+      counted.add(inode);
+    }
+    let bytes = !isApparent ? allocatedBytes(info) : isDirectory ? 0 : fileSize(info);
+    let own = bytes;
+    if (isDirectory && !allows(run, info, 4))
+      status = report(
+        run,
+        'du',
+        `cannot read directory '${path}': Permission denied`,
+        `can't open '${path}': Permission denied`,
+      );
+    else if (isDirectory)
+      for (const entry of pathsIn(run, path)) {
+        const more = visit(entry, depth + 1);
+        bytes += more;
+        if (!options.has('S') || stat(run, entry, false)?.kind !== 'directory') own += more;
+      }
+    if (depth <= Number(levels) && (depth === 0 || isDirectory || options.has('a')) && own >= leastBytes)
+      print(own, path);
+    return bytes;
   };
-  for (const path of options.rest.length === 0 ? ['.'] : options.rest) visit(path, true);
+  const total = (options.rest.length === 0 ? ['.'] : options.rest).reduce((sum, path) => sum + visit(path, 0), 0);
+  if (options.has('c')) print(total, 'total');
   return status;
 };
 
+const DF_OPTIONS = {
+  ...UNIT_OPTIONS, all: 'a', portability: 'P', 'print-type': 'T', type: 't', 'exclude-type': 'x', local: 'l', output: '?', total: '',
+}; // biome-ignore format: a table reads best as running text
+
+interface Usage extends FileSystem {
+  readonly sizeBytes: number;
+  readonly usedBytes: number;
+}
+
 export const df: Simple = (run, args) => {
-  const options = readOptions(run, 'df', args, { letters: 'PkmhaTi', others: 'B' });
-  if (typeof options === 'number') return options;
-  if (options.has('i')) return notSimulated(run, 'df -i');
-  const missing = options.rest.find((path) => stat(run, path) === undefined);
-  if (missing !== undefined) return fail(run, `df: ${missing}: can't find mount point`);
-  const unit = options.has('h')
-    ? (kb: number) => humanSize(kb * 1_024)
-    : options.has('m')
-      ? (kb: number) => String(Math.round(kb / 1_024))
-      : String;
-  write(
+  const options = readOptions(
     run,
-    `Filesystem           ${options.has('h') ? '     Size      Used Available Use%' : `${options.has('m') ? '1M-blocks' : '1K-blocks'}      Used Available Use%`} Mounted on\n`,
+    'df',
+    args,
+    inDialect(run, { letters: 'PkmhaT' }, { letters: 'B:Hlt:x:', long: DF_OPTIONS }),
   );
-  const rows = (run.io.readFile('/proc/mounts') ?? '').split('\n').map((row) => row.split(' '));
-  for (const [device = '', path = '', type = '', mounted = ''] of rows) {
-    if (path === '' || (options.rest.length > 0 && path !== mountOf(run, rows, options.rest[0]!))) continue;
-    const isOnNoDisk = type === 'tmpfs' && !mounted.includes('size=');
-    const { sizeBytes, usedBytes } = isOnNoDisk ? { sizeBytes: 64 * 1_048_576, usedBytes: 0 } : run.io.diskSpace(path);
-    const [all, taken] = [Math.ceil(sizeBytes / 1_024), Math.ceil(Math.min(usedBytes, sizeBytes) / 1_024)];
-    const columns = [all, taken, all - taken].map((kb) => unit(kb).padStart(9)).join(' ');
-    write(run, `${device.padEnd(20)} ${columns} ${String(Math.ceil((taken / all) * 100)).padStart(3)}% ${path}\n`);
-  }
-  return 0;
+  if (typeof options === 'number') return options;
+  const unit = options.has('H') ? 'si' : unitOf(options);
+  if (!isUnit(unit)) return report(run, 'df', `invalid -B argument '${unit}'`);
+  const found = options.rest.filter((path) => stat(run, path) !== undefined);
+  for (const path of options.rest.filter((each) => !found.includes(each)))
+    report(run, 'df', `${pastable(path)}: ${NO_FILE}`, `${path}: can't find mount point`);
+  const rows = (options.rest.length === 0 ? fileSystems(run) : found.map((path) => fileSystemOf(run, path)))
+    .map((system): Usage => ({ ...system, ...spaceOf(run, system) }))
+    .filter(({ sizeBytes }) => sizeBytes > 0 || options.has('a') || found.length > 0)
+    .filter(({ type }) => !options.all('x').includes(type) && (!options.has('t') || options.all('t').includes(type)))
+    .filter(({ type }) => !options.has('l') || !type.startsWith('nfs'));
+  if (rows.length === 0) return found.length < options.rest.length ? 1 : report(run, 'df', 'no file systems processed');
+  const sum = (key: 'sizeBytes' | 'usedBytes') => rows.reduce((bytes, row) => bytes + row[key], 0);
+  if (options.has('total'))
+    rows.push({
+      device: 'total',
+      path: '-',
+      type: '-',
+      options: '',
+      sizeBytes: sum('sizeBytes'),
+      usedBytes: sum('usedBytes'),
+    });
+  const status = hasCoreutils(run)
+    ? printGnuTable(run, options, unit, rows)
+    : printBusyboxTable(run, options, unit, rows);
+  return found.length < options.rest.length ? 1 : status;
 };
 
-function mountOf(run: Run, rows: readonly (readonly string[])[], path: string): string {
-  const full = `${absolute(run, path)}/`;
-  const above = rows
-    .map((row) => row[1] ?? '')
-    .filter((mount) => mount !== '' && full.startsWith(mount === '/' ? '/' : `${mount}/`));
-  return above.sort((a, b) => b.length - a.length)[0] ?? '/';
+const shareOf = ({ sizeBytes, usedBytes }: Usage) =>
+  sizeBytes === 0 ? '-' : `${Math.ceil((usedBytes / sizeBytes) * 100)}%`;
+/** Whole kilobytes, so that what is used and what is free add up. */
+const freeOf = ({ sizeBytes, usedBytes }: Usage) => Math.max(0, sizeBytes - Math.ceil(usedBytes / 1_024) * 1_024);
+
+function printBusyboxTable(run: Run, options: Options, unit: string, rows: readonly Usage[]): number {
+  const shown = sizeText(run, unit);
+  const print = (device: string, type: string, sizes: readonly string[], share: string, path: string) => {
+    const numbers = sizes.map((size) => size.padStart(9)).join(' ');
+    write(
+      run,
+      `${device.padEnd(20)} ${options.has('T') ? `${type.padEnd(10)} ` : ''}${numbers} ${share.padStart(4)} ${path}\n`,
+    );
+  };
+  print(
+    'Filesystem',
+    'Type',
+    [unit === 'human' ? 'Size' : `${unit}-blocks`, 'Used', 'Available'],
+    'Use%',
+    'Mounted on',
+  );
+  for (const row of rows)
+    print(row.device, row.type, [row.sizeBytes, row.usedBytes, freeOf(row)].map(shown), shareOf(row), row.path);
+  return 0;
+}
+
+/** A negative width aligns to the left. */
+type Column = readonly [heading: string, leastWidth: number, cell: (row: Usage) => string];
+
+function printGnuTable(run: Run, options: Options, unit: string, rows: readonly Usage[]): number {
+  const isHuman = unit === 'human' || unit === 'si';
+  const isPosix = options.has('P') && !isHuman;
+  const unitBytes = readSize(unit) ?? 1;
+  const blocks = `${isPosix ? unitBytes : gnuSize(unitBytes).replace('.0', '').replace(/\d$/, '$&B')}-blocks`;
+  const columns: ReadonlyMap<string, Column> = new Map<string, Column>([
+    ['source', ['Filesystem', -14, (row) => row.device]],
+    ['fstype', ['Type', -4, (row) => row.type]],
+    ['size', [isHuman ? 'Size' : blocks, 5, (row) => inUnit(row.sizeBytes, unit)]],
+    ['used', ['Used', 5, (row) => inUnit(row.usedBytes, unit)]],
+    ['avail', [isHuman || options.has('output') ? 'Avail' : 'Available', 5, (row) => inUnit(freeOf(row), unit)]],
+    ['pcent', [isPosix ? 'Capacity' : 'Use%', 4, shareOf]],
+    ['target', ['Mounted on', -1, (row) => row.path]],
+  ]);
+  const usual = [...columns.keys()].filter((name) => name !== 'fstype' || options.has('T') || options.has('output'));
+  const names = options.get('output') ? options.all('output').flatMap((list) => list.split(',')) : usual;
+  const unknown = names.find((name) => !columns.has(name));
+  if (unknown !== undefined) return usage(run, 'df', `option --output: field ${cited(run, unknown)} unknown`);
+  const table = names.flatMap((name) => {
+    const [heading = '', leastWidth = 0, cell = String] = columns.get(name) ?? [];
+    const cells = [heading, ...rows.map(cell)];
+    const width = Math.max(Math.abs(leastWidth), ...cells.map((text) => text.length));
+    return [cells.map((text) => (leastWidth < 0 ? text.padEnd(width) : text.padStart(width)))];
+  });
+  for (let line = 0; line <= rows.length; line++)
+    write(
+      run,
+      `${table
+        .map((cells) => cells[line])
+        .join(' ')
+        .trimEnd()}\n`,
+    );
+  return 0;
 }

@@ -1,49 +1,119 @@
-/** `stat` */
-
-import { absolute, fileSize, linksOf, stat } from '../shell/files.ts';
+/** `stat`, and the facts about a file that `find -printf` prints too. */
+import { absolute, type FileInfo, fileSize, linksOf } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
+import type { Run } from '../shell/task.ts';
 import type { Simple } from '../shell/tool.ts';
+import { hasCoreutils } from './coreutils.ts';
 import { formatDate } from './dates.ts';
+import { fileSystemOf, spaceOf } from './file-systems.ts';
+import { forEach, inDialect, kindText, report, statGiven, whyMissing } from './file-words.ts';
 import { modeText, nameOf } from './listing.ts';
-import { fail, readOptions } from './options.ts';
+import { readOptions, usage } from './options.ts';
+import { allocatedBytes, BLOCK_BYTES } from './sizes.ts';
 
-const KINDS = {
-  file: 'regular file',
-  directory: 'directory',
-  link: 'symbolic link',
-  device: 'character special file',
-  fifo: 'fifo',
-} as const;
+/** The value of each directive of a format. */
+export type Facts = Readonly<Record<string, () => string | number>>;
+
+const DEVICE = 50;
+const TYPE_BITS = { file: 0o100000, directory: 0o40000, link: 0o120000, device: 0o20000, fifo: 0o10000 };
+/** Name and magic number of each type of file system. */
+const SYSTEM_TYPES: Readonly<Record<string, readonly [string, string]>> = {
+  cgroup2: ['cgroup2fs', '63677270'], sysfs: ['sysfs', '62656572'], proc: ['proc', '9fa0'], tmpfs: ['tmpfs', '1021994'],
+  overlay: ['overlayfs', '794c7630'], nfs: ['nfs', '6969'], nfs4: ['nfs', '6969'],
+}; // biome-ignore format: a table reads best as running text
+
+const FILE_SYSTEM_FORMAT =
+  '  File: "%n"\n    ID: %-8i Namelen: %-7l Type: %T\nBlock size: %-10s Fundamental block size: %S\nBlocks: Total: %-10b Free: %-10f Available: %a\n';
+const TERSE_FORMAT = '%n %s %b %f %u %g %D %i %h %t %T %X %Y %Z %W %o\n';
+
+function usualFormat(isGnu: boolean, isLink: boolean): string {
+  const name = !isLink ? '%n' : isGnu ? '%n -> %l' : '%N';
+  const device = isGnu ? '0,%d' : '%Dh/%dd';
+  const owners = 'Access: (%04a/%10A)  Uid: (%5u/%8U)   Gid: (%5g/%8G)';
+  const times = `Access: %x\nModify: %y\nChange: %z\n${isGnu ? ' Birth: %w\n' : ''}`;
+  return `  File: ${name}\n  Size: %-10s\tBlocks: %-10b IO Block: %-6o %F\nDevice: ${device}\tInode: %-10i  Links: %h\n${owners}\n${times}`;
+}
 
 export const statTool: Simple = (run, args) => {
-  const options = readOptions(run, 'stat', args, { letters: 'c:Lt', long: { format: 'c' }, others: 'fZ' });
+  const long = { dereference: 'L', 'file-system': 'f', terse: 't', printf: '=' };
+  const options = readOptions(run, 'stat', args, inDialect(run, { letters: 'c:Ltf', long: { format: 'c' } }, { long }));
   if (typeof options === 'number') return options;
-  let status = 0;
-  for (const path of options.rest) {
-    const info = stat(run, path, options.has('L'));
+  if (options.rest.length === 0) return usage(run, 'stat');
+  const [line, printf] = [options.get('c'), options.get('printf')];
+  const given = printf === undefined ? (line === undefined ? undefined : `${line}\n`) : withEscapes(printf);
+  return forEach(options.rest, (path) => {
+    const info = statGiven(run, path, options.has('L') || options.has('f'));
     if (info === undefined) {
-      status = fail(run, `stat: can't stat '${path}': No such file or directory`);
-      continue;
+      const [what, why] = [options.has('f') ? 'read file system information for' : 'stat', whyMissing(run, path)];
+      return report(
+        run,
+        'stat',
+        `cannot ${what.replace(/^stat/, 'statx')} '${path}': ${why}`,
+        `can't ${what} '${path}': ${why}`,
+      );
     }
-    const kind = info.kind === 'file' && fileSize(info) === 0 ? 'regular empty file' : KINDS[info.kind];
-    const time = formatDate(info.modifiedMs, '%Y-%m-%d %H:%M:%S.000000000 +0000');
-    const octal = info.mode.toString(8);
-    const owner = nameOf(run, info.uid, '/etc/passwd') ?? 'UNKNOWN';
-    const group = nameOf(run, info.gid, '/etc/group') ?? 'UNKNOWN';
-    const parts: Readonly<Record<string, string>> = {
-      a: octal, A: modeText(info), b: String(Math.ceil(fileSize(info) / 512)), B: '512', F: kind, g: String(info.gid), G: group, h: String(linksOf(run, path, info)), i: String(run.io.inodeOf(absolute(run, path))),
-      n: path, N: info.kind === 'link' ? `'${path}' -> '${info.target}'` : path, o: '4096', s: String(fileSize(info)), u: String(info.uid), U: owner,
-      x: time, X: String(Math.floor(info.modifiedMs / 1_000)), y: time, Y: String(Math.floor(info.modifiedMs / 1_000)), z: time, Z: String(Math.floor(info.modifiedMs / 1_000)), '%': '%',
-    }; // biome-ignore format: a table reads best as running text
-    const format = options.get('c');
-    if (format !== undefined) {
-      write(run, `${format.replace(/%([a-zA-Z%])/g, (all, letter: string) => parts[letter] ?? all)}\n`);
-      continue;
-    }
+    const usual = options.has('t') ? TERSE_FORMAT : usualFormat(hasCoreutils(run), info.kind === 'link');
+    const facts = options.has('f') ? systemFacts(run, path) : fileFacts(run, path, info);
     write(
       run,
-      `  File: ${parts['N']}\n  Size: ${String(fileSize(info)).padEnd(10)}\tBlocks: ${String(Math.ceil(fileSize(info) / 512)).padEnd(10)} IO Block: 4096   ${kind}\nDevice: 32h/50d\tInode: ${parts['i']!.padEnd(10)}  Links: ${parts['h']}\nAccess: (${octal.padStart(4, '0')}/${modeText(info)})  Uid: (${String(info.uid).padStart(5)}/${owner.padStart(8)})   Gid: (${String(info.gid).padStart(5)}/${group.padStart(8)})\nAccess: ${time}\nModify: ${time}\nChange: ${time}\n`,
+      fill(given ?? (options.has('f') ? FILE_SYSTEM_FORMAT : usual), (letter) => facts[letter]?.() ?? '?'),
     );
-  }
-  return status;
+    return 0;
+  });
 };
+
+/** By the letters of `stat`. A file has only one time. */
+export function fileFacts(run: Run, path: string, info: FileInfo): Facts {
+  const time = () => formatDate(info.modifiedMs, '%F %T.%N +0000');
+  const seconds = () => Math.floor(info.modifiedMs / 1_000);
+  const name = () => (info.kind === 'link' ? `'${path}' -> '${info.target}'` : hasCoreutils(run) ? `'${path}'` : path);
+  return {
+    a: () => info.mode.toString(8), A: () => modeText(info), f: () => (TYPE_BITS[info.kind] | info.mode).toString(16), F: () => kindText(info),
+    s: () => fileSize(info), b: () => allocatedBytes(info) / 512, B: () => 512, o: () => BLOCK_BYTES,
+    u: () => info.uid, U: () => nameOf(run, info.uid, '/etc/passwd') ?? 'UNKNOWN', g: () => info.gid, G: () => nameOf(run, info.gid, '/etc/group') ?? 'UNKNOWN',
+    h: () => linksOf(run, path, info), i: () => run.io.inodeOf(absolute(run, path)), d: () => DEVICE, D: () => DEVICE.toString(16), t: () => 0, T: () => 0,
+    n: () => path, N: name, l: () => info.target, m: () => fileSystemOf(run, path).path,
+    w: time, x: time, y: time, z: time, W: seconds, X: seconds, Y: seconds, Z: seconds,
+  }; // biome-ignore format: a table reads best as running text
+}
+
+function systemFacts(run: Run, path: string): Facts {
+  const system = fileSystemOf(run, path);
+  const { sizeBytes, usedBytes } = spaceOf(run, system);
+  const [name, magic] = SYSTEM_TYPES[system.type] ?? ['ext2/ext3', 'ef53'];
+  const free = () => Math.floor((sizeBytes - usedBytes) / BLOCK_BYTES);
+  return {
+    n: () => path, i: () => 0, l: () => 255, T: () => name, t: () => magic,
+    s: () => BLOCK_BYTES, S: () => BLOCK_BYTES, b: () => Math.floor(sizeBytes / BLOCK_BYTES), f: free, a: free,
+  }; // biome-ignore format: a table reads best as running text
+}
+
+/** Fills in directives such as `%s` and `%-10n`. @param directive  what follows the flags, the width and the precision */
+export function fill(format: string, factOf: (directive: string) => string | number, directive = /./): string {
+  const pattern = new RegExp(`%([-#0]*)(\\d{0,4})(?:\\.(\\d+))?(${directive.source})`, 'g');
+  return format.replace(pattern, (_all, flags: string, width: string, precision: string | undefined, name: string) => {
+    if (name === '%') return name;
+    const value = factOf(name);
+    const whole = flags.includes('#') ? `0${value}` : String(value);
+    const text = precision === undefined || typeof value === 'number' ? whole : whole.slice(0, Number(precision));
+    if (flags.includes('-')) return text.padEnd(Number(width));
+    return text.padStart(Number(width), flags.includes('0') && /^\d+$/.test(text) ? '0' : ' ');
+  });
+}
+
+const ESCAPES: Readonly<Record<string, string>> = {
+  a: '\x07',
+  b: '\b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  v: '\v',
+  '\\': '\\',
+};
+
+export function withEscapes(format: string): string {
+  return format.replace(/\\(?:([0-7]{1,3})|(.))/g, (all, octal: string | undefined, letter: string) =>
+    octal === undefined ? (ESCAPES[letter] ?? all) : String.fromCharCode(Number.parseInt(octal, 8)),
+  );
+}

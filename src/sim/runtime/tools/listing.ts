@@ -162,3 +162,8 @@ function human(bytes: number): string {
   const unit = Math.min(4, Math.floor(Math.log2(bytes) / 10));
   return `${(bytes / 1_024 ** unit).toFixed(1)}${' KMGT'[unit]}`;
 }
+
+/** What `-F` adds to a name. */
+export function typeMark({ kind, mode }: FileInfo): string {
+  return { directory: '/', link: '@', fifo: '|', device: '', file: (mode & 0o111) > 0 ? '*' : '' }[kind];
+}

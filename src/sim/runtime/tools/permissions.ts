@@ -1,84 +1,162 @@
-/** `chmod` and `chown` */
-import { changeNode, type FileInfo, listNames, readText, stat } from '../shell/files.ts';
+/** `chmod`, `chown` and `chgrp` */
+import { changeNode, type FileInfo, readText, stat } from '../shell/files.ts';
+import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple } from '../shell/tool.ts';
-import { fail, readOptions, usage } from './options.ts';
+import { hasCoreutils } from './coreutils.ts';
+import { cited, forEach, inDialect, NO_FILE, pathsIn, report, whyMissing } from './file-words.ts';
+import { modeText, nameOf } from './listing.ts';
+import { type Options, readOptions, usage } from './options.ts';
 
-/** Applies a mode such as `755`, `u+x,go-w` or `a=r`. Without `u`, `g`, `o` or `a`, it skips the bits of `umask`. @returns undefined if the mode is invalid */
+/** The bits of a mode that belong to each class of users. */
+const CLASS_BITS: Readonly<Record<string, number>> = { u: 0o4700, g: 0o2070, o: 0o1007, a: 0o7777 };
+const LETTER_BITS: Readonly<Record<string, number>> = { r: 0o444, w: 0o222, x: 0o111, s: 0o6000, t: 0o1000 };
+
+/** Applies a mode such as `755`, `u+x,go-w` or `g=u`. Without `u`, `g`, `o` or `a`, it skips the bits of `umask`. @returns undefined if the mode is invalid */
 export function changedMode(mode: number, text: string, isDirectory: boolean, umask = 0o022): number | undefined {
-  if (/^[0-7]{1,4}$/.test(text)) return Number.parseInt(text, 8);
+  if (/^0*[0-7]{1,4}$/.test(text)) return Number.parseInt(text, 8);
   let result = mode;
   for (const clause of text.split(',')) {
-    const match = /^([ugoa]*)((?:[-+=][rwxXst]*)+)$/.exec(clause);
-    if (match === null) return undefined;
-    const spared = match[1] === '' ? umask : 0;
-    const who = match[1] === '' || match[1]!.includes('a') ? 'ugo' : match[1]!;
-    for (const [, operator, letters = ''] of match[2]!.matchAll(/([-+=])([rwxXst]*)/g)) {
-      for (const one of who) {
-        const shift = { u: 6, g: 3, o: 0 }[one]!;
-        let bits = 0;
-        if (letters.includes('r')) bits |= 4;
-        if (letters.includes('w')) bits |= 2;
-        if (letters.includes('x') || (letters.includes('X') && (isDirectory || (mode & 0o111) > 0))) bits |= 1;
-        let all = bits << shift;
-        if (letters.includes('s') && one !== 'o') all |= one === 'u' ? 0o4000 : 0o2000;
-        if (letters.includes('t')) all |= 0o1000;
-        all &= ~spared;
-        if (operator === '+') result |= all;
-        else if (operator === '-') result &= ~all;
-        else result = (result & ~(7 << shift)) | all;
-      }
+    const [, who = '', changes] = /^([ugoa]*)((?:[-+=](?:[ugo]|[rwxXst]*))+)$/.exec(clause) ?? [];
+    if (changes === undefined) return undefined;
+    const affected = who === '' ? 0o7777 : unionOf(who, CLASS_BITS);
+    for (const [, operator, letters = ''] of changes.matchAll(/([-+=])(\w*)/g)) {
+      const copied = /^[ugo]$/.test(letters) ? ((result >> (3 * 'ogu'.indexOf(letters))) & 7) * 0o111 : 0;
+      const searches = letters.includes('X') && (isDirectory || (result & 0o111) > 0) ? 0o111 : 0;
+      const bits = (unionOf(letters, LETTER_BITS) | copied | searches) & affected & ~(who === '' ? umask : 0);
+      if (operator === '=') result &= ~(affected & (isDirectory ? 0o1777 : 0o7777));
+      result = operator === '-' ? result & ~bits : result | bits;
     }
   }
   return result;
 }
 
-/** Applies a change to every given file; with `-R`, also to everything below it. */
-function eachFile(
+function unionOf(letters: string, bits: Readonly<Record<string, number>>): number {
+  return [...letters].reduce((all, letter) => all | (bits[letter] ?? 0), 0);
+}
+
+const LONG = { recursive: 'R', verbose: 'v', changes: 'c', silent: 'f', quiet: 'f', reference: '=' };
+
+interface Change {
+  readonly to: Parameters<typeof changeNode>[2];
+  /** What is changed, for an error message. */
+  readonly subject: string;
+  readonly isNew: boolean;
+  /** The line of `-v`. */
+  readonly describe: () => string;
+}
+
+/** Changes every given file; with `-R`, also everything below it, except where symbolic links lead. */
+function changeFiles(
   run: Run,
   tool: string,
+  options: Options,
   paths: readonly string[],
-  isDeep: boolean,
-  change: (path: string, info: FileInfo) => string | undefined,
+  changeOf: (path: string, info: FileInfo) => Change,
 ): number {
-  let status = 0;
-  for (const path of paths) {
-    const info = stat(run, path);
-    const problem = info === undefined ? 'No such file or directory' : change(path, info);
-    if (problem !== undefined) status = fail(run, `${tool}: ${path}: ${problem}`);
-    else if (isDeep && info?.kind === 'directory')
-      status = Math.max(status, eachFile(run, tool, listNames(run, path).map((name) => `${path}/${name}`), true, change)); // biome-ignore format: one step after the other
-  }
-  return status;
+  const refuse = (path: string, what: string, why: string) =>
+    options.has('f') ? 1 : report(run, tool, `${what} '${path}': ${why}`, `${path}: ${why}`);
+  const visit = (path: string, follows: boolean): number => {
+    const info = stat(run, path, follows);
+    if (info === undefined) return refuse(path, 'cannot access', whyMissing(run, path));
+    if (info.kind === 'link' && tool === 'chmod') return 0;
+    const { to, subject, isNew, describe } = changeOf(path, info);
+    const why = info.kind === 'link' ? undefined : changeNode(run, path, to);
+    const status = why === undefined ? 0 : refuse(path, `changing ${subject} of`, why);
+    if (why === undefined && (options.has('v') || (options.has('c') && isNew))) write(run, `${describe()}\n`);
+    if (!options.has('R') || info.kind !== 'directory') return status;
+    return Math.max(
+      status,
+      forEach(pathsIn(run, path), (entry) => visit(entry, false)),
+    );
+  };
+  return forEach(paths, (path) => visit(path, !options.has('h')));
+}
+
+/** Splits the operands into the wanted setting and the files. @returns the exit status if one is missing */
+function operandsOf(run: Run, tool: string, options: Options, rest: readonly string[]) {
+  const reference = options.get('reference');
+  const [setting = '', ...paths] = reference === undefined ? rest : ['', ...rest];
+  if (paths.length === 0)
+    return usage(run, tool, setting !== '' && hasCoreutils(run) ? `missing operand after ${cited(run, setting)}` : '');
+  const like = reference === undefined ? undefined : stat(run, reference);
+  if (reference !== undefined && like === undefined)
+    return report(run, tool, `failed to get attributes of '${reference}': ${NO_FILE}`);
+  return { setting, paths, like };
 }
 
 export const chmod: Simple = (run, args) => {
-  const at = args.findIndex((arg) => !/^-[Rvcf]+$/.test(arg));
-  const [mode = '', ...paths] = at < 0 ? [] : args.slice(at);
-  if (paths.length === 0) return usage(run, 'chmod');
-  if (changedMode(0, mode, false) === undefined) return fail(run, `chmod: invalid mode '${mode}'`);
-  const isDeep = args.slice(0, at).some((arg) => arg.includes('R'));
-  return eachFile(run, 'chmod', paths, isDeep, (path, info) =>
-    changeNode(run, path, { mode: changedMode(info.mode, mode, info.kind === 'directory')! }),
-  );
+  // A mode such as `-x` looks like an option.
+  const dashed = args.find((arg) => /^-[rwxXst]/.test(arg));
+  const others = args.filter((arg) => arg !== dashed);
+  const options = readOptions(run, 'chmod', others, inDialect(run, { letters: 'Rvcf' }, { long: LONG }));
+  if (typeof options === 'number') return options;
+  const operands = operandsOf(run, 'chmod', options, dashed === undefined ? options.rest : [dashed, ...options.rest]);
+  if (typeof operands === 'number') return operands;
+  const { setting, paths, like } = operands;
+  const isGnu = hasCoreutils(run);
+  if (like === undefined && changedMode(0, setting, false) === undefined)
+    return isGnu
+      ? usage(run, 'chmod', `invalid mode: ${cited(run, setting)}`)
+      : report(run, 'chmod', `invalid mode '${setting}'`);
+  const shown = (mode: number) => `${mode.toString(8).padStart(4, '0')} (${modeText({ kind: 'file', mode }).slice(1)})`;
+  return changeFiles(run, 'chmod', options, paths, (path, info) => {
+    const isDirectory = info.kind === 'directory';
+    // GNU's short numbers leave the setuid and setgid bits of a directory.
+    const left = isGnu && isDirectory && /^\d{1,4}$/.test(setting) ? info.mode & 0o6000 : 0;
+    const mode = like?.mode ?? (changedMode(info.mode, setting, isDirectory, run.task.umask) ?? 0) | left;
+    const isNew = mode !== info.mode;
+    const how = !isGnu ? 'changed to' : isNew ? `changed from ${shown(info.mode)} to` : 'retained as';
+    return { to: { mode }, subject: 'permissions', isNew, describe: () => `mode of '${path}' ${how} ${shown(mode)}` };
+  });
 };
 
-function idOf(run: Run, name: string, file: '/etc/passwd' | '/etc/group'): number | undefined {
-  if (/^\d+$/.test(name)) return Number(name);
-  const row = (readText(run, file) ?? '').split('\n').find((line) => line.startsWith(`${name}:`));
-  return row === undefined ? undefined : Number(row.split(':')[2]);
+function accountOf(run: Run, name: string, file: '/etc/passwd' | '/etc/group'): string[] | undefined {
+  return (readText(run, file) ?? '')
+    .split('\n')
+    .find((line) => line.startsWith(`${name}:`))
+    ?.split(':');
 }
 
-export const chown: Simple = (run, args, tool) => {
-  const options = readOptions(run, 'chown', args, { letters: 'RhLHPcfv' });
+/** @returns undefined if it is neither a known name nor a number */
+export function idOf(run: Run, name: string, file: '/etc/passwd' | '/etc/group'): number | undefined {
+  const id = /^\d{1,10}$/.test(name) ? name : name === 'root' ? '0' : accountOf(run, name, file)?.[2];
+  return id === undefined ? undefined : Number(id);
+}
+
+export const chown: Simple = (run, args, name) => {
+  const tool = name.endsWith('chgrp') ? 'chgrp' : 'chown';
+  const options = readOptions(
+    run,
+    tool,
+    args,
+    inDialect(run, { letters: 'RhHPcfv' }, { long: { ...LONG, 'no-dereference': 'h' } }),
+  );
   if (typeof options === 'number') return options;
-  const [who = '', ...paths] = options.rest;
-  if (paths.length === 0) return usage(run, tool);
-  const [user = '', group] = tool.endsWith('chgrp') ? ['', who] : who.split(/[:.]/);
-  const uid = user === '' ? undefined : idOf(run, user, '/etc/passwd');
-  const gid = group === undefined || group === '' ? undefined : idOf(run, group, '/etc/group');
-  if (user !== '' && uid === undefined) return fail(run, `${tool}: unknown user ${user}`);
-  if (group !== undefined && group !== '' && gid === undefined) return fail(run, `${tool}: unknown group ${group}`);
-  const change = { ...(uid === undefined ? {} : { uid }), ...(gid === undefined ? {} : { gid }) };
-  return eachFile(run, tool, paths, options.has('R'), (path) => changeNode(run, path, change));
+  const operands = operandsOf(run, tool, options, options.rest);
+  if (typeof operands === 'number') return operands;
+  const { setting, paths, like } = operands;
+  const [user = '', group] = tool === 'chgrp' ? ['', setting] : setting.split(setting.includes(':') ? ':' : '.');
+  // `USER:` also gives the file the user's own group.
+  const groupName = group === '' && user !== '' ? (accountOf(run, user, '/etc/passwd')?.[3] ?? user) : group;
+  const uid = (tool === 'chown' ? like?.uid : undefined) ?? idOf(run, user, '/etc/passwd');
+  const gid = like?.gid ?? idOf(run, groupName ?? '', '/etc/group');
+  if (user !== '' && uid === undefined)
+    return report(run, tool, `invalid user: ${cited(run, setting)}`, `unknown user ${user}`);
+  if (groupName && gid === undefined)
+    return report(run, tool, `invalid group: ${cited(run, setting)}`, `unknown group ${group}`);
+  const subject = uid === undefined ? 'group' : 'ownership';
+  return changeFiles(run, tool, options, paths, (path, info) => {
+    const isNew = (uid ?? info.uid) !== info.uid || (gid ?? info.gid) !== info.gid;
+    const describe = () => {
+      const before = [
+        ...(uid === undefined ? [] : [nameOf(run, info.uid, '/etc/passwd') ?? info.uid]),
+        ...(gid === undefined ? [] : [nameOf(run, info.gid, '/etc/group') ?? info.gid]),
+      ].join(':');
+      return isNew
+        ? `changed ${subject} of '${path}' from ${before} to ${setting}`
+        : `${subject} of '${path}' retained as ${before}`;
+    };
+    return { to: { ...(uid !== undefined && { uid }), ...(gid !== undefined && { gid }) }, subject, isNew, describe };
+  });
 };
