@@ -37,9 +37,15 @@ export const tar: Tool<Packing | Unpacking> = {
     if (modes.length !== 1) return wrongMode(run, modes.length);
     const isPacking = !options.has('x') && !options.has('t');
     if (isPacking && options.all('C').length > 1) return notSimulated(run, 'tar with several -C');
-    const directory = options.all('C').reduce((above, path) => (path.startsWith('/') ? path : inside(above, path)), '.');
+    const directory = options
+      .all('C')
+      .reduce((above, path) => (path.startsWith('/') ? path : inside(above, path)), '.');
     if (stat(run, directory)?.kind !== 'directory')
-      return fatal(run, `${options.get('C')}: Cannot open: ${NO_FILE}`, `can't change directory to '${options.get('C')}': ${NO_FILE}`);
+      return fatal(
+        run,
+        `${options.get('C')}: Cannot open: ${NO_FILE}`,
+        `can't change directory to '${options.get('C')}': ${NO_FILE}`,
+      );
     const selection = selectionOf(run, options, directory);
     if (typeof selection === 'number') return selection;
     return isPacking ? packing(run, options, selection) : unpacking(run, options, selection);
@@ -67,8 +73,11 @@ function wrongMode(run: Run, count: number): number {
 
 /** @returns the exit status if a list of names cannot be read */
 function selectionOf(run: Run, options: Options, directory: string): Selection | number {
-  const missing = [...options.all('T'), ...options.all('X')].find((file) => file !== '-' && stat(run, file) === undefined);
-  if (missing !== undefined) return fatal(run, `${missing}: Cannot stat: ${NO_FILE}`, `can't open '${missing}': ${NO_FILE}`);
+  const missing = [...options.all('T'), ...options.all('X')].find(
+    (file) => file !== '-' && stat(run, file) === undefined,
+  );
+  if (missing !== undefined)
+    return fatal(run, `${missing}: Cannot stat: ${NO_FILE}`, `can't open '${missing}': ${NO_FILE}`);
   const listed = (letter: string) =>
     options.all(letter).flatMap((file) => {
       const text = readText(run, file === '-' ? '/dev/stdin' : file) ?? '';

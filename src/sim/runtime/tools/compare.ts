@@ -7,6 +7,7 @@ import type { Simple, Tool } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { formatDate } from './dates.ts';
 import { fail, readOptions, usage } from './options.ts';
+import { readWithZeros } from './sizes.ts';
 
 const diff: Simple = (run, args) => {
   const options = readOptions(run, 'diff', args, { letters: 'uqrNbwBiaU:ds', others: 'LST', status: 2 });
@@ -106,7 +107,7 @@ const cmp: Simple = (run, args) => {
   const options = readOptions(run, 'cmp', args, { letters: 'sln:', status: 2 });
   if (typeof options === 'number') return options;
   const [left = '', right = ''] = options.rest;
-  const [a, b] = [left, right].map((path) => readText(run, path === '-' ? '/dev/stdin' : path));
+  const [a, b] = [left, right].map((path) => readWithZeros(run, path === '-' ? '/dev/stdin' : path));
   if (a === undefined || b === undefined)
     return fail(run, `cmp: ${a === undefined ? left : right}: No such file or directory`, 2);
   if (a === b) return 0;

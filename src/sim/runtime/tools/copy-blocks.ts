@@ -46,7 +46,8 @@ export const dd: Tool<Copying> = {
     if (typeof values === 'number') return values;
     const has = (list: string, item: string) => values.get(list)?.split(',').includes(item) === true;
     const block = numberOf(values.get('bs') ?? '512') ?? 0;
-    const bytesOf = (name: string, list: string) => (numberOf(values.get(name) ?? '0') ?? 0) * (has(list, `${name}_bytes`) ? 1 : block);
+    const bytesOf = (name: string, list: string) =>
+      (numberOf(values.get(name) ?? '0') ?? 0) * (has(list, `${name}_bytes`) ? 1 : block);
     const [from, to] = [values.get('if'), values.get('of')];
     const refuse = (path = '', why = '') => {
       const text = /^no(nexistent| such)/.test(why) ? NO_FILE : why;
@@ -58,7 +59,11 @@ export const dd: Tool<Copying> = {
     const how = keeps && has('oflag', 'append') ? 'append' : keeps || sought > 0 ? 'both' : 'write';
     const output = to === undefined ? (run.task.files[1] ?? NOTHING) : openFile(run, to, how);
     if (typeof output === 'string') return refuse(to, output);
-    if (input.k === 'file') input.at += skipped > run.io.fileSize(input.path) ? skipped : sliceBytes(readText(run, input.path) ?? '', 0, skipped).length;
+    if (input.k === 'file')
+      input.at +=
+        skipped > run.io.fileSize(input.path)
+          ? skipped
+          : sliceBytes(readText(run, input.path) ?? '', 0, skipped).length;
     if (output.k === 'file' && !keeps && sought > 0) resize(run, output.path, sought);
     if (output.k === 'file') output.at += output.appends ? run.io.fileSize(output.path) - output.at : sought;
     return {
@@ -66,7 +71,10 @@ export const dd: Tool<Copying> = {
       output,
       name: to ?? 'standard output',
       block,
-      left: Math.min(Number.MAX_SAFE_INTEGER, values.has('count') ? bytesOf('count', 'iflag') : Number.MAX_SAFE_INTEGER),
+      left: Math.min(
+        Number.MAX_SAFE_INTEGER,
+        values.has('count') ? bytesOf('count', 'iflag') : Number.MAX_SAFE_INTEGER,
+      ),
       done: 0,
       skips: input.k === 'file' || input.k === 'device' ? 0 : skipped,
       letters: has('conv', 'ucase') ? 'upper' : has('conv', 'lcase') ? 'lower' : undefined,
@@ -141,7 +149,8 @@ type OpenFile = Extract<Stream, { k: 'file' }>;
 
 /** Whether the output only has to grow: a large file from a device is stored without the rest of its content. */
 function isFilling(run: Run, { input, left, done }: Copying, output: OpenFile): boolean {
-  if (input.k !== 'device' || input.name === 'null' || output.at < (stat(run, output.path)?.text.length ?? 0)) return false;
+  if (input.k !== 'device' || input.name === 'null' || output.at < (stat(run, output.path)?.text.length ?? 0))
+    return false;
   return (input.name === 'zero' ? left + done : done) > MOST_STORED_ZEROS;
 }
 
@@ -166,7 +175,9 @@ function summary(run: Run, { done, block, startedAt, hidesSpeed }: Copying, hasF
     const [size, speed] = [busyboxSize(done), busyboxSize(Math.round(done / seconds))];
     return `${records}${done} bytes (${size}B) copied, ${seconds.toFixed(6)} seconds, ${speed}B/s\n`;
   }
-  const also = [...(done < 1_000 ? [] : [rounded(done, 1_000)]), ...(done < 1_024 ? [] : [rounded(done, 1_024)])].join(', ');
+  const also = [...(done < 1_000 ? [] : [rounded(done, 1_000)]), ...(done < 1_024 ? [] : [rounded(done, 1_024)])].join(
+    ', ',
+  );
   const speed = rounded(Math.max(1_000, done / seconds), 1_000);
   return `${records}${done} byte${done === 1 ? '' : 's'}${also && ` (${also})`} copied, ${Number(seconds.toPrecision(6))} s, ${speed}/s\n`;
 }

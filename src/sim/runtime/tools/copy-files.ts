@@ -203,7 +203,7 @@ function putFile(run: Run, manner: Manner, { from, to }: Transfer, info: FileInf
     return cannot('symbolic link', makeLink(run, makes === 'copy' ? info.target : from, to), 'symlink ');
   if (!isContent) return cannot('fifo', makeFifo(run, to, info.mode));
   const isNew = stat(run, to) === undefined;
-  const problem = writeText(run, to, text, info.sizeOnDisk);
+  const problem = writeText(run, to, text, run.io.fileSize(realPath(run, from) ?? ''));
   if (problem?.startsWith('No space')) return [`error writing '${to}': ${problem}`, `write error: ${problem}`];
   if (problem !== undefined) return cannot('regular file', problem);
   if (isNew && info.kind === 'file') setMode(run, to, info.mode & 0o777 & ~run.task.umask);

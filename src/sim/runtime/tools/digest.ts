@@ -5,12 +5,12 @@ import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { base64ToBytes, bytesToBase64 } from '../../api/base64.ts';
 import { bytesOf, textOf } from '../../api/bytes.ts';
 import { steadyRegex } from '../../api/regex/steady-regex.ts';
-import { readText, } from '../shell/files.ts';
-import { write, } from '../shell/streams.ts';
+import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
 import { linesOf } from './filter.ts';
 import { fail, readOptions } from './options.ts';
+import { readWithZeros } from './sizes.ts';
 import { onlyFiles, whole } from './whole-input.ts';
 
 function hex(bytes: Uint8Array): string {
@@ -33,7 +33,7 @@ function checksum(tool: string, digest: (bytes: Uint8Array) => Uint8Array): Tool
       let wrong = 0;
       for (const line of linesOf(text)) {
         const [sum = '', name = ''] = line.split(/ [ *]/);
-        const content = readText(run, name);
+        const content = readWithZeros(run, name);
         const isRight = content !== undefined && hex(digest(bytesOf(content))) === sum;
         if (!isRight) wrong++;
         if (!isQuiet) write(run, `${name}: ${isRight ? 'OK' : 'FAILED'}\n`);

@@ -101,7 +101,7 @@ function readFile<State extends object>(
     reading.hasBegun = true;
     kind.fileBegins?.(run, state, file);
     const isPipe = !isInput && stat(run, file)?.kind === 'fifo';
-    if (isPipe || (!isInput && run.io.fileSize(realPath(run, file) ?? '') > MOST_KEPT)) {
+    if (isPipe || (!isInput && isSparse(run, file))) {
       const stream = openFile(run, file, 'read');
       if (typeof stream === 'string') return undefined;
       reading.fd = keepOpen(run, stream);
@@ -112,7 +112,7 @@ function readFile<State extends object>(
   const endless = endlessDevice(run, isInput, file);
   const { fd } = reading;
   const source = isInput || fd > 0 ? run.task.files[fd] : undefined;
-  const isLarge = source?.k === 'file' && run.io.fileSize(source.path) > MOST_KEPT;
+  const isLarge = source?.k === 'file' && isSparse(run, source.path);
   const isStream = isInput || fd > 0;
   for (;;) {
     const text = isStream
@@ -188,6 +188,12 @@ function isReadable<State extends object>(
   const text = info === undefined || isForbidden ? `${known}: ${why}` : `${unread}: Is a directory`;
   reading.status = fail(run, `${name}: ${text}`, kind.missing ?? 1);
   return false;
+}
+
+/** Whether a file is larger than what is stored of it. The rest reads as zeros. */
+function isSparse(run: Run, file: string): boolean {
+  const size = run.io.fileSize(realPath(run, file) ?? '');
+  return size > 0 && size > (readText(run, file)?.length ?? 0);
 }
 
 /** Large files are read in larger pieces, which cost less. */

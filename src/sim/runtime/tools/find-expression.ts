@@ -73,7 +73,11 @@ function alternatives(parsing: Parsing): Test {
 
 function sequence(parsing: Parsing): Test {
   const parts: Test[] = [];
-  for (let word = parsing.args[parsing.at]; word !== undefined && word !== ')' && !isOr(word); word = parsing.args[parsing.at]) {
+  for (
+    let word = parsing.args[parsing.at];
+    word !== undefined && word !== ')' && !isOr(word);
+    word = parsing.args[parsing.at]
+  ) {
     if (word === '-a' || word === '-and') parsing.at++;
     else parts.push(primary(parsing));
   }
@@ -97,8 +101,13 @@ function primary(parsing: Parsing): Test {
   const isSetting = word === '-maxdepth' || word === '-mindepth' || (isGnu && word === '-regextype');
   if (UNSIMULATED.has(word) && (isGnu || word === '-ok')) throw new Unsimulated(`find ${word}`);
   if (!isSetting && !WITH_VALUE.has(word) && !(isGnu && GNU_WITH_VALUE.has(word))) {
-    const hint = stat(run, word) === undefined ? '' : `\nfind: possible unquoted pattern after predicate \`${args[parsing.at - 3]}'?`;
-    const problem = word.startsWith('-') ? `unknown predicate \`${word}'` : `paths must precede expression: \`${word}'${hint}`;
+    const hint =
+      stat(run, word) === undefined
+        ? ''
+        : `\nfind: possible unquoted pattern after predicate \`${args[parsing.at - 3]}'?`;
+    const problem = word.startsWith('-')
+      ? `unknown predicate \`${word}'`
+      : `paths must precede expression: \`${word}'${hint}`;
     throw wrong(parsing, problem, `unrecognized: ${word}`);
   }
   const value = args[parsing.at++];
@@ -113,10 +122,15 @@ function primary(parsing: Parsing): Test {
 }
 
 function nested(parsing: Parsing, word: string): Test {
-  if (++parsing.nesting > MOST_NESTING) throw new Unsimulated(`find with more than ${MOST_NESTING} levels of operators`);
+  if (++parsing.nesting > MOST_NESTING)
+    throw new Unsimulated(`find with more than ${MOST_NESTING} levels of operators`);
   const test: Test = word === '(' ? alternatives(parsing) : { k: 'not', part: primary(parsing) };
   if (word === '(' && parsing.args[parsing.at++] !== ')')
-    throw wrong(parsing, "invalid expression; I was expecting to find a ')' somewhere but did not see one.", "unpaired '('");
+    throw wrong(
+      parsing,
+      "invalid expression; I was expecting to find a ')' somewhere but did not see one.",
+      "unpaired '('",
+    );
   parsing.nesting--;
   return test;
 }
@@ -139,7 +153,8 @@ function testOf(parsing: Parsing, name: string, value: string): Test {
   if (name === '-user' || name === '-group') {
     const id = idOf(run, value, name === '-user' ? '/etc/passwd' : '/etc/group');
     const account = name === '-user' ? 'a known user' : 'an existing group';
-    if (id === undefined) throw wrong(parsing, `${quoted} is not the name of ${account}`, `unknown ${name.slice(1)} ${value}`);
+    if (id === undefined)
+      throw wrong(parsing, `${quoted} is not the name of ${account}`, `unknown ${name.slice(1)} ${value}`);
     return { k: 'test', name, value: String(id) };
   }
   if (/^-newer.t$/.test(name)) {
@@ -151,9 +166,12 @@ function testOf(parsing: Parsing, name: string, value: string): Test {
     throw wrong(parsing, `${quoted}: ${NO_FILE}`, `can't stat '${value}': ${NO_FILE}`);
   if (name.endsWith('type') && !/^[fdlcbps](,[fdlcbps])*$/.test(value))
     throw wrong(parsing, `Unknown argument to ${name}: ${value}`, `invalid argument '${value}' to '${name}'`);
-  if (name === '-perm' && changedMode(0, value.replace(/^[-+/]/, ''), false) === undefined) throw wrong(parsing, `invalid mode ${quoted}`);
+  if (name === '-perm' && changedMode(0, value.replace(/^[-+/]/, ''), false) === undefined)
+    throw wrong(parsing, `invalid mode ${quoted}`);
   if (name === '-size' && !/^[-+]?\d+[bcwkMG]?$/.test(value)) {
-    const problem = /^[-+]?\d+\D$/.test(value) ? `invalid -size type \`${value.at(-1)}'` : `Invalid argument \`${value}' to -size`;
+    const problem = /^[-+]?\d+\D$/.test(value)
+      ? `invalid -size type \`${value.at(-1)}'`
+      : `Invalid argument \`${value}' to -size`;
     throw wrong(parsing, problem, `invalid number '${value}'`);
   }
   if (/(time|min|links|inum|id)$/.test(name) && !/^[-+]?(\d+(\.\d*)?|\.\d+)$/.test(value))
@@ -165,9 +183,14 @@ function regexTest({ run, settings }: Parsing, name: string, given: string): Tes
   const dialect = settings.get('-regextype') ?? (hasCoreutils(run) ? 'emacs' : 'posix-basic');
   const isExtended = /extended|egrep|awk/.test(dialect);
   // Emacs writes `+` and `?` without the backslash of basic expressions.
-  const swapped = (part: string) => (/^[+?]$/.test(part) ? `\\${part}` : /^\\[+?{}]$/.test(part) ? part.slice(1) : part);
+  const swapped = (part: string) =>
+    /^[+?]$/.test(part) ? `\\${part}` : /^\\[+?{}]$/.test(part) ? part.slice(1) : part;
   const pattern = dialect === 'emacs' ? given.replace(/\[\^?\]?[^\]]*\]|\\.|[+?]/g, swapped) : given;
-  const value = isExtended ? `(${pattern})` : pattern.includes('\\|') ? `\\(${pattern}\\)` : pattern.replace(/^\^|(?<!\\)\$$/g, '');
+  const value = isExtended
+    ? `(${pattern})`
+    : pattern.includes('\\|')
+      ? `\\(${pattern}\\)`
+      : pattern.replace(/^\^|(?<!\\)\$$/g, '');
   regexOf(value, isExtended);
   return { k: 'test', name, value, isExtended };
 }

@@ -24,11 +24,20 @@ const TYPE_LETTERS = { file: 'f', directory: 'd', link: 'l', device: 'c', fifo: 
 const SIZE_UNITS: Readonly<Record<string, number>> = { c: 1, w: 2, k: 1_024, M: 2 ** 20, G: 2 ** 30 };
 const [MINUTE_MS, DAY_MS] = [60_000, 86_400_000];
 
-export function holds({ run, path, info }: Found, { name, value, isExtended = false }: Extract<Test, { k: 'test' }>): boolean {
+export function holds(
+  { run, path, info }: Found,
+  { name, value, isExtended = false }: Extract<Test, { k: 'test' }>,
+): boolean {
   const wanted = Math.abs(Number.parseFloat(value));
-  const compared = (number: number) => (value[0] === '+' ? number > wanted : value[0] === '-' ? number < wanted : number === wanted);
+  const compared = (number: number) =>
+    value[0] === '+' ? number > wanted : value[0] === '-' ? number < wanted : number === wanted;
   const ageMs = run.io.wallMs() - info.modifiedMs;
-  switch (name.replace(/^-[ac](time|min)/, '-m$1').replace(/^-[ac]newer/, '-newer').replace('wholename', 'path')) {
+  switch (
+    name
+      .replace(/^-[ac](time|min)/, '-m$1')
+      .replace(/^-[ac]newer/, '-newer')
+      .replace('wholename', 'path')
+  ) {
     case '-name':
       return matches(baseName(path), value);
     case '-iname':
@@ -79,7 +88,9 @@ export function holds({ run, path, info }: Found, { name, value, isExtended = fa
     case '-samefile':
       return info.kind !== 'link' && isSameFile(run, path, value);
     case '-empty':
-      return info.kind === 'directory' ? listNames(run, path).length === 0 : info.kind === 'file' && fileSize(info) === 0;
+      return info.kind === 'directory'
+        ? listNames(run, path).length === 0
+        : info.kind === 'file' && fileSize(info) === 0;
     case '-executable':
       return ((stat(run, path)?.mode ?? 0) & 0o111) > 0 && allows(run, info, 1);
     case '-readable':
@@ -105,7 +116,8 @@ export function printed(found: Found, format: string): string {
   const { modifiedMs } = found.info;
   const fraction = `.${formatDate(modifiedMs, '%N')}0`;
   const time = (letter: string) =>
-    formatDate(modifiedMs, { '@': '%s', '+': '%F+%T' }[letter] ?? `%${letter}`) + ('@+STX'.includes(letter) ? fraction : '');
+    formatDate(modifiedMs, { '@': '%s', '+': '%F+%T' }[letter] ?? `%${letter}`) +
+    ('@+STX'.includes(letter) ? fraction : '');
   const usualTime = () => formatDate(modifiedMs, `%a %b %e %T${fraction} %Y`);
   const factOf = (name: string) =>
     name.length > 1 ? time(name.slice(1)) : 'act'.includes(name) ? usualTime() : (facts[name]?.() ?? `%${name}`);

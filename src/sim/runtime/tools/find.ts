@@ -45,7 +45,8 @@ class Running extends Error {}
 
 export const find: Tool<Finding> = {
   start(run, args) {
-    if (args[0] === '--help' || args[0] === '--version') return Number(readOptions(run, 'find', args.slice(0, 1), { letters: 'HLP' }));
+    if (args[0] === '--help' || args[0] === '--version')
+      return Number(readOptions(run, 'find', args.slice(0, 1), { letters: 'HLP' }));
     const isLinkOption = (arg: string) => /^-[HLP]$|^--$/.test(arg);
     const from = args.findIndex((arg) => /^-.|^[!(]$/.test(arg) && !isLinkOption(arg));
     const operands = args.slice(0, from < 0 ? args.length : from);
@@ -154,7 +155,8 @@ function visit(run: Run, state: Finding, current: Visit): void {
   const info = infoOf(run, state, current);
   if (info === undefined) return;
   const judging: Judging = { ...current, run, state, info, place: 0, isPruned: false, hasQuit: false };
-  if (current.depth >= state.leastDepth && judge(judging, state.test) && state.prints && !judging.hasQuit) write(run, `${current.path}\n`);
+  if (current.depth >= state.leastDepth && judge(judging, state.test) && state.prints && !judging.hasQuit)
+    write(run, `${current.path}\n`);
   if (judging.hasQuit) state.todo.length = 0;
   else if (info.kind === 'directory' && !state.childrenFirst && !judging.isPruned) descend(run, state, current, info);
 }
@@ -200,11 +202,13 @@ function act(judging: Judging, name: string, format: string): boolean {
   if (isRepeated(judging)) return true;
   if (name === '-quit') judging.hasQuit = true;
   else if (name === '-printf') write(run, printed(judging, format));
-  else if (name === '-ls' && hasCoreutils(run)) write(run, `${printed(judging, LONG_FORMAT)}${info.kind === 'link' ? ` -> ${info.target}` : ''}\n`);
+  else if (name === '-ls' && hasCoreutils(run))
+    write(run, `${printed(judging, LONG_FORMAT)}${info.kind === 'link' ? ` -> ${info.target}` : ''}\n`);
   else if (name !== '-delete') write(run, `${path}${name === '-print0' ? '\0' : '\n'}`);
   else {
     const why = path === '.' ? undefined : remove(run, path);
-    if (why !== undefined) state.status = report(run, 'find', `cannot delete ${cited(run, path)}: ${why}`, `${path}: ${why}`);
+    if (why !== undefined)
+      state.status = report(run, 'find', `cannot delete ${cited(run, path)}: ${why}`, `${path}: ${why}`);
     return why === undefined;
   }
   return true;

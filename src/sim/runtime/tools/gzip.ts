@@ -40,7 +40,12 @@ export const isCompressed = (text: string): boolean => text.startsWith(MAGIC);
 export function compressor(tool: 'gzip' | 'gunzip' | 'zcat'): Tool {
   return whole<Compressing>(
     (run, args) => {
-      const options = readOptions(run, tool, args, inDialect(run, { letters: 'cdfkqtv123456789' }, { letters: 'lnNrS:', long: LONG }));
+      const options = readOptions(
+        run,
+        tool,
+        args,
+        inDialect(run, { letters: 'cdfkqtv123456789' }, { letters: 'lnNrS:', long: LONG }),
+      );
       if (typeof options === 'number') return options;
       const flags = options.inOrder.map(([letter]) => letter).join('');
       const toOutput = tool === 'zcat' || /[ctl]/.test(flags);
@@ -51,7 +56,8 @@ export function compressor(tool: 'gzip' | 'gunzip' | 'zcat'): Tool {
       if (options.has('l')) write(run, '         compressed        uncompressed  ratio uncompressed_name\n');
       return { ...settings, ...chosen };
     },
-    (run, state, text, file) => convert(run, hasCoreutils(run) ? 'gzip' : tool, state, text, file) || (state.status ?? 0),
+    (run, state, text, file) =>
+      convert(run, hasCoreutils(run) ? 'gzip' : tool, state, text, file) || (state.status ?? 0),
   );
 }
 
@@ -72,7 +78,8 @@ function choose(run: Run, name: string, { files, reverses, toOutput, flags = '',
   };
   const take = (given: string, isNamed: boolean): string[] => {
     if (given === '-') return [given];
-    const isShort = reverses && hasCoreutils(run) && stat(run, given) === undefined && plainName(given, suffix) === undefined;
+    const isShort =
+      reverses && hasCoreutils(run) && stat(run, given) === undefined && plainName(given, suffix) === undefined;
     const file = isShort ? given + suffix : given;
     const kind = stat(run, file, isNamed)?.kind;
     if (kind === undefined) return warn(`${file}: ${NO_FILE}`, `${file}: ${NO_FILE}`, 1);
@@ -81,7 +88,8 @@ function choose(run: Run, name: string, { files, reverses, toOutput, flags = '',
     const isPacked = plainName(file, suffix) !== undefined;
     if (!isNamed) return kind === 'file' && isPacked === reverses ? [file] : [];
     if (toOutput) return [file];
-    if (kind !== 'file') return warn(`${file} is not a directory or a regular file - ignored`, `${file}: Invalid argument`);
+    if (kind !== 'file')
+      return warn(`${file} is not a directory or a regular file - ignored`, `${file}: Invalid argument`);
     if (reverses && !isPacked) return warn(`${file}: unknown suffix -- ignored`, `${file}: unknown suffix - ignored`);
     const isTwice = !reverses && isPacked && hasCoreutils(run) && !flags.includes('f');
     return isTwice ? warn(`${file} already has ${suffix} suffix -- unchanged`, '', 0) : [file];
@@ -93,7 +101,13 @@ function convert(run: Run, tool: string, state: Compressing, text: string, file:
   const { reverses, toOutput, flags = '', suffix } = state;
   const isStream = toOutput || file === '-';
   const passes = isStream && flags.includes('f') && !isCompressed(text);
-  const result = !reverses ? compressed(run, flags, text, file) : passes ? text : isCompressed(text) ? gunzip(text) : undefined;
+  const result = !reverses
+    ? compressed(run, flags, text, file)
+    : passes
+      ? text
+      : isCompressed(text)
+        ? gunzip(text)
+        : undefined;
   if (result === undefined) {
     if (hasCoreutils(run)) write(run, '\n', 2);
     const why = text === '' || isCompressed(text) ? 'unexpected end of file' : 'not in gzip format';
@@ -102,19 +116,32 @@ function convert(run: Run, tool: string, state: Compressing, text: string, file:
   const [packed, plain] = reverses ? [text, result] : [result, text];
   const ratio = () => savedShare(packed, byteLength(plain));
   if (flags.includes('l'))
-    write(run, `${[packed, plain].map((each) => String(byteLength(each)).padStart(19)).join(' ')} ${ratio()} ${plainName(file, suffix) ?? 'stdout'}\n`);
+    write(
+      run,
+      `${[packed, plain].map((each) => String(byteLength(each)).padStart(19)).join(' ')} ${ratio()} ${plainName(file, suffix) ?? 'stdout'}\n`,
+    );
   else if (flags.includes('t')) write(run, flags.includes('v') ? `${file}:\t OK\n` : '', 2);
   else if (isStream) write(run, result);
   if (isStream) return 0;
   const stored = reverses && flags.includes('N') ? baseName(storedName(text)) : '';
-  const target = stored !== '' ? inside(directoryOf(file), stored) : ((reverses ? plainName(file, suffix) : undefined) ?? file + (suffix ?? '.gz'));
+  const target =
+    stored !== ''
+      ? inside(directoryOf(file), stored)
+      : ((reverses ? plainName(file, suffix) : undefined) ?? file + (suffix ?? '.gz'));
   const status = replace(run, tool, state, file, target, result);
   if (status === 0 && flags.includes('v') && hasCoreutils(run))
     write(run, `${file}:\t${ratio()} -- ${state.keeps ? 'created' : 'replaced with'} ${target}\n`, 2);
   return status;
 }
 
-function replace(run: Run, tool: string, { keeps, flags = '' }: Compressing, file: string, target: string, text: string): number {
+function replace(
+  run: Run,
+  tool: string,
+  { keeps, flags = '' }: Compressing,
+  file: string,
+  target: string,
+  text: string,
+): number {
   if (stat(run, target) !== undefined && !flags.includes('f')) {
     report(run, tool, `${target} already exists;\tnot overwritten`, `can't open '${target}': File exists`);
     return hasCoreutils(run) ? WARNING : 1;

@@ -160,7 +160,8 @@ function givenTime(run: Run, options: Options): number | undefined {
 /** Cuts a file off, or extends it by zeros. */
 export function resize(run: Run, path: string, size: number): string | undefined {
   const kept = sliceBytes(stat(run, path)?.text ?? '', 0, size);
-  return writeText(run, path, size > MOST_STORED_ZEROS ? kept : kept + '\0'.repeat(size - byteLength(kept)), size);
+  const zeros = size - byteLength(kept);
+  return zeros > MOST_STORED_ZEROS ? writeText(run, path, kept, size) : writeText(run, path, kept + '\0'.repeat(zeros));
 }
 
 function sizeAt(run: Run, path: string): number | undefined {

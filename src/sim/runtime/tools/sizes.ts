@@ -1,5 +1,7 @@
 /** Sizes of files, as the tools read and print them. */
-import { type FileInfo, fileSize } from '../shell/files.ts';
+import { type FileInfo, fileSize, readText, realPath } from '../shell/files.ts';
+import { MOST_KEPT } from '../shell/streams.ts';
+import type { Run } from '../shell/task.ts';
 
 export const BLOCK_BYTES = 4_096;
 /** A file that ends with more zeros than this only has their size. */
@@ -9,6 +11,11 @@ const UNITS = 'KMGTPE';
 /** Space that a file takes on disk. */
 export function allocatedBytes(info: FileInfo): number {
   return info.kind === 'link' ? 0 : Math.ceil(fileSize(info) / BLOCK_BYTES) * BLOCK_BYTES;
+}
+
+/** The content of a file, with the zeros at its end that are not stored, as far as `MOST_KEPT`. */
+export function readWithZeros(run: Run, path: string): string | undefined {
+  return readText(run, path)?.padEnd(Math.min(MOST_KEPT, run.io.fileSize(realPath(run, path) ?? '')), '\0');
 }
 
 /** Reads `512`, `4k`, `10MiB` or `G`. `MB` is a power of ten. @returns undefined if it is no size */

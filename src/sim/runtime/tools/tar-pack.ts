@@ -12,6 +12,7 @@ import { inside, NO_FILE, report } from './file-words.ts';
 import { isCompressed } from './gzip.ts';
 import { notSimulated, type Options } from './options.ts';
 import { idOf } from './permissions.ts';
+import { readWithZeros } from './sizes.ts';
 import { AFTER_ERRORS, failed, fatal, isLike, type Selection } from './tar-words.ts';
 
 export interface Packing {
@@ -39,16 +40,30 @@ const RECORD_BYTES = 10_240;
 
 export function packing(run: Run, options: Options, selection: Selection): Packing | number {
   if (selection.names.length === 0 && !options.has('T'))
-    return failed(run, "Cowardly refusing to create an empty archive\nTry 'tar --help' or 'tar --usage' for more information.", 'empty archive');
+    return failed(
+      run,
+      "Cowardly refusing to create an empty archive\nTry 'tar --help' or 'tar --usage' for more information.",
+      'empty archive',
+    );
   const archive = options.get('f') ?? '-';
-  if (options.has('a') && /\.(t?bz2?|t?xz|zst)$/.test(archive)) return notSimulated(run, 'tar with other compression than gzip');
+  if (options.has('a') && /\.(t?bz2?|t?xz|zst)$/.test(archive))
+    return notSimulated(run, 'tar with other compression than gzip');
   const before = options.has('c') ? '' : (readText(run, archive) ?? '');
-  if (!options.has('c') && (options.has('z') || isCompressed(before))) return fatal(run, 'Cannot update compressed archives', '');
-  const members = readArchivePiece(newReading(), before).flatMap((found) => (found.k === 'member' ? [found.member] : []));
-  const bytes = members.reduce((sum, member) => sum + byteLength(memberHeader(member)) + member.size + memberPadding(member.size).length, 0);
+  if (!options.has('c') && (options.has('z') || isCompressed(before)))
+    return fatal(run, 'Cannot update compressed archives', '');
+  const members = readArchivePiece(newReading(), before).flatMap((found) =>
+    found.k === 'member' ? [found.member] : [],
+  );
+  const bytes = members.reduce(
+    (sum, member) => sum + byteLength(memberHeader(member)) + member.size + memberPadding(member.size).length,
+    0,
+  );
   const { files, status } = collect(run, options, selection);
   const isNewer = ({ path, name }: Packing['files'][number]) =>
-    !members.some((member) => member.name.replace(/\/$/, '') === name && member.modifiedMs + 999 >= (stat(run, path)?.modifiedMs ?? 0));
+    !members.some(
+      (member) =>
+        member.name.replace(/\/$/, '') === name && member.modifiedMs + 999 >= (stat(run, path)?.modifiedMs ?? 0),
+    );
   const size = files.reduce((sum, { path }) => sum + run.io.fileSize(path), 0);
   if (size > MOST_KEPT) return notSimulated(run, 'tar with more than 128 MB at once');
   return {
@@ -71,13 +86,21 @@ function forcedBy(run: Run, options: Options): NonNullable<Packing['forced']> {
   const account = (name: string) => options.get(name)?.split(':').at(-1) ?? '';
   const [uid, gid] = [idOf(run, account('owner'), '/etc/passwd'), idOf(run, account('group'), '/etc/group')];
   const modifiedMs = options.has('mtime') ? readSpokenDate(options.get('mtime') ?? '', run.io.wallMs()) : undefined;
-  return { ...(uid !== undefined && { uid }), ...(gid !== undefined && { gid }), ...(modifiedMs !== undefined && { modifiedMs }) };
+  return {
+    ...(uid !== undefined && { uid }),
+    ...(gid !== undefined && { gid }),
+    ...(modifiedMs !== undefined && { modifiedMs }),
+  };
 }
 
 /** The start of a name that would lead out of the directory where it is unpacked. */
 const unsafeStart = (name: string) => /^(\/|\.\.\/)*/.exec(name)?.[0] ?? '';
 
-function collect(run: Run, options: Options, { directory, names, excluded }: Selection): Pick<Packing, 'files' | 'status'> {
+function collect(
+  run: Run,
+  options: Options,
+  { directory, names, excluded }: Selection,
+): Pick<Packing, 'files' | 'status'> {
   const files: Packing['files'][number][] = [];
   const archive = absolute(run, options.get('f') ?? '');
   const removedStarts = new Set(['']);
@@ -86,12 +109,21 @@ function collect(run: Run, options: Options, { directory, names, excluded }: Sel
     if (excluded.some((pattern) => isLike(name, pattern))) return;
     const start = options.has('P') ? '' : unsafeStart(name);
     if (!removedStarts.has(start))
-      report(run, 'tar', `Removing leading \`${start}' from member names`, `removing leading '${start}' from member names`);
+      report(
+        run,
+        'tar',
+        `Removing leading \`${start}' from member names`,
+        `removing leading '${start}' from member names`,
+      );
     removedStarts.add(start);
     const info = stat(run, path, options.has('h'));
     if (info === undefined || !allows(run, info, 4)) {
       const [call, why] = info === undefined ? ['stat', NO_FILE] : ['open', 'Permission denied'];
-      const code = failed(run, `${name}: ${options.has('ignore-failed-read') ? 'Warning: ' : ''}Cannot ${call}: ${why}`, `${name}: ${why}`);
+      const code = failed(
+        run,
+        `${name}: ${options.has('ignore-failed-read') ? 'Warning: ' : ''}Cannot ${call}: ${why}`,
+        `${name}: ${why}`,
+      );
       if (!options.has('ignore-failed-read')) status = code;
     } else if (path !== archive) files.push({ path, name });
     if (info?.kind === 'directory' && allows(run, info, 4) && !options.has('no-recursion'))
@@ -132,13 +164,13 @@ export function pack(run: Run, state: Packing): number | Wait {
 function packed(run: Run, { archive, isVerbose, flags = [], forced }: Packing, path: string, given: string): string {
   const info = stat(run, path, flags.includes('h'));
   if (info === undefined) return '';
-  const { kind, mode, uid, gid, modifiedMs, target, text } = info;
+  const { kind, mode, uid, gid, modifiedMs, target } = info;
   const slash = kind === 'directory' && given !== '/' ? '/' : '';
   const name = (flags.includes('P') ? given : given.slice(unsafeStart(given).length) || '.') + slash;
   if (isVerbose) write(run, `${hasCoreutils(run) ? given + slash : name}\n`, archive === '-' ? 2 : 1);
   const about = { name, mode, uid, gid, size: 0, modifiedMs, target, ...forced };
   if (kind === 'directory' || kind === 'link') return memberHeader({ ...about, kind });
-  const content = text.padEnd(run.io.fileSize(path), '\0');
+  const content = kind === 'file' ? (readWithZeros(run, path) ?? '') : '';
   const size = byteLength(content);
   return `${memberHeader({ ...about, kind: 'file', size })}${content}${memberPadding(size)}`;
 }

@@ -1,7 +1,17 @@
 /** `tar -x` and `-t` */
 import { gunzip } from '../../api/gunzip.ts';
 import { type ArchiveReading, type Member, newReading, readArchivePiece } from '../../api/tar.ts';
-import { absolute, changeNode, changeTime, makeDirectory, makeHardLink, makeLink, readText, remove, stat } from '../shell/files.ts';
+import {
+  absolute,
+  changeNode,
+  changeTime,
+  makeDirectory,
+  makeHardLink,
+  makeLink,
+  readText,
+  remove,
+  stat,
+} from '../shell/files.ts';
 import { matches } from '../shell/pattern.ts';
 import { read, write, writeText } from '../shell/streams.ts';
 import type { Run, Wait } from '../shell/task.ts';
@@ -37,7 +47,18 @@ export interface Unpacking {
   status: number;
 }
 
-const FLAGS = ['k', 'm', 'P', 'z', 'wildcards', 'no-anchored', 'skip-old-files', 'numeric-owner', 'full-time', 'no-same-permissions'];
+const FLAGS = [
+  'k',
+  'm',
+  'P',
+  'z',
+  'wildcards',
+  'no-anchored',
+  'skip-old-files',
+  'numeric-owner',
+  'full-time',
+  'no-same-permissions',
+];
 
 const has = ({ flags = [] }: Unpacking, flag: string) => flags.includes(flag);
 
@@ -66,10 +87,15 @@ export function unpacking(run: Run, options: Options, { directory, names, exclud
   if (archive === '-') return state;
   const text = readText(run, archive);
   if (text === undefined && options.has('z') && hasCoreutils(run)) {
-    write(run, `tar (child): ${archive}: Cannot open: ${NO_FILE}\ntar (child): Error is not recoverable: exiting now\n`, 2);
+    write(
+      run,
+      `tar (child): ${archive}: Cannot open: ${NO_FILE}\ntar (child): Error is not recoverable: exiting now\n`,
+      2,
+    );
     return fatal(run, 'Child returned status 2', '');
   }
-  if (text === undefined) return fatal(run, `${archive}: Cannot open: ${NO_FILE}`, `can't open '${archive}': ${NO_FILE}`);
+  if (text === undefined)
+    return fatal(run, `${archive}: Cannot open: ${NO_FILE}`, `can't open '${archive}': ${NO_FILE}`);
   take(run, state, text);
   return finish(run, state);
 }
@@ -140,14 +166,18 @@ function isWanted(run: Run, state: Unpacking, { name }: Member): boolean {
 
 function list(run: Run, state: Unpacking, member: Member): void {
   const { mode, isVerbose, toOutput } = state;
-  if (mode === 't' && isVerbose) write(run, memberLine(run, member, has(state, 'numeric-owner'), has(state, 'full-time')));
+  if (mode === 't' && isVerbose)
+    write(run, memberLine(run, member, has(state, 'numeric-owner'), has(state, 'full-time')));
   else if (mode === 't' || isVerbose) write(run, `${member.name}\n`, toOutput ? 2 : 1);
 }
 
 /** Where a member is unpacked; undefined if nothing is left of its name. */
 function placeOf(run: Run, state: Unpacking, name: string): string | undefined {
   if (has(state, 'P') && name.startsWith('/')) return absolute(run, name);
-  const parts = name.split('/').filter((part) => part !== '' && part !== '..').slice(state.stripped);
+  const parts = name
+    .split('/')
+    .filter((part) => part !== '' && part !== '..')
+    .slice(state.stripped);
   return parts.every((part) => part === '.') ? undefined : absolute(run, inside(state.directory, parts.join('/')));
 }
 
@@ -160,7 +190,11 @@ function create(run: Run, state: Unpacking, member: Member, content: string): vo
   makeParents(run, directoryOf(path));
   const why = isInTheWay && has(state, 'k') ? 'File exists' : put(run, state, member, path, content);
   if (why !== undefined) {
-    state.status = failed(run, `${name}: Cannot ${kind === 'directory' ? 'mkdir' : 'open'}: ${why}`, `can't open '${name}': ${why}`);
+    state.status = failed(
+      run,
+      `${name}: Cannot ${kind === 'directory' ? 'mkdir' : 'open'}: ${why}`,
+      `can't open '${name}': ${why}`,
+    );
     return;
   }
   if (kind !== 'file' && kind !== 'directory') return;

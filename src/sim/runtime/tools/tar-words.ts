@@ -36,7 +36,9 @@ export function memberLine(run: Run, member: Member, isNumeric: boolean, hasSeco
   const { name, kind, mode, uid, gid, size, modifiedMs, target } = member;
   const isGnu = hasCoreutils(run);
   const shown = modeText({ kind: kind === 'hard-link' ? 'file' : kind, mode });
-  const owner = isNumeric ? `${uid}/${gid}` : `${nameOf(run, uid, '/etc/passwd') ?? uid}/${nameOf(run, gid, '/etc/group') ?? gid}`;
+  const owner = isNumeric
+    ? `${uid}/${gid}`
+    : `${nameOf(run, uid, '/etc/passwd') ?? uid}/${nameOf(run, gid, '/etc/group') ?? gid}`;
   const isHard = isGnu && kind === 'hard-link';
   const end = target === '' ? '' : ` ${isHard ? 'link to' : '->'} ${target}`;
   const time = formatDate(modifiedMs, isGnu && !hasSeconds ? '%F %R' : '%F %T');
