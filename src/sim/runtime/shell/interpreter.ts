@@ -113,7 +113,7 @@ export function runStep(run: Run, frame: Frame): void {
       const text = task.isBash
         ? `\nreal\t${minutes}m${(seconds % 60).toFixed(3)}s\nuser\t0m0.000s\nsys\t0m0.000s\n`
         : `real\t${minutes}m ${(seconds % 60).toFixed(2)}s\nuser\t0m 0.00s\nsys\t0m 0.00s\n`;
-      write(run, text, 2);
+      write(run, frame.isPosix ? `real ${seconds.toFixed(2)}\nuser 0.00\nsys 0.00\n` : text, 2);
       return;
     }
     case 'call':

@@ -2,10 +2,10 @@
 
 import { complain } from './complain.ts';
 import { isConnection, openConnection } from './connection-file.ts';
-import { expandText } from './expand.ts';
+import { expandFields, expandText } from './expand.ts';
 import { stat } from './files.ts';
 import { openFile, partnerOf } from './streams.ts';
-import type { RedirectionNode } from './syntax/tree.ts';
+import type { RedirectionNode, WordNode } from './syntax/tree.ts';
 import type { Files, Run, Stream, Task, Wait, Words } from './task.ts';
 import { getValue, setVariable } from './values.ts';
 
@@ -19,14 +19,18 @@ export function redirect(
   const { words } = frame;
   frame.saved ??= task.files;
   while (words.at < redirections.length) {
-    const { operator, target, fd, fdVariable } = redirections[words.at]!;
+    const { operator, target, fd, fdVariable, targetText } = redirections[words.at]!;
     const before = task.files;
     let wait: Wait | undefined;
     if (target.type === 'HereDoc') {
       const text = hereText(expandText(run, words, target.content), target.stripTabs);
       setFile(task, fd ?? 0, { k: 'text', text, at: 0 });
     } else {
-      const text = expandText(run, words, target);
+      const text = targetText === undefined ? expandText(run, words, target) : onlyField(run, words, target);
+      if (text === undefined) {
+        complain(run, `${targetText}: ambiguous redirect`, null);
+        return false;
+      }
       const isInput = operator === '<' || operator === '<&' || operator === '<>' || operator === '<<<';
       const place = placeOf(run, fdVariable, fd ?? (isInput ? 0 : 1), text);
       if (operator === '<<<') setFile(task, place, { k: 'text', text: `${text}\n`, at: 0 });
@@ -56,6 +60,13 @@ export function redirect(
     return undefined;
   }
   return true;
+}
+
+function onlyField(run: Run, words: Words, word: WordNode): string | undefined {
+  const { length } = words.fields;
+  expandFields(run, words, word);
+  const fields = words.fields.splice(length);
+  return fields.length === 1 ? fields[0] : undefined;
 }
 
 /** After `exec` without a command, its redirections stay in force. */

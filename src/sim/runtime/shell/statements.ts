@@ -57,7 +57,7 @@ export function pushStatement(run: Run, statement: StatementNode): void {
     return;
   }
   const [only] = pipelines;
-  if (only?.timed === true) task.frames.push({ k: 'timed', startedAt: run.io.now });
+  if (only?.timed === true) task.frames.push({ k: 'timed', startedAt: run.io.now, isPosix: only.timePosix === true });
   if (pipelines.length === 1 && only?.commands.length === 1 && !only.negated) pushCommand(run, only.commands[0]!);
   else task.frames.push({ k: 'statement', node: statement, at: 0 });
 }

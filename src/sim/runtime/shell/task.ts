@@ -128,7 +128,7 @@ export type Frame =
   | { readonly k: 'calculation'; readonly node: ArithmeticCommandNode; readonly words: Words }
   | { readonly k: 'subshell'; readonly pid: number }
   /** `time` */
-  | { readonly k: 'timed'; readonly startedAt: number }
+  | { readonly k: 'timed'; readonly startedAt: number; readonly isPosix?: boolean }
   /** Redirections of a compound command; `saved` are the files that were open before. */
   | {
       readonly k: 'redirected';

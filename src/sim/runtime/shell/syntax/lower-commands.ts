@@ -281,8 +281,9 @@ function lowerRedirection(source: Source, node: Bash.Redirection): RedirectionNo
   };
   if (node.type !== 'HereDoc') {
     if (!source.isBash && operator === '<<<') refuseToken(source, node.pos);
-    const place = operator === '<<<' ? 'text' : 'argument';
-    return { ...common, target: node.target === undefined ? wordOf([]) : lowerWord(source, node.target, place) };
+    if (node.target === undefined) return { ...common, target: wordOf([]) };
+    if (operator === '<<<' || !source.isBash) return { ...common, target: lowerWord(source, node.target, 'text') };
+    return { ...common, target: lowerWord(source, node.target, 'argument'), targetText: node.target.text };
   }
   const { delimiter, body } = node;
   source.documents.push(node);

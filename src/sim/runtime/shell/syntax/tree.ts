@@ -106,6 +106,8 @@ export interface RedirectionNode {
   readonly fd: number | null;
   /** `{name}> file` */
   readonly fdVariable?: string;
+  /** The target as written, if bash expands it like an argument, which must give exactly one word. */
+  readonly targetText?: string;
   readonly target: WordNode | Tagged<'HereDoc', { content: WordNode; stripTabs: boolean }>;
 }
 
