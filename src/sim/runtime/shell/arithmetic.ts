@@ -19,6 +19,8 @@ interface Token {
   readonly k: 'number' | 'name' | 'operator' | 'end' | 'wrong';
   readonly value: string;
   readonly at: number;
+  /** The value of a valid number. */
+  readonly number?: bigint | undefined;
 }
 
 const OPERATORS = /^(?:<<=|>>=|\*\*|\+\+|--|&&|\|\||<<|>>|[-+*/%&|^<>=!]=|[-+*/%&|^<>=!~?:,()])/;
@@ -26,6 +28,9 @@ const OPERATORS = /^(?:<<=|>>=|\*\*|\+\+|--|&&|\|\||<<|>>|[-+*/%&|^<>=!]=|[-+*/%
 const LEVELS: readonly (readonly string[])[] = [
   ['|'], ['^'], ['&'], ['==', '!='], ['<', '<=', '>', '>='], ['<<', '>>'], ['+', '-'], ['*', '/', '%'],
 ]; // biome-ignore format: a table reads best as running text
+const PRECEDENCE: ReadonlyMap<string, number> = new Map(
+  LEVELS.flatMap((operators, level) => operators.map((operator) => [operator, level] as const)),
+);
 const ASSIGNMENTS: ReadonlySet<string> = new Set(
   ['=', '+=', '-=', '*=', '/=', '%=', '<<=', '>>=', '&=', '|=', '^='],
 ); // biome-ignore format: a list of names reads best as running text
@@ -66,6 +71,7 @@ function scan(text: string, isBash: boolean): Token[] {
       k: number !== undefined ? 'number' : word !== undefined ? 'name' : 'operator',
       value,
       at,
+      number: number === undefined ? undefined : numberOf(number),
     });
     at += value.length;
   }
@@ -212,15 +218,16 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
     return left;
   }
 
-  function level(index: number): bigint {
-    if (index === LEVELS.length) return power();
-    let left = level(index + 1);
-    while (tokens[at]!.k === 'operator' && LEVELS[index]!.includes(tokens[at]!.value)) {
-      const operator = tokens[at++]!.value;
-      const from = at;
-      left = apply(operator, left, level(index + 1), from);
+  /** Reads operators of this precedence and higher. */
+  function level(lowest: number): bigint {
+    let left = power();
+    for (;;) {
+      const operator = tokens[at]!.value;
+      const own = PRECEDENCE.get(operator) ?? -1;
+      if (own < lowest) return left;
+      const from = ++at;
+      left = apply(operator, left, level(own + 1), from);
     }
-    return left;
   }
 
   function power(): bigint {
@@ -231,13 +238,14 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
   }
 
   function unary(): bigint {
-    for (const [sign, by] of [['++', 1n], ['--', -1n]] as const) {
-      if (!take(sign)) continue;
+    if (tokens[at]!.k !== 'operator') return primary();
+    const by = step();
+    if (by !== 0n) {
       const token = tokens[at++]!;
       if (token.k !== 'name') return wrong('syntax error: operand expected', token);
       const name = keyed(token.value);
       return assign(name, cut(numberAt(name, token) + by));
-    } // biome-ignore format: a pair of signs
+    }
     if (take('!')) return truth(unary() === 0n);
     if (take('~')) return ~unary();
     if (take('-')) return cut(-unary());
@@ -254,19 +262,21 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
     }
     if (token.k === 'number') {
       at++;
-      return numberOf(token.value) ?? wrongNumber(token);
+      return token.number ?? wrongNumber(token);
     }
     if (token.k !== 'name')
       return wrong('syntax error: operand expected', token.k === 'end' && at > 0 ? tokens[at - 1] : token);
     at++;
     const name = keyed(token.value);
-    for (const [sign, by] of [['++', 1n], ['--', -1n]] as const) {
-      if (!take(sign)) continue;
-      const before = numberAt(name, token);
-      assign(name, cut(before + by));
-      return before;
-    } // biome-ignore format: a pair of signs
-    return numberAt(name, token);
+    const before = numberAt(name, token);
+    const by = step();
+    if (by !== 0n) assign(name, cut(before + by));
+    return before;
+  }
+
+  /** Reads `++` or `--`. @returns what it adds, or 0 if there is none */
+  function step(): bigint {
+    return take('++') ? 1n : take('--') ? -1n : 0n;
   }
 
   function apply(operator: string, left: bigint, right: bigint, from: number): bigint {

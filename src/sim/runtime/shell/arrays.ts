@@ -73,7 +73,7 @@ export function putItem(run: Run, name: string, key: string, value: string | und
     values = inOrder(values);
     run.me.burst += values.size >> 4;
   }
-  const end = isNamed ? 0 : endOf(values, Math.max(next, Number(key) + 1));
+  const end = isNamed ? 0 : value === undefined ? endOf(values, next) : Math.max(next, Number(key) + 1);
   if (end !== next || isInserted || isUnset === true)
     (task.arrays as Map<string, Items>).set(name, { isNamed, values, next: end });
 }

@@ -3,9 +3,10 @@ import { assignLiteral, expandLiteral } from './array-literals.ts';
 import { complain } from './complain.ts';
 import { expandFields, expandText } from './expand.ts';
 import { Expansion } from './expansion.ts';
-import type { AssignmentNode, WordNode, WordPart } from './syntax/tree.ts';
+import { quoted, traced } from './quoting.ts';
+import type { WordNode, WordPart } from './syntax/tree.ts';
 import { literal } from './syntax/unquoted.ts';
-import { type CommandFrame, type Run, withName } from './task.ts';
+import { type CommandFrame, type Literal, type Run, withName } from './task.ts';
 import { changeItem, setVariable } from './values.ts';
 import { isReadonly, referred, remember } from './variables.ts';
 
@@ -15,32 +16,27 @@ export function assign(run: Run, frame: CommandFrame): void {
   const assignments = node?.assignments ?? [];
   const isTemporary = words.fields.length > (words.fields[0] === 'exec' ? 1 : 0);
   while (words.at < assignments.length) {
-    const assignment = assignments[words.at]!;
-    if (isTemporary) assignTemporarily(run, frame, assignment);
-    else assignForGood(run, frame, assignment);
+    const { name, value, array, append } = assignments[words.at]!;
+    // The subscript shares the memo of the value.
+    const expansion = name.endsWith(']') ? new Expansion(run, words, 'text') : undefined;
+    const text = value === null ? '' : (expansion?.nested(value, 'text') ?? expandText(run, words, value));
+    const items = array === null ? undefined : expandLiteral(run, words, array);
+    // An environment has no arrays.
+    if (isTemporary) assignTemporarily(run, frame, name, items === undefined ? text : listText(items, String), append);
+    else if (items !== undefined) assignLiteral(run, name, items, append);
+    else if (expansion !== undefined) changeItem(run, name, text, append, expansion);
+    else setVariable(run, name, text, append);
+    if (run.task.options.includes('x')) {
+      const quote = (one: string) => traced(run.task, one);
+      addTrace(frame, name, append, items === undefined ? text && quote(text) : listText(items, quote));
+    }
     if (words.memo.length > 0) words.memo = [];
     words.at++;
   }
 }
 
-function assignForGood(run: Run, { words }: CommandFrame, { name, value, array, append }: AssignmentNode): void {
-  if (array !== null) assignLiteral(run, name, expandLiteral(run, words, array), append);
-  else if (name.endsWith(']')) {
-    const expansion = new Expansion(run, words, 'text');
-    changeItem(run, name, value === null ? '' : expansion.nested(value, 'text'), append, expansion);
-  } else setVariable(run, name, value === null ? '' : expandText(run, words, value), append);
-}
-
-function assignTemporarily(run: Run, frame: CommandFrame, { name: given, value, array, append }: AssignmentNode): void {
+function assignTemporarily(run: Run, frame: CommandFrame, given: string, text: string, appends: boolean): void {
   const { task } = run;
-  const { words } = frame;
-  // An environment has no arrays.
-  const list =
-    array &&
-    `(${expandLiteral(run, words, array)
-      .map((entry) => entry.value)
-      .join(' ')})`;
-  const text = list ?? (value === null ? '' : expandText(run, words, value));
   const name = referred(task, given);
   if (name.endsWith(']')) complain(run, `${name}: bad variable name`);
   else if (task.isBash && isReadonly(task, name)) complain(run, `${name}: is read only`);
@@ -48,8 +44,17 @@ function assignTemporarily(run: Run, frame: CommandFrame, { name: given, value, 
     frame.env ??= new Map();
     if (!frame.env.has(name)) frame.env.set(name, remember(task, name));
     task.exported = withName(task.exported, name);
-    setVariable(run, name, text, append);
+    setVariable(run, name, text, appends);
   }
+}
+
+function listText(items: Literal, quote: (text: string) => string): string {
+  const texts = items.map(({ key, value }) => (key === undefined ? '' : `[${quote(key)}]=`) + quote(value));
+  return `(${texts.join(' ')})`;
+}
+
+function addTrace(frame: CommandFrame, name: string, appends: boolean, value: string): void {
+  frame.traced = [...(frame.traced ?? []), `${name}${appends ? '+' : ''}=${value}`];
 }
 
 const DECLARATIONS: ReadonlySet<string> = new Set(['export', 'local', 'readonly', 'declare', 'typeset']);
@@ -72,6 +77,7 @@ export function expandDeclared(run: Run, frame: CommandFrame, word: WordNode): v
     const items = expandLiteral(run, words, itemWords(parts, head[0].length));
     frame.literals ??= new Map();
     frame.literals.set(words.fields.length, { items, appends: head[2] === '+' });
+    if (run.task.options.includes('x')) addTrace(frame, head[1]!, head[2] === '+', listText(items, quoted));
     words.fields.push(head[1]!);
   } else if (head === null || (run.task.isBash && parts.some(({ type }) => type === 'BraceExpansion')))
     expandFields(run, words, word);

@@ -76,8 +76,9 @@ function unsetOne(run: Run, operand: Operand, on: string): boolean {
   const target = on.includes('n') ? text : referred(task, text) || text;
   const place = task.isBash && target.endsWith(']') ? placeOf(run, target) : undefined;
   const name = place?.name ?? target;
+  if (!task.isBash && isReadonly(task, name)) throw new ShellError(`${name}: is read only`, 2, 'unset');
   let problem: string | undefined;
-  if (task.isBash && isReadonly(task, name)) problem = `${name}: cannot unset: readonly variable`;
+  if (isReadonly(task, name)) problem = `${name}: cannot unset: readonly variable`;
   else if (place === undefined) unsetVariable(run, name);
   else if (place.key === '') problem = `${target.slice(target.indexOf('['))}: bad array subscript`;
   else if (task.arrays.get(name)?.isNamed === false && place.all !== undefined) setItems(run, name, NO_ITEMS);

@@ -94,9 +94,12 @@ export const local: Simple = (run, args, command) => {
     return 1;
   }
   const named = args.filter((arg) => arg !== '-');
+  const call = task.frames.findLast(({ k }) => k === 'call');
+  if (named.length < args.length && call?.k === 'call') call.options ??= task.options;
   if (task.isBash) return named.length === 0 && args.length > 0 ? 0 : declare(run, named, command);
   for (const arg of named) {
     const [name = '', ...value] = arg.split('=');
+    if (!isIdentifier(name)) throw new ShellError(`${name}: bad variable name`, 2, command);
     makeLocal(task, name);
     if (value.length > 0) setVariable(run, name, value.join('='));
   }

@@ -74,7 +74,7 @@ export class Expansion {
       case 'DoubleQuoted':
         if (!isQuoted) this.hasEmptyList = false;
         for (const inner of part.parts) this.add(inner, true);
-        this.isOpen ||= !this.hasEmptyList;
+        this.isOpen ||= !this.hasEmptyList || (!this.run.task.isBash && part.parts.length > 1);
         return;
       case 'Glob':
         if (isQuoted) this.addText(part.pattern, false);

@@ -43,6 +43,7 @@ export function popFrame(run: Run): void {
       for (const [name, action] of frame.hiddenTraps ?? [])
         if (!task.traps.has(name)) task.traps = withEntry(task.traps, name, action);
       task.args = frame.args;
+      task.options = frame.options ?? task.options;
       task.origin = frame.origin ?? task.origin;
       task.line = frame.line ?? task.line;
       return;

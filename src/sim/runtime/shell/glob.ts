@@ -4,6 +4,7 @@ import { listNames, stat } from './files.ts';
 import { MOST_ITEMS } from './memory.ts';
 import { matches, parsedPattern, patternFlags } from './pattern.ts';
 import type { Piece } from './pattern-syntax.ts';
+import { isOn } from './shell-options.ts';
 import { ShellError, type Task, type TaskContext } from './task.ts';
 
 /** The fields for a word: the paths that its pattern matches, sorted, or else its text. */
@@ -54,7 +55,8 @@ function pathsOf(run: TaskContext, parts: readonly string[], flags: string): str
 function namesIn(run: TaskContext, directory: string, part: string, flags: string): string[] {
   if (isPlain(part, flags)) return [part.replace(/\\(.)/gs, '$1')];
   const showsHidden = showsHiddenNames(run.task) || beginsWithDot(parsedPattern(part, flags));
-  return listNames(run, directory || '.').filter(
+  const hasDots = part.startsWith('.') && !isOn(run.task, 'globskipdots') && ignoredPatterns(run.task).length === 0;
+  return [...(hasDots ? ['.', '..'] : []), ...listNames(run, directory || '.')].filter(
     (name) => (showsHidden || !name.startsWith('.')) && matches(name, part, flags),
   );
 }

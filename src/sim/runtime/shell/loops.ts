@@ -11,7 +11,7 @@ import { write } from './streams.ts';
 import type { Frame, Run } from './task.ts';
 import { showTrace } from './trace.ts';
 import { calculate, setVariable } from './values.ts';
-import { getVariable } from './variables.ts';
+import { getVariable, isReadonly } from './variables.ts';
 
 /** `while` and `until` */
 export function runLoop(run: Run, frame: Extract<Frame, { k: 'loop' }>): void {
@@ -53,7 +53,14 @@ export function runFor(run: Run, frame: Extract<Frame, { k: 'for' }>): void {
   }
   if (task.isBash && task.options.includes('x'))
     showTrace(run, `for ${node.variable} in ${frame.values.map((one) => traced(task, one)).join(' ')}`);
-  setVariable(run, node.variable, value);
+  if (task.isBash && isReadonly(task, node.variable)) {
+    task.frames.pop();
+    task.status = refuse(run, `${node.variable}: is read only`);
+    return;
+  }
+  // A name reference refers to each of the words in turn.
+  if (task.kinds.get(node.variable)?.includes('n') === true) task.vars.set(node.variable, value);
+  else setVariable(run, node.variable, value);
   pushList(run, node.body);
 }
 

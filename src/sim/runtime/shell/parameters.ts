@@ -29,9 +29,18 @@ interface All {
   readonly items: Items | undefined;
 }
 
+const ONLY_IN_BASH: ReadonlySet<ParameterOperation['type'] | undefined> = new Set([
+  'ArrayKeys',
+  'CaseModification',
+  'Indirection',
+  'Transform',
+  'VarNamePrefix',
+] as const);
+
 export function expandParameter(expansion: Expansion, part: ParameterExpansionPart, isQuoted: boolean): void {
   const { parameter, operation } = part;
   const { task } = expansion.run;
+  if (!task.isBash && ONLY_IN_BASH.has(operation?.type)) throw badSubstitution(task, parameter);
   switch (operation?.type) {
     case 'BadSubstitution':
       throw badSubstitution(task, operation.text);
@@ -57,7 +66,8 @@ export function expandParameter(expansion: Expansion, part: ParameterExpansionPa
 }
 
 function hasValue({ run }: Expansion, name: string): boolean {
-  return run.task.vars.has(name) || itemsOf(run.task, name).values.size > 0 || getVariable(run, name) !== undefined;
+  const items = run.task.arrays.get(name);
+  return items === undefined ? getVariable(run, name) !== undefined : items.isUnset !== true;
 }
 
 function subjectOf(expansion: Expansion, parameter: string): Subject {
@@ -149,7 +159,7 @@ function expandOne(
   if (value === undefined && task.options.includes('u') && !(operation?.type === 'Length' && key !== undefined))
     refuseUnset(task, task.isBash && /^[\d!]$/.test(parameter) ? `$${parameter}` : parameter);
   if (operation === null) expansion.addValue(value ?? '', isQuoted);
-  else if (operation.type === 'Transform' && operation.operator === 'A' && task.isBash) {
+  else if (operation.type === 'Transform' && operation.operator === 'A') {
     const letters = attributesOf(task, name);
     const assignment = value === undefined ? name : `${name}=${quoted(value)}`;
     if (letters !== '') expansion.addValue(`declare -${letters} ${assignment}`, isQuoted);

@@ -17,20 +17,21 @@ interface Parsed<Value> {
 }
 
 /** @param flags  `x` accepts groups; `i` makes pieces for a text in lower case */
-export function piecesOf(pattern: string, flags: string, depth = 0): Piece[] {
-  checkLimit(depth, MOST_NESTED_GROUPS, 'nested groups in a pattern');
+export function piecesOf(pattern: string, flags: string): Piece[] {
   const ignoresCase = flags.includes('i');
-  const lastBracket = pattern.lastIndexOf(']');
+  // After a bracket that is not closed, none is.
+  let canClose = true;
   const pieces: Piece[] = [];
   for (let at = 0; at < pattern.length; ) {
     const char = pattern[at]!;
     const last = pieces.at(-1);
     const isGroup = pattern[at + 1] === '(' && '@?*+!'.includes(char) && flags.includes('x');
     const group = isGroup ? choicesAt(pattern, at + 2) : undefined;
-    const set = char === '[' && at < lastBracket ? setAt(pattern, at + 1, ignoresCase) : undefined;
+    const set = char === '[' && canClose ? setAt(pattern, at + 1, ignoresCase) : undefined;
+    if (char === '[' && set === undefined) canClose = false;
     at = group?.end ?? set?.end ?? at + 1;
     if (group !== undefined)
-      pieces.push({ k: 'group', sign: char, choices: group.value.map((one) => piecesOf(one, flags, depth + 1)) });
+      pieces.push({ k: 'group', sign: char, choices: group.value.map((one) => piecesOf(one, flags)) });
     else if (set !== undefined) pieces.push({ k: 'one', accepts: set.value });
     else if (char === '?') pieces.push({ k: 'one', accepts: () => true });
     else if (char === '*') pieces.push({ k: 'star' });
@@ -52,8 +53,8 @@ function choicesAt(pattern: string, from: number): Parsed<string[]> | undefined 
   for (let at = from; at < pattern.length; at++) {
     const char = pattern[at];
     if (char === '\\') at++;
-    else if (char === '[') at = (setAt(pattern, at + 1, false)?.end ?? at + 1) - 1;
-    else if (char === '(') depth++;
+    else if (char === '[') at = (setAt(pattern, at + 1, false)?.end ?? pattern.length) - 1;
+    else if (char === '(') checkLimit(++depth, MOST_NESTED_GROUPS, 'nested groups in a pattern');
     else if (char === ')' && depth > 0) depth--;
     else if (char === ')' || (char === '|' && depth === 0)) {
       value.push(pattern.slice(begin, at));

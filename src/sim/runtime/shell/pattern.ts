@@ -26,7 +26,7 @@ export function patternFlags({ shopt }: Task, caseOption?: 'nocasematch' | 'noca
 
 /** Escapes the special characters of a pattern. */
 export function literalPattern(text: string): string {
-  return text.replace(/[\\*?[\]()|!^@+-]/g, '\\$&');
+  return /\W/.test(text) ? text.replace(/[\\*?[\]()|!^@+-]/g, '\\$&') : text;
 }
 
 export const CLASSES: Readonly<Record<string, string>> = {
@@ -43,17 +43,3 @@ export const CLASSES: Readonly<Record<string, string>> = {
   print: ' -~',
   graph: '!-~',
 };
-
-/** Translates the inside of a bracket expression to a set of a regular expression. */
-export function setSource(inside: string): string {
-  const isNot = inside.startsWith('!') || inside.startsWith('^');
-  const body = (isNot ? inside.slice(1) : inside)
-    .replace(/\\(.)/gs, (_all, char: string) => `\u0001${char.codePointAt(0)!.toString(16)}\u0002`)
-    .replace(/\[:([a-z]+):\]/g, (all, name: string) => (CLASSES[name] === undefined ? all : `\u0003${name}\u0004`))
-    .replace(/[\\[\]^]/g, '\\$&')
-    .replace(/[&|~(){}./]/g, (char) => `\\x${char.charCodeAt(0).toString(16)}`)
-    .replace(/^-|-$/g, '\\-')
-    .replace(/\u0003([a-z]+)\u0004/g, (_all, name: string) => CLASSES[name]!)
-    .replace(/\u0001([0-9a-f]+)\u0002/g, (_all, code: string) => `\\u{${code}}`);
-  return `[${isNot ? '^' : ''}${body}]`;
-}

@@ -2,7 +2,7 @@
 import { SECOND } from '../../kernel/units.ts';
 import { callStack } from './call-stack.ts';
 import { isOn, optionTable, SHOPT, shownOptions } from './shell-options.ts';
-import { isInFunction, type Run, type Task } from './task.ts';
+import { isInFunction, type Run, type Task, withName } from './task.ts';
 
 /** `$?`, `$1`, `$RANDOM` and so on. */
 export function specialValue(run: Run, name: string): string | undefined {
@@ -33,6 +33,15 @@ export function specialNames(): string[] {
 export const SPECIAL_ATTRIBUTES: ReadonlyMap<string, string> = tableOf({
   BASHOPTS: 'r', BASHPID: 'i', BASH_VERSINFO: 'r', EUID: 'ir', OPTIND: 'i', PPID: 'ir', RANDOM: 'i', SHELLOPTS: 'r', SRANDOM: 'i', UID: 'ir',
 }); // biome-ignore format: a table reads best as running text
+
+/** What a new shell does with the environment that it has got. */
+export function startVariables(task: Task): void {
+  const { vars } = task;
+  if (!task.isBash) return;
+  for (const name of ['IFS', 'OPTIND', 'PPID', 'BASHPID', 'BASH_COMMAND', 'SHELLOPTS', 'BASHOPTS']) vars.delete(name);
+  vars.set('SHLVL', String((Number.parseInt(vars.get('SHLVL') ?? '', 10) || 0) + 1));
+  task.exported = withName(task.exported, 'SHLVL');
+}
 
 /** Assigning to some variables only sets where they go on from. @returns whether it is one of them */
 export function restartSpecial({ io, task }: Run, name: string, value: string): boolean {
@@ -90,11 +99,13 @@ const BASH = tableOf<(run: Run) => string | number>({
   BASHOPTS: ({ task }) => SHOPT.filter((name) => isOn(task, name)).join(':'),
   BASHPID: ({ task }) => task.pid,
   BASH_ARGV0: ({ task }) => task.name,
+  BASH_COMMAND: ({ task }) => task.begun.trim().replace(/\s*;$/, ''),
   BASH_SUBSHELL: subshellLevel,
   BASH_VERSION: () => '5.2.37(1)-release',
   EPOCHREALTIME: ({ io }) => (io.wallMs() / 1_000).toFixed(6),
   EPOCHSECONDS: ({ io }) => Math.floor(io.wallMs() / 1_000),
   EUID: ({ me }) => me.config?.user?.uid ?? 0,
+  GROUPS: ({ me }) => me.config?.user?.gid ?? 0,
   HOSTNAME: ({ io }) => io.host,
   HOSTTYPE: () => 'x86_64',
   MACHTYPE: () => MACHINE_TYPE,

@@ -143,6 +143,8 @@ export type Frame =
       readonly name: string;
       readonly args: readonly string[];
       readonly locals: Map<string, Remembered>;
+      /** The options before `local -`. */
+      options?: string;
       /** Where the call stands. */
       readonly origin?: Origin;
       readonly line?: number;
@@ -242,6 +244,8 @@ export interface CommandFrame {
   saved: Files | undefined;
   /** Variables as they were before `A=1 command`. */
   env: Map<string, Remembered> | undefined;
+  /** The assignments, as `set -x` prints them. */
+  traced?: string[];
   /** The array literals of `declare a=(x y)`, by the index of their field, which has only the name. */
   literals?: Map<number, { readonly items: Literal; readonly appends: boolean }>;
   tool: string;

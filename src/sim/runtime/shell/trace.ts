@@ -4,7 +4,6 @@ import { promptWord } from './parsed-word.ts';
 import { traced } from './quoting.ts';
 import { write } from './streams.ts';
 import { type CommandFrame, newWords, type Run } from './task.ts';
-import { getVariable } from './variables.ts';
 
 export function trace(run: Run, frame: CommandFrame): void {
   const { task } = run;
@@ -18,9 +17,8 @@ export function trace(run: Run, frame: CommandFrame): void {
   }
 }
 
-function traceWords(run: Run, { node, words }: CommandFrame): void {
+function traceWords(run: Run, { traced: assigned = [], words }: CommandFrame): void {
   const { task } = run;
-  const assigned = (node?.assignments ?? []).map(({ name }) => `${name}=${traced(task, getVariable(run, name) ?? '')}`);
   const all = words.fields.map((field) => traced(task, field));
   if (!task.isBash) {
     showTrace(run, [...assigned, ...all].join(' '));

@@ -35,10 +35,9 @@ export function transformation(expansion: Expansion, operation: ParameterOperati
     case 'PatternReplacement':
       return replacement(expansion, operation);
     case 'CaseModification':
-      if (task.isBash) return caseChange(expansion, operation);
-      break;
+      return caseChange(expansion, operation);
     case 'Transform':
-      if (task.isBash) return rewriting(expansion, operation.operator, name);
+      return rewriting(expansion, operation.operator, name);
   }
   throw badSubstitution(task, name);
 }
@@ -64,7 +63,7 @@ function substring(expansion: Expansion, operation: Operation<'Substring'>, name
     if (from < 0 || from > size) return '';
     const to = length === undefined ? size : length < 0 ? size + length : from + length;
     if (to < from && task.isBash) throw new ShellError(`${operation.length?.text}: substring expression < 0`);
-    if (to <= from) return '';
+    if (to < from) return value.slice(from);
     if (size === value.length) return value.slice(from, to);
     return hasCharacters(task) ? [...value].slice(from, to).join('') : sliceBytes(value, from, to);
   };

@@ -35,7 +35,10 @@ function variablesOf(run: Run): Variables {
       if (value !== undefined || !run.task.options.includes('u')) return value;
       // A missing item of an existing array counts as 0.
       const array = referred(run.task, name.replace(/\[.*/s, ''));
-      return name.endsWith(']') && run.task.arrays.has(array) ? undefined : refuseUnset(run.task, array);
+      const items = run.task.arrays.get(array);
+      return name.endsWith(']') && items !== undefined && items.isUnset !== true
+        ? undefined
+        : refuseUnset(run.task, array);
     },
     set: (name, value) => setVariable(run, name, value),
     isNamed: (name) => isNamedArray(run, name),

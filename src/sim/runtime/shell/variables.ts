@@ -90,8 +90,9 @@ export function makeLocal(task: Task, name: string): void {
   locals?.set(name, before);
   // It keeps the value of `name=value function`.
   const caller = task.frames[task.frames.findLastIndex(({ k }) => k === 'call') - 1];
-  if (task.isBash && !(caller?.k === 'command' && caller.env?.has(name) === true))
-    putBack(task, name, { ...NOTHING_KNOWN, isExported: before.isExported });
+  if (caller?.k === 'command' && caller.env?.has(name) === true) return;
+  if (task.isBash && task.shopt.has('localvar_inherit')) return;
+  putBack(task, name, { ...NOTHING_KNOWN, isExported: before.isExported });
 }
 
 /** Runs `change` on the global variable, even where a local one hides it. */

@@ -7,6 +7,7 @@ import { isUnfinished } from '../shell/parse.ts';
 import { becomeShell, reap, spawn } from '../shell/processes.ts';
 import { newSession, type Session } from '../shell/session.ts';
 import { SHOPT, setOption } from '../shell/shell-options.ts';
+import { startVariables } from '../shell/special-variables.ts';
 import { runScript } from '../shell/statements.ts';
 import { hasTerminal, readLine, write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
@@ -33,6 +34,7 @@ const shellInside: Tool<{ text: string; readonly isReading: true; linesBefore: n
     const { task } = run;
     task.name = task.isBash ? 'bash' : 'sh';
     if (task.isBash) task.origin = { name: '', linesBefore: 0 };
+    startVariables(task);
     delete task.disabled;
     delete task.completions;
     const line = readCommandLine(run, args);
