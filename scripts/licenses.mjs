@@ -53,6 +53,5 @@ export function thirdPartyLicenses(root, metafile) {
     texts.set(words, known);
   }
   const entries = [...texts.values()].map(({ text, packages }) => `${packages.join('')}\n${text}\n`);
-  entries.push('Kubernetes (Apache-2.0): the descriptions of fields\n\nIts licence is the text in LICENSE.\n');
-  return `The bundles of k8s-descompuesto contain code of these packages.\n\n${entries.join(`\n${'-'.repeat(80)}\n\n`)}`;
+  return `The bundles of k8s-descompuesto contain code of these packages. NOTICE credits the programs that it imitates.\n\n${entries.join(`\n${'-'.repeat(80)}\n\n`)}`;
 }

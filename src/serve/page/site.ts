@@ -35,6 +35,7 @@ export function createSite(files: Files, options: SiteOptions): Site {
     ...names.map((name) => [name, asset(name)] as const),
     ...Object.entries(options.lessons ? lessonAssets(options.lessons) : {}),
     ['icon.svg', icon],
+    ['NOTICE.txt', asset('../NOTICE')],
     ['THIRD_PARTY_LICENSES.txt', asset('../THIRD_PARTY_LICENSES')],
   ]);
   // Each version has a folder of its own, so that browsers may cache it for ever and never mix two versions.

@@ -228,29 +228,18 @@ ${head(NGINX, 'v1 ConfigMap', { suffix: '-server-block' })}data:
       nodePort: {{ . }}
       {{- end }}
 ${selector(NGINX)}`,
-    'templates/NOTES.txt': welcome(`NGINX can be accessed through the following DNS name from within your cluster:
+    'templates/NOTES.txt': welcome(`{{ $service := include "nginx.fullname" . }}
+{{- $port := .Values.service.ports.http -}}
+Inside the cluster, NGINX answers at {{ $service }}.{{ .Release.Namespace }}.svc.cluster.local:{{ $port }}
 
-    {{ include "nginx.fullname" . }}.{{ .Release.Namespace }}.svc.cluster.local (port {{ .Values.service.ports.http }})
+To reach it from your machine at http://127.0.0.1:8080:
 
-To access NGINX from outside the cluster, follow the steps below:
+    kubectl port-forward -n {{ .Release.Namespace }} svc/{{ $service }} 8080:{{ $port }}
+{{- if ne .Values.service.type "ClusterIP" }}
 
-1. Get the NGINX URL by running these commands:
-{{- if eq .Values.service.type "LoadBalancer" }}
+To see its node port, and the address of its load balancer once it has one:
 
-  NOTE: It may take a few minutes for the LoadBalancer IP to be available.
-        Watch the status with: 'kubectl get svc --namespace {{ .Release.Namespace }} -w {{ include "nginx.fullname" . }}'
-
-    export SERVICE_IP=$(kubectl get svc --namespace {{ .Release.Namespace }} {{ include "nginx.fullname" . }} -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
-    echo "http://\${SERVICE_IP}:{{ .Values.service.ports.http }}"
-{{- else if eq .Values.service.type "NodePort" }}
-
-    export NODE_PORT=$(kubectl get --namespace {{ .Release.Namespace }} -o jsonpath="{.spec.ports[0].nodePort}" services {{ include "nginx.fullname" . }})
-    export NODE_IP=$(kubectl get nodes --namespace {{ .Release.Namespace }} -o jsonpath="{.items[0].status.addresses[0].address}")
-    echo "http://\${NODE_IP}:\${NODE_PORT}"
-{{- else }}
-
-    kubectl port-forward --namespace {{ .Release.Namespace }} svc/{{ include "nginx.fullname" . }} 8080:{{ .Values.service.ports.http }} &
-    echo "http://127.0.0.1:8080"
+    kubectl get service -n {{ .Release.Namespace }} {{ $service }}
 {{- end }}
 `),
   }),

@@ -5,12 +5,13 @@ const NAME = 'podinfo';
 
 const VALUES = `replicaCount: 1
 logLevel: info
-host: #0.0.0.0
+host:
 ui:
   color: "#34577c"
   message: ""
   logo: ""
-backend: #http://backend-podinfo:9898/echo
+# URL of the service that podinfo forwards /echo to.
+backend:
 faults:
   delay: false
   error: false
@@ -141,14 +142,11 @@ ${head(NAME, 'networking.k8s.io/v1 Ingress')}spec:
 {{- end }}
 `;
 
-const NOTES = `1. Get the application URL by running these commands:
-{{- if contains "NodePort" .Values.service.type }}
-  export NODE_PORT=$(kubectl get --namespace {{ .Release.Namespace }} -o jsonpath="{.spec.ports[0].nodePort}" services {{ include "podinfo.fullname" . }})
-  export NODE_IP=$(kubectl get nodes --namespace {{ .Release.Namespace }} -o jsonpath="{.items[0].status.addresses[0].address}")
-  echo http://$NODE_IP:$NODE_PORT
-{{- else }}
-  echo "Visit http://127.0.0.1:8080 to use your application"
-  kubectl -n {{ .Release.Namespace }} port-forward deploy/{{ include "podinfo.fullname" . }} 8080:{{ .Values.service.externalPort }}
+const NOTES = `To reach podinfo at http://127.0.0.1:8080:
+  kubectl port-forward -n {{ .Release.Namespace }} deploy/{{ include "podinfo.fullname" . }} 8080:{{ .Values.service.httpPort }}
+{{- if eq .Values.service.type "NodePort" }}
+It also answers on port {{ .Values.service.nodePort }} of every node. To list their addresses:
+  kubectl get nodes -o wide
 {{- end }}
 `;
 
