@@ -52,6 +52,8 @@ const GNU: Tools = {
   fallocate: 'busybox',
   whereis: 'busybox',
   join: 'busybox',
+  sha224sum: 'busybox',
+  sha384sum: 'busybox',
   stdbuf: 'busybox',
 };
 const UBUNTU: Tools = { ...GNU, apt: 'busybox', 'apt-get': 'busybox' };

@@ -1,10 +1,10 @@
 /** The parts of `bc` that scripts use: numbers with a scale, variables, comparisons; and `factor`. */
 import { checkLimit, moreThan } from '../../api/limit.ts';
 import { write } from '../shell/streams.ts';
-import { type Run, ShellError } from '../shell/task.ts';
+import { ShellError } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
-import { fail, readOptions } from './options.ts';
-import { whole } from './whole-input.ts';
+import { bc } from './bc.ts';
+import { fail } from './options.ts';
 
 /** The number `digits` / 10^`scale`. */
 interface Decimal {
@@ -139,19 +139,6 @@ export function calculated(text: string, scale: number): Calculated {
     }
   return { output, line: 0 };
 }
-
-const bc = whole(
-  (run, args) => {
-    const options = readOptions(run, 'bc', args, { letters: 'lqsw' });
-    return typeof options === 'number' ? options : { files: options.rest, scale: options.has('l') ? 20 : 0 };
-  },
-  (run: Run, { scale }, text) => {
-    const { output, error } = calculated(text, scale);
-    write(run, output);
-    if (error === undefined) return 0;
-    return fail(run, error.status === 64 ? error.message : `bc: ${error.message}`, error.status === 64 ? 64 : 1);
-  },
-);
 
 const MOST_FACTORED = 1_000_000_000_000;
 

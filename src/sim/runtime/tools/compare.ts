@@ -1,122 +1,212 @@
 /** `diff` and `cmp`. */
-import { unifiedDiff } from '../../api/unified-diff.ts';
-import { type FileInfo, listNames, readText, stat } from '../shell/files.ts';
+import { bytesOf } from '../../api/bytes.ts';
+import { checkLimit } from '../../api/limit.ts';
+import { allows, listNames, readText, stat } from '../shell/files.ts';
+import { matches } from '../shell/pattern.ts';
+import { traced } from '../shell/quoting.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple, Tool } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
+import { countOf } from './counts.ts';
 import { formatDate } from './dates.ts';
-import { fail, readOptions, usage } from './options.ts';
-import { readWithZeros } from './sizes.ts';
+import {
+  type Both,
+  type Change,
+  changesOf,
+  contextFormat,
+  hunksOf,
+  markedLines,
+  normalFormat,
+  sideBySide,
+  unifiedFormat,
+  withoutMark,
+} from './differences.ts';
+import { textOfLines } from './filter.ts';
+import { fail, notSimulated, type Options, readOptions, usage } from './options.ts';
+import { regexOf } from './regex.ts';
+import { together } from './whole-input.ts';
 
-const diff: Simple = (run, args) => {
-  const options = readOptions(run, 'diff', args, { letters: 'uqrNbwBiaU:ds', others: 'LST', status: 2 });
-  if (typeof options === 'number') return options;
-  const [left, right] = options.rest;
-  if (left === undefined || right === undefined) return usage(run, 'diff', '', 2);
-  const isGnu = hasCoreutils(run);
-  const timeOf = (info: FileInfo | undefined) => formatDate(info?.modifiedMs ?? 0, '%Y-%m-%d %H:%M:%S.000000000 +0000');
-  const simplified = (text: string) => {
-    let result = text;
-    if (options.has('w')) result = result.replace(/[ \t]+/g, '');
-    else if (options.has('b')) result = result.replace(/[ \t]+/g, ' ').replace(/ $/gm, '');
-    return options.has('i') ? result.toLowerCase() : result;
-  };
-  const place = (path: string) => (path === '-' ? '/dev/stdin' : path);
-  const compare = (a: string, b: string): number => {
-    const [one, other] = [stat(run, place(a)), stat(run, place(b))];
-    if (one?.kind === 'directory' && other?.kind === 'directory')
-      return compareDirectories(run, a, b, options.has('r'), compare);
-    const missing = one === undefined ? a : other === undefined ? b : undefined;
-    if (missing !== undefined && !options.has('N'))
-      return fail(run, `diff: can't stat '${missing}': No such file or directory`, 2);
-    const [before, after] = [readText(run, place(a)) ?? '', readText(run, place(b)) ?? ''];
-    if (simplified(before) === simplified(after)) {
-      if (options.has('s')) write(run, `Files ${a} and ${b} are identical\n`);
-      return 0;
-    }
-    if (options.has('q')) write(run, `Files ${a} and ${b} differ\n`);
-    else if (!isGnu) write(run, `--- ${a}\n+++ ${b}\n${unifiedDiff(before, after)}`);
-    else if (options.has('u') || options.has('U'))
-      write(run, `--- ${a}\t${timeOf(one)}\n+++ ${b}\t${timeOf(other)}\n${unifiedDiff(before, after)}`);
-    else write(run, plainDiff(unifiedDiff(before, after)));
-    return 1;
-  };
-  return compare(left, right);
-};
+const BUSYBOX_DIFF = { letters: 'uqrNbwBiaU:dsL:' };
+const GNU_DIFF = {
+  letters: 'uqrNbwBiaU:dsL:cC:yW:x:I:Z',
+  long: {
+    unified: '?', context: '?', normal: '', brief: 'q', 'report-identical-files': 's', 'side-by-side': 'y', width: 'W', 'suppress-common-lines': '',
+    label: 'L', recursive: 'r', 'new-file': 'N', exclude: 'x', 'ignore-case': 'i', 'ignore-trailing-space': 'Z', 'ignore-space-change': 'b',
+    'ignore-all-space': 'w', 'ignore-blank-lines': 'B', 'ignore-matching-lines': 'I', text: 'a', 'strip-trailing-cr': '', minimal: 'd', color: '?',
+  },
+}; // biome-ignore format: a table reads best as running text
 
-/** The normal format, which GNU's diff prints without `-u`: `2c2`, `<`, `---`, `>`. */
-function plainDiff(unified: string): string {
-  let out = '';
-  let [old, fresh] = [0, 0];
-  let removed: string[] = [];
-  let added: string[] = [];
-  const span = (last: number, count: number) => (count > 1 ? `${last - count + 1},${last}` : String(last));
-  const flush = () => {
-    if (removed.length === 0 && added.length === 0) return;
-    const how = removed.length === 0 ? 'a' : added.length === 0 ? 'd' : 'c';
-    out += `${span(old, removed.length)}${how}${span(fresh, added.length)}\n`;
-    out += removed.map((line) => `< ${line}\n`).join('');
-    if (how === 'c') out += '---\n';
-    out += added.map((line) => `> ${line}\n`).join('');
-    [removed, added] = [[], []];
-  };
-  for (const line of unified.split('\n').slice(0, -1)) {
-    const hunk = /^@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@/.exec(line);
-    if (hunk !== null) {
-      flush();
-      old = Number(hunk[1]) - (hunk[2] === '0' ? 0 : 1);
-      fresh = Number(hunk[3]) - (hunk[4] === '0' ? 0 : 1);
-    } else if (line.startsWith('-')) {
-      removed.push(line.slice(1));
-      old++;
-    } else if (line.startsWith('+')) {
-      added.push(line.slice(1));
-      fresh++;
-    } else if (line.startsWith(' ')) {
-      flush();
-      old++;
-      fresh++;
-    } else out += `${line}\n`;
-  }
-  flush();
-  return out;
+const MOST_DEPTH = 40;
+
+interface Comparison {
+  readonly run: Run;
+  readonly options: Options;
+  readonly isGnu: boolean;
+  /** The command without its files, which GNU prints above each pair of files in directories. */
+  readonly title: string;
 }
 
-function compareDirectories(
-  run: Run,
-  a: string,
-  b: string,
-  isDeep: boolean,
-  compare: (a: string, b: string) => number,
-): number {
-  const [left, right] = [listNames(run, a), listNames(run, b)];
+const diff: Simple = (run, args) => {
+  const isGnu = hasCoreutils(run);
+  const options = readOptions(run, 'diff', args, { ...(isGnu ? GNU_DIFF : BUSYBOX_DIFF), status: 2 });
+  if (typeof options === 'number') return options;
+  const [left, right, extra] = options.rest;
+  if (left === undefined || right === undefined || extra !== undefined) {
+    const problem =
+      extra === undefined ? `missing operand after '${args.at(-1) ?? 'diff'}'` : `extra operand '${extra}'`;
+    return isGnu
+      ? fail(run, `diff: ${problem}\ndiff: Try 'diff --help' for more information.`, 2)
+      : usage(run, 'diff', '', 2);
+  }
+  const wrong = ['U', 'C', 'W', 'unified', 'context'].flatMap(options.all).find((text) => !/^\d{0,9}$/.test(text));
+  if (wrong !== undefined) return fail(run, `diff: invalid context length '${wrong}'`, 2);
+  if (options.get('color') === 'always') return notSimulated(run, 'diff --color=always');
+  checkLimit(Number(options.get('W') ?? 0), 10_000, 'columns in diff');
+  const title = ['diff', ...args.filter((arg) => arg !== left && arg !== right)]
+    .map((arg) => traced(run.task, arg))
+    .join(' ');
+  // A file is compared with the file of the same name in a directory.
+  const inside = (path: string, other: string) =>
+    isDirectory(run, path) && stat(run, other)?.kind === 'file' ? joined(path, other.split('/').at(-1)!) : path;
+  return compare({ run, options, isGnu, title }, [inside(left, right), inside(right, left)], 0);
+};
+
+const isDirectory = (run: Run, path: string) => stat(run, path)?.kind === 'directory';
+const joined = (directory: string, name: string) => `${directory.replace(/\/$/, '')}/${name}`;
+const place = (path: string) => (path === '-' ? '/dev/stdin' : path);
+
+function compare(comparison: Comparison, paths: Both<string>, depth: number): number {
+  const { run, options } = comparison;
+  const infos = paths.map((path) => stat(run, place(path)));
+  const mayLack = options.has('N') && infos.some((info) => info !== undefined);
+  const problems = infos.flatMap((info, side) => {
+    if (info === undefined) return mayLack ? [] : `diff: can't stat '${paths[side]}': No such file or directory`;
+    return allows(run, info, 4) ? [] : `diff: ${paths[side]}: Permission denied`;
+  });
+  for (const problem of comparison.isGnu ? problems : problems.slice(0, 1)) fail(run, problem);
+  if (problems.length > 0) return 2;
+  if (!infos.some((info) => info?.kind === 'directory')) return compareFiles(comparison, paths, depth);
+  if (infos.some((info) => info !== undefined && info.kind !== 'directory')) {
+    const [a, b] = paths.map(
+      (path) =>
+        `${path} is a ${isDirectory(run, path) ? 'directory' : readText(run, path) === '' ? 'regular empty file' : 'regular file'}`,
+    );
+    write(run, `File ${a} while file ${b}\n`);
+    return 1;
+  }
+  if (depth === 0 || options.has('r')) return compareDirectories(comparison, paths, depth);
+  write(run, `Common subdirectories: ${paths.join(' and ')}\n`);
+  return 0;
+}
+
+function compareDirectories(comparison: Comparison, [a, b]: Both<string>, depth: number): number {
+  const { run, options } = comparison;
+  checkLimit(depth, MOST_DEPTH, 'levels of directories in diff');
+  const [left, right] = [new Set(listNames(run, a)), new Set(listNames(run, b))];
   let status = 0;
   for (const name of [...new Set([...left, ...right])].sort()) {
-    const only = left.includes(name) ? (right.includes(name) ? undefined : a) : b;
-    if (only !== undefined) {
-      write(run, `Only in ${only}: ${name}\n`);
-      status = 1;
-    } else if (isDeep || stat(run, `${a}/${name}`)?.kind !== 'directory')
-      status = Math.max(status, compare(`${a}/${name}`, `${b}/${name}`));
+    if (options.all('x').some((pattern) => matches(name, pattern))) continue;
+    const isPair = (left.has(name) && right.has(name)) || options.has('N');
+    if (!isPair) write(run, `Only in ${left.has(name) ? a : b}: ${name}\n`);
+    status = Math.max(status, isPair ? compare(comparison, [joined(a, name), joined(b, name)], depth + 1) : 1);
   }
   return status;
 }
 
-const cmp: Simple = (run, args) => {
-  const options = readOptions(run, 'cmp', args, { letters: 'sln:', status: 2 });
-  if (typeof options === 'number') return options;
-  const [left = '', right = ''] = options.rest;
-  const [a, b] = [left, right].map((path) => readWithZeros(run, path === '-' ? '/dev/stdin' : path));
-  if (a === undefined || b === undefined)
-    return fail(run, `cmp: ${a === undefined ? left : right}: No such file or directory`, 2);
-  if (a === b) return 0;
-  let at = 0;
-  while (at < a.length && at < b.length && a[at] === b[at]) at++;
-  if (options.has('s')) return 1;
-  if (at === a.length || at === b.length) return fail(run, `cmp: EOF on ${at === a.length ? left : right}`);
-  write(run, `${left} ${right} differ: char ${at + 1}, line ${a.slice(0, at).split('\n').length}\n`);
-  return 1;
-};
+function compareFiles(comparison: Comparison, paths: Both<string>, depth: number): number {
+  const { run, options, isGnu, title } = comparison;
+  const [before = '', after = ''] = paths.map((path) => {
+    const text = readText(run, place(path)) ?? '';
+    return options.has('strip-trailing-cr') ? text.replaceAll('\r\n', '\n') : text;
+  });
+  const names = paths.map((path, side) => options.all('L')[side] ?? path).join(' and ');
+  const lines = [markedLines(before), markedLines(after)] as const;
+  const isBinary = !options.has('a') && (before.includes('\0') || after.includes('\0'));
+  const changes =
+    before === after ? [] : changesOf([comparedParts(lines[0], options), comparedParts(lines[1], options)]);
+  const isDifferent = changes.some((change) => matters(change, lines, options));
+  if (isDifferent && (options.has('q') || isBinary))
+    write(run, `${options.has('q') || !isGnu ? 'Files' : 'Binary files'} ${names} differ\n`);
+  else if (isDifferent || (options.has('y') && !options.has('q'))) {
+    if (isGnu && depth > 0) write(run, `${title} ${paths.join(' ')}\n`);
+    write(run, report(comparison, paths, lines, changes));
+  }
+  if (!isDifferent && options.has('s')) write(run, `Files ${names} are identical\n`);
+  return isDifferent ? 1 : 0;
+}
 
-export const COMPARE_TOOLS: Readonly<Record<string, Tool>> = { cmp: { start: cmp }, diff: { start: diff } };
+function comparedParts(lines: readonly string[], { has }: Options): readonly string[] {
+  let parts = has('i') ? lines.map((line) => line.toLowerCase().replace('\n\\ no', '\n\\ No')) : lines;
+  if ([...'wbZ'].some(has)) parts = parts.map((line) => withoutMark(line).trimEnd());
+  return has('w') || has('b') ? parts.map((line) => line.replace(/\s+/g, has('w') ? '' : ' ')) : parts;
+}
+
+function matters(change: Change, lines: Both<readonly string[]>, options: Options): boolean {
+  const isIgnored = (line: string) =>
+    (options.has('B') && comparedParts([line], options)[0] === '') ||
+    options.all('I').some((pattern) => regexOf(pattern, false).test(line));
+  return change.some((span, side) => !lines[side]!.slice(...span).every(isIgnored));
+}
+
+function report(
+  { run, options, isGnu }: Comparison,
+  paths: Both<string>,
+  lines: Both<readonly string[]>,
+  changes: readonly Change[],
+): string {
+  if (options.has('y'))
+    return sideBySide(lines, changes, Number(options.get('W')) || 130, !options.has('suppress-common-lines'));
+  const isShown = (change: Change) => matters(change, lines, options);
+  const isContext = ['c', 'C', 'context'].some(options.has);
+  if (isGnu && !isContext && !['u', 'U', 'unified'].some(options.has))
+    return textOfLines(normalFormat(lines, changes.filter(isShown)));
+  const titles = paths.map((path, side) => {
+    const time = formatDate(stat(run, place(path))?.modifiedMs ?? 0, isContext ? '%c' : '%F %T.%N %z');
+    return `${(isContext ? ['***', '---'] : ['---', '+++'])[side]} ${options.all('L')[side] ?? (isGnu ? `${path}\t${time}` : path)}`;
+  });
+  const context = Number(['U', 'C', 'unified', 'context'].map(options.get).find(Boolean) ?? 3);
+  const hunks = hunksOf(lines, changes, context).filter((hunk) => hunk.changes.some(isShown));
+  return textOfLines([...titles, ...hunks.flatMap((hunk) => (isContext ? contextFormat : unifiedFormat)(lines, hunk))]);
+}
+
+const cmp = together(
+  (run, args) => {
+    const long = hasCoreutils(run) ? { silent: 's', quiet: 's', verbose: 'l', bytes: 'n' } : {};
+    const options = readOptions(run, 'cmp', args, { letters: 'sln:', long, status: 2 });
+    if (typeof options === 'number') return options;
+    const [left, right = '-'] = options.rest;
+    if (left === undefined) return usage(run, 'cmp', '', 2);
+    const most = countOf(run, 'cmp', options.get('n') ?? String(Number.MAX_SAFE_INTEGER), '--bytes value');
+    const isSilent = options.has('s');
+    if (most === undefined || (isSilent && [left, right].some((file) => stat(run, place(file)) === undefined)))
+      return 2;
+    return { files: [left, right], most, isSilent, listsAll: options.has('l') };
+  },
+  (run, { files, most, isSilent, listsAll }, [before = '', after = '']) => {
+    const [a, b] = [bytesOf(before).subarray(0, most), bytesOf(after).subarray(0, most)];
+    const common = a.subarray(0, b.length);
+    const first = common.findIndex((byte, at) => byte !== b[at]);
+    if (first < 0 && a.length === b.length) return 0;
+    if (isSilent) return 1;
+    const isGnu = hasCoreutils(run);
+    const line = common
+      .subarray(0, first < 0 ? undefined : first)
+      .reduce((count, byte) => count + Number(byte === 10), 1);
+    if (first >= 0 && !listsAll)
+      write(run, `${files.join(' ')} differ: ${isGnu ? 'byte' : 'char'} ${first + 1}, line ${line}\n`);
+    const row = (at: number) =>
+      [
+        String(at + 1).padStart(isGnu ? String(common.length).length : 0),
+        ...[a, b].map((bytes) => bytes[at]!.toString(8).padStart(3)),
+      ].join(' ');
+    if (listsAll) write(run, textOfLines([...common.keys()].filter((at) => a[at] !== b[at]).map(row)));
+    if (a.length === b.length || (first >= 0 && !listsAll)) return 1;
+    const inLine = listsAll ? '' : common.at(-1) === 10 ? `, line ${line - 1}` : `, in line ${line}`;
+    const where = common.length === 0 ? ' which is empty' : ` after byte ${common.length}${inLine}`;
+    return fail(run, `cmp: EOF on ${files[a.length < b.length ? 0 : 1]}${isGnu ? where : ''}`);
+  },
+  2,
+);
+
+export const COMPARE_TOOLS: Readonly<Record<string, Tool>> = { cmp, diff: { start: diff } };

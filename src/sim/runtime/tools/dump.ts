@@ -1,12 +1,15 @@
 /** Dumps of bytes: od, hexdump, xxd. */
 
 import { bytesOf, textOf } from '../../api/bytes.ts';
-import { steadyRegex } from '../../api/regex/steady-regex.ts';
+import { checkLimit } from '../../api/limit.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
+import { hasCoreutils } from './coreutils.ts';
+import { countOf } from './counts.ts';
 import { unescaped } from './escapes.ts';
-import { fail, readOptions } from './options.ts';
+import { textOfLines } from './filter.ts';
+import { fail, notSimulated, type Options, readOptions } from './options.ts';
 import { whole } from './whole-input.ts';
 
 /** Rows of `width` bytes. Of several equal rows, the second is undefined (printed as `*`) and the others are omitted. */
@@ -54,6 +57,8 @@ function numbersOf(row: readonly number[], size: number): bigint[] {
 interface Form {
   readonly kind: string;
   readonly size: number;
+  /** `z`: the bytes follow as text. */
+  readonly hasText?: boolean;
 }
 
 /** Column width of a number, by type and size in bytes. */
@@ -64,17 +69,42 @@ const WIDTHS: Readonly<Record<string, Readonly<Record<number, number>>>> = {
   x: { 1: 2, 2: 4, 4: 8, 8: 16 },
 };
 
-function cellsOf(row: readonly number[], { kind, size }: Form): string {
-  if (kind === 'c') return row.map((byte) => characterOf(byte).padStart(4)).join('');
-  if (kind === 'a') return row.map((byte) => nameOf(byte & 127).padStart(4)).join('');
-  const width = WIDTHS[kind]![size]!;
-  const shown = numbersOf(row, size).map((value) => {
-    if (kind === 'd') return String(BigInt.asIntN(size * 8, value)).padStart(width);
-    if (kind === 'u') return String(value).padStart(width);
-    return value.toString(kind === 'o' ? 8 : 16).padStart(width, '0');
-  });
-  return shown.map((text) => ` ${text}`).join('');
+const cellWidth = ({ kind, size }: Form) => (WIDTHS[kind]?.[size] ?? 3) + 1;
+
+function cellsOf(row: readonly number[], form: Form, width: number): string {
+  const { kind, size } = form;
+  const shown = (value: bigint) => {
+    if (kind === 'c' || kind === 'a') return kind === 'c' ? characterOf(Number(value)) : nameOf(Number(value) & 127);
+    if (kind === 'd' || kind === 'u') return String(kind === 'd' ? BigInt.asIntN(size * 8, value) : value);
+    return value.toString(kind === 'o' ? 8 : 16).padStart(cellWidth(form) - 1, '0');
+  };
+  // With a width that is no whole number, the first cells get the spare columns.
+  const end = (cells: number) => Math.ceil(cells * width);
+  return numbersOf(row, size)
+    .map((value, at) => shown(value).padStart(end(at + 1) - end(at)))
+    .join('');
 }
+
+/** Reads the options that take a number, which may be hexadecimal. @returns undefined after an error message */
+function numbersIn<Letter extends string>(
+  run: Run,
+  tool: string,
+  options: Options,
+  usual: Record<Letter, number>,
+): Record<Letter, number> | undefined {
+  const found = { ...usual };
+  for (const letter in usual) {
+    const text = options.get(letter);
+    if (text === undefined) continue;
+    const number = /^0x[\da-f]+$/i.test(text) ? Number(text) : countOf(run, tool, text || '32');
+    if (number === undefined) return undefined;
+    found[letter] = number;
+  }
+  return found;
+}
+
+const ALL = Number.MAX_SAFE_INTEGER;
+const WIDEST_ROW = 4_096;
 
 function nameOf(byte: number): string {
   return ASCII_NAMES[byte] ?? (byte === 127 ? 'del' : String.fromCharCode(byte));
@@ -88,20 +118,34 @@ const SHORT: Readonly<Record<string, string>> = {
 
 function formsOf(type: string): Form[] | undefined {
   const forms: Form[] = [];
-  for (const [all, kind = '', size = ''] of type.matchAll(/([acdoux])(\d+|[CSIL])?|./g)) {
+  for (const [, kind = '', size = '', text] of type.matchAll(/([acdoux])(\d+|[CSIL])?(z)?|./g)) {
     const bytes = kind === 'a' || kind === 'c' ? 1 : (SIZES[size] ?? (size === '' ? 4 : Number(size)));
-    if (kind === '' || ![1, 2, 4, 8].includes(bytes) || all === '') return undefined;
-    forms.push({ kind, size: bytes });
+    if (kind === '' || ![1, 2, 4, 8].includes(bytes)) return undefined;
+    forms.push({ kind, size: bytes, hasText: text !== undefined });
   }
   return forms;
 }
 
 const od = whole(
   (run, args) => {
-    const options = readOptions(run, 'od', args, { letters: 'abcdDhHiIlLoOsxXBA:t:vN:j:w:', others: 'eFfS' });
+    const isGnu = hasCoreutils(run);
+    const long = {
+      'address-radix': 'A',
+      format: 't',
+      'output-duplicates': 'v',
+      'read-bytes': 'N',
+      'skip-bytes': 'j',
+      width: 'w',
+    };
+    const letters = `abcdDhHiIlLoOsxXBA:t:vN:j:w:${isGnu ? ':' : ''}`;
+    const options = readOptions(run, 'od', args, { letters, long, others: 'eFfS' });
     if (typeof options === 'number') return options;
-    const types = [...Object.keys(SHORT)].filter((letter) => options.has(letter)).map((letter) => SHORT[letter]!);
-    types.push(...options.all('t'));
+    const numbers = numbersIn(run, 'od', options, { N: ALL, j: 0, w: 16 });
+    if (numbers === undefined) return 1;
+    checkLimit(numbers.w, WIDEST_ROW, 'bytes in a row of od');
+    const types = options.inOrder.flatMap(([letter, value]) =>
+      letter === 't' ? value : letter === 'i' && isGnu ? 'd4' : (SHORT[letter] ?? []),
+    );
     const forms: Form[] = [];
     for (const type of types.length === 0 ? ['o2'] : types) {
       const found = formsOf(type);
@@ -113,9 +157,9 @@ const od = whole(
       forms,
       base: options.get('A') ?? 'o',
       showsAll: options.has('v'),
-      most: Number(options.get('N') ?? Number.MAX_SAFE_INTEGER),
-      skips: Number(options.get('j') ?? 0),
-      width: Number(options.get('w') ?? 16) || 16,
+      most: numbers.N,
+      skips: numbers.j,
+      width: numbers.w > 0 ? numbers.w : 16,
     };
   },
   (run, { forms, base, showsAll, most, skips, width }, text) => {
@@ -123,13 +167,19 @@ const od = whole(
     const radix = { o: 8, d: 10, x: 16 }[base];
     const offset = (at: number) =>
       radix === undefined ? '' : (at + skips).toString(radix).padStart(base === 'x' ? 6 : 7, '0');
-    for (const [at, row] of rowsOf(bytes, width, showsAll)) {
-      if (row === undefined) write(run, '*\n');
-      else
-        for (const [index, form] of forms.entries())
-          write(run, `${index === 0 ? offset(at) : ' '.repeat(offset(at).length)}${cellsOf(row, form)}\n`);
-    }
-    if (radix !== undefined) write(run, `${offset(bytes.length)}\n`);
+    // GNU aligns the cells of several types.
+    const widest = hasCoreutils(run) ? Math.max(...forms.map((form) => cellWidth(form) / form.size)) : 0;
+    const line = (row: readonly number[], form: Form) => {
+      const each = Math.max(widest * form.size, cellWidth(form));
+      const cells = cellsOf(row, form, each);
+      return form.hasText === true ? `${cells.padEnd((width / form.size) * each)}  >${printable(row)}<` : cells;
+    };
+    const lines = rowsOf(bytes, width, showsAll).flatMap(([at, row]) =>
+      row === undefined
+        ? '*'
+        : forms.map((form, index) => (index === 0 ? offset(at) : offset(at).replace(/./g, ' ')) + line(row, form)),
+    );
+    write(run, textOfLines(radix === undefined ? lines : [...lines, offset(bytes.length)]));
     return 0;
   },
   ({ most, skips }) => most + skips,
@@ -146,15 +196,17 @@ const DUMPS: Readonly<Record<string, readonly [form: Form, width: number]>> = {
 
 const hexdump = whole(
   (run, args, name) => {
-    const options = readOptions(run, name, args, { letters: 'bcCdoxve:n:s:R' });
+    const options = readOptions(run, name, args, { letters: 'bcCdoxve:n:s:', long: { canonical: 'C' } });
     if (typeof options === 'number') return options;
+    const numbers = numbersIn(run, name, options, { n: ALL, s: 0 });
+    if (numbers === undefined) return 1;
     return {
       files: options.rest,
       kind: options.has('C') || name.endsWith('hd') ? 'C' : ([...'bcdox'].find((letter) => options.has(letter)) ?? ''),
       showsAll: options.has('v'),
       format: options.all('e').join(' '),
-      most: Number(options.get('n') ?? Number.MAX_SAFE_INTEGER),
-      skips: Number(options.get('s') ?? 0),
+      most: numbers.n,
+      skips: numbers.s,
     };
   },
   (run, { kind, showsAll, format, most, skips }, text) => {
@@ -165,15 +217,11 @@ const hexdump = whole(
       return 0;
     }
     const offset = (at: number) => (at + skips).toString(16).padStart(7, '0');
-    for (const [at, row] of rowsOf(bytes, 16, showsAll)) {
-      if (row === undefined) write(run, '*\n');
-      else {
-        const [form, width] = DUMPS[kind]!;
-        const cells = cellsOf(row, form).match(steadyRegex(` .{${WIDTHS[form.kind]?.[form.size] ?? 3}}`, 'gs')) ?? [];
-        const line = cells.map((cell) => cell.padStart(width)).join('');
-        write(run, `${offset(at)}${line.padEnd((16 / form.size) * width)}\n`);
-      }
-    }
+    const [form, width] = DUMPS[kind]!;
+    const lines = rowsOf(bytes, 16, showsAll).map(([at, row]) =>
+      row === undefined ? '*' : offset(at) + cellsOf(row, form, width).padEnd((16 / form.size) * width),
+    );
+    write(run, textOfLines(lines));
     if (bytes.length > 0) write(run, `${offset(bytes.length)}\n`);
     return 0;
   },
@@ -204,23 +252,26 @@ function dumpBy(run: Run, format: string, bytes: Uint8Array): number {
     text: unescaped(text),
   })); // biome-ignore format: one expression
   if (units.length === 0) return fail(run, `hexdump: bad format {${format}}`);
+  for (const { times } of units) checkLimit(times, WIDEST_ROW, 'repetitions in hexdump');
   let out = '';
   for (let at = 0; at < bytes.length; ) {
     const from = at;
     for (const { times, size, text } of units)
       for (let count = 0; count < times && (at < bytes.length || !text.includes('%')); count++) {
-        const directive = /%(-?)(0?)(\d*)([a-zA-Z_]+)/.exec(text);
+        const directive = /%(-?)(0?)(\d{0,3})(_?[a-zA-Z])/.exec(text);
         if (directive === null) {
           out += text;
           continue;
         }
         const [all, , zero, width = '', kind = ''] = directive;
-        const length = size || (kind === 'c' ? 1 : 4);
+        const length = Math.min(8, size || (/[cp]$/.test(kind) ? 1 : 4));
         const [value = 0n] = numbersOf([...bytes.subarray(at, at + length)], length);
         at += length;
         const shown =
-          kind === 'c' || kind === '_c'
-            ? characterOf(Number(value))
+          kind === 'c' || kind === '_c' || kind === '_p'
+            ? kind === '_p'
+              ? printable([Number(value)])
+              : characterOf(Number(value))
             : kind === 'd'
               ? String(BigInt.asIntN(length * 8, value))
               : value.toString(kind === 'o' ? 8 : kind === 'u' ? 10 : 16);
@@ -235,37 +286,48 @@ function dumpBy(run: Run, format: string, bytes: Uint8Array): number {
 
 const xxd = whole(
   (run, args) => {
-    const options = readOptions(run, 'xxd', args, { letters: 'prig:c:l:s:o:' });
+    const given = args.map((arg) => (/^-(ps|plain)$/.test(arg) ? '-p' : arg));
+    const options = readOptions(run, 'xxd', given, {
+      letters: `prig:c:l:s:o:${hasCoreutils(run) ? 'u' : ''}`,
+      others: 'abCdeEn',
+    });
     if (typeof options === 'number') return options;
+    const kind = options.has('p') ? 'p' : options.has('i') ? 'i' : '';
+    const usualWidth = { p: 30, i: 12, '': 16 }[kind];
+    const numbers = numbersIn(run, 'xxd', options, { g: 2, c: usualWidth, l: ALL, s: 0, o: 0 });
+    if (numbers === undefined) return 1;
+    if (kind !== 'p') checkLimit(Math.max(numbers.c, numbers.g), WIDEST_ROW, 'bytes in a row of xxd');
+    if (options.rest.length > 1) return notSimulated(run, 'xxd with an output file');
+    const width = numbers.c > 0 ? numbers.c : kind === 'p' ? ALL : usualWidth;
+    const { g, l: most, s: skips, o: more } = numbers;
+    const isUpper = options.has('u');
     return {
       files: options.rest,
-      kind: options.has('p') ? 'p' : options.has('i') ? 'i' : '',
+      kind,
       reverses: options.has('r'),
-      group: Number(options.get('g') ?? 2) || 16,
-      width: Number(options.get('c') ?? (options.has('p') ? 30 : options.has('i') ? 12 : 16)),
-      most: Number(options.get('l') ?? Number.MAX_SAFE_INTEGER),
-      skips: Number(options.get('s') ?? 0),
-      more: Number(options.get('o') ?? 0),
+      group: g > 0 ? g : width,
+      width,
+      most,
+      skips,
+      more,
+      isUpper,
     };
   },
-  (run, { kind, reverses, group, width, most, skips, more }, text) => {
-    const two = (byte: number) => byte.toString(16).padStart(2, '0');
+  (run, { kind, reverses, group, width, most, skips, more, isUpper }, text) => {
+    const two = (byte: number) => (isUpper ? byte.toString(16).toUpperCase() : byte.toString(16)).padStart(2, '0');
     if (reverses) {
       const digits = kind === 'p' ? text : text.replace(/^[\da-fA-F]+: ((?:[\da-fA-F]+ )*).*$/gm, '$1');
       write(run, textOf(Uint8Array.from(digits.match(/[\da-fA-F]{2}/g) ?? [], (pair) => Number.parseInt(pair, 16))));
       return 0;
     }
-    const bytes = bytesOf(text).subarray(skips, skips + most);
-    for (const [at, row = []] of rowsOf(bytes, width, true)) {
-      if (kind === 'p') write(run, `${row.map(two).join('')}\n`);
-      else if (kind === 'i') write(run, `  ${row.map((byte) => `0x${two(byte)},`).join(' ')}\n`);
-      else {
-        const cells = Array.from({ length: Math.ceil(width / group) }, (_, index) =>
-          row.slice(index * group, (index + 1) * group).map(two).join('').padEnd(group * 2),
-        ); // biome-ignore format: one expression
-        write(run, `${(at + skips + more).toString(16).padStart(8, '0')}: ${cells.join(' ')}  ${printable(row)}\n`);
-      }
-    }
+    const lines = rowsOf(bytesOf(text).subarray(skips).subarray(0, most), width, true).map(([at, row = []]) => {
+      if (kind === 'p') return row.map(two).join('');
+      if (kind === 'i') return `  ${row.map((byte) => `0x${two(byte)},`).join(' ')}`;
+      const cells = row.map((byte, index) => (index % group === 0 ? ' ' : '') + two(byte)).join('');
+      const offset = (at + skips + more).toString(16).padStart(8, '0');
+      return `${offset}:${cells.padEnd(2 * width + Math.ceil(width / group))}  ${printable(row)}`;
+    });
+    write(run, textOfLines(lines).replace(kind === 'i' && hasCoreutils(run) ? /,(?=\n$)/ : '', ''));
     return 0;
   },
   ({ most, skips }) => most + skips,

@@ -1,18 +1,18 @@
-/** `echo`, `printf` and `expr` */
+/** `echo` and `printf` */
 
 import { byteLength, bytesOf, joinedBytes, sliceBytes } from '../../api/bytes.ts';
 import { checkLimit } from '../../api/limit.ts';
 import { complain, complainAsTool } from '../shell/complain.ts';
 import { escaped } from '../shell/quoting.ts';
 import { write } from '../shell/streams.ts';
-import { type Run, ShellError } from '../shell/task.ts';
+import type { Run, Task } from '../shell/task.ts';
 import type { Simple, Tool } from '../shell/tool.ts';
 import { setVariable } from '../shell/values.ts';
 import { hasCharacters } from '../shell/variables.ts';
+import { zoneOf } from './date.ts';
 import { formatDate } from './dates.ts';
 import { beforeEnd, type EscapeRules, unescaped } from './escapes.ts';
-import { fail } from './options.ts';
-import { regexOf } from './regex.ts';
+import { expr } from './expr.ts';
 
 function unicodeOf({ task }: Run): Pick<EscapeRules, 'unicode'> {
   return task.isBash ? { unicode: hasCharacters(task) ? 'characters' : 'numbers' } : {};
@@ -28,7 +28,7 @@ const echo: Simple = (run, args) => {
   }
   const plain = args.slice(at).join(' ');
   const { text, isCut } = escapes ? beforeEnd(plain) : { text: plain, isCut: false };
-  const shown = escapes ? unescaped(text, { isEcho: true, ...unicodeOf(run) }) : text;
+  const shown = escapes ? unescaped(text, { isEcho: true, needsZero: run.task.isBash, ...unicodeOf(run) }) : text;
   write(run, hasNewline && !isCut ? `${shown}\n` : shown);
   return 0;
 };
@@ -79,12 +79,13 @@ export function formatted(
       break;
     case 'e':
     case 'E':
-      text = exponent(Number(value).toExponential(places));
+      text = Number.isFinite(Number(value)) ? exponent(Number(value).toExponential(places)) : fixed(Number(value), 0);
       break;
     default:
       text = general(Number(value), places === 0 ? 1 : places);
   }
-  if (/[EG]/.test(kind)) text = text.toUpperCase();
+  if (flags.includes('#') && /[efg]/i.test(kind)) text = withPoint(text, /g/i.test(kind) ? places : 0);
+  if (/[EFG]/.test(kind)) text = text.toUpperCase();
   const isNumber = !'sc'.includes(kind);
   if (isNumber && 'uxXo'.includes(kind) === false) {
     if (flags.includes('+') && !text.startsWith('-')) text = `+${text}`;
@@ -103,6 +104,14 @@ export function formatted(
       (_all, sign: string, rest: string) => sign + '0'.repeat(missing) + rest,
     );
   return ' '.repeat(missing) + text;
+}
+
+/** The flag `#` keeps the decimal point, and for `%g` the zeros after it. */
+function withPoint(text: string, digits: number): string {
+  return text.replace(/\d[\d.]*/, (number) => {
+    const missing = digits - (number.replace('.', '').replace(/^0+/, '').length || 1);
+    return (number.includes('.') ? number : `${number}.`) + '0'.repeat(Math.max(0, missing));
+  });
 }
 
 /** Converts a double to a 64-bit integer as C does. */
@@ -145,15 +154,23 @@ export function general(number: number, digits: number): string {
     : short(number.toFixed(Math.max(0, digits - 1 - power)));
 }
 
-const DIRECTIVE = /%([-+ 0#]*)(\d+|\*)?(?:\.(\d*|\*))?([hlLzjt]*)(\([^)]*\)T|.|$)/sy;
+const DIRECTIVE = /%([-+ 0#']*)(\d+|\*)?(?:\.(\*|\d*))?([hlLzjt]*)(\([^)]*\)T|.|$)/sy;
 
 const printf: Simple = (run, given) => {
   const { isBash } = run.task;
   let args = given;
   let variable: string | undefined;
-  if (isBash && args[0] === '-v') {
-    variable = args[1] ?? '';
-    args = args.slice(2);
+  if (isBash && args[0]?.startsWith('-v') === true) {
+    variable = args[0].slice(2) || (args[1] ?? '');
+    args = args.slice(args[0] === '-v' ? 2 : 1);
+    if (!/^[A-Za-z_]\w*(\[.+\])?$/s.test(variable)) {
+      complain(run, `\`${variable}': not a valid identifier`, 'printf');
+      return 2;
+    }
+  }
+  if (isBash && /^-(?!-$)./s.test(args[0] ?? '')) {
+    complain(run, `${args[0]!.slice(0, 2)}: invalid option`, 'printf');
+    args = [];
   }
   if (args[0] === '--') args = args.slice(1);
   const [format, ...values] = args;
@@ -179,9 +196,10 @@ function printed(
   let out = '';
   const done = () => ({ text: joinedBytes(out), status });
   const next = () => args[at++] ?? '';
-  const numberOf = (word: string, isWhole: boolean): number | bigint => {
-    const { value, problem } = readNumber(word, isWhole, isBash);
-    if (problem === '') return value;
+  const numberOf = (word: string, kind: string): number | bigint => {
+    const isWhole = 'diouxX'.includes(kind);
+    const { value, problem } = readNumber(word, isWhole, run.task);
+    if (problem === '') return isBash && isWhole ? inRange(run, word, BigInt(value), 'di'.includes(kind)) : value;
     status = 1;
     if (isBash) complain(run, `${word}: ${problem}`, 'printf');
     else complainAsTool(run, `invalid number '${word}'`);
@@ -196,7 +214,9 @@ function printed(
       plain.lastIndex = place;
       const [literal = ''] = plain.exec(shown) ?? [];
       if (literal !== '') {
-        out += literal.startsWith('\\') ? unescaped(literal, { ...unicodeOf(run) }) : literal;
+        out += literal.startsWith('\\')
+          ? unescaped(literal, { ...unicodeOf(run), ...(isBash && { other: withoutQuoting }) })
+          : literal;
         place += literal.length;
         continue;
       }
@@ -209,7 +229,8 @@ function printed(
         continue;
       }
       const wide = stars === '*' ? Number(next()) || 0 : Number(stars ?? 0);
-      const places = precision === '*' ? Number(next()) || 0 : precision === undefined ? undefined : Number(precision);
+      const digits = precision === '*' ? Math.trunc(Number(next())) || 0 : Number(precision ?? -1);
+      const places = digits < 0 ? undefined : digits;
       const width = Math.abs(wide);
       const all = wide < 0 ? `${flags}-` : flags;
       if (kind === 'b') {
@@ -223,19 +244,16 @@ function printed(
         );
         if (ends) return done();
       } else if (isBash && kind === 'q') out += formatted(all, width, places, 's', escaped(next()));
+      else if (isBash && kind === 'Q') out += formatted(all, width, undefined, 's', escaped(next().slice(0, places)));
+      else if (isBash && kind === 'c') out += formatted(all, width, undefined, 'c', next() || '\0');
       else if (isBash && kind.endsWith(')T')) {
         const moment = next();
-        const ms = moment === '' || moment === '-1' ? run.io.wallMs() : Number(moment) * 1_000;
-        out += formatted(all, width, places, 's', formatDate(ms, kind.slice(1, -2) || '%T'));
+        const ms = /^(-[12])?$/.test(moment) ? run.io.wallMs() : Number(numberOf(moment, 'd')) * 1_000;
+        const time = formatDate(ms, kind.slice(1, -2) || '%T', zoneOf(run)(ms));
+        out += formatted(all, width, places, 's', time.length < 128 ? time : '');
       } else if (kind !== '' && 'diouxXfFeEgGcs'.includes(kind)) {
         const word = next();
-        out += formatted(
-          all,
-          width,
-          places,
-          kind,
-          'sc'.includes(kind) ? word : numberOf(word, 'diouxX'.includes(kind)),
-        );
+        out += formatted(all, width, places, kind, 'sc'.includes(kind) ? word : numberOf(word, kind));
       } else {
         write(run, joinedBytes(out));
         const rest = shown.slice(start).replace(/^(%[-+ #0]*[\d*]*(?:\.[\d*]*)?)[lLhz]+/, isBash ? '$&' : '$1');
@@ -254,19 +272,34 @@ function printed(
   return done();
 }
 
+/** In bash's format, a backslash protects quotes and question marks. */
+const withoutQuoting = (letter: string) => (`"'?`.includes(letter) ? letter : `\\${letter}`);
+
+function inRange(run: Run, word: string, value: bigint, isSigned: boolean): bigint {
+  const most = 2n ** (isSigned ? 63n : 64n) - 1n;
+  const least = isSigned ? -most - 1n : -most;
+  if (value >= least && value <= most) return value;
+  complain(run, `warning: ${word}: Numerical result out of range`, 'printf');
+  return isSigned && value < 0n ? least : most;
+}
+
 /** Parses numbers as C does: `0x1f`, `017`, `'a`. Of an invalid number, bash uses the valid start, busybox 0. */
 function readNumber(
   word: string,
   isWhole: boolean,
-  isBash: boolean,
+  task: Task,
 ): { readonly value: number | bigint; readonly problem: string } {
-  if (/^["']./s.test(word)) return { value: BigInt(bytesOf(word.slice(1))[0]!), problem: '' };
+  const { isBash } = task;
+  if (/^["']./s.test(word) || (isBash && /^["']$/.test(word))) {
+    const isCharacter = isBash && hasCharacters(task) && !/^.[\udc80-\udcff]/su.test(word);
+    return { value: BigInt((isCharacter ? word.codePointAt(1) : bytesOf(word.slice(1))[0]) ?? 0), problem: '' };
+  }
   const text = word.trimStart();
   if (text === '' && isBash) return { value: 0, problem: '' };
   if (!isWhole) {
     const [all = ''] =
       /^[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?|^0[xX][\da-fA-F]+|^[-+]?(?:inf|nan)/i.exec(text) ?? [];
-    const value = /inf/i.test(all) ? Number.POSITIVE_INFINITY : Number(all || 0);
+    const value = Number(all.replace(/inf/i, 'Infinity') || 0);
     return all.length === text.length
       ? { value, problem: '' }
       : { value: isBash ? value : 0, problem: 'invalid number' };
@@ -277,106 +310,6 @@ function readNumber(
   if (all.length === text.length && all !== '') return { value, problem: '' };
   return { value: isBash ? value : 0n, problem: /^[-+]?0\d/.test(text) ? 'invalid octal number' : 'invalid number' };
 }
-
-const LEVELS: readonly (readonly string[])[] = [
-  ['|'],
-  ['&'],
-  ['=', '==', '!=', '<', '<=', '>', '>='],
-  ['+', '-'],
-  ['*', '/', '%'],
-  [':'],
-];
-
-/** @throws ShellError if the expression is invalid */
-function evaluateWords(args: readonly string[]): string {
-  let at = 0;
-  const level = (depth: number): string => {
-    if (depth === LEVELS.length) return primary();
-    let left = level(depth + 1);
-    while (LEVELS[depth]!.includes(args[at] ?? '')) {
-      const operator = args[at++]!;
-      left = combine(operator, left, level(depth + 1));
-    }
-    return left;
-  };
-  const primary = (): string => {
-    const word = args[at++];
-    if (word === undefined) throw new ShellError('syntax error');
-    const next = () => level(LEVELS.length);
-    switch (word) {
-      case '(': {
-        const value = level(0);
-        if (args[at++] !== ')') throw new ShellError('syntax error');
-        return value;
-      }
-      case 'length':
-        return at < args.length ? String(next().length) : word;
-      case 'match':
-        return combine(':', next(), next());
-      case 'index': {
-        const [text, chars] = [next(), next()];
-        return String([...text].findIndex((char) => chars.includes(char)) + 1);
-      }
-      case 'substr': {
-        const [text, from, length] = [next(), Number(next()), Number(next())];
-        return from < 1 || length < 1 ? '' : text.slice(from - 1, from - 1 + length);
-      }
-      case 'quote':
-        return args[at++] ?? '';
-      default:
-        return word;
-    }
-  };
-  const result = level(0);
-  if (at < args.length) throw new ShellError('syntax error');
-  return result;
-}
-
-function combine(operator: string, left: string, right: string): string {
-  const isNumber = (text: string) => /^-?\d+$/.test(text);
-  const isNothing = (text: string) => text === '' || /^-?0+$/.test(text);
-  switch (operator) {
-    case '|':
-      return isNothing(left) ? (right === '' ? '0' : right) : left;
-    case '&':
-      return isNothing(left) || isNothing(right) ? '0' : left;
-    case ':': {
-      const match = regexOf(`^${right.replace(/^\^/, '')}`, false).exec(left);
-      return right.includes('\\(') ? (match?.[1] ?? '') : String(match?.[0].length ?? 0);
-    }
-  }
-  if ('+-*/%'.includes(operator)) {
-    if (!isNumber(left) || !isNumber(right)) throw new ShellError('non-numeric argument');
-    const [a, b] = [BigInt(left), BigInt(right)];
-    if (b === 0n && '/%'.includes(operator)) throw new ShellError('division by zero');
-    return String(
-      operator === '+' ? a + b : operator === '-' ? a - b : operator === '*' ? a * b : operator === '/' ? a / b : a % b,
-    );
-  }
-  const order =
-    isNumber(left) && isNumber(right) ? Number(left) - Number(right) : left < right ? -1 : left > right ? 1 : 0;
-  const holds = {
-    '=': order === 0,
-    '==': order === 0,
-    '!=': order !== 0,
-    '<': order < 0,
-    '<=': order <= 0,
-    '>': order > 0,
-    '>=': order >= 0,
-  };
-  return holds[operator as '='] ? '1' : '0';
-}
-
-const expr: Simple = (run, args) => {
-  try {
-    const value = evaluateWords(args);
-    write(run, `${value}\n`);
-    return value === '' || /^-?0+$/.test(value) ? 1 : 0;
-  } catch (error) {
-    if (!(error instanceof ShellError)) throw error;
-    return fail(run, `expr: ${error.message}`, 2);
-  }
-};
 
 export const PRINT_TOOLS: Readonly<Record<string, Tool>> = {
   echo: { start: echo },

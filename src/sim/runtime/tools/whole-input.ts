@@ -59,18 +59,21 @@ export function together<State extends object>(
   act: (run: Run, state: State, texts: readonly string[]) => number,
   missing = 1,
 ): Tool {
-  return filter<{ files: readonly string[]; inner: State; texts: string[] }>({
+  return filter<{ files: readonly string[]; inner: State; texts?: string[]; text?: string }>({
     gathers: true,
     missing,
     begin(run, args, name) {
       const inner = begin(run, args, name);
-      return typeof inner === 'number' ? inner : { files: inner.files, inner, texts: [] };
+      return typeof inner === 'number' ? inner : { files: inner.files, inner };
     },
-    fileBegins: (_run, { texts }) => void texts.push(''),
-    piece(_run, { texts }, text) {
-      texts[texts.length - 1] += text;
+    piece(_run, state, text) {
+      state.text = (state.text ?? '') + text;
       return undefined;
     },
-    end: (run, { files, inner, texts }) => (texts.length < files.length ? missing : act(run, inner, texts)),
+    fileEnds(_run, state) {
+      state.texts = [...(state.texts ?? []), state.text ?? ''];
+      state.text = '';
+    },
+    end: (run, { files, inner, texts = [] }) => (texts.length < files.length ? missing : act(run, inner, texts)),
   });
 }
