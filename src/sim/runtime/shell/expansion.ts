@@ -272,6 +272,6 @@ function isInBrackets(regex: string): boolean {
 
 function homeOf(run: Run, user: string): string | undefined {
   if (run.task.isBash && (user === '+' || user === '-')) return run.task.vars.get(user === '+' ? 'PWD' : 'OLDPWD');
-  const rows = (readText(run, '/etc/passwd') ?? '').split('\n').map((row) => row.split(':'));
+  const rows = (readText(run, '/etc/passwd') ?? 'root:x:0:0::/root').split('\n').map((row) => row.split(':'));
   return rows.find(([name]) => name === user)?.[5];
 }
