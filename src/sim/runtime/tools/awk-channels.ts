@@ -1,11 +1,24 @@
-/** Files and concurrent commands that awk reads and writes besides its own input. */
+/** The input of awk, and the files and concurrent commands that it reads and writes. */
+import { LimitError } from '../../api/limit.ts';
 import { reap, spawn } from '../shell/processes.ts';
 import { close, keepOpen, MOST_KEPT, openFile, read } from '../shell/streams.ts';
-import { type Pipe, type Run, ShellError, type Stream, type Wait } from '../shell/task.ts';
-import { type Awk, type Channel, getGlobal, type Input, textOf } from './awk-values.ts';
-import { regexOf } from './regex.ts';
+import type { Pipe, Run, Stream, Wait } from '../shell/task.ts';
+import { AwkError } from './awk-syntax.ts';
+import {
+  type Awk,
+  assign,
+  type Channel,
+  getGlobal,
+  type Input,
+  isAssignment,
+  matcherFor,
+  numberOf,
+  textOf,
+} from './awk-values.ts';
+import { openInput } from './input-file.ts';
+import { fail } from './options.ts';
 
-export function newInput(fd: number): Input {
+function newInput(fd: number): Input {
   return { fd, rest: '', isOver: false };
 }
 
@@ -31,10 +44,10 @@ export function outputTo(run: Run, state: Awk, target: string, how: '>' | '>>' |
     if (how === '|') channel = start(run, target, false);
     else {
       const stream = openFile(run, target, how === '>' ? 'write' : 'append');
-      if (typeof stream === 'string')
-        throw new ShellError(
-          `can't open '${target}': ${stream === 'nonexistent directory' ? 'No such file or directory' : stream}`,
-        );
+      if (typeof stream === 'string') {
+        const why = stream === 'nonexistent directory' ? 'No such file or directory' : stream;
+        throw new AwkError(`cannot redirect to \`${target}': ${why}`, `can't open '${target}': ${why}`);
+      }
       channel = { fd: keepOpen(run, stream), pid: 0 };
     }
     state.channels.set(target, channel);
@@ -44,15 +57,14 @@ export function outputTo(run: Run, state: Awk, target: string, how: '>' | '>>' |
 
 /** @returns undefined if the file does not exist */
 export function inputFrom(run: Run, state: Awk, source: string, isCommand: boolean): Input | undefined {
-  if (!isCommand && source === '-') return state.input ?? newInput(0);
+  if (!isCommand && source === '-' && state.input?.fd === 0) return state.input;
   let channel = state.channels.get(source);
   if (channel === undefined) {
     if (isCommand) channel = start(run, source, true);
     else {
-      const stream = openFile(run, source, 'read');
-      if (typeof stream === 'string') return undefined;
-      const fd = keepOpen(run, stream);
-      channel = { fd, pid: 0, input: newInput(fd) };
+      const file = openInput(run, source);
+      if (typeof file === 'string') return undefined;
+      channel = { fd: file.fd, pid: 0, input: newInput(file.fd) };
     }
     state.channels.set(source, channel);
   }
@@ -62,11 +74,12 @@ export function inputFrom(run: Run, state: Awk, source: string, isCommand: boole
 /** Closes a file or pipe and waits for its command. @returns the result of awk's `close`, or what to wait for */
 export function closeChannel(run: Run, state: Awk, name: string): number | Wait {
   const channel = state.channels.get(name);
-  if (channel === undefined) return 0;
-  if (run.task.files[channel.fd] !== undefined) close(run, channel.fd);
+  if (channel === undefined) return state.isGnu ? -1 : 0;
+  if (channel.fd > 0 && run.task.files[channel.fd] !== undefined) close(run, channel.fd);
   if (channel.pid > 0 && run.me.tasks.has(channel.pid)) return { k: 'children', pids: [channel.pid] };
   state.channels.delete(name);
-  return channel.pid === 0 ? 0 : waitStatus(reap(run, channel.pid));
+  const status = channel.pid === 0 ? 0 : reap(run, channel.pid);
+  return state.isGnu ? status : waitStatus(status);
 }
 
 /** Wait status as in C: the signal, or 256 times the exit status. */
@@ -74,18 +87,78 @@ function waitStatus(status: number): number {
   return status > 128 && status < 160 ? status - 128 : status * 256;
 }
 
+/** @returns the next record of the input: null if it has not arrived yet, undefined at the end */
+export function nextRecord(run: Run, state: Awk): string | null | undefined {
+  if (state.needsFiles) takeFiles(state);
+  for (;;) {
+    if (state.input === undefined) {
+      const file = state.files.shift();
+      if (file === undefined) return undefined;
+      if (isAssignment(file)) assign(state, file);
+      else openNext(run, state, file);
+      continue;
+    }
+    const record = readRecord(run, state, state.input);
+    if (record === undefined) {
+      endFile(run, state);
+      continue;
+    }
+    if (record === null) return null;
+    state.globals.set('NR', numberOf(getGlobal(state, 'NR')) + 1);
+    state.globals.set('FNR', numberOf(getGlobal(state, 'FNR')) + 1);
+    return record;
+  }
+}
+
+function takeFiles(state: Awk): void {
+  const operands = state.globals.get('ARGV');
+  const count = numberOf(getGlobal(state, 'ARGC'));
+  const numbered = [...(operands instanceof Map ? operands : [])].filter(
+    ([key]) => Number(key) > 0 && Number(key) < count,
+  );
+  for (const [, value] of numbered.sort(([a], [b]) => Number(a) - Number(b)))
+    if (textOf(state, value) !== '') state.files.push(textOf(state, value));
+  if (state.files.every(isAssignment)) state.files.push('-');
+  state.needsFiles = false;
+}
+
+function openNext(run: Run, state: Awk, name: string): void {
+  const file = openInput(run, name);
+  if (typeof file === 'object') {
+    state.input = newInput(file.fd);
+    state.globals.set('FILENAME', name === '-' && !state.isGnu ? '' : name);
+    state.globals.set('FNR', 0);
+  } else if (!state.isGnu) state.status = fail(run, `awk: ${name}: ${file}`);
+  else if (file === 'Is a directory')
+    fail(run, `awk: warning: command line argument \`${name}' is a directory: skipped`);
+  else throw new AwkError(`cannot open file \`${name}' for reading: ${file}`, '');
+}
+
+export function endFile(run: Run, state: Awk): void {
+  if (state.input !== undefined && state.input.fd > 0) close(run, state.input.fd);
+  state.input = undefined;
+}
+
 /** @returns the next record: null if it has not arrived yet, undefined at the end of input */
 export function readRecord(run: Run, state: Awk, input: Input): string | null | undefined {
   const separator = textOf(state, getGlobal(state, 'RS'));
   for (;;) {
-    const end = endOfRecord(input, separator);
+    const end = endOfRecord(state, input, separator);
     if (end !== undefined) {
       const record = input.rest.slice(end.from, end.at);
+      if (state.isGnu) state.globals.set('RT', input.rest.slice(end.at, end.next));
       input.rest = input.rest.slice(end.next);
       return record;
     }
     if (input.isOver) {
-      const last = separator === '\n' ? input.rest : input.rest.replace(separator === '' ? /^\n+|\n+$/g : /\n$/, '');
+      const last =
+        separator === ''
+          ? input.rest.replace(/^\n+|\n$/g, '')
+          : state.isGnu
+            ? input.rest
+            : input.rest.replace(/\n$/, '');
+      if (state.isGnu && last !== '')
+        state.globals.set('RT', separator === '' && input.rest.endsWith('\n') ? '\n' : '');
       input.rest = '';
       return last === '' ? undefined : last;
     }
@@ -93,16 +166,17 @@ export function readRecord(run: Run, state: Awk, input: Input): string | null | 
     if (text === null) return null;
     if (text === undefined) input.isOver = true;
     else input.rest += text;
-    if (input.rest.length > MOST_KEPT) throw new ShellError('not simulated: a record of more than 128 MB', 64);
+    if (input.rest.length > MOST_KEPT) throw new LimitError('a record of more than 128 MB');
   }
 }
 
 function endOfRecord(
+  state: Awk,
   { rest, isOver }: Input,
   separator: string,
 ): { readonly from: number; readonly at: number; readonly next: number } | undefined {
-  if (separator === '\n') {
-    const at = rest.indexOf('\n');
+  if (separator.length === 1) {
+    const at = rest.indexOf(separator);
     return at < 0 ? undefined : { from: 0, at, next: at + 1 };
   }
   if (separator === '') {
@@ -112,9 +186,8 @@ function endOfRecord(
     if (match === null || (from + match.index + match[0].length === rest.length && !isOver)) return undefined;
     return { from, at: from + match.index, next: from + match.index + match[0].length };
   }
-  const regex = regexOf(separator.length === 1 ? separator.replace(/[\\^$.*+?()[\]{}|]/, '\\$&') : separator, true);
-  const match = regex.exec(rest);
+  const match = matcherFor(state, separator).find(rest);
   if (match === null || match[0] === '') return undefined;
-  if (separator.length > 1 && match.index + match[0].length === rest.length && !isOver) return undefined;
+  if (match.index + match[0].length === rest.length && !isOver) return undefined;
   return { from: 0, at: match.index, next: match.index + match[0].length };
 }

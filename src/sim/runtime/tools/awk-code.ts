@@ -1,14 +1,21 @@
-/** Compiles awk programs to instructions for a stack machine, which can stop anywhere and continue later. */
-import { deepFreeze } from '../../kernel/clone.ts';
-import { ShellError } from '../shell/task.ts';
+/**
+ * Compiles awk programs to instructions for a stack machine, which can stop anywhere and continue later.
+ * Saved sessions store the index of an instruction, so a program must keep its sequence of instructions.
+ */
+import { cached } from '../../api/regex/cached.ts';
+import { parseAwk } from './awk-program.ts';
 import {
+  AwkError,
   type AwkFunction,
   type AwkProgram,
   type Expression,
-  parseAwk,
+  isTarget,
   type Statement,
+  signatureOf,
   type Target,
-} from './awk-program.ts';
+} from './awk-syntax.ts';
+import type { Awk } from './awk-values.ts';
+import { RegexError, regexSource } from './regex.ts';
 
 /** Where a value is stored. The number of a field or the key of an array item is on the stack. */
 export type Place =
@@ -16,13 +23,15 @@ export type Place =
   | { readonly k: 'field' }
   | { readonly k: 'item'; readonly name: string };
 
+type Names = readonly (string | undefined)[];
+
 export type Instruction =
-  | { readonly o: 'push'; readonly value: string | number }
+  | { readonly o: 'push'; readonly value: string | number | undefined }
   | { readonly o: 'pop' }
   /** Joins `count` values to an array key. */
   | { readonly o: 'key'; readonly count: number }
-  /** `keeps`: the field number or key stays on the stack, because a `store` follows. */
-  | { readonly o: 'load'; readonly place: Place; readonly keeps: boolean }
+  /** `keeps`: the field number or key stays on the stack, because a `store` follows. An argument may be an array. */
+  | { readonly o: 'load'; readonly place: Place; readonly keeps: boolean; readonly isArgument?: true }
   | { readonly o: 'store'; readonly place: Place }
   | { readonly o: 'step'; readonly place: Place; readonly by: 1 | -1; readonly isFirst: boolean }
   | { readonly o: 'binary'; readonly operator: string }
@@ -33,10 +42,10 @@ export type Instruction =
   | { readonly o: 'jump'; readonly to: number }
   | { readonly o: 'jump-if'; readonly to: number }
   | { readonly o: 'jump-unless'; readonly to: number }
-  | { readonly o: 'call'; readonly name: string; readonly count: number; readonly array?: string | undefined }
+  | { readonly o: 'call'; readonly name: string; readonly count: number; readonly arrays: readonly string[] }
   | { readonly o: 'replace'; readonly place: Place; readonly isGlobal: boolean; readonly pattern: string | undefined }
-  /** Arrays are passed by name instead of as arguments. */
-  | { readonly o: 'invoke'; readonly name: string; readonly arrays: readonly (string | undefined)[] }
+  /** Known arrays are passed by name instead of on the stack. `variables` are the arguments that may turn out to be arrays. */
+  | { readonly o: 'invoke'; readonly name: string; readonly arrays: Names; readonly variables: Names }
   | { readonly o: 'return' }
   | { readonly o: 'getline'; readonly place: Place | undefined; readonly from: 'input' | 'file' | 'command' }
   | { readonly o: 'print'; readonly isFormatted: boolean; readonly count: number; readonly how: '' | '>' | '>>' | '|' }
@@ -52,22 +61,18 @@ export type Instruction =
 
 export interface AwkCode {
   readonly code: readonly Instruction[];
+  /** The line of the program for each instruction. */
+  readonly lines: readonly number[];
   /** Index of the first instruction of each part; undefined if the program has no such part. */
   readonly starts: Readonly<Partial<Record<'BEGIN' | 'record' | 'END', number>>>;
   readonly functions: Readonly<Record<string, { readonly at: number; readonly params: readonly string[] }>>;
 }
 
-const known = new Map<string, AwkCode>();
+const compiled = cached((text, dialect) => compile(parseAwk(text, dialect === 'GNU'), dialect === 'GNU'));
 
-/** @throws ShellError */
-export function compileAwk(text: string): AwkCode {
-  let code = known.get(text);
-  if (code === undefined) {
-    code = deepFreeze(compile(parseAwk(text)));
-    if (known.size > 200) known.clear();
-    known.set(text, code);
-  }
-  return code;
+/** @throws AwkError */
+export function codeOf({ text, isGnu }: Awk): AwkCode {
+  return compiled(text, isGnu ? 'GNU' : '');
 }
 
 /** Parameters that are arrays, including those that are passed on to array parameters of other functions. */
@@ -95,16 +100,20 @@ function callsIn(node: unknown): Extract<Expression, { k: 'call' }>[] {
   return [...own, ...Object.values(node).flatMap(callsIn)];
 }
 
-/** Functions whose second argument is an array. */
-const WITH_ARRAY: ReadonlySet<string> = new Set(['split']);
-
-function compile({ rules, functions }: AwkProgram): AwkCode {
+function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
+  const lines: number[] = [];
+  let line = 1;
+  let isInFunction = false;
   const code: Instruction[] = [];
   const arrays = arrayParameters(functions);
   /** Jumps of `break` and `continue`, whose targets are set at the end of the loop. */
-  const loops: { readonly breaks: number[]; readonly continues: number[]; readonly isEach: boolean }[] = [];
+  const loops: { readonly breaks: number[]; readonly continues: number[] }[] = [];
 
-  const emit = (instruction: Instruction): number => code.push(instruction) - 1;
+  const emit = (instruction: Instruction): number => {
+    if ('pattern' in instruction && instruction.pattern !== undefined) checkPattern(instruction.pattern, line);
+    lines.push(line);
+    return code.push(instruction) - 1;
+  };
   const land = (at: number, to = code.length) => {
     code[at] = { ...code[at]!, to } as Instruction;
   };
@@ -222,9 +231,9 @@ function compile({ rules, functions }: AwkProgram): AwkCode {
     }
     if (name === 'sub' || name === 'gsub') {
       const [pattern, replacement, to] = args;
-      if (pattern === undefined || replacement === undefined) throw new ShellError('cmd. line:1: Too few arguments');
+      if (pattern === undefined || replacement === undefined) return;
       // If the third argument is not assignable, an unused field takes its place.
-      const isPlace = to === undefined || to.k === 'name' || to.k === 'field' || to.k === 'item';
+      const isPlace = to === undefined || isTarget(to);
       const place: Place = to === undefined || !isPlace ? { k: 'field' } : address(to);
       if (to === undefined) emit({ o: 'push', value: 0 });
       else if (!isPlace) emit({ o: 'push', value: 1_000_000 });
@@ -238,15 +247,19 @@ function compile({ rules, functions }: AwkProgram): AwkCode {
       });
       return;
     }
-    const array = WITH_ARRAY.has(name) ? args[1] : name === 'length' && args[0]?.k === 'name' ? args[0] : undefined;
-    if (WITH_ARRAY.has(name) && array?.k !== 'name') throw new ShellError('cmd. line:1: Not an array');
-    const values = args.filter((arg) => arg !== array);
-    for (const arg of values) {
-      // These functions get the pattern itself, not its match with the record. The parentheses keep it from being a one-character separator.
-      if (arg.k === 'regex' && (name === 'match' || name === 'split')) emit({ o: 'push', value: `(${arg.value})` });
+    const letters = signatureOf(name, isGnu)?.replace('?', '') ?? '';
+    const names: string[] = [];
+    for (const [index, arg] of args.entries()) {
+      const letter = letters[index];
+      if (arg.k === 'name' && (letter === 'a' || letter === 'e')) names.push(arg.name);
+      else if (letter === 'a')
+        throw new AwkError(`${name}: argument ${index + 1} is not an array`, 'Not an array', line);
+      // The parentheses keep a pattern from being a one-character separator.
+      else if (arg.k === 'regex' && letter === 'r')
+        emit({ o: 'push', value: name === 'split' ? `(${arg.value})` : arg.value });
       else expression(arg);
     }
-    emit({ o: 'call', name, count: values.length, array: array?.k === 'name' ? array.name : undefined });
+    emit({ o: 'call', name, count: args.length - names.length, arrays: names });
   }
 
   function invoke(name: string, { params }: AwkFunction, args: readonly Expression[]): void {
@@ -254,11 +267,12 @@ function compile({ rules, functions }: AwkProgram): AwkCode {
     const names = params.map((param, index) => {
       const arg = args[index];
       if (wanted?.has(param) === true && arg?.k === 'name') return arg.name;
-      if (arg === undefined) emit({ o: 'push', value: '' });
+      if (arg === undefined) emit({ o: 'push', value: undefined });
+      else if (arg.k === 'name') emit({ o: 'load', place: arg, keeps: false, isArgument: true });
       else expression(arg);
       return undefined;
     });
-    emit({ o: 'invoke', name, arrays: names });
+    emit({ o: 'invoke', name, arrays: names, variables: args.map((arg) => (arg.k === 'name' ? arg.name : undefined)) });
   }
 
   function statement(node: Statement): void {
@@ -273,7 +287,10 @@ function compile({ rules, functions }: AwkProgram): AwkCode {
         emit({ o: 'print', isFormatted: node.isFormatted, count: node.args.length, how: node.how });
         return;
       case 'block':
-        for (const inner of node.body) statement(inner);
+        for (const [index, inner] of node.body.entries()) {
+          line = node.lines?.[index] ?? line;
+          statement(inner);
+        }
         return;
       case 'if': {
         expression(node.test);
@@ -295,7 +312,7 @@ function compile({ rules, functions }: AwkProgram): AwkCode {
       case 'each': {
         emit({ o: 'each', array: node.array });
         const top = emit({ o: 'next-key', name: node.name, end: 0 });
-        const loop = inLoop(true, () => statement(node.body));
+        const loop = inLoop(() => statement(node.body));
         for (const at of loop.continues) land(at, top);
         emit({ o: 'jump', to: top });
         for (const at of loop.breaks) land(at);
@@ -312,8 +329,8 @@ function compile({ rules, functions }: AwkProgram): AwkCode {
     }
   }
 
-  function inLoop(isEach: boolean, body: () => void): (typeof loops)[number] {
-    const loop = { breaks: [], continues: [], isEach };
+  function inLoop(body: () => void): (typeof loops)[number] {
+    const loop = { breaks: [], continues: [] };
     loops.push(loop);
     body();
     loops.pop();
@@ -326,7 +343,7 @@ function compile({ rules, functions }: AwkProgram): AwkCode {
     expression(test);
     const end = emit({ o: 'jump-unless', to: 0 });
     if (first !== undefined) land(first);
-    const loop = inLoop(false, () => statement(body));
+    const loop = inLoop(() => statement(body));
     for (const at of loop.continues) land(at);
     if (step !== undefined) statement(step);
     emit({ o: 'jump', to: top });
@@ -337,13 +354,15 @@ function compile({ rules, functions }: AwkProgram): AwkCode {
   function leave({ how, value }: Extract<Statement, { k: 'leave' }>): void {
     if (how === 'break' || how === 'continue') {
       const loop = loops.at(-1);
-      if (loop === undefined) throw new ShellError(`cmd. line:1: '${how}' not in a loop`);
+      if (loop === undefined)
+        throw new AwkError(`\`${how}' is not allowed outside a loop`, `'${how}' not in a loop`, line);
       loop[how === 'break' ? 'breaks' : 'continues'].push(emit({ o: 'jump', to: 0 }));
       return;
     }
     if (value !== undefined) expression(value);
     if (how === 'return') {
-      if (value === undefined) emit({ o: 'push', value: '' });
+      if (!isInFunction) throw new AwkError("`return' used outside function context", 'Unexpected token', line);
+      if (value === undefined) emit({ o: 'push', value: undefined });
       emit({ o: 'return' });
     } else emit({ o: 'leave', how, hasValue: value !== undefined });
   }
@@ -355,8 +374,10 @@ function compile({ rules, functions }: AwkProgram): AwkCode {
   for (const when of ['BEGIN', 'record', 'END'] as const) {
     if (!rules.some((rule) => rule.when === when)) continue;
     starts[when] = code.length;
-    for (const [index, { when: own, from, to, body = PRINT }] of rules.entries()) {
-      if (own !== when) continue;
+    for (const [index, rule] of rules.entries()) {
+      const { from, to, body = PRINT } = rule;
+      if (rule.when !== when) continue;
+      line = rule.line;
       const ends: number[] = [];
       if (from !== undefined && to !== undefined) {
         emit({ o: 'in-range', rule: index });
@@ -378,12 +399,22 @@ function compile({ rules, functions }: AwkProgram): AwkCode {
     }
     emit({ o: 'end' });
   }
+  isInFunction = true;
   const entries: Record<string, { readonly at: number; readonly params: readonly string[] }> = {};
   for (const [name, { params, body }] of Object.entries(functions)) {
     entries[name] = { at: code.length, params };
     statement(body);
-    emit({ o: 'push', value: '' });
+    emit({ o: 'push', value: undefined });
     emit({ o: 'return' });
   }
-  return { code, starts, functions: entries };
+  return { code, lines, starts, functions: entries };
+}
+
+function checkPattern(pattern: string, line: number): void {
+  try {
+    regexSource(pattern, { isExtended: true, escapes: 'awk' });
+  } catch (error) {
+    if (!(error instanceof RegexError)) throw error;
+    throw new AwkError(`${error.problem}: /${pattern}/`, error.message, line);
+  }
 }

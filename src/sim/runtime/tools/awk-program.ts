@@ -1,152 +1,29 @@
-/** Parser of awk programs, with a cache. */
-import { steadyRegex } from '../../api/regex/steady-regex.ts';
-import { deepFreeze } from '../../kernel/clone.ts';
-import { ShellError } from '../shell/task.ts';
-import { unescaped } from './escapes.ts';
+/** Parser of awk programs. */
+import { LimitError } from '../../api/limit.ts';
+import {
+  AwkError,
+  type AwkFunction,
+  type AwkProgram,
+  type Expression,
+  isTarget,
+  type Rule,
+  type Statement,
+  signatureOf,
+  type Target,
+} from './awk-syntax.ts';
+import { KEYWORDS, scan, syntaxError } from './awk-tokens.ts';
 
-export type Target =
-  | { readonly k: 'name'; readonly name: string }
-  | { readonly k: 'field'; readonly of: Expression }
-  | { readonly k: 'item'; readonly name: string; readonly keys: readonly Expression[] };
-
-export type Expression =
-  | Target
-  | { readonly k: 'number'; readonly value: number }
-  | { readonly k: 'text'; readonly value: string }
-  | { readonly k: 'regex'; readonly value: string }
-  | { readonly k: 'assign'; readonly operator: string; readonly to: Target; readonly value: Expression }
-  | { readonly k: 'step'; readonly by: 1 | -1; readonly isFirst: boolean; readonly to: Target }
-  | { readonly k: 'choice'; readonly test: Expression; readonly yes: Expression; readonly no: Expression }
-  | { readonly k: 'binary'; readonly operator: string; readonly left: Expression; readonly right: Expression }
-  | { readonly k: 'unary'; readonly operator: string; readonly of: Expression }
-  | { readonly k: 'group'; readonly of: Expression }
-  | { readonly k: 'in'; readonly keys: readonly Expression[]; readonly name: string }
-  | { readonly k: 'call'; readonly name: string; readonly args: readonly Expression[] }
-  | {
-      readonly k: 'getline';
-      readonly to: Target | undefined;
-      readonly file?: Expression;
-      readonly command?: Expression;
-    };
-
-export type Statement =
-  | { readonly k: 'expression'; readonly of: Expression }
-  | {
-      readonly k: 'print';
-      readonly isFormatted: boolean;
-      readonly args: readonly Expression[];
-      readonly how: '' | '>' | '>>' | '|';
-      readonly to: Expression | undefined;
-    }
-  | { readonly k: 'block'; readonly body: readonly Statement[] }
-  | { readonly k: 'if'; readonly test: Expression; readonly yes: Statement; readonly no: Statement | undefined }
-  | {
-      readonly k: 'while';
-      readonly test: Expression;
-      readonly body: Statement;
-      readonly isDo: boolean;
-      readonly step?: Statement | undefined;
-    }
-  | { readonly k: 'each'; readonly name: string; readonly array: string; readonly body: Statement }
-  | { readonly k: 'delete'; readonly name: string; readonly keys: readonly Expression[] | undefined }
-  | {
-      readonly k: 'leave';
-      readonly how: 'next' | 'nextfile' | 'exit' | 'return' | 'break' | 'continue';
-      readonly value: Expression | undefined;
-    };
-
-export interface Rule {
-  readonly when: 'BEGIN' | 'END' | 'record';
-  readonly from: Expression | undefined;
-  readonly to: Expression | undefined;
-  readonly body: Statement | undefined;
-}
-
-export interface AwkFunction {
-  readonly params: readonly string[];
-  /** Parameters that are used as arrays. */
-  readonly arrays: readonly string[];
-  readonly body: Statement;
-}
-
-export interface AwkProgram {
-  readonly rules: readonly Rule[];
-  readonly functions: Readonly<Record<string, AwkFunction>>;
-}
-
-interface Token {
-  readonly k: 'number' | 'text' | 'regex' | 'name' | 'function' | 'symbol' | 'newline' | 'end';
-  readonly value: string;
-}
-
-const known = new Map<string, AwkProgram>();
-
-/** @throws ShellError */
-export function parseAwk(text: string): AwkProgram {
-  let program = known.get(text);
-  if (program === undefined) {
-    program = deepFreeze(parse(scan(text)));
-    if (known.size > 200) known.clear();
-    known.set(text, program);
-  }
-  return program;
-}
-
-/** A backslash is dropped before a letter without a special meaning, and together with a newline. */
-export function unescapeText(text: string): string {
-  return unescaped(text, { other: (letter) => (letter === '\n' ? '' : letter) });
-}
-
-const PATTERNS: readonly (readonly [Exclude<Token['k'], 'function' | 'end'>, RegExp])[] = [
-  ['newline', /^\n/],
-  ['number', /^(?:0x[\da-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?)/],
-  ['text', /^"((?:[^"\\]|\\[\s\S])*)"/],
-  ['regex', steadyRegex(/^\/((?:[^/\\[\n]|\\.|\[\^?\]?(?:[^\]\n])*\])*)\//)],
-  ['name', /^[A-Za-z_]\w*/],
-  ['symbol', /^(?:\*\*=|\*\*|&&|\|\||\+\+|--|[-+*/%^!<>=]=|>>|[{}()[\];,+\-*/%^!<>|?:~$=])/],
-];
-
-function scan(text: string): Token[] {
-  const tokens: Token[] = [];
-  for (let at = 0; at < text.length; ) {
-    const rest = text.slice(at);
-    const blank = /^(?:[ \t\r]|\\\r?\n|#[^\n]*)+/.exec(rest);
-    if (blank !== null) {
-      at += blank[0].length;
-      continue;
-    }
-    const last = tokens.at(-1);
-    // After a value, a slash is a division, not the start of a regular expression.
-    const isDivided =
-      last !== undefined &&
-      (/^(number|text|regex|name)$/.test(last.k) || [')', ']', '$', '++', '--'].includes(last.value));
-    const found = PATTERNS.find(([k, pattern]) => !(k === 'regex' && isDivided) && pattern.test(rest));
-    if (found === undefined) throw new ShellError('cmd. line:1: Unexpected token');
-    const [k, pattern] = found;
-    const [whole, inner = ''] = pattern.exec(rest)!;
-    at += whole.length;
-    if (k === 'text') tokens.push({ k, value: unescapeText(inner) });
-    else if (k === 'regex') tokens.push({ k, value: inner.replaceAll('\\/', '/') });
-    else if (k === 'name' && text[at] === '(' && !KEYWORDS.has(whole)) tokens.push({ k: 'function', value: whole });
-    else tokens.push({ k, value: k === 'symbol' ? whole.replace('**', '^') : whole });
-  }
-  tokens.push({ k: 'end', value: '' });
-  return tokens;
-}
-
-const KEYWORDS: ReadonlySet<string> = new Set([
-  'BEGIN', 'END', 'function', 'func', 'if', 'else', 'while', 'for', 'do', 'break', 'continue', 'next', 'nextfile', 'exit', 'return', 'delete', 'in',
-  'getline', 'print', 'printf',
-]); // biome-ignore format: a list of names reads best as running text
-
+const LEAVES = ['next', 'nextfile', 'exit', 'return', 'break', 'continue'] as const;
 const COMPARISONS: ReadonlySet<string> = new Set(['<', '<=', '==', '!=', '>', '>=']);
 
-function parse(tokens: readonly Token[]): AwkProgram {
+/** @throws AwkError */
+export function parseAwk(text: string, isGnu: boolean): AwkProgram {
+  const tokens = scan(text);
   let at = 0;
-  /** In `print a > b`, the sign is a redirection, not a comparison; in `for (x in y)`, `in` is not an operator. */
+  /** In `print a > b`, the sign is a redirection, not a comparison. */
   let noGreater = false;
-  let noIn = false;
-  const peek = () => tokens[at]!;
+  const peek = () => tokens[at] ?? tokens.at(-1)!;
+  const next = () => tokens[at++] ?? tokens.at(-1)!;
   const is = (value: string) =>
     peek().value === value && (peek().k === 'symbol' || peek().k === 'name' || peek().k === 'function');
   const take = (value: string) => {
@@ -154,8 +31,8 @@ function parse(tokens: readonly Token[]): AwkProgram {
     at++;
     return true;
   };
-  const wrong = (): never => {
-    throw new ShellError('cmd. line:1: Unexpected token');
+  const wrong = (token = peek()): never => {
+    throw syntaxError(/^(end|newline)$/.test(token.k) ? 'unexpected newline or end of string' : 'syntax error', token);
   };
   const expect = (value: string) => {
     if (!take(value)) wrong();
@@ -180,17 +57,6 @@ function parse(tokens: readonly Token[]): AwkProgram {
   };
 
   function expression(): Expression {
-    const left = choice();
-    const operator = peek().value;
-    if (peek().k === 'symbol' && /^(?:[-+*/%^]?=)$/.test(operator) && isTarget(left)) {
-      at++;
-      newlines();
-      return { k: 'assign', operator: operator.slice(0, -1), to: left, value: expression() };
-    }
-    return left;
-  }
-
-  function choice(): Expression {
     const test = either();
     if (!take('?')) return test;
     newlines();
@@ -221,9 +87,9 @@ function parse(tokens: readonly Token[]): AwkProgram {
 
   function membership(): Expression {
     let left = matching();
-    while (!noIn && peek().k === 'name' && is('in')) {
+    while (peek().k === 'name' && is('in')) {
       at++;
-      left = { k: 'in', keys: [left], name: tokens[at++]!.value };
+      left = { k: 'in', keys: [left], name: next().value };
     }
     return left;
   }
@@ -269,10 +135,10 @@ function parse(tokens: readonly Token[]): AwkProgram {
     return left;
   }
 
-  function chain(operators: readonly string[], next: () => Expression): Expression {
-    let left = next();
+  function chain(operators: readonly string[], operand: () => Expression): Expression {
+    let left = operand();
     while (peek().k === 'symbol' && operators.includes(peek().value))
-      left = { k: 'binary', operator: tokens[at++]!.value, left, right: next() };
+      left = { k: 'binary', operator: next().value, left, right: operand() };
     return left;
   }
 
@@ -287,6 +153,7 @@ function parse(tokens: readonly Token[]): AwkProgram {
 
   function power(): Expression {
     let left = stepped();
+    if (isGnu && take('^')) return { k: 'binary', operator: '^', left, right: unary() };
     // busybox evaluates powers from left to right.
     while (take('^')) left = { k: 'binary', operator: '^', left, right: is('-') || is('+') ? unary() : stepped() };
     return left;
@@ -303,6 +170,11 @@ function parse(tokens: readonly Token[]): AwkProgram {
     }
     const value = primary();
     if (!isTarget(value)) return value;
+    if (peek().k === 'symbol' && /^[-+*/%^]?=$/.test(peek().value)) {
+      const operator = next().value.slice(0, -1);
+      newlines();
+      return { k: 'assign', operator, to: value, value: expression() };
+    }
     if (take('++')) return { k: 'step', by: 1, isFirst: false, to: value };
     return take('--') ? { k: 'step', by: -1, isFirst: false, to: value } : value;
   }
@@ -314,7 +186,8 @@ function parse(tokens: readonly Token[]): AwkProgram {
   }
 
   function primary(): Expression {
-    const { k, value } = tokens[at++]!;
+    const token = next();
+    const { k, value } = token;
     switch (k) {
       case 'number':
         return { k: 'number', value: /^0[0-7]+$/.test(value) ? Number.parseInt(value, 8) : Number(value) };
@@ -323,46 +196,69 @@ function parse(tokens: readonly Token[]): AwkProgram {
       case 'regex':
         return { k: 'regex', value };
       case 'function':
-        expect('(');
-        return inBrackets(() => ({ k: 'call', name: value, args: list(')') }));
+        return call(value);
       case 'name':
         if (value === 'getline') {
           const to = optionalTarget();
           if (take('<')) return { k: 'getline', to, file: primary() };
           return { k: 'getline', to };
         }
-        if (KEYWORDS.has(value)) return wrong();
-        if (take('[')) return inBrackets(() => ({ k: 'item', name: value, keys: list(']') }));
+        if (KEYWORDS.has(value)) return wrong(token);
+        if (is('(') && signatureOf(value, isGnu) !== undefined) return call(value);
+        if (take('[')) {
+          const keys = inBrackets(() => list(']'));
+          if (isGnu && is('[')) throw new LimitError('arrays of arrays in awk');
+          return { k: 'item', name: value, keys };
+        }
         return value === 'length' ? { k: 'call', name: 'length', args: [] } : { k: 'name', name: value };
       case 'symbol':
         if (value === '$') return { k: 'field', of: is('++') || is('--') ? stepped() : is('-') ? unary() : primary() };
         if (value === '(') {
           return inBrackets((): Expression => {
             const items = list(')');
-            if (peek().k === 'name' && take('in')) return { k: 'in', keys: items, name: tokens[at++]!.value };
+            if (peek().k === 'name' && take('in')) return { k: 'in', keys: items, name: next().value };
             return items.length === 1 ? { k: 'group', of: items[0]! } : { k: 'call', name: '(', args: items };
           });
         }
-        return wrong();
+        return wrong(token);
       default:
-        return wrong();
+        return wrong(token);
     }
   }
 
+  function call(name: string): Expression {
+    expect('(');
+    const args = inBrackets(() => list(')'));
+    const signature = signatureOf(name, isGnu) ?? '*';
+    const most = signature.endsWith('*') || !isGnu ? args.length : signature.replace('?', '').length;
+    if (args.length >= signature.replace(/[?*].*/, '').length && args.length <= most) return { k: 'call', name, args };
+    const { line, column } = tokens[at - 1]!;
+    throw new AwkError(
+      `${args.length} is invalid as number of arguments for ${name}`,
+      'Too few arguments',
+      line,
+      column,
+    );
+  }
+
   function inBrackets<T>(read: () => T): T {
-    const before = [noGreater, noIn] as const;
-    [noGreater, noIn] = [false, false];
+    const before = noGreater;
+    noGreater = false;
     const result = read();
-    [noGreater, noIn] = before;
+    noGreater = before;
     return result;
   }
 
   function block(): Statement {
     expect('{');
     const body: Statement[] = [];
-    for (ends(); !is('}'); ends()) body.push(statement());
+    const lines: number[] = [];
+    for (ends(); !is('}'); ends()) {
+      lines.push(peek().line);
+      body.push(statement());
+    }
     at++;
-    return { k: 'block', body };
+    return { k: 'block', body, lines };
   }
 
   function body(): Statement {
@@ -373,7 +269,7 @@ function parse(tokens: readonly Token[]): AwkProgram {
 
   function simple(): Statement {
     if (is('print') || is('printf')) {
-      const isFormatted = tokens[at++]!.value === 'printf';
+      const isFormatted = next().value === 'printf';
       noGreater = true;
       let args: readonly Expression[] = [];
       if (startsValue()) {
@@ -387,10 +283,10 @@ function parse(tokens: readonly Token[]): AwkProgram {
       }
       noGreater = false;
       const how = (['>>', '>', '|'] as const).find((sign) => take(sign)) ?? '';
-      return { k: 'print', isFormatted, args, how, to: how === '' ? undefined : choice() };
+      return { k: 'print', isFormatted, args, how, to: how === '' ? undefined : expression() };
     }
     if (take('delete')) {
-      const name = tokens[at++]!.value;
+      const name = next().value;
       return { k: 'delete', name, keys: take('[') ? list(']') : undefined };
     }
     return { k: 'expression', of: expression() };
@@ -425,13 +321,11 @@ function parse(tokens: readonly Token[]): AwkProgram {
       return { k: 'while', test, body: inner, isDo: true };
     }
     if (take('for')) return loop();
-    const { value, k } = peek();
-    if (k === 'name' && /^(next|nextfile|exit|return|break|continue)$/.test(value)) {
-      at++;
-      const result = (value === 'exit' || value === 'return') && startsValue() ? expression() : undefined;
-      return { k: 'leave', how: value as 'next', value: result };
-    }
-    return simple();
+    if (isGnu && is('switch')) throw new LimitError('switch in awk');
+    const how = LEAVES.find(take);
+    const value = (how === 'exit' || how === 'return') && startsValue() ? expression() : undefined;
+    const result: Statement = how === undefined ? simple() : { k: 'leave', how, value };
+    return !isGnu || peek().k === 'newline' || is(';') || is('}') ? result : wrong();
   }
 
   function loop(): Statement {
@@ -458,7 +352,7 @@ function parse(tokens: readonly Token[]): AwkProgram {
   const functions: Record<string, AwkFunction> = {};
   for (ends(); peek().k !== 'end'; ends()) {
     if (take('function') || take('func')) {
-      const name = tokens[at++]!.value;
+      const name = next().value;
       expect('(');
       const params = list(')').flatMap((param) => (param.k === 'name' ? [param.name] : wrong()));
       newlines();
@@ -466,10 +360,12 @@ function parse(tokens: readonly Token[]): AwkProgram {
       functions[name] = { params, arrays: params.filter((param) => isArrayIn(inner, param)), body: inner };
       continue;
     }
-    if (is('BEGIN') || is('END')) {
-      const when = tokens[at++]!.value as 'BEGIN';
+    const { line } = peek();
+    if (isGnu && (is('BEGINFILE') || is('ENDFILE'))) throw new LimitError(`${peek().value} in awk`);
+    const when = (['BEGIN', 'END'] as const).find(take);
+    if (when !== undefined) {
       newlines();
-      rules.push({ when, from: undefined, to: undefined, body: block() });
+      rules.push({ line, when, from: undefined, to: undefined, body: block() });
       continue;
     }
     const from = is('{') ? undefined : expression();
@@ -478,13 +374,9 @@ function parse(tokens: readonly Token[]): AwkProgram {
       newlines();
       to = expression();
     }
-    rules.push({ when: 'record', from, to, body: is('{') ? block() : undefined });
+    rules.push({ line, when: 'record', from, to, body: is('{') ? block() : undefined });
   }
   return { rules, functions };
-}
-
-function isTarget(value: Expression): value is Target {
-  return value.k === 'name' || value.k === 'field' || value.k === 'item';
 }
 
 /** Whether the node uses the name as an array. */
@@ -498,6 +390,7 @@ function isArrayIn(node: unknown, name: string): boolean {
   } = node as { k?: string; name?: string; array?: string; args?: readonly Expression[] };
   if ((k === 'item' || k === 'in' || k === 'delete') && own === name) return true;
   if (k === 'each' && array === name) return true;
-  if (k === 'call' && own === 'split' && args?.[1]?.k === 'name' && args[1].name === name) return true;
+  const letters = (k === 'call' && signatureOf(own ?? '', true)?.replace('?', '')) || '';
+  if (args?.some((arg, at) => letters[at] === 'a' && arg.k === 'name' && arg.name === name)) return true;
   return Object.values(node).some((part) => isArrayIn(part, name));
 }

@@ -1,10 +1,13 @@
 /** Values of awk: numbers, strings, and input that may be either. */
 
-import { bytesOf, textOfByte } from '../../api/bytes.ts';
+import { byteLength, bytesOf, textOfByte } from '../../api/bytes.ts';
+import { cached } from '../../api/regex/cached.ts';
 import { allocated } from '../shell/memory.ts';
-import { ShellError } from '../shell/task.ts';
+import { AwkError } from './awk-syntax.ts';
+import { unescapeText } from './awk-tokens.ts';
+import { type Matcher, matcherOf } from './matcher.ts';
 import { formatted, general } from './print.ts';
-import { regexOf } from './regex.ts';
+import { RegexError, regexSource } from './regex.ts';
 
 /** Input that looks like a number is compared as a number. */
 export type Value = number | string | { readonly text: string; readonly number: number } | undefined;
@@ -38,13 +41,19 @@ export interface Call {
 
 export interface Awk {
   readonly text: string;
+  readonly isGnu?: boolean;
+  /** Strings consist of characters, not of bytes. */
+  readonly hasCharacters?: boolean;
   readonly globals: Scope;
   record: string;
   fields: string[] | undefined;
   readonly files: string[];
+  /** `files` is filled from ARGV when the first record is read. */
+  needsFiles?: boolean;
+  /** Which of FPAT and FIELDWIDTHS replaces FS. */
+  splitsBy?: 'FPAT' | 'FIELDWIDTHS' | undefined;
   /** The current file. */
   input: Input | undefined;
-  hasInput: boolean;
   stage: 'BEGIN' | 'record' | 'END' | 'over';
   /** Index of the next instruction; -1 between two records. */
   at: number;
@@ -58,10 +67,27 @@ export interface Awk {
   child: number;
   status: number;
   seed: number;
+  /** State of `rand` after `srand` with a seed. */
+  random?: number | undefined;
 }
 
 export function isAssignment(arg: string): boolean {
   return /^[A-Za-z_]\w*=/.test(arg);
+}
+
+/** `name=value` on the command line. */
+export function assign(state: Awk, pair: string): void {
+  const equals = pair.indexOf('=');
+  setGlobal(state, pair.slice(0, equals), seen(unescapeText(pair.slice(equals + 1))));
+}
+
+export function setGlobal(state: Awk, name: string, value: Value): void {
+  if (name === 'FS' || (state.isGnu && (name === 'FPAT' || name === 'FIELDWIDTHS'))) {
+    // The current record keeps its fields.
+    fieldsOf(state);
+    state.splitsBy = name === 'FS' ? undefined : name;
+  }
+  state.globals.set(name, value);
 }
 
 export function getGlobal({ globals }: Awk, name: string): Value {
@@ -75,19 +101,38 @@ export function setRecord(state: Awk, record: string): void {
 }
 
 export function fieldsOf(state: Awk): string[] {
-  state.fields ??= splitText(state, state.record, getGlobal(state, 'FS'));
+  state.fields ??= splitRecord(state);
   return state.fields;
 }
 
-export function splitText(state: Awk, text: string, by: Value): string[] {
-  const separator = textOf(state, by);
+function splitRecord(state: Awk): string[] {
+  const { record, splitsBy = 'FS' } = state;
+  const by = textOf(state, getGlobal(state, splitsBy));
+  if (splitsBy === 'FPAT') return matchesOf(state, record, by);
+  if (splitsBy === 'FIELDWIDTHS') {
+    const characters = [...record];
+    return splitText(state, by, ' ').flatMap((width) =>
+      characters.length === 0 ? [] : [characters.splice(0, Number.parseInt(width, 10) || characters.length).join('')],
+    );
+  }
+  // The lines of a paragraph are always separate fields.
+  return getGlobal(state, 'RS') === ''
+    ? record.split('\n').flatMap((line) => splitText(state, line, by))
+    : splitText(state, record, by);
+}
+
+export function matchesOf(state: Awk, text: string, pattern: string): string[] {
+  return text === '' ? [] : Array.from(matcherFor(state, pattern).all(text), ([match]) => match);
+}
+
+export function splitText(state: Awk, text: string, separator: string): string[] {
   if (text === '') return [];
   if (separator === ' ') return text.match(/[^ \t\n]+/g) ?? [];
-  if (separator === '') return Array.from(bytesOf(text), textOfByte);
-  if (separator.length === 1 && separator !== '\\') return text.split(separator);
+  if (separator === '') return state.hasCharacters ? [...text] : Array.from(bytesOf(text), textOfByte);
+  if (separator.length === 1) return text.split(separator);
   const fields: string[] = [];
   let from = 0;
-  for (const match of text.matchAll(regexOf(separator, true, 'g'))) {
+  for (const match of matcherFor(state, separator).all(text)) {
     if (match[0] === '') continue;
     fields.push(text.slice(from, match.index));
     from = match.index + match[0].length;
@@ -95,17 +140,44 @@ export function splitText(state: Awk, text: string, by: Value): string[] {
   return [...fields, text.slice(from)];
 }
 
+const compiled = cached((pattern, flags) => {
+  try {
+    return matcherOf(regexSource(pattern, { isExtended: true, isUnicode: flags.includes('u'), escapes: 'awk' }), flags);
+  } catch (error) {
+    if (!(error instanceof RegexError)) throw error;
+    throw new AwkError(`invalid regexp: ${error.problem}: /${pattern}/`, error.message);
+  }
+});
+
+/** @param flags  further flags of JavaScript */
+export function matcherFor(state: Awk, pattern: string, flags = ''): Matcher {
+  return compiled(pattern, (state.hasCharacters ? 'su' : 's') + (ignoresCase(state) ? 'i' : '') + flags);
+}
+
+export function ignoresCase(state: Awk): boolean {
+  return isTrue(getGlobal(state, 'IGNORECASE'));
+}
+
+export function lengthOf({ hasCharacters }: Awk, text: string): number {
+  if (!hasCharacters) return byteLength(text);
+  return /[\ud800-\udbff]/.test(text) ? [...text].length : text.length;
+}
+
 export function seen(text: string): Value {
+  if (text.charCodeAt(0) > 57) return text;
   return /^\s*[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?\s*$/.test(text) ? { text, number: Number(text) } : text;
 }
 
 export function numberOf(value: Value): number {
   if (typeof value === 'number') return value;
   if (typeof value === 'object') return value.number;
-  if (value === undefined) return 0;
-  const [digits = '0'] = /^\s*[-+]?(?:0[xX][\da-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?)/.exec(value) ?? [];
-  const hex = /^\s*([-+]?)(0[xX].*)$/.exec(digits);
-  return hex === null ? Number(digits) : Number(hex[2]) * (hex[1] === '-' ? -1 : 1);
+  return value === undefined || /^\s*[-+]?I/.test(value) ? 0 : Number.parseFloat(value) || 0;
+}
+
+/** busybox, unlike gawk, also reads hexadecimal text as a number. */
+export function operandOf(state: Awk, value: Value): number {
+  const hex = typeof value === 'string' && !state.isGnu ? /^\s*([-+]?)(0x[\da-f]+)/i.exec(value) : null;
+  return hex === null ? numberOf(value) : Number(hex[2]) * (hex[1] === '-' ? -1 : 1);
 }
 
 export function textOf(state: Awk, value: Value, format = 'CONVFMT'): string {
@@ -113,8 +185,13 @@ export function textOf(state: Awk, value: Value, format = 'CONVFMT'): string {
   if (value === undefined) return '';
   if (typeof value === 'object') return value.text;
   if (Number.isInteger(value) && Math.abs(value) < 1e16) return String(value === 0 ? 0 : value);
+  if (state.isGnu && !Number.isFinite(value)) return Number.isNaN(value) ? '-nan' : value > 0 ? '+inf' : '-inf';
+  if (state.isGnu && Number.isInteger(value)) return String(BigInt(value));
   const how = getGlobal(state, format);
-  return how === '%.6g' ? general(value, 6) : formatAll(state, String(how), [value]);
+  // `%s` would need this conversion again.
+  return typeof how !== 'string' || how === '%.6g' || /%[^%a-z]*s/.test(how)
+    ? general(value, 6)
+    : formatAll(state, how, [value]);
 }
 
 export function isTrue(value: Value): boolean {
@@ -122,8 +199,10 @@ export function isTrue(value: Value): boolean {
 }
 
 export function compare(state: Awk, left: Value, right: Value): number {
-  if (typeof left !== 'string' && typeof right !== 'string') return numberOf(left) - numberOf(right);
-  const [a, b] = [textOf(state, left), textOf(state, right)];
+  const isNumeric = typeof left !== 'string' && typeof right !== 'string';
+  const folded = (value: Value) => (ignoresCase(state) ? textOf(state, value).toLowerCase() : textOf(state, value));
+  const a = isNumeric ? numberOf(left) : folded(left);
+  const b = isNumeric ? numberOf(right) : folded(right);
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
@@ -137,17 +216,16 @@ export function operate(state: Awk, operator: string, left: Value, right: Value)
     case ' ':
       return allocated(textOf(state, left) + textOf(state, right));
     case '+':
-      return numberOf(left) + numberOf(right);
+      return operandOf(state, left) + operandOf(state, right);
     case '-':
-      return numberOf(left) - numberOf(right);
+      return operandOf(state, left) - operandOf(state, right);
     case '*':
-      return numberOf(left) * numberOf(right);
+      return operandOf(state, left) * operandOf(state, right);
     case '^':
-      return numberOf(left) ** numberOf(right);
+      return operandOf(state, left) ** operandOf(state, right);
     case '/':
     case '%':
-      if (numberOf(right) === 0) throw new ShellError('cmd. line:1: Division by zero');
-      return operator === '/' ? numberOf(left) / numberOf(right) : numberOf(left) % numberOf(right);
+      return divide(operator, operandOf(state, left), operandOf(state, right));
     case '<':
       return truth(compare(state, left, right) < 0);
     case '<=':
@@ -163,53 +241,60 @@ export function operate(state: Awk, operator: string, left: Value, right: Value)
   }
 }
 
-/** Sizes of busybox's hash tables, which grow above eight entries per bucket. */
-const SIZES = [61, 251, 1_021, 4_093, 16_381, 65_521];
-
-/** Keys in the order of `for (key in array)`. @source busybox editors/awk.c, hash_find and hashwalk_init */
-export function keysOf(array: Values): string[] {
-  const hashes = new Map<string, number>();
-  let grown = 0;
-  let buckets: string[][] = [];
-  // busybox adds new entries at the start of a bucket; here they are added at the end, and the result is reversed.
-  const add = (key: string, size: number) => {
-    const place = hashes.get(key)! % size;
-    const bucket = buckets[place];
-    if (bucket === undefined) buckets[place] = [key];
-    else bucket.push(key);
-  };
-  let count = 0;
-  for (const key of array.keys()) {
-    let hash = 0;
-    for (const byte of bytesOf(key)) hash = (Math.imul(hash, 63) + (byte > 127 ? byte - 256 : byte)) >>> 0;
-    hashes.set(key, hash);
-    if (++count > SIZES[grown]! * 8 && grown + 1 < SIZES.length) {
-      const before = buckets;
-      buckets = [];
-      grown++;
-      for (const bucket of before) for (const old of bucket?.reverse() ?? []) add(old, SIZES[grown]!);
-    }
-    add(key, SIZES[grown]!);
-  }
-  return buckets.flatMap((bucket) => bucket.reverse());
+function divide(operator: string, left: number, right: number): number {
+  if (right === 0)
+    throw new AwkError(`division by zero attempted${operator === '%' ? " in `%'" : ''}`, 'Division by zero');
+  return operator === '/' ? left / right : left % right;
 }
 
 export function formatAll(state: Awk, format: string, values: readonly Value[]): string {
   let at = 0;
+  const take = () => {
+    if (at >= values.length && state.isGnu) throw new AwkError('not enough arguments to satisfy format string', '');
+    return values[at++];
+  };
+  const number = (text: string) => (text === '*' ? Math.trunc(numberOf(take())) : Number(text));
   return format.replace(
-    /%([-+ 0#]*)(\d+|\*)?(?:\.(\d*|\*))?[hlLqjzt]*([a-zA-Z%])/g,
-    (_all, flags: string, width?: string, digits?: string, kind = '') => {
+    /%([-+ 0#']*)(\d+|\*)?(?:\.(\d*|\*))?[hlLqjzt]*([a-zA-Z%])/g,
+    (all, flags: string, width?: string, digits?: string, kind = '') => {
       if (kind === '%') return '%';
-      const number = (text: string) => (text === '*' ? numberOf(values[at++]) : Number(text));
+      if (!'diouxXeEfFgGcs'.includes(kind)) {
+        if (state.isGnu) return all;
+        throw new AwkError('', 'Invalid format specifier');
+      }
       const wide = width === undefined ? 0 : number(width);
-      const precision = digits === undefined ? undefined : number(digits);
-      if (!'diouxXeEfFgGcs'.includes(kind)) throw new ShellError('cmd. line:1: Invalid format specifier');
-      const value = values[at++];
-      if (kind === 'c')
-        return typeof value === 'string' || value === undefined
-          ? formatted(flags, wide, precision, kind, value ?? '')
-          : formatted(flags, wide, precision, kind, numberOf(value) & 255);
-      return formatted(flags, wide, precision, kind, kind === 's' ? textOf(state, value) : numberOf(value));
+      const precision = digits === undefined ? -1 : number(digits);
+      return formatOne(
+        state,
+        wide < 0 ? `-${flags}` : flags,
+        Math.abs(wide),
+        precision < 0 ? undefined : precision,
+        kind,
+        take(),
+      );
     },
   );
+}
+
+function formatOne(
+  state: Awk,
+  flags: string,
+  width: number,
+  precision: number | undefined,
+  kind: string,
+  value: Value,
+): string {
+  if (kind !== 's' && kind !== 'c') {
+    const number = operandOf(state, value);
+    const isHuge = state.isGnu && (kind === 'd' || kind === 'i') && Math.abs(number) >= 2 ** 63;
+    return isHuge ? formatted(flags, width, 0, 'f', number) : formatted(flags, width, precision, kind, number);
+  }
+  const code = kind === 'c' && typeof value !== 'string' ? Math.trunc(numberOf(value)) : undefined;
+  const isPoint = state.hasCharacters && code !== undefined && code >= 0 && code <= 0x10_ffff;
+  const text =
+    code === undefined ? textOf(state, value) : isPoint ? String.fromCodePoint(code) : textOfByte(code & 255);
+  const most = kind === 'c' ? 1 : precision;
+  if (!state.hasCharacters) return formatted(flags, width, most, 's', text);
+  const shown = most === undefined ? text : [...text.slice(0, 2 * most)].slice(0, most).join('');
+  return formatted(flags, width && width + byteLength(shown) - lengthOf(state, shown), undefined, 's', shown);
 }

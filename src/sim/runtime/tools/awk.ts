@@ -1,85 +1,133 @@
-/** `awk` */
+/** `awk`, as busybox's or as GNU's. */
 import { readText } from '../shell/files.ts';
-import { ShellError } from '../shell/task.ts';
+import { write } from '../shell/streams.ts';
+import type { Run } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
-import { compileAwk } from './awk-code.ts';
+import { environmentOf } from '../shell/variables.ts';
+import { codeOf } from './awk-code.ts';
 import { runAwk } from './awk-machine.ts';
-import { unescapeText } from './awk-program.ts';
-import { type Awk, isAssignment, type Scope, seen, type Value, type Values } from './awk-values.ts';
-import { fail, readOptions, usage } from './options.ts';
+import { AwkError } from './awk-syntax.ts';
+import { unescapeText } from './awk-tokens.ts';
+import {
+  type Awk,
+  assign,
+  getGlobal,
+  isAssignment,
+  numberOf,
+  type Scope,
+  seen,
+  textOf,
+  type Value,
+  type Values,
+} from './awk-values.ts';
+import { hasCoreutils } from './coreutils.ts';
+import { whyUnreadable } from './input-file.ts';
+import { type Known, type Options, readOptions, usage } from './options.ts';
 
-export const awk: Tool = {
+const BUSYBOX: Known = { letters: 'F:v:f:e:', stops: true };
+const GNU: Known = {
+  ...BUSYBOX,
+  long: { assign: 'v', 'field-separator': 'F', file: 'f', source: 'e', 're-interval': '', version: '' },
+};
+
+export const awk: Tool<Awk> = {
   start(run, args) {
-    const options = readOptions(run, 'awk', args, { letters: 'F:v:f:e:', stops: true });
+    const isGnu = hasCoreutils(run);
+    const options = readOptions(run, 'awk', args, isGnu ? GNU : BUSYBOX);
     if (typeof options === 'number') return options;
-    const rest = [...options.rest];
-    const parts: string[] = [];
-    for (const file of options.all('f')) {
-      const part = readText(run, file);
-      if (part === undefined) return fail(run, `awk: can't open '${file}': No such file or directory`);
-      parts.push(part);
+    if (options.has('version')) {
+      write(run, 'GNU Awk 5.2.1, API 3.2\n');
+      return 0;
     }
-    parts.push(...options.all('e'));
-    if (parts.length === 0) {
-      const first = rest.shift();
-      if (first === undefined) return usage(run, 'awk');
-      parts.push(first);
-    }
-    const text = parts.join('\n');
-    try {
-      compileAwk(text);
-    } catch (error) {
-      if (!(error instanceof ShellError)) throw error;
-      return fail(run, `awk: ${error.message}`);
-    }
+    const wrong = options.all('v').find((pair) => !isAssignment(pair));
+    if (wrong !== undefined)
+      return usage(run, 'awk', isGnu ? `\`${wrong}' argument to \`-v' not in \`var=value' form` : '');
+    const operands = [...options.rest];
+    const text = programOf(run, options, operands, isGnu);
+    if (typeof text === 'number') return text;
+    const state = newAwk(run, text, operands, isGnu);
     const separator = options.get('F');
-    const globals: Scope = new Map<string, Value | Values>([
-      ['FS', separator === undefined ? ' ' : separator === 't' ? '\t' : unescapeText(separator)],
-      ['OFS', ' '],
-      ['ORS', '\n'],
-      ['RS', '\n'],
-      ['SUBSEP', '\x1c'],
-      ['OFMT', '%.6g'],
-      ['CONVFMT', '%.6g'],
-      ['NR', 0],
-      ['FNR', 0],
-      ['ARGC', rest.length + 1],
-      [
-        'ARGV',
-        new Map<string, Value>([['0', 'awk'], ...rest.map((arg, index) => [String(index + 1), seen(arg)] as const)]),
-      ],
-      ['ENVIRON', new Map([...run.task.exported].map((name) => [name, seen(run.task.vars.get(name) ?? '')]))],
-    ]);
-    for (const pair of options.all('v'))
-      globals.set(pair.slice(0, pair.indexOf('=')), seen(unescapeText(pair.slice(pair.indexOf('=') + 1))));
-    const state: Awk = {
-      text,
-      globals,
-      record: '',
-      fields: [],
-      files: rest,
-      input: undefined,
-      hasInput: rest.some((arg) => !isAssignment(arg)),
-      stage: 'BEGIN',
-      at: -1,
-      stack: [],
-      calls: [],
-      loops: [],
-      ranges: [],
-      channels: new Map(),
-      child: 0,
-      status: 0,
-      seed: 1,
-    };
-    if (!state.hasInput) state.files.push('-');
-    return state;
+    if (separator !== undefined) state.globals.set('FS', separator === 't' && !isGnu ? '\t' : unescapeText(separator));
+    for (const pair of options.all('v')) assign(state, pair);
+    try {
+      codeOf(state);
+      return state;
+    } catch (error) {
+      if (!(error instanceof AwkError)) throw error;
+      write(run, isGnu ? gnuSyntaxError(error, text, options.get('f')) : `awk: ${error.inBusybox}\n`, 2);
+      return 1;
+    }
   },
   go(run, state) {
     try {
-      return runAwk(run, state as Awk);
+      return runAwk(run, state);
     } catch (error) {
-      if (!(error instanceof ShellError)) throw error;
-      return fail(run, error.status === 64 ? error.message : `awk: ${error.message}`, error.status === 64 ? 64 : 1);
+      if (!(error instanceof AwkError)) throw error;
+      write(run, `awk: ${state.isGnu ? `${gnuPlace(state)}fatal: ${error.message}` : error.inBusybox}\n`, 2);
+      return state.isGnu ? 2 : 1;
     }
   },
 };
+
+/** Without `-f` and `-e`, the program is taken from `operands`. @returns the exit status if there is none */
+function programOf(run: Run, options: Options, operands: string[], isGnu: boolean): string | number {
+  const parts: string[] = [];
+  for (const file of options.all('f')) {
+    const why = file === '-' ? undefined : whyUnreadable(run, file);
+    if (why !== undefined) {
+      write(
+        run,
+        `awk: ${isGnu ? `fatal: cannot open source file \`${file}' for reading` : `can't open '${file}'`}: ${why}\n`,
+        2,
+      );
+      return isGnu ? 2 : 1;
+    }
+    parts.push(readText(run, file === '-' ? '/dev/stdin' : file) ?? '');
+  }
+  parts.push(...options.all('e'));
+  return parts.length > 0 ? parts.join('\n') : (operands.shift() ?? usage(run, 'awk'));
+}
+
+function newAwk(run: Run, text: string, operands: readonly string[], isGnu: boolean): Awk {
+  const { vars } = run.task;
+  const globals: Scope = new Map<string, Value | Values>([
+    ['FS', ' '], ['OFS', ' '], ['ORS', '\n'], ['RS', '\n'], ['SUBSEP', '\x1c'], ['OFMT', '%.6g'], ['CONVFMT', '%.6g'], ['NR', 0], ['FNR', 0],
+  ]); // biome-ignore format: a table reads best as running text
+  globals.set('ARGC', operands.length + 1);
+  globals.set('ARGV', new Map(['awk', ...operands].map((arg, index) => [String(index), seen(arg)])));
+  globals.set('ENVIRON', new Map([...environmentOf(run.task)].map(([name, value]) => [name, seen(value)])));
+  return {
+    text,
+    isGnu,
+    hasCharacters: isGnu && /utf-?8/i.test(vars.get('LC_ALL') || vars.get('LC_CTYPE') || vars.get('LANG') || ''),
+    globals,
+    record: '',
+    fields: [],
+    files: [],
+    needsFiles: true,
+    input: undefined,
+    stage: 'BEGIN',
+    at: -1,
+    stack: [],
+    calls: [],
+    loops: [],
+    ranges: [],
+    channels: new Map(),
+    child: 0,
+    status: 0,
+    seed: 1,
+  };
+}
+
+function gnuSyntaxError({ message, line = 1, column }: AwkError, text: string, file = 'cmd. line'): string {
+  const start = `awk: ${file}:${line}: `;
+  if (column === undefined) return `${start}error: ${message}\n`;
+  return `${start}${text.split('\n')[line - 1]}\n${start}${' '.repeat(column)}^ ${message}\n`;
+}
+
+function gnuPlace(state: Awk): string {
+  const line = codeOf(state).lines[state.at - 1];
+  const number = numberOf(getGlobal(state, 'FNR'));
+  const input = number > 0 ? `(FILENAME=${textOf(state, getGlobal(state, 'FILENAME'))} FNR=${number}) ` : '';
+  return line === undefined ? '' : `cmd. line:${line}: ${input}`;
+}

@@ -16,7 +16,6 @@ const WORDS: readonly (readonly [RegExp, string, number?])[] = [
   [/^(sleep|timeout): invalid number '(.*)'$/s, "$1: invalid time interval '$2'\nTry '$1 --help' for more information."],
   [/^seq: invalid number '(.*)'$/s, "seq: invalid floating point argument: '$1'\nTry 'seq --help' for more information."],
   [/^id: unknown user (.*)$/s, "id: '$1': no such user"],
-  [/^awk: (.*): No such file or directory$/s, 'awk: cannot open $1 (No such file or directory)', 2],
   [/^cut: expected a list of bytes, characters, or fields$/, "cut: you must specify a list of bytes, characters, or fields\nTry 'cut --help' for more information."],
   [/^grep: bad regex .*: (.*)$/s, 'grep: $1'],
 ]; // biome-ignore format: a table reads best as running text
