@@ -23,13 +23,13 @@ import { journalctl } from './commands/journalctl.ts';
 import { kubeadm } from './commands/kubeadm.ts';
 import { kubectl } from './commands/kubectl.ts';
 import { hostnamectl, machineCommands } from './commands/machine.ts';
+import { moduleCommands } from './commands/modules.ts';
 import { nameCommands } from './commands/names.ts';
 import { nc } from './commands/nc.ts';
 import { networkTools } from './commands/network-tools.ts';
 import { nfsCommands } from './commands/nfs.ts';
 import { openssl } from './commands/openssl.ts';
 import { htpasswd } from './commands/openssl-passwd.ts';
-import { packageCommands } from './commands/packages.ts';
 import { ping } from './commands/ping.ts';
 import { processCommands } from './commands/processes.ts';
 import { promtool } from './commands/promtool.ts';
@@ -85,7 +85,7 @@ const all: readonly ShellCommand[] = [
   ...timeTravel,
   ...helpCommands,
   // These replace the commands of the same names that are not simulated on the laptop.
-  ...packageCommands,
+  ...moduleCommands,
   ...swapCommands,
   hostnamectl,
   containerd,

@@ -33,8 +33,6 @@ const history: ShellCommand = {
 
 /** Real programs that learners may try. */
 const ELSEWHERE = [
-  'apt',
-  'apt-get',
   'apk',
   'docker',
   'ctr',
@@ -56,9 +54,7 @@ const ELSEWHERE = [
   'brctl',
   'ethtool',
   'lsof',
-  'top',
   'htop',
-  'free',
   'vmstat',
   'iostat',
   'mount',
@@ -67,8 +63,6 @@ const ELSEWHERE = [
   'rsync',
   'sftp',
   'git',
-  'less',
-  'more',
   'screen',
   'tmux',
   'crontab',
@@ -107,22 +101,7 @@ const ELSEWHERE = [
   'logger',
 ];
 
-const pager = (name: string): ShellCommand => ({
-  name,
-  readsStdin: (args) => args.every((word) => word.startsWith('-')),
-  async run(args, io) {
-    const path = args.filter((word) => !word.startsWith('-')).at(-1);
-    const full = path === undefined ? undefined : io.fs.resolvePath(io.cwd, path);
-    if (full !== undefined && !(await io.fs.exists(full))) {
-      io.stderr(`${path}: No such file or directory\n`);
-      return 1;
-    }
-    io.stdout(full === undefined ? io.stdin : await io.fs.readFile(full));
-    return 0;
-  },
-});
-
-const elsewhere = ELSEWHERE.filter((name) => name !== 'less' && name !== 'more').map(
+const elsewhere = ELSEWHERE.map(
   (name): ShellCommand => ({
     name,
     run(_args, io: CommandIo) {
@@ -134,11 +113,4 @@ const elsewhere = ELSEWHERE.filter((name) => name !== 'less' && name !== 'more')
   }),
 );
 
-export const helpCommands: readonly ShellCommand[] = [
-  help,
-  history,
-  pager('less'),
-  pager('more'),
-  pager('pager'),
-  ...elsewhere,
-];
+export const helpCommands: readonly ShellCommand[] = [help, history, ...elsewhere];

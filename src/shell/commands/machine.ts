@@ -1,23 +1,10 @@
-/** Small commands about the machine itself: host name, kernel messages, power. */
+/** Small commands about the machine itself: its name, power and editors. */
 
-import { loadAverages } from '../../sim/kernel/cpu.ts';
 import { parentOf } from '../../sim/kernel/paths.ts';
 import { quote } from '../bash-text.ts';
 import { fail, notSimulated, type ShellCommand } from '../command.ts';
 import { formatDate } from '../date-format.ts';
-import { machineOf, processesOf } from '../machine-state.ts';
-
-const hostname: ShellCommand = {
-  name: 'hostname',
-  run(args, io) {
-    const [flag] = args;
-    if (flag === '-i' || flag === '-I' || flag === '--ip-address') io.stdout(`${machineOf(io).ip}\n`);
-    else if (flag !== undefined && !flag.startsWith('-'))
-      return fail(io, 'not simulated: giving a machine another name', 64);
-    else io.stdout(`${io.host}\n`);
-    return 0;
-  },
-};
+import { machineOf } from '../machine-state.ts';
 
 export const hostnamectl: ShellCommand = {
   name: 'hostnamectl',
@@ -43,78 +30,6 @@ Operating System: ${/^PRETTY_NAME="(.*)"$/m.exec(read('/etc/os-release'))?.[1] ?
   },
 };
 
-const whoami: ShellCommand = {
-  name: 'whoami',
-  run(_args, io) {
-    io.stdout(`${io.user}\n`);
-    return 0;
-  },
-};
-
-const id: ShellCommand = {
-  name: 'id',
-  run(args, io) {
-    if (args[0] === '-u') io.stdout(io.user === 'root' ? '0\n' : '1000\n');
-    else if (args[0] === '-g') io.stdout(io.user === 'root' ? '0\n' : '1000\n');
-    else if (args[0] === '-un' || args[0] === '-gn') io.stdout(`${io.user}\n`);
-    else
-      io.stdout(
-        io.user === 'root'
-          ? 'uid=0(root) gid=0(root) groups=0(root)\n'
-          : `uid=1000(${io.user}) gid=1000(${io.user}) groups=1000(${io.user})\n`,
-      );
-    return 0;
-  },
-};
-
-const uname: ShellCommand = {
-  name: 'uname',
-  run(args, io) {
-    const release = machineOf(io).files.get('/proc/sys/kernel/osrelease')?.content.trim() ?? '6.12.48+deb13-amd64';
-    const parts: Readonly<Record<string, string>> = {
-      s: 'Linux',
-      n: io.host,
-      r: release,
-      v: '#1 SMP PREEMPT_DYNAMIC Debian 6.12.48-1 (2025-09-20)',
-      m: 'x86_64',
-      o: 'GNU/Linux',
-    };
-    const asked = args.join('').replaceAll('-', '') || 's';
-    const letters = asked.includes('a') ? 'snrvmo' : asked;
-    io.stdout(
-      `${[...'snrvmo']
-        .filter((letter) => letters.includes(letter))
-        .map((letter) => parts[letter])
-        .join(' ')}\n`,
-    );
-    return 0;
-  },
-};
-
-const uptime: ShellCommand = {
-  name: 'uptime',
-  run(_args, io) {
-    const first = processesOf(io)[0]?.startedAt ?? 0;
-    const minutes = Math.floor((io.gateway.world.now - first) / 60e6);
-    const load = loadAverages(io.gateway.world.kernel.state, io.host).join(', ');
-    const up = minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}`;
-    io.stdout(` ${formatDate(io.gateway.now(io.host), '%H:%M:%S')} up ${up},  1 user,  load average: ${load}\n`);
-    return 0;
-  },
-};
-
-const dmesg: ShellCommand = {
-  name: 'dmesg',
-  run(args, io) {
-    const isReadable = args.some((word) => word.includes('T'));
-    for (const { at, wallMs, text } of machineOf(io).logs.get('dmesg') ?? []) {
-      const stamp = isReadable ? formatDate(wallMs, '%a %b %e %H:%M:%S %Y') : (at / 1e6).toFixed(6).padStart(12);
-      io.stdout(`[${stamp}] ${text}\n`);
-    }
-    return 0;
-  },
-};
-
 const reboot: ShellCommand = {
   name: 'reboot',
   async run(_args, io) {
@@ -135,18 +50,6 @@ const poweroff: ShellCommand = {
     io.gateway.inject({ type: 'fault', fault: { kind: 'power', host: io.host }, heal: false });
     io.stderr(`Connection to ${io.host} closed by remote host.\n`);
     return 255;
-  },
-};
-
-const nproc: ShellCommand = {
-  name: 'nproc',
-  run(_args, io) {
-    const cpus =
-      machineOf(io)
-        .files.get('/proc/cpuinfo')
-        ?.content.match(/^processor/gm)?.length ?? 4;
-    io.stdout(`${cpus}\n`);
-    return 0;
   },
 };
 
@@ -217,13 +120,6 @@ const editor = (name: string): ShellCommand => ({
 });
 
 export const machineCommands: readonly ShellCommand[] = [
-  hostname,
-  whoami,
-  id,
-  uname,
-  nproc,
-  uptime,
-  dmesg,
   reboot,
   poweroff,
   sudo,

@@ -6,13 +6,14 @@ import { hostOf } from '../../sim/kernel/hosts.ts';
 import type { Host } from '../../sim/runtime/shell/host.ts';
 import { ShellError } from '../../sim/runtime/shell/task.ts';
 import type { Gateway } from '../gateway.ts';
-import { commandLineOf, pidOf, processesOf } from '../machine-state.ts';
 import type { MachineDisk } from './disk.ts';
 import { machinePrograms } from './programs.ts';
+import { machineSystem } from './system.ts';
 
 export interface HostOptions extends Pick<Host, 'print' | 'isOutputFull' | 'hasTerminal' | 'exitShell'> {
   readonly gateway: Gateway;
   readonly host: string;
+  readonly user: string;
   readonly disk: MachineDisk;
   readonly programs: ReadonlySet<string>;
   /** Has the answer to a request passed to the task with this pid. */
@@ -40,6 +41,7 @@ export function createHost(options: HostOptions): Host {
   return {
     ...disk,
     ...machinePrograms(programs),
+    ...machineSystem(options),
     get now() {
       return gateway.world.now;
     },
@@ -61,21 +63,6 @@ export function createHost(options: HostOptions): Host {
     terminal: () => undefined,
     exitShell,
     kill,
-    otherProcesses: () =>
-      processesOf(options).map((process) => {
-        const pid = pidOf(options, process);
-        const command = commandLineOf(process);
-        return {
-          pid,
-          owner: pid,
-          parent: 1,
-          command,
-          startedAt: process.startedAt,
-          uid: 0,
-          isTool: '',
-          process: process.id,
-        };
-      }),
     signalOther(_run, { process }, signal) {
       if (process !== undefined && signal !== 'EXIT') kill(process, signal);
       return undefined;

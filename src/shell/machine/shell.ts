@@ -99,6 +99,7 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
   const io = createHost({
     gateway,
     host,
+    user,
     disk,
     programs,
     print,

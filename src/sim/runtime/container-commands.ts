@@ -7,14 +7,14 @@ import { zkCli } from './databases/zk-cli.ts';
 import type { Commands, Tool } from './shell/tool.ts';
 import { ROOT_TOOLS } from './tools/enter-root.ts';
 import { NETWORK_TOOLS } from './tools/network.ts';
-import { PACKAGE_MANAGERS } from './tools/package-managers.ts';
+import { apk } from './tools/package-managers.ts';
 import { PRIVILEGE_TOOLS } from './tools/privileges.ts';
 import { sysctl } from './tools/sysctl.ts';
 import { SHARED_COMMANDS } from './tools/tools.ts';
 
 const OWN_TOOLS: Readonly<Record<string, Tool>> = {
   ...NETWORK_TOOLS,
-  ...PACKAGE_MANAGERS,
+  apk,
   ...ROOT_TOOLS,
   ...PRIVILEGE_TOOLS,
   ...BACKUP_TOOLS,

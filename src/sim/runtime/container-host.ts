@@ -9,6 +9,7 @@ import { runOutOfMemory } from './container-process.ts';
 import { otherProcesses, signalOther } from './container-processes.ts';
 import { findProgram, whereIs } from './container-programs.ts';
 import type { ContainerContext, ContainerHost, ContainerRun } from './container-run.ts';
+import { containerSystem } from './container-system.ts';
 import { readText } from './shell/files.ts';
 import type { Host } from './shell/host.ts';
 import { mustRest, runTasks } from './shell/scheduler.ts';
@@ -36,6 +37,7 @@ export function containerHost(io: Io): ContainerHost {
 
 function portOn(io: Io): Omit<Host, keyof Io> {
   return {
+    ...containerSystem(io),
     appendFile(path, text) {
       const before = io.readFile(path) ?? '';
       return io.writeFile(path, before + text, Math.max(before.length, io.fileSize(path)) + text.length);

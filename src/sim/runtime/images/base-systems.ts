@@ -56,7 +56,10 @@ const GNU: Tools = {
   sha384sum: 'busybox',
   stdbuf: 'busybox',
 };
-const UBUNTU: Tools = { ...GNU, apt: 'busybox', 'apt-get': 'busybox' };
+const UBUNTU: Tools = {
+  ...GNU,
+  ...Object.fromEntries(['apt', 'apt-cache', 'apt-get', 'apt-mark', 'dpkg'].map((name) => [name, 'busybox'])),
+};
 /** Commands of the packages procps and psmisc, which Debian's images lack. Most images built on them install these packages. */
 export const PROCESS_TOOLS: Tools = Object.fromEntries(
   ['free', 'killall', 'pgrep', 'pkill', 'ps', 'sysctl', 'top', 'uptime', 'watch'].map((name) => [name, 'busybox']),

@@ -16,9 +16,9 @@ import { redrawPrompt } from '../shell/interactive.ts';
 import { taskRows } from '../shell/process-list.ts';
 import { END } from '../shell/streams.ts';
 import { newShellMemory, newTask, type ShellMemory, type Stream, withName } from '../shell/task.ts';
+import { homeDirectory } from '../tools/accounts.ts';
 import { workingDirectory } from '../tools/container-image.ts';
 import { continueFetch } from '../tools/http-client.ts';
-import { homeDirectory } from '../tools/system.ts';
 
 type BusyboxEvent =
   | { type: 'WOKEN' }

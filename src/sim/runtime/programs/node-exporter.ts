@@ -1,8 +1,9 @@
 /** node-exporter: the state of its machine as metrics. @source collector of prometheus/node_exporter */
-import { SYSTEM_BYTES } from '../../api/cri.ts';
+
 import { counter, gauge, metricsText, plain } from '../../api/prometheus.ts';
 import { formatMilliTime } from '../../api/time.ts';
 import { SECOND } from '../../kernel/units.ts';
+import { usedMemoryBytes } from '../container-system.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../containerd-state.ts';
 import { serveRoutes } from './go-http.ts';
 import { end, print, type Run, type Server } from './server.ts';
@@ -35,9 +36,7 @@ export const nodeExporter: Server = {
 function machineMetrics({ io }: Run): string {
   const cores = io.readFile('/proc/cpuinfo')?.match(/^processor/gm)?.length ?? 1;
   const totalBytes = Number(/MemTotal:\s+(\d+)/.exec(io.readFile('/proc/meminfo') ?? '')?.[1] ?? 0) * 1_024;
-  const containers = io.machineDisk<ContainerdDisk>(CONTAINERD_DISK)?.containers.values() ?? [];
-  const running = [...containers].filter(({ state }) => state === 'CONTAINER_RUNNING');
-  const availableBytes = totalBytes - running.reduce((sum, { memoryBytes }) => sum + memoryBytes, SYSTEM_BYTES);
+  const availableBytes = totalBytes - usedMemoryBytes(io.machineDisk<ContainerdDisk>(CONTAINERD_DISK));
   const { sizeBytes, usedBytes } = io.diskSpace('/');
   const disk = { device: '/dev/vda1', fstype: 'ext4', mountpoint: '/' };
   const [upSeconds, busySeconds] = [io.now / SECOND, io.machineCpuTime() / SECOND];

@@ -3,14 +3,37 @@
  * nodes implement it outside, where every change of the world is a logged input (`src/shell/machine/host.ts`).
  */
 import type { Io } from '../../kernel/io.ts';
+import type { LogLine } from '../../kernel/state.ts';
+import type { Us } from '../../kernel/units.ts';
 import type { Terminal } from '../terminal.ts';
+import type { PackageDatabase } from '../tools/package-database.ts';
 import type { ProcessRow } from './process-list.ts';
 import type { Run, ShellError, ShellMemory, TaskContext } from './task.ts';
 import type { Tool } from './tool.ts';
 
-export type Host = Machine & Disk & BaseFiles & Guards & Programs & Console & Processes & Network;
+export type Host = Machine & System & Disk & BaseFiles & Guards & Programs & Console & Processes & Network;
 
 type Machine = Pick<Io, 'now' | 'wallMs' | 'random' | 'host' | 'hostname' | 'ip' | 'loadAverages'>;
+
+export interface Account {
+  readonly uid: number;
+  readonly gid: number;
+  /** Absent: those that /etc/group gives to the user. */
+  readonly groups?: readonly number[];
+  /** For a user who is not in /etc/passwd. */
+  readonly name?: string;
+}
+
+/** The data behind `id`, `uptime`, `free`, `dmesg` and `apt`. */
+export interface System {
+  account(run: TaskContext): Account;
+  bootedAt(): Us;
+  usedMemoryBytes(): number;
+  /** @returns undefined if the user may not read them */
+  kernelMessages(run: TaskContext): readonly LogLine[] | undefined;
+  /** Undefined where packages are not simulated. */
+  readonly packages: PackageDatabase | undefined;
+}
 
 /** Changes return an error message, or undefined. */
 export interface Disk

@@ -8,6 +8,9 @@ export interface ProcessRow extends ProcessPart {
   /** Pid that receives its signals: a tool that a shell runs is part of the shell here. */
   readonly owner: number;
   readonly uid: number;
+  /** Its executable, if the command line begins with another word. */
+  readonly name?: string;
+  readonly isStopped?: boolean;
   /** Whether it is a command run by a shell, or the command that lists the processes. */
   readonly isTool: '' | 'tool' | 'itself';
   /** Its process in the simulation; undefined for one of the caller's own shell. */
@@ -16,7 +19,7 @@ export interface ProcessRow extends ProcessPart {
 
 export function processes(run: TaskContext): ProcessRow[] {
   const { me, io, task } = run;
-  const uid = me.config?.user?.uid ?? 0;
+  const { uid } = io.account(run);
   const own = taskRows(me, io.now, task).map((row): ProcessRow => ({ ...row, uid, process: undefined }));
   return [...own, ...io.otherProcesses(run)].sort((a, b) => a.pid - b.pid);
 }
@@ -25,6 +28,11 @@ export function processes(run: TaskContext): ProcessRow[] {
 export function programOf(command: string): string {
   const [program = ''] = command.split(' ');
   return program.slice(program.lastIndexOf('/') + 1).replace(/:$/, '');
+}
+
+/** The kernel keeps 15 characters of a process's name. */
+export function nameOfProcess({ name, command }: ProcessRow): string {
+  return (name ?? programOf(command)).slice(0, 15);
 }
 
 /** The tasks of a shell, and the tools that they run. */

@@ -1,7 +1,8 @@
 /** The prompt of a shell. @source busybox:libbb/lineedit.c parse_and_put_prompt */
+
+import { homeDirectory } from '../tools/accounts.ts';
 import { formatDate } from '../tools/dates.ts';
 import { nameOf } from '../tools/listing.ts';
-import { homeDirectory } from '../tools/system.ts';
 import { stat } from './files.ts';
 import type { Run } from './task.ts';
 import { getVariable } from './variables.ts';

@@ -1,13 +1,11 @@
-/** Tools that show, need or change the rights of a process: capsh, dmesg, getpcaps, su, unshare. */
+/** Tools that show, need or change the rights of a process: capsh, getpcaps, su, unshare. */
 
 import { capabilitiesIn, capabilityMask, hasCapability } from '../capabilities.ts';
 import { callProblem } from '../confinement.ts';
 import type { ContainerRun, ContainerTool } from '../container-run.ts';
-import { CONTAINERD_DISK, type ContainerdDisk } from '../containerd-state.ts';
 import { readText } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
 import type { Simple } from '../shell/tool.ts';
-import { containerOf } from './container-image.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { ownProcess } from './image-programs.ts';
 import { nameOf } from './listing.ts';
@@ -123,25 +121,8 @@ const unshare = ownProcess('unshare', (run, args) => {
   return { program: 'busybox', args: end < 0 ? ['sh'] : args.slice(end), readsInput: false };
 });
 
-/** gVisor has a kernel of its own, whose messages everybody may read. */
-const dmesg = (run: ContainerRun): number => {
-  const disk = run.io.machineDisk<ContainerdDisk>(CONTAINERD_DISK);
-  const handler = disk?.sandboxes.get(containerOf(run)?.sandboxId ?? '')?.config.runtimeHandler;
-  if (handler === 'runsc') {
-    write(run, '[    0.000000] Starting gVisor...\n[    0.581270] Ready!\n');
-    return 0;
-  }
-  if (!hasCapability(run.me.config, 'SYSLOG')) {
-    const what = hasCoreutils(run) ? 'read kernel buffer failed' : 'klogctl';
-    return fail(run, `dmesg: ${what}: Operation not permitted`);
-  }
-  for (const { at, text } of run.io.readLog('dmesg')) write(run, `[${(at / 1e6).toFixed(6).padStart(12)}] ${text}\n`);
-  return 0;
-};
-
 export const PRIVILEGE_TOOLS: Readonly<Record<string, ContainerTool>> = {
   capsh: { start: capsh },
-  dmesg: { start: dmesg },
   getpcaps: { start: getpcaps },
   su,
   unshare,

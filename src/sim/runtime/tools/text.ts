@@ -111,8 +111,6 @@ export const TEXT_TOOLS: Readonly<Record<string, Tool>> = {
   fold,
   head,
   join,
-  less: cat,
-  more: cat,
   nl,
   paste,
   // A line with an invalid character stays unchanged.

@@ -1,0 +1,44 @@
+/** What the tools of a machine learn about its user, its processes and its kernel. */
+import { hostOf } from '../../sim/kernel/hosts.ts';
+import { usedMemoryBytes } from '../../sim/runtime/container-system.ts';
+import { CONTAINERD_DISK, type ContainerdDisk } from '../../sim/runtime/containerd-state.ts';
+import type { Host, System } from '../../sim/runtime/shell/host.ts';
+import { allHostsOf } from '../../sim/world.ts';
+import type { CommandIo } from '../command.ts';
+import { binaryOf, commandLineOf, pidOf, processesOf } from '../machine-state.ts';
+import { NODE_PACKAGES } from './packages.ts';
+
+export function machineSystem(
+  place: Pick<CommandIo, 'gateway' | 'host' | 'user'>,
+): System & Pick<Host, 'otherProcesses'> {
+  const { gateway, host, user } = place;
+  const machine = () => hostOf(gateway.world.kernel.state, host);
+  const role = allHostsOf(gateway.world.spec).find(({ name }) => name === host)?.role;
+  const uid = user === 'root' ? 0 : 1_000;
+  return {
+    account: () => ({ uid, gid: uid, name: user }),
+    bootedAt: () => processesOf(place)[0]?.startedAt ?? 0,
+    usedMemoryBytes: () => usedMemoryBytes(machine().disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined),
+    kernelMessages: () => machine().logs.get('dmesg') ?? [],
+    packages: role === 'controlPlane' || role === 'worker' ? NODE_PACKAGES : undefined,
+    otherProcesses() {
+      const all = processesOf(place);
+      const pids = new Map(all.map((process) => [process.id, pidOf(place, process)]));
+      return all.map((process) => {
+        const pid = pids.get(process.id) ?? 0;
+        return {
+          pid,
+          owner: pid,
+          parent: pids.get(process.parent ?? '') ?? (pid === 1 ? 0 : 1),
+          name: binaryOf(process.program),
+          command: commandLineOf(process),
+          startedAt: process.startedAt,
+          uid: 0,
+          isStopped: process.paused,
+          isTool: '',
+          process: process.id,
+        };
+      });
+    },
+  };
+}
