@@ -1,5 +1,4 @@
 /** `help`, `history`, and the message for real programs that are not simulated, instead of "command not found". */
-import { quote } from '../bash-text.ts';
 import { type CommandIo, notSimulated, type ShellCommand } from '../command.ts';
 import { columns } from '../machine-state.ts';
 import { ownWords } from '../own-messages.ts';
@@ -7,9 +6,7 @@ import { helpRows } from './help-words.ts';
 
 const help: ShellCommand = {
   name: 'help',
-  run(args, io) {
-    // `help NAME` is bash's own help for its builtins.
-    if (args.length > 0) return io.runInPlace(`builtin help ${args.map(quote).join(' ')}`);
+  run(_args, io) {
     io.stdout(columns(helpRows[io.memory.language()].map(([commands, about]) => [`  ${commands}`, about])));
     return 0;
   },
@@ -72,8 +69,6 @@ const ELSEWHERE = [
   'modprobe',
   'useradd',
   'passwd',
-  'chgrp',
-  'chown',
   'tc',
   'cilium',
   'calicoctl',

@@ -1,5 +1,6 @@
 /** bash on the laptop or a node: the interpreter of the containers, with the machine as its host. It keeps its state between lines. */
 
+import { help as builtinHelp } from '../../sim/runtime/shell/builtin-usage.ts';
 import { expandText } from '../../sim/runtime/shell/expand.ts';
 import { pushArgv } from '../../sim/runtime/shell/frames.ts';
 import { reportEndedJobs } from '../../sim/runtime/shell/jobs.ts';
@@ -8,7 +9,7 @@ import { returnToPrompt } from '../../sim/runtime/shell/session.ts';
 import { runScript } from '../../sim/runtime/shell/statements.ts';
 import { END } from '../../sim/runtime/shell/streams.ts';
 import { newShellMemory, newTask, type Run, type Stream, type Task } from '../../sim/runtime/shell/task.ts';
-import type { Commands } from '../../sim/runtime/shell/tool.ts';
+import type { Commands, Tool } from '../../sim/runtime/shell/tool.ts';
 import { runTrap } from '../../sim/runtime/shell/traps.ts';
 import { environmentOf } from '../../sim/runtime/shell/variables.ts';
 import { SHARED_COMMANDS } from '../../sim/runtime/tools/tools.ts';
@@ -276,10 +277,19 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
   return machine;
 }
 
-/** The machine's own commands take the place of tools and builtins of the same name. */
+/** Builtins that Debian has in /usr/bin too. */
+const ALSO_PROGRAMS = ['[', 'test', 'kill', 'pwd'];
+
+/** The machine's own commands take the place of tools of the same name. `help` is the machine's own, and `help NAME` is bash's. */
 function commandsOf(own: ReadonlyMap<string, ShellCommand>, bridge: Bridge): Commands {
   const { builtins, bashBuiltins, tools } = SHARED_COMMANDS;
   const added = [...own].map(([name, command]) => [name, bridged(command, bridge)] as const);
-  const replaced = added.filter(([name]) => bashBuiltins.has(name));
-  return { builtins, bashBuiltins: new Map([...bashBuiltins, ...replaced]), tools: new Map([...tools, ...added]) };
+  const all = new Map([...tools, ...added]);
+  for (const name of builtins.keys()) if (!ALSO_PROGRAMS.includes(name)) all.delete(name);
+  const overview = all.get('help')!;
+  const help: Tool = {
+    ...overview,
+    start: (run, args, name) => (args.length > 0 ? builtinHelp : overview.start)(run, args, name),
+  };
+  return { builtins, bashBuiltins: new Map([...bashBuiltins, ['help', help]]), tools: all };
 }

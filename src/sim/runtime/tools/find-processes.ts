@@ -82,7 +82,7 @@ function matching(run: Run, tool: string, options: Options): ProcessRow[] | numb
     regex = regexOf(options.has('x') ? `^(${pattern ?? '.*'})$` : (pattern ?? ''), true, options.has('i') ? 'i' : '');
   } catch (error) {
     if (!(error instanceof RegexError)) throw error;
-    return fail(run, `${tool}: regex error: ${error.message}`, 2);
+    return fail(run, `${tool}: regex error: ${error.problem}`, 2);
   }
   const isFull = options.has('f');
   // busybox also tries the program in the command line, which is not cut to 15 characters.
