@@ -111,7 +111,9 @@ export async function say(shell: Shell, line: string): Promise<string> {
   );
   if (status !== 0) output += `${output === '' || output.endsWith('\n') ? '' : '\n'}[exit ${status}]\n`;
   // An empty line would end the output in the file.
-  return output.replace(/\n+$/, '').replace(/^\s*$/gm, ' ').trimEnd();
+  const kept = output.replace(/\n+$/, '').replace(/^\s*$/gm, ' ').trimEnd();
+  // The pid of a job depends on how many subshells have run before it.
+  return kept.replace(/^(\[\d+\]) \d+$/gm, '$1 PID');
 }
 
 /** Runs a story from a file. @returns the expected and the actual text */

@@ -95,7 +95,7 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
 
   const bridge: Bridge = { host, user, memory, driver: () => driver };
   const commands = commandsOf(own, bridge);
-  const programs = new Set(commands.tools.keys());
+  const programs = new Set([...commands.tools.keys()].filter((name) => /^[\w[]/.test(name) && name !== 'sh-inside'));
   const disk = createDisk(gateway, host);
   const io = createHost({
     gateway,
