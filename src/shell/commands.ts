@@ -10,7 +10,6 @@ import { componentCommands } from './commands/components.ts';
 import { containerd } from './commands/containerd.ts';
 import { crictl } from './commands/crictl.ts';
 import { curl } from './commands/curl.ts';
-import { diskCommands } from './commands/disk.ts';
 import { etcdctl, etcdutl } from './commands/etcdctl.ts';
 import { explain } from './commands/explain.ts';
 import { fault } from './commands/fault.ts';
@@ -72,7 +71,6 @@ const all: readonly ShellCommand[] = [
   ...processCommands,
   ...machineCommands,
   ...securityCommands,
-  ...diskCommands,
   ...nfsCommands,
   ...clockCommands,
   ...smallTools,

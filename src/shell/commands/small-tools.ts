@@ -1,4 +1,4 @@
-/** Small programs that scripts often use: `envsubst`, `mktemp`, `realpath`, `cmp`, `shuf`, `nohup`, `stdbuf`, `tty`, `whereis`. */
+/** Small programs that scripts often use: `envsubst`, `realpath`, `cmp`, `shuf`, `nohup`, `stdbuf`, `tty`. */
 
 import { hashText, mix } from '../../sim/kernel/hash.ts';
 import { numbersToShuffle } from '../../sim/runtime/tools/shuffle-range.ts';
@@ -31,34 +31,6 @@ const envsubst: ShellCommand = {
     return 0;
   },
 };
-
-const mktemp: ShellCommand = {
-  name: 'mktemp',
-  async run(args, io) {
-    const isDirectory = args.some((word) => /^-\w*d/.test(word) || word === '--directory');
-    const parent = args.indexOf('-p');
-    const operands = args.filter((word, i) => !word.startsWith('-') && (parent < 0 || i !== parent + 1));
-    const isInTmp = operands.length === 0 || parent >= 0 || args.includes('-t');
-    const template = operands[0] ?? 'tmp.XXXXXXXXXX';
-    if (!/XXX/.test(template)) return fail(io, `mktemp: too few X's in template '${template}'`);
-    const directory = isInTmp ? `${(parent >= 0 ? args[parent + 1] : io.env.get('TMPDIR')) ?? '/tmp'}/` : '';
-    for (let attempt = 0; ; attempt++) {
-      const letters = lettersOf(`${io.gateway.world.now} ${attempt}`);
-      const name = directory + template.replace(/X{3,}(?!.*XXX)/, (run) => letters.slice(0, run.length));
-      const path = io.fs.resolvePath(io.cwd, name);
-      if (await io.fs.exists(path)) continue;
-      if (isDirectory) await io.fs.mkdir(path);
-      else await io.fs.writeFile(path, '');
-      io.stdout(`${name}\n`);
-      return 0;
-    }
-  },
-};
-
-function lettersOf(text: string): string {
-  const digits = Array.from({ length: 4 }, (_, i) => Math.abs(hashText(`${text} ${i}`)).toString(36));
-  return digits.join('').padEnd(16, 'x');
-}
 
 const cmp: ShellCommand = {
   name: 'cmp',
@@ -148,18 +120,4 @@ const tty: ShellCommand = {
   },
 };
 
-/** The machines have no manuals and no sources, so it finds only programs. */
-const whereis: ShellCommand = {
-  name: 'whereis',
-  async run(args, io) {
-    for (const name of args.filter((word) => !word.startsWith('-'))) {
-      const found = [`${name}:`];
-      for (const directory of ['/usr/bin', '/usr/sbin', '/usr/local/bin'])
-        if (await io.fs.exists(`${directory}/${name}`)) found.push(`${directory}/${name}`);
-      io.stdout(`${found.join(' ')}\n`);
-    }
-    return 0;
-  },
-};
-
-export const smallTools: readonly ShellCommand[] = [envsubst, mktemp, cmp, shuf, nohup, stdbuf, tty, whereis];
+export const smallTools: readonly ShellCommand[] = [envsubst, cmp, shuf, nohup, stdbuf, tty];

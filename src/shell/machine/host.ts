@@ -9,6 +9,7 @@ import type { Gateway } from '../gateway.ts';
 import type { MachineDisk } from './disk.ts';
 import { machinePrograms } from './programs.ts';
 import { machineSystem } from './system.ts';
+import { systemFiles } from './system-files.ts';
 
 export interface HostOptions extends Pick<Host, 'print' | 'isOutputFull' | 'hasTerminal' | 'exitShell'> {
   readonly gateway: Gateway;
@@ -40,8 +41,11 @@ export function createHost(options: HostOptions): Host {
 
   return {
     ...disk,
-    ...machinePrograms(programs),
     ...machineSystem(options),
+    ...machinePrograms(
+      programs,
+      systemFiles(() => hostOf(state(), host), options.user),
+    ),
     get now() {
       return gateway.world.now;
     },

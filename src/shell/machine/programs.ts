@@ -1,4 +1,5 @@
 /** The programs of a machine: every tool is a file in /usr/bin, and the user's scripts are found through $PATH. */
+import { baseName, parentOf } from '../../sim/kernel/paths.ts';
 import { installedName, programFile } from '../../sim/runtime/installed-program.ts';
 import { absolute, readText, stat } from '../../sim/runtime/shell/files.ts';
 import { isExecutable, scriptAt } from '../../sim/runtime/shell/find-command.ts';
@@ -9,13 +10,22 @@ import { notSimulated } from '../../sim/runtime/tools/options.ts';
 /** /bin leads to the same programs, as in Debian. */
 const PROGRAM = /^\/(?:usr\/)?bin\/([^/]+)$/;
 
-export function machinePrograms(names: ReadonlySet<string>): BaseFiles & Programs {
+/** @param others  further base files, by path */
+export function machinePrograms(
+  names: ReadonlySet<string>,
+  others: ReadonlyMap<string, () => string>,
+): BaseFiles & Programs {
   return {
     baseFile(_run, path) {
+      const text = others.get(path)?.();
+      if (text !== undefined) return { text, mode: 0o644 };
       const [, name = ''] = PROGRAM.exec(path) ?? [];
       return names.has(name) ? { text: programFile(name), mode: 0o755 } : undefined;
     },
-    baseNames: (_run, directory) => (directory === '/usr/bin' ? [...names] : []),
+    baseNames: (_run, directory) =>
+      directory === '/usr/bin'
+        ? [...names]
+        : [...others.keys()].filter((path) => parentOf(path) === directory).map(baseName),
     isBaseDirectory: () => false,
     isGnu: () => true,
     programNames: () => [...names],

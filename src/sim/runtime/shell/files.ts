@@ -387,14 +387,9 @@ export function remove(run: TaskContext, given: string): string | undefined {
   return undefined;
 }
 
-export function removeAll(run: TaskContext, given: string): string | undefined {
-  const path = absolute(run, given);
-  if (stat(run, path, false)?.kind === 'directory')
-    for (const name of listNames(run, path)) {
-      const problem = removeAll(run, `${path === '/' ? '' : path}/${name}`);
-      if (problem !== undefined) return problem;
-    }
-  return remove(run, path);
+/** Removes a directory whose entries have been removed. Some of a machine's cannot be, such as its logs; then it stays without an error. */
+export function removeEmptied(run: TaskContext, path: string): string | undefined {
+  return stat(run, path, false) === undefined || listNames(run, path).length > 0 ? undefined : remove(run, path);
 }
 
 export function changeNode(

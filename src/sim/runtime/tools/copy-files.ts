@@ -16,6 +16,7 @@ import {
   readText,
   realPath,
   remove,
+  removeEmptied,
   stat,
 } from '../shell/files.ts';
 import { write, writeText } from '../shell/streams.ts';
@@ -276,8 +277,8 @@ function move(run: Run, { from, to }: Transfer, info: FileInfo): Problem | undef
     info.kind === 'directory'
       ? moveEntries(run, { from, to }, info)
       : putFile(run, { makes: 'copy', kept: ATTRIBUTES, removes: 'if needed', isDeep: true }, { from, to }, info);
-  if (problem !== undefined || stat(run, from, false) === undefined) return problem;
-  const why = remove(run, from);
+  if (problem !== undefined) return problem;
+  const why = (info.kind === 'directory' ? removeEmptied : remove)(run, from);
   return why === undefined ? undefined : [`cannot remove '${from}': ${why}`, `can't remove '${from}': ${why}`];
 }
 

@@ -7,6 +7,8 @@ import { df, du } from './disk-usage.ts';
 import { statTool } from './file-status.ts';
 import { compressor } from './gzip.ts';
 import { basename, dirname, ln, readlink, realpath } from './links.ts';
+import { ls } from './list-files.ts';
+import { whereis, which } from './locate-programs.ts';
 import { fallocate, mkdir, mkfifo, mktemp, touch, truncate } from './make-files.ts';
 import { chmod, chown } from './permissions.ts';
 import { rm, rmdir, unlink } from './remove-files.ts';
@@ -28,6 +30,7 @@ export const FILE_TOOLS: Readonly<Record<string, Tool>> = {
   install: { start: install },
   link: { start: ln },
   ln: { start: ln },
+  ls: { start: ls },
   mkdir: { start: mkdir },
   mkfifo: { start: mkfifo },
   mktemp: { start: mktemp },
@@ -43,5 +46,7 @@ export const FILE_TOOLS: Readonly<Record<string, Tool>> = {
   tree: { start: tree },
   truncate: { start: truncate },
   unlink: { start: unlink },
+  whereis: { start: whereis },
+  which: { start: which },
   zcat: compressor('zcat'),
 };

@@ -2,7 +2,6 @@
 
 /** busybox's message, GNU's message, and GNU's exit status if that differs. */
 const WORDS: readonly (readonly [RegExp, string, number?])[] = [
-  [/^ls: (?:can't open ')?(.*?)'?: (No such file or directory|Permission denied)$/s, "ls: cannot access '$1': $2", 2],
   [/^(head|tail): (?:can't open ')?(.*?)'?: (No such.*|Perm.*)$/s, "$1: cannot open '$2' for reading: $3"],
   [/^sed: (?:can't open ')?(.*?)'?: (No such.*|Perm.*)$/s, "sed: can't read $1: $2", 2],
   [/^sort: (?:can't open ')?(.*?)'?: (No such.*|Perm.*)$/s, 'sort: cannot read: $1: $2', 2],

@@ -21,3 +21,28 @@ export function inColumns(names: readonly ShownName[], columns: number): string 
   }
   return text;
 }
+
+const GAP = 2;
+
+/** As GNU's `ls` arranges names: in as many columns as fit, each as wide as its longest name. */
+export function inFittedColumns(names: readonly ShownName[], columns: number, fillsRows: boolean): string {
+  for (let count = Math.min(names.length, Math.ceil(columns / (GAP + 1))); ; count--) {
+    const rows = Math.ceil(names.length / count);
+    const placeOf = (index: number) =>
+      fillsRows
+        ? { row: Math.floor(index / count), column: index % count }
+        : { row: index % rows, column: Math.floor(index / rows) };
+    const widths: number[] = [];
+    for (const [index, { width }] of names.entries()) {
+      const { column } = placeOf(index);
+      widths[column] = Math.max(widths[column] ?? 0, width + GAP);
+    }
+    if (count > 1 && widths.reduce((sum, width) => sum + width, -GAP) >= columns) continue;
+    const lines = Array.from({ length: rows }, () => '');
+    for (const [index, { text, width }] of names.entries()) {
+      const { row, column } = placeOf(index);
+      lines[row] += text + ' '.repeat((widths[column] ?? 0) - width);
+    }
+    return lines.map((line) => `${line.trimEnd()}\n`).join('');
+  }
+}

@@ -1,6 +1,6 @@
 /** `rm`, `rmdir` and `unlink` */
 import { baseName } from '../../kernel/paths.ts';
-import { absolute, type FileInfo, listNames, remove, stat } from '../shell/files.ts';
+import { absolute, type FileInfo, listNames, remove, removeEmptied, stat } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple, Tool } from '../shell/tool.ts';
@@ -109,7 +109,7 @@ function removeOne(run: Run, state: Removing, { path, failuresBefore }: Removal)
   if (state.failures > (failuresBefore ?? state.failures)) return [];
   const answer = !state.asks || confirm(run, state, question(run, path, info));
   if (answer !== true) return answer || [];
-  const problem = removeUnmounted(run, path);
+  const problem = removeUnmounted(run, path, failuresBefore === undefined || state.asks ? remove : removeEmptied);
   if (problem !== undefined) return cannot(problem);
   if (state.isVerbose)
     write(run, `removed ${isDirectory ? `directory${hasCoreutils(run) ? '' : ':'} ` : ''}'${path}'\n`);
@@ -120,8 +120,8 @@ function question(run: Run, path: string, info: FileInfo): string {
   return `rm: remove ${hasCoreutils(run) || info.kind === 'directory' ? `${kindText(info)} ` : ''}'${path}'`;
 }
 
-function removeUnmounted(run: Run, path: string): string | undefined {
-  if (!isMountPoint(run, path)) return remove(run, path);
+function removeUnmounted(run: Run, path: string, removeIt = remove): string | undefined {
+  if (!isMountPoint(run, path)) return removeIt(run, path);
   return hasCoreutils(run) ? 'Device or resource busy' : 'Resource busy';
 }
 

@@ -1,6 +1,5 @@
 import { hasCapability } from '../capabilities.ts';
 import { readText } from '../shell/files.ts';
-import { whereIs } from '../shell/find-command.ts';
 import { hasTerminal, write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple, Tool } from '../shell/tool.ts';
@@ -89,16 +88,6 @@ const pager: typeof cat = {
       args.filter((arg) => !/^[-+]./.test(arg)),
       name,
     ),
-};
-
-const which: Simple = (run, names) => {
-  let status = 0;
-  for (const name of names) {
-    const path = whereIs(run, name);
-    if (path === undefined) status = 1;
-    else write(run, `${path.startsWith('/') ? path : `/bin/${path}`}\n`);
-  }
-  return status;
 };
 
 /** The runtime's AppArmor profile forbids mounts even to those who have the capability. */
@@ -193,7 +182,6 @@ export const SYSTEM_TOOLS: Readonly<Record<string, Tool>> = {
   uname: { start: uname },
   uptime: { start: uptime },
   vi: missing('vi: write a file with cat > FILE <<EOF'),
-  which: { start: which },
   who: { start: () => 0 },
   whoami: { start: whoami },
 };

@@ -107,7 +107,8 @@ function collect(
   let status = 0;
   const add = (path: string, name: string) => {
     if (excluded.some((pattern) => isLike(name, pattern))) return;
-    const start = options.has('P') ? '' : unsafeStart(name);
+    const info = stat(run, path, options.has('h'));
+    const start = options.has('P') || (info === undefined && !hasCoreutils(run)) ? '' : unsafeStart(name);
     if (!removedStarts.has(start))
       report(
         run,
@@ -116,7 +117,6 @@ function collect(
         `removing leading '${start}' from member names`,
       );
     removedStarts.add(start);
-    const info = stat(run, path, options.has('h'));
     if (info === undefined || !allows(run, info, 4)) {
       const [call, why] = info === undefined ? ['stat', NO_FILE] : ['open', 'Permission denied'];
       const code = failed(

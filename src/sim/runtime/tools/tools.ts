@@ -11,7 +11,6 @@ import { find } from './find.ts';
 import { grep } from './grep.ts';
 import { jq } from './jq/jq.ts';
 import { LAUNCHERS } from './launchers.ts';
-import { ls } from './listing.ts';
 import { PRINT_TOOLS } from './print.ts';
 import { sed } from './sed.ts';
 import { SHELLS } from './shells.ts';
@@ -43,7 +42,6 @@ export const SHARED_COMMANDS: Commands = {
       find,
       grep,
       jq,
-      ls: { start: ls },
       sed,
       xargs: xargs as Tool,
       ...BUILTINS,
