@@ -56,7 +56,7 @@ export const mapfile: Tool<Mapping> = {
     const before = origin === undefined ? NO_ITEMS : itemsOf(run.task, name);
     const values = new Map(before.values);
     for (const [index, line] of whole.slice(skips, skips + most).entries())
-      values.set(String((origin ?? 0) + index), line);
+      values.set(String((origin ?? 0) + index), line.split('\0', 1)[0]!);
     setItems(run, name, {
       isNamed: false,
       values: origin === undefined ? values : inOrder(values),

@@ -112,7 +112,7 @@ function readOn(run: Run, state: Reading): number | Wait {
     const isFull = count > 0 && text.length >= count && (isRaw || text.replace(/\\(.?)/gs, '$1').length >= count);
     const hasLine = text.endsWith(delimiter) && !isExact && !isQuoted;
     if (piece && !hasLine && !isFull) continue;
-    const line = hasLine ? text.slice(0, -1) : text;
+    const line = (hasLine ? text.slice(0, -1) : text).replaceAll('\0', '');
     if (list !== undefined) setItems(run, list, listOf(wordsOf(run, line, isRaw)));
     else assignFields(run, names.length > 0 ? names : ['REPLY'], line, isRaw, names.length === 0 || isExact);
     return hasLine || isFull ? 0 : piece === null ? 142 : 1;

@@ -174,9 +174,13 @@ function failed(run: Run, frame: Frame, error: unknown): void {
   if (!(problem instanceof ShellError)) throw error;
   const { status, command, message } = problem;
   complain(run, message, command);
+  // `set -e` does not apply to an error in arithmetic.
+  const isStrict = task.options.includes('e');
+  const isMild = task.isBash && status !== 64 && status !== 127 && (!isStrict || error instanceof CalculationError);
+  if (isMild && giveUpLine(run)) return;
   if (task.isInteractive) returnToPrompt(run, task.isBash && status !== 64 ? 1 : status);
-  else if (task.isBash && status !== 64) giveUpLine(run, status);
-  else exitShell(run, status);
+  else if (!task.isBash || status === 64) exitShell(run, status);
+  else exitShell(run, status === 127 && !task.isScript && !isStrict && task.pid === task.shellPid ? 127 : 1);
 }
 
 function asShellError(error: unknown): unknown {
@@ -184,19 +188,21 @@ function asShellError(error: unknown): unknown {
   return error instanceof CalculationError ? new ShellError(error.message) : error;
 }
 
-/** After an error, bash continues with the next line of its script, except after an unset variable, which ends it. */
-function giveUpLine(run: Run, status: number): void {
+/**
+ * After an error other than an unset variable, bash continues with the next line of its script, of the sourced file or of `eval`.
+ * @returns false if there is nothing to continue
+ */
+function giveUpLine(run: Run): boolean {
   const { task } = run;
-  const [bottom] = task.frames;
-  const isStrict = task.options.includes('e');
-  if (status === 127 || bottom?.k !== 'list' || task.pid !== task.shellPid) {
-    exitShell(run, status === 127 && !task.isScript && !isStrict && task.pid === task.shellPid ? 127 : 1);
-    return;
-  }
-  while (task.frames.length > 1) popFrame(run);
+  const base = task.frames.findLastIndex(({ k }) => k === 'eval' || k === 'source') + 1;
+  const frame = task.frames[base];
+  const script = frame?.k === 'list' && (base === 0 || frame.lines !== undefined) ? frame : undefined;
+  if (base === 0 && (script === undefined || task.pid !== task.shellPid)) return false;
+  while (task.frames.length > base + (script === undefined ? 0 : 1)) popFrame(run);
   task.status = 1;
-  const { items } = bottom;
-  while (bottom.at < items.length && (items[bottom.at]!.line ?? 0) + task.origin.linesBefore <= task.line) bottom.at++;
+  const isPast = (line = 0) => line + task.origin.linesBefore <= task.line;
+  while (script !== undefined && script.at < script.items.length && isPast(script.items[script.at]!.line)) script.at++;
+  return true;
 }
 
 /** Ends the task, or runs its EXIT trap first. @returns whether the task has ended */

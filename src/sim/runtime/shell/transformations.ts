@@ -105,11 +105,12 @@ function replacementTexts(expansion: Expansion, word: WordNode): string[] {
 
 function caseChange(expansion: Expansion, { pattern, direction, all }: Operation<'CaseModification'>): Change {
   const only = pattern === null ? '' : expansion.nested(pattern, 'pattern');
-  const letters = new RegExp(`${all ? '' : '^'}${hasCharacters(expansion.run.task) ? '\\p{L}' : '[A-Za-z]'}`, 'gu');
+  const letters = hasCharacters(expansion.run.task) ? /\p{L}/gu : /[A-Za-z]/g;
   return (value) =>
-    value.replace(letters, (char) => {
+    value.replace(letters, (char, at: number) => {
       const changed = direction === 'upper' ? char.toUpperCase() : char.toLowerCase();
-      return changed.length === char.length && (only === '' || matches(char, only)) ? changed : char;
+      const isChosen = (all || at === 0) && (only === '' || matches(char, only));
+      return isChosen && changed.length === char.length ? changed : char;
     });
 }
 
