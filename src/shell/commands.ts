@@ -3,7 +3,6 @@
 import { allHostsOf, type World } from '../sim/world.ts';
 import type { ShellCommand } from './command.ts';
 import { securityCommands } from './commands/app-armor.ts';
-import { bc } from './commands/bc.ts';
 import { clockCommands } from './commands/clock.ts';
 import { cloud } from './commands/cloud.ts';
 import { componentCommands } from './commands/components.ts';
@@ -17,7 +16,6 @@ import { gpg } from './commands/gpg.ts';
 import { haproxy } from './commands/haproxy.ts';
 import { helm } from './commands/helm.ts';
 import { helpCommands } from './commands/help.ts';
-import { hexdump } from './commands/hexdump.ts';
 import { journalctl } from './commands/journalctl.ts';
 import { kubeadm } from './commands/kubeadm.ts';
 import { kubectl } from './commands/kubectl.ts';
@@ -33,7 +31,6 @@ import { ping } from './commands/ping.ts';
 import { processCommands } from './commands/processes.ts';
 import { promtool } from './commands/promtool.ts';
 import { scp } from './commands/scp.ts';
-import { smallTools } from './commands/small-tools.ts';
 import { ssh } from './commands/ssh.ts';
 import { sshKeygen } from './commands/ssh-keygen.ts';
 import { swapCommands } from './commands/swap.ts';
@@ -73,9 +70,6 @@ const all: readonly ShellCommand[] = [
   ...securityCommands,
   ...nfsCommands,
   ...clockCommands,
-  ...smallTools,
-  bc,
-  hexdump,
   fault,
   trace,
   explain,

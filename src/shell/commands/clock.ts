@@ -1,8 +1,7 @@
 /** Commands about virtual time, which passes only while a command waits. */
 
 import { parseDuration } from '../../sim/api/time.ts';
-import { readSpokenDate } from '../../sim/runtime/tools/dates.ts';
-import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../command.ts';
+import { fail, INTERRUPTED, type ShellCommand } from '../command.ts';
 import { formatDate } from '../date-format.ts';
 
 /** Converts `30`, `30s`, `1.5m`, `2h` or `1m30s` to milliseconds. @returns undefined if it is not a duration */
@@ -10,27 +9,6 @@ export function durationMs(text: string): number | undefined {
   const us = parseDuration(text);
   return us === undefined ? undefined : us / 1_000;
 }
-
-async function wait(io: CommandIo, ms: number): Promise<number> {
-  await io.gateway.sleep(ms, io.signal);
-  return io.signal.aborted ? INTERRUPTED : 0;
-}
-
-const sleep: ShellCommand = {
-  name: 'sleep',
-  async run(args, io) {
-    if (args.length === 0) return fail(io, "sleep: missing operand\nTry 'sleep --help' for more information.");
-    if (args[0] === 'infinity') return wait(io, 1e12);
-    let total = 0;
-    for (const word of args) {
-      const ms = durationMs(word);
-      if (ms === undefined)
-        return fail(io, `sleep: invalid time interval '${word}'\nTry 'sleep --help' for more information.`);
-      total += ms;
-    }
-    return wait(io, total);
-  },
-};
 
 const advance: ShellCommand = {
   name: 'advance',
@@ -58,29 +36,4 @@ const clock: ShellCommand = {
   },
 };
 
-const date: ShellCommand = {
-  name: 'date',
-  run(args, io) {
-    let format = '%a %b %e %H:%M:%S UTC %Y';
-    let atMs = io.gateway.now(io.host);
-    for (let i = 0; i < args.length; i++) {
-      const word = args[i] ?? '';
-      const given = word === '-d' || word === '--date' ? args[++i] : /^--date=(.*)$/s.exec(word)?.[1];
-      if (word.startsWith('+')) format = word.slice(1);
-      else if (/^(-I|--iso-8601)/.test(word)) format = /sec/.test(word) ? '%Y-%m-%dT%H:%M:%S+00:00' : '%Y-%m-%d';
-      else if (word === '-R') format = '%a, %d %b %Y %H:%M:%S +0000';
-      else if (given !== undefined) {
-        const parsed = readSpokenDate(given, atMs);
-        if (parsed === undefined) return fail(io, `date: invalid date '${given}'`);
-        atMs = parsed;
-      } else if (word === '-s' || word.startsWith('--set'))
-        return fail(io, 'not simulated: date -s; use fault inject clock-skew', 64);
-      else if (word !== '-u' && word !== '--utc')
-        return fail(io, `date: invalid option -- '${word.replace(/^-+/, '')}'`);
-    }
-    io.stdout(`${formatDate(atMs, format)}\n`);
-    return 0;
-  },
-};
-
-export const clockCommands: readonly ShellCommand[] = [sleep, advance, clock, date];
+export const clockCommands: readonly ShellCommand[] = [advance, clock];

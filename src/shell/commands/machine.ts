@@ -71,36 +71,6 @@ const clear = (name: string): ShellCommand => ({
   },
 });
 
-const watch: ShellCommand = {
-  name: 'watch',
-  async run(args, io) {
-    let seconds = 2;
-    let at = 0;
-    for (; at < args.length && args[at]?.startsWith('-'); at++) {
-      const inline = /^(?:-n|--interval=)(\d+(?:\.\d+)?)$/.exec(args[at] ?? '')?.[1];
-      if (inline !== undefined) seconds = Number(inline);
-      else if (args[at] === '-n') seconds = Number(args[++at]);
-    }
-    const words = args.slice(at);
-    if (words.length === 0 || Number.isNaN(seconds)) return fail(io, 'Usage:\n watch [options] command');
-    const line = words.length === 1 ? (words[0] ?? '') : words.map(quote).join(' ');
-    const from = io.gateway.world.now;
-    while (!io.signal.aborted) {
-      const { stdout, stderr } = await io.run(line);
-      // An interrupted command has no output to show.
-      if (io.signal.aborted) break;
-      io.stdout(
-        `Every ${seconds.toFixed(1)}s: ${words.join(' ')}    ${io.host}: ${formatDate(io.gateway.now(io.host), '%a %b %e %H:%M:%S %Y')}\n\n${stdout}${stderr}\n`,
-      );
-      if (!io.isStreamed) return 0;
-      io.follow();
-      const next = io.gateway.world.now + seconds * 1e6;
-      await io.gateway.wait(() => io.gateway.world.now >= next, io.signal, from);
-    }
-    return 0;
-  },
-};
-
 const editor = (name: string): ShellCommand => ({
   name,
   async run(args, io) {
@@ -124,6 +94,5 @@ export const machineCommands: readonly ShellCommand[] = [
   poweroff,
   sudo,
   ...['clear', 'reset'].map(clear),
-  watch,
   ...['vi', 'vim', 'nano', 'edit', 'editor'].map(editor),
 ];

@@ -229,7 +229,7 @@ const hexdump = whole(
 );
 
 /** The output of `hexdump -C`. @param first  the offset of the first byte */
-export function canonicalDump(bytes: Uint8Array, showsAll: boolean, first = 0): string {
+function canonicalDump(bytes: Uint8Array, showsAll: boolean, first = 0): string {
   const offset = (at: number) => (first + at).toString(16).padStart(8, '0');
   const rows = rowsOf(bytes, 16, showsAll).map(([at, row]) => (row ? `${offset(at)}  ${canonical(row)}\n` : '*\n'));
   return bytes.length === 0 ? '' : `${rows.join('')}${offset(bytes.length)}\n`;

@@ -277,5 +277,3 @@ function printNews(run: Run, state: Tail, file: string): void {
   state.seen[file] = text.length;
   state.last = file;
 }
-
-export { countOf };

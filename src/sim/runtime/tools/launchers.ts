@@ -1,18 +1,19 @@
-/** Commands that start others, or wait: env, timeout, nohup, time, watch, sleep. */
+/** Commands that start others, or wait: env, timeout, nohup, time, sleep. */
 
 import { SECOND } from '../../kernel/units.ts';
 import { absolute, stat } from '../shell/files.ts';
 import { whereIs } from '../shell/find-command.ts';
-import { reap, spawn } from '../shell/processes.ts';
+import { familyOf, reap, spawn } from '../shell/processes.ts';
 import { signalName } from '../shell/signals.ts';
-import { hasTerminal, openFile, write } from '../shell/streams.ts';
-import { type Run, type Task, withEntry } from '../shell/task.ts';
+import { hasTerminal, keepOpen, openFile, write } from '../shell/streams.ts';
+import { type Run, type Stream, withEntry } from '../shell/task.ts';
 import type { Simple, Tool } from '../shell/tool.ts';
 import { environmentOf } from '../shell/variables.ts';
 import { hasCoreutils } from './coreutils.ts';
-import { formatDate } from './dates.ts';
+import { unescaped } from './escapes.ts';
 import { textOfLines } from './filter.ts';
 import { fail, type Options, readOptions, usage } from './options.ts';
+import { watch } from './watch.ts';
 
 /** A tool that waits for one child and returns its exit status. */
 interface Child {
@@ -180,18 +181,11 @@ const timeout: Tool<Timeout> = {
     if (state.hasAsked && killAfter === 0) return { k: 'children', pids: [pid] };
     const sent = state.hasAsked ? 'KILL' : signal;
     if (state.reported !== undefined) fail(run, `timeout: sending signal ${sent} to command '${state.reported}'`);
-    for (const each of state.signalsGroup === true ? familyOf(run, task) : [task]) each.signals.push(sent);
+    for (const each of state.signalsGroup === true ? familyOf(me, pid) : [task]) each.signals.push(sent);
     state.hasAsked = true;
     return killAfter > 0 ? { k: 'children', pids: [pid], until: until + killAfter } : { k: 'children', pids: [pid] };
   },
 };
-
-function familyOf({ me }: Run, first: Task): Task[] {
-  const family = new Map([[first.pid, first]]);
-  // Tasks are in the order of their start, so a parent comes before its children.
-  for (const task of me.tasks.values()) if (family.has(task.parent)) family.set(task.pid, task);
-  return [...family.values()];
-}
 
 const sleep: Tool<{ readonly until: number }> = {
   start(run, args) {
@@ -211,54 +205,52 @@ const sleep: Tool<{ readonly until: number }> = {
   },
 };
 
-const time: Tool<Child & { readonly startedAt: number; readonly isPosix: boolean }> = {
+interface Timing extends Child {
+  readonly startedAt: number;
+  readonly isPosix: boolean;
+  readonly format?: string | undefined;
+  readonly command?: string;
+  readonly output?: Stream | undefined;
+}
+
+const GNU_TIME =
+  '%Uuser %Ssystem %Eelapsed %PCPU (0avgtext+0avgdata %Mmaxresident)k\n0inputs+0outputs (0major+0minor)pagefaults 0swaps';
+
+/** The program, not the keyword of the shell. Commands use no CPU time here. */
+const time: Tool<Timing> = {
   start(run, args) {
-    const isPosix = args[0] === '-p';
-    const argv = isPosix ? args.slice(1) : args;
-    return argv.length === 0 ? 0 : { pid: spawn(run, argv), startedAt: run.io.now, isPosix };
+    const long = { portability: 'p', format: 'f', output: 'o', append: 'a' };
+    const options = readOptions(run, 'time', args, { letters: 'pf:o:a', long, others: 'vq', stops: true });
+    if (typeof options === 'number') return options;
+    const { rest } = options;
+    if (rest.length === 0) return 0;
+    const file = options.get('o');
+    const output = file === undefined ? undefined : openFile(run, file, options.has('a') ? 'append' : 'write');
+    if (typeof output === 'string') return fail(run, `time: ${file}: ${output}`, ownFailure(run));
+    const format = options.get('f') ?? (hasCoreutils(run) ? GNU_TIME : undefined);
+    return {
+      pid: spawn(run, rest),
+      startedAt: run.io.now,
+      isPosix: options.has('p'),
+      format,
+      command: rest.join(' '),
+      output,
+    };
   },
   go(run, state) {
     const status = child(run, state);
     if (typeof status !== 'number') return status;
     const seconds = (run.io.now - state.startedAt) / SECOND;
-    const shown = state.isPosix
-      ? `real ${seconds.toFixed(2)}\nuser 0.00\nsys 0.00\n`
-      : `real\t${Math.floor(seconds / 60)}m ${(seconds % 60).toFixed(2)}s\nuser\t0m 0.00s\nsys\t0m 0.00s\n`;
-    write(run, shown, 2);
+    const [minutes, rest] = [Math.floor(seconds / 60), (seconds % 60).toFixed(2)];
+    const values: Readonly<Record<string, string | number | undefined>> = {
+      e: seconds.toFixed(2), E: `${minutes}:${rest.padStart(5, '0')}`, U: '0.00', S: '0.00', P: '0%', M: 0, x: status, C: state.command, '%': '%',
+    }; // biome-ignore format: a table reads best as running text
+    const format = state.isPosix
+      ? 'real %e\nuser %U\nsys %S'
+      : (state.format ?? `real\t${minutes}m ${rest}s\nuser\t0m 0.00s\nsys\t0m 0.00s`);
+    const text = unescaped(format).replace(/%(.)/g, (_all, letter: string) => String(values[letter] ?? '?'));
+    write(run, `${text}\n`, state.output === undefined ? 2 : keepOpen(run, state.output));
     return status;
-  },
-};
-
-interface Watching {
-  readonly seconds: number;
-  readonly command: string;
-  readonly isBare: boolean;
-  pid: number;
-}
-
-const watch: Tool<Watching> = {
-  start(run, args) {
-    const options = readOptions(run, 'watch', args, { letters: 'n:t', stops: true });
-    if (typeof options === 'number') return options;
-    if (options.rest.length === 0) return usage(run, 'watch');
-    return {
-      seconds: Number(options.get('n') ?? 2) || 2,
-      command: options.rest.join(' '),
-      isBare: options.has('t'),
-      pid: 0,
-    };
-  },
-  go(run, state) {
-    if (state.pid > 0 && run.me.tasks.has(state.pid)) return { k: 'children', pids: [state.pid] };
-    if (state.pid > 0) {
-      reap(run, state.pid);
-      state.pid = 0;
-      return { k: 'sleep', until: run.io.now + state.seconds * SECOND };
-    }
-    const title = `Every ${state.seconds.toFixed(1)}s: ${state.command}`.padEnd(52);
-    write(run, `\x1b[H\x1b[J${state.isBare ? '' : `${title}${formatDate(run.io.wallMs(), '%Y-%m-%d %H:%M:%S')}\n\n`}`);
-    state.pid = spawn(run, ['sh', '-c', state.command]);
-    return { k: 'children', pids: [state.pid] };
   },
 };
 

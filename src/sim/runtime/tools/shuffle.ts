@@ -7,7 +7,6 @@ import { hasCoreutils } from './coreutils.ts';
 import { countOf } from './counts.ts';
 import { linesOf, textOfLines } from './filter.ts';
 import { fail, readOptions } from './options.ts';
-import { numbersToShuffle } from './shuffle-range.ts';
 import { whole } from './whole-input.ts';
 
 interface Shuffling {
@@ -60,3 +59,21 @@ export const shuf = whole(begin, (run, { given, count, repeats, end, output }, t
   const problem = output === undefined ? undefined : writeText(run, output, textOfLines(drawn, end));
   return problem === undefined ? 0 : fail(run, `shuf: can't open '${output}': ${problem}`);
 });
+
+const SMALL_RANGE = 100_000;
+
+/**
+ * The numbers that `shuf` has to shuffle: the whole range, or of a large one only as many as it will print.
+ * @param random  0…1
+ * @throws LimitError
+ */
+function numbersToShuffle(range: string, count: number, random: () => number): string[] {
+  const [low = 0, high = 0] = range.split('-').map(Number);
+  const size = Math.max(0, high - low + 1) || 0;
+  checkLimit(Math.min(size, count), MOST_ITEMS, 'numbers in shuf');
+  if (size <= SMALL_RANGE || size <= 2 * count) return Array.from({ length: size }, (_, at) => String(low + at));
+  checkLimit(high, Number.MAX_SAFE_INTEGER, 'as the end of a range in shuf');
+  const drawn = new Set<number>();
+  while (drawn.size < count) drawn.add(low + Math.floor(random() * size));
+  return Array.from(drawn, String);
+}

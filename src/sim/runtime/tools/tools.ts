@@ -2,10 +2,11 @@
 import { BASH_BUILTINS, BUILTINS } from '../shell/builtins.ts';
 import type { Commands, Tool } from '../shell/tool.ts';
 import { awk } from './awk.ts';
-import { CALCULATORS } from './calculator.ts';
+import { bc } from './bc.ts';
 import { COMPARE_TOOLS } from './compare.ts';
 import { DIGEST_TOOLS } from './digest.ts';
 import { DUMP_TOOLS } from './dump.ts';
+import { factor } from './factor.ts';
 import { FILE_TOOLS } from './file-tools.ts';
 import { find } from './find.ts';
 import { grep } from './grep.ts';
@@ -30,14 +31,15 @@ export const SHARED_COMMANDS: Commands = {
       ...FILE_TOOLS,
       ...DIGEST_TOOLS,
       ...DUMP_TOOLS,
-      ...CALCULATORS,
       ...COMPARE_TOOLS,
       ...SYSTEM_TOOLS,
       ...PRINT_TOOLS,
       ...LAUNCHERS,
       ...SHELLS,
       awk,
+      bc,
       egrep: grep,
+      factor,
       fgrep: grep,
       find,
       grep,
