@@ -2,7 +2,7 @@
 
 import type { ContainerRun } from './container-run.ts';
 import { installedName, startInstalled } from './installed-program.ts';
-import { readText, stat } from './shell/files.ts';
+import { absolute, readText, stat } from './shell/files.ts';
 import { isExecutable, scriptAt } from './shell/find-command.ts';
 import type { Tool } from './shell/tool.ts';
 import { takesScript } from './takes-script.ts';
@@ -20,7 +20,7 @@ export function findProgram(run: ContainerRun, name: string): Tool | undefined {
   const { tools } = run.commands;
   const isPath = name.includes('/');
   const { binaries } = imageOf(run);
-  if (!isPath && Object.hasOwn(binaries, name) && binaries[name] === 'busybox')
+  if (!isPath && Object.hasOwn(binaries, name) && binaries[name] === 'busybox' && !isShadowed(run, name))
     return tools.get(name) ?? { start: (own) => notSimulated(own, name) };
   const path = isPath ? (stat(run, name) === undefined ? undefined : name) : inPath(run, name);
   const installed = path === undefined ? undefined : installedName(readText(run, path));
@@ -55,13 +55,28 @@ function programAt(path: string): string {
   return /^\/(usr\/)?(local\/)?s?bin\/[^/]+$/.test(path) ? path.slice(path.lastIndexOf('/') + 1) : path;
 }
 
+const SYSTEM_DIRECTORY = /^\/(usr\/)?(local\/)?s?bin$/;
+
+function directoriesOf({ task }: ContainerRun): string[] {
+  return (task.vars.get('PATH') ?? '').split(':').filter((directory) => directory !== '');
+}
+
+/** A file that is not executable counts only if there is no other. */
 function inPath(run: ContainerRun, name: string): string | undefined {
   if (name === '') return undefined;
-  for (const directory of (run.task.vars.get('PATH') ?? '').split(':')) {
-    const path = `${directory}/${name}`;
-    if (directory.startsWith('/') && run.io.readFile(path) !== undefined) return path;
+  const paths = directoriesOf(run)
+    .map((directory) => `${directory}/${name}`)
+    .filter((path) => run.io.readFile(absolute(run, path)) !== undefined);
+  return paths.length > 1 ? (paths.find((path) => isExecutable(run, path)) ?? paths[0]) : paths[0];
+}
+
+/** Whether a script in a directory at the front of $PATH takes the place of a tool. */
+function isShadowed(run: ContainerRun, name: string): boolean {
+  for (const directory of directoriesOf(run)) {
+    if (SYSTEM_DIRECTORY.test(directory)) return false;
+    if (run.io.readFile(absolute(run, `${directory}/${name}`))) return isExecutable(run, `${directory}/${name}`);
   }
-  return undefined;
+  return false;
 }
 
 /** Path of a command, as `type` and `which` print it. */

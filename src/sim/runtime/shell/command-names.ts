@@ -115,7 +115,9 @@ export const command: Simple = (run, args) => {
   if (options.rest.length === 0) return 0;
   if (!options.has('v') && !options.has('V')) {
     // Commands whose arguments are already expanded skip functions.
-    pushArgv(run.task, options.rest);
+    const [name = '', ...others] = options.rest;
+    const isOfSystem = options.has('p') && !name.includes('/') && !isBuiltin(run, name);
+    pushArgv(run.task, [isOfSystem ? `/usr/bin/${name}` : name, ...others]);
     return 0;
   }
   let status = run.task.isBash ? 1 : 127;
