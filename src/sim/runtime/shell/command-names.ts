@@ -3,16 +3,13 @@ import { itemsOf, NO_ITEMS, setItems } from './arrays.ts';
 import { BASH_BUILTIN_NAMES, builtinOptions, refuse } from './builtin-usage.ts';
 import { complain } from './complain.ts';
 import { readText, stat } from './files.ts';
-import { whereIs } from './find-command.ts';
+import { SHELL_TOOLS, whereIs } from './find-command.ts';
 import { pushArgv } from './frames.ts';
 import { functionText } from './function-text.ts';
 import { listed } from './quoting.ts';
 import { write } from './streams.ts';
 import { NO_NAMES, type Run, withEntry, withName, withoutEntry, withoutName } from './task.ts';
 import type { Simple } from './tool.ts';
-
-/** busybox tools that ash also has as builtins. */
-const SHELL_TOOLS: ReadonlySet<string> = new Set(['echo', 'printf', 'test', '[', '[[', 'true', 'false', 'kill']);
 
 const SPECIAL: ReadonlySet<string> = new Set(
   ['.', ':', 'break', 'continue', 'eval', 'exec', 'exit', 'export', 'readonly', 'return', 'set', 'shift', 'times', 'trap', 'unset'],

@@ -7,12 +7,15 @@ import { readText, stat } from './files.ts';
 import type { Run } from './task.ts';
 import type { Tool } from './tool.ts';
 
+/** Tools that the shells also have as builtins. */
+export const SHELL_TOOLS: ReadonlySet<string> = new Set(['echo', 'printf', 'test', '[', '[[', 'true', 'false', 'kill']);
+
 /** @returns undefined, after the shell's error message, if there is no such command */
 export function findCommand(run: Run, name: string): Tool | undefined {
   const { builtins, bashBuiltins, tools } = run.commands;
   const builtin = builtins.get(name) ?? (run.task.isBash ? bashBuiltins.get(name) : undefined);
   if (builtin !== undefined) return builtin;
-  if (name === 'sh-inside' || name === CONNECT) return tools.get(name);
+  if (name === 'sh-inside' || name === CONNECT || SHELL_TOOLS.has(name)) return tools.get(name);
   const program = run.io.findProgram(run, name);
   if (program === undefined) complain(run, `${name}: not found`);
   return program;

@@ -9,6 +9,9 @@ import type { RedirectionNode, WordNode } from './syntax/tree.ts';
 import type { Files, Run, Stream, Task, Wait, Words } from './task.ts';
 import { getValue, setVariable } from './values.ts';
 
+/** Open files are an array, so their numbers have to stay small. */
+const LAST_DESCRIPTOR = 65_535;
+
 /** Opens the files of a command. @returns false, after an error message, if one cannot be opened; undefined while it waits for the other end of a FIFO */
 export function redirect(
   run: Run,
@@ -20,6 +23,10 @@ export function redirect(
   frame.saved ??= task.files;
   while (words.at < redirections.length) {
     const { operator, target, fd, fdVariable, targetText } = redirections[words.at]!;
+    if (fd !== null && fd > LAST_DESCRIPTOR) {
+      complain(run, `${fd}: Bad file descriptor`, null);
+      return false;
+    }
     const before = task.files;
     let wait: Wait | undefined;
     if (target.type === 'HereDoc') {

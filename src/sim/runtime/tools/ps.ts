@@ -7,7 +7,7 @@ import type { Simple } from '../shell/tool.ts';
 import { userId, userName } from './accounts.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { formatDate } from './dates.ts';
-import { fail, notSimulated, type Options, readOptions } from './options.ts';
+import { fail, notSimulated, type Options, readOptions, usage } from './options.ts';
 
 type Cell = (row: ProcessRow, run: Run) => string | number;
 
@@ -86,7 +86,10 @@ export const ps: Simple = (run, given) => {
       ),
       ...{ format: 'o', pid: 'p', user: 'u', ppid: '=', sort: '=', cols: '=', width: '=' },
     },
-    refuse: (own, option) => notSimulated(own, `ps ${option.replace('--bsd-', '')}`),
+    refuse: (own, option, lacksValue) =>
+      lacksValue
+        ? usage(own, 'ps', `option requires an argument -- '${option.replace(/^-+/, '')}'`)
+        : notSimulated(own, `ps ${option.replace('--bsd-', '')}`),
   });
   if (typeof options === 'number') return options;
   const columns = columnsOf(
