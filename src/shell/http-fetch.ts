@@ -2,8 +2,8 @@
 import { joinHostPort } from '../sim/api/address.ts';
 import type { AppResponse } from '../sim/api/http.ts';
 import type { Answer } from '../sim/kubectl/connection.ts';
+import { formatDate } from '../sim/runtime/tools/dates.ts';
 import type { CommandIo } from './command.ts';
-import { formatDate } from './date-format.ts';
 import { isGatewayPath } from './etcd-messages/json-gateway.ts';
 import type { CallOptions } from './gateway.ts';
 import { type ComponentCall, componentCall, UNKNOWN_VERB } from './http/component-http.ts';

@@ -1,7 +1,7 @@
 /** `/var/log/syslog`: rsyslog writes the messages of all services and of the kernel into it. */
 import { journal } from '../sim/host/systemd-units.ts';
+import { formatDate } from '../sim/runtime/tools/dates.ts';
 import type { World } from '../sim/world.ts';
-import { syslogTime } from './date-format.ts';
 
 export const SYSLOG = '/var/log/syslog';
 
@@ -15,9 +15,11 @@ export function syslogSince({ kernel }: World, host: string, writtenMs: number):
   return [...journal(kernel, host), ...messages]
     .filter(({ wallMs }) => wallMs > writtenMs)
     .sort((a, b) => a.wallMs - b.wallMs)
-    .map(
-      ({ wallMs, identifier, text }) =>
-        `${syslogTime(wallMs).replace(/ 0(?=\d )/, '  ')} ${host} ${identifier}: ${text}\n`,
-    )
+    .map(({ wallMs, identifier, text }) => `${formatDate(wallMs, '%b %e %T')} ${host} ${identifier}: ${text}\n`)
     .join('');
+}
+
+/** `Jan 01 09:00:00`, as journalctl writes it. */
+export function syslogTime(atMs: number): string {
+  return formatDate(atMs, '%b %d %T');
 }

@@ -1,8 +1,8 @@
 /** Commands about virtual time, which passes only while a command waits. */
 
 import { parseDuration } from '../../sim/api/time.ts';
+import { formatDate } from '../../sim/runtime/tools/dates.ts';
 import { fail, INTERRUPTED, type ShellCommand } from '../command.ts';
-import { formatDate } from '../date-format.ts';
 
 /** Converts `30`, `30s`, `1.5m`, `2h` or `1m30s` to milliseconds. @returns undefined if it is not a duration */
 export function durationMs(text: string): number | undefined {

@@ -2,9 +2,10 @@
 
 import { validSteadyRegex } from '../../sim/api/regex/steady-regex.ts';
 import { type JournalLine, journal, loadedUnits } from '../../sim/host/systemd-units.ts';
+import { formatDate } from '../../sim/runtime/tools/dates.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
-import { formatDate, syslogTime } from '../date-format.ts';
 import { machineOf } from '../machine-state.ts';
+import { syslogTime } from '../syslog.ts';
 import { durationMs } from './clock.ts';
 
 interface Query {

@@ -3,7 +3,6 @@
 import { parentOf } from '../../sim/kernel/paths.ts';
 import { quote } from '../bash-text.ts';
 import { fail, notSimulated, type ShellCommand } from '../command.ts';
-import { formatDate } from '../date-format.ts';
 import { machineOf } from '../machine-state.ts';
 
 export const hostnamectl: ShellCommand = {

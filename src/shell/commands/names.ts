@@ -4,8 +4,8 @@ import { reverseName } from '../../sim/api/address.ts';
 import { dataText, digBanner, digFailure, digSections, digShort } from '../../sim/api/dig-text.ts';
 import type { DnsRecord, DnsType } from '../../sim/api/dns.ts';
 import { isAddress } from '../../sim/kernel/resolver.ts';
+import { formatDate } from '../../sim/runtime/tools/dates.ts';
 import { fail, type ShellCommand } from '../command.ts';
-import { formatDate } from '../date-format.ts';
 import { addressFor, ask, DNS_TYPES, nameserverOf, searchNames } from '../resolver.ts';
 
 const nslookup: ShellCommand = {

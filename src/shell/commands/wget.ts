@@ -1,7 +1,7 @@
 /** GNU `wget`. */
 
+import { formatDate } from '../../sim/runtime/tools/dates.ts';
 import { type CommandIo, fail, INTERRUPTED, notSimulated, type ShellCommand } from '../command.ts';
-import { formatDate } from '../date-format.ts';
 import { resolvePath } from '../file-content.ts';
 import { fetchUrl, headerOf, parseUrl, reasonOf } from '../http-fetch.ts';
 

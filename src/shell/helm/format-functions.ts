@@ -18,7 +18,7 @@ import { compactJson, toJson } from '../../sim/kubectl/json.ts';
 import { toYaml } from '../../sim/kubectl/yaml.ts';
 import { YamlComplaint } from '../../sim/kubectl/yaml-cursor.ts';
 import { parseYaml } from '../../sim/kubectl/yaml-values.ts';
-import { formatDate } from '../date-format.ts';
+import { formatDate } from '../../sim/runtime/tools/dates.ts';
 import { functionsOf, type Row } from './function-table.ts';
 import { textOf } from './text-functions.ts';
 import { compareVersions, parseRange, parseVersion, type Version, versionText } from './versions.ts';

@@ -4,8 +4,8 @@ import { type Certificate, issue, newKeyId, parseCertificates, privateKeyPem } f
 import { nextFloat, randomStream } from '../../sim/kernel/random.ts';
 import { type ClusterConfiguration, YEAR_MS } from '../../sim/kubeadm/configuration.ts';
 import { parseFlags, parseSpecs } from '../../sim/kubectl/flags.ts';
+import { formatDate } from '../../sim/runtime/tools/dates.ts';
 import { type CommandIo, fail, notSimulated } from '../command.ts';
-import { formatDate } from '../date-format.ts';
 import { columns, machineOf } from '../machine-state.ts';
 import { certsHelp, renewHelp } from './help.ts';
 import { writeFile } from './node-files.ts';

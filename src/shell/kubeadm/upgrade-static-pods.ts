@@ -5,8 +5,8 @@
 import { MANIFESTS, staticPodManifests } from '../../sim/kubeadm/static-pods.ts';
 import { KubectlError } from '../../sim/kubectl/errors.ts';
 import { objects, record, text } from '../../sim/kubectl/fields.ts';
+import { formatDate } from '../../sim/runtime/tools/dates.ts';
 import type { CommandIo } from '../command.ts';
-import { formatDate } from '../date-format.ts';
 import { machineOf, processesOf } from '../machine-state.ts';
 import { renewCertificate } from './certs.ts';
 import type { ClusterClient } from './cluster-client.ts';

@@ -1,6 +1,6 @@
 /** Reads the log of a component or pod, as shown by `journalctl -u` or `crictl logs`. */
 
-import { syslogTime } from '../../shell/date-format.ts';
+import { syslogTime } from '../../shell/syslog.ts';
 import { journal } from '../../sim/host/systemd-units.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { Host } from '../../sim/kernel/state.ts';
