@@ -8,7 +8,6 @@ import { cloud } from './commands/cloud.ts';
 import { componentCommands } from './commands/components.ts';
 import { containerd } from './commands/containerd.ts';
 import { crictl } from './commands/crictl.ts';
-import { curl } from './commands/curl.ts';
 import { etcdctl, etcdutl } from './commands/etcdctl.ts';
 import { explain } from './commands/explain.ts';
 import { fault } from './commands/fault.ts';
@@ -21,13 +20,8 @@ import { kubeadm } from './commands/kubeadm.ts';
 import { kubectl } from './commands/kubectl.ts';
 import { hostnamectl, machineCommands } from './commands/machine.ts';
 import { moduleCommands } from './commands/modules.ts';
-import { nameCommands } from './commands/names.ts';
-import { nc } from './commands/nc.ts';
 import { networkTools } from './commands/network-tools.ts';
 import { nfsCommands } from './commands/nfs.ts';
-import { openssl } from './commands/openssl.ts';
-import { htpasswd } from './commands/openssl-passwd.ts';
-import { ping } from './commands/ping.ts';
 import { processCommands } from './commands/processes.ts';
 import { promtool } from './commands/promtool.ts';
 import { scp } from './commands/scp.ts';
@@ -37,7 +31,6 @@ import { swapCommands } from './commands/swap.ts';
 import { service, systemctl } from './commands/systemctl.ts';
 import { timeTravel } from './commands/time-travel.ts';
 import { trace } from './commands/trace.ts';
-import { wget } from './commands/wget.ts';
 import { whyCommand } from './commands/why.ts';
 
 const all: readonly ShellCommand[] = [
@@ -58,13 +51,6 @@ const all: readonly ShellCommand[] = [
   promtool,
   cloud,
   ...networkTools,
-  curl,
-  wget,
-  ...nameCommands,
-  nc,
-  ping,
-  openssl,
-  htpasswd,
   ...processCommands,
   ...machineCommands,
   ...securityCommands,

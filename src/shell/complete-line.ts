@@ -35,7 +35,8 @@ export async function completeLine(
     return done(machine.commandNames().filter((name) => name.startsWith(word)));
   }
   const name = machine.task.aliases.get(words[0] ?? '')?.split(' ')[0] ?? words[0] ?? '';
-  const own = commands.get(name)?.complete;
+  // Both take the name of a machine.
+  const own = commands.get(name === 'ping' ? 'ssh' : name)?.complete;
   if (own !== undefined) {
     const found = await own([...words, word], machine.io(new AbortController().signal));
     if (found.length > 0) return done(found);

@@ -2,13 +2,14 @@
 
 import { fnv32a } from '../../sim/api/hash.ts';
 import { mix } from '../../sim/kernel/hash.ts';
+import { otherScheme, parseUrl, reasonOf } from '../../sim/runtime/tools/http-messages.ts';
 import type { CommandIo, ShellCommand } from '../command.ts';
 import { complete } from '../helm/complete.ts';
 import { HelmError } from '../helm/errors.ts';
 import { runHelm } from '../helm/helm.ts';
 import { publishedFile } from '../helm/published/internet.ts';
 import type { HelmContext } from '../helm/run.ts';
-import { fetchUrl, parseUrl, reasonOf } from '../http-fetch.ts';
+import { fetchUrl } from '../http-fetch.ts';
 import { contextOf } from './kubectl.ts';
 
 export const helm: ShellCommand = {
@@ -39,8 +40,7 @@ async function download(io: CommandIo, url: string): Promise<string> {
   const published = publishedFile(url);
   if (published !== undefined) return published;
   const target = parseUrl(url);
-  if (target === undefined || !/^https?$/.test(target.scheme))
-    throw new HelmError(`could not find protocol handler for: ${target?.scheme ?? ''}`);
+  if (target === undefined) throw new HelmError(`could not find protocol handler for: ${otherScheme(url) ?? ''}`);
   const result = await fetchUrl(io, target, {
     method: 'GET',
     headers: { 'User-Agent': 'Helm/4.1.4' },

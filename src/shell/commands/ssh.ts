@@ -1,6 +1,7 @@
 /** `ssh`: opens a shell on another machine or runs one command there, over the simulated network. */
+
+import { TCP_CONNECT_TIMEOUT_MS } from '../../sim/runtime/tools/http-messages.ts';
 import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../command.ts';
-import { TCP_CONNECT_TIMEOUT_MS } from '../http-fetch.ts';
 import type { Screen } from '../machine/shell.ts';
 import { addressFor } from '../resolver.ts';
 

@@ -23,7 +23,9 @@ export interface Driver {
   /** Lets a command wait for the tasks. @returns false if it was interrupted */
   until(gateway: Gateway, signal: AbortSignal, isOver: () => boolean): Promise<boolean>;
   /** Passes the answer to a request to the `fetch` of a task. */
-  expectAnswer(pid: number, call: number): void;
+  expectAnswer(pid: number, call: number, convert?: (event: KernelEvent) => KernelEvent): void;
+  /** The same for an answer that is known already. */
+  answer(pid: number, event: KernelEvent, delayMs: number): void;
   /** Aborts the asynchronous commands of these tasks. @returns whether all of them have ended */
   abortCalls(tasks: readonly Task[]): boolean;
   isForeground(task: Task): boolean;
@@ -64,7 +66,7 @@ export function createDriver(options: DriverOptions): Driver {
   const calls = new Map<Task, AbortController>();
   /** Open requests by call. */
   const requests = new Map<number, { readonly pid: number; readonly stop: () => void }>();
-  const answers: { readonly pid: number; readonly event: KernelEvent }[] = [];
+  const answers = new Set<{ readonly pid: number; readonly event: KernelEvent; readonly atUs: number }>();
   /** Commands that wait in `until`; each returns whether it has been woken. */
   const waiters = new Set<() => boolean>();
   let isRunning = false;
@@ -116,9 +118,11 @@ export function createDriver(options: DriverOptions): Driver {
     me.burst = 0;
     me.rests = RESTS;
     if (!options.mayRun()) return true;
-    for (const { pid, event } of answers.splice(0)) {
-      const wait = me.tasks.get(pid)?.wait;
-      if (wait?.k === 'fetch') continueFetch(wait.fetch, io, event);
+    for (const answer of answers) {
+      if (answer.atUs > world.now) continue;
+      answers.delete(answer);
+      const wait = me.tasks.get(answer.pid)?.wait;
+      if (wait?.k === 'fetch') continueFetch(wait.fetch, io, answer.event);
     }
     if (Math.abs(world.now - followedAt) >= FOLLOW_US) {
       followedAt = world.now;
@@ -130,6 +134,7 @@ export function createDriver(options: DriverOptions): Driver {
   /** Ends the commands and requests that no task waits for any more. */
   function endSurplus(): void {
     for (const [task, call] of calls) if (isDoomed(task) || !me.tasks.has(task.pid)) call.abort();
+    for (const answer of answers) if (me.tasks.get(answer.pid)?.wait?.k !== 'fetch') answers.delete(answer);
     for (const [call, { pid, stop }] of requests) {
       if (me.tasks.get(pid)?.wait?.k === 'fetch') continue;
       stop();
@@ -140,7 +145,8 @@ export function createDriver(options: DriverOptions): Driver {
 
   /** Waits until a task can continue. @returns false if none ever will without a new line */
   async function rest(gateway: Gateway): Promise<boolean> {
-    const { untilUs, alarmUs, needsTime, isBlocked } = waitsOf(me, followedAt + FOLLOW_US);
+    const { untilUs: sleepUs, alarmUs, needsTime, isBlocked } = waitsOf(me, followedAt + FOLLOW_US);
+    const untilUs = Math.min(sleepUs, ...[...answers].map(({ atUs }) => atUs));
     const isOver = () => isChanged || (isBlocked && options.hasRoom());
     if (!needsTime && !isBlocked && alarmUs === NEVER && calls.size === 0) return false;
     followsSince = untilUs === NEVER && needsTime ? (followsSince ?? world.now) : undefined;
@@ -179,10 +185,14 @@ export function createDriver(options: DriverOptions): Driver {
       await gateway.waitForTasks(isDue, change);
       return !signal.aborted;
     },
-    expectAnswer(pid, call) {
+    answer(pid, event, delayMs) {
+      answers.add({ pid, event, atUs: world.now + delayMs * 1_000 });
+      changed();
+    },
+    expectAnswer(pid, call, convert = (event) => event) {
       const stop = world.onAnswer(call, (event) => {
         if (event.type !== 'STREAM') requests.delete(call);
-        answers.push({ pid, event });
+        answers.add({ pid, event: convert(event), atUs: 0 });
         changed();
       });
       requests.set(call, { pid, stop });

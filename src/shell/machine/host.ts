@@ -7,6 +7,8 @@ import type { Host } from '../../sim/runtime/shell/host.ts';
 import { ShellError } from '../../sim/runtime/shell/task.ts';
 import type { Gateway } from '../gateway.ts';
 import type { MachineDisk } from './disk.ts';
+import type { Driver } from './driver.ts';
+import { machineNetwork } from './network.ts';
 import { machinePrograms } from './programs.ts';
 import { machineSystem } from './system.ts';
 import { systemFiles } from './system-files.ts';
@@ -17,8 +19,7 @@ export interface HostOptions extends Pick<Host, 'print' | 'isOutputFull' | 'hasT
   readonly user: string;
   readonly disk: MachineDisk;
   readonly programs: ReadonlySet<string>;
-  /** Has the answer to a request passed to the task with this pid. */
-  expectAnswer(pid: number, call: number): void;
+  readonly driver: () => Driver;
 }
 
 /** The signals that the simulated components distinguish. */
@@ -42,6 +43,7 @@ export function createHost(options: HostOptions): Host {
   return {
     ...disk,
     ...machineSystem(options),
+    ...machineNetwork(gateway, host, options.driver),
     ...machinePrograms(
       programs,
       systemFiles(() => hostOf(state(), host), options.user),
@@ -72,17 +74,5 @@ export function createHost(options: HostOptions): Host {
       return undefined;
     },
     outOfMemory: () => new ShellError('not simulated: a text, a list or a recursion of this size', 64),
-    hasIpv6: () => false,
-    request(address, body, { tag, protocol, ...rest } = {}) {
-      if (protocol === 'icmp') throw new ShellError('not simulated: this kind of connection from a machine', 64);
-      disk.flush();
-      const result = gateway.inject({ type: 'request', host, address, body, protocol, ...rest });
-      if (!result.ok || result.call === undefined) throw new ShellError(result.ok ? 'no call' : result.error, 1);
-      options.expectAnswer(Number(tag), result.call);
-      return result.call;
-    },
-    connect() {
-      throw new ShellError('not simulated: this kind of connection from a machine', 64);
-    },
   };
 }

@@ -109,7 +109,7 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
     exitShell(_me, status) {
       exitStatus = status;
     },
-    expectAnswer: (pid, call) => driver.expectAnswer(pid, call),
+    driver: () => driver,
   });
   const runOf = (each: Task): Run => ({ me, io, task: each, commands, expandText });
   const driver = createDriver({

@@ -128,6 +128,10 @@ function modulusOf(keyId: string): string {
   return `c${bytesFor(keyId, 256).slice(1)}`;
 }
 
+export function modulusText(keyId: string): string {
+  return `Modulus=${modulusOf(keyId).toUpperCase()}\n`;
+}
+
 /** The output of an option of `openssl x509`; undefined for other options. */
 export function certificatePart(option: string, certificate: Certificate, pem: string): string | undefined {
   const { notBefore, notAfter, subject, issuer, serial, keyId } = certificate;
@@ -148,9 +152,8 @@ export function certificatePart(option: string, certificate: Certificate, pem: s
     case '-pubkey':
       return publicKeyPem(keyId);
     case '-modulus':
-      return `Modulus=${modulusOf(keyId).toUpperCase()}\n`;
+      return modulusText(keyId);
     case '-fingerprint':
-    case '-sha1':
       return `SHA1 Fingerprint=${pairs(hexOf(sha1(der())).toUpperCase())}\n`;
     case '-sha256':
       return `sha256 Fingerprint=${pairs(hexOf(sha256(der())).toUpperCase())}\n`;

@@ -23,6 +23,7 @@ import { continueFetch } from '../tools/http-client.ts';
 type BusyboxEvent =
   | { type: 'WOKEN' }
   | { type: 'REPLY'; call: number; tag: unknown; ok: boolean }
+  | { type: 'STREAM'; call: number; tag: unknown }
   | { type: 'CONNECTED'; tag: unknown; ok: boolean }
   | { type: 'FILE_CHANGED'; path: string }
   | { type: 'OUTPUT'; pipe: string }
@@ -58,10 +59,11 @@ export const busyboxMachine = setup({
     },
     run: ({ context: { me, io } }) => runShell(me, io, COMMANDS),
     answer: ({ context: { me, io }, event }: Args) => {
-      if (event.type !== 'REPLY' && event.type !== 'CONNECTED') return;
+      if (event.type !== 'REPLY' && event.type !== 'CONNECTED' && event.type !== 'STREAM') return;
       const wait = me.tasks.get(Number(event.tag))?.wait;
       if (wait?.k === 'fetch') continueFetch(wait.fetch, containerHost(io), event as unknown as KernelEvent);
-      if (wait?.k === 'question') continueQuestion(wait.question, io, event as unknown as KernelEvent);
+      if (wait?.k === 'question' && event.type !== 'STREAM')
+        continueQuestion(wait.question, io, event as unknown as KernelEvent);
       runShell(me, io, COMMANDS);
     },
     accept: ({ context: { me, io }, event }: Args) => {
@@ -132,6 +134,7 @@ export const busyboxMachine = setup({
       on: {
         WOKEN: { actions: 'run' },
         REPLY: { actions: 'answer' },
+        STREAM: { actions: 'answer' },
         CONNECTED: { actions: 'answer' },
         FILE_CHANGED: { actions: 'follow' },
         OUTPUT: { actions: 'follow' },

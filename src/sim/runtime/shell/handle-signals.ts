@@ -30,6 +30,12 @@ export function isDoomed({ signals, traps }: Task): boolean {
   return signals.some((signal) => signal === 'KILL' || !(traps.has(signal) || HARMLESS.has(signal)));
 }
 
+function interruptTool(run: Run): void {
+  const frame = run.task.frames.at(-1);
+  if (frame?.k === 'command' && frame.state !== undefined)
+    run.commands.tools.get(frame.tool)?.interrupt?.(run, frame.state);
+}
+
 /** @returns whether a signal has ended the task */
 export function handleSignals(run: Run): boolean {
   const { me, task } = run;
@@ -39,6 +45,7 @@ export function handleSignals(run: Run): boolean {
       continue;
     }
     const trap = task.traps.get(signal);
+    if (signal === 'INT' && trap === undefined) interruptTool(run);
     if (task.isInteractive && signal === 'INT') {
       returnToPrompt(run, 130);
       write(run, '\n', 2);

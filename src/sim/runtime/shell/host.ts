@@ -2,10 +2,14 @@
  * The port between the shell and the place where it runs. A container implements it inside the simulation (`../container-host.ts`). The laptop and the
  * nodes implement it outside, where every change of the world is a logged input (`src/shell/machine/host.ts`).
  */
-import type { Io } from '../../kernel/io.ts';
+
+import type { AppRequest } from '../../api/http.ts';
+import type { CallId, ClientTls, Io } from '../../kernel/io.ts';
 import type { LogLine } from '../../kernel/state.ts';
 import type { Us } from '../../kernel/units.ts';
 import type { Terminal } from '../terminal.ts';
+import type { Limits } from '../tools/http-client.ts';
+import type { HttpAnswer } from '../tools/http-messages.ts';
 import type { PackageDatabase } from '../tools/package-database.ts';
 import type { ProcessRow } from './process-list.ts';
 import type { Run, ShellError, ShellMemory, TaskContext } from './task.ts';
@@ -108,6 +112,23 @@ interface Processes extends Pick<Io, 'kill'> {
 }
 
 /** Answers continue the `fetch` of the task whose pid is their tag. */
-interface Network extends Pick<Io, 'request' | 'connect'> {
+export interface Network extends Pick<Io, 'request' | 'connect'> {
   hasIpv6(): boolean;
+  /** Only on machines. */
+  readonly web?: Web;
+}
+
+/** HTTP as real clients see it. */
+interface Web {
+  /** A built-in file of the Internet. */
+  published(url: string): HttpAnswer | undefined;
+  /** What is not simulated, if the URL's host has only other built-in files. */
+  absent(url: string): string | undefined;
+  /** Like `request`. The body of the reply is an `HttpAnswer`, and the items of a stream are text. */
+  send(
+    ip: string,
+    port: number,
+    request: AppRequest,
+    options: { readonly tag: number; readonly tls: ClientTls | undefined; readonly limits: Limits | undefined },
+  ): CallId;
 }

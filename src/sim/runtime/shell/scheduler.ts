@@ -2,6 +2,7 @@
 
 import { LimitError } from '../../api/limit.ts';
 import { isStackOverflow } from '../../api/stack-overflow.ts';
+import { hasPieces } from '../tools/http-client.ts';
 import { CalculationError } from './arithmetic.ts';
 import { complain } from './complain.ts';
 import { expandText } from './expand.ts';
@@ -110,7 +111,7 @@ function hasHappened(me: ShellMemory, io: Host, { wait, files }: Task): boolean 
     case 'process':
       return me.exited.has(wait.process);
     case 'fetch':
-      return wait.fetch.result !== undefined;
+      return wait.fetch.result !== undefined || (hasPieces(wait.fetch) && !isFull({ me, io }, files[1]));
     case 'question':
       return wait.question.answer !== undefined;
     default:

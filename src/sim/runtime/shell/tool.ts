@@ -8,6 +8,8 @@ import type { Run, ToolState, Wait } from './task.ts';
 export interface Tool<State extends ToolState = ToolState> {
   start(run: Run, args: readonly string[], name: string): number | State;
   go?(run: Run, state: State): number | Wait;
+  /** Prints something before Ctrl-C ends it. */
+  interrupt?(run: Run, state: State): void;
 }
 
 /** A command that never waits. */

@@ -1,70 +1,84 @@
-/** What the tools that send requests share: starting one, and printing its result. */
+/** What the tools that use the network share: starting a request, and reading its outcome. */
+import { isAboutUser } from '../../api/wanted-user.ts';
 import { readText } from '../shell/files.ts';
-import { write, writeText } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
-import { type Fetch, type FetchResult, startFetch, type UrlParts } from './http-client.ts';
-import { fail } from './options.ts';
+import { type Fetch, type Outcome, startFetch } from './http-client.ts';
+import { TCP_CONNECT_TIMEOUT_MS, type Url, urlOf } from './http-messages.ts';
+import { fail, notSimulated } from './options.ts';
 
-export type Given = Partial<Omit<Fetch, 'host' | 'port' | 'secure' | 'names' | 'tag'>>;
+export type Given = Partial<Omit<Fetch, 'tool' | 'host' | 'written' | 'port' | 'secure' | 'names' | 'tag' | 'result'>>;
 
-export function settled(
+/** Starts a request. Further fields of `given` stay in it, for tools whose whole state it is. */
+export function begin<More extends Given>(
   run: Run,
-  { tool, output }: Fetch,
-  { status, err = '', out = '', late = '', body }: FetchResult,
-): number {
-  write(run, err, 2);
-  if (body !== undefined) {
-    const problem = writeText(run, output, body);
-    if (problem !== undefined && tool === 'curl')
-      return fail(run, `curl: (23) client returned ERROR on write of ${body.length} bytes`, 23);
-    if (problem !== undefined) return fail(run, `wget: can't open '${output}': ${problem}`);
-  }
-  write(run, out);
-  write(run, late, 2);
-  return status;
-}
-
-export function begin(run: Run, tool: Fetch['tool'], url: UrlParts, options: Given): Fetch {
-  const fetch: Fetch = {
-    tool,
-    host: url.host,
-    written: url.written,
-    port: url.port,
-    secure: url.secure,
+  tool: Fetch['tool'],
+  { host, port = 0, written = host, secure = false, path = '/' }: Partial<Url> & Pick<Url, 'host'>,
+  given: More,
+): Fetch & Omit<More, keyof Fetch> {
+  const usual: Omit<Fetch, keyof Place> = {
     tls: { insecureSkipVerify: true },
-    wget: 'busybox',
-    request: { method: 'GET', path: url.path, headers: { Host: url.host } },
-    timeoutMs: 130_000,
-    quiet: false,
-    output: '',
-    headersToo: false,
-    bodyToo: true,
+    request: { method: 'GET', path, headers: { Host: host } },
+    timeoutMs: TCP_CONNECT_TIMEOUT_MS,
     redirects: 0,
-    before: '',
-    failOnError: false,
     question: 'A',
     nameserver: '',
+    dns: { tries: run.me.config === undefined ? 3 : 1 },
     ip: '',
     startedAt: run.io.now,
-    trips: [],
-    count: 0,
-    sentAt: 0,
-    result: undefined,
-    ...options,
-    names: [],
-    tag: run.task.pid,
+    sentAt: run.io.now,
   };
+  const place: Place = { tool, host, written, port, secure, names: [], tag: run.task.pid, result: undefined };
+  const fetch = { ...usual, ...given, ...place };
   startFetch(fetch, run.io);
   return fetch;
 }
 
+type Place = Omit<Fetch, keyof Given>;
+
+/** @returns undefined while the request is open */
+export function outcomeOf(run: Run, fetch: Fetch): Outcome | undefined {
+  // Older versions saved the text to print instead, so the request is sent again.
+  if (fetch.result !== undefined && !Object.hasOwn(fetch.result, 'k')) restart(run, fetch);
+  return fetch.result;
+}
+
+export function restart(run: Run, fetch: Fetch): void {
+  fetch.result = undefined;
+  startFetch(fetch, run.io);
+}
+
+/** @returns the exit status, after a message, if the name was not resolved because the Internet is not simulated */
+export function absentDownload(run: Run, fetch: Fetch): number | undefined {
+  const absent = run.io.web?.absent(urlOf({ ...fetch, written: fetch.host }));
+  return absent === undefined ? undefined : notSimulated(run, absent);
+}
+
 export const LONGEST_SECONDS = 2 ** 31 - 1;
 
-/** Parses the `name: value` lines of `--header` and `-H`. */
-export function headersOf(lines: readonly string[]): Record<string, string> {
-  return Object.fromEntries(
-    lines.map((line) => [line.slice(0, line.indexOf(':')), line.slice(line.indexOf(':') + 1).trim()]),
-  );
+/** Parses a number of seconds as busybox does. @returns milliseconds; undefined after an error message */
+export function millisecondsOf(run: Run, tool: string, text = ''): number | undefined {
+  if (!/^\d+$/.test(text)) {
+    fail(run, `${tool}: invalid number '${text}'`);
+    return undefined;
+  }
+  if (Number(text) <= LONGEST_SECONDS) return Number(text) * 1_000;
+  fail(run, `${tool}: number ${text} is not in 1..${LONGEST_SECONDS} range`);
+  return undefined;
+}
+
+/** Applies the `name: value` lines of `--header` and `-H` to a tool's own headers. An empty value removes one. */
+export function withHeaders(usual: Readonly<Record<string, string>>, lines: readonly string[]): Record<string, string> {
+  const headers = new Map(Object.entries(usual).map(([name, value]) => [name.toLowerCase(), { name, value }]));
+  for (const line of lines) {
+    const [name = '', value] = line.split(/:(.*)/s).map((part) => part.trim());
+    const key = name.toLowerCase();
+    const before = headers.get(key);
+    // A repeated header is sent several times, which is equivalent to one comma-separated list.
+    const list = before !== undefined && isAboutUser(key) ? `${before.value}, ` : '';
+    if (value) headers.set(key, { name: before?.name ?? name, value: list + value });
+    else headers.delete(key);
+  }
+  return Object.fromEntries([...headers.values()].map(({ name, value }) => [name, value]));
 }
 
 /** Certificate authorities that a client trusts: those of the given file, else the system's, which have signed nothing in a cluster. */

@@ -1,197 +1,25 @@
-/** Tools that use the network: wget, nslookup, dig, nc, telnet, ping, ifconfig. */
+/** The network tools that only containers have: ifconfig, ip, route, netstat, telnet, and servers. */
 
 import { addressAt, formatCidr, parseCidr } from '../../api/address.ts';
-import type { AppRequest } from '../../api/http.ts';
 import { ipv6OfPod, mtuOfPod } from '../../client/pod-interfaces.ts';
 import { hasCapability } from '../capabilities.ts';
 import type { ContainerRun, ContainerTool } from '../container-run.ts';
-import { CONNECT } from '../shell/connection-file.ts';
-import { stat } from '../shell/files.ts';
 import { processes, programOf } from '../shell/process-list.ts';
 import { write } from '../shell/streams.ts';
-import type { Run } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
-import { curl } from './curl.ts';
-import { dig } from './dig.ts';
-import { begin, headersOf, LONGEST_SECONDS, rootsOf, settled } from './fetching.ts';
-import { type Fetch, parseUrl } from './http-client.ts';
-import { converse, startConversation } from './netcat-client.ts';
-import { hasOldNslookup, oldNslookup } from './old-nslookup.ts';
-import { opensslTool } from './openssl.ts';
-import { fail, notSimulated, readOptions, usage } from './options.ts';
+import { ncClient, telnet } from './netcat-client.ts';
+import { fail, notSimulated, readOptions } from './options.ts';
 import { httpd, ncListener } from './servers.ts';
 
-/** A tool that sends one request and waits until its `result` is set. */
-function fetching(start: (run: Run, args: readonly string[]) => number | Fetch): Tool {
-  const tool: Tool<Fetch> = {
-    start,
-    go(run, fetch) {
-      const { result } = fetch;
-      if (result === undefined) return { k: 'fetch', fetch };
-      return settled(run, fetch, result);
-    },
-  };
-  return tool as Tool;
-}
-
-/** Parses a number of seconds as busybox does. @returns milliseconds; undefined after an error message */
-function millisecondsOf(run: Run, tool: string, text = ''): number | undefined {
-  if (!/^\d+$/.test(text)) {
-    fail(run, `${tool}: invalid number '${text}'`);
-    return undefined;
-  }
-  if (Number(text) <= LONGEST_SECONDS) return Number(text) * 1_000;
-  fail(run, `${tool}: number ${text} is not in 1..${LONGEST_SECONDS} range`);
-  return undefined;
-}
-
-const wget = fetching((run, args) => {
-  const options = readOptions(run, 'wget', args, {
-    letters: 'qcSO:T:t:U:P:Y:n:vp:h:kC:',
-    long: {
-      quiet: 'q', 'output-document': 'O', timeout: 'T', tries: 't', 'user-agent': 'U', spider: 's', 'post-data': 'p', header: 'h', 'no-check-certificate': 'k', 'ca-certificate': 'C',
-      'no-verbose': 'q', 'server-response': 'S', 'directory-prefix': 'P',
-    },
-  }); // biome-ignore format: a table reads best as running text
-  if (typeof options === 'number') return options;
-  const [target] = options.rest;
-  if (target === undefined) return usage(run, 'wget');
-  const timeoutMs = options.has('T') ? millisecondsOf(run, 'wget', options.get('T')) : 130_000;
-  if (timeoutMs === undefined) return 1;
-  const url = parseUrl(target);
-  if (url === undefined)
-    return fail(run, /:[^/\d]*$/.test(target) ? "wget: bad port ''" : `wget: bad address '${target}'`);
-  const name = url.path.split('?')[0]!.split('/').at(-1)!;
-  const output =
-    options.get('O') ?? (options.has('P') ? `${options.get('P')}/` : '') + (name === '' ? 'index.html' : name);
-  const existing = output !== '-' && !options.has('O') && !options.has('s') && stat(run, output) !== undefined;
-  const body = options.get('p');
-  const request: AppRequest = {
-    method: body === undefined ? 'GET' : 'POST',
-    path: url.path,
-    headers: { Host: url.host, 'User-Agent': options.get('U') ?? 'Wget', ...headersOf(options.all('h')) },
-    body,
-  };
-  const kind = wgetOf(run);
-  const ca = options.has('k') ? undefined : rootsOf(run, options.get('C'));
-  return begin(run, 'wget', url, {
-    wget: kind,
-    tls: { ca, insecureSkipVerify: ca === undefined || kind === 'busybox' },
-    quiet: options.has('q'),
-    output,
-    headersToo: options.has('S'),
-    bodyToo: !options.has('s'),
-    follows: true,
-    // wget only notices this when the answer arrives.
-    existing,
-    timeoutMs,
-    request,
-  });
-});
-
-function wgetOf(run: Run): Fetch['wget'] {
-  if (stat(run, '/etc/alpine-release') !== undefined) return 'alpine';
-  return stat(run, '/etc/debian_version') === undefined ? 'busybox' : 'gnu';
-}
-
-const newNslookup = fetching((run, args) => {
-  const type =
-    args
-      .map((arg) => /^-(?:type|query|querytype)=(.*)$/i.exec(arg)?.[1]?.toUpperCase())
-      .find((one) => one !== undefined) ?? 'A';
-  const unknown = args.find((arg) => arg.startsWith('-') && !/^-(type|query|querytype)=/i.test(arg));
-  const [host, server] = args.filter((arg) => !arg.startsWith('-'));
-  if (unknown !== undefined) return notSimulated(run, `nslookup ${unknown}`);
-  if (type !== 'A' && type !== 'AAAA' && type !== 'SRV' && type !== 'PTR' && type !== 'CNAME')
-    return notSimulated(run, `nslookup -type=${type.toLowerCase()}`);
-  if (host === undefined) return usage(run, 'nslookup');
-  return lookUp(run, host, type, server ?? '');
-});
-
-const lookUp = (run: Run, host: string, question: Fetch['question'], nameserver: string) =>
-  begin(run, 'nslookup', { host, written: host, port: 53, secure: false, path: '' }, { question, nameserver });
-
-/** The image's version of busybox decides which one runs. */
-const nslookup: Tool = {
-  start: (run, args, name) => (hasOldNslookup(run) ? oldNslookup(lookUp) : newNslookup).start(run, args, name),
-  go: (run, state) => ('addresses' in state ? (oldNslookup(lookUp) as Tool) : newNslookup).go!(run, state),
-};
-
-type Target = Parameters<typeof startConversation>[1];
-
-/** @returns the exit status, after an error message, if the arguments are invalid */
-function ncTarget(run: Run, args: readonly string[]): number | Target {
-  const options = readOptions(run, 'nc', args, { letters: 'w:znvuq:i:lp:ke:s:', others: 'ofb' });
-  if (typeof options === 'number') return options;
-  if (options.has('e')) return notSimulated(run, 'nc -e without -l');
-  const timeoutMs = options.has('w') ? millisecondsOf(run, 'nc', options.get('w')) : 130_000;
-  if (timeoutMs === undefined) return 1;
-  const [host, port] = options.rest;
-  if (host === undefined || port === undefined || !/^\d{1,5}$/.test(port))
-    return usage(run, 'nc', port === undefined ? '' : `bad port '${port}'`);
-  return { isTelnet: false, host, port: Number(port), timeoutMs, verbosity: options.all('v').length };
-}
-
-/** Only tests whether it can connect. */
-const ncProbe = fetching((run, args) => {
-  const target = ncTarget(run, args);
-  if (typeof target === 'number') return target;
-  const { host, port, timeoutMs, verbosity } = target;
-  return begin(run, 'nc', { host, written: host, port, secure: false, path: '/' }, { timeoutMs, verbosity });
-});
-
-/** `nc` listens with `-l`. With input, it exchanges data with a server; otherwise it only tests the port. */
+/** `nc` listens with `-l`. */
 const nc: ContainerTool = {
-  start(run, args, name) {
-    if (args.some((arg) => /^-[a-z]*l/.test(arg))) return ncListener.start(run, args, name);
-    const [input] = run.task.files;
-    if (input === undefined || input.k === 'device' || args.some((arg) => /^-[a-z]*z/.test(arg)))
-      return ncProbe.start(run, args, name);
-    const target = ncTarget(run, args);
-    return typeof target === 'number' ? target : startConversation(run, target);
-  },
+  start: (run, args, name) =>
+    (args.some((arg) => /^-[a-z]*l/.test(arg)) ? ncListener : ncClient).start(run, args, name),
   go(run, state) {
-    if ('isLasting' in state) return (ncListener as Tool).go!(run, state);
-    return ('isTelnet' in state ? telnet : ncProbe).go!(run, state);
+    const tool: ContainerTool = 'isLasting' in state ? ncListener : ncClient;
+    return tool.go?.(run, state) ?? 0;
   },
 };
-
-const telnet: Tool = {
-  start(run, [host, port = '23']) {
-    if (host === undefined || !/^\d{1,5}$/.test(port)) return usage(run, 'telnet');
-    return startConversation(run, { isTelnet: true, host, port: Number(port), timeoutMs: 130_000, verbosity: 0 });
-  },
-  go: (run, state) =>
-    converse(
-      run,
-      state as ReturnType<typeof startConversation>,
-      (own, { isTelnet, host, port, timeoutMs, verbosity }, request) =>
-        begin(
-          own,
-          'nc',
-          { host, written: host, port, secure: false, path: '/' },
-          {
-            timeoutMs,
-            verbosity,
-            ...(request === undefined ? { opensFor: isTelnet ? 'telnet' : 'nc' } : { request, talks: true }),
-          },
-        ),
-    ),
-};
-
-const ping = fetching((run, args) => {
-  const options = readOptions(run, 'ping', args, { letters: 'c:w:W:i:s:q46nAI:t:' });
-  if (typeof options === 'number') return options;
-  const [host] = options.rest;
-  const count = Number(options.get('c') ?? options.get('w') ?? 0);
-  if (host === undefined) return usage(run, 'ping');
-  if (!(count > 0)) return notSimulated(run, 'ping without an end from a container; -c COUNT gives it one');
-  const { config } = run.me;
-  // Outside of the node's network, containerd allows every user to ping.
-  if (config?.confinement?.guardsPings === true && !hasCapability(config, 'NET_RAW'))
-    return fail(run, 'ping: permission denied (are you root?)');
-  return begin(run, 'ping', { host, written: host, port: 0, secure: false, path: '' }, { count, timeoutMs: 1_000 });
-});
 
 function hardwareAddress(ip: string): string {
   return ['02', '42', ...ip.split('.').map((part) => Number(part).toString(16).padStart(2, '0'))].join(':');
@@ -300,23 +128,12 @@ const netstat = (run: ContainerRun, args: readonly string[]): number => {
 const missing = (what: string): Tool => ({ start: (run) => notSimulated(run, what) });
 
 export const NETWORK_TOOLS: Readonly<Record<string, Tool>> = {
-  [CONNECT]: nc,
-  curl: curl as Tool,
-  dig: dig(lookUp) as Tool,
   httpd: httpd as Tool,
   ifconfig: { start: ifconfig },
   ip: { start: ipTool },
   nc,
   netstat: { start: netstat },
-  openssl: opensslTool((run, host, port, serverName) => {
-    const tls = { insecureSkipVerify: true, serverName };
-    return begin(run, 'openssl', { host, written: host, port, secure: true, path: '' }, { timeoutMs: 60_000, tls });
-  }) as Tool,
-  nslookup,
-  ping,
-  ping6: ping,
   route: { start: route },
   telnet,
   traceroute: missing('traceroute in a container'),
-  wget,
 };

@@ -107,21 +107,6 @@ const mount: Simple = (run, args) => {
   return 0;
 };
 
-const getent: Simple = (run, [table = '', ...keys]) => {
-  const file = { passwd: '/etc/passwd', group: '/etc/group', hosts: '/etc/hosts' }[table];
-  if (file === undefined) return notSimulated(run, `getent ${table}`);
-  const rows = (readText(run, file) ?? '').split('\n').filter((row) => row !== '' && !row.startsWith('#'));
-  const found = rows.filter(
-    (row) =>
-      keys.length === 0 ||
-      row
-        .split(table === 'hosts' ? /\s+/ : ':')
-        .some((part, index) => keys.includes(part) && index !== 1 + Number(table === 'hosts') * 99),
-  );
-  if (found.length > 0) write(run, `${found.join('\n')}\n`);
-  return found.length > 0 ? 0 : 2;
-};
-
 /** A tool that only prints a text. */
 function prints(text: (run: Run) => string): Tool {
   return {
@@ -162,7 +147,6 @@ export const SYSTEM_TOOLS: Readonly<Record<string, Tool>> = {
   dmesg: { start: dmesg },
   dpkg,
   free: { start: free },
-  getent: { start: getent },
   groups: { start: (run, names) => id(run, ['-Gn', ...names], 'id') },
   hostname: { start: hostname },
   id: { start: id },

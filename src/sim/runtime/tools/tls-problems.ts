@@ -5,10 +5,6 @@ export interface TlsProblem {
   readonly text: string;
 }
 
-export function isTlsError(error: string): boolean {
-  return /tls:|x509:/.test(error);
-}
-
 type Reason = 'issuer' | 'expired' | 'early' | 'name' | 'client' | 'other';
 
 function reasonOf(error: string, hasRoots: boolean): Reason {
@@ -73,9 +69,6 @@ export function gnuWgetProblem(error: string, host: string, hasRoots: boolean): 
 }
 
 /** Alpine's busybox has a TLS helper, which checks certificates; busybox's own TLS code checks none. */
-export const ALPINE_WGET_PROBLEM: TlsProblem = {
-  status: 1,
-  text: `error:0A000086:SSL routines:tls_post_process_server_certificate:certificate verify failed
+export const ALPINE_WGET_PROBLEM = `error:0A000086:SSL routines:tls_post_process_server_certificate:certificate verify failed
 ssl_client: SSL_connect
-wget: error getting response: Connection reset by peer`,
-};
+wget: error getting response: Connection reset by peer`;

@@ -12,6 +12,7 @@ import { find } from './find.ts';
 import { grep } from './grep.ts';
 import { jq } from './jq/jq.ts';
 import { LAUNCHERS } from './launchers.ts';
+import { NETWORK_CLIENTS } from './network-clients.ts';
 import { PRINT_TOOLS } from './print.ts';
 import { sed } from './sed.ts';
 import { SHELLS } from './shells.ts';
@@ -33,6 +34,7 @@ export const SHARED_COMMANDS: Commands = {
       ...DUMP_TOOLS,
       ...COMPARE_TOOLS,
       ...SYSTEM_TOOLS,
+      ...NETWORK_CLIENTS,
       ...PRINT_TOOLS,
       ...LAUNCHERS,
       ...SHELLS,

@@ -1,7 +1,7 @@
 /** Reads openssl's configuration files and the X.509 extensions in them. */
 
-import type { KeyUsage } from '../../sim/api/certificate.ts';
-import { steadyRegex } from '../../sim/api/regex/steady-regex.ts';
+import type { KeyUsage } from '../../api/certificate.ts';
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 
 /** Settings of a section, in order. */
 export type Section = readonly (readonly [name: string, value: string])[];

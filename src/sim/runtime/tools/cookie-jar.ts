@@ -1,5 +1,5 @@
 /** curl's cookies, in the Netscape format of `-b FILE` and `-c FILE`. */
-import type { Url } from './http-fetch.ts';
+import type { Url } from './http-messages.ts';
 
 export interface Cookie {
   readonly domain: string;
@@ -46,13 +46,13 @@ export function formatJar(cookies: readonly Cookie[]): string {
 }
 
 /** The pairs for the header `Cookie` of a request. */
-export function cookiesFor(cookies: readonly Cookie[], { scheme, host, path }: Url, nowMs: number): string[] {
+export function cookiesFor(cookies: readonly Cookie[], { secure, host, path }: Url, nowMs: number): string[] {
   return cookies
     .filter(
       (cookie) =>
         (cookie.domain === host || (cookie.includesSubdomains && host.endsWith(`.${cookie.domain}`))) &&
         path.startsWith(cookie.path) &&
-        (!cookie.isSecure || scheme === 'https') &&
+        (!cookie.isSecure || secure) &&
         (cookie.expires === 0 || cookie.expires * 1_000 > nowMs),
     )
     .map(({ name, value }) => `${name}=${value}`);
@@ -73,7 +73,7 @@ export function withCookie(cookies: readonly Cookie[], header: string, url: Url,
     name,
     value,
   };
-  if (cookie.isSecure && url.scheme !== 'https') return cookies;
+  if (cookie.isSecure && !url.secure) return cookies;
   const isOther = (old: Cookie) => old.name !== name || old.domain !== cookie.domain || old.path !== cookie.path;
   return [...cookies.filter(isOther), cookie];
 }

@@ -1,0 +1,44 @@
+/** The network tools of every host, each in the dialect of its system. */
+import { CONNECT } from '../shell/connection-file.ts';
+import type { Run } from '../shell/task.ts';
+import type { Tool } from '../shell/tool.ts';
+import { hasCoreutils } from './coreutils.ts';
+import { curl } from './curl.ts';
+import { bindNslookup, dig, host } from './dig.ts';
+import { getent } from './getent.ts';
+import { gnuWget } from './gnu-wget.ts';
+import { bashConnection, ncClient } from './netcat-client.ts';
+import { busyboxNslookup, hasOldNslookup, oldNslookup } from './nslookup.ts';
+import { openssl } from './openssl.ts';
+import { htpasswd } from './passwords.ts';
+import { ping } from './ping.ts';
+import { busyboxWget } from './wget.ts';
+
+/** A waiting tool is known by its state, because an older version may have started another one. */
+function either(toStart: (run: Run) => Tool, toContinue: (state: object) => Tool): Tool {
+  return {
+    start: (run, args, name) => toStart(run).start(run, args, name),
+    go: (run, state) => toContinue(state).go?.(run, state) ?? 0,
+  };
+}
+
+export const NETWORK_CLIENTS: Readonly<Record<string, Tool>> = {
+  [CONNECT]: bashConnection,
+  curl,
+  dig,
+  getent,
+  host,
+  htpasswd: { start: htpasswd },
+  nc: ncClient,
+  nslookup: either(
+    (run) => (hasCoreutils(run) ? bindNslookup : hasOldNslookup(run) ? oldNslookup : busyboxNslookup),
+    (state) => ('args' in state ? bindNslookup : 'addresses' in state ? oldNslookup : busyboxNslookup),
+  ),
+  openssl,
+  ping,
+  ping6: ping,
+  wget: either(
+    (run) => (hasCoreutils(run) ? gnuWget : busyboxWget),
+    (state) => ('downloads' in state ? gnuWget : busyboxWget),
+  ),
+};
