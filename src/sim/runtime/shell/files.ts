@@ -90,7 +90,8 @@ function statPlain(run: TaskContext, given: string, follows: boolean): FileInfo 
   const content = io.readFile(path);
   if (content !== undefined)
     return { ...info(node, 'file', content, io.modifiedMs(path) || IMAGE_MS, 0o644), sizeOnDisk: io.listedSize(path) };
-  if (io.isDirectory(path)) return info(node, 'directory', '', node?.modifiedMs ?? IMAGE_MS, usualMode(path));
+  if (io.isDirectory(path))
+    return info(node, 'directory', '', node?.modifiedMs || io.modifiedMs(path) || IMAGE_MS, usualMode(path));
   if (node?.kind === 'removed') return undefined;
   if (run.io.isBaseDirectory(run, path)) return info(node, 'directory', '', IMAGE_MS, usualMode(path));
   const brought = run.io.baseFile(run, path);

@@ -28,7 +28,7 @@ interface Copying {
   readonly input: Stream;
   readonly output: Stream;
   /** The output as the user named it. */
-  readonly name?: string;
+  readonly name?: string | undefined;
   readonly block: number;
   left: number;
   done: number;
@@ -69,7 +69,7 @@ export const dd: Tool<Copying> = {
     return {
       input,
       output,
-      name: to ?? 'standard output',
+      name: to,
       block,
       left: Math.min(
         Number.MAX_SAFE_INTEGER,
@@ -86,7 +86,7 @@ export const dd: Tool<Copying> = {
   go(run, state) {
     const outcome = copy(run, state);
     if (typeof outcome === 'object') return outcome;
-    if (outcome !== undefined) report(run, 'dd', `error writing '${state.name}': ${outcome}`);
+    if (outcome !== undefined) report(run, 'dd', `error writing '${state.name ?? 'standard output'}': ${outcome}`);
     if (!state.isQuiet) write(run, summary(run, state, outcome !== undefined), 2);
     return outcome === undefined ? 0 : 1;
   },
@@ -156,6 +156,8 @@ function isFilling(run: Run, { input, left, done }: Copying, output: OpenFile): 
 
 /** Grows the output by a piece, or by as much as fits on the disk. */
 function fill(run: Run, state: Copying, output: OpenFile): Wait | string {
+  // So far the position counted characters.
+  output.at = Math.max(output.at, byteLength(readText(run, output.path) ?? ''));
   const { sizeBytes, usedBytes } = run.io.diskSpace(output.path);
   const size = Math.min(state.left, ZEROS_AT_ONCE, sizeBytes - usedBytes);
   const problem = size > 0 ? growFile(run, output, size) : 'No space left on device';
@@ -170,7 +172,7 @@ function summary(run: Run, { done, block, startedAt, hidesSpeed }: Copying, hasF
   const written = `${whole}+${done % block > 0 ? 1 : 0}`;
   const records = `${hasFailed ? `${whole + 1}+0` : written} records in\n${written} records out\n`;
   if (hidesSpeed === true) return records;
-  const seconds = Math.max(0.000_1, (run.io.now - startedAt) / 1_000_000 + done / 1e9);
+  const seconds = Math.max(0.000_1, (run.io.now - startedAt) / 1_000_000, done / 1e9);
   if (!hasCoreutils(run)) {
     const [size, speed] = [busyboxSize(done), busyboxSize(Math.round(done / seconds))];
     return `${records}${done} bytes (${size}B) copied, ${seconds.toFixed(6)} seconds, ${speed}B/s\n`;
