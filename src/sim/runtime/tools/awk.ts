@@ -1,4 +1,6 @@
 /** `awk`, as busybox's or as GNU's. */
+import { LimitError } from '../../api/limit.ts';
+import { PatternLimitError } from '../../api/regex/limit.ts';
 import { readText } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
@@ -22,7 +24,7 @@ import {
 } from './awk-values.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { whyUnreadable } from './input-file.ts';
-import { type Known, type Options, readOptions, usage } from './options.ts';
+import { type Known, notSimulated, type Options, readOptions, usage } from './options.ts';
 
 const BUSYBOX: Known = { letters: 'F:v:f:e:', stops: true };
 const GNU: Known = {
@@ -53,7 +55,7 @@ export const awk: Tool<Awk> = {
       codeOf(state);
       return state;
     } catch (error) {
-      if (!(error instanceof AwkError)) throw error;
+      if (!(error instanceof AwkError)) return atLimit(run, error);
       write(run, isGnu ? gnuSyntaxError(error, text, options.get('f')) : `awk: ${error.inBusybox}\n`, 2);
       return 1;
     }
@@ -62,12 +64,18 @@ export const awk: Tool<Awk> = {
     try {
       return runAwk(run, state);
     } catch (error) {
-      if (!(error instanceof AwkError)) throw error;
+      if (!(error instanceof AwkError)) return atLimit(run, error);
       write(run, `awk: ${state.isGnu ? `${gnuPlace(state)}fatal: ${error.message}` : error.inBusybox}\n`, 2);
       return state.isGnu ? 2 : 1;
     }
   },
 };
+
+/** The caller's script goes on after awk, unless a pattern was too costly: that must not pass for "no match". */
+function atLimit(run: Run, error: unknown): number {
+  if (error instanceof LimitError && !(error instanceof PatternLimitError)) return notSimulated(run, error.what);
+  throw error;
+}
 
 /** Without `-f` and `-e`, the program is taken from `operands`. @returns the exit status if there is none */
 function programOf(run: Run, options: Options, operands: string[], isGnu: boolean): string | number {

@@ -36,6 +36,7 @@ export function perlRegex(pattern: string, flags: string): PerlRegex | undefined
       isComment = piece === '#' || (isComment && piece !== '\n');
       return '';
     }
+    if (piece === '.' && !wanted.has('s')) return '[^\\n]';
     if (piece === '\\K') {
       names.push(RESTART);
       return '()';

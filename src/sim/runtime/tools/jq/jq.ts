@@ -1,6 +1,7 @@
 /** `jq`, as version 1.8.1. It runs the filter on each input as soon as that has arrived. */
 import { LimitError } from '../../../api/limit.ts';
 import { cached } from '../../../api/regex/cached.ts';
+import { PatternLimitError } from '../../../api/regex/limit.ts';
 import { isStackOverflow } from '../../../api/stack-overflow.ts';
 import { mustRest } from '../../shell/scheduler.ts';
 import { isFull, write } from '../../shell/streams.ts';
@@ -45,7 +46,7 @@ function untilHalt<Result>(run: Run, work: () => Result): Result | number {
   try {
     return work();
   } catch (error) {
-    if (error instanceof LimitError) return notSimulated(run, error.what);
+    if (error instanceof LimitError && !(error instanceof PatternLimitError)) return notSimulated(run, error.what);
     const { message, status } = asHalt(error);
     write(run, message, 2);
     return status;
