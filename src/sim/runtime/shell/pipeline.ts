@@ -1,7 +1,8 @@
 /** Runs pipelines. */
 
 import { setLine } from './frames.ts';
-import { fork, reap } from './processes.ts';
+import { exitShell, fork, reap } from './processes.ts';
+import { returnToPrompt } from './session.ts';
 import { pushCommand } from './statements.ts';
 import type { SimpleCommandNode } from './syntax/tree.ts';
 import { type Frame, type Run, type Stream, type Task, withoutEntry } from './task.ts';
@@ -38,7 +39,8 @@ export function runPipeline(run: Run, frame: Extract<Frame, { k: 'pipeline' }>):
   task.pipeStatus = results;
   const last = task.options.includes('|') ? results.findLast((status) => status !== 0) : results.at(-1);
   task.status = negated ? ((last ?? 0) === 0 ? 1 : 0) : (last ?? 0);
-  if (!negated) checkFailure(run);
+  if (frame.isRefused) (task.isInteractive ? returnToPrompt : exitShell)(run, 64);
+  else if (!negated) checkFailure(run);
 }
 
 function startCommands(run: Run, frame: Extract<Frame, { k: 'pipeline' }>): void {

@@ -1,6 +1,7 @@
 /** Runs the tasks of a shell in turns until all of them wait, so that pipes stream and loops can be interrupted. No real time passes. */
 
 import { LimitError } from '../../api/limit.ts';
+import { PatternLimitError } from '../../api/regex/limit.ts';
 import { isStackOverflow } from '../../api/stack-overflow.ts';
 import { hasPieces } from '../tools/http-client.ts';
 import { CalculationError } from './arithmetic.ts';
@@ -173,6 +174,9 @@ function failed(run: Run, frame: Frame, error: unknown): void {
     error instanceof OutOfMemory || isStackOverflow(error) ? run.io.outOfMemory(run) : asShellError(error);
   if (problem === undefined) return;
   if (!(problem instanceof ShellError)) throw error;
+  const outer = run.me.tasks.get(task.parent)?.frames.at(-1);
+  if (error instanceof PatternLimitError && outer?.k === 'pipeline' && outer.pids?.includes(task.pid))
+    outer.isRefused = true;
   const { status, command, message } = problem;
   complain(run, message, command);
   // `set -e` does not apply to an error in arithmetic.

@@ -101,6 +101,8 @@ export type Frame =
       /** With `lastpipe`: the files from before the last command, while it runs in this shell; then its exit status. */
       saved?: Files | undefined;
       lastStatus?: number;
+      /** A pattern of one of its commands was too costly, which must not pass for "no match". */
+      isRefused?: true;
       /** How often the DEBUG trap has run. */
       debugged?: number;
     }
