@@ -13,7 +13,7 @@ import { notSimulated } from './tools/options.ts';
 
 /** Real commands that are not simulated, which is reported instead of "not found". */
 const KNOWN_ELSEWHERE: ReadonlySet<string> = new Set([
-  'pip', 'pip3', 'npm', 'openssl', 'ss', 'iptables', 'dpkg', 'yum', 'git', 'make', 'gcc', 'jq', 'nano', 'crontab',
+  'pip', 'pip3', 'npm', 'openssl', 'ss', 'iptables', 'dpkg', 'yum', 'git', 'make', 'gcc', 'nano', 'crontab',
 ]); // biome-ignore format: a list of names reads best as running text
 
 export function findProgram(run: ContainerRun, name: string): Tool | undefined {
