@@ -145,7 +145,8 @@ export function createDriver(options: DriverOptions): Driver {
 
   /** Waits until a task can continue. @returns false if none ever will without a new line */
   async function rest(gateway: Gateway): Promise<boolean> {
-    const { untilUs: sleepUs, alarmUs, needsTime, isBlocked } = waitsOf(me, followedAt + FOLLOW_US);
+    const { untilUs: sleepUs, alarmUs, needsTime, isBlocked, isEndless } = waitsOf(me, followedAt + FOLLOW_US);
+    if (isEndless) options.follow();
     const untilUs = Math.min(sleepUs, ...[...answers].map(({ atUs }) => atUs));
     const isOver = () => isChanged || (isBlocked && options.hasRoom());
     if (!needsTime && !isBlocked && alarmUs === NEVER && calls.size === 0) return false;
@@ -209,13 +210,14 @@ export function createDriver(options: DriverOptions): Driver {
  * repetition of something endless, which passes at the speed of the clock.
  */
 function waitsOf({ tasks }: ShellMemory, nextFollowUs: number) {
-  let [untilUs, alarmUs, needsTime, isBlocked] = [NEVER, NEVER, false, false];
+  let [untilUs, alarmUs, needsTime, isBlocked, isEndless] = [NEVER, NEVER, false, false, false];
   for (const { wait, files } of tasks.values()) {
     if (wait?.k === 'sleep' && wait.isEndless !== true) untilUs = Math.min(untilUs, wait.until);
     else if (wait?.k === 'file') alarmUs = Math.min(alarmUs, nextFollowUs);
     else if (wait !== undefined && 'until' in wait) alarmUs = Math.min(alarmUs, wait.until ?? NEVER);
     needsTime ||= wait?.k === 'sleep' || wait?.k === 'forever' || wait?.k === 'file' || wait?.k === 'fetch';
     isBlocked ||= wait?.k === 'turn' && files[1]?.k === 'console';
+    isEndless ||= files[1]?.k === 'console' && (wait?.k === 'file' || (wait?.k === 'sleep' && wait.isEndless === true));
   }
-  return { untilUs, alarmUs, needsTime, isBlocked };
+  return { untilUs, alarmUs, needsTime, isBlocked, isEndless };
 }

@@ -7,7 +7,7 @@ import type { Run } from '../shell/task.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { countOf, withCountOption } from './counts.ts';
 import { unescaped } from './escapes.ts';
-import { filter, textOfLines } from './filter.ts';
+import { checkLines, filter, textOfLines } from './filter.ts';
 import { fail, readOptions, usage } from './options.ts';
 import { regexOf } from './regex.ts';
 
@@ -295,6 +295,7 @@ export const paste = filter<Pasting>({
   },
   lines(_run, { columns }, lines, file) {
     const column = columns.get(file) ?? [];
+    checkLines(column.length + lines.length);
     for (const line of lines) column.push(line);
     columns.set(file, column);
     return undefined;

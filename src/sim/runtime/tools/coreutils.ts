@@ -4,3 +4,8 @@ import type { Run } from '../shell/task.ts';
 export function hasCoreutils(run: Run): boolean {
   return run.io.isGnu(run);
 }
+
+/** Whether the shell is that of the laptop or a node, and not of a container. */
+export function isOnMachine({ me }: Pick<Run, 'me'>): boolean {
+  return me.config === undefined;
+}

@@ -1,6 +1,6 @@
 /** Finds the lines in which two texts differ, and prints them in the formats of `diff`. */
 import { diffArrays } from 'diff';
-import { textOfLines } from './filter.ts';
+import { linesOf, textOfLines } from './filter.ts';
 
 /** Lines from the first index up to the second, counted from 0. */
 type Span = readonly [from: number, to: number];
@@ -15,9 +15,9 @@ const MOST_CHANGED_LINES = 2_000;
 
 /** A last line without a newline differs from the same line with one, so it carries diff's remark. */
 export function markedLines(text: string): string[] {
-  const lines = text.split('\n');
-  const last = lines.pop();
-  return last ? [...lines, last + NO_NEWLINE] : lines;
+  const lines = linesOf(text);
+  if (text !== '' && !text.endsWith('\n')) lines.push(lines.pop() + NO_NEWLINE);
+  return lines;
 }
 
 export const withoutMark = (line: string) => line.replace(NO_NEWLINE, '');

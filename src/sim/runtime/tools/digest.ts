@@ -156,7 +156,7 @@ const strings = whole<{ readonly least: number; readonly radix?: number | undefi
     const options = readOptions(run, 'strings', withCountOption(args, 'n'), { letters: 'n:aft:oe:', long });
     if (typeof options === 'number') return options;
     if ((options.get('e') ?? 's') !== 's') return notSimulated(run, `strings -e ${options.get('e')}`);
-    const radix = { d: 10, o: 8, x: 16 }[options.get('t') ?? (options.has('o') ? 'o' : '')];
+    const radix = { d: 10, o: 8, x: 16 }[options.get('t')?.[0] ?? (options.has('o') ? 'o' : '')];
     return { files: options.rest, least: Number(options.get('n')) || 4, radix, isNamed: options.has('f') };
   },
   (run, { least, radix, isNamed }, text, file) => {

@@ -12,6 +12,8 @@ import { textOfLines } from './filter.ts';
 import { fail, notSimulated, type Options, readOptions } from './options.ts';
 import { whole } from './whole-input.ts';
 
+const MOST_ROWS = 500_000;
+
 /** Rows of `width` bytes. Of several equal rows, the second is undefined (printed as `*`) and the others are omitted. */
 function rowsOf(
   bytes: Uint8Array,
@@ -28,6 +30,7 @@ function rowsOf(
     last = text;
     if (!isSame || !isRepeated) rows.push([at, isSame ? undefined : row]);
     isRepeated = isSame;
+    checkLimit(rows.length, MOST_ROWS, 'rows in a dump');
   }
   return rows;
 }

@@ -1,5 +1,6 @@
 /** Tools that read files or standard input from start to end. */
 
+import { checkLimit, LimitError } from '../../api/limit.ts';
 import { allows, readText, realPath, stat } from '../shell/files.ts';
 import { OutOfMemory } from '../shell/memory.ts';
 import { mustRest } from '../shell/scheduler.ts';
@@ -16,9 +17,9 @@ import {
 } from '../shell/streams.ts';
 import type { Run, Wait } from '../shell/task.ts';
 import { type Tool, TURN } from '../shell/tool.ts';
-import { hasCoreutils } from './coreutils.ts';
+import { hasCoreutils, isOnMachine } from './coreutils.ts';
 import { whyUnreadable } from './input-file.ts';
-import { fail, notSimulated } from './options.ts';
+import { fail } from './options.ts';
 
 /** State of the input between two pieces. */
 export interface Reading {
@@ -141,11 +142,11 @@ function readFile<State extends object>(
       // The tool waits for an end that never comes, and runs out of memory.
       throw new OutOfMemory();
     }
-    reading.gathered = (kind.gathers === true ? reading.gathered : 0) + (text?.length ?? 0);
-    if (Math.max(reading.rest.length, kind.gathers === true ? reading.gathered : 0) > MOST_KEPT) {
-      notSimulated(run, `${name} with more than 128 MB at once`);
-      return undefined;
-    }
+    // Nothing limits a process on a machine, so it must not read a device for ever.
+    const isCounted = kind.gathers === true || (endless !== undefined && isOnMachine(run));
+    reading.gathered = (isCounted ? reading.gathered : 0) + (text?.length ?? 0);
+    if (Math.max(reading.rest.length, isCounted ? reading.gathered : 0) > MOST_KEPT)
+      throw new LimitError(`${name} with more than 128 MB at once`);
     const mayGoOn = run.task.signals.length === 0 && !isFull(run, run.task.files[1]) && !mustRest(run.me);
     if (endless === undefined && mayGoOn) continue;
     run.me.burst += isLarge || endless === 'zero' ? 5 : 50;
@@ -208,10 +209,19 @@ function endlessDevice({ task }: Run, isInput: boolean, file: string): string | 
   return input?.k === 'device' && input.name !== 'null' ? input.name : undefined;
 }
 
+/** A line takes much more memory than its text. */
+const MOST_LINES = 2_000_000;
+
+/** For tools that keep all their lines. @throws LimitError */
+export function checkLines(count: number): void {
+  checkLimit(count, MOST_LINES, 'lines at once');
+}
+
 /** Lines of a text, whose last newline may be missing. */
 export function linesOf(text: string, end = '\n'): string[] {
-  const lines = text.split(end);
+  const lines = text.split(end, MOST_LINES + 2);
   if (lines.at(-1) === '') lines.pop();
+  checkLines(lines.length);
   return lines;
 }
 

@@ -135,7 +135,7 @@ interface Timeout extends Child {
 }
 
 function secondsOf(text: string): number | undefined {
-  const match = /^(\d+(?:\.\d*)?|\.\d+)([smhd]?)$/.exec(text);
+  const match = /^((?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?)([smhd]?)$/.exec(text);
   if (match === null) return undefined;
   return Math.round(Number(match[1]) * SECOND * ({ s: 1, m: 60, h: 3_600, d: 86_400 }[match[2] ?? ''] ?? 1));
 }

@@ -4,7 +4,7 @@ import { write, writeText } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
-import { filter, textOfLines } from './filter.ts';
+import { checkLines, filter, textOfLines } from './filter.ts';
 import { fail, notSimulated, readOptions, usage } from './options.ts';
 import { compareRanks, type Key, keyOf, order, type Rank, rankOf, readKey } from './sort-keys.ts';
 
@@ -97,6 +97,7 @@ const sort = filter<Sorting>({
   begin: beginSort,
   lineEnd,
   lines(_run, state, lines) {
+    checkLines(state.lines.length + lines.length);
     for (const line of lines) state.lines.push(line);
     return undefined;
   },

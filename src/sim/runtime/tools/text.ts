@@ -6,7 +6,7 @@ import { environmentOf } from '../shell/variables.ts';
 import { tr } from './characters.ts';
 import { cut, expand, fold, nl, paste, unexpand } from './columns.ts';
 import { hasCoreutils } from './coreutils.ts';
-import { filter, textOfLines } from './filter.ts';
+import { filter, linesOf, textOfLines } from './filter.ts';
 import { cat, head, tail } from './head-tail.ts';
 import { fail, readOptions } from './options.ts';
 import { seq, yes } from './sequences.ts';
@@ -28,9 +28,11 @@ const tac = whole<{ readonly separator?: string; readonly isBefore?: boolean }>(
     return { files: options.rest, separator: options.get('s') ?? '\n', isBefore: options.has('b') };
   },
   (run, { separator = '\n', isBefore }, text) => {
-    const records = text.split(separator || '\0').map((record, at, all) => {
-      if (isBefore === true) return at === 0 ? record : separator + record;
-      return at === all.length - 1 ? record : record + separator;
+    const end = separator || '\0';
+    const parts = text.endsWith(end) ? [...linesOf(text, end), ''] : linesOf(text, end);
+    const records = parts.map((record, at) => {
+      if (isBefore === true) return at === 0 ? record : end + record;
+      return at === parts.length - 1 ? record : record + end;
     });
     write(run, records.reverse().join(''));
     return 0;

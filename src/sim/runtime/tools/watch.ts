@@ -4,7 +4,7 @@ import { reap, spawn } from '../shell/processes.ts';
 import { write } from '../shell/streams.ts';
 import type { Run, Stream, Wait } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
-import { hasCoreutils } from './coreutils.ts';
+import { hasCoreutils, isOnMachine } from './coreutils.ts';
 import { formatDate } from './dates.ts';
 import { fail, readOptions, usage } from './options.ts';
 
@@ -28,7 +28,6 @@ const PROCPS = {
 }; // biome-ignore format: a table reads best as running text
 
 const CLEAR = '\x1b[H\x1b[J';
-const isOnMachine = ({ me }: Run) => me.config === undefined;
 
 export const watch: Tool<Watching> = {
   start(run, args) {

@@ -1,5 +1,5 @@
 /** `xargs`. It starts a command as soon as that has enough arguments. */
-import { allocated } from '../shell/memory.ts';
+import { checkLimit } from '../../api/limit.ts';
 import { reap, spawn } from '../shell/processes.ts';
 import { signalNumber } from '../shell/signals.ts';
 import { keepOpen, openFile, read, write } from '../shell/streams.ts';
@@ -48,6 +48,7 @@ const GNU = {
 }; // biome-ignore format: a table reads best as running text
 
 const MOST_CHARS = 131_072;
+const LONGEST_LINE = 4_194_304;
 const MOST_PROCESSES = 200;
 
 function start(run: Run, args: readonly string[]): Arguments | number {
@@ -68,7 +69,7 @@ function start(run: Run, args: readonly string[]): Arguments | number {
     argv: options.rest.length === 0 ? ['echo'] : options.rest,
     count: replaced === undefined ? Number(lines ?? options.get('n') ?? MOST_CHARS) || 1 : 1,
     replaced,
-    delimiter: options.has('0') ? '\0' : options.has('d') ? unescaped(options.get('d') ?? '') || '\0' : undefined,
+    delimiter: options.has('0') ? '\0' : options.has('d') ? (unescaped(options.get('d') ?? '')[0] ?? '\0') : undefined,
     skipsEmpty: options.has('r'),
     shows: options.has('t'),
     mostChars: Math.min(MOST_CHARS, Number(options.get('s') ?? MOST_CHARS)),
@@ -99,9 +100,10 @@ function go(run: Run, state: Arguments): number | Wait {
   const text = read(run, fd);
   if (text === null) return { k: 'input', fd };
   state.isReading = text !== undefined;
-  state.text = allocated(state.text + (text ?? ''));
-  run.me.burst += state.text.length >> 8;
-  takeWords(run, state, state.words);
+  state.text = state.text + (text ?? '');
+  checkLimit(state.text.length, LONGEST_LINE, 'bytes in a line for xargs');
+  run.me.burst += (text?.length ?? 0) >> 8;
+  if (text?.includes(state.delimiter ?? '\n') !== false) takeWords(run, state, state.words);
   return TURN;
 }
 
@@ -161,7 +163,7 @@ function launch(run: Run, state: Arguments, words: readonly string[]): void {
 }
 
 /** A word, blanks, or a quote without its partner. For `-I`, a word goes to the end of its line. */
-const TOKEN = /((?:'[^'\n]*'|"[^"\n]*"|\\[\s\S]|[^ \t\n'"\\]+)+)|(['"])|[ \t]*\n/g;
+const TOKEN = /((?:'[^'\n]*'|"[^"\n]*"|\\[\s\S]|[^ \t\n'"\\]+)+)|(['"])|[ \t]?\n/g;
 const LINE_TOKEN = /(?![ \t])((?:'[^'\n]*'|"[^"\n]*"|\\[\s\S]|[^\n'"\\]+)+)|(['"])|\n/g;
 
 /** Moves the complete lines of `text` to `words`. */
