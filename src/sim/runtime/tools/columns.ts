@@ -229,7 +229,7 @@ export const fold = filter<Folding>({
   begin(run, args) {
     const options = readOptions(run, 'fold', withCountOption(args, 'w'), {
       letters: 'bsw:',
-      long: { bytes: 'b', spaces: 's', width: 'w' },
+      long: hasCoreutils(run) ? { bytes: 'b', spaces: 's', width: 'w' } : {},
     });
     if (typeof options === 'number') return options;
     const width = countOf(run, 'fold', options.get('w') ?? '80', 'number of columns');
@@ -281,7 +281,10 @@ interface Pasting {
 export const paste = filter<Pasting>({
   gathers: true,
   begin(run, args) {
-    const options = readOptions(run, 'paste', args, { letters: 'd:s', long: { delimiters: 'd', serial: 's' } });
+    const options = readOptions(run, 'paste', args, {
+      letters: 'd:s',
+      long: hasCoreutils(run) ? { delimiters: 'd', serial: 's' } : {},
+    });
     if (typeof options === 'number') return options;
     const files = options.rest.length === 0 ? ['-'] : options.rest;
     const missing = files.find((file) => file !== '-' && stat(run, file) === undefined);

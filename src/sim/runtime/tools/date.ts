@@ -4,7 +4,7 @@ import { stat } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple } from '../shell/tool.ts';
-import { hasCoreutils } from './coreutils.ts';
+import { hasCoreutils, isOnMachine } from './coreutils.ts';
 import { formatDate, readDate, readDateBy, readSpokenDate } from './dates.ts';
 import { localZone, type ZoneAt } from './local-time.ts';
 import { fail, notSimulated, type Options, readOptions, usage } from './options.ts';
@@ -62,7 +62,7 @@ function readGiven(run: Run, text: string, form: string | undefined, zoneAt: Zon
 }
 
 function setClock(run: Run): number {
-  if (hasCapability(run.me.config, 'SYS_TIME') && run.io.callProblem(run, 'clock_settime') === undefined)
-    return notSimulated(run, 'date -s; use fault inject clock-skew');
+  const isAllowed = hasCapability(run.me.config, 'SYS_TIME') && run.io.callProblem(run, 'clock_settime') === undefined;
+  if (isOnMachine(run) || isAllowed) return notSimulated(run, 'date -s; use fault inject clock-skew');
   return fail(run, `date: ${hasCoreutils(run) ? 'cannot' : "can't"} set date: Operation not permitted`);
 }

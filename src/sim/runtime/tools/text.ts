@@ -41,7 +41,10 @@ const tac = whole<{ readonly separator?: string; readonly isBefore?: boolean }>(
 
 const tee: Tool<{ readonly outputs: readonly Stream[]; status?: number }> = {
   start(run, args) {
-    const options = readOptions(run, 'tee', args, { letters: 'ai', long: { append: 'a', 'ignore-interrupts': 'i' } });
+    const options = readOptions(run, 'tee', args, {
+      letters: 'ai',
+      long: hasCoreutils(run) ? { append: 'a', 'ignore-interrupts': 'i' } : {},
+    });
     if (typeof options === 'number') return options;
     const outputs: Stream[] = [];
     let status = 0;
