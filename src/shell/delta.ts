@@ -60,14 +60,14 @@ export function decodeDelta(dictionary: Uint8Array, delta: Uint8Array, mostBytes
     return line;
   };
   const [shifts, lengths]: [number[], number[]] = JSON.parse(new TextDecoder().decode(nextLine()));
-  if (![...shifts, ...lengths].every(Number.isInteger)) throw new RangeError('a number is wrong');
+  if (!shifts.every(Number.isInteger) || !lengths.every(Number.isInteger)) throw new RangeError('a number is wrong');
   const size = lengths.reduce((sum, length) => sum + Math.abs(length), delta.length - read - lengths.length);
   if (size > mostBytes) throw new RangeError('too long');
   const bytes = new Uint8Array(dictionary.length + size);
   bytes.set(dictionary);
   let distance = dictionary.length;
   let written = dictionary.length;
-  for (const [index, length] of lengths.entries()) {
+  lengths.forEach((length, index) => {
     const literal = nextLine();
     bytes.set(literal, written);
     written += literal.length;
@@ -75,7 +75,7 @@ export function decodeDelta(dictionary: Uint8Array, delta: Uint8Array, mostBytes
     if (length < 0 || length > distance || distance > written) throw new RangeError('a copy has no source');
     bytes.copyWithin(written, written - distance, written - distance + length);
     written += length;
-  }
+  });
   bytes.set(delta.subarray(read), written);
   return bytes.subarray(dictionary.length);
 }

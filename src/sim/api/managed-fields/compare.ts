@@ -3,7 +3,7 @@
  * @source sigs.k8s.io/structured-merge-diff/v6/typed/{compare,tofieldset}.go
  */
 import { deepEqual } from '../equal.ts';
-import { FieldCollector, type FieldPath, type FieldSet } from './field-set.ts';
+import { FieldCollector, type FieldNode, type FieldPath, type FieldSet, NO_FIELDS } from './field-set.ts';
 import { type Fields, isEmpty, isFields, type ListShape, listOf, mustElementOf } from './list-items.ts';
 import { isDeclared, type Shape, shapeInside } from './shape.ts';
 
@@ -13,63 +13,72 @@ export interface Comparison {
   readonly removed: FieldSet;
 }
 
-interface Walk {
-  readonly added: FieldCollector;
-  readonly modified: FieldCollector;
-  readonly removed: FieldCollector;
-}
+/** The changed fields directly inside one value. Most comparisons find no change of some sort, so each set is made when it is needed. */
+type Changes = { -readonly [Sort in keyof Comparison]?: Map<string, FieldNode> };
+
+const LEAF: FieldNode = { isMember: true, children: NO_FIELDS };
 
 export function compare(shape: Shape, before: unknown, after: unknown): Comparison {
-  const walk = { added: new FieldCollector(), modified: new FieldCollector(), removed: new FieldCollector() };
-  compareAt(walk, shape, [], before, after);
-  return { added: walk.added.set, modified: walk.modified.set, removed: walk.removed.set };
+  const changes = before === after || isLeaf(shape, before, after) ? {} : compareInside(shape, before, after);
+  return { added: NO_FIELDS, modified: NO_FIELDS, removed: NO_FIELDS, ...changes };
+}
+
+function isLeaf(shape: Shape, before: unknown, after: unknown): boolean {
+  return (
+    isAtomic(shape, before ?? after) || (isEmpty(before) && isEmpty(after)) || !(isBranch(before) || isBranch(after))
+  );
 }
 
 /** `undefined` means the field is absent, null that it is set to null. Parts shared by both versions are skipped. */
-function compareAt(walk: Walk, shape: Shape, path: FieldPath, before: unknown, after: unknown): undefined {
+function compareAt(changes: Changes, element: string, shape: Shape, before: unknown, after: unknown): void {
   if (before === after) return;
-  const isLeaf =
-    isAtomic(shape, before ?? after) || (isEmpty(before) && isEmpty(after)) || !(isBranch(before) || isBranch(after));
-  if (isLeaf) {
-    if (before === undefined) walk.added.add(path);
-    else if (after === undefined) walk.removed.add(path);
-    else if (!deepEqual(before, after)) walk.modified.add(path);
+  if (isLeaf(shape, before, after)) {
+    if (before === undefined) note(changes, 'added', element, true);
+    else if (after === undefined) note(changes, 'removed', element, true);
+    else if (!deepEqual(before, after)) note(changes, 'modified', element, true);
     return;
   }
-  if (shape.form === 'list') compareItems(walk, shape, path, listOf(before), listOf(after));
-  else {
-    const [old, now] = [fieldsOf(before), fieldsOf(after)];
-    for (const name of Object.keys({ ...old, ...now })) {
-      compareAt(walk, shapeInside(shape, name) ?? shape, [...path, `f:${name}`], old[name], now[name]);
-    }
-  }
-  if (before === undefined) walk.added.add(path);
-  else if (after === undefined) walk.removed.add(path);
+  const { added, modified, removed } = compareInside(shape, before, after);
+  note(changes, 'added', element, before === undefined, added);
+  note(changes, 'modified', element, false, modified);
+  note(changes, 'removed', element, after === undefined, removed);
+}
+
+function note(changes: Changes, sort: keyof Changes, element: string, isMember: boolean, children?: FieldSet): void {
+  if (!isMember && children === undefined) return;
+  changes[sort] ??= new Map();
+  changes[sort].set(element, children === undefined ? LEAF : { isMember, children });
+}
+
+function compareInside(shape: Shape, before: unknown, after: unknown): Changes {
+  if (shape.form === 'list') return compareItems(shape, listOf(before), listOf(after));
+  const changes: Changes = {};
+  const old = fieldsOf(before);
+  const now = fieldsOf(after);
+  for (const name in old) compareAt(changes, `f:${name}`, shapeInside(shape, name) ?? shape, old[name], now[name]);
+  for (const name in now)
+    if (!Object.hasOwn(old, name))
+      compareAt(changes, `f:${name}`, shapeInside(shape, name) ?? shape, undefined, now[name]);
+  return changes;
 }
 
 /** Duplicate items of an associative list count as one field and are not compared in detail. */
-function compareItems(
-  walk: Walk,
-  shape: ListShape,
-  path: FieldPath,
-  before: readonly unknown[],
-  after: readonly unknown[],
-): undefined {
+function compareItems(shape: ListShape, before: readonly unknown[], after: readonly unknown[]): Changes {
+  const changes: Changes = {};
   const [old, now] = [byElement(shape, before), byElement(shape, after)];
   for (const element of new Set([...old.keys(), ...now.keys()])) {
     const [left = [], right = []] = [old.get(element), now.get(element)];
-    const at = [...path, element];
-    if (left.length <= 1 && right.length <= 1) compareAt(walk, shape.of, at, left[0], right[0]);
-    else if (left.length > 1 && right.length > 1) {
-      if (!deepEqual(left, right)) walk.modified.add(at);
-    } else if (left.length > 1) {
-      if (right.length > 0) compareAt(walk, shape.of, at, undefined, right[0]);
-      walk.removed.add(at);
+    if (left.length <= 1 && right.length <= 1) compareAt(changes, element, shape.of, left[0], right[0]);
+    else if (left.length > 1 && right.length > 1) note(changes, 'modified', element, !deepEqual(left, right));
+    else if (left.length > 1) {
+      compareAt(changes, element, shape.of, undefined, right[0]);
+      note(changes, 'removed', element, true);
     } else {
-      if (left.length > 0) compareAt(walk, shape.of, at, left[0], undefined);
-      walk.added.add(at);
+      compareAt(changes, element, shape.of, left[0], undefined);
+      note(changes, 'added', element, true);
     }
   }
+  return changes;
 }
 
 function byElement(shape: ListShape, items: readonly unknown[]): ReadonlyMap<string, readonly unknown[]> {

@@ -114,6 +114,7 @@ export function below(set: FieldSet, paths: readonly FieldPath[]): FieldSet {
 }
 
 function mapped(set: FieldSet, change: (element: string, node: FieldNode) => FieldNode | undefined): FieldSet {
+  if (set.size === 0) return set;
   const changed = new Map<string, FieldNode>();
   for (const [element, node] of set) {
     const next = change(element, node);
