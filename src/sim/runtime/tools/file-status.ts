@@ -1,4 +1,5 @@
 /** `stat`, and the facts about a file that `find -printf` prints too. */
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { absolute, type FileInfo, fileSize, linksOf } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
@@ -90,7 +91,7 @@ function systemFacts(run: Run, path: string): Facts {
 
 /** Fills in directives such as `%s` and `%-10n`. @param directive  what follows the flags, the width and the precision */
 export function fill(format: string, factOf: (directive: string) => string | number, directive = /./): string {
-  const pattern = new RegExp(`%([-#0]*)(\\d{0,4})(?:\\.(\\d+))?(${directive.source})`, 'g');
+  const pattern = steadyRegex(`%([-#0]*)(\\d{0,4})(?:\\.(\\d+))?(${directive.source})`, 'g');
   return format.replace(pattern, (_all, flags: string, width: string, precision: string | undefined, name: string) => {
     if (name === '%') return name;
     const value = factOf(name);

@@ -67,7 +67,7 @@ function operandAt(listing: Listing, path: string): Entry[] {
   const { run, options, layout } = listing;
   const showsLinks = layout.format === 'long' || options.has('d') || options.has('F');
   const led = statGiven(run, path);
-  const follows = options.has('L') || options.has('H') || (!showsLinks && led?.kind === 'directory');
+  const follows = options.has('L') || options.has('H') || (!showsLinks && (led?.kind === 'directory' || !layout.isGnu));
   const info = follows ? led : statGiven(run, path, false);
   if (info !== undefined) return [{ name: path, path, info }];
   const why = whyMissing(run, path);
