@@ -31,6 +31,7 @@ import {
   forEach,
   inDialect,
   inside,
+  isLoop,
   NO_FILE,
   report,
   statGiven,
@@ -129,6 +130,7 @@ function copyOne(run: Run, state: Copying, job: Copy): Copy[] | 'asks' {
   const clash = clashOf(run, job, info);
   if (clash !== undefined) return refuse(clash);
   if (info.kind === 'directory') {
+    if (job.isInside && isLoop(run, from)) return refuse([`cannot copy cyclic symbolic link '${from}'`]);
     if (isWithin(realPath(run, to) ?? '', realPath(run, from) ?? ''))
       return refuse([
         `cannot copy a directory, '${from}', into itself, '${to}'`,

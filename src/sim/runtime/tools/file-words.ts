@@ -1,5 +1,5 @@
 /** What the file tools share: their two dialects, and the way they name and look up the files that they are given. */
-import { parentOf } from '../../kernel/paths.ts';
+import { isWithin, parentOf } from '../../kernel/paths.ts';
 import { absolute, type FileInfo, listNames, realPath, stat } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
@@ -70,6 +70,14 @@ export function directoryOf(path: string): string {
   parts.pop();
   while (parts.at(-1) === '') parts.pop();
   return parts.join('/') || (path.startsWith('/') ? '/' : '.');
+}
+
+/** Whether a path is a symbolic link to a directory that it has come through, so that following it would never end. */
+export function isLoop(run: Run, path: string): boolean {
+  const real = stat(run, path, false)?.kind === 'link' ? realPath(run, path) : undefined;
+  for (let at = path; real !== undefined && at !== directoryOf(at); at = directoryOf(at))
+    if (isWithin(realPath(run, directoryOf(at)) ?? '', real)) return true;
+  return false;
 }
 
 /** The kind of a file as `stat` and `rm -i` name it. */

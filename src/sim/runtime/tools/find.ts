@@ -1,6 +1,6 @@
 /** `find`: the walk through the directories, and the actions. */
-import { baseName, isWithin } from '../../kernel/paths.ts';
-import { absolute, allows, type FileInfo, realPath, remove, stat } from '../shell/files.ts';
+import { baseName } from '../../kernel/paths.ts';
+import { absolute, allows, type FileInfo, remove, stat } from '../shell/files.ts';
 import { reap, spawn } from '../shell/processes.ts';
 import { write } from '../shell/streams.ts';
 import { type Run, ShellError, type Wait } from '../shell/task.ts';
@@ -8,7 +8,7 @@ import { type Tool, TURN } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { mustPause } from './file-jobs.ts';
 import { isMountPoint } from './file-systems.ts';
-import { cited, directoryOf, pathsIn, report, statGiven, whyMissing } from './file-words.ts';
+import { cited, directoryOf, isLoop, pathsIn, report, statGiven, whyMissing } from './file-words.ts';
 import { ACTIONS, parseExpression, type Test, Unsimulated } from './find-expression.ts';
 import { type Found, holds, LONG_FORMAT, printed } from './find-tests.ts';
 import { notSimulated, readOptions } from './options.ts';
@@ -115,7 +115,7 @@ function open(run: Run, state: Finding): Visit | undefined {
   if (next === undefined || next.depth < 0) return next && { path: next.path, depth: -next.depth - 1 };
   const info = infoOf(run, state, next);
   if (info === undefined && next.depth === 0) complain(run, state, next.path, whyMissing(run, next.path));
-  if (info?.kind === 'directory' && state.follows === '-L' && isLoop(run, next)) {
+  if (info?.kind === 'directory' && state.follows === '-L' && next.depth > 0 && isLoop(run, next.path)) {
     complain(run, state, next.path, 'Too many levels of symbolic links');
     return undefined;
   }
@@ -123,17 +123,6 @@ function open(run: Run, state: Finding): Visit | undefined {
   state.todo.push({ path: next.path, depth: -next.depth - 1 });
   descend(run, state, next, info);
   return undefined;
-}
-
-/** Whether a link leads to a directory that the search is already in. */
-function isLoop(run: Run, { path, depth }: Visit): boolean {
-  if (stat(run, path, false)?.kind !== 'link') return false;
-  const real = realPath(run, path) ?? '';
-  let above = path;
-  return Array.from({ length: depth }).some(() => {
-    above = directoryOf(above);
-    return isWithin(realPath(run, above) ?? '', real);
-  });
 }
 
 function descend(run: Run, state: Finding, { path, depth }: Visit, info: FileInfo): void {

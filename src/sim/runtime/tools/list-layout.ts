@@ -57,6 +57,8 @@ export function layoutOf(run: Run, options: Options): Layout | number {
     return usage(run, 'ls', `invalid argument ${cited(run, style)} for ${cited(run, 'time style')}`);
   const unit = options.get('block-size') ?? (options.has('si') ? 'si' : options.has('h') ? 'human' : undefined);
   if (unit !== undefined && !isUnit(unit)) return report(run, 'ls', `invalid --block-size argument '${unit}'`) + 1;
+  const width = options.get('w') ?? '0';
+  if (!/^\d+$/.test(width)) return report(run, 'ls', `invalid line width: ${cited(run, width)}`) + 1;
   const when = options.get('color') ?? (isGnu ? 'never' : 'auto');
   const isColoured = /^(always|yes|force|)$/.test(when) || (isShown && !/^(never|no|none)$/.test(when));
   return { run, options, isGnu, format, isColoured, times, unit };
@@ -100,8 +102,9 @@ export function listed(layout: Layout, entries: readonly Entry[], aligned: reado
   });
   if (format === 'long' || format === 'lines') return names.map(({ text }) => `${text}\n`).join('');
   const columns =
-    Number(options.get('w') ?? (run.io.terminal(run.me)?.columns || Number(run.task.vars.get('COLUMNS')) || 80)) ||
-    Number.MAX_SAFE_INTEGER;
+    Number(
+      options.get('w') ?? (run.io.terminal(run.me)?.columns || Math.abs(Number(run.task.vars.get('COLUMNS'))) || 80),
+    ) || Number.MAX_SAFE_INTEGER;
   if (format === 'commas') return withCommas(names, columns);
   return isGnu ? inFittedColumns(names, columns, format === 'across') : inColumns(names, columns);
 }

@@ -8,7 +8,7 @@ import type { Run, Wait } from '../shell/task.ts';
 import { TURN } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { readSpokenDate } from './dates.ts';
-import { inside, NO_FILE, report } from './file-words.ts';
+import { inside, isLoop, NO_FILE, report } from './file-words.ts';
 import { isCompressed } from './gzip.ts';
 import { notSimulated, type Options } from './options.ts';
 import { idOf } from './permissions.ts';
@@ -126,7 +126,7 @@ function collect(
       );
       if (!options.has('ignore-failed-read')) status = code;
     } else if (path !== archive) files.push({ path, name });
-    if (info?.kind === 'directory' && allows(run, info, 4) && !options.has('no-recursion'))
+    if (info?.kind === 'directory' && allows(run, info, 4) && !options.has('no-recursion') && !isLoop(run, path))
       for (const entry of listNames(run, path)) add(inside(path, entry), inside(name, entry));
   };
   for (const name of names) add(absolute(run, name.startsWith('/') ? name : inside(directory, name)), name);
