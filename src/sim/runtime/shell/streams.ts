@@ -246,7 +246,8 @@ export function breakPipe({ signals }: Task): void {
 
 /** Replaces the content of a file, or writes to the open file behind a path such as `/dev/fd/63`. @returns an error message, or undefined */
 export function writeText(run: TaskContext, path: string, text: string, size?: number): string | undefined {
-  const fd = descriptorOf(realPath(run, path) ?? '');
+  const real = realPath(run, path) ?? '';
+  const fd = real === '/dev/stdout' ? 1 : real === '/dev/stderr' ? 2 : descriptorOf(real);
   if (fd === undefined || run.task.files[fd] === undefined) return writeFile(run, path, text, size);
   write(run, text, fd);
   return undefined;

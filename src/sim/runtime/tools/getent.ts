@@ -21,8 +21,7 @@ export const getent: Tool<Search> = {
       if (keys.length === 0) for (const row of hostRows(run)) write(run, hostLine(row));
       return { names: keys, fetch: undefined, status: 0 };
     }
-    if ((table !== 'passwd' && table !== 'group') || readText(run, `/etc/${table}`) === undefined)
-      return notSimulated(run, `getent ${table}`);
+    if (table !== 'passwd' && table !== 'group') return notSimulated(run, `getent ${table}`);
     const rows = rowsOf(run, `/etc/${table}`);
     const found = keys.map((key) => rows.find((row) => row.split(':')[/^\d+$/.test(key) ? 2 : 0] === key));
     for (const row of keys.length === 0 ? rows : found) if (row !== undefined) write(run, `${row}\n`);
