@@ -168,8 +168,6 @@ function sendSignal(run: Run, arg: string, signal: string): boolean {
   if (targets.length > 0) {
     if (signal === 'EXIT') return true;
     for (const target of targets) target.signals.push(signal);
-    const job = me.jobs?.get(pid);
-    if (job !== undefined) job.signal = signal;
     return true;
   }
   // A signal to a zombie (ended, but not waited for) succeeds.
@@ -233,7 +231,7 @@ function jobLine(me: ShellMemory, task: Task, pid: number, showsPid: boolean): s
   const isRunning = me.tasks.has(pid);
   const mark = pid === pids.at(-1) ? '+' : pid === pids.at(-2) ? '-' : ' ';
   const status = me.ended.get(pid) ?? 0;
-  const signal = me.killed.get(pid) ?? (status > 128 ? job?.signal : undefined);
+  const signal = me.killed.get(pid);
   const ended = status === 0 ? 'Done' : isBash ? `Exit ${status}` : `Done(${status})`;
   const state = isRunning ? 'Running' : signal === undefined ? ended : signalText(signal);
   // Without job control, ash does not store the command lines of its jobs.

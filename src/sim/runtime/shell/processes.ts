@@ -133,7 +133,8 @@ export function reap(run: Run, pid: number, how: 'aloud' | 'silently' = 'silentl
   const { me } = run;
   const status = me.ended.get(pid) ?? 0;
   const signal = me.killed.get(pid);
-  if (how === 'aloud' && !standsForChildren(run.task) && signal !== undefined && signalText(signal) !== '')
+  if (signal !== undefined && standsForChildren(run.task)) me.killed.set(run.task.pid, signal);
+  else if (how === 'aloud' && signal !== undefined && signalText(signal) !== '')
     write(run, `${signalText(signal)}\n`, 2);
   me.ended.delete(pid);
   me.killed.delete(pid);
@@ -169,6 +170,7 @@ export function endTask(run: Run, status: number): void {
     me.killed.delete(job);
     me.jobs?.delete(job);
   }
+  if (status <= 128) me.killed.delete(task.pid);
   if (task.pid === me.first) io.exitShell(me, status);
   else if (me.tasks.has(task.parent)) me.ended.set(task.pid, status);
 }

@@ -332,8 +332,6 @@ export interface Task {
 export interface Job {
   readonly number: number;
   readonly text: string;
-  /** The last signal that `kill` has sent it. */
-  signal?: string;
 }
 
 /** A request to a port on which a task listens. */
