@@ -29,6 +29,8 @@ it.each([
   "echo a | sed 'G;D'",
   "yes | awk '{ n++ }'",
   "jq -n 'range(5e6) | tostring' > /dev/null",
+  'cat /dev/zero | wc -c',
+  'md5sum < /dev/zero',
   'kubectl kustomize d1',
   'ping -i 0 -c 2000000000 node-1 > /dev/null',
 ])('Ctrl-C ends %s', async (line) => {

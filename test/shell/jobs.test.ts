@@ -32,7 +32,7 @@ test('jobs of a script run concurrently, and wait returns their exit status', as
   expect((await shell.runScript('(date +%s & sleep 2; wait) | wc -l')).stdout.trim()).toBe('1');
   expect(await shell.runScript('wait 77')).toMatchObject({
     exitCode: 127,
-    stderr: 'bash: wait: pid 77 is not a child of this shell\n',
+    stderr: 'bash: line 1: wait: pid 77 is not a child of this shell\n',
   });
 });
 
@@ -47,6 +47,6 @@ test('jobs -p prints the process IDs, for kill', async () => {
 test('a fork bomb ends at the limit, and other jobs continue', async () => {
   const shell = createShell(createGateway(createWorld(NAMED_CLUSTERS.single, 1)));
   const output = await typed(shell, ['sleep 1000 &', 'f() { f & f & }; f; sleep 1']);
-  expect(output).toContain('not simulated: more than 1,000 background jobs');
+  expect(output).toContain('not simulated: more than 1,000 processes of one shell');
   expect(await typed(shell, ['jobs'])).toBe('[1]+  Running                 sleep 1000 &\n');
 });

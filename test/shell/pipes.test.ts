@@ -60,8 +60,8 @@ test('writing to a full pipe blocks until the reader continues', async () => {
   const script = 'while true; do echo "$(seq 1000)"; echo again >&2; done | (sleep 5; head -1)';
   const { stdout, stderr } = await shell.runScript(script);
   expect(stdout).toBe('1\n');
-  // 16 lines of about 4 kB fill a pipe of 64 kB, its capacity in Linux.
-  expect(stderr).toBe('again\n'.repeat(16));
+  // 16 lines of about 4 kB fill a pipe of 64 kB, its capacity in Linux. `head` makes room for one more.
+  expect(stderr).toBe('again\n'.repeat(17));
 });
 
 test('history expansion finds lines by number and by prefix', async () => {

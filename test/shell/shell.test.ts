@@ -223,13 +223,9 @@ describe('a script', () => {
     expect(stdout).toBe('a\\", \\"cb\na\\b\nc&d\n');
   });
 
-  it('writes half a megabyte, and rejects three megabytes with one error message', async () => {
-    const { shell } = stage();
-    const script = (length: number) => `cat > /tmp/big <<'END'\n${'x'.repeat(length)}\nEND\nwc -c < /tmp/big`;
-    const tooMuch = await shell.runScript(script(3_000_000));
-    expect(tooMuch.stderr).toBe('bash: 3000044 bytes are too many for one command: at most 1000000\n');
-    expect(tooMuch.exitCode).toBe(2);
-    expect((await shell.runScript(script(500_000))).stdout.trim()).toBe('500001');
+  it('writes a here-document of three megabytes', async () => {
+    const script = `cat > /tmp/big <<'END'\n${'x'.repeat(3_000_000)}\nEND\nwc -c < /tmp/big`;
+    expect((await stage().shell.runScript(script)).stdout.trim()).toBe('3000001');
   });
 });
 

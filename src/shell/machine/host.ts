@@ -1,10 +1,15 @@
 /** The laptop or a node as the host of a shell. It reads the world directly, and changes it only by logged inputs. */
+
+import { moreThan } from '../../sim/api/limit.ts';
 import type { Signal } from '../../sim/inputs.ts';
 import { loadAverages } from '../../sim/kernel/cpu.ts';
 import { hashText, mix } from '../../sim/kernel/hash.ts';
 import { hostOf } from '../../sim/kernel/hosts.ts';
+import { complain } from '../../sim/runtime/shell/complain.ts';
 import type { Host } from '../../sim/runtime/shell/host.ts';
-import { ShellError } from '../../sim/runtime/shell/task.ts';
+import { endTask, exitShell, MOST_TASKS } from '../../sim/runtime/shell/processes.ts';
+import { returnToPrompt } from '../../sim/runtime/shell/session.ts';
+import { type Run, ShellError } from '../../sim/runtime/shell/task.ts';
 import type { Gateway } from '../gateway.ts';
 import type { MachineDisk } from './disk.ts';
 import type { Driver } from './driver.ts';
@@ -30,8 +35,10 @@ const SIGNALS: Readonly<Record<string, Signal>> = {
   STOP: 'SIGSTOP',
 };
 
+const TOO_LARGE = 'not simulated: more than 64 MiB in a text, or more than 1,000,000 items in a list';
+
 export function createHost(options: HostOptions): Host {
-  const { gateway, host, disk, programs, print, isOutputFull, hasTerminal, exitShell } = options;
+  const { gateway, host, disk, programs, print, isOutputFull, hasTerminal } = options;
   const state = () => gateway.world.kernel.state;
   let draws = 0;
 
@@ -41,6 +48,12 @@ export function createHost(options: HostOptions): Host {
   }
 
   return {
+    get now() {
+      return gateway.world.now;
+    },
+    get ip() {
+      return hostOf(state(), host).ip;
+    },
     ...disk,
     ...machineSystem(options),
     ...machineNetwork(gateway, host, options.driver),
@@ -48,12 +61,6 @@ export function createHost(options: HostOptions): Host {
       programs,
       systemFiles(() => hostOf(state(), host), options.user),
     ),
-    get now() {
-      return gateway.world.now;
-    },
-    get ip() {
-      return hostOf(state(), host).ip;
-    },
     host,
     hostname: host,
     wallMs: () => gateway.now(host),
@@ -67,12 +74,26 @@ export function createHost(options: HostOptions): Host {
     isOutputFull,
     hasTerminal,
     terminal: () => undefined,
-    exitShell,
+    exitShell: options.exitShell,
     kill,
     signalOther(_run, { process }, signal) {
       if (process !== undefined && signal !== 'EXIT') kill(process, signal);
       return undefined;
     },
-    outOfMemory: () => new ShellError('not simulated: a text, a list or a recursion of this size', 64),
+    tooManyTasks: endForkBomb,
+    outOfMemory: () => new ShellError(TOO_LARGE, 64),
   };
+}
+
+/** A fork bomb would outlive Ctrl-C. So all of its tasks end, while other jobs continue. */
+function endForkBomb(run: Run): void {
+  const { me, task } = run;
+  const sizes = new Map<number | undefined, number>();
+  for (const { group } of me.tasks.values()) sizes.set(group, (sizes.get(group) ?? 0) + 1);
+  complain(run, moreThan(MOST_TASKS, 'processes of one shell').message);
+  for (const each of [...me.tasks.values()])
+    if (each.group !== undefined && (each.group === task.group || (sizes.get(each.group) ?? 0) > MOST_TASKS / 10))
+      endTask({ ...run, task: each }, 64);
+  if (task.isInteractive) returnToPrompt(run, 64);
+  else exitShell(run, 64);
 }

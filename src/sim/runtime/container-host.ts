@@ -10,8 +10,10 @@ import { otherProcesses, signalOther } from './container-processes.ts';
 import { findProgram, whereIs } from './container-programs.ts';
 import type { ContainerContext, ContainerHost, ContainerRun } from './container-run.ts';
 import { containerSystem } from './container-system.ts';
+import { complain } from './shell/complain.ts';
 import { readText } from './shell/files.ts';
 import type { Host } from './shell/host.ts';
+import { exitShell } from './shell/processes.ts';
 import { mustRest, runTasks } from './shell/scheduler.ts';
 import type { ShellMemory } from './shell/task.ts';
 import type { Commands } from './shell/tool.ts';
@@ -64,6 +66,10 @@ function portOn(io: Io): Omit<Host, keyof Io> {
       runOutOfMemory(io, me.config);
       task.wait = { k: 'forever' };
       return undefined;
+    },
+    tooManyTasks(run) {
+      complain(run, "can't fork: Resource temporarily unavailable");
+      exitShell(run, 2);
     },
     exitShell(me, status) {
       for (const text of [me.partial.stdout, me.partial.stderr]) if (text !== '') io.log(text);

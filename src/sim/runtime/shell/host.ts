@@ -107,6 +107,8 @@ interface Processes extends Pick<Io, 'kill'> {
   signalOther(run: TaskContext, process: ProcessRow, signal: string): string | undefined;
   /** A task has grown without end. @returns the error that ends its script, unless the host kills it */
   outOfMemory(run: Run): ShellError | undefined;
+  /** A task cannot start another one. It has to give up its line. */
+  tooManyTasks(run: Run): void;
   /** The first task has ended. */
   exitShell(me: ShellMemory, status: number): void;
 }

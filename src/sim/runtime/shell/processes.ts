@@ -1,6 +1,5 @@
 /** Starts and ends tasks: fork, spawn, reap, exit. */
 import { callStack } from './call-stack.ts';
-import { complain } from './complain.ts';
 import { isReplaced, isTested, popFrame, pushArgv } from './frames.ts';
 import { signalText } from './signals.ts';
 import { write } from './streams.ts';
@@ -19,7 +18,7 @@ import {
 } from './task.ts';
 import { environmentOf } from './variables.ts';
 
-const MOST_TASKS = 1_000;
+export const MOST_TASKS = 1_000;
 
 /** A child inherits ignored signals, but no trap handlers. */
 export function ignoredOnly(traps: Task['traps']): Task['traps'] {
@@ -37,8 +36,7 @@ function inheritedTraps({ traps, options }: Task): Task['traps'] {
 export function fork(run: Run, items: readonly StatementNode[] | undefined): Task | undefined {
   const { me, task } = run;
   if (me.tasks.size >= MOST_TASKS) {
-    complain(run, "can't fork: Resource temporarily unavailable");
-    exitShell(run, 2);
+    run.io.tooManyTasks(run);
     return undefined;
   }
   const pid = me.nextPid++;
@@ -47,6 +45,7 @@ export function fork(run: Run, items: readonly StatementNode[] | undefined): Tas
     ...task,
     pid,
     parent: task.pid,
+    group: task.group ?? pid,
     frames: [],
     wait: undefined,
     signals: [],
@@ -82,6 +81,7 @@ export function spawn(
     ...task,
     pid,
     parent: task.pid,
+    group: task.group ?? pid,
     shellPid: pid,
     startedAt: io.now,
     frames: [],

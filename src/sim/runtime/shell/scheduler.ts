@@ -1,6 +1,6 @@
 /** Runs the tasks of a shell in turns until all of them wait, so that pipes stream and loops can be interrupted. No real time passes. */
 
-import { LimitError } from '../../api/limit.ts';
+import { checkLimit, LimitError } from '../../api/limit.ts';
 import { PatternLimitError } from '../../api/regex/limit.ts';
 import { isStackOverflow } from '../../api/stack-overflow.ts';
 import { hasPieces } from '../tools/http-client.ts';
@@ -137,8 +137,7 @@ function runTask(run: Run): void {
     }
     me.burst++;
     try {
-      if (task.frames.length > MOST_FRAMES)
-        throw new ShellError('out of memory: functions call each other without an end');
+      checkLimit(task.frames.length, MOST_FRAMES, 'levels of commands inside each other');
       runStep(run, frame);
     } catch (error) {
       failed(run, frame, error);

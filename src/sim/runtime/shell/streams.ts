@@ -236,7 +236,7 @@ function writeToPipe({ me, task }: TaskContext, pipe: Pipe, text: string): void 
   const frame = top?.k === 'command' ? top : undefined;
   const before = frame?.piped ?? 0;
   if (frame !== undefined) frame.piped = before + text.length;
-  if (hasEnd(me, pipe, 'read')) pipe.text += text;
+  if (hasEnd(me, pipe, 'read')) pipe.text = allocated(pipe.text + text);
   else if (before === 0 || before + text.length > BLOCK_SIZE || pipe.isFollowed === true) breakPipe(task);
 }
 

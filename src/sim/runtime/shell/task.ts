@@ -261,6 +261,8 @@ export type Files = readonly (Stream | undefined)[];
 export interface Task {
   readonly pid: number;
   readonly parent: number;
+  /** The pid of its oldest ancestor below the first task. It remains when that has ended. */
+  readonly group?: number;
   /** `$$`: a subshell keeps that of its shell. */
   readonly shellPid: number;
   /** Start of bash's `SECONDS`. */
