@@ -5,6 +5,7 @@ import { PatternLimitError } from '../../api/regex/limit.ts';
 import { isStackOverflow } from '../../api/stack-overflow.ts';
 import { hasPieces } from '../tools/http-client.ts';
 import { CalculationError } from './arithmetic.ts';
+import { isBuiltin } from './command-names.ts';
 import { complain } from './complain.ts';
 import { expandText } from './expand.ts';
 import { Substitution } from './expansion.ts';
@@ -15,9 +16,11 @@ import { runStep } from './interpreter.ts';
 import { OutOfMemory } from './memory.ts';
 import { hasEnd } from './pipes.ts';
 import { endTask, exitShell, fork } from './processes.ts';
+import { finishCommand } from './run-command.ts';
 import { returnToPrompt } from './session.ts';
 import { breakPipe, hasInput, isFull } from './streams.ts';
 import {
+  type CommandFrame,
   type Frame,
   type Run,
   ShellError,
@@ -178,6 +181,10 @@ function failed(run: Run, frame: Frame, error: unknown): void {
     outer.isRefused = true;
   const { status, command, message } = problem;
   complain(run, message, command);
+  if (status === 64 && !(error instanceof PatternLimitError) && isToolOnMachine(run, frame)) {
+    finishCommand(run, frame, status);
+    return;
+  }
   // `set -e` does not apply to an error in arithmetic.
   const isStrict = task.options.includes('e');
   const isMild = task.isBash && status !== 64 && status !== 127 && (!isStrict || error instanceof CalculationError);
@@ -185,6 +192,13 @@ function failed(run: Run, frame: Frame, error: unknown): void {
   if (task.isInteractive) returnToPrompt(run, task.isBash && status !== 64 ? 1 : status);
   else if (!task.isBash || status === 64) exitShell(run, status);
   else exitShell(run, status === 127 && !task.isScript && !isStrict && task.pid === task.shellPid ? 127 : 1);
+}
+
+/** Such a tool fails alone at a limit, as it does in `notSimulated`. */
+function isToolOnMachine(run: Run, frame: Frame): frame is CommandFrame {
+  const hasStarted = frame.k === 'command' && (frame.stage === 'called' || frame.stage === 'tool');
+  const [name = ''] = hasStarted ? frame.words.fields : [];
+  return hasStarted && run.me.config === undefined && !isBuiltin(run, name) && !run.task.functions.has(name);
 }
 
 function asShellError(error: unknown): unknown {

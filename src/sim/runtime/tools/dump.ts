@@ -153,6 +153,7 @@ const od = whole(
     for (const type of types.length === 0 ? ['o2'] : types) {
       if (type.includes('f')) return notSimulated(run, `od -t ${type}`);
       const found = formsOf(type);
+      if (found === undefined && type.startsWith('f')) return notSimulated(run, `od -t ${type}`);
       if (found === undefined) return fail(run, `od: invalid type string '${type}'`);
       forms.push(...found);
     }

@@ -34,7 +34,7 @@ const echo: Simple = (run, args) => {
 };
 
 /** Limits for the width and the precision of a value. */
-const WIDEST = 1_000_000;
+const WIDEST = 16_000_000;
 const MOST_DIGITS = 100;
 
 /** Formats one value by its `%…` directive, for printf and awk. Widths count bytes, as in C. */
