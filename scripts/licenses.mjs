@@ -20,7 +20,7 @@ export function thirdPartyLicenses(root, metafile) {
   for (const output of Object.values(metafile.outputs)) {
     for (const [input, { bytesInOutput }] of Object.entries(output.inputs)) {
       if (bytesInOutput === 0) continue;
-      const folder = /^packages\/[^/]+/.exec(input) ?? /^.*node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(input);
+      const folder = /^.*node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(input);
       if (folder) folders.add(folder[0]);
     }
   }

@@ -45,9 +45,7 @@ function computedPatterns(file: string, text: string): string[] {
 }
 
 test('only fixed patterns go to RegExp; computed ones use goRegex, steadyRegex or matchesGlob', () => {
-  const packages = readdirSync(join(root, 'packages')).map((name) => `packages/${name}/src`);
-  const files = ['src', ...packages]
-    .flatMap((folder) => readdirSync(join(root, folder), { recursive: true, withFileTypes: true }))
+  const files = readdirSync(join(root, 'src'), { recursive: true, withFileTypes: true })
     .map((entry) => relative(root, join(entry.parentPath, entry.name)))
     .filter((file) => /\.tsx?$/.test(file) && !ENGINE.test(file));
   expect(files.length).toBeGreaterThan(1_000);

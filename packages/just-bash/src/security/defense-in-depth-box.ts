@@ -1,1 +1,0 @@
-export { SecurityViolationError } from "./defense-context.js";
