@@ -1,9 +1,10 @@
 /** The annotations `auth-…`: passwords from a Secret. @source internal/ingress/annotations/auth/main.go */
+
+import { OTHER_HASHES, userOf } from '../../api/apache-password.ts';
 import { decodeBase64 } from '../../api/base64.ts';
 import type { AppResponse } from '../../api/http.ts';
 import { nginxPage } from '../../api/nginx-page.ts';
 import type { Ingress, KubeObject, Secret } from '../../api/types.ts';
-import { OTHER_HASHES, userOf } from '../apache-password.ts';
 import { PREFIX } from './annotations.ts';
 
 export type Authentication =

@@ -1,11 +1,11 @@
 /** Middlewares: what happens to a request before its Service gets it, and to the response. @source pkg/middlewares */
 
 import { contains, parseCidr, parseIp } from '../../api/address.ts';
+import { OTHER_HASHES, userOf } from '../../api/apache-password.ts';
 import type { AppRequest, AppResponse } from '../../api/http.ts';
 import { goRegex } from '../../api/regex/go-regex.ts';
 import type { StringMap } from '../../api/types.ts';
 import type { Us } from '../../kernel/units.ts';
-import { OTHER_HASHES, userOf } from '../apache-password.ts';
 import { lowerCase } from './routers.ts';
 
 export type Settings = Readonly<Record<string, unknown>>;

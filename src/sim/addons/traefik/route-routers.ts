@@ -1,11 +1,11 @@
 /** Routers from IngressRoutes, Middlewares and TraefikServices. @source pkg/provider/kubernetes/crd, pkg/server/router/router.go */
 
+import { shaHash } from '../../api/apache-password.ts';
 import { decodeBase64 } from '../../api/base64.ts';
 import { sha256Hex } from '../../api/certificate.ts';
 import { goRegexProblem } from '../../api/regex/go-regex.ts';
 import type { EndpointSlice, KubeObject, Secret, Service } from '../../api/types.ts';
 import { type InformerSet, indexed } from '../../client/informer.ts';
-import { shaHash } from '../apache-password.ts';
 import { readyAddresses } from '../service-endpoints.ts';
 import type { Middleware, Settings } from './middlewares.ts';
 import type { Options } from './options.ts';

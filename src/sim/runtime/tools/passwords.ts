@@ -1,5 +1,5 @@
 /** `openssl passwd` and `htpasswd`: hashes of passwords, as web servers and ingress controllers read them. */
-import { apacheHash, LETTERS, shaHash } from '../../addons/apache-password.ts';
+import { apacheHash, LETTERS, shaHash } from '../../api/apache-password.ts';
 import { readText } from '../shell/files.ts';
 import { write, writeText } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';

@@ -1,6 +1,8 @@
 /** Parser of sed scripts, with a cache. */
+
 import { LimitError } from '../../api/limit.ts';
 import { cached } from '../../api/regex/cached.ts';
+import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { unescaped } from './escapes.ts';
 import { RegexError, regexSource } from './regex.ts';
 
@@ -224,7 +226,7 @@ class Parser {
     const pattern = this.pattern(text, flags);
     const parts = partsOf(replacement);
     const groups =
-      pattern === undefined || !this.isGnu ? 9 : new RegExp(`|${pattern[0]}`, pattern[1]).exec('')!.length - 1;
+      pattern === undefined || !this.isGnu ? 9 : steadyRegex(`|${pattern[0]}`, pattern[1]).exec('')!.length - 1;
     const beyond = parts.findLast((part) => typeof part === 'number' && part > groups);
     if (beyond !== undefined) this.reject(`invalid reference \\${beyond} on \`s' command's RHS`);
     command.substitution = { pattern, parts, first, isGlobal: flags.includes('g'), prints: flags.includes('p') };

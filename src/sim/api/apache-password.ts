@@ -1,7 +1,7 @@
 /** Passwords in files of `htpasswd`. @source apr crypto/apr_md5.c */
 import { md5, sha1 } from '@noble/hashes/legacy.js';
-import { bytesToBase64, decodeBase64 } from '../api/base64.ts';
-import { bytesOf } from '../api/bytes.ts';
+import { bytesToBase64, decodeBase64 } from './base64.ts';
+import { bytesOf } from './bytes.ts';
 
 export const OTHER_HASHES = 'passwords with this kind of hash; use htpasswd -m or openssl passwd -apr1';
 
