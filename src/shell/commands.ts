@@ -22,7 +22,6 @@ import { hostnamectl, machineCommands } from './commands/machine.ts';
 import { moduleCommands } from './commands/modules.ts';
 import { networkTools } from './commands/network-tools.ts';
 import { nfsCommands } from './commands/nfs.ts';
-import { processCommands } from './commands/processes.ts';
 import { promtool } from './commands/promtool.ts';
 import { scp } from './commands/scp.ts';
 import { ssh } from './commands/ssh.ts';
@@ -51,7 +50,6 @@ const all: readonly ShellCommand[] = [
   promtool,
   cloud,
   ...networkTools,
-  ...processCommands,
   ...machineCommands,
   ...securityCommands,
   ...nfsCommands,

@@ -1,6 +1,6 @@
 /** Formats a scheduling decision as tables: the filter that rejected each node, and the scores of the others. */
+import { columns } from '../sim/api/text-columns.ts';
 import type { Language } from './command.ts';
-import { columns } from './machine-state.ts';
 import { ownWords } from './own-messages.ts';
 
 export interface ShownDecision {

@@ -1,7 +1,9 @@
 /** Reads a machine's processes with their pids, and its open ports. Nothing here changes the machine. */
+
 import type { SystemdMemory } from '../sim/host/systemd.machine.ts';
 import { EXTERNAL } from '../sim/kernel/kernel.ts';
 import type { Process } from '../sim/kernel/state.ts';
+import type { ListeningPort } from '../sim/runtime/shell/host.ts';
 import type { CommandIo } from './command.ts';
 
 type OnMachine = Pick<CommandIo, 'gateway' | 'host'>;
@@ -38,25 +40,10 @@ export function binaryOf(program: string): string {
   return program.split(' ')[0] ?? '';
 }
 
-/** The command line as `ps` shows it. */
-export function commandLineOf({ program, args, name }: Process): string {
-  if (program === 'systemd') return '/sbin/init';
-  if (program === 'containerd-shim') return `/usr/bin/containerd-shim-runc-v2 -namespace k8s.io -id ${name}`;
-  const binary = binaryOf(program);
-  const path = ['kubelet', 'containerd'].includes(binary) ? `/usr/bin/${binary}` : binary;
-  return [path, ...args].join(' ');
-}
-
-export interface OpenPort {
-  readonly address: string;
-  readonly port: number;
-  readonly process: Process;
-}
-
 /** Listening ports in the machine's network namespace. */
-export function openPorts(io: CommandIo): OpenPort[] {
+export function openPorts(io: OnMachine): ListeningPort[] {
   const { ip } = machineOf(io);
-  const found: OpenPort[] = [];
+  const found: ListeningPort[] = [];
   for (const process of processesOf(io)) {
     if (process.ownNetwork) continue;
     const byPort = new Map<number, string[]>();
@@ -67,23 +54,12 @@ export function openPorts(io: CommandIo): OpenPort[] {
       byPort.set(port, [...(byPort.get(port) ?? []), address]);
     }
     for (const [port, addresses] of byPort) {
-      if (addresses.includes(ip) && addresses.includes('127.0.0.1')) found.push({ address: '*', port, process });
-      else for (const address of addresses) found.push({ address, port, process });
+      if (addresses.includes(ip) && addresses.includes('127.0.0.1'))
+        found.push({ address: '*', port, process: process.id });
+      else for (const address of addresses) found.push({ address, port, process: process.id });
     }
   }
   return found.sort((a, b) => a.port - b.port || (a.address < b.address ? -1 : 1));
-}
-
-/** Left-aligned columns, at least `gap` apart; the last one is not padded. */
-export function columns(rows: readonly (readonly string[])[], gap = 2, least = 0): string {
-  const widths: number[] = [];
-  for (const row of rows)
-    row.forEach((cell, i) => {
-      widths[i] = Math.max(widths[i] ?? 0, cell.length + gap, least);
-    });
-  return rows
-    .map((row) => `${row.map((cell, i) => (i === row.length - 1 ? cell : cell.padEnd(widths[i] ?? 0))).join('')}\n`)
-    .join('');
 }
 
 /** Age as systemctl prints it: `5s`, `1min 2s`, `3h 4min`. */

@@ -3,11 +3,11 @@
 import type { CloudCollection, CloudObjects } from '../../sim/api/cloud.ts';
 import { quoteRegex } from '../../sim/api/regex/quote.ts';
 import { steadyRegex } from '../../sim/api/regex/steady-regex.ts';
+import { columns } from '../../sim/api/text-columns.ts';
 import { CLOUD_TOKEN_FILE } from '../../sim/kubeadm/cloud.ts';
 import { parseUrl } from '../../sim/runtime/tools/http-messages.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
 import { fetchUrl } from '../http-fetch.ts';
-import { columns } from '../machine-state.ts';
 
 const USAGE = `Usage: cloud COLLECTION COMMAND [ARGUMENTS] [-o json]
 

@@ -1,10 +1,11 @@
 /** `fault list|inject|heal`: injects faults and repairs them. */
 
+import { columns } from '../../sim/api/text-columns.ts';
 import { nextFaultWord } from '../../sim/faults/choices.ts';
 import type { FaultField } from '../../sim/faults/define.ts';
 import { describeFault, FAULTS, type Fault, isLasting, usageOf } from '../../sim/faults.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
-import { columns, stateOf } from '../machine-state.ts';
+import { stateOf } from '../machine-state.ts';
 import { ownWords } from '../own-messages.ts';
 import { brokenByHand } from '../session-memory.ts';
 

@@ -1,6 +1,6 @@
 /** `help`, `history`, and the message for real programs that are not simulated, instead of "command not found". */
+import { columns } from '../../sim/api/text-columns.ts';
 import { type CommandIo, notSimulated, type ShellCommand } from '../command.ts';
-import { columns } from '../machine-state.ts';
 import { ownWords } from '../own-messages.ts';
 import { helpRows } from './help-words.ts';
 
@@ -45,7 +45,6 @@ const ELSEWHERE = [
   'traceroute',
   'tracepath',
   'mtr',
-  'telnet',
   'ifconfig',
   'route',
   'brctl',

@@ -1,6 +1,6 @@
 /** `lsmod` and `modprobe` on the nodes. */
+import { columns } from '../../sim/api/text-columns.ts';
 import { fail, type ShellCommand } from '../command.ts';
-import { columns } from '../machine-state.ts';
 
 const MODULES = [
   ['xt_conntrack', '12288', '4'],

@@ -1,9 +1,7 @@
-/** `iptables`, `iptables-save`, `iptables-restore`, the same for IPv6, `nft`, `conntrack`, `ip`, `bridge`, `sysctl`: runs the machine's simulated program once. */
+/** `iptables`, `iptables-save`, `iptables-restore`, the same for IPv6, `nft`, `conntrack`, `ip`, `bridge`: runs the machine's simulated program once. */
 import type { NetworkCommand } from '../../sim/host/iptables.machine.ts';
-import { sysctlFiles, sysctlSettings } from '../../sim/kernel/sysctl-files.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
 import { resolvePath } from '../file-content.ts';
-import { machineOf } from '../machine-state.ts';
 
 async function runTool(
   program: NetworkCommand,
@@ -56,27 +54,6 @@ function fileOf(args: readonly string[]): string | undefined {
   return at < 0 ? undefined : args[at + 1];
 }
 
-/** `sysctl --system` and `sysctl -p FILE` apply the kernel parameters in files. */
-const sysctl: ShellCommand = {
-  name: 'sysctl',
-  async run(args, io) {
-    const isSystem = args.includes('--system');
-    const loads = args.findIndex((word) => /^-p$|^--load$/.test(word));
-    if (!isSystem && loads < 0) return runTool('sysctl', args, io);
-    const files = isSystem ? sysctlFiles(machineOf(io).files.keys()) : [args[loads + 1] ?? '/etc/sysctl.conf'];
-    let settings: string[] = [];
-    for (const file of files) {
-      const path = resolvePath(io.cwd, file);
-      if (!(await io.fs.exists(path))) return fail(io, `sysctl: cannot open "${file}": No such file or directory`);
-      if (isSystem) io.stdout(`* Applying ${file} ...\n`);
-      settings = settings.concat(sysctlSettings(await io.fs.readFile(path)).map(([name, value]) => `${name}=${value}`));
-    }
-    let exitCode = 0;
-    for (const setting of settings) exitCode = (await runTool('sysctl', ['-w', setting], io)) || exitCode;
-    return exitCode;
-  },
-};
-
 export const networkTools: readonly ShellCommand[] = [
   tool('iptables'),
   tool('iptables-save'),
@@ -88,5 +65,4 @@ export const networkTools: readonly ShellCommand[] = [
   tool('conntrack'),
   tool('ip'),
   tool('bridge'),
-  sysctl,
 ];

@@ -1,9 +1,10 @@
 /** `systemctl`: queries and controls the machine's systemd. */
+import { columns } from '../../sim/api/text-columns.ts';
 import { exitText } from '../../sim/host/systemd.machine.ts';
 import { loadedUnits, type UnitStatus, type UnitVerb, unitStatus } from '../../sim/host/systemd-units.ts';
 import { formatDate } from '../../sim/runtime/tools/dates.ts';
 import { type CommandIo, fail, notSimulated, type ShellCommand } from '../command.ts';
-import { columns, machineOf, stateOf, systemdAge, systemdOf } from '../machine-state.ts';
+import { machineOf, stateOf, systemdAge, systemdOf } from '../machine-state.ts';
 import { syslogTime } from '../syslog.ts';
 import { journalLines } from './journalctl.ts';
 import { editUnits } from './systemctl-edit.ts';

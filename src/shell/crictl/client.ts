@@ -1,4 +1,5 @@
 /** crictl's connection to containerd, its flags, the lookup of abbreviated ids, and its tables. */
+
 import {
   CRI_PORT,
   type CriContainer,
@@ -9,9 +10,9 @@ import {
   type CriResult,
   type Sandbox,
 } from '../../sim/api/cri.ts';
+import { columns } from '../../sim/api/text-columns.ts';
 import type { Answer } from '../../sim/kubectl/connection.ts';
 import type { CommandIo } from '../command.ts';
-import { columns } from '../machine-state.ts';
 
 export class CrictlError extends Error {}
 

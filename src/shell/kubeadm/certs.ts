@@ -1,12 +1,14 @@
 /** `kubeadm certs check-expiration|renew|certificate-key`. @source cmd/kubeadm/app/cmd/certs.go */
+
 import { decodeBase64, encodeBase64 } from '../../sim/api/base64.ts';
 import { type Certificate, issue, newKeyId, parseCertificates, privateKeyPem } from '../../sim/api/certificate.ts';
+import { columns } from '../../sim/api/text-columns.ts';
 import { nextFloat, randomStream } from '../../sim/kernel/random.ts';
 import { type ClusterConfiguration, YEAR_MS } from '../../sim/kubeadm/configuration.ts';
 import { parseFlags, parseSpecs } from '../../sim/kubectl/flags.ts';
 import { formatDate } from '../../sim/runtime/tools/dates.ts';
 import { type CommandIo, fail, notSimulated } from '../command.ts';
-import { columns, machineOf } from '../machine-state.ts';
+import { machineOf } from '../machine-state.ts';
 import { certsHelp, renewHelp } from './help.ts';
 import { writeFile } from './node-files.ts';
 import { clusterFrom, parseDocument, refuseAbsent } from './options.ts';

@@ -1,18 +1,23 @@
 /** What the tools of a machine learn about its user, its processes and its kernel. */
+
+import { networkOf } from '../../sim/host/connection-routing.ts';
 import { hostOf } from '../../sim/kernel/hosts.ts';
+import { commandLineOf } from '../../sim/runtime/container-processes.ts';
 import { usedMemoryBytes } from '../../sim/runtime/container-system.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../sim/runtime/containerd-state.ts';
-import type { Host, System } from '../../sim/runtime/shell/host.ts';
+import type { Disk, Host, System } from '../../sim/runtime/shell/host.ts';
 import { allHostsOf } from '../../sim/world.ts';
 import type { CommandIo } from '../command.ts';
-import { binaryOf, commandLineOf, pidOf, processesOf } from '../machine-state.ts';
+import { binaryOf, openPorts, pidOf, processesOf } from '../machine-state.ts';
+import { SYSCTL } from './directories.ts';
 import { NODE_PACKAGES } from './packages.ts';
 
 export function machineSystem(
-  place: Pick<CommandIo, 'gateway' | 'host' | 'user'>,
+  place: Pick<CommandIo, 'gateway' | 'host' | 'user'> & { readonly disk: Disk },
 ): System & Pick<Host, 'otherProcesses'> {
-  const { gateway, host, user } = place;
+  const { gateway, host, user, disk } = place;
   const machine = () => hostOf(gateway.world.kernel.state, host);
+  const sysctls = () => networkOf(gateway.world.kernel.state, host).sysctls;
   const role = allHostsOf(gateway.world.spec).find(({ name }) => name === host)?.role;
   const uid = user === 'root' ? 0 : 1_000;
   return {
@@ -20,6 +25,10 @@ export function machineSystem(
     bootedAt: () => processesOf(place)[0]?.startedAt ?? 0,
     usedMemoryBytes: () => usedMemoryBytes(machine().disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined),
     kernelMessages: () => machine().logs.get('dmesg') ?? [],
+    sysctlNames: () => [...sysctls().keys()].sort(),
+    sysctl: (_run, name) => sysctls().get(name)?.toString(),
+    setSysctl: (_run, name, value) => disk.writeFile(SYSCTL + name.replaceAll('.', '/'), value),
+    listeningPorts: () => openPorts(place),
     packages: role === 'controlPlane' || role === 'worker' ? NODE_PACKAGES : undefined,
     otherProcesses() {
       const all = processesOf(place);

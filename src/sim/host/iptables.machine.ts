@@ -124,26 +124,15 @@ function runNft(netfilter: Netfilter, args: readonly string[], stdin: string, no
   return result;
 }
 
+/** Applies the `name=value` arguments. The shell's `sysctl` reads the values itself. */
 function sysctl(network: HostNetwork, args: readonly string[]): CommandResult {
-  let stdout = '';
-  const all = args.some((arg) => arg === '-a' || arg === '--all') ? [...network.sysctls.keys()].sort() : [];
-  for (const word of [...all, ...args.filter((arg) => !arg.startsWith('-'))]) {
+  for (const word of args.filter((arg) => !arg.startsWith('-'))) {
     const [name = '', value] = word.split('=').map((part) => part.trim());
     const key = name.replaceAll('/', '.');
-    if (!network.sysctls.has(key))
-      return {
-        stdout,
-        stderr: `sysctl: cannot stat /proc/sys/${key.replaceAll('.', '/')}: No such file or directory\n`,
-        exitCode: 1,
-      };
+    if (!network.sysctls.has(key)) return { stdout: '', stderr: `sysctl: unknown key ${key}\n`, exitCode: 1 };
     if (value !== undefined) setSysctl(network, key, Number(value));
-    stdout += `${key} = ${network.sysctls.get(key)}\n`;
   }
-  return success(stdout);
-}
-
-function success(stdout: string): CommandResult {
-  return { stdout, stderr: '', exitCode: 0 };
+  return { stdout: '', stderr: '', exitCode: 0 };
 }
 
 const DAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];

@@ -9,7 +9,6 @@ import { ROOT_TOOLS } from './tools/enter-root.ts';
 import { NETWORK_TOOLS } from './tools/network.ts';
 import { apk } from './tools/package-managers.ts';
 import { PRIVILEGE_TOOLS } from './tools/privileges.ts';
-import { sysctl } from './tools/sysctl.ts';
 import { SHARED_COMMANDS } from './tools/tools.ts';
 
 const OWN_TOOLS: Readonly<Record<string, Tool>> = {
@@ -22,7 +21,6 @@ const OWN_TOOLS: Readonly<Record<string, Tool>> = {
   ...MONGO_TOOLS,
   ...MYSQL_TOOLS,
   ...POSTGRES_TOOLS,
-  sysctl: { start: sysctl },
 };
 
 export const COMMANDS: Commands = {

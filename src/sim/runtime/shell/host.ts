@@ -28,13 +28,27 @@ export interface Account {
   readonly name?: string;
 }
 
-/** The data behind `id`, `uptime`, `free`, `dmesg` and `apt`. */
+export interface ListeningPort {
+  /** `*` stands for all addresses of IPv4 and IPv6. */
+  readonly address: string;
+  readonly port: number;
+  /** Id of the kernel's process; undefined for the shell's own. */
+  readonly process: string | undefined;
+}
+
+/** The data behind `id`, `uptime`, `free`, `dmesg`, `sysctl`, `netstat` and `apt`. */
 export interface System {
   account(run: TaskContext): Account;
   bootedAt(): Us;
   usedMemoryBytes(): number;
   /** @returns undefined if the user may not read them */
   kernelMessages(run: TaskContext): readonly LogLine[] | undefined;
+  sysctlNames(): readonly string[];
+  /** @returns undefined if there is no such kernel parameter */
+  sysctl(run: TaskContext, name: string): string | undefined;
+  /** @returns an error message, or undefined */
+  setSysctl(run: TaskContext, name: string, value: string): string | undefined;
+  listeningPorts(): readonly ListeningPort[];
   /** Undefined where packages are not simulated. */
   readonly packages: PackageDatabase | undefined;
 }

@@ -1,4 +1,5 @@
 /** The network tools of every host, each in the dialect of its system. */
+
 import { CONNECT } from '../shell/connection-file.ts';
 import type { Run } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
@@ -7,7 +8,8 @@ import { curl } from './curl.ts';
 import { bindNslookup, dig, host } from './dig.ts';
 import { getent } from './getent.ts';
 import { gnuWget } from './gnu-wget.ts';
-import { bashConnection, ncClient } from './netcat-client.ts';
+import { bashConnection, ncClient, telnet } from './netcat-client.ts';
+import { netstat, ss } from './netstat.ts';
 import { busyboxNslookup, hasOldNslookup, oldNslookup } from './nslookup.ts';
 import { openssl } from './openssl.ts';
 import { htpasswd } from './passwords.ts';
@@ -30,6 +32,7 @@ export const NETWORK_CLIENTS: Readonly<Record<string, Tool>> = {
   host,
   htpasswd: { start: htpasswd },
   nc: ncClient,
+  netstat: { start: netstat },
   nslookup: either(
     (run) => (hasCoreutils(run) ? bindNslookup : hasOldNslookup(run) ? oldNslookup : busyboxNslookup),
     (state) => ('args' in state ? bindNslookup : 'addresses' in state ? oldNslookup : busyboxNslookup),
@@ -37,6 +40,8 @@ export const NETWORK_CLIENTS: Readonly<Record<string, Tool>> = {
   openssl,
   ping,
   ping6: ping,
+  ss: { start: ss },
+  telnet,
   wget: either(
     (run) => (hasCoreutils(run) ? gnuWget : busyboxWget),
     (state) => ('downloads' in state ? gnuWget : busyboxWget),

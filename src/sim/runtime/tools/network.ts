@@ -1,14 +1,13 @@
-/** The network tools that only containers have: ifconfig, ip, route, netstat, telnet, and servers. */
+/** The network tools that only containers have: ifconfig, ip, route, and servers. */
 
 import { addressAt, formatCidr, parseCidr } from '../../api/address.ts';
 import { ipv6OfPod, mtuOfPod } from '../../client/pod-interfaces.ts';
 import { hasCapability } from '../capabilities.ts';
 import type { ContainerRun, ContainerTool } from '../container-run.ts';
-import { processes, programOf } from '../shell/process-list.ts';
 import { write } from '../shell/streams.ts';
 import type { Tool } from '../shell/tool.ts';
-import { ncClient, telnet } from './netcat-client.ts';
-import { fail, notSimulated, readOptions } from './options.ts';
+import { ncClient } from './netcat-client.ts';
+import { fail, notSimulated } from './options.ts';
 import { httpd, ncListener } from './servers.ts';
 
 /** `nc` listens with `-l`. */
@@ -96,35 +95,6 @@ const route = (run: ContainerRun, args: readonly string[]): number => {
   return 0;
 };
 
-const netstat = (run: ContainerRun, args: readonly string[]): number => {
-  const options = readOptions(run, 'netstat', args, { letters: 'tulnpaW', others: 'erixw' });
-  if (typeof options === 'number') return options;
-  const isAll = options.has('a');
-  write(
-    run,
-    `Active Internet connections (${isAll ? 'servers and established' : options.has('l') ? 'only servers' : 'w/o servers'})\nProto Recv-Q Send-Q Local Address           Foreign Address         State       ${options.has('p') ? 'PID/Program name' : ''}\n`,
-  );
-  if (!isAll && !options.has('l')) return 0;
-  const seen = processes(run);
-  for (const { id, ports, ip } of run.io.processes()) {
-    if (ip !== run.io.ip) continue;
-    const row = seen.find(({ process }) => process === (id === run.io.self ? undefined : id));
-    const owner =
-      row === undefined
-        ? '-'
-        : `${row.pid}/${/^\S+: /.test(row.command) ? row.command : programOf(row.command)}`.slice(0, 19);
-    const numbers = [...ports].map((key) => Number(key.slice(key.lastIndexOf(':') + 1)));
-    for (const port of [...new Set(numbers)].sort((a, b) => a - b)) {
-      const isLocal = [...ports].every((key) => !key.endsWith(`:${port}`) || key.endsWith(`@127.0.0.1:${port}`));
-      write(
-        run,
-        `tcp        0      0 ${`${isLocal ? '127.0.0.1' : '0.0.0.0'}:${port}`.padEnd(23)} ${'0.0.0.0:*'.padEnd(23)} LISTEN      ${options.has('p') ? owner : ''}\n`,
-      );
-    }
-  }
-  return 0;
-};
-
 const missing = (what: string): Tool => ({ start: (run) => notSimulated(run, what) });
 
 export const NETWORK_TOOLS: Readonly<Record<string, Tool>> = {
@@ -132,8 +102,6 @@ export const NETWORK_TOOLS: Readonly<Record<string, Tool>> = {
   ifconfig: { start: ifconfig },
   ip: { start: ipTool },
   nc,
-  netstat: { start: netstat },
   route: { start: route },
-  telnet,
   traceroute: missing('traceroute in a container'),
 };

@@ -1,26 +1,49 @@
-/** `sysctl`: kernel parameters. There is no real kernel, so new values are accepted without effect. */
-import type { ContainerRun } from '../container-run.ts';
+/** `sysctl`: reads and sets kernel parameters. */
+import { sysctlFiles, sysctlSettings } from '../../kernel/sysctl-files.ts';
+import { readText } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
-import { containerOf } from './container-image.ts';
-import { fail, readOptions } from './options.ts';
-import { sysctlValue, USUAL_SYSCTLS } from './sysctl-values.ts';
+import type { Run } from '../shell/task.ts';
+import type { Simple } from '../shell/tool.ts';
+import { forEach, inDialect, NO_FILE, pathsIn, report } from './file-words.ts';
+import { type Options, readOptions } from './options.ts';
 
-export const sysctl = (run: ContainerRun, args: readonly string[]): number => {
-  const options = readOptions(run, 'sysctl', args, { letters: 'neqwap:', long: {} });
+const LONG = { all: 'a', ignore: 'e', load: '?', quiet: 'q', system: '', values: 'n', write: 'w' };
+
+export const sysctl: Simple = (run, args) => {
+  const known = inDialect(run, { letters: 'neqwap::' }, { long: LONG, others: 'ANXbdfor' });
+  const options = readOptions(run, 'sysctl', args, known);
   if (typeof options === 'number') return options;
-  const show = (name: string, value: string) => write(run, options.has('n') ? `${value}\n` : `${name} = ${value}\n`);
-  if (options.has('a')) for (const name of Object.keys(USUAL_SYSCTLS)) show(name, sysctlValue(run, name) ?? '');
-  for (const word of options.rest) {
-    const [given = '', ...values] = word.split('=');
-    const name = given.replaceAll('/', '.');
-    const isKnown = Object.hasOwn(USUAL_SYSCTLS, name) || /^(fs|kernel|net|vm)\.\w/.test(name);
-    if (!isKnown) return options.has('e') ? 0 : fail(run, `sysctl: error: '${name}' is an unknown key`);
-    if (values.length === 0) show(name, sysctlValue(run, name) ?? '0');
-    else if (containerOf(run)?.config.security?.privileged !== true)
-      return fail(run, `sysctl: error setting key '${name}': Read-only file system`);
-    else if ((run.me.config?.user?.uid ?? 0) !== 0)
-      return fail(run, `sysctl: error setting key '${name}': Permission denied`);
-    else if (!options.has('q')) show(name, values.join('='));
-  }
-  return 0;
+  const load = (file: string) => loadFile(run, options, file);
+  if (options.has('system'))
+    return forEach(sysctlFiles([...pathsIn(run, '/etc/sysctl.d'), ...pathsIn(run, '/etc')]), load);
+  const file = options.get('p') ?? options.get('load');
+  if (file !== undefined) return load(file || options.rest[0] || '/etc/sysctl.conf');
+  return forEach([...(options.has('a') ? run.io.sysctlNames() : []), ...options.rest], (word) => {
+    const [name = '', ...values] = word.split('=').map((part) => part.trim());
+    return showOrSet(run, options, name.replaceAll('/', '.'), values.length === 0 ? undefined : values.join('='));
+  });
 };
+
+function loadFile(run: Run, options: Options, file: string): number {
+  const text = readText(run, file);
+  if (text === undefined)
+    return report(run, 'sysctl', `cannot open "${file}": ${NO_FILE}`, `can't open '${file}': ${NO_FILE}`);
+  if (options.has('system') && !options.has('q')) write(run, `* Applying ${file} ...\n`);
+  return sysctlSettings(text).reduce((status, [name, value]) => showOrSet(run, options, name, value) || status, 0);
+}
+
+function showOrSet(run: Run, options: Options, name: string, newValue: string | undefined): number {
+  const value = run.io.sysctl(run, name);
+  if (value === undefined) {
+    if (options.has('e')) return 0;
+    const path = `/proc/sys/${name.replaceAll('.', '/')}`;
+    return report(run, 'sysctl', `cannot stat ${path}: ${NO_FILE}`, `error: '${name}' is an unknown key`);
+  }
+  if (newValue !== undefined) {
+    const problem = run.io.setSysctl(run, name, newValue);
+    if (problem !== undefined) return report(run, 'sysctl', `error setting key '${name}': ${problem}`);
+    if (options.has('q')) return 0;
+  }
+  write(run, `${options.has('n') ? '' : `${name} = `}${newValue ?? value}\n`);
+  return 0;
+}

@@ -1,4 +1,5 @@
 /** The commands that every host has. */
+
 import { BASH_BUILTINS, BUILTINS } from '../shell/builtins.ts';
 import type { Commands, Tool } from '../shell/tool.ts';
 import { awk } from './awk.ts';
@@ -17,6 +18,7 @@ import { PRINT_TOOLS } from './print.ts';
 import { sed } from './sed.ts';
 import { SHELLS } from './shells.ts';
 import { SORT_TOOLS } from './sort.ts';
+import { sysctl } from './sysctl.ts';
 import { SYSTEM_TOOLS } from './system.ts';
 import { TEXT_TOOLS } from './text.ts';
 import { xargs } from './xargs.ts';
@@ -47,6 +49,7 @@ export const SHARED_COMMANDS: Commands = {
       grep,
       jq,
       sed,
+      sysctl: { start: sysctl },
       xargs: xargs as Tool,
       ...BUILTINS,
     }),
