@@ -2,8 +2,8 @@
 
 import { parentOf } from '../sim/kernel/paths.ts';
 import type { ShellCommand } from './command.ts';
-import { resolvePath } from './file-content.ts';
 import type { MachineShell } from './machine/shell.ts';
+import { resolvePath } from './resolve-path.ts';
 
 export interface Completion {
   readonly from: number;

@@ -1,4 +1,5 @@
 /** `apparmor_parser` and `aa-status` on the nodes, and `capsh --decode`. @source gitlab.com/apparmor parser/parser_main.c, binutils/aa_status.c */
+
 import {
   DEFAULT_PROFILE,
   FRESH,
@@ -13,6 +14,7 @@ import { containerConfigOf } from '../../sim/runtime/container-process.ts';
 import { capabilityList } from '../../sim/runtime/tools/privileges.ts';
 import { type CommandIo, fail, notSimulated, type ShellCommand } from '../command.ts';
 import { pidOf, processesOf } from '../machine-state.ts';
+import { resolvePath } from '../resolve-path.ts';
 
 async function loaded({ fs }: CommandIo): Promise<Map<string, Mode>> {
   const text = (await fs.exists(LOADED)) ? await fs.readFile(LOADED) : FRESH;
@@ -39,7 +41,7 @@ const parser: ShellCommand = {
     const files = args.filter((arg) => !arg.startsWith('-'));
     let status = 0;
     for (const file of files.length === 0 ? [''] : files) {
-      const path = io.fs.resolvePath(io.cwd, file);
+      const path = resolvePath(io.cwd, file);
       if (file !== '' && !(await io.fs.exists(path))) {
         status = fail(io, `File ${file} not found, skipping...`);
         continue;

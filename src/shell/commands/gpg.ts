@@ -1,6 +1,8 @@
 /** `gpg --dearmor`, which guides for installing packages use to save the key of a repository. */
+
 import { decodeBase64 } from '../../sim/api/base64.ts';
 import { fail, notSimulated, type ShellCommand } from '../command.ts';
+import { resolvePath } from '../resolve-path.ts';
 
 export const gpg: ShellCommand = {
   name: 'gpg',
@@ -8,7 +10,7 @@ export const gpg: ShellCommand = {
   async run(args, io) {
     if (!args.includes('--dearmor')) return notSimulated(io, `gpg ${args.join(' ')}`.trim());
     const [file] = operandsOf(args);
-    const path = file === undefined ? undefined : io.fs.resolvePath(io.cwd, file);
+    const path = file === undefined ? undefined : resolvePath(io.cwd, file);
     if (path !== undefined && !(await io.fs.exists(path)))
       return fail(
         io,
@@ -24,7 +26,7 @@ export const gpg: ShellCommand = {
       io.stdout(key);
       return 0;
     }
-    const target = io.fs.resolvePath(io.cwd, output);
+    const target = resolvePath(io.cwd, output);
     if ((await io.fs.exists(target)) && !args.includes('--yes')) {
       io.stderr(`File '${output}' exists. Overwrite? (y/N) `);
       if (!/^y/i.test(await io.readStdin())) return fail(io, 'gpg: dearmoring failed: File exists', 2);

@@ -1,6 +1,8 @@
 /** `haproxy -c -f FILE` on the load balancer: checks a configuration file. */
+
 import { haproxyProblems } from '../../sim/host/haproxy-config.ts';
 import { type CommandIo, notSimulated, type ShellCommand } from '../command.ts';
+import { resolvePath } from '../resolve-path.ts';
 
 export const haproxy: ShellCommand = {
   name: 'haproxy',
@@ -13,7 +15,7 @@ export const haproxy: ShellCommand = {
     }
     if (!args.includes('-c') || !args.includes('-f') || path === undefined)
       return notSimulated(io, 'haproxy by hand; systemctl starts it, and haproxy -c -f FILE checks a configuration');
-    const full = io.fs.resolvePath(io.cwd, path);
+    const full = resolvePath(io.cwd, path);
     if (!(await io.fs.exists(full)))
       return alert(io, [`Cannot open configuration file/directory ${path} : No such file or directory`]);
     const problems = haproxyProblems(await io.fs.readFile(full), path);

@@ -1,8 +1,9 @@
 /** The `helm` command; the program itself is in src/shell/helm. */
 
 import { fnv32a } from '../../sim/api/hash.ts';
+import { statusText } from '../../sim/api/http-status.ts';
 import { mix } from '../../sim/kernel/hash.ts';
-import { otherScheme, parseUrl, reasonOf } from '../../sim/runtime/tools/http-messages.ts';
+import { otherScheme, parseUrl } from '../../sim/runtime/tools/http-messages.ts';
 import type { CommandIo, ShellCommand } from '../command.ts';
 import { complete } from '../helm/complete.ts';
 import { HelmError } from '../helm/errors.ts';
@@ -49,7 +50,7 @@ async function download(io: CommandIo, url: string): Promise<string> {
   if (result.ok) {
     const { status, body } = result.answer;
     if (status === 200) return body;
-    throw new HelmError(`failed to fetch ${url} : ${status} ${reasonOf(status)}`.trimEnd());
+    throw new HelmError(`failed to fetch ${url} : ${status} ${statusText(status)}`.trimEnd());
   }
   const place = `${result.ip}:${target.port}`;
   const why =

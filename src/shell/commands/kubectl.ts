@@ -9,11 +9,11 @@ import { runKubectl, unknownCommandIn } from '../../sim/kubectl/kubectl.ts';
 import { connectToApi } from '../api-connection.ts';
 import { quote } from '../bash-text.ts';
 import type { CommandIo, ShellCommand } from '../command.ts';
-import { resolvePath } from '../file-content.ts';
 import { absentDownload, knownUrl } from '../known-urls.ts';
 import { versionOf } from '../kubeadm/installed.ts';
 import { asTask, perform } from '../perform.ts';
 import type { PodTerminal } from '../pod-terminal.ts';
+import { resolvePath } from '../resolve-path.ts';
 import { editorOf, runEditor } from '../run-editor.ts';
 
 export const kubectl: ShellCommand = {

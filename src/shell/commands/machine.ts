@@ -4,6 +4,7 @@ import { parentOf } from '../../sim/kernel/paths.ts';
 import { quote } from '../bash-text.ts';
 import { fail, notSimulated, type ShellCommand } from '../command.ts';
 import { machineOf } from '../machine-state.ts';
+import { resolvePath } from '../resolve-path.ts';
 
 export const hostnamectl: ShellCommand = {
   name: 'hostnamectl',
@@ -75,7 +76,7 @@ const editor = (name: string): ShellCommand => ({
   async run(args, io) {
     const path = args.filter((word) => !word.startsWith('-') && !word.startsWith('+')).at(-1);
     if (path === undefined) return fail(io, `${name}: say which file: ${name} FILE`);
-    const full = io.fs.resolvePath(io.cwd, path);
+    const full = resolvePath(io.cwd, path);
     const isDirectory = async (each: string) => (await io.fs.exists(each)) && (await io.fs.stat(each)).isDirectory;
     if (await isDirectory(full)) return fail(io, `${name}: ${path}: Is a directory`);
     if (!(await isDirectory(parentOf(full)))) return fail(io, `${name}: ${parentOf(full)}: No such directory`);

@@ -1,8 +1,10 @@
 /** `promtool` on the laptop: checks the files of Prometheus before they are applied, and queries it through a forwarded port. */
+
 import { queryAnswer, promtool as work } from '../../sim/addons/prometheus/promtool.ts';
 import { parseUrl } from '../../sim/runtime/tools/http-messages.ts';
 import type { CommandIo, ShellCommand } from '../command.ts';
 import { fetchUrl } from '../http-fetch.ts';
+import { resolvePath } from '../resolve-path.ts';
 
 export const promtool: ShellCommand = {
   name: 'promtool',
@@ -23,7 +25,7 @@ export const promtool: ShellCommand = {
 };
 
 async function fileAt({ fs, cwd }: CommandIo, kind: 'read' | 'list', path: string): Promise<string | undefined> {
-  const full = fs.resolvePath(cwd, path);
+  const full = resolvePath(cwd, path);
   if (!(await fs.exists(full))) return undefined;
   return kind === 'read' ? await fs.readFile(full) : (await fs.readdir(full)).join('\n');
 }

@@ -2,7 +2,9 @@
  * `scp`: copies files between the laptop and the machines, or between two machines. Connects as ssh does.
  * @source openssh-portable scp.c, which speaks SFTP since 9.0
  */
+
 import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../command.ts';
+import { resolvePath } from '../resolve-path.ts';
 import { hostBehind, unreachable } from './ssh.ts';
 
 const usage = `usage: scp [-346ABCOpqRrsTv] [-c cipher] [-D sftp_server_path] [-F ssh_config]
@@ -77,7 +79,7 @@ function readArguments(args: readonly string[]) {
 async function openEnd(io: CommandIo, name: string): Promise<End | number> {
   const [, target, path = ''] = /^(?:[^@/:]+@)?([^/:]+):(.*)$/s.exec(name) ?? [];
   if (target === undefined) {
-    const full = io.fs.resolvePath(io.cwd, name);
+    const full = resolvePath(io.cwd, name);
     return { path: name, remote: undefined, fs: io.fs, full };
   }
   const host = await hostBehind(io, target);
@@ -90,7 +92,7 @@ async function openEnd(io: CommandIo, name: string): Promise<End | number> {
     return io.signal.aborted ? INTERRUPTED : 255;
   }
   const { fs } = io.memory.open(host, host === 'laptop' ? 'kubernetes-admin' : 'root').io(io.signal);
-  return { path, remote: host, fs, full: fs.resolvePath(home, path.replace(/^~(\/|$)/, `${home}/`) || '.') };
+  return { path, remote: host, fs, full: resolvePath(home, path.replace(/^~(\/|$)/, `${home}/`) || '.') };
 }
 
 async function isDirectory({ fs, full }: Pick<End, 'fs' | 'full'>): Promise<boolean> {

@@ -1,7 +1,9 @@
 /** `ssh-keygen`: creates key pairs, and shows their public keys and fingerprints. */
+
 import { sha256 } from '@noble/hashes/sha2.js';
 import { hashText } from '../../sim/kernel/hash.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
+import { resolvePath } from '../resolve-path.ts';
 
 /** Type → name in the public key, default bits, and bytes of the public key. */
 const TYPES: Readonly<Record<string, readonly [name: string, bits: number, bytes: number]>> = {
@@ -41,7 +43,7 @@ async function create(options: ReadonlyMap<string, string>, io: CommandIo): Prom
     if (!isQuiet) io.stdout(`${text}\n`);
   };
   const path = options.get('f') ?? `${io.env.get('HOME') ?? '/root'}/.ssh/id_${type}`;
-  const full = io.fs.resolvePath(io.cwd, path);
+  const full = resolvePath(io.cwd, path);
   say(`Generating public/private ${type} key pair.`);
   if (await io.fs.exists(full)) {
     io.stdout(`${path} already exists.\nOverwrite (y/n)? `);
@@ -65,7 +67,7 @@ async function create(options: ReadonlyMap<string, string>, io: CommandIo): Prom
 /** `-y` prints the public key of a private one, `-l` its fingerprint. */
 async function show(options: ReadonlyMap<string, string>, io: CommandIo): Promise<number> {
   const path = options.get('f') ?? `${io.env.get('HOME') ?? '/root'}/.ssh/id_ed25519`;
-  const full = io.fs.resolvePath(io.cwd, path.replace(/\.pub$/, ''));
+  const full = resolvePath(io.cwd, path.replace(/\.pub$/, ''));
   if (!(await io.fs.exists(`${full}.pub`))) return fail(io, `${path}: No such file or directory`, 255);
   const line = (await io.fs.readFile(`${full}.pub`)).trim();
   const [name = '', body = '', ...comment] = line.split(' ');

@@ -1,4 +1,5 @@
 /** etcdctl's connection: TLS from its flags, failover between endpoints, and the Go client's error messages. */
+
 import {
   type EtcdError,
   type EtcdMethod,
@@ -10,7 +11,7 @@ import {
 import type { ClientTls } from '../../sim/kernel/io.ts';
 import type { CommandIo } from '../command.ts';
 import { durationMs } from '../commands/clock.ts';
-import { resolvePath } from '../file-content.ts';
+import { resolvePath } from '../resolve-path.ts';
 import { speakingText } from './byte-text.ts';
 import { BAD_CONNECTION, EtcdctlError } from './errors.ts';
 import type { Options } from './options.ts';

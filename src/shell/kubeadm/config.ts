@@ -2,6 +2,7 @@
  * `kubeadm config print|images|migrate|validate`: configuration files, and the images of a control plane.
  * @source cmd/kubeadm/app/cmd/config.go
  */
+
 import { configurationText, imagesOf } from '../../sim/kubeadm/configuration.ts';
 import { kubeProxyConfiguration } from '../../sim/kubeadm/kube-proxy.ts';
 import { kubeletConfiguration } from '../../sim/kubeadm/node-files.ts';
@@ -13,6 +14,7 @@ import { objects, record, text } from '../../sim/kubectl/fields.ts';
 import { type Flags, parseFlags, parseSpecs } from '../../sim/kubectl/flags.ts';
 import type { CommandIo } from '../command.ts';
 import { machineOf } from '../machine-state.ts';
+import { resolvePath } from '../resolve-path.ts';
 import { pullImage } from './images.ts';
 import { versionOf } from './installed.ts';
 import {
@@ -172,6 +174,6 @@ async function migrate(flags: Flags, io: CommandIo): Promise<number> {
   ].join('---\n');
   const path = flags.text('new-config');
   if (path === '') io.stdout(fresh);
-  else await io.fs.writeFile(io.fs.resolvePath(io.cwd, path), fresh);
+  else await io.fs.writeFile(resolvePath(io.cwd, path), fresh);
   return 0;
 }

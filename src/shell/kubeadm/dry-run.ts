@@ -2,6 +2,7 @@
  * `--dry-run`: files go to a temporary directory, and requests that would change the cluster are only printed.
  * @source cmd/kubeadm/app/util/apiclient/dryrun.go, app/util/dryrun/dryrun.go
  */
+
 import { parseApiPath } from '../../sim/api/path.ts';
 import type { JsonObject } from '../../sim/kubectl/client.ts';
 import { KubectlError } from '../../sim/kubectl/errors.ts';
@@ -9,6 +10,7 @@ import { isObject } from '../../sim/kubectl/fields.ts';
 import { logPrefix } from '../../sim/kubectl/request-log.ts';
 import { toYaml } from '../../sim/kubectl/yaml.ts';
 import type { CommandIo } from '../command.ts';
+import { resolvePath } from '../resolve-path.ts';
 import type { ClusterClient } from './cluster-client.ts';
 import type { Directories } from './node-files.ts';
 
@@ -17,9 +19,7 @@ export function dryRunDirectories(io: CommandIo, command: string): Directories {
   const variable = `KUBEADM_${command === 'init' ? 'INIT' : 'UPGRADE'}_DRYRUN_DIR`;
   const given = io.env.get(variable) ?? '';
   const path =
-    given === ''
-      ? `/etc/kubernetes/tmp/kubeadm-${command}-dryrun${io.gateway.world.now}`
-      : io.fs.resolvePath(io.cwd, given);
+    given === '' ? `/etc/kubernetes/tmp/kubeadm-${command}-dryrun${io.gateway.world.now}` : resolvePath(io.cwd, given);
   if (given === '')
     io.stderr(
       `${logPrefix('W', io.gateway.now(io.host))} constants.go:631] Using dry-run directory ${path}. To override it, set the environment variable ${variable}\n`,

@@ -2,6 +2,7 @@
  * `kubeadm init`: creates a cluster whose first control plane is this machine. `kubeadm init phase` runs single steps.
  * @source cmd/kubeadm/app/cmd/init.go, app/cmd/phases/init
  */
+
 import { parseCertificates, publicKeyHash } from '../../sim/api/certificate.ts';
 import { applyMergePatch } from '../../sim/api/patch/patch.ts';
 import type { KubeObject } from '../../sim/api/types.ts';
@@ -24,6 +25,7 @@ import { KubectlError, StatusError } from '../../sim/kubectl/errors.ts';
 import { parseFlags, parseSpecs } from '../../sim/kubectl/flags.ts';
 import type { CommandIo } from '../command.ts';
 import { machineOf } from '../machine-state.ts';
+import { resolvePath } from '../resolve-path.ts';
 import { corednsFor, install } from './addons.ts';
 import { type ClusterClient, clientOf, createOrUpdate, markControlPlane } from './cluster-client.ts';
 import { dryRunClient, dryRunDirectories, printFile } from './dry-run.ts';
@@ -213,7 +215,7 @@ export async function initCommand(words: readonly string[], io: CommandIo): Prom
     keys: keySource(io, options.cluster),
     directories: options.isDryRun ? dryRunDirectories(io, 'init') : REAL_DIRECTORIES,
     patch: await patcherOf(io, options.patchDirectory),
-    kubeconfig: io.fs.resolvePath(io.cwd, flags.text('kubeconfig')),
+    kubeconfig: resolvePath(io.cwd, flags.text('kubeconfig')),
     printsManifests: flags.is('print-manifest'),
     uploadsCertificates: flags.is('upload-certs'),
     hidesToken: flags.is('skip-token-print'),

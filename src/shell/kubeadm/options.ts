@@ -2,6 +2,7 @@
  * The options of `kubeadm init`, from flags or from the documents in `--config`.
  * @source cmd/kubeadm/app/cmd/init.go, app/apis/kubeadm/validation/validation.go, app/util/config/initconfiguration.go
  */
+
 import { load, loadAll } from 'js-yaml';
 import { type Cidr, formatCidr, parseCidr, sizeOf } from '../../sim/api/address.ts';
 import { aggregateText, type FieldError, fieldErrorText, invalid } from '../../sim/api/field-error.ts';
@@ -16,6 +17,7 @@ import type { Flags } from '../../sim/kubectl/flags.ts';
 import { logPrefix } from '../../sim/kubectl/request-log.ts';
 import type { CommandIo } from '../command.ts';
 import { machineOf } from '../machine-state.ts';
+import { resolvePath } from '../resolve-path.ts';
 import { versionOf } from './installed.ts';
 
 export interface InitOptions {
@@ -233,7 +235,7 @@ export async function readDocuments(path: string, flags: Flags, io: CommandIo): 
 }
 
 export async function readFile(path: string, io: CommandIo): Promise<string> {
-  const full = io.fs.resolvePath(io.cwd, path);
+  const full = resolvePath(io.cwd, path);
   if (!(await io.fs.exists(full)))
     throw new KubectlError(`unable to read config from "${path}" : open ${path}: no such file or directory`);
   return io.fs.readFile(full);

@@ -11,6 +11,7 @@ import { yamlOf } from '../../sim/kubeadm/yaml.ts';
 import { KubectlError } from '../../sim/kubectl/errors.ts';
 import type { CommandIo } from '../command.ts';
 import { machineOf } from '../machine-state.ts';
+import { resolvePath } from '../resolve-path.ts';
 import { parseDocument } from './options.ts';
 
 /** Applies the patches for a target, such as `etcd`, to its YAML. @throws KubectlError */
@@ -36,7 +37,7 @@ const FILE_NAME = steadyRegex(`^(${Object.keys(TARGETS).join('|')})[^.+]*(\\+)?(
 
 /** Reads the directory when the first target is generated. @param directory  '' = no patches */
 export async function patcherOf(io: CommandIo, directory: string): Promise<Patcher> {
-  const exists = await io.fs.exists(io.fs.resolvePath(io.cwd, directory));
+  const exists = await io.fs.exists(resolvePath(io.cwd, directory));
   let patches: readonly Patch[] | undefined;
   return (target, yaml) => {
     if (directory === '') return yaml;
@@ -60,7 +61,7 @@ function readPatches(io: CommandIo, directory: string, exists: boolean): Patch[]
   io.stdout(`[patches] Reading patches from path "${directory}"\n`);
   const problem = (why: string) => new KubectlError(`could not list patch files for path "${directory}": ${why}`);
   const { files } = machineOf(io);
-  const root = io.fs.resolvePath(io.cwd, directory);
+  const root = resolvePath(io.cwd, directory);
   if (files.has(root)) throw problem(`getPatchSetsFromPath ${root.split('/').at(-1)}: not a directory`);
   const paths = filesBelow(files, root).sort();
   if (!exists) throw problem(`lstat ${directory}: no such file or directory`);

@@ -1,10 +1,8 @@
-/** The shell's files for the asynchronous commands. Paths are absolute; errors are thrown with Node's codes at the start of their message. */
 import { bytesOf, textOf } from '../../sim/api/bytes.ts';
 import { parentOf } from '../../sim/kernel/paths.ts';
 import * as files from '../../sim/runtime/shell/files.ts';
 import { openFile, write } from '../../sim/runtime/shell/streams.ts';
 import { type TaskContext, Unfinished } from '../../sim/runtime/shell/task.ts';
-import { resolvePath } from '../file-content.ts';
 
 export interface FileStatus {
   readonly isFile: boolean;
@@ -13,7 +11,6 @@ export interface FileStatus {
 }
 
 export interface MachineFiles {
-  resolvePath(base: string, path: string): string;
   exists(path: string): Promise<boolean>;
   stat(path: string): Promise<FileStatus>;
   readdir(path: string): Promise<readonly string[]>;
@@ -89,7 +86,6 @@ export function machineFiles(run: TaskContext, { changed, awaitWhole, readStdin 
   }
 
   return {
-    resolvePath,
     exists: async (path) => files.stat(run, path) !== undefined,
     async stat(path) {
       const { kind, mode } = infoOf(path, 'stat');

@@ -2,6 +2,7 @@
 
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { utf8Bytes } from './base64.ts';
 import {
   type Certificate,
@@ -40,14 +41,10 @@ function pairs(hex: string): string {
   return (hex.match(/../g) ?? []).join(':');
 }
 
-function hexOf(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
-}
-
 /** Placeholder for key and signature bytes that nothing computes with: realistic length, always the same for one seed. */
 function bytesFor(seed: string, count: number): string {
   let hex = '';
-  for (let part = 0; hex.length < count * 2; part++) hex += hexOf(sha256(utf8Bytes(`${seed} ${part}`)));
+  for (let part = 0; hex.length < count * 2; part++) hex += bytesToHex(sha256(utf8Bytes(`${seed} ${part}`)));
   return hex.slice(0, count * 2);
 }
 
@@ -67,7 +64,7 @@ function extensions(certificate: Certificate): (readonly [name: string, title: s
   if (usages.length > 0)
     found.push(['extendedKeyUsage', 'X509v3 Extended Key Usage: ', usages.map((one) => USAGES[one]).join(', ')]);
   found.push(['basicConstraints', 'X509v3 Basic Constraints: critical', isCa ? 'CA:TRUE' : 'CA:FALSE']);
-  const keyName = (id: string) => pairs(hexOf(sha1(utf8Bytes(id))).toUpperCase());
+  const keyName = (id: string) => pairs(bytesToHex(sha1(utf8Bytes(id))).toUpperCase());
   found.push(['subjectKeyIdentifier', 'X509v3 Subject Key Identifier: ', keyName(keyId)]);
   if (signedBy !== keyId)
     found.push(['authorityKeyIdentifier', 'X509v3 Authority Key Identifier: ', keyName(signedBy)]);
@@ -154,9 +151,9 @@ export function certificatePart(option: string, certificate: Certificate, pem: s
     case '-modulus':
       return modulusText(keyId);
     case '-fingerprint':
-      return `SHA1 Fingerprint=${pairs(hexOf(sha1(der())).toUpperCase())}\n`;
+      return `SHA1 Fingerprint=${pairs(bytesToHex(sha1(der())).toUpperCase())}\n`;
     case '-sha256':
-      return `sha256 Fingerprint=${pairs(hexOf(sha256(der())).toUpperCase())}\n`;
+      return `sha256 Fingerprint=${pairs(bytesToHex(sha256(der())).toUpperCase())}\n`;
     case '-hash':
     case '-subject_hash':
       return `${bytesFor(nameText(subject), 4)}\n`;

@@ -4,7 +4,9 @@
  * Error texts are those of Go's crypto/x509 and crypto/tls.
  * A private key is identified by its `keyId`; whoever has its PEM can sign with it.
  */
+
 import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { canonicalIp } from './address.ts';
 import { base64ToBytes, bytesToBase64Url, decodeBase64, encodeBase64, utf8Bytes } from './base64.ts';
 import { goQuote } from './field-error.ts';
@@ -117,7 +119,7 @@ export function publicKeyHash(keyId: string): string {
 }
 
 export function sha256Hex(text: string): string {
-  return hexOf(sha256(utf8Bytes(text)));
+  return bytesToHex(sha256(utf8Bytes(text)));
 }
 
 /** The id of the private or public key in a PEM text; undefined when there is none. */
@@ -368,13 +370,7 @@ function sign(text: string, keyId: string): string {
 }
 
 function serialOf(text: string): string {
-  return hexOf(sha256(utf8Bytes(text)).slice(0, 8));
-}
-
-function hexOf(bytes: Uint8Array): string {
-  let text = '';
-  for (const byte of bytes) text += byte.toString(16).padStart(2, '0');
-  return text;
+  return bytesToHex(sha256(utf8Bytes(text)).slice(0, 8));
 }
 
 function isCertificate(value: unknown): value is Certificate {

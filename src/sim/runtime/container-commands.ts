@@ -17,7 +17,7 @@ const OWN_TOOLS: Readonly<Record<string, Tool>> = {
   ...ROOT_TOOLS,
   ...PRIVILEGE_TOOLS,
   ...BACKUP_TOOLS,
-  'zkCli.sh': zkCli as Tool,
+  'zkCli.sh': zkCli,
   ...MONGO_TOOLS,
   ...MYSQL_TOOLS,
   ...POSTGRES_TOOLS,

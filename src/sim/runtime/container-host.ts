@@ -119,7 +119,7 @@ function setTimers(me: ShellMemory, io: Io): void {
 
 const REMOVED: FileNode = Object.freeze({ kind: 'removed', mode: 0, uid: 0, gid: 0, target: '', modifiedMs: 0 });
 
-/** A file of the image is hidden by a mark. */
+/** A file of the image is hidden by a whiteout, as in overlayfs. */
 function remove(run: ContainerContext, path: string): string | undefined {
   const { io } = run;
   const isBrought = isImageDirectory(run, path) || imageFile(run, path) !== undefined;

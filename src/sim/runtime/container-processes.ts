@@ -61,7 +61,7 @@ export function commandLineOf({ id, program, args }: Pick<ProcessInfo, 'id' | 'p
   return [['kubelet', 'containerd'].includes(binary) ? `/usr/bin/${binary}` : binary, ...args].join(' ');
 }
 
-/** @returns an error message if the process cannot get the signal; undefined if it has got it, or must not notice it */
+/** @returns an error message if the process cannot get the signal; undefined if the signal was delivered or ignored */
 export function signalOther(io: Io, { process, pid, owner, uid }: ProcessRow, signal: string, me: ShellMemory) {
   const own = uidOf('busybox', me.config);
   if (own !== uid && !hasCapability(me.config, 'KILL')) return 'Operation not permitted';

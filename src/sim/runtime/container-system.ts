@@ -1,4 +1,4 @@
-/** What a container's tools learn about their user and their node. */
+/** The user, kernel and ports that a container's tools see. */
 
 import { SYSTEM_BYTES } from '../api/cri.ts';
 import type { Io } from '../kernel/io.ts';

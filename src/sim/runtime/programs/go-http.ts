@@ -1,5 +1,7 @@
 /** Behaviour of Go's packages net/http, log and flag, which many small servers share. */
+
 import { type AppRequest, type AppResponse, readQuery } from '../../api/http.ts';
+import { statusText } from '../../api/http-status.ts';
 import { type FlagResult, type FlagTable, parseFlags } from '../../client/flags.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import { formatDate } from '../tools/dates.ts';
@@ -103,37 +105,8 @@ export function redirect({ request, path }: Visit, location: string, status = 30
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;')
     .replaceAll('"', '&#34;');
-  return { status, headers, body: `<a href="${shown}">${STATUS_TEXTS[status] ?? ''}</a>.\n\n` };
+  return { status, headers, body: `<a href="${shown}">${statusText(status)}</a>.\n\n` };
 }
-
-export const STATUS_TEXTS: Readonly<Record<number, string>> = {
-  200: 'OK',
-  201: 'Created',
-  202: 'Accepted',
-  204: 'No Content',
-  301: 'Moved Permanently',
-  302: 'Found',
-  303: 'See Other',
-  304: 'Not Modified',
-  307: 'Temporary Redirect',
-  308: 'Permanent Redirect',
-  400: 'Bad Request',
-  401: 'Unauthorized',
-  403: 'Forbidden',
-  404: 'Not Found',
-  405: 'Method Not Allowed',
-  406: 'Not Acceptable',
-  409: 'Conflict',
-  412: 'Precondition Failed',
-  417: 'Expectation Failed',
-  418: "I'm a teapot",
-  429: 'Too Many Requests',
-  500: 'Internal Server Error',
-  501: 'Not Implemented',
-  502: 'Bad Gateway',
-  503: 'Service Unavailable',
-  504: 'Gateway Timeout',
-};
 
 export function headerOf({ headers = {} }: AppRequest, name: string): string | undefined {
   const wanted = name.toLowerCase();

@@ -63,7 +63,7 @@ export function putItem(run: Run, name: string, key: string, value: string | und
   refuseReadonly(run, name);
   if (!task.ownArrays.has(name) || !task.arrays.has(name)) setItems(run, name, itemsOf(task, name));
   const { isNamed, values: shared, next, isUnset } = task.arrays.get(name)!;
-  // No subshell shares an own array, nor the table that has it.
+  // An owned array, and the table that contains it, are not shared with a subshell.
   let values = shared as Map<string, string>;
   const isInserted = !isNamed && value !== undefined && Number(key) < next && !values.has(key);
   if (value === undefined) values.delete(key);

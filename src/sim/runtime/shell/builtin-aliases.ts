@@ -1,5 +1,5 @@
 /** `alias` and `unalias`. Aliases are replaced when a line is read: see `read-again.ts`. */
-import { builtinOptions, misused, refuse } from './builtin-usage.ts';
+import { builtinOptions, refuse, usageError } from './builtin-usage.ts';
 import { listed } from './quoting.ts';
 import { write } from './streams.ts';
 import { NO_ENTRIES, type Run, withEntry, withoutEntry } from './task.ts';
@@ -34,7 +34,7 @@ export const unalias: Simple = (run, args) => {
     task.aliases = NO_ENTRIES;
     return 0;
   }
-  if (options.rest.length === 0 && task.isBash) return misused(run, 'unalias');
+  if (options.rest.length === 0 && task.isBash) return usageError(run, 'unalias');
   let status = 0;
   for (const name of options.rest) {
     if (!task.aliases.has(name)) status = notFound(run, 'unalias', name);

@@ -1,5 +1,5 @@
 /** The builtins `set`, `shopt` and `getopts`. */
-import { builtinOptions, misused, refuse } from './builtin-usage.ts';
+import { builtinOptions, refuse, usageError } from './builtin-usage.ts';
 import { listed } from './quoting.ts';
 import { isOn, optionLetter, optionTable, SHOPT, setOption } from './shell-options.ts';
 import { write } from './streams.ts';
@@ -29,7 +29,7 @@ export const set: Simple = (run, args) => {
         if (!task.isBash)
           throw new ShellError(`illegal option ${option}${name === undefined ? '' : ` ${name}`}`, 2, 'set');
         return name === undefined
-          ? misused(run, 'set', `${option}: invalid option`)
+          ? usageError(run, 'set', `${option}: invalid option`)
           : refuse(run, `${name}: invalid option name`, 2);
       }
     }
@@ -95,7 +95,7 @@ export const shopt: Simple = (run, args) => {
 export const getopts: Simple = (run, [letters, name, ...given]) => {
   const { task } = run;
   if (letters === undefined || name === undefined) {
-    return misused(run, 'getopts', task.isBash ? '' : 'usage: getopts optstring var [arg...]');
+    return usageError(run, 'getopts', task.isBash ? '' : 'usage: getopts optstring var [arg...]');
   }
   const args = given.length > 0 ? given : task.args;
   const isSilent = letters.startsWith(':');

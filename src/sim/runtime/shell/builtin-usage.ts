@@ -78,7 +78,7 @@ function synopsisOf(name: string): string {
 }
 
 /** Prints the problem, if any, and in bash the usage line. @returns the exit status */
-export function misused(run: Run, name: string, problem = ''): number {
+export function usageError(run: Run, name: string, problem = ''): number {
   if (problem !== '') complain(run, problem, name);
   if (run.task.isBash) write(run, `${name}: usage: ${synopsisOf(name)}\n`, 2);
   return 2;
@@ -108,7 +108,7 @@ export function builtinOptions(
     others,
     stops: true,
     refuse: (own, option, lacksValue) =>
-      misused(own, name, lacksValue ? `No arg for ${option} option` : `illegal option ${option.slice(0, 2)}`),
+      usageError(own, name, lacksValue ? `No arg for ${option} option` : `illegal option ${option.slice(0, 2)}`),
   });
 }
 

@@ -80,7 +80,7 @@ export const BUILTINS: Readonly<Record<string, Tool>> = {
   let: simple(let_),
   local: simple(local),
   pwd: simple(pwd),
-  read: read as Tool,
+  read,
   return: simple(leaveFunction),
   set: simple(set),
   shift: simple(shift),
@@ -93,7 +93,7 @@ export const BUILTINS: Readonly<Record<string, Tool>> = {
   ulimit: simple(ulimit),
   umask: simple(umask),
   unset: simple(unset),
-  wait: waitForJobs as Tool,
+  wait: waitForJobs,
 };
 
 /** Builtins that only bash has. */
@@ -105,14 +105,14 @@ export const BASH_BUILTINS: Readonly<Record<string, Tool>> = {
   compopt: simple(compopt),
   declare: simple(declare),
   dirs: simple(dirs),
-  fg: foreground as Tool,
+  fg: foreground,
   disown: simple(disown),
   enable: simple(enable),
   help: simple(help),
-  mapfile: mapfile as Tool,
+  mapfile,
   popd: simple(popd),
   pushd: simple(pushd),
-  readarray: mapfile as Tool,
+  readarray: mapfile,
   shopt: simple(shopt),
   typeset: simple(declare),
 };

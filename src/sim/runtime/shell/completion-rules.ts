@@ -1,7 +1,7 @@
 /** bash's `compgen`, and `complete` and `compopt`, whose rules are stored and listed. The Tab key does not use them. */
 import type { Options } from '../tools/options.ts';
 import { itemsOf, valuesOf } from './arrays.ts';
-import { BASH_BUILTIN_NAMES, builtinOptions, misused, refuse } from './builtin-usage.ts';
+import { BASH_BUILTIN_NAMES, builtinOptions, refuse, usageError } from './builtin-usage.ts';
 import { KEYWORDS } from './command-names.ts';
 import { expandText } from './expand.ts';
 import { listNames, readText, stat } from './files.ts';
@@ -172,7 +172,7 @@ export const complete: Simple = (run, args) => {
     return forEachRule(run, names, (name) => {
       task.completions = withoutEntry(task.completions ?? NO_ENTRIES, name);
     });
-  if (given.length === 0) return misused(run, 'complete');
+  if (given.length === 0) return usageError(run, 'complete');
   const rule = options.inOrder.filter(([letter]) => LISTED_ORDER.includes(letter));
   for (const name of given) task.completions = withEntry(task.completions ?? NO_ENTRIES, name, rule);
   return 0;

@@ -1,6 +1,6 @@
 /** Builtins that change the stack of the shell: `exit`, `return`, `break`, `continue`, `eval`, `source` and `exec`, and `caller`, which shows it. */
 
-import { builtinOptions, misused, refuse } from './builtin-usage.ts';
+import { builtinOptions, refuse, usageError } from './builtin-usage.ts';
 import { filesInPath } from './command-names.ts';
 import { complain } from './complain.ts';
 import { readText, stat } from './files.ts';
@@ -107,7 +107,7 @@ export const source: Simple = (run, given, name) => {
   const operands = operandsOf(run, name, given);
   if (typeof operands === 'number') return operands;
   const [path, ...args] = operands;
-  if (path === undefined) return task.isBash ? misused(run, name, 'filename argument required') : 0;
+  if (path === undefined) return task.isBash ? usageError(run, name, 'filename argument required') : 0;
   // The files of programs are empty.
   const file = path.includes('/') ? path : (filesInPath(run, path).find((one) => readText(run, one)) ?? path);
   const isDirectory = stat(run, file)?.kind === 'directory';
@@ -157,7 +157,7 @@ export const exec: Simple = (run, given) => {
 
 export const caller: Simple = (run, [depth]) => {
   const { task } = run;
-  if (depth !== undefined && !/^\d+$/.test(depth)) return misused(run, 'caller', `${depth}: invalid number`);
+  if (depth !== undefined && !/^\d+$/.test(depth)) return usageError(run, 'caller', `${depth}: invalid number`);
   const calls = task.frames.filter((frame) => frame.k === 'call' || frame.k === 'source').reverse();
   const [call, outer] = calls.slice(Number(depth ?? 0));
   if (call === undefined) return 1;

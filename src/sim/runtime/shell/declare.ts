@@ -122,7 +122,7 @@ export const declare: Simple = (run, args, command) => {
   return 0;
 };
 
-/** Prints the variables that have, of each set of letters that is not empty, at least one attribute. */
+/** Prints the variables that have at least one attribute from each non-empty set of letters. */
 export function showDeclarations(run: Run, ...sets: readonly string[]): void {
   for (const name of variableNames(run.task)) {
     const attributes = [...attributesOf(run.task, name)];

@@ -1,6 +1,6 @@
 /** The current directory, and bash's stack of directories, which is stored in an array variable. */
 import { itemsOf, listOf, setItems, valuesOf } from './arrays.ts';
-import { builtinOptions, misused, refuse } from './builtin-usage.ts';
+import { builtinOptions, refuse, usageError } from './builtin-usage.ts';
 import { complain } from './complain.ts';
 import { absolute, allows, realPath, stat } from './files.ts';
 import { write } from './streams.ts';
@@ -88,7 +88,7 @@ function stackRequest(run: Run, name: string, args: readonly string[], letters: 
     }
     if (!/^[-+]./.test(arg)) rest.push(arg);
     else if (arg.length === 2 && letters.includes(arg.slice(1))) flags += arg;
-    else return misused(run, name, `${arg}: invalid number`);
+    else return usageError(run, name, `${arg}: invalid number`);
   }
   return { stack, at, flags, rest };
 }
@@ -97,7 +97,7 @@ export const dirs: Simple = (run, args) => {
   const request = stackRequest(run, 'dirs', args, 'clpv');
   if (typeof request === 'number') return request;
   const { stack, at, flags, rest } = request;
-  if (rest.length > 0) return misused(run, 'dirs', `${rest[0]}: invalid option`);
+  if (rest.length > 0) return usageError(run, 'dirs', `${rest[0]}: invalid option`);
   if (flags.includes('c')) {
     setItems(run, STACK, listOf([]));
     return 0;
@@ -136,7 +136,7 @@ export const popd: Simple = (run, args) => {
   const request = stackRequest(run, 'popd', args, 'n');
   if (typeof request === 'number') return request;
   const { stack, at = 0, flags, rest } = request;
-  if (rest.length > 0) return misused(run, 'popd', `${rest[0]}: invalid argument`);
+  if (rest.length > 0) return usageError(run, 'popd', `${rest[0]}: invalid argument`);
   if (stack.length < 2) return refuse(run, 'directory stack empty');
   const removed = flags === '' ? at : Math.max(1, at);
   stack.splice(removed, 1);

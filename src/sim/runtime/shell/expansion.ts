@@ -149,7 +149,7 @@ export class Expansion {
     }
   }
 
-  /** Adds text that stands for itself. @param opens  it makes a field even if it is empty */
+  /** Adds literal text. @param opens  it makes a field even if it is empty */
   private addText(text: string, opens: boolean): void {
     this.text = allocated(this.text + this.escaped(text));
     if (this.pattern !== undefined) this.pattern += literalPattern(text);

@@ -76,7 +76,7 @@ export interface Disk
   appendFile(path: string, text: string): string | undefined;
   /** Removes a file, a link or an empty directory. */
   remove(run: TaskContext, path: string): string | undefined;
-  /** The size that `ls` shows, for files whose content only stands for the real one. */
+  /** The size that `ls` shows. It differs from the stored size if the content is a placeholder. */
   listedSize(path: string): number;
 }
 
@@ -119,15 +119,15 @@ interface Processes extends Pick<Io, 'kill'> {
   otherProcesses(run: TaskContext): readonly ProcessRow[];
   /** @returns an error message if the process cannot get the signal */
   signalOther(run: TaskContext, process: ProcessRow, signal: string): string | undefined;
-  /** A task has grown without end. @returns the error that ends its script, unless the host kills it */
+  /** A task has exceeded the memory limit. @returns the error that ends its script, unless the host kills it */
   outOfMemory(run: Run): ShellError | undefined;
-  /** A task cannot start another one. It has to give up its line. */
+  /** A task cannot start another one. It has to abort its command line. */
   tooManyTasks(run: Run): void;
   /** The first task has ended. */
   exitShell(me: ShellMemory, status: number): void;
 }
 
-/** Answers continue the `fetch` of the task whose pid is their tag. */
+/** The tag of a reply is the pid of the task whose `fetch` it continues. */
 export interface Network extends Pick<Io, 'request' | 'connect'> {
   hasIpv6(): boolean;
   /** Only on machines. */

@@ -19,7 +19,7 @@ interface Parsed<Value> {
 /** @param flags  `x` accepts groups; `i` makes pieces for a text in lower case */
 export function piecesOf(pattern: string, flags: string): Piece[] {
   const ignoresCase = flags.includes('i');
-  // After a bracket that is not closed, none is.
+  // If one bracket is not closed, no later one is closed either.
   let canClose = true;
   const pieces: Piece[] = [];
   for (let at = 0; at < pattern.length; ) {

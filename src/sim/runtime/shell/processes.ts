@@ -14,6 +14,7 @@ import {
   ShellError,
   type ShellMemory,
   type Task,
+  type Wait,
   withEntry,
 } from './task.ts';
 import { environmentOf } from './variables.ts';
@@ -173,4 +174,9 @@ export function endTask(run: Run, status: number): void {
   if (status <= 128) me.killed.delete(task.pid);
   if (task.pid === me.first) io.exitShell(me, status);
   else if (me.tasks.has(task.parent)) me.ended.set(task.pid, status);
+}
+
+/** The `go` of a tool that waits for one child and returns its exit status. */
+export function awaitChild(run: Run, { pid }: { readonly pid: number }): number | Wait {
+  return run.me.tasks.has(pid) ? { k: 'children', pids: [pid] } : reap(run, pid, 'aloud');
 }

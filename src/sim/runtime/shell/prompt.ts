@@ -1,8 +1,7 @@
 /** The prompt of a shell. @source busybox:libbb/lineedit.c parse_and_put_prompt */
 
-import { homeDirectory } from '../tools/accounts.ts';
+import { homeDirectory, nameOf } from '../tools/accounts.ts';
 import { formatDate } from '../tools/dates.ts';
-import { nameOf } from '../tools/listing.ts';
 import { stat } from './files.ts';
 import type { Run } from './task.ts';
 import { getVariable } from './variables.ts';
@@ -16,7 +15,7 @@ export function promptText(run: Run, name: 'PS1' | 'PS2'): string {
   return decodedPrompt(run, expanded);
 }
 
-/** Replaces `\u`, `\w` and so on. @param isExpandedNext  protect what they stand for from the expansion that follows */
+/** Replaces `\u`, `\w` and so on. @param isExpandedNext  escape the results, because the prompt is expanded afterwards */
 export function decodedPrompt(run: Run, text: string, isExpandedNext = false): string {
   const { io, me, task } = run;
   const uid = me.config?.user?.uid ?? 0;

@@ -4,7 +4,7 @@ import { withAliases } from './syntax/aliases.ts';
 import type { Line, StatementNode } from './syntax/tree.ts';
 import type { Frame, Task } from './task.ts';
 
-/** Whether the line could mean something else than when it was parsed. */
+/** Whether the line could parse differently now. */
 export function dependsOnState(task: Task, line: Line): boolean {
   return (
     (line.hasExtendedGlob && !hasExtglob(task)) || [...aliasesOf(task).keys()].some((name) => line.text.includes(name))

@@ -29,12 +29,12 @@ export function specialNames(): string[] {
   return [...COMMON.keys(), ...BASH.keys(), ...LISTS.keys()];
 }
 
-/** bash's own attributes of them. */
+/** The attributes that bash gives them. */
 export const SPECIAL_ATTRIBUTES: ReadonlyMap<string, string> = tableOf({
   BASHOPTS: 'r', BASHPID: 'i', BASH_VERSINFO: 'r', EUID: 'ir', OPTIND: 'i', PPID: 'ir', RANDOM: 'i', SHELLOPTS: 'r', SRANDOM: 'i', UID: 'ir',
 }); // biome-ignore format: a table reads best as running text
 
-/** What a new shell does with the environment that it has got. */
+/** Initialises the variables of a new shell from its environment. */
 export function startVariables(task: Task): void {
   const { vars } = task;
   if (!task.isBash) return;
@@ -43,7 +43,7 @@ export function startVariables(task: Task): void {
   task.exported = withName(task.exported, 'SHLVL');
 }
 
-/** Assigning to some variables only sets where they go on from. @returns whether it is one of them */
+/** Assigning to some variables only sets their starting value. @returns whether it is one of them */
 export function restartSpecial({ io, task }: Run, name: string, value: string): boolean {
   if ((name !== 'RANDOM' && (name !== 'SECONDS' || !task.isBash)) || task.kinds.get(name) === '') return false;
   const number = Number.parseInt(value, 10) || 0;

@@ -101,7 +101,7 @@ export type Frame =
       /** With `lastpipe`: the files from before the last command, while it runs in this shell; then its exit status. */
       saved?: Files | undefined;
       lastStatus?: number;
-      /** A pattern of one of its commands was too costly, which must not pass for "no match". */
+      /** A pattern of one of its commands was too costly, which must not be mistaken for "no match". */
       isRefused?: true;
       /** How often the DEBUG trap has run. */
       debugged?: number;
@@ -147,12 +147,12 @@ export type Frame =
       readonly locals: Map<string, Remembered>;
       /** The options before `local -`. */
       options?: string;
-      /** Where the call stands. */
+      /** Source position of the call. */
       readonly origin?: Origin;
       readonly line?: number;
       /** Traps of the caller that the function does not inherit. */
       readonly hiddenTraps?: ReadonlyMap<string, string> | undefined;
-      /** The RETURN trap has had its turn. */
+      /** The RETURN trap has run. */
       hasReturned?: true;
     }
   /** `.` or `source`; `return` ends it too. */
@@ -161,7 +161,7 @@ export type Frame =
       readonly args: readonly string[];
       readonly origin: Origin;
       readonly line?: number;
-      /** The file got no arguments of its own, so its `shift` and `set --` last. */
+      /** The file got no arguments of its own, so the effects of its `shift` and `set --` persist. */
       readonly sharesArgs?: boolean;
       hasReturned?: true;
     }

@@ -8,7 +8,7 @@ import type { Run, ToolState, Wait } from './task.ts';
 export interface Tool<State extends ToolState = ToolState> {
   start(run: Run, args: readonly string[], name: string): number | State;
   go?(run: Run, state: State): number | Wait;
-  /** Prints something before Ctrl-C ends it. */
+  /** Called before Ctrl-C ends the tool, for example to print statistics. */
   interrupt?(run: Run, state: State): void;
 }
 

@@ -1,5 +1,5 @@
 /** Sets and runs traps, and applies `set -e`. */
-import { builtinOptions, misused } from './builtin-usage.ts';
+import { builtinOptions, usageError } from './builtin-usage.ts';
 import { complain } from './complain.ts';
 import { isTested, popFrame, setLine } from './frames.ts';
 import { exitShell } from './processes.ts';
@@ -117,7 +117,7 @@ export const trap: Simple = (run, given) => {
   const [action, ...others] = options.rest;
   if (action === undefined) return listTraps(run, undefined);
   if (options.has('p')) return listTraps(run, options.rest);
-  if (others.length === 0 && task.isBash && trapName(run, action) === undefined) return misused(run, 'trap');
+  if (others.length === 0 && task.isBash && trapName(run, action) === undefined) return usageError(run, 'trap');
   const hasAction = others.length > 0 && !/^\d+$/.test(action);
   return forEachTrap(run, hasAction ? others : options.rest, (name) => {
     task.traps = hasAction && action !== '-' ? withEntry(task.traps, name, action) : withoutEntry(task.traps, name);

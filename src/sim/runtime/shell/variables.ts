@@ -168,6 +168,10 @@ export function environmentOf(task: Task): Map<string, string> {
 }
 
 /** busybox always counts characters; bash counts bytes unless the locale is UTF-8. */
-export function hasCharacters({ isBash, vars }: Task): boolean {
-  return !isBash || /utf-?8/i.test(vars.get('LC_ALL') || vars.get('LC_CTYPE') || vars.get('LANG') || '');
+export function hasCharacters(task: Task): boolean {
+  return !task.isBash || hasUtf8Locale(task);
+}
+
+export function hasUtf8Locale({ vars }: Task): boolean {
+  return /utf-?8/i.test(vars.get('LC_ALL') || vars.get('LC_CTYPE') || vars.get('LANG') || '');
 }

@@ -1,8 +1,10 @@
 /** Scalar functions. @source https://dev.mysql.com/doc/refman/9.4/en/functions.html, https://www.postgresql.org/docs/18/functions.html */
 
 import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { utf8Bytes } from '../../api/base64.ts';
-import { formatDate, readTimestamp } from '../tools/dates.ts';
+import { formatDate } from '../tools/dates.ts';
+import { readTimestamp } from '../tools/parse-date.ts';
 import { calculate, rescale } from './decimal.ts';
 import { notSimulated } from './errors.ts';
 import { checkedLength } from './limits.ts';
@@ -75,8 +77,6 @@ const DATE_LETTERS: Readonly<Record<string, string>> = {
 };
 
 const part = (format: string): Run => strict(([value = null]) => Number(formatDate(epochMs(value), format)));
-
-const hex = (bytes: Uint8Array) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 
 /** Longer than any simulation runs, and still a safe integer in microseconds. */
 const LONGEST_SLEEP_SECONDS = 1e9;
@@ -186,7 +186,7 @@ const MYSQL: Readonly<Record<string, Run>> = {
   SECOND: part('%S'),
   SHA2: onText((text, bits = '256') => {
     if (bits !== '256' && bits !== '0') throw notSimulated(`SHA2 with ${bits} bits`);
-    return hex(sha256(utf8Bytes(text)));
+    return bytesToHex(sha256(utf8Bytes(text)));
   }),
   SLEEP: (args, session) => sleep(args, session, 0),
   SYSDATE: now,

@@ -1,28 +1,35 @@
-/** Users and groups: `id`, `whoami` and `groups`. */
+/** Looks up users and groups in /etc/passwd and /etc/group. */
 import { readText } from '../shell/files.ts';
 import type { Account } from '../shell/host.ts';
-import { write } from '../shell/streams.ts';
 import type { Run, TaskContext } from '../shell/task.ts';
-import type { Simple } from '../shell/tool.ts';
-import { hasCoreutils } from './coreutils.ts';
-import { fail, readOptions } from './options.ts';
 
-type Table = '/etc/passwd' | '/etc/group';
+export type AccountFile = '/etc/passwd' | '/etc/group';
 
-function rowsOf(run: TaskContext, table: Table): string[][] {
-  return (readText(run, table) ?? '').split('\n').map((row) => row.split(':'));
+function rowsOf(run: TaskContext, file: AccountFile): string[][] {
+  return (readText(run, file) ?? '').split('\n').map((row) => row.split(':'));
 }
 
-/** The user of a machine has a name, and a group of that name, without being in these tables. */
-function nameIn(run: TaskContext, table: Table, id: number): string | undefined {
+/** The fields of the line for a user or a group. */
+export function rowNamed(run: TaskContext, name: string, file: AccountFile): string[] | undefined {
+  return rowsOf(run, file).find((row) => row.length > 1 && row[0] === name);
+}
+
+export function nameOf(run: TaskContext, id: number, file: AccountFile): string | undefined {
   const { uid, name } = run.io.account(run);
   if (id === 0) return 'root';
-  return (id === uid ? name : undefined) ?? rowsOf(run, table).find((row) => row[2] === String(id))?.[0];
+  // The user of a machine has a name, and a group of that name, even if the files lack them.
+  return (id === uid ? name : undefined) ?? rowsOf(run, file).find((row) => row[2] === String(id))?.[0];
 }
 
-export const userName = (run: TaskContext, uid: number) => nameIn(run, '/etc/passwd', uid);
+/** @returns undefined if it is neither a known name nor a number */
+export function idOf(run: Run, name: string, file: AccountFile): number | undefined {
+  const id = /^\d{1,10}$/.test(name) ? name : name === 'root' ? '0' : rowNamed(run, name, file)?.[2];
+  return id === undefined ? undefined : Number(id);
+}
 
-function accountNamed(run: Run, name: string): Account | undefined {
+export const userName = (run: TaskContext, uid: number) => nameOf(run, uid, '/etc/passwd');
+
+export function accountNamed(run: Run, name: string): Account | undefined {
   const own = run.io.account(run);
   const row = rowsOf(run, '/etc/passwd').find((fields) => fields[0] === name || fields[2] === name);
   if (row?.[3] !== undefined) return { uid: Number(row[2]), gid: Number(row[3]) };
@@ -41,43 +48,9 @@ export function homeDirectory(run: TaskContext): string {
   return uid === 0 ? '/root' : (rowsOf(run, '/etc/passwd').find((row) => row[2] === String(uid))?.[5] ?? '/');
 }
 
-function groupsOf(run: Run, { uid, gid, groups }: Account): readonly number[] {
+export function groupsOf(run: Run, { uid, gid, groups }: Account): readonly number[] {
   if (groups !== undefined) return groups.length === 0 ? [gid] : groups;
   const name = userName(run, uid) ?? '';
   const rows = rowsOf(run, '/etc/group').filter((row) => row[3]?.split(',').includes(name));
   return [...new Set([gid, ...rows.map((row) => Number(row[2]))])];
 }
-
-export const id: Simple = (run, args) => {
-  const options = readOptions(run, 'id', args, {
-    letters: 'ugGnr',
-    long: { user: 'u', group: 'g', groups: 'G', name: 'n', real: 'r' },
-  });
-  if (typeof options === 'number') return options;
-  const [named] = options.rest;
-  const account = named === undefined ? run.io.account(run) : accountNamed(run, named);
-  if (account === undefined) return fail(run, `id: unknown user ${named}`);
-  const groups = groupsOf(run, account);
-  const isShort = [...'ugG'].some(options.has);
-  const shown = (table: Table) => (number: number) => {
-    const name = nameIn(run, table, number);
-    if (isShort) return options.has('n') ? (name ?? number) : number;
-    return name === undefined ? number : `${number}(${name})`;
-  };
-  const [user, group] = [shown('/etc/passwd')(account.uid), shown('/etc/group')(account.gid)];
-  const all = groups.map(shown('/etc/group'));
-  // Without supplementary groups, busybox leaves them out.
-  const hasGroups = hasCoreutils(run) || named !== undefined || account.groups !== undefined || groups.length > 1;
-  if (isShort) write(run, `${options.has('u') ? user : options.has('g') ? group : all.join(' ')}\n`);
-  else write(run, `uid=${user} gid=${group}${hasGroups ? ` groups=${all.join()}` : ''}\n`);
-  return 0;
-};
-
-export const whoami: Simple = (run) => {
-  const { uid } = run.io.account(run);
-  const name = userName(run, uid);
-  if (name === undefined)
-    return fail(run, `whoami: ${hasCoreutils(run) ? 'cannot find name for user ID' : 'unknown uid'} ${uid}`);
-  write(run, `${name}\n`);
-  return 0;
-};

@@ -36,7 +36,7 @@ export function listPackages(
 
 type Query = (run: Run, database: PackageDatabase, names: readonly string[]) => number;
 
-/** A tool whose first argument says what to do. */
+/** A tool whose first argument is a subcommand. */
 function byVerb(verbs: Readonly<Record<string, Query>>): Tool {
   return {
     start(run, [verb = '', ...names], tool) {

@@ -1,4 +1,4 @@
-/** `apt-get` and `apt`: print what the real ones print, then the packages are there. Nothing is downloaded. */
+/** `apt-get` and `apt`: print the output of the real ones and mark the packages as installed. Nothing is downloaded. */
 import { writePackageList } from '../../kernel/packages.ts';
 import { matches } from '../shell/pattern.ts';
 import { reap, spawn } from '../shell/processes.ts';
@@ -198,7 +198,7 @@ function requested(run: Run, database: PackageDatabase, work: Work, options: Opt
       else changes.set(name, { name, old, offer: undefined });
       continue;
     }
-    // Of a package that is not installed, only one version is known, which stands for any.
+    // A package that is not installed has only one known version, which matches any requested version.
     const offer = offers.find(({ version }) => pattern === undefined || old === undefined || matches(version, pattern));
     if (offer === undefined && pattern !== undefined)
       return fail(run, `E: Version '${pattern}' for '${name}' was not found`, 100);
@@ -234,7 +234,7 @@ function kindOf({ old, offer }: Change): 'new' | 'removed' | 'upgraded' | 'downg
   return isNewer(old.version, offer.version) ? 'downgraded' : 'upgraded';
 }
 
-/** Prints what will happen. @returns the exit status if that is all */
+/** Prints what will happen. @returns the exit status if there is nothing more to do */
 function announce(run: Run, database: PackageDatabase, work: Work, options: Options): Work | number {
   const { changes } = work;
   const of = (kind: ReturnType<typeof kindOf>) => changes.filter((change) => kindOf(change) === kind);

@@ -1,11 +1,13 @@
 /** `tar`: its options. */
+
 import { readText, stat } from '../shell/files.ts';
 import type { Run } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
-import { inDialect, inside, NO_FILE, report } from './file-words.ts';
+import { NO_FILE, report } from './file-words.ts';
 import { linesOf } from './filter.ts';
-import { notSimulated, type Options, readOptions, usage } from './options.ts';
+import { inside } from './operands.ts';
+import { inDialect, notSimulated, type Options, readOptions, usage } from './options.ts';
 import { type Packing, pack, packing } from './tar-pack.ts';
 import { type Unpacking, unpack, unpacking } from './tar-unpack.ts';
 import { fatal, type Selection } from './tar-words.ts';

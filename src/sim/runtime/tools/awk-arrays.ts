@@ -73,7 +73,7 @@ export function sortedKeys(state: Awk, array: Values, order: string): string[] {
   return direction === 'desc' ? keys.reverse() : keys;
 }
 
-/** Replaces the content by the values, numbered from 1. @returns how many they are */
+/** Replaces the content by the values, numbered from 1. @returns their count */
 export function fill(array: Values, values: readonly Value[]): number {
   array.clear();
   for (const [index, value] of values.entries()) array.set(String(index + 1), value);

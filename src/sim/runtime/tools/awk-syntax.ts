@@ -93,7 +93,7 @@ export function isTarget(value: Expression): value is Target {
   return value.k === 'name' || value.k === 'field' || value.k === 'item';
 }
 
-/** Its message is that of gawk. */
+/** The message is gawk's. */
 export class AwkError {
   readonly message: string;
   readonly inBusybox: string;

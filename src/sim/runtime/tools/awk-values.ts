@@ -6,7 +6,7 @@ import { allocated } from '../shell/memory.ts';
 import { AwkError } from './awk-syntax.ts';
 import { unescapeText } from './awk-tokens.ts';
 import { type Matcher, matcherOf } from './matcher.ts';
-import { formatted, general } from './print.ts';
+import { formatted, general } from './printf-format.ts';
 import { RegexError, regexSource } from './regex.ts';
 
 /** Input that looks like a number is compared as a number. */

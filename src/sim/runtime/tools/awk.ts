@@ -5,7 +5,7 @@ import { readText } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
-import { environmentOf } from '../shell/variables.ts';
+import { environmentOf, hasUtf8Locale } from '../shell/variables.ts';
 import { codeOf } from './awk-code.ts';
 import { runAwk } from './awk-machine.ts';
 import { AwkError } from './awk-syntax.ts';
@@ -71,7 +71,7 @@ export const awk: Tool<Awk> = {
   },
 };
 
-/** The caller's script goes on after awk, unless a pattern was too costly: that must not pass for "no match". */
+/** The caller's script goes on after awk, unless a pattern was too costly: that must not be mistaken for "no match". */
 function atLimit(run: Run, error: unknown): number {
   if (error instanceof LimitError && !(error instanceof PatternLimitError)) return notSimulated(run, error.what);
   throw error;
@@ -97,7 +97,6 @@ function programOf(run: Run, options: Options, operands: string[], isGnu: boolea
 }
 
 function newAwk(run: Run, text: string, operands: readonly string[], isGnu: boolean): Awk {
-  const { vars } = run.task;
   const globals: Scope = new Map<string, Value | Values>([
     ['FS', ' '], ['OFS', ' '], ['ORS', '\n'], ['RS', '\n'], ['SUBSEP', '\x1c'], ['OFMT', '%.6g'], ['CONVFMT', '%.6g'], ['NR', 0], ['FNR', 0],
   ]); // biome-ignore format: a table reads best as running text
@@ -107,7 +106,7 @@ function newAwk(run: Run, text: string, operands: readonly string[], isGnu: bool
   return {
     text,
     isGnu,
-    hasCharacters: isGnu && /utf-?8/i.test(vars.get('LC_ALL') || vars.get('LC_CTYPE') || vars.get('LANG') || ''),
+    hasCharacters: isGnu && hasUtf8Locale(run.task),
     globals,
     record: '',
     fields: [],

@@ -171,7 +171,7 @@ function calculate(run: Run, text: string, scale: number): number {
       if (!(error instanceof ShellError)) throw error;
       // GNU's bc goes on with the next line, and succeeds.
       if (!hasCoreutils(run)) return fail(run, `bc: ${error.message.toLowerCase()}`);
-      // It counts a newline before it notices that something is missing.
+      // bc has already counted the newline when it finds that something is missing.
       const place = index + (parser.at >= tokens.length ? 2 : 1);
       fail(run, error.message === SYNTAX ? `(standard_in) ${place}: syntax error` : `Runtime error: ${error.message}`);
     }

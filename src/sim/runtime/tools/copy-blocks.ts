@@ -6,7 +6,7 @@ import { growFile, isFull, openFile, read, write } from '../shell/streams.ts';
 import type { Run, Stream, Wait } from '../shell/task.ts';
 import { INPUT, type Tool, TURN } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
-import { cited, NO_FILE, report } from './file-words.ts';
+import { localeQuoted, NO_FILE, report } from './file-words.ts';
 import { resize } from './make-files.ts';
 import { notSimulated, readOptions, usage } from './options.ts';
 import { busyboxSize, MOST_STORED_ZEROS, readSize, scaled } from './sizes.ts';
@@ -15,7 +15,7 @@ const ZEROS_AT_ONCE = 64 * 1_048_576;
 /** Write speed of a typical disk. */
 const DISK_BYTES_PER_US = 500;
 const SIZES = ['bs', 'count', 'skip', 'seek'];
-/** The values of each operand that takes a list. Those about caches and errors have nothing to do here. */
+/** The values of each operand that takes a list. Those about caches and errors have no effect here. */
 const LISTS: Readonly<Record<string, readonly string[]>> = {
   conv: ['notrunc', 'ucase', 'lcase', 'fsync', 'fdatasync', 'noerror', 'sync', 'sparse'],
   iflag: ['fullblock', 'direct', 'dsync', 'sync', 'nocache', 'count_bytes', 'skip_bytes'],
@@ -106,11 +106,11 @@ function readOperands(run: Run, args: readonly string[]): ReadonlyMap<string, st
     const [, name = '', value = ''] = /^(\w+)=(.*)$/s.exec(arg) ?? [];
     if (/^([ioc]bs|[io]seek)$/.test(name)) return notSimulated(run, `dd ${name}=`);
     if (!['if', 'of', ...SIZES, ...Object.keys(LISTS)].includes(name))
-      return usage(run, 'dd', hasCoreutils(run) ? `unrecognized operand ${cited(run, arg)}` : '');
+      return usage(run, 'dd', hasCoreutils(run) ? `unrecognized operand ${localeQuoted(run, arg)}` : '');
     const unknown = value.split(',').find((item) => LISTS[name]?.includes(item) === false);
     if (unknown !== undefined) return notSimulated(run, `dd ${name}=${unknown}`);
     if (SIZES.includes(name) && (numberOf(value) ?? -1) < (name === 'bs' ? 1 : 0))
-      return report(run, 'dd', `invalid number: ${cited(run, value)}`, `invalid number '${value}'`);
+      return report(run, 'dd', `invalid number: ${localeQuoted(run, value)}`, `invalid number '${value}'`);
     values.set(name, value);
   }
   return values;

@@ -1,4 +1,5 @@
 /** `cp`, `mv` and `install` */
+
 import { isWithin } from '../../kernel/paths.ts';
 import {
   absolute,
@@ -22,24 +23,15 @@ import {
 import { write, writeText } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple, Tool } from '../shell/tool.ts';
+import { idOf } from './accounts.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { backUp, backupOf, DESTINATION_OPTIONS, type Transfer, transfersOf } from './destinations.ts';
 import { confirm, doJobs, type Jobs, newJobs } from './file-jobs.ts';
-import {
-  cited,
-  directoryOf,
-  forEach,
-  inDialect,
-  inside,
-  isLoop,
-  NO_FILE,
-  report,
-  statGiven,
-  whyMissing,
-} from './file-words.ts';
+import { localeQuoted, NO_FILE, report } from './file-words.ts';
 import { makeParents } from './make-files.ts';
-import { type Options, readOptions, usage } from './options.ts';
-import { changedMode, idOf } from './permissions.ts';
+import { directoryOf, forEach, inside, isLoop, statOperand, whyMissing } from './operands.ts';
+import { inDialect, type Options, readOptions, usage } from './options.ts';
+import { changedMode } from './permissions.ts';
 
 /** How an existing destination is treated. */
 interface Replacing {
@@ -119,7 +111,7 @@ function copyOne(run: Run, state: Copying, job: Copy): Copy[] | 'asks' {
     state.status = report(run, 'cp', gnu, busybox);
     return [];
   };
-  const info = statGiven(run, from, state.follows === 'always' || (state.follows === 'operands' && !job.isInside));
+  const info = statOperand(run, from, state.follows === 'always' || (state.follows === 'operands' && !job.isInside));
   if (info === undefined) return refuse(unknownSource(run, from));
   if (job.isFilled) {
     keepAttributes(run, to, info, state.kept);
@@ -253,7 +245,7 @@ function moveOne(run: Run, state: Moving, job: Transfer): [] | 'asks' {
   };
   const cannot = (why: string, gnu = `cannot move '${from}' to '${to}': ${why}`) =>
     refuse([gnu, `can't rename '${from}': ${why}`]);
-  const info = statGiven(run, from, false);
+  const info = statOperand(run, from, false);
   if (info === undefined) return cannot(NO_FILE, unknownSource(run, from)[0]);
   const clash = clashOf(run, job, info);
   if (clash !== undefined) return refuse(clash);
@@ -315,11 +307,11 @@ export const install: Simple = (run, args) => {
   const [user, group, modeText = '755'] = [options.get('o'), options.get('g'), options.get('m')];
   const mode = changedMode(0, modeText, options.has('d'), 0);
   const [uid, gid] = [idOf(run, user ?? '', '/etc/passwd'), idOf(run, group ?? '', '/etc/group')];
-  if (mode === undefined) return report(run, 'install', `invalid mode ${cited(run, modeText)}`);
+  if (mode === undefined) return report(run, 'install', `invalid mode ${localeQuoted(run, modeText)}`);
   if (user !== undefined && uid === undefined)
-    return report(run, 'install', `invalid user ${cited(run, user)}`, `unknown user ${user}`);
+    return report(run, 'install', `invalid user ${localeQuoted(run, user)}`, `unknown user ${user}`);
   if (group !== undefined && gid === undefined)
-    return report(run, 'install', `invalid group ${cited(run, group)}`, `unknown group ${group}`);
+    return report(run, 'install', `invalid group ${localeQuoted(run, group)}`, `unknown group ${group}`);
   const finish = (path: string) => {
     const why = changeNode(run, path, { mode, ...(uid !== undefined && { uid }), ...(gid !== undefined && { gid }) });
     return why === undefined ? 0 : report(run, 'install', `cannot change ownership of '${path}': ${why}`);
@@ -332,7 +324,7 @@ export const install: Simple = (run, args) => {
       const failed = makeWhole(path);
       return failed === undefined
         ? finish(path)
-        : report(run, 'install', `cannot create directory ${cited(run, failed.path)}: ${failed.why}`);
+        : report(run, 'install', `cannot create directory ${localeQuoted(run, failed.path)}: ${failed.why}`);
     });
   if (options.has('D')) makeWhole(options.get('t') ?? directoryOf(options.rest.at(-1) ?? ''));
   const transfers = transfersOf(run, 'install', options);
@@ -343,7 +335,7 @@ export const install: Simple = (run, args) => {
 function installFile(run: Run, options: Options, transfer: Transfer): number {
   const { from, to } = transfer;
   const refuse = ([gnu, busybox]: Problem) => report(run, 'install', gnu, busybox);
-  const info = statGiven(run, from);
+  const info = statOperand(run, from);
   if (info === undefined) return refuse(unknownSource(run, from));
   const clash: Problem | undefined =
     info.kind === 'directory' ? [`omitting directory '${from}'`] : clashOf(run, transfer, info);

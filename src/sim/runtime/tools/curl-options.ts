@@ -36,11 +36,11 @@ export interface Transfer {
 
 const HELP = "curl: try 'curl --help' or 'curl --manual' for more information";
 
-/** How the names of the real options begin that are not simulated. */
+/** Prefixes of the real options that are not simulated. */
 const OTHERS =
   /^--(abstract|alt-svc|anyauth|append|aws|ca-native|capath|cert-|ciphers|config|connect-to|continue|create-file|crl|curves|digest|disa|dns-|doh-|engine|etag|expand-|expect100|fail-early|form|ftp-|happy|haproxy|hsts|http\d|ignore|interface|ipv6|junk|keepalive|key-type|libcurl|limit|list|local|location-|mail|manual|max-filesize|negotiate|netrc|next|no-|ntlm|parallel|pass|pinned|post30|preproxy|proto|proxy|quote|range|rate|raw|remote-|remove|request-target|retry-max|sasl|skip|socks|speed|ssl|stderr|styled|tcp-|time-cond|tls|tr-enc|trace|unix|url-query|variable|xattr)/;
 
-/** Those of the last row change nothing here: there are no buffers, proxies or progress meters, and one version of TLS. */
+/** The options in the last row have no effect here: there are no buffers, proxies or progress meters, and one version of TLS. */
 const KNOWN: Known = {
   letters: 'sSfIiLkvGOV4gN#Jqo:w:m:X:d:H:A:u:b:c:e:E:D:T:',
   long: {

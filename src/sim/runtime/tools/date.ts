@@ -1,13 +1,16 @@
 /** `date` */
+
 import { hasCapability } from '../capabilities.ts';
 import { stat } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple } from '../shell/tool.ts';
 import { hasCoreutils, isOnMachine } from './coreutils.ts';
-import { formatDate, readDate, readDateBy, readSpokenDate } from './dates.ts';
+import { formatDate } from './dates.ts';
 import { localZone, type ZoneAt } from './local-time.ts';
 import { fail, notSimulated, type Options, readOptions, usage } from './options.ts';
+import { readDate, readDateBy } from './parse-date.ts';
+import { readGnuDate } from './parse-gnu-date.ts';
 
 const LONG = { date: 'd', utc: 'u', universal: 'u', reference: 'r', set: 's', 'iso-8601': 'I', 'rfc-2822': 'R' };
 const GNU = { letters: 'ud:r:Rs:I::', long: { ...LONG, 'rfc-email': 'R', 'rfc-3339': '=' } };
@@ -55,7 +58,7 @@ function formatOf(options: Options): string | undefined {
 
 function readGiven(run: Run, text: string, form: string | undefined, zoneAt: ZoneAt): number | undefined {
   const now = run.io.wallMs();
-  if (hasCoreutils(run)) return readSpokenDate(text, now, zoneAt);
+  if (hasCoreutils(run)) return readGnuDate(text, now, zoneAt);
   const { offsetMs } = zoneAt(now);
   const local = form === undefined ? readDate(text, now + offsetMs) : readDateBy(text, form, now + offsetMs);
   return local === undefined || text.startsWith('@') ? local : local - offsetMs;

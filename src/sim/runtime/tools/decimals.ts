@@ -89,14 +89,14 @@ function rootOf(square: bigint): bigint {
   return root;
 }
 
-/** Adds terms until they vanish. @param next  the term after one, and by what that counts less in the sum */
+/** Sums a series until its terms are zero. @param next  returns the next term and its divisor */
 function series(first: bigint, next: (term: bigint, n: bigint) => bigint, divisor = (_n: bigint) => 1n): bigint {
   let sum = 0n;
   for (let [term, n] = [first, 0n]; term !== 0n; term = next(term, ++n)) sum += term / divisor(n);
   return sum;
 }
 
-/** The functions of `bc -l`, for numbers with `one` as their 1. */
+/** The functions of `bc -l`, for fixed-point numbers in which `one` represents 1. */
 const FUNCTIONS: Readonly<Record<string, (x: bigint, one: bigint) => bigint>> = {
   e: (x, one) => series(one, (term, n) => (term * x) / one / n),
   s: (x, one) => series(x, (term, n) => -(term * x * x) / (one * one * 2n * n * (2n * n + 1n))),

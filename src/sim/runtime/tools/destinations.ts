@@ -1,9 +1,11 @@
 /** Where `cp`, `mv`, `ln` and `install` put each of their operands, and what they do with a file that is in the way. */
+
 import { baseName } from '../../kernel/paths.ts';
 import { moveFile, stat } from '../shell/files.ts';
 import type { Run } from '../shell/task.ts';
 import { hasCoreutils } from './coreutils.ts';
-import { inside, NO_FILE, report } from './file-words.ts';
+import { NO_FILE, report } from './file-words.ts';
+import { inside } from './operands.ts';
 import { type Options, usage } from './options.ts';
 
 export interface Transfer {

@@ -4,16 +4,16 @@ import { linesOf, textOfLines } from './filter.ts';
 
 /** Lines from the first index up to the second, counted from 0. */
 type Span = readonly [from: number, to: number];
-/** Something of the old text and of the new one. */
+/** A pair of values: one for the old text, one for the new text. */
 export type Both<Value> = readonly [Value, Value];
 export type Change = Both<Span>;
 type Lines = Both<readonly string[]>;
 
 const NO_NEWLINE = '\n\\ No newline at end of file';
-/** The search for the shortest diff takes the square of this. Beyond it, all lines between the common start and end count as changed. */
+/** The time to find the shortest diff is quadratic in this. Beyond it, all lines between the common start and end count as changed. */
 const MOST_CHANGED_LINES = 2_000;
 
-/** A last line without a newline differs from the same line with one, so it carries diff's remark. */
+/** A last line without a newline differs from the same line with one, so it includes diff's "No newline" marker. */
 export function markedLines(text: string): string[] {
   const lines = linesOf(text);
   if (text !== '' && !text.endsWith('\n')) lines.push(lines.pop() + NO_NEWLINE);
@@ -23,12 +23,12 @@ export function markedLines(text: string): string[] {
 export const withoutMark = (line: string) => line.replace(NO_NEWLINE, '');
 
 export function changesOf(lines: Lines): Change[] {
-  const [old, fresh] = [changedAtFirst(lines[0], lines[1]), changedAtFirst(lines[1], lines[0])];
+  const [old, fresh] = [absentFrom(lines[0], lines[1]), absentFrom(lines[1], lines[0])];
   // Only lines that both texts have need a search.
   const [oldPlaces, freshPlaces] = [unmarked(old), unmarked(fresh)];
   const [a, b] = [oldPlaces.map((at) => lines[0][at]!), freshPlaces.map((at) => lines[1][at]!)];
   let [inOld, inFresh] = [0, 0];
-  for (const { added, removed, count } of diffArrays(a, b, { maxEditLength: MOST_CHANGED_LINES }) ?? roughly(a, b))
+  for (const { added, removed, count } of diffArrays(a, b, { maxEditLength: MOST_CHANGED_LINES }) ?? coarseDiff(a, b))
     for (let left = count; left > 0; left--) {
       if (!added) old[oldPlaces[inOld++]!] = removed;
       if (!removed) fresh[freshPlaces[inFresh++]!] = added;
@@ -44,12 +44,12 @@ export function changesOf(lines: Lines): Change[] {
 const size = ([from, to]: Span) => to - from;
 const unmarked = (marks: readonly boolean[]) => marks.flatMap((isChanged, at) => (isChanged ? [] : at));
 
-function changedAtFirst(lines: readonly string[], others: readonly string[]): boolean[] {
+function absentFrom(lines: readonly string[], others: readonly string[]): boolean[] {
   const known = new Set(others);
   return lines.map((line) => !known.has(line));
 }
 
-function roughly(a: readonly string[], b: readonly string[]) {
+function coarseDiff(a: readonly string[], b: readonly string[]) {
   const most = Math.min(a.length, b.length);
   let [start, end] = [0, 0];
   while (start < most && a[start] === b[start]) start++;

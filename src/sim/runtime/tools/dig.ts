@@ -25,7 +25,7 @@ const TRIES = 3;
 
 const typeOf = (word = '') => TYPES.find((type) => type === word.toUpperCase());
 
-/** An address stands for its reverse name. @param server  empty for that of /etc/resolv.conf */
+/** An IP address causes a reverse lookup. @param server  empty for that of /etc/resolv.conf */
 function ask(run: Run, name: string, type: DnsType, server: string, dns: Partial<DnsSettings> = {}): Fetch {
   const [host, question] = isAddress(name) ? [`${reverseName(name)}.`, 'PTR' as const] : [name, type];
   const nameserver = hostsEntry(run.io.readFile, server) ?? server;
@@ -37,7 +37,7 @@ function ask(run: Run, name: string, type: DnsType, server: string, dns: Partial
   );
 }
 
-/** A tool that asks one question. `show` prints the answer and returns the exit status. */
+/** A tool that sends one DNS query. `show` prints the answer and returns the exit status. */
 function querying(
   tool: string,
   start: (run: Run, args: readonly string[]) => Fetch | number,

@@ -2,6 +2,7 @@
 
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { base64ToBytes, bytesToBase64 } from '../../api/base64.ts';
 import { byteLength, bytesOf, textOf } from '../../api/bytes.ts';
 import { write } from '../shell/streams.ts';
@@ -13,10 +14,6 @@ import { linesOf, textOfLines } from './filter.ts';
 import { fail, notSimulated, readOptions } from './options.ts';
 import { readWithZeros } from './sizes.ts';
 import { onlyFiles, whole } from './whole-input.ts';
-
-function hex(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
-}
 
 type Digest = (bytes: Uint8Array) => Uint8Array;
 
@@ -52,7 +49,7 @@ function checksum(tool: string, digest: Digest): Tool {
     },
     (run, state, text, file) => {
       if (state.checks) return checkSums(run, tool, digest, state, linesOf(text), file);
-      const sum = hex(digest(bytesOf(text)));
+      const sum = bytesToHex(digest(bytesOf(text)));
       const plain = `${sum} ${state.form === 'binary' ? '*' : ' '}${file}\n`;
       write(run, state.form === 'tag' ? `${tool.slice(0, -3).toUpperCase()} (${file}) = ${sum}\n` : plain);
       return 0;
@@ -69,7 +66,7 @@ function checkSums(
   file: string,
 ): number {
   const isGnu = hasCoreutils(run);
-  const { length } = hex(digest(new Uint8Array()));
+  const { length } = bytesToHex(digest(new Uint8Array()));
   let [malformed, unread, wrong] = [0, 0, 0];
   for (const line of lines) {
     const [, sum = '', name = ''] = /^\s*(\S+) [ *]?(.+)$/.exec(line.replace(/^\w+ \((.*)\) = (\w+)$/, '$2  $1')) ?? [];
@@ -80,7 +77,7 @@ function checkSums(
     if (isGnu && content === undefined) {
       unread += fail(run, `${tool}: ${name}: No such file or directory`);
       result = 'FAILED open or read';
-    } else if (content === undefined || hex(digest(bytesOf(content))) !== sum.toLowerCase()) {
+    } else if (content === undefined || bytesToHex(digest(bytesOf(content))) !== sum.toLowerCase()) {
       wrong++;
       result = 'FAILED';
     }

@@ -1,4 +1,5 @@
 /** `du` and `df` */
+
 import { baseName } from '../../kernel/paths.ts';
 import { absolute, allows, fileSize, stat } from '../shell/files.ts';
 import { matches } from '../shell/pattern.ts';
@@ -7,8 +8,9 @@ import type { Run } from '../shell/task.ts';
 import type { Simple } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { type FileSystem, fileSystemOf, fileSystems, isMountPoint, spaceOf } from './file-systems.ts';
-import { cited, inDialect, NO_FILE, pastable, pathsIn, report, statGiven, whyMissing } from './file-words.ts';
-import { type Options, readOptions, usage } from './options.ts';
+import { localeQuoted, NO_FILE, report, shellQuoted } from './file-words.ts';
+import { pathsIn, statOperand, whyMissing } from './operands.ts';
+import { inDialect, type Options, readOptions, usage } from './options.ts';
 import { allocatedBytes, busyboxSize, gnuSize, inUnit, isUnit, readSize } from './sizes.ts';
 
 const UNITS: Readonly<Record<string, string>> = { h: 'human', si: 'si', k: '1K', m: '1M', b: '1' };
@@ -44,7 +46,7 @@ export const du: Simple = (run, args) => {
     options.get('t'),
   ];
   const leastBytes = readSize(least);
-  if (!/^\d+$/.test(levels)) return usage(run, 'du', `invalid maximum depth ${cited(run, levels)}`);
+  if (!/^\d+$/.test(levels)) return usage(run, 'du', `invalid maximum depth ${localeQuoted(run, levels)}`);
   if (!isUnit(unit)) return report(run, 'du', `invalid -B argument '${unit}'`);
   if (leastBytes === undefined) return report(run, 'du', `invalid -t argument '${least}'`);
   const shown = sizeText(run, unit);
@@ -55,7 +57,7 @@ export const du: Simple = (run, args) => {
   let status = 0;
   const visit = (path: string, depth: number): number => {
     if (options.all('exclude').some((pattern) => matches(baseName(path), pattern) || matches(path, pattern))) return 0;
-    const info = statGiven(run, path, options.has('L') || (depth === 0 && (options.has('H') || options.has('D'))));
+    const info = statOperand(run, path, options.has('L') || (depth === 0 && (options.has('H') || options.has('D'))));
     if (info === undefined) {
       status = report(run, 'du', `cannot access '${path}': ${whyMissing(run, path)}`, `${path}: ${NO_FILE}`);
       return 0;
@@ -112,7 +114,7 @@ export const df: Simple = (run, args) => {
   if (!isUnit(unit)) return report(run, 'df', `invalid -B argument '${unit}'`);
   const found = options.rest.filter((path) => stat(run, path) !== undefined);
   for (const path of options.rest.filter((each) => !found.includes(each)))
-    report(run, 'df', `${pastable(path)}: ${NO_FILE}`, `${path}: can't find mount point`);
+    report(run, 'df', `${shellQuoted(path)}: ${NO_FILE}`, `${path}: can't find mount point`);
   const rows = (options.rest.length === 0 ? fileSystems(run) : found.map((path) => fileSystemOf(run, path)))
     .map((system): Usage => ({ ...system, ...spaceOf(run, system) }))
     .filter(({ sizeBytes }) => sizeBytes > 0 || options.has('a') || found.length > 0)
@@ -181,7 +183,7 @@ function printGnuTable(run: Run, options: Options, unit: string, rows: readonly 
   const usual = [...columns.keys()].filter((name) => name !== 'fstype' || options.has('T') || options.has('output'));
   const names = options.get('output') ? options.all('output').flatMap((list) => list.split(',')) : usual;
   const unknown = names.find((name) => !columns.has(name));
-  if (unknown !== undefined) return usage(run, 'df', `option --output: field ${cited(run, unknown)} unknown`);
+  if (unknown !== undefined) return usage(run, 'df', `option --output: field ${localeQuoted(run, unknown)} unknown`);
   const table = names.flatMap((name) => {
     const [heading = '', leastWidth = 0, cell = String] = columns.get(name) ?? [];
     const cells = [heading, ...rows.map(cell)];

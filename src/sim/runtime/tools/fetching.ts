@@ -8,7 +8,7 @@ import { fail, notSimulated } from './options.ts';
 
 export type Given = Partial<Omit<Fetch, 'tool' | 'host' | 'written' | 'port' | 'secure' | 'names' | 'tag' | 'result'>>;
 
-/** Starts a request. Further fields of `given` stay in it, for tools whose whole state it is. */
+/** Starts a request. Extra fields of `given` are kept, so that a tool can use the request as its whole state. */
 export function begin<More extends Given>(
   run: Run,
   tool: Fetch['tool'],

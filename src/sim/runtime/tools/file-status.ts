@@ -1,15 +1,19 @@
 /** `stat`, and the facts about a file that `find -printf` prints too. */
+
 import { steadyRegex } from '../../api/regex/steady-regex.ts';
 import { absolute, type FileInfo, fileSize, linksOf } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple } from '../shell/tool.ts';
+import { nameOf } from './accounts.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { formatDate } from './dates.ts';
+import { unescaped } from './escapes.ts';
 import { fileSystemOf, spaceOf } from './file-systems.ts';
-import { forEach, inDialect, kindText, report, statGiven, whyMissing } from './file-words.ts';
-import { modeText, nameOf } from './listing.ts';
-import { readOptions, usage } from './options.ts';
+import { kindText, report } from './file-words.ts';
+import { modeText } from './listing.ts';
+import { forEach, statOperand, whyMissing } from './operands.ts';
+import { inDialect, readOptions, usage } from './options.ts';
 import { allocatedBytes, BLOCK_BYTES } from './sizes.ts';
 
 /** The value of each directive of a format. */
@@ -41,9 +45,9 @@ export const statTool: Simple = (run, args) => {
   if (typeof options === 'number') return options;
   if (options.rest.length === 0) return usage(run, 'stat');
   const [line, printf] = [options.get('c'), options.get('printf')];
-  const given = printf === undefined ? (line === undefined ? undefined : `${line}\n`) : withEscapes(printf);
+  const given = printf === undefined ? (line === undefined ? undefined : `${line}\n`) : unescaped(printf);
   return forEach(options.rest, (path) => {
-    const info = statGiven(run, path, options.has('L') || options.has('f'));
+    const info = statOperand(run, path, options.has('L') || options.has('f'));
     if (info === undefined) {
       const [what, why] = [options.has('f') ? 'read file system information for' : 'stat', whyMissing(run, path)];
       return report(
@@ -63,7 +67,7 @@ export const statTool: Simple = (run, args) => {
   });
 };
 
-/** By the letters of `stat`. A file has only one time. */
+/** Keyed by the format letters of `stat`. A file has only one timestamp. */
 export function fileFacts(run: Run, path: string, info: FileInfo): Facts {
   const time = () => formatDate(info.modifiedMs, '%F %T.%N +0000');
   const seconds = () => Math.floor(info.modifiedMs / 1_000);
@@ -100,21 +104,4 @@ export function fill(format: string, factOf: (directive: string) => string | num
     if (flags.includes('-')) return text.padEnd(Number(width));
     return text.padStart(Number(width), flags.includes('0') && /^\d+$/.test(text) ? '0' : ' ');
   });
-}
-
-const ESCAPES: Readonly<Record<string, string>> = {
-  a: '\x07',
-  b: '\b',
-  f: '\f',
-  n: '\n',
-  r: '\r',
-  t: '\t',
-  v: '\v',
-  '\\': '\\',
-};
-
-export function withEscapes(format: string): string {
-  return format.replace(/\\(?:([0-7]{1,3})|(.))/g, (all, octal: string | undefined, letter: string) =>
-    octal === undefined ? (ESCAPES[letter] ?? all) : String.fromCharCode(Number.parseInt(octal, 8)),
-  );
 }

@@ -80,7 +80,7 @@ export function filter<State extends object>(kind: Filter<State>): Tool {
       return Math.max(kind.end?.(run, state) ?? 0, reading.status);
     },
   };
-  return tool as Tool;
+  return tool;
 }
 
 function readFile<State extends object>(
@@ -191,7 +191,7 @@ function isReadable<State extends object>(
   return false;
 }
 
-/** Whether a file is larger than what is stored of it. The rest reads as zeros. */
+/** Whether a file is sparse: larger than its stored content. The rest reads as zeros. */
 function isSparse(run: Run, file: string): boolean {
   const size = run.io.fileSize(realPath(run, file) ?? '');
   return size > 0 && size > (readText(run, file)?.length ?? 0);

@@ -1,10 +1,12 @@
 /** Parses the expression of `find`. */
+
 import { stat } from '../shell/files.ts';
 import { type Run, ShellError } from '../shell/task.ts';
+import { idOf } from './accounts.ts';
 import { hasCoreutils } from './coreutils.ts';
-import { readSpokenDate } from './dates.ts';
-import { cited, NO_FILE } from './file-words.ts';
-import { changedMode, idOf } from './permissions.ts';
+import { localeQuoted, NO_FILE } from './file-words.ts';
+import { readGnuDate } from './parse-gnu-date.ts';
+import { changedMode } from './permissions.ts';
 import { regexOf } from './regex.ts';
 
 export type Test =
@@ -114,7 +116,7 @@ function primary(parsing: Parsing): Test {
   if (value === undefined) throw wrong(parsing, `missing argument to \`${word}'`, `${word} requires an argument`);
   if (!isSetting) return testOf(parsing, word, value);
   if (word !== '-regextype' && !/^\d+$/.test(value)) {
-    const problem = `Expected a positive decimal integer argument to ${word}, but got ${cited(run, value)}`;
+    const problem = `Expected a positive decimal integer argument to ${word}, but got ${localeQuoted(run, value)}`;
     throw wrong(parsing, problem, `invalid number '${value}'`);
   }
   settings.set(word, value);
@@ -148,7 +150,7 @@ function command(parsing: Parsing, word: string): Test {
 /** Checks the value, and replaces dates and the names of accounts by numbers. */
 function testOf(parsing: Parsing, name: string, value: string): Test {
   const { run } = parsing;
-  const quoted = cited(run, value);
+  const quoted = localeQuoted(run, value);
   if (name === '-regex' || name === '-iregex') return regexTest(parsing, name, value);
   if (name === '-user' || name === '-group') {
     const id = idOf(run, value, name === '-user' ? '/etc/passwd' : '/etc/group');
@@ -158,7 +160,7 @@ function testOf(parsing: Parsing, name: string, value: string): Test {
     return { k: 'test', name, value: String(id) };
   }
   if (/^-newer.t$/.test(name)) {
-    const ms = readSpokenDate(value, run.io.wallMs());
+    const ms = readGnuDate(value, run.io.wallMs());
     if (ms === undefined) throw wrong(parsing, `I cannot figure out how to interpret ${quoted} as a date or time`);
     return { k: 'test', name: '-newermt', value: String(ms) };
   }

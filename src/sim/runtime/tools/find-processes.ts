@@ -74,8 +74,8 @@ function matching(run: Run, tool: string, options: Options): ProcessRow[] | numb
   const parents = options.get('P')?.split(',');
   const user = options.get('u') ?? options.get('U');
   const users = user?.split(',').map((name) => userId(run, name));
-  if (extra !== undefined && hasCoreutils(run)) return misused(run, tool, 'only one pattern can be provided');
-  if ((pattern ?? parents ?? users) === undefined) return misused(run, tool, 'no matching criteria specified');
+  if (extra !== undefined && hasCoreutils(run)) return usageError(run, tool, 'only one pattern can be provided');
+  if ((pattern ?? parents ?? users) === undefined) return usageError(run, tool, 'no matching criteria specified');
   if (users?.includes(undefined)) return fail(run, `${tool}: invalid user name: ${user}`, 2);
   let regex: RegExp;
   try {
@@ -101,7 +101,7 @@ function matching(run: Run, tool: string, options: Options): ProcessRow[] | numb
   return options.has('n') ? found.slice(-1) : options.has('o') ? found.slice(0, 1) : found;
 }
 
-function misused(run: Run, tool: string, problem: string): number {
+function usageError(run: Run, tool: string, problem: string): number {
   return hasCoreutils(run)
     ? fail(run, `${tool}: ${problem}\nTry \`${tool} --help' for more information.`, 2)
     : usage(run, tool);

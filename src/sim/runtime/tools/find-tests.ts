@@ -1,14 +1,17 @@
-/** What `find` can ask and print about one file. */
+/** The tests of `find`, and the formats of `-printf` and `-ls`. */
+
 import { baseName } from '../../kernel/paths.ts';
 import { absolute, allows, type FileInfo, fileSize, isSameFile, linksOf, listNames, stat } from '../shell/files.ts';
 import { matches } from '../shell/pattern.ts';
 import type { Run } from '../shell/task.ts';
+import { nameOf } from './accounts.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { formatDate } from './dates.ts';
-import { type Facts, fileFacts, fill, withEscapes } from './file-status.ts';
-import { directoryOf } from './file-words.ts';
+import { unescaped } from './escapes.ts';
+import { type Facts, fileFacts, fill } from './file-status.ts';
 import type { Test } from './find-expression.ts';
-import { modeText, nameOf } from './listing.ts';
+import { modeText } from './listing.ts';
+import { directoryOf } from './operands.ts';
 import { changedMode } from './permissions.ts';
 import { regexOf } from './regex.ts';
 import { allocatedBytes } from './sizes.ts';
@@ -60,7 +63,7 @@ export function holds(
     case '-mtime':
       return compared(Math.floor(ageMs / DAY_MS));
     case '-mmin':
-      // GNU compares the exact age, and counts a minute that has begun.
+      // GNU compares the exact age, and rounds minutes up.
       if (!hasCoreutils(run)) return compared(Math.floor(ageMs / MINUTE_MS));
       return compared(/^[-+]/.test(value) ? ageMs / MINUTE_MS : Math.floor(ageMs / MINUTE_MS) + 1);
     case '-newer': {
@@ -121,7 +124,7 @@ export function printed(found: Found, format: string): string {
   const usualTime = () => formatDate(modifiedMs, `%a %b %e %T${fraction} %Y`);
   const factOf = (name: string) =>
     name.length > 1 ? time(name.slice(1)) : 'act'.includes(name) ? usualTime() : (facts[name]?.() ?? `%${name}`);
-  return fill(withEscapes(format), factOf, /[ABCT].|./);
+  return fill(unescaped(format), factOf, /[ABCT].|./);
 }
 
 function factsOf({ run, path, depth, info }: Found): Facts {

@@ -1,4 +1,5 @@
 /** `find`: the walk through the directories, and the actions. */
+
 import { baseName } from '../../kernel/paths.ts';
 import { absolute, allows, type FileInfo, remove, stat } from '../shell/files.ts';
 import { reap, spawn } from '../shell/processes.ts';
@@ -8,9 +9,10 @@ import { type Tool, TURN } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { mustPause } from './file-jobs.ts';
 import { isMountPoint } from './file-systems.ts';
-import { cited, directoryOf, isLoop, pathsIn, report, statGiven, whyMissing } from './file-words.ts';
+import { localeQuoted, report } from './file-words.ts';
 import { ACTIONS, parseExpression, type Test, Unsimulated } from './find-expression.ts';
 import { type Found, holds, LONG_FORMAT, printed } from './find-tests.ts';
+import { directoryOf, isLoop, pathsIn, statOperand, whyMissing } from './operands.ts';
 import { notSimulated, readOptions } from './options.ts';
 
 interface Visit {
@@ -102,11 +104,11 @@ export const find: Tool<Finding> = {
 
 function infoOf(run: Run, { follows }: Finding, { path, depth }: Visit): FileInfo | undefined {
   const followed = follows === '-L' || (follows === '-H' && depth === 0) ? stat(run, path) : undefined;
-  return followed ?? statGiven(run, path, false);
+  return followed ?? statOperand(run, path, false);
 }
 
 function complain(run: Run, state: Finding, path: string, why: string): void {
-  state.status = report(run, 'find', `${cited(run, path)}: ${why}`, `${path}: ${why}`);
+  state.status = report(run, 'find', `${localeQuoted(run, path)}: ${why}`, `${path}: ${why}`);
 }
 
 /** Takes the next path. @returns undefined if it is missing, or if its entries come first */
@@ -197,7 +199,7 @@ function act(judging: Judging, name: string, format: string): boolean {
   else {
     const why = path === '.' ? undefined : remove(run, path);
     if (why !== undefined)
-      state.status = report(run, 'find', `cannot delete ${cited(run, path)}: ${why}`, `${path}: ${why}`);
+      state.status = report(run, 'find', `cannot delete ${localeQuoted(run, path)}: ${why}`, `${path}: ${why}`);
     return why === undefined;
   }
   return true;

@@ -1,8 +1,10 @@
 /** GNU `wget`. It tries once unless `-t` is given; the real one tries 20 times after a timeout. */
+
 import { encodeBase64 } from '../../api/base64.ts';
 import { byteLength } from '../../api/bytes.ts';
 import { parseCertificates } from '../../api/certificate.ts';
 import type { AppRequest } from '../../api/http.ts';
+import { statusText } from '../../api/http-status.ts';
 import { formatTime } from '../../api/time.ts';
 import type { ClientTls } from '../../kernel/io.ts';
 import { isAddress } from '../../kernel/resolver.ts';
@@ -21,7 +23,6 @@ import {
   headOf,
   otherScheme,
   parseUrl,
-  reasonOf,
   redirectOf,
   type Url,
   urlOf,
@@ -55,7 +56,7 @@ const MOST_REDIRECTS = 20;
 const LONGEST_PAUSE_SECONDS = 10;
 const [NETWORK_FAILURE, SERVER_ERROR] = [4, 8];
 
-/** How the names of the real options begin that are not simulated. */
+/** Prefixes of the real options that are not simulated. */
 const OTHERS =
   /^--(accept|adjust|append|ask|auth|back|base|bind|ca-dir|compress|config|content|convert|cut|debug|default|delete|dns|domains|exclude|execute|follow|force|ftp|http|ignore|include|inet6|input|keep|level|limit|load|local|max|mirror|no-|output-file|page|prefer|proxy|quota|random|recursive|referer|reject|relative|remote|restrict|retry|save|secure|span|start|trust|unlink|use|wait|warc)/;
 
@@ -205,7 +206,7 @@ function progressText({ showsHeaders }: Wget, { host, ip, port }: Fetch, outcome
   const connecting = `${isAddress(host) ? `Connecting to ${host}` : `Resolving ${named}... ${ip}\nConnecting to ${named}|${ip}|`}:${port}... `;
   const sent = `${connecting}connected.\nHTTP request sent, awaiting response... `;
   if (outcome.k === 'answered')
-    return `${sent}${showsHeaders ? '' : `${outcome.answer.status} ${reasonOf(outcome.answer.status)}`}\n`;
+    return `${sent}${showsHeaders ? '' : `${outcome.answer.status} ${statusText(outcome.answer.status)}`}\n`;
   if (outcome.k !== 'failed' || outcome.kind === 'tls') return `${connecting}connected.\n`;
   if (isUnconnected(outcome)) return `${connecting}failed: ${outcome.text}.\n`;
   return `${sent}${outcome.kind === 'closed' ? 'No data received.' : `Read error (${outcome.text}) in headers.`}\n`;
@@ -233,13 +234,13 @@ function report(run: Run, state: Wget, url: Url, fetch: Fetch, outcome: Outcome)
   const { answer } = outcome;
   if (redirectOf(fetch, answer) !== undefined) return tell(`${MOST_REDIRECTS} redirections exceeded.\n`, SERVER_ERROR);
   if (answer.status === 401) return tell('\nUsername/Password Authentication Failed.\n', 6);
-  const error = `${stamp(run)} ERROR ${answer.status}: ${reasonOf(answer.status)}.\n`;
+  const error = `${stamp(run)} ERROR ${answer.status}: ${statusText(answer.status)}.\n`;
   if (answer.status >= 400) return tell(`${error}\n`, SERVER_ERROR, `${urlOf(fetch)}:\n${error}`);
   if (!state.isSpider) return save(run, state, state.output ?? freeName(run, state, url), fetch, answer);
   return tell(
     'Remote file exists.\n\n',
     0,
-    `${stamp(run)} URL: ${urlOf(fetch)} ${answer.status} ${reasonOf(answer.status)}\n`,
+    `${stamp(run)} URL: ${urlOf(fetch)} ${answer.status} ${statusText(answer.status)}\n`,
   );
 }
 

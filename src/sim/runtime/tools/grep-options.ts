@@ -195,7 +195,7 @@ function filesOf(
     const kind = stat(run, path || '.', above.length === 0 || options.has('R'))?.kind;
     if (kind !== 'directory') {
       if (above.length > 0 && kind !== 'file' && (isGnu || stat(run, path)?.kind === 'directory')) return;
-      // The last rule that fits decides. If none does, the file is searched unless the first rule is `--include`.
+      // The last matching rule wins. If none does, the file is searched unless the first rule is `--include`.
       const rule = rules.findLast(([, glob]) => fits(glob));
       if (path === '-' || (rule === undefined ? rules[0]?.[0] !== 'include' : rule[0] === 'include')) found.push(path);
     } else if (!isRecursive || whyUnreadable(run, path || '.') === 'Permission denied') {

@@ -1,4 +1,5 @@
 /** `gzip`, `gunzip` and `zcat` */
+
 import { gzip } from 'pako';
 import { byteLength, bytesOf, sliceBytes, textOf } from '../../api/bytes.ts';
 import { gunzip } from '../../api/gunzip.ts';
@@ -8,8 +9,9 @@ import { write, writeText } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
-import { directoryOf, inDialect, inside, NO_FILE, pathsIn, report } from './file-words.ts';
-import { readOptions } from './options.ts';
+import { NO_FILE, report } from './file-words.ts';
+import { directoryOf, inside, pathsIn } from './operands.ts';
+import { inDialect, readOptions } from './options.ts';
 import { whole } from './whole-input.ts';
 
 interface Compressing {

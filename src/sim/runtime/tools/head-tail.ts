@@ -85,7 +85,7 @@ interface Part {
   readonly files: readonly string[];
   readonly count: number;
   readonly inBytes: boolean;
-  /** Of a line, if not a newline. */
+  /** The line terminator, if it is not a newline. */
   readonly end?: string;
   readonly isNamed: boolean;
   isFirst: boolean;

@@ -36,17 +36,17 @@ export interface Fetch {
   readonly names: string[];
   nameserver: string;
   readonly dns?: DnsSettings;
-  /** Questions in a row that the name server has not answered. */
+  /** Number of consecutive DNS queries without an answer. */
   unanswered?: number;
   ip: string;
-  /** Further addresses of the name, to try if nobody accepts the connection. */
+  /** Further addresses of the name, to try if the connection fails. */
   others?: readonly string[];
   readonly startedAt: number;
   /** When the name was resolved, or the last ping was sent. */
   sentAt: number;
   /** The open call. Replies to others are late ones, for a command that was interrupted. */
   call?: number | undefined;
-  /** What a streamed response has brought so far. A tool that `takesPieces` is woken for it, and empties it. */
+  /** The data of a streamed response so far. A tool that `takesPieces` is woken for it, and empties it. */
   pieces?: string;
   readonly takesPieces?: boolean;
   result: Outcome | undefined;
@@ -62,7 +62,7 @@ export interface DnsSettings {
   readonly tries: number;
   readonly port?: number;
   readonly timeoutMs?: number;
-  /** Asks only for the given type, and is content with any record, such as an alias. */
+  /** Asks only for the given type, and accepts any record, such as a CNAME. */
   readonly isExact?: true;
 }
 

@@ -1,7 +1,9 @@
 /** URLs, answers and failures, as HTTP clients see them. */
+
 import { byteLength } from '../../api/bytes.ts';
 import { inGoOrder } from '../../api/encode.ts';
 import type { AppRequest, AppResponse } from '../../api/http.ts';
+import { statusText } from '../../api/http-status.ts';
 import type { RawText } from '../../api/raw-text.ts';
 
 export interface Url {
@@ -25,9 +27,9 @@ export interface HttpAnswer {
 export interface Failure {
   /** `unconnected`: a timeout before the connection was accepted. `closed`: by the server, without an answer. */
   readonly kind: 'refused' | 'unreachable' | 'unconnected' | 'timeout' | 'tls' | 'closed' | 'malformed' | 'reset';
-  /** In the words of Go. */
+  /** Go's error message. */
   readonly error: string;
-  /** In the words of the C library. */
+  /** The C library's error message. */
   readonly text: string;
 }
 
@@ -70,7 +72,7 @@ export function fileNameOf({ path }: Url): string {
   return path.split('?')[0]?.split('/').at(-1) ?? '';
 }
 
-/** Where an answer sends the client, with the request to send there. */
+/** The target of a redirect, with the request to send there. */
 export function redirectOf(sent: Sent, answer: HttpAnswer): { url: Url; request: AppRequest } | undefined {
   const { request: old } = sent;
   const location = headerOf(answer, 'Location');
@@ -79,7 +81,7 @@ export function redirectOf(sent: Sent, answer: HttpAnswer): { url: Url; request:
   const path = location.startsWith('/') ? location : old.path.replace(/[^/?]*(\?.*)?$/s, '') + location;
   const url = parseUrl(/^\w+:\/\//.test(location) ? location : urlOf({ ...sent, request: { ...old, path } }));
   if (url === undefined) return undefined;
-  // Credentials are not for other hosts.
+  // Credentials are not sent to other hosts.
   const kept = Object.entries(old.headers ?? {}).filter(
     ([name]) => url.host === from?.host || !/^(host|authorization|cookie)$/i.test(name),
   );
@@ -114,7 +116,7 @@ export function headerOf(answer: HttpAnswer, wanted: string): string | undefined
 /** The status line and the headers, with the empty line after them. */
 export function headOf(answer: HttpAnswer, isHttp2 = false): string {
   const lines = headerPairs(answer).map(([name, value]) => `${isHttp2 ? name.toLowerCase() : name}: ${value}\n`);
-  const first = isHttp2 ? `HTTP/2 ${answer.status} ` : `HTTP/1.1 ${answer.status} ${reasonOf(answer.status)}`;
+  const first = isHttp2 ? `HTTP/2 ${answer.status} ` : `HTTP/1.1 ${answer.status} ${statusText(answer.status)}`;
   return `${first}\n${lines.join('')}\n`;
 }
 
@@ -131,16 +133,4 @@ const FAILURES: readonly (readonly [RegExp, Failure['kind'], string])[] = [
 export function failureOf(error: string): Failure {
   const [, kind = 'reset', text = 'Connection reset by peer'] = FAILURES.find(([words]) => words.test(error)) ?? [];
   return { kind, error, text };
-}
-
-const REASONS: Readonly<Record<number, string>> = {
-  200: 'OK', 201: 'Created', 202: 'Accepted', 204: 'No Content',
-  301: 'Moved Permanently', 302: 'Found', 303: 'See Other', 304: 'Not Modified', 307: 'Temporary Redirect', 308: 'Permanent Redirect',
-  400: 'Bad Request', 401: 'Unauthorized', 403: 'Forbidden', 404: 'Not Found', 405: 'Method Not Allowed', 409: 'Conflict',
-  413: 'Request Entity Too Large', 422: 'Unprocessable Entity', 429: 'Too Many Requests',
-  500: 'Internal Server Error', 501: 'Not Implemented', 502: 'Bad Gateway', 503: 'Service Unavailable', 504: 'Gateway Timeout',
-}; // biome-ignore format: a row for each class
-
-export function reasonOf(status: number): string {
-  return REASONS[status] ?? '';
 }

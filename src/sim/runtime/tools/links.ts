@@ -1,4 +1,5 @@
 /** Links and the parts of paths: `ln`, `readlink`, `realpath`, `basename` and `dirname`. */
+
 import { baseName, parentOf } from '../../kernel/paths.ts';
 import { absolute, makeHardLink, makeLink, realPath, remove, stat } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
@@ -6,8 +7,9 @@ import type { Run } from '../shell/task.ts';
 import type { Simple } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { backUp, backupOf, DESTINATION_OPTIONS, type Transfer, transfersOf } from './destinations.ts';
-import { cited, directoryOf, forEach, inDialect, pastable, report, whyMissing } from './file-words.ts';
-import { type Options, readOptions, usage } from './options.ts';
+import { localeQuoted, report, shellQuoted } from './file-words.ts';
+import { directoryOf, forEach, whyMissing } from './operands.ts';
+import { inDialect, type Options, readOptions, usage } from './options.ts';
 
 export const ln: Simple = (run, args) => {
   const long = {
@@ -40,12 +42,12 @@ function link(run: Run, options: Options, { from, to }: Transfer): number {
     return report(
       run,
       'ln',
-      `${pastable(from)}: hard link not allowed for directory`,
+      `${shellQuoted(from)}: hard link not allowed for directory`,
       `${to}: Operation not permitted`,
     );
   const other = options.has('f') ? stat(run, to, false)?.kind : undefined;
   if (other === 'directory')
-    return report(run, 'ln', `${pastable(to)}: cannot overwrite directory`, `${to}: File exists`);
+    return report(run, 'ln', `${shellQuoted(to)}: cannot overwrite directory`, `${to}: File exists`);
   if (other !== undefined && absolute(run, from) === absolute(run, to))
     return report(run, 'ln', `'${from}' and '${to}' are the same file`);
   const target = options.has('r')
@@ -65,7 +67,7 @@ function link(run: Run, options: Options, { from, to }: Transfer): number {
   return 0;
 }
 
-/** The way from a directory to a path, both absolute. */
+/** The relative path from a directory to a target. Both arguments are absolute. */
 function relativePath(directory: string, path: string): string {
   const partsOf = (whole: string) => whole.split('/').filter((part) => part !== '');
   const [from, to] = [partsOf(directory), partsOf(path)];
@@ -111,7 +113,7 @@ export const realpath: Simple = (run, args) => {
   const resolved = (path: string) => (options.has('s') ? absolute(run, path) : (realPath(run, path) ?? ''));
   return forEach(options.rest, (path) => {
     if (canonical(run, options, path) === undefined)
-      return options.has('q') ? 1 : report(run, 'realpath', `${pastable(path)}: ${whyMissing(run, path)}`);
+      return options.has('q') ? 1 : report(run, 'realpath', `${shellQuoted(path)}: ${whyMissing(run, path)}`);
     write(run, (base === undefined ? resolved(path) : relativePath(resolved(base), resolved(path))) + endOf(options));
     return 0;
   });
@@ -125,7 +127,7 @@ export const basename: Simple = (run, args) => {
   const takesMany = options.has('a') || options.has('s');
   if (rest.length === 0) return usage(run, 'basename');
   if (!takesMany && rest[2] !== undefined)
-    return usage(run, 'basename', hasCoreutils(run) ? `extra operand ${cited(run, rest[2])}` : '');
+    return usage(run, 'basename', hasCoreutils(run) ? `extra operand ${localeQuoted(run, rest[2])}` : '');
   const suffix = (takesMany ? options.get('s') : rest[1]) ?? '';
   for (const name of (takesMany ? rest : rest.slice(0, 1)).map(baseName))
     write(

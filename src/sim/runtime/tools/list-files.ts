@@ -1,12 +1,14 @@
 /** `ls`: which files it lists, and in which order. */
+
 import { absolute, allows, fileSize, listNames, stat } from '../shell/files.ts';
 import { matches } from '../shell/pattern.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple } from '../shell/tool.ts';
-import { inDialect, inside, report, statGiven, whyMissing } from './file-words.ts';
+import { report } from './file-words.ts';
 import { type Entry, type Layout, layoutOf, listed, totalLine } from './list-layout.ts';
-import { type Options, readOptions } from './options.ts';
+import { inside, statOperand, whyMissing } from './operands.ts';
+import { inDialect, type Options, readOptions } from './options.ts';
 
 const BOTH = {
   letters: '1AaCxdLHRFplinshrSXvctuow:',
@@ -25,7 +27,7 @@ const compareTexts = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);
 const extensionOf = ({ name }: Entry) => (name.includes('.') ? name.slice(name.lastIndexOf('.')) : '');
 const versionOf = ({ name }: Entry) => name.replace(/\d+/g, (digits) => digits.padStart(20, '0'));
 
-/** By option, and by the value of `--sort`. Names decide the rest. */
+/** By option, and by the value of `--sort`. Ties are sorted by name. */
 const ORDERS: Readonly<Record<string, (a: Entry, b: Entry) => number>> = {
   S: (a, b) => fileSize(b.info) - fileSize(a.info),
   t: (a, b) => b.info.modifiedMs - a.info.modifiedMs,
@@ -66,9 +68,9 @@ export const ls: Simple = (run, args) => {
 function operandAt(listing: Listing, path: string): Entry[] {
   const { run, options, layout } = listing;
   const showsLinks = layout.format === 'long' || options.has('d') || options.has('F');
-  const led = statGiven(run, path);
+  const led = statOperand(run, path);
   const follows = options.has('L') || options.has('H') || (!showsLinks && (led?.kind === 'directory' || !layout.isGnu));
-  const info = follows ? led : statGiven(run, path, false);
+  const info = follows ? led : statOperand(run, path, false);
   if (info !== undefined) return [{ name: path, path, info }];
   const why = whyMissing(run, path);
   refuse(listing, `cannot access '${path}': ${why}`, `${path}: ${why}`);

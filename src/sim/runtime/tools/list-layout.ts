@@ -1,11 +1,13 @@
 /** How `ls` prints its entries: as names in lines or columns, or as a table. */
+
 import { absolute, type FileInfo, fileSize, linksOf, stat } from '../shell/files.ts';
 import { hasTerminal } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
+import { type AccountFile, nameOf } from './accounts.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { formatDate } from './dates.ts';
-import { cited, pastable, report } from './file-words.ts';
-import { modeText, nameOf, typeMark } from './listing.ts';
+import { localeQuoted, report, shellQuoted } from './file-words.ts';
+import { modeText, typeMark } from './listing.ts';
 import { inColumns, inFittedColumns, type ShownName } from './name-columns.ts';
 import { type Options, usage } from './options.ts';
 import { allocatedBytes, busyboxSize, inUnit, isUnit } from './sizes.ts';
@@ -54,11 +56,11 @@ export function layoutOf(run: Run, options: Options): Layout | number {
   const style = options.get('time-style') ?? (!options.has('full-time') ? 'locale' : isGnu ? 'full-iso' : '+%F %T %z');
   const times = style.startsWith('+') ? style.slice(1).split('\n') : TIME_STYLES.get(style);
   if (times === undefined)
-    return usage(run, 'ls', `invalid argument ${cited(run, style)} for ${cited(run, 'time style')}`);
+    return usage(run, 'ls', `invalid argument ${localeQuoted(run, style)} for ${localeQuoted(run, 'time style')}`);
   const unit = options.get('block-size') ?? (options.has('si') ? 'si' : options.has('h') ? 'human' : undefined);
   if (unit !== undefined && !isUnit(unit)) return report(run, 'ls', `invalid --block-size argument '${unit}'`) + 1;
   const width = options.get('w') ?? '0';
-  if (!/^\d+$/.test(width)) return report(run, 'ls', `invalid line width: ${cited(run, width)}`) + 1;
+  if (!/^\d+$/.test(width)) return report(run, 'ls', `invalid line width: ${localeQuoted(run, width)}`) + 1;
   const when = options.get('color') ?? (isGnu ? 'never' : 'auto');
   const isColoured = /^(always|yes|force|)$/.test(when) || (isShown && !/^(never|no|none)$/.test(when));
   return { run, options, isGnu, format, isColoured, times, unit };
@@ -88,12 +90,12 @@ export function listed(layout: Layout, entries: readonly Entry[], aligned: reado
       widths[at] = isGnu ? Math.max(widths[at] ?? 0, text.length) : Math.abs(width);
   const quotes = isGnu && hasTerminal(run, 1) && !options.has('N');
   // Names without quotes are indented to align with those that have them.
-  const indents = quotes && format !== 'lines' && entries.some(({ name }) => pastable(name) !== name);
+  const indents = quotes && format !== 'lines' && entries.some(({ name }) => shellQuoted(name) !== name);
   const names = entries.map((entry): ShownName => {
     const cells = (rows.get(entry) ?? []).map(
       ([text, width], at) => `${width < 0 ? text.padEnd(widths[at] ?? 0) : text.padStart(widths[at] ?? 0)} `,
     );
-    const name = options.has('Q') ? JSON.stringify(entry.name) : quotes ? pastable(entry.name) : entry.name;
+    const name = options.has('Q') ? JSON.stringify(entry.name) : quotes ? shellQuoted(entry.name) : entry.name;
     const [before, after] = [cells.join('') + (indents && name === entry.name ? ' ' : ''), endOf(layout, entry)];
     return {
       text: before + coloured(layout, name, entry) + after,
@@ -109,14 +111,14 @@ export function listed(layout: Layout, entries: readonly Entry[], aligned: reado
   return isGnu ? inFittedColumns(names, columns, format === 'across') : inColumns(names, columns);
 }
 
-/** The facts before a name, with the widths that busybox gives them. A negative width aligns to the left. */
+/** The columns before a name, with the widths that busybox gives them. A negative width aligns to the left. */
 function cellsOf(layout: Layout, { path, info }: Entry): (readonly [text: string, width: number])[] {
   const { run, options, format, times } = layout;
   const cells: (readonly [string, number])[] = [];
   if (options.has('i')) cells.push([String(run.io.inodeOf(absolute(run, path))), 7]);
   if (options.has('s')) cells.push([sizeText(layout, allocatedBytes(info), '1K'), 6]);
   if (format !== 'long') return cells;
-  const account = (id: number, file: '/etc/passwd' | '/etc/group') => {
+  const account = (id: number, file: AccountFile) => {
     const name = options.has('n') ? undefined : nameOf(run, id, file);
     cells.push([name ?? String(id), name === undefined && layout.isGnu ? 8 : -8]);
   };

@@ -1,6 +1,5 @@
-/** The kind, mode and owner of a file as text, as `ls` and other tools list them. */
-import { type FileInfo, readText } from '../shell/files.ts';
-import type { Run } from '../shell/task.ts';
+/** The kind and mode of a file as text, as `ls` and other tools list them. */
+import type { FileInfo } from '../shell/files.ts';
 
 /** Mode as text, such as `drwxr-xr-x`. */
 export function modeText({ kind, mode }: Pick<FileInfo, 'kind' | 'mode'>): string {
@@ -12,12 +11,6 @@ export function modeText({ kind, mode }: Pick<FileInfo, 'kind' | 'mode'>): strin
   special(0o2000, 5, 's');
   special(0o1000, 8, 't');
   return { file: '-', directory: 'd', link: 'l', device: 'c', fifo: 'p' }[kind] + letters.join('');
-}
-
-export function nameOf(run: Run, id: number, file: '/etc/passwd' | '/etc/group'): string | undefined {
-  if (id === 0) return 'root';
-  const row = (readText(run, file) ?? '').split('\n').find((line) => line.split(':')[2] === String(id));
-  return row?.split(':')[0];
 }
 
 /** What `-F` adds to a name. */

@@ -2,18 +2,18 @@
 import { zoneOffsetMs } from '../../api/time-zones.ts';
 
 export interface Zone {
-  /** By how much its clocks are ahead of UTC. */
+  /** Offset from UTC, positive in the east. */
   readonly offsetMs: number;
   readonly name: string;
 }
 
-/** A zone changes with the season. */
+/** The offset and the name depend on the date, because of daylight saving time. */
 export type ZoneAt = (epochMs: number) => Zone;
 
 export const UTC: Zone = { offsetMs: 0, name: 'UTC' };
 export const HOUR_MS = 3_600_000;
 
-/** Zones that have abbreviations, and those for winter and summer by the hours of winter's offset. Others are named by their offset. */
+/** Abbreviations for standard and summer time, by region and standard offset in hours. Other zones are named by their offset. */
 const NAMES: readonly (readonly [zones: RegExp, names: Readonly<Record<string, string>>])[] = [
   [/Canary|Lisbon/, { 0: 'WET WEST' }],
   [/^Europe|^[CE]ET$/, { 0: 'GMT BST', 1: 'CET CEST', 2: 'EET EEST' }],

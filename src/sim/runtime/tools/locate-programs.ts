@@ -1,15 +1,11 @@
 /** `which` and `whereis` */
-import { stat } from '../shell/files.ts';
-import { write } from '../shell/streams.ts';
-import type { Run } from '../shell/task.ts';
-import type { Simple } from '../shell/tool.ts';
-import { forEach, inDialect, inside } from './file-words.ts';
-import { readOptions } from './options.ts';
 
-function isProgram(run: Run, path: string): boolean {
-  const info = stat(run, path);
-  return info?.kind === 'file' && (info.mode & 0o111) > 0;
-}
+import { stat } from '../shell/files.ts';
+import { isExecutable } from '../shell/find-command.ts';
+import { write } from '../shell/streams.ts';
+import type { Simple } from '../shell/tool.ts';
+import { forEach, inside } from './operands.ts';
+import { inDialect, readOptions } from './options.ts';
 
 export const which: Simple = (run, args) => {
   const options = readOptions(run, 'which', args, inDialect(run, { letters: 'a' }, { letters: 's' }));
@@ -19,9 +15,9 @@ export const which: Simple = (run, args) => {
   return forEach(options.rest, (name) => {
     const first = run.io.whereIs(run, name);
     // The programs of an image need not be files.
-    if (first === undefined || (stat(run, first) !== undefined && !isProgram(run, first))) return 1;
+    if (first === undefined || (stat(run, first) !== undefined && !isExecutable(run, first))) return 1;
     const others = options.has('a')
-      ? directories.map((directory) => inside(directory || '.', name)).filter((path) => isProgram(run, path))
+      ? directories.map((directory) => inside(directory || '.', name)).filter((path) => isExecutable(run, path))
       : [];
     if (!options.has('s')) for (const path of new Set([first, ...others])) write(run, `${path}\n`);
     return 0;
@@ -35,7 +31,7 @@ export const whereis: Simple = (run, args) => {
   for (const name of options.rest) {
     const paths = ['/usr/bin', '/usr/sbin', '/usr/local/bin']
       .map((directory) => inside(directory, name))
-      .filter((path) => isProgram(run, path));
+      .filter((path) => isExecutable(run, path));
     const found = paths.length > 0 ? paths : [run.io.whereIs(run, name) ?? []].flat();
     write(run, `${[`${name}:`, ...found].join(' ')}\n`);
   }

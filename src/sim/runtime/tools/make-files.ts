@@ -1,13 +1,16 @@
 /** Tools that make files without content: `mkdir`, `mkfifo`, `mktemp`, `touch`, `truncate` and `fallocate`. */
+
 import { byteLength, sliceBytes } from '../../api/bytes.ts';
 import { changeNode, changeTime, fileSize, makeDirectory, makeFifo, stat } from '../shell/files.ts';
 import { write, writeText } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
-import { readDate, readSpokenDate } from './dates.ts';
-import { cited, forEach, inDialect, inside, NO_FILE, report, whyMissing } from './file-words.ts';
-import { type Options, readOptions, usage } from './options.ts';
+import { localeQuoted, NO_FILE, report } from './file-words.ts';
+import { forEach, inside, whyMissing } from './operands.ts';
+import { inDialect, type Options, readOptions, usage } from './options.ts';
+import { readDate } from './parse-date.ts';
+import { readGnuDate } from './parse-gnu-date.ts';
 import { changedMode } from './permissions.ts';
 import { MOST_STORED_ZEROS, readSize } from './sizes.ts';
 
@@ -35,7 +38,8 @@ export const mkdir: Simple = (run, args) => {
   if (options.rest.length === 0) return usage(run, 'mkdir');
   const given = options.get('m');
   const mode = given === undefined ? undefined : changedMode(0o777, given, true, run.task.umask);
-  if (given !== undefined && mode === undefined) return report(run, 'mkdir', `invalid mode ${cited(run, given)}`);
+  if (given !== undefined && mode === undefined)
+    return report(run, 'mkdir', `invalid mode ${localeQuoted(run, given)}`);
   const made = (path: string) =>
     options.has('v') &&
     write(run, hasCoreutils(run) ? `mkdir: created directory '${path}'\n` : `created directory: '${path}'\n`);
@@ -43,7 +47,7 @@ export const mkdir: Simple = (run, args) => {
     report(
       run,
       'mkdir',
-      `cannot create directory ${cited(run, path)}: ${why}`,
+      `cannot create directory ${localeQuoted(run, path)}: ${why}`,
       `can't create directory '${path}': ${why}`,
     );
   return forEach(options.rest, (path) => {
@@ -85,7 +89,7 @@ export const mktemp: Simple = (run, args) => {
   const template = isPlaced ? inside(directory, name) : name;
   const end = template.lastIndexOf('X') + 1;
   if (isGnu ? !/XXX[^X/]*$/.test(name) : !name.endsWith('XXXXXX'))
-    return report(run, 'mktemp', `too few X's in template ${cited(run, name)}`, `${name}: Invalid argument`);
+    return report(run, 'mktemp', `too few X's in template ${localeQuoted(run, name)}`, `${name}: Invalid argument`);
   let start = end;
   while (template[start - 1] === 'X') start--;
   const suffix = options.get('suffix') ?? '';
@@ -105,7 +109,7 @@ export const mktemp: Simple = (run, args) => {
     report(
       run,
       'mktemp',
-      `failed to create ${what} via template ${cited(run, template + suffix)}: ${why}`,
+      `failed to create ${what} via template ${localeQuoted(run, template + suffix)}: ${why}`,
       `${path}: ${why}`,
     );
   }
@@ -152,8 +156,9 @@ function givenTime(run: Run, options: Options): number | undefined {
   }
   const text = stamp ?? date;
   if (text === undefined) return baseMs;
-  const ms = stamp === undefined && hasCoreutils(run) ? readSpokenDate(text, baseMs) : readDate(text, baseMs);
-  if (ms === undefined) report(run, 'touch', `invalid date format ${cited(run, text)}`, `invalid date '${text}'`);
+  const ms = stamp === undefined && hasCoreutils(run) ? readGnuDate(text, baseMs) : readDate(text, baseMs);
+  if (ms === undefined)
+    report(run, 'touch', `invalid date format ${localeQuoted(run, text)}`, `invalid date '${text}'`);
   return ms;
 }
 
@@ -183,12 +188,12 @@ export const truncate: Simple = (run, args) => {
   const wrong = (problem: string) => usage(run, 'truncate', hasCoreutils(run) ? problem : '');
   const like = options.get('r');
   if (!options.has('s') && like === undefined)
-    return wrong(`you must specify either ${cited(run, '--size')} or ${cited(run, '--reference')}`);
+    return wrong(`you must specify either ${localeQuoted(run, '--size')} or ${localeQuoted(run, '--reference')}`);
   const text = options.get('s') ?? '+0';
   const change = RESIZINGS[text.charAt(0)];
   const by = readSize(change === undefined ? text : text.slice(1));
   if (by === undefined)
-    return report(run, 'truncate', `Invalid number: ${cited(run, text)}`, `invalid number '${text}'`);
+    return report(run, 'truncate', `Invalid number: ${localeQuoted(run, text)}`, `invalid number '${text}'`);
   if (like !== undefined && sizeAt(run, like) === undefined)
     return report(run, 'truncate', `cannot stat '${like}': ${whyMissing(run, like)}`);
   if (options.rest.length === 0) return wrong('missing file operand');

@@ -1,5 +1,7 @@
 /** `nc`, `telnet` and bash's `/dev/tcp` as clients: they test a port, or send their input to a server and print its answers. */
+
 import type { AppRequest, AppResponse } from '../../api/http.ts';
+import { statusText } from '../../api/http-status.ts';
 import { isRawText, type RawText } from '../../api/raw-text.ts';
 import { read, write } from '../shell/streams.ts';
 import type { Run, Wait } from '../shell/task.ts';
@@ -7,10 +9,10 @@ import { INPUT, type Tool } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { begin, millisecondsOf, outcomeOf } from './fetching.ts';
 import type { Fetch, Outcome } from './http-client.ts';
-import { reasonOf, TCP_CONNECT_TIMEOUT_MS } from './http-messages.ts';
+import { TCP_CONNECT_TIMEOUT_MS } from './http-messages.ts';
 import { notSimulated, readOptions, usage } from './options.ts';
 
-/** Whose messages it prints. Debian has the nc of OpenBSD. */
+/** The program whose messages are printed. Debian has OpenBSD's nc. */
 type Dialect = 'busybox' | 'openbsd' | 'bash' | 'telnet';
 
 interface Target {
@@ -191,5 +193,5 @@ function answerText(answer: AppResponse | RawText): string {
   if (answer.written !== undefined) return answer.written;
   const body = typeof answer.body === 'string' ? answer.body : JSON.stringify(answer.body ?? '');
   const headers = Object.entries({ ...answer.headers, 'Content-Length': String(body.length), Connection: 'close' });
-  return `HTTP/1.1 ${answer.status} ${reasonOf(answer.status)}\r\n${headers.map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n${body}`;
+  return `HTTP/1.1 ${answer.status} ${statusText(answer.status)}\r\n${headers.map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n${body}`;
 }

@@ -5,8 +5,7 @@ import { type ProcessRow, processes, programOf } from '../shell/process-list.ts'
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple } from '../shell/tool.ts';
-import { inDialect } from './file-words.ts';
-import { notSimulated, readOptions } from './options.ts';
+import { inDialect, notSimulated, readOptions } from './options.ts';
 
 const LONG = { all: 'a', listening: 'l', numeric: 'n', tcp: 't', udp: 'u' };
 

@@ -16,8 +16,8 @@ import { htpasswd } from './passwords.ts';
 import { ping } from './ping.ts';
 import { busyboxWget } from './wget.ts';
 
-/** A waiting tool is known by its state, because an older version may have started another one. */
-function either(toStart: (run: Run) => Tool, toContinue: (state: object) => Tool): Tool {
+/** Selects one of several implementations. A waiting one is recognised by its state, because an older release may have started a different one. */
+function byDialect(toStart: (run: Run) => Tool, toContinue: (state: object) => Tool): Tool {
   return {
     start: (run, args, name) => toStart(run).start(run, args, name),
     go: (run, state) => toContinue(state).go?.(run, state) ?? 0,
@@ -33,7 +33,7 @@ export const NETWORK_CLIENTS: Readonly<Record<string, Tool>> = {
   htpasswd: { start: htpasswd },
   nc: ncClient,
   netstat: { start: netstat },
-  nslookup: either(
+  nslookup: byDialect(
     (run) => (hasCoreutils(run) ? bindNslookup : hasOldNslookup(run) ? oldNslookup : busyboxNslookup),
     (state) => ('args' in state ? bindNslookup : 'addresses' in state ? oldNslookup : busyboxNslookup),
   ),
@@ -42,7 +42,7 @@ export const NETWORK_CLIENTS: Readonly<Record<string, Tool>> = {
   ping6: ping,
   ss: { start: ss },
   telnet,
-  wget: either(
+  wget: byDialect(
     (run) => (hasCoreutils(run) ? gnuWget : busyboxWget),
     (state) => ('downloads' in state ? gnuWget : busyboxWget),
   ),

@@ -95,13 +95,11 @@ const route = (run: ContainerRun, args: readonly string[]): number => {
   return 0;
 };
 
-const missing = (what: string): Tool => ({ start: (run) => notSimulated(run, what) });
-
 export const NETWORK_TOOLS: Readonly<Record<string, Tool>> = {
-  httpd: httpd as Tool,
+  httpd,
   ifconfig: { start: ifconfig },
   ip: { start: ipTool },
   nc,
   route: { start: route },
-  traceroute: missing('traceroute in a container'),
+  traceroute: { start: (run) => notSimulated(run, 'traceroute in a container') },
 };

@@ -2,7 +2,7 @@
 import { absolute, allows, readText, stat } from '../shell/files.ts';
 import { write, writeText } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
-import { fail, notSimulated, type Options } from './options.ts';
+import { fail, notSimulated, type Options, optionsOf } from './options.ts';
 
 export interface OpensslCall {
   readonly run: Run;
@@ -31,16 +31,15 @@ export function readWordOptions(run: Run, command: string, args: readonly string
     if (name === undefined) rest.push(args[at] ?? '');
     else if (names.includes(`${name}:`)) {
       const value = inline ?? args[++at];
-      if (value === undefined) return misused(run, command, `Option -${name} needs a value`);
+      if (value === undefined) return usageError(run, command, `Option -${name} needs a value`);
       found.push([name, value]);
     } else if (names.includes(name)) found.push([name, '']);
     else return notSimulated(run, `openssl ${command} -${name}`);
   }
-  const all = (wanted: string) => found.filter(([name]) => name === wanted).map(([, value]) => value);
-  return { has: (name) => all(name).length > 0, get: (name) => all(name).at(-1), all, inOrder: found, rest };
+  return optionsOf(found, rest);
 }
 
-export function misused(run: Run, command: string, problem?: string): number {
+export function usageError(run: Run, command: string, problem?: string): number {
   return fail(run, `${problem === undefined ? '' : `${command}: ${problem}\n`}${command}: Use -help for summary.`);
 }
 

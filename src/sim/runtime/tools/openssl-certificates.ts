@@ -19,7 +19,7 @@ import { readText } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import { rootsOf } from './fetching.ts';
-import { emit, load, misused, type OpensslCall, type OpensslCommand, withoutIn } from './openssl-call.ts';
+import { emit, load, type OpensslCall, type OpensslCommand, usageError, withoutIn } from './openssl-call.ts';
 import { extensionsOf, type OpensslConfig, readOpensslConfig, settingOf } from './openssl-config.ts';
 import { fail, notSimulated } from './options.ts';
 
@@ -229,7 +229,7 @@ function newKey({ io }: Run): string {
 
 function validity({ run, command, options }: OpensslCall): { notBefore: number; notAfter: number } | number {
   const days = options.get('days') ?? '30';
-  if (!/^-?\d{1,6}$/.test(days)) return misused(run, command, `Can't parse "${days}" as a number`);
+  if (!/^-?\d{1,6}$/.test(days)) return usageError(run, command, `Can't parse "${days}" as a number`);
   const notBefore = Math.floor(run.io.wallMs() / 1_000) * 1_000;
   return { notBefore, notAfter: notBefore + Number(days) * DAY_MS };
 }

@@ -31,7 +31,7 @@ export function settingOf(section: Section | undefined, name: string): string | 
 export interface Extensions {
   readonly sans: readonly string[];
   readonly usages: readonly KeyUsage[];
-  /** Undefined if not said. */
+  /** Undefined if not specified. */
   readonly isCa: boolean | undefined;
 }
 

@@ -13,7 +13,7 @@ import type { Run, Wait } from '../shell/task.ts';
 import { INPUT, type Tool } from '../shell/tool.ts';
 import { begin, outcomeOf, rootsOf } from './fetching.ts';
 import type { Fetch } from './http-client.ts';
-import { emit, misused, type OpensslCommand, readWordOptions, withoutIn } from './openssl-call.ts';
+import { emit, type OpensslCommand, readWordOptions, usageError, withoutIn } from './openssl-call.ts';
 import { CERTIFICATE_COMMANDS } from './openssl-certificates.ts';
 import { fail, notSimulated, type Options } from './options.ts';
 import { opensslPasswd } from './passwords.ts';
@@ -60,7 +60,7 @@ const random: OpensslCommand = {
   act(call) {
     const { run, options } = call;
     const count = Number(options.rest[0]);
-    if (!Number.isInteger(count) || count <= 0) return misused(run, 'rand');
+    if (!Number.isInteger(count) || count <= 0) return usageError(run, 'rand');
     checkLimit(count, MOST_RANDOM_BYTES, 'bytes in openssl rand');
     const bytes = Uint8Array.from({ length: count }, () => Math.floor(run.io.random() * 256));
     if (options.has('hex')) return emit(call, `${bytesToHex(bytes)}\n`);

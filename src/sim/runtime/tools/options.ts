@@ -81,6 +81,10 @@ export function readOptions(run: Run, tool: string, args: readonly string[], kno
       break;
     }
   }
+  return optionsOf(found, rest);
+}
+
+export function optionsOf(found: Options['inOrder'], rest: readonly string[]): Options {
   return {
     has: (letter) => found.some(([name]) => name === letter),
     get: (letter) => found.findLast(([name]) => name === letter)?.[1],
@@ -180,4 +184,10 @@ export function fail(run: Run, message: string, status = 1): number {
   const said = hasCoreutils(run) ? inWordsOfGnu(message, status) : { message, status };
   write(run, `${said.message}\n`, 2);
   return said.status;
+}
+
+/** The options of both dialects, plus GNU's own if the host has GNU's tools. */
+export function inDialect(run: Run, both: Known, gnu: Partial<Known>): Known {
+  if (!hasCoreutils(run)) return both;
+  return { ...both, ...gnu, letters: both.letters + (gnu.letters ?? ''), long: { ...both.long, ...gnu.long } };
 }

@@ -28,7 +28,7 @@ export interface Index {
 export interface PackageDatabase {
   /** Virtual time of a download. */
   readonly downloadUs: Us;
-  /** The packages that are there. dpkg's status file adds holds and newer versions. */
+  /** The installed packages. dpkg's status file adds holds and newer versions. */
   present(run: Run): readonly InstalledPackage[];
   /** What the downloaded lists offer, newest first. @returns undefined if the package is not simulated */
   offers(run: Run, name: string): readonly Offer[] | undefined;

@@ -1,12 +1,15 @@
 /** `chmod`, `chown` and `chgrp` */
-import { changeNode, type FileInfo, readText, stat } from '../shell/files.ts';
+
+import { changeNode, type FileInfo, stat } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple } from '../shell/tool.ts';
+import { idOf, nameOf, rowNamed } from './accounts.ts';
 import { hasCoreutils } from './coreutils.ts';
-import { cited, forEach, inDialect, NO_FILE, pathsIn, report, whyMissing } from './file-words.ts';
-import { modeText, nameOf } from './listing.ts';
-import { type Options, readOptions, usage } from './options.ts';
+import { localeQuoted, NO_FILE, report } from './file-words.ts';
+import { modeText } from './listing.ts';
+import { forEach, pathsIn, whyMissing } from './operands.ts';
+import { inDialect, type Options, readOptions, usage } from './options.ts';
 
 /** The bits of a mode that belong to each class of users. */
 const CLASS_BITS: Readonly<Record<string, number>> = { u: 0o4700, g: 0o2070, o: 0o1007, a: 0o7777 };
@@ -78,7 +81,11 @@ function operandsOf(run: Run, tool: string, options: Options, rest: readonly str
   const reference = options.get('reference');
   const [setting = '', ...paths] = reference === undefined ? rest : ['', ...rest];
   if (paths.length === 0)
-    return usage(run, tool, setting !== '' && hasCoreutils(run) ? `missing operand after ${cited(run, setting)}` : '');
+    return usage(
+      run,
+      tool,
+      setting !== '' && hasCoreutils(run) ? `missing operand after ${localeQuoted(run, setting)}` : '',
+    );
   const like = reference === undefined ? undefined : stat(run, reference);
   if (reference !== undefined && like === undefined)
     return report(run, tool, `failed to get attributes of '${reference}': ${NO_FILE}`);
@@ -97,7 +104,7 @@ export const chmod: Simple = (run, args) => {
   const isGnu = hasCoreutils(run);
   if (like === undefined && changedMode(0, setting, false) === undefined)
     return isGnu
-      ? usage(run, 'chmod', `invalid mode: ${cited(run, setting)}`)
+      ? usage(run, 'chmod', `invalid mode: ${localeQuoted(run, setting)}`)
       : report(run, 'chmod', `invalid mode '${setting}'`);
   const shown = (mode: number) => `${mode.toString(8).padStart(4, '0')} (${modeText({ kind: 'file', mode }).slice(1)})`;
   return changeFiles(run, 'chmod', options, paths, (path, info) => {
@@ -110,19 +117,6 @@ export const chmod: Simple = (run, args) => {
     return { to: { mode }, subject: 'permissions', isNew, describe: () => `mode of '${path}' ${how} ${shown(mode)}` };
   });
 };
-
-function accountOf(run: Run, name: string, file: '/etc/passwd' | '/etc/group'): string[] | undefined {
-  return (readText(run, file) ?? '')
-    .split('\n')
-    .find((line) => line.startsWith(`${name}:`))
-    ?.split(':');
-}
-
-/** @returns undefined if it is neither a known name nor a number */
-export function idOf(run: Run, name: string, file: '/etc/passwd' | '/etc/group'): number | undefined {
-  const id = /^\d{1,10}$/.test(name) ? name : name === 'root' ? '0' : accountOf(run, name, file)?.[2];
-  return id === undefined ? undefined : Number(id);
-}
 
 export const chown: Simple = (run, args, name) => {
   const tool = name.endsWith('chgrp') ? 'chgrp' : 'chown';
@@ -138,13 +132,13 @@ export const chown: Simple = (run, args, name) => {
   const { setting, paths, like } = operands;
   const [user = '', group] = tool === 'chgrp' ? ['', setting] : setting.split(setting.includes(':') ? ':' : '.');
   // `USER:` also gives the file the user's own group.
-  const groupName = group === '' && user !== '' ? (accountOf(run, user, '/etc/passwd')?.[3] ?? user) : group;
+  const groupName = group === '' && user !== '' ? (rowNamed(run, user, '/etc/passwd')?.[3] ?? user) : group;
   const uid = (tool === 'chown' ? like?.uid : undefined) ?? idOf(run, user, '/etc/passwd');
   const gid = like?.gid ?? idOf(run, groupName ?? '', '/etc/group');
   if (user !== '' && uid === undefined)
-    return report(run, tool, `invalid user: ${cited(run, setting)}`, `unknown user ${user}`);
+    return report(run, tool, `invalid user: ${localeQuoted(run, setting)}`, `unknown user ${user}`);
   if (groupName && gid === undefined)
-    return report(run, tool, `invalid group: ${cited(run, setting)}`, `unknown group ${group}`);
+    return report(run, tool, `invalid group: ${localeQuoted(run, setting)}`, `unknown group ${group}`);
   const subject = uid === undefined ? 'group' : 'ownership';
   return changeFiles(run, tool, options, paths, (path, info) => {
     const isNew = (uid ?? info.uid) !== info.uid || (gid ?? info.gid) !== info.gid;

@@ -31,7 +31,7 @@ interface Pace {
 
 const USUAL: Pace = { intervalUs: SECOND, lingerUs: 10 * SECOND };
 const SHORTEST_INTERVAL_US = 2_000;
-/** The statistics of a ping without an end are about this many packets at most. */
+/** An endless ping keeps statistics for at most this many packets. */
 const MOST_TRIPS = 100_000;
 
 export const ping: Tool<Pinging> = {

@@ -3,12 +3,11 @@
 import { capabilitiesIn, capabilityMask, hasCapability } from '../capabilities.ts';
 import { callProblem } from '../confinement.ts';
 import type { ContainerRun, ContainerTool } from '../container-run.ts';
-import { readText } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
 import type { Simple } from '../shell/tool.ts';
+import { type AccountFile, nameOf, rowNamed } from './accounts.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { ownProcess } from './image-programs.ts';
-import { nameOf } from './listing.ts';
 import { fail, notSimulated, usage } from './options.ts';
 
 export const capabilityList = (names: readonly string[]): string =>
@@ -28,7 +27,7 @@ const capsh: Simple = (run, args) => {
   const { config } = run.me;
   const { uid, gid, groups } = config?.user ?? { uid: 0, gid: 0, groups: [0] };
   const bounding = capabilitiesIn(capabilityMask(config?.confinement?.capabilities)) ?? [];
-  const named = (id: number, file: '/etc/passwd' | '/etc/group') => `${id}(${nameOf(run, id, file) ?? '???'})`;
+  const named = (id: number, file: AccountFile) => `${id}(${nameOf(run, id, file) ?? '???'})`;
   const held = uid === 0 && bounding.length > 0 ? `${capabilityList(bounding)}=ep` : '=';
   write(
     run,
@@ -62,8 +61,7 @@ interface Account {
 }
 
 function accountOf(run: ContainerRun, name: string): Account | undefined {
-  const row = (readText(run, '/etc/passwd') ?? '').split('\n').find((line) => line.startsWith(`${name}:`));
-  const [, , uid, gid] = row?.split(':') ?? [];
+  const [, , uid, gid] = rowNamed(run, name, '/etc/passwd') ?? [];
   return uid === undefined ? undefined : { uid: Number(uid), gid: Number(gid) };
 }
 

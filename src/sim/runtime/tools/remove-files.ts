@@ -1,4 +1,5 @@
 /** `rm`, `rmdir` and `unlink` */
+
 import { baseName } from '../../kernel/paths.ts';
 import { absolute, type FileInfo, listNames, remove, removeEmptied, stat } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
@@ -7,22 +8,13 @@ import type { Simple, Tool } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { confirm, doJobs, type Jobs, newJobs } from './file-jobs.ts';
 import { isMountPoint } from './file-systems.ts';
-import {
-  directoryOf,
-  forEach,
-  inDialect,
-  kindText,
-  NO_FILE,
-  pathsIn,
-  report,
-  statGiven,
-  whyMissing,
-} from './file-words.ts';
-import { readOptions, usage } from './options.ts';
+import { kindText, NO_FILE, report } from './file-words.ts';
+import { directoryOf, forEach, pathsIn, statOperand, whyMissing } from './operands.ts';
+import { inDialect, readOptions, usage } from './options.ts';
 
 interface Removal {
   readonly path: string;
-  /** For a directory whose entries have had their turn: the number of failures before them. */
+  /** For a directory whose entries have been processed: the number of failures before them. */
   readonly failuresBefore?: number;
 }
 
@@ -85,7 +77,7 @@ function removeOne(run: Run, state: Removing, { path, failuresBefore }: Removal)
     return [];
   };
   const cannot = (why: string) => refuse(`cannot remove '${path}': ${why}`, `can't remove '${path}': ${why}`);
-  const info = (hasCoreutils(run) ? statGiven : stat)(run, path, false);
+  const info = (hasCoreutils(run) ? statOperand : stat)(run, path, false);
   // A directory of an image or a machine may exist only through its entries.
   if (info === undefined) return state.isForced || failuresBefore !== undefined ? [] : cannot(whyMissing(run, path));
   const isDirectory = info.kind === 'directory';

@@ -41,7 +41,7 @@ export interface Editing {
   out: string;
   /** Output of `w` that has not been written yet, by file name. */
   written?: Map<string, string>;
-  /** What `R` has left of its files, and the content of pipes that `r` reads, by command and file name. */
+  /** The unread part of the files of `R`, and the content of pipes that `r` reads, by command and file name. */
   included?: Map<string, string>;
   /** Index of the next command; -1 between two cycles. */
   at: number;

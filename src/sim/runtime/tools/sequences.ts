@@ -5,7 +5,7 @@ import type { Wait } from '../shell/task.ts';
 import { type Tool, TURN } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { fail, readOptions, usage } from './options.ts';
-import { formatted } from './print.ts';
+import { formatted } from './printf-format.ts';
 
 export const yes: Tool<{ text: string }> = {
   start: (_run, args) => {

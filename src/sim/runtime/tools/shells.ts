@@ -4,7 +4,7 @@ import { filesInPath } from '../shell/command-names.ts';
 import { readText, stat } from '../shell/files.ts';
 import { continueSession } from '../shell/interactive.ts';
 import { isUnfinished } from '../shell/parse.ts';
-import { becomeShell, reap, spawn } from '../shell/processes.ts';
+import { awaitChild, becomeShell, spawn } from '../shell/processes.ts';
 import { newSession, type Session } from '../shell/session.ts';
 import { SHOPT, setOption } from '../shell/shell-options.ts';
 import { startVariables } from '../shell/special-variables.ts';
@@ -25,7 +25,7 @@ const shell: Tool<{ readonly pid: number }> = {
     becomeShell(task, name.endsWith('bash') ? 'bash' : 'sh', args);
     return { pid };
   },
-  go: (run, { pid }) => (run.me.tasks.has(pid) ? { k: 'children', pids: [pid] } : reap(run, pid, 'aloud')),
+  go: awaitChild,
 };
 
 /** Runs inside the new shell's process. */
@@ -145,8 +145,8 @@ function runFile(run: Run, file: string, args: readonly string[]): number {
 }
 
 export const SHELLS: Readonly<Record<string, Tool>> = {
-  ash: shell as Tool,
-  bash: shell as Tool,
-  sh: shell as Tool,
-  'sh-inside': shellInside as Tool,
+  ash: shell,
+  bash: shell,
+  sh: shell,
+  'sh-inside': shellInside,
 };

@@ -71,7 +71,7 @@ export function rankOf(key: string, flags: string): Rank {
   if (flags.includes('n') || flags.includes('h')) {
     const [, digits = '', unit = ''] = /^\s*(-?\d*\.?\d*)(.?)/.exec(text) ?? [];
     const value = /^-?\d{16,}$/.test(digits) ? BigInt(digits) : Number(digits) || 0;
-    // The unit counts before the number: 2000K is less than 1M.
+    // The unit is compared before the number: 2000K is less than 1M.
     const power = flags.includes('h') && unit !== '' ? 'KMGTPEZY'.indexOf(unit.replace('k', 'K')) + 1 : 0;
     return [Math.sign(Number(value)) * power, value];
   }

@@ -8,7 +8,7 @@ import { linesOf, textOfLines } from './filter.ts';
 import { fail, type Options, readOptions, usage } from './options.ts';
 import { together } from './whole-input.ts';
 
-/** By default, wrong order is an error only if some line has no partner. */
+/** By default, wrong order is an error only if some line is unpaired. */
 type Checking = 'always' | 'never' | 'unpaired';
 
 const ORDER_OPTIONS = { 'check-order': '', 'nocheck-order': '', 'zero-terminated': 'z' };

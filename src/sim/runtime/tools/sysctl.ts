@@ -1,11 +1,13 @@
 /** `sysctl`: reads and sets kernel parameters. */
+
 import { sysctlFiles, sysctlSettings } from '../../kernel/sysctl-files.ts';
 import { readText } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple } from '../shell/tool.ts';
-import { forEach, inDialect, NO_FILE, pathsIn, report } from './file-words.ts';
-import { type Options, readOptions } from './options.ts';
+import { NO_FILE, report } from './file-words.ts';
+import { forEach, pathsIn } from './operands.ts';
+import { inDialect, type Options, readOptions } from './options.ts';
 
 const LONG = { all: 'a', ignore: 'e', load: '?', quiet: 'q', system: '', values: 'n', write: 'w' };
 

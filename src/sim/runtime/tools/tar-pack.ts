@@ -1,4 +1,5 @@
 /** `tar -c`, `-r` and `-u` */
+
 import { gzip } from 'pako';
 import { byteLength, bytesOf, pieceOf, sliceBytes, textOf } from '../../api/bytes.ts';
 import { ARCHIVE_END, type Member, memberHeader, memberPadding, newReading, readArchivePiece } from '../../api/tar.ts';
@@ -6,14 +7,15 @@ import { absolute, allows, listNames, readText, remove, stat } from '../shell/fi
 import { isFull, MOST_KEPT, write, writeText } from '../shell/streams.ts';
 import type { Run, Wait } from '../shell/task.ts';
 import { TURN } from '../shell/tool.ts';
+import { idOf } from './accounts.ts';
 import { hasCoreutils } from './coreutils.ts';
-import { readSpokenDate } from './dates.ts';
-import { inside, isLoop, NO_FILE, report } from './file-words.ts';
+import { NO_FILE, report } from './file-words.ts';
 import { isCompressed } from './gzip.ts';
+import { inside, isLoop } from './operands.ts';
 import { notSimulated, type Options } from './options.ts';
-import { idOf } from './permissions.ts';
+import { readGnuDate } from './parse-gnu-date.ts';
 import { readWithZeros } from './sizes.ts';
-import { AFTER_ERRORS, failed, fatal, isLike, type Selection } from './tar-words.ts';
+import { AFTER_ERRORS, failed, fatal, matchesMember, type Selection } from './tar-words.ts';
 
 export interface Packing {
   readonly k: 'packing';
@@ -85,7 +87,7 @@ export function packing(run: Run, options: Options, selection: Selection): Packi
 function forcedBy(run: Run, options: Options): NonNullable<Packing['forced']> {
   const account = (name: string) => options.get(name)?.split(':').at(-1) ?? '';
   const [uid, gid] = [idOf(run, account('owner'), '/etc/passwd'), idOf(run, account('group'), '/etc/group')];
-  const modifiedMs = options.has('mtime') ? readSpokenDate(options.get('mtime') ?? '', run.io.wallMs()) : undefined;
+  const modifiedMs = options.has('mtime') ? readGnuDate(options.get('mtime') ?? '', run.io.wallMs()) : undefined;
   return {
     ...(uid !== undefined && { uid }),
     ...(gid !== undefined && { gid }),
@@ -106,7 +108,7 @@ function collect(
   const removedStarts = new Set(['']);
   let status = 0;
   const add = (path: string, name: string) => {
-    if (excluded.some((pattern) => isLike(name, pattern))) return;
+    if (excluded.some((pattern) => matchesMember(name, pattern))) return;
     const info = stat(run, path, options.has('h'));
     const start = options.has('P') || (info === undefined && !hasCoreutils(run)) ? '' : unsafeStart(name);
     if (!removedStarts.has(start))

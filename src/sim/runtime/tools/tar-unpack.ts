@@ -1,4 +1,5 @@
 /** `tar -x` and `-t` */
+
 import { gunzip } from '../../api/gunzip.ts';
 import { type ArchiveReading, type Member, newReading, readArchivePiece } from '../../api/tar.ts';
 import {
@@ -17,11 +18,12 @@ import { read, write, writeText } from '../shell/streams.ts';
 import type { Run, Wait } from '../shell/task.ts';
 import { INPUT } from '../shell/tool.ts';
 import { hasCoreutils } from './coreutils.ts';
-import { directoryOf, inside, NO_FILE } from './file-words.ts';
+import { NO_FILE } from './file-words.ts';
 import { isCompressed } from './gzip.ts';
 import { makeParents } from './make-files.ts';
+import { directoryOf, inside } from './operands.ts';
 import type { Options } from './options.ts';
-import { AFTER_ERRORS, failed, fatal, isLike, memberLine, type Selection } from './tar-words.ts';
+import { AFTER_ERRORS, failed, fatal, matchesMember, memberLine, type Selection } from './tar-words.ts';
 
 export interface Unpacking {
   readonly k: 'unpacking';
@@ -104,7 +106,7 @@ export function unpack(run: Run, state: Unpacking): number | Wait {
   for (let text = read(run); text !== undefined; text = read(run)) {
     if (text === null) return INPUT;
     take(run, state, text);
-    // What follows the end or a wrong header is ignored, and a device has no end.
+    // Stop reading after the end marker or an invalid header, because a device never ends.
     if (state.reading.isOver && run.task.files[0]?.k === 'device') break;
   }
   return finish(run, state);
@@ -153,9 +155,9 @@ function takeMembers(run: Run, state: Unpacking, text: string): void {
 
 function isWanted(run: Run, state: Unpacking, { name }: Member): boolean {
   const plain = name.replace(/\/+$/, '');
-  if (state.excluded.some((pattern) => isLike(plain, pattern))) return false;
+  if (state.excluded.some((pattern) => matchesMember(plain, pattern))) return false;
   const fits = (one: string) => {
-    if (has(state, 'no-anchored')) return isLike(plain, one);
+    if (has(state, 'no-anchored')) return matchesMember(plain, one);
     if (has(state, 'wildcards') || !hasCoreutils(run)) return matches(plain, one) || matches(plain, `${one}/*`);
     return plain === one || plain.startsWith(`${one}/`);
   };

@@ -1,11 +1,13 @@
 /** What packing and unpacking share: the choice of members, their listing, and the errors. */
+
 import type { Member } from '../../api/tar.ts';
 import { matches } from '../shell/pattern.ts';
 import type { Run } from '../shell/task.ts';
+import { nameOf } from './accounts.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { formatDate } from './dates.ts';
 import { report } from './file-words.ts';
-import { modeText, nameOf } from './listing.ts';
+import { modeText } from './listing.ts';
 
 export interface Selection {
   /** From `-C`. */
@@ -15,7 +17,7 @@ export interface Selection {
 }
 
 /** Whether a pattern matches any run of the name's elements. */
-export function isLike(name: string, pattern: string): boolean {
+export function matchesMember(name: string, pattern: string): boolean {
   return [pattern, `*/${pattern}`, `${pattern}/*`, `*/${pattern}/*`].some((each) => matches(name, each));
 }
 

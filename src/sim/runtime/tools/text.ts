@@ -120,14 +120,14 @@ export const TEXT_TOOLS: Readonly<Record<string, Tool>> = {
   paste,
   // A line with an invalid character stays unchanged.
   rev: eachLine('rev', (line) => (ODD_BYTE.test(line) ? line : [...line].reverse().join(''))),
-  seq: seq as Tool,
+  seq,
   shuf,
   split,
   tac,
-  tail: tail as Tool,
-  tee: tee as Tool,
+  tail,
+  tee,
   tr,
   unexpand,
   wc,
-  yes: yes as Tool,
+  yes,
 };

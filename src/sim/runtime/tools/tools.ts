@@ -1,7 +1,7 @@
 /** The commands that every host has. */
 
 import { BASH_BUILTINS, BUILTINS } from '../shell/builtins.ts';
-import type { Commands, Tool } from '../shell/tool.ts';
+import type { Commands } from '../shell/tool.ts';
 import { awk } from './awk.ts';
 import { bc } from './bc.ts';
 import { COMPARE_TOOLS } from './compare.ts';
@@ -21,6 +21,7 @@ import { SORT_TOOLS } from './sort.ts';
 import { sysctl } from './sysctl.ts';
 import { SYSTEM_TOOLS } from './system.ts';
 import { TEXT_TOOLS } from './text.ts';
+import { TIMERS } from './timers.ts';
 import { xargs } from './xargs.ts';
 
 /** Passed on in `Run`, because many tools run others. */
@@ -39,6 +40,7 @@ export const SHARED_COMMANDS: Commands = {
       ...NETWORK_CLIENTS,
       ...PRINT_TOOLS,
       ...LAUNCHERS,
+      ...TIMERS,
       ...SHELLS,
       awk,
       bc,
@@ -50,7 +52,7 @@ export const SHARED_COMMANDS: Commands = {
       jq,
       sed,
       sysctl: { start: sysctl },
-      xargs: xargs as Tool,
+      xargs,
       ...BUILTINS,
     }),
   ),

@@ -1,11 +1,14 @@
 /** `tree` */
+
 import { allows, type FileInfo, fileSize, listNames, stat } from '../shell/files.ts';
 import { matches } from '../shell/pattern.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple } from '../shell/tool.ts';
-import { cited, inside, report } from './file-words.ts';
-import { modeText, nameOf, typeMark } from './listing.ts';
+import { nameOf } from './accounts.ts';
+import { localeQuoted, report } from './file-words.ts';
+import { modeText, typeMark } from './listing.ts';
+import { inside } from './operands.ts';
 import { type Options, readOptions } from './options.ts';
 import { scaled } from './sizes.ts';
 
@@ -32,7 +35,9 @@ export const tree: Simple = (run, args) => {
   if (typeof options === 'number') return options;
   const levels = Number(options.get('L') ?? Number.POSITIVE_INFINITY);
   if (!(levels >= 1)) return report(run, 'tree', 'Invalid level, must be greater than 0.');
-  const isUnicode = options.has('charset') ? /^utf-?8$/i.test(options.get('charset') ?? '') : cited(run, '') !== "''";
+  const isUnicode = options.has('charset')
+    ? /^utf-?8$/i.test(options.get('charset') ?? '')
+    : localeQuoted(run, '') !== "''";
   const lines: Drawing['lines'] = options.has('i')
     ? ['', '', '', '']
     : isUnicode

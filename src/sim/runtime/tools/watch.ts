@@ -82,7 +82,7 @@ function showResult(run: Run, state: Watching): Wait | number {
   }
   if (state.endsAtError === true && status !== 0) return 8;
   if (state.endsAtChange === true && before !== undefined && before !== state.before) return 0;
-  // Nobody looks at a file or a variable while it grows.
+  // Output to a file or a variable is not read while `watch` runs.
   const isSeen = task.files[1]?.k === 'console' || task.files[1]?.k === 'pipe';
   if (isOnMachine(run) && !isSeen && state.endsAtChange !== true && state.endsAtError !== true) return 0;
   return { k: 'sleep', until: io.now + Math.round(seconds * SECOND), isEndless: true };

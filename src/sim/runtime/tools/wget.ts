@@ -1,4 +1,5 @@
 /** busybox's `wget`. */
+import { statusText } from '../../api/http-status.ts';
 import { stat } from '../shell/files.ts';
 import { write, writeText } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
@@ -11,7 +12,6 @@ import {
   type HttpAnswer,
   headOf,
   parseUrl,
-  reasonOf,
   redirectOf,
   TCP_CONNECT_TIMEOUT_MS,
 } from './http-messages.ts';
@@ -105,7 +105,7 @@ function save(run: Run, download: Download, answer: HttpAnswer): number {
   const { status, body } = answer;
   const say = (text: string) => write(run, quiet ? '' : text, 2);
   write(run, connecting(download) + (headersToo ? headOf(answer).replace(/.*\n/g, '  $&') : ''), 2);
-  if (status >= 400) return fail(run, `wget: server returned error: HTTP/1.1 ${status} ${reasonOf(status)}`);
+  if (status >= 400) return fail(run, `wget: server returned error: HTTP/1.1 ${status} ${statusText(status)}`);
   if (!bodyToo) {
     say('remote file exists\n');
     return 0;

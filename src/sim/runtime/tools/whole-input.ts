@@ -9,10 +9,7 @@ import { readOptions } from './options.ts';
 /** A tool that changes each line independently. */
 export function eachLine(tool: string, change: (line: string) => string): Tool {
   return filter<{ files: readonly string[] }>({
-    begin(run, args) {
-      const options = readOptions(run, tool, args, { letters: '' });
-      return typeof options === 'number' ? options : { files: options.rest };
-    },
+    begin: onlyFiles(tool),
     lines(run, _state, lines, _file, isOpen) {
       write(run, `${lines.map(change).join('\n')}${isOpen ? '' : '\n'}`);
       return undefined;

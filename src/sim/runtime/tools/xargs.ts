@@ -26,7 +26,7 @@ interface Arguments {
   readonly fd?: number;
   /** Input that has not been split into words yet. */
   text: string;
-  /** Words that no command has got yet. */
+  /** Words that have not been passed to a command yet. */
   words: string[] | undefined;
   /** `-L`: how many of them each line had. */
   lineSizes?: number[] | undefined;
@@ -162,7 +162,7 @@ function launch(run: Run, state: Arguments, words: readonly string[]): void {
   state.pids?.push(state.pid);
 }
 
-/** A word, blanks, or a quote without its partner. For `-I`, a word goes to the end of its line. */
+/** A word, blanks, or an unmatched quote. For `-I`, a word goes to the end of its line. */
 const TOKEN = /((?:'[^'\n]*'|"[^"\n]*"|\\[\s\S]|[^ \t\n'"\\]+)+)|(['"])|[ \t]?\n/g;
 const LINE_TOKEN = /(?![ \t])((?:'[^'\n]*'|"[^"\n]*"|\\[\s\S]|[^\n'"\\]+)+)|(['"])|\n/g;
 

@@ -1,4 +1,4 @@
-/** Replaces aliases in the text of a command, before it is parsed for good. */
+/** Replaces aliases in the text of a command, before its final parse. */
 import { forEachChild, parse, type SyntaxNode, type Word } from 'unbash';
 
 /** The alias that a character came from. */

@@ -1,4 +1,4 @@
-/** Words unbash's syntax errors as bash and ash do. */
+/** Translates unbash's syntax errors to the messages of bash and ash. */
 import { type ParseError, parse } from 'unbash';
 import type { Source } from './source.ts';
 import type { StatementNode } from './tree.ts';
@@ -119,7 +119,7 @@ function tokenOf(text: string, { message, pos }: ParseError): { readonly at: num
   if (message.startsWith('unterminated')) return { at: text.length, token: '' };
   let at = pos;
   if (/^expected '(?!\)' after)/.test(message) && pos < text.length) {
-    // unbash reports a missing keyword behind the token that stands in its place.
+    // unbash reports a missing keyword after the unexpected token.
     at -=
       /(?:;;&|;[;&]|&&|\|\||[;&|()<>\n]|[^\s;&|()<>]+)$/.exec(text.slice(Math.max(0, pos - 100), pos))?.[0].length ?? 0;
   } else {

@@ -1,4 +1,4 @@
-/** Lowers statements and commands. unbash reads bash, so the differences of ash are made here. */
+/** Lowers statements and commands. unbash reads bash, so ash's differences are applied here. */
 import type * as Bash from 'unbash';
 import { lowerArithmetic, lowerDocument, lowerOperand, lowerWord, wordOf } from './lower-words.ts';
 import { printCommand } from './print.ts';
@@ -207,7 +207,7 @@ function lowerTest(source: Source, node: Bash.TestExpression): ConditionalExpres
     case 'TestGroup':
       return { type: 'CondGroup', expression: lowerTest(deeper(source), node.expression) };
     case 'TestLogical': {
-      // Halves keep the tree of a long chain shallow.
+      // Splitting in halves keeps the tree of a long chain shallow.
       const { operands, operator } = node;
       if (operands.length === 1) return lowerTest(source, operands[0]!);
       const left = lowerTest(source, { ...node, operands: operands.slice(0, operands.length >> 1) });
@@ -256,7 +256,7 @@ function lowerAssignment(source: Source, { name, index, append = false, value }:
   return { ...common, value: null, array: value.elements.map((word) => lowerWord(source, word, 'argument')) };
 }
 
-/** An argument of `declare` and its like, as one word. In `a=(x y)`, literal spaces separate the items. */
+/** An argument of `declare` or a similar builtin, as one word. In `a=(x y)`, literal spaces separate the items. */
 function lowerDeclaration(source: Source, assignment: Bash.Assignment): WordNode {
   const { name, index, append, value } = assignment;
   const subscript =

@@ -7,7 +7,7 @@ import { deeper, newSource, type Source } from './source.ts';
 import type { ArithmeticExpressionNode, ParameterOperation, ScriptNode, WordNode, WordPart } from './tree.ts';
 import { joined, literal, withBraces, withGlobs, withTildes } from './unquoted.ts';
 
-/** Where a word stands decides what is special in it. `value` is that of an assignment; `text` has only a leading tilde. */
+/** The context of a word decides which characters are special. `value` is that of an assignment; `text` has only a leading tilde. */
 type Place = 'argument' | 'pattern' | 'value' | 'text';
 
 /** What a backslash escapes: any character outside quotes, otherwise those of this pattern. */

@@ -57,7 +57,7 @@ export function withEntries(object: JsonObject, added: JsonObject): JsonObject {
   const isShared = object instanceof ChangedObject;
   const base = isShared ? object.base : object;
   const changes = isShared ? merged(object.changes, added) : added;
-  // At this size, copying the changes costs as much as merging them now and then
+  // At this size, copying the changes costs as much as merging them periodically
   if (base.size < SHARED_SIZE || changes.size ** 2 > 2 * base.size) {
     return merged(base, changes);
   }

@@ -2,11 +2,10 @@
 
 import { steadyRegex } from '../../../api/regex/steady-regex.ts';
 import { civilTime, epochMsOf } from '../../../api/time.ts';
-import { formatDate } from '../dates.ts';
+import { DAY_MS, formatDate, SHORTHANDS } from '../dates.ts';
 import { asString, type ValueBuiltin } from './value-builtins.ts';
 import { fail, plain, type Value } from './values.ts';
 
-const DAY_MS = 86_400_000;
 const MONTHS = 'janfebmaraprmayjunjulaugsepoctnovdec';
 
 function wholeMs(seconds: number): number {
@@ -31,13 +30,6 @@ function secondsOf(time: Value, problem: string): number {
 
 const DAY = ' ?(3[01]|[12]\\d|0?[1-9])';
 const MONTH_NAME = `((?:${MONTHS.replace(/...(?!$)/g, '$&|')}))[a-z]*`;
-const SHORTHANDS: Record<string, string> = {
-  T: '%H:%M:%S',
-  F: '%Y-%m-%d',
-  R: '%H:%M',
-  D: '%m/%d/%y',
-};
-
 /** What each directive of strptime matches, and which part of the time it sets. */
 const DIRECTIVES: Record<string, [pattern: string, part?: number, read?: (text: string) => number]> = {
   Y: ['(\\d{1,4})', 0],

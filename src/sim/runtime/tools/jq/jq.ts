@@ -26,7 +26,7 @@ interface Jq {
   readonly names: string;
   readonly variables: ReadonlyMap<string, Value>;
   readonly inputs: Inputs;
-  /** A filter that prints much gives way to its reader. Later it starts again, and skips what it has printed. */
+  /** A filter with a lot of output yields to its reader. Later it starts again, and skips what it has printed. */
   paused: { readonly printed: number; readonly nowMs: number } | undefined;
   /** With `--exit-status`, the status for the last result. */
   resultStatus: number;
