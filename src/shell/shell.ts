@@ -9,7 +9,8 @@ import { INTERRUPTED, type Language } from './command.ts';
 import { commandsFor } from './commands.ts';
 import { completeLine } from './complete-line.ts';
 import type { Gateway } from './gateway.ts';
-import { createMachineShell, type MachineShell, type RunResult, type Screen } from './machine/shell.ts';
+import type { Screen } from './machine/console.ts';
+import { createMachineShell, type MachineShell, type RunResult } from './machine/shell.ts';
 import type { Place, SessionMemory } from './session-memory.ts';
 
 export interface ShellOptions {

@@ -66,6 +66,8 @@ export type Input =
     }
   /** `mkdir PATH` */
   | { readonly type: 'set-directory'; readonly host: string; readonly path: string; readonly mode: number }
+  /** `rmdir PATH` of a directory that the machine came with. */
+  | { readonly type: 'remove-directory'; readonly host: string; readonly path: string }
   /** Deletes a data directory: `rm -rf /var/lib/etcd`. */
   | { readonly type: 'remove-disk'; readonly host: string; readonly path: string }
   /** `mv /var/lib/etcd /var/lib/etcd.old` */
@@ -168,6 +170,7 @@ export function applyInput(kernel: Kernel, spec: ClusterSpec, input: Input): Inp
     case 'link-file':
     case 'touch-file':
     case 'set-file-status':
+    case 'remove-directory':
     case 'set-directory': {
       const error = kernel.state.hosts.has(input.host) ? changeFile(kernel, input) : `no host ${input.host}`;
       return error === undefined ? { ok: true } : { ok: false, error };
@@ -264,6 +267,8 @@ function changeFile(kernel: Kernel, input: FileInput): string | undefined {
       const modifiedMs = hostOf(state, host).nodes.get(path)?.modifiedMs ?? 0;
       return files.setNode(user(), path, { kind, mode, uid, gid, target: '', modifiedMs });
     }
+    case 'remove-directory':
+      return files.setNode(user(), path, { kind: 'removed', mode: 0o755, ...node });
     case 'set-directory':
       return files.setNode(user(), path, { kind: 'directory', mode: input.mode, ...node });
   }

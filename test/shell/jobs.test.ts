@@ -50,3 +50,9 @@ test('a fork bomb ends at the limit, and other jobs continue', async () => {
   expect(output).toContain('not simulated: more than 1,000 processes of one shell');
   expect(await typed(shell, ['jobs'])).toBe('[1]+  Running                 sleep 1000 &\n');
 });
+
+test('kill %1 ends all commands of a job, and a busy loop lets time pass', async () => {
+  const shell = createShell(createGateway(createWorld(NAMED_CLUSTERS.single, 1)));
+  expect(await typed(shell, ['sleep 100 | cat &', 'kill %1'])).toMatch(/Terminated +sleep 100 \| cat\n$/);
+  expect(await typed(shell, ['timeout 0.2 bash -c "while :; do :; done"; echo $?'])).toBe('124\n');
+});

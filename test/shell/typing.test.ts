@@ -64,3 +64,11 @@ test('Ctrl-C in the last command of a script runs its traps too', async () => {
   expect(await shell.run('./w', write, controller.signal)).toBe(130);
   expect(output).toBe('namespace/default\nbye\n');
 });
+
+test('a trap that never ends does not outlast Ctrl-C', async () => {
+  const { shell } = stage();
+  const controller = new AbortController();
+  const line = `bash -c 'trap "kubectl get nodes -w > /dev/null" EXIT; echo go; sleep 100'`;
+  expect(await shell.run(line, () => controller.abort(), controller.signal)).toBe(130);
+  expect(await say(shell, 'pgrep -c kubectl')).toBe('0\n[exit 1]');
+});

@@ -2,7 +2,7 @@
 
 import { TCP_CONNECT_TIMEOUT_MS } from '../../sim/runtime/tools/http-messages.ts';
 import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../command.ts';
-import type { Screen } from '../machine/shell.ts';
+import type { Screen } from '../machine/console.ts';
 import { addressFor } from '../resolver.ts';
 
 const ROUND_TRIP_MS = 40;

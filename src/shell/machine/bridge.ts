@@ -61,10 +61,12 @@ async function runCommand(command: ShellCommand, args: readonly string[], io: Co
 export function commandIo(run: Run, bridge: Bridge, gateway: Gateway, signal: AbortSignal): CommandIo {
   const { me, task } = run;
   const driver = bridge.driver();
-  const [input, output] = task.files;
+  const { files: own } = task;
+  const [input, output] = own;
   const until = (isOver: () => boolean) => driver.until(gateway, signal, isOver);
   const print = (text: string, fd: number) => {
-    write(run, text, fd);
+    // A job that ssh has left on another machine prints after the task has gone on to other files.
+    write(task.files === own ? run : { ...run, task: { ...task, files: own, signals: [] } }, text, fd);
     driver.changed();
   };
   const isPiped = input !== undefined && input.k !== 'terminal' && input.k !== 'device';

@@ -35,8 +35,12 @@ export function dataDirectories({ disks }: Host, disk: string): string[] {
   return isEtcd ? [disk, `${disk}/member`, `${disk}/member/snap`, `${disk}/member/wal`] : [disk];
 }
 
+function permanentDirectories(host: Host): string[] {
+  return (isNode(host) ? ON_NODES : ALWAYS).filter((path) => host.nodes.get(path)?.kind !== 'removed');
+}
+
 function* emptyDirectories(host: Host): Generator<string> {
-  yield* isNode(host) ? ON_NODES : ALWAYS;
+  yield* permanentDirectories(host);
   for (const disk of host.disks.keys()) yield* dataDirectories(host, disk);
 }
 
@@ -60,9 +64,9 @@ export function isDirectory(host: Host, path: string): boolean {
   return false;
 }
 
-/** Whether the directory remains after it has been removed. */
+/** Whether the machine came with this directory, so that removing it needs a mark. */
 export function isPermanent(host: Host, path: string): boolean {
-  return (isNode(host) ? ON_NODES : ALWAYS).some((directory) => isWithin(directory, path));
+  return permanentDirectories(host).includes(path);
 }
 
 export function namesIn(host: Host, directory: string): string[] {

@@ -98,6 +98,7 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
   function readNode(given: string): FileNode | undefined {
     const path = contentPath(machine(), named(given));
     const node = machine().nodes.get(path);
+    if (node?.kind === 'removed') return undefined;
     return node ?? (PRIVATE.test(path) && stored(path) !== undefined ? { ...PLAIN, mode: 0o600 } : undefined);
   }
 
@@ -126,6 +127,7 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
       change({ type: 'remove-disk', host, path: disk });
       for (const other of others) change({ type: 'set-directory', host, path: other, mode: 0o700 });
     }
+    if (isPermanent(machine(), path)) return change({ type: 'remove-directory', host, path });
     return files.has(path) || nodes.has(path) ? change({ type: 'remove-file', host, path }) : undefined;
   }
 

@@ -60,6 +60,7 @@ const INPUTS: Readonly<Record<Input['type'], Shape>> = {
   'touch-file': fields({ ...file, modifiedMs: typedNumber }),
   'set-file-status': fields({ ...file, kind: oneOf('file', 'directory'), mode: number, uid: count, gid: count }),
   'set-directory': fields({ ...file, mode: number }),
+  'remove-directory': fields(file),
   'remove-disk': fields(file),
   'move-disk': fields({ ...file, to: text }),
   'restore-etcd': fields({ ...file, file: text, options: fields({}) }),
