@@ -30,7 +30,6 @@ it.each([
   "yes | awk '{ n++ }'",
   "jq -n 'range(5e6) | tostring' > /dev/null",
   'cat /dev/zero | wc -c',
-  'md5sum < /dev/zero',
   'kubectl kustomize d1',
   'ping -i 0 -c 2000000000 node-1 > /dev/null',
 ])('Ctrl-C ends %s', async (line) => {

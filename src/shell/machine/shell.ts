@@ -175,10 +175,15 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
         },
       };
     });
-    signal.addEventListener('abort', driver.changed);
+    // A command that computes without waiting gives the driver no turn, so it is told at once.
+    const onAbort = () => {
+      driver.abortCalls(foreground());
+      driver.changed();
+    };
+    signal.addEventListener('abort', onAbort);
     driver.changed();
     await gateway.runConcurrently((waiting) => waiting.waitForTasks(() => outcome !== undefined, ended), false);
-    signal.removeEventListener('abort', driver.changed);
+    signal.removeEventListener('abort', onAbort);
     if (outcome === undefined || outcome instanceof Error) throw outcome;
     if (me.tasks.size > 0 && !hasPrompt) memory.unattended.push(machine);
     return outcome;
