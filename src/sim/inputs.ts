@@ -51,7 +51,14 @@ export type Input =
   /** `mkfifo PATH` */
   | { readonly type: 'make-fifo'; readonly host: string; readonly path: string; readonly mode: number }
   /** `ln -s TARGET PATH` */
-  | { readonly type: 'link-file'; readonly host: string; readonly path: string; readonly target: string }
+  | {
+      readonly type: 'link-file';
+      readonly host: string;
+      readonly path: string;
+      readonly target: string;
+      /** `chown -h` or `touch -h` of a link that exists. */
+      readonly status?: { readonly uid: number; readonly gid: number; readonly modifiedMs: number };
+    }
   /** `touch PATH` of a file that exists. */
   | { readonly type: 'touch-file'; readonly host: string; readonly path: string; readonly modifiedMs: number }
   /** `chmod` or `chown` of a file or directory that exists. */
@@ -259,7 +266,7 @@ function changeFile(kernel: Kernel, input: FileInput): string | undefined {
     case 'make-fifo':
       return files.setNode(user(), path, { kind: 'fifo', mode: input.mode, ...node });
     case 'link-file':
-      return files.setNode(user(), path, { kind: 'link', mode: 0o777, ...node, target: input.target });
+      return files.setNode(user(), path, { kind: 'link', mode: 0o777, ...node, ...input.status, target: input.target });
     case 'touch-file':
       return files.touch(user(), path, input.modifiedMs);
     case 'set-file-status': {

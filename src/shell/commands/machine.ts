@@ -53,13 +53,28 @@ const poweroff: ShellCommand = {
   },
 };
 
+/** Options of sudo that change nothing for root. `-u` is followed by a name. */
+const SUDO_OPTION =
+  /^-(?:[EHnSisvkK]*u?|-(?:preserve-env(?:=.*)?|non-interactive|login|shell|set-home|stdin|validate|user|))$/;
+
 /** Runs the command directly, because the user is always root. */
 const sudo: ShellCommand = {
   name: 'sudo',
   async run(args, io) {
-    const words = args.filter((word, i) => !(i === 0 && /^-[EnSi]$/.test(word)));
-    if (words.length === 0) return fail(io, 'usage: sudo command');
-    return io.runInPlace(words.map(quote).join(' '));
+    const words = [...args];
+    const options: string[] = [];
+    while (words[0]?.startsWith('-') === true && options.at(-1) !== '--') {
+      const option = words.shift() ?? '';
+      if (!SUDO_OPTION.test(option)) return notSimulated(io, `sudo ${option}`);
+      const user = /^(-\w*u|--user)$/.test(option) ? words.shift() : 'root';
+      if (user !== 'root' && user !== io.user) return notSimulated(io, 'sudo as another user than root');
+      options.push(option);
+    }
+    if (words.length > 0) return io.runInPlace(words.map(quote).join(' '));
+    // A root shell reads a script from its input. At a prompt, the user already has one.
+    if (options.some((option) => /^(-\w*[is]\w*|--login|--shell)$/.test(option)))
+      return io.isPiped ? io.runInPlace('bash') : 0;
+    return options.some((option) => /^(-\w*[vkK]\w*|--validate)$/.test(option)) ? 0 : fail(io, 'usage: sudo command');
   },
 };
 

@@ -105,8 +105,11 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
   function writeNode(given: string, node: FileNode | undefined): string | undefined {
     const path = named(given);
     if (node === undefined || node.kind === 'removed') return undefined;
-    const { kind, mode, uid, gid, target } = node;
-    if (kind === 'link') return change({ type: 'link-file', host, path, target });
+    const { kind, mode, uid, gid, target, modifiedMs } = node;
+    if (kind === 'link') {
+      const isThere = readNode(path)?.target === target;
+      return change({ type: 'link-file', host, path, target, ...(isThere && { status: { uid, gid, modifiedMs } }) });
+    }
     if (kind === 'fifo') return change({ type: 'make-fifo', host, path, mode });
     if (kind === 'directory' && !isDirectory(machine(), path)) change({ type: 'set-directory', host, path, mode });
     // Devices and the kernel's files are not on the disk.

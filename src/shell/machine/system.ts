@@ -6,6 +6,7 @@ import { commandLineOf } from '../../sim/runtime/container-processes.ts';
 import { usedMemoryBytes } from '../../sim/runtime/container-system.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../sim/runtime/containerd-state.ts';
 import type { Disk, Host, System } from '../../sim/runtime/shell/host.ts';
+import { taskRows } from '../../sim/runtime/shell/process-list.ts';
 import { allHostsOf } from '../../sim/world.ts';
 import type { CommandIo } from '../command.ts';
 import { binaryOf, openPorts, pidOf, processesOf } from '../machine-state.ts';
@@ -30,8 +31,9 @@ export function machineSystem(
     setSysctl: (_run, name, value) => disk.writeFile(SYSCTL + name.replaceAll('.', '/'), value),
     listeningPorts: () => openPorts(place),
     packages: role === 'controlPlane' || role === 'worker' ? NODE_PACKAGES : undefined,
-    otherProcesses() {
-      const all = processesOf(place);
+    otherProcesses({ me }) {
+      const commands = taskRows(me, 0).map(({ command }) => command.split(' '));
+      const all = processesOf(place).filter((process) => !isListenerOf(commands, commandLineOf(process)));
       const pids = new Map(all.map((process) => [process.id, pidOf(place, process)]));
       return all.map((process) => {
         const pid = pids.get(process.id) ?? 0;
@@ -50,4 +52,10 @@ export function machineSystem(
       });
     },
   };
+}
+
+/** `kubectl proxy` and `kubectl port-forward` listen through a process of the world, which must not be listed besides the shell's command. */
+function isListenerOf(commands: readonly (readonly string[])[], commandLine: string): boolean {
+  const [program, verb = ''] = commandLine.split(' ');
+  return program === 'kubectl' && commands.some((words) => words[0] === program && words.includes(verb));
 }

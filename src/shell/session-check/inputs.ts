@@ -56,7 +56,11 @@ const INPUTS: Readonly<Record<Input['type'], Shape>> = {
   'hard-link': fields({ ...file, target: text }),
   'make-fifo': fields({ ...file, mode: number }),
   'remove-file': fields(file),
-  'link-file': fields({ ...file, target: text }),
+  'link-file': fields({
+    ...file,
+    target: text,
+    status: optional(fields({ uid: count, gid: count, modifiedMs: typedNumber })),
+  }),
   'touch-file': fields({ ...file, modifiedMs: typedNumber }),
   'set-file-status': fields({ ...file, kind: oneOf('file', 'directory'), mode: number, uid: count, gid: count }),
   'set-directory': fields({ ...file, mode: number }),

@@ -421,6 +421,22 @@ export function changeNode(
   return problem === undefined ? undefined : sentence(problem);
 }
 
+/** Changes the owner or time of a symbolic link itself. */
+export function changeLink(
+  run: TaskContext,
+  given: string,
+  change: { readonly uid?: number; readonly gid?: number; readonly modifiedMs?: number },
+): string | undefined {
+  const path = absolute(run, given);
+  const node = run.io.readNode(path);
+  if (node?.kind !== 'link') return 'No such file or directory';
+  const changesOwner = (change.uid ?? node.uid) !== node.uid || (change.gid ?? node.gid) !== node.gid;
+  if (!changesOwner && change.modifiedMs === undefined) return undefined;
+  if (changesOwner && !hasCapability(run.me.config, 'CHOWN')) return 'Operation not permitted';
+  const problem = run.io.writeNode(path, { ...node, ...change });
+  return problem === undefined ? undefined : sentence(problem);
+}
+
 export function changeTime(run: TaskContext, given: string, modifiedMs: number): string | undefined {
   const path = realPath(run, given) ?? given;
   const info = stat(run, path);

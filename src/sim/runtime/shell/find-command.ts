@@ -1,9 +1,11 @@
 /** Finds the command that a name stands for: a builtin, or a program of the host. */
 
+import { baseName } from '../../kernel/paths.ts';
 import { notSimulated } from '../tools/options.ts';
 import { complain } from './complain.ts';
 import { CONNECT } from './connection-file.ts';
 import { readText, stat } from './files.ts';
+import { spawn } from './processes.ts';
 import type { Run } from './task.ts';
 import type { Tool } from './tool.ts';
 
@@ -35,12 +37,21 @@ export function scriptAt(run: Run, path: string): Tool {
         return 126;
       },
     };
-  const text = readText(run, path) ?? '';
-  const [, program = 'sh'] = /^#!\s*(?:\S*\/env\s+)?(?:\S*\/)?(\S+)/.exec(text) ?? [];
-  if (!/^(sh|ash|bash|dash)$/.test(program))
-    return { start: (own) => notSimulated(own, `${program}, which ${path} asks for`) };
+  const [program = run.task.isBash ? 'bash' : 'sh', ...options] = interpreterOf(readText(run, path) ?? '');
   const shell = run.commands.tools.get('sh')!;
-  return { start: (own, args) => shell.start(own, [path, ...args], program), go: shell.go! };
+  if (/^(sh|ash|bash|dash)$/.test(program))
+    return { start: (own, args) => shell.start(own, [...options, path, ...args], program), go: shell.go! };
+  if (!/^(g?awk|sed|jq)$/.test(program))
+    return { start: (own) => notSimulated(own, `${program}, which ${path} asks for`) };
+  return { start: (own, args) => ({ pid: spawn(own, [program, ...options, path, ...args]) }), go: shell.go! };
+}
+
+/** The program in a script's `#!` line, and its options. Empty if there is no such line. */
+function interpreterOf(script: string): string[] {
+  const [, line = ''] = /^#!(.*)/.exec(script) ?? [];
+  const words = line.split(/\s+/).filter((word) => word !== '');
+  const start = baseName(words[0] ?? '') !== 'env' ? 0 : words[1] === '-S' ? 2 : 1;
+  return words.slice(start).map((word, at) => (at === 0 ? baseName(word) : word));
 }
 
 /** All commands that can be called without a path. */

@@ -118,13 +118,13 @@ export function spawn(
   me.tasks.set(pid, child);
   const shell = /^(?:\/(?:usr\/)?bin\/)?(sh|ash|bash)$/.exec(argv[0] ?? '')?.[1];
   if (shell === undefined) pushArgv(child, argv);
-  else becomeShell(child, shell, argv.slice(1));
+  else becomeShell({ ...run, task: child }, shell, argv.slice(1));
   return pid;
 }
 
-/** Turns the task itself into a shell, instead of starting the shell as its child. */
-export function becomeShell(task: Task, name: string, args: readonly string[]): void {
-  task.isBash = name === 'bash';
+/** Turns the task itself into a shell, instead of starting the shell as its child. On the machines, `sh` is bash too. */
+export function becomeShell({ me, task }: Run, name: string, args: readonly string[]): void {
+  task.isBash = name === 'bash' || me.config === undefined;
   if (!task.isBash) task.functions = NO_ENTRIES;
   pushArgv(task, ['sh-inside', ...args]);
 }

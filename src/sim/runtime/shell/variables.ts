@@ -161,10 +161,17 @@ export function putBack(task: Task, name: string, known: Remembered): void {
 export function environmentOf(task: Task): Map<string, string> {
   const environment = new Map<string, string>();
   for (const name of task.exported) {
-    const value = task.vars.get(name);
+    const value = task.vars.get(name) ?? hiddenValue(task, name);
     if (value !== undefined) environment.set(name, value);
   }
   return environment;
+}
+
+/** In bash, a local variable without a value does not hide an exported one from a child process. */
+function hiddenValue({ frames, isBash }: Task, name: string): string | undefined {
+  if (!isBash) return undefined;
+  const hidden = frames.flatMap((frame) => (frame.k === 'call' ? (frame.locals.get(name) ?? []) : []));
+  return hidden.findLast(({ value, isExported }) => isExported && value !== undefined)?.value;
 }
 
 /** busybox always counts characters; bash counts bytes unless the locale is UTF-8. */

@@ -94,7 +94,7 @@ export const du: Simple = (run, args) => {
 };
 
 const DF_OPTIONS = {
-  ...UNIT_OPTIONS, all: 'a', portability: 'P', 'print-type': 'T', type: 't', 'exclude-type': 'x', local: 'l', output: '?', total: '',
+  ...UNIT_OPTIONS, all: 'a', portability: 'P', 'print-type': 'T', type: 't', 'exclude-type': 'x', local: 'l', output: '?', total: '', inodes: 'i',
 }; // biome-ignore format: a table reads best as running text
 
 interface Usage extends FileSystem {
@@ -107,7 +107,7 @@ export const df: Simple = (run, args) => {
     run,
     'df',
     args,
-    inDialect(run, { letters: 'PkmhaT' }, { letters: 'B:Hlt:x:', long: DF_OPTIONS }),
+    inDialect(run, { letters: 'PkmhaT' }, { letters: 'B:Hlt:x:iv', long: DF_OPTIONS }),
   );
   if (typeof options === 'number') return options;
   const unit = options.has('H') ? 'si' : unitOf(options);
@@ -163,6 +163,11 @@ function printBusyboxTable(run: Run, options: Options, unit: string, rows: reado
   return 0;
 }
 
+/** The same row counted in inodes, which never run out here: ext4 has one for every 16 KiB, and files are assumed to have 64 KiB. */
+function inodesOf(row: Usage): Usage {
+  return { ...row, sizeBytes: Math.floor(row.sizeBytes / 16_384), usedBytes: Math.ceil(row.usedBytes / 65_536) };
+}
+
 /** A negative width aligns to the left. */
 type Column = readonly [heading: string, leastWidth: number, cell: (row: Usage) => string];
 
@@ -171,6 +176,7 @@ function printGnuTable(run: Run, options: Options, unit: string, rows: readonly 
   const isPosix = options.has('P') && !isHuman;
   const unitBytes = readSize(unit) ?? 1;
   const blocks = `${isPosix ? unitBytes : gnuSize(unitBytes).replace('.0', '').replace(/\d$/, '$&B')}-blocks`;
+  const counted = (inodes: number) => inUnit(inodes, isHuman ? unit : '1');
   const columns: ReadonlyMap<string, Column> = new Map<string, Column>([
     ['source', ['Filesystem', -14, (row) => row.device]],
     ['fstype', ['Type', -4, (row) => row.type]],
@@ -178,9 +184,14 @@ function printGnuTable(run: Run, options: Options, unit: string, rows: readonly 
     ['used', ['Used', 5, (row) => inUnit(row.usedBytes, unit)]],
     ['avail', [isHuman || options.has('output') ? 'Avail' : 'Available', 5, (row) => inUnit(freeOf(row), unit)]],
     ['pcent', [isPosix ? 'Capacity' : 'Use%', 4, shareOf]],
+    ['itotal', ['Inodes', 5, (row) => counted(inodesOf(row).sizeBytes)]],
+    ['iused', ['IUsed', 5, (row) => counted(inodesOf(row).usedBytes)]],
+    ['iavail', ['IFree', 5, (row) => counted(inodesOf(row).sizeBytes - inodesOf(row).usedBytes)]],
+    ['ipcent', ['IUse%', 5, (row) => shareOf(inodesOf(row))]],
     ['target', ['Mounted on', -1, (row) => row.path]],
   ]);
-  const usual = [...columns.keys()].filter((name) => name !== 'fstype' || options.has('T') || options.has('output'));
+  const numbers = options.has('i') ? ['itotal', 'iused', 'iavail', 'ipcent'] : ['size', 'used', 'avail', 'pcent'];
+  const usual = ['source', ...(options.has('T') || options.has('output') ? ['fstype'] : []), ...numbers, 'target'];
   const names = options.get('output') ? options.all('output').flatMap((list) => list.split(',')) : usual;
   const unknown = names.find((name) => !columns.has(name));
   if (unknown !== undefined) return usage(run, 'df', `option --output: field ${localeQuoted(run, unknown)} unknown`);

@@ -202,7 +202,7 @@ const LARGE_PIECE = 1_048_576;
 const LONGEST_LINE = 4_194_304;
 
 /** The device that it reads, if that is endless. */
-function endlessDevice({ task }: Run, isInput: boolean, file: string): string | undefined {
+export function endlessDevice({ task }: Run, isInput: boolean, file: string): string | undefined {
   const name = /^\/dev\/u?(zero|full|random)$/.exec(file)?.[1];
   if (!isInput) return name;
   const [input] = task.files;

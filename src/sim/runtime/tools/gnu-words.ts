@@ -19,8 +19,20 @@ const WORDS: readonly (readonly [RegExp, string, number?])[] = [
   [/^grep: bad regex .*: (.*)$/s, 'grep: $1'],
 ]; // biome-ignore format: a table reads best as running text
 
-export function inWordsOfGnu(message: string, status: number): { readonly message: string; readonly status: number } {
+/** Messages whose quotation marks depend on the locale, unlike those around file names. */
+const CITING =
+  /^(?:(?:sleep|timeout|seq|head|tail|date|nl|base64|od|shuf|sort|split|join|cut|fold): invalid (?!option)|(?:timeout|stdbuf): failed to run|(?:env|nice|id): ')/;
+
+/** @param isUtf8  whether the locale has typographic quotation marks */
+export function inWordsOfGnu(
+  message: string,
+  status: number,
+  isUtf8: boolean,
+): { readonly message: string; readonly status: number } {
   const known = WORDS.find(([pattern]) => pattern.test(message));
-  if (known === undefined) return { message, status };
-  return { message: message.replace(known[0], known[1]), status: known[2] ?? status };
+  const text = known === undefined ? message : message.replace(known[0], known[1]);
+  return {
+    message: isUtf8 && CITING.test(text) ? text.replace(/^([^'\n]*)'([^'\n]*)'/, '$1‘$2’') : text,
+    status: known?.[2] ?? status,
+  };
 }

@@ -1,14 +1,15 @@
 /** Tools that print files or parts of them: cat, head, tail. */
 
 import { byteLength, bytesOf, sliceBytes } from '../../api/bytes.ts';
+import { LimitError } from '../../api/limit.ts';
 import { SECOND } from '../../kernel/units.ts';
 import { absolute, readText } from '../shell/files.ts';
-import { write } from '../shell/streams.ts';
+import { MOST_KEPT, write } from '../shell/streams.ts';
 import type { Run, Wait } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
-import { hasCoreutils } from './coreutils.ts';
+import { hasCoreutils, isOnMachine } from './coreutils.ts';
 import { countOf, withCountOption } from './counts.ts';
-import { filter, textOfLines } from './filter.ts';
+import { endlessDevice, filter, textOfLines } from './filter.ts';
 import { fail, type Known, readOptions } from './options.ts';
 
 const CHUNK = 16_384;
@@ -154,6 +155,14 @@ export const head = filter<Head>({
   fileBegins(run, state, file) {
     state.left = state.count;
     state.text = '';
+    // Refused at once, so that the reader does not get a part of the bytes.
+    if (
+      state.inBytes &&
+      state.count > MOST_KEPT &&
+      isOnMachine(run) &&
+      endlessDevice(run, file === '-', file) !== undefined
+    )
+      throw new LimitError('head with more than 128 MB at once');
     heading(run, state, file);
   },
   piece(run, state, text, file) {

@@ -1,7 +1,7 @@
 /** Tools that make files without content: `mkdir`, `mkfifo`, `mktemp`, `touch`, `truncate` and `fallocate`. */
 
 import { byteLength, sliceBytes } from '../../api/bytes.ts';
-import { changeNode, changeTime, fileSize, makeDirectory, makeFifo, stat } from '../shell/files.ts';
+import { changeLink, changeNode, changeTime, fileSize, makeDirectory, makeFifo, stat } from '../shell/files.ts';
 import { write, writeText } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple } from '../shell/tool.ts';
@@ -138,10 +138,12 @@ export const touch: Simple = (run, args) => {
   const setsTime = options.has('m') || !options.has('a');
   return forEach(options.rest, (path) => {
     const info = stat(run, path, !options.has('h'));
-    if (info === undefined ? options.has('c') : info.kind === 'link' || info.kind === 'device') return 0;
+    if (info === undefined ? options.has('c') : info.kind === 'device') return 0;
+    const setTime = () =>
+      info?.kind === 'link' ? changeLink(run, path, { modifiedMs: ms }) : changeTime(run, path, ms);
     const why =
       (info === undefined ? (path === '' ? NO_FILE : writeText(run, path, '')) : undefined) ??
-      (setsTime && stat(run, path)?.modifiedMs !== ms ? changeTime(run, path, ms) : undefined);
+      (setsTime && stat(run, path, !options.has('h'))?.modifiedMs !== ms ? setTime() : undefined);
     return why === undefined ? 0 : report(run, 'touch', `cannot touch '${path}': ${why}`, `${path}: ${why}`);
   });
 };

@@ -2,6 +2,7 @@
 import { exitShell } from '../shell/processes.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
+import { hasUtf8Locale } from '../shell/variables.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { inWordsOfGnu } from './gnu-words.ts';
 import { realOptions } from './real-options.ts';
@@ -160,7 +161,7 @@ export function banner(run: Pick<Run, 'me'>): string {
 /** Prints a usage error. @returns the exit status */
 export function usage(run: Run, tool: string, problem = '', status = 1): number {
   if (hasCoreutils(run)) {
-    write(run, `${tool}: ${problem || 'missing operand'}\nTry '${tool} --help' for more information.\n`, 2);
+    fail(run, `${tool}: ${problem || 'missing operand'}\nTry '${tool} --help' for more information.`);
     return tool === 'ls' || tool === 'sort' || tool === 'grep' ? 2 : status;
   }
   write(
@@ -181,7 +182,7 @@ const USAGES: Readonly<Record<string, string>> = {
 };
 
 export function fail(run: Run, message: string, status = 1): number {
-  const said = hasCoreutils(run) ? inWordsOfGnu(message, status) : { message, status };
+  const said = hasCoreutils(run) ? inWordsOfGnu(message, status, hasUtf8Locale(run.task)) : { message, status };
   write(run, `${said.message}\n`, 2);
   return said.status;
 }

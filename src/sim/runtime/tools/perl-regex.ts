@@ -5,7 +5,7 @@ import { classSource } from './regex.ts';
 
 /** Quoted text, an escape, a set in brackets, the start of a group, or one character. */
 const PERL_PIECE =
-  /\\Q.*?(?:\\E|$)|\\x\{\w+\}|\\.|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\\])*\]|\((?:\?(?:P?<\w+>|>)?)?|[*+?]\+|./gs;
+  /\\Q.*?(?:\\E|$)|\\x\{\w+\}|\\.|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\\])*\]|\((?:\?(?:P?<\w+>|>|-?i[:)])?)?|[*+?]\+|./gs;
 const PERL_WORDS: ReadonlyMap<string, string> = new Map([
   ['\\A', '(?<![^])'], ['\\z', '(?![^])'], ['\\Z', '(?=\\n?(?![^]))'], ['$', '(?=\\n?$)'], ['\\h', '[ \\t]'], ['\\R', '(?:\\r\\n|[\\n\\r])'], ['\\e', '\\x1b'],
   ['\\N', '[^\\n]'], ['(?>', '(?:'], ['*+', '*'], ['++', '+'], ['?+', '?'],
@@ -30,6 +30,8 @@ export function perlRegex(pattern: string, flags: string): PerlRegex | undefined
   const wanted = new Set(flags + inline);
   const isSpaced = wanted.delete('x');
   const names: (string | null)[] = [];
+  // Only the newest JavaScript has flags for a part of a pattern.
+  const fold = /\(\?-?i[:)]/.test(rest) ? caseFolder(wanted.delete('i')) : (piece: string) => piece;
   let isComment = false;
   const source = rest.replace(steadyRegex(PERL_PIECE), (piece) => {
     if (isSpaced && (isComment || /^[\s#]/.test(piece))) {
@@ -43,12 +45,33 @@ export function perlRegex(pattern: string, flags: string): PerlRegex | undefined
     }
     const group = /^\((?:\?P?<(\w+)>)?$/.exec(piece);
     if (group !== null) names.push(group[1] ?? null);
-    return PERL_WORDS.get(piece) ?? perlPiece(piece);
+    return fold(PERL_WORDS.get(piece) ?? perlPiece(piece));
   });
   const letters = [...wanted].join('');
   // The flag `u` matches whole code points, but rejects some loosely written patterns.
   const regex = validSteadyRegex(source, `u${letters}`) ?? validSteadyRegex(source, letters);
   return regex && { regex, names };
+}
+
+/** Follows `(?i)`, `(?-i)` and `(?i:…)` from piece to piece, and writes letters in both cases where case is ignored. */
+function caseFolder(isIgnoredAtFirst: boolean): (piece: string) => string {
+  const groups = [isIgnoredAtFirst];
+  const both = (text: string) => text.toLowerCase() + text.toUpperCase();
+  return (piece) => {
+    const [, off, end] = /^\(\?(-?)i([:)])$/.exec(piece) ?? [];
+    if (end !== undefined) {
+      if (end === ')') groups.pop();
+      groups.push(off === '');
+      return end === ')' ? '' : '(?:';
+    }
+    const isIgnored = groups.at(-1) === true;
+    if (piece.startsWith('(') && !piece.endsWith(')')) groups.push(isIgnored);
+    if (piece === ')') groups.pop();
+    if (!isIgnored) return piece;
+    if (/^\p{L}$/u.test(piece)) return `[${both(piece)}]`;
+    if (!piece.startsWith('[')) return piece;
+    return piece.replace(/\\.|[a-z](?:-[a-z])?/gi, (part) => (part.startsWith('\\') ? part : both(part)));
+  };
 }
 
 function perlPiece(piece: string): string {

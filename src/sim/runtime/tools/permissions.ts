@@ -1,6 +1,6 @@
 /** `chmod`, `chown` and `chgrp` */
 
-import { changeNode, type FileInfo, stat } from '../shell/files.ts';
+import { changeLink, changeNode, type FileInfo, stat } from '../shell/files.ts';
 import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import type { Simple } from '../shell/tool.ts';
@@ -64,7 +64,7 @@ function changeFiles(
     if (info === undefined) return refuse(path, 'cannot access', whyMissing(run, path));
     if (info.kind === 'link' && tool === 'chmod') return 0;
     const { to, subject, isNew, describe } = changeOf(path, info);
-    const why = info.kind === 'link' ? undefined : changeNode(run, path, to);
+    const why = (info.kind === 'link' ? changeLink : changeNode)(run, path, to);
     const status = why === undefined ? 0 : refuse(path, `changing ${subject} of`, why);
     if (why === undefined && (options.has('v') || (options.has('c') && isNew))) write(run, `${describe()}\n`);
     if (!options.has('R') || info.kind !== 'directory') return status;

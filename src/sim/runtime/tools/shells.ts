@@ -22,7 +22,7 @@ const shell: Tool<{ readonly pid: number }> = {
     const task = run.me.tasks.get(pid)!;
     task.frames.length = 0;
     task.title = [name, ...args].join(' ');
-    becomeShell(task, name.endsWith('bash') ? 'bash' : 'sh', args);
+    becomeShell({ ...run, task }, name.endsWith('bash') ? 'bash' : 'sh', args);
     return { pid };
   },
   go: awaitChild,
@@ -50,6 +50,7 @@ const shellInside: Tool<{ text: string; readonly isReading: true; linesBefore: n
       if (name !== undefined) task.name = name;
       task.args = others;
       task.options += 'c';
+      if (task.isBash) task.vars.set('BASH_EXECUTION_STRING', script);
       runScript(run, script);
       return 0;
     }

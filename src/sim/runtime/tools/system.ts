@@ -27,6 +27,8 @@ const uname: Simple = (run, args) => {
       'kernel-release': 'r',
       'kernel-version': 'v',
       machine: 'm',
+      processor: 'p',
+      'hardware-platform': 'i',
       'operating-system': 'o',
     },
   });
@@ -156,6 +158,7 @@ export const SYSTEM_TOOLS: Readonly<Record<string, Tool>> = {
   more: pager,
   mount: { start: mount },
   nproc: prints((run) => `${readText(run, '/proc/cpuinfo')?.match(/^processor/gm)?.length ?? 4}\n`),
+  pager,
   pgrep: { start: pgrep },
   pidof: { start: pidof },
   pkill: { start: pkill },

@@ -1,12 +1,13 @@
 /** Tools that wait or measure time: `sleep`, `usleep`, `timeout` and `time`. */
 
+import { parseDuration } from '../../api/time.ts';
 import { SECOND } from '../../kernel/units.ts';
 import { awaitChild, familyOf, reap, spawn } from '../shell/processes.ts';
 import { signalName } from '../shell/signals.ts';
 import { keepOpen, openFile, write } from '../shell/streams.ts';
-import type { Stream } from '../shell/task.ts';
+import type { Run, Stream } from '../shell/task.ts';
 import type { Tool } from '../shell/tool.ts';
-import { hasCoreutils } from './coreutils.ts';
+import { hasCoreutils, isOnMachine } from './coreutils.ts';
 import { unescaped } from './escapes.ts';
 import { type Child, canStart, ownFailure } from './launchers.ts';
 import { fail, readOptions, usage } from './options.ts';
@@ -24,9 +25,10 @@ interface Timeout extends Child {
   hasAsked: boolean;
 }
 
-function secondsOf(text: string): number | undefined {
+/** In microseconds. The machines also take the durations of `advance`, such as `1m30s` and `500ms`. */
+function durationOf(run: Run, text: string): number | undefined {
   const match = /^((?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?)([smhd]?)$/.exec(text);
-  if (match === null) return undefined;
+  if (match === null) return isOnMachine(run) ? parseDuration(text) : undefined;
   return Math.round(Number(match[1]) * SECOND * ({ s: 1, m: 60, h: 3_600, d: 86_400 }[match[2] ?? ''] ?? 1));
 }
 
@@ -40,7 +42,7 @@ const timeout: Tool<Timeout> = {
     });
     if (typeof options === 'number') return options;
     const [given = '', ...argv] = options.rest;
-    const us = secondsOf(given);
+    const us = durationOf(run, given);
     if (argv.length === 0) return usage(run, 'timeout', '', ownFailure(run));
     if (us === undefined) return fail(run, `timeout: invalid number '${given}'`, ownFailure(run));
     if (!canStart(run, 'timeout', argv)) return 127;
@@ -50,7 +52,7 @@ const timeout: Tool<Timeout> = {
       pid: spawn(run, argv),
       until: us === 0 && hasCoreutils(run) ? Number.MAX_SAFE_INTEGER : run.io.now + us,
       signal,
-      killAfter: secondsOf(options.get('k') ?? '') ?? 0,
+      killAfter: durationOf(run, options.get('k') ?? '') ?? 0,
       hasAsked: false,
       tellsTime: hasCoreutils(run) && !options.has('p'),
       signalsGroup: hasCoreutils(run) && !options.has('f'),
@@ -82,7 +84,7 @@ const sleep: Tool<{ readonly until: number }> = {
     if (args.length === 0) return usage(run, 'sleep');
     let us = 0;
     for (const arg of args) {
-      const given = arg === 'infinity' || arg === 'inf' ? Number.POSITIVE_INFINITY : secondsOf(arg);
+      const given = arg === 'infinity' || arg === 'inf' ? Number.POSITIVE_INFINITY : durationOf(run, arg);
       if (given === undefined) return fail(run, `sleep: invalid number '${arg}'`);
       us += given;
     }
