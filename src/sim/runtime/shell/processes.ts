@@ -1,4 +1,5 @@
 /** Starts and ends tasks: fork, spawn, reap, exit. */
+import { isOnMachine } from '../tools/coreutils.ts';
 import { callStack } from './call-stack.ts';
 import { isReplaced, isTested, popFrame, pushArgv } from './frames.ts';
 import { signalText } from './signals.ts';
@@ -123,8 +124,9 @@ export function spawn(
 }
 
 /** Turns the task itself into a shell, instead of starting the shell as its child. On the machines, `sh` is bash too. */
-export function becomeShell({ me, task }: Run, name: string, args: readonly string[]): void {
-  task.isBash = name === 'bash' || me.config === undefined;
+export function becomeShell(run: Run, name: string, args: readonly string[]): void {
+  const { task } = run;
+  task.isBash = name === 'bash' || isOnMachine(run);
   if (!task.isBash) task.functions = NO_ENTRIES;
   pushArgv(task, ['sh-inside', ...args]);
 }

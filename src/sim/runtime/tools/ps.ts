@@ -46,6 +46,8 @@ const PROCPS: ReadonlyMap<string, Column> = new Map(Object.entries<Column>({
   stime: ['STIME', -5, started('%H:%M')], start_time: ['START', -5, started('%H:%M')],
   time: ['TIME', 8, () => '00:00:00'], bsdtime: ['TIME', 6, () => '0:00'], c: ['C', 2, () => 0], pcpu: ['%CPU', 4, () => '0.0'],
   pmem: ['%MEM', 4, () => '0.1'], vsz: ['VSZ', 6, () => 4_400], rss: ['RSS', 5, () => 1_500], nice: ['NI', 3, () => 0], nlwp: ['NLWP', 4, () => 1],
+  f: ['F', 1, () => 4], pri: ['PRI', 3, () => 19], opri: ['PRI', 3, () => 80], addr: ['ADDR', 4, () => '-'], sz: ['SZ', 5, () => 1_100],
+  wchan: ['WCHAN', -6, () => '-'], psr: ['PSR', 3, () => 0], lwp: ['LWP', 7, pid],
 })); // biome-ignore format: a table reads best as running text
 
 /** busybox aligns every title to the left. */
@@ -75,7 +77,7 @@ For more details see ps(1).`;
 export const ps: Simple = (run, given) => {
   const isProcps = hasCoreutils(run);
   const options = readOptions(run, 'ps', withDashes(given), {
-    letters: isProcps ? 'AaefwHo:p:q:C:u:U:' : 'AaefwlTo:',
+    letters: isProcps ? 'AaefwHlFLo:p:q:C:u:U:' : 'AaefwlTo:',
     others: 'dFlLjmMNTyZgGOst',
     long: {
       ...Object.fromEntries(
@@ -123,7 +125,14 @@ function withDashes(words: readonly string[]): string[] {
 
 function usualFormat(options: Options): string {
   if (options.has('bsd-u')) return 'user,pid,pcpu,pmem,vsz,rss,tname,stat,start_time,bsdtime,args';
-  if (options.has('f')) return 'user=UID,pid,ppid,c,stime,tname,time,cmd';
+  const isFull = options.has('f') || options.has('F');
+  if (isFull || options.has('l')) {
+    const only = (letter: string, columns: string) => (options.has(letter) ? `${columns},` : '');
+    const ids = `${only('l', 'f,s')}${isFull ? 'user=UID' : 'uid'},pid,ppid,${only('L', 'lwp')}c,${isFull ? only('L', 'nlwp') : ''}`;
+    const sizes = only('l', 'opri,nice,addr,sz,wchan') + only('F', options.has('l') ? 'rss,psr' : 'sz,rss,psr');
+    return ids + sizes + (isFull ? 'stime,tname,time,cmd' : 'tname,time,ucmd');
+  }
+  if (options.has('L')) return 'pid,lwp,tname,time,ucmd';
   return options.inOrder.some(([name]) => name.startsWith('bsd-'))
     ? 'pid,tname,stat,bsdtime,args'
     : 'pid,tname,time,ucmd';

@@ -66,16 +66,20 @@ const hostname: Simple = (run, args) => {
 const dmesg: Simple = (run, args) => {
   const isUtilLinux = hasCoreutils(run);
   const options = readOptions(run, 'dmesg', args, {
-    letters: isUtilLinux ? 'TtkPL' : '',
+    letters: isUtilLinux ? 'TtkPLHl:' : '',
     others: 'CcDdEeFfHlnrSsuWwx',
-    long: { ctime: 'T', notime: 't', kernel: 'k', nopager: 'P', color: '?' },
+    long: { ctime: 'T', notime: 't', kernel: 'k', nopager: 'P', color: '?', human: 'H', level: 'l' },
   });
   if (typeof options === 'number') return options;
   const lines = run.io.kernelMessages(run);
   if (lines === undefined)
     return fail(run, `dmesg: ${isUtilLinux ? 'read kernel buffer failed' : 'klogctl'}: Operation not permitted`);
+  const levels = options.get('l')?.split(',');
   for (const { at, wallMs, text } of lines) {
-    const stamp = options.has('T') ? formatDate(wallMs, '%a %b %e %T %Y') : (at / 1e6).toFixed(6).padStart(12);
+    // The simulated kernel logs only audit records and warnings.
+    if (levels?.includes(text.startsWith('audit') ? 'notice' : 'warn') === false) continue;
+    const stamp =
+      options.has('T') || options.has('H') ? formatDate(wallMs, '%a %b %e %T %Y') : (at / 1e6).toFixed(6).padStart(12);
     write(run, `${options.has('t') ? '' : `[${stamp}] `}${text}\n`);
   }
   return 0;

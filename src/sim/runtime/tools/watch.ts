@@ -84,6 +84,9 @@ function showResult(run: Run, state: Watching): Wait | number {
   if (state.endsAtChange === true && before !== undefined && before !== state.before) return 0;
   // Output to a file or a variable is not read while `watch` runs.
   const isSeen = task.files[1]?.k === 'console' || task.files[1]?.k === 'pipe';
-  if (isOnMachine(run) && !isSeen && state.endsAtChange !== true && state.endsAtError !== true) return 0;
+  const caller = run.me.tasks.get(task.parent)?.frames.at(-1);
+  const hasEnd =
+    state.endsAtChange === true || state.endsAtError === true || (caller?.k === 'command' && caller.tool === 'timeout');
+  if (isOnMachine(run) && !isSeen && !hasEnd) return 0;
   return { k: 'sleep', until: io.now + Math.round(seconds * SECOND), isEndless: true };
 }
