@@ -11,6 +11,7 @@ import { baseName, isWithin } from '../../sim/kernel/paths.ts';
 import type { FileNode } from '../../sim/kernel/state.ts';
 import { EPOCH_MS } from '../../sim/kernel/units.ts';
 import { FRESH, LOADED } from '../../sim/runtime/app-armor.ts';
+import { installedName } from '../../sim/runtime/installed-program.ts';
 import type { Disk } from '../../sim/runtime/shell/host.ts';
 import type { Input } from '../../sim/world.ts';
 import type { Gateway } from '../gateway.ts';
@@ -99,7 +100,11 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
     const path = contentPath(machine(), named(given));
     const node = machine().nodes.get(path);
     if (node?.kind === 'removed') return undefined;
-    return node ?? (PRIVATE.test(path) && stored(path) !== undefined ? { ...PLAIN, mode: 0o600 } : undefined);
+    const content = node === undefined ? stored(path)?.content : undefined;
+    if (content === undefined) return node;
+    // A program that has been overwritten keeps its mode.
+    if (path.startsWith('/usr/bin/') && installedName(content) !== undefined) return { ...PLAIN, mode: 0o755 };
+    return PRIVATE.test(path) ? { ...PLAIN, mode: 0o600 } : undefined;
   }
 
   function writeNode(given: string, node: FileNode | undefined): string | undefined {

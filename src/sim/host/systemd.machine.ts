@@ -373,7 +373,7 @@ function execute(unit: Unit, io: Io): Executed {
 /** Packages put the kubelet and containerd into /usr/bin. Other programs count as installed wherever a unit expects them. */
 function isInstalled(io: Io, binary: string, program: string): boolean {
   if (program !== 'kubelet' && program !== 'containerd') return true;
-  const path = io.readNode(binary)?.target ?? binary;
+  const path = io.readNode(binary)?.target || binary;
   return [program, `/usr/bin/${program}`, `/bin/${program}`].includes(path) || io.readFile(path) !== undefined;
 }
 

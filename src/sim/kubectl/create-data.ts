@@ -1,7 +1,8 @@
 /** ConfigMaps and Secrets from literals, files and env files. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { encodeBase64 } from '../api/base64.ts';
+import { bytesToBase64, encodeBase64, textOfUtf8 } from '../api/base64.ts';
+import { bytesOf } from '../api/bytes.ts';
 import { goJson } from '../api/field-error.ts';
 import { keyPairProblem } from '../api/validation/warnings.ts';
 import { baseName } from '../kernel/paths.ts';
@@ -26,12 +27,19 @@ export function* configMapOf(session: Source, name: string): Task<JsonObject> {
     (key) =>
       `cannot add key ${JSON.stringify(key)}, another key by that name already exists in Data for ConfigMap ${JSON.stringify(name)}`,
   );
+  const binary = inBase64([...data].filter(([, value]) => textOfUtf8(bytesOf(value)) === undefined));
+  for (const key of binary.keys()) data.delete(key);
   return {
     apiVersion: 'v1',
     kind: 'ConfigMap',
     metadata: { name },
     ...(data.size === 0 ? {} : { data: sorted(data) }),
+    ...(binary.size === 0 ? {} : { binaryData: sorted(binary) }),
   };
+}
+
+function inBase64(entries: readonly (readonly [key: string, content: string])[]): Map<string, string> {
+  return new Map(entries.map(([key, content]) => [key, bytesToBase64(bytesOf(content))]));
 }
 
 const keyRule =
@@ -54,7 +62,7 @@ export function* secretOf(session: Source, name: string): Task<JsonObject> {
     },
     (key) => `cannot add key ${key}, another key by that name already exists`,
   );
-  const encoded = new Map([...data].map(([key, value]) => [key, encodeBase64(value)]));
+  const encoded = inBase64([...data]);
   const type = flavour === 'docker-registry' ? 'kubernetes.io/dockerconfigjson' : flags.text('type');
   return {
     apiVersion: 'v1',

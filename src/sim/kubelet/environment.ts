@@ -133,9 +133,13 @@ export function fieldValue(
 }
 
 /** The data of a ConfigMap or Secret, decoded to text. */
-export function dataText(kind: string, object: KubeObject): Record<string, string> {
-  const data = (object['data'] ?? {}) as Readonly<Record<string, string>>;
-  if (kind === 'configmap') return { ...data };
+export function dataText(
+  kind: string,
+  object: KubeObject,
+  field: 'data' | 'binaryData' = 'data',
+): Record<string, string> {
+  const data = (object[field] ?? {}) as Readonly<Record<string, string>>;
+  if (kind === 'configmap' && field === 'data') return { ...data };
   return Object.fromEntries(
     Object.entries(data).map(([key, value]) => {
       const bytes = base64ToBytes(value);

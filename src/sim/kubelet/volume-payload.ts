@@ -77,7 +77,7 @@ function keyed(worker: PodWorker, kind: 'configmap' | 'secret', source: Source, 
   const isOptional = source['optional'] === true;
   const object: KubeObject | string | undefined = worker.objects.get(`${kind}/${name}`);
   if (typeof object !== 'object') return isOptional ? [] : (object ?? `${kind} "${name}" not found`);
-  const data = dataText(kind, object);
+  const data = { ...dataText(kind, object), ...dataText(kind, object, 'binaryData') };
   const items = source['items'] as readonly Item[] | undefined;
   if (items === undefined || items.length === 0)
     return Object.entries(data).map(([key, content]) => [key, { content, mode: defaultMode }]);
