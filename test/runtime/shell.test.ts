@@ -44,7 +44,7 @@ describe("a container's shell", () => {
 
   it('limits processes, recursion, memory and file sizes', () => {
     expect(sh('f() { f | f & }; f; sleep 1; echo alive', { seconds: 30 }).stderr).toContain("can't fork");
-    expect(sh('f() { f; }; f').status).toBe(2);
+    expect(sh('f() { f; }; f').status).toBe(64);
     expect(sh('dd if=/dev/zero of=/big bs=100M; echo $?; ls -l /big', { seconds: 200 }).stdout).toMatch(
       /^1\n.* 6\d{10} /,
     );

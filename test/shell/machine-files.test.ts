@@ -46,3 +46,13 @@ test('rewind undoes a change of a file, but not of a variable', async () => {
   await say(shell, 'sleep 5; echo x > f; a=kept; sleep 5; rewind 7s');
   expect(await say(shell, '[ -e f ] || echo $a')).toBe('kept');
 });
+
+test('systemd cannot start a program that is not executable', async () => {
+  const { shell } = stage();
+  const state = 'systemctl restart kubelet; sleep 15; systemctl is-active kubelet';
+  await say(shell, 'ssh node-1');
+  expect(await say(shell, `chmod -x /usr/bin/kubelet; ${state}; journalctl -u kubelet | grep -m1 -o 'Perm.*'`)).toMatch(
+    /^activating\nPermission denied$/,
+  );
+  expect(await say(shell, `chmod +x /usr/bin/kubelet; ${state}`)).toBe('active');
+});

@@ -118,8 +118,9 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
     if (kind === 'fifo') return change({ type: 'make-fifo', host, path, mode });
     if (kind === 'directory' && !isDirectory(machine(), path)) change({ type: 'set-directory', host, path, mode });
     // Devices and the kernel's files are not on the disk.
-    if (kind === 'file' && stored(real(path)) === undefined) return undefined;
-    const before = readNode(path) ?? { ...PLAIN, mode: kind === 'file' ? 0o644 : 0o755 };
+    const isStored = stored(real(path)) !== undefined;
+    if (kind === 'file' && !isStored && !path.startsWith('/usr/bin/')) return undefined;
+    const before = readNode(path) ?? { ...PLAIN, mode: isStored ? 0o644 : 0o755 };
     if (before.mode === mode && before.uid === uid && before.gid === gid) return undefined;
     return change({ type: 'set-file-status', host, path, kind, mode, uid, gid });
   }

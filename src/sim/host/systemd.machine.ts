@@ -364,9 +364,10 @@ function execute(unit: Unit, io: Io): Executed {
   const program = command.binary.slice(command.binary.lastIndexOf('/') + 1);
   const name = unit.name.replace(/\.service$/, '');
   const request = { name, program, args: command.args, env: command.env, log: unit.name, tag: unit.name };
-  const result = isInstalled(io, command.binary, program) ? io.spawn(request) : undefined;
+  const mayRun = ((io.readNode(command.binary)?.mode ?? 0o755) & 0o111) !== 0;
+  const result = mayRun && isInstalled(io, command.binary, program) ? io.spawn(request) : undefined;
   if (result?.ok === true) return result;
-  const why = `Failed at step EXEC spawning ${command.binary}: No such file or directory`;
+  const why = `Failed at step EXEC spawning ${command.binary}: ${mayRun ? 'No such file or directory' : 'Permission denied'}`;
   return { ok: false, why, status: 203 };
 }
 

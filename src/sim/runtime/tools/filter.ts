@@ -40,6 +40,8 @@ export interface Filter<State extends object> {
   readonly missing?: number;
   /** The tool needs its whole input before it prints anything. */
   readonly gathers?: true;
+  /** The tool prints its input. A terminal shows nothing for the zeros that fill a large file, so they are skipped. */
+  readonly copies?: true;
   begin(run: Run, args: readonly string[], name: string): number | (State & { readonly files: readonly string[] });
   /** Reports a file that cannot be read, in the tool's own words. @returns the exit status */
   unreadable?(run: Run, state: State, file: string, why: string): number;
@@ -102,7 +104,8 @@ function readFile<State extends object>(
     reading.hasBegun = true;
     kind.fileBegins?.(run, state, file);
     const isPipe = !isInput && stat(run, file)?.kind === 'fifo';
-    if (isPipe || (!isInput && isSparse(run, file))) {
+    const skipsZeros = kind.copies === true && isOnMachine(run) && run.task.files[1]?.k === 'console';
+    if (isPipe || (!isInput && !skipsZeros && isSparse(run, file))) {
       const stream = openFile(run, file, 'read');
       if (typeof stream === 'string') return undefined;
       reading.fd = keepOpen(run, stream);

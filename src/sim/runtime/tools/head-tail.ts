@@ -56,6 +56,7 @@ export const cat = filter<Showing>({
     ].join('');
     return { files: options.rest, shows, at: 0, empty: 0 };
   },
+  copies: true,
   piece(run, { shows }, text) {
     if (shows === '') write(run, text);
     return undefined;
