@@ -81,7 +81,8 @@ describe('a terminal', () => {
   it('a watch does not advance time faster than the pace, however many events arrive', async () => {
     const gateway = createGateway(stage().world);
     const shell = createShell(gateway);
-    for (const line of ['watch -n 1 hostname', 'ping node-1', 'kubectl get leases -A -w', 'ssh cp-1 journalctl -f']) {
+    const watches = ['watch -n 1 hostname', 'watch -n 1 kubectl get nodes', 'tail -f /etc/hosts', 'ping node-1'];
+    for (const line of [...watches, 'kubectl get leases -A -w', 'ssh cp-1 journalctl -f']) {
       const controller = new AbortController();
       const start = gateway.world.now;
       gateway.pace = {

@@ -7,7 +7,7 @@ import type { KernelEvent } from '../../sim/kernel/queue.ts';
 import { isDoomed } from '../../sim/runtime/shell/handle-signals.ts';
 import type { Host } from '../../sim/runtime/shell/host.ts';
 import { mustRest, runTasks } from '../../sim/runtime/shell/scheduler.ts';
-import type { ShellMemory, Task } from '../../sim/runtime/shell/task.ts';
+import type { Frame, ShellMemory, Task, Wait } from '../../sim/runtime/shell/task.ts';
 import type { Commands } from '../../sim/runtime/shell/tool.ts';
 import { continueFetch } from '../../sim/runtime/tools/http-client.ts';
 import type { Gateway } from '../gateway.ts';
@@ -72,8 +72,8 @@ export function createDriver(options: DriverOptions): Driver {
   let isRunning = false;
   let isChanged = false;
   let wake = () => {};
-  /** Since when the tasks only follow something. The pace treats that as one wait. */
-  let followsSince: number | undefined;
+  /** When each command first waited for time to pass. The pace treats all pauses of `watch` or `tail -f` as one wait. */
+  const waitsSince = new WeakMap<Frame, number>();
   let followedAt = 0;
 
   function changed(): void {
@@ -145,18 +145,24 @@ export function createDriver(options: DriverOptions): Driver {
 
   /** Waits until a task can continue. @returns false if none ever will without a new line */
   async function rest(gateway: Gateway): Promise<boolean> {
-    const { untilUs: sleepUs, alarmUs, needsTime, isBlocked, isEndless } = waitsOf(me, followedAt + FOLLOW_US);
+    const { untilUs: sleepUs, alarmUs, isTimed, isBlocked, isEndless } = waitsOf(me, followedAt + FOLLOW_US);
     if (isEndless) options.follow();
     const untilUs = Math.min(sleepUs, ...[...answers].map(({ atUs }) => atUs));
     const isOver = () => isChanged || (isBlocked && options.hasRoom());
-    if (!needsTime && !isBlocked && alarmUs === NEVER && calls.size === 0) return false;
-    followsSince = untilUs === NEVER && needsTime ? (followsSince ?? world.now) : undefined;
+    if (!isTimed && !isBlocked && alarmUs === NEVER && calls.size === 0) return false;
     const disarm = gateway.alarm(alarmUs, changed);
     // A command that waits for the user, such as an editor, must not have time run away meanwhile.
-    if (needsTime || calls.size === 0) await gateway.wait(isOver, undefined, followsSince, untilUs);
+    if (isTimed || calls.size === 0) await gateway.wait(isOver, undefined, startOfWait(), untilUs);
     else await gateway.waitForTasks(isOver, new Promise((resolve) => (wake = resolve)));
     disarm();
     return true;
+  }
+
+  /** The latest command decides, so that a job which follows something does not slow down the next line. */
+  function startOfWait(): number {
+    const frames = [...me.tasks.values()].flatMap(({ wait, frames }) => (needsTime(wait) ? frames.slice(-1) : []));
+    for (const frame of frames) if (!waitsSince.has(frame)) waitsSince.set(frame, world.now);
+    return frames.length === 0 ? world.now : Math.max(...frames.map((frame) => waitsSince.get(frame) ?? 0));
   }
 
   return {
@@ -210,14 +216,18 @@ export function createDriver(options: DriverOptions): Driver {
  * repetition of something endless, which passes at the speed of the clock.
  */
 function waitsOf({ tasks }: ShellMemory, nextFollowUs: number) {
-  let [untilUs, alarmUs, needsTime, isBlocked, isEndless] = [NEVER, NEVER, false, false, false];
+  let [untilUs, alarmUs, isTimed, isBlocked, isEndless] = [NEVER, NEVER, false, false, false];
   for (const { wait, files } of tasks.values()) {
     if (wait?.k === 'sleep' && wait.isEndless !== true) untilUs = Math.min(untilUs, wait.until);
     else if (wait?.k === 'file') alarmUs = Math.min(alarmUs, nextFollowUs);
     else if (wait !== undefined && 'until' in wait) alarmUs = Math.min(alarmUs, wait.until ?? NEVER);
-    needsTime ||= wait?.k === 'sleep' || wait?.k === 'forever' || wait?.k === 'file' || wait?.k === 'fetch';
+    isTimed ||= needsTime(wait);
     isBlocked ||= wait?.k === 'turn' && files[1]?.k === 'console';
     isEndless ||= files[1]?.k === 'console' && (wait?.k === 'file' || (wait?.k === 'sleep' && wait.isEndless === true));
   }
-  return { untilUs, alarmUs, needsTime, isBlocked, isEndless };
+  return { untilUs, alarmUs, isTimed, isBlocked, isEndless };
+}
+
+function needsTime(wait: Wait | undefined): boolean {
+  return wait?.k === 'sleep' || wait?.k === 'forever' || wait?.k === 'file' || wait?.k === 'fetch';
 }
