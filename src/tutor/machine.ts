@@ -130,7 +130,7 @@ const takeLesson = change<'lesson.change'>((draft, { lesson, pages }) => {
     lesson?.kind === 'do' &&
     (lesson.solution.length !== before?.solution.length || (lesson.isStepDone && !before.isStepDone));
   const last = pages.length - 1;
-  // Whoever has reached the question keeps it when the terminal shrinks.
+  // Stay on the last page, with its question, when the terminal shrinks and the text needs more pages.
   const wasAtEnd =
     before?.text === lesson?.text && isLastPage(draft) && lesson?.kind !== 'read' && lesson?.kind !== 'debrief';
   draft.reading.page = isOtherStep ? 0 : isDecided || wasAtEnd ? last : Math.min(draft.reading.page, last);

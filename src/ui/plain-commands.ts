@@ -75,7 +75,7 @@ export function plainCommands(session: () => Session, { cluster, say }: PlainVie
 
 function atHome(line: string, session: Session, { news }: PlainView): void {
   const homeRow = numberedRows(session.scene())[Number(line) - 1];
-  // Whoever types something else hears again what can be typed.
+  // After an unknown input, repeat the list of choices.
   if (homeRow === undefined && line !== 'b') news.forget();
   else news.forget('action');
   if (homeRow !== undefined) session.move({ homeRow });

@@ -67,7 +67,7 @@ export function lessonCommands(session: Session) {
       const option = question?.options[Number(digit) - 1];
       const { chooseFrom, noQuestion } = session.text().lesson;
       if (!question?.isOpen) return session.say(noQuestion);
-      // The question stands on the last page; nobody answers it unseen.
+      // The question is on the last page, so show it before accepting an answer.
       if (!isLastPage(session.state)) return turnPage(session.state.reading.pages.length - 1);
       if (option) session.run?.answer(option.id);
       else session.say(chooseFrom(question.options.length));

@@ -17,6 +17,8 @@ interface Pinging extends Fetch {
   readonly count: number;
   readonly pace?: Pace;
   readonly isQuiet?: boolean;
+  /** Bytes of data in a packet. Larger ones would be fragmented, so the size decides nothing else. */
+  readonly size?: number;
   /** Packets that a router has rejected. */
   errors?: number;
   /** The last packet is counted, and the next one not yet due. */
@@ -30,6 +32,9 @@ interface Pace {
 }
 
 const USUAL: Pace = { intervalUs: SECOND, lingerUs: 10 * SECOND };
+const USUAL_SIZE = 56;
+const ICMP_HEADER = 8;
+const IP_HEADER = 20;
 const SHORTEST_INTERVAL_US = 2_000;
 /** An endless ping keeps statistics for at most this many packets. */
 const MOST_TRIPS = 100_000;
@@ -61,7 +66,8 @@ export const ping: Tool<Pinging> = {
     const count = counts.length === 0 ? 0 : Math.min(...counts);
     if (count === 0 && config !== undefined)
       return notSimulated(run, 'ping without an end from a container; -c COUNT gives it one');
-    return begin(run, 'ping', { host }, { trips: [], count, pace, isQuiet: options.has('q'), timeoutMs: 1_000 });
+    const size = Math.floor(Number(options.get('s') ?? USUAL_SIZE));
+    return begin(run, 'ping', { host }, { trips: [], count, pace, size, isQuiet: options.has('q'), timeoutMs: 1_000 });
   },
   go(run, state) {
     const { trips, count, host, pace = USUAL } = state;
@@ -93,17 +99,21 @@ export const ping: Tool<Pinging> = {
 
 const ms = (us: number) => (us / 1_000).toFixed(3);
 
-function heading(run: Run, { host, ip }: Pinging): string {
-  if (!hasCoreutils(run)) return `PING ${host} (${ip}): 56 data bytes\n`;
-  return isIpv6(ip) ? `PING ${host}(${ip}) 56 data bytes\n` : `PING ${host} (${ip}) 56(84) bytes of data.\n`;
+function heading(run: Run, { host, ip, size = USUAL_SIZE }: Pinging): string {
+  if (!hasCoreutils(run)) return `PING ${host} (${ip}): ${size} data bytes\n`;
+  return isIpv6(ip)
+    ? `PING ${host}(${ip}) ${size} data bytes\n`
+    : `PING ${host} (${ip}) ${size}(${size + ICMP_HEADER + IP_HEADER}) bytes of data.\n`;
 }
 
 function replyLine(run: Run, state: Pinging, outcome: Outcome): string {
-  const { host, ip, trips } = state;
+  const { host, ip, trips, size = USUAL_SIZE } = state;
   const time = outcome.k === 'echoed' ? `ttl=64 time=${ms(outcome.tripUs)} ms\n` : undefined;
-  if (!hasCoreutils(run)) return time === undefined ? '' : `64 bytes from ${ip}: seq=${trips.length - 1} ${time}`;
+  if (!hasCoreutils(run))
+    return time === undefined ? '' : `${size + ICMP_HEADER} bytes from ${ip}: seq=${trips.length - 1} ${time}`;
   const sequence = `icmp_seq=${trips.length}`;
-  if (time !== undefined) return `64 bytes from ${host === ip ? ip : `${host} (${ip})`}: ${sequence} ${time}`;
+  if (time !== undefined)
+    return `${size + ICMP_HEADER} bytes from ${host === ip ? ip : `${host} (${ip})`}: ${sequence} ${time}`;
   if (outcome.k !== 'failed' || (outcome.kind !== 'unreachable' && outcome.kind !== 'refused')) return '';
   state.errors = (state.errors ?? 0) + 1;
   const [from, what] = outcome.kind === 'refused' ? [ip, 'Port'] : [run.io.ip, 'Host'];
