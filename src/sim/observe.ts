@@ -3,6 +3,7 @@
  * the UI, lesson goals and invariants; simulated components never use this.
  */
 
+import { withoutEncryption } from './api/encrypted-value.ts';
 import type { Kind } from './api/kind.ts';
 import { allKinds, findKind, storageKey, storageRange } from './api/kinds.ts';
 import type { KubeObject, Pod } from './api/types.ts';
@@ -73,7 +74,7 @@ function objectsBelow(store: Mvcc, prefix: string): KubeObject[] {
   const objects: KubeObject[] = [];
   visitKeys(store, prefix, endOfPrefix(prefix), (history) => {
     const value = currentValue(store, history.key)?.value;
-    if (typeof value === 'object' && value !== null) objects.push(value as unknown as KubeObject);
+    if (typeof value === 'object' && value !== null) objects.push(withoutEncryption(value) as KubeObject);
     return true;
   });
   return objects;
@@ -109,7 +110,9 @@ export function objectNamed(state: KernelState, target: string): KubeObject | un
     );
   if (store === undefined) return undefined;
   const value = currentValue(store, storageKey(kind, namespace, name))?.value;
-  return typeof value === 'object' && value !== null ? withKind(kind, value as unknown as KubeObject) : undefined;
+  return typeof value === 'object' && value !== null
+    ? withKind(kind, withoutEncryption(value) as KubeObject)
+    : undefined;
 }
 
 /** The parts of `deployment/shop/web`, or of `deployment/web` in `default`. */

@@ -26,6 +26,7 @@ import { retiredInUse, whyFull, whyNode, whyNoInstance, whyPart } from './compon
 import { whySwitchedOff } from './controllers.ts';
 import { whyAllFinalizers, whyFinalizers, whyTerminating } from './deletions.ts';
 import { whyDenied, whyDeniedLately } from './denied.ts';
+import { whyUndecryptable } from './encryption.ts';
 import { whyEmptyData } from './etcd-data.ts';
 import {
   type Case,
@@ -42,6 +43,7 @@ import {
   remarking,
   wasRemoved,
 } from './finding.ts';
+import { flagsWithoutEffect } from './idle-flags.ts';
 import { whyKubeconfig } from './kubeconfig.ts';
 import { whyMachines } from './machines.ts';
 import { whyMonitoring, whyPrometheus } from './monitoring.ts';
@@ -125,6 +127,7 @@ export function whyAll(world: World, words: WhyWords): readonly WhyLine[] {
     [
       server,
       whyFull(the),
+      whyUndecryptable(the),
       ...objects,
       whyNoCloud(the),
       ...parts,
@@ -134,7 +137,8 @@ export function whyAll(world: World, words: WhyWords): readonly WhyLine[] {
     ],
     MOST_FINDINGS,
   );
-  return withLastChange(the, found.length > 0 ? found : whyHidden(the)).flatMap((each) => linesOf(each, words, 0));
+  const findings = withLastChange(the, found.length > 0 ? found : whyHidden(the));
+  return [...findings, ...flagsWithoutEffect(the)].flatMap((each) => linesOf(each, words, 0));
 }
 
 /** Where a single symptom has no known cause, the last change is the best clue. */
@@ -296,9 +300,13 @@ function investigate(the: Case, name: string): Finding | undefined {
       parts.map(([host, program]) => whyPart(the, host, program) ?? whyStaticPod(the, host, program)),
     );
     const found =
+      (first[1] === 'kube-apiserver' ? whyUndecryptable(the) : undefined) ??
       findings[0] ??
       (first[1] === 'etcd' ? whyEmptyData(the) : undefined) ??
-      finding((words) => words.well(first.join('/')));
+      finding(
+        (words) => words.well(first.join('/')),
+        ...(first[1] === 'kube-apiserver' ? flagsWithoutEffect(the) : []),
+      );
     return remarking(found, parts.length === 1 ? retiredInUse(the, ...first) : []);
   }
   const host = hostsOf(the.spec).find((each) => isNode(each) && each.name === name.replace(/^nodes?[ /]/, ''));
@@ -364,6 +372,7 @@ function whyObject(the: Case, object: KubeObject): Finding | undefined {
   if (object.kind === 'Node')
     return whyNotDrained(the, name)[0] ?? whyNode(the, name) ?? whyIgnoredManifest(the, machineOfNode(the, name));
   if (object.kind === 'Namespace') return whyTerminating(the, object as Namespace);
+  if (object.kind === 'Secret') return whyUndecryptable(the, '/registry/secrets');
   if (object.kind === 'APIService') return whyApiService(the, object);
   if (object.kind === 'PodDisruptionBudget') return whyBudget(the, object);
   if (object.kind === 'StatefulSet') return whyWorkload(the, object) ?? whyNoPodNames(the, object);

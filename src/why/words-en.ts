@@ -296,6 +296,16 @@ export const whyEnglish = {
     `${part} misses all changes: it remembers revision ${remembered}, but etcd is only at ${stored}, as after a restore.`,
   deadBackend: (balancer: string, servers: string) =>
     `${balancer} still sends requests to ${servers}, where nobody answers.`,
+  undecryptable: (part: string, key: string, others: number, error: string) =>
+    `${part} cannot decrypt ${key}${others === 0 ? '' : ` and ${others} more`}, so it cannot list or watch that resource: ${error}`,
+  keyMissing: (provider: string, name: string, path: string) =>
+    `It was encrypted with the ${provider} key “${name}”. For this resource, ${path} has no such key with the same secret.`,
+  noEncryptionConfig: (provider: string, name: string) =>
+    `It was encrypted with the ${provider} key “${name}”, but this API server has no --encryption-provider-config.`,
+  noIdentity: (path: string) => `It is not encrypted, and ${path} does not list the provider identity for it.`,
+  readAtStart: (path: string) => `${path} has changed since the API server read it. Restart the API server.`,
+  flagsWithoutEffect: (part: string, flags: string) =>
+    `not simulated: ${flags} of ${part}, accepted without any effect.`,
   notServing: (part: string) => `${part} has started, but does not accept connections yet.`,
   noQuorum: (alive: number, members: number) =>
     `etcd cannot decide anything: ${alive} of ${members} members take part, and it needs more than half.`,

@@ -285,6 +285,15 @@ export const whySpanish: WhyWords = {
   fromTheFuture: (part, remembered, stored) =>
     `${part} se pierde todos los cambios: recuerda la revisión ${remembered} y etcd va por la ${stored}, como después de restaurar una copia.`,
   deadBackend: (balancer, servers) => `${balancer} sigue mandando peticiones a ${servers}, donde no responde nadie.`,
+  undecryptable: (part, key, others, error) =>
+    `${part} no puede descifrar ${key}${others === 0 ? '' : ` ni otros ${others}`}, así que no puede listar ni observar ese recurso: ${error}`,
+  keyMissing: (provider, name, path) =>
+    `Se cifró con la clave ${provider} «${name}». Para este recurso, ${path} no tiene esa clave con el mismo secreto.`,
+  noEncryptionConfig: (provider, name) =>
+    `Se cifró con la clave ${provider} «${name}», pero este API server no tiene --encryption-provider-config.`,
+  noIdentity: (path) => `No está cifrado, y ${path} no incluye el proveedor identity para él.`,
+  readAtStart: (path) => `${path} ha cambiado desde que el API server lo leyó. Reinicia el API server.`,
+  flagsWithoutEffect: (part, flags) => `not simulated: ${flags} de ${part}; se acepta, pero no tiene efecto.`,
   notServing: (part) => `${part} ha arrancado, pero todavía no acepta conexiones.`,
   noQuorum: (alive, members) =>
     `etcd no puede decidir nada: participan ${alive} de ${members} miembros y hace falta más de la mitad.`,

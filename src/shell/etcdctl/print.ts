@@ -1,4 +1,7 @@
 /** etcdctl's output: numbers, sizes, tables, headers and key-values, in its four formats. @source etcd:etcdctl/ctlv3/command/printer_*.go */
+import { bytesToBase64 } from '../../sim/api/base64.ts';
+import { bytesOf } from '../../sim/api/bytes.ts';
+import { ciphertextOf, type Encrypted, isEncrypted } from '../../sim/api/encrypted-value.ts';
 import type { EtcdKeyValue, EtcdValue, ResponseHeader } from '../../sim/api/etcd.ts';
 import { isRecorded, withManagedFields } from '../../sim/api/managed-fields/ledger.ts';
 
@@ -12,12 +15,19 @@ export function paddedId(id: string): string {
 }
 
 export function valueText(value: EtcdValue): string {
-  return typeof value === 'string' ? value : storedJson(value);
+  if (typeof value === 'string') return value;
+  return isEncrypted(value) ? storedCiphertext(value) : storedJson(value);
 }
 
 /** JSON of an API server's stored object, including its managedFields. */
 export function storedJson(value: unknown): string {
-  return JSON.stringify(value, (_key, part: unknown) => (isRecorded(part) ? withManagedFields(part) : part));
+  return JSON.stringify(value, (_key, part: unknown) =>
+    isEncrypted(part) ? storedCiphertext(part) : isRecorded(part) ? withManagedFields(part) : part,
+  );
+}
+
+function storedCiphertext(value: Encrypted): string {
+  return ciphertextOf(isRecorded(value) ? { ...value, ...withManagedFields(value) } : value);
 }
 
 /** `20 kB`, `2.1 GB`: powers of ten, one decimal below ten. */
@@ -58,7 +68,7 @@ export function jsonHeader({ clusterId, memberId, revision, raftTerm }: Response
 }
 
 export function base64(text: string): string {
-  return Buffer.from(text, 'utf8').toString('base64');
+  return bytesToBase64(bytesOf(text));
 }
 
 export function jsonKv(kv: EtcdKeyValue): Record<string, unknown> {
@@ -91,7 +101,7 @@ export interface SimpleOptions {
 
 export function simpleKv(kv: EtcdKeyValue, { isHex, valueOnly = false }: SimpleOptions): string {
   const shown = (text: string) =>
-    isHex ? Array.from(Buffer.from(text, 'utf8'), (byte) => `\\x${byte.toString(16).padStart(2, '0')}`).join('') : text;
+    isHex ? Array.from(bytesOf(text), (byte) => `\\x${byte.toString(16).padStart(2, '0')}`).join('') : text;
   return `${valueOnly ? '' : `${shown(kv.key)}\n`}${shown(valueText(kv.value))}\n`;
 }
 

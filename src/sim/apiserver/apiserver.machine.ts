@@ -2,6 +2,7 @@
  * kube-apiserver: reads flags and files, fills its watch cache from etcd, creates the objects every cluster has, then serves.
  * While etcd is unreachable it is not ready and writes fail; it keeps reconnecting. Models cmd/kube-apiserver and pkg/controlplane of Kubernetes v1.36.
  */
+
 import { setup } from 'xstate';
 import type { WatchResponse } from '../api/etcd.ts';
 import { klog } from '../client/klog.ts';
@@ -42,10 +43,12 @@ import {
   openEtcdWatch,
   receiveObjects,
   reloadCredentials,
+  reloadEncryption,
   rereadCertificates,
   serve,
 } from './start/startup.ts';
 import { type EtcdTag, readEtcd } from './store/etcd-connection.ts';
+import { logUnreadable } from './store/unreadable.ts';
 import { closeWatch, sendBookmarks, timeoutWatch } from './watch/watchers.ts';
 import { reviewServiceRanges } from './write/service-range-review.ts';
 
@@ -61,6 +64,8 @@ type ServerEvent =
       type:
         | 'IDENTITY_TICK'
         | 'COMPACT_TICK'
+        | 'ENCRYPTION_TICK'
+        | 'UNREADABLE'
         | 'MASTERS_CHANGED'
         | 'BOOKMARKS'
         | 'DEFINITIONS'
@@ -135,6 +140,8 @@ export const apiserverMachine = setup({
     BOOTSTRAP: { actions: 'bootstrap' },
     IDENTITY_TICK: { actions: ({ context }) => identityTick(context) },
     COMPACT_TICK: { actions: ({ context }) => compactTick(context) },
+    ENCRYPTION_TICK: { actions: ({ context }) => reloadEncryption(context) },
+    UNREADABLE: { actions: ({ context }) => logUnreadable(context) },
     MASTERS_CHANGED: { actions: ({ context }) => reconcileEndpoints(context) },
     BOOKMARKS: { actions: ({ context }) => sendBookmarks(context) },
     API_SERVICES: { actions: ({ context }) => reviewApiServices(context) },

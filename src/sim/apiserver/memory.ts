@@ -1,4 +1,5 @@
 /** The in-memory state of one kube-apiserver process: plain data only. */
+
 import type { EtcdId, TxnRequest } from '../api/etcd.ts';
 import type { FieldSelector } from '../api/field-selector.ts';
 import type { HttpRequest, HttpResponse } from '../api/http.ts';
@@ -19,6 +20,7 @@ import { createFlowControl, type Flow, type FlowControl } from './fairness/flow-
 import { createRequestCounts, type RequestCounts } from './monitor/request-counts.ts';
 import type { Included } from './read/tables.ts';
 import type { Options } from './start/options.ts';
+import type { ProvidersByResource } from './store/encryption-configuration.ts';
 import type { Wait } from './wait.ts';
 
 export type Server = Context<ApiServer, Io>;
@@ -63,6 +65,8 @@ export interface ApiServer {
   anonymousAccess?: AnonymousAccess;
   /** From --admission-control-config-file. */
   podSecurity?: PodSecuritySettings;
+  /** From --encryption-provider-config. `text` is the file's content when it was last read. */
+  encryption?: { readonly path: string; readonly text: string | undefined; readonly providers: ProvidersByResource };
   terminating: boolean;
   startedAt: Us;
 }
@@ -145,6 +149,10 @@ export interface WatchCache {
   readonly masters: Map<string, number>;
   /** Mod revision and allocated ports of /registry/ranges/servicenodeports. */
   nodePorts: { revision: number; readonly used: Set<number> };
+  /** Keys in etcd whose values were not written with the first key of the first provider. */
+  stale?: Set<string>;
+  /** By prefix, the resources with objects that cannot be decrypted, and the error for each key in etcd. */
+  unreadable?: Map<string, { readonly errors: Map<string, string>; readonly isSinceStart: boolean }>;
 }
 
 export interface ResourceCache {

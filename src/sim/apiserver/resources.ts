@@ -38,10 +38,27 @@ export function mustKind(me: ApiServer, prefix: string): Kind {
 }
 
 /** Whether objects of a kind are stored below the prefix. Groups of custom resources contain a dot; other data such as leases lies below plain words. */
-export function isKindPrefix(prefix: string): boolean {
+function isKindPrefix(prefix: string): boolean {
   if (byPrefix.has(prefix)) return true;
   const [, , group = '', plural = ''] = prefix.split('/');
   return plural !== '' && group.includes('.');
+}
+
+export interface Place {
+  readonly prefix: string;
+  readonly key: string;
+}
+
+/** `/registry/pods/default/web` → `/registry/pods`, `default/web`; undefined for keys that are not resources. */
+export function placeOf(key: string): Place | undefined {
+  const second = key.indexOf('/', 10);
+  if (second < 0) return undefined;
+  const short = key.slice(0, second);
+  if (isKindPrefix(short)) return { prefix: short, key: key.slice(second + 1) };
+  const third = key.indexOf('/', second + 1);
+  if (third < 0) return undefined;
+  const long = key.slice(0, third);
+  return isKindPrefix(long) ? { prefix: long, key: key.slice(third + 1) } : undefined;
 }
 
 export function kindOfResource(me: ApiServer, group: string, version: string, plural: string): Kind | undefined {

@@ -1,4 +1,5 @@
 /** Requests in flight: receives them, passes on what they wait for, and answers them. Also runs the server's own requests. */
+
 import type { HttpRequest, HttpResponse } from '../api/http.ts';
 import { withManagedFields } from '../api/managed-fields/ledger.ts';
 import { formatApiPath } from '../api/path.ts';
@@ -22,6 +23,7 @@ import { type RequestContext, type RequestEvent, requestMachine } from './reques
 import { createRequest, kindOf } from './request.ts';
 import { askEtcd, type EtcdTag, readEtcd, triesNextEndpoint } from './store/etcd-connection.ts';
 import { eventLeaseAnswered } from './store/event-leases.ts';
+import { readable } from './store/unreadable.ts';
 import { callOf } from './wait.ts';
 import { closeWatch, watchConverted } from './watch/watchers.ts';
 
@@ -100,7 +102,10 @@ export function backendReplied(server: Server, event: KernelEvent): boolean {
   if (request !== undefined && tag.for === 'request')
     countEtcd(server.me, request, tag.call.method === 'Range', server.io.now);
   if (request !== undefined && !triesNextEndpoint(server, reply, tag))
-    sendToRequest(server, request, { type: 'ETCD', reply });
+    sendToRequest(server, request, {
+      type: 'ETCD',
+      reply: tag.for === 'request' ? readable(server.me, tag.call, reply) : reply,
+    });
   return true;
 }
 

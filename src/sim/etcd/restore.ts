@@ -1,4 +1,5 @@
 /** Restores a snapshot into a data directory: a new cluster with the old one's keys. @source etcd:etcdutl/snapshot/v3_snapshot.go */
+import { fromCiphertext } from '../api/encrypted-value.ts';
 import type { EtcdKeyValue } from '../api/etcd.ts';
 import type { EtcdMember, EtcdSnapshotBlob } from '../api/etcd-maintenance.ts';
 import { deepFreeze } from '../kernel/clone.ts';
@@ -39,7 +40,7 @@ export function restoredDisk(blob: EtcdSnapshotBlob, { bumpRevision, markCompact
     const txn = { ...beginWrite(mvcc), revision };
     for (; i < changes.length && changes[i]!.modRevision === revision; i++) {
       const { key, value, version, lease }: EtcdKeyValue = changes[i]!;
-      if (version > 0) put(mvcc, txn, key, deepFreeze(value), lease);
+      if (version > 0) put(mvcc, txn, key, deepFreeze(fromCiphertext(value)), lease);
       else deleteRange(mvcc, txn, key, undefined);
     }
     endWrite(mvcc, txn);

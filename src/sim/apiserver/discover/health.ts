@@ -2,8 +2,10 @@
  * Health endpoints: `/livez`, `/readyz`, `/healthz` and their individual checks.
  * @source staging/src/k8s.io/apiserver/pkg/server/healthz/healthz.go
  */
+
 import type { ApiRequest, ApiServer, Server } from '../memory.ts';
 import { answer } from '../request.ts';
+import { hasUnsyncedInformer } from '../store/unreadable.ts';
 
 /** Post-start hooks that are simulated; health checks fail until they have finished. */
 export const HOOKS = [
@@ -70,7 +72,7 @@ function checks({ me }: Server, which: string): readonly Check[] {
     ...(isReadiness ? [] : [{ name: 'loopback-serving-certificate', ok: true }]),
     { name: 'etcd', ok: reachable },
     ...(isReadiness ? [{ name: 'etcd-readiness', ok: reachable }] : []),
-    ...(isReadiness ? [{ name: 'informer-sync', ok: me.cache.synced }] : []),
+    ...(isReadiness ? [{ name: 'informer-sync', ok: me.cache.synced && !hasUnsyncedInformer(me) }] : []),
     ...ALL_HOOKS.map(hook),
     { name: 'autoregister-completion', ok: me.cache.synced },
     ...LAST_HOOKS.map(hook),
@@ -100,7 +102,13 @@ export function answerHealth(server: Server, request: ApiRequest, path: string):
 
 /** True when every check of every endpoint passes. */
 function isHealthy({ me }: Server): boolean {
-  return isReachable(me) && me.cache.synced && !me.terminating && HOOKS.every((name) => me.hooks.has(name));
+  return (
+    isReachable(me) &&
+    me.cache.synced &&
+    !hasUnsyncedInformer(me) &&
+    !me.terminating &&
+    HOOKS.every((name) => me.hooks.has(name))
+  );
 }
 
 function isReachable({ etcd }: ApiServer): boolean {

@@ -23,6 +23,7 @@ import { convertTo } from '../convert/conversion.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { answer, kindOf, noSubresource, refuse, storageKey, warnOfDeprecation } from '../request.ts';
 import { askEtcd, type EtcdAnswer, etcdFailure } from '../store/etcd-connection.ts';
+import { cacheFailure, listFailure } from '../store/unreadable.ts';
 import { cached, decodeStored } from '../watch/watch-cache.ts';
 import { isSelected, openWatch, selectObjects } from '../watch/watchers.ts';
 import { probeComponents } from './component-status.ts';
@@ -205,6 +206,10 @@ function listCached(server: Server, request: ApiRequest, kind: Kind): undefined 
   const options = listOptions(request, kind);
   if (options === undefined) return;
   const { namespace } = request.attributes;
+  // Without a watch cache, only a page of a list without selectors is passed on to etcd.
+  const isPassedOn = options.limit > 0 && options.labels === EVERYTHING && options.fields.length === 0;
+  const failure = isPassedOn ? listFailure(server.me, kind, namespace) : cacheFailure(server.me, kind);
+  if (failure !== undefined) return refuse(request, failure);
   const objects = selectObjects(server, { prefix: kind.storagePrefix, namespace, ...options });
   const limit = options.resourceVersion === '0' ? 0 : options.limit;
   showList(server, request, kind, options, objects, server.me.cache.revision, limit);
@@ -293,6 +298,8 @@ function watch(server: Server, request: ApiRequest, kind: Kind): undefined {
 function watchNow(server: Server, request: ApiRequest, kind: Kind): undefined {
   const options = listOptions(request, kind);
   if (options === undefined) return;
+  const failure = cacheFailure(server.me, kind);
+  if (failure !== undefined) return refuse(request, failure);
   const { http, attributes } = request;
   const query = http.query ?? {};
   const initialEvents = isOn(query, 'sendInitialEvents');

@@ -46,6 +46,13 @@ export function bootstrap(server: Server): boolean {
     const kind = kindOfObject(object);
     if (kind === undefined) continue;
     const key = storageKey(kind, object.metadata.namespace ?? '', object.metadata.name);
+    if (me.cache.unreadable?.has(kind.storagePrefix) === true) {
+      if (kind.group !== 'rbac.authorization.k8s.io') continue;
+      const error = 'unable to initialize roles: timed out waiting for the condition';
+      klog(io, 'F', 'hooks.go:204', `PostStartHook "rbac/bootstrap-roles" failed: ${error}`);
+      io.exit(255);
+      return false;
+    }
     const found = cached(me, kind.storagePrefix, key);
     if (found !== undefined) {
       const repaired = upgradedRange(found, object) ?? repairedRole(found, object);

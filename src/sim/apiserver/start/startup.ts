@@ -18,9 +18,11 @@ import { FLOW_SCHEMAS, PRIORITY_LEVELS } from '../fairness/flow-control.ts';
 import type { CacheEvent, Credentials, ResourceCache, Server } from '../memory.ts';
 import { DEFINITIONS } from '../resources.ts';
 import { resumeWaitingRequests } from '../serving.ts';
+import { readEncryptionConfiguration } from '../store/encryption-configuration.ts';
 import { askEtcd, reachable, readEtcd, triesNextEndpoint, unreachable } from '../store/etcd-connection.ts';
+import { logUnreadable } from '../store/unreadable.ts';
 import { applyEvent, loadCache } from '../watch/watch-cache.ts';
-import { expireWatches, fanOut } from '../watch/watchers.ts';
+import { closeWatch, expireWatches, fanOut } from '../watch/watchers.ts';
 import { concernsRanges } from '../write/service-ranges.ts';
 import { type Options, parseOptions } from './options.ts';
 
@@ -29,6 +31,7 @@ const SLICES = '/registry/endpointslices';
 /** How long the server waits for etcd before it exits, to be restarted by the kubelet. */
 export const ETCD_PATIENCE_MS = 20_000;
 const RETRY_US = SECOND;
+const ENCRYPTION_POLL_US = 60 * SECOND;
 
 /** Reads flags and files. False: they are invalid, and the process has exited with the real server's message. */
 export function configure(server: Server): boolean {
@@ -83,6 +86,12 @@ export function configure(server: Server): boolean {
     io.exit(1);
     return false;
   }
+  const wrong = configureEncryption(server, new Map(parsed.set));
+  if (wrong !== undefined) {
+    commandFailed(io, wrong);
+    io.exit(1);
+    return false;
+  }
   const etcdTls = readEtcdTls(server, parsed.options);
   if (typeof etcdTls === 'string') {
     klog(io, 'F', 'instance.go:233', `Error creating leases: error creating storage factory: ${etcdTls}`);
@@ -118,8 +127,42 @@ function configureAdmission({ me, io }: Server, path: string): string | undefine
   return undefined;
 }
 
-/** Flags that have an effect in the real server but not here. */
-const NOT_SIMULATED: ReadonlySet<string> = new Set([
+/** @returns an error message if the file cannot be used */
+function configureEncryption({ me, io }: Server, flags: ReadonlyMap<string, string>): string | undefined {
+  const path = flags.get('encryption-provider-config') ?? '';
+  const reloads = flags.get('encryption-provider-config-automatic-reload') === 'true';
+  if (path === '')
+    return reloads
+      ? '--encryption-provider-config-automatic-reload must be set with --encryption-provider-config'
+      : undefined;
+  const text = io.readFile(path);
+  const providers = readEncryptionConfiguration(path, text);
+  if (typeof providers === 'string') return providers;
+  me.encryption = { path, text, providers };
+  if (reloads) io.setTimer('encryption', ENCRYPTION_POLL_US, { type: 'ENCRYPTION_TICK' });
+  return undefined;
+}
+
+/** With automatic reload, a changed file takes effect within a minute. An invalid one leaves the providers as they are. */
+export function reloadEncryption(server: Server): undefined {
+  const { me, io } = server;
+  if (me.encryption === undefined) return;
+  io.setTimer('encryption', ENCRYPTION_POLL_US, { type: 'ENCRYPTION_TICK' });
+  const { path } = me.encryption;
+  const text = io.readFile(path);
+  if (text === me.encryption.text) return;
+  const providers = readEncryptionConfiguration(path, text);
+  if (typeof providers === 'string') {
+    const error = `error processing encryption config file ${path}: ${providers}`;
+    klog(io, 'E', 'controller.go:168', `"Unhandled Error" err=${goQuote(error)}`);
+    return;
+  }
+  me.encryption = { path, text, providers };
+  load(server);
+}
+
+/** Flags that have an effect in the real server but not here. FIDELITY.md lists them. */
+export const NOT_SIMULATED: ReadonlySet<string> = new Set([
   'audit-log-compress',
   'audit-log-truncate-enabled',
   'audit-webhook-config-file',
@@ -127,12 +170,19 @@ const NOT_SIMULATED: ReadonlySet<string> = new Set([
   'authorization-config',
   'authorization-policy-file',
   'authorization-webhook-config-file',
+  'cors-allowed-origins',
   'default-not-ready-toleration-seconds',
   'default-unreachable-toleration-seconds',
   'egress-selector-config-file',
-  'encryption-provider-config',
+  'emulated-version',
+  'etcd-prefix',
+  'etcd-servers-overrides',
   'feature-gates',
+  'kubelet-port',
+  'kubernetes-service-node-port',
   'oidc-issuer-url',
+  'service-account-jwks-uri',
+  'service-account-max-token-expiration',
   'service-account-signing-endpoint',
   'tls-sni-cert-key',
   'token-auth-file',
@@ -214,6 +264,7 @@ export function receiveObjects(server: Server, event: KernelEvent): undefined {
   loadCache(me, kvs, header.revision, io.now);
   me.flow.schemas = undefined;
   if (again) expireWatches(server);
+  logUnreadable(server);
   openEtcdWatch(server);
   resumeWaitingRequests(server);
   io.raise({ type: 'LOADED' });
@@ -251,6 +302,7 @@ export function applyWatchResponse(server: Server, response: WatchResponse): und
   if (response.created) reachable(server);
   const changes: { resource: ResourceCache; event: CacheEvent }[] = [];
   const mastersBefore = me.cache.masters.size;
+  const unreadableBefore = me.cache.unreadable?.size ?? 0;
   for (const event of response.events) {
     const change = applyEvent(me, event, io.now);
     if (change !== undefined) changes.push(change);
@@ -260,6 +312,11 @@ export function applyWatchResponse(server: Server, response: WatchResponse): und
   const revision = last === undefined ? (response.created ? 0 : response.header.revision) : last.kv.modRevision;
   if (revision > me.cache.revision) me.cache.revision = revision;
   if (changes.length > 0) fanOut(server, changes);
+  if ((me.cache.unreadable?.size ?? 0) > unreadableBefore) {
+    for (const { call, prefix } of [...me.watchers.values()])
+      if (me.cache.unreadable?.has(prefix) === true) closeWatch(server, call, true);
+    logUnreadable(server);
+  }
   const changed = (prefix: string): boolean => changes.some(({ resource }) => resource.prefix === prefix);
   if (changed(FLOW_SCHEMAS) || changed(PRIORITY_LEVELS)) me.flow.schemas = undefined;
   if (changed(DEFINITIONS)) io.raise({ type: 'DEFINITIONS' });

@@ -2,13 +2,15 @@
  * The API server's etcd client. It uses one endpoint at a time and switches to the next when that fails.
  * Answers arrive at the state machine as REPLY with one of the tags below.
  */
+
 import type { EtcdError, EtcdMethod, EtcdRequest, EtcdResponses, EtcdResult } from '../../api/etcd.ts';
 import type { HttpResponse } from '../../api/http.ts';
-import { timeout, unknownError } from '../../api/status.ts';
+import { internalError, timeout, unknownError } from '../../api/status.ts';
 import { klog } from '../../client/klog.ts';
 import type { CallId } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Server } from '../memory.ts';
+import { encrypted } from './encryption.ts';
 
 /** The purpose of an etcd call. `tries` counts the endpoints that have failed. */
 export type EtcdTag =
@@ -27,16 +29,16 @@ export type EtcdAnswer =
 /** Default of --request-timeout. */
 const REQUEST_TIMEOUT_MS = 60_000;
 
-export function askEtcd(
-  { me, io }: Server,
-  request: EtcdRequest,
-  tag: EtcdTag,
-  timeoutMs = REQUEST_TIMEOUT_MS,
-): CallId {
+export function askEtcd(server: Server, request: EtcdRequest, tag: EtcdTag, timeoutMs = REQUEST_TIMEOUT_MS): CallId {
+  const { me, io } = server;
   const { etcd, credentials } = me;
   const client = tag.for === 'request' ? me.requests.get(tag.request) : undefined;
   if (client !== undefined) client.askedEtcdAt = io.now;
-  return io.request(etcd.endpoints[etcd.current]!, request, { tag, timeoutMs, tls: credentials.etcdTls });
+  return io.request(etcd.endpoints[etcd.current]!, encrypted(server, request), {
+    tag,
+    timeoutMs,
+    tls: credentials.etcdTls,
+  });
 }
 
 /** Reads a REPLY from etcd, and updates whether etcd is reachable. */
@@ -95,6 +97,7 @@ export function triesNextEndpoint(server: Server, answer: EtcdAnswer, tag: EtcdT
 
 /** The client's answer when etcd fails. */
 export function etcdFailure(answer: Extract<EtcdAnswer, { ok: false }>): HttpResponse {
+  if (answer.code === 'Undecryptable') return { status: 500, body: internalError(answer.message) };
   if (answer.code === 'DeadlineExceeded') {
     const status = timeout('request did not complete within the allotted timeout');
     return { status: status.code, body: status };

@@ -37,14 +37,19 @@ export function store(server: Server, request: ApiRequest): undefined {
       ? refuse(request, alreadyExists({ group, resource: plural }, change.object.metadata.name))
       : answerStored(server, request, change, old?.metadata.resourceVersion);
   }
+  const key = `${change.prefix}/${change.key}`;
+  const isStale = server.me.cache.stale?.has(key) === true;
   if (change.operation === 'UPDATE' && !change.remove) {
     if (canBeRemoved(change.object)) {
       change = { ...change, remove: true };
       request.change = change;
-    } else if (old !== undefined && isSameAsBefore(withObject(change, form), request.existing?.stored ?? old))
+    } else if (
+      old !== undefined &&
+      !isStale &&
+      isSameAsBefore(withObject(change, form), request.existing?.stored ?? old)
+    )
       return answer(request, change.status, change.reply ?? shown(kindOfChange(server, request, change), change, old));
   }
-  const key = `${change.prefix}/${change.key}`;
   const revision = Number(old?.metadata.resourceVersion ?? 0);
   let txn: TxnRequest;
   if (change.remove) {

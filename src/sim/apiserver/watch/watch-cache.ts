@@ -9,7 +9,9 @@ import type { EndpointSlice, KubeObject } from '../../api/types.ts';
 import type { Us } from '../../kernel/units.ts';
 import { rbacObjectChanged } from '../authorize/rbac-index.ts';
 import type { ApiServer, CacheEvent, ResourceCache, WatchCache } from '../memory.ts';
-import { isKindPrefix, kindOfObject } from '../resources.ts';
+import { kindOfObject, type Place, placeOf } from '../resources.ts';
+import { decrypted } from '../store/encryption.ts';
+import { noteReading } from '../store/unreadable.ts';
 
 /** Per resource the cache keeps 100 to 102,400 changes; the limit grows while the oldest is younger than 75 s. */
 const MIN_CAPACITY = 100;
@@ -90,7 +92,7 @@ const shown: ({ readonly kv: EtcdKeyValue; readonly object: KubeObject } | undef
 export function decodeStored(kv: EtcdKeyValue): KubeObject {
   const known = shown[kv.modRevision % SHARED_REVISIONS];
   if (known?.kv === kv) return known.object;
-  const value = kv.value as KubeObject;
+  const value = decrypted(kv.value) as KubeObject;
   const stored = value.metadata?.managedFields === undefined ? value : withReadLedger(value, kindOfObject(value));
   const object = withRevision(stored, kv.modRevision);
   shown[kv.modRevision % SHARED_REVISIONS] = { kv, object };
@@ -108,11 +110,15 @@ export function loadCache(me: ApiServer, kvs: readonly EtcdKeyValue[], revision:
   const { cache } = me;
   const first = !cache.synced;
   const seen = new Set<string>();
+  for (const [prefix, { errors }] of cache.unreadable ?? []) {
+    const deleted = [...errors.keys()].filter((key) => !kvs.some((kv) => kv.key === key));
+    for (const key of deleted) noteReading(me, prefix, key, undefined);
+  }
   for (const kv of kvs) {
     seen.add(kv.key);
     const place = placeOf(kv.key);
     if (place === undefined) special(me, kv.key, kv);
-    else put(me, place, kv, now, first);
+    else if (noteReading(me, place.prefix, kv.key, kv)) put(me, place, kv, now, first);
   }
   if (!first) {
     for (const resource of cache.resources.values()) {
@@ -147,28 +153,12 @@ export function applyEvent(
     special(me, kv.key, event.type === 'PUT' ? kv : undefined);
     return undefined;
   }
+  if (!noteReading(me, place.prefix, kv.key, event.type === 'PUT' ? kv : undefined)) return undefined;
   const changed =
     event.type === 'PUT'
       ? put(me, place, kv, now, false)
       : drop(me, resourceCache(cache, place.prefix), place.key, kv.modRevision, now);
   return changed === undefined ? undefined : { resource: resourceCache(cache, place.prefix), event: changed };
-}
-
-interface Place {
-  readonly prefix: string;
-  readonly key: string;
-}
-
-/** `/registry/pods/default/web` → `/registry/pods`, `default/web`; undefined for keys that are not resources. */
-function placeOf(key: string): Place | undefined {
-  const second = key.indexOf('/', 10);
-  if (second < 0) return undefined;
-  const short = key.slice(0, second);
-  if (isKindPrefix(short)) return { prefix: short, key: key.slice(second + 1) };
-  const third = key.indexOf('/', second + 1);
-  if (third < 0) return undefined;
-  const long = key.slice(0, third);
-  return isKindPrefix(long) ? { prefix: long, key: key.slice(third + 1) } : undefined;
 }
 
 function put(me: ApiServer, place: Place, kv: EtcdKeyValue, now: Us, silent: boolean): CacheEvent | undefined {

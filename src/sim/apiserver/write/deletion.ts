@@ -15,6 +15,7 @@ import type { KubeObject, ObjectMeta, Status } from '../../api/types.ts';
 import { convertTo } from '../convert/conversion.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { answer, kindOf, refuse, storageKey } from '../request.ts';
+import { listFailure } from '../store/unreadable.ts';
 import { selectObjects } from '../watch/watchers.ts';
 import { existingOf } from './proposal.ts';
 
@@ -124,6 +125,8 @@ export function proposeDeleteCollection(server: Server, request: ApiRequest, kin
   if (!labels.ok) return refuse(request, badRequest(labels.error));
   if (!fields.ok) return refuse(request, badRequest(fields.error));
   const { namespace } = request.attributes;
+  const failure = listFailure(server.me, kind, namespace);
+  if (failure !== undefined) return refuse(request, failure);
   const selected = selectObjects(server, {
     prefix: kind.storagePrefix,
     namespace,

@@ -1,0 +1,41 @@
+/** Explains objects that an API server cannot decrypt. */
+import type { ApiServer } from '../sim/apiserver/memory.ts';
+import { encryptionOf } from '../sim/apiserver/store/encryption.ts';
+import { currentValue } from '../sim/etcd/mvcc.ts';
+import { truth } from '../sim/observe.ts';
+import { type Case, type Finding, finding, processesOf, remark } from './finding.ts';
+import { inputOnFile, inputOnRestore, latest } from './past-inputs.ts';
+
+/** @param prefix  only objects below it: `/registry/secrets` */
+export function whyUndecryptable(the: Case, prefix = ''): Finding | undefined {
+  const store = truth(the.state);
+  const servers = processesOf(the, 'kube-apiserver').map(({ host, memory }) => ({ host, me: memory as ApiServer }));
+  for (const { host, me } of servers) {
+    const errors = [...(me.cache.unreadable ?? [])].find(([each]) => each.startsWith(prefix))?.[1].errors;
+    const [[key, error] = []] = errors ?? [];
+    const value = store === undefined || key === undefined ? undefined : currentValue(store, key)?.value;
+    if (errors === undefined || key === undefined || error === undefined || value === undefined) continue;
+    const [, , provider = '', , name = ''] = encryptionOf(value)?.prefix.split(':') ?? [];
+    const path = me.encryption?.path;
+    const isRead = (file: string) => file === path || /\/kube-apiserver\.(yaml|service)$/.test(file);
+    const own = path === undefined ? undefined : inputOnFile(the, host, (file) => file === path);
+    // A server that can read the object has got a key that this one lacks.
+    const others = servers
+      .filter((other) => other.me.cache.synced && !other.me.cache.unreadable?.size)
+      .map((other) => inputOnFile(the, other.host, (file) => file === other.me.encryption?.path));
+    const isCurrent = path === undefined || the.state.hosts.get(host)?.files.get(path)?.content === me.encryption?.text;
+    const lacks: Finding['says'] = (words) => {
+      if (path === undefined) return words.noEncryptionConfig(provider, name);
+      return provider === '' ? words.noIdentity(path) : words.keyMissing(provider, name, path);
+    };
+    return finding(
+      (words) => words.undecryptable(`${host}/kube-apiserver`, key, errors.size - 1, error),
+      finding(
+        lacks,
+        isCurrent ? latest(own ?? inputOnFile(the, host, isRead), ...others, inputOnRestore(the)) : undefined,
+      ),
+      isCurrent ? undefined : remark((words) => words.readAtStart(path ?? '')),
+    );
+  }
+  return undefined;
+}
