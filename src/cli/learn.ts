@@ -9,6 +9,7 @@ import { openLessons } from '../lessons/open-lessons.ts';
 import { optionOrder } from '../lessons/option-order.ts';
 import { prepare } from '../lessons/prepare.ts';
 import { createRun } from '../lessons/run.ts';
+import { isSequence } from '../lessons/tasks.ts';
 import { progressDirectory } from '../node/state-folder.ts';
 import { systemReason } from '../platform/save-problem.ts';
 import { beatsOf } from '../tutor/present/beats.ts';
@@ -183,7 +184,6 @@ async function transcribe(lesson: Lesson, language: Language, context: CommandCo
   };
   const run = createRun(lesson, await prepare(lesson, undefined, {}, context.platform.files));
   show(`# ${words.title}\n\n${words.summary}`);
-  let isSolved = Object.keys(lesson.goals).length === 0;
   const typed = new Set<string>();
   for (const [index, step] of lesson.steps.entries()) {
     say();
@@ -197,8 +197,8 @@ async function transcribe(lesson: Lesson, language: Language, context: CommandCo
     for (const option of optionOrder(lesson, step, lesson.world.seed)) say(`  · ${wordsOf(option)}`);
     for (const line of commandsBeforeAnswer(lesson, index, language)) {
       // Stop once the evidence for the answer has been printed, and do not repeat commands.
-      if (step.ask && run.seen(step.ask) !== undefined) break;
-      if (step.goals.length === 0 && typed.has(line)) continue;
+      if (step.ask && run.seen(step.ask) !== undefined && !isSequence(lesson)) break;
+      if (step.goals.length === 0 && typed.has(line) && !isSequence(lesson)) continue;
       typed.add(line);
       await demonstrate(run.prepared, line, (output) => context.stdout.write(output));
     }
@@ -208,7 +208,7 @@ async function transcribe(lesson: Lesson, language: Language, context: CommandCo
       say(`  ✓ ${wordsOf(step.ask.answer)}`);
       if (seen !== undefined) say(`    ${text.learning.inOutput} ${seen}`);
     }
-    if (step.goals.length > 0 && !isSolved) isSolved = await waitUntilMet(run, solutionTimeoutSeconds);
+    if (step.goals.length > 0) await waitUntilMet(run, solutionTimeoutSeconds);
     for (const goal of step.goals) {
       const isMet = run.state.goals[goal]?.met === true;
       const detail = run.state.goals[goal]?.detail[language];
@@ -217,5 +217,5 @@ async function transcribe(lesson: Lesson, language: Language, context: CommandCo
     }
     run.next();
   }
-  return isSolved ? exitStatus.good : exitStatus.failed;
+  return run.isFinished() ? exitStatus.good : exitStatus.failed;
 }

@@ -3,6 +3,7 @@
 import { commandsIn } from './commands-in.ts';
 import type { Lesson, LessonLanguage } from './lesson.ts';
 import type { Prepared } from './prepare.ts';
+import { focusOn, isSequence, isTask, nextTask } from './tasks.ts';
 
 /** Pause between two commands, for reading the output. */
 export const readingSeconds = 3;
@@ -20,17 +21,31 @@ export async function demonstrate(
   world.advance(readingSeconds * 1_000_000);
 }
 
-/** @returns the first solution at the step with goals, otherwise the commands in the step's text */
+/** The commands of a step's text, without those that open an editor and wait for a person. */
+export function scriptOf({ steps, texts }: Lesson, index: number, language: LessonLanguage): readonly string[] {
+  const opensEditor = /^(ssh (-t )?\S+ )?(nano|vim?|kubectl edit|systemctl edit) /;
+  return commandsIn(texts[language].steps[steps[index]?.id ?? ''] ?? '').filter((line) => !opensEditor.test(line));
+}
+
+/** In a sequence, a fix follows the commands of its step's text. Those that it has itself run only once, in its order. */
+export function afterText(lesson: Lesson, index: number, fix: readonly string[], language: LessonLanguage): string[] {
+  return [...scriptOf(lesson, index, language).filter((line) => !fix.includes(line)), ...fix];
+}
+
+/** @returns the first solution at a task, otherwise the commands in the step's text */
 export function commandsAt(lesson: Lesson, index: number, language: LessonLanguage): readonly string[] {
-  const repair = lesson.steps.findIndex(({ goals }) => goals.length > 0);
+  const [solution] = focusOn(lesson, index).solutions;
+  if (isSequence(lesson)) return afterText(lesson, index, solution ?? [], language);
   const shown = commandsIn(lesson.texts[language].steps[lesson.steps[index]?.id ?? ''] ?? '');
-  return index === repair ? (lesson.solutions[0] ?? shown) : shown;
+  return index === lesson.steps.findIndex(isTask) ? (solution ?? shown) : shown;
 }
 
 /** Like `commandsAt`, but before a question with evidence it returns all commands up to the repair, because one of them prints the evidence. */
 export function commandsBeforeAnswer(lesson: Lesson, index: number, language: LessonLanguage): readonly string[] {
-  if ((lesson.steps[index]?.ask?.evidence.length ?? 0) === 0) return commandsAt(lesson, index, language);
-  const repair = lesson.steps.findIndex(({ goals }) => goals.length > 0);
+  const hasEvidence = (lesson.steps[index]?.ask?.evidence.length ?? 0) > 0;
+  // In a sequence, the commands of later steps may change something.
+  if (!hasEvidence || isSequence(lesson)) return commandsAt(lesson, index, language);
+  const repair = nextTask(lesson, 0);
   const last = repair > index ? repair : index + 1;
   return Array.from({ length: last - index }, (_, step) => commandsAt(lesson, index + step, language)).flat();
 }

@@ -18,6 +18,23 @@ import {
 
 const commands = list('Commands, as a learner types them', text('A command'), 1);
 
+const vocabulary = (description: string) =>
+  fields(description, {
+    commands: list('Programs with their verb or flag', text('kubectl edit, kubectl -l, ssh')),
+    terms: list('Terms of the glossary, in English', text('pod, selector')),
+  });
+
+const change = turned(
+  fields('In one language or in both', {
+    en: optional(text('14:02 web: new version')),
+    es: optional(text('14:02 web: versión nueva')),
+  }),
+  ({ en, es }, place) => {
+    if (en === undefined && es === undefined) place.complain('needs en or es');
+    return { en: en ?? es ?? '', es: es ?? en ?? '' };
+  },
+);
+
 const question = fields('A question; with evidence it is a hypothesis, without it a prediction', {
   options: list('Their words stand in the texts: - **option**: …', text('An option'), 2),
   answer: text('The right one'),
@@ -51,11 +68,13 @@ const question = fields('A question; with evidence it is a hypothesis, without i
 
 export const lessonShape = fields('A lesson', {
   id: text('Lower-case words joined by dashes'),
-  track: choice('What it is about', TRACKS),
+  track: text(`Its chapter: a name of your own, or one of ${TRACKS.join(', ')}`),
   level: number('1 easy, 3 hard', 1, 3),
   minutes: number('How long it takes', 1, 60),
   prerequisites: list('Lessons that help to know first', text('An id')),
   concepts: list('What is learnt', text('Service, labels, …')),
+  teaches: vocabulary('What its texts explain'),
+  needs: vocabulary('What it uses without explaining it'),
   certs: list('Certificates and domains', text('CKA/services')),
   mode: choice('How much help there is: from “watch it done” to “alone”', MODES),
   sources: list('Where the idea comes from', text('A source')),
@@ -74,7 +93,7 @@ export const lessonShape = fields('A lesson', {
   ),
   changeLog: list(
     'What was changed lately, as an on-call person would be told; shown where the lesson begins and where something has to be fixed',
-    fields('In both languages', { en: text('14:02 web: new version'), es: text('14:02 web: versión nueva') }),
+    change,
   ),
   steps: list(
     'The way through the lesson; the words of each stand under its heading: ## <id>',
@@ -87,13 +106,28 @@ export const lessonShape = fields('A lesson', {
         'What its commands create and later steps need: whoever skips it is told so',
         text('deployment/web, or deployment/web revision 2 for a rollout'),
       ),
+      solution: optional(
+        list(
+          'Meets the goals of this step after the earlier ones; the steps then build on each other',
+          text('A command'),
+          1,
+        ),
+      ),
+      decoys: optional(list('Wrong ways to meet the goals of a step that has a solution', commands)),
+      symptomOnly: optional(
+        flag('The picture hides the cause, from the previous task until this one is solved', false),
+      ),
+      picture: optional(list('What the picture shows from this step on', text('service/web, etcd'), 1)),
     }),
     1,
   ),
   goals: named('What must be true in the end; the words of each stand under: ## goal <name>', goal),
   forbid: list('Short cuts that do not count', forbidden),
   hints: list('The ladder of hints', hint),
-  solutions: list('Ways to fix it; each is proved to work', commands, 1),
+  solutions: list(
+    'Ways to fix it; each is proved to work. Where steps have solutions: more ways for the last task',
+    commands,
+  ),
   weak: list('Fixes that work and that an engineer would not leave so', weakFix),
   decoys: list('Wrong ways to fix it; each is proved not to work', commands),
   presenter: fields('For showing it to people', {

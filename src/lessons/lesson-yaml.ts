@@ -2,6 +2,7 @@
 import { didYouMean } from './did-you-mean.ts';
 import type { Goal, Lesson, Question, WeakCondition } from './lesson.ts';
 import { lessonShape } from './lesson-schema.ts';
+import { isSequence, isTask } from './tasks.ts';
 import { type Complaint, type Place, readYaml } from './yaml-place.ts';
 
 /** A lesson without its texts and the contents of referenced files. */
@@ -27,7 +28,30 @@ export function readLessonYaml(file: string, text: string, complaints: Complaint
   };
   if (!/^[a-z][a-z0-9-]*$/.test(data.id)) root.at('id').complain('must be lower-case words joined by dashes');
   checkReferences(root, data, Object.keys(namedGoals));
+  if (isSequence(data)) checkSequence(root, data);
+  else checkSingleTask(root, data);
   return data;
+}
+
+function checkSingleTask(root: Place, { solutions, steps }: LessonData): void {
+  if (solutions.length === 0) root.at('solutions').complain('needs at least 1');
+  for (const [index, { decoys }] of steps.entries())
+    if (decoys !== undefined) root.at('steps').item(index).at('decoys').complain('needs a solution in the same step');
+}
+
+/** Each goal belongs to one task, and each task has a solution. */
+function checkSequence(root: Place, { goals, solutions, steps }: LessonData): void {
+  const last = steps.findLastIndex(isTask);
+  for (const [index, step] of steps.entries()) {
+    const place = root.at('steps').item(index);
+    if (!isTask(step) && (step.solution ?? step.decoys) !== undefined)
+      place.complain('has a solution or decoys, so it needs goals');
+    if (isTask(step) && step.solution === undefined && (index < last || solutions.length === 0))
+      place.complain('needs a solution, because another step has one');
+  }
+  for (const goal of Object.keys(goals))
+    if (steps.filter((step) => step.goals.includes(goal)).length !== 1)
+      root.at('goals').at(goal).complain('must belong to exactly one step, because steps have solutions');
 }
 
 /** Checks that all references within the file exist. */

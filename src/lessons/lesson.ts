@@ -3,8 +3,12 @@ import type { Fault } from '../sim/world.ts';
 import { commandsIn } from './commands-in.ts';
 import { termsIn } from './terms.ts';
 
+/** The built-in chapters. A pack may name others. */
 export const TRACKS = [
+  'basics',
   'tour',
+  'talk',
+  'by-hand',
   'etcd',
   'kubelet',
   'proxy',
@@ -20,7 +24,7 @@ export const TRACKS = [
 ] as const;
 export type Track = (typeof TRACKS)[number];
 
-export const MODES = ['worked', 'faded', 'fix', 'incident'] as const;
+export const MODES = ['learn', 'worked', 'faded', 'fix', 'symptom', 'incident'] as const;
 export type Mode = (typeof MODES)[number];
 
 export const LANGUAGES = ['en', 'es'] as const;
@@ -28,12 +32,15 @@ export type LessonLanguage = (typeof LANGUAGES)[number];
 
 export interface Lesson {
   readonly id: string;
-  readonly track: Track;
+  readonly track: string;
   /** 1…3 */
   readonly level: number;
   readonly minutes: number;
   readonly prerequisites: readonly string[];
   readonly concepts: readonly string[];
+  readonly teaches: Vocabulary;
+  /** What it uses without explaining it. */
+  readonly needs: Vocabulary;
   readonly certs: readonly string[];
   readonly mode: Mode;
   readonly sources: readonly string[];
@@ -54,6 +61,13 @@ export interface Lesson {
   /** Folder it was loaded from. */
   readonly folder: string;
   readonly texts: Readonly<Record<LessonLanguage, LessonText>>;
+}
+
+export interface Vocabulary {
+  /** A program with its verb or flag: `kubectl edit`, `kubectl -l`, `ssh`. */
+  readonly commands: readonly string[];
+  /** Terms of the glossary, by their English names. */
+  readonly terms: readonly string[];
 }
 
 export interface LessonWorld {
@@ -88,6 +102,13 @@ export interface Step {
   readonly goals: readonly string[];
   /** Objects and rollouts that its commands create and later steps need. */
   readonly creates: readonly string[];
+  /** Commands that meet its goals after the earlier steps. It makes the lesson a sequence, see tasks.ts. */
+  readonly solution?: readonly string[] | undefined;
+  readonly decoys?: readonly (readonly string[])[] | undefined;
+  /** The steps since the previous task give only the symptom of this one. */
+  readonly symptomOnly?: boolean | undefined;
+  /** Replaces the lesson's picture from this step on. */
+  readonly picture?: readonly string[] | undefined;
 }
 
 export interface Question {
@@ -289,7 +310,9 @@ export function headOf(lesson: Lesson): LessonHead {
   const { id, track, level, minutes, certs, concepts, mode, sources, solutions, texts } = lesson;
   const ofList = ({ title, subject, summary }: LessonText) => ({ title, subject, summary });
   const shown = Object.values(texts.en.steps).flatMap(commandsIn);
-  const commands = new Set([...shown, ...solutions.flat()].map(withoutArguments));
+  const commands = new Set(
+    [...shown, ...solutions.flat(), ...lesson.steps.flatMap(({ solution = [] }) => solution)].map(withoutArguments),
+  );
   return {
     ...{ id, track, level, minutes, certs, concepts, mode, sources, commands: [...commands] },
     glossaryTerms: [...new Set(Object.values(texts.en.steps).flatMap(termsIn))],

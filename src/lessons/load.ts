@@ -4,7 +4,7 @@
  */
 import type { Files } from '../platform/files.ts';
 import { fileNameOf, joinPath } from '../platform/path.ts';
-import { LANGUAGES, type Lesson, type LessonLanguage, type LessonText, TRACKS } from './lesson.ts';
+import { type Lesson, type LessonLanguage, type LessonText, TRACKS } from './lesson.ts';
 import { readLessonText } from './lesson-text.ts';
 import { type LessonData, readLessonYaml } from './lesson-yaml.ts';
 import { plainText } from './plain-text.ts';
@@ -47,7 +47,9 @@ export function loadLessons(files: Files, roots: readonly string[], known: reado
         });
     }
   }
-  const order = (lesson: Lesson) => TRACKS.indexOf(lesson.track);
+  // A pack's own chapters follow the built-in ones, in the order of their folders.
+  const tracks = [...new Set([...TRACKS, ...lessons.map(({ track }) => track)])];
+  const order = (lesson: Lesson) => tracks.indexOf(lesson.track);
   lessons.sort((a, b) => order(a) - order(b) || (fileNameOf(a.folder) < fileNameOf(b.folder) ? -1 : 1));
   return { lessons, complaints };
 }
@@ -57,9 +59,7 @@ export function loadLesson(files: Files, folder: string, complaints: Complaint[]
   const yamlFile = joinPath(folder, 'lesson.yaml');
   const data = readLessonYaml(yamlFile, readText(files, yamlFile, complaints) ?? '', complaints);
   if (data === undefined) return undefined;
-  const texts = Object.fromEntries(
-    LANGUAGES.map((language) => [language, textIn(files, folder, language, data, complaints)]),
-  ) as Record<LessonLanguage, LessonText>;
+  const texts = textsIn(files, folder, data, complaints);
   const manifests = data.world.manifests.map((name) => ({
     name,
     text: readBeside(files, folder, name, yamlFile, complaints),
@@ -90,6 +90,15 @@ function lessonFolders(files: Files, root: string, depth = 0): string[] {
 
 function isLesson(files: Files, folder: string): boolean {
   return files.look(joinPath(folder, 'lesson.yaml')) !== undefined;
+}
+
+/** A lesson in one language shows that one to everybody. */
+function textsIn(files: Files, folder: string, data: LessonData, complaints: Complaint[]): Lesson['texts'] {
+  const has = (language: LessonLanguage) => files.look(joinPath(folder, `${language}.md`)) !== undefined;
+  const read = (language: LessonLanguage) => textIn(files, folder, language, data, complaints);
+  if (has('en') && has('es')) return { en: read('en'), es: read('es') };
+  const only = read(has('es') ? 'es' : 'en');
+  return { en: only, es: only };
 }
 
 function textIn(
@@ -131,5 +140,5 @@ function readText(files: Files, file: string, complaints: Complaint[]): string |
   const text = files.read(file);
   if (text !== undefined) return plainText(text);
   const isText = /(lesson\.yaml|\.md)$/.test(file);
-  return fail(`is missing; ${isText ? 'a lesson needs lesson.yaml, en.md and es.md' : 'lesson.yaml names it'}`);
+  return fail(`is missing; ${isText ? 'a lesson needs lesson.yaml, and en.md or es.md' : 'lesson.yaml names it'}`);
 }

@@ -16,6 +16,7 @@ import { lookAhead } from './predict-goals.ts';
 import type { Prepared } from './prepare.ts';
 import { watchRewinds } from './rewinds.ts';
 import { stepAfterEdit, stepIdsOf } from './step-after-edit.ts';
+import { focusOn, goalsUpTo, isSequence, isTask } from './tasks.ts';
 import { awaitedPredictions, showingCommand } from './verdicts.ts';
 
 export interface RunState {
@@ -28,6 +29,8 @@ export interface RunState {
   readonly hints: readonly string[];
   /** A solution has been shown. */
   readonly isSolutionShown: boolean;
+  /** In a sequence, the ids of the steps whose solution has been shown. Absent in older files. */
+  readonly solutionsShown?: readonly string[];
   /** Keys of hints shown without being requested. */
   readonly remarks: readonly string[];
   /** A static pod was deleted in the API, but its containers still run. */
@@ -61,6 +64,10 @@ export interface Run {
   readonly lesson: Lesson;
   readonly prepared: Prepared;
   readonly state: RunState;
+  /** The lesson as far as it concerns the learner now: in a sequence, this step's task, or else the last one that was skipped. */
+  focus(): Lesson;
+  /** True if the solution of the task in focus has been shown. */
+  isSolutionShown(): boolean;
   /** Goes to the next step, which is always allowed. */
   next(): void;
   back(): void;
@@ -171,7 +178,16 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
   const set = (change: (draft: Draft<RunState>) => void) => {
     state = produce(state, change);
   };
-  const unsolved = () => Object.keys(lesson.goals).filter((goal) => !run.state.solved.includes(goal));
+  const unsolved = (goals: readonly string[] = Object.keys(lesson.goals)) =>
+    goals.filter((goal) => !run.state.solved.includes(goal));
+  const focusIndex = () => {
+    const skipped = lesson.steps.slice(0, state.stepIndex).findLastIndex(({ goals }) => unsolved(goals).length > 0);
+    return isTask(step()) || skipped < 0 ? state.stepIndex : skipped;
+  };
+  const lastTask = () => focusOn(lesson, lesson.steps.findLastIndex(isTask));
+  /** The goals that are checked. In a sequence, a solved task is over, except for the last. */
+  const watched = () =>
+    goalsUpTo(lesson, state.farthest).filter((goal) => goal in lastTask().goals || !state.solved.includes(goal));
   const isMet = (goal: string) => run.state.goals[goal]?.since !== undefined;
   const situation = () => ({ given: run.state.hints, ...findingIn(world), typed: activity.typed(), isMet });
   /** Solved goals → virtual time since when. */
@@ -180,6 +196,12 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
   /** Before the task, only the learner's own changes count: the text's commands may meet the goals on the way. */
   const isGraded = () => isAsked() || activity.hasOwnChange();
 
+  /** Makes the next observation a complete one. */
+  const observeAgain = () => {
+    observed = { ...observed, atUs: Number.NEGATIVE_INFINITY };
+    requestedAtUs = undefined;
+  };
+
   /** Takes back all that was concluded from the part of the history that is gone. */
   const noticeRewind = () => {
     const rewind = rewound();
@@ -187,8 +209,7 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     activity.forget(rewind);
     witness.forgetDeletedPods();
     observations.applied = ++observations.begun;
-    observed = { ...observed, atUs: Number.NEGATIVE_INFINITY };
-    requestedAtUs = undefined;
+    observeAgain();
     for (const [goal, atUs] of solvedAt) if (atUs > rewind.atUs) solvedAt.delete(goal);
     set((draft) => {
       for (const [id, goal] of Object.entries(state.goals)) draft.goals[id] = rewoundGoal(goal, rewind.atUs);
@@ -218,8 +239,9 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     if (now - changedAtUs < busyUs || changedAtUs >= requestedAtUs) return true;
     const isDue = ({ since, met, expectedAt }: GoalState) =>
       since === undefined ? (expectedAt ?? Number.POSITIVE_INFINITY) <= now + SECOND : !met;
-    const isAllMet = run.isSolved() && Object.values(state.goals).every(({ met }) => met);
-    return Object.values(state.goals).some(isDue) || (!isAllMet && now - requestedAtUs >= idleUs);
+    const goals = watched().flatMap((id) => state.goals[id] ?? []);
+    const isAllMet = run.isSolved() && goals.every(({ met }) => met);
+    return goals.some(isDue) || (!isAllMet && now - requestedAtUs >= idleUs);
   };
 
   /** @param isComplete  every goal and short cut was checked */
@@ -249,7 +271,7 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     const awaited = awaitedPredictions(run);
     const lists = {
       weak,
-      remarks: isSolved ? [] : unaskedHints(lesson, situation()),
+      remarks: isSolved ? [] : unaskedHints(run.focus(), situation()),
       overtaken: [...state.overtaken.filter((id) => !awaited.includes(id)), ...(isRepaired ? awaited : [])].sort(),
     };
     set((draft) => {
@@ -268,11 +290,19 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
       noticeRewind();
       return state;
     },
-    next: () =>
+    focus: () => focusOn(lesson, focusIndex()),
+    isSolutionShown: () =>
+      isSequence(lesson)
+        ? state.solutionsShown?.includes(lesson.steps[focusIndex()]?.id ?? '') === true
+        : state.isSolutionShown,
+    next() {
+      const known = watched().length;
       set((draft) => {
         draft.stepIndex = Math.min(draft.stepIndex + 1, lesson.steps.length - 1);
         draft.farthest = Math.max(draft.farthest, draft.stepIndex);
-      }),
+      });
+      if (watched().length > known) observeAgain();
+    },
     back: () =>
       set((draft) => {
         draft.stepIndex = Math.max(draft.stepIndex - 1, 0);
@@ -286,14 +316,15 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
         draft.answers[id] = option;
       });
     },
-    currentHints: () => currentHints(lesson, situation()),
+    currentHints: () => currentHints(run.focus(), situation()),
     hintInMs() {
-      if (state.isSolutionShown || run.isSolved() || !nextHint(lesson, situation())) return Number.POSITIVE_INFINITY;
+      const isDone = run.isSolved() || (isSequence(lesson) && unsolved(Object.keys(run.focus().goals)).length === 0);
+      if (run.isSolutionShown() || isDone || !nextHint(run.focus(), situation())) return Number.POSITIVE_INFINITY;
       if (hinted === undefined || typed().length > hinted.typed) return 0;
       return Math.max(0, hinted.atMs + hintPauseMs - clock());
     },
     hint() {
-      const hint = run.hintInMs() > 0 ? undefined : nextHint(lesson, situation());
+      const hint = run.hintInMs() > 0 ? undefined : nextHint(run.focus(), situation());
       if (hint === undefined) return false;
       hinted = { atMs: clock(), typed: typed().length };
       set((draft) => {
@@ -301,10 +332,13 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
       });
       return true;
     },
-    peek: () =>
+    peek() {
+      const { id = '' } = lesson.steps[focusIndex()] ?? {};
       set((draft) => {
         draft.isSolutionShown = true;
-      }),
+        if (isSequence(lesson)) draft.solutionsShown = [...(draft.solutionsShown ?? []), id];
+      });
+    },
     isUnaided: () => state.hints.length === 0 && !state.isSolutionShown && state.cause === undefined,
     seen: ({ evidence }) => witness.seen(evidence) ?? (state.cause || undefined),
     saw: (texts) => witness.seen(texts),
@@ -342,7 +376,7 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
       };
       const findings = new Map<string, GoalFinding>();
       const checkGoals = async (withRequests: boolean) => {
-        for (const id of Object.keys(lesson.goals))
+        for (const id of watched())
           if (sendsRequests(lesson, id) === withRequests)
             findings.set(id, await checkGoal(lesson, id, (predicate) => check(world, predicate)));
       };
@@ -354,20 +388,21 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
         requestedAtUs = now;
         await checkGoals(true);
       }
-      const shortCut = isComplete && isGraded() ? await firstShortCut(world, lesson) : state.shortCut;
+      const isForbidding = isGraded() && (!isSequence(lesson) || watched().some((id) => id in lastTask().goals));
+      const shortCut = isComplete && isForbidding ? await firstShortCut(world, lesson) : state.shortCut;
       if (isOutdated()) return state !== before;
       observations.applied = number;
       set((draft) => {
         if (shortCut?.en !== state.shortCut?.en) draft.shortCut = shortCut;
       });
       record(findings, now, isComplete);
-      const isFixed = run.isSolved() && shortCut === undefined && Object.keys(lesson.goals).every(isMet);
+      const isFixed = run.isSolved() && shortCut === undefined && watched().every(isMet);
       const weak = !isFixed ? [] : isComplete ? await weakFixRemarks(lesson, situation()) : state.weak;
       if (!isOutdated()) conclude(weak);
       return state !== before;
     },
     async lookAhead(isWanted) {
-      const open = unsolved();
+      const open = unsolved(watched());
       const goals = Object.fromEntries(Object.entries(lesson.goals).filter(([id]) => open.includes(id)));
       const expected = await lookAhead(world, { goals, weak: lesson.weak }, isWanted);
       set((draft) => {
@@ -430,10 +465,13 @@ function isUnrecorded(lesson: Lesson, { goals, solved, shortCut }: RunState): bo
   return shortCut === undefined && tasksOf(lesson).some(isDone);
 }
 
-/** True for a command that the steps before the first task show. All languages show the same commands. */
-function isFromText({ steps, texts }: Lesson, line: string): boolean {
-  const task = steps.findIndex(({ goals }) => goals.length > 0);
-  const shown = steps.slice(0, Math.max(0, task)).flatMap(({ id }) => commandsIn(texts.en.steps[id] ?? ''));
+/** True for a command that the steps before the first task show, or in a sequence before any task. All languages show the same commands. */
+function isFromText(lesson: Lesson, line: string): boolean {
+  const { steps, texts } = lesson;
+  const told = isSequence(lesson)
+    ? steps.filter((step) => !isTask(step))
+    : steps.slice(0, Math.max(0, steps.findIndex(isTask)));
+  const shown = told.flatMap(({ id }) => commandsIn(texts.en.steps[id] ?? ''));
   return shown.some((command) => oneBlank(command) === oneBlank(line));
 }
 

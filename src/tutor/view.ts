@@ -225,6 +225,8 @@ export interface StepView {
   readonly isStepDone: boolean;
   /** All goals were met; there may be more pages to read. */
   readonly isSolved: boolean;
+  /** False while no task is open, as between the tasks of a sequence. By default, whether the lesson is unsolved. */
+  readonly needsHelp?: boolean;
   readonly isFinished: boolean;
 }
 

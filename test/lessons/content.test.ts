@@ -66,17 +66,16 @@ describe('an invalid lesson file', () => {
     const all = complaintsAbout(text);
     expect(all).toContain('x/lesson.yaml:1: id: must be lower-case words joined by dashes');
     expect(all).toContain('x/lesson.yaml:3: level: must be a number from 1 to 3');
-    expect(all.some((line) => line.startsWith('x/lesson.yaml:2: track: must be one of tour,'))).toBe(true);
     expect(all.some((line) => line.startsWith('x/lesson.yaml:9: extra: unknown field'))).toBe(true);
     expect(all.some((line) => line.includes("there is no goal 'gone'"))).toBe(true);
   });
 
   it('gives a suggestion for a misspelled name', () => {
     const text = `id: x
-track: prxy
+track: proxy
 level: 1
 minutes: 5
-mode: fix
+mode: fxi
 steps:
   - { id: look }
   - id: suspect
@@ -90,7 +89,7 @@ world:
 solutions: [["kubectl get pods"]]
 `;
     expect(complaintsAbout(text)).toEqual([
-      expect.stringMatching(/^x\/lesson\.yaml:2: track: must be one of .*, did you mean proxy\?$/),
+      expect.stringMatching(/^x\/lesson\.yaml:5: mode: must be one of .*, did you mean fix\?$/),
       expect.stringMatching(
         /^x\/lesson\.yaml:15: world\.timeline\[0\]\.fault: must be one of .*, did you mean pause\?$/,
       ),

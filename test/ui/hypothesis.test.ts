@@ -5,7 +5,7 @@ import type { Lesson } from '../../src/lessons/lesson.ts';
 import { loadLessons } from '../../src/lessons/load.ts';
 import { enter, type Prepared, prepare } from '../../src/lessons/prepare.ts';
 import { createRun, type Run } from '../../src/lessons/run.ts';
-import { canBeSeen } from '../../src/lessons/verify.ts';
+import { canBeSeen } from '../../src/lessons/prove-texts.ts';
 import { nodeFiles } from '../../src/node/files.ts';
 import { viewOf } from '../../src/tutor/lessons/lesson-view.ts';
 import { notesOn } from '../../src/tutor/notes.ts';

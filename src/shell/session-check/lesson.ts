@@ -10,6 +10,7 @@ const state = fields({
   answers: textMap,
   hints: texts,
   isSolutionShown: flag,
+  solutionsShown: optional(texts),
   remarks: optional(texts),
   isMirrorDeleted: optional(flag),
   weak: optional(texts),

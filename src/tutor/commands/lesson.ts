@@ -72,16 +72,16 @@ export function lessonCommands(session: Session) {
       if (option) session.run?.answer(option.id);
       else session.say(chooseFrom(question.options.length));
     }),
-    hint: inLesson(({ canHint, hintInSeconds, isSolved }) => {
+    hint: inLesson(({ canHint, hintInSeconds, isSolved, needsHelp = !isSolved }) => {
       const { hintPause, noHint, noHintNeeded } = session.text().lesson;
       if (canHint) session.run?.hint();
-      else session.say(isSolved ? noHintNeeded : hintInSeconds === undefined ? noHint : hintPause(hintInSeconds));
+      else session.say(!needsHelp ? noHintNeeded : hintInSeconds === undefined ? noHint : hintPause(hintInSeconds));
     }),
-    solution: inLesson(({ isSolved, kind, solution }, how) => {
+    solution: inLesson(({ isSolved, kind, needsHelp = !isSolved, solution }, how) => {
       const text = session.text();
       if (solution.length > 0) return session.shell?.tell(solutionNote(solution, text));
-      if (isSolved && kind !== 'do') return session.say(text.learning.otherWay);
-      if (isSolved || session.confirms('solution', text.learning.ask.solution(how))) session.run?.peek();
+      if (!needsHelp && kind !== 'do') return session.say(isSolved ? text.learning.otherWay : text.lesson.noGoal);
+      if (!needsHelp || session.confirms('solution', text.learning.ask.solution(how))) session.run?.peek();
     }),
     goal: inLesson(({ allGoals, changeLog }) => {
       const text = session.text();

@@ -4,6 +4,7 @@ import { commandsIn } from '../../lessons/commands-in.ts';
 import { isCreated } from '../../lessons/created.ts';
 import { optionOrder } from '../../lessons/option-order.ts';
 import type { Run } from '../../lessons/run.ts';
+import { goalsUpTo, isSequence, isSymptomAlone, nextTask } from '../../lessons/tasks.ts';
 import { hasShown, isHypothesis, observedAt, type Verdict, verdictOn, verdictsAt } from '../../lessons/verdicts.ts';
 import type { GoalView, QuestionView, TaskView, VerdictView } from '../task-view.ts';
 import { type Language, textFor } from '../text/language.ts';
@@ -24,10 +25,12 @@ export function viewOf(run: Run, farthest: number, language: Language): StepView
     : lesson.steps.slice(0, state.stepIndex).flatMap(({ goals }) => goals);
   const goals = step.goals.length > 0 ? step.goals : passed.filter((goal) => !state.solved.includes(goal));
   // Hints disappear when the task is done; the solution stays on the task's page, to compare.
-  const needsHelp = !run.isSolved();
+  const task = run.focus();
+  const needsHelp =
+    Object.keys(task.goals).some((goal) => !state.solved.includes(goal)) || Object.keys(lesson.goals).length === 0;
   // A remark about what the learner did must not answer the question beside it.
   const asksForCause = step.ask !== undefined && isHypothesis(step.ask) && state.answers[step.id] === undefined;
-  const solution = state.isSolutionShown && (needsHelp || step.goals.length > 0) ? (lesson.solutions[0] ?? []) : [];
+  const solution = run.isSolutionShown() && (needsHelp || step.goals.length > 0) ? (task.solutions[0] ?? []) : [];
   const hintInMs = run.hintInMs();
   const isMissing = (what: string) => !isCreated(run.prepared.world.kernel.state, what);
   const skipped = run.isSolved()
@@ -54,7 +57,10 @@ export function viewOf(run: Run, farthest: number, language: Language): StepView
       ...state.remarks.flatMap((key) => text.hints[key] ?? []),
       ...state.weak.flatMap((key) => text.weak[key] ?? []),
     ],
-    changeLog: state.stepIndex === 0 || step.goals.length > 0 ? lesson.changeLog.map((entry) => entry[language]) : [],
+    changeLog:
+      state.stepIndex === 0 || (step.goals.length > 0 && !isSequence(lesson))
+        ? lesson.changeLog.map((entry) => entry[language])
+        : [],
     hints: needsHelp ? run.currentHints().flatMap((key) => text.hints[key] ?? []) : [],
     solution,
     commands: solution.length > 0 ? solution : [...skippedCommands, ...commandsIn(text.steps[step.id] ?? '')],
@@ -64,6 +70,7 @@ export function viewOf(run: Run, farthest: number, language: Language): StepView
     show: step.show,
     isStepDone: run.isStepDone(),
     isSolved: run.isSolved(),
+    needsHelp,
     isFinished: run.isFinished(),
   };
 }
@@ -83,13 +90,15 @@ function describeSkipped(objects: readonly string[], commands: readonly string[]
   return `${textFor(language).learning.skipped(names, block)}\n\n`;
 }
 
-/** Until the learner has answered or skipped the question, the map must not reveal the cause. */
-export function taskOf({ lesson, state }: Run, farthest: number): TaskView {
-  const isOpen = Object.keys(lesson.goals).some((id) => !state.solved.includes(id));
-  const isUndecided = lesson.steps.some(
-    ({ id, ask }, index) => ask !== undefined && isHypothesis(ask) && index >= farthest && !state.answers[id],
-  );
-  return { isOpen, isSecret: isOpen && isUndecided && !state.isSolutionShown };
+/** The map must not reveal the cause until the learner has answered or skipped the question, or has repaired what was given as a symptom alone. */
+export function taskOf(run: Run, farthest: number): TaskView {
+  const { lesson, state } = run;
+  const task = isSequence(lesson) ? nextTask(lesson, farthest) : lesson.steps.length - 1;
+  const isOpen = goalsUpTo(lesson, task).some((id) => !state.solved.includes(id));
+  const isUndecided = lesson.steps
+    .slice(farthest, task + 1)
+    .some(({ id, ask }) => ask !== undefined && isHypothesis(ask) && !state.answers[id]);
+  return { isOpen, isSecret: isOpen && (isUndecided || isSymptomAlone(lesson, farthest)) && !run.isSolutionShown() };
 }
 
 function questionOf(run: Run, stepId: string, farthest: number, language: Language): QuestionView | undefined {

@@ -5,6 +5,7 @@ import { commandsBeforeAnswer } from '../../lessons/demonstration.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { afterSuccess } from '../../lessons/review.ts';
 import type { KeptRun, Run } from '../../lessons/run.ts';
+import { goalsUpTo, isSequence } from '../../lessons/tasks.ts';
 import { newTermsByStep } from '../../lessons/terms.ts';
 import type { SaveProblem } from '../../platform/save-problem.ts';
 import { hashText } from '../../sim/kernel/hash.ts';
@@ -66,7 +67,8 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
     : undefined;
   const left = opened && 'world' in opened ? opened : undefined;
   const keptAside = opened && 'file' in opened ? opened : undefined;
-  const resumeAt = known && !known.done ? Math.min(known.step, first.steps.length - 1) : 0;
+  // Without its cluster, the later steps of a sequence have nothing to build on.
+  const resumeAt = known && !known.done && !isSequence(first) ? Math.min(known.step, first.steps.length - 1) : 0;
 
   let seed = left?.lesson.seed ?? seedOf(first);
   let run = await options.begin(first, seed, left);
@@ -84,7 +86,7 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
     if (now < lastSeenUs) changes++;
     lastSeenUs = now;
     const { farthest: page, goals, solved } = run.state;
-    const isWaiting = Object.keys(goals).some((id) => !solved.includes(id) && goals[id]?.since === undefined);
+    const isWaiting = goalsUpTo(run.lesson, page).some((id) => !solved.includes(id) && goals[id]?.since === undefined);
     if (changes === 0 || !isWaiting || (foreseen.changes === changes && foreseen.page === page)) return;
     foreseen = { changes, page };
     const looking = run;

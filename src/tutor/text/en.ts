@@ -17,7 +17,10 @@ export const en = {
   tagline: 'Kubernetes, taken apart',
   ...promptEnglish,
   tracks: {
+    basics: 'First steps',
     tour: 'Tour',
+    talk: 'The talk',
+    'by-hand': 'By hand',
     etcd: 'etcd',
     kubelet: 'kubelet',
     proxy: 'kube-proxy',

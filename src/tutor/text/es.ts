@@ -28,7 +28,10 @@ export const es: Text = {
   tagline: 'Kubernetes, descompuesto',
   ...promptSpanish,
   tracks: {
+    basics: 'Primeros pasos',
     tour: 'Recorrido',
+    talk: 'La charla',
+    'by-hand': 'A mano',
     etcd: 'etcd',
     kubelet: 'kubelet',
     proxy: 'kube-proxy',

@@ -1,0 +1,119 @@
+/** The rules of style that a program can check. */
+import { commandsIn, withoutCommands } from '../../src/lessons/commands-in.ts';
+import { sentenceToKeep } from '../../src/lessons/cure.ts';
+import { LANGUAGES, type Lesson, type LessonLanguage } from '../../src/lessons/lesson.ts';
+import { isSequence, isTask } from '../../src/lessons/tasks.ts';
+import { isHypothesis } from '../../src/lessons/verdicts.ts';
+import { debriefParts } from '../../src/tutor/lessons/lesson-frame.ts';
+import { textFor } from '../../src/tutor/text/language.ts';
+import type { Scene } from '../../src/ui/scene.ts';
+import { createTheme } from '../../src/ui/theme.ts';
+import { markdownRows, splitQuestion } from '../../src/ui/work/pages.ts';
+import { stepTextOf } from '../../src/ui/work/step-text.ts';
+
+const MOST_WORDS = { step: { en: 75, es: 85 }, cause: { en: 55, es: 65 } };
+const theme = createTheme({ hasColour: false, isAscii: false });
+
+const wordsIn = (text: string) =>
+  text
+    .replace(/```[\s\S]*?```/g, '')
+    .split(/\s+/)
+    .filter((word) => /[\p{L}\d]/u.test(word)).length;
+
+export function styleFaults(lesson: Lesson): string[] {
+  const commands = (language: LessonLanguage) => Object.values(lesson.texts[language].steps).flatMap(commandsIn).join();
+  return [
+    ...LANGUAGES.flatMap((language) => textFaults(lesson, language).map((fault) => `${language}: ${fault}`)),
+    ...(commands('en') === commands('es') ? [] : ['the languages show different commands']),
+    ...shapeFaults(lesson),
+    ...hintFaults(lesson),
+  ];
+}
+
+function textFaults(lesson: Lesson, language: LessonLanguage): string[] {
+  const text = lesson.texts[language];
+  const faults = lesson.steps.flatMap(({ id }, index) => {
+    const isLast = index === lesson.steps.length - 1;
+    const markdown = (isLast ? debriefParts(text.steps[id] ?? '')[0] : text.steps[id]) ?? '';
+    const most = MOST_WORDS[isLast ? 'cause' : 'step'][language];
+    const tooMany = rowsTooMany(lesson, index, markdown, language);
+    return [
+      ...(wordsIn(markdown) > most ? [`${id} has ${wordsIn(markdown)} words; at most ${most}`] : []),
+      ...(tooMany > 0 ? [`${id} does not fit 80×24: ${tooMany} rows too many`] : []),
+    ];
+  });
+  const all = [text.summary, ...[text.steps, text.hints, text.weak, text.notes].flatMap(Object.values)].join('\n');
+  const prose = withoutCommands(all).replace(/`[^`]*`/g, 'code');
+  const quoted = [...prose.matchAll(/[“«]([^”»]*)[”»]/g)].filter(([, words = '']) => wordsIn(words) > 5);
+  return [...faults, ...quoted.map(([sentence]) => `quotes a sentence: ${sentence}`)];
+}
+
+/** Lays the step out as the screen does at 80×24, with its question or goals pinned. */
+function rowsTooMany(lesson: Lesson, index: number, markdown: string, language: LessonLanguage): number {
+  const text = lesson.texts[language];
+  const { id = '', ask, goals = [] } = lesson.steps[index] ?? {};
+  const isLast = index === lesson.steps.length - 1;
+  const view = {
+    text: markdown,
+    kind: ask ? 'predict' : goals.length > 0 ? 'do' : isLast ? 'debrief' : 'read',
+    question: ask && { options: ask.options.map((option) => ({ id: option, text: text.options[`${id}/${option}`] })) },
+    goals: goals.map((goal) => ({ text: text.goals[goal], state: 'open', detail: '' })),
+    commands: commandsIn(markdown),
+    solution: [],
+    isFinished: isLast,
+    keep: sentenceToKeep(text),
+    picture: {},
+  };
+  const state = { width: 80, height: 24, language };
+  const scene = { lesson: view, screen: 'lesson', state, text: textFor(language), theme } as unknown as Scene;
+  const { size } = stepTextOf(scene);
+  return (
+    markdownRows(ask ? splitQuestion(markdown)[0] : markdown, size.width, theme).length - Math.max(0, size.lastRows)
+  );
+}
+
+export function givesSymptomAlone({ mode, steps }: Lesson): boolean {
+  return mode === 'symptom' || mode === 'incident' || steps.some(({ symptomOnly }) => symptomOnly);
+}
+
+function shapeFaults(lesson: Lesson): string[] {
+  const { decoys, mode, steps, texts } = lesson;
+  const questions = steps.flatMap(({ ask }) => ask ?? []);
+  const faults: string[] = [];
+  if (mode === 'symptom' || mode === 'incident') {
+    const before = steps.slice(0, -1).filter(({ creates }) => creates.length === 0);
+    if (questions.length > 0) faults.push('gives the symptom alone, but asks a question');
+    if (before.length > 2) faults.push('gives the symptom alone, but has more steps than the symptom and the task');
+    if (before.flatMap(({ id }) => commandsIn(texts.en.steps[id] ?? '')).length > 3)
+      faults.push('gives the symptom alone, but shows more than three commands');
+  } else if (mode !== 'learn' && !questions.some(isHypothesis)) faults.push('is guided, but asks for no hypothesis');
+  if (decoys.length + steps.flatMap((step) => step.decoys ?? []).length < 2) faults.push('has fewer than two decoys');
+  return faults;
+}
+
+/** Before the solution, a hint names the tool: a command that changes something. */
+const TOOL =
+  /\b(nano|sed|mv|cp|rm|scp|ln|mkdir|chmod|echo|git|sysctl|modprobe|swapoff|truncate|kill|iptables|conntrack|openssl|ip|date|timedatectl|apt|apt-get|cloud|etcdutl|etcd|kubelet|kube-[\w-]+|(kubectl|helm|systemctl|crictl|kubeadm|etcdctl)( -\S+( [\w-]+)?)* (?!get|describe|logs|status|list|ps|top|events|explain)[a-z-]+)[ `]/;
+
+function hintFaults(lesson: Lesson): string[] {
+  const tasks = isSequence(lesson) ? lesson.steps.filter(isTask) : lesson.steps.filter(isTask).slice(0, 1);
+  const { hints, steps } = lesson.texts.en;
+  return tasks.flatMap(({ id, goals }) => {
+    const own = lesson.hints.filter(
+      (hint) => !isSequence(lesson) || (hint.goals ?? goals).some((goal) => goals.includes(goal)),
+    );
+    const text = [steps[id] ?? '', ...own.map(({ say }) => hints[say] ?? '')].join('\n');
+    const code = [...commandsIn(text), ...(withoutCommands(text).match(/`[^`]+`/g) ?? [])];
+    return code.some((each) => TOOL.test(`${each} `))
+      ? []
+      : [`neither step ${id} nor one of its hints names the tool of the repair`];
+  });
+}
+
+/** @returns the ids of three lessons in a row of which none gives the symptom alone */
+export function guidedRuns(path: readonly Lesson[]): string[] {
+  return path.slice(2).flatMap((_, at) => {
+    const three = path.slice(at, at + 3);
+    return three.some(givesSymptomAlone) ? [] : [three.map(({ id }) => id).join(', ')];
+  });
+}
