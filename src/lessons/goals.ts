@@ -18,6 +18,7 @@ import type { World } from '../sim/world.ts';
 import { type FetchResult, fetchUrl, type Place } from './fetch-url.ts';
 import { type LocalizedText, localized, type Words } from './findings.ts';
 import { type Forbidden, isPassive, type PassivePredicate, type Predicate } from './lesson.ts';
+import { isLike, isRolledOut } from './object-pattern.ts';
 
 export interface Finding {
   readonly met: boolean;
@@ -27,6 +28,7 @@ export interface Finding {
 
 const ADMIN = '/root/.kube/config';
 const PROBE_TIMEOUT_MS = 3_000;
+const SCRIPT_TIMEOUT_US = 30_000_000;
 /** Requests that measure a share, and how far it may be off, because load balancers choose at random. */
 const SHARE_REQUESTS = 40;
 const SHARE_TOLERANCE = 10;
@@ -53,6 +55,8 @@ export async function checkByRequest(trial: Gateway, predicate: Predicate): Prom
       const lack = accessLack(allowed, predicate);
       return lack === undefined ? found : missing(lack);
     }
+    case 'succeeds':
+      return (await succeeds(trial, predicate.script)) ? found : missing(noDetail);
     case 'apiWritable':
       return apiWritable(trial);
     case 'answers':
@@ -80,6 +84,12 @@ function findMissing(world: World, predicate: PassivePredicate): LocalizedText |
       return objectNamed(state, predicate.target) ? undefined : localized((words) => words.absent(predicate.target));
     case 'object':
       return fieldLack(objectNamed(state, predicate.target), predicate);
+    case 'like':
+      return likenessLack(objectNamed(state, predicate.target), predicate);
+    case 'answer':
+      return isAnswer(state.hosts.get(predicate.host)?.files.get(predicate.path)?.content ?? '', predicate)
+        ? undefined
+        : noDetail;
     case 'release':
       return releaseLack(world, predicate);
     case 'process': {
@@ -235,6 +245,30 @@ export function fieldLack(
   if (path === 'status.phase' && value !== undefined) return localized((words) => words.phase(seen));
   // Which setting is wrong is what the learner has to find out.
   return noDetail;
+}
+
+function likenessLack(
+  object: KubeObject | undefined,
+  { target, pattern, ready }: Extract<Predicate, { kind: 'like' }>,
+): LocalizedText | undefined {
+  if (object === undefined) return localized((words) => words.absent(target));
+  const isDeleted = object.metadata.deletionTimestamp !== undefined;
+  return !isDeleted && isLike(object, pattern) && (!ready || isRolledOut(object)) ? undefined : noDetail;
+}
+
+function isAnswer(content: string, { words, areNames }: Extract<Predicate, { kind: 'answer' }>): boolean {
+  if (!areNames) return content.match(/\S+/g)?.join(' ') === words.join(' ');
+  const names = (content.match(/[^\s,]+/g) ?? []).map((name) => name.replace(/^[a-z\d.]+\//, ''));
+  return names.sort().join(' ') === [...words].sort().join(' ');
+}
+
+async function succeeds(trial: Gateway, script: string): Promise<boolean> {
+  // Most users of this file need no shell, which is large.
+  const { createShell } = await import('../shell/shell.ts');
+  const interrupt = new AbortController();
+  const cancel = trial.alarm(trial.world.now + SCRIPT_TIMEOUT_US, () => interrupt.abort());
+  const { exitCode } = await createShell(trial).runScript(script, { signal: interrupt.signal }).finally(cancel);
+  return exitCode === 0;
 }
 
 function textOf(value: unknown): string {

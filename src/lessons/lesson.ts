@@ -178,6 +178,18 @@ export type Predicate =
       readonly isPart?: boolean;
     }
   | { readonly kind: 'exists'; readonly target: string }
+  /** The object matches this part of a manifest, see object-pattern.ts; with `ready` it, or all of its pods, are also Ready. */
+  | { readonly kind: 'like'; readonly target: string; readonly pattern: unknown; readonly ready: boolean }
+  /** A file holds exactly these words; with `areNames` in any order, and with or without `kind/` before each. */
+  | {
+      readonly kind: 'answer';
+      readonly host: string;
+      readonly path: string;
+      readonly words: readonly string[];
+      readonly areNames: boolean;
+    }
+  /** This script ends with status 0 on the laptop, in a copy of the cluster. */
+  | { readonly kind: 'succeeds'; readonly script: string }
   /** This many etcd members agree on a leader and have applied the same entries. */
   | { readonly kind: 'etcdHealthy'; readonly members: number }
   /** This machine's etcd member is the leader, or is not. */
@@ -224,6 +236,8 @@ export const PASSIVE = [
   'nodesReady',
   'object',
   'exists',
+  'like',
+  'answer',
   'release',
   'etcdHealthy',
   'etcdLeader',

@@ -10,6 +10,7 @@ import {
   type WeakCondition,
   type WeakFix,
 } from './lesson.ts';
+import { OPERATORS } from './object-pattern.ts';
 import { fields, flag, list, number, optional, type ReadAll, type Shape, seconds, text, turned } from './shape.ts';
 import type { Place } from './yaml-place.ts';
 
@@ -20,6 +21,26 @@ const access = {
   namespace: text('Where', 'default'),
 };
 const target = text('deployment/web, pod/shop/client');
+
+/** A part of a manifest. */
+function pattern(description: string): Shape<unknown> {
+  const checkOperators = (place: Place) => {
+    if (Array.isArray(place.value)) for (const index of place.value.keys()) checkOperators(place.item(index));
+    for (const name of Object.keys(place.fields)) {
+      if (name.startsWith('$') && !OPERATORS.includes(name))
+        place.at(name).complain(`must be one of ${OPERATORS.join(', ')}`);
+      checkOperators(place.at(name));
+    }
+  };
+  return {
+    schema: { type: 'object', description },
+    isOptional: true,
+    read(place) {
+      checkOperators(place);
+      return place.value ?? {};
+    },
+  };
+}
 
 const looking = {
   podsReady: optional(
@@ -49,6 +70,29 @@ const looking = {
     ),
   ),
   exists: optional(text('This object is there: deployment/web')),
+  like: optional(
+    fields('An object matches a part of a manifest', {
+      target,
+      has: pattern(
+        'The part: { spec: { ports: [{ port: 80 }] } }. Lists match in any order, quantities in any unit; null is absent; $any: [A, B], $not: A, $only: [ITEMS], $has: TEXT',
+      ),
+      ready: flag('It is also Ready; for a workload, all of its pods are up to date and Ready', false),
+    }),
+  ),
+  answer: optional(
+    turned(
+      fields('A file holds this answer and nothing else; white space does not matter', {
+        host: text('Whose', 'laptop'),
+        path: text('The file', '/opt/answer'),
+        is: optional(text('The text')),
+        names: optional(list('Or names of objects, in any order; pod/web counts as web', text('A name'), 1)),
+      }),
+      ({ is, names, ...file }, place) => {
+        if ((is === undefined) === (names === undefined)) place.complain('needs either is or names');
+        return { ...file, words: names ?? is?.match(/\S+/g) ?? [], areNames: names !== undefined };
+      },
+    ),
+  ),
   release: optional(
     fields('The newest revision of a Helm release has this status', {
       name: text('The release: shop'),
@@ -128,6 +172,9 @@ const trying = {
     }),
   ),
   canI: optional(fields('RBAC allows this', { ...access, allowed: flag('Or refuses it: false', true) })),
+  succeeds: optional(
+    text('This command succeeds on the laptop, in a copy of the cluster: kubectl exec web -- test -f /data/a'),
+  ),
   apiWritable: optional(flag('A write through the API server succeeds', true)),
   answers: optional(text('The API server answers a GET request for this path: /api/v1/nodes/node-1/proxy/healthz')),
 };
@@ -139,6 +186,9 @@ function predicatesOf(read: Partial<ReadAll<typeof looking & typeof trying>>): P
     nodesReady,
     object,
     exists,
+    like,
+    answer,
+    succeeds,
     release,
     etcdHealthy,
     etcdLeader,
@@ -160,6 +210,9 @@ function predicatesOf(read: Partial<ReadAll<typeof looking & typeof trying>>): P
     nodesReady === undefined ? undefined : { kind: 'nodesReady', count: nodesReady },
     object && { kind: 'object', ...object },
     exists === undefined ? undefined : { kind: 'exists', target: exists },
+    like && { kind: 'like', target: like.target, pattern: like.has, ready: like.ready },
+    answer && { kind: 'answer', ...answer },
+    succeeds === undefined ? undefined : { kind: 'succeeds', script: succeeds },
     release && { kind: 'release', ...release },
     etcdHealthy === undefined ? undefined : { kind: 'etcdHealthy', members: etcdHealthy },
     etcdLeader && { kind: 'etcdLeader', ...etcdLeader },

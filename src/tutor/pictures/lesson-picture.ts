@@ -153,6 +153,7 @@ function entriesOf(sight: Sight, { track }: Lesson, goal: Predicate): string[] {
       return [`pods/${goal.pods}`];
     case 'object':
     case 'exists':
+    case 'like':
       return goal.target.startsWith('node/') ? ['api-server', 'nodes'] : [goal.target];
     case 'release':
       return [`release/${goal.namespace}/${goal.name}`];
@@ -171,6 +172,9 @@ function entriesOf(sight: Sight, { track }: Lesson, goal: Predicate): string[] {
       return ['etcd', 'keys'];
     case 'canI':
       return ['access'];
+    case 'answer':
+    case 'succeeds':
+      return [];
     case 'file':
     case 'room':
       return [`node/${goal.host}`];
