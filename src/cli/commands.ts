@@ -75,7 +75,12 @@ export const commands: readonly Command[] = [
         value: 'N',
         about: 'with --present: length of the talk in minutes; `notes` shows the time left',
       },
-      { name: 'link', value: 'URL', about: 'with --present: URL to show on the last slide, with its QR code' },
+      {
+        name: 'link',
+        value: 'URL',
+        about:
+          'with --present: URL to show on the last slide, with its QR code; with --export: where the web page with these lessons is',
+      },
       {
         name: 'room',
         about: 'with --present: the audience follows in their browsers, each with a cluster of their own',
@@ -156,7 +161,11 @@ export const commands: readonly Command[] = [
     name: 'handout',
     about: 'print lessons as one HTML page with every command and answer',
     operands: 'LESSON…',
-    flags: [language, lessonFolders],
+    flags: [
+      { name: 'link', value: 'URL', about: 'where the web page with these lessons is, to link to them' },
+      language,
+      lessonFolders,
+    ],
     operandLimit: Number.POSITIVE_INFINITY,
     example: 'k8s-descompuesto handout press-enter etcd-quorum > talk.html',
     load: async () => (await import('./handout.ts')).runHandout,

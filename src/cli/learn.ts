@@ -20,6 +20,7 @@ import { createTheme } from '../ui/theme.ts';
 import { type CommandContext, complain, exitStatus, withPlainOutput } from './command.ts';
 import { exportLessons } from './export/export.ts';
 import { waitUntilMet } from './export/played-lesson.ts';
+import { isWebAddress } from './export/way-back.ts';
 import type { Parsed } from './flags.ts';
 import { listeningFrom } from './listening.ts';
 import { noSuchLesson } from './no-such-lesson.ts';
@@ -50,8 +51,15 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
   const listening = misuse ?? listeningFrom(parsed);
   if (typeof listening === 'string') return complain(context, listening, exitStatus.usage);
   const format = parsed.values.get('export');
+  const link = parsed.values.get('link');
+  if (link !== undefined && !(isWebAddress(link) && (parsed.switches.has('present') || format !== undefined)))
+    return complain(
+      context,
+      '--link takes an address such as https://example.org, together with --present or --export.',
+      exitStatus.usage,
+    );
   if (format === 'html' || format === 'md') {
-    const { text, isSolved } = await exportLessons(chosen, settled.language, format);
+    const { text, isSolved } = await exportLessons(chosen, settled.language, format, link);
     context.stdout.write(text);
     return isSolved
       ? exitStatus.good
@@ -69,13 +77,6 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
     return complain(
       context,
       '--minutes takes a whole number from 1 to 600, together with --present.',
-      exitStatus.usage,
-    );
-  const link = parsed.values.get('link');
-  if (link !== undefined && (!isPresented || !/^https?:\/\/[\x21-\x7e]{1,300}$/.test(link)))
-    return complain(
-      context,
-      '--link takes an address such as https://example.org, together with --present.',
       exitStatus.usage,
     );
   if (settled.hasTerminal) {

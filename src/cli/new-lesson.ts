@@ -1,6 +1,7 @@
 /** `new-lesson`: creates a lesson that works, as a template to edit. */
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { TRACKS } from '../lessons/lesson.ts';
 import { lessonSchema } from '../lessons/lesson-schema.ts';
 import { saveFile } from '../node/save-file.ts';
 import { explainSaveProblem } from '../platform/save-problem.ts';
@@ -25,7 +26,7 @@ export const runNewLesson: CommandRun = async (parsed, context) => {
     return complain(context, explainSaveProblem(problem), exitStatus.failed);
   }
   context.stdout.write(
-    `Created a working lesson in ${folder}; ✎ marks what to change.
+    `Created a working lesson in ${folder}; ✎ marks what to change. One of en.md and es.md is enough.
 See it while you write:  k8s-descompuesto learn ${id} --lessons ${folder} --watch
 Test it:                 k8s-descompuesto verify ${id} --lessons ${folder}
 `,
@@ -38,12 +39,13 @@ function skeleton(id: string): Record<string, string> {
     'lesson.yaml': `# yaml-language-server: $schema=./lesson.schema.json
 # This lesson passes verify as it is. Change it step by step. ✎ marks what to change.
 id: ${id}
-track: proxy              # tour etcd kubelet proxy apiserver scheduler controllers addons incidents
+# The chapter: a name of your own, or one of ${TRACKS.join(', ')}
+track: proxy
 level: 1                  # 1 easy, 2, 3 hard
 minutes: 6
 concepts: [Service, EndpointSlice, labels]
 certs: [CKA/services]
-mode: fix                 # worked: the solution is shown · faded: except its last part · fix: the learner finds it · incident: without guidance
+mode: fix                 # learn: the learner builds · worked: the solution is shown · faded: except its last part · fix: guided · symptom, incident: the symptom alone
 world:
   cluster: small          # single small ha big lab bare cloud pair
   seed: 1
@@ -62,7 +64,7 @@ steps:
 goals:                    # ✎ the outcome, never the command: any fix that works counts
   reachable: { reach: { from: pod/client, to: "http://web/", status: 200 }, stableFor: 5s }
 forbid: [{ deleted: service/web }]
-hints:                    # ✎ where to look, which part, which field; goals: not given while these hold
+hints:                    # ✎ where to look, which field, which tool; goals: not given while these hold
   - { when: { run: "rollout restart" }, say: restarted }   # shown after this command
   - { say: where }
   - { say: field, goals: [reachable] }
@@ -137,22 +139,22 @@ $ kubectl exec client -- wget -q -T 2 -O - http://web/
 \`\`\`
 
 ## debrief
-**Why.** ✎ The cause, in a sentence or two.
+**Cause.** ✎ One or two sentences. The parts below open on request.
 
-**The model to keep.** ✎ The picture that helps the next time.
+**How it works.** ✎ The mechanism that helps the next time.
 
 **Then and now.** ✎ What was different some years ago.
 
-**It happens.** ✎ Where this really hurt somebody.
+**A real case.** ✎ In your own words, with its source.
 
 ## hint restarted
-You restarted the pods. The new ones wear the same labels: does the Service find them?
+You restarted the pods. The new ones have the same labels: does the Service find them?
 
 ## hint where
 ✎ Where to look.
 
 ## hint field
-✎ Compare \`spec.selector\` of the Service with the labels of the pods.
+✎ Compare \`spec.selector\` of the Service with the labels of the pods. \`kubectl edit service web\` opens it.
 
 ## weak orphans
 ✎ It answers. But these pods belong to no Deployment any more: when they die, nobody replaces them.
@@ -192,13 +194,13 @@ $ kubectl exec client -- wget -q -T 2 -O - http://web/
 \`\`\`
 
 ## debrief
-**Por qué.** ✎ La causa, en una o dos frases.
+**Causa.** ✎ Una o dos frases. Las partes siguientes se abren a petición.
 
-**El modelo que te llevas.** ✎ La imagen que ayudará la próxima vez.
+**Cómo funciona.** ✎ El mecanismo que ayudará la próxima vez.
 
 **Antes y ahora.** ✎ Qué era distinto hace unos años.
 
-**Pasa de verdad.** ✎ Dónde le dolió de verdad a alguien.
+**Un caso real.** ✎ Con tus palabras, y con su fuente.
 
 ## hint restarted
 Reiniciaste los pods. Los nuevos llevan las mismas etiquetas: ¿los encuentra el Service?
@@ -207,7 +209,7 @@ Reiniciaste los pods. Los nuevos llevan las mismas etiquetas: ¿los encuentra el
 ✎ Dónde mirar.
 
 ## hint field
-✎ Compara \`spec.selector\` del Service con las etiquetas de los pods.
+✎ Compara \`spec.selector\` del Service con las etiquetas de los pods. \`kubectl edit service web\` lo abre.
 
 ## weak orphans
 ✎ Responde. Pero esos pods ya no pertenecen a ningún Deployment: si mueren, nadie los reemplaza.

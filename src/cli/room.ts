@@ -31,6 +31,6 @@ export async function startRoom(
   const { present } = textFor(language);
   stdout.write(`${served.address}\n${served.isPublic ? present.roomIsPublic : present.roomIsLocal}\n`);
   // Before the talk, because playing the lessons would stall its screen.
-  site.set(takeHomePath, (await exportLessons(presented, language, 'html')).text);
+  site.set(takeHomePath, (await exportLessons(presented, language, 'html', served.address)).text);
   return { room, link: served.address + takeHomePath };
 }

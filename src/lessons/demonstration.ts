@@ -3,7 +3,7 @@
 import { commandsIn } from './commands-in.ts';
 import type { Lesson, LessonLanguage } from './lesson.ts';
 import type { Prepared } from './prepare.ts';
-import { focusOn, isSequence, isTask, nextTask } from './tasks.ts';
+import { isSequence, nextTask, solutionAt } from './tasks.ts';
 
 /** Pause between two commands, for reading the output. */
 export const readingSeconds = 3;
@@ -34,10 +34,9 @@ export function afterText(lesson: Lesson, index: number, fix: readonly string[],
 
 /** @returns the first solution at a task, otherwise the commands in the step's text */
 export function commandsAt(lesson: Lesson, index: number, language: LessonLanguage): readonly string[] {
-  const [solution] = focusOn(lesson, index).solutions;
+  const solution = solutionAt(lesson, index);
   if (isSequence(lesson)) return afterText(lesson, index, solution ?? [], language);
-  const shown = commandsIn(lesson.texts[language].steps[lesson.steps[index]?.id ?? ''] ?? '');
-  return index === lesson.steps.findIndex(isTask) ? (solution ?? shown) : shown;
+  return solution ?? commandsIn(lesson.texts[language].steps[lesson.steps[index]?.id ?? ''] ?? '');
 }
 
 /** Like `commandsAt`, but before a question with evidence it returns all commands up to the repair, because one of them prints the evidence. */

@@ -60,6 +60,8 @@ export interface Lesson {
   readonly presenter: { readonly notes: boolean; readonly checkpoints: readonly string[] };
   /** Folder it was loaded from. */
   readonly folder: string;
+  /** It comes from a folder that the user named. */
+  readonly isFromPack?: boolean;
   readonly texts: Readonly<Record<LessonLanguage, LessonText>>;
 }
 
@@ -305,13 +307,14 @@ export type HintCondition =
 
 /** The data of a lesson that lists show and search. */
 export interface LessonHead
-  extends Pick<Lesson, 'id' | 'track' | 'level' | 'minutes' | 'certs' | 'concepts' | 'mode' | 'sources'> {
+  extends Pick<
+    Lesson,
+    'id' | 'track' | 'level' | 'minutes' | 'certs' | 'concepts' | 'mode' | 'sources' | 'isFromPack'
+  > {
   /** The commands of its texts and solutions, for searches. */
   readonly commands: readonly string[];
   /** The glossary's terms in its steps, by their English names. */
   readonly glossaryTerms: readonly string[];
-  /** It comes from a folder that the user named. */
-  readonly isFromPack?: boolean;
   readonly texts: Readonly<Record<LessonLanguage, Pick<LessonText, 'title' | 'subject' | 'summary'>>>;
 }
 
@@ -329,6 +332,7 @@ export function headOf(lesson: Lesson): LessonHead {
   );
   return {
     ...{ id, track, level, minutes, certs, concepts, mode, sources, commands: [...commands] },
+    ...(lesson.isFromPack && { isFromPack: true }),
     glossaryTerms: [...new Set(Object.values(texts.en.steps).flatMap(termsIn))],
     texts: { en: ofList(texts.en), es: ofList(texts.es) },
   };
@@ -342,13 +346,13 @@ function withoutArguments(line: string): string {
 /** Splits a lesson into the data for lists and the rest; `joinLesson` reverses it. */
 export function splitLesson(lesson: Lesson): [LessonHead, LessonBody] {
   const { id: _id, track: _track, level: _level, minutes: _minutes, certs: _certs, ...others } = lesson;
-  const { concepts: _concepts, mode: _mode, sources: _sources, texts, ...body } = others;
+  const { concepts: _concepts, mode: _mode, sources: _sources, isFromPack: _isFromPack, texts, ...body } = others;
   const rest = ({ title: _title, subject: _subject, summary: _summary, ...words }: LessonText) => words;
   return [headOf(lesson), { ...body, texts: { en: rest(texts.en), es: rest(texts.es) } }];
 }
 
 export function joinLesson(
-  { commands: _commands, glossaryTerms: _terms, isFromPack: _isFromPack, ...head }: LessonHead,
+  { commands: _commands, glossaryTerms: _terms, ...head }: LessonHead,
   { texts: { en, es }, ...body }: LessonBody,
 ): Lesson {
   return { ...head, ...body, texts: { en: { ...head.texts.en, ...en }, es: { ...head.texts.es, ...es } } };

@@ -4,6 +4,12 @@ import { builtInLessons } from './build-output.ts';
 import { type LoadedLessons, loadLessons } from './load.ts';
 
 export function loadLibrary(files: Files, extra: readonly string[] = []): LoadedLessons {
-  const own = files.lessonSources;
-  return own === undefined ? loadLessons(files, extra, builtInLessons(files)) : loadLessons(files, [own, ...extra]);
+  const sources = files.lessonSources;
+  const own =
+    sources === undefined ? { lessons: builtInLessons(files) ?? [], complaints: [] } : loadLessons(files, [sources]);
+  const { lessons, complaints } = loadLessons(files, extra, own.lessons);
+  return {
+    lessons: lessons.map((lesson) => (own.lessons.includes(lesson) ? lesson : { ...lesson, isFromPack: true })),
+    complaints: [...own.complaints, ...complaints],
+  };
 }

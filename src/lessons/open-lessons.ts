@@ -31,8 +31,7 @@ export async function openLessons(files: Files, extra: readonly string[], isFres
   }
   const [{ loadLibrary }, { formatComplaint }] = await Promise.all([import('./library.ts'), import('./load.ts')]);
   const { lessons, complaints } = loadLibrary(files, extra);
-  const builtIn = builtInLessonHeads(files)?.map(({ id }) => id);
-  const heads = lessons.map((lesson) => ({ ...headOf(lesson), isFromPack: builtIn?.includes(lesson.id) === false }));
+  const heads = lessons.map(headOf);
   const lessonOf = (id: string) => lessons.find((lesson) => lesson.id === id);
   return { heads, lessons: () => lessons, lessonOf, complaint: complaints[0] ? formatComplaint(complaints[0]) : '' };
 }

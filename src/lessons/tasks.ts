@@ -48,6 +48,11 @@ export function focusOn(lesson: Lesson, index: number): Lesson {
   };
 }
 
+/** @returns the solution that is shown at this step: in a sequence at each task, otherwise at the first */
+export function solutionAt(lesson: Lesson, index: number): readonly string[] | undefined {
+  return isSequence(lesson) || index === nextTask(lesson, 0) ? focusOn(lesson, index).solutions[0] : undefined;
+}
+
 /** Whether the learner is told only the symptom at this step, and so must not see the cause in the picture. */
 export function isSymptomAlone({ mode, steps }: Pick<Lesson, 'mode' | 'steps'>, index: number): boolean {
   const asksNothing = steps.every(({ ask }) => ask === undefined);

@@ -50,8 +50,8 @@ test('links, paths outside the folder and huge files are rejected', () => {
       useManifest(folder, 'secret.yaml');
     }),
   ).toContain('a lesson holds its own files only');
-  expect(complaintsAfter((folder) => rmSync(join(folder, 'es.md')))).toMatch(
-    /^\S+es\.md:1: is missing; a lesson needs .*$/,
+  expect(complaintsAfter((folder) => ['en.md', 'es.md'].map((name) => rmSync(join(folder, name))))).toMatch(
+    /^\S+en\.md:1: is missing; a lesson needs .*$/,
   );
   expect(complaintsAfter((folder) => useManifest(folder, 'none.yaml'))).toMatch(
     /^\S+ is missing; lesson.yaml names it$/,

@@ -7,13 +7,15 @@ import { escaped, html, htmlPage, inline } from './html.ts';
 import { fenced, safeLine, safeMarkdown } from './markdown.ts';
 import { type Block, playLesson } from './played-lesson.ts';
 
+/** @param site  address of a web page that has these lessons */
 export async function exportLessons(
   lessons: readonly Lesson[],
   language: Language,
   format: 'html' | 'md',
+  site?: string,
 ): Promise<{ readonly text: string; readonly isSolved: boolean }> {
   const played = [];
-  for (const lesson of lessons) played.push(await playLesson(lesson, language));
+  for (const lesson of lessons) played.push(await playLesson(lesson, language, site));
   const blocks = played.flatMap((each) => each.blocks);
   const text =
     format === 'html'

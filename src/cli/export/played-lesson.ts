@@ -5,6 +5,7 @@ import type { Lesson } from '../../lessons/lesson.ts';
 import { optionOrder } from '../../lessons/option-order.ts';
 import { prepare } from '../../lessons/prepare.ts';
 import { createRun, type Run } from '../../lessons/run.ts';
+import { solutionAt } from '../../lessons/tasks.ts';
 import { nodeFiles } from '../../node/files.ts';
 import { createClusterLook } from '../../tutor/cluster/cluster-view.ts';
 import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
@@ -12,6 +13,7 @@ import { neutralise, withoutColours } from '../../tutor/line.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
 import { composePicture } from '../../ui/map/picture.ts';
 import { createTheme } from '../../ui/theme.ts';
+import { wayBack } from './way-back.ts';
 
 export type Block =
   | { readonly kind: 'title' | 'heading' | 'label'; readonly text: string }
@@ -29,16 +31,17 @@ export interface PlayedLesson {
 const noTraffic: TrafficView = { flying: [], progress: 0, arrived: [], busy: new Set() };
 const mapSize = { width: 76, height: 19 };
 
-export async function playLesson(lesson: Lesson, language: Language): Promise<PlayedLesson> {
+export async function playLesson(lesson: Lesson, language: Language, site?: string): Promise<PlayedLesson> {
   const text = textFor(language);
   const words = lesson.texts[language];
   const run = createRun(lesson, await prepare(lesson, undefined, { language: () => language }, nodeFiles));
   const commands = demonstrationOf(lesson, language);
-  const repair = lesson.steps.findIndex(({ goals }) => goals.length > 0);
+  const { command, remark } = wayBack(lesson, language, site);
   const blocks: Block[] = [
     { kind: 'title', text: words.title },
     { kind: 'markdown', text: words.summary },
-    { kind: 'terminal', text: `$ npx k8s-descompuesto learn ${lesson.id} --lang ${language}` },
+    { kind: 'terminal', text: `$ ${command}` },
+    ...(remark === '' ? [] : [{ kind: 'markdown', text: remark } as const]),
   ];
   const add = (label: string, block: Block) => blocks.push({ kind: 'label', text: label }, block);
   let isSolved = true;
@@ -50,7 +53,7 @@ export async function playLesson(lesson: Lesson, language: Language): Promise<Pl
     if (index === 0) add(text.panes.cluster, mapOf(run, language));
     const shown = await runLines(run, commands[index] ?? []);
     if (shown !== '')
-      add(index === repair ? text.learning.solution : text.panes.shell, { kind: 'terminal', text: shown });
+      add(solutionAt(lesson, index) ? text.learning.solution : text.panes.shell, { kind: 'terminal', text: shown });
     if (ask) {
       const option = (name: string) => words.options[`${id}/${name}`] ?? name;
       blocks.push({

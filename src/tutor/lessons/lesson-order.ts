@@ -4,31 +4,14 @@ import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';
 
 /** Ways through the lessons, in the order in which the first screen offers them. */
-export const PATHS = ['pack', 'first-steps', 'talk', 'on-call', ...CERTIFICATES] as const;
+export const PATHS = ['pack', 'first-steps', 'talk', 'by-hand', 'on-call', ...CERTIFICATES] as const;
 export type Path = (typeof PATHS)[number];
 
 /** `start`: a few suggestions; the first screen shows the paths below them. */
 export type Arrangement = 'review' | 'start' | 'tracks' | Path;
 
-/** For people who have only heard of Kubernetes, in the order in which they are best learnt. */
-const firstSteps: readonly string[] = [
-  'first-look',
-  'first-rollout',
-  'quiet-crash',
-  'service-selector',
-  'exit-128',
-  'last-words',
-  'wrong-door',
-  'half-blue',
-  'config-error',
-  'fits-nowhere',
-  'zero-of-four',
-  'exit-137',
-  'claim-pending',
-  'db-not-found',
-  'rbac-forbidden',
-  'press-enter',
-];
+/** A first repair in three minutes. The first steps follow it. */
+const opener = 'first-look';
 
 /** The talk's slides: number of the first bullet, and the track that names the slide. */
 const slides = [
@@ -62,6 +45,10 @@ export function arrange(
       return lessons.filter(({ isFromPack }) => isFromPack === true);
     case 'first-steps':
       return inFirstSteps(lessons).map((lesson) => ({ ...lesson, heading: text.learning.arrangements[arrangement] }));
+    case 'by-hand':
+      return lessons
+        .filter(({ track }) => track === arrangement)
+        .map((lesson) => ({ ...lesson, heading: text.learning.arrangements[arrangement] }));
     case 'talk':
       return lessons
         .flatMap((lesson) => {
@@ -104,8 +91,8 @@ function suggest(lessons: readonly LessonSummary[], text: Text): readonly Lesson
     .map((lesson) => ({ ...lesson, heading: text.learning.forYou }));
 }
 
-function inFirstSteps<L extends Pick<LessonSummary, 'id'>>(lessons: readonly L[]): readonly L[] {
-  return firstSteps.flatMap((id) => lessons.filter((lesson) => lesson.id === id));
+function inFirstSteps<L extends Pick<LessonSummary, 'id' | 'track'>>(lessons: readonly L[]): readonly L[] {
+  return [...lessons.filter(({ id }) => id === opener), ...lessons.filter(({ track }) => track === 'basics')];
 }
 
 type Candidate = Pick<LessonSummary, 'heading' | 'id' | 'standing' | 'track'>;

@@ -40,6 +40,7 @@ export const learningEnglish = {
     start: 'Lessons',
     pack: 'Your own lessons',
     'first-steps': 'First steps',
+    'by-hand': 'A cluster by hand',
     talk: 'Kubernetes taken apart',
     'on-call': 'On call',
     tracks: 'All lessons by subject',
@@ -54,7 +55,9 @@ export const learningEnglish = {
     start: '',
     pack: 'The lessons of the folders that you named with --lessons.',
     'first-steps':
-      'For people who have only heard of Kubernetes. Each lesson takes a few minutes and builds on the one before.',
+      'For people who know a shell and a little Docker. You build one thing in each lesson, from a pod to a small application.',
+    'by-hand':
+      'From a bare machine to a working Service: you start each component yourself, and see what is still missing.',
     talk: 'Every part of a cluster, from etcd to the add-ons, in the order of the talk that this program comes from: how it was in 2016, and how it is now.',
     'on-call': 'Something is broken, the first clue may mislead, and nobody tells you which part it is.',
     tracks: 'Everything there is, part by part.',
@@ -65,6 +68,10 @@ export const learningEnglish = {
     KCNA: 'Kubernetes and Cloud Native Associate: the lessons for each domain of the exam.',
   } satisfies Record<Arrangement, string> as Record<Arrangement, string>,
   covers: (covered: number, all: number) => `They practise ${covered} of its ${all} competences.`,
+  wayBack: {
+    inBrowser: 'Open this lesson in your browser.',
+    needsFolder: 'This lesson is not built in, so the command needs its folder.',
+  },
   forYou: 'For you now',
   paths: 'Ways through the lessons',
   timeLeft: (minutes: number) => (minutes < 90 ? `${minutes} min left` : `${Math.round(minutes / 60)} h left`),

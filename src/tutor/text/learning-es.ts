@@ -38,6 +38,7 @@ export const learningSpanish: typeof learningEnglish = {
     start: 'Lecciones',
     pack: 'Tus propias lecciones',
     'first-steps': 'Primeros pasos',
+    'by-hand': 'Un clúster a mano',
     talk: 'Descomponiendo Kubernetes',
     'on-call': 'De guardia',
     tracks: 'Todas las lecciones por tema',
@@ -51,7 +52,8 @@ export const learningSpanish: typeof learningEnglish = {
     start: '',
     pack: 'Las lecciones de las carpetas que indicaste con --lessons.',
     'first-steps':
-      'Para quien solo ha oído hablar de Kubernetes. Cada lección dura unos minutos y se apoya en la anterior.',
+      'Para quien conoce la terminal y algo de Docker. En cada lección construyes una cosa, desde un pod hasta una pequeña aplicación.',
+    'by-hand': 'De una máquina vacía a un Service que funciona: arrancas tú cada componente y ves qué falta todavía.',
     talk: 'Cada parte de un clúster, de etcd a los complementos, en el orden de la charla de la que nació este programa: cómo era en 2016 y cómo es hoy.',
     'on-call': 'Algo está roto, la primera pista puede engañar y nadie te dice qué parte es.',
     tracks: 'Todo lo que hay, parte por parte.',
@@ -62,6 +64,10 @@ export const learningSpanish: typeof learningEnglish = {
     KCNA: 'Kubernetes and Cloud Native Associate: las lecciones de cada dominio del examen.',
   },
   covers: (covered, all) => `Practican ${covered} de sus ${all} competencias.`,
+  wayBack: {
+    inBrowser: 'Abre esta lección en tu navegador.',
+    needsFolder: 'Esta lección no viene incluida, así que el comando necesita su carpeta.',
+  },
   forYou: 'Para ti, ahora',
   paths: 'Caminos por las lecciones',
   timeLeft: (minutes) => (minutes < 90 ? `quedan ${minutes} min` : `quedan ${Math.round(minutes / 60)} h`),
