@@ -15,7 +15,7 @@ import { isOnlyMirror } from './mirror-pod.ts';
 import { lookAhead } from './predict-goals.ts';
 import type { Prepared } from './prepare.ts';
 import { watchRewinds } from './rewinds.ts';
-import { stepAfterEdit, stepIdsOf } from './step-after-edit.ts';
+import { releasedStepIds, stepAfterEdit, stepIdsOf } from './step-after-edit.ts';
 import { focusOn, goalsUpTo, isSequence, isTask } from './tasks.ts';
 import { awaitedPredictions, showingCommand } from './verdicts.ts';
 
@@ -172,7 +172,7 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     goals: {},
     ...kept?.state,
   };
-  state = fitted(state, kept?.stepIds, lesson);
+  state = fitted(state, kept && (kept.stepIds ?? releasedStepIds(lesson)), lesson);
 
   const step = () => lesson.steps[state.stepIndex]!;
   const set = (change: (draft: Draft<RunState>) => void) => {

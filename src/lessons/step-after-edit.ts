@@ -1,8 +1,26 @@
 /** Finds a learner's or presenter's step again after steps were added, removed or renamed. */
+import releasedSteps from '../released/lesson-steps.json' with { type: 'json' };
 import type { Lesson } from './lesson.ts';
 
 export function stepIdsOf({ steps }: Lesson): readonly string[] {
   return steps.map(({ id }) => id);
+}
+
+/** The releases saved only the number of a step. @returns the ids of the steps that a built-in lesson had then */
+export function releasedStepIds({ id }: Lesson): readonly string[] | undefined {
+  return Object.entries(releasedSteps)
+    .find(([lesson]) => lesson === id)?.[1]
+    .split(' ');
+}
+
+/** @returns the index of the step at which saved progress continues */
+export function savedStep(
+  lesson: Lesson,
+  { step, stepId }: { readonly step: number; readonly stepId?: string | undefined },
+): number {
+  const ids = stepIdsOf(lesson);
+  if (stepId === undefined) return stepAfterEdit(step, releasedStepIds(lesson), ids);
+  return ids.includes(stepId) ? ids.indexOf(stepId) : stepAfterEdit(step, undefined, ids);
 }
 
 /**

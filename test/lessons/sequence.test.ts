@@ -7,6 +7,7 @@ import type { Lesson } from '../../src/lessons/lesson.ts';
 import { readLessonYaml } from '../../src/lessons/lesson-yaml.ts';
 import { loadLibrary } from '../../src/lessons/library.ts';
 import { prepare } from '../../src/lessons/prepare.ts';
+import { realLessonOf } from '../../src/lessons/real/real-lesson.ts';
 import { createRun } from '../../src/lessons/run.ts';
 import { verifyLesson } from '../../src/lessons/verify.ts';
 import type { Complaint } from '../../src/lessons/yaml-place.ts';
@@ -108,6 +109,10 @@ test('a sequence needs a solution for each task, and each goal in one step', () 
     'steps[2]: has a solution or decoys, so it needs goals',
     'goals.g: must belong to exactly one step, because steps have solutions',
   ]);
+});
+
+test('a sequence does not run on a real cluster, because nothing checks the solutions of its steps', () => {
+  expect(realLessonOf(sequence, 'mine')).toBe('sequence');
 });
 
 test('printed forms have every solution, a command with the folder of the pack, and a link to the page', async () => {

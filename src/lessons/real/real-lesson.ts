@@ -11,12 +11,13 @@ import { SMALL } from '../../sim/spec/named-clusters.ts';
 import { parseClusterSpec } from '../../sim/spec/parse.ts';
 import { commandsIn } from '../commands-in.ts';
 import type { Forbidden, Lesson, Predicate } from '../lesson.ts';
+import { isSequence } from '../tasks.ts';
 import { isContainedChange, isContainedKind, isReading, type Scope, simulatedCommandIn, wordsOf } from './commands.ts';
 import { renamed } from './renamed.ts';
 import { hasContainedRights, isHarmlessLabel, withPodSecurity } from './rights.ts';
 
 /** Why a lesson needs the simulation. */
-export type Obstacle = 'machines' | 'cluster' | 'outside' | 'nodes' | 'script' | 'images' | 'goals';
+export type Obstacle = 'machines' | 'cluster' | 'outside' | 'nodes' | 'script' | 'images' | 'goals' | 'sequence';
 
 export interface RealLesson {
   /** With the new namespace in its goals, commands and texts. */
@@ -44,6 +45,7 @@ const MADE_UP_IMAGE = /\bimage"?: *"?[\w.]*\bexample(\.\w+)?\//;
 
 /** @param namespace  a new name for the lesson's namespace */
 export function realLessonOf(given: Lesson, namespace: string): RealLesson | Obstacle {
+  if (isSequence(given)) return 'sequence';
   const { cluster, timeline } = given.world;
   const solution = given.solutions[0] ?? [];
   const needsMachines = [...timeline.map(({ run = '' }) => run), ...solution].some((line) =>

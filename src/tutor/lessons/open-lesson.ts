@@ -5,6 +5,7 @@ import { commandsBeforeAnswer } from '../../lessons/demonstration.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { afterSuccess } from '../../lessons/review.ts';
 import type { KeptRun, Run } from '../../lessons/run.ts';
+import { savedStep } from '../../lessons/step-after-edit.ts';
 import { goalsUpTo, isSequence } from '../../lessons/tasks.ts';
 import { newTermsByStep } from '../../lessons/terms.ts';
 import type { SaveProblem } from '../../platform/save-problem.ts';
@@ -68,7 +69,7 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
   const left = opened && 'world' in opened ? opened : undefined;
   const keptAside = opened && 'file' in opened ? opened : undefined;
   // Without its cluster, the later steps of a sequence have nothing to build on.
-  const resumeAt = known && !known.done && !isSequence(first) ? Math.min(known.step, first.steps.length - 1) : 0;
+  const resumeAt = known && !known.done && !isSequence(first) ? savedStep(first, known) : 0;
 
   let seed = left?.lesson.seed ?? seedOf(first);
   let run = await options.begin(first, seed, left);
@@ -156,7 +157,8 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
     isCounted ||= isNew;
     const success = () =>
       afterSuccess(known?.done ? known : undefined, seed, run.isUnaided(), Date.parse(options.now()));
-    saveProblem = save({ step: isOver ? 0 : run.state.stepIndex, ...(isNew && success()) });
+    const step = isOver ? 0 : run.state.stepIndex;
+    saveProblem = save({ step, stepId: run.lesson.steps[step]?.id, ...(isNew && success()) });
     if (isOver && keepsProgress) files.remove(path);
   };
   keepProgress();

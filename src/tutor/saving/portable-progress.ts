@@ -38,11 +38,13 @@ function joinLesson(mine: LessonProgress, theirs: LessonProgress): LessonProgres
   const isTheirsLater = (theirs.finishedAt ?? '') > (mine.finishedAt ?? '');
   const [earlier, later] = isTheirsLater ? [mine, theirs] : [theirs, mine];
   const done = mine.done || theirs.done;
+  const { step, stepId } = done ? later : theirs.step > mine.step ? theirs : mine;
   return {
     ...earlier,
     ...later,
     done,
-    step: done ? later.step : Math.max(mine.step, theirs.step),
+    step,
+    stepId,
     unaided: [...new Set([...mine.unaided, ...theirs.unaided])],
   };
 }

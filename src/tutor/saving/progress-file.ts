@@ -12,6 +12,8 @@ export const progressVersion = 1;
 export interface LessonProgress extends Success {
   /** The step to continue with. */
   readonly step: number;
+  /** Its id, to find it again after the lesson was edited. Absent in older files. */
+  readonly stepId?: string | undefined;
 }
 
 export interface Progress {

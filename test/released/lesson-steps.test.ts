@@ -1,0 +1,32 @@
+/** The releases saved the number of a step. The lessons have other steps now. */
+import { expect, test } from 'vitest';
+import { releasedStepIds, savedStep } from '../../src/lessons/step-after-edit.ts';
+import { nextTask } from '../../src/lessons/tasks.ts';
+import releasedSteps from '../../src/released/lesson-steps.json' with { type: 'json' };
+import { lessons } from '../lessons/all-lessons.ts';
+
+test('every released lesson keeps its id', () => {
+  expect(Object.keys(releasedSteps).filter((id) => !lessons.some((lesson) => lesson.id === id))).toEqual([]);
+});
+
+test('saved progress continues at the same step, or at one between its neighbours, and never skips the task', () => {
+  for (const lesson of lessons) {
+    const before = releasedStepIds(lesson) ?? [];
+    const task = nextTask(lesson, 0);
+    const places = before.map((_, step) => savedStep(lesson, { step }));
+    expect(places, lesson.id).toEqual(places.toSorted((a, b) => a - b));
+    for (const [step, id] of before.entries()) {
+      const same = lesson.steps.findIndex((each) => each.id === id);
+      if (same >= 0) expect(places[step], `${lesson.id} ${id}`).toBe(same);
+      if (step <= before.indexOf(lesson.steps[task]?.id ?? ''))
+        expect(places[step], lesson.id).toBeLessThanOrEqual(task);
+    }
+    if (before.length > 0) expect(before, lesson.id).toContain(lesson.steps[task]?.id);
+  }
+});
+
+test('the fifth of six steps of behind-the-first is still its task', () => {
+  const lesson = lessons.find(({ id }) => id === 'behind-the-first')!;
+  expect(lesson.steps[savedStep(lesson, { step: 4 })]?.id).toBe('fix');
+  expect(savedStep(lesson, { step: 4, stepId: 'page' })).toBe(0);
+});
