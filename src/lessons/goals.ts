@@ -7,13 +7,15 @@ import { createGateway, type Gateway } from '../shell/gateway.ts';
 import type { HttpRequest, HttpResponse } from '../sim/api/http.ts';
 import { matchesSelector, parseSelector } from '../sim/api/selector.ts';
 import type { KubeObject, Node, Pod } from '../sim/api/types.ts';
+import { encryptionOf } from '../sim/apiserver/store/encryption.ts';
 import { configFromKubeconfig } from '../sim/client/api-client.ts';
 import { currentValue } from '../sim/etcd/mvcc.ts';
 import { NONE } from '../sim/etcd/raft-message.ts';
 import type { EtcdMemory } from '../sim/etcd/server-memory.ts';
 import { isFull } from '../sim/kernel/disks.ts';
 import { podDirectory } from '../sim/kubelet/volumes.ts';
-import { etcdDiskOf, objectNamed, objectsOf } from '../sim/observe.ts';
+import { etcdDiskOf, objectNamed, objectsOf, truth } from '../sim/observe.ts';
+import { checkReservations } from '../sim/runtime/cni/reservation-files.ts';
 import type { World } from '../sim/world.ts';
 import { type FetchResult, fetchUrl, type Place } from './fetch-url.ts';
 import { type LocalizedText, localized, type Words } from './findings.ts';
@@ -120,6 +122,15 @@ function findMissing(world: World, predicate: PassivePredicate): LocalizedText |
       const hasRoom = machine !== undefined && !isFull(machine, `${path}/.room`, kilobytes * 1_024);
       return hasRoom ? undefined : localized((words) => words.full);
     }
+    case 'encrypted':
+      return encryptionLack(world, predicate);
+    case 'reservations': {
+      const machine = state.hosts.get(predicate.host);
+      if (machine === undefined) return noDetail;
+      const { leaked, unreserved } = checkReservations(machine);
+      if (unreserved.length > 0) return localized((words) => words.unreserved(unreserved.length));
+      return leaked.length > 0 ? noDetail : undefined;
+    }
     case 'etcdHealthy':
       return etcdLack(world, predicate.members);
     case 'etcdLeader': {
@@ -142,6 +153,16 @@ function findMissing(world: World, predicate: PassivePredicate): LocalizedText |
       return localized((words) => (seen === '' ? words.keyMissing : words.otherValue));
     }
   }
+}
+
+function encryptionLack({ kernel: { state } }: World, { keys, prefix }: Extract<Predicate, { kind: 'encrypted' }>) {
+  const store = truth(state);
+  if (store === undefined) return noDetail;
+  const values = [...store.keys.keys()].flatMap((key) =>
+    key.startsWith(keys) ? (currentValue(store, key) ?? []) : [],
+  );
+  const done = values.filter(({ value }) => encryptionOf(value)?.prefix.startsWith(prefix)).length;
+  return done > 0 && done === values.length ? undefined : localized((words) => words.encrypted(done, values.length));
 }
 
 function isLogged({ kernel: { state } }: World, { pods, has, withinSeconds }: Extract<Predicate, { kind: 'log' }>) {

@@ -200,6 +200,10 @@ export type Predicate =
   | { readonly kind: 'etcdUnit'; readonly unit: string; readonly members: number }
   /** Value of a key in one member's store; '' = the key does not exist. */
   | { readonly kind: 'etcdKey'; readonly machine: string; readonly key: string; readonly equals: string }
+  /** All values below a key in the cluster's etcd are encrypted with this prefix, and there is at least one. */
+  | { readonly kind: 'encrypted'; readonly keys: string; readonly prefix: string }
+  /** On this node, host-local has reserved the address of each pod, and no other. */
+  | { readonly kind: 'reservations'; readonly host: string }
   /** Status of the newest revision of a Helm release. */
   | { readonly kind: 'release'; readonly name: string; readonly namespace: string; readonly status: string }
   /** A file on a machine contains this text. */
@@ -245,6 +249,8 @@ export const PASSIVE = [
   'etcdLeader',
   'etcdUnit',
   'etcdKey',
+  'encrypted',
+  'reservations',
   'containers',
   'process',
   'file',

@@ -115,6 +115,13 @@ const looking = {
       equals: text('The value; empty: there is no such key', ''),
     }),
   ),
+  encrypted: optional(
+    fields('Objects are encrypted at rest with this key', {
+      keys: text('How their keys in etcd begin: /registry/secrets/'),
+      prefix: text('How their values begin: k8s:enc:aescbc:v1:key2:', 'k8s:enc:'),
+    }),
+  ),
+  reservations: optional(text('On this node, host-local has reserved the address of each pod, and no other: node-1')),
   containers: optional(
     fields('So many containers run on the nodes, whatever the API says', {
       pods: text('How the names of their pods begin: default/web-'),
@@ -194,6 +201,8 @@ function predicatesOf(read: Partial<ReadAll<typeof looking & typeof trying>>): P
     etcdLeader,
     etcdUnit,
     etcdKey,
+    encrypted,
+    reservations,
     containers,
     process,
     file,
@@ -218,6 +227,8 @@ function predicatesOf(read: Partial<ReadAll<typeof looking & typeof trying>>): P
     etcdLeader && { kind: 'etcdLeader', ...etcdLeader },
     etcdUnit && { kind: 'etcdUnit', ...etcdUnit },
     etcdKey && { kind: 'etcdKey', ...etcdKey },
+    encrypted && { kind: 'encrypted', ...encrypted },
+    reservations === undefined ? undefined : { kind: 'reservations', host: reservations },
     containers && { kind: 'containers', ...containers },
     process && { kind: 'process', ...process },
     file && { kind: 'file', ...file },

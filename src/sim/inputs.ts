@@ -2,6 +2,7 @@
  * All external inputs of the simulation. An input is plain data and is logged with the step it preceded; seed, spec and input log reproduce
  * the whole session.
  */
+
 import { type RestoreOptions, readSnapshot, restoredDisk } from './etcd/restore.ts';
 import { applyFault, type Fault } from './faults.ts';
 import { type NetworkCommand, runNetworkCommand } from './host/iptables.machine.ts';
@@ -12,6 +13,7 @@ import { hostOf, wallMs } from './kernel/hosts.ts';
 import type { Address, CallId, ClientTls } from './kernel/io.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { tracePacket } from './routing.ts';
+import { removeReservation } from './runtime/cni/reservation-files.ts';
 import type { ClusterSpec } from './spec.ts';
 import { terminal } from './terminal.ts';
 
@@ -258,6 +260,7 @@ function changeFile(kernel: Kernel, input: FileInput): string | undefined {
     }
     case 'remove-file':
       files.removeHost(host, path);
+      removeReservation(hostOf(state, host), path);
       return undefined;
     case 'rename-file':
       return files.rename(user(), path, input.to) ? undefined : 'no such file or directory';

@@ -1,4 +1,5 @@
 /** Creates, boots and removes machines. */
+
 import { networkOf } from './host/connection-routing.ts';
 import { setSysctl } from './host/iptables-restore.ts';
 import { deleteFile, putFile } from './kernel/disk-files.ts';
@@ -10,6 +11,7 @@ import { SWAPS, swapsOf } from './kernel/swap.ts';
 import { sysctlFiles, sysctlSettings } from './kernel/sysctl-files.ts';
 import { kubeadmFiles } from './kubeadm/files.ts';
 import { wireNetwork } from './routing.ts';
+import { SUBNET_FILE } from './runtime/cni/flannel.ts';
 import { clustersOf, firstControlPlane } from './spec/hosts.ts';
 import type { ClusterSpec } from './spec.ts';
 
@@ -73,6 +75,8 @@ export function changeMachine(kernel: Kernel, spec: ClusterSpec, name: string, c
   if (change === 'create' || change === 'delete') wipe(host);
   if (change === 'create') installFiles(state, spec, name, wallMs(state, name));
   if (host.powered || change === 'delete' || change === 'stop' || !exists(host)) return;
+  // /run is in memory, so flannel's file is gone after a boot.
+  deleteFile(host.files, SUBNET_FILE);
   processes.powerOn(name);
   wireNetwork(kernel, spec, name);
   powerOn(kernel, name);

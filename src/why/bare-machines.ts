@@ -6,12 +6,13 @@ import { isSwapOn, SWAPS } from '../sim/kernel/swap.ts';
 import { objectsOf } from '../sim/observe.ts';
 import type { ContainerdMemory } from '../sim/runtime/containerd.machine.ts';
 import { hostsOf } from '../sim/spec/hosts.ts';
-import { type Case, type Finding, finding, machinesOf, present, wasRemoved } from './finding.ts';
+import { type Case, type Finding, finding, machinesOf, partsByHand, present, wasRemoved } from './finding.ts';
 import { inputOnFile, inputOnNetwork, inputOnUnit } from './past-inputs.ts';
 
 export function whyNoCluster(the: Case): Finding | undefined {
   if (the.spec.machines !== 'bare' || machinesOf(the).some(({ role }) => role === 'controlPlane')) return undefined;
   const hosts = hostsOf(the.spec).filter(({ role }) => role === 'controlPlane' || role === 'worker');
+  if (hosts.some(({ name }) => partsByHand(the, name).length > 0)) return finding((words) => words.noApiServer);
   return finding((words) => words.noCluster, ...hosts.flatMap(({ name }) => obstacles(the, name)));
 }
 
@@ -19,6 +20,8 @@ export function whyNoCluster(the: Case): Finding | undefined {
 export function whyNotJoined(the: Case, host: string): Finding | undefined {
   if (!the.state.hosts.has(host) || (the.spec.machines !== 'bare' && !wasRemoved(the.state, host))) return undefined;
   if (machinesOf(the).some(({ name }) => name === host)) return undefined;
+  if (machinesOf(the).some(({ name }) => partsByHand(the, name).length > 0))
+    return finding((words) => words.partGone(`${host}/kubelet`), ...obstacles(the, host));
   const secrets = objectsOf(the.state, 'secrets', 'kube-system') as Secret[];
   const hasToken = secrets.some(
     ({ type, data }) => type === 'bootstrap.kubernetes.io/token' && data?.['usage-bootstrap-signing'] !== undefined,

@@ -1,6 +1,7 @@
 /** Explains what the cloud and its controllers do not do: machines, load balancers, nodes and DNS records that are missing. */
 
 import { readOptions } from '../sim/addons/external-dns/options.ts';
+import { isBelow } from '../sim/addons/external-dns/plan.ts';
 import { CLOUD_FILE, readCloud } from '../sim/api/cloud.ts';
 import type { Node, Pod, Service } from '../sim/api/types.ts';
 import type { ClusterAutoscaler } from '../sim/cluster-autoscaler/memory.ts';
@@ -136,7 +137,7 @@ export function whyNoRecord(the: Case, { metadata, spec }: Service): Finding | u
   const process = running(the, 'external-dns');
   const file = the.state.hosts.get('cloud')?.files.get(CLOUD_FILE)?.content;
   if (name === '' || spec.type !== 'LoadBalancer' || process === undefined || file === undefined) return undefined;
-  const { records } = readCloud(file);
+  const { records, dnsZone } = readCloud(file);
   const found = records.find((record) => record.name === `A ${name}`);
   const options = readOptions(process.args);
   const own = typeof options === 'string' ? '' : (options.owner ?? '');
@@ -146,6 +147,12 @@ export function whyNoRecord(the: Case, { metadata, spec }: Service): Finding | u
   if (found !== undefined && owner !== own)
     return finding((words) => words.recordOfOther(subject, name, owner), inputOnCloud(the, 'records', `A ${name}`));
   if (found !== undefined) return undefined;
+  const input = inputOnObject(the, { resource: 'services', namespace: metadata.namespace ?? '', name: metadata.name });
+  if (!isBelow(name.replace(/\.$/, ''), dnsZone))
+    return finding((words) => words.outsideZone(subject, name, dnsZone), input);
+  const filter = typeof options === 'string' ? [] : options.domains;
+  if (filter.length > 0 && !filter.some((domain) => isBelow(name, domain)))
+    return finding((words) => words.outsideFilter(subject, name, filter.join(',')), input);
   const line = lastLine(the, process.host, 'external-dns', isError, the.state.now - STILL_TRYING_US);
   if (line === '') return undefined;
   const error = errorIn(line);

@@ -20,6 +20,7 @@ import {
   machinesOf,
   nodeOfMachine,
   once,
+  partsByHand,
   processOf,
   remarking,
   shorten,
@@ -47,7 +48,7 @@ import {
 } from './past-inputs.ts';
 import { whyNoPlugin } from './pod-network.ts';
 import { whyFirewallOnWay } from './probes.ts';
-import { MANIFESTS, whyNeverRan, whyOtherDirectory } from './static-pods.ts';
+import { MANIFESTS, whyNeverRan, whyOtherDirectory, whyTwoManifests } from './static-pods.ts';
 import { type Retired, retiredFlags } from './then-and-now.ts';
 import { whyNoCertificate, whyNoLease } from './waiting.ts';
 
@@ -122,7 +123,9 @@ function whyPressed(the: Case, name: string, node: Node | undefined): Finding | 
 
 /** @returns undefined if at least one instance works, which is enough for schedulers and controller managers */
 export function whyNoInstance(the: Case, program: string): Finding | undefined {
-  const hosts = machinesOf(the).filter(({ role }) => role === 'controlPlane');
+  const hosts = machinesOf(the).filter(
+    ({ role, name }) => role === 'controlPlane' || partsByHand(the, name).includes(program),
+  );
   const findings = hosts.map(({ name }) => whyPart(the, name, program));
   return findings.every((each) => each !== undefined) ? findings[0] : undefined;
 }
@@ -156,7 +159,8 @@ function whyNotRunning(the: Case, host: string, program: string): Finding {
   if (program === 'kube-proxy' && !isRegistered) return finding((words) => words.partGone(part), whyNode(the, host));
   const { files } = the.state.hosts.get(host) ?? {};
   const path = `${MANIFESTS}/${program}.yaml`;
-  if (!staticParts.includes(program) || (files?.has(path) !== true && files?.has(unitFile(program)) === true)) {
+  const isProcess = files?.has(unitFile(program)) === true || partsByHand(the, host).length > 0;
+  if (!staticParts.includes(program) || (files?.has(path) !== true && isProcess)) {
     const input = inputOnUnit(the, host, program) ?? inputOnProcess(the, part);
     return finding(
       (words) => words.partGone(part),
@@ -177,6 +181,7 @@ function whyNotRunning(the: Case, host: string, program: string): Finding {
     (words) => words.partGone(part),
     whyIdle(the, host, 'kubelet') ??
       whyOtherDirectory(the, host) ??
+      whyTwoManifests(the, host, program) ??
       whyNeverRan(the, host, program, input) ??
       lastWords(the, host, program) ??
       latest(input, inputOnProcess(the, part), program === 'etcd' ? inputOnEtcd(the) : undefined),
@@ -222,6 +227,7 @@ function lastWords(the: Case, host: string, program: string): Finding | undefine
     path.includes(program) ||
     (line.includes('swap') && /swaps|fstab/.test(path));
   const input =
+    inputOnFile(the, host, (path) => line.includes(path)) ??
     inputOnFile(the, host, (path) => path === unitFile(program)) ??
     latest(
       inputOnFile(the, host, isRead),
@@ -300,7 +306,10 @@ function isCut({ state }: Case, from: string, to: string): boolean {
 /** The process runs, but the API server or etcd it needs does not, or rejects it. */
 function whyWithoutService(the: Case, process: Process): Finding | undefined {
   const { host, program } = process;
-  if (program === 'kube-apiserver') return whyPart(the, host, 'etcd') ?? whyNotServing(the, process);
+  const byHand = partsByHand(the, host);
+  const hasEtcd = byHand.length === 0 || byHand.includes('etcd');
+  if (program === 'kube-apiserver')
+    return (hasEtcd ? whyPart(the, host, 'etcd') : undefined) ?? whyNotServing(the, process);
   return (
     whyNoInstance(the, 'kube-apiserver') ??
     whyNoConnection(the, process) ??

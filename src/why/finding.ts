@@ -36,18 +36,33 @@ export interface Case {
 
 /**
  * The machines that exist and belong to the cluster, and those beside it. A cloud may not have created some yet, or has deleted them. On bare
- * machines, kubeadm has decided which ones are control planes, and which ones are no nodes yet.
+ * machines, kubeadm or the user has decided which ones are control planes, and which ones are no nodes yet.
  */
-export function machinesOf({ spec, state }: Case): HostSpec[] {
+export function machinesOf(the: Case): HostSpec[] {
+  const { spec, state } = the;
   return hostsOf(spec).flatMap((host) => {
     const files = state.hosts.get(host.name)?.files;
     if (files?.size === 0) return [];
     if (host.role !== 'controlPlane' && host.role !== 'worker') return [host];
     if (spec.machines !== 'bare') return wasRemoved(state, host.name) ? [] : [host];
-    if (files?.has('/var/lib/kubelet/config.yaml') !== true) return [];
-    const isControlPlane = files.has('/etc/kubernetes/manifests/kube-apiserver.yaml');
+    const byHand = partsByHand(the, host.name);
+    if (byHand.length === 0 && files?.has('/var/lib/kubelet/config.yaml') !== true) return [];
+    const isControlPlane =
+      byHand.includes('kube-apiserver') || files?.has('/etc/kubernetes/manifests/kube-apiserver.yaml');
     return [{ ...host, role: isControlPlane ? ('controlPlane' as const) : ('worker' as const) }];
   });
+}
+
+const PARTS = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager', 'kubelet', 'kube-proxy'];
+
+/** The components that somebody has started without kubeadm on a bare machine, or has written a unit for. etcd alone is no part of a cluster. */
+export function partsByHand(the: Case, host: string): readonly string[] {
+  const files = the.state.hosts.get(host)?.files;
+  if (the.spec.machines !== 'bare' || files === undefined || files.has('/var/lib/kubelet/kubeadm-flags.env')) return [];
+  const parts = PARTS.filter(
+    (program) => processOf(the, host, program) !== undefined || files.has(`/etc/systemd/system/${program}.service`),
+  );
+  return parts.some((program) => program !== 'etcd') ? parts : [];
 }
 
 /** After `kubeadm reset` and `kubectl delete node`. */

@@ -2,7 +2,7 @@
 
 import type { CloudCollection } from '../sim/api/cloud.ts';
 import type { AppRequest } from '../sim/api/http.ts';
-import { findKind } from '../sim/api/kinds.ts';
+import { findKind, storageKey } from '../sim/api/kinds.ts';
 import { parseApiPath } from '../sim/api/path.ts';
 import type { ConfigMap, KubeObject } from '../sim/api/types.ts';
 import { definitionOf, describeFault, type Fault } from '../sim/faults.ts';
@@ -10,6 +10,7 @@ import { isChange } from '../sim/input-effect.ts';
 import type { Input, LoggedInput } from '../sim/inputs.ts';
 import { kubeadmFiles } from '../sim/kubeadm/files.ts';
 import { truth } from '../sim/observe.ts';
+import { lastPatchOf } from './changed-fields.ts';
 import { changedLines } from './changed-lines.ts';
 import { type Case, type Finding, machinesOf } from './finding.ts';
 
@@ -88,7 +89,9 @@ export function inputOnEtcd(the: Case): Finding | undefined {
 /** The last time that somebody removed or moved a data directory. */
 export function inputOnDisk(the: Case, host: string): Finding | undefined {
   return newest(the, (input) =>
-    (input.type === 'remove-disk' || input.type === 'move-disk') && input.host === host
+    (input.type === 'remove-disk' || input.type === 'move-disk') &&
+    input.host === host &&
+    !input.path.startsWith('/var/lib/cni/')
       ? (words) => words.fileRemoved(host, input.path)
       : undefined,
   );
@@ -216,10 +219,14 @@ export function inputOnFile(the: Case, host: string, isIt: (path: string) => boo
     const [before, after] = [firstContent(the, host, input.path), contentOf(input.path)];
     const isText =
       before !== undefined && after !== undefined && /^\/(etc|usr|run|var\/lib\/kubelet)\//.test(input.path);
+    if (before === undefined && MADE_BY_USERS.test(input.path)) return (words) => words.fileCreated(host, input.path);
     return (words) => words.fileWritten(host, input.path, isText ? changedLines(before, after, words) : '');
   });
   return byKubeadm !== undefined && byKubeadm.at > (found?.atUs ?? 0) ? undefined : found;
 }
+
+/** Copies of manifests, and reservations of addresses: a machine comes without them. */
+const MADE_BY_USERS = /\/manifests\/.*\.ya?ml.+|^\/var\/lib\/cni\//;
 
 const WRITES: ReadonlySet<Input['type']> = new Set(['write-file', 'append-file', 'link-file', 'hard-link']);
 
@@ -316,7 +323,8 @@ export function inputOnObject(
     if (method === 'POST') return (words) => words.created(subject);
     if (method === 'DELETE') return (words) => words.deleted(subject);
     const edit = resource === 'configmaps' ? lastEditOf(the, namespace, about) : undefined;
-    const changes = leaves(body);
+    const kind = method === 'PUT' && parsed.subresource === '' ? findKind(resource) : undefined;
+    const changes = leaves(kind === undefined ? body : (lastPatchOf(the, storageKey(kind, namespace, about)) ?? {}));
     // A rollout restart changes nothing that could have broken the object.
     if (changes.length === 1 && changes[0]?.includes('kubectl.kubernetes.io/restartedAt')) return undefined;
     return (words) => words.changed(subject, (edit && changedLines(...edit, words)) || changes.join(', '));

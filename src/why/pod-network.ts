@@ -178,15 +178,6 @@ function inputOn(the: Case): (target: Target) => Finding | undefined {
   return (target) => inputOnObject(the, target);
 }
 
-/** Plugins that use the range in the Node end if there is none. */
-export function whyNoRange(the: Case, name: string): Finding | undefined {
-  const node = (objectsOf(the.state, 'nodes') as Node[]).find(({ metadata }) => metadata.name === name);
-  if (node === undefined || (node.spec?.podCIDR ?? '') !== '') return undefined;
-  const isManifest = (path: string) => path.endsWith('/kube-controller-manager.yaml');
-  const inputs = [...the.state.hosts.keys()].map((host) => inputOnFile(the, host, isManifest));
-  return finding((words) => words.noRange(name), latest(...inputs));
-}
-
 /** A NetworkPolicy has an effect only on nodes where a program enforces it. flannel and the plugin bridge have none. */
 export function enforcingNodes(the: Case): ReadonlySet<string> {
   const enforcers = ['calico-node', 'kube-router'].flatMap((program) => processesOf(the, program));

@@ -16,6 +16,7 @@ import { whySwitchedOff } from './controllers.ts';
 import { whoCrowds } from './crowding.ts';
 import { whyDenied } from './denied.ts';
 import { whyDependency, whyNoAccess, whyPullWaits } from './dependencies.ts';
+import { whyUndecryptable } from './encryption.ts';
 import { whyLostLog } from './etcd-data.ts';
 import {
   type Case,
@@ -33,8 +34,10 @@ import {
 import { errorIn } from './log-lines.ts';
 import { inputOnDependencies, inputOnOwner, inputsOnData, lastEvent } from './owners.ts';
 import { inputOnFile, inputOnHost, inputOnObject, isOfKubeletConfig, lastChangeUs, latest } from './past-inputs.ts';
-import { agentsOf, inputOnAgents, inputOnPlugins, whyNoRange, whyNoSession, whyOldBridge } from './pod-network.ts';
+import { whyNoRange, whyRangeFull } from './pod-addresses.ts';
+import { agentsOf, inputOnAgents, inputOnPlugins, whyNoSession, whyOldBridge } from './pod-network.ts';
 import { whyFirewallOnWay } from './probes.ts';
+import { closedDomain } from './spreading.ts';
 import { kubeletOf } from './static-pods.ts';
 import { type Retired, retiredFlags } from './then-and-now.ts';
 import { whyVolume } from './volumes.ts';
@@ -102,6 +105,7 @@ function whyUnscheduled(the: Case, pod: Pod, subject: string): Finding {
   return finding(
     (words) => words.podUnscheduled(subject, message),
     ...(found.some(Boolean) ? found : [latest(...taints) ?? inputOnOwner(the, pod)]),
+    closedDomain(the, pod, message),
   );
 }
 
@@ -240,6 +244,7 @@ function whyContainers(the: Case, pod: Pod, subject: string): Finding | undefine
     whyNoProfile(the, pod, message) ??
       (message === '' ? whyPullWaits(the, pod) : undefined) ??
       (message.includes('kube-root-ca.crt') ? whySwitchedOff(the, /^root-ca/) : undefined) ??
+      (/secret/i.test(message) ? whyUndecryptable(the, '/registry/secrets') : undefined) ??
       whyVolume(the, pod, volumes) ??
       (message.includes('PVC is not bound') ? whyNotBound(the, pod) : undefined) ??
       (missing === null
@@ -329,8 +334,8 @@ function whyGated(the: Case, pod: Pod): Finding | undefined {
 
 /** A CNI plugin failed: because its DaemonSet does not work on this node, or because of what somebody changed there. */
 function whyNoAddress(the: Case, { spec: { nodeName = '' } }: Pod, message: string): Finding | undefined {
-  const bridge = whyOldBridge(the, nodeName, message);
-  if (bridge !== undefined) return bridge;
+  const known = whyOldBridge(the, nodeName, message) ?? whyRangeFull(the, nodeName, message);
+  if (known !== undefined) return known;
   for (const agent of agentsOf(the, nodeName)) {
     const found = whyPod(the, agent);
     if (found !== undefined) return found;

@@ -61,6 +61,31 @@ export function whyUnreachable(the: Case, service: Service): Finding | undefined
     .find(Boolean);
 }
 
+/** The ways from one pod to the Services, its own included, and between it and the pods of each node. */
+export function whyLostFrom(the: Case, pod: Pod): Finding | undefined {
+  if (!isTrue(pod, 'Ready') || pod.spec.hostNetwork === true) return undefined;
+  const view = copyOfNetwork(the);
+  const own = endOf(the, pod);
+  const hosts = machinesOf(the).filter(({ name }) => the.state.hosts.get(name)?.powered === true);
+  const others = onePodEach(the, new Set(hosts.slice(0, MOST_NODES).map(({ name }) => name))).filter(
+    ({ ip }) => ip !== own.ip,
+  );
+  const services = (objectsOf(the.state, 'services') as Service[]).slice(0, MOST_SERVICES);
+  const probes = [
+    ...toServices(the, services, [own], own).filter(({ from }) => from.ip === own.ip),
+    ...others.flatMap((other) => [
+      { from: own, to: other, port: 80 },
+      { from: other, to: own, port: 80 },
+    ]),
+  ];
+  for (const probe of probes) {
+    const lost = send(view, probe);
+    const found = lost && whyLost(the, probe, lost);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
 /** The way from one pod to a Service. */
 export function whyUnreachableFrom(the: Case, pod: Pod, service: Service): Finding | undefined {
   const { clusterIP: ip, ports: [first] = [], internalTrafficPolicy } = service.spec;
@@ -195,8 +220,11 @@ function onePodEach(the: Case, hosts: ReadonlySet<string>): readonly End[] {
   });
 }
 
-/** From a pod of each node and from one of its own to the cluster IP, and from the laptop to its node port or load balancer. */
-function toServices(the: Case, services: readonly Service[], pods: readonly End[]): readonly Probe[] {
+/**
+ * From a pod of each node and from one of its own to the cluster IP, and from the laptop to its node port or load balancer.
+ * @param preferred  the pod that calls its own Service, if it has one
+ */
+function toServices(the: Case, services: readonly Service[], pods: readonly End[], preferred?: End): readonly Probe[] {
   // Rules that kube-proxy is about to write are no fault.
   const proxies = processesOf(the, 'kube-proxy').map(({ memory }) => memory as KubeProxy);
   if (proxies.some(({ dirty, restoring }) => dirty || restoring)) return [];
@@ -204,7 +232,7 @@ function toServices(the: Case, services: readonly Service[], pods: readonly End[
   return services.flatMap((service) => {
     const { clusterIP, ports: [first] = [], internalTrafficPolicy, loadBalancerSourceRanges = [] } = service.spec;
     const own = destinationsOf(the, service).map(({ pod }) => endOf(the, pod));
-    const [one] = own;
+    const one = own.find(({ ip }) => ip === preferred?.ip) ?? own[0];
     if (!clusterIP || clusterIP === 'None' || first === undefined || one === undefined) return [];
     const [name, { port, nodePort }] = [nameOf(service), first];
     const protocol = first.protocol === 'UDP' ? 'udp' : 'tcp';

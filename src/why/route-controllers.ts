@@ -41,7 +41,7 @@ export function proxyOf(the: Case, route: KubeObject): Pod | undefined {
 export function whyIngress(the: Case, ingress: Ingress): Finding | undefined {
   const subject = `ingress/${ingress.metadata.name}`;
   const [controller] = controllersOf(the, ingress);
-  if (controller !== undefined) return whyNoTls(the, ingress, controller);
+  if (controller !== undefined) return whyNoTls(the, ingress, controller) ?? whyTooLarge(the, ingress);
   const name = ingress.spec.ingressClassName ?? ingress.metadata.annotations?.['kubernetes.io/ingress.class'] ?? '';
   const classes = objectsOf(the.state, 'ingressclasses');
   const own = classes.find(({ metadata }) => metadata.name === name)?.['spec'] as { controller: string } | undefined;
@@ -52,6 +52,24 @@ export function whyIngress(the: Case, ingress: Ingress): Finding | undefined {
     (words) => words.noIngressClass(subject, name, others),
     latest(inputOnOwner(the, ingress), inputOnObject(the, { resource: 'ingressclasses', namespace: '', name })),
   );
+}
+
+const RECENT_US = 300_000_000;
+
+/** ingress-nginx has refused an upload since the Ingress was last changed. */
+function whyTooLarge(the: Case, ingress: Ingress): Finding | undefined {
+  const input = inputOnOwner(the, ingress);
+  const settings = inputOnObject(the, { resource: 'configmaps', namespace: 'ingress-nginx' });
+  const since = Math.max(the.state.now - RECENT_US, latest(input, settings)?.atUs ?? 0);
+  const hosts = (ingress.spec.rules ?? []).map(({ host }) => host);
+  for (const { host, log } of controllersOf(the, ingress)) {
+    for (const { at, text } of the.state.hosts.get(host)?.logs.get(log) ?? []) {
+      const [, bytes, server] = (at >= since && /too large body: (\d+) bytes.*server: ([^,:]*)/.exec(text)) || [];
+      if (bytes !== undefined && hosts.some((each) => each === undefined || each === server))
+        return finding((words) => words.bodyTooLarge(`ingress/${ingress.metadata.name}`, bytes), input);
+    }
+  }
+  return undefined;
 }
 
 function whyNoTls(the: Case, ingress: Ingress, { program, memory }: Process): Finding | undefined {

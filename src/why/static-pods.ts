@@ -25,12 +25,28 @@ export function whyOtherDirectory(the: Case, host: string): Finding | undefined 
 /** A manifest that the kubelet ignores leaves no trace in the API. */
 export function whyIgnoredManifest(the: Case, host: string): Finding | undefined {
   const [path] = [...(kubeletOf(the, host)?.manifests ?? [])].find(([, { uid }]) => uid === '') ?? [];
-  if (path === undefined) return whyOtherDirectory(the, host);
+  if (path === undefined) return whyTwoManifests(the, host) ?? whyOtherDirectory(the, host);
   const line = lastLine(the, host, 'kubelet', (text) => text.includes(path));
   return finding(
     (words) => words.manifestWrong(`${host}:${path}`, errorIn(line)),
     inputOnFile(the, host, (changed) => changed === path),
   );
+}
+
+/**
+ * Of two files that define the same pod, the kubelet runs only the later one.
+ * @param program  only if its usual manifest is the one that is ignored
+ */
+export function whyTwoManifests(the: Case, host: string, program?: string): Finding | undefined {
+  for (const [path, { hiddenBy }] of kubeletOf(the, host)?.manifests ?? []) {
+    if (hiddenBy === undefined || (program !== undefined && path !== `${MANIFESTS}/${program}.yaml`)) continue;
+    const isOriginal = /\/(etcd|kube-(apiserver|scheduler|controller-manager))\.yaml$/.test(hiddenBy);
+    return finding(
+      (words) => words.twoManifests(host, path, hiddenBy),
+      inputOnFile(the, host, (changed) => changed === (isOriginal ? path : hiddenBy)),
+    );
+  }
+  return undefined;
 }
 
 /** The kubelet reports a failed pull at least this often. */

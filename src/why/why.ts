@@ -38,6 +38,7 @@ import {
   machinesOf,
   nameOf,
   nodeOfMachine,
+  partsByHand,
   present,
   remark,
   remarking,
@@ -56,17 +57,19 @@ import { whyOpenPorts, whyPodsFromUrl } from './open-ports.ts';
 import { whyApiService, whyAutoscaler, whyCronJob, whyJob, whyNotReady, whyReleases } from './other-objects.ts';
 import { inputOnOwner, topOwnerOf } from './owners.ts';
 import { lastInput } from './past-inputs.ts';
+import { whyUnreserved } from './pod-addresses.ts';
 import { accountOf, whyCrashed, whyNotReloaded, whyPod } from './pods.ts';
 import { limitsOf, whyNoLookups, whyPolicies, whyPolicy } from './policies.ts';
-import { whyLostPackets, whyUnreachable } from './probes.ts';
+import { whyLostFrom, whyLostPackets, whyUnreachable } from './probes.ts';
 import { whyRepeatedErrors } from './repeated-errors.ts';
 import { GATEWAYS, whyGateway } from './route-controllers.ts';
 import { routes, whyRoute } from './routes.ts';
 import { limitsOfService, whyMasqueraded, whyNoAddress } from './services.ts';
 import { whyNoPodNames } from './stateful-sets.ts';
-import { whyIgnoredManifest } from './static-pods.ts';
+import { whyIgnoredManifest, whyTwoManifests } from './static-pods.ts';
 import { whyKubeletFails, whyRequestsFail } from './test-requests.ts';
 import { retiredCalled, retiredIn, storyOf } from './then-and-now.ts';
+import { whyServersDiffer } from './unequal-servers.ts';
 import { whySkew } from './version-skew.ts';
 import { whyWebhook, whyWebhooks } from './webhooks.ts';
 import type { WhyWords } from './words-en.ts';
@@ -128,10 +131,12 @@ export function whyAll(world: World, words: WhyWords): readonly WhyLine[] {
       server,
       whyFull(the),
       whyUndecryptable(the),
+      whyServersDiffer(the),
       ...objects,
       whyNoCloud(the),
       ...parts,
       ...whyMachines(the),
+      ...whyUnreserved(the),
       ...whyOpenPorts(the),
       ...whySkew(the),
     ],
@@ -215,7 +220,7 @@ function whyObjects(the: Case): readonly (Finding | undefined)[] {
       ...machinesOf(the),
       ...hostsOf(the.spec).filter(({ name }) => the.spec.machines !== 'bare' && wasRemoved(the.state, name)),
     ]
-      .filter(isNode)
+      .filter((host) => isNode(host) && partsOn(the, host).includes('kubelet'))
       .map(({ name }) => whyNode(the, name)),
     ...investigateAll(isOfSystem),
   ];
@@ -300,7 +305,7 @@ function investigate(the: Case, name: string): Finding | undefined {
       parts.map(([host, program]) => whyPart(the, host, program) ?? whyStaticPod(the, host, program)),
     );
     const found =
-      (first[1] === 'kube-apiserver' ? whyUndecryptable(the) : undefined) ??
+      (first[1] === 'kube-apiserver' ? (whyUndecryptable(the) ?? whyServersDiffer(the)) : undefined) ??
       findings[0] ??
       (first[1] === 'etcd' ? whyEmptyData(the) : undefined) ??
       finding(
@@ -328,6 +333,10 @@ function whyHiddenIn(the: Case, object: KubeObject): Finding | undefined {
   const own = pods.filter((pod) => pod.metadata.uid === uid || topOwnerOf(the, pod).metadata.uid === uid);
   return (
     own.map((pod) => whyUnnoticed(the, pod)).find(Boolean) ??
+    own
+      .slice(0, MOST_FINDINGS)
+      .map((pod) => whyLostFrom(the, pod))
+      .find(Boolean) ??
     (object.kind === 'Pod' ? undefined : whyNotReady(the, object))
   );
 }
@@ -353,16 +362,20 @@ function isNode({ role }: HostSpec): boolean {
 function partsOf(the: Case): (readonly [host: string, program: string])[] {
   return machinesOf(the)
     .filter(isNode)
-    .flatMap(({ name, role }) =>
-      (role === 'controlPlane' ? [...ofControlPlanes, ...ofNodes] : ofNodes).map((program) => [name, program] as const),
-    );
+    .flatMap((host) => partsOn(the, host).map((program) => [host.name, program] as const));
+}
+
+function partsOn(the: Case, { name, role }: HostSpec): readonly string[] {
+  const byHand = partsByHand(the, name);
+  if (byHand.length > 0) return byHand.includes('kubelet') ? [...byHand, 'containerd'] : byHand;
+  return role === 'controlPlane' ? [...ofControlPlanes, ...ofNodes] : ofNodes;
 }
 
 /** A component that works may still fail its probes. */
 function whyStaticPod(the: Case, host: string, program: string): Finding | undefined {
   if (!ofControlPlanes.includes(program)) return undefined;
   const pod = objectNamed(the.state, `pod/kube-system/${program}-${nodeOfMachine(the, host)}`);
-  return pod && whyPod(the, pod as Pod);
+  return whyTwoManifests(the, host, program) ?? (pod && whyPod(the, pod as Pod));
 }
 
 function whyObject(the: Case, object: KubeObject): Finding | undefined {
@@ -392,7 +405,11 @@ function whyObject(the: Case, object: KubeObject): Finding | undefined {
   if (workloads.test(object.kind ?? '')) return whyWorkload(the, object);
   if (object.kind !== 'Pod') return undefined;
   const pod = object as Pod;
+  const { component, tier } = pod.metadata.labels ?? {};
   return (
+    (tier === 'control-plane' && component
+      ? whyTwoManifests(the, machineOfNode(the, pod.spec.nodeName), component)
+      : undefined) ??
     whyPod(the, pod) ??
     whyNoLookups(the, pod) ??
     whyPrometheus(the, pod) ??

@@ -306,6 +306,36 @@ export const whyEnglish = {
   readAtStart: (path: string) => `${path} has changed since the API server read it. Restart the API server.`,
   flagsWithoutEffect: (part: string, flags: string) =>
     `not simulated: ${flags} of ${part}, accepted without any effect.`,
+  fileCreated: (host: string, path: string) => `somebody created ${path} on ${host}`,
+  twoManifests: (host: string, ignored: string, used: string) =>
+    `The kubelet of ${host} ignores ${ignored}: ${used} defines a pod of the same name, and the file that sorts last wins. Keep copies in another directory.`,
+  noRangeYet: (node: string) =>
+    `${node} has no range of addresses for its pods: the controller manager has not assigned one.`,
+  rangesUsedUp: (node: string, range: string, mask: string, nodes: number) =>
+    `${node} has no range of addresses for its pods: --cluster-cidr=${range} is used up, because each node takes a /${mask} (nodes that have one: ${nodes}).`,
+  rangeFull: (node: string, range: string, pods: number) =>
+    `The pod range of ${node}, ${range}, is too small: ${pods} pods have taken all of its addresses.`,
+  rangeSize: (mask: string) => `The controller manager gives each node a /${mask} (--node-cidr-mask-size).`,
+  rangeStays: (node: string) =>
+    `A podCIDR cannot be changed: ${node} gets another only if its Node is deleted and registers again.`,
+  leakedAddresses: (node: string, count: number, directory: string) =>
+    `${node} has no free pod address: ${count} files in ${directory} reserve addresses that no pod has.`,
+  unreserved: (host: string, addresses: string) =>
+    `Two pods on ${host} can get the same address: no file in /var/lib/cni/networks reserves ${addresses} for the pod that has it.`,
+  otherTokenKeys: (verifier: string, signer: string) =>
+    `The API servers have different ServiceAccount keys: ${verifier} answers 401 to every token that ${signer} has signed.`,
+  newTokenKeys: (host: string) => `somebody let kubeadm create a new ServiceAccount key pair on ${host}`,
+  serversDiffer: (one: string, other: string, flag: string) =>
+    `The API servers of ${one} and ${other} differ in ${flag}, so the answer to a request depends on which one gets it.`,
+  closedDomain: (node: string, key: string) =>
+    `The pod does not tolerate a taint of ${node}, but that node still counts as an empty domain of ${key}. With nodeTaintsPolicy: Honor it does not.`,
+  bodyTooLarge: (ingress: string, bytes: string) =>
+    `${ingress} has answered 413 to an upload of ${bytes} bytes. The annotation nginx.ingress.kubernetes.io/proxy-body-size sets the limit (default 1m).`,
+  outsideZone: (service: string, name: string, zone: string) =>
+    `${service} does not get the name ${name}: it is outside of the cloud's DNS zone, ${zone}.`,
+  outsideFilter: (service: string, name: string, filter: string) =>
+    `${service} does not get the name ${name}: ExternalDNS runs with --domain-filter=${filter}.`,
+  noApiServer: 'No API server runs on these machines, so the components that do run are no cluster yet.',
   notServing: (part: string) => `${part} has started, but does not accept connections yet.`,
   noQuorum: (alive: number, members: number) =>
     `etcd cannot decide anything: ${alive} of ${members} members take part, and it needs more than half.`,

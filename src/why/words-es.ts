@@ -294,6 +294,37 @@ export const whySpanish: WhyWords = {
   noIdentity: (path) => `No está cifrado, y ${path} no incluye el proveedor identity para él.`,
   readAtStart: (path) => `${path} ha cambiado desde que el API server lo leyó. Reinicia el API server.`,
   flagsWithoutEffect: (part, flags) => `not simulated: ${flags} de ${part}; se acepta, pero no tiene efecto.`,
+  fileCreated: (host, path) => `alguien creó ${path} en ${host}`,
+  twoManifests: (host, ignored, used) =>
+    `El kubelet de ${host} ignora ${ignored}: ${used} define un pod con el mismo nombre, y gana el último archivo en orden alfabético. Guarda las copias en otro directorio.`,
+  noRangeYet: (node) =>
+    `${node} no tiene rango de direcciones para sus pods: el controller manager no le ha asignado ninguno.`,
+  rangesUsedUp: (node, range, mask, nodes) =>
+    `${node} no tiene rango de direcciones para sus pods: --cluster-cidr=${range} está agotado, porque cada nodo ocupa un /${mask} (nodos que ya tienen uno: ${nodes}).`,
+  rangeFull: (node, range, pods) =>
+    `El rango de pods de ${node}, ${range}, es demasiado pequeño: ${pods} pods ocupan todas sus direcciones.`,
+  rangeSize: (mask) => `El controller manager da un /${mask} a cada nodo (--node-cidr-mask-size).`,
+  rangeStays: (node) =>
+    `Un podCIDR no se puede cambiar: ${node} solo recibe otro si se borra su Node y se registra de nuevo.`,
+  leakedAddresses: (node, count, directory) =>
+    `${node} no tiene direcciones libres para pods: ${count} archivos de ${directory} reservan direcciones que ningún pod tiene.`,
+  unreserved: (host, addresses) =>
+    `Dos pods de ${host} pueden recibir la misma dirección: ningún archivo de /var/lib/cni/networks reserva ${addresses} para el pod que la tiene.`,
+  otherTokenKeys: (verifier, signer) =>
+    `Los API servers tienen claves de ServiceAccount distintas: ${verifier} responde 401 a todos los tokens que ha firmado ${signer}.`,
+  newTokenKeys: (host) => `alguien hizo que kubeadm creara otro par de claves de ServiceAccount en ${host}`,
+  serversDiffer: (one, other, flag) =>
+    `Los API servers de ${one} y ${other} difieren en ${flag}, así que la respuesta a una petición depende de cuál la reciba.`,
+  closedDomain: (node, key) =>
+    `El pod no tolera un taint de ${node}, pero ese nodo sigue contando como un dominio vacío de ${key}. Con nodeTaintsPolicy: Honor deja de contar.`,
+  bodyTooLarge: (ingress, bytes) =>
+    `${ingress} ha respondido 413 a una subida de ${bytes} bytes. La anotación nginx.ingress.kubernetes.io/proxy-body-size fija el límite (1m por defecto).`,
+  outsideZone: (service, name, zone) =>
+    `${service} no recibe el nombre ${name}: está fuera de la zona DNS de la nube, ${zone}.`,
+  outsideFilter: (service, name, filter) =>
+    `${service} no recibe el nombre ${name}: ExternalDNS corre con --domain-filter=${filter}.`,
+  noApiServer:
+    'En estas máquinas no corre ningún API server, así que los componentes que sí corren aún no son un clúster.',
   notServing: (part) => `${part} ha arrancado, pero todavía no acepta conexiones.`,
   noQuorum: (alive, members) =>
     `etcd no puede decidir nada: participan ${alive} de ${members} miembros y hace falta más de la mitad.`,

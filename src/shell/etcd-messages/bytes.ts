@@ -1,4 +1,6 @@
 /** Converts keys and values between the bytes of real clients and the simulation's strings, which have one character per byte and so sort alike. */
+import { bytesOf as rawBytes } from '../../sim/api/bytes.ts';
+import { ciphertextOf, isEncrypted } from '../../sim/api/encrypted-value.ts';
 import type { EtcdValue } from '../../sim/api/etcd.ts';
 
 const BEYOND_BYTES = /[^\0-\xff]/;
@@ -10,5 +12,6 @@ export function textOf(bytes: Uint8Array): string {
 /** The simulation stores API objects as such; clients get them as JSON. */
 export function bytesOf(value: EtcdValue): Uint8Array {
   if (typeof value === 'string') return Buffer.from(value, BEYOND_BYTES.test(value) ? 'utf8' : 'latin1');
+  if (isEncrypted(value)) return rawBytes(ciphertextOf(value));
   return value instanceof Uint8Array ? value : Buffer.from(JSON.stringify(value));
 }

@@ -3,6 +3,7 @@
 import { entriesOf } from '../../sim/kernel/disk-files.ts';
 import { baseName, isWithin } from '../../sim/kernel/paths.ts';
 import type { Host } from '../../sim/kernel/state.ts';
+import { reservationPaths } from '../../sim/runtime/cni/reservation-files.ts';
 import { SYSLOG } from '../syslog.ts';
 
 /** Directories that exist even when empty. */
@@ -52,6 +53,7 @@ function* otherPaths(host: Host, directory: string): Generator<string> {
   for (const [path, { kind }] of host.nodes)
     if (kind !== 'removed' && !path.startsWith('/var/lib/containerd/rootfs/')) yield path;
   if (isWithin(directory, '/var/log')) yield* host.logs.keys();
+  if (isWithin(directory, '/var/lib/cni')) yield* reservationPaths(host);
   if (isWithin(directory, '/proc'))
     for (const name of sysctlsOf(host).keys()) yield SYSCTL + String(name).replaceAll('.', '/');
 }

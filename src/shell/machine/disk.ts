@@ -11,6 +11,7 @@ import { baseName, isWithin } from '../../sim/kernel/paths.ts';
 import type { FileNode } from '../../sim/kernel/state.ts';
 import { EPOCH_MS } from '../../sim/kernel/units.ts';
 import { FRESH, LOADED } from '../../sim/runtime/app-armor.ts';
+import { ipamAt, readReservation } from '../../sim/runtime/cni/reservation-files.ts';
 import { installedName } from '../../sim/runtime/installed-program.ts';
 import type { Disk } from '../../sim/runtime/shell/host.ts';
 import type { Input } from '../../sim/world.ts';
@@ -75,7 +76,7 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
     if (file !== undefined) return file.content;
     if (path.startsWith('/var/log/')) return machine().logs.get(path)?.map(criLogLine).join('');
     const setting = path.startsWith(SYSCTL) ? sysctlsOf(machine()).get(settingAt(path)) : undefined;
-    return setting === undefined ? KERNEL_FILES.get(path) : `${setting}\n`;
+    return setting === undefined ? (KERNEL_FILES.get(path) ?? readReservation(machine(), path)) : `${setting}\n`;
   }
 
   function write(given: string, content: string, size: number, added: string | undefined): string | undefined {
@@ -137,7 +138,8 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
       for (const other of others) change({ type: 'set-directory', host, path: other, mode: 0o700 });
     }
     if (isPermanent(machine(), path)) return change({ type: 'remove-directory', host, path });
-    return files.has(path) || nodes.has(path) ? change({ type: 'remove-file', host, path }) : undefined;
+    const isThere = files.has(path) || nodes.has(path) || readReservation(machine(), path) !== undefined;
+    return isThere ? change({ type: 'remove-file', host, path }) : undefined;
   }
 
   function renameFile(from: string, given: string): boolean {
@@ -145,6 +147,8 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
     const [path, to] = [named(from), named(given)];
     if (machine().files.has(real(path))) return change({ type: 'rename-file', host, path, to }) === undefined;
     if (!machine().disks.has(path) || isWithin(to, path) || isPermanent(machine(), path)) return false;
+    // Reservations are copied file by file.
+    if (ipamAt(machine(), path) !== undefined) return false;
     change({ type: 'move-disk', host, path, to });
     remove(path);
     return true;

@@ -99,6 +99,8 @@ export interface Outcome {
   readonly slowStart?: boolean | undefined;
   /** Other keys of this controller to reconcile once the writes are done and the cache shows them. */
   readonly alsoKeys?: readonly string[] | undefined;
+  /** An error to log, with its place in the real source. */
+  readonly error?: { readonly source: string; readonly text: string } | undefined;
   /** Events to record even if the writes fail. */
   readonly events?: readonly EventSpec[] | undefined;
 }

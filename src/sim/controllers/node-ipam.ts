@@ -2,7 +2,7 @@
  * Node IPAM controller: assigns each node a podCIDR from --cluster-cidr, when --allocate-node-cidrs is set. Models pkg/controller/nodeipam
  * (range allocator).
  */
-import { formatCidr, isIpv6, parseCidr, subnetAt } from '../api/address.ts';
+import { contains, formatCidr, isIpv6, parseCidr, subnetAt } from '../api/address.ts';
 import type { Node } from '../api/types.ts';
 import { referenceTo } from '../client/event-recorder.ts';
 import { flagBool, flagText, type ParsedFlags } from '../client/flags.ts';
@@ -11,6 +11,9 @@ import { objectPath } from './resources.ts';
 
 /** podCIDRs assigned by node, because the cache may not show them yet. */
 type Own = Map<string, readonly string[]>;
+
+const EXHAUSTED =
+  'failed to allocate cidr from cluster cidr at idx:0: CIDR allocation failed; there are no remaining CIDRs left to allocate in the accepted range';
 
 export const nodeIpamController: Controller = {
   name: 'node-ipam-controller',
@@ -69,6 +72,10 @@ function reconcile(name: string, view: View): Outcome {
     return {
       writes: [],
       events: [{ about: referenceTo(node), type: 'Normal', reason: 'CIDRNotAvailable', message }],
+      error: {
+        source: 'range_allocator.go:257',
+        text: `"Error processing node work item" err="error syncing '${name}': ${EXHAUSTED}, requeuing"`,
+      },
       requeueAfterMs: 10_000,
     };
   }
@@ -109,9 +116,12 @@ function freeCidr(range: string, maskSize: number, taken: ReadonlySet<string>): 
   const parsed = parseCidr(range);
   if (parsed === undefined) return undefined;
   const count = 2 ** (maskSize - parsed.prefix);
+  // After --node-cidr-mask-size has changed, older nodes have ranges of another size.
+  const others = [...taken].flatMap((text) => (text.endsWith(`/${maskSize}`) ? [] : (parseCidr(text) ?? [])));
   for (let i = 0; i < count; i++) {
-    const cidr = formatCidr(subnetAt(parsed, maskSize, i));
-    if (!taken.has(cidr)) return cidr;
+    const subnet = subnetAt(parsed, maskSize, i);
+    const cidr = formatCidr(subnet);
+    if (!taken.has(cidr) && !others.some((other) => contains(other, subnet) || contains(subnet, other))) return cidr;
   }
   return undefined;
 }

@@ -144,6 +144,7 @@ function reconcile(
     apiRequest(clientNamed(me, controller.name), io, outcome.ask, { question: id });
     return;
   }
+  if (outcome.error !== undefined) klog(io, 'E', outcome.error.source, outcome.error.text);
   for (const event of outcome.events ?? []) emitEvent(me, io, controller.name, event);
   const { writes, statusWrites = [] } = outcome;
   const flight: InFlight = {

@@ -140,7 +140,11 @@ function addresses(
   const texts = found.map(([number, link]) => {
     const { name, tunnel } = link;
     const isLoopback = name === 'lo';
-    const ip = family === 6 || link.ip === undefined ? [] : [`${link.ip}/${isLoopback ? 8 : tunnel ? 32 : 24}`];
+    const own = network.routes.find(
+      ({ dev, src, protocol }) => dev === name && src === link.ip && protocol === 'kernel',
+    );
+    const mask = own?.to.split('/')[1] ?? 24;
+    const ip = family === 6 || link.ip === undefined ? [] : [`${link.ip}/${isLoopback ? 8 : tunnel ? 32 : mask}`];
     const ipv6 = family === 4 || link.ipv6 === undefined ? [] : [`${link.ipv6}/${isLoopback || tunnel ? 128 : 64}`];
     if (isBrief) {
       const all = [...ip, ...ipv6].map((address) => `${address} `).join('');

@@ -2,6 +2,7 @@
  * Watches the manifests of static pods: a directory, read at start, after each file change and every 20 seconds, and an optional URL.
  * @source pkg/kubelet/config/file.go, http.go
  */
+import type { Pod } from '../api/types.ts';
 import { klog } from '../client/klog.ts';
 import type { Io } from '../kernel/io.ts';
 import type { KernelEvent } from '../kernel/queue.ts';
@@ -55,50 +56,60 @@ export function manifestAnswered(me: KubeletMemory, io: Io, _question: ManifestQ
 
 /** Adds, updates and removes static pods after a change of the manifests. */
 function compareManifests(me: KubeletMemory, io: Io, config: KubeletConfig): void {
-  const seen = new Set<string>();
-  const isFile = io.readFile(config.staticPodPath) !== undefined;
-  const paths = isFile ? [config.staticPodPath] : config.staticPodPath === '' ? [] : io.listFiles(config.staticPodPath);
-  if (paths.length === 0 && config.staticPodPath !== '' && !me.manifestsRead)
+  const texts = manifestTexts(me, io, config);
+  const isKnown = ([path, text]: readonly [string, string]) => {
+    const known = me.manifests.get(path);
+    return known?.text === text && known.uid !== '';
+  };
+  if (texts.size !== me.manifests.size || ![...texts].every(isKnown)) applyManifests(me, io, texts, config.nodeName);
+  me.manifestsRead = config.staticPodUrl === '' || me.urlManifest !== undefined;
+}
+
+/** By path, in sorted order: every file whose name does not begin with a dot, whatever its extension. Then the URL. */
+function manifestTexts(me: KubeletMemory, io: Io, { staticPodPath, staticPodUrl }: KubeletConfig): Map<string, string> {
+  const isFile = io.readFile(staticPodPath) !== undefined;
+  const paths = isFile ? [staticPodPath] : staticPodPath === '' ? [] : io.listFiles(staticPodPath);
+  if (paths.length === 0 && staticPodPath !== '' && !me.manifestsRead)
     klog(
       io,
       'E',
       'file.go:104',
-      `"Unable to read config path" err="path does not exist, ignoring" path="${config.staticPodPath}"`,
+      `"Unable to read config path" err="path does not exist, ignoring" path="${staticPodPath}"`,
     );
-  for (const path of [...paths, config.staticPodUrl]) {
-    const isUrl = path === config.staticPodUrl;
-    const name = path.slice(config.staticPodPath.length + 1);
-    if (!isFile && !isUrl && (name.includes('/') || name.startsWith('.'))) continue;
-    const text = isUrl ? me.urlManifest : io.readFile(path);
-    if (text === undefined) continue;
-    seen.add(path);
-    const known = me.manifests.get(path);
-    if (known?.text === text && known.uid !== '') continue;
-    const result = readManifest(path, text, config.nodeName);
+  const texts = new Map<string, string>();
+  for (const path of paths) {
+    const name = path.slice(staticPodPath.length + 1);
+    const text = !isFile && (name.includes('/') || name.startsWith('.')) ? undefined : io.readFile(path);
+    if (text !== undefined) texts.set(path, text);
+  }
+  return me.urlManifest === undefined ? texts : texts.set(staticPodUrl, me.urlManifest);
+}
+
+/** The kubelet keeps its pods by namespace and name, so of several files with the same pod the last one counts. */
+function applyManifests(me: KubeletMemory, io: Io, texts: ReadonlyMap<string, string>, nodeName: string): void {
+  const before = new Set(
+    [...me.manifests.values()].flatMap(({ uid, hiddenBy }) => (hiddenBy === undefined ? uid : [])),
+  );
+  const wanted = new Map<string, { readonly path: string; readonly pod: Pod }>();
+  for (const path of me.manifests.keys()) if (!texts.has(path)) me.manifests.delete(path);
+  for (const [path, text] of texts) {
+    const result = readManifest(path, text, nodeName);
+    me.manifests.set(path, { text, uid: result.ok ? (result.pod.metadata.uid ?? '') : '' });
     if (!result.ok) {
       // An unreadable manifest removes its pod, and is logged each time it is read.
-      klog(
-        io,
-        'E',
-        'file.go:187',
-        `"Could not process manifest file" err=${JSON.stringify(result.error)} path="${path}"`,
-      );
-      if (known !== undefined && known.uid !== '') drop(me, io, known.uid);
-      me.manifests.set(path, { text, uid: '' });
+      const error = JSON.stringify(result.error);
+      klog(io, 'E', 'file.go:187', `"Could not process manifest file" err=${error} path="${path}"`);
       continue;
     }
-    const uid = result.pod.metadata.uid ?? '';
-    me.manifests.set(path, { text, uid });
-    if (known?.uid === uid) continue;
-    if (known !== undefined && known.uid !== '') drop(me, io, known.uid);
-    if (!me.pods.has(uid)) addPod(me, io, result.pod, true);
+    const key = `${result.pod.metadata.namespace}/${result.pod.metadata.name}`;
+    const earlier = wanted.get(key)?.path ?? '';
+    const hidden = me.manifests.get(earlier);
+    if (hidden !== undefined) me.manifests.set(earlier, { ...hidden, hiddenBy: path });
+    wanted.set(key, { path, pod: result.pod });
   }
-  for (const [path, { uid }] of me.manifests) {
-    if (seen.has(path)) continue;
-    me.manifests.delete(path);
-    if (uid !== '') drop(me, io, uid);
-  }
-  me.manifestsRead = config.staticPodUrl === '' || me.urlManifest !== undefined;
+  const pods = new Map([...wanted.values()].map(({ pod }) => [pod.metadata.uid ?? '', pod]));
+  for (const uid of before) if (!pods.has(uid)) drop(me, io, uid);
+  for (const [uid, pod] of pods) if (!before.has(uid) && !me.pods.has(uid)) addPod(me, io, pod, true);
 }
 
 function drop(me: KubeletMemory, io: Io, uid: string): void {

@@ -54,8 +54,8 @@ export interface KubeletMemory {
   savedContainers?: Readonly<Record<string, Partial<ContainerWorker>>>;
   /** `namespace/name` → UIDs, oldest first; more than one while an old pod with that name terminates. */
   readonly byName: Map<string, string[]>;
-  /** Manifest path → text of the manifest, and UID of its pod. */
-  readonly manifests: Map<string, { readonly text: string; readonly uid: string }>;
+  /** Manifest path → text of the manifest, UID of its pod, and the later file that defines a pod of the same name. */
+  readonly manifests: Map<string, { readonly text: string; readonly uid: string; readonly hiddenBy?: string }>;
   /** Last manifest from the URL of static pods. */
   urlManifest: string | undefined;
   /** Mirror pods in the API by `namespace/name`. */

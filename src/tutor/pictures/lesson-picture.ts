@@ -163,6 +163,7 @@ function entriesOf(sight: Sight, { track }: Lesson, goal: Predicate): string[] {
       return goal.path.includes('/nodes/') ? ['api-server', 'nodes'] : ['control-plane'];
     case 'apiWritable':
       return track === 'etcd' ? ['kubectl', 'api-server', 'etcd'] : ['control-plane'];
+    case 'encrypted':
     case 'etcdHealthy':
     case 'etcdLeader':
       return ['etcd'];
@@ -177,6 +178,7 @@ function entriesOf(sight: Sight, { track }: Lesson, goal: Predicate): string[] {
       return [];
     case 'file':
     case 'room':
+    case 'reservations':
       return [`node/${goal.host}`];
     case 'process':
       return [`node/${goal.process.split('/')[0]}`];

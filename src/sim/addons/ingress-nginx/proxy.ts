@@ -93,6 +93,12 @@ export function serveRequest(me: HttpProxy, io: Io, event: KernelEvent, known: K
   };
   const asked = { forwarded: call, request, fromIp, isSecure, requestId, at: io.now, added, errors };
   if (outcome.k === 'answers') {
+    if (outcome.response.status === 413) {
+      const host = request.headers?.['Host'] ?? '';
+      io.log(
+        `${timeOf(io, 'error')} [error] 29#29: *${me.requests} client intended to send too large body: ${request.body?.length} bytes, client: ${fromIp}, server: ${host}, request: "${request.method} ${request.path} HTTP/1.1", host: "${host}"`,
+      );
+    }
     reply(io, asked, outcome.response, outcome.upstream ?? '', '-');
     return;
   }

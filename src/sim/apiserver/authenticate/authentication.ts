@@ -56,6 +56,8 @@ export function logRefusal({ io }: Server, errors: readonly string[]): undefined
   klog(io, 'E', 'authentication.go:75', `"Unable to authenticate the request"${text}`);
 }
 
+const WRONG_SIGNATURE = 'go-jose/go-jose: error in cryptographic primitive';
+
 const users = new Map<string, User>();
 
 /** The certificate's CN is the user name, its O entries are the groups. */
@@ -89,7 +91,12 @@ export function readToken(
     if (me.tokens.size > 10_000) me.tokens.clear();
     me.tokens.set(text, claims);
   }
-  if (claims === null) return { ok: false, errors: ['invalid bearer token'] };
+  if (claims === null) {
+    // The signature is only checked if the token names one of this server's issuers.
+    const issuer = parseToken(text)?.claims.iss ?? '';
+    const isChecked = issuer === SECRET_ISSUER || me.options.serviceAccountIssuers.includes(issuer);
+    return { ok: false, errors: ['invalid bearer token', ...(isChecked ? [WRONG_SIGNATURE] : [])] };
+  }
   const error =
     claims.iss === SECRET_ISSUER ? wrongSecretToken(me, claims, text) : wrongClaims(me, claims, io.wallMs(), audiences);
   if (error !== undefined) return { ok: false, errors: ['invalid bearer token', error] };

@@ -8,7 +8,7 @@ import { type Attached, attachToBridge } from './bridge.ts';
 import { fieldsOf, type PluginConfig, textOf } from './configuration.ts';
 import { findPlugin } from './plugin-files.ts';
 
-const SUBNET_FILE = '/run/flannel/subnet.env';
+export const SUBNET_FILE = '/run/flannel/subnet.env';
 
 export function attachToFlannel(io: Io, network: string, config: PluginConfig, sandbox: string): Attached {
   const settings = readSubnetFile(io, textOf(config['subnetFile']) ?? SUBNET_FILE);

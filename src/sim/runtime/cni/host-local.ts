@@ -14,7 +14,7 @@ export function ipamDisk(network: string): string {
 /** The network that new machines are created with. */
 export const IPAM_DISK = ipamDisk('podnet');
 
-/** Reservations of one network. */
+/** Reservations of one network. The shell shows them as files (reservation-files.ts); a file that somebody else writes there reserves its address too. */
 export interface IpamState {
   /** The last reserved IPv4 address, as a number. */
   last: number;
@@ -90,7 +90,8 @@ export function reserveAddress(
   for (let step = 1; step <= size; step++) {
     const candidate = first + ((from + step) % size);
     const ip = addressAt(cidr, candidate);
-    if (candidate === gateway || state.reserved.has(ip)) continue;
+    if (candidate === gateway || state.reserved.has(ip) || io.readFile(`${ipamDisk(network)}/${ip}`) !== undefined)
+      continue;
     state.reserved.set(ip, sandbox);
     if (isV4) state.last = cidr.words[0]! + candidate;
     else state.lastIpv6 = candidate;
@@ -111,6 +112,7 @@ export function passReservation(io: Io, podUid: string, sandbox: string): void {
 
 export function releaseReservation(io: Io, network: string, ip: string): void {
   io.disk(ipamDisk(network), freshIpam).reserved.delete(ip);
+  io.removeFile(`${ipamDisk(network)}/${ip}`);
 }
 
 function freshIpam(): IpamState {
