@@ -5,7 +5,7 @@ minutes: 7
 prerequisites: [first-look]
 concepts: [etcd, leader, elections]
 certs: [CKA/high-availability]
-mode: fix
+mode: learn
 sources:
   - "talk 2: Raft based"
   - "kubernetes-sigs/cluster-api#2525, #2695"

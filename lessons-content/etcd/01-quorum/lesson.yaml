@@ -17,11 +17,12 @@ world:
     - { at: 5s, clock: "14:02", run: "ssh cp-2 mv /etc/kubernetes/manifests/etcd.yaml /root/etcd.yaml" }
     - { at: 40s, clock: "14:40", run: "ssh cp-3 mv /etc/kubernetes/manifests/etcd.yaml /root/etcd.yaml" }
 changeLog:
-  - { en: "14:02 cp-2: etcd taken down for maintenance, manifest parked in /root", es: "14:02 cp-2: etcd parado por mantenimiento, el manifiesto espera en /root" }
+  - { en: "14:02 cp-2: etcd stopped for maintenance, manifest moved to /root", es: "14:02 cp-2: etcd parado por mantenimiento, manifiesto movido a /root" }
   - { en: "14:40 cp-3: the same", es: "14:40 cp-3: lo mismo" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [reads-and-writes, reads-only, nothing], answer: nothing, observeAt: evidence, shownBy: ["Error: context deadline exceeded", "Error: etcdserver: request timed out"] } }
+  - { id: predict, ask: { options: [reads-and-writes, reads-only, nothing], answer: nothing, observeAt: read, shownBy: ["Error: context deadline exceeded", "Error: etcdserver: request timed out"] } }
+  - { id: read }
   - { id: evidence, ask: { options: [data, votes, process], answer: votes, evidence: ["no leader"], observeAt: fix } }
   - { id: fix, goals: [writable, members] }
   - { id: debrief }

@@ -5,7 +5,7 @@ minutes: 10
 prerequisites: [first-look]
 concepts: [etcd, revisions, compaction, defragmentation, quota]
 certs: [CKA/life-cycle, CKA/components]
-mode: fix
+mode: symptom
 sources:
   - "talk 9: Multiversion"
   - "kubernetes/kops#4005"
@@ -17,18 +17,18 @@ world:
     - { at: 45s, clock: "Mon 09:00", run: "seq 60000 > catalog; seq 5000 > prices; seq 700 > stock; for name in catalog prices stock; do kubectl create configmap $name --from-file=$name; rm $name; done" }
     - { at: 46s, clock: "Tue 11:20", run: "stamp() { for run in $(seq $2); do kubectl annotate configmap $1 --overwrite exporter-run=$run || break; done; }; stamp catalog 21; stamp prices 4; stamp stock 60" }
 changeLog:
-  - { en: "Monday, catalog: the exporter writes every run into its ConfigMap", es: "lunes, catalog: el exporter anota cada ejecución en su ConfigMap" }
-  - { en: "Tuesday, 11:20: “no release gets through any more”", es: "martes, 11:20: «ya no entra ningún despliegue»" }
+  - { en: "Monday: the exporter now records each run in the ConfigMap catalog", es: "lunes: el exporter ahora anota cada ejecución en el ConfigMap catalog" }
+  - { en: "Tuesday, 11:20: deployments start to fail", es: "martes, 11:20: empiezan a fallar los despliegues" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [stop, reads, tidy], answer: reads, observeAt: suspect, shownBy: ["alarm:NOSPACE"] } }
-  - { id: suspect, ask: { options: [disk, history, pods, quorum], answer: history, evidence: ['"Version" : 22', "exporter-run"], observeAt: fix } }
   - { id: fix, goals: [writable] }
   - { id: debrief }
 goals:
   writable: { apiWritable: true, stableFor: 30s }
 hints:
-  - { when: { notRun: "etcdctl" }, say: where }
+  - { say: where }
+  - { say: history }
+  - { say: revision }
   - { say: order }
   - { say: command }
 solutions:

@@ -20,8 +20,8 @@ world:
     - { at: 41s, clock: "14:30", run: "kubectl scale deployment shop --replicas=5" }
 picture: [etcd, api-server, deployment/shop]
 changeLog:
-  - { en: "13:50 the promo pages go live", es: "13:50 se publican las páginas de promo" }
-  - { en: "14:20 cp-1: disk damaged, etcd restored from the snapshot of 13:45, API server restarted", es: "14:20 cp-1: disco dañado, etcd restaurado del snapshot de las 13:45, API server reiniciado" }
+  - { en: "13:50 Deployment promo created", es: "13:50 se crea el Deployment promo" }
+  - { en: "14:20 etcd restored from the 13:45 snapshot, API server restarted", es: "14:20 etcd restaurado del snapshot de las 13:45, API server reiniciado" }
   - { en: "14:30 shop scaled to five: nothing happens", es: "14:30 shop escalado a cinco: no pasa nada" }
 steps:
   - { id: look, show: [cluster, shell] }

@@ -5,7 +5,7 @@ minutes: 18
 prerequisites: [etcd-quorum]
 concepts: [etcd, static cluster, discovery, SRV records]
 certs: [CKA/high-availability]
-mode: fix
+mode: learn
 sources:
   - "talk 10: Etcd"
   - "talk 12: Static cluster"
@@ -28,8 +28,11 @@ world:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [one, two, three], answer: two, observeAt: static, testedBy: [{ notRun: "member add" }] } }
+  - { id: first }
   - { id: static, goals: [static] }
+  - { id: token }
   - { id: meeting, goals: [meeting] }
+  - { id: records }
   - { id: names, goals: [names] }
   - { id: debrief }
 goals:
@@ -59,4 +62,4 @@ decoys:
   - - for n in 1 2 3; do bash member static $n 2380 --initial-cluster m$n=http://192.168.56.2$n:2380; done
     - sleep 3; ssh node-1 etcdctl put /_etcd/registry/talk/_config/size 2
     - for n in 1 2 3; do bash member meeting $n 3380 --discovery-token talk --discovery-endpoints http://192.168.56.21:2379; done
-presenter: { notes: true, checkpoints: [look, static, meeting, names] }
+presenter: { notes: true, checkpoints: [look, first, token, records] }

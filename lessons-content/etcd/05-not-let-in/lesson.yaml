@@ -5,7 +5,7 @@ minutes: 9
 prerequisites: [etcd-quorum]
 concepts: [etcd, TLS, peer certificates]
 certs: [CKA/high-availability, CKA/components]
-mode: fix
+mode: symptom
 sources:
   - "talk 4: TLS"
   - "kubernetes-retired/etcdadm#56"
@@ -21,17 +21,16 @@ changeLog:
   - { en: "03:12 cp-2: etcd “Running” again, signed off", es: "03:12 cp-2: etcd otra vez «Running», tarea cerrada" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [at-once, next-write, next-connection], answer: next-connection, observeAt: debrief } }
-  - { id: suspect, ask: { options: [disk, network, certificate, leader], answer: certificate, evidence: ["expired certificate", "certificate has expired", "<invalid>"], observeAt: fix } }
   - { id: fix, goals: [members] }
   - { id: debrief }
 goals:
   members: { etcdHealthy: 3, stableFor: 10s }
 hints:
-  - { when: { notRun: etcdctl }, say: where }
   - { when: { run: "crictl stop" }, say: restarted }
+  - { say: where }
   - { say: log }
   - { say: which }
+  - { say: peer }
   - { say: command }
 solutions:
   - ["ssh cp-2 kubeadm certs renew etcd-peer"]

@@ -15,7 +15,7 @@ world:
     - { at: 10s, clock: "10:05", run: "ssh cp-1 etcdctl member add cp-2 --peer-urls=https://192.168.56.12:2380" }
     - { at: 15s, run: "kubectl get nodes" }
 changeLog:
-  - { en: "10:05 first step towards high availability: cp-2 announced to etcd. The machine arrives on Thursday", es: "10:05 primer paso hacia la alta disponibilidad: cp-2 anunciado en etcd. La máquina llega el jueves" }
+  - { en: "10:05 cp-2 added as a member of etcd. The machine arrives on Thursday", es: "10:05 cp-2 añadido como miembro de etcd. La máquina llega el jueves" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [one, two, none], answer: two, observeAt: suspect, shownBy: ["sent MsgPreVote request"] } }

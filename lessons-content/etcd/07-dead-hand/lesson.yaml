@@ -19,8 +19,8 @@ world:
         etcdctl put /ci/runners/7 "node-2, since 02:10" --lease=$dead; etcdctl put /ci/locks/release "runner 7" --lease=$dead; etcdctl put /ci/claims/build-4711 "runner 7" --lease=$dead
         etcdctl put /ci/runners/8 "node-3, since 06:00" --lease=$live; etcdctl put /ci/claims/build-4720 "runner 8" --lease=$live'
 changeLog:
-  - { en: "Friday: “the lock expires in the middle of long releases”. Its time to live raised from 60 s to be on the safe side", es: "viernes: «el lock caduca en mitad de los releases largos». Su tiempo de vida, subido desde 60 s, por si acaso" }
-  - { en: "Sunday, 04:30: runner 7 lost power. It is scrap", es: "domingo, 04:30: el runner 7 se quedó sin corriente. Es chatarra" }
+  - { en: "Friday: the lock expired during long releases; its lifetime was raised", es: "viernes: el lock caducaba en los releases largos; se alargó su duración" }
+  - { en: "Sunday, 04:30: runner 7 lost power and will not come back", es: "domingo, 04:30: el runner 7 se quedó sin corriente y no volverá" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [value, seconds, lease], answer: lease, observeAt: find, shownBy: ["/ci/claims/build-4711 /ci/locks/release"] } }

@@ -5,7 +5,7 @@ minutes: 9
 prerequisites: [first-look]
 concepts: [etcd, watch, revisions, compaction]
 certs: []
-mode: fix
+mode: symptom
 sources:
   - "talk 7: Watch"
   - "cilium/cilium#3011"
@@ -23,12 +23,10 @@ world:
         ssh cp-1 'etcdctl put /prices/bread 3.20; etcdctl del /prices/cake; etcdctl put /prices/tea 2.10; etcdctl put /prices/tea 1.90; etcdctl put /prices/jam 3.50
         etcdctl compaction $(etcdctl put /prices/juice 2.40 -w json | grep -oE "\"revision\":[0-9]+" | grep -oE "[0-9]+")'
 changeLog:
-  - { en: "Saturday: the script that copies /prices to /window has died", es: "sábado: muere el script que copia /prices a /window" }
-  - { en: "Monday: started again at the revision it had noted. It dies at once", es: "lunes: arrancado otra vez en la revisión que tenía anotada. Muere al instante" }
+  - { en: "Saturday: the script that copies /prices to /window crashed", es: "sábado: se cayó el script que copia /prices a /window" }
+  - { en: "Monday: script restarted; it exits at once", es: "lunes: script reiniciado; termina al instante" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [all, newest, refused], answer: refused, observeAt: resume, shownBy: ["required revision has been compacted"] } }
-  - { id: resume, ask: { options: [wrong, history, lost], answer: history, evidence: ["has been compacted"], observeAt: fix } }
   - { id: fix, goals: [bread, cake, tea, jam, juice, milk] }
   - { id: debrief }
 goals:
@@ -39,8 +37,10 @@ goals:
   juice: { etcdKey: { machine: cp-1, key: /window/juice, equals: "2.40" }, stableFor: 3s }
   milk: { etcdKey: { machine: cp-1, key: /window/milk, equals: "1.10" }, stableFor: 3s }
 hints:
-  - { when: { notRun: "get --prefix /prices" }, say: where }
-  - { when: { goal: cake, met: false }, say: cake }
+  - { say: history }
+  - { say: where }
+  - { say: compare }
+  - { say: cake, goals: [cake] }
   - { say: command }
 solutions:
   - ["ssh cp-1 'etcdctl del --prefix /window/; etcdctl get --prefix /prices/ | while read key; do read value; etcdctl put /window/${key#/prices/} $value; done'"]
@@ -50,4 +50,4 @@ decoys:
   - ["ssh cp-1 'timeout 3 etcdctl watch --prefix /prices/ --rev=$(cat /root/window.revision)'"]
   - ["ssh cp-1 etcdctl defrag"]
   - ["ssh cp-1 'etcdctl put /window/bread 3.20; etcdctl put /window/tea 1.90; etcdctl put /window/jam 3.50; etcdctl del /window/cake'"]
-presenter: { notes: true, checkpoints: [look, resume, fix] }
+presenter: { notes: true, checkpoints: [look, fix] }

@@ -18,7 +18,7 @@ world:
     - { at: 5s, fault: slow-disk, host: cp-3, fsyncMs: 1200 }
     - { at: 70s, clock: "09:50", run: "kubectl get nodes" }
 changeLog:
-  - { en: "09:00 virtual machines moved to the cheaper storage. It stays: the old one has been given back", es: "09:00 máquinas virtuales movidas al almacenamiento barato. Se queda así: el viejo ya se devolvió" }
+  - { en: "09:00 control plane machines moved to cheaper storage, for good", es: "09:00 el control plane pasa a un almacenamiento más barato, sin vuelta atrás" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [slow, elections, data], answer: elections, observeAt: suspect, shownBy: ["slow fdatasync"] } }

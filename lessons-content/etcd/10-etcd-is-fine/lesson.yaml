@@ -5,7 +5,7 @@ minutes: 9
 prerequisites: [port-6443]
 concepts: [etcd gateway, etcd-servers, gRPC]
 certs: [CKA/components, CKA/high-availability]
-mode: fix
+mode: symptom
 sources:
   - "talk 6: gRPC"
   - "talk 11: Etcd proxy"
@@ -18,19 +18,19 @@ world:
     - { at: 2s, clock: "03:00", run: "scp -q etcd-gateway.service cp-1:/etc/systemd/system/ && ssh cp-1 'systemctl daemon-reload; systemctl enable --now etcd-gateway 2> /dev/null; sed -i s#--etcd-servers=.*#--etcd-servers=https://127.0.0.1:23790# /etc/kubernetes/manifests/kube-apiserver.yaml'" }
     - { at: 50s, clock: "03:20" }
 changeLog:
-  - { en: "02:30 etcd: moved from the old machine (192.168.56.31) to cp-1, checked, healthy", es: "02:30 etcd: trasladado de la máquina vieja (192.168.56.31) a cp-1, revisado, sano" }
+  - { en: "02:30 etcd moved from 192.168.56.31 to cp-1; checked, healthy", es: "02:30 etcd trasladado de 192.168.56.31 a cp-1; revisado, sano" }
   - { en: "03:00 old machine switched off", es: "03:00 máquina vieja apagada" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [typo, somebody], answer: somebody, observeAt: suspect, shownBy: ["127.0.0.1:23790 0.0.0.0"] } }
-  - { id: suspect, ask: { options: [etcd, certificate, between, api], answer: between, evidence: ["192.168.56.31"], observeAt: fix } }
   - { id: fix, goals: [writable] }
   - { id: debrief }
 goals:
   writable: { apiWritable: true, stableFor: 6s }
 hints:
   - { when: { run: "systemctl restart etcd-gateway" }, say: patience }
-  - { when: { notRun: "etcd-gateway" }, say: listens }
+  - { say: log }
+  - { say: port }
+  - { say: listens }
   - { say: list }
   - { say: reload }
 solutions:
@@ -42,4 +42,4 @@ decoys:
   - ["ssh cp-1 systemctl restart etcd-gateway"]
   - ["ssh cp-1 sed -i s/192.168.56.31/192.168.56.11/ /etc/systemd/system/etcd-gateway.service"]
   - ["ssh cp-1 kubeadm certs renew apiserver-etcd-client"]
-presenter: { notes: true, checkpoints: [look, suspect, fix] }
+presenter: { notes: true, checkpoints: [look, fix] }

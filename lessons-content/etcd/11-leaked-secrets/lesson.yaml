@@ -21,8 +21,10 @@ changeLog:
   - { en: "Mon 16:00 backups: the new script works at last", es: "lun 16:00 copias de seguridad: el nuevo script por fin funciona" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [locked, hash, plain], answer: plain, observeAt: who, shownBy: ["the platypus"] } }
+  - { id: predict, ask: { options: [locked, hash, plain], answer: plain, observeAt: read, shownBy: ["the platypus"] } }
+  - { id: read }
   - { id: who, ask: { options: [rights, guess, store, network], answer: store, evidence: ["/registry/secrets/quiz/final"], observeAt: fix } }
+  - { id: flags }
   - { id: fix, goals: [shut, writable] }
   - { id: debrief }
 goals:
@@ -47,4 +49,4 @@ decoys:
   - ["kubectl delete secret final -n quiz"]
   - ["ssh cp-1 sed -i s/--client-cert-auth=false/--client-cert-auth=true/ /etc/kubernetes/manifests/etcd.yaml"]
   - ["kubectl create secret generic final -n quiz --from-literal=answer='the axolotl' --dry-run=client -o yaml | kubectl apply -f -"]
-presenter: { notes: true, checkpoints: [look, who, fix] }
+presenter: { notes: true, checkpoints: [look, read, fix] }
