@@ -16,7 +16,7 @@ world:
   timeline:
     - { at: 5s, clock: "16:45", run: "kubectl delete rolebinding robot-reads-pods -n shop" }
 changeLog:
-  - { en: "16:45 unused bindings removed", es: "16:45 eliminados los bindings que nadie usaba" }
+  - { en: "16:45 unused RoleBindings removed", es: "16:45 eliminados los RoleBindings que nadie usaba" }
 steps:
   - { id: look, show: [shell] }
   - { id: predict, ask: { options: [who, may, valid], answer: may, evidence: ["cannot list resource"], observeAt: evidence } }

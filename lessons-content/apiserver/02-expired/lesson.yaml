@@ -29,7 +29,7 @@ world:
     - { at: 5s, fault: expire-certificate, host: cp-1, path: /etc/kubernetes/super-admin.conf }
     - { at: 5s, fault: expire-certificate, host: laptop, path: /root/.kube/config }
 changeLog:
-  - { en: "09:00 nothing; no change for weeks", es: "09:00 nada; llevamos semanas sin cambios" }
+  - { en: "09:00 no changes for weeks", es: "09:00 semanas sin ningún cambio" }
 steps:
   - { id: look, show: [shell] }
   - { id: predict, ask: { options: [down, serving, soon], answer: serving, observeAt: evidence, shownBy: ["Welcome to nginx!"] } }

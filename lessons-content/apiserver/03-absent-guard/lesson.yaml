@@ -5,7 +5,7 @@ minutes: 9
 prerequisites: [first-look]
 concepts: [admission webhooks, failurePolicy, namespaceSelector]
 certs: [CKA/components, CKAD/access-control]
-mode: fix
+mode: symptom
 sources:
   - "talk 60: Plugins modify or refuse requests"
   - "scenario A3: a webhook with failurePolicy Fail whose pods are gone"
@@ -23,13 +23,10 @@ world:
     - { at: 22s, clock: "10:25" }
 picture: [cause:validatingwebhookconfiguration/guard, deployment/web]
 changeLog:
-  - { en: "10:05 guard: switched off and on again, routine", es: "10:05 guard: apagado y encendido, rutina" }
-  - { en: "10:15 web: four pods instead of two, for the afternoon", es: "10:15 web: cuatro pods en vez de dos, para la tarde" }
+  - { en: "10:05 guard: routine restart", es: "10:05 guard: reinicio de rutina" }
+  - { en: "10:15 web: scaled from two pods to four", es: "10:15 web: escalado de dos pods a cuatro" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [scheduler, quota, asked], answer: asked, observeAt: evidence, shownBy: ["failed calling webhook"] } }
-  - { id: evidence }
-  - { id: suspect, ask: { options: [certificate, nobody, refused], answer: nobody, evidence: ["connection refused", "No resources found in guard", "guard 0/1"], observeAt: fix } }
   - { id: fix, goals: [web, guard] }
   - { id: debrief }
 goals:
@@ -44,8 +41,9 @@ forbid:
   - { deleted: validatingwebhookconfiguration/guard }
 hints:
   - { when: { goal: guard, met: true }, say: patience, goals: [web] }
-  - { when: { notRun: "describe" }, say: events, goals: [guard] }
-  - { when: { notRun: "-n guard" }, say: guard, goals: [guard] }
+  - { say: events, goals: [guard] }
+  - { say: webhook, goals: [guard] }
+  - { say: guard, goals: [guard] }
   - { say: circle, goals: [guard] }
   - { say: command, goals: [guard] }
 solutions:
@@ -81,4 +79,4 @@ decoys:
   - ["kubectl rollout restart deployment guard -n guard"]
   - ["kubectl delete pod -l app=web --wait=false"]
   - ["kubectl delete -f rules.yaml"]
-presenter: { notes: true, checkpoints: [look, evidence, fix] }
+presenter: { notes: true, checkpoints: [look, fix] }

@@ -19,12 +19,13 @@ world:
     - { at: 4s, run: "ssh cp-1 'mkdir -p /var/log/kubernetes; echo audit logs of 2025 > /var/log/kubernetes/2025.tar.gz; fallocate -l 1047976K /var/log/kubernetes/2025.tar.gz'" }
     - { at: 5s, run: "ssh cp-1 bash < enable-audit.sh" }
 changeLog:
-  - { en: "Dec 31 security: last year's audit logs are on cp-1, in /var/log/kubernetes/2025.tar.gz; keep them for five years", es: "31 dic seguridad: los logs de auditoría del año pasado están en cp-1, en /var/log/kubernetes/2025.tar.gz; guárdalos cinco años" }
-  - { en: "09:30 security: audit log switched on, see enable-audit.sh on your laptop", es: "09:30 seguridad: activado el log de auditoría, mira enable-audit.sh en tu portátil" }
+  - { en: "Dec 31 security: keep the audit logs in 2025.tar.gz for five years", es: "31 dic seguridad: conservar cinco años los logs de 2025.tar.gz" }
+  - { en: "09:30 security: audit log switched on (enable-audit.sh)", es: "09:30 seguridad: log de auditoría activado (enable-audit.sh)" }
 steps:
   - { id: look, show: [shell] }
   - { id: predict, ask: { options: [pods, new, both], answer: new, observeAt: evidence, shownBy: ["Running kube-proxy"] } }
   - { id: evidence }
+  - { id: settings }
   - { id: suspect, ask: { options: [rights, etcd, room], answer: room, evidence: ["100%", "no space left on device"], observeAt: fix } }
   - { id: fix, goals: [writable] }
   - { id: debrief }
@@ -35,6 +36,7 @@ hints:
   - { when: { run: "rm " }, say: again }
   - { say: flags }
   - { say: strict }
+  - { say: policy }
   - { say: command }
 solutions:
   - - "ssh cp-1 'sed -i \"s/^- level: RequestResponse/- level: None\\n  verbs: [get, list, watch]\\n- level: None\\n  resources: [{ group: coordination.k8s.io }]\\n- level: Metadata/\" /etc/kubernetes/audit-policy.yaml'"

@@ -5,7 +5,7 @@ minutes: 8
 prerequisites: [first-look]
 concepts: [high availability, load balancer, health checks, readyz]
 certs: [CKA/high-availability]
-mode: fix
+mode: symptom
 sources:
   - "talk 75: HA: balancer before several API servers"
   - "kubernetes-sigs/cluster-api-provider-azure#3596"
@@ -18,21 +18,19 @@ world:
     - { at: 10s, clock: "09:10", fault: power, host: cp-3 }
     - { at: 100s, clock: "09:20" }
 changeLog:
-  - { en: "08:40 balancer: fewer lines in its log", es: "08:40 balanceador: menos líneas en su log" }
-  - { en: "09:10 cp-3: switched off, new memory arrives tomorrow", es: "09:10 cp-3: apagado, mañana llega la memoria nueva" }
+  - { en: "08:40 lb: configuration changed to make its log shorter", es: "08:40 lb: cambio de configuración para acortar su log" }
+  - { en: "09:10 cp-3: switched off until its new memory arrives tomorrow", es: "09:10 cp-3: apagado hasta que llegue mañana su memoria nueva" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [fine, down, sometimes], answer: fine, observeAt: evidence, shownBy: ["cp-2: ok"] } }
-  - { id: evidence }
-  - { id: suspect, ask: { options: [etcd, laptop, balancer], answer: balancer, evidence: ["server cp-3"], observeAt: fix } }
   - { id: fix, goals: [writable] }
   - { id: debrief }
 goals:
   writable: { apiWritable: true, stableFor: 30s }
 hints:
-  - { when: { notRun: "ssh lb" }, say: balancer }
-  - { when: { notRun: "haproxy.cfg" }, say: file }
   - { when: { run: "sed" }, say: reload }
+  - { say: direct }
+  - { say: balancer }
+  - { say: file }
   - { say: check }
   - { say: command }
 solutions:
@@ -46,4 +44,4 @@ decoys:
   - ["ssh lb systemctl restart haproxy"]
   - ["ssh cp-1 systemctl restart kubelet"]
   - ["ssh lb \"sed -i 's/:6443$/:6443 check/' /etc/haproxy/haproxy.cfg\""]
-presenter: { notes: true, checkpoints: [look, evidence, fix] }
+presenter: { notes: true, checkpoints: [look, fix] }

@@ -5,7 +5,7 @@ minutes: 6
 prerequisites: [first-look]
 concepts: [security context, runAsNonRoot, runAsUser, CreateContainerConfigError]
 certs: [CKAD/security-contexts, CKAD/images]
-mode: faded
+mode: symptom
 sources: ["kubernetes-sigs/external-dns#4003: container has runAsNonRoot and image will run as root"]
 world:
   cluster: small
@@ -15,11 +15,9 @@ world:
     - { at: 20s, clock: "05:10" }
 picture: [deployment/orders, containers]
 changeLog:
-  - { en: "18:30 orders: security advice from the insurance company followed", es: "18:30 orders: aplicado el consejo de seguridad de la aseguradora" }
+  - { en: "18:30 orders: added a security rule that the insurer asked for", es: "18:30 orders: añadida una regla de seguridad que pidió la aseguradora" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: suspect, ask: { options: [image, program, disagree, room], answer: disagree, evidence: ["image will run as root"], observeAt: fix } }
-  - { id: predict, ask: { options: [fixed, replaced, stays], answer: replaced, observeAt: fix } }
   - { id: fix, goals: [open, nobody] }
   - { id: debrief }
 goals:
@@ -27,7 +25,8 @@ goals:
   nobody: { object: { target: deployment/orders, path: spec.template.spec.securityContext.runAsNonRoot, equals: "true" }, stableFor: 0s }
 hints:
   - { when: { run: "runAsUser\":0" }, say: zero, goals: [open] }
-  - { when: { notRun: "waiting.message" }, say: message, goals: [open] }
+  - { say: message, goals: [open] }
+  - { say: rule }
   - { say: user }
   - { say: field }
 solutions:

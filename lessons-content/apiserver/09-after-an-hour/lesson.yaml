@@ -27,6 +27,7 @@ steps:
   - { id: predict, ask: { options: [hour, well, same], answer: same, observeAt: try, shownBy: ["HTTP 401"] } }
   - { id: try }
   - { id: suspect, ask: { options: [rights, network, list, pass], answer: pass, evidence: ["T09:55"], observeAt: fix } }
+  - { id: file }
   - { id: fix, goals: [open] }
   - { id: debrief }
 goals:

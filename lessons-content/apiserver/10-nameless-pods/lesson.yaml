@@ -5,7 +5,7 @@ minutes: 9
 prerequisites: [rbac-forbidden, port-6443]
 concepts: [admission plugins, ServiceAccount, mutation]
 certs: [CKA/components, CKAD/access-control, CKAD/service-accounts]
-mode: fix
+mode: symptom
 sources:
   - "talk 59: admission-control"
   - "kubernetes/kubernetes#33714: no API token found for service account default/default"
@@ -19,13 +19,10 @@ world:
     - { at: 45s, clock: "Mon 09:10", run: "kubectl scale deployment search --replicas=4" }
 picture: [pods/app=search, api-server]
 changeLog:
-  - { en: "Fri 17:50 API server: workaround for an import that was refused", es: "vie 17:50 API server: arreglo provisional para una importación que se rechazaba" }
-  - { en: "Mon 09:10 search: four pods instead of two, school holidays", es: "lun 09:10 search: cuatro pods y no dos, vacaciones escolares" }
+  - { en: "Fri 17:50 API server: workaround for an import that was refused", es: "vie 17:50 API server: parche para una importación que se rechazaba" }
+  - { en: "Mon 09:10 search: scaled from two pods to four", es: "lun 09:10 search: escalado de dos pods a cuatro" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: compare, ask: { options: [rights, image, missing, node], answer: missing, evidence: ["No such file or directory", "system:anonymous"], observeAt: chain } }
-  - { id: chain }
-  - { id: predict, ask: { options: [once, restart, never], answer: never, observeAt: fix } }
   - { id: fix, goals: [ready] }
   - { id: debrief }
 goals:
@@ -35,7 +32,9 @@ forbid:
 hints:
   - { when: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, has: "disable-admission-plugins=ServiceAccount" }, met: false }, say: again }
   - { when: { run: "create rolebinding" }, say: rights }
-  - { when: { notRun: "kube-apiserver" }, say: chain, until: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, has: "disable-admission-plugins=ServiceAccount" }, met: false } }
+  - { say: logs, until: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, has: "disable-admission-plugins=ServiceAccount" }, met: false } }
+  - { say: volumes, until: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, has: "disable-admission-plugins=ServiceAccount" }, met: false } }
+  - { say: chain, until: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, has: "disable-admission-plugins=ServiceAccount" }, met: false } }
   - { say: flag, until: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, has: "disable-admission-plugins=ServiceAccount" }, met: false } }
 solutions:
   - - "ssh cp-1 sed -i /disable-admission-plugins/d /etc/kubernetes/manifests/kube-apiserver.yaml"
@@ -54,4 +53,4 @@ decoys:
   - ["kubectl create rolebinding everybody --role=reads-catalogue --group=system:serviceaccounts"]
   - ["kubectl create rolebinding nobody --role=reads-catalogue --user=system:anonymous"]
   - ["kubectl patch deployment search --type=json -p '[{\"op\":\"remove\",\"path\":\"/spec/template/spec/containers/0/readinessProbe\"}]'"]
-presenter: { notes: true, checkpoints: [look, chain, fix] }
+presenter: { notes: true, checkpoints: [look, fix] }

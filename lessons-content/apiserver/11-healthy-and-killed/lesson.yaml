@@ -17,12 +17,14 @@ world:
     - { at: 2s, clock: "14:00", fault: edit-file, host: cp-1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, find: "    - --authorization-mode", replace: "    - --anonymous-auth=false\n    - --authorization-mode" }
     - { at: 265s, clock: "14:05" }
 changeLog:
-  - { en: "14:00 API server: first finding of the security audit settled", es: "14:00 API server: resuelto el primer punto de la auditoría de seguridad" }
+  - { en: "14:00 API server: first finding of the security audit fixed", es: "14:00 API server: resuelto el primer punto de la auditoría de seguridad" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [gone, restart, nothing], answer: nothing, observeAt: try } }
   - { id: try }
+  - { id: events }
   - { id: suspect, ask: { options: [crash, slow, stranger, memory], answer: stranger, evidence: ["statuscode: 401"], observeAt: fix } }
+  - { id: paths }
   - { id: fix, goals: [ready] }
   - { id: debrief }
 goals:
@@ -51,4 +53,4 @@ decoys:
   - ["ssh cp-1 \"sed -i 's/failureThreshold: 24/failureThreshold: 240/' /etc/kubernetes/manifests/kube-apiserver.yaml\""]
   - - "scp health-only.yaml cp-1:/etc/kubernetes/pki/"
     - "ssh cp-1 \"sed -i 's#^    - --anonymous-auth=false#&\\n    - --authentication-config=/etc/kubernetes/pki/health-only.yaml#' /etc/kubernetes/manifests/kube-apiserver.yaml\""
-presenter: { notes: true, checkpoints: [look, suspect, fix] }
+presenter: { notes: true, checkpoints: [look, events, fix] }

@@ -19,11 +19,12 @@ world:
     - { at: 10s, clock: "11:55", run: "echo '192.168.56.11 api.radio.example' >> /etc/hosts; kubectl config set-cluster kubernetes --server=https://api.radio.example:6443" }
 changeLog:
   - { en: "11:40 API server: new certificate that includes the new name", es: "11:40 API server: certificado nuevo, que incluye el nombre nuevo" }
-  - { en: "11:55 everybody: api.radio.example instead of the IP address", es: "11:55 para todos: api.radio.example en vez de la dirección IP" }
+  - { en: "11:55 all kubeconfigs: api.radio.example instead of the IP address", es: "11:55 kubeconfigs: api.radio.example en vez de la dirección IP" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [broken, works], answer: works, observeAt: try, shownBy: ["cp-1 Ready"] } }
   - { id: try }
+  - { id: served }
   - { id: two, ask: { options: [dns, wrong-file, unusable, laptop], answer: unusable, evidence: ["private key does not match"], observeAt: fix } }
   - { id: fix, goals: [writable] }
   - { id: debrief }
@@ -52,4 +53,4 @@ decoys:
   - ["ssh cp-1 kubeadm init phase certs apiserver --apiserver-cert-extra-sans=api.radio.example"]
   - ["ssh cp-1 'crictl stop $(crictl ps -q --name kube-apiserver)'"]
   - ["ssh cp-1 systemctl restart kubelet"]
-presenter: { notes: true, checkpoints: [look, two, fix] }
+presenter: { notes: true, checkpoints: [look, served, fix] }

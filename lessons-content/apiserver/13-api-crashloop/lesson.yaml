@@ -5,7 +5,7 @@ minutes: 8
 prerequisites: [port-6443, expired-certificates]
 concepts: [client certificates, etcd, kubeadm certs]
 certs: [CKA/components, CKA/life-cycle]
-mode: fix
+mode: symptom
 sources:
   - "talk 5: Auth Client Certificates"
   - "talk 69: etcd-cafile="
@@ -20,13 +20,10 @@ world:
     - { at: 3s, run: "ssh cp-1 'crictl stop $(crictl ps -q --name kube-apiserver)'" }
     - { at: 50s, clock: "21:25" }
 changeLog:
-  - { en: "last week: certificate of the API server renewed, good for a year", es: "semana pasada: renovado el certificado del API server, vale un año" }
+  - { en: "last week: the API server's certificate renewed for a year", es: "semana pasada: certificado del API server renovado por un año" }
   - { en: "21:10 cp-1 restarted after a kernel update", es: "21:10 cp-1 reiniciado tras actualizar el kernel" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [down, same, healthy], answer: healthy, observeAt: try, shownBy: ["is healthy"] } }
-  - { id: try }
-  - { id: whose, ask: { options: [own, client, server, clock], answer: client, evidence: ["<invalid>"], observeAt: fix } }
   - { id: fix, goals: [writable] }
   - { id: debrief }
 goals:
@@ -34,7 +31,9 @@ goals:
 hints:
   - { when: { run: "certs renew apiserver-etcd-client" }, say: patience }
   - { when: { run: "certs renew all" }, say: patience }
-  - { when: { notRun: "check-expiration" }, say: dates }
+  - { say: log }
+  - { say: etcd }
+  - { say: dates }
   - { say: flags }
   - { say: renew }
 solutions:
@@ -45,4 +44,4 @@ decoys:
   - ["ssh cp-1 kubeadm certs renew etcd-server"]
   - ["ssh cp-1 'crictl stop $(crictl ps -q --name etcd)'"]
   - ["ssh cp-1 systemctl restart kubelet"]
-presenter: { notes: true, checkpoints: [look, whose, fix] }
+presenter: { notes: true, checkpoints: [look, fix] }

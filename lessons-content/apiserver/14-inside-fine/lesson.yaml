@@ -22,12 +22,13 @@ world:
     - { at: 2s, fault: pause, process: cp-2/kube-controller-manager }
     - { at: 60s, clock: "05:45" }
 changeLog:
-  - { en: "05:30 storage array: firmware update; a disk of cp-2 stalls now and then", es: "05:30 cabina de discos: actualización de firmware; un disco de cp-2 se atasca a ratos" }
-  - { en: "05:40 monitoring: all ports of all machines open, all green", es: "05:40 monitorización: todos los puertos de todas las máquinas abiertos, todo en verde" }
+  - { en: "05:30 storage firmware updated; a disk of cp-2 stalls now and then", es: "05:30 firmware de los discos actualizado; uno de cp-2 se atasca a ratos" }
+  - { en: "05:40 monitoring: all ports of all machines are open", es: "05:40 monitorización: todos los puertos de todas las máquinas abiertos" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: inside, ask: { options: [same, fine, worse], answer: fine, observeAt: lists, shownBy: ["default/kubernetes:https"] } }
   - { id: lists }
+  - { id: ports }
   - { id: suspect, ask: { options: [lease, endpoints, check, certificate], answer: check, evidence: ["tcp-check"], observeAt: fix } }
   - { id: fix, goals: [writable] }
   - { id: debrief }

@@ -18,7 +18,7 @@ world:
     - { at: 60s, clock: "06:50" }
 picture: [pods/app=kiosk, service/kubernetes]
 changeLog:
-  - { en: "02:15 cp-1: connected to the backup network (10.0.2.0/24) as well, settings adapted", es: "02:15 cp-1: conectado también a la red de las copias de seguridad (10.0.2.0/24), ajustes adaptados" }
+  - { en: "02:15 cp-1: also connected to the backup network, 10.0.2.0/24", es: "02:15 cp-1: conectado también a la red de backups, 10.0.2.0/24" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [timeout, answer], answer: answer, observeAt: try, shownBy: ["ok 200"] } }

@@ -5,7 +5,7 @@ minutes: 9
 prerequisites: [port-6443]
 concepts: [API groups and versions, runtime-config, discovery, etcd]
 certs: [CKA/components, CKAD/api-deprecations]
-mode: fix
+mode: symptom
 sources:
   - "talk 61: runtime-config=api/all=true"
   - "kubernetes-sigs/kubespray#1485: how to enable CronJob?"
@@ -20,19 +20,18 @@ world:
     - { at: 145s, clock: "Wed 06:30" }
 picture: [api-server, pods/app=cheese]
 changeLog:
-  - { en: "Tue 23:10 test: would our programs survive an upgrade that removes old APIs?", es: "mar 23:10 prueba: ¿sobrevivirían nuestros programas a una versión sin las API viejas?" }
-  - { en: "Tue 23:40 test over, everything as before", es: "mar 23:40 fin de la prueba, todo como antes" }
+  - { en: "Tue 23:10 rehearsal for the next cluster upgrade", es: "mar 23:10 ensayo de la próxima actualización del clúster" }
+  - { en: "Tue 23:40 rehearsal over, settings restored", es: "mar 23:40 fin del ensayo, configuración restaurada" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [created, unchanged, error], answer: error, observeAt: try, shownBy: ["no matches for kind"] } }
-  - { id: try }
-  - { id: gone, ask: { options: [deleted, kubectl, served, crashed], answer: served, evidence: ["/registry/cronjobs/default/turn-cheese"], observeAt: fix } }
   - { id: fix, goals: [turning] }
   - { id: debrief }
 goals:
   turning: { podsReady: { selector: app=cheese, count: 1, owned: true, runs: wheels }, stableFor: 4s }
 hints:
-  - { when: { notRun: "api-" }, say: groups }
+  - { say: error }
+  - { say: groups }
+  - { say: stored }
   - { say: who }
   - { say: flag }
 solutions:
@@ -42,4 +41,4 @@ decoys:
   - ["kubectl apply -f cheese.yaml"]
   - ["ssh cp-1 'crictl stop $(crictl ps -q --name kube-controller-manager)'"]
   - ["ssh cp-1 sed -i s#batch/v1=false#api/all=true,batch/v1=false# /etc/kubernetes/manifests/kube-apiserver.yaml"]
-presenter: { notes: true, checkpoints: [look, gone, fix] }
+presenter: { notes: true, checkpoints: [look, fix] }

@@ -19,12 +19,13 @@ world:
     - { at: 40s, clock: "Mon 18:00", run: "for n in 1 2 3; do ssh node-$n bash < open-figures.sh; done" }
     - { at: 65s, clock: "Tue 09:00" }
 changeLog:
-  - { en: "Mon 17:30 audit log for commands in pods, see enable-audit.sh", es: "lun 17:30 log de auditoría para comandos en pods, mira enable-audit.sh" }
-  - { en: "Mon 18:00 monitoring shows the figures of all nodes again, see open-figures.sh", es: "lun 18:00 la monitorización vuelve a mostrar las cifras de todos los nodos, mira open-figures.sh" }
+  - { en: "Mon 17:30 audit log for commands in pods (enable-audit.sh)", es: "lun 17:30 log de auditoría para comandos en pods (enable-audit.sh)" }
+  - { en: "Mon 18:00 monitoring can read the nodes' metrics (open-figures.sh)", es: "lun 18:00 la monitorización ya lee las métricas (open-figures.sh)" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [culprit, kubelet, you], answer: you, observeAt: audit, shownBy: ["kubernetes-admin exec"] } }
   - { id: audit }
+  - { id: port }
   - { id: suspect, ask: { options: [ssh, program, kubelet, policy], answer: kubelet, evidence: ["PodList"], observeAt: fix } }
   - { id: fix, goals: [open] }
   - { id: debrief }
