@@ -20,11 +20,12 @@ world:
     - { at: 9s, run: "kubectl scale deployment web --replicas=4" }
 picture: [watches, pods/app=web]
 changeLog:
-  - { en: "22:07 cp-1: work on the hypervisor; some services stopped “to be safe”", es: "22:07 cp-1: trabajos en el hipervisor; algunos servicios parados «por si acaso»" }
-  - { en: "22:07 cp-1: the machine froze for a moment, “everything came back”", es: "22:07 cp-1: la máquina se congeló un momento, «todo volvió»" }
+  - { en: "22:07 cp-1: hypervisor maintenance; some services stopped", es: "22:07 cp-1: mantenimiento del hipervisor; algunos servicios parados" }
+  - { en: "22:07 cp-1: the machine froze for a moment", es: "22:07 cp-1: la máquina se congeló un momento" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [apiserver, scheduler, controllers, nodes], answer: controllers, evidence: ["2/4"], observeAt: evidence } }
+  - { id: predict, ask: { options: [apiserver, scheduler, controllers, nodes], answer: controllers, evidence: ["2/4"], observeAt: lease } }
+  - { id: lease }
   - { id: evidence, ask: { options: [at-once, later, never], answer: later, observeAt: fix, testedBy: [{ notRun: "crictl stop" }, { notRun: "crictl rm" }, { notRun: reboot }, { notRun: kill }] } }
   - { id: fix, goals: [scaled] }
   - { id: debrief }

@@ -5,7 +5,7 @@ minutes: 8
 prerequisites: [first-look]
 concepts: [finalizers, namespaces, garbage collection, deletion]
 certs: [CKA/components]
-mode: fix
+mode: symptom
 sources:
   - "kubernetes/kubernetes#19317, #60807: namespace stuck at Terminating"
 world:
@@ -16,13 +16,10 @@ world:
     - { at: 45s, clock: "Tue 10:55", run: "kubectl get namespace trial" }
 picture: [namespace/trial, cause:service/trial/front]
 changeLog:
-  - { en: "Mon: cluster moved out of the cloud; cloud-controller-manager uninstalled", es: "lun: el clúster sale de la nube; cloud-controller-manager desinstalado" }
-  - { en: "Tue 10:00 trial period is over: namespace trial deleted", es: "mar 10:00 se acabó el periodo de prueba: borrado el namespace trial" }
+  - { en: "Mon: cloud-controller-manager uninstalled; we have left the cloud", es: "lun: desinstalado cloud-controller-manager; dejamos la nube" }
+  - { en: "Tue 10:00 namespace trial deleted", es: "mar 10:00 borrado el namespace trial" }
 steps:
   - { id: look, show: [shell] }
-  - { id: predict, ask: { options: [gone, pods, nothing], answer: nothing, observeAt: evidence, shownBy: ["Status: Terminating"] } }
-  - { id: evidence }
-  - { id: suspect, ask: { options: [slow, dead-manager, absent], answer: absent, evidence: ["service.kubernetes.io/load-balancer-cleanup", "finalizers remaining"], observeAt: fix } }
   - { id: fix, goals: [gone, clean] }
   - { id: debrief }
 goals:
@@ -30,7 +27,9 @@ goals:
   clean: { object: { target: service/trial/front, path: metadata.name, equals: "<none>" }, stableFor: 3s }
 hints:
   - { when: { run: "/finalize" }, say: ghost }
-  - { when: { notRun: "describe n" }, say: where, goals: [clean] }
+  - { say: where, goals: [clean] }
+  - { say: left, goals: [clean] }
+  - { say: finalizer, goals: [clean] }
   - { say: who, goals: [clean] }
   - { say: command, goals: [clean] }
 solutions:

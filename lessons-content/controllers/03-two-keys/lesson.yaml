@@ -20,12 +20,13 @@ world:
     - { at: 40s, run: "kubectl scale deployment web --replicas=4" }
 picture: [watches, pods/app=web]
 changeLog:
-  - { en: "09:00 security: yearly change of the key pair for ServiceAccounts", es: "09:00 seguridad: cambio anual del par de claves de los ServiceAccounts" }
+  - { en: "09:00 security: yearly rotation of the ServiceAccount key pair", es: "09:00 seguridad: rotación anual del par de claves de los ServiceAccounts" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [scheduler, manager, kubelet], answer: manager, observeAt: evidence, shownBy: ['err="syncing default/web: Unauthorized"'] } }
   - { id: evidence }
   - { id: suspect, ask: { options: [rights, expired, signature], answer: signature, evidence: ["invalid bearer token"], observeAt: fix } }
+  - { id: keys }
   - { id: fix, goals: [web] }
   - { id: debrief }
 goals:

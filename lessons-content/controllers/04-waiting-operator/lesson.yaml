@@ -19,7 +19,7 @@ world:
     - { at: 100s, run: "true" }
 picture: [etcdcluster/db, pods/app=etcd]
 changeLog:
-  - { en: "10:15 db: etcd 3.5 → 3.6, by its operator", es: "10:15 db: etcd 3.5 → 3.6, lo hace su operador" }
+  - { en: "10:15 db: upgrade from etcd 3.5 to 3.6 started, through its operator", es: "10:15 db: empieza el paso de etcd 3.5 a 3.6, mediante su operador" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [image, room, quorum], answer: image, evidence: ["v3.6.80", "ErrImagePull", "ImagePullBackOff"], observeAt: fix } }

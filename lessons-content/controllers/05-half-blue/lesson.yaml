@@ -5,7 +5,7 @@ minutes: 6
 prerequisites: [first-look]
 concepts: [blue/green, Service, labels, selector]
 certs: [CKAD/blue-green-canary, CKA/rollouts]
-mode: fix
+mode: symptom
 sources: ["tektoncd/operator#3228"]
 world:
   cluster: small
@@ -18,11 +18,9 @@ world:
     - { at: 8s, clock: "19:05" }
 picture: [pods/app=guest, service/menu]
 changeLog:
-  - { en: "19:00 menu: new version started beside the old one, so that grandma can try it", es: "19:00 menu: arrancada la versión nueva al lado de la vieja, para que la pruebe la abuela" }
+  - { en: "19:00 menu-green started, so that grandma can try the new menu", es: "19:00 arrancado menu-green, para que la abuela pruebe el menú nuevo" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: suspect, ask: { options: [phones, rollout, both], answer: both, evidence: ["app=menu"], observeAt: fix } }
-  - { id: predict, ask: { options: [deleted, unready, idle], answer: idle, observeAt: fix, testedBy: [{ object: { target: service/menu, path: spec.selector.version, equals: blue } }] } }
   - { id: fix, goals: [guests] }
   - { id: debrief }
 goals:
@@ -30,7 +28,8 @@ goals:
 forbid: [{ deleted: deployment/menu-green }, { orphans: default }]
 hints:
   - { when: { run: "rollout restart" }, say: restarted }
-  - { when: { notRun: "get service" }, say: who }
+  - { say: pods }
+  - { say: who }
   - { say: label }
   - { say: field }
 solutions:

@@ -16,8 +16,8 @@ world:
     - { at: 0s, clock: "Fri 03:00", run: "kubectl label cronjob bread shop=harbour" }
     - { at: 4s, clock: "Sat 00:59" }
 changeLog:
-  - { en: "Thu bread: prints the orders for the bakers in Athens, every night at 3:00", es: "Jue bread: imprime los pedidos para los panaderos de Atenas, todas las noches a las 3:00" }
-  - { en: "Fri the bakers: “the list came at five, we baked by feel”", es: "Vie los panaderos: «la lista llegó a las cinco, horneamos a ojo»" }
+  - { en: "Thu bread: prints the bakers' orders every night at 3:00", es: "jue bread: imprime los pedidos todas las noches a las 3:00" }
+  - { en: "Fri the bakers report that the list came at 5:00", es: "vie los panaderos avisan de que la lista llegó a las 5:00" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [three, five, one], answer: one, observeAt: try, shownBy: ["UTC"] } }
@@ -31,7 +31,7 @@ forbid: [{ deleted: cronjob/bread }]
 hints:
   - { when: { run: "create job" }, say: by-hand }
   - { when: { object: { target: cronjob/bread, path: spec.timeZone, equals: Europe/Athens } }, say: wait }
-  - { when: { notRun: explain }, say: clocks }
+  - { say: clocks }
   - { say: field }
   - { say: name }
 solutions:

@@ -19,13 +19,14 @@ world:
     - { at: 4s, clock: "Mon 08:00", run: "kubectl scale deployment songs calendar -n choir --replicas=1" }
 picture: [cause:resourcequota/choir/fair-share, deployment/choir/songs]
 changeLog:
-  - { en: "Fri 18:00 choir: everything off for the weekend, to save power", es: "Vie 18:00 choir: todo apagado el fin de semana, para ahorrar energía" }
-  - { en: "Fri 18:10 every club gets its fair share of the machines", es: "Vie 18:10 a cada club le toca su parte justa de las máquinas" }
-  - { en: "Mon 08:00 choir: everything on again", es: "Lun 08:00 choir: todo encendido otra vez" }
+  - { en: "Fri 18:00 choir: scaled to zero for the weekend", es: "vie 18:00 choir: escalado a cero para el fin de semana" }
+  - { en: "Fri 18:10 each club gets a fixed share of the cluster", es: "vie 18:10 cada club recibe una parte fija del clúster" }
+  - { en: "Mon 08:00 choir: scaled up again", es: "lun 08:00 choir: vuelve a escalarse" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [scheduler, full, refused], answer: refused, evidence: ["must specify limits.memory", "FailedCreate"], observeAt: fix } }
   - { id: predict, ask: { options: [both, one, refused], answer: refused, observeAt: debrief } }
+  - { id: quota }
   - { id: fix, goals: [songs, calendar] }
   - { id: debrief }
 goals:
@@ -36,6 +37,7 @@ hints:
   - { when: { run: "create … limit" }, say: retry }
   - { when: { notRun: "events" }, say: where }
   - { say: word }
+  - { say: range }
   - { say: once }
 solutions:
   - ["kubectl get events -n choir", "kubectl set resources deployment songs calendar -n choir --limits=memory=128Mi"]

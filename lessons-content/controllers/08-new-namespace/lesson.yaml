@@ -5,7 +5,7 @@ minutes: 10
 prerequisites: [frozen-manager]
 concepts: [kube-controller-manager, kube-root-ca.crt, projected volumes, namespaces]
 certs: [CKA/components, CKA/clusters-and-nodes]
-mode: fix
+mode: symptom
 sources: ["talk 104: --root-ca-file", "kubernetes/kubernetes#96197"]
 world:
   cluster: small
@@ -18,13 +18,10 @@ world:
     - { at: 30s, clock: "11:00", run: "kubectl apply -f macbeth.yaml" }
     - { at: 40s, clock: "11:05" }
 changeLog:
-  - { en: "08:30 control plane: recommendations of the security scan carried out", es: "08:30 control plane: aplicadas las recomendaciones del escaneo de seguridad" }
-  - { en: "11:00 macbeth: tickets on sale, with the same files as hamlet", es: "11:00 macbeth: entradas a la venta, con los mismos archivos que hamlet" }
+  - { en: "08:30 control plane: recommendations of a security scan applied", es: "08:30 control plane: aplicados los consejos de un escaneo de seguridad" }
+  - { en: "11:00 macbeth: ticket office deployed, with the same files as hamlet", es: "11:00 macbeth: taquilla desplegada, con los mismos archivos que hamlet" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [play, node, place], answer: place, observeAt: try, shownBy: ["understudy 0/1"] } }
-  - { id: try }
-  - { id: suspect, ask: { options: [kubelet, apiserver, manager], answer: manager, evidence: ["-root-ca-certificate-publisher-controller"], observeAt: fix } }
   - { id: fix, goals: [premiere] }
   - { id: debrief }
 goals:
@@ -32,8 +29,10 @@ goals:
 forbid: [{ deleted: deployment/hamlet/tickets }]
 hints:
   - { when: { run: "delete pod" }, say: deleted }
-  - { when: { notRun: "configmap" }, say: compare }
+  - { say: events }
+  - { say: compare }
   - { say: who }
+  - { say: minus }
   - { say: flag }
 solutions:
   - ["ssh cp-1 sed -i s/-root-ca-certificate-publisher-controller,// /etc/kubernetes/manifests/kube-controller-manager.yaml"]
