@@ -19,11 +19,12 @@ world:
     - { at: 12s, clock: "17:50" }
 picture: [release/cinema, deployment/cinema]
 changeLog:
-  - { en: "17:22 cinema: one more pod for tonight (Nora, from the train)", es: "17:22 cinema: un pod más para esta noche (Nora, desde el tren)" }
+  - { en: "17:22 cinema: upgrade to three pods (Nora, from the train)", es: "17:22 cinema: upgrade a tres pods (Nora, desde el tren)" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [two, three, none], answer: three, observeAt: suspect } }
   - { id: suspect, ask: { options: [colleague, pods, note], answer: note, evidence: ["pending-upgrade"], observeAt: fix } }
+  - { id: secrets }
   - { id: fix, goals: [film, deployed] }
   - { id: debrief }
 goals:

@@ -17,12 +17,13 @@ world:
     - { at: 10s, clock: "11:40", run: "sed -i 's/Open until eight/Closed, the ducks were first/' pool/kustomization.yaml && kubectl apply -k pool" }
     - { at: 12s, clock: "11:55" }
 changeLog:
-  - { en: "11:40 pool: new text for the sign, applied", es: "11:40 pool: texto nuevo para el cartel, aplicado" }
+  - { en: "11:40 pool: new text for the website, applied", es: "11:40 pool: texto nuevo para la web, aplicado" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [cache, refused, started], answer: started, evidence: ["Closed, the ducks"], observeAt: fix } }
   - { id: predict, ask: { options: [old, new, all], answer: new, observeAt: try, shownBy: ["Closed, the ducks"] } }
   - { id: try }
+  - { id: hash }
   - { id: fix, goals: [sign] }
   - { id: debrief }
 goals:

@@ -5,7 +5,7 @@ minutes: 8
 prerequisites: [service-selector, nothing-restarts]
 concepts: [Kustomize, labels, selectors, immutable fields]
 certs: [CKAD/kustomize, CKA/helm-kustomize]
-mode: fix
+mode: symptom
 sources: ["kubernetes-sigs/kustomize#1009"]
 world:
   cluster: small
@@ -17,11 +17,9 @@ world:
     - { at: 10s, clock: "16:55", run: "echo 'commonLabels: { payer: fish }' >> aquarium/kustomization.yaml; kubectl apply -k aquarium" }
     - { at: 12s, clock: "16:58" }
 changeLog:
-  - { en: "16:55 accounts: every object gets a label that says who pays for it", es: "16:55 contabilidad: cada objeto recibe una etiqueta que dice quién lo paga" }
+  - { en: "16:55 accounting: every object gets the label payer=fish", es: "16:55 contabilidad: cada objeto recibe la etiqueta payer=fish" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [neither, changed, back], answer: changed, observeAt: again, shownBy: ["payer:fish"] } }
-  - { id: again, ask: { options: [pods, port, selector], answer: selector, evidence: ["aquarium map[app:aquarium payer:fish]", "app=aquarium,payer=fish"], observeAt: fix } }
   - { id: fix, goals: [open, paid] }
   - { id: debrief }
 goals:
@@ -29,8 +27,10 @@ goals:
   paid: { podsReady: { selector: "app=aquarium,payer=fish", count: 2, owned: true }, stableFor: 4s }
 hints:
   - { when: { goal: open, met: true }, say: label, goals: [paid] }
-  - { when: { notRun: "service" }, say: service, goals: [open] }
-  - { say: labels }
+  - { say: service, goals: [open] }
+  - { say: apply, goals: [paid] }
+  - { say: common, goals: [paid] }
+  - { say: labels, goals: [paid] }
   - { say: template, goals: [paid] }
 solutions:
   - - "sed -i '/commonLabels/d' aquarium/kustomization.yaml"

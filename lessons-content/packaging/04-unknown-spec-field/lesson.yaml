@@ -17,11 +17,12 @@ world:
     - { at: 3s, clock: "13:30", run: "sed -i 's/version: 1.0.0/version: 2.0.0/' bees/Chart.yaml; sed -i 's/\\( *\\)place: { type: string }/&\\n\\1alarmAt: { type: integer }/' bees/crds/hive-kind.yaml; echo '  alarmAt: 38' >> bees/templates/roof.yaml" }
 picture: [release/bees, crd/hives.bees.example, hive/roof]
 changeLog:
-  - { en: "13:30 bees: version 2.0.0 of the chart is here, with an alarm against the heat", es: "13:30 bees: ya está la versión 2.0.0 del chart, con una alarma contra el calor" }
+  - { en: "13:30 bees: chart 2.0.0 released, with a heat alarm", es: "13:30 bees: sale el chart 2.0.0, con una alarma de calor" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [one, two, none], answer: two, observeAt: try, shownBy: ["failed"] } }
   - { id: try }
+  - { id: schema }
   - { id: suspect, ask: { options: [chart, helm, cluster], answer: cluster, evidence: ["field not declared in schema"], observeAt: fix } }
   - { id: fix, goals: [alarm, deployed] }
   - { id: debrief }
