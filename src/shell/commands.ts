@@ -25,6 +25,7 @@ import { nfsCommands } from './commands/nfs.ts';
 import { promtool } from './commands/promtool.ts';
 import { scp } from './commands/scp.ts';
 import { ssh } from './commands/ssh.ts';
+import { sshCopyId } from './commands/ssh-copy-id.ts';
 import { sshKeygen } from './commands/ssh-keygen.ts';
 import { swapCommands } from './commands/swap.ts';
 import { service, systemctl } from './commands/systemctl.ts';
@@ -39,6 +40,7 @@ const all: readonly ShellCommand[] = [
   etcdutl,
   ssh,
   scp,
+  sshCopyId,
   sshKeygen,
   systemctl,
   service,

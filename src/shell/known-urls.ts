@@ -36,6 +36,9 @@ export function knownUrl(url: string): string | undefined {
   return tutorialExample(url);
 }
 
+const PROGRAMS =
+  "downloads of programs. Every node has them in /usr/bin. Before you write a unit for the kubelet, remove kubeadm's /usr/lib/systemd/system/kubelet.service.d";
+
 const PUBLISHERS =
   /^(k8s\.io|kubernetes\.io|(dl|pkgs)\.k8s\.io|github\.com|raw\.githubusercontent\.com|get\.helm\.sh)$/;
 
@@ -44,6 +47,7 @@ const PUBLISHERS =
  * @returns what is not simulated; undefined for other hosts
  */
 export function absentDownload(url: string): string | undefined {
+  if (/^https:\/\/dl\.k8s\.io\/.*\/bin\//.test(url)) return PROGRAMS;
   const host = /^https?:\/\/([^/:]+)/.exec(url)?.[1] ?? '';
   return PUBLISHERS.test(host) ? `the Internet. ${url} is not built in; write the file yourself` : undefined;
 }

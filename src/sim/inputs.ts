@@ -111,6 +111,8 @@ export type Input =
       readonly program: string;
       readonly args: readonly string[];
       readonly config: unknown;
+      /** Its working directory. */
+      readonly directory?: string;
     }
   /** Closes the stdin of a process. */
   | { readonly type: 'end-input'; readonly process: string }
@@ -213,10 +215,10 @@ export function applyInput(kernel: Kernel, spec: ClusterSpec, input: Input): Inp
       return error === undefined ? { ok: true } : { ok: false, error };
     }
     case 'start': {
-      const { host, program, args, config } = input;
+      const { host, program, args, config, directory } = input;
       if (!kernel.state.hosts.has(host)) return { ok: false, error: `no host ${host}` };
       const name = `${program}-${kernel.state.nextLife}`;
-      return kernel.processes.spawn(host, { name, program, args, config, log: name });
+      return kernel.processes.spawn(host, { name, program, args, config, directory, log: name });
     }
     case 'signal': {
       const { processes, state } = kernel;

@@ -1,4 +1,5 @@
 /** Cluster components started at a node's prompt instead of by systemd: each runs in the foreground until it ends or Ctrl-C stops it. */
+import { helpFor } from '../../sim/kernel/processes.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
 import { versionOf } from '../kubeadm/installed.ts';
 import { machineOf, stateOf } from '../machine-state.ts';
@@ -9,14 +10,18 @@ export const componentCommands: readonly ShellCommand[] = NAMES.map((name) => ({
   name,
   on: 'nodes',
   run(args, io) {
-    if (name === 'etcd' || !args.includes('--version')) return runComponent(name, args, io);
-    io.stdout(`Kubernetes ${versionOf(io, 'kubelet')}\n`);
+    const { programs } = io.gateway.world.kernel;
+    const program = programs.get(`${name} ${args[0]}`) ?? programs.get(name);
+    const help = program && helpFor(program, args);
+    if (help === undefined && (name === 'etcd' || !args.includes('--version'))) return runComponent(name, args, io);
+    io.stdout(help ?? `Kubernetes ${versionOf(io, 'kubelet')}\n`);
     return 0;
   },
 }));
 
 async function runComponent(program: string, args: readonly string[], io: CommandIo): Promise<number> {
-  const started = io.gateway.inject({ type: 'start', host: io.host, program, args, config: undefined });
+  const { host, cwd: directory } = io;
+  const started = io.gateway.inject({ type: 'start', host, program, args, config: undefined, directory });
   if (!started.ok) return fail(io, started.error);
   const { process: id = '' } = started;
   const log = id.slice(io.host.length + 1);

@@ -1,5 +1,6 @@
 /** Small commands about the machine itself: its name, power and editors. */
 
+import { HOSTNAME_FILE, hostnameOf } from '../../sim/kernel/hosts.ts';
 import { parentOf } from '../../sim/kernel/paths.ts';
 import { quote } from '../bash-text.ts';
 import { fail, notSimulated, type ShellCommand } from '../command.ts';
@@ -9,14 +10,14 @@ import { resolvePath } from '../resolve-path.ts';
 export const hostnamectl: ShellCommand = {
   name: 'hostnamectl',
   on: 'cluster',
-  run([verb = 'status', name], io) {
+  async run([verb = 'status', name], io) {
     const read = (path: string) => machineOf(io).files.get(path)?.content.trim() ?? '';
     if (name !== undefined && (verb === 'set-hostname' || verb === 'hostname'))
-      return name === io.host ? 0 : notSimulated(io, 'giving a machine another name');
-    if (verb === 'hostname') io.stdout(`${io.host}\n`);
+      await io.fs.writeFile(HOSTNAME_FILE, `${name}\n`);
+    else if (verb === 'hostname') io.stdout(`${hostnameOf(machineOf(io))}\n`);
     else if (verb !== 'status') return notSimulated(io, `hostnamectl ${verb}`);
     else
-      io.stdout(` Static hostname: ${io.host}
+      io.stdout(` Static hostname: ${hostnameOf(machineOf(io))}
        Icon name: computer-vm
          Chassis: vm
       Machine ID: ${read('/etc/machine-id')}

@@ -26,7 +26,7 @@ const modprobe: ShellCommand = {
   on: 'nodes',
   run(args, io) {
     const name = args.find((word) => !word.startsWith('-')) ?? '';
-    if (MODULES.some(([module]) => module === name)) return 0;
+    if (MODULES.some(([module]) => module === name.replaceAll('-', '_'))) return 0;
     return fail(io, `modprobe: FATAL: Module ${name} not found in directory /lib/modules/6.12.48+deb13-amd64`);
   },
 };

@@ -3,6 +3,8 @@
  * @source openssh-portable scp.c, which speaks SFTP since 9.0
  */
 
+import { matchesGlob } from '../../sim/api/regex/glob.ts';
+import { baseName, parentOf } from '../../sim/kernel/paths.ts';
 import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../command.ts';
 import { resolvePath } from '../resolve-path.ts';
 import { hostBehind, unreachable } from './ssh.ts';
@@ -45,10 +47,15 @@ export const scp: ShellCommand = {
     }
     const target = ends.pop();
     if (target === undefined || ends.length === 0) return fail(io, usage);
+    const sources: End[] = [];
+    for (const end of ends) sources.push(...(await expand(end)));
+    // An upload of several files creates their directory.
+    if (sources.length > 1 && target.remote !== undefined && !(await target.fs.exists(target.full)))
+      await target.fs.mkdir(target.full, { recursive: true });
     const isFolder = await isDirectory(target);
-    if (ends.length > 1 && !isFolder) return fail(io, `scp: ${target.path}: Not a directory`);
+    if (sources.length > 1 && !isFolder) return fail(io, `scp: ${target.path}: Not a directory`);
     let status = 0;
-    for (const source of ends) {
+    for (const source of sources) {
       const full = isFolder ? `${target.full}/${source.full.split('/').at(-1) ?? ''}` : target.full;
       status = Math.max(status, await copy({ io, ...read }, source, { ...target, full }));
     }
@@ -93,6 +100,14 @@ async function openEnd(io: CommandIo, name: string): Promise<End | number> {
   }
   const { fs } = io.memory.open(host, host === 'laptop' ? 'kubernetes-admin' : 'root').io(io.signal);
   return { path, remote: host, fs, full: resolvePath(home, path.replace(/^~(\/|$)/, `${home}/`) || '.') };
+}
+
+/** The files that a pattern in the last part of a remote path matches; the pattern itself if there are none. */
+async function expand(end: End): Promise<End[]> {
+  const [directory, pattern] = [parentOf(end.full), baseName(end.full)];
+  if (end.remote === undefined || !(await isDirectory({ ...end, full: directory }))) return [end];
+  const names = (await end.fs.readdir(directory)).filter((name) => !name.startsWith('.') && matchesGlob(pattern, name));
+  return names.length === 0 ? [end] : names.map((name) => ({ ...end, full: resolvePath(directory, name) }));
 }
 
 async function isDirectory({ fs, full }: Pick<End, 'fs' | 'full'>): Promise<boolean> {

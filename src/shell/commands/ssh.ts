@@ -1,8 +1,10 @@
 /** `ssh`: opens a shell on another machine or runs one command there, over the simulated network. */
 
+import { hostsEntry } from '../../sim/kernel/resolver.ts';
 import { TCP_CONNECT_TIMEOUT_MS } from '../../sim/runtime/tools/http-messages.ts';
 import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../command.ts';
 import type { Screen } from '../machine/console.ts';
+import { machineOf } from '../machine-state.ts';
 import { addressFor } from '../resolver.ts';
 
 const ROUND_TRIP_MS = 40;
@@ -66,9 +68,10 @@ function readArguments(args: readonly string[]): SshArguments | string {
 
 export async function hostBehind(io: CommandIo, target: string): Promise<string | undefined> {
   const { state } = io.gateway.world.kernel;
-  if (state.hosts.has(target)) return target;
+  const listed = hostsEntry((path) => machineOf(io).files.get(path)?.content, target);
+  if (listed === undefined && state.hosts.has(target)) return target;
   const ip = await addressFor(io, target);
-  if (ip === '127.0.0.1') return io.host;
+  if (ip?.startsWith('127.') === true) return io.host;
   return ip === undefined ? undefined : state.hostByIp.get(ip);
 }
 

@@ -10,6 +10,8 @@ import { journalLines } from './journalctl.ts';
 import { editUnits } from './systemctl-edit.ts';
 
 const ACTIONS = ['start', 'stop', 'restart', 'reload', 'reset-failed'];
+/** Services of every Debian whose work is done without a process here. */
+const BUILT_IN = /^(sshd?|systemd-hostnamed)\.service$/;
 
 export const systemctl: ShellCommand = {
   name: 'systemctl',
@@ -33,6 +35,9 @@ export const systemctl: ShellCommand = {
     }
     const [verb = 'list-units', ...names] = words;
     const units = names.map(fullName);
+    const builtIn = units.find((unit) => BUILT_IN.test(unit) && !unitStatus(io.gateway.world.kernel, io.host, unit));
+    if (builtIn !== undefined)
+      return notSimulated(io, `${builtIn}. What it does always works, so go on without this step`);
     switch (verb) {
       case 'status':
         return showStatus(units, journalSize, io);

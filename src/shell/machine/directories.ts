@@ -8,12 +8,12 @@ import { SYSLOG } from '../syslog.ts';
 
 /** Directories that exist even when empty. */
 const ALWAYS = [
-  '/dev', '/etc/default', '/home', '/media', '/mnt', '/opt', '/proc/sys/net/ipv4', '/proc/sys/net/netfilter', '/root', '/run', '/srv', '/sys/fs/cgroup',
+  '/bin', '/dev', '/etc/default', '/home', '/media', '/mnt', '/opt', '/proc/sys/net/ipv4', '/proc/sys/net/netfilter', '/root', '/run', '/srv', '/sys/fs/cgroup',
   '/tmp', '/usr/bin', '/usr/lib', '/usr/local/bin', '/usr/sbin', '/var/lib', '/var/log', '/var/tmp',
 ]; // biome-ignore format: a list of names reads best as running text
 const ON_NODES = [
-  ...ALWAYS, '/etc/apparmor.d', '/etc/kubernetes/manifests', '/etc/modules-load.d', '/etc/sysctl.d', '/etc/systemd/system', '/var/lib/kubelet',
-  '/var/log/pods',
+  ...ALWAYS, '/etc/apparmor.d', '/etc/kubernetes/manifests', '/etc/modules-load.d', '/etc/ssh', '/etc/sysctl.d', '/etc/systemd/system',
+  '/var/lib/kubelet', '/var/log/pods',
 ]; // biome-ignore format: a list of names reads best as running text
 const DEVICES = ['full', 'null', 'random', 'stderr', 'stdin', 'stdout', 'tty', 'urandom', 'zero'];
 /** Where faults keep the files that they have replaced. */

@@ -4,7 +4,7 @@ import { moreThan } from '../../sim/api/limit.ts';
 import type { Signal } from '../../sim/inputs.ts';
 import { loadAverages } from '../../sim/kernel/cpu.ts';
 import { hashText, mix } from '../../sim/kernel/hash.ts';
-import { hostOf } from '../../sim/kernel/hosts.ts';
+import { hostnameOf, hostOf } from '../../sim/kernel/hosts.ts';
 import { complain } from '../../sim/runtime/shell/complain.ts';
 import type { Host } from '../../sim/runtime/shell/host.ts';
 import { endTask, exitShell, MOST_TASKS } from '../../sim/runtime/shell/processes.ts';
@@ -54,6 +54,9 @@ export function createHost(options: HostOptions): Host {
     get ip() {
       return hostOf(state(), host).ip;
     },
+    get hostname() {
+      return hostnameOf(hostOf(state(), host));
+    },
     ...disk,
     ...machineSystem(options),
     ...machineNetwork(gateway, host, options.driver),
@@ -62,7 +65,6 @@ export function createHost(options: HostOptions): Host {
       systemFiles(() => hostOf(state(), host), options.user),
     ),
     host,
-    hostname: host,
     wallMs: () => gateway.now(host),
     // The world's generators would be changed by a draw, which is not a logged input.
     random: () =>

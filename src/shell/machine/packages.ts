@@ -22,7 +22,7 @@ const KILOBYTES: Readonly<Record<string, number>> = {
 /** Other packages that installation guides name; every machine has them. */
 const OTHERS = Object.entries({
   'apparmor-utils': '4.1.0-1', 'apt-transport-https': '3.0.3', 'apt-utils': '3.0.3', 'bash-completion': '1:2.16.0-7', conntrack: '1:1.4.8-2',
-  gpg: '2.4.7-21', 'nfs-common': '1:2.8.3-1', 'nfs-kernel-server': '1:2.8.3-1', 'open-iscsi': '2.1.11-1',
+  gpg: '2.4.7-21', ipset: '7.22-1', kmod: '34.2-2', 'nfs-common': '1:2.8.3-1', 'nfs-kernel-server': '1:2.8.3-1', 'open-iscsi': '2.1.11-1',
   ...Object.fromEntries(['ca-certificates', 'curl', 'dnsutils', 'gnupg', 'jq', 'socat', 'vim', 'wget'].map((name) => [name, DEBIAN_PACKAGES.get(name)?.version ?? ''])),
 }).map(([name, version]) => ({ name, version, isHeld: false })); // biome-ignore format: a table reads best as running text
 

@@ -23,7 +23,7 @@ export function machinePrograms(
       return names.has(name) ? { text: programFile(name), mode: 0o755 } : undefined;
     },
     baseNames: (_run, directory) =>
-      directory === '/usr/bin'
+      directory === '/usr/bin' || directory === '/bin'
         ? [...names]
         : [...others.keys()].filter((path) => parentOf(path) === directory).map(baseName),
     isBaseDirectory: () => false,

@@ -1,4 +1,4 @@
-/** Files that every machine has without storing them: its accounts and its table of mounts. */
+/** Files that every machine has without storing them: its accounts, the settings of sshd and its table of mounts. */
 import { TMPFS } from '../../sim/kernel/disks.ts';
 import type { Host } from '../../sim/kernel/state.ts';
 
@@ -7,6 +7,7 @@ www-data:x:33:33:www-data:/var/www:/usr/sbin/nologin
 nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin
 `;
 const GROUPS = 'root:x:0:\nwww-data:x:33:\nnogroup:x:65534:\n';
+const SSHD = '# not simulated: these settings. Root can always log in, without a key.\nPermitRootLogin yes\n';
 const KERNEL_MOUNTS = ['proc /proc proc rw', 'sysfs /sys sysfs rw', 'cgroup2 /sys/fs/cgroup cgroup2 rw'];
 
 /** @param user  the shell's user, who has an account besides those of every Debian */
@@ -14,6 +15,7 @@ export function systemFiles(machine: () => Host, user: string): ReadonlyMap<stri
   return new Map([
     ['/etc/group', () => GROUPS + (user === 'root' ? '' : `${user}:x:1000:\n`)],
     ['/etc/passwd', () => USERS + (user === 'root' ? '' : `${user}:x:1000:1000::/root:/bin/bash\n`)],
+    ['/etc/ssh/sshd_config', () => SSHD],
     ['/proc/mounts', () => mountTable(machine())],
   ]);
 }

@@ -70,7 +70,7 @@ const INPUTS: Readonly<Record<Input['type'], Shape>> = {
   'restore-etcd': fields({ ...file, file: text, options: fields({}) }),
   run: fields({ host: text, program: text, args: texts, stdin: text }),
   unit: fields({ host: text, verb: text, unit: text }),
-  start: fields({ host: text, program: text, args: texts }),
+  start: fields({ host: text, program: text, args: texts, directory: optional(text) }),
   'end-input': fields({ process: text }),
   signal: fields({ process: text, signal: text }),
   packet: fields({ ...sender, to: text, port: typedNumber, protocol: text }),

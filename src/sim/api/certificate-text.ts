@@ -24,8 +24,8 @@ function timeText(ms: number): string {
   return `${MONTHS[month - 1]} ${String(day).padStart(2)} ${clock} ${year} GMT`;
 }
 
-export function nameText({ cn, o }: DistinguishedName): string {
-  return [...o.map((group) => `O=${group}`), ...(cn === '' ? [] : [`CN=${cn}`])].join(', ');
+export function nameText({ cn, o, text }: DistinguishedName): string {
+  return text ?? [...o.map((group) => `O=${group}`), ...(cn === '' ? [] : [`CN=${cn}`])].join(', ');
 }
 
 function sansText({ sans }: Pick<Certificate, 'sans'>): string {

@@ -16,9 +16,12 @@ import { formatTime } from './time.ts';
 export interface DistinguishedName {
   readonly cn: string;
   readonly o: readonly string[];
+  /** The whole name as openssl prints it, if it has other parts or another order than O and CN. */
+  readonly text?: string;
 }
 
-export type KeyUsage = 'client auth' | 'server auth';
+const KEY_USAGES = ['client auth', 'server auth'] as const;
+export type KeyUsage = (typeof KEY_USAGES)[number];
 
 export interface Certificate {
   readonly subject: DistinguishedName;
@@ -42,7 +45,7 @@ export interface Certificate {
 
 /** The contents of a new certificate. */
 export interface CertificateRequest {
-  readonly subject: { readonly cn: string; readonly o?: readonly string[] };
+  readonly subject: Pick<DistinguishedName, 'cn'> & Partial<DistinguishedName>;
   readonly keyId: string;
   readonly notBefore: number;
   readonly notAfter: number;
@@ -159,7 +162,7 @@ export function publicKeyIdsOf(pem: string): string[] {
 
 /** Issues a certificate, as PEM. `'self'`: self-signed, as a root CA is. */
 export function issue(ca: Authority | 'self', request: CertificateRequest): string {
-  const subject = { cn: request.subject.cn, o: request.subject.o ?? [] };
+  const subject = nameOf(request.subject);
   const authority = ca === 'self' ? undefined : parseCertificates(ca.certificate)[0];
   const signedBy = ca === 'self' ? request.keyId : (privateKeyIdOf(ca.key) ?? '');
   const unsigned = {
@@ -177,10 +180,16 @@ export function issue(ca: Authority | 'self', request: CertificateRequest): stri
   return pemBlock('CERTIFICATE', JSON.stringify({ ...unsigned, signature: sign(JSON.stringify(unsigned), signedBy) }));
 }
 
+function nameOf({ cn = '', o = [], text }: Partial<DistinguishedName>): DistinguishedName {
+  return { cn, o, ...(text !== undefined && { text }) };
+}
+
 /** The contents of a certificate signing request (CSR). */
 export interface SigningRequest {
-  readonly subject: { readonly cn: string; readonly o: readonly string[] };
+  readonly subject: DistinguishedName;
   readonly sans: readonly string[];
+  /** The requested extended key usages. */
+  readonly usages?: readonly KeyUsage[];
   readonly keyId: string;
 }
 
@@ -195,10 +204,11 @@ export function parseSigningRequest(pem: string): SigningRequest | undefined {
   const value = recordOf(decodeBase64(text) ?? '');
   // A CSR from a real tool is DER, not JSON.
   if (value === undefined) return readSigningRequest(base64ToBytes(text) ?? new Uint8Array());
-  const subject = value?.['subject'] as { readonly cn?: string; readonly o?: readonly string[] } | undefined;
+  const subject = value?.['subject'] as Partial<DistinguishedName> | undefined;
   if (typeof value?.['keyId'] !== 'string' || subject === undefined) return undefined;
   const sans = Array.isArray(value['sans']) ? (value['sans'] as string[]) : [];
-  return { subject: { cn: subject.cn ?? '', o: subject.o ?? [] }, sans, keyId: value['keyId'] };
+  const usages = KEY_USAGES.filter((usage) => [value['usages']].flat().includes(usage));
+  return { subject: nameOf(subject), sans, keyId: value['keyId'], ...(usages.length > 0 && { usages }) };
 }
 
 /** Limit of the parser caches below; they help because the same few certificates are used in many handshakes. */

@@ -32,8 +32,11 @@ export interface ApiClient {
   readonly waiting: { readonly request: HttpRequest; readonly tag: unknown; readonly timeoutMs: number | undefined }[];
 }
 
+type TlsFiles = Readonly<Record<'ca' | 'certificate' | 'key', string | undefined>>;
+
 export type ConfigResult =
-  | { readonly ok: true; readonly config: ApiConfig }
+  /** `files`: what a kubeconfig names by path instead of containing it. */
+  | { readonly ok: true; readonly config: ApiConfig; readonly files?: TlsFiles }
   | { readonly ok: false; readonly error: string };
 
 /** The response to a request of this client. */
@@ -98,6 +101,32 @@ export function readReply(event: KernelEvent): ApiReply {
   return { ok: false, status, reason: '', error: String(body), body };
 }
 
+const FILE_TITLES = [
+  ['ca', 'certificate-authority'],
+  ['certificate', 'client-cert'],
+  ['key', 'client-key'],
+] as const;
+
+/** Reads a kubeconfig with the files that it names, which are relative to its directory. @source client-go/tools/clientcmd/loader.go */
+export function loadKubeconfig(io: Pick<Io, 'readFile'>, path: string, userAgent: string): ConfigResult {
+  const read = configFromKubeconfig(io.readFile(path), path, userAgent);
+  if (!read.ok) return read;
+  let { config } = read;
+  for (const [part, title] of FILE_TITLES) {
+    const name = read.files?.[part];
+    if (name === undefined || name === '' || config.tls[part] !== undefined) continue;
+    const file = name.startsWith('/') ? name : path.slice(0, path.lastIndexOf('/') + 1) + name;
+    const text = io.readFile(file);
+    if (text === undefined)
+      return {
+        ok: false,
+        error: `invalid configuration: unable to read ${title} ${file} due to open ${file}: no such file or directory`,
+      };
+    config = { ...config, tls: { ...config.tls, [part]: text } };
+  }
+  return { ok: true, config };
+}
+
 /** Parses a kubeconfig file. `path` is only used in error texts. */
 export function configFromKubeconfig(text: string | undefined, path: string, userAgent: string): ConfigResult {
   if (text === undefined) return { ok: false, error: `stat ${path}: no such file or directory` };
@@ -146,6 +175,11 @@ function readKubeconfig(text: string, path: string, userAgent: string): ConfigRe
       tokenFile: textOf(user?.['tokenFile']),
       userAgent,
     }),
+    files: {
+      ca: textOf(cluster['certificate-authority']),
+      certificate: textOf(user?.['client-certificate']),
+      key: textOf(user?.['client-key']),
+    },
   };
 }
 

@@ -6,7 +6,7 @@
 import { setup } from 'xstate';
 import { uuidOf } from '../api/hash.ts';
 import type { AppRequest } from '../api/http.ts';
-import { type ApiClient, apiClientEvent, configFromKubeconfig, createApiClient } from '../client/api-client.ts';
+import { type ApiClient, apiClientEvent, createApiClient, loadKubeconfig } from '../client/api-client.ts';
 import { createEventRecorder, type EventRecorder, eventRecorderEvent } from '../client/event-recorder.ts';
 import { flagBool, flagInt, flagList, flagMs, flagText, type ParsedFlags, parseFlags } from '../client/flags.ts';
 import type { Delta, InformerSet } from '../client/informer.ts';
@@ -24,6 +24,7 @@ import type { Controller, Failure } from './controller.ts';
 import { controllers, isAwake } from './controllers.ts';
 import { cacheOf, definedKind } from './custom-resources.ts';
 import { controllerManagerFlags } from './flags.ts';
+import { controllerManagerHelp } from './help.ts';
 import { identityEvent, startIdentities, startIdentity } from './identities.ts';
 import { controllerMetrics } from './metrics.ts';
 import {
@@ -163,6 +164,7 @@ export const controllerManagerMachine = setup({
 
 export const controllerManagerProgram: Program = {
   name: 'kube-controller-manager',
+  help: controllerManagerHelp,
   cpu: { idleMillis: 8, eventUs: 1_500 },
   machine: controllerManagerMachine,
   init: (start): ControllerManager => ({
@@ -225,7 +227,7 @@ function readFlags({ context: { me, io } }: Args): void {
     return;
   }
   const path = flagText(flags, 'kubeconfig');
-  const config = configFromKubeconfig(io.readFile(path), path, 'kube-controller-manager');
+  const config = loadKubeconfig(io, path, 'kube-controller-manager');
   if (!config.ok) {
     exitWithError(io, config.error);
     return;

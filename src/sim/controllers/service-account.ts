@@ -3,7 +3,7 @@
  * Models pkg/controller/serviceaccount, pkg/controller/certificates/rootcacertpublisher.
  */
 import type { KubeObject } from '../api/types.ts';
-import { configFromKubeconfig } from '../client/api-client.ts';
+import { loadKubeconfig } from '../client/api-client.ts';
 import { type Controller, NOTHING_TO_DO, type View } from './controller.ts';
 import { collectionPath, objectPath } from './resources.ts';
 
@@ -27,7 +27,7 @@ export const serviceAccountController: Controller = {
 /** The CA that the controller manager itself trusts, for when --root-ca-file is not set. */
 function clusterCa(view: View): string | undefined {
   const path = view.flag('kubeconfig');
-  const read = configFromKubeconfig(view.readFile(path), path, 'root-ca-cert-publisher');
+  const read = loadKubeconfig(view, path, 'root-ca-cert-publisher');
   return read.ok ? read.config.tls.ca : undefined;
 }
 

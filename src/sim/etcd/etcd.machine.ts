@@ -3,6 +3,7 @@
  * The server around it writes the log, applies entries, answers requests and serves watches.
  * Models etcd 3.6 as kubeadm runs it. @source etcd:server/etcdserver/raft.go, raft:raft.go
  */
+
 import { setup } from 'xstate';
 import { type EtcdRequest, etcdErrors } from '../api/etcd.ts';
 import type { HttpRequest } from '../api/http.ts';
@@ -27,6 +28,7 @@ import type { DiscoveryTag } from './discovery.ts';
 import type { SrvTag } from './discovery-srv.ts';
 import { ETCD_VERSION } from './flags.ts';
 import { handleHttp } from './health.ts';
+import { etcdHelp } from './help.ts';
 import { checkpointLeases, revokeExpired } from './lease-upkeep.ts';
 import { servePeer } from './peer-requests.ts';
 import {
@@ -384,6 +386,7 @@ export const etcdMachine = setup({
 
 export const etcdProgram: Program = {
   name: 'etcd',
+  help: etcdHelp,
   cpu: { idleMillis: 10, eventUs: 500 },
   machine: etcdMachine,
   init: ({ args, config }): EtcdMemory => ({

@@ -363,7 +363,16 @@ function execute(unit: Unit, io: Io): Executed {
   if (!command.ok) return { ok: false, why: 'Failed to load environment files: No such file or directory', status: 0 };
   const program = command.binary.slice(command.binary.lastIndexOf('/') + 1);
   const name = unit.name.replace(/\.service$/, '');
-  const request = { name, program, args: command.args, env: command.env, log: unit.name, tag: unit.name };
+  const { workingDirectory = '/' } = unit.definition;
+  const wanted = workingDirectory.replace(/^-/, '');
+  const directory = io.isDirectory(wanted) ? wanted : '/';
+  if (directory !== workingDirectory && !workingDirectory.startsWith('-'))
+    return {
+      ok: false,
+      why: `Failed at step CHDIR spawning ${command.binary}: No such file or directory`,
+      status: 200,
+    };
+  const request = { name, program, args: command.args, env: command.env, directory, log: unit.name, tag: unit.name };
   const mayRun = ((io.readNode(command.binary)?.mode ?? 0o755) & 0o111) !== 0;
   const result = mayRun && isInstalled(io, command.binary, program) ? io.spawn(request) : undefined;
   if (result?.ok === true) return result;
@@ -393,7 +402,9 @@ function recordExit(io: Io, unit: Unit, event: UnitEvent): void {
 }
 
 export function exitText(code: number): string {
-  return { 0: 'SUCCESS', 1: 'FAILURE', 2: 'INVALIDARGUMENT', 203: 'EXEC', 255: 'EXCEPTION' }[code] ?? 'n/a';
+  return (
+    { 0: 'SUCCESS', 1: 'FAILURE', 2: 'INVALIDARGUMENT', 200: 'CHDIR', 203: 'EXEC', 255: 'EXCEPTION' }[code] ?? 'n/a'
+  );
 }
 
 function titled(unit: Unit): string {

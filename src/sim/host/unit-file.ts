@@ -8,6 +8,8 @@ export interface ServiceDefinition {
   readonly path: string;
   readonly dropIns: readonly string[];
   readonly execStart: string;
+  /** Absent: `/`. */
+  readonly workingDirectory?: string;
   /** Whether ExecReload is set. */
   readonly canReload: boolean;
   readonly environment: readonly string[];
@@ -53,6 +55,7 @@ export function readService(name: string, read: ReadFile, list: ListFiles): Defi
     };
   }
   const restart = last('Service.Restart');
+  const workingDirectory = last('Service.WorkingDirectory').replace(/^(-?)~$/, '$1/root');
   const startLimit = (name: string) => last(`Unit.${name}`) || last(`Service.${name}`);
   return {
     ok: true,
@@ -62,6 +65,7 @@ export function readService(name: string, read: ReadFile, list: ListFiles): Defi
       path,
       dropIns,
       execStart,
+      ...(workingDirectory !== '' && { workingDirectory }),
       canReload: last('Service.ExecReload') !== '',
       environment: (settings.get('Service.Environment') ?? []).flatMap(splitWords),
       environmentFiles: settings.get('Service.EnvironmentFile') ?? [],

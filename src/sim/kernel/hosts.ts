@@ -24,3 +24,10 @@ export function linuxData<T>(host: Host, name: string, fresh: () => T): T {
 export function wallMs(state: KernelState, host: string): number {
   return state.startMs + Math.floor(state.now / 1_000) + (state.hosts.get(host)?.clockSkewMs ?? 0);
 }
+
+export const HOSTNAME_FILE = '/etc/hostname';
+
+/** What the machine calls itself. The simulation keeps its first name, also after `hostnamectl set-hostname`. */
+export function hostnameOf({ files, name }: Host): string {
+  return files.get(HOSTNAME_FILE)?.content.trim() || name;
+}

@@ -89,6 +89,8 @@ export interface SpawnOptions {
   readonly ip?: string | undefined;
   /** Absent: the process sees the host's files. */
   readonly mounts?: readonly Mount[] | undefined;
+  /** The working directory, where relative paths begin. */
+  readonly directory?: string | undefined;
   /** With `isInside`: a directory of the parent that becomes the root directory, as after chroot. */
   readonly root?: string | undefined;
   /** Runs in its parent's network namespace, mounts and cgroup, and is killed when the parent ends. */

@@ -8,11 +8,11 @@ import { type Calls, createCalls } from './calls.ts';
 import { type CpuNeed, cpuIo } from './cpu.ts';
 import { createFiles, type Files } from './files.ts';
 import { hashText, mix } from './hash.ts';
-import { EXTERNAL, hostOf, linuxData, wallMs } from './hosts.ts';
+import { EXTERNAL, hostnameOf, hostOf, linuxData, wallMs } from './hosts.ts';
 import type { ClientTls, Io, MachineChange, ProcessPart, Protocol, ServerTls, SpawnOptions } from './io.ts';
 import { mountsOf } from './mounts.ts';
 import { createNetwork } from './network.ts';
-import { isWithin } from './paths.ts';
+import { isWithin, resolvePath } from './paths.ts';
 import { begin, belongsToStream, createProcesses, type Processes } from './processes.ts';
 import { createQueue, type KernelEvent, peek, pop, push, type QueueRow } from './queue.ts';
 import { nextFloat, randomStream } from './random.ts';
@@ -29,6 +29,8 @@ export interface Program {
   readonly cpu?: CpuNeed;
   /** Initial memory of a process; the initial state's entry actions run right after. */
   init(process: ProcessStart): object;
+  /** The text of `--help`, unless the statechart prints it. */
+  readonly help?: () => string;
   /** The processes of which it consists, its main process first, if there are several. */
   parts?(memory: unknown): readonly ProcessPart[];
   /** Set if its processes continue where they were when a saved cluster is opened. Other programs start again. */
@@ -303,6 +305,12 @@ export function createKernel(
     state.hashHigh = mix(mix(state.hashHigh, row.at | 0), row.to.length + row.cause);
   }
 
+  /** A path of the running process, from its working directory. */
+  function at(path: string): string {
+    const { directory } = running();
+    return directory === undefined || path === '' ? path : resolvePath(directory, path);
+  }
+
   const io: Io = {
     get now() {
       return state.now;
@@ -315,7 +323,7 @@ export function createKernel(
     },
     get hostname() {
       const { env, host } = running();
-      return env['HOSTNAME'] ?? host;
+      return env['HOSTNAME'] ?? hostnameOf(hostOf(state, host));
     },
     get ip() {
       return running().ip;
@@ -368,36 +376,36 @@ export function createKernel(
     exit: (code) => {
       running().exitCode = code;
     },
-    readFile: (path) => kernel.files.read(running(), path),
-    writeFile: (path, content, size) => kernel.files.write(running(), path, content, size),
-    fileSize: (path) => kernel.files.size(running(), path),
-    diskSpace: (path) => kernel.files.space(running(), path),
-    removeFile: (path) => kernel.files.remove(running(), path),
-    removeTree: (directory) => kernel.files.removeTree(running(), directory),
-    renameFile: (from, to) => kernel.files.rename(running(), from, to),
-    linkFile: (path, name) => kernel.files.link(running(), path, name),
-    inodeOf: (path) => kernel.files.inode(running(), path),
-    touchFile: (path, modifiedMs) => kernel.files.touch(running(), path, modifiedMs),
-    listFiles: (directory) => kernel.files.list(running(), directory),
-    readNode: (path) => kernel.files.node(running(), path),
-    writeNode: (path, node) => kernel.files.setNode(running(), path, node),
-    listNames: (directory) => kernel.files.names(running(), directory),
-    sourceOf: (path) => kernel.files.hostPath(running(), path),
-    isDirectory: (path) => kernel.files.isDirectory(running(), path),
-    modifiedMs: (path) => kernel.files.modifiedMs(running(), path),
-    watchFiles: (path) => kernel.files.watch(running(), path),
-    unwatchFiles: (path) => kernel.files.unwatch(running(), path),
+    readFile: (path) => kernel.files.read(running(), at(path)),
+    writeFile: (path, content, size) => kernel.files.write(running(), at(path), content, size),
+    fileSize: (path) => kernel.files.size(running(), at(path)),
+    diskSpace: (path) => kernel.files.space(running(), at(path)),
+    removeFile: (path) => kernel.files.remove(running(), at(path)),
+    removeTree: (directory) => kernel.files.removeTree(running(), at(directory)),
+    renameFile: (from, to) => kernel.files.rename(running(), at(from), at(to)),
+    linkFile: (path, name) => kernel.files.link(running(), at(path), at(name)),
+    inodeOf: (path) => kernel.files.inode(running(), at(path)),
+    touchFile: (path, modifiedMs) => kernel.files.touch(running(), at(path), modifiedMs),
+    listFiles: (directory) => kernel.files.list(running(), at(directory)),
+    readNode: (path) => kernel.files.node(running(), at(path)),
+    writeNode: (path, node) => kernel.files.setNode(running(), at(path), node),
+    listNames: (directory) => kernel.files.names(running(), at(directory)),
+    sourceOf: (path) => kernel.files.hostPath(running(), at(path)),
+    isDirectory: (path) => kernel.files.isDirectory(running(), at(path)),
+    modifiedMs: (path) => kernel.files.modifiedMs(running(), at(path)),
+    watchFiles: (path) => kernel.files.watch(running(), at(path)),
+    unwatchFiles: (path) => kernel.files.unwatch(running(), at(path)),
     logNames: () => [...hostOf(state, running().host).logs.keys()],
     readLog: (name) => hostOf(state, running().host).logs.get(name) ?? NO_LINES,
     removeLog: (name) => {
       hostOf(state, running().host).logs.delete(name);
     },
-    disk: (path, fresh) => kernel.files.disk(running().host, kernel.files.hostPath(running(), path), fresh),
+    disk: (path, fresh) => kernel.files.disk(running().host, kernel.files.hostPath(running(), at(path)), fresh),
     machineDisk: <T>(path: string) => hostOf(state, running().host).disks.get(path) as T | undefined,
     linux: (name, fresh) => linuxData(hostOf(state, running().host), name, fresh),
     dropDisk: (path) => {
       const { disks, nodes } = hostOf(state, running().host);
-      const directory = kernel.files.hostPath(running(), path);
+      const directory = kernel.files.hostPath(running(), at(path));
       for (const known of disks.keys()) if (isWithin(known, directory)) disks.delete(known);
       for (const known of nodes.keys()) if (isWithin(known, directory)) nodes.delete(known);
     },

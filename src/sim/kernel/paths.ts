@@ -11,6 +11,11 @@ export function normalPath(path: string): string {
   return `/${parts.join('/')}`;
 }
 
+/** Makes a path absolute, relative to `base`. */
+export function resolvePath(base: string, path: string): string {
+  return normalPath(path.startsWith('/') ? path : `${base}/${path}`);
+}
+
 export function parentOf(path: string): string {
   return path.slice(0, Math.max(1, path.lastIndexOf('/')));
 }

@@ -3,7 +3,7 @@ import { type CpuShare, cpuEnded, createCpu } from './cpu.ts';
 import { sourceOf } from './files.ts';
 import { EXTERNAL, hostOf } from './hosts.ts';
 import type { ProcessInfo, SpawnOptions } from './io.ts';
-import type { Kernel } from './kernel.ts';
+import type { Kernel, Program } from './kernel.ts';
 import type { KernelEvent } from './queue.ts';
 import { randomStream } from './random.ts';
 import { chartOf, start } from './run-machine.ts';
@@ -85,6 +85,7 @@ export function createProcesses(kernel: Kernel): Processes {
         ip: options.ip ?? inside?.ip ?? host.ip,
         ownNetwork: options.ip !== undefined || inside?.ownNetwork === true,
         mounts: Object.freeze(options.mounts ?? (inside && mountsFrom(inside, options.root))),
+        ...(options.directory !== undefined && { directory: options.directory }),
         log: options.log === '' && inside !== undefined ? inside.log : options.log,
         parent: parent?.id ?? '',
         tag: options.tag,
@@ -216,10 +217,22 @@ export function belongsToStream({ inbox }: Process, { type, call }: KernelEvent)
   return type === 'STREAM' || (type === 'REPLY' && inbox.some(({ event }) => event['call'] === call));
 }
 
+/** What a program prints instead of starting; undefined if the arguments do not ask for its help. */
+export function helpFor({ help }: Program, args: readonly string[]): string | undefined {
+  return args.includes('--help') || args.includes('-h') ? help?.() : undefined;
+}
+
 /** Starts a process: enters the initial state of its chart. */
 export function begin(kernel: Kernel, process: Process): void {
-  const chart = chartOf(kernel.programs.get(process.program)!.machine);
+  const program = kernel.programs.get(process.program)!;
+  const chart = chartOf(program.machine);
   kernel.as(process, (io) => {
+    const help = helpFor(program, process.args);
+    if (help !== undefined) {
+      for (const line of help.trimEnd().split('\n')) io.log(line);
+      io.exit(0);
+      return;
+    }
     start(
       chart,
       process,

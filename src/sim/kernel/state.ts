@@ -122,6 +122,8 @@ export interface Process {
   readonly ip: string;
   readonly ownNetwork: boolean;
   readonly mounts: readonly Mount[] | undefined;
+  /** Where relative paths begin. Absent: the program resolves them itself. */
+  readonly directory?: string;
   readonly log: string;
   readonly parent: string;
   readonly tag: unknown;

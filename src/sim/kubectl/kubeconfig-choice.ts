@@ -9,7 +9,7 @@ import { KubectlError, RawExit } from './errors.ts';
 import { at, record, text, texts } from './fields.ts';
 import type { Flags } from './flags.ts';
 import { inCluster } from './in-cluster.ts';
-import { type Kubeconfig, named } from './kubeconfig.ts';
+import { type Kubeconfig, named, withPaths } from './kubeconfig.ts';
 import { resolvePath } from './paths.ts';
 import type { Task } from './task.ts';
 
@@ -25,13 +25,14 @@ export interface Choice {
   readonly problem: KubectlError | undefined;
 }
 
-export function* choose(context: CommandContext, { config }: Kubeconfig, flags: Flags): Task<Choice> {
+export function* choose(context: CommandContext, kubeconfig: Kubeconfig, flags: Flags): Task<Choice> {
+  const { config } = kubeconfig;
   const contextName = flags.text('context') || text(config, 'current-context');
   const chosen = named(config, 'contexts', contextName, 'context');
   const clusterName = globalText(flags, 'cluster') || text(chosen, 'cluster');
   const userName = globalText(flags, 'user') || text(chosen, 'user');
-  const cluster = withFlags(named(config, 'clusters', clusterName, 'cluster'), flags, clusterFlags);
-  const user = withFlags(named(config, 'users', userName, 'user'), flags, userFlags);
+  const cluster = withFlags(withPaths(kubeconfig, 'cluster', clusterName), flags, clusterFlags);
+  const user = withFlags(withPaths(kubeconfig, 'user', userName), flags, userFlags);
   const wanted = wantedUser(user, flags);
   const missing = new MissingParts(config, flags);
   const problems = [

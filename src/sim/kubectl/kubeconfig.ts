@@ -113,3 +113,17 @@ export function named(config: JsonObject, listName: string, name: string, field:
   const value = found?.[field];
   return isObject(value) ? value : undefined;
 }
+
+const FILE_FIELDS = ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile'];
+
+/** A cluster or user, whose relative paths begin at the directory of the file that contains it. */
+export function withPaths({ files }: Kubeconfig, field: 'cluster' | 'user', name: string): JsonObject | undefined {
+  for (const { path, config } of files) {
+    const entry = named(config, `${field}s`, name, field);
+    if (entry === undefined) continue;
+    const directory = path.slice(0, path.lastIndexOf('/') + 1);
+    const relative = FILE_FIELDS.filter((each) => /^[^/~]/.test(text(entry, each)));
+    return { ...entry, ...Object.fromEntries(relative.map((each) => [each, directory + text(entry, each)])) };
+  }
+  return undefined;
+}

@@ -11,8 +11,8 @@ import {
   type ApiClient,
   type ApiConfig,
   apiRequest,
-  configFromKubeconfig,
   createApiClient,
+  loadKubeconfig,
   readReply,
 } from '../client/api-client.ts';
 import { defineInformers, type InformerSet } from '../client/informer.ts';
@@ -54,8 +54,8 @@ export type Access =
 
 /** Reads the kubeconfig; without a valid certificate or token in it, the bootstrap kubeconfig. */
 export function accessOf(io: Io, { kubeconfig, bootstrapKubeconfig, certDirectory }: KubeletConfig): Access {
-  const known = configFromKubeconfig(io.readFile(kubeconfig), kubeconfig, USER_AGENT);
-  const config = known.ok ? withCertificateFile(io, kubeconfig, known.config) : undefined;
+  const known = loadKubeconfig(io, kubeconfig, USER_AGENT);
+  const config = known.ok ? known.config : undefined;
   const { certificate } = config?.tls ?? {};
   const notAfter = certificate === undefined ? undefined : (parseCertificates(certificate)[0]?.notAfter ?? 0);
   const isExpired = notAfter !== undefined && notAfter < io.wallMs();
@@ -71,7 +71,7 @@ export function accessOf(io: Io, { kubeconfig, bootstrapKubeconfig, certDirector
     return { ok: true, client: createApiClient(config, 50, 100) };
   }
   if (bootstrapKubeconfig === '') return { ok: false, error: known.ok ? 'no client certificate' : known.error };
-  const initial = configFromKubeconfig(io.readFile(bootstrapKubeconfig), bootstrapKubeconfig, USER_AGENT);
+  const initial = loadKubeconfig(io, bootstrapKubeconfig, USER_AGENT);
   if (!initial.ok) return { ok: false, error: `unable to load bootstrap kubeconfig: ${initial.error}` };
   io.writeFile(kubeconfig, kubeconfigFor(initial.config, `${certDirectory}/kubelet-client-current.pem`));
   const client = createApiClient(initial.config, 0, 0, 'bootstrap');
@@ -83,13 +83,6 @@ function storeCertificate(io: Io, certDirectory: string, { tls }: ApiConfig): vo
   const path = `${certDirectory}/kubelet-client-current.pem`;
   if (tls.certificate !== undefined && tls.key !== undefined && io.readFile(path) === undefined)
     io.writeFile(path, tls.certificate + tls.key);
-}
-
-/** kubeadm's kubelet.conf refers to the file with the rotated client certificate and key. */
-function withCertificateFile(io: Io, kubeconfig: string, config: ApiConfig): ApiConfig {
-  const path = /client-certificate:\s*(\S+)/.exec(io.readFile(kubeconfig) ?? '')?.[1];
-  const file = path === undefined ? undefined : io.readFile(path);
-  return file === undefined ? config : { ...config, tls: { ...config.tls, certificate: file, key: file } };
 }
 
 function kubeconfigFor({ server, tls }: ApiConfig, certificate: string): string {
@@ -186,8 +179,8 @@ export function bootstrapEvent(me: Bootstrap, io: Io, event: KernelEvent): Boots
 }
 
 /** Creates the self-signed certificate of the kubelet's server, if there is none. @source cmd/kubelet/app/server.go (InitializeTLS) */
-export function ensureServingCertificate(io: Io, { certDirectory, hostname }: KubeletConfig): void {
-  if (io.readFile(`${certDirectory}/kubelet.crt`) !== undefined) return;
+export function ensureServingCertificate(io: Io, { certDirectory, hostname, tlsFiles }: KubeletConfig): void {
+  if (tlsFiles !== undefined || io.readFile(`${certDirectory}/kubelet.crt`) !== undefined) return;
   const bornAt = Math.floor(io.wallMs() / 1_000);
   const [notBefore, notAfter] = [io.wallMs() - 3_600_000, io.wallMs() + YEAR_MS];
   const [caKeyId, keyId] = [newKeyId(() => io.random()), newKeyId(() => io.random())];

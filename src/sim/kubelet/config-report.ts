@@ -2,7 +2,7 @@
 import type { ParsedFlags } from '../client/flags.ts';
 import { type Fields, fieldsOf } from './config-validation.ts';
 
-const DEFAULTS: Fields = {
+export const DEFAULTS: Fields = {
   enableServer: true,
   syncFrequency: '1m0s',
   fileCheckFrequency: '20s',
@@ -96,6 +96,8 @@ const DEFAULTS: Fields = {
 const FIELD_OF_FLAG: Readonly<Record<string, string>> = {
   'cluster-dns': 'clusterDNS',
   'event-qps': 'eventRecordQPS',
+  'image-gc-high-threshold': 'imageGCHighThresholdPercent',
+  'image-gc-low-threshold': 'imageGCLowThresholdPercent',
   'kube-api-burst': 'kubeAPIBurst',
   'kube-api-qps': 'kubeAPIQPS',
   'manifest-url': 'staticPodURL',
@@ -104,12 +106,16 @@ const FIELD_OF_FLAG: Readonly<Record<string, string>> = {
 };
 const LISTS = ['clusterDNS', 'enforceNodeAllocatable'];
 
+export function fieldOfFlag(name: string): string {
+  return FIELD_OF_FLAG[name] ?? name.replace(/-(\w)/g, (_all, letter: string) => letter.toUpperCase());
+}
+
 export function configReport(file: Fields, flags: ParsedFlags): object {
   const { apiVersion: _apiVersion, kind: _kind, ...given } = file;
   const merged: Record<string, unknown> = withDefaults(given, DEFAULTS);
   if (Number(file['maxParallelImagePulls']) > 1) merged['serializeImagePulls'] = file['serializeImagePulls'] === true;
   for (const name of flags.set) {
-    const field = FIELD_OF_FLAG[name] ?? name.replace(/-(\w)/g, (_all, letter: string) => letter.toUpperCase());
+    const field = fieldOfFlag(name);
     const value = flags.values.get(name) ?? '';
     if (LISTS.includes(field)) merged[field] = value.split(',');
     else if (typeof merged[field] === 'number') merged[field] = Number(value);

@@ -8,9 +8,12 @@ import type { Taint } from '../api/types.ts';
 import { goYamlProblem } from '../api/yaml-problem.ts';
 import { durationMs, type ParsedFlags, parseFlags } from '../client/flags.ts';
 import { gateProblem } from '../client/removed-gates.ts';
+import type { Io } from '../kernel/io.ts';
+import { parentOf, resolvePath } from '../kernel/paths.ts';
 import { configReport } from './config-report.ts';
 import { configProblem, type Fields, fieldsOf, startProblem } from './config-validation.ts';
 import { kubeletFlags } from './flags.ts';
+import { idleSettings } from './idle-settings.ts';
 
 export interface KubeletConfig {
   readonly nodeName: string;
@@ -42,7 +45,12 @@ export interface KubeletConfig {
   readonly providerId: string;
   readonly registerNode: boolean;
   readonly failSwapOn: boolean;
+  /** The address of its server; empty: all. */
+  readonly address: string;
   readonly port: number;
+  /** Without them, the server has a self-signed certificate. */
+  readonly tlsFiles: { readonly certificate: string; readonly key: string } | undefined;
+  readonly healthzAddress: string;
   readonly healthzPort: number;
   readonly clientCaFile: string;
   readonly anonymousAuth: boolean;
@@ -86,13 +94,16 @@ const HARD_EVICTION = {
   'imagefs.inodesFree': '5%',
 };
 
+/** Without a configuration file, the kubelet's server is open to everybody. @source cmd/kubelet/app/options (applyLegacyDefaults) */
+const WITHOUT_FILE: Fields = {
+  authentication: { anonymous: { enabled: true }, webhook: { enabled: false } },
+  authorization: { mode: 'AlwaysAllow' },
+};
+
+type Machine = Pick<Io, 'hostname' | 'ip' | 'readFile' | 'sourceOf'>;
+
 /** @returns the configuration, or the error message with which the process exits */
-export function readConfig(
-  args: readonly string[],
-  host: string,
-  hostIp: string,
-  read: (path: string) => string | undefined,
-): ConfigResult {
+export function readConfig(args: readonly string[], io: Machine): ConfigResult {
   const parsed = parseFlags(kubeletFlags, args);
   if (!parsed.ok) {
     const unknown = /^unknown command "(.*)"$/.exec(parsed.error);
@@ -102,10 +113,10 @@ export function readConfig(
     };
   }
   const { flags } = parsed;
-  let file: Fields = {};
+  let file = WITHOUT_FILE;
   const path = flags.values.get('config') ?? '';
   if (path !== '') {
-    const result = readFileConfig(path, read(path));
+    const result = readFileConfig(path, io.readFile(path));
     if (typeof result === 'string')
       return { ok: false, error: `failed to load kubelet config file, path: ${path}, error: ${result}` };
     file = result;
@@ -121,7 +132,7 @@ export function readConfig(
     return { ok: false, error: `failed to validate kubelet configuration, error: ${problem}, path: ${path}` };
   const refusal = startProblem(file, flags);
   if (refusal !== undefined) return { ok: false, error: `failed to run Kubelet: ${refusal}` };
-  return { ok: true, config: merged(flags, file, host, hostIp) };
+  return { ok: true, config: merged(flags, file, io) };
 }
 
 const parsedFiles = new Map<string, Fields | string>();
@@ -157,8 +168,19 @@ function parseFileConfig(path: string, text: string | undefined): Fields | strin
   return fields;
 }
 
-function merged(flags: ParsedFlags, file: Fields, host: string, hostIp: string): KubeletConfig {
+function merged(flags: ParsedFlags, file: Fields, io: Machine): KubeletConfig {
+  const { hostname: host, ip: hostIp } = io;
   const flag = (name: string) => flags.values.get(name);
+  // A path in the configuration file is relative to that file.
+  const path = (name: string, field: unknown) => {
+    const given = flag(name) ?? textOr(field, '');
+    if (given === '') return '';
+    return flags.set.has(name) ? io.sourceOf(given) : resolvePath(parentOf(io.sourceOf(flag('config') ?? '')), given);
+  };
+  const [certificate, key] = [
+    path('tls-cert-file', file['tlsCertFile']),
+    path('tls-private-key-file', file['tlsPrivateKeyFile']),
+  ];
   const text = (name: string, key: string, fallback: string) => flag(name) ?? textOr(file[key], fallback);
   const whole = (name: string, key: string, fallback: number) =>
     Number(flag(name) ?? file[key] ?? fallback) || fallback;
@@ -179,9 +201,9 @@ function merged(flags: ParsedFlags, file: Fields, host: string, hostIp: string):
     nodeIps,
     kubeconfig: flag('kubeconfig') ?? '',
     bootstrapKubeconfig: flag('bootstrap-kubeconfig') ?? '',
-    certDirectory: flag('cert-dir') ?? '/var/lib/kubelet/pki',
+    certDirectory: path('cert-dir', '/var/lib/kubelet/pki'),
     runtimeEndpoint: text('container-runtime-endpoint', 'containerRuntimeEndpoint', ''),
-    staticPodPath: text('pod-manifest-path', 'staticPodPath', '').replace(/(.)\/+$/, '$1'),
+    staticPodPath: path('pod-manifest-path', file['staticPodPath']),
     staticPodUrl: text('manifest-url', 'staticPodURL', ''),
     fileCheckMs: durationOr(flag('file-check-frequency') ?? file['fileCheckFrequency'], 20_000),
     clusterDns: dns.filter((ip) => ip !== ''),
@@ -196,14 +218,17 @@ function merged(flags: ParsedFlags, file: Fields, host: string, hostIp: string):
     maxParallelImagePulls: Number(file['maxParallelImagePulls'] ?? 0),
     maxPods: whole('max-pods', 'maxPods', 110),
     nodeLabels: pairsOf(flag('node-labels')),
-    taints: taintsOf(flag('register-with-taints')),
+    taints: taintsOf(flag('register-with-taints') ?? taintsText(file['registerWithTaints'])),
     isInCloud: flag('cloud-provider') === 'external',
-    providerId: flag('provider-id') ?? '',
+    providerId: text('provider-id', 'providerID', ''),
     registerNode: isOn('register-node', file['registerNode'], true),
     failSwapOn: isOn('fail-swap-on', file['failSwapOn'], true),
+    address: text('address', 'address', '').replace(/^(0\.0\.0\.0|::)$/, ''),
+    tlsFiles: certificate + key === '' ? undefined : { certificate, key },
+    healthzAddress: text('healthz-bind-address', 'healthzBindAddress', '127.0.0.1'),
     port: whole('port', 'port', 10_250),
     healthzPort: whole('healthz-port', 'healthzPort', 10_248),
-    clientCaFile: flag('client-ca-file') ?? textOr(fieldsOf(authentication['x509'])['clientCAFile'], ''),
+    clientCaFile: path('client-ca-file', fieldsOf(authentication['x509'])['clientCAFile']),
     tokenAuth: isOn('authentication-token-webhook', fieldsOf(authentication['webhook'])['enabled'], true),
     anonymousAuth: isOn('anonymous-auth', fieldsOf(authentication['anonymous'])['enabled'], false),
     authorizationMode: mode === 'AlwaysAllow' ? 'AlwaysAllow' : 'Webhook',
@@ -225,11 +250,7 @@ function merged(flags: ParsedFlags, file: Fields, host: string, hostIp: string):
     deprecations: [...flags.set]
       .filter((name) => !OWN_FLAGS.has(name))
       .map((name) => `Flag --${name} has been deprecated, ${DEPRECATED}`)
-      .concat(
-        isOn('rotate-server-certificates', file['serverTLSBootstrap'], false)
-          ? 'not simulated: serverTLSBootstrap'
-          : [],
-      ),
+      .concat(idleSettings(file, flags).map((name) => `not simulated: ${name}`)),
   });
 }
 
@@ -244,6 +265,12 @@ function evictionOf(flag: string | undefined, value: unknown): Readonly<Record<s
   }
   const set = textsOf(value);
   return Object.keys(set).length > 0 ? set : HARD_EVICTION;
+}
+
+/** The taints of the configuration file, written as in the flag. */
+function taintsText(value: unknown): string {
+  const taints = Array.isArray(value) ? value.map(fieldsOf) : [];
+  return taints.map((each) => `${each['key']}=${each['value'] ?? ''}:${each['effect']}`).join();
 }
 
 function taintsOf(text: string | undefined): Taint[] {

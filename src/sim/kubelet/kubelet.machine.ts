@@ -4,6 +4,7 @@
  * While nothing changes, only the Lease, the node's status and probes cause work.
  * Models cmd/kubelet and pkg/kubelet.
  */
+
 import { setup } from 'xstate';
 import type { HttpRequest } from '../api/http.ts';
 import type { Node } from '../api/types.ts';
@@ -20,6 +21,7 @@ import { accessOf, bootstrapEvent, ensureServingCertificate, requestCertificate 
 import { type KubeletConfig, readConfig } from './config.ts';
 import { readCopiedNode } from './copied-pods.ts';
 import { isPluginFile, pluginChanged, watchPlugins } from './csi-registration.ts';
+import { kubeletHelp } from './help.ts';
 import { hookDone } from './hook-results.ts';
 import type { HookTag } from './hooks.ts';
 import { readManifests, watchManifests } from './manifests.ts';
@@ -39,7 +41,7 @@ import { IN_USE } from './remote-volumes.ts';
 import { retryResizes } from './resize.ts';
 import { tellContainer, tellPod } from './run-pod-chart.ts';
 import { criResult, criTagOf } from './runtime.ts';
-import { clientDisconnected, listenAll, served } from './server.ts';
+import { clientDisconnected, listenAll, served, tlsProblem } from './server.ts';
 import { logGrew } from './server-streams.ts';
 import { correctStatuses, flushStatuses } from './status-manager.ts';
 import { measureStorage } from './storage-limits.ts';
@@ -79,6 +81,7 @@ export const kubeletMachine = setup({
 
 export const kubeletProgram: Program = {
   name: 'kubelet',
+  help: kubeletHelp,
   cpu: { idleMillis: 20, eventUs: 1_000 },
   machine: kubeletMachine,
   init: ({ args, host, ip }) => newKubelet(args, host, ip),
@@ -86,7 +89,7 @@ export const kubeletProgram: Program = {
 
 /** Reads flags, configuration file and kubeconfig. An error in any of them ends the process, with the reason in the last line of its log. */
 function configure(me: KubeletMemory, io: Io): void {
-  const result = readConfig(me.args, me.host, me.ip, io.readFile);
+  const result = readConfig(me.args, io);
   if (!result.ok) {
     fail(io, result.error);
     return;
@@ -95,10 +98,9 @@ function configure(me: KubeletMemory, io: Io): void {
   me.config = config;
   me.startedAtMs = io.wallMs();
   for (const line of config.deprecations) io.log(line);
-  const { clientCaFile } = config;
-  if (clientCaFile !== '' && io.readFile(clientCaFile) === undefined) {
-    const why = `unable to load client CA file ${clientCaFile}: open ${clientCaFile}: no such file or directory`;
-    fail(io, `failed to construct kubelet dependencies: ${why}`);
+  const problem = tlsProblem(io, config);
+  if (problem !== undefined) {
+    fail(io, `failed to construct kubelet dependencies: ${problem}`);
     return;
   }
   me.machine = readMachine(io);

@@ -3,7 +3,7 @@
  * Clients authenticate with a certificate or a token, and the API server authorizes them.
  * @source pkg/kubelet/server/server.go, auth.go
  */
-import { parseCertificates, verify } from '../api/certificate.ts';
+import { checkKeyPair, parseCertificates, verify } from '../api/certificate.ts';
 import { criLogLine } from '../api/cri.ts';
 import { type HttpRequest, type HttpResponse, tokenOf } from '../api/http.ts';
 import { apiRequest, readReply } from '../client/api-client.ts';
@@ -40,26 +40,35 @@ const ALLOWED_MS = 300_000;
 const DENIED_MS = 30_000;
 const TOKEN_MS = 120_000;
 
+/** Why the files of the server cannot be used; undefined if they can. */
+export function tlsProblem(io: Io, { clientCaFile, tlsFiles }: KubeletConfig): string | undefined {
+  const missing = (path: string) => `open ${path}: no such file or directory`;
+  if (clientCaFile !== '' && io.readFile(clientCaFile) === undefined)
+    return `unable to load client CA file ${clientCaFile}: ${missing(clientCaFile)}`;
+  if (tlsFiles === undefined) return undefined;
+  const [certificate, key] = [io.readFile(tlsFiles.certificate), io.readFile(tlsFiles.key)];
+  if (certificate === undefined) return missing(tlsFiles.certificate);
+  return key === undefined ? missing(tlsFiles.key) : checkKeyPair(certificate, key);
+}
+
 /** @returns false if the port is taken, which ends the process */
 export function listenAll(io: Io, config: KubeletConfig): boolean {
+  const { certDirectory, tlsFiles, port, healthzPort, healthzAddress } = config;
   const tls = {
-    certificate: io.readFile(`${config.certDirectory}/kubelet.crt`) ?? '',
-    key: io.readFile(`${config.certDirectory}/kubelet.key`),
+    certificate: io.readFile(tlsFiles?.certificate ?? `${certDirectory}/kubelet.crt`) ?? '',
+    key: io.readFile(tlsFiles?.key ?? `${certDirectory}/kubelet.key`),
     clientCa: io.readFile(config.clientCaFile),
     clientAuth: 'request',
   } as const;
-  if (!io.listen(config.port, { tls })) {
-    klog(
-      io,
-      'E',
-      'server.go:216',
-      `"Failed to listen and serve" err="listen tcp 0.0.0.0:${config.port}: bind: address already in use"`,
-    );
+  const address = config.address || '0.0.0.0';
+  if (!io.listen(port, config.address === '' ? { tls } : { tls, ip: address })) {
+    const error = `listen tcp ${address}:${port}: bind: address already in use`;
+    klog(io, 'E', 'server.go:216', `"Failed to listen and serve" err="${error}"`);
     io.exit(1);
     return false;
   }
-  io.listen(config.healthzPort, { ip: '127.0.0.1' });
-  klog(io, 'I', 'server.go:180', `"Starting to listen" address="0.0.0.0" port=${config.port}`);
+  io.listen(healthzPort, healthzAddress === '0.0.0.0' ? {} : { ip: healthzAddress });
+  klog(io, 'I', 'server.go:180', `"Starting to listen" address="${address}" port=${port}`);
   return true;
 }
 

@@ -2,14 +2,15 @@
  * kube-proxy in iptables or nftables mode: watches Services, EndpointSlices and its own Node, and writes the node's rules with
  * iptables-restore or nft. When it stops, the rules stay. Models cmd/kube-proxy/app and pkg/proxy/{iptables,nftables}.
  */
+
 import { setup } from 'xstate';
 import type { EndpointSlice, Service } from '../api/types.ts';
 import {
   type ApiClient,
   apiClientEvent,
-  configFromKubeconfig,
   createApiClient,
   inClusterConfig,
+  loadKubeconfig,
 } from '../client/api-client.ts';
 import { flagBool, parseFlags } from '../client/flags.ts';
 import type { Delta } from '../client/informer.ts';
@@ -24,6 +25,7 @@ import { readConfiguration } from './configuration.ts';
 import { configOf } from './derive-node-config.ts';
 import { proxyFlags } from './flags.ts';
 import { answerHealth, listenForHealth } from './health.ts';
+import { proxyHelp } from './help.ts';
 import { informers, type KubeProxy, nodeOf, type ProxyInformer, ruleSets } from './memory.ts';
 import { newNftState, serviceRanges } from './nft-sync.ts';
 import { deleteService, deleteSlice, newRuleSet, putService, putSlice, reconfigure } from './rules.ts';
@@ -144,6 +146,7 @@ export const proxyMachine = setup({
 
 export const proxyProgram: Program = {
   name: 'kube-proxy',
+  help: proxyHelp,
   cpu: { idleMillis: 1, eventUs: 1_000 },
   machine: proxyMachine,
   init: ({ args }): KubeProxy => ({
@@ -186,7 +189,7 @@ function readFlags({ context: { me, io } }: Args): void {
   }
   const { configuration } = read;
   me.configuration = configuration;
-  me.nodeName = configuration.hostnameOverride === '' ? io.host : configuration.hostnameOverride;
+  me.nodeName = configuration.hostnameOverride === '' ? io.hostname : configuration.hostnameOverride;
   me.cleanup = flagBool(flags, 'cleanup');
   if (me.cleanup) return;
   if (configuration.mode === 'nftables') me.nft = newNftState();
@@ -197,23 +200,16 @@ function readFlags({ context: { me, io } }: Args): void {
     io.exit(NOT_SIMULATED);
     return;
   }
-  const text = configuration.kubeconfig === '' ? undefined : io.readFile(configuration.kubeconfig);
   const config =
     configuration.kubeconfig === ''
       ? inClusterConfig(io, {}, 'kube-proxy')
-      : configFromKubeconfig(text, configuration.kubeconfig, 'kube-proxy');
+      : loadKubeconfig(io, configuration.kubeconfig, 'kube-proxy');
   if (!config.ok) {
     klog(io, 'E', 'server.go:137', `"Error running ProxyServer" err="${config.error}"`);
     fail(io, config.error);
     return;
   }
-  const caFile = /certificate-authority:\s*(\S+)/.exec(text ?? '')?.[1];
-  const ca = config.config.tls.ca ?? (caFile === undefined ? undefined : io.readFile(caFile));
-  me.client = createApiClient(
-    { ...config.config, tls: { ...config.config.tls, ca } },
-    configuration.qps,
-    configuration.burst,
-  );
+  me.client = createApiClient(config.config, configuration.qps, configuration.burst);
   me.caches.nodes.extraQuery = { fieldSelector: `metadata.name=${me.nodeName}` };
   listenForHealth(me, io);
 }

@@ -2,6 +2,7 @@
  * kube-scheduler: acquires the leader Lease, then schedules one pod at a time: filters nodes (formerly *predicates*), scores them
  * (*priorities*), assumes and binds the pod; if no node is feasible, preempts or reports why. Models cmd/kube-scheduler and pkg/scheduler.
  */
+
 import { setup } from 'xstate';
 import { apiClientEvent, readReply } from '../client/api-client.ts';
 import { referenceTo } from '../client/event-recorder.ts';
@@ -26,6 +27,7 @@ import { informers } from './caches.ts';
 import { newClusterCache } from './cluster-cache.ts';
 import { recordDecision } from './decision-record.ts';
 import { handleDelta } from './event-handlers.ts';
+import { schedulerHelp } from './help.ts';
 import { cycleOf, profileOf, queueContext, type Scheduler } from './memory.ts';
 import { schedulerMetrics } from './metrics.ts';
 import { numFeasibleNodesToFind, schedulePod } from './schedule-pod.ts';
@@ -138,6 +140,7 @@ export const schedulerMachine = setup({
 
 export const schedulerProgram: Program = {
   name: 'kube-scheduler',
+  help: schedulerHelp,
   cpu: { idleMillis: 2, eventUs: 700 },
   machine: schedulerMachine,
   init: (start): Scheduler => ({

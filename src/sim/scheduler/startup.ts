@@ -6,7 +6,7 @@
 import { boolYaml11Tag, CORE_SCHEMA } from 'js-yaml';
 import { uuidOf } from '../api/hash.ts';
 import { readSettings } from '../api/settings-yaml.ts';
-import { configFromKubeconfig, createApiClient, inClusterConfig } from '../client/api-client.ts';
+import { createApiClient, inClusterConfig, loadKubeconfig } from '../client/api-client.ts';
 import { durationMs, flagBool, flagInt, flagMs, flagText, type ParsedFlags, parseFlags } from '../client/flags.ts';
 import { klog } from '../client/klog.ts';
 import { createElection } from '../client/leader-election.ts';
@@ -55,9 +55,7 @@ function prepare(me: Scheduler, io: Io, flags: ParsedFlags): string | undefined 
   const hasFile = flags.set.has('config');
   const path = hasFile ? (given.value.clientConnection?.kubeconfig ?? '') : flagText(flags, 'kubeconfig');
   const config =
-    path === ''
-      ? inClusterConfig(io, me.env, 'kube-scheduler')
-      : configFromKubeconfig(io.readFile(path), path, 'kube-scheduler');
+    path === '' ? inClusterConfig(io, me.env, 'kube-scheduler') : loadKubeconfig(io, path, 'kube-scheduler');
   if (!config.ok) return config.error;
   for (const kind of ['authentication', 'authorization']) {
     const file = flagText(flags, `${kind}-kubeconfig`);

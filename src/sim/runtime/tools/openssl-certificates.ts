@@ -10,6 +10,7 @@ import {
   publicKeyDer,
   publicKeyIdsOf,
   publicKeyPem,
+  type SigningRequest,
   signingRequestPem,
   verify,
 } from '../../api/certificate.ts';
@@ -20,8 +21,15 @@ import { write } from '../shell/streams.ts';
 import type { Run } from '../shell/task.ts';
 import { rootsOf } from './fetching.ts';
 import { emit, load, type OpensslCall, type OpensslCommand, usageError, withoutIn } from './openssl-call.ts';
-import { extensionsOf, type OpensslConfig, readOpensslConfig, settingOf } from './openssl-config.ts';
-import { fail, notSimulated } from './options.ts';
+import {
+  extensionsOf,
+  type OpensslConfig,
+  partsOfSubject,
+  readOpensslConfig,
+  settingOf,
+  subjectOf,
+} from './openssl-config.ts';
+import { fail, notSimulated, type Options } from './options.ts';
 
 const DAY_MS = 24 * 3_600_000;
 
@@ -59,18 +67,22 @@ const convertKey: OpensslCommand = {
 };
 
 const req: OpensslCommand = {
-  options: `in: out: new x509 key: newkey: keyout: subj: addext: days: config: extensions: reqexts: set_serial: nodes noenc batch utf8 noout text subject modulus verify nameopt: ${CRYPTOGRAPHY}`,
-  readsInput: (options) => !['in', 'new', 'newkey', 'x509', 'key'].some(options.has),
+  options: `in: out: new x509 CA: CAkey: key: newkey: keyout: subj: addext: days: config: section: extensions: reqexts: set_serial: nodes noenc batch utf8 noout text subject modulus verify nameopt: ${CRYPTOGRAPHY}`,
+  readsInput: (options) => !['in', 'new', 'newkey', 'x509', 'key', 'CA'].some(options.has),
   act: (call) =>
-    call.options.has('in') || !['new', 'newkey', 'x509', 'key'].some(call.options.has)
+    call.options.has('in') || !['new', 'newkey', 'x509', 'key', 'CA'].some(call.options.has)
       ? showRequest(call)
       : makeRequest(call),
 };
 
 const x509: OpensslCommand = {
-  options: `in: out: noout checkend: nameopt: certopt: ${PARTS} req CA: CAkey: CAcreateserial CAserial: set_serial: signkey: key: days: extfile: extensions: copy_extensions: ${CRYPTOGRAPHY}`,
-  readsInput: withoutIn,
-  act: (call) => (call.options.has('req') ? signRequest(call) : showCertificate(call)),
+  options: `in: out: noout checkend: nameopt: certopt: ${PARTS} req new subj: force_pubkey: CA: CAkey: CAcreateserial CAserial: set_serial: signkey: key: days: extfile: extensions: copy_extensions: ${CRYPTOGRAPHY}`,
+  readsInput: (options) => withoutIn(options) && !options.has('new'),
+  act(call) {
+    if (!call.options.has('new') && !call.options.has('req')) return showCertificate(call);
+    const request = call.options.has('new') ? newRequest(call) : readRequest(call);
+    return typeof request === 'number' ? request : signRequest(call, request);
+  },
 };
 
 export const CERTIFICATE_COMMANDS: Readonly<Record<string, OpensslCommand>> = {
@@ -85,29 +97,34 @@ export const CERTIFICATE_COMMANDS: Readonly<Record<string, OpensslCommand>> = {
   x509,
 };
 
-/** `req -new` creates a signing request, `req -x509` a self-signed certificate. */
+const makesCertificate = (options: Options) => options.has('x509') || options.has('CA');
+
+/** `req -new` creates a signing request, `req -x509` a certificate, which is self-signed without `-CA`. */
 function makeRequest(call: OpensslCall): number {
   const { run, options } = call;
   const config = configOf(run, options.get('config'));
   if (typeof config === 'number') return config;
   const times = validity(call);
   if (typeof times === 'number') return times;
-  const settings = config.get('req');
+  const settings = config.get(options.get('section') ?? 'req');
   const named = config.get(settingOf(settings, 'distinguished_name') ?? '');
-  const name = options.get('subj') ?? named?.map(([key, value]) => `/${key}=${value}`).join('');
-  if (name === undefined) return notSimulated(run, 'questions about the subject; say it with -subj "/O=group/CN=name"');
+  const given = options.get('subj');
+  const subject = given === undefined ? named && subjectOf(named) : subjectOf(partsOfSubject(given));
+  if (subject === undefined)
+    return notSimulated(run, 'questions about the subject; say it with -subj "/O=group/CN=name"');
   const keyId = options.has('key') ? loadKey(call, 'private key', options.get('key')) : newKey(run);
   if (typeof keyId === 'number') return keyId;
   if (!options.has('key') && emit(call, privateKeyPem(keyId), options.get('keyout') ?? 'privkey.pem') !== 0) return 1;
-  const usual = settingOf(settings, options.has('x509') ? 'x509_extensions' : 'req_extensions');
+  const usual = settingOf(settings, makesCertificate(options) ? 'x509_extensions' : 'req_extensions');
   const section = config.get(options.get('extensions') ?? options.get('reqexts') ?? usual ?? '') ?? [];
   const added = readOpensslConfig(options.all('addext').join('\n')).get('') ?? [];
   // A CA certificate by default, as in openssl's own configuration.
   const { sans, usages, isCa = true } = extensionsOf([...section, ...added], config);
-  const subject = subjectOf(name);
-  const pem = options.has('x509')
-    ? issue('self', { subject, keyId, sans, usages, isCa, ...times })
-    : signingRequestPem({ subject, sans, keyId });
+  const authority = options.has('CA') ? authorityOf(call) : 'self';
+  if (typeof authority === 'number') return authority;
+  const pem = makesCertificate(options)
+    ? issue(authority, { subject, keyId, sans, usages, isCa, ...times })
+    : signingRequestPem({ subject, sans, keyId, ...(usages.length > 0 && { usages }) });
   return options.has('noout') ? 0 : emit(call, pem);
 }
 
@@ -127,14 +144,32 @@ function showRequest(call: OpensslCall): number {
   return emit(call, parts.join(''));
 }
 
-/** `x509 -req` signs a request with a CA, or with its own key. */
-function signRequest(call: OpensslCall): number {
+/** `x509 -new` takes the subject and the key from its options. */
+function newRequest(call: OpensslCall): SigningRequest | number {
+  const { run, options } = call;
+  const path = options.get('force_pubkey') ?? options.get('key') ?? options.get('signkey');
+  if (!options.has('subj')) return fail(run, 'The -new option requires a subject to be set using -subj');
+  if (path === undefined) return fail(run, 'The -new option requires using the -key or -force_pubkey option');
+  const text = load(call, 'key', path);
+  if (typeof text === 'number') return text;
+  const keyId = keyIdOf(text);
+  return keyId === undefined
+    ? fail(run, `Could not find key from ${path}`)
+    : { subject: subjectOf([]), sans: [], keyId };
+}
+
+function readRequest(call: OpensslCall): SigningRequest | number {
   const { run, options } = call;
   const text = load(call, 'certificate request', options.get('in'));
   if (typeof text === 'number') return text;
-  const request = parseSigningRequest(text);
-  if (request === undefined)
-    return fail(run, `Could not read certificate request from ${options.get('in') ?? '<stdin>'}`);
+  return (
+    parseSigningRequest(text) ?? fail(run, `Could not read certificate request from ${options.get('in') ?? '<stdin>'}`)
+  );
+}
+
+/** Signs with a CA, or with the certificate's own key. */
+function signRequest(call: OpensslCall, request: SigningRequest): number {
+  const { run, options } = call;
   const config = configOf(run, options.get('extfile'));
   if (typeof config === 'number') return config;
   const times = validity(call);
@@ -142,15 +177,26 @@ function signRequest(call: OpensslCall): number {
   const authority = authorityOf(call);
   if (typeof authority === 'number') return authority;
   const section = options.get('extensions') ?? settingOf(config.get(''), 'extensions') ?? '';
-  const { sans, usages, isCa = false } = extensionsOf(config.get(section) ?? [], config);
-  const names = options.get('copy_extensions')?.startsWith('copy') === true ? request.sans : sans;
-  write(run, `Certificate request self-signature ok\nsubject=${nameText(request.subject)}\n`, 2);
-  return printCertificate(call, issue(authority, { ...request, sans: names, usages, isCa, ...times }));
+  const { sans, usages, isCa } = extensionsOf(config.get(section) ?? [], config);
+  const copied = options.get('copy_extensions')?.startsWith('copy') === true ? request : undefined;
+  const given = options.get('subj');
+  const certificate = issue(authority, {
+    subject: given === undefined ? request.subject : subjectOf(partsOfSubject(given)),
+    keyId: request.keyId,
+    sans: sans.length > 0 ? sans : (copied?.sans ?? []),
+    usages: usages.length > 0 ? usages : (copied?.usages ?? []),
+    // Without extensions it is a certificate of version 1, which Go accepts as a CA.
+    isCa: isCa ?? (authority === 'self' && options.has('new') && !options.has('extfile')),
+    ...times,
+  });
+  if (options.has('req'))
+    write(run, `Certificate request self-signature ok\nsubject=${nameText(request.subject)}\n`, 2);
+  return printCertificate(call, certificate);
 }
 
 function authorityOf(call: OpensslCall): Parameters<typeof issue>[0] | number {
   const { run, options } = call;
-  const own = options.get('signkey') ?? options.get('key');
+  const own = options.has('CA') ? undefined : (options.get('signkey') ?? options.get('key'));
   if (own !== undefined) return typeof loadKey(call, 'private key', own) === 'number' ? 1 : 'self';
   if (!options.has('CA')) return fail(run, 'We need a private key to sign with');
   const certificate = load(call, 'CA certificate', options.get('CA'));
@@ -213,13 +259,6 @@ function configOf(run: Run, path: string | undefined): OpensslConfig | number {
   const text = path === undefined ? '' : readText(run, path);
   if (text === undefined) return fail(run, `Can't open "${path}" for reading, No such file or directory`);
   return readOpensslConfig(text);
-}
-
-/** `/O=devs/CN=jane` */
-function subjectOf(text: string): { cn: string; o: string[] } {
-  const parts = text.split('/').map((part) => part.split('='));
-  const all = (name: string) => parts.filter(([key]) => key === name).map(([, ...value]) => value.join('='));
-  return { cn: all('CN')[0] ?? '', o: all('O') };
 }
 
 /** Also depends on the time, because the shell of a machine may start with the same random numbers each time. */

@@ -1,6 +1,7 @@
-/** Reads openssl's configuration files and the X.509 extensions in them. */
+/** Reads openssl's configuration files and the subjects and X.509 extensions in them. */
 
-import type { KeyUsage } from '../../api/certificate.ts';
+import type { DistinguishedName, KeyUsage } from '../../api/certificate.ts';
+import { nameText } from '../../api/certificate-text.ts';
 import { steadyRegex } from '../../api/regex/steady-regex.ts';
 
 /** Settings of a section, in order. */
@@ -26,6 +27,33 @@ export function readOpensslConfig(text: string): OpensslConfig {
 /** The last setting wins, as in openssl. */
 export function settingOf(section: Section | undefined, name: string): string | undefined {
   return section?.findLast(([key]) => key === name)?.[1];
+}
+
+const SHORT_NAMES: ReadonlyMap<string, string> = new Map([
+  ['commonName', 'CN'],
+  ['countryName', 'C'],
+  ['localityName', 'L'],
+  ['organizationName', 'O'],
+  ['organizationalUnitName', 'OU'],
+  ['stateOrProvinceName', 'ST'],
+]);
+
+/** `/O=devs/CN=jane` */
+export function partsOfSubject(text: string): Section {
+  const parts = text.split('/').map((part) => part.split('='));
+  return parts.map(([name = '', ...value]) => [name, value.join('=')]);
+}
+
+/** A configuration file numbers the parts that repeat: `0.O`, `1.O`. */
+export function subjectOf(section: Section): DistinguishedName {
+  const parts = section
+    .filter(([, value]) => value !== '')
+    .map(([name, value]) => [name.replace(/^\d+\./, ''), value] as const)
+    .map(([name, value]) => [SHORT_NAMES.get(name) ?? name, value] as const);
+  const all = (wanted: string) => parts.filter(([name]) => name === wanted).map(([, value]) => value);
+  const subject = { cn: all('CN').at(-1) ?? '', o: all('O') };
+  const text = parts.map((part) => part.join('=')).join(', ');
+  return text === nameText(subject) ? subject : { ...subject, text };
 }
 
 export interface Extensions {

@@ -44,7 +44,14 @@ const uname: Simple = (run, args) => {
 
 /** A container's runtime passes the name in a variable. */
 function hostName({ io, me, task }: Run): string {
-  return (me.config === undefined ? undefined : task.vars.get('HOSTNAME')) ?? io.host;
+  return me.config === undefined ? io.hostname : (task.vars.get('HOSTNAME') ?? io.host);
+}
+
+/** The first name in the machine's line of /etc/hosts. */
+function fullName(run: Run): string {
+  const name = hostName(run);
+  const lines = (readText(run, '/etc/hosts') ?? '').split('\n').map((line) => line.trim().split(/\s+/).slice(1));
+  return lines.find((names) => names.includes(name))?.[0] ?? name;
 }
 
 const hostname: Simple = (run, args) => {
@@ -57,9 +64,11 @@ const hostname: Simple = (run, args) => {
   if (typeof options === 'number') return options;
   if (options.rest.length > 0)
     return config === undefined || hasCapability(config, 'SYS_ADMIN')
-      ? notSimulated(run, 'giving a machine another name')
+      ? notSimulated(run, 'hostname NAME; on a machine, use hostnamectl set-hostname')
       : fail(run, 'hostname: sethostname: Operation not permitted');
-  write(run, `${options.has('i') || options.has('I') ? run.io.ip : options.has('d') ? '' : hostName(run)}\n`);
+  if (options.has('i') || options.has('I')) write(run, `${run.io.ip}\n`);
+  else if (options.has('d')) write(run, `${fullName(run).split('.').slice(1).join('.')}\n`);
+  else write(run, `${options.has('f') ? fullName(run) : hostName(run)}\n`);
   return 0;
 };
 
