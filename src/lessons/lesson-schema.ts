@@ -80,6 +80,7 @@ export const lessonShape = fields('A lesson', {
   sources: list('Where the idea comes from', text('A source')),
   world: fields('The cluster, and what breaks in it', {
     cluster: text('single, small, ha, big, lab, bare, cloud or pair; or the text of a cluster file', 'small'),
+    after: optional(text('An earlier lesson. Its cluster is used, and its files, manifests and timeline come first')),
     seed: number('Random seed', 0, Number.MAX_SAFE_INTEGER, 1),
     clock: optional(clock('What clocks show when the manifests are applied')),
     manifests: list('Files beside this one that are applied first', text('web.yaml')),

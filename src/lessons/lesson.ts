@@ -74,6 +74,8 @@ export interface Vocabulary {
 
 export interface LessonWorld {
   readonly cluster: string;
+  /** Id of the lesson whose world this one includes. */
+  readonly after?: string | undefined;
   readonly seed: number;
   /** Wall-clock time when the manifests are applied, see story-clock.ts. */
   readonly clock?: string | undefined;

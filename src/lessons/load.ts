@@ -4,7 +4,7 @@
  */
 import type { Files } from '../platform/files.ts';
 import { fileNameOf, joinPath } from '../platform/path.ts';
-import { type Lesson, type LessonLanguage, type LessonText, TRACKS } from './lesson.ts';
+import { type Lesson, type LessonLanguage, type LessonText, type LessonWorld, TRACKS } from './lesson.ts';
 import { readLessonText } from './lesson-text.ts';
 import { type LessonData, readLessonYaml } from './lesson-yaml.ts';
 import { plainText } from './plain-text.ts';
@@ -34,7 +34,7 @@ export function loadLessons(files: Files, roots: readonly string[], known: reado
     }
     const own = isLesson(files, root) ? [root] : [];
     for (const folder of [...own, ...lessonFolders(files, root)]) {
-      const lesson = loadLesson(files, folder, complaints);
+      const lesson = loadLesson(files, folder, complaints, lessons);
       if (lesson === undefined) continue;
       const twin = lessons.find(({ id }) => id === lesson.id);
       if (twin === undefined) lessons.push(lesson);
@@ -54,7 +54,13 @@ export function loadLessons(files: Files, roots: readonly string[], known: reado
   return { lessons, complaints };
 }
 
-export function loadLesson(files: Files, folder: string, complaints: Complaint[]): Lesson | undefined {
+/** @param earlier  the lessons that `world.after` may name */
+export function loadLesson(
+  files: Files,
+  folder: string,
+  complaints: Complaint[],
+  earlier: readonly Lesson[] = [],
+): Lesson | undefined {
   const before = complaints.length;
   const yamlFile = joinPath(folder, 'lesson.yaml');
   const data = readLessonYaml(yamlFile, readText(files, yamlFile, complaints) ?? '', complaints);
@@ -67,8 +73,28 @@ export function loadLesson(files: Files, folder: string, complaints: Complaint[]
   const beside = Object.fromEntries(
     data.world.files.map((name) => [name, readBeside(files, folder, name, yamlFile, complaints)]),
   );
+  const { after } = data.world;
+  const first = earlier.find(({ id }) => id === after)?.world;
+  if (after !== undefined && first === undefined)
+    complaints.push({
+      file: yamlFile,
+      line: 1,
+      field: 'world.after',
+      message: `there is no earlier lesson '${after}'`,
+    });
   if (complaints.length > before) return undefined;
-  return { ...data, world: { ...data.world, manifests, files: beside }, folder, texts };
+  const own = { ...data.world, manifests, files: beside };
+  return { ...data, world: first === undefined ? own : joined(first, own), folder, texts };
+}
+
+function joined(first: LessonWorld, own: LessonWorld): LessonWorld {
+  return {
+    ...own,
+    cluster: first.cluster,
+    manifests: [...first.manifests, ...own.manifests],
+    files: { ...first.files, ...own.files },
+    timeline: [...first.timeline, ...own.timeline],
+  };
 }
 
 /** Formats a complaint: `src/x.yaml:12: goals.reachable: needs …`. */

@@ -8,13 +8,18 @@ import type { Complaint } from './yaml-place.ts';
 const settleMs = 120;
 
 /** @param onRead  receives the lesson, or the first error */
-export function watchLesson(files: Files, folder: string, onRead: (read: Lesson | string) => void): void {
+export function watchLesson(
+  files: Files,
+  folder: string,
+  onRead: (read: Lesson | string) => void,
+  others: readonly Lesson[] = [],
+): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   files.watch?.(folder, () => {
     clearTimeout(timer);
     timer = setTimeout(() => {
       const complaints: Complaint[] = [];
-      const lesson = loadLesson(files, folder, complaints);
+      const lesson = loadLesson(files, folder, complaints, others);
       onRead(lesson ?? (complaints[0] ? formatComplaint(complaints[0]) : folder));
     }, settleMs);
   });

@@ -2,6 +2,7 @@
 
 import { readBuildOutput } from '../lessons/build-output.ts';
 import type { ExamPlan } from '../lessons/exam-plan.ts';
+import type { Lesson } from '../lessons/lesson.ts';
 import { openLessons } from '../lessons/open-lessons.ts';
 import type { Files } from '../platform/files.ts';
 import type { OutsideEditor } from '../platform/outside-editor.ts';
@@ -123,7 +124,7 @@ export async function setUpTutor(
       },
       openShell: (_gateway, prepared) => laptopShell(async () => prepared.shell),
       now: () => new Date().toISOString(),
-      watch: opening.isWatched ? await watchIn(files) : undefined,
+      watch: opening.isWatched ? await watchIn(files, lessons()) : undefined,
     }),
     openCluster: (world = opening.world, isOld = opening.isOld === true, lost = opening.continued?.lost) => {
       const written = readBuildOutput(files, 'small-cluster.json');
@@ -187,7 +188,7 @@ function aboutWorld({ continued, world }: TutorOpening, language: Language): str
 }
 
 /** Reloads a lesson whenever its files change. */
-async function watchIn(files: Files): Promise<Watch> {
+async function watchIn(files: Files, lessons: readonly Lesson[]): Promise<Watch> {
   const { watchLesson } = await import('../lessons/watch.ts');
-  return (folder, onRead) => watchLesson(files, folder, onRead);
+  return (folder, onRead) => watchLesson(files, folder, onRead, lessons);
 }

@@ -20,11 +20,13 @@
  * | `kubectl`, `api-server`            | one of them                                                                          |
  * | `watches`                          | the scheduler and the controllers, each with its watch on the API server             |
  * | `etcd`, `etcd/UNIT`, `keys`        | the members of the cluster's etcd or of a systemd unit; the keys of `etcdKey` goals  |
+ * | `machine/cp-1`, `pod-network`      | the components that a machine runs or lacks; each machine's pod range and routes     |
  * | `KIND/NAME`, `KIND/NAMESPACE/NAME` | any other object with its status; if it is the only entry, also its owner            |
  *
  * Every name may have a namespace before it. An entry that begins with `cause:` is left out while the cause is secret. An entry that names
  * nothing is drawn as missing.
  */
+
 import type { Lesson, Predicate } from '../../lessons/lesson.ts';
 import { claimNameOf } from '../../sim/api/pod-claims.ts';
 import { objectNamed, partsOfTarget } from '../../sim/observe.ts';
@@ -40,6 +42,7 @@ import {
   requestChain,
   watchChain,
 } from './control-plane.ts';
+import { clusterHosts, machineChain, podNetworkChain } from './machines.ts';
 import { nodeBox, nodeBoxes, placementChain } from './nodes.ts';
 import { claimChain, objectBox, releaseBox } from './objects.ts';
 import { type Box, type Chain, hasTrouble, isTrouble, type Picture, plainLink } from './picture.ts';
@@ -77,7 +80,11 @@ export function pictureOf(world: World, lesson: Lesson, options: PictureOptions)
     if (chain.length > 0) chains.push(shown.some(({ isOpen }) => isOpen) ? withTrouble(sight, chain) : chain);
   };
   add(lesson.picture);
-  for (const goal of sight.goals) {
+  // While a cluster is built, its other machines say more than the goals: they show what is still missing.
+  const isBuilding = lesson.track === 'by-hand';
+  const machines = isBuilding && !options.isSecret ? clusterHosts(world).map((host) => `machine/${host}`) : [];
+  for (const entry of machines) if (!lesson.picture.includes(entry)) add([entry]);
+  for (const goal of isBuilding ? [] : sight.goals) {
     const { predicate, isOpen } = goal;
     // Further goals often name the cause; a request is only a symptom.
     const isWithheld = options.isSecret && !('from' in predicate);
@@ -252,6 +259,10 @@ function boxesOf(sight: Sight, entry: string, entries: readonly string[]): Box[]
       return [kubectlBox(sight)];
     case 'api-server':
       return [apiServerBox(sight)];
+    case 'machine':
+      return machineChain(sight, name);
+    case 'pod-network':
+      return podNetworkChain(sight);
     case 'watches':
       return watchChain(sight);
     case 'etcd': {

@@ -1,0 +1,93 @@
+/** A cluster that is being built: which components run on a machine and which are missing, and the routes between the pods' ranges. */
+import { networkOf } from '../../sim/host/connection-routing.ts';
+import { unitStatus } from '../../sim/host/systemd-units.ts';
+import { filesBelow } from '../../sim/kernel/disk-files.ts';
+import { isTrue } from '../../sim/observe.ts';
+import { CNI_DIRECTORY } from '../../sim/runtime/cni/configuration.ts';
+import { allHostsOf, type World } from '../../sim/world.ts';
+import { controlPlaneHosts } from './control-plane.ts';
+import { type Box, type Link, plainLink, type State, untold } from './picture.ts';
+import { box, broken, good, named, type Sight, warning } from './sight.ts';
+
+const backLink: Link = { ...plainLink, direction: 'back' };
+const absent = (word: string): State => ({ health: 'off', word });
+
+/** The machines that can be control planes or nodes. */
+export function clusterHosts({ spec }: World): string[] {
+  return allHostsOf(spec).flatMap(({ name, role }) => (role === 'controlPlane' || role === 'worker' ? name : []));
+}
+
+export function machineChain(sight: Sight, host: string): Box[] {
+  const { words, world } = sight;
+  const part = (name: string, program: string, link?: Link) =>
+    box('', name, { ...programOn(sight, host, program), link });
+  const label = box('', `${host}:`, { link: undefined });
+  if (controlPlaneHosts(world).includes(host))
+    return [
+      label,
+      part('etcd', 'etcd', backLink),
+      part('API server', 'kube-apiserver', backLink),
+      part(words.controllers, 'kube-controller-manager'),
+      part('scheduler', 'kube-scheduler'),
+    ];
+  const range = rangeOf(world, host);
+  return [
+    label,
+    part('kubelet', 'kubelet'),
+    box('', 'pods', { ...podsOn(sight, host), link: undefined }),
+    box('', 'Node', { ...nodeState(sight, host), link: undefined }),
+    box('', 'CNI', { ...(range === undefined ? absent(words.missing) : good(range)), link: undefined }),
+    part('kube-proxy', 'kube-proxy'),
+  ];
+}
+
+/** Each machine with the range of its pods, and whether it has routes to the other ranges. */
+export function podNetworkChain({ words, world, isSecret }: Sight): Box[] {
+  const machines = clusterHosts(world).map((host) => ({ host, range: rangeOf(world, host) }));
+  return machines.map(({ host, range }) => {
+    const { routes } = networkOf(world.kernel.state, host);
+    const others = machines.filter((other) => other.host !== host && other.range !== undefined);
+    const unreached = others.filter((other) => !routes.some(({ to, via }) => to === other.range && via !== undefined));
+    const state = others.some((other) => other.range === range)
+      ? broken(words.sameRange)
+      : unreached.length > 0
+        ? warning(words.noRouteTo(unreached.map((other) => other.host).join(', ')))
+        : good(words.hasRoutes);
+    return box(range ? host : '', range ?? host, { ...(isSecret ? untold : state), link: undefined });
+  });
+}
+
+function processesOn({ kernel }: World, host: string) {
+  return [...kernel.state.processes.values()].filter((each) => each.host === host);
+}
+
+function programOn(
+  { words, world, isSecret }: Sight,
+  host: string,
+  program: string,
+): Pick<Box, 'health' | 'word' | 'id'> {
+  if (isSecret) return untold;
+  const process = processesOn(world, host).find((each) => each.program === program);
+  if (process !== undefined) return { ...good(words.up), id: process.id };
+  const active = unitStatus(world.kernel, host, program)?.active ?? 'inactive';
+  return active.startsWith('inactive') ? absent(words.notStarted) : broken(words.exits);
+}
+
+function podsOn({ words, world }: Sight, host: string): State {
+  const pods = processesOn(world, host).flatMap(({ log }) => /^\/var\/log\/pods\/[^/]+/.exec(log)?.[0] ?? []);
+  const { size } = new Set(pods);
+  return size === 0 ? absent(words.none) : good(words.pods(size));
+}
+
+function nodeState(sight: Sight, host: string): State {
+  const node = named(sight.all('Node'), host);
+  if (node === undefined) return absent(sight.words.missing);
+  return isTrue(node, 'Ready') ? good('Ready') : warning('NotReady');
+}
+
+/** The subnet in the machine's CNI configuration. */
+function rangeOf({ kernel }: World, host: string): string | undefined {
+  const files = kernel.state.hosts.get(host)?.files;
+  const [path = ''] = files === undefined ? [] : filesBelow(files, CNI_DIRECTORY).sort();
+  return /"subnet": *"([^"]+)"/.exec(files?.get(path)?.content ?? '')?.[1];
+}
