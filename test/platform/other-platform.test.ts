@@ -7,7 +7,7 @@ import { setUpTutor } from '../../src/tutor/set-up.ts';
 import { memoryPlatform } from '../memory-platform.ts';
 import { drive } from '../ui/open-tutor.ts';
 
-const written = fileURLToPath(new URL('../../lessons-content/tour/03-press-enter', import.meta.url));
+const written = fileURLToPath(new URL('../../lessons-content/tour/08-press-enter', import.meta.url));
 
 test('a lesson can be left and resumed without disk, terminal or other programs', async () => {
   const platform = memoryPlatform();

@@ -5,7 +5,7 @@ minutes: 7
 prerequisites: [service-selector]
 concepts: [Service, targetPort, EndpointSlice, connection refused]
 certs: [CKA/service-types, CKA/services-and-networking, CKAD/services]
-mode: fix
+mode: symptom
 sources:
   - "talk 35: Routing: pods to Services"
 world:
@@ -19,16 +19,14 @@ changeLog:
   - { en: "11:00 web: version 2 rolled out, all pods Ready, rollout closed as a success", es: "11:00 web: versión 2 desplegada, todos los pods Ready, despliegue cerrado como un éxito" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [empty, old, full], answer: full, observeAt: compare, shownBy: ["IPv4 8080"] } }
-  - { id: compare }
-  - { id: suspect, ask: { options: [selector, port, proxy, image], answer: port, evidence: ["listening on :9090", "TargetPort: 8080", "targetPort: 8080", "containerPort: 9090"], observeAt: fix } }
   - { id: fix, goals: [reachable] }
   - { id: debrief }
 goals:
   reachable: { reach: { from: pod/client, to: "http://web/", status: 200, says: "hello from version" }, stableFor: 6s }
 forbid: [{ deleted: service/web }]
 hints:
-  - { when: { notRun: endpoint }, say: where }
+  - { say: where }
+  - { say: refused }
   - { say: listen }
   - { say: command }
 solutions:

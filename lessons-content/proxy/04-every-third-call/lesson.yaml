@@ -23,6 +23,7 @@ steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [column, row, diagonal], answer: diagonal, observeAt: table, shownBy: ["200 200 000"] } }
   - { id: table }
+  - { id: path }
   - { id: suspect, ask: { options: [pods, proxy, bridge], answer: bridge, evidence: ['"type": "bridge"'], observeAt: fix } }
   - { id: fix, goals: [zero, one, two] }
   - { id: debrief }

@@ -20,9 +20,9 @@ world:
     - { at: 18s, clock: "09:40" }
 picture: [laptop, rules/node-3, pods/app=coffee]
 changeLog:
-  - { en: "09:10 node-3: from now on only for the kitchen; kube-proxy taken off it, no Services are needed there", es: "09:10 node-3: a partir de ahora, solo para la cocina; se le quitó kube-proxy, ahí no hacen falta Services" }
+  - { en: "09:10 node-3: now only for the kitchen; kube-proxy removed, it needs no Services", es: "09:10 node-3: ahora es solo para la cocina; se le quitó kube-proxy, no necesita Services" }
   - { en: "09:20 lottery: the draw is over, website deleted", es: "09:20 lottery: el sorteo terminó, sitio web borrado" }
-  - { en: "09:30 coffee: page on node-3 that says how much is left in the pot", es: "09:30 coffee: página en node-3 que dice cuánto queda en la cafetera" }
+  - { en: "09:30 coffee: new page on node-3 that shows how much is left in the pot", es: "09:30 coffee: página nueva en node-3 que dice cuánto queda en la cafetera" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [same, answers, refused], answer: same, observeAt: inside, shownBy: ["exit 7"] } }

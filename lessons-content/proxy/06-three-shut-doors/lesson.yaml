@@ -5,7 +5,7 @@ minutes: 10
 prerequisites: [local-only]
 concepts: [kube-proxy, hostname override, externalTrafficPolicy, node names]
 certs: [CKA/services-and-networking, CKA/service-types, CKA/components]
-mode: fix
+mode: symptom
 sources: ["talk 43: hostname-override=", "cloudfoundry-incubator/kubo-release#277"]
 world:
   cluster: small
@@ -20,9 +20,6 @@ changeLog:
   - { en: "09:00 museum: opens; the queue outside does not move", es: "09:00 museum: abre; la fila de la entrada no se mueve" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [nothing, page, refused], answer: page, observeAt: try, shownBy: ["200 OK"] } }
-  - { id: try }
-  - { id: suspect, ask: { options: [empty, stranger, policy], answer: stranger, evidence: ["Timed out waiting for node", "museum.example"], observeAt: fix } }
   - { id: fix, goals: [one, two, three] }
   - { id: debrief }
 goals:
@@ -32,7 +29,9 @@ goals:
 forbid: [{ deleted: service/museum }]
 hints:
   - { when: { run: "restart … kube-proxy" }, say: restarted }
-  - { when: { notRun: "logs" }, say: where }
+  - { say: rules }
+  - { say: local }
+  - { say: where }
   - { say: names }
   - { say: flag }
 solutions:

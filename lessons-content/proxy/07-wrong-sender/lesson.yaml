@@ -17,12 +17,13 @@ world:
     - { at: 1s, run: "kubectl rollout restart daemonset kube-proxy -n kube-system" }
     - { at: 16s, clock: "09:00" }
 changeLog:
-  - { en: "07:30 network: the same settings for all clusters, copied from the one in the town hall", es: "07:30 red: los mismos ajustes para todos los clústeres, copiados del que hay en el ayuntamiento" }
-  - { en: "09:00 archive: opens; two of three readers are sent away", es: "09:00 archive: abre; a dos de cada tres lectores los echan" }
+  - { en: "07:30 network: the same settings for all clusters, copied from the town hall's", es: "07:30 red: los mismos ajustes para todos los clústeres, copiados del clúster del ayuntamiento" }
+  - { en: "09:00 archive: opens; two of three readers are denied access", es: "09:00 archive: abre; a dos de los tres lectores les niega el acceso" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [one, all, none], answer: all, observeAt: try, shownBy: ["reader-1 200 10.244"] } }
   - { id: try }
+  - { id: log }
   - { id: suspect, ask: { options: [list, readers, way], answer: way, evidence: ["! -s 10.200.0.0/16"], observeAt: fix } }
   - { id: fix, goals: [one, two, three] }
   - { id: debrief }

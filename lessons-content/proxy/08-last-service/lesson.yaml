@@ -5,7 +5,7 @@ minutes: 9
 prerequisites: [service-selector]
 concepts: [ClusterIP, ServiceCIDR, IPAddress, headless Service]
 certs: [CKA/service-types, CKA/services-and-networking]
-mode: fix
+mode: symptom
 sources: ["talk 58: service-cluster-ip-range", "Azure/AKS#1843", "kyma-project/kyma#10700"]
 world:
   cluster: |
@@ -20,13 +20,11 @@ world:
     - { at: 1s, clock: "17:00" }
 picture: [pod/client, service/chess]
 changeLog:
-  - { en: "09:00 new cluster, set up by an intern: “small, it is only for the clubs”", es: "09:00 clúster nuevo, instalado por un practicante: «pequeño, que es solo para los clubes»" }
-  - { en: "16:00 all twelve clubs have moved in", es: "16:00 ya se mudaron los doce clubes" }
-  - { en: "16:55 chess club founded, wants a website like everybody else", es: "16:55 fundado el club de ajedrez; quiere un sitio web como todo el mundo" }
+  - { en: "09:00 new cluster, set up by an intern, only for the clubs", es: "09:00 clúster nuevo, instalado por un practicante, solo para los clubes" }
+  - { en: "16:00 the websites of all twelve clubs moved in", es: "16:00 migrados los sitios web de los doce clubes" }
+  - { en: "16:55 chess club founded; it needs a website too", es: "16:55 fundado el club de ajedrez; también necesita un sitio web" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [pods, addresses, names], answer: addresses, observeAt: count, shownBy: ["10.96.0.0/28"] } }
-  - { id: count, ask: { options: [leak, pods, small], answer: small, evidence: ["10.96.0.0/28"], observeAt: fix } }
   - { id: fix, goals: [chess] }
   - { id: debrief }
 goals:
@@ -46,7 +44,9 @@ forbid:
   - { deleted: service/yoga }
 hints:
   - { when: { run: "service-cluster-ip-range" }, say: flag }
-  - { when: { notRun: "explain" }, say: object }
+  - { say: range }
+  - { say: count }
+  - { say: object }
   - { say: shape }
   - { say: again }
 solutions:

@@ -5,7 +5,7 @@ minutes: 5
 prerequisites: [first-look]
 concepts: [image, entrypoint, command, args, exit code]
 certs: [CKAD/images, KCNA/containers]
-mode: fix
+mode: symptom
 sources: ["kubernetes/kubernetes#8235"]
 world:
   cluster: small
@@ -13,11 +13,9 @@ world:
   settle: 25s
   manifests: [parrot.yaml, sailor.yaml]
 changeLog:
-  - { en: "08:40 parrot: first day at work, ready-made image, two options set by us", es: "08:40 parrot: primer día de trabajo, imagen ya hecha, dos opciones nuestras" }
+  - { en: "08:40 parrot: first deployment, from a ready-made image with two options", es: "08:40 parrot: primer despliegue, con una imagen ya hecha y dos opciones" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [error, greeting, empty], answer: empty, observeAt: suspect } }
-  - { id: suspect, ask: { options: [image, crash, wrong-program], answer: wrong-program, evidence: ["executable file not found", "StartError"], observeAt: fix } }
   - { id: fix, goals: [talks] }
   - { id: debrief }
 goals:
@@ -29,7 +27,9 @@ goals:
 forbid: [{ deleted: service/parrot }]
 hints:
   - { when: { run: "rollout restart" }, say: restarted }
-  - { when: { notRun: describe }, say: where }
+  - { say: log }
+  - { say: where }
+  - { say: program }
   - { say: two-fields }
   - { say: file }
 solutions:

@@ -22,7 +22,8 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [killed, failed, done], answer: failed, evidence: ["Exit Code: 1", "exitCode: 1"], observeAt: predict } }
-  - { id: predict, ask: { options: [above, gone, kept], answer: kept, observeAt: fix, shownBy: ["Stopping."] } }
+  - { id: predict, ask: { options: [above, gone, kept], answer: kept, observeAt: previous, shownBy: ["Stopping."] } }
+  - { id: previous }
   - { id: fix, goals: [prints] }
   - { id: debrief }
 goals:

@@ -5,7 +5,7 @@ minutes: 6
 prerequisites: [last-words]
 concepts: [logs, stdout, kubectl exec, sidecar]
 certs: [CKA/container-output, CKAD/container-logs]
-mode: fix
+mode: symptom
 sources: ["go-gitea/gitea#8050"]
 world:
   cluster: small
@@ -17,9 +17,6 @@ changeLog:
   - { en: "19:30 tickets: new program for the box office, set up by the cinema's owner herself", es: "19:30 tickets: programa nuevo para la taquilla, configurado por la propia dueña del cine" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [restart, replace, nothing], answer: nothing, observeAt: try, shownBy: ["0/1 Running 0"] } }
-  - { id: try }
-  - { id: suspect, ask: { options: [idle, stuck, elsewhere], answer: elsewhere, evidence: ["tickets.log"], observeAt: fix } }
   - { id: fix, goals: [open, heard] }
   - { id: debrief }
 goals:
@@ -29,7 +26,8 @@ forbid: [{ deleted: deployment/tickets }]
 hints:
   - { when: { run: "rollout restart" }, say: restarted }
   - { when: { goal: open, met: true }, say: link, goals: [heard] }
-  - { when: { notRun: "tickets.log" }, say: read, goals: [open] }
+  - { say: inside, goals: [open] }
+  - { say: read, goals: [open] }
   - { say: settings, goals: [open] }
   - { say: seats, goals: [open] }
   - { say: variables, goals: [heard] }

@@ -18,6 +18,7 @@ steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [works, no-program, refused], answer: no-program, observeAt: inside, shownBy: ["executable file not found"] } }
   - { id: inside }
+  - { id: debug }
   - { id: suspect, ask: { options: [asleep, port, inward], answer: inward, evidence: ["127.0.0.1:5678"], observeAt: fix } }
   - { id: fix, goals: [answers] }
   - { id: debrief }

@@ -5,7 +5,7 @@ minutes: 5
 prerequisites: [first-look]
 concepts: [apiVersion, API removals, kubectl explain, CronJob]
 certs: [CKAD/api-deprecations]
-mode: fix
+mode: symptom
 sources: ["hetznercloud/hcloud-cloud-controller-manager#24", "helm/helm#7219"]
 world:
   cluster: small
@@ -16,8 +16,6 @@ changeLog:
   - { en: "Sunday: the school has moved to a new cluster; files copied, nothing changed in them", es: "domingo: la escuela se mudó a un clúster nuevo; archivos copiados, sin cambiar nada en ellos" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [same, empty, broken], answer: empty, observeAt: suspect, shownBy: ["No resources found"] } }
-  - { id: suspect, ask: { options: [install, typo, version], answer: version, evidence: ["batch/v1 true CronJob", "VERSION: v1"], observeAt: fix } }
   - { id: fix, goals: [there, rings] }
   - { id: debrief }
 goals:
@@ -25,7 +23,8 @@ goals:
   rings: { log: { pods: default/, has: "RIIING" }, stableFor: 1s }
 hints:
   - { when: { goal: there, met: true }, say: ring, goals: [rings] }
-  - { when: { notRun: "explain" }, say: ask, goals: [there] }
+  - { say: kind, goals: [there] }
+  - { say: ask, goals: [there] }
   - { say: compare, goals: [there] }
   - { say: line, goals: [there] }
 solutions:
