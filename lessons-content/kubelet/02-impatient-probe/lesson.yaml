@@ -19,6 +19,7 @@ steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [warms-up, never, gives-up], answer: never, observeAt: suspect, shownBy: ["will be restarted", "Exit Code: 137"] } }
   - { id: suspect, ask: { options: [program, memory, kubelet, node], answer: kubelet, evidence: ["failed liveness probe", "Liveness probe failed", "Unhealthy"], observeAt: fix } }
+  - { id: probe }
   - { id: fix, goals: [open, watched] }
   - { id: debrief }
 goals:

@@ -5,7 +5,7 @@ minutes: 9
 prerequisites: [first-look, service-selector]
 concepts: [kubelet configuration, clusterDNS, resolv.conf, DaemonSet]
 certs: [CKA/coredns, CKA/clusters-and-nodes]
-mode: fix
+mode: symptom
 sources:
   - "talk 26: cluster-dns-ip="
   - "talk 33: Files at /var/lib/kubelet"
@@ -19,18 +19,18 @@ world:
 picture: [pods/app=agent, dns, service/web]
 changeLog:
   - { en: "08:10 node-2: new disk, set up again from the old template", es: "08:10 node-2: disco nuevo, reinstalado con la plantilla antigua" }
-  - { en: "08:40 agent: pods renewed on all nodes", es: "08:40 agent: pods renovados en todos los nodos" }
+  - { en: "08:40 agent: pods replaced on all nodes", es: "08:40 agent: pods reemplazados en todos los nodos" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [heals, moves, same], answer: same, observeAt: suspect, shownBy: ["nameserver 10.32.0.10"] } }
-  - { id: suspect, ask: { options: [coredns, image, apiserver, kubelet], answer: kubelet, evidence: ["nameserver 10.32.0.10", "10.32.0.10"], observeAt: fix } }
   - { id: fix, goals: [agents] }
   - { id: debrief }
 goals:
   agents: { podsReady: { namespace: default, selector: app=agent, count: 3, owned: true, probe: "http://web" }, stableFor: 15s }
 hints:
   - { when: { run: "restart kubelet", file: { host: node-2, path: /var/lib/kubelet/config.yaml, has: 10.32.0.10 }, met: false }, say: born }
+  - { when: { notRun: "events" }, say: events }
   - { when: { notRun: "resolv.conf" }, say: where }
+  - { when: { file: { host: node-2, path: /var/lib/kubelet/config.yaml, has: 10.32.0.10 } }, say: address }
   - { when: { file: { host: node-2, path: /var/lib/kubelet/config.yaml, has: 10.32.0.10 } }, say: who }
   - { when: { file: { host: node-2, path: /var/lib/kubelet/config.yaml, has: 10.32.0.10 } }, say: command }
 solutions:

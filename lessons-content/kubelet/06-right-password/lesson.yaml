@@ -5,7 +5,7 @@ minutes: 7
 prerequisites: [config-error]
 concepts: [Secret, base64, stringData, environment variables]
 certs: [CKA/configuration, CKAD/secrets]
-mode: fix
+mode: symptom
 sources: ["kubernetes/website#492"]
 world:
   cluster: small
@@ -17,8 +17,6 @@ changeLog:
   - { en: "08:50 loans: new password, the same one in the database and in the Secret; typed, not copied", es: "08:50 loans: contraseña nueva, la misma en la base de datos y en el Secret; tecleada, no copiada" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: suspect, ask: { options: [other, encrypted, extra], answer: extra, evidence: ["k \\n", "password: 10 bytes"], observeAt: predict } }
-  - { id: predict, ask: { options: ["yes", "no"], answer: "no", observeAt: debrief } }
   - { id: fix, goals: [open] }
   - { id: debrief }
 goals:
@@ -27,6 +25,7 @@ forbid: [{ deleted: deployment/db }, { deleted: deployment/loans }]
 hints:
   - { when: { object: { target: secret/loans, path: data.password, equals: bW9ieS1kaWNr } }, say: old-copy }
   - { when: { notRun: "od -c" }, say: look-closely, until: { object: { target: secret/loans, path: data.password, equals: bW9ieS1kaWNr } } }
+  - { say: count, until: { object: { target: secret/loans, path: data.password, equals: bW9ieS1kaWNr } } }
   - { say: plain, until: { object: { target: secret/loans, path: data.password, equals: bW9ieS1kaWNr } } }
   - { say: field, until: { object: { target: secret/loans, path: data.password, equals: bW9ieS1kaWNr } } }
 solutions:

@@ -22,6 +22,7 @@ steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [all, files, board, none], answer: board, observeAt: compare, shownBy: ["soup: 5"] } }
   - { id: compare, ask: { options: [slow, once, rights], answer: once, evidence: ["soup: 4"], observeAt: fix } }
+  - { id: links }
   - { id: fix, goals: [waiter, card] }
   - { id: debrief }
 goals:

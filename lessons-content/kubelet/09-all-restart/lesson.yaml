@@ -5,7 +5,7 @@ minutes: 9
 prerequisites: [impatient-probe]
 concepts: [liveness probe, readiness probe, dependencies, CrashLoopBackOff]
 certs: [CKA/self-healing, CKAD/probes]
-mode: fix
+mode: symptom
 sources: ["mozmeao/infra#660"]
 world:
   cluster: small
@@ -18,8 +18,6 @@ changeLog:
   - { en: "14:00 orders: closed for an hour, its database is being moved; announced and agreed", es: "14:00 orders: cerrado una hora, se está mudando su base de datos; avisado y acordado" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: suspect, ask: { options: [crash, own, other], answer: other, evidence: ["Liveness probe failed: wget", "http://orders"], observeAt: predict } }
-  - { id: predict, ask: { options: [fine, closed, restarts], answer: closed, observeAt: debrief } }
   - { id: fix, goals: [open, moving] }
   - { id: debrief }
 goals:
@@ -29,6 +27,7 @@ forbid: [{ deleted: deployment/orders }, { deleted: deployment/cafe }]
 hints:
   - { when: { goal: moving, met: false }, say: leave-it }
   - { when: { notRun: events }, say: who }
+  - { say: probe }
   - { say: about-itself }
   - { say: field }
 solutions:

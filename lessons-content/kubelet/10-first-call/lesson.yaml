@@ -19,6 +19,7 @@ steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [bank, network, order], answer: order, evidence: ["tunnel is open"], observeAt: predict } }
   - { id: predict, ask: { options: [done, forever, fails], answer: forever, observeAt: debrief } }
+  - { id: sidecar }
   - { id: fix, goals: [paid] }
   - { id: debrief }
 goals:

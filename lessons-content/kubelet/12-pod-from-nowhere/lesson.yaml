@@ -5,7 +5,7 @@ minutes: 9
 prerequisites: [static-pod-typo]
 concepts: [static pods, mirror pods, kubelet configuration, ownerReferences]
 certs: [CKA/clusters-and-nodes, CKS/cis-benchmark]
-mode: fix
+mode: symptom
 sources: ["talk 18: Creates pods: remote endpoint", "Microsoft's threat matrix, MS-TA9017"]
 world:
   cluster: small
@@ -20,8 +20,6 @@ changeLog:
   - { en: "Monday night: 14 pages of the wiki edited by guests", es: "lunes por la noche: 14 páginas de la wiki editadas por visitantes" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [gone, new-name, same-name], answer: same-name, observeAt: suspect } }
-  - { id: suspect, ask: { options: [controller, person, kubelet], answer: kubelet, evidence: ["kubernetes.io/config.source", "Node/node-2"], observeAt: fix } }
   - { id: fix, goals: [gone, nodes] }
   - { id: debrief }
 goals:
@@ -31,6 +29,7 @@ forbid: [{ deleted: service/wiki }]
 hints:
   - { when: { run: "scale … wiki" }, say: remembers, goals: [gone] }
   - { when: { run: "delete … helper" }, say: mirror, goals: [gone] }
+  - { say: owner, goals: [gone] }
   - { say: three-sources, goals: [gone] }
   - { say: file, goals: [gone] }
   - { say: restart, goals: [gone] }

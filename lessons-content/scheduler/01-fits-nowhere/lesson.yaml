@@ -17,10 +17,11 @@ world:
   timeline:
     - { at: 5s, clock: "08:20", run: "kubectl set resources deployment report --requests=cpu=6,memory=256Mi" }
 changeLog:
-  - { en: "08:20 report: “give it more CPU, it was slow”", es: "08:20 report: «denle más CPU, iba lento»" }
+  - { en: "08:20 report: more CPU, because it was slow", es: "08:20 report: más CPU, porque iba lento" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [wait, busy, impossible], answer: impossible, evidence: ["Insufficient cpu", 'cpu: "6"', "cpu: 6"], observeAt: evidence } }
+  - { id: predict, ask: { options: [wait, busy, impossible], answer: impossible, evidence: ["Insufficient cpu", 'cpu: "6"', "cpu: 6"], observeAt: event } }
+  - { id: event }
   - { id: evidence, ask: { options: [start, replaced, stay], answer: replaced, observeAt: fix } }
   - { id: fix, goals: [running, rollout] }
   - { id: debrief }

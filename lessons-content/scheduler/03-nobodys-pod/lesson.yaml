@@ -5,7 +5,7 @@ minutes: 7
 prerequisites: [fits-nowhere]
 concepts: [schedulerName, scheduler profiles, binding, events]
 certs: [CKA/pod-placement]
-mode: fix
+mode: symptom
 sources:
   - "talk 80: Watches pod requests"
   - "talk 89: --scheduler-name"
@@ -19,14 +19,12 @@ changeLog:
   - { en: "17:30 report: new, for the night shift; the file is on your laptop", es: "17:30 report: nuevo, para el turno de noche; el archivo está en tu portátil" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [waits-too, starts], answer: starts, observeAt: evidence, shownBy: ["probe 1/1 Running"] } }
-  - { id: evidence }
-  - { id: suspect, ask: { options: [asleep, not-mine, no-room], answer: not-mine, evidence: ["night-scheduler"], observeAt: fix } }
   - { id: fix, goals: [running] }
   - { id: debrief }
 goals:
   running: { podsReady: { namespace: default, selector: app=report, count: 2, owned: true }, stableFor: 3s }
 hints:
+  - { when: { notRun: "kube-system" }, say: scheduler }
   - { when: { notRun: "kubectl run" }, say: compare }
   - { when: { notRun: "schedulerName" }, say: difference }
   - { say: name }

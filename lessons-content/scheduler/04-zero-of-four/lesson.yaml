@@ -16,8 +16,8 @@ world:
     # The nodes are tainted for a moment after the clock jumps; pods created then would get warnings with other sums.
     - { at: 15s, run: "kubectl apply -f gallery.yaml" }
 changeLog:
-  - { en: "Fri 17:00 node-2: a fast new disk (SSD) built in, just for the wedding pictures", es: "Vie 17:00 node-2: instalado un disco nuevo y rápido (SSD), solo para las fotos de bodas" }
-  - { en: "Sun 09:00 gallery: new website, has to be on the fast disk", es: "Dom 09:00 gallery: sitio web nuevo, tiene que estar en el disco rápido" }
+  - { en: "Fri 17:00 node-2: a fast new disk (SSD) installed for the wedding pictures", es: "Vie 17:00 node-2: instalado un disco nuevo y rápido (SSD) para las fotos de bodas" }
+  - { en: "Sun 09:00 gallery: new website; must run on the node with the fast disk", es: "Dom 09:00 gallery: sitio web nuevo; tiene que correr en el nodo del disco rápido" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [full, sum, unseen], answer: unseen, evidence: ["didn't match Pod's node affinity/selector", "DISK"], observeAt: fix } }

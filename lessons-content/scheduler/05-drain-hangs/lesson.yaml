@@ -5,7 +5,7 @@ minutes: 7
 prerequisites: [zero-of-four]
 concepts: [kubectl drain, PodDisruptionBudget, eviction, cordon]
 certs: [CKA/life-cycle, CKA/self-healing, CKAD/rolling-updates]
-mode: fix
+mode: symptom
 sources: ["kubernetes/kubernetes#66811"]
 world:
   cluster: small
@@ -15,12 +15,10 @@ world:
   timeline: [{ at: 0s, clock: "Sun 02:55" }]
 picture: [cause:pdb/radio, pods/app=radio, nodes]
 changeLog:
-  - { en: "Fri radio: after the last outage, the boss wants it to be protected “properly”", es: "Vie radio: después del último corte, el jefe la quiere protegida «como debe ser»" }
-  - { en: "Sun 03:00 node-2: new memory; the technician is in the data centre, with a screwdriver", es: "Dom 03:00 node-2: memoria nueva; el técnico está en el centro de datos, con un destornillador" }
+  - { en: "Fri radio: better protection, ordered after the last outage", es: "Vie radio: más protección, exigida después de la última caída" }
+  - { en: "Sun 03:00 node-2: new memory; the technician is waiting in the data centre", es: "Dom 03:00 node-2: memoria nueva; el técnico espera en el centro de datos" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [listeners, hour, never], answer: never, observeAt: budget, shownBy: ["radio 3 N/A 0"] } }
-  - { id: budget, ask: { options: [room, ill, all], answer: all, evidence: ["radio 3 N/A 0", "Allowed disruptions: 0"], observeAt: fix } }
   - { id: fix, goals: [empty, onair] }
   - { id: debrief }
 goals:
@@ -31,6 +29,7 @@ hints:
   - { when: { notRun: "pdb" }, say: rule, goals: [empty] }
   - { say: sum, goals: [empty] }
   - { say: ways, goals: [empty] }
+  - { say: command, goals: [empty] }
 solutions:
   - ["kubectl scale deployment radio --replicas=4", "kubectl rollout status deployment radio", "kubectl drain node-2 --ignore-daemonsets --timeout=60s"]
   - ["kubectl patch pdb radio -p '{\"spec\":{\"minAvailable\":2}}'", "sleep 2", "kubectl drain node-2 --ignore-daemonsets --timeout=60s"]

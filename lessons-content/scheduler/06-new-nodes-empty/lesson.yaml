@@ -18,7 +18,7 @@ world:
     - { at: 18s, clock: "20:00", run: "cloud machines create general && kubectl scale deployment count --replicas=6" }
     - { at: 62s, clock: "20:10" }
 changeLog:
-  - { en: "14:10 kube-system: tidied up before the big night", es: "14:10 kube-system: limpieza antes de la gran noche" }
+  - { en: "14:10 kube-system: clean-up before election night", es: "14:10 kube-system: limpieza antes de la noche electoral" }
   - { en: "20:00 count: six pods instead of three, and one more machine for them", es: "20:00 count: seis pods en vez de tres, y una máquina más para ellos" }
 steps:
   - { id: look, show: [cluster, shell] }

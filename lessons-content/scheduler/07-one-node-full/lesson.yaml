@@ -18,8 +18,8 @@ world:
     - { at: 15s, clock: "Fri 09:00" }
     - { at: 45s, run: "kubectl apply -f flowers.yaml" }
 changeLog:
-  - { en: "Mon machines: at night, idle ones may be switched off; saves 300 a month", es: "Lun máquinas: de noche se pueden apagar las que no hacen nada; ahorra 300 al mes" }
-  - { en: "Fri 09:00 flowers: three pods, so that one machine may fail on the day of the weddings", es: "Vie 09:00 flowers: tres pods, para que pueda fallar una máquina el día de las bodas" }
+  - { en: "Mon nodes: idle ones may now be switched off at night; saves 300 a month", es: "Lun nodos: de noche se pueden apagar los desocupados; ahorra 300 al mes" }
+  - { en: "Fri 09:00 flowers: three pods, so that one node may fail on the day of the weddings", es: "Vie 09:00 flowers: tres pods, para que pueda fallar un nodo el día de las bodas" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [emptiest, same, chance], answer: same, observeAt: try } }

@@ -5,7 +5,7 @@ minutes: 10
 prerequisites: [nobodys-pod, rbac-forbidden]
 concepts: [leader election, Lease, second scheduler, RBAC]
 certs: [CKA/components, CKA/pod-placement, CKA/rbac]
-mode: fix
+mode: symptom
 sources: ["talk 84: Deployment: Deployment", "talk 87: --leader-elect", "pingcap/tidb-operator#1413"]
 world:
   cluster: small
@@ -21,9 +21,6 @@ changeLog:
   - { en: "22:00 nebula: first clear night in weeks", es: "22:00 nebula: primera noche despejada en semanas" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [helps, nothing, worse], answer: nothing, observeAt: logs, shownBy: ["cannot get resource"] } }
-  - { id: logs }
-  - { id: suspect, ask: { options: [name, pods, chief], answer: chief, evidence: ['cannot get resource "leases"', 'cannot get resource \"leases\"', "Error retrieving lease lock"], observeAt: fix } }
   - { id: fix, goals: [running] }
   - { id: debrief }
 goals:
@@ -33,6 +30,8 @@ forbid:
 hints:
   - { when: { run: "restart" }, say: restarted }
   - { when: { notRun: "logs" }, say: where }
+  - { say: leader }
+  - { say: rights }
   - { say: lease }
   - { say: role }
 solutions:

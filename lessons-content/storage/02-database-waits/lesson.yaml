@@ -19,7 +19,7 @@ world:
     - { at: 7s, clock: "13:20", run: "kubectl apply -f cats.yaml" }
 picture: [pods/app=cats, pvc/cats]
 changeLog:
-  - { en: "13:00 disks: from now on, everybody says which kind they want", es: "13:00 discos: a partir de ahora, cada cual dice de qué tipo lo quiere" }
+  - { en: "13:00 storage: from now on, every team states which kind of disk it wants", es: "13:00 almacenamiento: desde ahora, cada equipo indica qué tipo de disco quiere" }
   - { en: "13:20 cats: database installed, with the same file as this morning's trial", es: "13:20 cats: base de datos instalada, con el mismo archivo que en la prueba de la mañana" }
 steps:
   - { id: look, show: [cluster, shell] }

@@ -5,7 +5,7 @@ minutes: 5
 prerequisites: [claim-pending]
 concepts: [PersistentVolumeClaim, finalizers, pvc-protection]
 certs: [CKA/volume-claims]
-mode: fix
+mode: symptom
 sources: ["stackoverflow.com/questions/51358856"]
 world:
   cluster: "addons: { localPath: true }"
@@ -19,14 +19,11 @@ world:
     - { at: 10s, clock: "Sat 13:30", run: "kubectl apply -f booth.yaml" }
   files: [look-inside.yaml]
 changeLog:
-  - { en: "Fri 22:00 booth: Ana and Luis have all their pictures; copied by Sam", es: "vie 22:00 booth: Ana y Luis ya tienen todas sus fotos; las copió Sam" }
-  - { en: "Sat 09:00 booth: cleared away, with its disk, for the next couple", es: "sáb 09:00 booth: retirada, con su disco, para la próxima pareja" }
-  - { en: "Sat 13:30 booth: set up again", es: "sáb 13:30 booth: montada otra vez" }
+  - { en: "Fri 22:00 booth: Sam has copied all the pictures of Ana and Luis", es: "vie 22:00 booth: Sam ya copió todas las fotos de Ana y Luis" }
+  - { en: "Sat 09:00 booth: Deployment and claim deleted, for the next couple", es: "sáb 09:00 booth: borrados el Deployment y el claim, para la próxima pareja" }
+  - { en: "Sat 13:30 booth: applied again", es: "sáb 13:30 booth: aplicado otra vez" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [gone, stays, pods], answer: stays, observeAt: try, shownBy: ["photos Terminating"] } }
-  - { id: try }
-  - { id: suspect, ask: { options: [slow, stuck, used], answer: used, evidence: ["look-inside"], observeAt: fix } }
   - { id: fix, goals: [booth, disk] }
   - { id: debrief }
 goals:
@@ -42,7 +39,9 @@ goals:
     stableFor: 3s
 hints:
   - { when: { exists: persistentvolumeclaim/photos, met: false }, say: again }
+  - { when: { notRun: "describe pod" }, say: event }
   - { when: { notRun: "describe pvc" }, say: where }
+  - { when: { exists: pod/look-inside }, say: finalizer }
   - { when: { exists: pod/look-inside }, say: who }
   - { say: again }
 solutions:

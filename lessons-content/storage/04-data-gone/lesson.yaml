@@ -25,6 +25,7 @@ steps:
   - { id: predict, ask: { options: [locked, letters, empty], answer: empty, observeAt: try, shownBy: ["files: 0"] } }
   - { id: try }
   - { id: suspect, ask: { options: [hidden, deleted, mixed], answer: deleted, evidence: ["Delete Bound"], observeAt: fix } }
+  - { id: retain }
   - { id: fix, goals: [moved, letters] }
   - { id: debrief }
 goals:

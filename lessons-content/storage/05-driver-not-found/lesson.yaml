@@ -5,7 +5,7 @@ minutes: 8
 prerequisites: [claim-pending]
 concepts: [CSI, CSINode, DaemonSet, node labels]
 certs: [CKA/extension-interfaces, CKA/storage-classes]
-mode: fix
+mode: symptom
 sources: ["talk 21: Volume plugins", "AMD-AGI/Primus-SaFE#730"]
 world:
   cluster: "addons: { csiNfs: true }"
@@ -18,18 +18,17 @@ world:
     - { at: 15s, clock: "17:30", run: "kubectl apply -f radio.yaml" }
     - { at: 35s, clock: "18:00" }
 changeLog:
-  - { en: "14:00 nodes: memory saved; helpers run only where somebody needs them", es: "14:00 nodos: ahorro de memoria; los ayudantes corren solo donde alguien los necesita" }
+  - { en: "14:00 nodes: to save memory, system pods run only where they are needed", es: "14:00 nodos: para ahorrar memoria, los pods del sistema corren solo donde hacen falta" }
   - { en: "17:30 radio: three pods for Saturday night, one on each node", es: "17:30 radio: tres pods para el sábado por la noche, uno en cada nodo" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [working, same, none], answer: same, observeAt: try, shownBy: ["node-3 Pending"] } }
-  - { id: try }
-  - { id: suspect, ask: { options: [volume, cluster, node], answer: node, evidence: ["node-3 <none>"], observeAt: fix } }
   - { id: fix, goals: [radio] }
   - { id: debrief }
 goals:
   radio: { podsReady: { selector: app=radio, count: 3, owned: true }, stableFor: 3s }
 hints:
+  - { when: { notRun: "events" }, say: event }
+  - { when: { notRun: "csinode" }, say: registered }
   - { when: { notRun: "daemonset" }, say: who }
   - { say: selector }
   - { say: label }
