@@ -46,7 +46,7 @@ test('a talk of three lessons has one clock and survives an improvised answer an
   stage.press('end');
   await stage.sees(/step 5 of 6 *\n/, timeoutMs);
   stage.press('end');
-  await stage.sees('client wants to talk to web', timeoutMs);
+  await stage.sees('The pod client calls web', timeoutMs);
   await notes.sees('$ kubectl get pods -o wide', timeoutMs);
   stage.type(' ');
   await stage.sees('~$ kubectl get pods -o wide', timeoutMs);

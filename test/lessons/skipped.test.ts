@@ -39,5 +39,5 @@ test('first-rollout reports the skipped rollout that later pages need', async ()
   expect(view().text).toMatch(/^This page needs `deployment\/web revision 2`, which does not exist\./);
   expect(view().commands[0]).toBe('kubectl apply -f new.yaml');
   await run.prepared.shell.run('kubectl apply -f new.yaml; sleep 1', () => {}, new AbortController().signal);
-  expect(view().text).toMatch(/^From a file to a running container/);
+  expect(view().text).toMatch(/^The new pod does not become Ready/);
 }, 60_000);

@@ -48,9 +48,9 @@ test('the verdict on a prediction appears next to the next question, or at the l
   run.next();
   await type(run, 'kubectl events | grep Killing');
   expect(view()).toMatchObject({ question: { isOpen: true }, verdicts: [{ isRight: true }] });
-  const other = await open('wrong-door');
+  const other = await open('deaf-port');
   goTo(other.run, 'predict');
-  other.run.answer('empty');
+  other.run.answer('answers');
   goTo(other.run, 'suspect');
   expect(other.view().verdicts).toMatchObject([{ isRight: false, seen: '', isUntried: true }]);
 }, 60_000);

@@ -153,7 +153,7 @@ describe('a talk', () => {
     talk.resize(60, 16);
     await talk.goTo('Then and now');
     talk.press('left');
-    expect(talk.screen()).toContain('The model to keep');
+    expect(talk.screen()).toContain('How it works');
     talk.press('left');
     expect(talk.screen()).toMatch(/step 5 of 6[\s\S]*normal\s+time/);
     talk.press('left');

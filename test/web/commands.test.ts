@@ -52,7 +52,7 @@ test('--export md has the text, the output, the map, the solution and the debrie
   expect(status).toBe(0);
   expect(stdout).toMatch(/^# Nobody home\n[\s\S]*● node-1[\s\S]*web +0\/0[\s\S]*- ✓ nobody asked for pods/);
   expect(stdout).toMatch(
-    /~\$ kubectl scale deployment web --replicas=3\ndeployment.apps\/web scaled[\s\S]*● web-[\s\S]*The model to keep/,
+    /~\$ kubectl scale deployment web --replicas=3\ndeployment.apps\/web scaled[\s\S]*● web-[\s\S]*How it works/,
   );
 });
 

@@ -97,7 +97,7 @@ test('the last step shows the cause, `more` the rest, and `back` returns', async
   expect(app.screen()).toContain('Somebody removed a loop');
   expect(app.pinned()).toContain('back to the open task');
   await app.run('more');
-  expect(app.screen()).toContain('The model to keep');
+  expect(app.screen()).toContain('How it works');
   await app.run('back');
   expect(app.screen()).toContain('Somebody removed a loop');
   await app.run('');
