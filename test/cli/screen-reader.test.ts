@@ -90,7 +90,7 @@ test('Enter and digits lead through a lesson, and everything on its screens is s
   expect(await enters('', '')).toMatch(
     /Lesson complete\.\nRemember: You declare .*\nType more .*\nEnter: next lesson: /,
   );
-  expect(await enters('more')).toMatch(/^Then and now/);
+  expect(await enters('more')).toMatch(/^How it works/);
   for (const once of ['Solved.', 'Goal, met', 'What do you suspect?', 'Recent changes', 'How it works', 'Hint:'])
     expect([once, countOf(said(), once)]).toEqual([once, 1]);
   expectClean(said());

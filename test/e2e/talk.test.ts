@@ -20,7 +20,7 @@ test('a talk of three lessons has one clock and survives an improvised answer an
   const talk = ['learn', 'press-enter', 'service-selector', 'first-look', '--present', '--minutes', '25'] as const;
   const notes = open(home, 'notes');
   let stage = open(home, ...talk);
-  await stage.sees('Send it off', timeoutMs);
+  await stage.sees('describes a Deployment', timeoutMs);
   await notes.sees('The clock starts with the first key', timeoutMs);
 
   // The audience votes for a wrong answer.

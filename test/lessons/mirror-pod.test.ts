@@ -11,7 +11,7 @@ test('the remark appears after the deletion and disappears when the container ha
   const { lessons } = loadLessons(nodeFiles, [
     fileURLToPath(new URL('../../lessons-content/kubelet', import.meta.url)),
   ]);
-  const lesson = lessons.find(({ id }) => id === 'wrong-nameserver')!;
+  const lesson = lessons.find(({ id }) => id === 'config-error')!;
   const run = createRun(lesson, await prepare(lesson));
   const remarksAfter = async (line: string) => {
     await run.prepared.shell.run(`${line}; sleep 5`, () => {}, new AbortController().signal);

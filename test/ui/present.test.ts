@@ -155,6 +155,8 @@ describe('a talk', () => {
     talk.press('left');
     expect(talk.screen()).toContain('How it works');
     talk.press('left');
+    expect(talk.screen()).toContain('Cause.');
+    talk.press('left');
     expect(talk.screen()).toMatch(/step 5 of 6[\s\S]*normal\s+time/);
     talk.press('left');
     expect(talk.screen()).toMatch(/step 5 of 6(?![\s\S]*normal\s+time)/);
