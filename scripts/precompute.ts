@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { bootImages } from '../src/lessons/booted-world.ts';
 import { lessonAssets } from '../src/lessons/build-output.ts';
+import { loadTasks, TASKS_ASSET, taskFiles } from '../src/lessons/exam-library.ts';
 import { formatComplaint, loadLessons } from '../src/lessons/load.ts';
 import { readPlacement } from '../src/lessons/placement.ts';
 import { nodeFiles } from '../src/node/files.ts';
@@ -16,10 +17,12 @@ export async function precompute(root: string): Promise<Record<string, string>> 
   const { lessons, complaints: found } = loadLessons(nodeFiles, [folder]);
   const complaints = [...found];
   const placement = readPlacement(nodeFiles, join(folder, 'placement'), complaints);
+  loadTasks({ ...nodeFiles, lessonSources: folder }, complaints);
   if (complaints.length > 0) throw new Error(complaints.map(formatComplaint).join('\n'));
   return {
     ...lessonAssets(lessons),
     ...(await bootImages()),
+    [TASKS_ASSET]: JSON.stringify(taskFiles(nodeFiles, folder)),
     'placement.json': JSON.stringify(placement),
     // The files of kubeadm, because signing their certificates takes a while.
     'small-cluster.json': JSON.stringify(Object.fromEntries(kubeadmFiles(NAMED_CLUSTERS.small))),

@@ -181,7 +181,7 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'verify',
-    about: 'test that lessons start broken and that their solutions fix them',
+    about: 'test that lessons and exam tasks start unsolved and that their solutions solve them',
     operands: '[LESSON…]',
     flags: [
       {

@@ -6,7 +6,7 @@ import { createOutsideEditor } from '../node/outside-editor.ts';
 import { progressDirectory } from '../node/state-folder.ts';
 import { cleanText } from '../shell/clean-text.ts';
 import type { Gateway, Pace } from '../shell/gateway.ts';
-import type { Shell } from '../shell/shell.ts';
+import type { Shell, ShellOptions } from '../shell/shell.ts';
 import type { World } from '../sim/world.ts';
 import { decideLanguage, textFor } from '../tutor/text/language.ts';
 import type { CommandContext } from './command.ts';
@@ -36,7 +36,7 @@ function watchingPace(gateway: Gateway): Pace {
 const finished = (word: string) => (/[/=]$/.test(word) ? word : `${word} `);
 
 /** Handles lines that are meant for the program around the shell. */
-export interface ShellHost {
+export interface ShellHost extends Pick<ShellOptions, 'replacements'> {
   /** @returns undefined if the line is for the shell; otherwise the cluster to continue with, or `leave` */
   take(line: string): Promise<World | 'leave'> | undefined;
   /** Stream for the prompt, when stdout is for something else. */
@@ -55,7 +55,12 @@ export async function runInteractiveShell(
   outside.tell = (problem, command) => stderr.write(`${outsideEditor[problem](command)}\n`);
   outside.aboutVi = () => outsideEditor.aboutVi;
   const openShell = (opened: World): Shell => {
-    const entered = enter(opened, { brotli: platform.brotli, edit: outside.edit, language: () => language });
+    const entered = enter(opened, {
+      brotli: platform.brotli,
+      edit: outside.edit,
+      language: () => language,
+      replacements: host?.replacements,
+    });
     entered.gateway.pace = watchingPace(entered.gateway);
     return entered.shell;
   };

@@ -1,15 +1,17 @@
 /** A practice exam in the interactive shell, for pipes, screen readers and `--json`. */
 
+import { openExamLibrary } from '../lessons/exam-library.ts';
 import type { ExamPlan } from '../lessons/exam-plan.ts';
 import { type ExamResult, type GradedTask, resultOf } from '../lessons/exam-result.ts';
 import { beginSitting, gradeAll, type Sitting } from '../lessons/exam-sitting.ts';
 import { openLessons } from '../lessons/open-lessons.ts';
 import { InputError } from '../platform/input-error.ts';
 import type { World } from '../sim/world.ts';
-import { endQuestion, examWordOf, isForbiddenAid, taskListLines } from '../tutor/exam/exam-commands.ts';
+import { endQuestion, examWordOf, refusedAids, taskListLines, taskMarkdown } from '../tutor/exam/exam-commands.ts';
 import { neutralise } from '../tutor/line.ts';
 import { type Language, textFor } from '../tutor/text/language.ts';
-import { debriefLines, type PageLook, scoreLines, taskLines } from '../ui/parts/exam-pages.ts';
+import { debriefLines, type PageLook, scoreLines } from '../ui/parts/exam-pages.ts';
+import { composeMarkdown } from '../ui/parts/markdown.ts';
 import { createTheme } from '../ui/theme.ts';
 import { type CommandContext, exitStatus } from './command.ts';
 import { runInteractiveShell, type ShellHost } from './interactive-shell.ts';
@@ -32,8 +34,8 @@ export async function runPlainExam(
   context: CommandContext,
 ): Promise<number> {
   const text = textFor(language);
-  const { lessons } = await openLessons(context.platform.files, lessonFolders);
-  const sitting = beginSitting(lessons(), plan, () => Date.now());
+  const { files } = context.platform;
+  const sitting = beginSitting(openExamLibrary(files, await openLessons(files, lessonFolders)), plan, () => Date.now());
   // With --json, stdout is for the result alone.
   const talk: CommandContext = isJson
     ? { ...context, stdout: { isTTY: context.stdout.isTTY, write: (words) => context.stderr.write(words) } }
@@ -44,8 +46,9 @@ export async function runPlainExam(
   say(`${size(plan.certificate, sitting.tasks.length, sitting.minutes)}. ${isPractice}`, rules, '', commands);
   const host = createHost(sitting, { language, look, say });
   const first = await host.open(0);
+  const output = isJson ? process.stderr : process.stdout;
   if (first !== undefined)
-    await runInteractiveShell(first, talk, { ...host, output: isJson ? process.stderr : process.stdout });
+    await runInteractiveShell(first, talk, { ...host, output, replacements: refusedAids(() => text) });
   say(grading);
   const result = resultOf(sitting, await gradeAll(sitting), language);
   if (isJson) context.stdout.write(`${JSON.stringify(result, undefined, 2)}\n`);
@@ -67,7 +70,7 @@ function createHost({ leftMs, tasks }: Sitting, { language, look, say }: Output)
     if (world === undefined) return index + 1 < tasks.length ? open(index + 1) : undefined;
     at = index;
     const heading = `── ${text.task(at + 1, tasks.length)} · ${timeLeft()} ${'─'.repeat(30)}`;
-    say('', heading, ...taskLines(task.lesson, language, look));
+    say('', heading, ...composeMarkdown(taskMarkdown(task, language, look.text), look.width, look.theme));
     return world;
   };
   const obey = async (word: string): Promise<World | undefined> => {
@@ -93,10 +96,7 @@ function createHost({ leftMs, tasks }: Sitting, { language, look, say }: Output)
       if (isTimeUp) say(text.timeIsUp);
       if (isTimeUp || (word === 'end' && isEnding)) return Promise.resolve('leave' as const);
       isEnding = word === 'end';
-      if (word !== undefined) return obey(word).then((next) => next ?? stay());
-      if (!isForbiddenAid(line)) return undefined;
-      say(text.noAid);
-      return stay();
+      return word === undefined ? undefined : obey(word).then((next) => next ?? stay());
     },
   } satisfies Pick<ShellHost, 'take'> & { open: typeof open };
 }
@@ -118,6 +118,6 @@ function reportLines(result: ExamResult, look: PageLook): string[] {
     `── ${look.text.exam.task(task.task, result.tasks.length)}: ${task.title} · ${Math.round(100 * task.credit)} % ${'─'.repeat(20)}`,
     ...debriefLines(task, look),
   ]);
-  const howToRepeat = ({ lesson, title }: GradedTask) => `k8s-descompuesto learn ${lesson} (${title})`;
+  const howToRepeat = ({ lesson, title }: GradedTask) => `${title}: k8s-descompuesto learn ${lesson}`;
   return [...debriefs, '', ...scoreLines(result, howToRepeat, look)];
 }

@@ -1,6 +1,7 @@
-/** Verifies lessons on several cores. Each worker thread runs this file too, and answers one trial after the other. */
+/** Verifies lessons and exam tasks on several cores. Each worker thread runs this file too, and answers one trial after the other. */
 import { once } from 'node:events';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
+import { runTaskTrial, type TaskTrial } from '../lessons/exam-verify.ts';
 import { type Check, runTrial, type Trial } from '../lessons/verify.ts';
 import { nodeFiles } from '../node/files.ts';
 import { describeWith } from '../sim/api/description-source.ts';
@@ -9,7 +10,7 @@ const ROLE = 'verifier';
 
 export interface Verifiers {
   /** Queues the trial for the next free thread. */
-  verify(trial: Trial): Promise<readonly Check[]>;
+  verify(trial: Trial | TaskTrial): Promise<readonly Check[]>;
   close(): Promise<void>;
 }
 
@@ -19,7 +20,7 @@ export function openVerifiers(count: number): Verifiers {
   const hasWorkers = count > 1 && import.meta.url.endsWith('.js');
   const start = () => new Worker(new URL(import.meta.url), { workerData: ROLE });
   const workers = hasWorkers ? Array.from({ length: count }, start) : [];
-  const free = hasWorkers ? workers.map(verifierIn) : [(trial: Trial) => runTrial(trial, nodeFiles)];
+  const free = hasWorkers ? workers.map(verifierIn) : [verifyHere];
   const waiting: ((verifier: Verifiers['verify']) => void)[] = [];
   return {
     async verify(trial) {
@@ -36,6 +37,10 @@ export function openVerifiers(count: number): Verifiers {
   };
 }
 
+function verifyHere(trial: Trial | TaskTrial): Promise<readonly Check[]> {
+  return 'task' in trial ? runTaskTrial(trial, nodeFiles) : runTrial(trial, nodeFiles);
+}
+
 function verifierIn(worker: Worker): Verifiers['verify'] {
   return async (trial) => {
     worker.postMessage(trial);
@@ -47,5 +52,5 @@ function verifierIn(worker: Worker): Verifiers['verify'] {
 
 if (workerData === ROLE) {
   describeWith(() => nodeFiles.asset('descriptions') ?? '');
-  parentPort?.on('message', async (trial: Trial) => parentPort?.postMessage(await runTrial(trial, nodeFiles)));
+  parentPort?.on('message', async (trial: Trial | TaskTrial) => parentPort?.postMessage(await verifyHere(trial)));
 }

@@ -1,16 +1,21 @@
-/** `verify`: tests that lessons start broken, that every solution fixes them and that no decoy does. */
+/** `verify`: tests that lessons and exam tasks start unsolved, that every solution solves them and that no decoy does. */
 
 import { availableParallelism } from 'node:os';
+import { loadTasks } from '../lessons/exam-library.ts';
+import type { TaskTemplate } from '../lessons/exam-task.ts';
+import type { TaskTrial } from '../lessons/exam-verify.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { loadLibrary } from '../lessons/library.ts';
 import { formatComplaint } from '../lessons/load.ts';
-import { type LessonProof, proofOf, trialsOf } from '../lessons/verify.ts';
+import { type LessonProof, type Trial, trialsOf } from '../lessons/verify.ts';
 import { parseClusterSpec } from '../sim/world.ts';
 import { complain, exitStatus, withPlainOutput } from './command.ts';
 import { ownRoots } from './lesson-roots.ts';
 import { noSuchLesson } from './no-such-lesson.ts';
 import { numberRange, wholeNumber } from './numbers.ts';
 import { openVerifiers } from './verify-threads.ts';
+
+type Subject = Lesson | TaskTemplate;
 
 const MOST_SEEDS = 1_000;
 const MOST_JOBS = 64;
@@ -33,21 +38,23 @@ export const runVerify = withPlainOutput(async (parsed, context) => {
   const jobs = wholeNumber(parsed.values.get('jobs') ?? String(cores), 1, MOST_JOBS);
   if (jobs === undefined)
     return complain(context, `--jobs takes a whole number from 1 to ${MOST_JOBS}.`, exitStatus.usage);
-  const { lessons, complaints } = loadLibrary(context.platform.files, [
+  const { lessons, complaints: aboutLessons } = loadLibrary(context.platform.files, [
     ...ownRoots(context.environment),
     ...(parsed.lists.get('lessons') ?? []),
   ]);
+  const complaints = [...aboutLessons];
+  const known = [...lessons, ...loadTasks(context.platform.files, complaints)];
   for (const complaint of complaints) complain(context, formatComplaint(complaint), exitStatus.failed);
-  const chosen: Lesson[] = [];
+  const chosen: Subject[] = [];
   for (const id of parsed.operands) {
-    const lesson = lessons.find((candidate) => candidate.id === id);
-    if (lesson) chosen.push(lesson);
-    else if (!complaints.some(({ file }) => file.includes(id))) {
-      return complain(context, noSuchLesson(id, lessons), exitStatus.usage);
+    const subject = known.find((candidate) => candidate.id === id);
+    if (subject) chosen.push(subject);
+    else if (!complaints.some(({ file }) => file.includes(id.replace(/^exam-/, 'exam/')) || file.includes(id))) {
+      return complain(context, noSuchLesson(id, known), exitStatus.usage);
     }
   }
-  const proved = parsed.operands.length > 0 ? chosen : lessons;
-  for (const { id, world } of proved) {
+  const proved = parsed.operands.length > 0 ? chosen : known;
+  for (const { id, world } of proved.filter((subject) => 'world' in subject)) {
     const cluster = parseClusterSpec(world.cluster);
     for (const warning of cluster.ok ? cluster.warnings : [])
       complain(context, `${id}: world.cluster: ${warning}.`, exitStatus.good);
@@ -69,17 +76,23 @@ export const runVerify = withPlainOutput(async (parsed, context) => {
   return ok ? exitStatus.good : exitStatus.failed;
 });
 
-/** Yields the proofs in the order of the lessons, whichever thread finishes first. */
+function trialsFor(subject: Subject, seeds: number | readonly number[]): readonly (Trial | TaskTrial)[] {
+  if ('world' in subject) return trialsOf(subject, seeds);
+  const list = typeof seeds === 'number' ? Array.from({ length: seeds }, (_, index) => index + 1) : seeds;
+  return list.map((seed) => ({ task: subject.draw(seed), seed }));
+}
+
+/** Yields the proofs in the order of their subjects, whichever thread finishes first. */
 async function* prove(
-  lessons: readonly Lesson[],
+  subjects: readonly Subject[],
   seeds: number | readonly number[],
   jobs: number,
 ): AsyncGenerator<LessonProof> {
-  const trialCount = lessons.length * (typeof seeds === 'number' ? seeds : seeds.length);
+  const trialCount = subjects.length * (typeof seeds === 'number' ? seeds : seeds.length);
   const verifiers = openVerifiers(Math.min(jobs, trialCount));
-  const proofs = lessons.map(async (lesson) => {
-    const checks = await Promise.all(trialsOf(lesson, seeds).map(verifiers.verify));
-    return proofOf(lesson, checks.flat());
+  const proofs = subjects.map(async (subject) => {
+    const checks = (await Promise.all(trialsFor(subject, seeds).map(verifiers.verify))).flat();
+    return { id: subject.id, ok: checks.every(({ ok }) => ok), checks };
   });
   // An error is thrown when its lesson's turn comes; until then it must not count as unhandled.
   void Promise.allSettled(proofs);

@@ -24,11 +24,13 @@ export function builtInLesson(files: Files, head: LessonHead): Lesson {
 }
 
 /** @returns the files from which the functions above read these lessons, by name. Each lesson has its own, so that a browser loads only the one it opens */
-export function lessonAssets(lessons: readonly Lesson[]): Record<string, string> {
+export function lessonAssets(lessons: readonly Lesson[], builtIn?: readonly LessonHead[]): Record<string, string> {
   // The author's paths are useless later; only the folder name is needed, for sorting.
   const split = lessons.map((lesson) => splitLesson({ ...lesson, folder: fileNameOf(lesson.folder) }));
+  const marked = (head: LessonHead) =>
+    builtIn?.every(({ id }) => id !== head.id) ? { ...head, isFromPack: true } : head;
   return {
-    'lesson-heads.json': JSON.stringify(split.map(([head]) => head)),
+    'lesson-heads.json': JSON.stringify(split.map(([head]) => marked(head))),
     ...Object.fromEntries(split.map(([{ id }, body]) => [bodyName(id), JSON.stringify(body)])),
   };
 }

@@ -10,7 +10,13 @@ const NEEDED = 66;
 export interface GradedTask {
   /** Its number, from 1. */
   readonly task: number;
+  /** As `verify` takes it. */
+  readonly id: string;
+  /** The first lesson to study. */
   readonly lesson: string;
+  readonly study: readonly { readonly id: string; readonly title: string }[];
+  /** Its share of the exam in per cent. */
+  readonly weight: number;
   readonly title: string;
   readonly domain: string;
   /** `CKA/ingress`, … */
@@ -21,7 +27,10 @@ export interface GradedTask {
   readonly credit: number;
   /** Texts of the unmet goals, Markdown. */
   readonly unmet: readonly string[];
-  /** Markdown. */
+  /** The situation, and all its parts in order; Markdown. */
+  readonly situation: string;
+  readonly parts: readonly { readonly text: string; readonly isMet: boolean }[];
+  /** A solution and a remark on it, Markdown. */
   readonly debrief: string;
 }
 
@@ -49,20 +58,27 @@ export function resultOf(
   language: LessonLanguage,
 ): ExamResult {
   const { certificate, seed, minutes } = sitting;
-  const tasks = sitting.tasks.map(({ domain, lesson }, index): GradedTask => {
+  const tasks = sitting.tasks.map(({ domain, task, weight }, index): GradedTask => {
     const found = grades[index];
-    const words = lesson.texts[language];
+    const { title, situation, goals, note } = task.texts[language];
+    const parts = Object.entries(goals).map(([id, text]) => ({ text, isMet: found?.unmet.includes(id) === false }));
+    const study = task.study.flatMap((id) => sitting.heads.find((head) => head.id === id) ?? []);
     return {
       task: index + 1,
-      lesson: lesson.id,
-      title: words.title,
+      id: task.id,
+      lesson: task.study[0] ?? '',
+      study: study.map(({ id, texts }) => ({ id, title: texts[language].title })),
+      title,
       domain: domain.name,
-      competences: lesson.certs.filter((cert) => cert.startsWith(`${certificate}/`)),
+      weight,
+      competences: task.certs.filter((cert) => cert.startsWith(`${certificate}/`)),
       isBegun: found !== undefined,
       isShortCut: found?.isShortCut === true,
       credit: found?.credit ?? 0,
-      unmet: (found?.unmet ?? Object.keys(lesson.goals)).map((id) => words.goals[id] ?? id),
-      debrief: words.steps[lesson.steps.at(-1)?.id ?? ''] ?? '',
+      unmet: parts.filter(({ isMet }) => !isMet).map(({ text }) => text),
+      situation,
+      parts,
+      debrief: `\`\`\`sh\n${task.solutions[0]?.trimEnd()}\n\`\`\`\n\n${note}`.trim(),
     };
   });
   const domains = [...new Set(tasks.map(({ domain }) => domain))].map((name) => ({
@@ -81,5 +97,7 @@ export function resultOf(
 }
 
 function percentOf(tasks: readonly GradedTask[]): number {
-  return Math.round((100 * tasks.reduce((sum, { credit }) => sum + credit, 0)) / Math.max(1, tasks.length));
+  const earned = tasks.reduce((sum, { credit, weight }) => sum + credit * weight, 0);
+  const possible = tasks.reduce((sum, { weight }) => sum + weight, 0);
+  return Math.round((100 * earned) / Math.max(1, possible));
 }

@@ -1,12 +1,14 @@
 /** A practice exam that is under way: its clock, its tasks and their clusters. The plain shell and the tutor's screen both use it. */
 import { InputError } from '../platform/input-error.ts';
 import type { ShellOptions } from '../shell/shell.ts';
-import { composeExam, type ExamTask, type Grade, grade, unmetGoals } from './exam.ts';
+import { type Grade, grade, unmetGoals } from './exam.ts';
+import { type ChosenTask, composeExam } from './exam-composition.ts';
+import type { ExamLibrary } from './exam-library.ts';
 import { type ExamPlan, minutesOf } from './exam-plan.ts';
-import type { Lesson } from './lesson.ts';
-import { type Prepared, prepare } from './prepare.ts';
+import { prepareTask } from './exam-task.ts';
+import type { Prepared } from './prepare.ts';
 
-export interface SittingTask extends ExamTask {
+export interface SittingTask extends ChosenTask {
   /** The learner wants to come back to it. */
   isFlagged: boolean;
   isBegun: boolean;
@@ -21,13 +23,14 @@ export interface Sitting {
   readonly seed: number;
   readonly minutes: number;
   readonly tasks: readonly SittingTask[];
+  readonly heads: ExamLibrary['heads'];
   /** Real time that is left; 0 when it is up. */
   leftMs(): number;
 }
 
 /** @param nowMs  the real clock, in epoch milliseconds */
 export function beginSitting(
-  lessons: readonly Lesson[],
+  { templates, heads }: ExamLibrary,
   plan: ExamPlan,
   nowMs: () => number,
   shellOptions: ShellOptions = {},
@@ -39,22 +42,23 @@ export function beginSitting(
     certificate,
     seed,
     minutes,
-    tasks: composeExam(lessons, certificate, plan.tasks, seed).map((task) => sittingTask(task, shellOptions)),
+    tasks: composeExam(templates, certificate, plan.tasks, seed).map((task) => sittingTask(task, shellOptions)),
+    heads,
     leftMs: () => Math.max(0, endsAtMs - nowMs()),
   };
 }
 
-function sittingTask(task: ExamTask, shellOptions: ShellOptions): SittingTask {
-  const { lesson, seed } = task;
+function sittingTask(chosen: ChosenTask, shellOptions: ShellOptions): SittingTask {
+  const { task, seed } = chosen;
   let opening: Promise<Prepared> | undefined;
   let unmetAtStart: readonly string[] = [];
   const start = async () => {
-    const prepared = await prepare(lesson, seed, shellOptions);
-    unmetAtStart = await unmetGoals(prepared.world, lesson);
+    const prepared = await prepareTask(task, seed, shellOptions);
+    unmetAtStart = await unmetGoals(prepared.world, task);
     return prepared;
   };
   const sat: SittingTask = {
-    ...task,
+    ...chosen,
     isFlagged: false,
     isBegun: false,
     open() {
@@ -67,7 +71,7 @@ function sittingTask(task: ExamTask, shellOptions: ShellOptions): SittingTask {
       const prepared = await opening?.catch((error) =>
         error instanceof InputError ? undefined : Promise.reject(error),
       );
-      return prepared && grade(prepared.world, lesson, unmetAtStart);
+      return prepared && grade(prepared.world, task, unmetAtStart);
     },
   };
   return sat;

@@ -10,7 +10,7 @@ import type { Lesson } from './lesson.ts';
  * Yields the ids of the unmet goals, first those that need no request, so that a caller who needs only one can stop early.
  * @param copy  connected to a world that nobody else uses; requests let its time pass
  */
-export async function* unmetIn(copy: Gateway, lesson: Lesson): AsyncGenerator<string, void> {
+export async function* unmetIn(copy: Gateway, lesson: Pick<Lesson, 'goals' | 'weak'>): AsyncGenerator<string, void> {
   const ids = Object.keys(lesson.goals);
   // Reading needs no further copy. Other checks write to the API.
   const checker: Checker = (predicate) =>
@@ -22,12 +22,15 @@ export async function* unmetIn(copy: Gateway, lesson: Lesson): AsyncGenerator<st
 }
 
 /** How long all goals must hold together. */
-export function stableSeconds({ goals }: Lesson): number {
+export function stableSeconds({ goals }: Pick<Lesson, 'goals'>): number {
   return Math.max(0, ...Object.values(goals).map(({ stableForSeconds }) => stableForSeconds));
 }
 
 /** Describes the first forbidden shortcut that was taken; undefined if none was. */
-export async function firstShortCut(world: World, { forbid }: Lesson): Promise<LocalizedText | undefined> {
+export async function firstShortCut(
+  world: World,
+  { forbid }: Pick<Lesson, 'forbid'>,
+): Promise<LocalizedText | undefined> {
   for (const forbidden of forbid) {
     const taken = await violation(world, forbidden);
     if (taken !== undefined) return taken;

@@ -26,7 +26,7 @@ const FAILED_STATUS = 1;
  * @throws       InputError if the lesson cannot be staged
  */
 export async function prepare(
-  lesson: Lesson,
+  lesson: Pick<Lesson, 'id' | 'world'>,
   seed = lesson.world.seed,
   options: ShellOptions = {},
   files?: Files,
@@ -48,7 +48,7 @@ export async function boot(cluster: string, seed: number, files?: Files): Promis
 }
 
 /** Applies the lesson's manifests to a booted world and runs its timeline. */
-async function stage(lesson: Lesson, world: World, options: ShellOptions = {}): Promise<Prepared> {
+async function stage(lesson: Pick<Lesson, 'world'>, world: World, options: ShellOptions = {}): Promise<Prepared> {
   const prepared = enter(world, options);
   const { gateway, shell } = prepared;
   if (lesson.world.clock !== undefined) await sleepUntil(lesson.world.clock, prepared);

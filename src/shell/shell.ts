@@ -5,7 +5,7 @@
 import type { Brotli } from '../platform/platform.ts';
 import { isUnfinished } from '../sim/runtime/shell/parse.ts';
 import { CLEAR_SCREEN, cleanText } from './clean-text.ts';
-import { INTERRUPTED, type Language } from './command.ts';
+import { INTERRUPTED, type Language, type ShellCommand } from './command.ts';
 import { commandsFor } from './commands.ts';
 import { completeLine } from './complete-line.ts';
 import type { Gateway } from './gateway.ts';
@@ -22,6 +22,8 @@ export interface ShellOptions {
   readonly brotli?: Brotli | undefined;
   /** Returns the learner's current language; English by default. */
   readonly language?: (() => Language) | undefined;
+  /** Take the place of the commands of the same names, on every machine. */
+  readonly replacements?: readonly ShellCommand[] | undefined;
   /** Continues an earlier session in the same world: its command history, and the number of inputs before it. */
   readonly earlier?: { readonly history: readonly string[]; readonly inputsBefore: number } | undefined;
 }
@@ -73,7 +75,7 @@ export const LEARNER = 'kubernetes-admin';
 /** @param print  for output that no line waits for */
 export function createSessionMemory(
   gateway: Gateway,
-  { brotli, edit, earlier, language = () => 'en' }: ShellOptions = {},
+  { brotli, edit, earlier, language = () => 'en', replacements = [] }: ShellOptions = {},
   print: (text: string) => void = () => {},
 ): SessionMemory {
   const memory: SessionMemory = {
@@ -88,8 +90,11 @@ export function createSessionMemory(
     brotli,
     edit,
     enter: undefined,
-    open: (host, user, other = gateway) =>
-      createMachineShell({ gateway: other, host, user, memory, commands: commandsFor(other.world, host) }),
+    open(host, user, other = gateway) {
+      const commands = new Map(commandsFor(other.world, host));
+      for (const command of replacements) commands.set(command.name, command);
+      return createMachineShell({ gateway: other, host, user, memory, commands });
+    },
   };
   return memory;
 }

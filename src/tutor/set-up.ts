@@ -147,7 +147,7 @@ export async function setUpTutor(
     },
     async beginExam(plan) {
       const { beginExamRun } = await import('./exam/exam-run.ts');
-      return beginExamRun(plan, { lessons: lessons(), shellOptions, speed: speed ?? 1 });
+      return beginExamRun(plan, { files, lessons: { heads, lessonOf }, shellOptions, speed: speed ?? 1 });
     },
     exam: opening.exam,
     progressPath: path,

@@ -1,24 +1,163 @@
-import { expect, test } from 'vitest';
-import { composeExam, grade, unmetGoals } from '../../src/lessons/exam.ts';
+import { describe, expect, test } from 'vitest';
+import { curricula, domainOf } from '../../src/lessons/certificates.ts';
+import { grade, unmetGoals } from '../../src/lessons/exam.ts';
+import { composeExam } from '../../src/lessons/exam-composition.ts';
+import { loadTasks, openExamLibrary, taskFiles } from '../../src/lessons/exam-library.ts';
+import { EXAMS, MOST_TASKS, USUAL_TASKS } from '../../src/lessons/exam-plan.ts';
+import { resultOf } from '../../src/lessons/exam-result.ts';
+import { beginSitting } from '../../src/lessons/exam-sitting.ts';
+import { prepareTask } from '../../src/lessons/exam-task.ts';
+import { runTaskTrial } from '../../src/lessons/exam-verify.ts';
+import { readTask } from '../../src/lessons/exam-yaml.ts';
+import { headOf, LANGUAGES } from '../../src/lessons/lesson.ts';
+import { formatComplaint } from '../../src/lessons/load.ts';
 import { prepare } from '../../src/lessons/prepare.ts';
+import type { Complaint } from '../../src/lessons/yaml-place.ts';
+import { nodeFiles } from '../../src/node/files.ts';
+import { taskMarkdown } from '../../src/tutor/exam/exam-commands.ts';
+import { textFor } from '../../src/tutor/text/language.ts';
+import { plainTheme } from '../../src/ui/plain-screen.ts';
+import { markdownRows } from '../../src/ui/work/pages.ts';
 import { lessons } from './all-lessons.ts';
 
-test('an exam follows the weights of the domains, without a lesson twice', () => {
-  const tasks = composeExam(lessons, 'CKA', 10, 7);
-  expect(new Set(tasks.map(({ lesson }) => lesson.id)).size).toBe(10);
-  const of = (name: string) => tasks.filter(({ domain }) => domain.name.startsWith(name)).length;
-  expect(of('Troubleshooting')).toBe(3);
-  expect(of('Services')).toBe(2);
-  const ids = (seed: number) => composeExam(lessons, 'CKA', 10, seed).map(({ lesson }) => lesson.id);
-  expect(ids(7)).toEqual(ids(7));
-  expect(ids(7)).not.toEqual(ids(8));
+const complaints: Complaint[] = [];
+const templates = loadTasks(nodeFiles, complaints);
+const tasks = templates.map(({ draw }) => draw(1));
+const files = taskFiles(nodeFiles, nodeFiles.lessonSources ?? '');
+const seeds = Array.from({ length: 20 }, (_, index) => index);
+const sum = (numbers: readonly number[]) => numbers.reduce((all, each) => all + each, 0);
+
+describe('the tasks', () => {
+  test('load, and name competences and lessons that exist', () => {
+    expect(complaints.map(formatComplaint)).toEqual([]);
+    expect(tasks.length).toBeGreaterThanOrEqual(60);
+    const ids = lessons.map(({ id }) => id);
+    expect(tasks.flatMap(({ study }) => study).filter((id) => !ids.includes(id))).toEqual([]);
+    expect(tasks.filter(({ id }) => ids.includes(id))).toEqual([]);
+  });
+
+  test('cover every competence of both exams, and no other', () => {
+    const wanted = EXAMS.flatMap((exam) =>
+      curricula[exam].flatMap(({ competences }) => Object.keys(competences).map((word) => `${exam}/${word}`)),
+    );
+    expect(new Set(tasks.flatMap(({ certs }) => certs))).toEqual(new Set(wanted));
+  });
+
+  test('of CKA are repairs in Troubleshooting, and only there', () => {
+    const repairs = files.filter(({ text }) => /^breaks:/m.test(text)).map(({ id }) => id);
+    const ofCka = tasks.filter(({ certs }) => domainOf(certs, 'CKA'));
+    expect(ofCka.filter(({ id }) => repairs.includes(id))).toEqual(
+      ofCka.filter(({ certs }) => domainOf(certs, 'CKA')?.name === 'Troubleshooting'),
+    );
+  });
+
+  test('have the same values in both languages', () => {
+    for (const { id, text } of files) {
+      const valuesIn = (language: string) =>
+        [...text.matchAll(new RegExp(`^ +${language}: (.*)`, 'gm'))].map(([, line = '']) =>
+          [...new Set(line.match(/<\w+>|\/opt\/\w+/g))].sort(),
+        );
+      expect(valuesIn('es'), id).toEqual(valuesIn('en'));
+    }
+  });
+
+  test('leave half of an 80×24 screen to the shell or the editor', () => {
+    const tooLong = templates.flatMap(({ id, draw }) =>
+      LANGUAGES.flatMap((language) => {
+        const heights = seeds.slice(0, 5).map((seed) => {
+          const view = { task: draw(seed), weight: 10, isBegun: true, isFlagged: false };
+          return markdownRows(taskMarkdown(view, language, textFor(language)), 78, plainTheme).length;
+        });
+        return Math.max(...heights) > 9 ? [`${id} ${language}`] : [];
+      }),
+    );
+    expect(tooLong).toEqual([]);
+  });
+
+  test('draw their values from the seed', () => {
+    const same = templates.filter(({ draw }) =>
+      seeds.every((seed) => draw(seed).solutions[0] === draw(0).solutions[0]),
+    );
+    // The simulator knows only one upgrade, and a pod network has no name.
+    expect(same.map(({ id }) => id)).toEqual(['exam-pod-network', 'exam-upgrade-control-plane']);
+  });
 });
 
-test('an exam has no more tasks than there are lessons', () => {
-  expect(composeExam(lessons.slice(0, 2), 'CKA', 40, 1).length).toBeLessThanOrEqual(2);
+describe.each(EXAMS)('an exam for %s', (exam) => {
+  test.each([USUAL_TASKS, MOST_TASKS])(
+    'of %i tasks gives each domain its share of the tasks and the points',
+    (count) => {
+      for (const seed of seeds) {
+        const chosen = composeExam(templates, exam, count, seed);
+        expect(new Set(chosen.map(({ task }) => task.id)).size).toBe(count);
+        for (const domain of curricula[exam]) {
+          const own = chosen.filter((each) => each.domain === domain);
+          expect(sum(own.map(({ weight }) => weight))).toBe(domain.weight);
+          expect(Math.abs(own.length - (domain.weight * count) / 100)).toBeLessThan(1);
+        }
+      }
+    },
+  );
+
+  test('of any size has 100 points, and is the same for the same seed', () => {
+    for (let count = 1; count <= MOST_TASKS; count++)
+      expect(sum(composeExam(templates, exam, count, count).map(({ weight }) => weight))).toBe(100);
+    expect(composeExam(templates, exam, 10, 7)).toEqual(composeExam(templates, exam, 10, 7));
+    expect(composeExam(templates, exam, 10, 7)).not.toEqual(composeExam(templates, exam, 10, 8));
+  });
 });
 
-test('a task is graded by its goals, after the last change took effect', async () => {
+test('an exam has no more tasks than there are', () => {
+  expect(composeExam(templates.slice(0, 2), 'CKA', 40, 1).length).toBeLessThanOrEqual(2);
+});
+
+test('the score counts each task by its weight', () => {
+  const sitting = beginSitting({ templates, heads: [] }, { certificate: 'CKA', tasks: 3, seed: 1 }, () => 0);
+  const grades = sitting.tasks.map(({ domain }) =>
+    domain.name === 'Troubleshooting' ? { credit: 0.5, unmet: [], isShortCut: false } : undefined,
+  );
+  // Troubleshooting has 30 of the 75 points of the three largest domains.
+  expect(resultOf(sitting, grades, 'en').percent).toBe(20);
+});
+
+test('the lessons of a pack join the tasks, but built-in lessons do not', () => {
+  const heads = lessons.map((lesson) => ({ ...headOf(lesson), isFromPack: lesson.id === 'service-selector' }));
+  const library = openExamLibrary(nodeFiles, { heads, lessonOf: (id) => lessons.find((each) => each.id === id) });
+  const added = library.templates.slice(templates.length);
+  expect(added.map(({ id }) => id)).toEqual(['service-selector']);
+  expect(JSON.stringify(added[0]?.draw(1).texts.en.goals)).toContain('http://web');
+});
+
+test('a task earns credit part by part, and an answer must not list other candidates', async () => {
+  const file = {
+    id: 'exam-small',
+    path: 'small.yaml',
+    text: `
+title: { en: a, es: a }
+certs: [CKA/rbac]
+weight: 2
+study: [first-look]
+goals:
+  map: { en: a, es: a, check: { succeeds: kubectl get configmap a } }
+  names: { en: b, es: b, check: { answer: { names: [a, b] } } }
+solutions: [kubectl create configmap a]
+decoys: ["kubectl create configmap a; echo b a > /opt/answer"]`,
+  };
+  const task = readTask(file, 1, [])!;
+  const { shell, world } = await prepareTask(task, 1);
+  const creditAfter = async (line: string) => {
+    await shell.runScript(line);
+    return (await grade(world, task, ['map', 'names'], 5)).credit;
+  };
+  expect(await creditAfter('touch /opt/answer')).toBe(0);
+  expect(await creditAfter('echo a b c > /opt/answer')).toBe(0);
+  expect(await creditAfter("printf 'pod/b\\na\\n\\n' > /opt/answer")).toBe(0.5);
+  expect(await creditAfter('kubectl create configmap a')).toBe(1);
+  const failed = (await runTaskTrial({ task, seed: 1 })).filter(({ ok }) => !ok);
+  expect(failed.map(({ name }) => name)).toEqual(['solution 1 earns full credit', 'decoy 1 does not earn full credit']);
+});
+
+test('a lesson is graded by its goals, after the last change took effect', async () => {
   const lesson = lessons.find(({ id }) => id === 'behind-the-first')!;
   const { shell, world } = await prepare(lesson);
   const atStart = await unmetGoals(world, lesson);

@@ -1,9 +1,9 @@
 /** The practice exam in the tutor, from the first screen to the result. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { composeExam } from '../../src/lessons/exam.ts';
-import { loadLibrary } from '../../src/lessons/library.ts';
+import { composeExam } from '../../src/lessons/exam-composition.ts';
+import { loadTasks } from '../../src/lessons/exam-library.ts';
 import { nodeFiles } from '../../src/node/files.ts';
-import { examWordOf, isForbiddenAid } from '../../src/tutor/exam/exam-commands.ts';
+import { examWordOf } from '../../src/tutor/exam/exam-commands.ts';
 import { cells, withoutColours } from '../../src/tutor/line.ts';
 import type { TutorOpening } from '../../src/tutor/set-up.ts';
 import type { Language } from '../../src/tutor/text/language.ts';
@@ -12,13 +12,14 @@ import { createKeyReader } from '../../src/ui/input/keys.ts';
 import { openTutor } from './open-tutor.ts';
 
 const [F6, F7, F9] = ['\x1b[17~', '\x1b[18~', '\x1b[20~'];
-const { lessons } = loadLibrary(nodeFiles);
+const templates = loadTasks(nodeFiles);
 
-/** @returns a seed whose exam begins with this lesson */
-function seedWith(id: string, tasks: number): number {
-  let seed = 0;
-  while (composeExam(lessons, 'CKA', tasks, seed)[0]?.lesson.id !== id) seed++;
-  return seed;
+/** @returns an exam that begins with the repair of a Service, and that task */
+function examOf(tasks: number) {
+  for (let seed = 0; ; seed++) {
+    const task = composeExam(templates, 'CKA', tasks, seed)[0]?.task;
+    if (task?.id === 'exam-repair-service') return { exam: { certificate: 'CKA', tasks, seed } as const, task };
+  }
 }
 
 async function open(language: Language, opening: TutorOpening) {
@@ -47,22 +48,21 @@ async function open(language: Language, opening: TutorOpening) {
   return { tutor, screen, type, sees, fitsEverywhere };
 }
 
-test('an exam tells nothing before its end, then gives the score, the debriefs and the lessons', async () => {
-  const lesson = lessons.find(({ id }) => id === 'service-selector')!;
-  const exam = { certificate: 'CKA', tasks: 3, seed: seedWith(lesson.id, 3) } as const;
+test('an exam tells nothing before its end, then gives the score, the solutions and the lessons', async () => {
+  const { exam, task } = examOf(3);
   const { fitsEverywhere, screen, sees, tutor, type } = await open('en', { exam });
   await fitsEverywhere('This is not the real exam');
   type('\r');
   await sees('Cluster 1 · context kubernetes-admin@kubernetes');
   expect(screen()).toMatch(/0:2\d:\d\d left/);
-  expect(screen()).toContain('pod/client → http://web');
+  expect(screen()).toContain(`Weight 40 % · on host laptop · in namespace ${task.namespace}`);
   await fitsEverywhere('laptop:~$');
-  await fitsEverywhere('http://web/)');
+  await fitsEverywhere('Weight 40 %');
   type('why\r');
   await sees('not available in an exam');
-  type(`${lesson.solutions[0]!.join('\r')}\recho fixed $?\r`);
+  type(`${task.solutions[0]!.replaceAll('\n', '\r')}echo fixed $?\r`);
   await sees('fixed 0');
-  expect(screen()).not.toMatch(new RegExp(`${lesson.texts.en.title}|Solved|✓`));
+  expect(screen()).not.toMatch(new RegExp(`${task.texts.en.title}|Solved|✓`));
 
   type(F7 + F6);
   await sees('Task 2 of 3');
@@ -76,11 +76,14 @@ test('an exam tells nothing before its end, then gives the score, the debriefs a
   type(F9);
   await sees('Not begun: 1. Flagged: 1. F9 again ends the exam.');
   type(F9);
-  await sees('33 %. The real exam asks for 66 %');
-  expect(screen()).toMatch(/100 % {2}Service types and endpoints/);
+  await sees('40 %. The real exam asks for 66 %');
+  expect(screen()).toMatch(/100 % {2}Services and networking/);
   await fitsEverywhere('Result');
   type('n');
-  await sees(`100 % · Task 1: ${lesson.texts.en.title}`);
+  await sees(`100 % · Task 1: ${task.texts.en.title}`);
+  expect(screen()).toMatch(
+    /40 of 40 points[\s\S]*✓ The request must succeed[\s\S]*set selector[\s\S]*learn service-selector/,
+  );
   type('\r');
   await sees('step 1 of');
   type('lessons\rE');
@@ -108,14 +111,14 @@ test('an exam opens from the first screen, and ends when its time is up', async 
 }, 600_000);
 
 test('no word and no key gives an aid', async () => {
-  const exam = { certificate: 'CKA', tasks: 2, seed: seedWith('service-selector', 2) } as const;
+  const { exam } = examOf(2);
   const { screen, sees, tutor } = await open('en', { exam });
   tutor.press('enter');
   await sees('Cluster 1 · context');
   const expectNoAid = () => {
     const { lesson, overlay, screen: name, state, window } = tutor.session.scene();
     expect([name, lesson, overlay, window, state.find.asking]).toEqual(['exam', ...Array(4).fill(undefined)]);
-    expect(screen()).not.toMatch(/Hint|One way|wbe/);
+    expect(screen()).not.toMatch(/Hint|One solution|set selector/);
   };
   const allowed = ['next', 'back', 'zoom', 'mouse', 'language', 'help', 'quit'];
   for (const name of words.filter(({ en }) => !allowed.includes(en)).flatMap(({ en, es }) => [en, es])) {
@@ -126,6 +129,13 @@ test('no word and no key gives an aid', async () => {
     expectNoAid();
   }
   for (const line of ['1', 'xray service/web', 'trace web', 'word service']) await tutor.run(line);
+  for (const line of ['$(echo why)', 'ssh cp-1 explain pod a', 'rewind 1m']) {
+    await tutor.run('clear');
+    await tutor.run(line);
+    expect(screen()).toContain('is not available in an exam');
+  }
+  await tutor.run('cat <<EOF | tr a-z A-Z\nwhy not\nEOF');
+  expect(screen()).toContain('WHY NOT');
   tutor.press('f3', 'f5', 'f8', 'f10', 'enter');
   expectNoAid();
   tutor.press('f1', 'f3', ':', 'W', 'm', 'q');
@@ -137,16 +147,17 @@ test('no word and no key gives an aid', async () => {
   await sees('Task 1 of 2');
 });
 
-test('the goals and the clock stay in view in the editor, and what is not saved when the time is up does not count', async () => {
-  const exam = { certificate: 'CKA', tasks: 1, seed: seedWith('service-selector', 1) } as const;
+test('the task and the clock stay in view in the editor, and what is not saved when the time is up does not count', async () => {
+  const { exam, task } = examOf(1);
+  const [, service, app] = /service (\w+) app=(\w+)/.exec(task.solutions[0]!) ?? [];
   const { screen, sees, tutor, type } = await open('en', { exam });
   tutor.press('enter');
   await sees('Cluster 1 · context');
-  type('kubectl edit service web\r');
+  type(`kubectl -n ${task.namespace} edit service ${service}\r`);
   await sees('Ctrl-S save');
-  expect(screen()).toMatch(/\d left[\s\S]*pod\/client → http:\/\/web[\s\S]*apiVersion/);
-  type('\x17wbe\r\x1b[3~\x1b[3~\x1b[3~web');
-  await sees('app: web');
+  expect(screen()).toMatch(/\d left[\s\S]*Weight 100 %[\s\S]*The request must succeed[\s\S]*apiVersion/);
+  type(`\x17selector:\r\x1b[B\x1b[F${'\x7f'.repeat(service!.length)}${app}`);
+  await sees(`app: ${app}`);
   const now = Date.now.bind(Date);
   const clock = vi.spyOn(Date, 'now').mockImplementation(() => now() + 60 * 60_000);
   onTestFinished(() => clock.mockRestore());
@@ -168,19 +179,7 @@ test('the line of results always shows the open one', async () => {
   }
 });
 
-test('only whole commands are taken for those of the exam or the simulator', () => {
+test('only whole commands are taken for those of the exam', () => {
   expect(['exam', ' exam  next ', 'example', 'echo exam'].map(examWordOf)).toEqual(['', 'next', undefined, undefined]);
   expect(['back', 'siguiente', 'next week'].map(examWordOf)).toEqual(['back', 'next', undefined]);
-  const aids = [
-    'why',
-    'ls; fault heal 1',
-    'echo $(trace)',
-    'ls\nwhy web',
-    'echo "`why`"',
-    "bash -c 'why'",
-    'time why',
-    'if true; then trace; fi',
-  ];
-  const others = ['traceroute web', 'echo why', 'kubectl get pods | grep default', "grep -E 'error|fault|why ' log"];
-  expect([...aids, ...others].filter(isForbiddenAid)).toEqual(aids);
 });

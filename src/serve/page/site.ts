@@ -1,6 +1,6 @@
 /** The static files of the web page. They are the package's own files: the Web Worker runs the same bundle as the terminal. */
 import { createHash } from 'node:crypto';
-import { lessonAssets } from '../../lessons/build-output.ts';
+import { builtInLessonHeads, lessonAssets } from '../../lessons/build-output.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import type { Files } from '../../platform/files.ts';
 
@@ -33,7 +33,7 @@ export function createSite(files: Files, options: SiteOptions): Site {
   const names: readonly string[] = JSON.parse(asset('page-files.json'));
   const app = new Map([
     ...names.map((name) => [name, asset(name)] as const),
-    ...Object.entries(options.lessons ? lessonAssets(options.lessons) : {}),
+    ...Object.entries(options.lessons ? lessonAssets(options.lessons, builtInLessonHeads(files)) : {}),
     ['icon.svg', icon],
     ['NOTICE.txt', asset('../NOTICE')],
     ['THIRD_PARTY_LICENSES.txt', asset('../THIRD_PARTY_LICENSES')],

@@ -1,5 +1,7 @@
-/** The command lines that a practice exam handles before the shell sees them, and its answers. */
-import type { Lesson, LessonLanguage, Predicate } from '../../lessons/lesson.ts';
+/** The command lines that a practice exam handles or refuses, and its answers. */
+import type { LessonLanguage } from '../../lessons/lesson.ts';
+import { fail, type ShellCommand } from '../../shell/command.ts';
+import { literal } from '../notes.ts';
 import type { Text } from '../text/en.ts';
 import { readWord } from '../words.ts';
 import { type ExamTaskView, stateOfTask } from './exam-state.ts';
@@ -11,30 +13,21 @@ export function examWordOf(line: string): string | undefined {
   return /^\s*exam(\s.*|)$/.exec(line)?.[1]?.trim();
 }
 
-/** Where a command can begin: also in a substitution, and behind a keyword or a wrapper. */
-const aid =
-  /(^|[;&|({`!])\s*((\w+=\S*|if|then|else|do|while|until|time|sudo|env|command|exec|watch|eval|fork|(ba)?sh -c)\s+)*(why|fault|trace)($|[\s;&|)`<>])/m;
+/** The simulator's own commands that reveal or remove a fault. */
+const AIDS = ['why', 'explain', 'trace', 'fault', 'rewind', 'fork'];
 
-/** Whether the line uses one of the simulator's own commands that reveal or remove a fault. */
-export function isForbiddenAid(line: string): boolean {
-  // Quoted text is no command, unless it is a script or has a substitution.
-  const commands = line.replace(/(sh -c |eval |fork )?('[^']*'|"[^"]*")/g, (_, runner, quoted: string) =>
-    runner || /^".*(\$\(|`)/s.test(quoted) ? `;${quoted.slice(1, -1)};` : "''",
-  );
-  return aid.test(commands);
+/** @returns commands that take the place of the aids in the exam's shell */
+export function refusedAids(textFor: (language: LessonLanguage) => Text): ShellCommand[] {
+  return AIDS.map((name) => ({ name, run: (_args, io) => fail(io, textFor(io.memory.language()).exam.noAid(name)) }));
 }
 
-/** @returns the goals of a task, as Markdown */
-export function goalsOfTask({ goals, texts }: Lesson, language: LessonLanguage): string[] {
-  return Object.entries(goals).map(
-    ([id, { predicate }]) => `${texts[language].goals[id] ?? id}${requestOf(predicate)}`,
-  );
-}
-
-/** A goal speaks of its story, such as a door that opens. Without the lesson's pages, the learner needs the request that tests it. */
-function requestOf(predicate: Predicate): string {
-  const isRequest = predicate.kind === 'reach' || predicate.kind === 'share';
-  return isRequest ? ` (\`${predicate.from}\` → \`${predicate.to}\`)` : '';
+/** @returns all that a task tells, as Markdown: where to work, the situation and what to do, but not its title */
+export function taskMarkdown({ task, weight }: ExamTaskView, language: LessonLanguage, { exam }: Text): string {
+  const { situation, goals, changes } = task.texts[language];
+  const place = exam.place(weight, task.host, task.namespace);
+  const parts = Object.values(goals).map((goal) => `- ${goal}`);
+  const lately = changes.length === 0 ? '' : `**${exam.lately}** ${changes.map(literal).join('  \n')}`;
+  return [`${place}  \n${situation}`.trim(), parts.join('\n'), lately].join('\n\n').trim();
 }
 
 /** The answer to the command `exam`. */

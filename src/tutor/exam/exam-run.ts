@@ -1,22 +1,28 @@
 /** Connects a practice exam to the screens: the cluster of a task runs in real time, as that of a lesson does. */
 import type { Grade } from '../../lessons/exam.ts';
+import { openExamLibrary } from '../../lessons/exam-library.ts';
 import type { ExamPlan } from '../../lessons/exam-plan.ts';
 import { resultOf } from '../../lessons/exam-result.ts';
 import { beginSitting, gradeAll } from '../../lessons/exam-sitting.ts';
-import type { Lesson } from '../../lessons/lesson.ts';
+import type { OpenedLessons } from '../../lessons/open-lessons.ts';
+import type { Files } from '../../platform/files.ts';
 import type { ShellOptions } from '../../shell/shell.ts';
 import { createWorldProvider, type WorldProvider } from '../cluster/provider.ts';
+import { textFor } from '../text/language.ts';
+import { refusedAids } from './exam-commands.ts';
 import type { ExamRun } from './exam-state.ts';
 
 export interface ExamRunOptions {
-  readonly lessons: readonly Lesson[];
+  readonly files: Files;
+  readonly lessons: Pick<OpenedLessons, 'heads' | 'lessonOf'>;
   readonly shellOptions: ShellOptions;
   /** Simulated seconds per real second. */
   readonly speed: number;
 }
 
-export function beginExamRun(plan: ExamPlan, { lessons, shellOptions, speed }: ExamRunOptions): ExamRun {
-  const sitting = beginSitting(lessons, plan, () => Date.now(), shellOptions);
+export function beginExamRun(plan: ExamPlan, { files, lessons, shellOptions, speed }: ExamRunOptions): ExamRun {
+  const withoutAids = { ...shellOptions, replacements: refusedAids(textFor) };
+  const sitting = beginSitting(openExamLibrary(files, lessons), plan, () => Date.now(), withoutAids);
   const { tasks } = sitting;
   const clusters = new Map<number, WorldProvider>();
   let grades: readonly (Grade | undefined)[] | undefined;

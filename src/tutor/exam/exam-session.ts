@@ -4,7 +4,7 @@ import type { Session } from '../session.ts';
 import { laptopShell } from '../shell/laptop-shell.ts';
 import type { ShellPane } from '../shell/shell-pane.ts';
 import type { ShellSession } from '../view.ts';
-import { endQuestion, examWordOf, isForbiddenAid, taskListLines } from './exam-commands.ts';
+import { endQuestion, examWordOf, taskListLines } from './exam-commands.ts';
 import type { ExamRun } from './exam-state.ts';
 
 export interface ExamSession {
@@ -102,7 +102,7 @@ export function createExamSession(session: Session, onError: (error: unknown) =>
   return exam;
 }
 
-/** Adds the command `exam`, and takes away the commands that give the answer. */
+/** Adds the command `exam`. */
 function withExamCommands(shell: ShellSession, session: Session): ShellSession {
   const { exam, text } = session;
   let isEnding = false;
@@ -126,10 +126,7 @@ function withExamCommands(shell: ShellSession, session: Session): ShellSession {
       const word = examWordOf(line);
       if (word !== undefined && exam.run) for (const answer of obey(word, exam.run)) write(`${answer}\n`);
       isEnding = word === 'end';
-      if (word !== undefined) return 0;
-      if (!isForbiddenAid(line)) return shell.run(line, write, signal);
-      write(`${text().exam.noAid}\n`);
-      return 1;
+      return word === undefined ? shell.run(line, write, signal) : 0;
     },
   };
 }

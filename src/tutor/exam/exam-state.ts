@@ -1,10 +1,13 @@
 /** What the screens show of a practice exam. */
 import type { ExamResult } from '../../lessons/exam-result.ts';
-import type { Lesson, LessonLanguage } from '../../lessons/lesson.ts';
+import type { ExamTask } from '../../lessons/exam-task.ts';
+import type { LessonLanguage } from '../../lessons/lesson.ts';
 import type { ClusterProvider } from '../view.ts';
 
 export interface ExamTaskView {
-  readonly lesson: Lesson;
+  readonly task: ExamTask;
+  /** Its share of the exam in per cent. */
+  readonly weight: number;
   readonly isBegun: boolean;
   readonly isFlagged: boolean;
 }

@@ -2,13 +2,13 @@
 export const examEnglish = {
   title: 'Practice exam',
   about:
-    'Tasks for CKA or CKAD against the clock, without titles or hints. At the end you get a score and an explanation of each task. It is practice, not the real exam.',
+    'Tasks for CKA or CKAD against the clock, without hints: create, change, find and repair. At the end you get a score and a solution of each task. It is practice, not the real exam.',
   practiceFor: (name: string) => `Practice for ${name}`,
   size: (name: string, tasks: number, minutes: number) =>
     `Practice for ${name}: ${tasks === 1 ? '1 task' : `${tasks} tasks`}, ${minutes} min`,
   isPractice: 'This is not the real exam, and its tasks are our own.',
   rules:
-    'Each task has its own cluster. Solve them in any order, and flag those that you want to come back to. A task that is partly solved earns part of its points. Nothing tells you how you are doing until the end.',
+    'Each task has its own cluster and says where to work; ssh takes you to a node. Solve them in any order, and flag those that you want to come back to. Each part of a task earns its share of the task’s weight. Nothing tells you how you are doing until the end.',
   pressToBegin: (key: string) => `${key} starts the clock. It cannot be paused.`,
   weights: 'The tasks follow the weights of the exam:',
   commands: 'Type next · back · exam (list) · exam 3 · exam flag · exam task · exam end',
@@ -18,7 +18,9 @@ export const examEnglish = {
   taskNumber: (number: number) => `Task ${number}`,
   context: (number: number, context: string) => `Cluster ${number} · context ${context === '' ? 'not set' : context}`,
   lately: 'Recent changes:',
-  wanted: 'In the end:',
+  /** Markdown. */
+  place: (weight: number, host: string, namespace: string) =>
+    `**Weight ${weight} %** · on host \`${host}\`${namespace === '' ? '' : ` · in namespace \`${namespace}\``}`,
   left: (minutes: number) => `${minutes} min left`,
   clock: (time: string) => `${time} left`,
   state: { new: 'not begun', open: 'begun', flagged: 'flagged' },
@@ -26,7 +28,7 @@ export const examEnglish = {
   unflagged: 'No longer flagged.',
   noTask: (count: number) =>
     `There are tasks 1 to ${count}. Type exam 3, next, back, exam flag, exam task or exam end.`,
-  noAid: 'why, trace and fault are not available in an exam, because no real cluster has them.',
+  noAid: (command: string) => `${command} is not available in an exam, because no real cluster has it.`,
   noSearch: 'The search is not available in an exam.',
   /** @param how  the key or command that was used */
   endAgain: (untouched: number, flagged: number, how: string) =>
@@ -39,7 +41,9 @@ export const examEnglish = {
     `${percent} %. The real exam asks for ${needed} %. Practice says how you do here, not how you would do there.`,
   byDomain: 'By domain:',
   byCompetence: 'By competence, weakest first:',
-  unmet: 'Not reached:',
+  earned: (points: number, weight: number) => `${Number(points.toFixed(1))} of ${weight} points.`,
+  solution: 'One solution:',
+  study: 'To study:',
   shortCut: 'A short cut that the task does not allow.',
   notBegun: 'Not begun.',
   repeat: 'To repeat:',

@@ -3,13 +3,13 @@ import type { examEnglish } from './exam-en.ts';
 export const examSpanish: typeof examEnglish = {
   title: 'Examen de práctica',
   about:
-    'Tareas para CKA o CKAD contra el reloj, sin títulos ni pistas. Al final recibes una puntuación y la explicación de cada tarea. Es una práctica, no el examen real.',
+    'Tareas para CKA o CKAD contra el reloj, sin pistas: crear, cambiar, buscar y reparar. Al final recibes una puntuación y una solución de cada tarea. Es una práctica, no el examen real.',
   practiceFor: (name) => `Práctica para ${name}`,
   size: (name, tasks, minutes) =>
     `Práctica para ${name}: ${tasks === 1 ? '1 tarea' : `${tasks} tareas`}, ${minutes} min`,
   isPractice: 'No es el examen real, y las tareas son nuestras.',
   rules:
-    'Cada tarea tiene su propio clúster. Resuélvelas en el orden que quieras y marca las que quieras retomar. Una tarea resuelta en parte da parte de sus puntos. Hasta el final, nada te dice cómo vas.',
+    'Cada tarea tiene su propio clúster y dice dónde trabajar; con ssh entras en un nodo. Resuélvelas en el orden que quieras y marca las que quieras retomar. Cada apartado vale su parte del peso de la tarea. Hasta el final, nada te dice cómo vas.',
   pressToBegin: (key) => `${key} pone en marcha el reloj. No se puede pausar.`,
   weights: 'Las tareas siguen los pesos del examen:',
   commands: 'Usa siguiente · atrás · exam (lista) · exam 3 · exam flag · exam task · exam end',
@@ -19,7 +19,8 @@ export const examSpanish: typeof examEnglish = {
   taskNumber: (number) => `Tarea ${number}`,
   context: (number, context) => `Clúster ${number} · contexto ${context === '' ? 'sin definir' : context}`,
   lately: 'Cambios recientes:',
-  wanted: 'Al final:',
+  place: (weight, host, namespace) =>
+    `**Peso ${weight} %** · en el host \`${host}\`${namespace === '' ? '' : ` · en el namespace \`${namespace}\``}`,
   left: (minutes) => `quedan ${minutes} min`,
   clock: (time) => `quedan ${time}`,
   state: { new: 'sin empezar', open: 'empezada', flagged: 'marcada' },
@@ -27,7 +28,7 @@ export const examSpanish: typeof examEnglish = {
   unflagged: 'Ya no está marcada.',
   noTask: (count) =>
     `Hay tareas de la 1 a la ${count}. Escribe exam 3, siguiente, atrás, exam flag, exam task o exam end.`,
-  noAid: 'why, trace y fault no están disponibles en un examen, porque ningún clúster real los tiene.',
+  noAid: (command) => `${command} no está disponible en un examen, porque ningún clúster real lo tiene.`,
   noSearch: 'La búsqueda no está disponible en un examen.',
   endAgain: (untouched, flagged, how) =>
     `${untouched + flagged > 0 ? `Sin empezar: ${untouched}. Marcadas: ${flagged}. ` : ''}${how} otra vez termina el examen.`,
@@ -39,7 +40,9 @@ export const examSpanish: typeof examEnglish = {
     `${percent} %. El examen real pide un ${needed} %. Esta práctica dice cómo te va aquí, no cómo te iría allí.`,
   byDomain: 'Por dominio:',
   byCompetence: 'Por competencia, de peor a mejor:',
-  unmet: 'Sin lograr:',
+  earned: (points, weight) => `${String(Number(points.toFixed(1))).replace('.', ',')} de ${weight} puntos.`,
+  solution: 'Una solución:',
+  study: 'Para estudiar:',
   shortCut: 'Un atajo que la tarea no permite.',
   notBegun: 'Sin empezar.',
   repeat: 'Para repetir:',

@@ -1,8 +1,7 @@
-/** The texts of a practice exam as lines: a task, the score and a debrief. The plain shell and the tutor's screen show the same. */
+/** The texts of a practice exam as lines: the score, and the result of a task. The plain shell and the tutor's screen show the same. */
 import type { ExamResult, GradedTask, Score } from '../../lessons/exam-result.ts';
-import type { Lesson, LessonLanguage } from '../../lessons/lesson.ts';
-import { goalsOfTask } from '../../tutor/exam/exam-commands.ts';
 import { wrap } from '../../tutor/line.ts';
+import { literal } from '../../tutor/notes.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { Theme } from '../theme.ts';
 import { composeMarkdown } from './markdown.ts';
@@ -13,26 +12,27 @@ export interface PageLook {
   readonly text: Text;
 }
 
-/** What a task tells: the situation and what must be true in the end, but neither its title nor its part of the cluster. */
-export function taskLines(lesson: Lesson, language: LessonLanguage, look: PageLook): string[] {
-  const { summary } = lesson.texts[language];
-  const { exam } = look.text;
-  return [
-    ...composeMarkdown(summary, look.width, look.theme),
-    ...listLines(exam.wanted, goalsOfTask(lesson, language), look),
-    ...listLines(
-      exam.lately,
-      lesson.changeLog.map((entry) => entry[language]),
-      look,
-    ),
-  ];
-}
-
-export function debriefLines({ debrief, isBegun, isShortCut, unmet }: GradedTask, look: PageLook): string[] {
+/** The task again with the parts that were missed, a solution, and what to study. */
+export function debriefLines(task: GradedTask, look: PageLook): string[] {
+  const { credit, debrief, isBegun, isShortCut, parts, situation, study, weight } = task;
   const { width, theme, text } = look;
   const remark = isBegun ? (isShortCut ? text.exam.shortCut : '') : text.exam.notBegun;
-  const verdict = remark === '' ? listLines(text.exam.unmet, unmet, look) : wrap(remark, width);
-  return [...verdict, ...(verdict.length > 0 ? [''] : []), ...composeMarkdown(debrief, width, theme)];
+  const partLines = parts.flatMap(({ text: part, isMet }) =>
+    composeMarkdown(part, width - 2, theme).map(
+      (line, row) => `${row > 0 ? ' ' : isMet ? theme.paint('good', '✓') : theme.paint('bad', '✗')} ${line}`,
+    ),
+  );
+  const lessons = study.map(({ id, title }) => `${literal(title)} (\`learn ${id}\`)`);
+  return [
+    ...wrap(`${text.exam.earned(credit * weight, weight)} ${remark}`.trim(), width),
+    ...composeMarkdown(situation, width, theme),
+    ...partLines,
+    '',
+    theme.paint('bold', text.exam.solution),
+    ...composeMarkdown(debrief, width, theme),
+    '',
+    ...listLines(text.exam.study, lessons, look),
+  ];
 }
 
 /** @param repeat  how to repeat a task that was not solved, Markdown */

@@ -24,7 +24,9 @@ export function editorPanes(scene: Scene): EditorPanes {
   const task = taskRows(scene, mainWidth).slice(0, Math.max(1, height - 1 - fewestRows));
   const page = textRows(scene);
   const used = page.slice(0, page.findLastIndex(({ text }) => text !== '') + 1);
-  const above = !isWide && used.length + task.length <= height * 0.4 ? used : [];
+  // In an exam the text is the task, and nothing is pinned.
+  const isInView = scene.screen === 'exam' || used.length + task.length <= height * 0.4;
+  const above = !isWide && isInView ? used.slice(0, Math.max(1, height - 1 - fewestRows)) : [];
   const top = 1 + above.length + task.length;
   const left = isWide ? textWidth + 3 : 0;
   return {

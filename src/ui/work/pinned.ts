@@ -1,5 +1,4 @@
 /** Draws what to do now, which stands directly above the prompt: the question, the goals, and what Enter does. */
-import { goalsOfTask } from '../../tutor/exam/exam-commands.ts';
 import { cells, neutralise, wrap } from '../../tutor/line.ts';
 import { literal } from '../../tutor/notes.ts';
 import { commandOnOffer, isLastPage, isUnanswered } from '../../tutor/step.ts';
@@ -21,17 +20,15 @@ const goalSigns: Readonly<Record<GoalView['state'], readonly [string, Style]>> =
 };
 
 export function pinnedRows(scene: Scene, width: number): Row[] {
-  const { lesson, screen } = scene;
-  const isTaskInView = screen === 'exam' || isLastPage(scene.state);
+  const { lesson } = scene;
+  const isTaskInView = isLastPage(scene.state);
   const news = lesson && isTaskInView ? obstacleRows(lesson, scene, width) : [];
   return [...(isTaskInView ? taskRows(scene, width) : []), ...news, ...actionRows(scene, width)];
 }
 
 /** The question, the goals, or the sentence to keep. Their height does not depend on the state of the cluster. */
 export function taskRows(scene: Scene, width: number): Row[] {
-  const { exam, lesson, screen, state, theme } = scene;
-  const task = screen === 'exam' ? exam?.tasks[state.exam.page] : undefined;
-  if (task) return goalsOfTask(task.lesson, state.language).flatMap((goal) => hanging('○ ', goal, scene, width));
+  const { lesson, theme } = scene;
   if (!lesson) return [];
   if (lesson.isFinished && lesson.keep !== '')
     return hanging(`${theme.paint('good', '◆')} `, `**${lesson.keep.replaceAll('**', '')}**`, scene, width);

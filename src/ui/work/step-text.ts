@@ -2,8 +2,8 @@
 
 import { withoutCommands } from '../../lessons/commands-in.ts';
 import { mentions } from '../../lessons/terms.ts';
+import { taskMarkdown } from '../../tutor/exam/exam-commands.ts';
 import { wrap } from '../../tutor/line.ts';
-import { literal } from '../../tutor/notes.ts';
 import { rowsFrom } from '../rows.ts';
 import type { Scene } from '../scene.ts';
 import { geometryOf } from './geometry.ts';
@@ -39,10 +39,9 @@ export function commandsByPage(scene: Scene): readonly number[] {
 }
 
 function markdownOf({ exam, lesson, screen, state, text }: Scene): string {
-  const task = screen === 'exam' ? exam?.tasks[state.exam.page]?.lesson : undefined;
-  if (!task) return lesson?.question ? splitQuestion(lesson.text)[0] : (lesson?.text ?? '');
-  const changes = task.changeLog.map((entry) => literal(entry[state.language])).join('  \n');
-  return `${task.texts[state.language].summary}${changes === '' ? '' : `  \n**${text.exam.lately}** ${changes}`}`;
+  const task = screen === 'exam' ? exam?.tasks[state.exam.page] : undefined;
+  if (task) return taskMarkdown(task, state.language, text);
+  return lesson?.question ? splitQuestion(lesson.text)[0] : (lesson?.text ?? '');
 }
 
 function pageSizeOf(scene: Scene): PageSize {
@@ -55,9 +54,8 @@ function pageSizeOf(scene: Scene): PageSize {
   // An audience reads the text first, and sees the output at the next beat.
   const output = screen === 'talk' ? 0 : Math.max(isReading ? 2 : 3, Math.floor(state.height / (isReading ? 6 : 4.5)));
   const task = taskRows(scene, mainWidth).length;
-  // The goals of an exam are pinned on every page.
-  const rows = Math.max(2, roomForText - action - output - (screen === 'exam' ? task : 0));
-  return { width, rows, lastRows: screen === 'exam' || task === 0 ? rows : roomForText - action - output - task };
+  const rows = Math.max(2, roomForText - action - output);
+  return { width, rows, lastRows: task === 0 ? rows : roomForText - action - output - task };
 }
 
 /** Explains the new terms below a text that leaves room for that. A term in bold is explained by the text itself. */

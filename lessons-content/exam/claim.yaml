@@ -1,0 +1,44 @@
+title: { en: A claim for a Deployment, es: Un claim para un Deployment }
+certs: [CKA/volume-claims, CKA/storage-classes, CKAD/volumes]
+weight: 5
+study: [database-waits, claim-pending]
+draw: { size: 1..5 }
+cluster: "{ workers: 1, addons: { localPath: true } }"
+namespace: <ns>
+setup: k create deployment <app> --image=nginx:1.27
+goals:
+  claim:
+    en: Create the PersistentVolumeClaim `<claim>` for `<size>Gi`, ReadWriteOnce, of the class `local-path`.
+    es: Crea el PersistentVolumeClaim `<claim>` de `<size>Gi`, ReadWriteOnce, de la clase `local-path`.
+    check:
+      like: { target: pvc/<ns>/<claim>, has: { spec: { storageClassName: local-path, accessModes: [ReadWriteOnce], resources: { requests: { storage: <size>Gi } } } } }
+  mounted:
+    en: Mount it at `/<dir>` in the Deployment `<app>`, whose pod must be Ready.
+    es: Móntalo en `/<dir>` en el Deployment `<app>`, cuyo pod debe quedar Ready.
+    check:
+      like:
+        target: deployment/<ns>/<app>
+        ready: true
+        has: { spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: <claim> } }], containers: [{ volumeMounts: [{ mountPath: /<dir> }] }] } } } }
+solutions:
+  - |
+    kubectl -n <ns> apply -f - <<EOF
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: { name: <claim> }
+    spec:
+      storageClassName: local-path
+      accessModes: [ReadWriteOnce]
+      resources: { requests: { storage: <size>Gi } }
+    EOF
+    kubectl -n <ns> patch deployment <app> -p '
+    spec:
+      template:
+        spec:
+          volumes:
+            - { name: data, persistentVolumeClaim: { claimName: <claim> } }
+          containers:
+            - name: nginx
+              volumeMounts: [{ name: data, mountPath: /<dir> }]'
+alsoRight: { <size>Gi: $((<size> * 1024))Mi }
+alsoWrong: { <size>Gi: <size>G }

@@ -1,0 +1,27 @@
+title: { en: Create a Deployment, es: Crear un Deployment }
+certs: [CKA/self-healing, CKAD/workload-types]
+weight: 4
+study: [first-look, drain-hangs]
+draw: { count: 3..5, tag: ["1.26", "1.27", "1.28"], least: 1..2 }
+namespace: <ns>
+goals:
+  deployment:
+    en: Create the Deployment `<app>` with <count> Ready replicas of `nginx:<tag>`.
+    es: Crea el Deployment `<app>` con <count> réplicas Ready de `nginx:<tag>`.
+    check:
+      like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { replicas: <count>, template: { spec: { containers: [{ image: "nginx:<tag>" }] } } } } }
+  label:
+    en: Its pods have the label `tier=<tier>`.
+    es: Sus pods llevan el label `tier=<tier>`.
+    check: { like: { target: deployment/<ns>/<app>, has: { spec: { template: { metadata: { labels: { tier: <tier> } } } } } } }
+  budget:
+    en: Create the PodDisruptionBudget `<budget>` for these pods, with `minAvailable` set to <least>.
+    es: Crea el PodDisruptionBudget `<budget>` para esos pods, con `minAvailable` en <least>.
+    check: { like: { target: pdb/<ns>/<budget>, has: { spec: { minAvailable: <least> }, status: { expectedPods: <count> } } } }
+solutions:
+  - |
+    kubectl -n <ns> create deployment <app> --image=nginx:<tag> --replicas=<count>
+    kubectl -n <ns> patch deployment <app> -p '{"spec":{"template":{"metadata":{"labels":{"tier":"<tier>"}}}}}'
+    kubectl -n <ns> create pdb <budget> --selector=app=<app> --min-available=<least>
+alsoRight: { app=<app>: tier=<tier> }
+alsoWrong: { app=<app>: app=web }

@@ -1,0 +1,53 @@
+title: { en: Define a custom resource, es: Definir un recurso propio }
+certs: [CKA/operators, CKAD/custom-resources]
+weight: 7
+study: [waiting-operator, unknown-spec-field]
+draw: { days: 3..30 }
+namespace: <ns>
+goals:
+  definition:
+    en: Create a CustomResourceDefinition for the namespaced kind `Backup` (plural `backups`) in the group `<group>.example.com`, version `v1`.
+    es: Crea una CustomResourceDefinition para el kind `Backup` (plural `backups`), con namespace, en el grupo `<group>.example.com`, versión `v1`.
+    check:
+      like: { target: crd/backups.<group>.example.com, has: { spec: { scope: Namespaced, names: { kind: Backup }, versions: [{ name: v1, served: true }] } } }
+  schema:
+    en: Its schema has the integer field `spec.keepDays`.
+    es: Su esquema tiene el campo entero `spec.keepDays`.
+    check:
+      like:
+        target: crd/backups.<group>.example.com
+        has: { spec: { versions: [{ schema: { openAPIV3Schema: { properties: { spec: { properties: { keepDays: { type: integer } } } } } } }] } }
+  object:
+    en: Create the Backup `<name>` with `keepDays` set to <days>.
+    es: Crea el Backup `<name>` con `keepDays` en <days>.
+    check: { like: { target: backups.<group>.example.com/<ns>/<name>, has: { spec: { keepDays: <days> } } } }
+solutions:
+  - |
+    kubectl apply -f - <<EOF
+    apiVersion: apiextensions.k8s.io/v1
+    kind: CustomResourceDefinition
+    metadata: { name: backups.<group>.example.com }
+    spec:
+      group: <group>.example.com
+      scope: Namespaced
+      names: { kind: Backup, plural: backups }
+      versions:
+        - name: v1
+          served: true
+          storage: true
+          schema:
+            openAPIV3Schema:
+              type: object
+              properties:
+                spec:
+                  type: object
+                  properties: { keepDays: { type: integer } }
+    EOF
+    kubectl wait --for=condition=Established crd/backups.<group>.example.com
+    kubectl -n <ns> apply -f - <<EOF
+    apiVersion: <group>.example.com/v1
+    kind: Backup
+    metadata: { name: <name> }
+    spec: { keepDays: <days> }
+    EOF
+alsoWrong: { Namespaced: Cluster }

@@ -1,0 +1,35 @@
+title: { en: A name of your own in CoreDNS, es: Un nombre propio en CoreDNS }
+certs: [CKA/coredns]
+weight: 6
+study: [sleeping-typo, db-not-found]
+draw: { address: 10..99 }
+namespace: <ns>
+setup: k run <client> --image=busybox:1.37 -- sleep infinity
+text:
+  en: You can test names from the pod `<client>`.
+  es: Puedes probar los nombres desde el pod `<client>`.
+goals:
+  backup:
+    en: Save the ConfigMap of CoreDNS, unchanged and as YAML, in `/opt/coredns.yaml`.
+    es: Guarda el ConfigMap de CoreDNS, sin cambios y en YAML, en `/opt/coredns.yaml`.
+    check:
+      succeeds: grep -q 'kind. ConfigMap' /opt/coredns.yaml && grep -q 'kubernetes cluster.local' /opt/coredns.yaml && ! grep -q <name> /opt/coredns.yaml
+  entry:
+    en: Make CoreDNS answer `<name>.internal` with `192.0.2.<address>`. The names of Services must still resolve.
+    es: Haz que CoreDNS responda a `<name>.internal` con `192.0.2.<address>`. Los nombres de los Services deben seguir resolviéndose.
+    check:
+      succeeds: >-
+        ask() { kubectl -n <ns> exec <client> -- nslookup $1 | grep -qwF $2; };
+        ask <name>.internal. 192.0.2.<address> && ask kubernetes.default.svc.cluster.local. 10.96.0.1
+solutions:
+  - |
+    kubectl -n kube-system get configmap coredns -o yaml > /opt/coredns.yaml
+    cat > block <<EOF
+            hosts {
+               192.0.2.<address> <name>.internal
+               fallthrough
+            }
+    EOF
+    sed '/^ *ready$/r block' /opt/coredns.yaml | kubectl replace -f -
+    kubectl -n kube-system rollout restart deployment coredns
+alsoWrong: { fallthrough: "" }

@@ -1,0 +1,30 @@
+title: { en: A DNS alias for a Service, es: Un alias DNS para un Service }
+certs: [CKA/coredns, CKAD/services]
+weight: 4
+study: [db-not-found]
+namespace: <ns>
+setup: |
+  kubectl create namespace <far>
+  kubectl -n <far> create deployment <app> --image=hashicorp/http-echo:1.0 -- /http-echo -text=<page>
+  kubectl -n <far> expose deployment <app> --port=80 --target-port=5678
+  k run <client> --image=busybox:1.37 -- sleep infinity
+text:
+  en: The Service `<app>` is in another namespace.
+  es: El Service `<app>` está en otro namespace.
+goals:
+  alias:
+    en: Create the ExternalName Service `<alias>` for it, so that the pod `<client>` reaches it at `http://<alias>`.
+    es: Crea para él el Service ExternalName `<alias>`, de modo que el pod `<client>` llegue a él con `http://<alias>`.
+    check:
+      like: { target: service/<ns>/<alias>, has: { spec: { type: ExternalName } } }
+      and: [{ succeeds: "kubectl -n <ns> exec <client> -- wget -q -T 2 -O - http://<alias> | grep -q <page>" }]
+  server:
+    en: Write the address of the name server that this pod uses to `/opt/answer`.
+    es: Escribe en `/opt/answer` la dirección del servidor DNS que usa ese pod.
+    check: { answer: { is: 10.96.0.10 } }
+solutions:
+  - |
+    kubectl get services -A
+    kubectl -n <ns> create service externalname <alias> --external-name=<app>.<far>.svc.cluster.local
+    kubectl -n <ns> exec <client> -- awk '/^nameserver/ { print $2 }' /etc/resolv.conf > /opt/answer
+alsoWrong: { .<far>.svc.cluster.local: "" }

@@ -1,0 +1,34 @@
+title: { en: Find pods by label and state, es: Buscar pods por label y estado }
+certs: [CKAD/cli-monitoring]
+weight: 4
+study: [first-look]
+namespace: <ns>
+settle: 25s
+setup: |
+  k run <first> --image=nginx:1.27 --labels=team=<team>,env=prod
+  k run <second> --image=nginx:1.27 --labels=team=<team>,env=test
+  k run <third> --image=nginx:1.27 --labels=team=<otherTeam>,env=prod
+  k run <fourth> --image=nginx:1.27 --labels=team=<team>
+  k run <fifth> --image=busybox:1.37 --labels=team=<otherTeam>,env=test -- sh -c 'sleep 2; exit 1'
+goals:
+  selected:
+    en: Write the names of the pods that have `team=<team>` but not `env=test` to `/opt/pods`.
+    es: Escribe en `/opt/pods` los nombres de los pods que tienen `team=<team>` pero no `env=test`.
+    check: { answer: { path: /opt/pods, names: [<first>, <fourth>] } }
+  restarted:
+    en: Write the name of the pod with the most restarts to `/opt/answer`.
+    es: Escribe en `/opt/answer` el nombre del pod con más reinicios.
+    check: { answer: { names: [<fifth>] } }
+  annotated:
+    en: Give the pods with `env=prod`, and no others, the annotation `owner=<owner>`.
+    es: Ponles a los pods con `env=prod`, y a ningún otro, la anotación `owner=<owner>`.
+    check:
+      succeeds: >-
+        kubectl -n <ns> get pods -o json |
+        jq -e '[.items[].metadata | select(.annotations.owner == "<owner>").name] | sort == (["<first>", "<third>"] | sort)'
+solutions:
+  - |
+    kubectl -n <ns> get pods -l 'team=<team>,env notin (test)' -o name > /opt/pods
+    kubectl -n <ns> get pods --sort-by='.status.containerStatuses[0].restartCount' -o name | tail -n 1 > /opt/answer
+    kubectl -n <ns> annotate pods -l env=prod owner=<owner>
+alsoWrong: { " | tail -n 1": "", "-l env=prod": --all }

@@ -1,0 +1,35 @@
+title: { en: Upgrade and remove Helm releases, es: Actualizar y eliminar releases de Helm }
+certs: [CKA/helm-kustomize, CKAD/helm]
+weight: 6
+study: [another-operation, unknown-spec-field]
+draw: { version: [6.9.2, 6.14.1] }
+namespace: <ns>
+setup: |
+  helm repo add podinfo https://stefanprodan.github.io/podinfo
+  helm -n <ns> install <release> podinfo/podinfo --version 6.7.1 --set ui.message=<message>
+  helm -n <far> install <old> podinfo/podinfo --create-namespace
+goals:
+  upgraded:
+    en: Upgrade the release `<release>` to version <version> of the chart `podinfo/podinfo`. It must keep its own values.
+    es: Actualiza el release `<release>` a la versión <version> del chart `podinfo/podinfo`. Debe conservar sus propios values.
+    check:
+      succeeds: helm -n <ns> list | grep -w <release> | grep -q podinfo-<version> && helm -n <ns> get values <release> | grep -q <message>
+      and: [{ release: { name: <release>, namespace: <ns> } }]
+  found:
+    en: The release `<old>` is in another namespace. Write the name of that namespace to `/opt/answer`.
+    es: El release `<old>` está en otro namespace. Escribe el nombre de ese namespace en `/opt/answer`.
+    check: { answer: { names: [<far>] } }
+  removed:
+    en: Uninstall `<old>`.
+    es: Desinstala `<old>`.
+    check:
+      object: { target: deployment/<far>/<old>-podinfo, path: metadata.name, equals: <none> }
+      and: [{ succeeds: "! helm -n <far> list --deployed -q | grep -q <old>" }]
+solutions:
+  - |
+    helm -n <ns> upgrade <release> podinfo/podinfo --version <version> --reuse-values
+    helm list -A
+    echo <far> > /opt/answer
+    helm -n <far> uninstall <old>
+alsoRight: { --reuse-values: --set ui.message=<message> }
+alsoWrong: { --reuse-values: --reset-values, "helm -n <far> uninstall <old>": kubectl -n <far> delete deployment --all }

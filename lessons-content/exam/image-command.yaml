@@ -1,0 +1,34 @@
+title: { en: Run an image with another command, es: Ejecutar una imagen con otro comando }
+certs: [CKAD/images]
+weight: 4
+study: [exit-128, who-runs-this]
+draw: { tag: ["1.26", "1.27", "1.28"], policy: [Always, IfNotPresent] }
+namespace: <ns>
+setup: kubectl -n <ns> create secret docker-registry <spare> --docker-server=old.example.com --docker-username=old --docker-password=old
+settle: 0s
+goals:
+  secret:
+    en: Create the registry Secret `<secret>` for the server `registry.example.com`, the user `<user>` and the password `<password>`.
+    es: Crea el Secret de registro `<secret>` para el servidor `registry.example.com`, el usuario `<user>` y la contraseña `<password>`.
+    check:
+      succeeds: >-
+        kubectl -n <ns> get secret <secret> -o jsonpath='{.data.\.dockerconfigjson}' | base64 -d |
+        jq -e '.auths["registry.example.com"] | .username == "<user>" and .password == "<password>"'
+  pod:
+    en: Create the pod `<app>` from `nginx:<tag>`, with that pull secret and the pull policy <policy>.
+    es: Crea el pod `<app>` con `nginx:<tag>`, ese pull secret y la pull policy <policy>.
+    check:
+      like: { target: pod/<ns>/<app>, has: { spec: { imagePullSecrets: [{ name: <secret> }], containers: [{ image: "nginx:<tag>", imagePullPolicy: <policy> }] } } }
+  command:
+    en: Replace the image’s entrypoint, so that the pod runs `sleep 3600`.
+    es: Sustituye el entrypoint de la imagen, de modo que el pod ejecute `sleep 3600`.
+    check:
+      like: { target: pod/<ns>/<app>, ready: true, has: { spec: { containers: [{ command: { $not: null }, $has: sleep }, { $has: 3600 }] } } }
+solutions:
+  - |
+    kubectl -n <ns> create secret docker-registry <secret> --docker-server=registry.example.com --docker-username=<user> --docker-password=<password>
+    kubectl -n <ns> run <app> --image=nginx:<tag> --image-pull-policy=<policy> --overrides='{"spec":{"imagePullSecrets":[{"name":"<secret>"}]}}' --command -- sleep 3600
+alsoWrong: { " --command": "" }
+note:
+  en: The field `command` replaces the image’s entrypoint; `args` replaces only its arguments.
+  es: El campo `command` sustituye el entrypoint de la imagen; `args` solo sustituye sus argumentos.

@@ -1,0 +1,35 @@
+title: { en: An Ingress with two paths, es: Un Ingress con dos rutas }
+certs: [CKA/ingress, CKAD/ingress]
+weight: 6
+study: [ingress-404, only-the-root]
+draw: { port: 8001..8099 }
+cluster: "{ workers: 1, addons: { traefik: true, metallb: true } }"
+namespace: <ns>
+setup: |
+  for app in <front> <back>; do k create deployment $app --image=hashicorp/http-echo:1.0 -- /http-echo -text=$app; done
+  k expose deployment <front> --port=80 --target-port=5678
+  k expose deployment <back> --port=<port> --target-port=5678
+  echo '192.168.56.240 <site>.example' >> /etc/hosts
+text:
+  en: The name `<site>.example` leads to the cluster’s Ingress controller.
+  es: El nombre `<site>.example` lleva al Ingress controller del clúster.
+goals:
+  ingress:
+    en: Create the Ingress `<name>` for that host only, with the controller’s IngressClass.
+    es: Crea el Ingress `<name>` solo para ese host, con la IngressClass del controller.
+    check: { like: { target: ingress/<ns>/<name>, has: { spec: { ingressClassName: traefik, rules: { $only: [{ host: <site>.example }] } } } } }
+  api:
+    en: The path `/<path>` and all paths below it go to the Service `<back>`.
+    es: La ruta `/<path>` y todas las que cuelgan de ella van al Service `<back>`.
+    check:
+      reach: { from: laptop, to: "http://<site>.example/<path>", says: <back> }
+      and: [{ reach: { from: laptop, to: "http://<site>.example/<path>/1", says: <back> } }]
+  rest:
+    en: All other paths go to the Service `<front>`.
+    es: Las demás rutas van al Service `<front>`.
+    check: { reach: { from: laptop, to: "http://<site>.example/any/page", says: <front> } }
+solutions:
+  - |
+    kubectl -n <ns> get ingressclasses,services
+    kubectl -n <ns> create ingress <name> --class=traefik --rule='<site>.example/<path>*=<back>:<port>' --rule='<site>.example/*=<front>:80'
+alsoWrong: { "*=": "=", "<back>:<port>": "<back>:80" }

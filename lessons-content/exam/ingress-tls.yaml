@@ -1,0 +1,34 @@
+title: { en: An Ingress with TLS, es: Un Ingress con TLS }
+certs: [CKA/ingress, CKAD/ingress, CKAD/secrets]
+weight: 5
+study: [ingress-404]
+cluster: "{ workers: 1, addons: { traefik: true, metallb: true } }"
+namespace: <ns>
+setup: |
+  k create deployment <app> --image=hashicorp/http-echo:1.0 -- /http-echo -text=<page>
+  k expose deployment <app> --port=80 --target-port=5678
+  openssl req -x509 -newkey rsa:2048 -nodes -days 365 -subj /CN=<site>.example -addext subjectAltName=DNS:<site>.example -keyout /opt/tls.key -out /opt/tls.crt
+  echo '192.168.56.240 <site>.example' >> /etc/hosts
+text:
+  en: The name `<site>.example` leads to the cluster’s Ingress controller.
+  es: El nombre `<site>.example` lleva al Ingress controller del clúster.
+goals:
+  secret:
+    en: Create the TLS Secret `<secret>` from `/opt/tls.crt` and `/opt/tls.key`.
+    es: Crea el Secret TLS `<secret>` con `/opt/tls.crt` y `/opt/tls.key`.
+    check: { like: { target: secret/<ns>/<secret>, has: { type: kubernetes.io/tls } } }
+  ingress:
+    en: Create the Ingress `<name>`, which sends all requests for that host to the Service `<app>`.
+    es: Crea el Ingress `<name>`, que envía todas las peticiones para ese host al Service `<app>`.
+    check:
+      like: { target: ingress/<ns>/<name>, has: { spec: { rules: [{ host: <site>.example }] } } }
+      and: [{ succeeds: "curl -skL -m 3 http://<site>.example/a https://<site>.example/a | grep -q <page>" }]
+  tls:
+    en: It serves `https://<site>.example` with that certificate.
+    es: Sirve `https://<site>.example` con ese certificado.
+    check: { succeeds: "curl -s -m 3 --cacert /opt/tls.crt https://<site>.example/ | grep -q <page>" }
+solutions:
+  - |
+    kubectl -n <ns> create secret tls <secret> --cert=/opt/tls.crt --key=/opt/tls.key
+    kubectl -n <ns> create ingress <name> --rule='<site>.example/*=<app>:80,tls=<secret>'
+alsoWrong: { ",tls=<secret>": "" }

@@ -1,0 +1,39 @@
+title: { en: A Kustomize overlay, es: Un overlay de Kustomize }
+certs: [CKA/helm-kustomize, CKAD/kustomize]
+weight: 6
+study: [new-label, nothing-restarts]
+draw: { count: 2..4, tag: ["1.27", "1.28"] }
+namespace: <ns>
+settle: 0s
+setup: |
+  mkdir -p /opt/<app>/base && cd /opt/<app>/base
+  kubectl create deployment <app> --image=nginx:1.26 --dry-run=client -o yaml > deployment.yaml
+  printf 'resources:\n  - deployment.yaml\n' > kustomization.yaml
+text:
+  en: The directory `/opt/<app>/base` holds a Kustomize base. Do not change it.
+  es: El directorio `/opt/<app>/base` contiene una base de Kustomize. No la cambies.
+goals:
+  overlay:
+    en: Create the overlay `/opt/<app>/prod`. It sets this namespace, <count> replicas and the image tag `<tag>`.
+    es: Crea el overlay `/opt/<app>/prod`. Fija este namespace, <count> réplicas y el tag de imagen `<tag>`.
+    check:
+      succeeds: >-
+        kubectl create -k /opt/<app>/prod --dry-run=client -o jsonpath='{.metadata.namespace} {.spec.replicas} {..image}' |
+        grep -qx '<ns> <count> nginx:<tag>'
+      and: [{ file: { host: laptop, path: /opt/<app>/base/deployment.yaml, has: "nginx:1.26" } }]
+  applied:
+    en: Apply the overlay.
+    es: Aplica el overlay.
+    check:
+      like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { replicas: <count>, template: { spec: { containers: [{ image: "nginx:<tag>" }] } } } } }
+solutions:
+  - |
+    mkdir /opt/<app>/prod
+    cat > /opt/<app>/prod/kustomization.yaml <<EOF
+    resources: [../base]
+    namespace: <ns>
+    replicas: [{ name: <app>, count: <count> }]
+    images: [{ name: nginx, newTag: "<tag>" }]
+    EOF
+    kubectl apply -k /opt/<app>/prod
+decoys: ["kubectl -n <ns> create deployment <app> --image=nginx:<tag> --replicas=<count>"]

@@ -1,0 +1,40 @@
+title: { en: Prepare a machine for kubeadm, es: Preparar una máquina para kubeadm }
+certs: [CKA/infrastructure]
+weight: 4
+study: [after-the-reboot, missing-node]
+draw: { node: [node-1, node-2], max: [131072, 196608, 393216, 524288] }
+cluster: bare
+host: <node>
+settle: 1s
+setup: |
+  ssh <node> 'rm /etc/sysctl.d/k8s.conf; sysctl -w net.ipv4.ip_forward=0; sed -i /swap/d /etc/fstab; sed -i /Swap/d /etc/fstab'
+  ssh <node> 'echo "/swapfile none swap sw 0 0" >> /etc/fstab; swapon -a'
+text:
+  en: This machine will join a cluster. Each change must apply now, and also after a reboot.
+  es: Esta máquina se va a unir a un clúster. Cada cambio debe valer ahora y también después de un reinicio.
+goals:
+  swap:
+    en: Turn swap off.
+    es: Desactiva el swap.
+    check:
+      succeeds: ssh <node> 'test -z "$(swapon --show)" && swapon -a && test -z "$(swapon --show)"'
+  forwarding:
+    en: Set the kernel parameter `net.ipv4.ip_forward` to 1.
+    es: Pon el parámetro del kernel `net.ipv4.ip_forward` en 1.
+    check:
+      succeeds: on() { ssh <node> sysctl -n net.ipv4.ip_forward | grep -qx 1; }; on && ssh <node> 'sysctl -w net.ipv4.ip_forward=0; sysctl --system' && on
+  connections:
+    en: Set `net.netfilter.nf_conntrack_max` to <max>.
+    es: Pon `net.netfilter.nf_conntrack_max` en <max>.
+    check:
+      succeeds: on() { ssh <node> sysctl -n net.netfilter.nf_conntrack_max | grep -qx <max>; }; on && ssh <node> 'sysctl -w net.netfilter.nf_conntrack_max=65536; sysctl --system' && on
+solutions:
+  - |
+    ssh <node>
+    swapoff -a
+    sed -i /swap/d /etc/fstab
+    echo 'net.ipv4.ip_forward = 1' > /etc/sysctl.d/k8s.conf
+    echo 'net.netfilter.nf_conntrack_max = <max>' >> /etc/sysctl.d/k8s.conf
+    sysctl --system
+    exit
+alsoWrong: { "sed -i /swap/d /etc/fstab": "", "sysctl --system": "sysctl --system; rm /etc/sysctl.d/k8s.conf" }

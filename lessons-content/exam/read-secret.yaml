@@ -1,0 +1,41 @@
+title: { en: Read and change a Secret, es: Leer y cambiar un Secret }
+certs: [CKAD/secrets, CKA/configuration]
+weight: 4
+study: [three-readers, right-password]
+draw: { old new spare: 1000..9999 }
+namespace: <ns>
+setup: |
+  k create secret generic <spareName> --from-literal=TOKEN=<word>-<spare>
+  k create secret generic <secret> --from-literal=TOKEN=<word>-<old>
+  k create deployment <app> --image=nginx:1.27
+  k set env deployment/<app> --from=secret/<secret>
+text:
+  en: The Deployment `<app>` takes the variable `TOKEN` from a Secret.
+  es: El Deployment `<app>` toma la variable `TOKEN` de un Secret.
+goals:
+  old:
+    en: Write the token’s present value, decoded, to `/opt/answer`.
+    es: Escribe el valor actual del token, decodificado, en `/opt/answer`.
+    check: { answer: { is: <word>-<old> } }
+  changed:
+    en: Change the token in that Secret to `<next>-<new>`.
+    es: Cambia el token de ese Secret a `<next>-<new>`.
+    check:
+      succeeds: kubectl -n <ns> get secret <secret> -o jsonpath='{.data.TOKEN}' | grep -qx $(printf <next>-<new> | base64)
+  used:
+    en: The running pod must have the new token, still from the Secret.
+    es: El pod en marcha debe tener el token nuevo, todavía desde el Secret.
+    check:
+      like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { template: { spec: { containers: { $has: <secret> } } } } } }
+      and: [{ succeeds: kubectl -n <ns> exec deployment/<app> -- printenv TOKEN | grep -qx <next>-<new> }]
+solutions:
+  - |
+    kubectl -n <ns> set env deployment/<app> --list
+    kubectl -n <ns> get secret <secret> -o jsonpath='{.data.TOKEN}' | base64 -d > /opt/answer
+    kubectl -n <ns> patch secret <secret> -p '{"stringData":{"TOKEN":"<next>-<new>"}}'
+    kubectl -n <ns> rollout restart deployment <app>
+alsoRight: { rollout restart deployment <app>: delete pods --all }
+alsoWrong: { rollout restart: get, " | base64 -d": "" }
+note:
+  en: A container reads its variables only when it starts.
+  es: Un contenedor solo lee sus variables al arrancar.

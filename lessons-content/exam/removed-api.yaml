@@ -1,0 +1,69 @@
+title: { en: Manifests with removed APIs, es: Manifiestos con API eliminadas }
+certs: [CKAD/api-deprecations]
+weight: 5
+study: [no-matches, after-the-upgrade]
+draw: { port: 8001..8099, hour: 13..23 }
+namespace: <ns>
+settle: 0s
+setup: |
+  cat > /opt/<file>.yaml <<EOF
+  apiVersion: batch/v1beta1
+  kind: CronJob
+  metadata:
+    name: <cron>
+    namespace: <ns>
+  spec:
+    schedule: "0 <hour> * * *"
+    jobTemplate:
+      spec:
+        template:
+          spec:
+            restartPolicy: Never
+            containers:
+              - name: report
+                image: busybox:1.37
+                command: [date]
+  ---
+  apiVersion: networking.k8s.io/v1beta1
+  kind: Ingress
+  metadata:
+    name: <ingress>
+    namespace: <ns>
+  spec:
+    rules:
+      - host: <site>.example
+        http:
+          paths:
+            - path: /
+              backend:
+                serviceName: <service>
+                servicePort: <port>
+  EOF
+text:
+  en: The file `/opt/<file>.yaml` was written for an old cluster. Update it for this one, and apply it.
+  es: El archivo `/opt/<file>.yaml` se escribió para un clúster antiguo. Actualízalo para este y aplícalo.
+goals:
+  cron:
+    en: The CronJob exists, with the same schedule.
+    es: El CronJob existe, con el mismo horario.
+    check:
+      like: { target: cronjob/<ns>/<cron>, has: { spec: { schedule: "0 <hour> * * *" } } }
+      and: [{ succeeds: "grep -qw batch/v1 /opt/<file>.yaml" }]
+  ingress:
+    en: The Ingress exists, with the same host and backend, and the path type Prefix.
+    es: El Ingress existe, con el mismo host y backend, y el tipo de ruta Prefix.
+    check:
+      like:
+        target: ingress/<ns>/<ingress>
+        has: { spec: { rules: [{ host: <site>.example, http: { paths: [{ pathType: Prefix, backend: { service: { name: <service>, port: { number: <port> } } } }] } }] } }
+      and: [{ succeeds: "grep -qw networking.k8s.io/v1 /opt/<file>.yaml" }]
+solutions:
+  - |
+    sed -i 's/v1beta1/v1/; /backend:/,$d' /opt/<file>.yaml
+    cat >> /opt/<file>.yaml <<EOF
+                pathType: Prefix
+                backend:
+                  service: { name: <service>, port: { number: <port> } }
+    EOF
+    kubectl apply -f /opt/<file>.yaml
+decoys: ["sed -i s/v1beta1/v1/ /opt/<file>.yaml; kubectl apply -f /opt/<file>.yaml"]

@@ -1,0 +1,36 @@
+title: { en: A broken kubeconfig, es: Un kubeconfig roto }
+certs: [CKA/clusters-and-nodes]
+weight: 4
+study: [port-6443, not-valid-for]
+draw: { port: [443, 6433, 8443] }
+namespace: <ns>
+settle: 0s
+breaks: |
+  sed s/:6443/:<port>/ ~/.kube/config > /opt/<name>.conf
+  kubectl --kubeconfig /opt/<name>.conf config rename-context kubernetes-admin@kubernetes <context>
+  kubectl --kubeconfig /opt/<name>.conf config set-context <old> --cluster=<gone> --user=kubernetes-admin
+  kubectl --kubeconfig /opt/<name>.conf config use-context <old>
+text:
+  en: The kubeconfig `/opt/<name>.conf` does not work.
+  es: El kubeconfig `/opt/<name>.conf` no funciona.
+goals:
+  contexts:
+    en: Write the names of its contexts to `/opt/answer`.
+    es: Escribe los nombres de sus contextos en `/opt/answer`.
+    check: { answer: { names: [<context>, <old>] } }
+  works:
+    en: Repair it, so that `kubectl --kubeconfig /opt/<name>.conf get nodes` works.
+    es: Repáralo, de modo que `kubectl --kubeconfig /opt/<name>.conf get nodes` funcione.
+    check: { succeeds: kubectl --kubeconfig /opt/<name>.conf get nodes }
+  namespace:
+    en: Make this namespace the default of its current context.
+    es: Haz que su contexto actual use este namespace por defecto.
+    check: { succeeds: "kubectl --kubeconfig /opt/<name>.conf config view --minify | grep -q 'namespace: <ns>$'" }
+solutions:
+  - |
+    export KUBECONFIG=/opt/<name>.conf
+    kubectl config get-contexts -o name > /opt/answer
+    kubectl config use-context <context>
+    sed -i s/:<port>/:6443/ $KUBECONFIG
+    kubectl config set-context --current --namespace=<ns>
+alsoWrong: { sed -i: sed -n }

@@ -1,0 +1,27 @@
+title: { en: A kubelet with a wrong path, es: Un kubelet con una ruta equivocada }
+certs: [CKA/clusters-and-nodes]
+weight: 7
+study: [kubelet-exits, missing-node]
+draw: { node: [node-1, node-2] }
+cluster: "workers: 2"
+settle: 60s
+breaks: ssh <node> 'sed -i s/ca.crt/<wrong>-ca.crt/ /var/lib/kubelet/config.yaml; systemctl restart kubelet'
+text:
+  en: One worker is NotReady since its configuration was changed.
+  es: Un worker está NotReady desde que se cambió su configuración.
+goals:
+  file:
+    en: Write the path of the file that has the mistake to `/opt/answer` on `laptop`.
+    es: Escribe la ruta del archivo que tiene el error en `/opt/answer`, en `laptop`.
+    check: { answer: { is: /var/lib/kubelet/config.yaml } }
+  ready:
+    en: Make the node Ready.
+    es: Haz que el nodo quede Ready.
+    check: { nodesReady: 3 }
+solutions:
+  - |
+    ssh <node> journalctl -u kubelet -n 5
+    echo /var/lib/kubelet/config.yaml > /opt/answer
+    ssh <node> sed -i s/<wrong>-ca.crt/ca.crt/ /var/lib/kubelet/config.yaml
+    ssh <node> systemctl restart kubelet
+alsoWrong: { sed -i: sed -n }

@@ -1,0 +1,25 @@
+title: { en: A kubelet that does not run, es: Un kubelet que no corre }
+certs: [CKA/clusters-and-nodes]
+weight: 5
+study: [kubelet-exits, kubelet-is-fine]
+draw: { node: [node-1, node-2], unit: [kubelet, containerd] }
+cluster: "workers: 2"
+settle: 60s
+breaks: ssh <node> systemctl disable --now <unit>
+text:
+  en: One worker is NotReady.
+  es: Un worker está NotReady.
+goals:
+  ready:
+    en: Find the cause on that node, and make the node Ready.
+    es: Busca la causa en ese nodo y haz que quede Ready.
+    check: { nodesReady: 3 }
+  lasting:
+    en: The repair must survive a reboot.
+    es: La reparación debe sobrevivir a un reinicio.
+    check: { succeeds: ssh <node> systemctl is-enabled <unit> }
+solutions:
+  - |
+    kubectl get nodes
+    ssh <node> systemctl enable --now <unit>
+alsoWrong: { enable --now: start }

@@ -1,0 +1,25 @@
+title: { en: A node that cannot reach the API server, es: Un nodo que no llega al API server }
+certs: [CKA/clusters-and-nodes]
+weight: 6
+study: [missing-node, port-6443]
+draw: { node: [node-1, node-2], port: [6433, 6444, 8443] }
+cluster: "workers: 2"
+host: <node>
+settle: 60s
+breaks: ssh <node> 'sed -i s/:6443/:<port>/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet'
+text:
+  en: This node is NotReady, although its kubelet runs.
+  es: Este nodo está NotReady, aunque su kubelet corre.
+goals:
+  ready:
+    en: Make it Ready, without joining it again.
+    es: Haz que quede Ready, sin volver a unirlo al clúster.
+    check: { nodesReady: 3 }
+solutions:
+  - |
+    ssh <node>
+    journalctl -u kubelet -n 5
+    sed -i s/:<port>/:6443/ /etc/kubernetes/kubelet.conf
+    systemctl restart kubelet
+    exit
+decoys: [ssh <node> systemctl restart kubelet]

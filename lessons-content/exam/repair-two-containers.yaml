@@ -1,0 +1,30 @@
+title: { en: Two containers on one port, es: Dos contenedores en un puerto }
+certs: [CKA/container-output, CKAD/debugging, CKAD/multi-container-pods]
+weight: 6
+study: [last-words, silent-log]
+draw: { port: 9001..9099 }
+namespace: <ns>
+settle: 20s
+breaks: |
+  k create deployment <app> --image=nginx:1.27 --dry-run=client -o json | jq '.spec.template.spec.containers = [
+    {name: "<main>", image: "nginx:1.27"},
+    {name: "<side>", image: "busybox:1.37", env: [{name: "PORT", value: "80"}], command: ["sh", "-c", "sleep 3; exec httpd -f -p $PORT"]}]' | k create -f -
+text:
+  en: One container of the Deployment `<app>` keeps failing.
+  es: Un contenedor del Deployment `<app>` falla sin parar.
+goals:
+  log:
+    en: Write that container’s log, and no other, to `/opt/answer`.
+    es: Escribe en `/opt/answer` el log de ese contenedor, y de ningún otro.
+    check: { succeeds: "grep -qi 'address.* in use' /opt/answer && ! grep -q nginx /opt/answer" }
+  running:
+    en: Make that container listen on port <port>. Both containers must be Ready.
+    es: Haz que ese contenedor escuche en el puerto <port>. Los dos contenedores deben quedar Ready.
+    check:
+      like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ name: <main> }, { name: <side> }] } } } } }
+      and: [{ succeeds: kubectl -n <ns> exec deployment/<app> -c <side> -- nc -z 127.0.0.1 <port> }]
+solutions:
+  - |
+    kubectl -n <ns> logs deployment/<app> -c <side> --previous > /opt/answer
+    kubectl -n <ns> set env deployment/<app> -c <side> PORT=<port>
+alsoWrong: { -c <side> --previous: --all-containers }

@@ -1,0 +1,40 @@
+title: { en: Restore etcd from a snapshot, es: Restaurar etcd desde un snapshot }
+certs: [CKA/components, CKA/life-cycle]
+weight: 8
+study: [etcd-yesterday, good-backup]
+draw: { code: 1000..9999 }
+host: cp-1
+settle: 2s
+setup: |
+  k create configmap <lost> --from-literal=licence=<code>
+  ssh cp-1 etcdctl snapshot save /opt/<name>.db
+breaks: |
+  k delete configmap <lost>
+  k create configmap <later>
+text:
+  en: The ConfigMap `<lost>` in the namespace `default` was deleted by mistake. The snapshot `/opt/<name>.db` still has it.
+  es: El ConfigMap `<lost>` del namespace `default` se borró por error. El snapshot `/opt/<name>.db` todavía lo tiene.
+goals:
+  restored:
+    en: Restore the whole cluster from the snapshot. The API server must serve the restored data.
+    es: Restaura todo el clúster desde el snapshot. El API server debe servir los datos restaurados.
+    check:
+      succeeds: kubectl get configmaps > /tmp/maps && grep -q <lost> /tmp/maps && ! grep -q <later> /tmp/maps
+      and: [{ like: { target: configmap/<lost>, has: { data: { licence: <code> } } } }]
+solutions:
+  - |
+    ssh cp-1
+    mkdir /root/stopped && mv /etc/kubernetes/manifests/*.yaml /root/stopped
+    sleep 40
+    mv /var/lib/etcd /var/lib/etcd.old
+    etcdutl snapshot restore /opt/<name>.db --data-dir /var/lib/etcd --bump-revision 1000000 --mark-compacted
+    mv /root/stopped/*.yaml /etc/kubernetes/manifests
+    exit
+  - |
+    ssh cp-1 etcdutl snapshot restore /opt/<name>.db --data-dir /var/lib/restored
+    ssh cp-1 "sed -i 's#path: /var/lib/etcd#path: /var/lib/restored#' /etc/kubernetes/manifests/etcd.yaml"
+    sleep 60
+    ssh cp-1 'crictl stop $(crictl ps -q --name kube-apiserver)'
+decoys:
+  - kubectl create configmap <lost> --from-literal=licence=<code>
+  - ssh cp-1 etcdutl snapshot restore /opt/<name>.db --data-dir /var/lib/restored

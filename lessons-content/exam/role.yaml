@@ -1,0 +1,35 @@
+title: { en: A Role for a ServiceAccount, es: Un Role para una ServiceAccount }
+certs: [CKA/rbac, CKAD/access-control, CKAD/service-accounts]
+weight: 5
+study: [rbac-forbidden]
+draw: { kind other: [configmaps, secrets, services], verb: [create, update, patch] }
+namespace: <ns>
+goals:
+  account:
+    en: Create the ServiceAccount `<account>`.
+    es: Crea la ServiceAccount `<account>`.
+    check: { exists: serviceaccount/<ns>/<account> }
+  role:
+    en: Create the Role `<role>`, which allows only `get`, `list` and `<verb>` on `<kind>`.
+    es: Crea el Role `<role>`, que solo permite `get`, `list` y `<verb>` sobre `<kind>`.
+    check:
+      like:
+        target: role/<ns>/<role>
+        has: { rules: { $only: [{ apiGroups: [""], resources: { $only: [<kind>] }, verbs: { $not: { $any: [["*"], [delete], [watch]] } } }] } }
+      and:
+        - like: { target: role/<ns>/<role>, has: { rules: [{ verbs: [get] }, { verbs: [list] }, { verbs: [<verb>] }] } }
+  binding:
+    en: Give the ServiceAccount that Role, and nothing else, with the RoleBinding `<binding>`.
+    es: Dale ese Role, y nada más, a la ServiceAccount con el RoleBinding `<binding>`.
+    check:
+      like: { target: rolebinding/<ns>/<binding>, has: { roleRef: { kind: Role, name: <role> } } }
+      and:
+        - canI: { as: "system:serviceaccount:<ns>:<account>", verb: <verb>, resource: <kind>, namespace: <ns> }
+        - canI: { as: "system:serviceaccount:<ns>:<account>", verb: get, resource: <other>, namespace: <ns>, allowed: false }
+solutions:
+  - |
+    kubectl -n <ns> create serviceaccount <account>
+    kubectl -n <ns> create role <role> --verb=get,list,<verb> --resource=<kind>
+    kubectl -n <ns> create rolebinding <binding> --role=<role> --serviceaccount=<ns>:<account>
+alsoRight: { "get,list,<verb>": "<verb>,list,get" }
+alsoWrong: { "get,list,<verb>": "'*'", "--serviceaccount=<ns>:": "--user=" }

@@ -1,0 +1,47 @@
+title: { en: A Secret for a pod, es: Un Secret para un pod }
+certs: [CKA/configuration, CKAD/secrets]
+weight: 5
+study: [right-password, config-error]
+draw: { code: 1000..9999 }
+namespace: <ns>
+goals:
+  secret:
+    en: Create the Secret `<secret>` with `user=<user>` and `password=<word>-<code>`.
+    es: Crea el Secret `<secret>` con `user=<user>` y `password=<word>-<code>`.
+    check:
+      succeeds: >-
+        [ "$(kubectl -n <ns> get secret <secret> -o jsonpath='{.data.user} {.data.password}')" =
+        "$(printf <user> | base64) $(printf <word>-<code> | base64)" ]
+  variable:
+    en: Create the pod `<app>` with the image `nginx:1.27`. It takes the variable `DB_PASSWORD` from the key `password`.
+    es: Crea el pod `<app>` con la imagen `nginx:1.27`. Toma la variable `DB_PASSWORD` de la clave `password`.
+    check:
+      like:
+        target: pod/<ns>/<app>
+        ready: true
+        has: { spec: { containers: [{ image: "nginx:1.27", env: [{ name: DB_PASSWORD, valueFrom: { secretKeyRef: { name: <secret>, key: password } } }] }] } }
+  files:
+    en: The pod also has the Secret’s keys as files in `/etc/<dir>`.
+    es: El pod tiene además las claves del Secret como archivos en `/etc/<dir>`.
+    check:
+      like: { target: pod/<ns>/<app>, has: { spec: { volumes: { $has: <secret> } } } }
+      and: [{ succeeds: kubectl -n <ns> exec <app> -- cat /etc/<dir>/user /etc/<dir>/password }]
+solutions:
+  - |
+    kubectl -n <ns> create secret generic <secret> --from-literal=user=<user> --from-literal=password=<word>-<code>
+    kubectl -n <ns> apply -f - <<EOF
+    apiVersion: v1
+    kind: Pod
+    metadata: { name: <app> }
+    spec:
+      volumes: [{ name: secret, secret: { secretName: <secret> } }]
+      containers:
+        - name: web
+          image: nginx:1.27
+          volumeMounts: [{ name: secret, mountPath: /etc/<dir> }]
+          env:
+            - name: DB_PASSWORD
+              valueFrom:
+                secretKeyRef: { name: <secret>, key: password }
+    EOF
+alsoWrong: { "password=<word>-<code>": "password=$(printf <word>-<code> | base64)" }

@@ -1,0 +1,48 @@
+title: { en: A sidecar that prints a log file, es: Un sidecar que imprime un archivo de log }
+certs: [CKAD/multi-container-pods, CKAD/volumes, CKAD/container-logs]
+weight: 7
+study: [silent-log, first-call]
+namespace: <ns>
+setup: |
+  k create deployment <app> --image=busybox:1.37 -- sh -c 'mkdir -p /var/log/app; while true; do echo <word> >> /var/log/app/<file>.log; sleep 5; done'
+text:
+  en: The container of the Deployment `<app>` writes to `/var/log/app/<file>.log`. Do not change its command.
+  es: El contenedor del Deployment `<app>` escribe en `/var/log/app/<file>.log`. No cambies su comando.
+goals:
+  sidecar:
+    en: Add the sidecar `<side>` with the image `busybox:1.37`.
+    es: Añade el sidecar `<side>` con la imagen `busybox:1.37`.
+    check:
+      like:
+        target: deployment/<ns>/<app>
+        has:
+          spec:
+            template:
+              spec:
+                $any:
+                  - containers: [{ name: busybox }, { name: <side>, image: "busybox:1.37" }]
+                  - initContainers: [{ name: <side>, image: "busybox:1.37", restartPolicy: Always }]
+  log:
+    en: Share the directory through an emptyDir, so that `kubectl logs` of the sidecar shows the file’s lines.
+    es: Comparte el directorio con un emptyDir, de modo que `kubectl logs` del sidecar muestre las líneas del archivo.
+    check:
+      like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { template: { spec: { volumes: [{ emptyDir: {} }] } } } } }
+      and: [{ succeeds: kubectl -n <ns> logs deployment/<app> -c <side> | grep -qx <word> }]
+solutions:
+  - |
+    kubectl -n <ns> patch deployment <app> -p '
+    spec:
+      template:
+        spec:
+          volumes: [{ name: logs, emptyDir: {} }]
+          containers:
+            - name: busybox
+              volumeMounts: [{ name: logs, mountPath: /var/log/app }]
+          initContainers:
+            - restartPolicy: Always
+              name: <side>
+              image: busybox:1.37
+              command: [tail, -F, /var/log/app/<file>.log]
+              volumeMounts: [{ name: logs, mountPath: /var/log/app }]'
+alsoRight: { "initContainers:\n        - restartPolicy: Always": "\n        -" }
+alsoWrong: { "restartPolicy: Always": "" }

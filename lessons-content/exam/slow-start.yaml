@@ -1,0 +1,43 @@
+title: { en: A slow start, es: Un arranque lento }
+certs: [CKAD/probes, CKAD/debugging]
+weight: 5
+study: [impatient-probe]
+draw: { start: [50, 60, 70] }
+namespace: <ns>
+breaks: |
+  k create deployment <app> --image=busybox:1.37 --dry-run=client -o json -- sh -c 'trap exit TERM; sleep <start> & wait; touch /tmp/up; sleep infinity & wait' |
+    jq '{exec: {command: ["cat", "/tmp/up"]}, periodSeconds: 5} as $probe | .spec.template.spec.containers[0] += {livenessProbe: $probe, readinessProbe: $probe}' | k create -f -
+  sleep 20
+text:
+  en: The container of the Deployment `<app>` needs <start> seconds to start, and is restarted before that.
+  es: El contenedor del Deployment `<app>` necesita <start> segundos para arrancar, y se reinicia antes.
+goals:
+  started:
+    en: Add the kind of probe that is made for this, so that the pod becomes Ready. Do not change the command or the other probes.
+    es: Añade el tipo de probe pensado para esto, de modo que el pod quede Ready. No cambies el comando ni las otras probes.
+    check:
+      like:
+        target: deployment/<ns>/<app>
+        ready: true
+        has:
+          spec:
+            template:
+              spec:
+                containers:
+                  - command: { $has: sleep <start> }
+                    startupProbe: {}
+                    readinessProbe: {}
+                    livenessProbe: { periodSeconds: 5, failureThreshold: 3, initialDelaySeconds: null }
+solutions:
+  - |
+    kubectl -n <ns> patch deployment <app> -p '
+    spec:
+      template:
+        spec:
+          containers:
+            - name: busybox
+              startupProbe:
+                exec: { command: [cat, /tmp/up] }
+                periodSeconds: 5
+                failureThreshold: 30'
+alsoWrong: { "failureThreshold: 30": "" }

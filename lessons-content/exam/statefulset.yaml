@@ -1,0 +1,59 @@
+title: { en: A StatefulSet with its own volumes, es: Un StatefulSet con sus propios volúmenes }
+certs: [CKAD/workload-types, CKAD/volumes]
+weight: 7
+study: [lost-orders, database-waits]
+draw: { count: 2..3, size: [100, 200, 500] }
+cluster: "{ workers: 1, addons: { localPath: true } }"
+namespace: <ns>
+setup: k run <client> --image=busybox:1.37 -- sleep infinity
+goals:
+  set:
+    en: Create the StatefulSet `<app>` with <count> Ready replicas of `nginx:1.27`.
+    es: Crea el StatefulSet `<app>` con <count> réplicas Ready de `nginx:1.27`.
+    check:
+      like: { target: statefulset/<ns>/<app>, ready: true, has: { spec: { replicas: <count>, template: { spec: { containers: [{ image: "nginx:1.27" }] } } } } }
+  volumes:
+    en: Each pod has its own claim for `<size>Mi`, mounted at `/<dir>`.
+    es: Cada pod tiene su propio claim de `<size>Mi`, montado en `/<dir>`.
+    check:
+      like:
+        target: statefulset/<ns>/<app>
+        has:
+          spec:
+            volumeClaimTemplates: [{ spec: { resources: { requests: { storage: <size>Mi } } } }]
+            template: { spec: { containers: [{ volumeMounts: [{ mountPath: /<dir> }] }] } }
+  names:
+    en: Create the headless Service `<service>`, so that the pod `<client>` reaches `http://<app>-0.<service>`.
+    es: Crea el Service headless `<service>`, de modo que el pod `<client>` llegue a `http://<app>-0.<service>`.
+    check:
+      like: { target: service/<ns>/<service>, has: { spec: { clusterIP: None } } }
+      and: [{ reach: { from: pod/<ns>/<client>, to: "http://<app>-0.<service>/" } }]
+solutions:
+  - |
+    kubectl -n <ns> apply -f - <<EOF
+    apiVersion: v1
+    kind: Service
+    metadata: { name: <service> }
+    spec: { clusterIP: None, selector: { app: <app> } }
+    ---
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: { name: <app> }
+    spec:
+      serviceName: <service>
+      replicas: <count>
+      selector: { matchLabels: { app: <app> } }
+      template:
+        metadata: { labels: { app: <app> } }
+        spec:
+          containers:
+            - name: web
+              image: nginx:1.27
+              volumeMounts: [{ name: data, mountPath: /<dir> }]
+      volumeClaimTemplates:
+        - metadata: { name: data }
+          spec:
+            accessModes: [ReadWriteOnce]
+            resources: { requests: { storage: <size>Mi } }
+    EOF
+alsoWrong: { "serviceName: <service>": "serviceName: <app>" }

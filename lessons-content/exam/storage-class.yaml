@@ -1,0 +1,33 @@
+title: { en: A new default StorageClass, es: Una nueva StorageClass por defecto }
+certs: [CKA/storage-classes]
+weight: 5
+study: [database-waits, data-gone]
+cluster: "{ workers: 1, addons: { localPath: true } }"
+goals:
+  class:
+    en: Create the StorageClass `<class>` with the provisioner of the class `standard`. A volume is created only when a pod needs it.
+    es: Crea la StorageClass `<class>` con el provisioner de la clase `standard`. Un volumen solo se crea cuando un pod lo necesita.
+    check: { like: { target: storageclass/<class>, has: { provisioner: rancher.io/local-path, volumeBindingMode: WaitForFirstConsumer } } }
+  kept:
+    en: Its volumes stay when their claims are deleted.
+    es: Sus volúmenes se conservan cuando se borran sus claims.
+    check: { like: { target: storageclass/<class>, has: { reclaimPolicy: Retain } } }
+  default:
+    en: Make it the only default class.
+    es: Haz que sea la única clase por defecto.
+    check: { succeeds: "kubectl get storageclasses | awk '/[(]default[)]/ { print $1 }' | xargs | grep -qx <class>" }
+solutions:
+  - |
+    kubectl apply -f - <<EOF
+    apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata:
+      name: <class>
+      annotations: { storageclass.kubernetes.io/is-default-class: "true" }
+    provisioner: rancher.io/local-path
+    volumeBindingMode: WaitForFirstConsumer
+    reclaimPolicy: Retain
+    EOF
+    kubectl annotate storageclass standard storageclass.kubernetes.io/is-default-class-
+alsoRight: { is-default-class-: is-default-class=false --overwrite }
+alsoWrong: { annotate storageclass standard storageclass.kubernetes.io/is-default-class-: get storageclasses }

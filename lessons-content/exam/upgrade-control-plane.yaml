@@ -1,0 +1,36 @@
+title: { en: Upgrade the control plane, es: Actualizar el control plane }
+certs: [CKA/life-cycle, CKA/kubeadm]
+weight: 8
+study: [upgrade-day]
+cluster: "{ kubernetesVersion: v1.35.4, workers: 1 }"
+host: cp-1
+text:
+  en: The cluster runs v1.35.4. Its packages come from `/etc/apt/sources.list.d/kubernetes.list`. Leave the worker as it is.
+  es: El clúster usa v1.35.4. Sus paquetes vienen de `/etc/apt/sources.list.d/kubernetes.list`. No toques el worker.
+goals:
+  components:
+    en: Upgrade the control plane to v1.36.2 with kubeadm.
+    es: Actualiza el control plane a v1.36.2 con kubeadm.
+    check:
+      like: { target: pod/kube-system/kube-apiserver-cp-1, ready: true, has: { spec: { containers: [{ image: { $has: v1.36.2 } }] } } }
+      and: [{ like: { target: configmap/kube-system/kubeadm-config, has: { data: { $has: v1.36.2 } } } }]
+  kubelet:
+    en: Upgrade the kubelet of `cp-1` to the same version. The node must be Ready and not cordoned.
+    es: Actualiza el kubelet de `cp-1` a la misma versión. El nodo debe quedar Ready y sin cordon.
+    check:
+      like: { target: node/cp-1, ready: true, has: { spec: { unschedulable: { $not: true } }, status: { nodeInfo: { kubeletVersion: v1.36.2 } } } }
+solutions:
+  - |
+    ssh cp-1
+    sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list
+    apt-get update
+    apt-mark unhold kubeadm kubelet
+    apt-get install -y kubeadm='1.36.2-*'
+    kubeadm upgrade apply v1.36.2 -y
+    kubectl drain cp-1 --ignore-daemonsets
+    apt-get install -y kubelet='1.36.2-*'
+    apt-mark hold kubeadm kubelet
+    systemctl daemon-reload && systemctl restart kubelet
+    kubectl uncordon cp-1
+    exit
+alsoWrong: { "kubeadm upgrade apply v1.36.2 -y": "" }
