@@ -274,16 +274,9 @@ function ask(me: CoreDns, io: Io, event: KernelEvent, call: CallId): void {
 
 /** Answer from the `hosts` or `kubernetes` plugin; undefined = forward the query. */
 function ownAnswer(me: CoreDns, block: ServerBlock, question: DnsQuestion): DnsAnswer | undefined {
-  const hosts = block.plugins.get('hosts')?.options ?? [];
-  const addresses = hosts
-    .filter(([ip = '', ...names]) => isIpv4(ip) && names.includes(question.name))
-    .map(([ip = '']) => ip);
-  if (addresses.length > 0 && question.type === 'A')
-    return {
-      code: 'NOERROR',
-      authoritative: true,
-      answers: addresses.map((data) => ({ name: question.name, type: 'A', ttlSeconds: 3600, data })),
-    };
+  const hosts = block.plugins.get('hosts');
+  const listed = hosts && hostsAnswer(hosts, question);
+  if (listed) return listed;
   const kubernetes = block.plugins.get('kubernetes');
   if (kubernetes === undefined) return undefined;
   const zones = kubernetes.args.map((zone) => zone.replace(/\.$/, ''));
@@ -296,6 +289,18 @@ function ownAnswer(me: CoreDns, block: ServerBlock, question: DnsQuestion): DnsA
   // Before the caches are synced, the name may exist after all.
   if (answer?.code === 'NXDOMAIN' && !informers.synced(me.caches)) return SERVER_FAILURE;
   return answer;
+}
+
+/** Without `fallthrough`, the plugin fails for every other name of its zones, also for those of Services. */
+function hostsAnswer({ args, options }: PluginConfig, { name, type }: DnsQuestion): DnsAnswer | undefined {
+  const isAmong = (zones: readonly string[]) =>
+    zones.length === 0 || zones.some((zone) => zone === '.' || isInZone(name, zone.replace(/\.$/, '')));
+  if (!isAmong(args.slice(1)) || type === 'PTR') return undefined;
+  const addresses = options.filter(([ip = '', ...names]) => isIpv4(ip) && names.includes(name)).map(([ip = '']) => ip);
+  if (addresses.length === 0)
+    return options.some(([word, ...zones]) => word === 'fallthrough' && isAmong(zones)) ? undefined : SERVER_FAILURE;
+  const answers = type === 'A' ? addresses.map((data) => ({ name, type, ttlSeconds: 3600, data })) : [];
+  return { code: 'NOERROR', authoritative: true, answers };
 }
 
 function zoneOf({ options }: PluginConfig, zone: string): KubernetesZone {
