@@ -11,7 +11,7 @@ goals:
     check:
       like:
         target: clusterrole/<role>
-        has: { rules: { $only: [{ apiGroups: [apps], resources: { $only: [<kind>] }, verbs: { $any: [{ $only: [create, delete] }, { $only: [create] }, { $only: [delete] }] } }] } }
+        has: { rules: { $only: [{ apiGroups: [apps], resources: { $only: [<kind>] }, verbs: { $not: [{ $not: { $any: [create, delete] } }] } }] } }
       and:
         - like: { target: clusterrole/<role>, has: { rules: [{ verbs: [create] }, { verbs: [delete] }] } }
   local:

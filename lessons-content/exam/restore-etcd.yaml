@@ -19,7 +19,7 @@ goals:
     en: Restore the whole cluster from the snapshot. The API server must serve the restored data.
     es: Restaura todo el clúster desde el snapshot. El API server debe servir los datos restaurados.
     check:
-      succeeds: kubectl get configmaps > /tmp/maps && grep -q <lost> /tmp/maps && ! grep -q <later> /tmp/maps
+      succeeds: kubectl -n default get configmaps > /tmp/maps && grep -q <lost> /tmp/maps && ! grep -q <later> /tmp/maps
       and: [{ like: { target: configmap/<lost>, has: { data: { licence: <code> } } } }]
 solutions:
   - |

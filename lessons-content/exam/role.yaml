@@ -15,7 +15,7 @@ goals:
     check:
       like:
         target: role/<ns>/<role>
-        has: { rules: { $only: [{ apiGroups: [""], resources: { $only: [<kind>] }, verbs: { $not: { $any: [["*"], [delete], [watch]] } } }] } }
+        has: { rules: { $only: [{ apiGroups: [""], resources: { $only: [<kind>] }, verbs: { $not: [{ $not: { $any: [get, list, <verb>] } }] } }] } }
       and:
         - like: { target: role/<ns>/<role>, has: { rules: [{ verbs: [get] }, { verbs: [list] }, { verbs: [<verb>] }] } }
   binding:
@@ -32,4 +32,4 @@ solutions:
     kubectl -n <ns> create role <role> --verb=get,list,<verb> --resource=<kind>
     kubectl -n <ns> create rolebinding <binding> --role=<role> --serviceaccount=<ns>:<account>
 alsoRight: { "get,list,<verb>": "<verb>,list,get" }
-alsoWrong: { "get,list,<verb>": "'*'", "--serviceaccount=<ns>:": "--user=" }
+alsoWrong: { "get,list,<verb>": "get,list,<verb>,watch", "--serviceaccount=<ns>:": "--user=" }

@@ -43,8 +43,8 @@ const FAILED_STATUS = 1;
 
 /** Only a repair with one task can be set without its pages. */
 export function isUsableAsTask({ goals, mode, steps }: Lesson): boolean {
-  const isRepair = ['faded', 'fix', 'symptom', 'incident'].includes(mode);
-  return isRepair && Object.keys(goals).length > 0 && !steps.some((step) => 'solution' in step && step.solution);
+  const isRepair = mode !== 'learn' && mode !== 'worked';
+  return isRepair && Object.keys(goals).length > 0 && steps.every(({ solution }) => solution === undefined);
 }
 
 export function templateOfLesson(lesson: Lesson): TaskTemplate {
