@@ -72,16 +72,21 @@ export function whyRangeFull(the: Case, name: string, message: string): Finding 
   );
 }
 
-/** Pods whose address host-local takes for free. */
-export function whyUnreserved(the: Case): readonly Finding[] {
-  return [...the.state.hosts.values()].flatMap((host) => {
-    const isOfIpam = (path: string) => path.startsWith('/var/lib/cni/');
-    const removal = the.inputs.findLast(
-      ({ input }) => input.type === 'remove-file' && input.host === host.name && isOfIpam(input.path),
-    );
-    const { unreserved } = removal === undefined || !host.powered ? { unreserved: [] } : checkReservations(host);
-    if (removal === undefined || unreserved.length === 0) return [];
-    const cause = { ...finding((words) => words.fileRemoved(host.name, '/var/lib/cni/networks/…')), atUs: removal.at };
-    return finding((words) => words.unreserved(host.name, unreserved.slice(0, 3).join(', ')), cause);
-  });
+/** Pods whose address host-local takes for free, because somebody has removed their files. */
+export function whyUnreserved(the: Case, name: string): Finding | undefined {
+  const host = the.state.hosts.get(name);
+  const removal = the.inputs.findLast(
+    ({ input }) => input.type === 'remove-file' && input.host === name && input.path.startsWith('/var/lib/cni/'),
+  );
+  const unreserved = removal === undefined || host?.powered !== true ? [] : checkReservations(host).unreserved;
+  if (removal === undefined || unreserved.length === 0) return undefined;
+  const cause = { ...finding((words) => words.fileRemoved(name, '/var/lib/cni/networks/…')), atUs: removal.at };
+  return finding((words) => words.unreserved(name, unreserved.slice(0, 3).join(', ')), cause);
+}
+
+/** The pod has got the address of another one. */
+export function whySharedAddress(the: Case, { metadata, spec, status }: Pod): Finding | undefined {
+  const found = spec.hostNetwork ? undefined : whyUnreserved(the, machineOfNode(the, spec.nodeName));
+  const isTwin = (other: Pod) => other.metadata.uid !== metadata.uid && other.status?.podIP === status?.podIP;
+  return found && (objectsOf(the.state, 'pods') as Pod[]).some(isTwin) ? found : undefined;
 }

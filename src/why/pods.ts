@@ -34,7 +34,7 @@ import {
 import { errorIn } from './log-lines.ts';
 import { inputOnDependencies, inputOnOwner, inputsOnData, lastEvent } from './owners.ts';
 import { inputOnFile, inputOnHost, inputOnObject, isOfKubeletConfig, lastChangeUs, latest } from './past-inputs.ts';
-import { whyNoRange, whyRangeFull } from './pod-addresses.ts';
+import { whyNoRange, whyRangeFull, whySharedAddress } from './pod-addresses.ts';
 import { agentsOf, inputOnAgents, inputOnPlugins, whyNoSession, whyOldBridge } from './pod-network.ts';
 import { whyFirewallOnWay } from './probes.ts';
 import { closedDomain } from './spreading.ts';
@@ -276,7 +276,7 @@ function whyEnded(the: Case, pod: Pod, { name, state, lastState }: ContainerStat
   const detail = how?.message?.includes('exec: ') === true ? `: ${shorten(how.message)}` : '';
   const reason = `${how?.reason ?? ''}, exit code ${how?.exitCode ?? ''}${detail}`;
   const log = lastLog(the, pod, run);
-  const cause = /pod cidr/i.test(log) ? whyNoRange(the, pod.spec.nodeName ?? '') : undefined;
+  const cause = /pod cidr/i.test(log) ? whyNoRange(the, pod.spec.nodeName ?? '') : whySharedAddress(the, pod);
   const says = pod.spec.restartPolicy === 'Never' ? 'containerEnded' : 'containerEnds';
   const isMember = name === 'etcd' && pod.spec.hostNetwork === true;
   const lostLog = isMember ? whyLostLog(the, machineOfNode(the, pod.spec.nodeName), log) : undefined;

@@ -136,7 +136,7 @@ export function whyAll(world: World, words: WhyWords): readonly WhyLine[] {
       whyNoCloud(the),
       ...parts,
       ...whyMachines(the),
-      ...whyUnreserved(the),
+      ...machinesOf(the).map(({ name }) => whyUnreserved(the, name)),
       ...whyOpenPorts(the),
       ...whySkew(the),
     ],

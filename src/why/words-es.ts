@@ -286,7 +286,7 @@ export const whySpanish: WhyWords = {
     `${part} se pierde todos los cambios: recuerda la revisión ${remembered} y etcd va por la ${stored}, como después de restaurar una copia.`,
   deadBackend: (balancer, servers) => `${balancer} sigue mandando peticiones a ${servers}, donde no responde nadie.`,
   undecryptable: (part, key, others, error) =>
-    `${part} no puede descifrar ${key}${others === 0 ? '' : ` ni otros ${others}`}, así que no puede listar ni observar ese recurso: ${error}`,
+    `${part} no puede descifrar ${key}${others === 0 ? '' : ` ni ${others} más`}, así que no puede listar ni observar ese recurso: ${error}`,
   keyMissing: (provider, name, path) =>
     `Se cifró con la clave ${provider} «${name}». Para este recurso, ${path} no tiene esa clave con el mismo secreto.`,
   noEncryptionConfig: (provider, name) =>

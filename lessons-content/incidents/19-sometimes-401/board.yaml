@@ -43,11 +43,12 @@ spec:
               DIR=/var/run/secrets/kubernetes.io/serviceaccount
               URL=https://kubernetes.default.svc/api/v1/namespaces/default/configmaps/departures
               while true; do
-                CODES=
+                CODES=; GOOD=0
                 for SCREEN in 1 2 3 4 5 6 7 8 9 10; do
                   CODE=$(curl -s -m 2 -o /dev/null -w '%{http_code}' --cacert $DIR/ca.crt -H "Authorization: Bearer $(cat $DIR/token)" $URL)
-                  CODES="$CODES $CODE"
+                  CODES="$CODES$CODE "
+                  if [ $CODE = 200 ]; then GOOD=$((GOOD + 1)); fi
                 done
-                echo "screens:$CODES"
+                echo "$CODES- $GOOD of 10 screens"
                 sleep 5
               done

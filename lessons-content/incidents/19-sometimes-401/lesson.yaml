@@ -15,7 +15,7 @@ world:
   timeline:
     - { at: 15s, clock: "10:30", run: "ssh cp-2 'cd /etc/kubernetes/pki; rm sa.key sa.pub; kubeadm init phase certs sa; crictl stop $(crictl ps -q --name kube-apiserver)'" }
     - { at: 50s, clock: "10:45" }
-picture: [deployment/board]
+picture: [pods/app=board, api-server]
 changeLog:
   - { en: "10:30 a control plane node: files lost in a disk check were created again", es: "10:30 un nodo del control plane: regenerados unos archivos perdidos al revisar el disco" }
 steps:
@@ -24,7 +24,7 @@ steps:
   - { id: debrief }
 goals:
   screens:
-    log: { pods: default/board-, has: "screens: 200 200 200 200 200 200 200 200 200 200", within: 8s }
+    log: { pods: default/board-, has: "10 of 10", within: 8s }
     and: [{ podsReady: { selector: app=board, count: 1, owned: true, runs: "Authorization: Bearer" } }]
     stableFor: 25s
   servers:

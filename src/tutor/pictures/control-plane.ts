@@ -1,5 +1,7 @@
 /** The control plane, in which everything links to the API server, and the members of etcd. */
+
 import type { ApiServer } from '../../sim/apiserver/memory.ts';
+import { hasUnsyncedInformer } from '../../sim/apiserver/store/unreadable.ts';
 import { NONE } from '../../sim/etcd/raft-message.ts';
 import type { EtcdMemory } from '../../sim/etcd/server-memory.ts';
 import type { Process } from '../../sim/kernel/state.ts';
@@ -30,7 +32,10 @@ function componentBox(sight: Sight, program: string, name: string): Box {
     partView(host, program, processOf(world.kernel.state, `${host}/${program}`), true, true),
   );
   const up = parts.filter(({ health }) => health === 'good');
-  const isUnready = take(sight, 'podsReady', ({ selector }) => selects(selector, { component: program })).some(isUnmet);
+  const isUnready =
+    take(sight, 'podsReady', ({ selector }) => selects(selector, { component: program })).some(isUnmet) ||
+    (program === 'kube-apiserver' &&
+      running(world, program).some(({ memory }) => hasUnsyncedInformer(memory as ApiServer)));
   const id = (isSecret ? parts : [...up, ...parts])[0]?.id;
   // That the API server is not Ready is a symptom; a missing scheduler would be the cause.
   if (isSecret) return box('', name, { id, ...(isUnready && program === 'kube-apiserver' && warning(words.notReady)) });
