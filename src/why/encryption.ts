@@ -3,7 +3,7 @@ import type { ApiServer } from '../sim/apiserver/memory.ts';
 import { encryptionOf } from '../sim/apiserver/store/encryption.ts';
 import { currentValue } from '../sim/etcd/mvcc.ts';
 import { truth } from '../sim/observe.ts';
-import { type Case, type Finding, finding, processesOf, remark } from './finding.ts';
+import { type Case, type Finding, finding, processesOf } from './finding.ts';
 import { inputOnFile, inputOnRestore, latest } from './past-inputs.ts';
 
 /** @param prefix  only objects below it: `/registry/secrets` */
@@ -30,11 +30,9 @@ export function whyUndecryptable(the: Case, prefix = ''): Finding | undefined {
     };
     return finding(
       (words) => words.undecryptable(`${host}/kube-apiserver`, key, errors.size - 1, error),
-      finding(
-        lacks,
-        isCurrent ? latest(own ?? inputOnFile(the, host, isRead), ...others, inputOnRestore(the)) : undefined,
-      ),
-      isCurrent ? undefined : remark((words) => words.readAtStart(path ?? '')),
+      isCurrent
+        ? finding(lacks, latest(own ?? inputOnFile(the, host, isRead), ...others, inputOnRestore(the)))
+        : finding((words) => words.readAtStart(path), own),
     );
   }
   return undefined;

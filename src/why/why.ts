@@ -375,7 +375,9 @@ function partsOn(the: Case, { name, role }: HostSpec): readonly string[] {
 function whyStaticPod(the: Case, host: string, program: string): Finding | undefined {
   if (!ofControlPlanes.includes(program)) return undefined;
   const pod = objectNamed(the.state, `pod/kube-system/${program}-${nodeOfMachine(the, host)}`);
-  return whyTwoManifests(the, host, program) ?? (pod && whyPod(the, pod as Pod));
+  const failing = pod && whyPod(the, pod as Pod);
+  const unready = failing && program === 'kube-apiserver' ? whyUndecryptable(the) : undefined;
+  return whyTwoManifests(the, host, program) ?? unready ?? failing;
 }
 
 function whyObject(the: Case, object: KubeObject): Finding | undefined {
