@@ -59,17 +59,17 @@ const askByAddress =
   'kubectl exec client -- wget -qO- -T 3 http://$(kubectl get service web -o jsonpath={.spec.clusterIP})';
 
 test('a prediction that comes true is right', async () => {
-  const { run, view } = await open('behind-the-first');
+  const { run, view } = await open('sleeping-typo');
   goTo(run, 'predict');
-  run.answer('no');
+  run.answer('yes');
   run.next();
   await type(run, askByAddress);
-  expect(view().verdicts).toMatchObject([{ isRight: true, seen: expect.stringContaining('Connection refused') }]);
+  expect(view().verdicts).toMatchObject([{ isRight: true, seen: expect.stringContaining('Welcome to nginx!') }]);
 }, 60_000);
 
 test('a prediction gets no verdict if its commands show something else in this cluster', async () => {
-  const { run, view } = await open('behind-the-first');
-  await type(run, 'kubectl apply -f web.yaml; sleep 5');
+  const { run, view } = await open('sleeping-typo');
+  await type(run, 'kubectl scale deployment web --replicas=0; sleep 5');
   goTo(run, 'predict');
   run.answer('yes');
   run.next();
@@ -111,26 +111,26 @@ test.each([
 );
 
 test('an option under also counts as right for a learner who has seen its evidence', async () => {
-  const { run, view } = await open('behind-the-first');
-  const also = [{ answer: 'yes', evidence: ['targetPort: 8080'] }];
+  const { run, view } = await open('sleeping-typo');
+  const also = [{ answer: 'no', evidence: ['targetPort: 80'] }];
   const steps = run.lesson.steps.map((step) =>
     step.id === 'predict' && step.ask ? { ...step, ask: { ...step.ask, also } } : step,
   );
   run.rewrite({ ...run.lesson, steps });
   await type(run, 'kubectl get service web -o yaml');
   goTo(run, 'predict');
-  run.answer('yes');
+  run.answer('no');
   run.next();
   await type(run, askByAddress);
-  expect(view().verdicts).toMatchObject([{ isRight: true, seen: 'targetPort: 8080' }]);
+  expect(view().verdicts).toMatchObject([{ isRight: true, seen: 'targetPort: 80' }]);
 }, 60_000);
 
 test('a hypothesis is confirmed by evidence seen before the question', async () => {
-  const { run, view } = await open('behind-the-first');
-  await type(run, 'kubectl describe service web');
+  const { run, view } = await open('sleeping-typo');
+  await type(run, 'kubectl logs -n kube-system -l k8s-app=kube-dns');
   goTo(run, 'suspect');
-  run.answer('dns-service');
-  expect(view().question).toMatchObject({ answer: 'dns-service', seen: 'TargetPort: 8080/TCP' });
+  run.answer('file');
+  expect(view().question).toMatchObject({ answer: 'file', seen: expect.stringContaining('Unknown directive') });
 }, 60_000);
 
 test('a wrong hypothesis gets its verdict when the lesson is solved', async () => {
@@ -185,7 +185,7 @@ test('goal checks leave no trace in the cluster', async () => {
 }, 60_000);
 
 test('why counts as help, and the cause it names counts as seen', async () => {
-  const { run, view } = await open('frozen-rules');
+  const { run, view } = await open('service-selector');
   const { shell } = run.prepared;
   const session = { prompt: () => '', complete: async () => ({ from: 0, candidates: [] }), run: shell.run.bind(shell) };
   const guarded = guardWhy(session, {
@@ -201,6 +201,6 @@ test('why counts as help, and the cause it names counts as seen', async () => {
   expect(await ask()).toBe(0);
   expect(run.isUnaided()).toBe(false);
   goTo(run, 'predict');
-  run.answer('kubeproxy');
-  expect(view().question).toMatchObject({ answer: 'kubeproxy', seen: expect.stringContaining('kube-proxy') });
+  run.answer('selector');
+  expect(view().question).toMatchObject({ answer: 'selector', seen: expect.stringContaining('web') });
 }, 60_000);

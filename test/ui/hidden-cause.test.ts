@@ -29,7 +29,6 @@ async function open(id: string) {
 
 test.each([
   ['static-pod-typo', 'scheduler', 'down'],
-  ['frozen-rules', 'kubeproxy', 'down'],
   ['frozen-manager', 'controllers', 'frozen'],
   ['sleeping-typo', 'file', 'CrashLoopBackOff'],
 ])(
@@ -48,6 +47,13 @@ test.each([
   },
   60_000,
 );
+
+test('an incident asks for no suspect, so its map hides the problem during the task too', async () => {
+  const { run, map } = await open('frozen-rules');
+  expect(map()).not.toMatch(/[✗▲]|down/);
+  run.next();
+  expect(map()).not.toMatch(/[✗▲]|down/);
+}, 60_000);
 
 test.each([
   ['impatient-probe', '2 pods not ready'],

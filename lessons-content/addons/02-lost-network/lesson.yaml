@@ -19,7 +19,7 @@ world:
     - { at: 5s, clock: "11:10", run: "ssh node-2 mv /etc/cni/net.d/10-bridge.conflist /etc/cni/net.d/10-bridge.conflist.old" }
     - { at: 30s, clock: "11:12", run: "kubectl rollout restart deployment labels" }
 changeLog:
-  - { en: "11:10 node-2: leftovers of the old network plugin put aside", es: "11:10 node-2: apartados los restos del plugin de red antiguo" }
+  - { en: "11:10 node-2: leftover files of the old network plugin renamed", es: "11:10 node-2: renombrados los archivos sobrantes del plugin de red antiguo" }
   - { en: "11:12 labels: restarted (it prints the parcel labels; the printer is connected to node-2)", es: "11:12 labels: reiniciado (imprime las etiquetas de los paquetes; la impresora está conectada a node-2)" }
 steps:
   - { id: look, show: [cluster, shell] }

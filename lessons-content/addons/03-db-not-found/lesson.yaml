@@ -5,7 +5,7 @@ minutes: 5
 prerequisites: [first-look]
 concepts: [namespaces, DNS, Service]
 certs: [CKA/coredns, CKAD/services]
-mode: fix
+mode: symptom
 sources: ["talk 106: DNS", "K8sQuest 23", "K8sQuest 27"]
 world:
   cluster: single
@@ -21,16 +21,14 @@ changeLog:
   - { en: "07:50 kitchen: tidied up, everything that belongs to it is in one place now", es: "07:50 cocina: limpieza general, ahora todo lo suyo está en un solo sitio" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: suspect, ask: { options: [gone, dns, elsewhere], answer: elsewhere, evidence: ["kitchen db", "default.svc.cluster.local svc.cluster.local"], observeAt: search } }
-  - { id: predict, ask: { options: [wall, address, name], answer: name, observeAt: search, shownBy: ["lentil soup"] } }
-  - { id: search }
   - { id: fix, goals: [lunch] }
   - { id: debrief }
 goals:
   lunch: { podsReady: { namespace: default, selector: app=board, count: 1, owned: true, runs: wget, probe: /tmp/menu }, stableFor: 8s }
 hints:
   - { when: { notRun: "-A" }, say: where }
-  - { when: { notRun: "DB=" }, say: name }
+  - { say: search }
+  - { say: name }
   - { say: field }
 solutions:
   - ["kubectl get services -A", "kubectl set env deployment/board DB=db.kitchen"]

@@ -18,12 +18,12 @@ world:
     - { at: 40s, clock: "10:45" }
 picture: [kubectl, apiservice/v1beta1.metrics.k8s.io, pods/kube-system/k8s-app=metrics-server]
 changeLog:
-  - { en: "10:30 metrics-server installed, as its page says", es: "10:30 metrics-server instalado, tal como dice su página" }
+  - { en: "10:30 metrics-server installed, following its README", es: "10:30 metrics-server instalado, siguiendo su README" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [nobody, database, node], answer: node, observeAt: try, shownBy: ["node_memory_working_set_bytes"] } }
   - { id: try }
-  - { id: suspect, ask: { options: [busy, missing, trust], answer: trust, evidence: ["cannot validate certificate"], observeAt: fix } }
+  - { id: suspect, ask: { options: [busy, missing, trust], answer: trust, evidence: ["cannot validate certificate"], observeAt: certificate } }
+  - { id: certificate }
   - { id: fix, goals: [measures] }
   - { id: debrief }
 goals:

@@ -5,7 +5,7 @@ minutes: 8
 prerequisites: [hpa-unknown]
 concepts: [HorizontalPodAutoscaler, kubectl apply, ownership of fields, GitOps]
 certs: [CKA/autoscaling]
-mode: fix
+mode: symptom
 sources: ["kubernetes/kubernetes#25238"]
 world:
   cluster: "{ workers: 1, addons: { metricsServer: true } }"
@@ -20,11 +20,9 @@ world:
 picture: [hpa/flowers, deployment/flowers]
 changeLog:
   - { en: "Saturday: autoscaler for flowers, because Mother's Day is coming", es: "sábado: autoescalado para flowers, porque viene el Día de la Madre" }
-  - { en: "09:00 gardener: now keeps the cluster as the repository says", es: "09:00 gardener: ahora mantiene el clúster como dice el repositorio" }
+  - { en: "09:00 gardener: now keeps the cluster in sync with the repository", es: "09:00 gardener: ahora mantiene el clúster sincronizado con el repositorio" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [low, near, high], answer: high, observeAt: suspect, shownBy: ["%/80%"] } }
-  - { id: suspect, ask: { options: [calm, room, other], answer: other, evidence: ["deployment.apps/flowers configured"], observeAt: fix } }
   - { id: fix, goals: [steady, gardener] }
   - { id: debrief }
 goals:
@@ -39,6 +37,7 @@ forbid:
   - { deleted: deployment/gardener }
 hints:
   - { when: { run: "kubectl scale" }, say: again }
+  - { when: { notRun: gardener }, say: load }
   - { when: { notRun: gardener }, say: who }
   - { say: line }
   - { say: repo }

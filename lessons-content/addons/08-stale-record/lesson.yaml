@@ -21,11 +21,12 @@ world:
     - { at: 56s, clock: "13:00" }
 changeLog:
   - { en: "08:00 west: museum shows the sign “We are moving”", es: "08:00 west: el museo muestra el cartel «nos mudamos»" }
-  - { en: "10:30 west: add-ons switched off, the cluster will soon be gone", es: "10:30 west: complementos apagados, al clúster le queda poco" }
+  - { en: "10:30 west: add-ons switched off; the cluster will be deleted soon", es: "10:30 west: complementos apagados; el clúster se borrará pronto" }
   - { en: "11:00 east: museum moved in", es: "11:00 east: el museo ya está instalado" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [errors, silent, content], answer: content, observeAt: suspect, shownBy: ["already up to date"] } }
+  - { id: predict, ask: { options: [errors, silent, content], answer: content, observeAt: log, shownBy: ["already up to date"] } }
+  - { id: log }
   - { id: suspect, ask: { options: [blind, slow, foreign], answer: foreign, evidence: ["external-dns/owner=west"], observeAt: fix } }
   - { id: fix, goals: [open] }
   - { id: debrief }

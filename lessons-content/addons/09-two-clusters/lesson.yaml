@@ -18,12 +18,9 @@ world:
     - { at: 60s, clock: "14:10", fault: partition, hosts: [west-cp-1, west-node-1] }
     - { at: 80s, clock: "14:20" }
 changeLog:
-  - { en: "14:10 network provider: excavator found a cable in the west; repaired by tonight", es: "14:10 proveedor de red: una excavadora encontró un cable en el oeste; reparado esta noche" }
+  - { en: "14:10 network provider: an excavator cut a cable in the west; repair expected tonight", es: "14:10 proveedor de red: una excavadora cortó un cable en el oeste; lo reparan esta noche" }
 steps:
   - { id: page, show: [cluster, shell] }
-  - { id: predict, ask: { options: [half, all, none], answer: all, observeAt: try, shownBy: ["200 200 200 200 200 200"] } }
-  - { id: try }
-  - { id: suspect, ask: { options: [pods, balancer, name], answer: name, evidence: ["192.168.56.201"], observeAt: fix } }
   - { id: fix, goals: [served] }
   - { id: debrief }
 goals:
@@ -31,8 +28,9 @@ goals:
 forbid:
   - { deleted: service/tickets }
 hints:
+  - { when: { notRun: "cloud" }, say: local }
   - { when: { notRun: "cloud" }, say: zone }
-  - { when: { notRun: "cloud" }, say: owner }
+  - { say: owner }
   - { say: record }
   - { say: check }
 solutions:

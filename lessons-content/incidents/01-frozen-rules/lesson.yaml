@@ -22,8 +22,7 @@ changeLog:
   - { en: "13:40 add-ons: manifests tidied up", es: "13:40 complementos: limpieza en los manifiestos" }
   - { en: "14:02 web: restarted for new certificates", es: "14:02 web: reiniciado para renovar certificados" }
 steps:
-  - { id: page, show: [cluster, shell], ask: { options: [same, page], answer: page, observeAt: predict, shownBy: ["Welcome to nginx"] } }
-  - { id: predict, ask: { options: [web, dns, kubeproxy, network], answer: kubeproxy, evidence: ["kubernetes.io/os=linus", "kube-proxy 0 0 0", "kubernetes.io/os: linus"], observeAt: debrief } }
+  - { id: page, show: [cluster, shell] }
   - { id: fix, goals: [reachable] }
   - { id: debrief }
 goals:
@@ -31,6 +30,7 @@ goals:
 forbid: [{ deleted: service/web }]
 hints:
   - { when: { run: "restart deployment web" }, say: restarted }
+  - { when: { notRun: iptables }, say: direct }
   - { when: { notRun: iptables }, say: where }
   - { say: who }
   - { say: command }

@@ -21,8 +21,7 @@ changeLog:
   - { en: "06:30 node-2: packages updated", es: "06:30 node-2: paquetes actualizados" }
   - { en: "06:31 web: new version rolled out", es: "06:31 web: desplegada la versión nueva" }
 steps:
-  - { id: page, show: [cluster, shell], ask: { options: [stored, node], answer: node, observeAt: predict, shownBy: ["10250: connect: connection refused", "10250"] } }
-  - { id: predict, ask: { options: [one-cause, two-causes, load], answer: two-causes, evidence: ["ErrImagePull", "ImagePullBackOff"], observeAt: debrief } }
+  - { id: page, show: [cluster, shell] }
   - { id: fix, goals: [nodes, web, version] }
   - { id: debrief }
 goals:
@@ -35,9 +34,9 @@ goals:
     stableFor: 5s
 hints:
   - { when: { run: "rollout restart", goal: version, met: false }, say: restarted }
-  - { when: { goal: nodes, met: false }, say: node }
-  - { when: { goal: version, met: false }, say: image }
+  - { say: node, goals: [nodes] }
   - { say: unit, goals: [nodes] }
+  - { say: image, goals: [version] }
   - { say: command, goals: [version] }
 solutions:
   - ["ssh node-2 systemctl start kubelet", "kubectl set image deployment web web=nginx:1.27"]

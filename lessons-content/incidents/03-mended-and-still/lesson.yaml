@@ -17,13 +17,11 @@ world:
     - { at: 92s, clock: "Fri 17:00" }
 picture: [pod/client, cause:dns, service/web]
 changeLog:
-  - { en: "16:05 add-ons: labels unified, everything says what it is", es: "16:05 complementos: etiquetas unificadas, cada cosa dice lo que es" }
-  - { en: "16:30 cp-1: “be more patient with slow nodes”, 90 seconds instead of 50", es: "16:30 cp-1: «más paciencia con los nodos lentos», 90 segundos en vez de 50" }
+  - { en: "16:05 add-ons: labels made consistent", es: "16:05 complementos: labels unificados" }
+  - { en: "16:30 cp-1: slow nodes get 90 seconds to report instead of 50", es: "16:30 cp-1: los nodos lentos tienen 90 segundos para informar, en vez de 50" }
   - { en: "16:50 web: scaled from 3 to 5 for the weekend", es: "16:50 web: de 3 a 5 réplicas para el fin de semana" }
 steps:
   - { id: page, show: [cluster, shell] }
-  - { id: predict, ask: { options: [one, two, three], answer: two, observeAt: debrief } }
-  - { id: names, ask: { options: [coredns, service, client, network], answer: service, evidence: ["k8s-app=coredns", "<unset> <unset>", "k8s-app: coredns"], observeAt: fix } }
   - { id: fix, goals: [shop, scaled] }
   - { id: debrief }
 goals:
@@ -32,8 +30,8 @@ goals:
 forbid: [{ deleted: service/kube-system/kube-dns }]
 hints:
   - { when: { notRun: "kube-dns" }, say: names, until: { object: { target: service/kube-system/kube-dns, path: spec.selector.k8s-app, equals: kube-dns } } }
-  - { when: { goal: scaled, met: false }, say: nobody, until: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "period=90\n" }, met: false } }
   - { say: selector, until: { object: { target: service/kube-system/kube-dns, path: spec.selector.k8s-app, equals: kube-dns } } }
+  - { say: nobody, until: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "period=90\n" }, met: false }, goals: [scaled] }
   - { say: log, until: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "period=90\n" }, met: false }, goals: [scaled] }
   - { say: command, until: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "period=90\n" }, met: false }, goals: [scaled] }
 solutions:

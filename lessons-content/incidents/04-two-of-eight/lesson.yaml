@@ -19,13 +19,11 @@ world:
     - { at: 52s, clock: "08:58" }
 picture: [deployment/shop/cart]
 changeLog:
-  - { en: "08:10 every namespace gets a quota, so that no team takes it all", es: "08:10 cada namespace tiene su cuota, para que ningún equipo se lo quede todo" }
+  - { en: "08:10 every namespace gets a quota, so that no team uses the whole cluster", es: "08:10 cada namespace recibe una cuota, para que ningún equipo use todo el clúster" }
   - { en: "08:40 scheduler: spreads the pods better now (flag from the old handbook)", es: "08:40 scheduler: ahora reparte mejor los pods (flag del manual antiguo)" }
   - { en: "08:55 the sale starts at 09:00: cart scaled from 2 to 8", es: "08:55 las ofertas empiezan a las 09:00: cart pasa de 2 a 8" }
 steps:
-  - { id: page, show: [cluster, shell], ask: { options: [two, five, eight], answer: two, observeAt: count, shownBy: ["2/8"] } }
-  - { id: count }
-  - { id: predict, ask: { options: [one, two, three], answer: two, evidence: ["0/1 Pending", "exceeded quota"], observeAt: debrief } }
+  - { id: page, show: [cluster, shell] }
   - { id: fix, goals: [scheduler, cart] }
   - { id: debrief }
 goals:
@@ -33,13 +31,13 @@ goals:
   cart: { podsReady: { namespace: shop, selector: app=cart, count: 8, owned: true }, stableFor: 5s }
 forbid: [{ deleted: resourcequota/shop/fair-share }]
 hints:
-  - { when: { goal: scheduler, met: false }, say: waiting }
-  - { when: { goal: scheduler, met: false }, say: flag }
-  - { when: { goal: scheduler, met: false }, say: manifest }
   - { when: { run: "patch quota", goal: scheduler, met: true }, say: again }
   - { when: { run: "edit quota", goal: scheduler, met: true }, say: again }
-  - { when: { goal: scheduler, met: true }, say: missing, until: { object: { target: resourcequota/shop/fair-share, path: spec.hard.pods, equals: "5" }, met: false } }
-  - { when: { goal: scheduler, met: true }, say: quota, until: { object: { target: resourcequota/shop/fair-share, path: spec.hard.pods, equals: "5" }, met: false } }
+  - { say: waiting, goals: [scheduler] }
+  - { say: flag, goals: [scheduler] }
+  - { say: manifest, goals: [scheduler] }
+  - { say: missing, goals: [cart], until: { object: { target: resourcequota/shop/fair-share, path: spec.hard.pods, equals: "5" }, met: false } }
+  - { say: quota, goals: [cart], until: { object: { target: resourcequota/shop/fair-share, path: spec.hard.pods, equals: "5" }, met: false } }
 solutions:
   - ["ssh cp-1 sed -i /policy-config-file/d /etc/kubernetes/manifests/kube-scheduler.yaml", "kubectl patch quota fair-share -n shop -p '{\"spec\":{\"hard\":{\"pods\":\"10\"}}}'"]
   - ["kubectl create quota fair-share --hard=pods=12 -n shop --dry-run=client -o yaml | kubectl apply -f -", "ssh cp-1 sed -i /policy-config-file/d /etc/kubernetes/manifests/kube-scheduler.yaml", "sleep 30", "kubectl rollout restart deployment cart -n shop"]
@@ -49,4 +47,4 @@ decoys:
   - ["kubectl rollout restart deployment cart -n shop"]
   - ["kubectl delete quota fair-share -n shop", "ssh cp-1 sed -i /policy-config-file/d /etc/kubernetes/manifests/kube-scheduler.yaml"]
   - ["kubectl delete pod -n kube-system kube-scheduler-cp-1 --wait=false", "ssh cp-1 systemctl restart kubelet"]
-presenter: { notes: true, checkpoints: [page, count, fix] }
+presenter: { notes: true, checkpoints: [page, fix] }

@@ -19,14 +19,11 @@ world:
     - { at: 60s, clock: "10:55", run: "kubectl get pods" }
 picture: [pod/client, cause:dns, service/web]
 changeLog:
-  - { en: "10:30 security review: rights that nobody seemed to use taken away", es: "10:30 revisión de seguridad: retirados los permisos que nadie parecía usar" }
+  - { en: "10:30 security review: permissions that seemed unused removed", es: "10:30 revisión de seguridad: retirados los permisos que parecían no usarse" }
   - { en: "10:40 web: everything prepared for the next version; release postponed", es: "10:40 web: todo preparado para la próxima versión; lanzamiento aplazado" }
   - { en: "10:50 coredns: pods restarted, routine", es: "10:50 coredns: pods reiniciados, rutina" }
 steps:
   - { id: page, show: [cluster, shell] }
-  - { id: predict, ask: { options: ["yes", "no"], answer: "no", observeAt: doors, shownBy: ["Connection refused"] } }
-  - { id: doors }
-  - { id: suspect, ask: { options: [dns-only, dns-pods, dns-service], answer: dns-service, evidence: ["Connection refused", "targetPort: 8080", "TargetPort: 8080"], observeAt: debrief } }
   - { id: fix, goals: [reachable, names] }
   - { id: debrief }
 goals:
@@ -36,11 +33,11 @@ forbid:
   - { deleted: service/web }
   - { canI: { as: "system:serviceaccount:kube-system:coredns", verb: get, resource: secrets, namespace: kube-system } }
 hints:
-  - { when: { goal: names, met: true }, say: port, until: { object: { target: service/web, path: "spec.ports[0].targetPort", equals: "8080" }, met: false } }
-  - { when: { goal: names, met: true }, say: service, until: { object: { target: service/web, path: "spec.ports[0].targetPort", equals: "8080" }, met: false } }
-  - { when: { notRun: "logs" }, say: dns, goals: [names] }
+  - { say: dns, goals: [names] }
   - { say: right, goals: [names] }
   - { say: rule, goals: [names] }
+  - { say: port, until: { object: { target: service/web, path: "spec.ports[0].targetPort", equals: "8080" }, met: false } }
+  - { say: service, until: { object: { target: service/web, path: "spec.ports[0].targetPort", equals: "8080" }, met: false } }
 solutions:
   - - "kubectl patch clusterrole system:coredns --type=json -p '[{\"op\":\"add\",\"path\":\"/rules/-\",\"value\":{\"apiGroups\":[\"discovery.k8s.io\"],\"resources\":[\"endpointslices\"],\"verbs\":[\"list\",\"watch\"]}}]'"
     - "kubectl patch service web --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/ports/0/targetPort\",\"value\":80}]'"
@@ -57,4 +54,4 @@ decoys:
   - ["kubectl patch clusterrole system:coredns --type=json -p '[{\"op\":\"add\",\"path\":\"/rules/-\",\"value\":{\"apiGroups\":[\"discovery.k8s.io\"],\"resources\":[\"endpointslices\"],\"verbs\":[\"list\",\"watch\"]}}]'"]
   - ["kubectl rollout restart deployment coredns -n kube-system", "kubectl rollout restart deployment web"]
   - ["kubectl create clusterrolebinding dns --clusterrole=cluster-admin --serviceaccount=kube-system:coredns", "kubectl patch service web --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/ports/0/targetPort\",\"value\":80}]'"]
-presenter: { notes: true, checkpoints: [page, doors, fix] }
+presenter: { notes: true, checkpoints: [page, fix] }

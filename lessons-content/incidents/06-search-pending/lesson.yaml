@@ -16,14 +16,11 @@ world:
 picture: [pods/app=search, nodes]
 changeLog:
   - { en: "last week: a third worker node, because search had no room", es: "la semana pasada: un tercer nodo, porque search no tenía espacio" }
-  - { en: "07:59 new-index: makes the list of books again every minute; each book can be sold only once", es: "07:59 new-index: rehace la lista de libros cada minuto; cada libro se vende una sola vez" }
-  - { en: "08:00 warehouse: closed for stocktaking until Monday, and its server with it", es: "08:00 warehouse: almacén cerrado por inventario hasta el lunes, con servidor y todo" }
+  - { en: "07:59 new-index: rebuilds the list of books every minute; each book can be sold only once", es: "07:59 new-index: rehace la lista de libros cada minuto; cada libro se vende una sola vez" }
+  - { en: "08:00 warehouse: closed for stocktaking until Monday; its server is off", es: "08:00 warehouse: almacén cerrado por inventario hasta el lunes; su servidor está apagado" }
   - { en: "08:02 search: two more pods for Saturday", es: "08:02 search: dos pods más para el sábado" }
 steps:
   - { id: page, show: [cluster, shell] }
-  - { id: predict, ask: { options: [fewer, same, more], answer: more, observeAt: try, shownBy: ["new-index"] } }
-  - { id: try }
-  - { id: suspect, ask: { options: [customers, machine, runs, scheduler], answer: runs, evidence: ["the warehouse does not answer", "Running   0/1"], observeAt: fix } }
   - { id: fix, goals: [search] }
   - { id: debrief }
 goals:
@@ -32,6 +29,7 @@ forbid: [{ deleted: cronjob/new-index }]
 hints:
   - { when: { run: "Forbid", goal: search, met: false }, say: old }
   - { when: { run: "suspend", goal: search, met: false }, say: old }
+  - { when: { notRun: "describe" }, say: reason }
   - { when: { notRun: "logs" }, say: holders }
   - { say: policy }
   - { say: both }

@@ -23,9 +23,6 @@ changeLog:
   - { en: "13:50 quiz: new little game for the website, two pods; healthy from the start", es: "13:50 quiz: un jueguito nuevo para la web, dos pods; sano desde el principio" }
 steps:
   - { id: page, show: [cluster, shell] }
-  - { id: predict, ask: { options: [nine, same, none], answer: same, observeAt: try } }
-  - { id: try }
-  - { id: suspect, ask: { options: [crowd, crash, node, evicted], answer: evicted, evidence: ["Preempted by pod"], observeAt: fix } }
   - { id: fix, goals: [tickets] }
   - { id: debrief }
 goals:
@@ -36,6 +33,7 @@ hints:
   - { when: { run: "delete priorityclass", goal: tickets, met: false }, say: kept }
   - { when: { notRun: "events" }, say: outlives }
   - { say: compare }
+  - { say: classes }
   - { say: ways }
 solutions:
   - - "kubectl events --types=Normal | grep Preempted"

@@ -25,9 +25,6 @@ changeLog:
   - { en: "13:59 dinosaurs: new page for the screens", es: "13:59 dinosaurs: página nueva para las pantallas" }
 steps:
   - { id: page, show: [cluster, shell] }
-  - { id: predict, ask: { options: [nothing, refused, page], answer: page, observeAt: try, shownBy: ["200 OK"] } }
-  - { id: try }
-  - { id: suspect, ask: { options: [node, chance, common], answer: common, evidence: ["192.168.56.9:6443"], observeAt: fix } }
   - { id: fix, goals: [nodes, entrance, cafe] }
   - { id: debrief }
 goals:
@@ -36,12 +33,11 @@ goals:
   cafe: { reach: { from: pod/cafe, to: "http://dinosaurs/", status: 200 }, stableFor: 5s }
 forbid: [{ deleted: service/dinosaurs }, { deleted: node/node-2 }]
 hints:
-  - { when: { goal: nodes, met: true }, say: half, goals: [entrance, cafe] }
-  - { when: { run: "edit configmap", goal: entrance, met: false }, say: start }
-  - { when: { run: "edit cm", goal: entrance, met: false }, say: start }
+  - { when: { object: { target: configmap/kube-system/kube-proxy, path: data, has: "192.168.56.9:" }, met: false }, say: start, goals: [entrance, cafe] }
   - { when: { notRun: "journalctl" }, say: speak, goals: [nodes] }
-  - { say: address }
+  - { say: address, goals: [nodes] }
   - { say: kubeconfig, goals: [nodes] }
+  - { say: half, until: { object: { target: configmap/kube-system/kube-proxy, path: data, has: "192.168.56.9:" }, met: false }, goals: [entrance, cafe] }
   - { say: places, until: { object: { target: configmap/kube-system/kube-proxy, path: data, has: "192.168.56.9:" }, met: false }, goals: [entrance, cafe] }
 solutions:
   - - "ssh node-2 journalctl -u kubelet -n 2"

@@ -22,12 +22,10 @@ world:
     - { at: 50s, clock: "Sat 16:20" }
 changeLog:
   - { en: "15:50 control plane: settings put in order, following the club's notes from 2016", es: "15:50 control plane: ajustes puestos en orden, según los apuntes del club de 2016" }
-  - { en: "15:52 kube-proxy: started afresh on all nodes, as the notes recommend", es: "15:52 kube-proxy: arrancado de nuevo en todos los nodos, como recomiendan los apuntes" }
+  - { en: "15:52 kube-proxy: restarted on all nodes, as the notes recommend", es: "15:52 kube-proxy: reiniciado en todos los nodos, como recomiendan los apuntes" }
   - { en: "15:53 node-3: the same settings, as a first try", es: "15:53 node-3: los mismos ajustes, como primera prueba" }
 steps:
   - { id: page, show: [cluster, shell] }
-  - { id: suspect, ask: { options: [etcd, network, itself], answer: itself, evidence: ["--storage-backend invalid"], observeAt: fix } }
-  - { id: predict, ask: { options: [apply, reboot, nothing], answer: nothing, observeAt: fix } }
   - { id: fix, goals: [board, proxies, kubelet] }
   - { id: debrief }
 goals:

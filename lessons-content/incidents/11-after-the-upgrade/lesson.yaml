@@ -26,13 +26,10 @@ world:
     - { at: 90s, clock: "Sun 22:40", run: "ssh node-3 \"echo KUBELET_EXTRA_ARGS=--network-plugin=cni > /etc/default/kubelet; reboot\"" }
     - { at: 150s, clock: "Sun 23:10" }
 changeLog:
-  - { en: "22:00 cp-1: installed again with the new version, as kubeadm does it today", es: "22:00 cp-1: reinstalado con la versión nueva, tal como lo hace kubeadm hoy" }
-  - { en: "22:40 node-3: installed again with the new version, by our own trusty script", es: "22:40 node-3: reinstalado con la versión nueva, con nuestro script de toda la vida" }
+  - { en: "22:00 cp-1: reinstalled with the new version, with kubeadm's defaults", es: "22:00 cp-1: reinstalado con la versión nueva, con los valores por defecto de kubeadm" }
+  - { en: "22:40 node-3: reinstalled with the new version, with our usual script", es: "22:40 node-3: reinstalado con la versión nueva, con nuestro script de siempre" }
 steps:
   - { id: page, show: [cluster, shell] }
-  - { id: predict, ask: { options: ["yes", "no"], answer: "no", observeAt: node, shownBy: ["cp-1 true"] } }
-  - { id: node }
-  - { id: suspect, ask: { options: [network, trust, start], answer: start, evidence: ["--network-plugin"], observeAt: fix } }
   - { id: fix, goals: [nodes, ferries] }
   - { id: debrief }
 goals:
@@ -40,8 +37,8 @@ goals:
   ferries: { reach: { from: pod/harbour, to: "http://ferries/", status: 200 }, stableFor: 10s }
 forbid: [{ deleted: service/ferries }]
 hints:
-  - { when: { goal: nodes, met: false }, say: journal }
-  - { when: { goal: nodes, met: false }, say: flag }
+  - { say: journal, goals: [nodes] }
+  - { say: flag, goals: [nodes] }
   - { say: where, goals: [ferries] }
   - { say: compare, goals: [ferries] }
   - { say: label, goals: [ferries] }
@@ -59,4 +56,4 @@ decoys:
   - ["kubectl rollout restart deployment coredns -n kube-system"]
   - ["ssh cp-1 reboot"]
   - ["kubectl label node cp-1 node-role.kubernetes.io/master="]
-presenter: { notes: true, checkpoints: [page, node, fix] }
+presenter: { notes: true, checkpoints: [page, fix] }

@@ -22,10 +22,6 @@ changeLog:
   - { en: "07:30 weather: new version, now with three pods", es: "07:30 weather: versión nueva, ahora con tres pods" }
 steps:
   - { id: page, show: [cluster, shell] }
-  - { id: each }
-  - { id: predict, ask: { options: ["no", "yes"], answer: "yes", observeAt: inside, shownBy: ["200 OK"] } }
-  - { id: inside }
-  - { id: suspect, ask: { options: [request, answer, service], answer: answer, evidence: ["10.244.2.0/24 dev"], observeAt: fix } }
   - { id: fix, goals: [cabin, hotel] }
   - { id: debrief }
 goals:
@@ -35,6 +31,7 @@ forbid: [{ deleted: service/weather }, { deleted: pod/hotel }, { deleted: pod/ca
 hints:
   - { when: { run: "rollout", goal: cabin, met: false }, say: application }
   - { when: { goal: cabin, met: true }, say: rest, goals: [hotel] }
+  - { when: { notRun: "ip route" }, say: each }
   - { when: { notRun: "ip route" }, say: way }
   - { say: compare }
   - { say: line }
@@ -45,4 +42,4 @@ decoys:
   - ["kubectl rollout restart deployment weather"]
   - ["kubectl rollout restart daemonset kube-proxy -n kube-system"]
   - ["ssh node-2 ip route add 10.244.1.0/24 via 192.168.56.21"]
-presenter: { notes: true, checkpoints: [page, inside, fix] }
+presenter: { notes: true, checkpoints: [page, fix] }

@@ -31,10 +31,6 @@ changeLog:
   - { en: "Fri 09:25 guides: four pods instead of three, one per machine", es: "vie 09:25 guides: cuatro pods en vez de tres, uno por máquina" }
 steps:
   - { id: page, show: [cluster, shell] }
-  - { id: predict, ask: { options: [stuck, runs, absent], answer: runs, observeAt: try, shownBy: ["1/1 Running"] } }
-  - { id: try }
-  - { id: suspect, ask: { options: [machine, plugin, giver], answer: giver, evidence: ["pod cidr not assigned", "node-4 <none>"], observeAt: compare } }
-  - { id: compare }
   - { id: fix, goals: [guides, network] }
   - { id: debrief }
 goals:
@@ -42,6 +38,7 @@ goals:
   network: { podsReady: { namespace: kube-flannel, selector: app=flannel, count: 5, owned: true }, stableFor: 5s }
 forbid: [{ deleted: deployment/guides }]
 hints:
+  - { when: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "allocate-node-cidrs=false" } }, say: plugin }
   - { when: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "allocate-node-cidrs=false" } }, say: who }
   - { when: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "allocate-node-cidrs=false" } }, say: option }
   - { when: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml, has: "cluster-cidr=10.244.0.0/22" }, met: false }, say: patience, goals: [network] }
@@ -72,4 +69,4 @@ decoys:
   - ["ssh cp-1 sed -i s/allocate-node-cidrs=false/allocate-node-cidrs=true/ /etc/kubernetes/manifests/kube-controller-manager.yaml"]
   - ["ssh cp-1 sed -i s,10.244.0.0/22,10.244.0.0/16, /etc/kubernetes/manifests/kube-controller-manager.yaml"]
   - ["kubectl taint node cp-1 node-role.kubernetes.io/control-plane-"]
-presenter: { notes: true, checkpoints: [page, compare, fix] }
+presenter: { notes: true, checkpoints: [page, fix] }

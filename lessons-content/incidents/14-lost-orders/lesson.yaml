@@ -24,9 +24,6 @@ changeLog:
   - { en: "13:11 orders-0: hung in Terminating; removed with --force, runs again on another node", es: "13:11 orders-0: se quedó en Terminating; eliminado con --force, ya corre en otro nodo" }
 steps:
   - { id: page, show: [cluster, shell] }
-  - { id: suspect, ask: { options: [disk, program, two], answer: two, evidence: ["Running             book"], observeAt: fix } }
-  - { id: predict, ask: { options: [still, shrinks, grows], answer: grows, observeAt: try } }
-  - { id: try }
   - { id: fix, goals: [one, taken] }
   - { id: debrief }
 goals:
@@ -36,6 +33,7 @@ forbid: [{ deleted: statefulset/orders }]
 hints:
   - { when: { run: "delete pod", goal: one, met: false }, say: again }
   - { when: { run: "delete node", goal: one, met: false }, say: paper }
+  - { when: { notRun: "crictl" }, say: compare, goals: [one] }
   - { when: { notRun: "crictl" }, say: promise, goals: [one] }
   - { say: machine, goals: [one] }
   - { say: ways, goals: [one] }

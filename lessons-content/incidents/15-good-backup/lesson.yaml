@@ -45,10 +45,6 @@ changeLog:
   - { en: "11:40 programme: this evening's programme, as a new Deployment and Service", es: "11:40 programme: el programa de esta noche, como Deployment y Service nuevos" }
 steps:
   - { id: page, show: [cluster, shell] }
-  - { id: predict, ask: { options: [stopped, running], answer: running, observeAt: try, shownBy: ["Running"] } }
-  - { id: try }
-  - { id: suspect, ask: { options: [snapshot, machines, trust], answer: trust, evidence: ["signed by unknown authority"], observeAt: seal } }
-  - { id: seal }
   - { id: fix, goals: [nodes, programme] }
   - { id: debrief }
 goals:
@@ -56,11 +52,12 @@ goals:
   programme: { reach: { from: pod/lobby, to: "http://programme/", status: 200 }, stableFor: 5s }
 forbid: [{ deleted: service/programme }]
 hints:
+  - { when: { file: { host: cp-1, path: /etc/kubernetes/pki/ca.crt, has: "BEGIN" }, met: false }, say: gone }
   - { when: { goal: nodes, met: true }, say: names, goals: [programme] }
   - { when: { goal: nodes, met: true }, say: pods, goals: [programme] }
-  - { when: { file: { host: cp-1, path: /etc/kubernetes/pki/ca.crt, has: "BEGIN" }, met: false }, say: gone }
+  - { when: { notRun: "/mnt" }, say: journal, goals: [nodes] }
   - { when: { notRun: "/mnt" }, say: disk, goals: [nodes] }
-  - { when: { run: "/mnt" }, say: memory, goals: [nodes] }
+  - { say: memory, goals: [nodes] }
   - { say: laptop }
 solutions:
   - - "ssh cp-1 'cp -r /mnt/old-disk/etc/kubernetes /etc; reboot'"
@@ -75,4 +72,4 @@ decoys:
   - ["for node in node-1 node-2 node-3; do ssh $node systemctl restart kubelet; done"]
   - ["ssh cp-1 kubeadm certs renew all", "ssh cp-1 reboot"]
   - ["for node in node-1 node-2 node-3; do ssh cp-1 cat /etc/kubernetes/pki/ca.crt | ssh $node 'cat > /etc/kubernetes/pki/ca.crt; systemctl restart kubelet'; done"]
-presenter: { notes: true, checkpoints: [page, seal, fix] }
+presenter: { notes: true, checkpoints: [page, fix] }

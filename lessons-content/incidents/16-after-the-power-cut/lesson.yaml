@@ -27,9 +27,6 @@ changeLog:
   - { en: "Sat 04:15 power is back, all four machines have started", es: "sáb 04:15 volvió la luz, las cuatro máquinas arrancaron" }
 steps:
   - { id: page, show: [cluster, shell] }
-  - { id: predict, ask: { options: [back, one, nothing], answer: nothing, observeAt: restart, shownBy: ["refused"] } }
-  - { id: restart }
-  - { id: suspect, ask: { options: [etcd, images, circle], answer: circle, evidence: ["Exited kube-apiserver"], observeAt: fix } }
   - { id: fix, goals: [api, brain, cellar] }
   - { id: debrief }
 goals:
@@ -38,6 +35,7 @@ goals:
   cellar: { containers: { pods: default/cellar-, count: 2 }, stableFor: 5s }
 hints:
   - { when: { goal: api, met: true }, say: twice }
+  - { when: { notRun: "crictl" }, say: containers, goals: [api] }
   - { when: { notRun: "etc/kubernetes/manifests" }, say: etcd, goals: [api] }
   - { say: folder, goals: [api] }
   - { say: files, goals: [api, brain] }
@@ -56,4 +54,4 @@ decoys:
   - ["for machine in cp-1 node-1 node-2 node-3; do ssh $machine systemctl restart kubelet; done"]
   - ["ssh cp-1 reboot"]
   - ["ssh cp-1 systemctl restart containerd"]
-presenter: { notes: true, checkpoints: [page, restart, fix] }
+presenter: { notes: true, checkpoints: [page, fix] }

@@ -26,8 +26,6 @@ changeLog:
   - { en: "Tue 09:05 orders: three more pods for Mother's Day", es: "mar 09:05 orders: tres pods más por el Día de la Madre" }
 steps:
   - { id: page, show: [cluster, shell] }
-  - { id: visitor, ask: { options: [system, pipeline, rights], answer: rights, evidence: ["deployment.apps/node-sync created", "manager: dashboard", "dashboard-shows-everything"], observeAt: fix } }
-  - { id: predict, ask: { options: [stop, expire, stay], answer: stay, observeAt: fix } }
   - { id: fix, goals: [orders, gone, closed] }
   - { id: debrief }
 goals:
@@ -38,9 +36,10 @@ forbid: [{ deleted: deployment/orders }]
 hints:
   - { when: { exists: namespace/kubernetes-dashboard, goal: closed, met: false }, say: name, unasked: true }
   - { when: { notRun: "-A" }, say: everything }
-  - { when: { goal: closed, met: true }, say: rest, goals: [gone, orders] }
+  - { say: returns, goals: [closed] }
   - { say: may, goals: [closed] }
   - { say: binding, goals: [closed] }
+  - { say: rest, goals: [gone, orders] }
 solutions:
   - - "kubectl logs -n kubernetes-dashboard deploy/update-check"
     - "kubectl delete clusterrolebinding dashboard-shows-everything"
@@ -55,4 +54,4 @@ decoys:
   - ["kubectl delete deployment -n kube-system node-sync"]
   - ["kubectl delete deployment -n kubernetes-dashboard update-check", "kubectl delete deployment -n kube-system node-sync"]
   - ["kubectl delete clusterrolebinding dashboard-shows-everything"]
-presenter: { notes: true, checkpoints: [page, visitor, fix] }
+presenter: { notes: true, checkpoints: [page, fix] }

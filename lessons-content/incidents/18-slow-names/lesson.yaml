@@ -23,9 +23,6 @@ changeLog:
   - { en: "13:21 archive: restarted, because readings were missing", es: "13:21 archive: reiniciado, porque faltaban lecturas" }
 steps:
   - { id: page, show: [cluster, shell] }
-  - { id: predict, ask: { options: [all, some], answer: some, observeAt: compare, shownBy: ["forest"] } }
-  - { id: compare }
-  - { id: suspect, ask: { options: [dns, archive, machines], answer: machines, evidence: ["table full, dropping packet"], observeAt: fix } }
   - { id: fix, goals: [forest, summit] }
   - { id: debrief }
 goals:
@@ -35,7 +32,9 @@ forbid:
   - { deleted: pod/forest }
   - { deleted: pod/summit }
 hints:
-  - { when: { run: "k8s-app=kube-dns" }, say: restarted }
+  - { when: { run: "restart … coredns" }, say: restarted }
+  - { when: { run: "delete … k8s-app=kube-dns" }, say: restarted }
+  - { when: { notRun: "dmesg" }, say: compare }
   - { when: { notRun: "dmesg" }, say: kernel }
   - { say: limit }
   - { say: owner }
@@ -46,4 +45,4 @@ decoys:
   - ["kubectl rollout restart deployment coredns -n kube-system"]
   - ["kubectl scale deployment coredns -n kube-system --replicas=4"]
   - ["kubectl rollout restart deployment archive"]
-presenter: { notes: true, checkpoints: [page, compare, fix] }
+presenter: { notes: true, checkpoints: [page, fix] }

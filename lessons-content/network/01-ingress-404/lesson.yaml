@@ -21,7 +21,6 @@ changeLog:
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [page, nobody, old-home], answer: nobody, evidence: ["bakery traefik bakery.example", "ingressClassName: traefik", "Ingress Class: traefik"], observeAt: class } }
-  - { id: predict, ask: { options: [once, restart, pods], answer: once, observeAt: class, shownBy: ["503"] } }
   - { id: class }
   - { id: fix, goals: [open] }
   - { id: debrief }

@@ -18,9 +18,10 @@ world:
     - { at: 1s, clock: "10:20", run: "kubectl apply -f stay-home.yaml" }
 picture: [pod/kiosk, networkpolicy/stay-home, cause:dns, service/lineup]
 changeLog:
-  - { en: "10:20 data protection: our pods have no business outside", es: "10:20 protección de datos: nuestros pods no tienen nada que hacer fuera" }
+  - { en: "10:20 data protection: our pods must not connect to the outside", es: "10:20 protección de datos: nuestros pods no deben conectarse al exterior" }
 steps:
   - { id: look, show: [cluster, shell] }
+  - { id: address }
   - { id: suspect, ask: { options: [dns, service, leaving], answer: leaving, evidence: ["stay-home <none>", "download timed out"], observeAt: allow } }
   - { id: allow, ask: { options: ["yes", address, "no"], answer: address, observeAt: see, shownBy: ["bad address"] } }
   - { id: see }

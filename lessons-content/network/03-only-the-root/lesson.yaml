@@ -5,7 +5,7 @@ minutes: 5
 prerequisites: [first-look]
 concepts: [Ingress, path types]
 certs: [CKA/ingress, CKAD/ingress]
-mode: fix
+mode: symptom
 sources: ["talk 108: Ingress"]
 world:
   cluster: "addons: { traefik: true, metallb: true }"
@@ -20,9 +20,6 @@ changeLog:
   - { en: "11:15 manifests: the linter complained that they are not portable; fixed", es: "11:15 manifiestos: el linter se quejaba de que no son portables; corregido" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [both, advert, neither], answer: advert, observeAt: try, shownBy: ["404 page not found"] } }
-  - { id: try }
-  - { id: suspect, ask: { options: [shop, name, door], answer: door, evidence: ["pathType: Exact", "pathType:Exact"], observeAt: fix } }
   - { id: fix, goals: [cart, checkout] }
   - { id: debrief }
 goals:
@@ -30,6 +27,7 @@ goals:
   checkout: { reach: { from: laptop, to: "http://toys.example/checkout", status: 200 }, stableFor: 3s }
 hints:
   - { when: { run: "rollout restart" }, say: restarted }
+  - { when: { notRun: "ingress" }, say: inside }
   - { when: { notRun: "pathType" }, say: where }
   - { say: explain }
   - { say: type }

@@ -16,7 +16,7 @@ world:
   timeline:
     - { at: 1s, clock: "10:30", run: "echo '192.168.56.240 museum.example' >> /etc/hosts" }
 changeLog:
-  - { en: "09:40 museum: website and entrance created, just as in the documentation", es: "09:40 museum: web y entrada creadas, tal como en la documentación" }
+  - { en: "09:40 museum: website and Gateway created, copied from the documentation", es: "09:40 museum: web y Gateway creados, copiados de la documentación" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [many, one, none], answer: none, observeAt: try, shownBy: ["No events found"] } }

@@ -24,7 +24,8 @@ steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: ["yes", "no"], answer: "yes", observeAt: direct, shownBy: ["A car will be with you"] } }
   - { id: direct }
-  - { id: suspect, ask: { options: [rules, kernel, setting], answer: setting, evidence: ["bridge-nf-call-iptables = 0"], observeAt: fix } }
+  - { id: suspect, ask: { options: [rules, kernel, setting], answer: setting, evidence: ["bridge-nf-call-iptables = 0"], observeAt: bridge } }
+  - { id: bridge }
   - { id: fix, goals: [call] }
   - { id: debrief }
 goals:

@@ -5,7 +5,7 @@ minutes: 7
 prerequisites: [nothing-resolves]
 concepts: [NetworkPolicy, namespaceSelector, podSelector]
 certs: [CKA/network-policies, CKAD/network-policies, CKS/network-policies]
-mode: fix
+mode: symptom
 sources: ["talk 111: Network policy", "kubernetes/website#1285", "redhat-appstudio/infra-deployments#7039"]
 world:
   cluster: "addons: { calico: true }"
@@ -18,9 +18,6 @@ changeLog:
   - { en: "15:00 gelato: policy for the recipes; only kitchens may read them, in every branch", es: "15:00 gelato: policy para las recetas; solo las pueden leer las cocinas, en todas las sucursales" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: suspect, ask: { options: ["off", both, either], answer: either, evidence: ["NamespaceSelector: <none>"], observeAt: fix } }
-  - { id: predict, ask: { options: [everybody, kitchen, nobody], answer: nobody, observeAt: "try", shownBy: ["download timed out"] } }
-  - { id: "try" }
   - { id: fix, goals: [kitchen, tourist, counter] }
   - { id: debrief }
 goals:
@@ -31,6 +28,7 @@ hints:
   - { when: { exists: networkpolicy/gelato/safe, met: false }, say: deleted }
   - { when: { notRun: "describe" }, say: read }
   - { say: items }
+  - { say: both }
   - { say: dash }
 solutions:
   - ["sed -i 's/        - podSelector/          podSelector/' safe.yaml", "kubectl apply -f safe.yaml"]
@@ -38,4 +36,4 @@ solutions:
 decoys:
   - ["kubectl delete networkpolicy safe -n gelato"]
   - ["kubectl patch networkpolicy safe -n gelato --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/ingress/0/from\",\"value\":[{\"namespaceSelector\":{\"matchLabels\":{\"kubernetes.io/metadata.name\":\"lisbon\"}}}]}]'"]
-presenter: { notes: true, checkpoints: [look, try, fix] }
+presenter: { notes: true, checkpoints: [look, fix] }

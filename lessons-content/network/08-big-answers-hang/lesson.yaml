@@ -19,12 +19,9 @@ world:
     - { at: 12s, clock: "10:40" }
 changeLog:
   - { en: "09:30 node-2: network card prepared for the trial of the new VPN", es: "09:30 node-2: tarjeta de red preparada para la prueba de la VPN nueva" }
-  - { en: "10:15 library: new edition of the whale, with 400 lines", es: "10:15 library: nueva edición de la ballena, con 400 líneas" }
+  - { en: "10:15 library: new edition of Moby-Dick, with 400 lines", es: "10:15 library: edición nueva de Moby Dick, con 400 líneas" }
 steps:
   - { id: page, show: [cluster, shell] }
-  - { id: predict, ask: { options: [program, place, both], answer: both, observeAt: cross } }
-  - { id: cross }
-  - { id: suspect, ask: { options: [cable, policy, size], answer: size, evidence: ["mtu 1400"], observeAt: fix } }
   - { id: fix, goals: [book] }
   - { id: debrief }
 goals:
@@ -33,6 +30,7 @@ forbid:
   - { deleted: service/library }
 hints:
   - { when: { run: "rollout" }, say: restarted }
+  - { when: { notRun: "ip link" }, say: cross }
   - { when: { notRun: "mtu" }, say: size }
   - { say: sum }
   - { say: node }
@@ -47,4 +45,4 @@ decoys:
   - ["kubectl rollout restart deployment library"]
   - ["kubectl rollout undo deployment library"]
   - ["kubectl delete pod -n kube-flannel -l app=flannel --wait=false"]
-presenter: { notes: true, checkpoints: [page, cross, fix] }
+presenter: { notes: true, checkpoints: [page, fix] }

@@ -5,7 +5,7 @@ minutes: 6
 prerequisites: [kubelet-exits]
 concepts: [container runtime, containerd, crictl, node conditions]
 certs: [CKA/clusters-and-nodes, CKA/extension-interfaces]
-mode: fix
+mode: symptom
 sources: ["openebs/openebs#308"]
 world:
   cluster: small
@@ -16,17 +16,15 @@ world:
     - { at: 1s, clock: "18:50", run: "ssh node-3 systemctl disable --now containerd" }
     - { at: 40s, clock: "19:05" }
 changeLog:
-  - { en: "18:50 node-3: “we don't use Docker any more”; what was left of it switched off", es: "18:50 node-3: «ya no usamos Docker»; desactivado lo que quedaba de él" }
+  - { en: "18:50 node-3: we no longer use Docker; what was left of it switched off", es: "18:50 node-3: ya no usamos Docker; desactivado lo que quedaba de él" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [silence, itself, person], answer: itself, observeAt: ask-it, shownBy: ["KubeletNotReady container runtime is down", "KubeletNotReady"] } }
-  - { id: ask-it }
-  - { id: suspect, ask: { options: [disk, cable, containerd], answer: containerd, evidence: ["containerd.sock: connect: connection refused", "Active: inactive (dead)", "container runtime is down"], observeAt: fix } }
   - { id: fix, goals: [ready] }
   - { id: debrief }
 goals:
   ready: { nodesReady: 4, stableFor: 10s }
 hints:
+  - { when: { notRun: crictl }, say: condition, until: { nodesReady: 4 } }
   - { when: { notRun: crictl }, say: runtime, until: { nodesReady: 4 } }
   - { say: unit }
   - { say: twice }

@@ -16,7 +16,7 @@ world:
     - { at: 40s, clock: "Mon 17:55" }
 picture: [pods/app=radio, nodes]
 changeLog:
-  - { en: "Mon 11:10 node-2: network packets recorded for a minute, looking for a hum", es: "lun 11:10 node-2: un minuto grabando paquetes de red, buscando un zumbido" }
+  - { en: "Mon 11:10 node-2: network traffic recorded for a minute, to find a hum in the stream", es: "lun 11:10 node-2: un minuto de tráfico de red grabado, para encontrar un zumbido en la emisión" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: predict, ask: { options: [starts, waits, elsewhere], answer: waits, observeAt: renew } }

@@ -22,8 +22,7 @@ changeLog:
   - { en: "Wed 10:00 node-3 delivered, with everything installed", es: "mié 10:00 llegó node-3, con todo instalado" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: suspect, ask: { options: [cable, token, password], answer: token, evidence: ["could not find a JWS signature"], observeAt: predict } }
-  - { id: predict, ask: { options: [leave, certificates, reboot], answer: certificates, observeAt: others, shownBy: ["kubelet-client-current.pem"] } }
+  - { id: suspect, ask: { options: [cable, token, password], answer: token, evidence: ["could not find a JWS signature"], observeAt: others } }
   - { id: others }
   - { id: fix, goals: [joined] }
   - { id: debrief }

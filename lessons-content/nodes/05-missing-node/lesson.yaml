@@ -5,7 +5,7 @@ minutes: 8
 prerequisites: [kubelet-exits]
 concepts: [node names, hostname-override, client certificates, NodeRestriction]
 certs: [CKA/infrastructure, CKA/clusters-and-nodes]
-mode: fix
+mode: symptom
 sources: ["talk 32: --hostname-override", "kubernetes/kubernetes#47695"]
 world:
   cluster: small
@@ -19,9 +19,6 @@ changeLog:
   - { en: "07:30 node-2: the same", es: "07:30 node-2: lo mismo" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: suspect, ask: { options: [network, pods, name], answer: name, evidence: ["is not allowed to modify node", 'nodes \"node-1\" is forbidden', "--hostname-override=node-1"], observeAt: certificate } }
-  - { id: predict, ask: { options: [one, two, none], answer: two, observeAt: certificate, shownBy: ["CN=system:node:node-2", "CN = system:node:node-2"] } }
-  - { id: certificate }
   - { id: fix, goals: [ready, room] }
   - { id: debrief }
 goals:
@@ -29,9 +26,10 @@ goals:
   room: { object: { target: node/node-2, path: status.capacity.pods, equals: "150" } }
 forbid: [{ deleted: node/node-1 }]
 hints:
-  - { when: { notRun: journalctl }, say: journal, goals: [ready] }
-  - { when: { file: { host: node-2, path: /etc/default/kubelet, has: "override=node-1" } }, say: where }
   - { when: { file: { host: node-2, path: /etc/default/kubelet, has: "override=node-1" }, met: false }, say: restart, goals: [ready] }
+  - { when: { notRun: journalctl }, say: journal, goals: [ready] }
+  - { say: identity, until: { file: { host: node-2, path: /etc/default/kubelet, has: "override=node-1" }, met: false } }
+  - { say: where, until: { file: { host: node-2, path: /etc/default/kubelet, has: "override=node-1" }, met: false } }
   - { say: flag }
 solutions:
   - ["ssh node-2 sed -i s/node-1/node-2/ /etc/default/kubelet", "ssh node-2 systemctl restart kubelet"]

@@ -5,7 +5,7 @@ minutes: 9
 prerequisites: [kubelet-exits]
 concepts: [control plane, systemd units, kube-controller-manager, kube-proxy]
 certs: [CKA/components, CKA/infrastructure]
-mode: fix
+mode: symptom
 sources:
   - "talk 38: Deployment: init system"
   - "talk 52: Deployment: init system"
@@ -43,17 +43,15 @@ changeLog:
   - { en: "Wed 08:55 grades: five pods instead of two, results come out at nine", es: "mié 08:55 grades: cinco pods en vez de dos, a las nueve salen las notas" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, ask: { options: [cache, program, kubelet], answer: program, observeAt: machine, shownBy: ["kube-apiserver.service"] } }
-  - { id: machine }
-  - { id: suspect, ask: { options: [scheduler, controllers, proxy], answer: controllers, evidence: ["kube-controller-manager.service loaded activating", 'invalid argument "ture"'], observeAt: fix } }
   - { id: fix, goals: [running] }
   - { id: debrief }
 goals:
   running: { podsReady: { namespace: default, selector: app=grades, count: 5, owned: true } }
 hints:
-  - { when: { notRun: list-units }, say: units }
-  - { when: { notRun: "journalctl" }, say: journal, until: { file: { host: cp-1, path: /etc/systemd/system/kube-controller-manager.service, has: ture }, met: false } }
   - { when: { file: { host: cp-1, path: /etc/systemd/system/kube-controller-manager.service, has: ture }, met: false }, say: reload }
+  - { when: { notRun: list-units }, say: missing, until: { file: { host: cp-1, path: /etc/systemd/system/kube-controller-manager.service, has: ture }, met: false } }
+  - { when: { notRun: list-units }, say: units, until: { file: { host: cp-1, path: /etc/systemd/system/kube-controller-manager.service, has: ture }, met: false } }
+  - { say: journal, until: { file: { host: cp-1, path: /etc/systemd/system/kube-controller-manager.service, has: ture }, met: false } }
   - { say: flag, until: { file: { host: cp-1, path: /etc/systemd/system/kube-controller-manager.service, has: ture }, met: false } }
 solutions:
   - ["ssh cp-1 sed -i s/ture/true/ /etc/systemd/system/kube-controller-manager.service", "ssh cp-1 systemctl daemon-reload", "ssh cp-1 systemctl restart kube-controller-manager"]

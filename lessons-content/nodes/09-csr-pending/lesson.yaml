@@ -20,8 +20,7 @@ changeLog:
   - { en: "Mon 09:10 node-3: kubeadm join started with a new token, no error so far", es: "lun 09:10 node-3: kubeadm join iniciado con un token nuevo, sin errores hasta ahora" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: suspect, ask: { options: [token, network, approval], answer: approval, evidence: ["<none> Pending", "Status: Pending"], observeAt: predict } }
-  - { id: predict, ask: { options: [never, next, all], answer: next, observeAt: who } }
+  - { id: suspect, ask: { options: [token, network, approval], answer: approval, evidence: ["<none> Pending", "Status: Pending"], observeAt: who } }
   - { id: who }
   - { id: fix, goals: [joined] }
   - { id: debrief }

@@ -56,7 +56,7 @@ test('the question stays in view after its command has run, and a digit answers 
 });
 
 test('no pane moves while the learner works', async () => {
-  const app = await open('two-faults', 2);
+  const app = await open('two-faults', 1);
   app.toLastPage();
   const above = () =>
     app
