@@ -3,10 +3,10 @@
  * the UI, lesson goals and invariants; simulated components never use this.
  */
 
-import { withoutEncryption } from './api/encrypted-value.ts';
 import type { Kind } from './api/kind.ts';
 import { allKinds, findKind, storageKey, storageRange } from './api/kinds.ts';
 import type { KubeObject, Pod } from './api/types.ts';
+import { withoutEncryption } from './client/encrypted-value.ts';
 import { currentValue, type Mvcc, visitKeys } from './etcd/mvcc.ts';
 import type { EtcdDisk, EtcdMemory } from './etcd/server-memory.ts';
 import type { Host, KernelState } from './kernel/state.ts';

@@ -1,8 +1,8 @@
 /** Tells what a request that sent a whole object has changed in it. */
 
-import { withoutEncryption } from '../sim/api/encrypted-value.ts';
 import { deepEqual } from '../sim/api/equal.ts';
 import type { EtcdValue } from '../sim/api/etcd.ts';
+import { withoutEncryption } from '../sim/client/encrypted-value.ts';
 import { truth } from '../sim/observe.ts';
 import type { Case } from './finding.ts';
 

@@ -1,7 +1,7 @@
 /** Converts keys and values between the bytes of real clients and the simulation's strings, which have one character per byte and so sort alike. */
 import { bytesOf as rawBytes } from '../../sim/api/bytes.ts';
-import { ciphertextOf, isEncrypted } from '../../sim/api/encrypted-value.ts';
 import type { EtcdValue } from '../../sim/api/etcd.ts';
+import { ciphertextOf, isEncrypted } from '../../sim/client/encrypted-value.ts';
 
 const BEYOND_BYTES = /[^\0-\xff]/;
 

@@ -1,9 +1,9 @@
 /** etcdctl's output: numbers, sizes, tables, headers and key-values, in its four formats. @source etcd:etcdctl/ctlv3/command/printer_*.go */
 import { bytesToBase64 } from '../../sim/api/base64.ts';
 import { bytesOf } from '../../sim/api/bytes.ts';
-import { ciphertextOf, type Encrypted, isEncrypted } from '../../sim/api/encrypted-value.ts';
 import type { EtcdKeyValue, EtcdValue, ResponseHeader } from '../../sim/api/etcd.ts';
 import { isRecorded, withManagedFields } from '../../sim/api/managed-fields/ledger.ts';
+import { ciphertextOf, type Encrypted, isEncrypted } from '../../sim/client/encrypted-value.ts';
 
 /** Formats a 64-bit id as decimal digits; a JavaScript number would lose precision. */
 export function decimalId(id: string): string {

@@ -1,7 +1,8 @@
 /** Restores a snapshot into a data directory: a new cluster with the old one's keys. @source etcd:etcdutl/snapshot/v3_snapshot.go */
-import { fromCiphertext } from '../api/encrypted-value.ts';
+
 import type { EtcdKeyValue } from '../api/etcd.ts';
 import type { EtcdMember, EtcdSnapshotBlob } from '../api/etcd-maintenance.ts';
+import { fromCiphertext } from '../client/encrypted-value.ts';
 import { deepFreeze } from '../kernel/clone.ts';
 import { restoredAuth } from './auth.ts';
 import { attach, grant } from './lease.ts';

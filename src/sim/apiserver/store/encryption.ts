@@ -2,9 +2,10 @@
  * Encryption at rest: the first provider of a resource encrypts what is written to etcd, and all of them are tried on what is read.
  * @source staging/src/k8s.io/apiserver/pkg/storage/value/transformer.go, pkg/storage/value/encrypt
  */
-import { type Encryption, fromCiphertext, isEncrypted, withoutEncryption } from '../../api/encrypted-value.ts';
+
 import type { EtcdKeyValue, EtcdRequest, EtcdValue, PutRequest, TxnOp } from '../../api/etcd.ts';
 import { aggregateText } from '../../api/field-error.ts';
+import { type Encryption, fromCiphertext, isEncrypted, withoutEncryption } from '../../client/encrypted-value.ts';
 import type { ApiServer, Server } from '../memory.ts';
 import { kindByPrefix, placeOf } from '../resources.ts';
 import type { Provider } from './encryption-configuration.ts';

@@ -2,9 +2,10 @@
  * An object that an API server has encrypted at rest. etcd holds the object itself, marked with the key that "encrypts" it, so that the tutor
  * can still look at it. Clients of etcd get bytes that look encrypted. This is no cryptography: the bytes are only scrambled.
  */
+
+import { bytesOf, textOf } from '../api/bytes.ts';
+import type { EtcdValue } from '../api/etcd.ts';
 import { nextUint32, randomStream } from '../kernel/random.ts';
-import { bytesOf, textOf } from './bytes.ts';
-import type { EtcdValue } from './etcd.ts';
 
 export interface Encryption {
   /** `k8s:enc:aescbc:v1:key1:` */
