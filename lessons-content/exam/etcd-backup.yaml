@@ -20,7 +20,6 @@ solutions:
     ssh cp-1
     grep file= /etc/kubernetes/manifests/etcd.yaml
     echo /etc/kubernetes/pki/etcd/server.key > /opt/answer
-    cd /etc/kubernetes/pki/etcd
     etcdctl snapshot save /opt/<name>.db
     exit
 alsoWrong: { etcdctl snapshot save: touch, server.key: peer.key }

@@ -1,5 +1,5 @@
 title: { en: A client certificate for a user, es: Un certificado de cliente para un usuario }
-certs: [CKA/rbac, CKAD/access-control]
+certs: [CKA/rbac]
 weight: 7
 study: [csr-pending, rbac-forbidden]
 settle: 1s

@@ -81,10 +81,10 @@ export function resultOf(
       debrief: `\`\`\`sh\n${task.solutions[0]?.trimEnd()}\n\`\`\`\n\n${note}`.trim(),
     };
   });
-  const domains = [...new Set(tasks.map(({ domain }) => domain))].map((name) => ({
-    name,
-    percent: percentOf(tasks.filter(({ domain }) => domain === name)),
-  }));
+  const domains = curricula[certificate].flatMap(({ name }) => {
+    const its = tasks.filter(({ domain }) => domain === name);
+    return its.length === 0 ? [] : [{ name, percent: percentOf(its) }];
+  });
   const competences = curricula[certificate]
     .flatMap((domain) => Object.entries(domain.competences))
     .flatMap(([word, name]) => {
