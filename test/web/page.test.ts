@@ -278,3 +278,18 @@ for (const [lesson, language] of played.filter(
     },
     400_000,
   );
+
+inBrowser('a practice exam loads its tasks, and shows a solution at the end', async () => {
+  const learner = await visit(await serveWeb());
+  await learner.sees(welcome);
+  await learner.press('E');
+  await learner.sees('Practice for CKA: 16 tasks');
+  await learner.press('Enter');
+  await learner.sees(/Cluster 1 · context[\s\S]*Weight \d+ % · on host/);
+  await learner.enters('exam end');
+  await learner.sees('again ends the exam');
+  await learner.enters('exam end');
+  await learner.sees('0 %. The real exam');
+  await learner.press('ArrowRight');
+  await learner.sees('One solution:');
+});
