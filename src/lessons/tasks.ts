@@ -57,5 +57,7 @@ export function solutionAt(lesson: Lesson, index: number): readonly string[] | u
 export function isSymptomAlone({ mode, steps }: Pick<Lesson, 'mode' | 'steps'>, index: number): boolean {
   const asksNothing = steps.every(({ ask }) => ask === undefined);
   if (mode === 'symptom' || (mode === 'incident' && asksNothing)) return true;
-  return steps[nextTask({ steps }, index)]?.symptomOnly === true;
+  const task = nextTask({ steps }, index);
+  // A step before a change of picture is about something else.
+  return steps[task]?.symptomOnly === true && !steps.slice(index + 1, task).some(({ picture }) => picture);
 }

@@ -103,7 +103,7 @@ function hintFaults(lesson: Lesson): string[] {
       (hint) => !isSequence(lesson) || (hint.goals ?? goals).some((goal) => goals.includes(goal)),
     );
     const text = [steps[id] ?? '', ...own.map(({ say }) => hints[say] ?? '')].join('\n');
-    const code = [...commandsIn(text), ...(withoutCommands(text).match(/`[^`]+`/g) ?? [])];
+    const code = [...commandsIn(text), ...(text.replace(/```[\s\S]*?```/g, '').match(/`[^`]+`/g) ?? [])];
     return code.some((each) => TOOL.test(`${each} `))
       ? []
       : [`neither step ${id} nor one of its hints names the tool of the repair`];

@@ -12,10 +12,14 @@
  * | `deployment/web`, `job/report`, …  | a workload and its pods; with its ReplicaSets if it is the only entry                |
  * | `pods/app=web`, `pods/web-`        | pods by labels, or by how their names begin                                          |
  * | `containers`                       | after pods, the containers of the worst one                                          |
+ * | `probes`, `resources`              | after pods, the probes or the requests and limits of the newest one                  |
+ * | `labels`                           | the pods of the namespace `default`, each with its labels                            |
+ * | `env/board/MENU_URL`               | a Deployment, and the way to the URL in this variable                                |
  * | `nodes`, `node/node-1`             | the nodes; after pods, whether these fit them                                        |
  * | `pvc/data`                         | a claim, its class and its volume                                                    |
  * | `release/shop`                     | a Helm release                                                                       |
  * | `access`                           | user, binding, role and verb of the next `canI` goal                                 |
+ * | `access/board/list/pods`           | the same for a ServiceAccount in `default`, a verb and a resource                    |
  * | `control-plane`                    | kubectl, the load balancer, the API server and etcd                                  |
  * | `kubectl`, `api-server`            | one of them                                                                          |
  * | `watches`                          | the scheduler and the controllers, each with its watch on the API server             |
@@ -24,7 +28,7 @@
  * | `KIND/NAME`, `KIND/NAMESPACE/NAME` | any other object with its status; if it is the only entry, also its owner            |
  *
  * Every name may have a namespace before it. An entry that begins with `cause:` is left out while the cause is secret. An entry that names
- * nothing is drawn as missing.
+ * nothing is drawn as missing. A lesson of the mode `learn` draws only the chain that it lists.
  */
 
 import type { Lesson, Predicate } from '../../lessons/lesson.ts';
@@ -46,6 +50,7 @@ import { clusterHosts, machineChain, podNetworkChain } from './machines.ts';
 import { nodeBox, nodeBoxes, placementChain } from './nodes.ts';
 import { claimChain, objectBox, releaseBox } from './objects.ts';
 import { type Box, type Chain, hasTrouble, isTrouble, type Picture, plainLink } from './picture.ts';
+import { labelBoxes, probeBoxes, resourceBoxes, variableOf, withUse } from './settings.ts';
 import {
   box,
   broken,
@@ -77,14 +82,15 @@ export function pictureOf(world: World, lesson: Lesson, options: PictureOptions)
     const before = new Set(sight.drawn);
     const chain = chainOf(sight, entries);
     const shown = [...sight.drawn, ...(goal ? [goal] : [])].filter((each) => !before.has(each));
-    if (chain.length > 0) chains.push(shown.some(({ isOpen }) => isOpen) ? withTrouble(sight, chain) : chain);
+    if (chain.length > 0)
+      chains.push(!sight.isBuilding && shown.some(({ isOpen }) => isOpen) ? withTrouble(sight, chain) : chain);
   };
   add(lesson.picture);
   // While a cluster is built, its other machines say more than the goals: they show what is still missing.
-  const isBuilding = lesson.track === 'by-hand';
-  const machines = isBuilding && !options.isSecret ? clusterHosts(world).map((host) => `machine/${host}`) : [];
+  const isByHand = lesson.track === 'by-hand';
+  const machines = isByHand && !options.isSecret ? clusterHosts(world).map((host) => `machine/${host}`) : [];
   for (const entry of machines) if (!lesson.picture.includes(entry)) add([entry]);
-  for (const goal of isBuilding ? [] : sight.goals) {
+  for (const goal of isByHand || sight.isBuilding ? [] : sight.goals) {
     const { predicate, isOpen } = goal;
     // Further goals often name the cause; a request is only a symptom.
     const isWithheld = options.isSecret && !('from' in predicate);
@@ -192,16 +198,33 @@ function entriesOf(sight: Sight, { track }: Lesson, goal: Predicate): string[] {
   }
 }
 
+const partsOfPods = new Map([
+  ['containers', containerBoxes],
+  ['probes', probeBoxes],
+  ['resources', resourceBoxes],
+]);
+
+/** @param entry  `env/board/MENU_URL` */
+function entriesOfVariable(sight: Sight, entry: string): string[] {
+  const { namespace: deployment, name } = partsOfTarget(entry);
+  const url = variableOf(sight, `deployment/${deployment}`, name);
+  return [...(/^(\w+:\/\/)?\d/.test(url) ? [] : ['dns']), ...entriesOfUrl(sight, url, `pod/${deployment}`)];
+}
+
 function chainOf(sight: Sight, listed: readonly string[]): Chain {
   const entries = listed
     .filter((entry) => !(sight.isSecret && entry.startsWith('cause:')))
     .map((entry) => entry.replace(/^cause:/, ''))
+    .flatMap((entry) => (entry.startsWith('env/') ? [entry, ...entriesOfVariable(sight, entry)] : [entry]))
     .flatMap((entry, _, [client = '']) => (entry.includes('://') ? entriesOfUrl(sight, entry, client) : [entry]));
   const boxes: Box[] = [];
   for (const [index, entry] of entries.entries()) {
     const before = entries[index - 1];
     const last = entry === 'nodes' && before !== undefined ? boxes.pop() : undefined;
-    if (entry === 'containers') boxes.push(...containerBoxes(sight, groupOf(sight, before ?? '')));
+    const partsOfPod = partsOfPods.get(entry);
+    const previous = boxes.at(-1);
+    if (previous && before && !last) boxes[boxes.length - 1] = withUse(sight, previous, before, entry);
+    if (partsOfPod) boxes.push(...partsOfPod(sight, groupOf(sight, before ?? '')));
     else if (!last || before === undefined) boxes.push(...boxesOf(sight, entry, entries));
     else if (before !== 'api-server') boxes.push(...placementChain(sight, last, groupOf(sight, before)));
     else boxes.push({ ...last, link: { ...plainLink, direction: 'back' } }, ...nodeBoxes(sight));
@@ -220,7 +243,13 @@ function boxesOf(sight: Sight, entry: string, entries: readonly string[]): Box[]
     return workloadChain(sight, entry, entries.length === 1);
   switch (kind) {
     case 'pod':
-      return [clientBox(sight, entry)];
+      return [clientBox(sight, entry, sight.isBuilding && entries.length > 1 && entries[1] !== 'containers')];
+    case 'labels':
+      return labelBoxes(sight, 'default');
+    case 'env':
+      return [box('', namespace, { detail: `${name}=${variableOf(sight, `deployment/${namespace}`, name)}` })];
+    case 'namespace':
+      return [{ ...objectBox(sight, entry), link: undefined }];
     case 'pods': {
       const group = groupOf(sight, entry);
       return [{ ...podsBox(sight, group), kind: 'pods', name: group.name || namespace }];
@@ -246,13 +275,18 @@ function boxesOf(sight: Sight, entry: string, entries: readonly string[]): Box[]
       return claimChain(sight, entry);
     case 'release':
       return [releaseBox(sight, entry)];
-    case 'access':
+    case 'access': {
+      const [, account, verb, resource] = entry.split('/');
+      const as = `system:serviceaccount:default:${account}`;
+      if (verb && resource)
+        return accessChain(sight, { kind: 'canI', as, verb, resource, namespace: 'default', allowed: true });
       for (const goal of sight.goals) {
         if (goal.predicate.kind !== 'canI' || sight.drawn.has(goal)) continue;
         sight.drawn.add(goal);
         return accessChain(sight, goal.predicate);
       }
       break;
+    }
     case 'control-plane':
       return requestChain(sight);
     case 'kubectl':

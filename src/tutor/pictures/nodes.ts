@@ -51,7 +51,9 @@ export function nodeBox(sight: Sight, name: string): Box {
   if (!node) return box('', name, state.hosts.has(name) ? own : broken(words.missing));
   const dead = state.hosts.has(name) && ['containerd', 'kubelet'].find((each) => !processOf(state, `${name}/${each}`));
   const detail = dead && !isSecret ? words.isDown(dead) : version.length > 0 && !isTrouble(own) ? kubeletVersion : '';
-  return { ...objectBox(sight, `node/${name}`, { ...own, detail }), kind: '' };
+  const isControlPlane = node.metadata.labels?.['node-role.kubernetes.io/control-plane'] !== undefined;
+  const role = sight.isBuilding && isControlPlane ? 'control plane' : '';
+  return { ...objectBox(sight, `node/${name}`, { ...own, detail: detail || role }), kind: '' };
 }
 
 /** Completes the box of a group of pods, and adds the nodes on which they run or could run. */

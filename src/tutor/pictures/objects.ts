@@ -4,6 +4,7 @@ import type { KubeObject } from '../../sim/api/types.ts';
 import { objectNamed, partsOfTarget } from '../../sim/observe.ts';
 import { type Box, plainLink, type State, untold } from './picture.ts';
 import {
+  absent,
   box,
   broken,
   fullTarget,
@@ -12,9 +13,11 @@ import {
   isUnmet,
   listAt,
   named,
+  pairsAt,
   type Sight,
   take,
   textAt,
+  valueAt,
   worstOf,
 } from './sight.ts';
 
@@ -59,7 +62,7 @@ export function objectBox(
   take(sight, 'exists', isThis);
   const goals = take(sight, 'object', isThis);
   const mustGo = goals.some(({ predicate }) => predicate.path === 'metadata.name' && predicate.equals === '<none>');
-  if (!object) return box(shortKinds[kind] ?? kind, name, mustGo ? good(words.gone) : broken(words.missing));
+  if (!object) return box(shortKinds[kind] ?? kind, name, mustGo ? good(words.gone) : absent(sight));
   const state = worstOf(
     object.metadata.deletionTimestamp !== undefined && { health: 'warning', word: 'Terminating' },
     own.health === undefined ? statusOf(sight, object) : { health: own.health, word: own.word ?? '' },
@@ -82,16 +85,43 @@ function statusOf({ isSecret, words }: Sight, object: KubeObject): State {
   return conditions.length > 0 ? good(textAt(conditions.at(-1), 'type')) : untold;
 }
 
-function detailOf({ isSecret }: Sight, object: KubeObject, own: string | undefined): string {
+function detailOf(sight: Sight, object: KubeObject, own: string | undefined): string {
   const { deletionTimestamp, finalizers = [] } = object.metadata;
-  if (isSecret) return '';
+  if (sight.isSecret) return '';
   if (deletionTimestamp !== undefined && finalizers.length > 0) return `finalizer ${finalizers[0]?.split('/').at(-1)}`;
   if (own !== undefined) return own;
+  const content = sight.isBuilding ? contentOf(sight, object) : undefined;
+  if (content !== undefined) return content;
   const kind = findKind(object.kind);
   const column = tellingColumns[object.kind];
   const index = kind?.columns.findIndex(({ name }) => name === column) ?? -1;
   if (index < 0 || kind?.apiVersion !== object.apiVersion) return '';
   return `${column?.toUpperCase()} ${kind.row(object, 0)[index]}`;
+}
+
+/** What is in an object that holds something. A Secret shows only its keys. */
+function contentOf(sight: Sight, object: KubeObject): string | undefined {
+  const { words } = sight;
+  switch (object.kind) {
+    case 'ConfigMap':
+      return pairsAt(object, 'data');
+    case 'Secret':
+      return words.key(Object.keys(valueAt(object, 'data') ?? {}).join(','));
+    case 'Namespace': {
+      const names = sight.all('Deployment', object.metadata.name).map(({ metadata }) => metadata.name);
+      return [
+        words.pods(sight.all('Pod', object.metadata.name).length),
+        ...(names.length > 0 ? [`(${names.join(', ')})`] : []),
+      ].join(' ');
+    }
+    case 'NetworkPolicy': {
+      const peers = listAt(object, 'spec.ingress').flatMap((rule) => listAt(rule, 'from'));
+      const labels = peers.map((peer) => pairsAt(peer, 'podSelector.matchLabels'));
+      return labels.length === 0 || labels.includes('') ? undefined : words.admits(labels.join(' | '));
+    }
+    default:
+      return undefined;
+  }
 }
 
 /** Helm stores each revision of a release as a Secret with the labels name, version and status. */
@@ -103,7 +133,7 @@ export function releaseBox(sight: Sight, target: string): Box {
     .map(({ metadata }) => metadata.labels ?? {})
     .filter((labels) => labels['owner'] === 'helm' && labels['name'] === name)
     .sort((a, b) => Number(b['version']) - Number(a['version']));
-  if (!newest) return box('release', name, broken(sight.words.missing));
+  if (!newest) return box('release', name, absent(sight));
   const { status = '?', version = '' } = newest;
   const isWell = goals.length > 0 ? !goals.some(isUnmet) : status === 'deployed';
   return box('release', name, { ...(isWell ? good : broken)(status), detail: sight.words.revision(version) });

@@ -21,6 +21,8 @@ export interface Sight {
   readonly world: World;
   readonly words: Words;
   readonly isSecret: boolean;
+  /** The learner builds what the picture lists: it shows what exists, and what does not exist yet is no fault. */
+  readonly isBuilding: boolean;
   readonly goals: readonly Verdict[];
   /** The goals that a box or link shows already. Each of the others gets a chain of its own. */
   readonly drawn: Set<Verdict>;
@@ -58,14 +60,21 @@ interface Kinds {
   StatefulSet: Api.StatefulSet;
 }
 
+const aboutObjects: readonly Predicate['kind'][] = ['exists', 'like', 'log', 'object', 'podsReady', 'release'];
+
 export function sightOf(world: World, lesson: Lesson, { isSecret, language, goals }: PictureOptions): Sight {
   const lists = new Map<string, readonly Api.KubeObject[]>();
+  const isBuilding = lesson.mode === 'learn' && lesson.picture.length > 0;
+  const shown = Object.entries(lesson.goals).filter(
+    ([, { predicate }]) => !isBuilding || !aboutObjects.includes(predicate.kind),
+  );
   return {
     world,
+    isBuilding,
     words: wordsIn[language],
     isSecret,
     drawn: new Set(),
-    goals: Object.entries(lesson.goals).map(([id, { predicate, and = [] }]): Verdict => {
+    goals: shown.map(([id, { predicate, and = [] }]): Verdict => {
       const { since, wasOpen = false, detail, reason } = goals[id] ?? {};
       const isKeptOpen = reason !== undefined;
       const hasFailed = since === undefined && wasOpen;
@@ -105,6 +114,8 @@ export const isUnmet = ({ isMet }: Verdict): boolean => isMet === false;
 export const good = (word: string): State => ({ health: 'good', word });
 export const warning = (word: string): State => ({ health: 'warning', word });
 export const broken = (word: string): State => ({ health: 'broken', word });
+export const off = (word: string): State => ({ health: 'off', word });
+export const absent = ({ isBuilding, words }: Sight): State => (isBuilding ? off : broken)(words.missing);
 
 /** The first state that is a trouble, else the first that says anything. */
 export function worstOf(...states: readonly (State | false | undefined)[]): State {
@@ -147,6 +158,13 @@ export function valueAt(object: unknown, path: string): unknown {
 export function textAt(object: unknown, path: string): string {
   const value = valueAt(object, path);
   return value === undefined || typeof value === 'object' ? '' : String(value);
+}
+
+/** A map of texts as `app=web,env=prod`. */
+export function pairsAt(object: unknown, path: string): string {
+  return Object.entries(valueAt(object, path) ?? {})
+    .map((pair) => pair.join('='))
+    .join(',');
 }
 
 export function listAt(object: unknown, path: string): readonly unknown[] {

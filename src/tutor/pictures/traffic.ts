@@ -25,15 +25,18 @@ import {
 } from './sight.ts';
 import { groupOf, podBox, podsBox } from './workloads.ts';
 
-/** A pod or machine. Its link shows the first goal not yet drawn that sends a request from it. */
-export function clientBox(sight: Sight, from: string): Box {
+/** A pod or machine. Its link shows the first goal not yet drawn that sends a request from it. A caller's own state is told only if it is a trouble. */
+export function clientBox(sight: Sight, from: string, isCaller = false): Box {
   const goal = sight.goals.find(
     (each) =>
       !sight.drawn.has(each) && 'from' in each.predicate && fullTarget(each.predicate.from) === fullTarget(from),
   );
   if (goal) sight.drawn.add(goal);
   const own = from.includes('/') ? podBox(sight, from) : box('', from);
-  const client = isTrouble(own) || !goal ? own : { ...own, ...untold, kind: '' };
+  const client =
+    isTrouble(own) || !(goal || isCaller)
+      ? own
+      : { ...own, ...untold, kind: '', ...(sight.isBuilding && { detail: '' }) };
   return { ...client, link: { ...plainLink, ...(goal && requestState(sight, goal)) } };
 }
 
@@ -91,6 +94,9 @@ export function ingressBox(sight: Sight, target: string): Box {
   const { namespace, name } = partsOfTarget(target);
   const spec = named(sight.all('Ingress', namespace), name)?.spec;
   const exact = spec?.rules?.[0]?.http?.paths.find(({ pathType }) => pathType === 'Exact');
+  const [rule] = spec?.rules ?? [];
+  const port = textAt(rule, 'http.paths.0.backend.service.port.number');
+  if (sight.isBuilding) return objectBox(sight, target, { detail: `${rule?.host ?? '*'} → :${port}` });
   const className = spec?.ingressClassName ? `class ${spec.ingressClassName}` : sight.words.noClass;
   return objectBox(sight, target, { detail: exact ? `Exact ${exact.path}` : className });
 }

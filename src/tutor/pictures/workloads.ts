@@ -35,7 +35,7 @@ export interface PodGroup {
   readonly wanted?: number;
 }
 
-/** @param entry  a workload, `pods/shop/app=web` or `pods/shop/web-`; any other has no pods */
+/** @param entry  a workload, a pod, `pods/shop/app=web` or `pods/shop/web-`; any other has no pods */
 export function groupOf(sight: Sight, entry: string): PodGroup {
   const { kind, namespace, name } = partsOfTarget(entry);
   const all = sight.all('Pod', namespace);
@@ -46,6 +46,7 @@ export function groupOf(sight: Sight, entry: string): PodGroup {
     const pairs = name.split(',').map((pair) => pair.split('='));
     return { namespace, pods, name: pairs[0]?.at(-1)?.replace(/-$/, '') ?? '', labels: Object.fromEntries(pairs) };
   }
+  if (kind === 'pod') return { namespace, name, pods: all.filter(({ metadata }) => metadata.name === name) };
   const workload = workloadOf(sight, entry);
   if (!workload) return { namespace, pods: [], name };
   const owners = [workload, ...childrenOf(sight, workload)];

@@ -240,7 +240,7 @@ function arrow(link: Link, middle: string, theme: Theme): string {
 }
 
 function markOf(link: Link): string {
-  return link.health === 'untold' ? '─' : isTrouble(link) ? '✗' : '✓';
+  return link.health === 'untold' ? '─' : link.health === 'off' ? '·' : isTrouble(link) ? '✗' : '✓';
 }
 
 function glyphsOf({ health, members = [] }: Box, { mostMembers }: Sizes, theme: Theme): string {

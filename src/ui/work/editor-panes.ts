@@ -25,7 +25,7 @@ export function editorPanes(scene: Scene): EditorPanes {
   const page = textRows(scene);
   const used = page.slice(0, page.findLastIndex(({ text }) => text !== '') + 1);
   // In an exam the text is the task, and nothing is pinned.
-  const isInView = scene.screen === 'exam' || used.length + task.length <= height * 0.4;
+  const isInView = scene.screen === 'exam' || used.length + task.length <= height * 0.5;
   const above = !isWide && isInView ? used.slice(0, Math.max(1, height - 1 - fewestRows)) : [];
   const top = 1 + above.length + task.length;
   const left = isWide ? textWidth + 3 : 0;

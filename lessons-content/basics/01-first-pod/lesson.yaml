@@ -1,0 +1,52 @@
+id: first-pod
+track: basics
+level: 1
+mode: learn
+minutes: 5
+concepts: [Pod, node, kubectl]
+certs: [KCNA/core-concepts, KCNA/containers, CKAD/workload-types]
+teaches:
+  commands: [kubectl get, kubectl run, kubectl delete]
+  terms: [node, control plane, kubectl, pod, container, image]
+world:
+  cluster: small
+  manifests: [cache.yaml]
+  files: [crash.sh]
+picture: [pod/web]
+steps:
+  - { id: cluster, picture: [nodes] }
+  - { id: pod, picture: [pod/cache, containers] }
+  - id: run
+    picture: [pod/web, containers]
+    goals: [running]
+    solution: ["kubectl run web --image=nginx:1.27"]
+    decoys: [["kubectl run web --image=redis:7"], ["kubectl run site --image=nginx:1.27"]]
+  - { id: crash, picture: [pod/web, containers] }
+  - { id: predict, ask: { options: [back, gone, stopped], answer: gone, observeAt: delete } }
+  - { id: delete }
+  - { id: again, goals: [newer] }
+  - { id: debrief }
+goals:
+  running:
+    object: { target: pod/web, path: status.phase, equals: Running }
+    and:
+      - { object: { target: pod/web, path: "spec.containers[0].image", has: "nginx:1.27" } }
+      - { reach: { from: pod/web, to: "http://localhost/" } }
+    stableFor: 1s
+  newer:
+    object: { target: pod/web, path: status.phase, equals: Running }
+    and:
+      - { object: { target: pod/web, path: "spec.containers[0].image", has: "nginx:1.28" } }
+      - { reach: { from: pod/web, to: "http://localhost/" } }
+    stableFor: 1s
+hints:
+  - { say: taken, goals: [running], when: { exists: pod/web } }
+  - { say: parts, goals: [running] }
+  - { say: run, goals: [running] }
+  - { say: old, goals: [newer], when: { exists: pod/web } }
+  - { say: again, goals: [newer] }
+solutions:
+  - ["kubectl run web --image=nginx:1.28"]
+decoys:
+  - ["kubectl run web --image=nginx:1.27"]
+  - ["kubectl run web --image=nginx:1.28 -- sleep 3600"]

@@ -1,0 +1,49 @@
+id: inside-a-pod
+track: basics
+level: 1
+mode: learn
+prerequisites: [first-pod]
+minutes: 7
+concepts: [Pod, describe, logs, exec]
+certs: [CKAD/container-logs, CKAD/debugging, CKA/container-output]
+teaches:
+  commands: [kubectl describe, kubectl logs, kubectl exec]
+  terms: [event, kubelet, scheduler]
+needs:
+  commands: [kubectl get, kubectl run, kubectl delete]
+  terms: [pod, container, image, node, kubectl]
+world:
+  cluster: single
+  manifests: [pods.yaml]
+  files: [crash.sh]
+picture: [pod/web, containers]
+steps:
+  - { id: describe }
+  - { id: logs }
+  - { id: exec }
+  - id: page
+    goals: [page]
+    solution: ["kubectl exec web -- sh -c 'echo Cafe Luna > /usr/share/nginx/html/index.html'"]
+    decoys: [["kubectl exec web -- echo Cafe Luna > index.html"]]
+  - { id: predict, ask: { options: [mine, original, error], answer: original, observeAt: restart, shownBy: ["Welcome to nginx"] } }
+  - { id: restart }
+  - { id: database, picture: [pod/db], goals: [database] }
+  - { id: debrief }
+goals:
+  page: { reach: { from: pod/web, to: "http://localhost/", says: Luna }, stableFor: 0s }
+  database:
+    like: { target: pod/db, has: { spec: { containers: [{ image: { $has: "postgres:17" } }] } }, ready: true }
+    and:
+      - { log: { pods: default/db, has: "ready to accept connections" } }
+    stableFor: 3s
+hints:
+  - { say: enter, goals: [page] }
+  - { say: write, goals: [page] }
+  - { say: log, goals: [database] }
+  - { say: variable, goals: [database] }
+  - { say: replace, goals: [database] }
+solutions:
+  - ["kubectl logs db", "kubectl delete pod db", "kubectl run db --image=postgres:17 --env=POSTGRES_PASSWORD=espresso"]
+decoys:
+  - ["kubectl delete pod db", "kubectl run db --image=postgres:17"]
+  - ["kubectl delete pod db", "kubectl run db --image=postgres:17 -- sleep 3600"]

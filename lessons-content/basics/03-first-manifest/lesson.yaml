@@ -1,0 +1,69 @@
+id: first-manifest
+track: basics
+level: 1
+mode: learn
+prerequisites: [inside-a-pod]
+minutes: 7
+concepts: [manifest, YAML, Pod]
+certs: [KCNA/core-concepts, CKAD/images, CKAD/debugging]
+teaches:
+  commands: [kubectl apply, kubectl explain, kubectl -o, nano]
+  terms: [manifest]
+needs:
+  commands: [kubectl get, kubectl run, kubectl describe, kubectl delete]
+  terms: [pod, container, image, event, kubectl]
+world:
+  cluster: single
+  files: [cache.yaml, menu.yaml]
+picture: [pod/cache, containers]
+steps:
+  - { id: read }
+  - { id: apply }
+  - id: write
+    picture: [pod/web, containers]
+    goals: [written]
+    solution:
+      - |-
+        cat > web.yaml <<EOF
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: web
+        spec:
+          containers:
+          - name: web
+            image: nginx:1.27
+        EOF
+      - kubectl apply -f web.yaml
+    decoys: [["kubectl run web --image=nginx:1.27"], ["kubectl run web --image=nginx:1.27 --dry-run=client -o yaml > web.yaml"]]
+  - { id: fields }
+  - { id: sam, picture: [pod/menu] }
+  - { id: fix, symptomOnly: true, goals: [menu] }
+  - { id: debrief }
+goals:
+  written:
+    object: { target: pod/web, path: status.phase, equals: Running }
+    and:
+      - { object: { target: pod/web, path: "spec.containers[0].image", has: "nginx:1.27" } }
+      - { file: { host: laptop, path: /root/web.yaml, has: "nginx:1.27" } }
+    stableFor: 1s
+  menu:
+    object: { target: pod/menu, path: status.phase, equals: Running }
+    and:
+      - { like: { target: pod/menu, has: { spec: { containers: [{ image: { $has: httpd }, command: null }] } }, ready: true } }
+    stableFor: 1s
+hints:
+  - { say: change, goals: [written] }
+  - { say: apply, goals: [written] }
+  - { say: events, goals: [menu] }
+  - { say: image, goals: [menu] }
+  - { say: edit, goals: [menu] }
+solutions:
+  - ["sed -i 's/htpd/httpd/' menu.yaml", "kubectl apply -f menu.yaml"]
+weak:
+  - say: file
+    when: [{ file: { host: laptop, path: /root/menu.yaml, has: htpd } }]
+    run: ["kubectl delete pod menu", "kubectl run menu --image=httpd:2.4"]
+decoys:
+  - ["kubectl delete pod menu", "kubectl apply -f menu.yaml"]
+  - ["sed -i 's/htpd/httpd/' menu.yaml"]

@@ -1,0 +1,54 @@
+id: first-labels
+track: basics
+level: 1
+mode: learn
+prerequisites: [first-manifest]
+minutes: 5
+concepts: [labels, selector]
+certs: [KCNA/core-concepts, CKAD/cli-monitoring]
+teaches:
+  commands: [kubectl label, kubectl -l]
+  terms: [label, selector]
+needs:
+  commands: [kubectl get, kubectl delete, kubectl apply, nano]
+  terms: [pod, manifest, kubectl]
+world:
+  cluster: single
+  manifests: [pods.yaml, menu.yaml]
+picture: [labels]
+steps:
+  - { id: labels }
+  - { id: select }
+  - id: label
+    goals: [labelled]
+    solution: ["kubectl label pod cache app=cache env=prod"]
+    decoys: [["kubectl label pod cache app=cache"]]
+  - { id: predict, ask: { options: [one, two, asks], answer: two, observeAt: clean, shownBy: ['"menu" deleted'] } }
+  - { id: clean }
+  - { id: fix, goals: [menu] }
+  - { id: debrief }
+goals:
+  labelled:
+    object: { target: pod/cache, path: metadata.labels.app, equals: cache }
+    and:
+      - { object: { target: pod/cache, path: metadata.labels.env, equals: prod } }
+    stableFor: 0s
+  menu:
+    object: { target: pod/menu, path: metadata.labels.env, equals: prod }
+    and:
+      - { podsReady: { selector: "app=menu,env=prod", count: 1, runs: httpd } }
+    stableFor: 1s
+hints:
+  - { say: two, goals: [labelled] }
+  - { say: label, goals: [labelled] }
+  - { say: look, goals: [menu] }
+  - { say: edit, goals: [menu] }
+solutions:
+  - ["sed -i 's/env: test/env: prod/' menu.yaml", "kubectl apply -f menu.yaml"]
+weak:
+  - say: file
+    when: [{ file: { host: laptop, path: /root/menu.yaml, has: "env: test" } }]
+    run: ["kubectl apply -f menu.yaml", "kubectl label pod menu env=prod --overwrite"]
+decoys:
+  - ["kubectl apply -f menu.yaml"]
+  - ["kubectl label pod web app=menu --overwrite"]

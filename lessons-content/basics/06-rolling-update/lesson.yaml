@@ -1,0 +1,65 @@
+id: rolling-update
+track: basics
+level: 1
+mode: learn
+prerequisites: [first-deployment]
+minutes: 7
+concepts: [Deployment, rollout, ReplicaSet]
+certs: [CKA/rollouts, CKAD/rolling-updates, KCNA/delivery]
+teaches:
+  commands: [kubectl set, kubectl rollout]
+  terms: [rollout]
+needs:
+  commands: [kubectl get, kubectl exec, kubectl logs, kubectl -l]
+  terms: [Deployment, ReplicaSet, pod, image, container, kubectl]
+world:
+  cluster: |
+    workers: 1
+    images:
+      cafe/menu:1.0: { listens: [80], logs: [menu 1.0 started], http: { /: "Menu 1.0: espresso, tea\n" } }
+      cafe/menu:2.0: { listens: [80], logs: [menu 2.0 started], http: { /: "Menu 2.0: espresso, tea, cake\n" } }
+      cafe/web:1.0: { listens: [80], logs: [web 1.0 started], http: { /: "Cafe Luna 1.0\n" } }
+      cafe/web:2.0: { listens: [80], logs: [web 2.0 started], http: { /: "Cafe Luna 2.0\n" } }
+      cafe/web:3.0: { logs: [web 3.0 started, "fatal: this build has no index.html"], exits: { code: 1, after: 1s } }
+  manifests: [cafe.yaml]
+  files: [release.sh]
+picture: [deployment/menu]
+steps:
+  - { id: see }
+  - { id: update }
+  - { id: back }
+  - id: release
+    picture: [deployment/web]
+    goals: [released]
+    solution: ["kubectl set image deployment/web site=cafe/web:2.0"]
+    decoys: [["kubectl rollout restart deployment/web"], ["kubectl set image deployment/web web=cafe/web:2.0"]]
+  - { id: sam, picture: [deployment/web] }
+  - { id: fix, symptomOnly: true, goals: [healthy] }
+  - { id: debrief }
+goals:
+  released:
+    podsReady: { selector: app=web, count: 3, owned: true, runs: "cafe/web:2.0" }
+    and:
+      - { object: { target: deployment/web, path: status.updatedReplicas, equals: "3" } }
+      - { object: { target: deployment/web, path: status.replicas, equals: "3" } }
+      - { object: { target: deployment/web, path: status.readyReplicas, equals: "3" } }
+    stableFor: 1s
+  healthy:
+    podsReady: { selector: app=web, count: 3, owned: true, runs: "cafe/web" }
+    and:
+      - { object: { target: deployment/web, path: status.updatedReplicas, equals: "3" } }
+      - { object: { target: deployment/web, path: status.replicas, equals: "3" } }
+      - { object: { target: deployment/web, path: status.readyReplicas, equals: "3" } }
+    stableFor: 3s
+hints:
+  - { say: pair, goals: [released] }
+  - { say: set, goals: [released] }
+  - { say: log, goals: [healthy] }
+  - { say: build, goals: [healthy] }
+  - { say: undo, goals: [healthy] }
+solutions:
+  - ["kubectl rollout undo deployment/web"]
+  - ["kubectl set image deployment/web site=cafe/web:2.0"]
+decoys:
+  - ["kubectl rollout restart deployment/web"]
+  - ["kubectl delete pods -l app=web"]

@@ -1,0 +1,55 @@
+id: first-service
+track: basics
+level: 1
+mode: learn
+prerequisites: [rolling-update]
+minutes: 7
+concepts: [Service, selector, endpoints]
+certs: [CKA/service-types, CKAD/services, KCNA/networking]
+teaches:
+  commands: [kubectl expose]
+  terms: [Service]
+needs:
+  commands: [kubectl get, kubectl exec, kubectl describe, kubectl edit, kubectl delete, kubectl -l, kubectl -o, kubectl logs]
+  terms: [Deployment, pod, label, selector, kubectl]
+world:
+  cluster: |
+    workers: 1
+    images:
+      cafe/menu:1.0: { listens: [5000], logs: [listening on port 5000] }
+      cafe/web:1.0: { listens: [8080], logs: [listening on port 8080], http: { /: "Welcome to Cafe Luna\n" } }
+  manifests: [cafe.yaml]
+  files: [tidy.sh]
+picture: [pod/client, service/menu]
+steps:
+  - { id: see }
+  - { id: call }
+  - id: expose
+    picture: [pod/client, service/web]
+    goals: [exposed]
+    solution: ["kubectl expose deployment web --port=80 --target-port=8080"]
+    decoys: [["kubectl expose deployment web --port=80"], ["kubectl expose deployment menu --name=web --port=80 --target-port=5000"]]
+  - { id: endpoints }
+  - { id: predict, ask: { options: [refused, keeps, empty], answer: empty, observeAt: tidy, shownBy: ["Failed to connect"] } }
+  - { id: tidy }
+  - { id: fix, goals: [back] }
+  - { id: debrief }
+goals:
+  exposed: { reach: { from: pod/client, to: "http://web/", says: Cafe Luna }, stableFor: 1s }
+  back:
+    reach: { from: pod/client, to: "http://web/", says: Cafe Luna }
+    and:
+      - { object: { target: service/web, path: spec.selector.app, equals: web } }
+    stableFor: 1s
+hints:
+  - { say: wrong, goals: [exposed], when: { exists: service/web } }
+  - { say: port, goals: [exposed] }
+  - { say: expose, goals: [exposed] }
+  - { say: compare, goals: [back] }
+  - { say: edit, goals: [back] }
+solutions:
+  - ["kubectl delete service web", "kubectl expose deployment web --port=80 --target-port=8080"]
+  - ["kubectl set selector service web app=web"]
+decoys:
+  - ["kubectl rollout restart deployment web"]
+  - ["kubectl label pods -l app=web app=website --overwrite"]

@@ -1,0 +1,3 @@
+# Sam prefers longer names.
+kubectl set selector service web app=website
+sleep 2

@@ -1,0 +1,58 @@
+id: service-names
+track: basics
+level: 1
+mode: learn
+prerequisites: [first-service]
+minutes: 7
+concepts: [DNS, Service, environment variables]
+certs: [CKA/coredns, CKAD/services, KCNA/networking]
+teaches:
+  terms: [CoreDNS]
+needs:
+  commands: [kubectl get, kubectl exec, kubectl logs, kubectl apply, kubectl expose, nano]
+  terms: [Service, Deployment, pod, rollout, kubectl, container]
+world:
+  cluster: |
+    workers: 1
+    images:
+      cafe/menu:1.0: { listens: [5000], logs: [listening on port 5000], http: { /: "espresso, tea, cake\n" } }
+  manifests: [menu.yaml, board.yaml]
+  files: [recreate.sh, rename.sh]
+picture: [deployment/board, dns, service/menu]
+steps:
+  - { id: name, picture: [dns, service/menu] }
+  - { id: board, picture: [env/board/MENU_URL, service/menu] }
+  - id: change
+    goals: [by-name]
+    solution: ["sed -i 's/10.96.0.50/menu/' board.yaml", "kubectl apply -f board.yaml"]
+    decoys: [["sed -i 's/10.96.0.50/menu:5000/' board.yaml", "kubectl apply -f board.yaml"]]
+  - { id: predict, ask: { options: [works, restart, edit], answer: works, observeAt: recreate, shownBy: [espresso] } }
+  - { id: recreate }
+  - { id: rename, picture: [env/board/MENU_URL, dns] }
+  - { id: fix, goals: [again] }
+  - { id: debrief }
+goals:
+  by-name:
+    object: { target: deployment/board, path: "spec.template.spec.containers[0].env[name=MENU_URL].value", has: menu }
+    and:
+      - { object: { target: deployment/board, path: status.updatedReplicas, equals: "1" } }
+      - { object: { target: deployment/board, path: status.replicas, equals: "1" } }
+      - { object: { target: deployment/board, path: status.readyReplicas, equals: "1" } }
+      - { log: { pods: default/board-, has: espresso, within: 3s } }
+    stableFor: 5s
+  again:
+    log: { pods: default/board-, has: espresso, within: 3s }
+    and:
+      - { object: { target: deployment/board, path: "spec.template.spec.containers[0].env[name=MENU_URL].value", has: menu } }
+    stableFor: 5s
+hints:
+  - { say: url, goals: [by-name] }
+  - { say: edit, goals: [by-name] }
+  - { say: list, goals: [again] }
+  - { say: either, goals: [again] }
+solutions:
+  - ["kubectl get services", "sed -i 's|http://menu|http://cafe-menu|' board.yaml", "kubectl apply -f board.yaml"]
+  - ["kubectl expose deployment menu --port=80 --target-port=5000"]
+decoys:
+  - ["kubectl rollout restart deployment board"]
+  - ["kubectl set env deployment/board MENU_URL=http://$(kubectl get service cafe-menu -o jsonpath='{.spec.clusterIP}')"]

@@ -1,0 +1,92 @@
+id: first-configmap
+track: basics
+level: 1
+mode: learn
+prerequisites: [service-names]
+minutes: 7
+concepts: [ConfigMap, environment variables]
+certs: [CKA/configuration, CKAD/configmaps]
+teaches:
+  terms: [ConfigMap]
+needs:
+  commands: [kubectl get, kubectl create, kubectl exec, kubectl apply, kubectl rollout, kubectl describe, kubectl delete, kubectl -o, nano, kubectl edit]
+  terms: [Deployment, pod, container, image, rollout, kubectl]
+world:
+  cluster: single
+  manifests: [cafe.yaml, web.yaml]
+  files: [tuesday.sh]
+picture: [configmap/hours, deployment/door]
+steps:
+  - { id: see }
+  - id: create
+    picture: [configmap/today, deployment/web]
+    goals: [created]
+    solution: ["kubectl create configmap today --from-literal=SPECIAL=cheesecake"]
+    decoys: [["kubectl create configmap today --from-literal=special=cheesecake"]]
+  - id: use
+    goals: [used]
+    solution:
+      - |-
+        cat > web.yaml <<'EOF'
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: web
+        spec:
+          replicas: 2
+          selector:
+            matchLabels:
+              app: web
+          template:
+            metadata:
+              labels:
+                app: web
+            spec:
+              containers:
+              - name: web
+                image: hashicorp/http-echo:1.0
+                args: ["-text=Special of the day: $(SPECIAL)"]
+                envFrom:
+                - configMapRef:
+                    name: today
+        EOF
+      - kubectl apply -f web.yaml
+    decoys: [["kubectl set env deployment/web SPECIAL=cheesecake"]]
+  - { id: page }
+  - { id: sam, picture: [configmap/today, deployment/web] }
+  - { id: fix, symptomOnly: true, goals: [fresh] }
+  - { id: debrief }
+goals:
+  created: { object: { target: configmap/today, path: data.SPECIAL, equals: cheesecake }, stableFor: 0s }
+  used:
+    reach: { from: pod/client, to: "http://web/", says: cheesecake }
+    and:
+      - { object: { target: deployment/web, path: "spec.template.spec.containers[0]", has: '"name":"today"' } }
+      - { object: { target: deployment/web, path: status.updatedReplicas, equals: "2" } }
+      - { object: { target: deployment/web, path: status.replicas, equals: "2" } }
+      - { object: { target: deployment/web, path: status.readyReplicas, equals: "2" } }
+    stableFor: 1s
+  fresh:
+    share: { from: pod/client, to: "http://web/", says: brownie, percent: 100 }
+    and:
+      - { object: { target: deployment/web, path: "spec.template.spec.containers[0]", has: '"name":"today"' } }
+    stableFor: 1s
+hints:
+  - { say: wrong, goals: [created], when: { exists: configmap/today } }
+  - { say: create, goals: [created] }
+  - { say: indent, goals: [used] }
+  - { say: apply, goals: [used] }
+  - { say: check, goals: [fresh] }
+  - { say: age, goals: [fresh] }
+  - { say: restart, goals: [fresh] }
+solutions:
+  - ["kubectl rollout restart deployment/web"]
+  - ["kubectl delete pods -l app=web"]
+weak:
+  - say: fixed
+    keepsOpen: fresh
+    when: [{ object: { target: deployment/web, path: "spec.template.spec.containers[0]", has: brownie } }]
+    run: ["kubectl set env deployment/web SPECIAL=brownie"]
+decoys:
+  - ["kubectl apply -f web.yaml"]
+  - ["kubectl delete $(kubectl get pods -l app=web -o name | head -1)"]

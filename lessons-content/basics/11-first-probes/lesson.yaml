@@ -1,0 +1,85 @@
+id: first-probes
+track: basics
+level: 1
+mode: learn
+prerequisites: [first-secret]
+minutes: 8
+concepts: [readiness probe, liveness probe]
+certs: [CKA/self-healing, CKAD/probes]
+teaches:
+  terms: [probe]
+needs:
+  commands: [kubectl get, kubectl describe, kubectl apply, kubectl -l, nano]
+  terms: [Deployment, Service, pod, container, rollout, kubelet, kubectl, image]
+world:
+  cluster: |
+    workers: 1
+    images:
+      cafe/menu:1.0: { listens: [5000], logs: [listening on port 5000], http: { /: "espresso, tea, cake\n" } }
+      cafe/web:1.0: { listens: [8080], readyAfter: 10s, logs: ["warming up for 10 seconds, then listening on port 8080"], http: { /: "Welcome to Cafe Luna\n", /healthz: "ok\n" } }
+  manifests: [cafe.yaml, web.yaml]
+  files: [rollout.sh, web-live.yaml]
+picture: [deployment/menu, probes]
+steps:
+  - { id: see }
+  - { id: without, picture: [deployment/web, probes] }
+  - id: add
+    goals: [probed]
+    solution:
+      - |-
+        cat > web.yaml <<EOF
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: web
+        spec:
+          replicas: 1
+          selector:
+            matchLabels:
+              app: web
+          template:
+            metadata:
+              labels:
+                app: web
+            spec:
+              containers:
+              - name: web
+                image: cafe/web:1.0
+                readinessProbe:
+                  httpGet:
+                    path: /healthz
+                    port: 8080
+        EOF
+      - kubectl apply -f web.yaml
+    decoys: [["printf '        readinessProbe: { httpGet: { path: /healthz, port: 5000 } }\\n' >> web.yaml", "kubectl apply -f web.yaml"]]
+  - { id: with }
+  - { id: predict, ask: { options: [late, loop, waits], answer: loop, observeAt: live } }
+  - { id: live }
+  - { id: fix, goals: [patient] }
+  - { id: debrief }
+goals:
+  probed:
+    podsReady: { selector: app=web, count: 1, owned: true, runs: cafe/web, probe: /healthz }
+    and:
+      - { object: { target: deployment/web, path: status.updatedReplicas, equals: "1" } }
+      - { object: { target: deployment/web, path: status.replicas, equals: "1" } }
+      - { object: { target: deployment/web, path: status.readyReplicas, equals: "1" } }
+    stableFor: 1s
+  patient:
+    object: { target: deployment/web, path: status.replicas, equals: "1" }
+    and:
+      - { podsReady: { selector: app=web, count: 1, owned: true, runs: cafe/web, probe: /healthz } }
+      - { object: { target: deployment/web, path: "spec.template.spec.containers[0].livenessProbe", has: /healthz } }
+      - { object: { target: deployment/web, path: status.updatedReplicas, equals: "1" } }
+    stableFor: 3s
+hints:
+  - { say: values, goals: [probed] }
+  - { say: apply, goals: [probed] }
+  - { say: time, goals: [patient] }
+  - { say: edit, goals: [patient] }
+solutions:
+  - ["sed -i 's/initialDelaySeconds: 0/initialDelaySeconds: 20/' web-live.yaml", "kubectl apply -f web-live.yaml"]
+  - ["echo '        startupProbe: { httpGet: { path: /healthz, port: 8080 }, failureThreshold: 6 }' >> web-live.yaml", "kubectl apply -f web-live.yaml"]
+decoys:
+  - ["kubectl rollout undo deployment/web"]
+  - ["kubectl rollout restart deployment/web"]

@@ -1,0 +1,98 @@
+id: requests-and-limits
+track: basics
+level: 1
+mode: learn
+prerequisites: [first-probes]
+minutes: 8
+concepts: [requests, limits, scheduling]
+certs: [CKAD/resource-requirements, CKA/resource-usage, KCNA/scheduling]
+teaches:
+  commands: [kubectl top]
+  terms: [request, limit]
+needs:
+  commands: [kubectl get, kubectl describe, kubectl logs, kubectl apply, kubectl scale, kubectl -l, nano]
+  terms: [Deployment, pod, container, node, scheduler, replica, kubectl, image]
+world:
+  cluster: |
+    workers: 1
+    addons: { metricsServer: true }
+    images:
+      cafe/menu:1.0: { listens: [5000], logs: [listening on port 5000], cpu: 5m, memory: 40Mi }
+      cafe/web:1.0: { listens: [8080], logs: [listening on port 8080], cpu: 20m, memory: 100Mi }
+      cafe/photos:1.0: { listens: [8080], logs: [loading 300Mi of photos into memory], memory: 300Mi }
+  manifests: [menu.yaml, web.yaml]
+  files: [photos.yaml]
+picture: [deployment/menu, resources]
+steps:
+  - { id: see }
+  - { id: top }
+  - id: set
+    picture: [deployment/web, resources]
+    goals: [sized]
+    solution:
+      - |-
+        cat > web.yaml <<EOF
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: web
+        spec:
+          replicas: 1
+          selector:
+            matchLabels:
+              app: web
+          template:
+            metadata:
+              labels:
+                app: web
+            spec:
+              containers:
+              - name: web
+                image: cafe/web:1.0
+                resources:
+                  requests:
+                    cpu: 100m
+                    memory: 128Mi
+                  limits:
+                    memory: 256Mi
+        EOF
+      - kubectl apply -f web.yaml
+    decoys: [["kubectl set resources deployment/web --limits=memory=256Mi"]]
+  - { id: predict, picture: [pods/app=menu, nodes], ask: { options: [all, waits, slow], answer: waits, observeAt: full, shownBy: [Pending] } }
+  - { id: full }
+  - { id: sam, picture: [deployment/photos] }
+  - { id: fix, symptomOnly: true, goals: [photos] }
+  - { id: debrief, picture: [deployment/photos, resources] }
+goals:
+  sized:
+    object: { target: deployment/web, path: "spec.template.spec.containers[0].resources.requests.cpu", equals: 100m }
+    and:
+      - { object: { target: deployment/web, path: "spec.template.spec.containers[0].resources.requests.memory", equals: 128Mi } }
+      - { object: { target: deployment/web, path: "spec.template.spec.containers[0].resources.limits.memory", equals: 256Mi } }
+      - { object: { target: deployment/web, path: status.updatedReplicas, equals: "1" } }
+      - { object: { target: deployment/web, path: status.replicas, equals: "1" } }
+      - { object: { target: deployment/web, path: status.readyReplicas, equals: "1" } }
+    stableFor: 1s
+  photos:
+    podsReady: { selector: app=photos, count: 1, owned: true, runs: cafe/photos }
+    and:
+      - { object: { target: deployment/photos, path: status.updatedReplicas, equals: "1" } }
+      - { object: { target: deployment/photos, path: status.replicas, equals: "1" } }
+      - { object: { target: deployment/photos, path: status.readyReplicas, equals: "1" } }
+    stableFor: 5s
+hints:
+  - { say: values, goals: [sized] }
+  - { say: apply, goals: [sized] }
+  - { say: reason, goals: [photos] }
+  - { say: need, goals: [photos] }
+  - { say: edit, goals: [photos] }
+solutions:
+  - ["sed -i 's/128Mi/400Mi/' photos.yaml", "kubectl apply -f photos.yaml"]
+weak:
+  - say: unlimited
+    when: [{ object: { target: deployment/photos, path: "spec.template.spec.containers[0].resources.limits.memory", equals: <none> } }]
+    run: ["sed -i '/limits:/,$d' photos.yaml", "kubectl apply -f photos.yaml"]
+decoys:
+  - ["kubectl scale deployment menu --replicas=1", "kubectl rollout restart deployment/photos"]
+  - ["sed -i 's/128Mi/256Mi/' photos.yaml", "kubectl apply -f photos.yaml"]
+  - ["sed -i 's/128Mi/400Gi/' photos.yaml", "kubectl apply -f photos.yaml"]

@@ -1,0 +1,23 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: menu
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app: menu
+  template:
+    metadata:
+      labels:
+        app: menu
+    spec:
+      containers:
+      - name: menu
+        image: cafe/menu:1.0
+        resources:
+          requests:
+            cpu: 1500m
+            memory: 64Mi
+          limits:
+            memory: 128Mi

@@ -1,0 +1,100 @@
+id: first-volume
+track: basics
+level: 1
+mode: learn
+prerequisites: [first-job]
+minutes: 8
+concepts: [volume, PersistentVolumeClaim, StorageClass]
+certs: [CKA/volume-claims, CKAD/volumes, KCNA/storage]
+teaches:
+  terms: [volume, PersistentVolumeClaim, PersistentVolume, StorageClass]
+needs:
+  commands: [kubectl get, kubectl exec, kubectl apply, kubectl delete, kubectl describe, kubectl -l, nano]
+  terms: [Deployment, pod, container, manifest, image, kubectl]
+world:
+  cluster: |
+    workers: 1
+    addons: { localPath: true }
+    images:
+      cafe/photos:1.0: { listens: [8080], logs: [serving /photos] }
+      cafe/orders:1.0: { listens: [8080], logs: [keeping orders in /data] }
+  manifests: [photos-claim.yaml, photos.yaml, orders.yaml]
+  files: [tidy.sh]
+picture: [pods/app=photos, pvc/photos]
+steps:
+  - { id: see }
+  - id: claim
+    picture: [pods/app=orders, pvc/orders]
+    goals: [claimed]
+    solution: ["sed 's/photos/orders/; s/5Gi/1Gi/' photos-claim.yaml > orders-claim.yaml", "kubectl apply -f orders-claim.yaml"]
+    decoys: [["sed 's/photos/orders/' photos-claim.yaml | kubectl apply -f -"]]
+  - id: mount
+    goals: [mounted]
+    solution:
+      - |-
+        cat > orders.yaml <<EOF
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: orders
+        spec:
+          replicas: 1
+          selector:
+            matchLabels:
+              app: orders
+          template:
+            metadata:
+              labels:
+                app: orders
+            spec:
+              containers:
+              - name: orders
+                image: cafe/orders:1.0
+                volumeMounts:
+                - name: disk
+                  mountPath: /data
+              volumes:
+              - name: disk
+                persistentVolumeClaim:
+                  claimName: orders
+        EOF
+      - kubectl apply -f orders.yaml
+    decoys: [["printf '      volumes: [{ name: disk, persistentVolumeClaim: { claimName: orders } }]\\n' >> orders.yaml", "kubectl apply -f orders.yaml"]]
+  - { id: write, ask: { options: [both, data, none], answer: data, observeAt: replace, shownBy: ["No such file"] } }
+  - { id: replace }
+  - { id: tidy }
+  - { id: fix, goals: [found] }
+  - { id: debrief }
+goals:
+  claimed: { object: { target: pvc/orders, path: spec.resources.requests.storage, equals: 1Gi }, stableFor: 0s }
+  mounted:
+    object: { target: deployment/orders, path: spec.template.spec.volumes, has: '"claimName":"orders"' }
+    and:
+      - { object: { target: deployment/orders, path: "spec.template.spec.containers[0].volumeMounts", has: '"mountPath":"/data' } }
+      - { object: { target: deployment/orders, path: status.updatedReplicas, equals: "1" } }
+      - { object: { target: deployment/orders, path: status.replicas, equals: "1" } }
+      - { object: { target: deployment/orders, path: status.readyReplicas, equals: "1" } }
+    stableFor: 1s
+  found:
+    object: { target: deployment/orders, path: spec.template.spec.volumes, has: '"claimName":"orders"' }
+    and:
+      - { object: { target: deployment/orders, path: "spec.template.spec.containers[0].volumeMounts", has: '"mountPath":"/data' } }
+      - { object: { target: pvc/orders, path: status.phase, equals: Bound } }
+      - { object: { target: deployment/orders, path: status.updatedReplicas, equals: "1" } }
+      - { object: { target: deployment/orders, path: status.replicas, equals: "1" } }
+      - { object: { target: deployment/orders, path: status.readyReplicas, equals: "1" } }
+    stableFor: 1s
+hints:
+  - { say: wrong, goals: [claimed], when: { exists: pvc/orders } }
+  - { say: copy, goals: [claimed] }
+  - { say: edit, goals: [claimed] }
+  - { say: parts, goals: [mounted] }
+  - { say: add, goals: [mounted] }
+  - { say: which, goals: [found] }
+  - { say: file, goals: [found] }
+solutions:
+  - ["kubectl apply -f orders.yaml"]
+  - ["kubectl rollout undo deployment/orders"]
+decoys:
+  - ["kubectl rollout restart deployment/orders"]
+  - ["kubectl exec deployment/orders -- sh -c 'echo 2 espressos > /data/order'"]

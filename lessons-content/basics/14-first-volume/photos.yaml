@@ -1,0 +1,24 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: photos
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app: photos
+  template:
+    metadata:
+      labels:
+        app: photos
+    spec:
+      containers:
+      - name: photos
+        image: cafe/photos:1.0
+        volumeMounts:
+        - name: disk
+          mountPath: /photos
+      volumes:
+      - name: disk
+        persistentVolumeClaim:
+          claimName: photos

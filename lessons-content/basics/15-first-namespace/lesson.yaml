@@ -1,0 +1,62 @@
+id: first-namespace
+track: basics
+level: 1
+mode: learn
+prerequisites: [first-volume]
+minutes: 7
+concepts: [namespace, DNS]
+certs: [KCNA/core-concepts, KCNA/administration, CKAD/services]
+teaches:
+  commands: [kubectl -n, kubectl -A]
+  terms: [namespace]
+needs:
+  commands: [kubectl get, kubectl create, kubectl apply, kubectl exec, kubectl delete, nano]
+  terms: [Deployment, Service, pod, CoreDNS, control plane, kubectl]
+world:
+  cluster: |
+    workers: 1
+    images:
+      cafe/menu:1.0: { listens: [5000], logs: [listening on port 5000], http: { /: "espresso, tea, cake\n" } }
+      cafe/web:1.0: { listens: [8080], logs: [listening on port 8080] }
+  manifests: [web.yaml, cafe.yaml]
+  files: [menu.yaml]
+picture: [namespace/default, namespace/kube-system]
+steps:
+  - { id: see }
+  - { id: other }
+  - id: copy
+    picture: [namespace/default, namespace/staging]
+    goals: [copied]
+    solution: ["kubectl create namespace staging", "kubectl apply -f web.yaml -n staging"]
+    decoys: [["kubectl create namespace staging", "kubectl apply -f web.yaml"]]
+  - { id: names }
+  - { id: sam, picture: [pod/client, service/staging/menu] }
+  - { id: fix, symptomOnly: true, goals: [menu] }
+  - { id: debrief, picture: [namespace/default, namespace/staging, namespace/sam] }
+goals:
+  copied:
+    exists: namespace/staging
+    and:
+      - { podsReady: { namespace: staging, selector: app=web, count: 2, owned: true } }
+      - { reach: { from: pod/client, to: "http://web.staging/" } }
+    stableFor: 1s
+  menu:
+    reach: { from: pod/client, to: "http://menu.staging/", says: espresso }
+    and:
+      - { podsReady: { namespace: staging, selector: app=menu, count: 1, owned: true } }
+    stableFor: 1s
+hints:
+  - { say: first, goals: [copied] }
+  - { say: flag, goals: [copied] }
+  - { say: where, goals: [menu] }
+  - { say: field, goals: [menu] }
+  - { say: edit, goals: [menu] }
+solutions:
+  - ["kubectl delete -f menu.yaml", "sed -i 's/namespace: sam/namespace: staging/' menu.yaml", "kubectl apply -f menu.yaml"]
+weak:
+  - say: leftover
+    when: [{ exists: deployment/sam/menu }]
+    run: ["sed -i 's/namespace: sam/namespace: staging/' menu.yaml", "kubectl apply -f menu.yaml"]
+decoys:
+  - ["kubectl apply -f menu.yaml -n staging"]
+  - ["kubectl expose deployment web -n staging --name=menu --port=80 --target-port=8080"]

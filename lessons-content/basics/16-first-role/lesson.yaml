@@ -1,0 +1,62 @@
+id: first-role
+track: basics
+level: 1
+mode: learn
+prerequisites: [first-namespace]
+minutes: 8
+concepts: [RBAC, ServiceAccount, Role, RoleBinding]
+certs: [CKA/rbac, CKAD/access-control, CKAD/service-accounts, KCNA/security]
+teaches:
+  commands: [kubectl auth]
+  terms: [RBAC, ServiceAccount, API server]
+needs:
+  commands: [kubectl get, kubectl create, kubectl describe, kubectl apply, kubectl -n, nano]
+  terms: [pod, Deployment, namespace, Secret, kubectl]
+world:
+  cluster: single
+  manifests: [cafe.yaml]
+  files: [pod-reader.yaml]
+picture: [access/board/list/pods]
+steps:
+  - { id: who }
+  - { id: role }
+  - id: grant
+    picture: [access/monitor/list/deployments.apps]
+    goals: [granted]
+    solution:
+      - kubectl create role watcher --verb=list --resource=deployments
+      - kubectl create rolebinding watcher --role=watcher --serviceaccount=default:monitor
+    decoys:
+      - ["kubectl create role watcher --verb=list --resource=deployments"]
+      - ["kubectl create rolebinding watcher --clusterrole=admin --serviceaccount=default:monitor"]
+  - { id: predict, ask: { options: ["all", "seen", "forbidden"], answer: forbidden, observeAt: elsewhere, shownBy: [Forbidden] } }
+  - { id: elsewhere }
+  - { id: sam, picture: [access/board/list/pods] }
+  - { id: fix, goals: [listed] }
+  - { id: debrief }
+goals:
+  granted:
+    canI: { as: "system:serviceaccount:default:monitor", verb: list, resource: deployments.apps }
+    and:
+      - { canI: { as: "system:serviceaccount:default:monitor", verb: delete, resource: deployments.apps, allowed: false } }
+      - { canI: { as: "system:serviceaccount:default:monitor", verb: patch, resource: deployments.apps, allowed: false } }
+      - { canI: { as: "system:serviceaccount:default:monitor", verb: list, resource: secrets, allowed: false } }
+    stableFor: 0s
+  listed:
+    canI: { as: "system:serviceaccount:default:board", verb: list, resource: pods }
+    and:
+      - { canI: { as: "system:serviceaccount:default:board", verb: delete, resource: pods, allowed: false } }
+      - { canI: { as: "system:serviceaccount:default:board", verb: create, resource: pods, allowed: false } }
+      - { canI: { as: "system:serviceaccount:default:board", verb: list, resource: secrets, allowed: false } }
+    stableFor: 0s
+hints:
+  - { say: two, goals: [granted] }
+  - { say: create, goals: [granted] }
+  - { say: verb, goals: [listed] }
+  - { say: edit, goals: [listed] }
+solutions:
+  - ["sed -i 's/\\[get\\]/[get, list]/' pod-reader.yaml", "kubectl apply -f pod-reader.yaml"]
+  - ["kubectl create rolebinding board-view --clusterrole=view --serviceaccount=default:board"]
+decoys:
+  - ["sed -i 's/\\[get\\]/[\"*\"]/' pod-reader.yaml", "kubectl apply -f pod-reader.yaml"]
+  - ["kubectl create clusterrolebinding board --clusterrole=cluster-admin --serviceaccount=default:board"]

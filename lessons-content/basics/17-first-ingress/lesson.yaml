@@ -1,0 +1,56 @@
+id: first-ingress
+track: basics
+level: 1
+mode: learn
+prerequisites: [first-role]
+minutes: 7
+concepts: [Ingress, ingress controller, Service]
+certs: [CKA/ingress, CKAD/ingress, KCNA/networking]
+teaches:
+  terms: [Ingress]
+needs:
+  commands: [kubectl get, kubectl create, kubectl describe, kubectl edit, kubectl delete, kubectl -n]
+  terms: [Service, pod, controller, kubectl]
+world:
+  cluster: |
+    workers: 1
+    addons: { traefik: true, metallb: true }
+    images:
+      cafe/menu:1.0: { listens: [5000], logs: [listening on port 5000], http: { /: "espresso, tea, cake\n" } }
+      cafe/web:1.0: { listens: [8080], logs: [listening on port 8080], http: { /: "Welcome to Cafe Luna\n" } }
+  manifests: [cafe.yaml]
+  files: [ports.sh]
+  timeline:
+    - { at: 0s, run: "echo '192.168.56.240 cafe.example menu.cafe.example' >> /etc/hosts" }
+picture: [laptop, ingress/menu, service/menu]
+steps:
+  - { id: see }
+  - { id: controller }
+  - id: create
+    picture: [laptop, ingress/web, service/web]
+    goals: [public]
+    solution: ["kubectl create ingress web --rule='cafe.example/*=web:80'"]
+    decoys: [["kubectl create ingress web --rule='cafe.example/*=web:8080'"], ["kubectl create ingress web --rule='cafe.example/*=menu:80'"]]
+  - { id: predict, ask: { options: [web, menu, error], answer: error, observeAt: address, shownBy: ["404"] } }
+  - { id: address }
+  - { id: sam }
+  - { id: fix, goals: [again] }
+  - { id: debrief }
+goals:
+  public:
+    reach: { from: laptop, to: "http://cafe.example/", says: Cafe Luna }
+    and:
+      - { exists: ingress/web }
+    stableFor: 1s
+  again: { reach: { from: laptop, to: "http://cafe.example/", says: Cafe Luna }, stableFor: 1s }
+hints:
+  - { say: port, goals: [public] }
+  - { say: create, goals: [public] }
+  - { say: compare, goals: [again] }
+  - { say: edit, goals: [again] }
+solutions:
+  - ["kubectl get service web", "kubectl delete ingress web", "kubectl create ingress web --rule='cafe.example/*=web:8080'"]
+  - ["kubectl delete service web", "kubectl expose deployment web --port=80 --target-port=8080"]
+decoys:
+  - ["kubectl rollout restart deployment/web"]
+  - ["kubectl delete ingress web", "kubectl create ingress web --rule='cafe.example/*=web:80'"]

@@ -1,0 +1,54 @@
+id: first-policy
+track: basics
+level: 1
+mode: learn
+prerequisites: [first-ingress]
+minutes: 8
+concepts: [NetworkPolicy, labels]
+certs: [CKA/network-policies, CKAD/network-policies, KCNA/security]
+teaches:
+  terms: [NetworkPolicy]
+needs:
+  commands: [kubectl get, kubectl exec, kubectl apply, kubectl describe, kubectl label, nano, kubectl edit]
+  terms: [pod, label, selector, Service, Ingress, kubectl]
+world:
+  cluster: |
+    workers: 1
+    addons: { calico: true }
+    images:
+      cafe/safe:1.0: { listens: [8080], logs: [listening on port 8080], http: { /: "takings: 1,240\n" } }
+      cafe/orders:1.0: { listens: [8080], logs: [listening on port 8080], http: { /: "table 4: 2 teas\n" } }
+  manifests: [cafe.yaml, safe-policy.yaml]
+  files: [new-till.sh, till.yaml]
+picture: [pod/guest, service/orders]
+steps:
+  - { id: open }
+  - { id: see, picture: [pod/guest, networkpolicy/safe, pods/app=safe] }
+  - { id: read }
+  - id: write
+    picture: [pod/guest, networkpolicy/orders, pods/app=orders]
+    goals: [shut, served]
+    solution: ["sed 's/safe/orders/; s/office/till/' safe-policy.yaml > orders-policy.yaml", "kubectl apply -f orders-policy.yaml"]
+    decoys:
+      - ["sed 's/safe/orders/' safe-policy.yaml | kubectl apply -f -"]
+      - ["kubectl delete pod guest"]
+  - { id: sam, picture: [pod/till, service/orders] }
+  - { id: fix, symptomOnly: true, goals: [again, still] }
+  - { id: debrief, picture: [pod/till, networkpolicy/orders, pods/app=orders] }
+goals:
+  shut: { reach: { from: pod/guest, to: "http://orders/", status: 0 }, stableFor: 1s }
+  served: { reach: { from: pod/till, to: "http://orders/", says: teas }, stableFor: 1s }
+  again: { reach: { from: pod/till, to: "http://orders/", says: teas }, stableFor: 1s }
+  still: { reach: { from: pod/guest, to: "http://orders/", status: 0 }, stableFor: 1s }
+hints:
+  - { say: labels, goals: [shut, served] }
+  - { say: copy, goals: [shut, served] }
+  - { say: who, goals: [again, still] }
+  - { say: compare, goals: [again, still] }
+  - { say: either, goals: [again, still] }
+solutions:
+  - ["kubectl get pods --show-labels", "kubectl label pod till app=till --overwrite"]
+  - ["sed -i 's/app: till/app: checkout/' orders-policy.yaml", "kubectl apply -f orders-policy.yaml"]
+decoys:
+  - ["kubectl delete networkpolicy orders"]
+  - ["kubectl rollout restart deployment/orders"]

@@ -1,0 +1,71 @@
+id: first-chart
+track: basics
+level: 1
+mode: learn
+prerequisites: [first-policy]
+minutes: 8
+concepts: [Helm, chart, release]
+certs: [CKAD/helm, CKA/helm-kustomize, KCNA/delivery]
+teaches:
+  commands: [helm list, helm install, helm uninstall, helm upgrade, helm history, helm rollback]
+needs:
+  commands: [kubectl exec, kubectl get, kubectl scale]
+  terms: [manifest, Deployment, Service, replica, kubectl, pod]
+world:
+  cluster: single
+  manifests: [client.yaml]
+  files: [Chart.yaml, values.yaml, deployment.yaml, service.yaml]
+  timeline:
+    - { at: 0s, run: "mkdir -p site/templates && mv Chart.yaml values.yaml site && mv deployment.yaml service.yaml site/templates && helm install menu ./site --set text=espresso" }
+picture: [release/menu, deployment/menu]
+steps:
+  - { id: chart }
+  - { id: release }
+  - id: install
+    picture: [release/web, deployment/web]
+    goals: [installed]
+    solution: ["helm install web ./site --set text=Welcome"]
+    decoys: [["helm install web ./site"], ["helm template web ./site --set text=Welcome | kubectl apply -f -"]]
+  - { id: predict, ask: { options: [kept, default, mixed], answer: default, observeAt: upgrade, shownBy: ["Coming soon"] } }
+  - { id: upgrade }
+  - id: rollback
+    goals: [restored]
+    solution: ["helm history web", "helm rollback web 1"]
+    decoys: [["kubectl rollout undo deployment/web"]]
+  - { id: both, goals: [scaled] }
+  - { id: debrief }
+goals:
+  installed:
+    release: { name: web }
+    and:
+      - { reach: { from: pod/client, to: "http://web/", says: Welcome } }
+    stableFor: 1s
+  restored:
+    reach: { from: pod/client, to: "http://web/", says: Welcome }
+    and:
+      - { release: { name: web } }
+      - { object: { target: secret/sh.helm.release.v1.web.v2, path: metadata.labels.status, equals: superseded } }
+    stableFor: 1s
+  scaled:
+    podsReady: { selector: app=web, count: 4, owned: true }
+    and:
+      - { release: { name: web } }
+      - { object: { target: deployment/web, path: metadata.annotations.summary, has: "4 x Welcome" } }
+      - { object: { target: deployment/web, path: status.updatedReplicas, equals: "4" } }
+      - { object: { target: deployment/web, path: status.replicas, equals: "4" } }
+      - { object: { target: deployment/web, path: status.readyReplicas, equals: "4" } }
+      - { reach: { from: pod/client, to: "http://web/", says: Welcome } }
+    stableFor: 1s
+hints:
+  - { say: wrong, goals: [installed], when: { release: { name: web } } }
+  - { say: install, goals: [installed] }
+  - { say: history, goals: [restored] }
+  - { say: rollback, goals: [restored] }
+  - { say: values, goals: [scaled] }
+  - { say: upgrade, goals: [scaled] }
+solutions:
+  - ["helm upgrade web ./site --set text=Welcome --set replicas=4"]
+  - ["helm upgrade web ./site --reuse-values --set replicas=4"]
+decoys:
+  - ["helm upgrade web ./site --set replicas=4"]
+  - ["kubectl scale deployment web --replicas=4"]

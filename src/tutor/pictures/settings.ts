@@ -1,0 +1,102 @@
+/** What a pod is given: labels, variables, probes and resources, and whether it uses a ConfigMap, a Secret or a claim. */
+import { claimNameOf } from '../../sim/api/pod-claims.ts';
+import { summarizePod } from '../../sim/api/pod-row.ts';
+import type { Pod } from '../../sim/api/types.ts';
+import { isOver, objectNamed, partsOfTarget } from '../../sim/observe.ts';
+import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
+import { box, fullTarget, good, idOf, listAt, off, pairsAt, type Sight, textAt, valueAt, warning } from './sight.ts';
+import { groupOf, type PodGroup, podState, selects } from './workloads.ts';
+
+/** The pods of a namespace side by side, each with its labels. */
+export function labelBoxes(sight: Sight, namespace: string): Box[] {
+  return sight.all('Pod', namespace).map((pod) => {
+    const state = podState(sight, pod);
+    return box('pod', pod.metadata.name, {
+      ...(isTrouble(state) ? state : untold),
+      id: idOf(pod),
+      detail: pairsAt(pod, 'metadata.labels') || sight.words.noLabels,
+      link: undefined,
+    });
+  });
+}
+
+/** The value that a Deployment's template gives a variable of its first container. */
+export function variableOf({ world }: Sight, deployment: string, name: string): string {
+  const template = valueAt(objectNamed(world.kernel.state, deployment), 'spec.template');
+  const variable = listAt(template, 'spec.containers.0.env').find((each) => textAt(each, 'name') === name);
+  return textAt(variable, 'value');
+}
+
+/** The pod that shows the latest change. */
+function newestOf({ pods }: PodGroup): Pod | undefined {
+  const born = ({ metadata }: Pod) => metadata.creationTimestamp ?? '';
+  return pods
+    .filter((pod) => !isOver(pod) && pod.metadata.deletionTimestamp === undefined)
+    .sort((a, b) => born(a).localeCompare(born(b)))
+    .at(-1);
+}
+
+/** The readiness probe of the newest pod, and its liveness probe if it has one. */
+export function probeBoxes({ words }: Sight, group: PodGroup): Box[] {
+  const pod = newestOf(group);
+  if (!pod) return [];
+  const { readinessProbe, livenessProbe } = pod.spec.containers[0] ?? {};
+  const { ready, total } = summarizePod(pod);
+  const restarts = pod.status?.containerStatuses?.[0]?.restartCount ?? 0;
+  const readiness = ready === total ? good(words.passes) : warning(words.fails);
+  const liveness = (restarts > 0 && ready < total ? warning : good)(words.restarts(restarts));
+  return [
+    box('', 'readiness', {
+      ...(readinessProbe ? readiness : off(words.noProbe)),
+      detail: textAt(readinessProbe, 'httpGet.path'),
+      link: undefined,
+    }),
+    ...(livenessProbe ? [box('', 'liveness', liveness)] : []),
+  ];
+}
+
+/** The requests and limits of the newest pod's first container. */
+export function resourceBoxes({ words, isSecret }: Sight, group: PodGroup): Box[] {
+  const container = newestOf(group)?.spec.containers[0];
+  if (!container || isSecret) return [];
+  return ['requests', 'limits'].map((field) => {
+    const detail = pairsAt(container, `resources.${field}`);
+    return box('', field, { ...(detail === '' && off(words.none)), detail, link: undefined });
+  });
+}
+
+/** Completes the link between two entries of which one may or may not use the other. */
+export function withUse(sight: Sight, last: Box, before: string, entry: string): Box {
+  const state = last.link && !isTrouble(last.link) && linkBetween(sight, before, entry);
+  return state ? { ...last, link: { ...plainLink, ...state } } : last;
+}
+
+function linkBetween(sight: Sight, before: string, entry: string): State | undefined {
+  const { words, world } = sight;
+  const kindOf = (target: string) => fullTarget(target).split('/')[0];
+  const [kind, { name }] = [kindOf(before), partsOfTarget(before)];
+  if (kindOf(entry) === 'persistentvolumeclaim') {
+    const { pods } = groupOf(sight, before);
+    const claims = pods.flatMap((pod) => pod.spec.volumes?.map((volume) => claimNameOf(pod, volume)) ?? []);
+    return pods.length === 0 || claims.includes(partsOfTarget(entry).name) ? undefined : off(words.notUsed);
+  }
+  if (kind !== 'configmap' && kind !== 'secret' && kind !== 'networkpolicy') return undefined;
+  const pod = newestOf(groupOf(sight, entry));
+  if (!pod) return undefined;
+  if (kind !== 'networkpolicy')
+    return refersTo(pod, kind === 'secret' ? 'secret' : 'configMap', name) ? good(words.used) : off(words.notUsed);
+  const policy = objectNamed(world.kernel.state, before);
+  const isSelected = policy && selects(pairsAt(policy, 'spec.podSelector.matchLabels'), pod.metadata.labels);
+  return isSelected ? good(words.protects) : off(words.unprotected);
+}
+
+function refersTo({ spec }: Pod, kind: 'configMap' | 'secret', name: string): boolean {
+  const names = [
+    ...spec.containers.flatMap((container) => [
+      ...listAt(container, 'envFrom').map((each) => textAt(each, `${kind}Ref.name`)),
+      ...listAt(container, 'env').map((each) => textAt(each, `valueFrom.${kind}KeyRef.name`)),
+    ]),
+    ...listAt(spec, 'volumes').map((each) => textAt(each, kind === 'secret' ? 'secret.secretName' : 'configMap.name')),
+  ];
+  return names.includes(name);
+}
