@@ -53,6 +53,7 @@ goals:
       - { like: { target: pod/menu, has: { spec: { containers: [{ image: { $has: httpd }, command: null }] } }, ready: true } }
     stableFor: 1s
 hints:
+  - { say: indent, goals: [written], when: { run: "apply … web.yaml", exists: pod/web, met: false }, unasked: true }
   - { say: change, goals: [written] }
   - { say: apply, goals: [written] }
   - { say: events, goals: [menu] }

@@ -23,7 +23,7 @@ steps:
     goals: [labelled]
     solution: ["kubectl label pod cache app=cache env=prod"]
     decoys: [["kubectl label pod cache app=cache"]]
-  - { id: predict, ask: { options: [one, two, asks], answer: two, observeAt: clean, shownBy: ['"menu" deleted'] } }
+  - { id: predict, ask: { options: [one, two, asks], answer: two, observeAt: clean } }
   - { id: clean }
   - { id: fix, goals: [menu] }
   - { id: debrief }

@@ -44,10 +44,10 @@ export function successOf({ lesson, step, text }: Scene): string | undefined {
   return `✓ ${lesson?.isSolved ? text.lesson.solved : text.lesson.goalMet}`;
 }
 
-/** @returns the row that offers a command, or several for a long one */
+/** @returns the row that offers a command, or several for a long one; of a here-document only the first line */
 export function commandRows(command: string, { text, theme }: Scene, width: number): Row[] {
   const lead = `${text.prompt.enter} ▸ `;
-  const lines = wrap(neutralise(command), width - cells(lead)).map(
+  const lines = wrap(neutralise(command.replace(/\n.*/s, ' …')), width - cells(lead)).map(
     (line, row) => (row === 0 ? theme.paint('key', lead) : ' '.repeat(cells(lead))) + theme.paint('code', line),
   );
   return rowsFrom(lines, { kind: 'line', line: command });

@@ -1,7 +1,7 @@
 /** Routers from Ingresses. @source pkg/provider/kubernetes/ingress */
 import type { EndpointSlice, Ingress, IngressBackend, KubeObject, Service, StringMap } from '../../api/types.ts';
 import { type InformerSet, indexed } from '../../client/informer.ts';
-import { portOf, readyAddresses } from '../service-endpoints.ts';
+import { readyAddresses } from '../service-endpoints.ts';
 import type { Options } from './options.ts';
 import type { OwnResources } from './route-routers.ts';
 import type { Backend, PathMatch, Router } from './routers.ts';
@@ -95,7 +95,10 @@ function serviceBackend(
 ): Backend | undefined {
   const key = `${namespace}/${wanted?.name}`;
   const service = services.objects.get(key) as Service | undefined;
-  const port = service && portOf(service, String(wanted?.port?.name ?? wanted?.port?.number ?? ''));
+  // Unlike ingress-nginx, Traefik does not accept the Service's targetPort.
+  const port = service?.spec.ports?.find(({ name, port }) =>
+    wanted?.port?.name ? name === wanted.port.name : port === wanted?.port?.number,
+  );
   if (service?.spec.type === 'ExternalName') {
     fail(`externalName services not allowed: ${key}`);
     return undefined;
