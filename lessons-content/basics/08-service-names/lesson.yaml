@@ -18,17 +18,17 @@ world:
       cafe/menu:1.0: { listens: [5000], logs: [listening on port 5000], http: { /: "espresso, tea, cake\n" } }
   manifests: [menu.yaml, board.yaml]
   files: [recreate.sh, rename.sh]
-picture: [deployment/board, dns, service/menu]
+picture: [dns, service/menu]
 steps:
-  - { id: name, picture: [dns, service/menu] }
-  - { id: board, picture: [env/board/MENU_URL, service/menu] }
+  - { id: name }
+  - { id: board, picture: [env/board/MENU_URL] }
   - id: change
     goals: [by-name]
     solution: ["sed -i 's/10.96.0.50/menu/' board.yaml", "kubectl apply -f board.yaml"]
     decoys: [["sed -i 's/10.96.0.50/menu:5000/' board.yaml", "kubectl apply -f board.yaml"]]
   - { id: predict, ask: { options: [works, restart, edit], answer: works, observeAt: recreate, shownBy: [espresso] } }
   - { id: recreate }
-  - { id: rename, picture: [env/board/MENU_URL, dns] }
+  - { id: rename }
   - { id: fix, goals: [again] }
   - { id: debrief }
 goals:

@@ -9,7 +9,7 @@ certs: [CKA/volume-claims, CKAD/volumes, KCNA/storage]
 teaches:
   terms: [volume, PersistentVolumeClaim, PersistentVolume, StorageClass]
 needs:
-  commands: [kubectl get, kubectl exec, kubectl apply, kubectl delete, kubectl describe, kubectl -l, nano]
+  commands: [kubectl get, kubectl exec, kubectl apply, kubectl delete, kubectl describe, kubectl -l, nano, kubectl rollout]
   terms: [Deployment, pod, container, manifest, image, kubectl]
 world:
   cluster: |
@@ -93,8 +93,8 @@ hints:
   - { say: which, goals: [found] }
   - { say: file, goals: [found] }
 solutions:
-  - ["kubectl apply -f orders.yaml"]
   - ["kubectl rollout undo deployment/orders"]
+  - ["kubectl apply -f orders.yaml"]
 decoys:
   - ["kubectl rollout restart deployment/orders"]
   - ["kubectl exec deployment/orders -- sh -c 'echo 2 espressos > /data/order'"]
