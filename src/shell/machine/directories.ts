@@ -1,20 +1,12 @@
 /** The directories of a machine. Most exist only through what they contain: files, logs and etcd's data. */
 
+import { ALWAYS, ON_NODES } from '../../sim/kernel/base-directories.ts';
 import { entriesOf } from '../../sim/kernel/disk-files.ts';
 import { baseName, isWithin } from '../../sim/kernel/paths.ts';
 import type { Host } from '../../sim/kernel/state.ts';
 import { reservationPaths } from '../../sim/runtime/cni/reservation-files.ts';
 import { SYSLOG } from '../syslog.ts';
 
-/** Directories that exist even when empty. */
-const ALWAYS = [
-  '/bin', '/dev', '/etc/default', '/home', '/media', '/mnt', '/opt', '/proc/sys/net/ipv4', '/proc/sys/net/netfilter', '/root', '/run', '/srv', '/sys/fs/cgroup',
-  '/tmp', '/usr/bin', '/usr/lib', '/usr/local/bin', '/usr/sbin', '/var/lib', '/var/log', '/var/tmp',
-]; // biome-ignore format: a list of names reads best as running text
-const ON_NODES = [
-  ...ALWAYS, '/etc/apparmor.d', '/etc/kubernetes/manifests', '/etc/modules-load.d', '/etc/ssh', '/etc/sysctl.d', '/etc/systemd/system',
-  '/var/lib/kubelet', '/var/log/pods',
-]; // biome-ignore format: a list of names reads best as running text
 const DEVICES = ['full', 'null', 'random', 'stderr', 'stdin', 'stdout', 'tty', 'urandom', 'zero'];
 /** Where faults keep the files that they have replaced. */
 const HIDDEN = '/.before-fault';

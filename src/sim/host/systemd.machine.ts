@@ -2,9 +2,12 @@
  * systemd, the first process of a host: reads unit files, starts enabled services, restarts them, writes the journal.
  * Only services are simulated. Each unit has a statechart of its own, with the states that `systemctl status` shows.
  */
+
 import { setup } from 'xstate';
+import { ON_NODES } from '../kernel/base-directories.ts';
 import type { Io } from '../kernel/io.ts';
 import type { Program } from '../kernel/kernel.ts';
+import { isWithin } from '../kernel/paths.ts';
 import { type Context, chartOf, dispatch, givenByKernel, start, type Timers } from '../kernel/run-machine.ts';
 import { commandLine, lastModifiedMs, readService, type ServiceDefinition } from './unit-file.ts';
 
@@ -365,7 +368,8 @@ function execute(unit: Unit, io: Io): Executed {
   const name = unit.name.replace(/\.service$/, '');
   const { workingDirectory = '/' } = unit.definition;
   const wanted = workingDirectory.replace(/^-/, '');
-  const directory = io.isDirectory(wanted) ? wanted : '/';
+  const exists = io.isDirectory(wanted) || ON_NODES.some((each) => isWithin(each, wanted));
+  const directory = exists ? wanted : '/';
   if (directory !== workingDirectory && !workingDirectory.startsWith('-'))
     return {
       ok: false,

@@ -1,0 +1,66 @@
+id: hand-etcd
+track: by-hand
+level: 2
+minutes: 6
+prerequisites: [hand-kubelet]
+concepts: [etcd, keys, watch]
+teaches:
+  commands: [etcd, etcdctl put, etcdctl get, etcdctl watch, systemctl stop, systemctl start, journalctl]
+  terms: [etcd, control plane, watch]
+needs:
+  commands: [ssh, systemctl edit, systemctl enable, crictl ps, systemctl restart, systemctl daemon-reload]
+  terms: [kubelet, pod, image, replica, node, container]
+certs: [CKA/components]
+mode: learn
+sources: ["kelseyhightower/kubernetes-the-hard-way"]
+world:
+  after: hand-kubelet
+  settle: 2s
+  files: [etcd.service]
+  timeline:
+    - at: 0s
+      run: |
+        ssh node-1 <<'END'
+        mkdir pods; sed s/nginx:1.29/httpd:2.4/ hello.yaml > pods/hello.yaml
+        sed -i '/^Exec/s/$/ --pod-manifest-path=pods/' /etc/systemd/system/kubelet.service
+        systemctl daemon-reload; systemctl enable --now kubelet; sleep 8
+        END
+        scp etcd.service cp-1:/etc/systemd/system
+picture: [machine/cp-1]
+steps:
+  - { id: look }
+  - id: start
+    goals: [runs]
+    solution:
+      - unit=/etc/systemd/system/etcd.service
+      - sed -i '/^Exec/s|$| --data-dir=/var/lib/etcd|' $unit
+      - systemctl daemon-reload
+      - systemctl enable --now etcd
+    decoys:
+      - [systemctl enable --now etcd]
+  - id: keys
+    goals: [stored]
+    solution: [etcdctl put /shop/replicas 3]
+    decoys:
+      - [etcdctl put replicas 3]
+  - { id: watch }
+  - { id: predict, ask: { options: [nothing, pods], answer: nothing, observeAt: stop } }
+  - { id: stop }
+  - id: back
+    goals: [back]
+    solution: [systemctl start etcd]
+    decoys:
+      - [rm -r /var/lib/etcd, systemctl start etcd]
+  - { id: debrief }
+goals:
+  runs: { etcdUnit: { unit: etcd, members: 1 }, and: [{ succeeds: ssh cp-1 test -d /var/lib/etcd/member }], stableFor: 1s }
+  stored: { etcdKey: { machine: cp-1, key: /shop/replicas, equals: "3" }, stableFor: 1s }
+  back:
+    etcdUnit: { unit: etcd, members: 1 }
+    and: [{ etcdKey: { machine: cp-1, key: /shop/replicas, equals: "5" } }]
+    stableFor: 1s
+hints:
+  - { say: log, goals: [runs] }
+  - { say: line, goals: [runs] }
+  - { say: put, goals: [stored] }
+  - { say: start, goals: [back] }
