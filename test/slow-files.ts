@@ -39,6 +39,7 @@ export const SLOW_FILES = [
   'fuzz/fuzzer',
   'golden/golden',
   'e2e/sizes',
+  'lessons/talk',
   'lessons/verdicts',
   'lessons/true-goals',
   'cli/closed-pipe',

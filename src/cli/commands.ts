@@ -73,7 +73,7 @@ export const commands: readonly Command[] = [
       {
         name: 'minutes',
         value: 'N',
-        about: 'with --present: length of the talk in minutes; `notes` shows the time left',
+        about: 'length in minutes: chooses the short version of a lesson that has one; `notes` shows the time left',
       },
       {
         name: 'link',

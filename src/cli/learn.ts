@@ -9,6 +9,7 @@ import { openLessons } from '../lessons/open-lessons.ts';
 import { optionOrder } from '../lessons/option-order.ts';
 import { prepare } from '../lessons/prepare.ts';
 import { createRun } from '../lessons/run.ts';
+import { versionsFor } from '../lessons/short-version.ts';
 import { isSequence } from '../lessons/tasks.ts';
 import { progressDirectory } from '../node/state-folder.ts';
 import { systemReason } from '../platform/save-problem.ts';
@@ -36,18 +37,22 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
   const [id] = ids;
   const settled = settle(parsed, context);
   if (!settled.ok) return complain(context, settled.message, exitStatus.usage);
-  const { lessons: read, complaint } = await openLessons(context.platform.files, settled.lessonFolders);
+  const { lessons: read, lessonOf, complaint } = await openLessons(context.platform.files, settled.lessonFolders);
   const lessons = read();
-  const unknown = ids.find((each) => !lessons.some((lesson) => lesson.id === each));
+  const unknown = ids.find((each) => !lessonOf(each));
   if (unknown !== undefined) {
     // The lesson may exist but fail to load: then the load error helps more.
     if (complaint !== '') return complain(context, complaint, exitStatus.failed);
     return complain(context, noSuchLesson(unknown, lessons), exitStatus.usage);
   }
-  const chosen = ids.flatMap((each) => lessons.filter((lesson) => lesson.id === each));
+  const named = ids.flatMap((each) => lessonOf(each) ?? []);
+  const asked = parsed.values.get('minutes');
+  const minutes = asked === undefined ? undefined : wholeNumber(asked, 1, 600);
+  const chosen = minutes === undefined ? named : versionsFor(named, minutes);
+  const chosenIds = chosen.map((lesson) => lesson.id);
   if (parsed.values.has('on'))
     return (await import('./on-cluster/learn-on.ts')).learnOn(parsed, lessons, settled.language, context);
-  const misuse = misuseOfRoomOrExport(parsed);
+  const misuse = misuseOfRoomOrExport(parsed) ?? misuseOfMinutes(parsed, minutes, named);
   const listening = misuse ?? listeningFrom(parsed);
   if (typeof listening === 'string') return complain(context, listening, exitStatus.usage);
   const format = parsed.values.get('export');
@@ -71,14 +76,6 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
     return complain(context, 'say which lesson to present: learn LESSON --present.', exitStatus.usage);
   if (!isPresented && ids.length > 1)
     return complain(context, 'several lessons can only be presented: add --present.', exitStatus.usage);
-  const asked = parsed.values.get('minutes');
-  const minutes = asked === undefined ? undefined : wholeNumber(asked, 1, 600);
-  if (asked !== undefined && (minutes === undefined || !isPresented))
-    return complain(
-      context,
-      '--minutes takes a whole number from 1 to 600, together with --present.',
-      exitStatus.usage,
-    );
   if (settled.hasTerminal) {
     const recording = parsed.values.get('record');
     const problem = recording === undefined ? undefined : whyNotRecord(recording);
@@ -86,7 +83,10 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
     if (parsed.switches.has('room') && settled.isPlain)
       return complain(context, '--room needs the full-screen tutor: leave out --screen-reader.', exitStatus.usage);
     const isWatched = parsed.switches.has('watch');
-    const resumed = isPresented && !isAuto ? await talkToResume(ids, lessons, settled.language, context) : undefined;
+    const resumed =
+      isPresented && !isAuto
+        ? await talkToResume(chosenIds, [...chosen, ...lessons], settled.language, context)
+        : undefined;
     const { language, lessonFolders } = settled;
     const roomOptions = {
       listening,
@@ -99,24 +99,43 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
       : undefined;
     if (typeof opened === 'string') return complain(context, opened, exitStatus.failed);
     const talk = isPresented
-      ? { lessons: ids, link: link ?? opened?.link, minutes, resumed, room: opened?.room }
+      ? {
+          ...{ lessons: chosenIds, link: link ?? opened?.link, minutes, resumed },
+          ...{ room: opened?.room, firstSlide: opened?.invitation, notice: aboutLength(named, minutes, language) },
+        }
       : undefined;
     return openTutor(settled, context, {
-      lessonId: resumed?.lesson ?? id ?? 'next',
+      lessonId: resumed?.lesson ?? chosenIds[0] ?? 'next',
       isAuto,
       isWatched,
       talk,
       recording,
+      first: opened?.draw,
     });
   }
   if (!isAuto) {
     context.stdout.write(textFor(settled.language).noTerminal);
     return exitStatus.good;
   }
-  const played = lessons.find((lesson) => lesson.id === id) ?? lessons[0];
+  const played = chosen[0] ?? lessons[0];
   if (!played) return complain(context, 'there are no lessons.', exitStatus.failed);
   return transcribe(played, settled.language, context);
 });
+
+function misuseOfMinutes(parsed: Parsed, minutes: number | undefined, [lesson]: readonly Lesson[]): string | undefined {
+  if (!parsed.values.has('minutes')) return undefined;
+  if (minutes === undefined) return '--minutes takes a whole number from 1 to 600.';
+  if (parsed.switches.has('present') || lesson?.short) return undefined;
+  return lesson
+    ? `${lesson.id} has no short version, so --minutes works only together with --present, where it sets the clock.`
+    : 'say which lesson: learn descomponiendo --minutes 10.';
+}
+
+/** @returns a sentence if a talk of one lesson is longer than asked for and cannot be shortened */
+function aboutLength([lesson, ...others]: readonly Lesson[], minutes: number | undefined, language: Language) {
+  if (!lesson || others.length > 0 || minutes === undefined || minutes >= lesson.minutes) return undefined;
+  return lesson.short ? undefined : textFor(language).present.noShortVersion(lesson.id);
+}
 
 function misuseOfRoomOrExport({ operands, switches, values }: Parsed): string | undefined {
   if (switches.has('room') && !switches.has('present')) return '--room belongs to a talk: add --present.';

@@ -4,9 +4,13 @@ import { type Listening, servePage } from '../serve/page/page-server.ts';
 import { openRoom } from '../serve/page/room.ts';
 import { createSite } from '../serve/page/site.ts';
 import type { Room } from '../tutor/present/room.ts';
+import { invitationTo } from '../tutor/present/room-stage.ts';
+import type { LinkSlide } from '../tutor/state.ts';
 import { type Language, textFor } from '../tutor/text/language.ts';
+import { composeLastSlide } from '../ui/parts/last-slide.ts';
 import type { CommandContext } from './command.ts';
-import { exportLessons } from './export/export.ts';
+import { takeHomePage } from './take-home.ts';
+import { themeFor } from './tutor.ts';
 
 export interface RoomOptions {
   readonly listening: Listening;
@@ -17,20 +21,38 @@ export interface RoomOptions {
   readonly lessons: readonly Lesson[] | undefined;
 }
 
+export interface StartedRoom {
+  readonly room: Room;
+  /** For the last slide. */
+  readonly link: string;
+  readonly invitation: LinkSlide;
+  /** Draws the invitation, for the time in which the tutor loads. */
+  readonly draw: (width: number, height: number) => string[];
+}
+
 const takeHomePath = 'take-home.html';
 
-/** @returns the room and the link for the last slide, or an error message */
+/** @returns an error message if it cannot be opened */
 export async function startRoom(
   { listening, language, presented, lessons }: RoomOptions,
-  { platform, stdout }: CommandContext,
-): Promise<{ readonly room: Room; readonly link: string } | string> {
+  { environment, platform, stdout }: CommandContext,
+): Promise<StartedRoom | string> {
   const site = new Map(createSite(platform.files, { language, lessons, hasRoom: true }));
   const served = await servePage(site, listening);
   if (typeof served === 'string') return served;
   const room = openRoom(served);
   const { present } = textFor(language);
   stdout.write(`${served.address}\n${served.isPublic ? present.roomIsPublic : present.roomIsLocal}\n`);
-  // Before the talk, because playing the lessons would stall its screen.
-  site.set(takeHomePath, (await exportLessons(presented, language, 'html', served.address)).text);
-  return { room, link: served.address + takeHomePath };
+  // If a lesson cannot be played, the talk says so when it opens that lesson.
+  takeHomePage({ lessons: presented, language, site: served.address }).then(
+    (page) => site.set(takeHomePath, page),
+    () => {},
+  );
+  const invitation = invitationTo(room);
+  return {
+    room,
+    link: served.address + takeHomePath,
+    invitation,
+    draw: (width, height) => composeLastSlide(invitation, width, height - 1, themeFor(environment), textFor(language)),
+  };
 }

@@ -36,6 +36,8 @@ export type Settled =
 interface Opening extends TutorOpening {
   /** File for the asciicast of `--record`. */
   readonly recording?: string | undefined;
+  /** Draws the screen that is shown while the tutor loads. */
+  readonly first?: ((width: number, height: number) => string[]) | undefined;
 }
 
 export const runTutor: CommandRun = async (parsed, context) => {
@@ -104,9 +106,11 @@ export async function openTutor(
       hasAlternateScreen: settled.hasAlternateScreen,
       recording: opening.recording,
       outside,
-      // With `exam`, `--cluster` or `--state`, do not flash the list of lessons first.
-      first: (width, height) =>
-        opening.world || opening.exam ? [] : firstFrame(firstOf(settled, context), width, height),
+      // With `exam`, `--present`, `--cluster` or `--state`, do not flash the list of lessons first.
+      first:
+        opening.first ??
+        ((width, height) =>
+          opening.world || opening.exam || opening.talk ? [] : firstFrame(firstOf(settled, context), width, height)),
       setUp: load,
     });
   return new Promise<number>(() => {});
@@ -128,7 +132,7 @@ function firstOf({ language }: Settled & { ok: true }, { environment, platform }
   return { files: platform.files, directory: progressDirectory(environment), theme: themeFor(environment), language };
 }
 
-function themeFor(environment: CommandContext['environment']): Theme {
+export function themeFor(environment: CommandContext['environment']): Theme {
   return createTheme({ hasColour: decideColour(environment, true), isAscii: decideAscii(environment) });
 }
 

@@ -7,6 +7,7 @@ import type { TaskTrial } from '../lessons/exam-verify.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { loadLibrary } from '../lessons/library.ts';
 import { formatComplaint } from '../lessons/load.ts';
+import { shortVersionOf } from '../lessons/short-version.ts';
 import { type LessonProof, type Trial, trialsOf } from '../lessons/verify.ts';
 import { parseClusterSpec } from '../sim/world.ts';
 import { complain, exitStatus, withPlainOutput } from './command.ts';
@@ -53,7 +54,9 @@ export const runVerify = withPlainOutput(async (parsed, context) => {
       return complain(context, noSuchLesson(id, known), exitStatus.usage);
     }
   }
-  const proved = parsed.operands.length > 0 ? chosen : known;
+  const proved = (parsed.operands.length > 0 ? chosen : known).flatMap((subject) =>
+    [subject, ('world' in subject && shortVersionOf(subject)) || []].flat(),
+  );
   for (const { id, world } of proved.filter((subject) => 'world' in subject)) {
     const cluster = parseClusterSpec(world.cluster);
     for (const warning of cluster.ok ? cluster.warnings : [])

@@ -92,6 +92,15 @@ export const lessonShape = fields('A lesson', {
     'What the picture shows; without it, that follows from the goals',
     text('An object or a component: service/web, etcd'),
   ),
+  requests: optional(
+    text('A pod that logs a line for each request, beginning with ok or failed; a strip shows them at every step'),
+  ),
+  short: optional(
+    fields('A short version, for learn --minutes', {
+      minutes: number('How long it takes', 1, 60),
+      steps: list('Its steps', text('A step'), 1),
+    }),
+  ),
   changeLog: list(
     'What was changed lately, as an on-call person would be told; shown where the lesson begins and where something has to be fixed',
     change,

@@ -55,7 +55,11 @@ function checkSequence(root: Place, { goals, solutions, steps }: LessonData): vo
 }
 
 /** Checks that all references within the file exist. */
-function checkReferences(root: Place, { steps, hints, weak, presenter }: LessonData, goals: readonly string[]): void {
+function checkReferences(
+  root: Place,
+  { steps, hints, weak, presenter, short }: LessonData,
+  goals: readonly string[],
+): void {
   const ids = steps.map(({ id }) => id);
   const must = (place: Place, kind: string, name: string, known: readonly string[]) => {
     if (known.includes(name)) return;
@@ -82,6 +86,10 @@ function checkReferences(root: Place, { steps, hints, weak, presenter }: LessonD
     checkGoals(place.at('when'), when);
     if (keepsOpen !== undefined) must(place.at('keepsOpen'), 'goal', keepsOpen, goals);
   }
+  for (const step of short?.steps ?? []) must(root.at('short').at('steps'), 'step', step, ids);
+  for (const { id, ask } of steps)
+    if (ask?.observeAt !== undefined && short?.steps.includes(id) && !short.steps.includes(ask.observeAt))
+      root.at('short').at('steps').complain(`has the question '${id}', so it needs '${ask.observeAt}' too`);
   for (const step of presenter.checkpoints) must(root.at('presenter').at('checkpoints'), 'step', step, ids);
 }
 

@@ -47,6 +47,10 @@ export interface Lesson {
   readonly world: LessonWorld;
   /** What the picture shows, such as `service/web` or `etcd`; if empty, it follows from the goals. */
   readonly picture: readonly string[];
+  /** A pod whose log has a line for each request that it sends; the screen shows them as a strip. */
+  readonly requests?: string | undefined;
+  /** The short version, see short-version.ts. */
+  readonly short?: { readonly minutes: number; readonly steps: readonly string[] } | undefined;
   /** Recent changes, as an on-call engineer would be told. */
   readonly changeLog: readonly Readonly<Record<LessonLanguage, string>>[];
   readonly steps: readonly Step[];

@@ -4,6 +4,7 @@
  */
 import type { Files } from '../platform/files.ts';
 import { fileNameOf, joinPath } from '../platform/path.ts';
+import { withIncludedText } from './included-text.ts';
 import { type Lesson, type LessonLanguage, type LessonText, type LessonWorld, TRACKS } from './lesson.ts';
 import { readLessonText } from './lesson-text.ts';
 import { type LessonData, readLessonYaml } from './lesson-yaml.ts';
@@ -137,7 +138,12 @@ function textIn(
   const file = joinPath(folder, `${language}.md`);
   const text = readText(files, file, complaints);
   // For a missing file one complaint is enough; ignore those about its content.
-  return readLessonText(file, text ?? '', data, text === undefined ? [] : complaints);
+  const read = readLessonText(file, text ?? '', data, text === undefined ? [] : complaints);
+  const steps = Object.entries(read.steps).map(([field, markdown]) => [
+    field,
+    withIncludedText(markdown, language, (message) => complaints.push({ file, line: 1, field, message })),
+  ]);
+  return { ...read, steps: Object.fromEntries(steps) };
 }
 
 function readBeside(files: Files, folder: string, name: string, yamlFile: string, complaints: Complaint[]): string {

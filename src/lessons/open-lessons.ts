@@ -2,11 +2,12 @@
 import type { Files } from '../platform/files.ts';
 import { builtInLesson, builtInLessonHeads } from './build-output.ts';
 import { headOf, type Lesson, type LessonHead } from './lesson.ts';
+import { withShortVersions } from './short-version.ts';
 
 export interface OpenedLessons {
   readonly heads: readonly LessonHead[];
   readonly lessons: () => readonly Lesson[];
-  /** Reads only this lesson. */
+  /** Reads only this lesson; also finds short versions. */
   readonly lessonOf: (id: string) => Lesson | undefined;
   /** The first error in the additional lessons; empty if there is none. */
   readonly complaint: string;
@@ -22,16 +23,16 @@ export async function openLessons(files: Files, extra: readonly string[], isFres
   if (extra.length === 0 && !isFresh) {
     const heads = builtInLessonHeads(files);
     const kept = new Map<string, Lesson>();
-    const lessonOf = (id: string) => {
+    const lessonOf = withShortVersions((id) => {
       const head = heads?.find((each) => each.id === id);
       if (head && !kept.has(id)) kept.set(id, builtInLesson(files, head));
       return kept.get(id);
-    };
+    });
     if (heads) return { heads, lessons: () => heads.flatMap(({ id }) => lessonOf(id) ?? []), lessonOf, complaint: '' };
   }
   const [{ loadLibrary }, { formatComplaint }] = await Promise.all([import('./library.ts'), import('./load.ts')]);
   const { lessons, complaints } = loadLibrary(files, extra);
   const heads = lessons.map(headOf);
-  const lessonOf = (id: string) => lessons.find((lesson) => lesson.id === id);
+  const lessonOf = withShortVersions((id) => lessons.find((lesson) => lesson.id === id));
   return { heads, lessons: () => lessons, lessonOf, complaint: complaints[0] ? formatComplaint(complaints[0]) : '' };
 }

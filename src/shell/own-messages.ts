@@ -19,13 +19,17 @@ const english = {
   explain: {
     usage: `explain pod NAME  why the scheduler chose that node, or none
 explain KIND      the fields of a kind, as kubectl explain
+explain kubelet   what a component does, its flags, and what stops without it
 explain SUBJECT   what replaced it, and since when; the subjects are below`,
     topics: {
+      components: 'components',
       apis: 'API versions and kinds',
       annotations: 'annotations',
       fields: 'fields',
       others: 'commands, programs and projects',
     },
+    runsOn: (program: string, hosts: string, command: string) =>
+      `Here, ${program} runs on ${hosts}.\nAll its flags: ${command}`,
     near: (names: string) => `Did you mean: ${names}? explain lists all subjects.`,
   },
 };
@@ -47,13 +51,16 @@ const spanish: typeof english = {
   explain: {
     usage: `explain pod NOMBRE  por qué el scheduler eligió ese nodo, o ninguno
 explain TIPO        los campos de un tipo de objeto, como kubectl explain
+explain kubelet     qué hace un componente, sus flags y qué se para sin él
 explain TEMA        qué lo sustituyó y desde cuándo; los temas están abajo`,
     topics: {
+      components: 'componentes',
       apis: 'versiones y tipos de la API',
       annotations: 'anotaciones',
       fields: 'campos',
       others: 'órdenes, programas y proyectos',
     },
+    runsOn: (program, hosts, command) => `Aquí, ${program} corre en ${hosts}.\nTodos sus flags: ${command}`,
     near: (names) => `¿Querías decir: ${names}? explain enseña todos los temas.`,
   },
 };

@@ -150,6 +150,7 @@ export const tutorMachine = tutor.createMachine({
     frame: { actions: change<'frame'>((draft) => draft.frame++) },
     set: { actions: change<'set'>((draft, { settings }) => Object.assign(draft, settings)) },
     move: { actions: change<'move'>((draft, { to }) => Object.assign(draft, to)) },
+    'stage.change': { actions: change<'stage.change'>((draft, { stage }) => Object.assign(draft.stage, stage)) },
     say: { actions: change<'say'>((draft, { message }) => Object.assign(draft, { message })) },
     ask: { actions: change<'ask'>((draft, { command }) => Object.assign(draft, { asking: command })) },
     'loading.progress': {
@@ -247,9 +248,6 @@ export const tutorMachine = tutor.createMachine({
           initial: 'scripted',
           on: {
             'page.turn': { actions: turnPage },
-            'stage.change': {
-              actions: change<'stage.change'>((draft, { stage }) => Object.assign(draft.stage, stage)),
-            },
           },
           states: {
             scripted: { description: 'Each key shows the next beat.', on: { 'talk.improvise': 'improvising' } },

@@ -30,11 +30,12 @@ export function startClock(session: Session): () => void {
 
 /** Opens what the command line or the link named. */
 export function openFirstScreen(session: Session): void {
-  const { exam, isSandbox, lessonId, message } = session.options;
+  const { exam, isSandbox, lessonId, message, talk } = session.options;
   if (exam) {
     session.move({ exam: { ...session.state.exam, plan: exam } });
     session.exam.show();
   }
+  if (talk) session.send({ type: 'stage.change', stage: { cover: talk.firstSlide ?? 'black' } });
   if (isSandbox) session.begin(undefined);
   if (message !== '') session.say(message);
   if (lessonId !== undefined)

@@ -50,6 +50,8 @@ export interface TutorOptions {
 export interface ViewPort {
   /** Splits the step or the exam's task into pages that fit. @returns for each page, how many commands stand on it and before it */
   pages(scene: TutorScene): readonly number[];
+  /** @returns the height of the output's pane, and how many rows of the last command's output are above it unless it is scrolled */
+  readonly overflow?: (scene: TutorScene) => { readonly height: number; readonly above: number };
   /** Called when the cluster or the shell has changed; the view sends `frame` when it is ready to draw. */
   onChange(): void;
   /** Called when a long operation is done. */

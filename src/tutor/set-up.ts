@@ -52,7 +52,7 @@ export interface TutorOpening {
   readonly lessonId?: string | undefined;
   readonly isAuto?: boolean;
   /** Lessons to present to an audience. */
-  readonly talk?: Pick<Talk, 'lessons' | 'link' | 'minutes' | 'resumed' | 'room'> | undefined;
+  readonly talk?: Pick<Talk, 'firstSlide' | 'lessons' | 'link' | 'minutes' | 'notice' | 'resumed' | 'room'> | undefined;
   /** Start in the sandbox with this world. */
   readonly world?: World | undefined;
   /** Start on the page before this practice exam. */
@@ -152,7 +152,11 @@ export async function setUpTutor(
     exam: opening.exam,
     progressPath: path,
     message:
-      aboutProgress(loaded, language) || aboutTalk(interrupted, language) || complaint || aboutWorld(opening, language),
+      aboutProgress(loaded, language) ||
+      aboutTalk(interrupted, language) ||
+      complaint ||
+      opening.talk?.notice ||
+      aboutWorld(opening, language),
     lessonId: opening.lessonId,
     isAuto: opening.isAuto === true,
     talk: opening.talk && {

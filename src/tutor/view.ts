@@ -232,6 +232,8 @@ export interface StepView {
 
 /** An open lesson at its current step. */
 export interface LessonView extends StepView {
+  /** Markdown; absent in the placement test. */
+  readonly summary?: string;
   readonly subject: string;
   /** One sentence to remember, Markdown; may be empty. */
   readonly keep: string;

@@ -16,6 +16,7 @@ import type { Input } from './input/keys.ts';
 import { createTypedAhead } from './input/typed-ahead.ts';
 import type { Scene } from './scene.ts';
 import type { Theme } from './theme.ts';
+import { overflowOf } from './work/panes.ts';
 import { commandsByPage } from './work/step-text.ts';
 
 export interface Tutor {
@@ -47,6 +48,7 @@ export function createTutor(options: TutorOptions, theme: Theme): Tutor {
   const session = createSession(options, {
     hasEditor: true,
     pages: (plain) => commandsByPage({ ...plain, theme }),
+    overflow: (plain) => overflowOf({ ...plain, theme }),
     onChange: () => draw(false),
     onLoaded: () => input(typedAhead.release()),
   });

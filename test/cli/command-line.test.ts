@@ -60,7 +60,9 @@ test('replay detects a recording and names the command that plays it', async () 
 
 test('several lessons or --minutes need --present', async () => {
   expect(await type(['learn', 'press-enter', 'first-look'])).toMatchObject({ status: 2 });
-  expect((await type(['learn', 'press-enter', '--minutes', '25'])).errors).toContain('together with --present');
+  expect((await type(['learn', 'press-enter', '--minutes', '25'])).errors).toContain(
+    'press-enter has no short version',
+  );
 });
 
 describe('flags', () => {

@@ -62,7 +62,7 @@ function rowsTooMany(lesson: Lesson, index: number, markdown: string, language: 
     solution: [],
     isFinished: isLast,
     keep: sentenceToKeep(text),
-    picture: {},
+    picture: { requests: lesson.requests },
   };
   const state = { width: 80, height: 24, language };
   const scene = { lesson: view, screen: 'lesson', state, text: textFor(language), theme } as unknown as Scene;

@@ -190,6 +190,38 @@ describe('a talk', () => {
     expect(withoutFooter()).toEqual(before);
   });
 
+  test('it begins with the summary', async () => {
+    const talk = await give('en');
+    expect(lettersOf(talk.screen())).toContain(
+      lettersOf(composeMarkdown(lesson.texts.en.summary, 1_000, theme).join('')),
+    );
+  });
+
+  test('in large print, the title is a slide above the stream of requests, and the members of etcd are large', async () => {
+    const talk = await give('en', { lessonId: 'descomponiendo', talk: { lessons: ['descomponiendo'] } });
+    talk.resize(80, 24);
+    talk.session.set({ isLarge: true });
+    expect(talk.screen()).toMatch(/■{9}.* ✗ 0[\s\S]*█ █ ██ {2}███[\s\S]*We remove the components/);
+    const [screen] = (await talk.goTo('key-value database')).slice(-1);
+    expect(screen).toMatch(/███████.*\n.*\n.*3 of 3 members.*leader.*\n.*majority: 2.*\n.*voted cp-\d/);
+  });
+
+  test('in large print, a long output is shown from its start, page by page', async () => {
+    const talk = await give('en', { lessonId: 'press-enter', talk: { lessons: ['press-enter'] } });
+    talk.resize(80, 24);
+    talk.session.set({ isLarge: true });
+    await talk.goTo('the output goes on');
+    const { lastOutput = '' } = talk.session.shell?.terminal ?? {};
+    const screens = [talk.screen()];
+    while (talk.screen().includes('the output goes on')) {
+      talk.press(' ');
+      screens.push(talk.screen());
+    }
+    const starts = lastOutput.split('\n').map((line) => line.slice(0, 30).trim());
+    expect(starts.length).toBeGreaterThan(24);
+    expect(starts.filter((start) => !screens.join('').includes(start))).toEqual([]);
+  });
+
   test('with --auto, it types and goes on by itself', async () => {
     const talk = await give('en', { isAuto: true });
     await talk.sees(/step 2 of 6[\s\S]*0\/0/);

@@ -1,10 +1,11 @@
 /**
- * `explain pod NAME` shows why the scheduler chose a node, `explain SUBJECT` what replaced something that was retired. For kinds it is
- * `kubectl explain`.
+ * `explain pod NAME` shows why the scheduler chose a node, `explain COMPONENT` what a component does, `explain SUBJECT` what replaced
+ * something that was retired. For kinds it is `kubectl explain`.
  */
 import { editDistance } from '../../sim/api/edit-distance.ts';
 import { allKinds, findKind } from '../../sim/api/kinds.ts';
 import type { DecisionRecord } from '../../sim/scheduler/decision-record.ts';
+import { COMPONENTS, componentCalled } from '../../why/accounts.ts';
 import { allRetired, type Retired, retiredByTopic, retiredCalled, storyOf } from '../../why/then-and-now.ts';
 import { whyEnglish } from '../../why/words-en.ts';
 import { whySpanish } from '../../why/words-es.ts';
@@ -13,6 +14,7 @@ import { decisionText } from '../decision-text.ts';
 import { stateOf } from '../machine-state.ts';
 import { splitNamespace } from '../namespace-flag.ts';
 import { ownWords } from '../own-messages.ts';
+import { explainComponent } from './explain-component.ts';
 import { moment } from './trace.ts';
 
 export const explain: ShellCommand = {
@@ -20,6 +22,12 @@ export const explain: ShellCommand = {
   async run(args, io) {
     if (args.length === 0) return subjects(io);
     const retired = retiredCalled(args.join(' '));
+    const component = componentCalled(args.join(' '));
+    if (component) {
+      explainComponent(component, io);
+      if (retired.length > 0) io.stdout('\n');
+      return stories(retired, io);
+    }
     const [asked = ''] = args;
     const isKind = findKind(asked.split('.')[0] ?? '') !== undefined;
     if (retired.length > 0 && !isKind) return stories(retired, io);
@@ -42,7 +50,7 @@ export const explain: ShellCommand = {
   },
   complete(words) {
     const typed = (words.at(-1) ?? '').toLowerCase();
-    const names = [...new Set(['pod', ...allRetired.map(({ name }) => name)])];
+    const names = [...new Set(['pod', ...COMPONENTS, ...allRetired.map(({ name }) => name)])];
     return names.filter((name) => !name.includes(' ') && name.toLowerCase().startsWith(typed));
   },
 };
@@ -56,6 +64,7 @@ function subjects(io: CommandIo): number {
     ...(['apis', 'annotations', 'fields', 'others'] as const).map((topic) => [topics[topic], others[topic]] as const),
   ];
   io.stdout(`${usage}\n`);
+  io.stdout(`\n${topics.components}:\n${wrapped(COMPONENTS).join('')}`);
   for (const [topic, found] of groups) io.stdout(`\n${topic}:\n${wrapped(found.map(({ name }) => name)).join('')}`);
   return 0;
 }
@@ -85,7 +94,9 @@ function stories(retired: readonly Retired[], io: CommandIo): number {
 /** Names that resemble a word that nobody knows. */
 function near(word: string): readonly string[] {
   const typed = word.toLowerCase().replace(/^-+/, '');
-  const names = [...new Set([...allRetired.map(({ name }) => name), ...allKinds.map(({ plural }) => plural)])];
+  const names = [
+    ...new Set([...COMPONENTS, ...allRetired.map(({ name }) => name), ...allKinds.map(({ plural }) => plural)]),
+  ];
   const far = (name: string) => editDistance(name.toLowerCase().replace(/^-+/, ''), typed);
   return names
     .filter(

@@ -27,6 +27,7 @@ export function framed(step: StepView, run: Run, language: Language, showsMore: 
     ...step,
     text: (showsMore && more.length > 0 ? more : [...remarks, cause]).join('\n\n'),
     subject: texts.subject,
+    summary: texts.summary,
     keep,
     hasMore: more.length > 0 && !showsMore,
     showsMore,

@@ -52,10 +52,12 @@ export function arrange(
     case 'talk':
       return lessons
         .flatMap((lesson) => {
+          if (lesson.track === 'talk')
+            return [{ bullet: 0, lesson: { ...lesson, heading: text.tracks['talk'] ?? '' } }];
           const bullet = Math.min(...lesson.talk);
-          const slide = slides.findLast(([first]) => first <= bullet);
-          return slide && bullet < Infinity
-            ? [{ bullet, lesson: { ...lesson, heading: text.tracks[slide[1]] ?? slide[1] } }]
+          const [, track] = slides.findLast(([first]) => first <= bullet) ?? [];
+          return track && bullet < Infinity
+            ? [{ bullet, lesson: { ...lesson, heading: text.learning.afterTalk(text.tracks[track] ?? track) } }]
             : [];
         })
         .sort((a, b) => a.bullet - b.bullet)

@@ -145,10 +145,12 @@ export function etcdBoxes(sight: Sight, unit?: string): [Box, ...Box[]] {
     const health = isWrongLeader ? 'warning' : lead === NONE ? 'working' : 'good';
     const detail = role !== 'follower' ? words.term(term) : voted && !leader ? words.voted(voted) : '';
     const standing: State = { health, word: isWrongLeader ? words.mustNotLead : role };
-    return box('', name, { ...own, ...standing, detail });
+    const facts = [words.term(term), ...(voted ? [words.voted(voted)] : [])];
+    return box('', name, { ...own, ...standing, detail, facts });
   });
   const id = unit === undefined ? `${(isSecret ? undefined : leader?.host) ?? hosts[0]}/etcd` : undefined;
-  return [box(unit === undefined ? '' : 'etcd', unit ?? 'etcd', { ...whole, id, link: undefined }), ...boxes];
+  const facts = members.length > 1 ? [words.majority(Math.floor(members.length / 2) + 1)] : [];
+  return [box(unit === undefined ? '' : 'etcd', unit ?? 'etcd', { ...whole, id, facts, link: undefined }), ...boxes];
 }
 
 const peerLink: Link = { ...untold, direction: 'both' };

@@ -3,15 +3,23 @@ import { neutralise } from '../line.ts';
 import { type Box, isTrouble, type Picture, type State } from './picture.ts';
 import { wordsIn } from './words.ts';
 
+const recentRequests = 20;
+
 /** @returns one line for each chain, with a sentence for each box and for each link that has a state */
-export function describePicture({ chains, language }: Picture): string[] {
+export function describePicture({ chains, chart, language, requests }: Picture): string[] {
   const words = wordsIn[language];
   const title = ({ kind, name }: Box) => `${kind} ${name}`.trim();
   const sentence = (subject: string, state: State, detail = '') => {
     const facts = [state.word, detail].filter((fact) => fact !== '').join(', ');
     return `${isTrouble(state) ? `${words.problem}: ` : ''}${subject}${facts === '' ? '' : `: ${facts}`}.`;
   };
-  return chains.map((chain) => {
+  const hasFailures = requests?.answered.slice(-recentRequests).includes(false);
+  const stream = requests
+    ? [`${hasFailures ? `${words.problem}: ${words.requestsFail}` : words.requestsAnswered}.`]
+    : [];
+  if (chart)
+    return [...chart.paths.map(({ host, states }) => `${host}/${chart.program}: ${states.join(', ')}.`), ...stream];
+  const lines = chains.map((chain) => {
     const sentences = chain.flatMap((box, index) => {
       const { link } = box;
       const next = chain[index + 1];
@@ -25,4 +33,5 @@ export function describePicture({ chains, language }: Picture): string[] {
     });
     return neutralise(sentences.join(' ').replaceAll('\n', ' '));
   });
+  return [...lines, ...stream];
 }

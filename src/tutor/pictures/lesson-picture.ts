@@ -25,6 +25,8 @@
  * | `watches`                          | the scheduler and the controllers, each with its watch on the API server             |
  * | `etcd`, `etcd/UNIT`, `keys`        | the members of the cluster's etcd or of a systemd unit; the keys of `etcdKey` goals  |
  * | `machine/cp-1`, `pod-network`      | the components that a machine runs or lacks; each machine's pod range and routes     |
+ * | `copies/kube-scheduler`            | a program on each control-plane machine; the kubelet and kube-proxy on each worker   |
+ * | `chart/etcd`                       | instead of all boxes, a program's statechart and the states that its copies are in   |
  * | `KIND/NAME`, `KIND/NAMESPACE/NAME` | any other object with its status; if it is the only entry, also its owner            |
  *
  * Every name may have a namespace before it. An entry that begins with `cause:` is left out while the cause is secret. An entry that names
@@ -50,6 +52,8 @@ import { clusterHosts, machineChain, podNetworkChain } from './machines.ts';
 import { nodeBox, nodeBoxes, placementChain } from './nodes.ts';
 import { claimChain, objectBox, releaseBox } from './objects.ts';
 import { type Box, type Chain, hasTrouble, isTrouble, type Picture, plainLink } from './picture.ts';
+import { chartOf, copyBoxes } from './programs.ts';
+import { requestsOf } from './requests.ts';
 import { labelBoxes, probeBoxes, resourceBoxes, variableOf, withUse } from './settings.ts';
 import {
   box,
@@ -85,7 +89,8 @@ export function pictureOf(world: World, lesson: Lesson, options: PictureOptions)
     if (chain.length > 0)
       chains.push(!sight.isBuilding && shown.some(({ isOpen }) => isOpen) ? withTrouble(sight, chain) : chain);
   };
-  add(lesson.picture);
+  const charted = lesson.picture.find((entry) => entry.startsWith('chart/'));
+  add(lesson.picture.filter((entry) => entry !== charted));
   // While a cluster is built, its other machines say more than the goals: they show what is still missing.
   const isByHand = lesson.track === 'by-hand';
   const machines = isByHand && !options.isSecret ? clusterHosts(world).map((host) => `machine/${host}`) : [];
@@ -99,7 +104,9 @@ export function pictureOf(world: World, lesson: Lesson, options: PictureOptions)
     add(entriesOf(sight, lesson, predicate), goal);
   }
   if (chains.length === 0) add(['control-plane']);
-  return { language: options.language, chains };
+  const chart = charted && !options.isSecret ? chartOf(world, charted.slice('chart/'.length)) : undefined;
+  const requests = lesson.requests === undefined ? undefined : requestsOf(world, lesson.requests);
+  return { language: options.language, chains, ...(chart && { chart }), ...(requests && { requests }) };
 }
 
 /** A chain never looks well while one of its goals is open. */
@@ -239,6 +246,7 @@ function boxesOf(sight: Sight, entry: string, entries: readonly string[]): Box[]
   const kind = entry.startsWith('pods/') ? 'pods' : (fullTarget(entry).split('/')[0] ?? '');
   if (state.hosts.has(entry)) return [clientBox(sight, entry)];
   if (entry === 'nodes') return nodeBoxes(sight);
+  if (entry.startsWith('copies/')) return copyBoxes(sight, entry.slice('copies/'.length));
   if (workloadKinds.some((each) => each.toLowerCase() === kind))
     return workloadChain(sight, entry, entries.length === 1);
   switch (kind) {

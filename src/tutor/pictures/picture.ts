@@ -5,6 +5,32 @@ export interface Picture {
   readonly language: 'en' | 'es';
   /** The most important one first. */
   readonly chains: readonly Chain[];
+  /** Drawn instead of the chains. */
+  readonly chart?: Chart | undefined;
+  readonly requests?: Requests | undefined;
+}
+
+/** The statechart of a program. */
+export interface Chart {
+  readonly program: string;
+  /** `hosts`: the machines whose copy of the program is in this state. */
+  readonly states: readonly {
+    readonly name: string;
+    readonly targets: readonly string[];
+    readonly hosts: readonly string[];
+  }[];
+  /** The states that each copy has lately been in, the current one last. */
+  readonly paths: readonly { readonly host: string; readonly states: readonly string[] }[];
+}
+
+/** The latest requests of a client. */
+export interface Requests {
+  /** Oldest first. */
+  readonly answered: readonly boolean[];
+  /** Number of lines in the log; it grows with each request. */
+  readonly count: number;
+  /** What the client logged about the last one. */
+  readonly caption: string;
 }
 
 /** Boxes from left to right. */
@@ -22,6 +48,8 @@ export interface Box extends State {
   readonly name: string;
   /** One telling fact, such as `selector app=web`; may be empty. */
   readonly detail: string;
+  /** In large print, these replace the detail. */
+  readonly facts?: readonly string[];
   /** If the box stands for several things, such as pods: the health of each, the worst last. */
   readonly members?: readonly Health[];
   /** What the X-ray opens for it. */

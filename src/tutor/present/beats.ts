@@ -1,6 +1,8 @@
 /** Splits a lesson into the beats of a presentation: each keypress shows the next one. */
 import { demonstrationOf } from '../../lessons/demonstration.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
+import { isSequence } from '../../lessons/tasks.ts';
+import { isHypothesis, observedAt } from '../../lessons/verdicts.ts';
 import type { Language } from '../text/language.ts';
 
 export type Beat =
@@ -8,6 +10,8 @@ export type Beat =
   | { readonly kind: 'text'; readonly step: number }
   /** Show the right answer after the audience has voted. */
   | { readonly kind: 'answer'; readonly step: number; readonly option: string }
+  /** Show the right answer to the prediction of an earlier step, now that its outcome is on screen. */
+  | { readonly kind: 'verdict'; readonly step: number; readonly question: number }
   /** Type a command; the next keypress runs it. */
   | { readonly kind: 'command'; readonly step: number; readonly line: string }
   /** Let time run until the goals of the step are met. */
@@ -28,11 +32,18 @@ export function scriptOf(lesson: Lesson, language: Language): Script {
 
 export function beatsOf(lesson: Lesson, language: Language): readonly Beat[] {
   const commands = demonstrationOf(lesson, language);
+  // In a sequence, the commands that follow a prediction show its outcome, so the answer waits for them.
+  const answeredAt = lesson.steps.map(({ ask }, step) =>
+    ask && !isHypothesis(ask) && isSequence(lesson) ? Math.max(step, observedAt(lesson, step)) : step,
+  );
   return lesson.steps.flatMap(({ ask, goals }, step): Beat[] => [
     { kind: 'text', step },
     ...(commands[step] ?? []).map((line): Beat => ({ kind: 'command', step, line })),
-    ...(ask ? [{ kind: 'answer', step, option: ask.answer } as const] : []),
+    ...(ask && answeredAt[step] === step ? [{ kind: 'answer', step, option: ask.answer } as const] : []),
     ...(goals.length > 0 ? [{ kind: 'goals', step } as const] : []),
+    ...answeredAt.flatMap((at, question): Beat[] =>
+      at === step && question < step ? [{ kind: 'verdict', step, question }] : [],
+    ),
   ]);
 }
 

@@ -1,6 +1,7 @@
 /**
  * Presents lessons to an audience, one beat per keypress. Simulated time is paused between beats, so that a demo runs as rehearsed however long the
  * presenter speaks. A command is typed at typing speed and runs on the next keypress; then a few seconds pass, in which the audience sees its effect.
+ * In a lesson that shows a stream of requests, time also runs between beats, so that the stream goes on.
  * Going back, or continuing after an improvised change, restores the cluster and shell of that beat.
  */
 import { goalLimitUs, readingSeconds } from '../../lessons/demonstration.ts';
@@ -9,6 +10,7 @@ import type { LinkSlide, StageState } from '../state.ts';
 import { isLastPage } from '../step.ts';
 import type { ClusterProvider, Moment } from '../view.ts';
 import type { Beat, Script } from './beats.ts';
+import { favourite } from './votes.ts';
 
 /** A moment of the cluster, with the number of shell lines at that time. */
 export interface Bookmark extends Moment {
@@ -65,12 +67,15 @@ const lastPage = Number.POSITIVE_INFINITY;
 const watchedUs = readingSeconds * 1_000_000;
 /** Speed while waiting for goals, in simulated seconds per real second. */
 const fastForwardSpeed = 100;
+/** A stream of requests runs at most this long between two beats, so that a long answer to a question does not change the demo. */
+const streamUs = 90_000_000;
 
 const paneOfBeat: Readonly<Record<Beat['kind'], StageState['pane']>> = {
   answer: 'lesson',
   command: 'shell',
   goals: 'shell',
   text: 'lesson',
+  verdict: 'shell',
 };
 
 type Phase =
@@ -91,6 +96,8 @@ interface Play {
   bookmarks: Bookmark[];
   phase: Phase;
   typed: number;
+  /** The option that most of the audience chose, by step. */
+  readonly guesses: Map<number, string | undefined>;
 }
 
 export function createPresenter(session: Session, options: PresenterOptions): Presenter {
@@ -142,6 +149,8 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
     const { beats } = play.script;
     const beat = beats[play.beat];
     if (!beat) return;
+    const verdict = beat.kind === 'verdict' ? verdictOn(play, beat.question) : undefined;
+    const first = play.bookmarks[beats.findIndex(({ step }) => step === beat.step)];
     showStep(beat.step);
     const answer = beats.slice(0, play.beat + 1).find((each) => each.kind === 'answer' && each.step === beat.step);
     const isAnswered = answer?.kind === 'answer';
@@ -152,12 +161,31 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
       votes: beat.kind === 'text' ? {} : session.state.stage.votes,
       guesses: undefined,
       answer: isAnswered ? answer.option : undefined,
+      verdict,
+      firstLine: (first?.lines ?? 1) - 1,
       cover: undefined,
     });
     session.set({ isZoomed: false });
     turnPage(beat.kind === 'text' ? 0 : lastPage);
     readingLeft = timeFor(beat.kind);
     options.onBeat(play.script, play.beat);
+    idle(play);
+  };
+  const idle = ({ script }: Play) => {
+    if (script.lesson.requests !== undefined) session.cluster.letPass(streamUs);
+  };
+  const verdictOn = ({ guesses, script: { lesson } }: Play, question: number): StageState['verdict'] => {
+    const { id, ask } = lesson.steps[question] ?? {};
+    const { options: texts } = lesson.texts[session.state.language];
+    return { answer: texts[`${id}/${ask?.answer}`] ?? '', guess: texts[`${id}/${guesses.get(question)}`] };
+  };
+  /** Shows an output that is longer than its pane from its beginning. */
+  const scrollToStart = () => session.shell?.scrollTo(session.view.overflow?.(session.scene()).above ?? 0, 0);
+  const outputBelow = () => session.shell?.terminal.scrollback.offset ?? 0;
+  const scrollOn = () => {
+    const { height = outputBelow() } = session.view.overflow?.(session.scene()) ?? {};
+    session.shell?.scrollTo(Math.max(0, outputBelow() - Math.max(1, height)), 0);
+    readingLeft = lookingTicks;
   };
   const timeFor = (kind: Beat['kind']): number => {
     if (kind !== 'text') return lookingTicks;
@@ -190,6 +218,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
       bookmarks: before ? [...before.bookmarks] : [],
       phase: 'resting',
       typed: 0,
+      guesses: new Map(),
     };
     plays.set(cluster, play);
     cluster.setPaused(true);
@@ -210,9 +239,13 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
     play.phase = 'resting';
     calmDown();
     play.bookmarks[play.beat + 1] = bookmark();
+    idle(play);
     options.onRest(play.script, { beat: play.beat, bookmarks: play.bookmarks });
   };
   const enter = (play: Play, beat: number) => {
+    const { lesson, stage: votes } = session.state;
+    if (lesson?.question) play.guesses.set(lesson.stepIndex, favourite(lesson.question, votes));
+    session.shell?.scrollTo(0, 0);
     session.cluster.setPaused(true);
     play.beat = beat;
     play.bookmarks.length = beat;
@@ -229,6 +262,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
   };
   const runTyped = (play: Play) => {
     play.phase = 'running';
+    session.cluster.setPaused(true);
     session.shell?.submit(lineOf(play));
   };
   const hurry = () => {
@@ -249,24 +283,31 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
       session.send({ type: 'talk.resume' });
       if (play.phase === 'typing') session.shell?.suggest(lineOf(play).slice(0, play.typed));
       if (play.phase === 'waiting') session.cluster.letPass(goalLimitUs);
+      else idle(play);
       session.say(words().cameBack);
     });
 
   const next = (play: Play) => {
     const { beats, lesson } = play.script;
-    session.cluster.arrive();
-    if (play.phase !== 'resting') rest(play);
+    if (play.phase !== 'resting') {
+      session.cluster.arrive();
+      rest(play);
+    }
     if (play.beat + 1 < beats.length) return enter(play, play.beat + 1);
     const following = options.lessonAfter(lesson.id);
     if (following === undefined) stage({ cover: options.lastSlide });
     else session.begin(following);
   };
   const watch = (play: Play) => {
+    if (play.phase === 'running' && goal === undefined) scrollToStart();
     play.phase = 'watching';
     session.cluster.letPass(watchedUs);
   };
   const forward = (play: Play) => {
-    if (play.phase === 'running' && !isBusy()) watch(play);
+    if (play.phase === 'running' && !isBusy()) {
+      watch(play);
+      if (outputBelow() > 0) return;
+    }
     switch (play.phase) {
       case 'typing':
         return runTyped(play);
@@ -278,6 +319,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
         hurry();
         return session.say(words().hurried);
       default:
+        if (outputBelow() > 0 && session.state.stage.pane === 'shell') return scrollOn();
         return hasMoreText(play) ? readOn() : next(play);
     }
   };

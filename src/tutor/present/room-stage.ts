@@ -1,13 +1,12 @@
 /** Connects a presentation to its room: tells the followers the step, and shows their number and guesses. */
 import { encode } from 'uqr';
 import type { Session } from '../session.ts';
+import type { LinkSlide } from '../state.ts';
 import type { Presentation } from './board.ts';
 import type { Presenter } from './presenter.ts';
 import type { Room } from './room.ts';
 
 export interface RoomStageOptions {
-  /** An interrupted talk continues without the invitation. */
-  readonly isResumed: boolean;
   /** Called with the figures for the speaker's notes when they change. */
   readonly onAudience: (audience: NonNullable<Presentation['room']>) => void;
 }
@@ -15,15 +14,20 @@ export interface RoomStageOptions {
 /** Count the audience twice a second, however many messages it sends. */
 const ticksPerCount = 10;
 
+/** The slide that invites the audience, before anybody has joined. */
+export function invitationTo({ address }: Room): LinkSlide {
+  return { link: address, code: encode(address, { border: 0 }).data, followers: 0 };
+}
+
 export function withRoom(presenter: Presenter, session: Session, room: Room, options: RoomStageOptions): Presenter {
-  const code = encode(room.address, { border: 0 }).data;
-  let mustInvite = !options.isResumed;
+  const empty = invitationTo(room);
+  let mustInvite = true;
   let ticks = 0;
   let counted = '';
 
   const slide = () => (typeof session.state.stage.cover === 'object' ? session.state.stage.cover : undefined);
   const isInviting = () => slide()?.followers !== undefined;
-  const invitation = () => ({ link: room.address, code, followers: room.tally().followers });
+  const invitation = () => ({ ...empty, followers: room.tally().followers });
   const invite = () => {
     session.send({ type: 'stage.change', stage: { cover: isInviting() ? undefined : invitation() } });
     const { roomIsLocal, roomIsPublic } = session.text().present;

@@ -3,6 +3,7 @@ import { encode } from 'uqr';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { soon } from '../../platform/next-turn.ts';
 import type { Session } from '../session.ts';
+import type { LinkSlide } from '../state.ts';
 import { type Beat, type Script, scriptOf } from './beats.ts';
 import { keepRehearsal, type Presentation, readBoard, rehearsalOf, writeBoard } from './board.ts';
 import { createPresenter, type Presenter } from './presenter.ts';
@@ -22,6 +23,10 @@ export interface Talk {
   readonly link?: string | undefined;
   /** The browsers of the audience. */
   readonly room?: Room | undefined;
+  /** Covers the screen until the first lesson is ready (default: black). */
+  readonly firstSlide?: LinkSlide | undefined;
+  /** What to tell the speaker first. */
+  readonly notice?: string | undefined;
   readonly isAuto: boolean;
   /** Also finds lessons outside the talk, which the presenter may open from the list. */
   readonly lessonOf: (id: string) => Lesson | undefined;
@@ -100,6 +105,7 @@ export function present(session: Session, talk: Talk): Presenter {
     const { steps, title } = lesson.texts[session.state.language];
     if (beat?.kind === 'command') return `$ ${beat.line}`;
     if (beat?.kind === 'answer') return words.room;
+    if (beat?.kind === 'verdict') return words.verdict;
     if (beat?.kind === 'goals') return words.untilMet;
     if (beat) return firstSentence(steps[lesson.steps[beat.step]?.id ?? ''] ?? title);
     const following = lessonOf(lessonAfter(lesson.id) ?? '');
@@ -152,7 +158,6 @@ export function present(session: Session, talk: Talk): Presenter {
   });
   if (!talk.room) return presenter;
   return withRoom(presenter, session, talk.room, {
-    isResumed: resumed !== undefined,
     onAudience(counted) {
       audience = counted;
       updateBoard();
@@ -176,7 +181,7 @@ function firstSentence(markdown: string): string {
   const plain = prose
     .split(/\n\s*\n/, 1)
     .join()
-    .replace(/[*`]/g, '')
+    .replace(/[*`]|^#+ /g, '')
     .replace(/\s+/g, ' ');
   return /^.*?[.!?:](?=\s|$)/.exec(plain)?.[0] ?? plain;
 }

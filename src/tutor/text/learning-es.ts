@@ -54,7 +54,7 @@ export const learningSpanish: typeof learningEnglish = {
     'first-steps':
       'Para quien conoce la terminal y algo de Docker. En cada lección construyes una cosa, desde un pod hasta una pequeña aplicación.',
     'by-hand': 'De una máquina vacía a un Service que funciona: arrancas tú cada componente y ves qué falta todavía.',
-    talk: 'Cada parte de un clúster, de etcd a los complementos, en el orden de la charla de la que nació este programa: cómo era en 2016 y cómo es hoy.',
+    talk: 'Primero la charla, 40 minutos: quita cada componente de un clúster y mira qué se para. Después, lecciones para profundizar en cada uno, a elegir.',
     'on-call': 'Algo está roto, la primera pista puede engañar y nadie te dice qué parte es.',
     tracks: 'Todo lo que hay, parte por parte.',
     review: '',
@@ -68,6 +68,7 @@ export const learningSpanish: typeof learningEnglish = {
     inBrowser: 'Abre esta lección en tu navegador.',
     needsFolder: 'Esta lección no viene incluida, así que el comando necesita su carpeta.',
   },
+  afterTalk: (component) => `Tras la charla: ${component}`,
   forYou: 'Para ti, ahora',
   paths: 'Caminos por las lecciones',
   timeLeft: (minutes) => (minutes < 90 ? `quedan ${minutes} min` : `quedan ${Math.round(minutes / 60)} h`),

@@ -2,8 +2,6 @@ import type { HopAct } from '../cluster/traffic-view.ts';
 
 /** Texts of the map and its messages. */
 export const mapEnglish = {
-  runningOf: (all: number) => `of ${all} running`,
-  readyOf: (all: number) => `of ${all} ready`,
   /** Translated states; all others are shown in Kubernetes' own terms. */
   states: {
     down: 'down',

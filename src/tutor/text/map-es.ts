@@ -1,8 +1,6 @@
 import type { mapEnglish } from './map-en.ts';
 
 export const mapSpanish: typeof mapEnglish = {
-  runningOf: (all) => `de ${all} en marcha`,
-  readyOf: (all) => `de ${all} listos`,
   states: {
     down: 'caído',
     frozen: 'congelado',

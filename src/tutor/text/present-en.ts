@@ -25,6 +25,10 @@ export const presentEnglish = {
   hands: (count: number) => (count === 1 ? '1 hand' : `${count} hands`),
   roomWasRight: 'The room was right.',
   roomSaid: (option: number) => `The room said ${option}.`,
+  roomChose: (option: string) => `The room said: ${option}`,
+  moreOutput: 'the output goes on',
+  noShortVersion: (id: string) =>
+    `${id} has no short version: all its steps are shown, and --minutes only sets the clock.`,
   notes: 'Notes',
   next: 'Next',
   clock: 'Clock',
@@ -36,6 +40,7 @@ export const presentEnglish = {
   rightAnswer: (option: number, words: string) => `**Answer: ${option}**, ${words}`,
   end: 'the end',
   nextLesson: (title: string) => `next lesson: ${title}`,
+  verdict: 'the answer to the prediction',
   room: 'the answer, when the room has voted',
   untilMet: 'time runs until the goals are met',
   total: 'all',

@@ -50,9 +50,10 @@ const views: Readonly<Record<Overlay | Screen | 'cover' | 'tooSmall' | 'window',
   tooSmall: TooSmall,
 };
 
-function viewOf({ overlay, screen, state, window }: Scene): keyof typeof views {
+function viewOf({ isLoading, overlay, screen, state, window }: Scene): keyof typeof views {
   if (state.width < smallestScreen.width || state.height < smallestScreen.height) return 'tooSmall';
-  return window ? 'window' : (overlay ?? (screen === 'talk' && state.stage.cover ? 'cover' : screen));
+  const isCovered = (screen === 'talk' || isLoading) && state.stage.cover !== undefined;
+  return window ? 'window' : (overlay ?? (isCovered ? 'cover' : screen));
 }
 
 function TopView() {

@@ -3,7 +3,6 @@
 import { clusterNodes, isPart } from '../../tutor/cluster/cluster-map.ts';
 import { type ClusterView, isPlain, type NodeView, type PodView } from '../../tutor/view.ts';
 import { glyphs, healthStyle } from '../theme.ts';
-import { drawReady, isDown } from './big-number.ts';
 import type { Point } from './canvas.ts';
 import { drawWaiting, type Trunk } from './control-plane.ts';
 import { drawPod } from './draw-pod.ts';
@@ -107,20 +106,9 @@ function drawCards(
     canvas.put(x + 1, y, ' ');
     if (size < width - 7) canvas.put(x + 2 + size, y, ' ');
     addItem(sketch, `node/${node.name}`, x + 1, y, size + 2);
-    const own = (pods.get(node.name) ?? []).filter(({ namespace }) => namespace !== 'kube-system');
-    const used = sketch.isLarge ? drawReady(sketch, node, own, x + 1, y + 1, width - 2, height - 2) : 0;
-    const lines = contents[index] ?? [];
-    const rest = used === 0 ? lines : lines.filter((line) => isNews(line, node));
-    if (height - 2 > used) drawCard(sketch, rest, x + 1, y + 1 + used, width - 2, height - 2 - used);
+    drawCard(sketch, contents[index] ?? [], x + 1, y + 1, width - 2, height - 2);
   }
   return trunk.y + 1 + rows * height;
-}
-
-/** The large number already counts healthy pods, and its cross marks a machine that is down: only other lines are worth showing. */
-function isNews(line: CardLine, node: NodeView): boolean {
-  if (node.health === 'off') return false;
-  if (isDown(node)) return line.kind === 'part';
-  return line.kind === 'pod' ? !isPlain(line.pod.health) : line.kind !== 'system';
 }
 
 type CardLine =

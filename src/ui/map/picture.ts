@@ -35,8 +35,6 @@ export interface Picture {
 const framedFrom = 70;
 /** Minimum rows for the nodes before the control plane gets a larger layout. */
 const nodeRows = 9;
-/** The same with large digits. */
-const largeNodeRows = 10;
 
 interface Remembered extends PictureOptions {
   readonly view: ClusterView;
@@ -83,12 +81,7 @@ function draw(cluster: ClusterView, traffic: TrafficView, options: PictureOption
         closeUp.processes.map((process) => ({ ...process, state: stateIn(text, process.state) })),
         height - news,
       )
-    : drawNodes(
-        sketch,
-        view,
-        drawControlPlane(sketch, view, formFor(width, height - news, machines, options.isLarge)),
-        height - news,
-      );
+    : drawNodes(sketch, view, drawControlPlane(sketch, view, formFor(width, height - news, machines)), height - news);
   drawTraffic(sketch, seen);
   const top = Math.min(end + (height - end > news ? 1 : 0), height - news);
   if (news > 0) drawMessageList(sketch, view, seen, top, height);
@@ -102,9 +95,7 @@ function trafficOf({ flying, arrived, busy, progress }: TrafficView, host: strin
   return { progress, flying: flying.filter(isHere), arrived: arrived.filter(isHere), busy: new Set(pairs) };
 }
 
-function formFor(width: number, height: number, machines: number, isLarge: boolean): Form {
-  // In large print, the nodes matter most.
-  if (isLarge && height < heightOf('framed', machines) + largeNodeRows) return 'bare';
+function formFor(width: number, height: number, machines: number): Form {
   if (width < framedFrom) return 'bare';
   if (height >= heightOf('framed', machines) + nodeRows) return 'framed';
   return height >= heightOf('tight', machines) + 5 ? 'tight' : 'bare';

@@ -1,5 +1,6 @@
 /** Draws a question with the audience's votes and, once revealed, the right answer. */
 import { cells, toWidth, wrap } from '../../tutor/line.ts';
+import { favourite, votesOn } from '../../tutor/present/votes.ts';
 import type { StageState } from '../../tutor/state.ts';
 import type { QuestionView } from '../../tutor/task-view.ts';
 import type { Text } from '../../tutor/text/en.ts';
@@ -9,21 +10,21 @@ import { composeMarkdown } from './markdown.ts';
 const longestBar = 30;
 
 export function roomQuestionLines(
-  { options }: QuestionView,
-  { answer, guesses = [], votes: hands }: StageState,
+  question: QuestionView,
+  stage: StageState,
   width: number,
   theme: Theme,
   { present: words }: Text,
 ): string[] {
-  const votes = Object.fromEntries(
-    options.map(({ id, place }, index) => [id, (hands[id] ?? 0) + (guesses[place ?? index] ?? 0)]),
-  );
+  const { options } = question;
+  const { answer, guesses = [] } = stage;
+  const votes = votesOn(question, stage);
   const hasBars = guesses.some((count) => count > 0);
   const counts = Object.values(votes).filter((count) => count > 0);
   const most = Math.max(0, ...counts);
   // A single press may mean the whole audience, so show no count.
   const isCounted = counts.length > 1 || most > 1;
-  const said = options.findIndex(({ id }) => most > 0 && votes[id] === most);
+  const said = options.findIndex(({ id }) => id === favourite(question, stage));
   const lines = options.flatMap(({ id, text }, index) => {
     const isAnswer = id === answer;
     const isWrong = answer !== undefined && !isAnswer && index === said;

@@ -10,6 +10,7 @@ import {
   type State,
 } from '../../tutor/pictures/picture.ts';
 import { healthStyle, type Theme } from '../theme.ts';
+import { drawChart } from './draw-chart.ts';
 
 export interface DrawnPicture {
   readonly lines: string[];
@@ -65,6 +66,7 @@ const frames: readonly Frame[] = [
 const FRAMED_ROWS = 5;
 
 export function drawPicture(picture: Picture, width: number, height: number, theme: Theme): DrawnPicture {
+  if (picture.chart) return { lines: drawChart(picture.chart, width, height, theme), targets: [] };
   const drawn: DrawnPicture = { lines: [], targets: [] };
   const chains = width > 0 ? chosen(picture.chains, height) : [];
   for (const [index, chain] of chains.entries()) {

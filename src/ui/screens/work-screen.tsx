@@ -45,8 +45,10 @@ export function WithText({ rows, width, children }: WithTextProps) {
 
 /** Covers the lesson in a talk: a black screen, or a slide with a link. */
 export function CoverScreen() {
-  const lines = useTutor(({ state: { width, height, stage, message }, text, theme }) =>
-    typeof stage.cover === 'object' ? [...composeLastSlide(stage.cover, width, height - 1, theme, text), message] : [],
+  const lines = useTutor(({ state: { width, height, stage, message, sticky }, text, theme }) =>
+    typeof stage.cover === 'object'
+      ? [...composeLastSlide(stage.cover, width, height - 1, theme, text), message]
+      : [sticky],
   );
   return <Lines lines={lines} />;
 }

@@ -33,7 +33,9 @@ export function geometryOf({ screen, state, lesson }: Pick<Scene, 'lesson' | 'sc
     mainWidth: isWide ? width - textWidth - 5 : width - 2,
     pictureRows,
     gap,
-    roomForText: isWide ? height - 3 : height - fixedRows - pictureRows - gap,
+    roomForText: isWide
+      ? height - 3
+      : height - fixedRows - pictureRows - gap - Number(lesson?.picture?.requests !== undefined),
   };
 }
 

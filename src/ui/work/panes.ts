@@ -6,7 +6,9 @@ import { menuRows } from '../parts/completion-menu.ts';
 import { footerRow } from '../parts/footer.ts';
 import { mapInPane } from '../parts/map.ts';
 import { composeTrace } from '../parts/trace.ts';
+import { drawLarge, largeRows } from '../picture/draw-large.ts';
 import { drawPicture } from '../picture/draw-picture.ts';
+import { drawRequests } from '../picture/draw-requests.ts';
 import { type Click, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import { isTyping, type Scene } from '../scene.ts';
 import type { Style } from '../theme.ts';
@@ -14,6 +16,8 @@ import { geometryOf } from './geometry.ts';
 import { workHeader } from './header.ts';
 import { isLongerThan, type Output, outputOf, promptRows } from './output.ts';
 import { pinnedRows, successOf } from './pinned.ts';
+import { largePictureRows, lastCommandRows, shownScrollback } from './projector.ts';
+import { slideRows } from './slide.ts';
 import { stepTextOf } from './step-text.ts';
 
 export interface WorkPanes {
@@ -31,8 +35,31 @@ export interface WorkPanes {
 }
 
 export function workPanes(scene: Scene): WorkPanes {
+  const { state } = scene;
+  const strip = indented(requestRows(scene, state.width - 2));
+  const slide = slideRows(scene, state.height - 2 - strip.length);
+  if (!slide) return lessonPanes(scene);
+  const empty = { picture: [], output: [], pinned: [], prompt: [] };
+  const scroll = { offset: 0, column: 0, cutCells: 0, height: 0 };
+  return {
+    ...empty,
+    header: workHeader(scene),
+    textWidth: 0,
+    text: [...strip, ...slide],
+    footer: footerRow(scene),
+    scroll,
+  };
+}
+
+/** @returns the height of the output's pane, and how many rows of the last command's output do not fit into it */
+export function overflowOf(scene: Scene): { readonly height: number; readonly above: number } {
+  const { height } = workPanes(scene).scroll;
+  return { height, above: Math.max(0, lastCommandRows(scene, geometryOf(scene).mainWidth) - height) };
+}
+
+function lessonPanes(scene: Scene): WorkPanes {
   const { state, terminal, theme } = scene;
-  const { isWide, mainWidth, textWidth, gap } = geometryOf(scene);
+  const { isWide, mainWidth, textWidth, gap, pictureRows } = geometryOf(scene);
   // What to do now and the prompt come first, then a row of output, the text, and the picture.
   let room = state.height - 2;
   const take = (rows: readonly Row[]) => {
@@ -46,28 +73,39 @@ export function workPanes(scene: Scene): WorkPanes {
   room -= todo.length;
   const frame = Math.min(3, room);
   room -= frame;
+  const strip = take(requestRows(scene, mainWidth));
   const text = isWide ? toHeight([{ text: '' }, ...textRows(scene)], state.height - 2) : take(textRows(scene));
   const above = toHeight([], isWide || text.length > 0 ? gap : 0);
-  const drawn = topRows(scene, mainWidth);
-  const picture = drawn.length > 0 && above.length + drawn.length <= room ? take([...above, ...drawn]) : [];
+  // In large print, the output's first row counts as room too.
+  const isLarge = state.isLarge && pictureRows > 0 && scene.lesson !== undefined;
+  const wanted = isLarge ? largePictureRows(scene, mainWidth, room + 1 - above.length) : pictureRows;
+  const drawn = topRows(scene, mainWidth, wanted);
+  const spare = Number(isLarge && frame === 3);
+  const picture = drawn.length > 0 && above.length + drawn.length <= room + spare ? [...above, ...drawn] : [];
+  room -= picture.length;
 
   const height = Math.max(0, room + frame - 2);
   const menu = terminal?.menu
     ? rowsFrom(menuRows(terminal.menu, mainWidth, Math.ceil(height / 2), theme)).slice(0, height)
     : [];
-  const { rows, ...scroll } = terminal
-    ? outputOf(terminal.scrollback, mainWidth, height - menu.length, theme, state.find.filters.shell)
+  const scrollback = shownScrollback(scene);
+  const { rows, ...scroll } = scrollback
+    ? outputOf(scrollback, mainWidth, height - menu.length, theme, state.find.filters.shell)
     : { rows: [], offset: 0, column: 0, cutCells: 0 };
   const output = [
-    upperRule(scene, scroll.offset === 0 && isLongerThan(terminal?.lastOutput ?? '', mainWidth, height), mainWidth),
+    upperRule(
+      scene,
+      scroll.offset === 0 && rows.length > 0 && isLongerThan(terminal?.lastOutput ?? '', mainWidth, height),
+      mainWidth,
+    ),
     ...toHeight(rows, height - menu.length),
     ...menu,
   ];
   return {
     header: workHeader(scene),
     textWidth: isWide ? textWidth + 3 : 0,
-    text: indented(text),
-    picture: indented(picture),
+    text: indented(isWide ? text : [...strip, ...text]),
+    picture: indented(isWide ? [...strip, ...picture] : picture),
     output: indented(frame > 1 ? output : []),
     pinned: indented([...(frame > 0 ? [lowerRule(scene, scroll, mainWidth)] : []), ...todo]),
     prompt: indented(prompt),
@@ -99,14 +137,19 @@ export function textRows(scene: Scene): readonly Row[] {
   const highest = Math.max(Math.floor(state.height / 5), ...pages.map((page) => page.rows.length));
   const most = index === pages.length - 1 ? size.lastRows : size.rows;
   // In large print, empty rows separate the lines if there is room.
-  if (state.isLarge && rows.length * 2 <= most) return rows.flatMap((row) => [{ text: '' }, row]);
-  return toHeight(rows, Math.max(rows.length, Math.min(highest, most)));
+  if (state.isLarge && rows.length * 2 + largeRows <= most) return rows.flatMap((row) => [{ text: '' }, row]);
+  return state.isLarge ? rows : toHeight(rows, Math.max(rows.length, Math.min(highest, most)));
+}
+
+function requestRows({ lesson, state, theme }: Scene, width: number): Row[] {
+  const requests = state.isZoomed ? undefined : lesson?.picture?.requests;
+  return requests ? [{ text: drawRequests(requests, width, theme) }] : [];
 }
 
 /** The lesson's picture; or the whole map or the trace, where a step or a presenter asks for them and they can be read. */
-function topRows(scene: Scene, width: number): readonly Row[] {
+function topRows(scene: Scene, width: number, pictureRows: number): readonly Row[] {
   const { cluster, lesson, screen, state, text, theme } = scene;
-  const { isWide, pictureRows } = geometryOf(scene);
+  const { isWide } = geometryOf(scene);
   if (state.isZoomed || pictureRows === 0) return [];
   const asked = screen === 'talk' ? [state.stage.pane] : [];
   const wanted = [...asked, ...(isWide ? (lesson?.show ?? []).filter((name) => name !== 'cluster') : [])];
@@ -117,6 +160,9 @@ function topRows(scene: Scene, width: number): readonly Row[] {
   }
   if (!lesson?.picture || wanted.includes('cluster') || wanted.includes('map'))
     return toHeight(rowsFrom(mapInPane(scene, width, height), { kind: 'command', command: 'map' }), height);
+  const isLarge = state.isLarge && pictureRows >= largeRows && !lesson.picture.chart;
+  const large = isLarge ? drawLarge(lesson.picture, width, theme) : undefined;
+  if (large) return rowsFrom(large);
   const { lines, targets } = drawPicture(lesson.picture, width - 2, pictureRows, theme);
   const rows = lines.map((line, index) =>
     joined(' ', {
@@ -142,7 +188,8 @@ function upperRule(scene: Scene, beginsAbove: boolean, width: number): Row {
 /** Announces success, or says that the output is scrolled or cut. */
 function lowerRule(scene: Scene, { offset, cutCells }: Omit<Output, 'rows'>, width: number): Row {
   const { text, theme } = scene;
-  if (offset > 0) return rule(text.shell.scrolled(offset), 'warn', scene, width);
+  if (offset > 0)
+    return rule(scene.screen === 'talk' ? text.present.moreOutput : text.shell.scrolled(offset), 'warn', scene, width);
   const success = successOf(scene);
   if (success === undefined) return rule(cutCells > 0 ? text.shell.wider : '', 'border', scene, width);
   const label = ` ${success} `;

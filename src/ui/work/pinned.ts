@@ -1,6 +1,7 @@
 /** Draws what to do now, which stands directly above the prompt: the question, the goals, and what Enter does. */
 import { cells, neutralise, wrap } from '../../tutor/line.ts';
 import { literal } from '../../tutor/notes.ts';
+import type { StageState } from '../../tutor/state.ts';
 import { commandOnOffer, isLastPage, isUnanswered } from '../../tutor/step.ts';
 import type { GoalView, QuestionView } from '../../tutor/task-view.ts';
 import type { LessonView } from '../../tutor/view.ts';
@@ -30,6 +31,7 @@ export function pinnedRows(scene: Scene, width: number): Row[] {
 export function taskRows(scene: Scene, width: number): Row[] {
   const { lesson, theme } = scene;
   if (!lesson) return [];
+  if (screen === 'talk' && state.stage.verdict) return verdictRows(state.stage.verdict, scene, width);
   if (lesson.isFinished && lesson.keep !== '')
     return hanging(`${theme.paint('good', '◆')} `, `**${lesson.keep.replaceAll('**', '')}**`, scene, width);
   const question =
@@ -60,6 +62,14 @@ function hanging(sign: string, markdown: string, { theme }: Scene, width: number
     lines.map((line, row) => (row === 0 ? sign : ' '.repeat(cells(sign))) + line),
     click,
   );
+}
+
+function verdictRows({ answer, guess }: NonNullable<StageState['verdict']>, scene: Scene, width: number): Row[] {
+  const { text, theme } = scene;
+  const right = hanging(`${theme.paint('good', '✓')} `, answer, scene, width);
+  if (guess === undefined) return right;
+  if (guess === answer) return [...right, { text: theme.paint('good', text.present.roomWasRight) }];
+  return [...right, ...hanging(`${theme.paint('bad', '✗')} `, text.present.roomChose(guess), scene, width)];
 }
 
 function questionRows(lesson: LessonView, question: QuestionView, scene: Scene, width: number): Row[] {

@@ -38,10 +38,18 @@ export function commandsByPage(scene: Scene): readonly number[] {
   });
 }
 
-function markdownOf({ exam, lesson, screen, state, text }: Scene): string {
+export function markdownOf(scene: Scene): string {
+  const { exam, lesson, screen, state, text } = scene;
   const task = screen === 'exam' ? exam?.tasks[state.exam.page] : undefined;
   if (task) return taskMarkdown(task, state.language, text);
-  return lesson?.question ? splitQuestion(lesson.text)[0] : (lesson?.text ?? '');
+  return withSummary(lesson?.question ? splitQuestion(lesson.text)[0] : (lesson?.text ?? ''), scene);
+}
+
+/** An audience has not seen the list of lessons, so a talk begins with the summary; on a slide it follows the heading. */
+function withSummary(markdown: string, { lesson, screen }: Scene): string {
+  if (screen !== 'talk' || lesson?.stepIndex !== 0 || !lesson.summary) return markdown;
+  const [heading = ''] = /^# .*/.exec(markdown) ?? [];
+  return `${heading}\n\n${lesson.summary}\n\n${markdown.slice(heading.length)}`.trim();
 }
 
 function pageSizeOf(scene: Scene): PageSize {

@@ -1,0 +1,25 @@
+/** In a talk, a step whose text begins with `# Heading` is a slide: the heading in large letters and the rest below it, centred. */
+import { cells, neutralise } from '../../tutor/line.ts';
+import { bigLetters } from '../parts/big-letters.ts';
+import { composeMarkdown } from '../parts/markdown.ts';
+import { type Row, rowsFrom, toHeight } from '../rows.ts';
+import type { Scene } from '../scene.ts';
+import { markdownOf } from './step-text.ts';
+
+const widestText = 70;
+
+/** @returns `height` rows; undefined if the beat is no slide, or its text does not fit */
+export function slideRows(scene: Scene, height: number): Row[] | undefined {
+  const { isImprovising, lesson, screen, state, theme } = scene;
+  if (screen !== 'talk' || isImprovising || state.stage.pane !== 'lesson' || lesson?.kind !== 'read') return undefined;
+  const [, heading, rest = ''] = /^# +(.+)([\s\S]*)/.exec(markdownOf(scene)) ?? [];
+  if (heading === undefined || state.reading.pages.length > 1) return undefined;
+  const text = composeMarkdown(rest, Math.min(widestText, state.width - 2), theme).map((line) => line.trimEnd());
+  const letters = bigLetters(heading, state.width - 2, height - text.length - 1);
+  const head = letters?.map((line) => theme.paint('accent', line)) ?? [theme.paint('heading', neutralise(heading))];
+  const lines = [...head, '', ...text].map(
+    (line) => ' '.repeat(Math.max(0, Math.floor((state.width - cells(line)) / 2))) + line,
+  );
+  if (lines.length > height) return undefined;
+  return toHeight([...toHeight([], Math.floor((height - lines.length) / 2)), ...rowsFrom(lines)], height);
+}
