@@ -19,6 +19,7 @@ short:
   minutes: 10
   steps: [title, site,
     etcd, etcd-predict, etcd-out, etcd-back,
+    kubelet, kubelet-predict, kubelet-out, kubelet-back,
     proxy, proxy-predict, proxy-out, proxy-back,
     scheduler, scheduler-predict, scheduler-out, scheduler-back,
     debrief]
@@ -39,6 +40,7 @@ steps:
     goals: [etcd]
     solution: ["for n in 2 3; do ssh cp-$n mv /root/etcd.yaml /etc/kubernetes/manifests/; done"]
     decoys: [["ssh cp-2 systemctl restart kubelet"]]
+  - { id: etcd-tips }
 
   - { id: kubelet, picture: [copies/kubelet] }
   - { id: kubelet-does }
@@ -51,6 +53,7 @@ steps:
   - id: kubelet-back
     goals: [nodes]
     solution: ["ssh node-2 systemctl start kubelet"]
+  - { id: kubelet-tips }
 
   - { id: proxy, picture: [copies/kube-proxy] }
   - { id: proxy-does }
@@ -64,6 +67,7 @@ steps:
     goals: [proxies]
     solution: ["kubectl -n kube-system rollout undo daemonset kube-proxy"]
     decoys: [["kubectl scale deployment web --replicas=3"]]
+  - { id: proxy-tips }
 
   - { id: api, picture: [copies/kube-apiserver] }
   - { id: api-does }
@@ -76,11 +80,13 @@ steps:
   - id: api-back
     goals: [api]
     solution: ["for n in 1 2 3; do ssh cp-$n mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/; done"]
+  - { id: api-tips }
 
   - { id: scheduler, picture: [copies/kube-scheduler] }
   - { id: scheduler-does }
   - { id: scheduler-flags }
   - { id: scheduler-chart, picture: [chart/kube-scheduler] }
+  - { id: scheduler-why }
   - id: scheduler-predict
     picture: [copies/kube-scheduler]
     ask: { options: [refused, pending, none], answer: pending, observeAt: scheduler-out, shownBy: [Pending] }
@@ -88,6 +94,7 @@ steps:
   - id: scheduler-back
     goals: [scheduled]
     solution: ["for n in 1 2 3; do ssh cp-$n mv /root/kube-scheduler.yaml /etc/kubernetes/manifests/; done"]
+  - { id: scheduler-tips }
 
   - { id: manager, picture: [copies/kube-controller-manager] }
   - { id: manager-does }
@@ -100,6 +107,7 @@ steps:
   - id: manager-back
     goals: [scaled]
     solution: ["for n in 1 2 3; do ssh cp-$n mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests/; done"]
+  - { id: manager-tips }
 
   - { id: addons, picture: [deployment/kube-system/coredns] }
   - { id: addons-does }
@@ -112,6 +120,7 @@ steps:
   - id: addons-back
     goals: [names]
     solution: ["kubectl -n kube-system scale deployment coredns --replicas=2"]
+  - { id: addons-tips }
 
   - { id: debrief, picture: [pod/visitor, service/web] }
 goals:

@@ -31,7 +31,7 @@ export function pinnedRows(scene: Scene, width: number): Row[] {
 export function taskRows(scene: Scene, width: number): Row[] {
   const { lesson, theme } = scene;
   if (!lesson) return [];
-  if (screen === 'talk' && state.stage.verdict) return verdictRows(state.stage.verdict, scene, width);
+  if (scene.screen === 'talk' && scene.state.stage.verdict) return verdictRows(scene.state.stage.verdict, scene, width);
   if (lesson.isFinished && lesson.keep !== '')
     return hanging(`${theme.paint('good', '◆')} `, `**${lesson.keep.replaceAll('**', '')}**`, scene, width);
   const question =
