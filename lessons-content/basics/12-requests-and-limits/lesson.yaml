@@ -19,7 +19,7 @@ world:
     images:
       cafe/menu:1.0: { listens: [5000], logs: [listening on port 5000], cpu: 5m, memory: 40Mi }
       cafe/web:1.0: { listens: [8080], logs: [listening on port 8080], cpu: 20m, memory: 100Mi }
-      cafe/photos:1.0: { listens: [8080], logs: [loading 300Mi of photos into memory], memory: 300Mi }
+      cafe/photos:1.0: { listens: [8080], logs: [photos loaded], memory: 300Mi }
   manifests: [menu.yaml, web.yaml]
   files: [photos.yaml]
 picture: [deployment/menu, resources]

@@ -1,3 +1,4 @@
+# The gallery. It serves about 300Mi of photos, all from memory.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

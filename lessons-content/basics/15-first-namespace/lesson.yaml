@@ -37,7 +37,7 @@ goals:
   copied:
     exists: namespace/staging
     and:
-      - { podsReady: { namespace: staging, selector: app=web, count: 2, owned: true } }
+      - { podsReady: { namespace: staging, selector: app=web, count: 1, owned: true } }
       - { reach: { from: pod/client, to: "http://web.staging/" } }
     stableFor: 1s
   menu:
@@ -52,7 +52,7 @@ hints:
   - { say: field, goals: [menu] }
   - { say: edit, goals: [menu] }
 solutions:
-  - ["kubectl delete -f menu.yaml", "sed -i 's/namespace: sam/namespace: staging/' menu.yaml", "kubectl apply -f menu.yaml"]
+  - ["kubectl delete deployment menu -n sam", "kubectl delete service menu -n sam", "sed -i 's/namespace: sam/namespace: staging/' menu.yaml", "kubectl apply -f menu.yaml"]
 weak:
   - say: leftover
     when: [{ exists: deployment/sam/menu }]

@@ -25,6 +25,7 @@ world:
   manifests: [web.yaml]
   files: [opening-night.sh]
   timeline:
+    - { at: 0s, run: "kubectl create secret generic wifi --from-literal=password=moonlight" }
     - { at: 0s, run: "echo '192.168.56.240 book.cafe.example' >> /etc/hosts" }
 picture: [laptop, ingress/shop/booking, service/shop/booking]
 steps:
@@ -45,6 +46,8 @@ goals:
     object: { target: deployment/shop/booking, path: "spec.template.spec.containers[0]", has: '"configMap' }
     and:
       - { object: { target: deployment/shop/booking, path: "spec.template.spec.containers[0]", has: '"secret' } }
+      - { object: { target: configmap/shop/booking, path: data, has: '"12"' } }
+      - { object: { target: secret/shop/booking, path: data, has: bHVuYQ== } }
       - { object: { target: deployment/shop/booking, path: "spec.template.spec.containers[0].env[name=API_KEY].value", equals: <none> } }
       - { object: { target: deployment/shop/booking, path: "spec.template.spec.containers[0].env[name=TABLES].value", equals: <none> } }
     stableFor: 0s
@@ -88,8 +91,12 @@ solutions:
               envFrom:
               - configMapRef:
                   name: booking
-              - secretRef:
-                  name: booking
+              env:
+              - name: API_KEY
+                valueFrom:
+                  secretKeyRef:
+                    name: booking
+                    key: API_KEY
               readinessProbe:
                 httpGet:
                   path: /ready

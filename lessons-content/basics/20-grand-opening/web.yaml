@@ -25,6 +25,12 @@ spec:
         envFrom:
         - configMapRef:
             name: hours
+        env:
+        - name: WIFI_PASSWORD
+          valueFrom:
+            secretKeyRef:
+              name: wifi
+              key: password
         readinessProbe:
           httpGet:
             path: /

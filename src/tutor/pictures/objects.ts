@@ -1,5 +1,6 @@
 /** Boxes of single objects of any kind, of Helm releases, and the chain claim → class → volume. */
 import { findKind } from '../../sim/api/kinds.ts';
+import { claimNameOf } from '../../sim/api/pod-claims.ts';
 import type { KubeObject } from '../../sim/api/types.ts';
 import { objectNamed, partsOfTarget } from '../../sim/observe.ts';
 import { type Box, plainLink, type State, untold } from './picture.ts';
@@ -13,6 +14,7 @@ import {
   isUnmet,
   listAt,
   named,
+  off,
   pairsAt,
   type Sight,
   take,
@@ -146,6 +148,11 @@ export function claimChain(sight: Sight, target: string): Box[] {
   if (!claim) return [objectBox(sight, target)];
   const { storageClassName, volumeName } = claim.spec;
   const modesOf = (object: KubeObject) => listAt(object, 'spec.accessModes').join(',');
+  const isUsed = sight
+    .all('Pod', namespace)
+    .some((pod) => pod.spec.volumes?.some((volume) => claimNameOf(pod, volume) === name));
+  // Most classes create no volume until a pod uses the claim.
+  if (sight.isBuilding && !volumeName && !isUsed) return [objectBox(sight, target, off('Pending'))];
   const own = objectBox(sight, target, { detail: modesOf(claim) });
   const volumes = sight.all('PersistentVolume');
   const bound = named(volumes, volumeName);

@@ -1,10 +1,10 @@
-/** What a pod is given: labels, variables, probes and resources, and whether it uses a ConfigMap, a Secret or a claim. */
+/** What a pod is given: labels, variables, probes and resources, and whether an object is in use by the next one. */
 import { claimNameOf } from '../../sim/api/pod-claims.ts';
 import { summarizePod } from '../../sim/api/pod-row.ts';
 import type { Pod } from '../../sim/api/types.ts';
 import { isOver, objectNamed, partsOfTarget } from '../../sim/observe.ts';
 import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
-import { box, fullTarget, good, idOf, listAt, off, pairsAt, type Sight, textAt, valueAt, warning } from './sight.ts';
+import { box, broken, fullTarget, good, idOf, listAt, off, pairsAt, type Sight, textAt, valueAt, warning } from './sight.ts';
 import { groupOf, type PodGroup, podState, selects } from './workloads.ts';
 
 /** The pods of a namespace side by side, each with its labels. */
@@ -67,7 +67,7 @@ export function resourceBoxes({ words, isSecret }: Sight, group: PodGroup): Box[
 
 /** Completes the link between two entries of which one may or may not use the other. */
 export function withUse(sight: Sight, last: Box, before: string, entry: string): Box {
-  const state = last.link && !isTrouble(last.link) && linkBetween(sight, before, entry);
+  const state = !sight.isSecret && last.link && !isTrouble(last.link) && linkBetween(sight, before, entry);
   return state ? { ...last, link: { ...plainLink, ...state } } : last;
 }
 
@@ -78,16 +78,27 @@ function linkBetween(sight: Sight, before: string, entry: string): State | undef
   if (kindOf(entry) === 'persistentvolumeclaim') {
     const { pods } = groupOf(sight, before);
     const claims = pods.flatMap((pod) => pod.spec.volumes?.map((volume) => claimNameOf(pod, volume)) ?? []);
-    return pods.length === 0 || claims.includes(partsOfTarget(entry).name) ? undefined : off(words.notUsed);
+    return pods.length === 0 || claims.includes(partsOfTarget(entry).name) ? undefined : warning(words.notUsed);
   }
+  if (kind === 'ingress' && sight.isBuilding) return portLink(sight, before, entry);
   if (kind !== 'configmap' && kind !== 'secret' && kind !== 'networkpolicy') return undefined;
   const pod = newestOf(groupOf(sight, entry));
   if (!pod) return undefined;
-  if (kind !== 'networkpolicy')
-    return refersTo(pod, kind === 'secret' ? 'secret' : 'configMap', name) ? good(words.used) : off(words.notUsed);
-  const policy = objectNamed(world.kernel.state, before);
-  const isSelected = policy && selects(pairsAt(policy, 'spec.podSelector.matchLabels'), pod.metadata.labels);
+  const object = objectNamed(world.kernel.state, before);
+  if (kind !== 'networkpolicy') {
+    if (!refersTo(pod, kind === 'secret' ? 'secret' : 'configMap', name)) return off(words.notUsed);
+    return object ? good(words.used) : warning(words.needed);
+  }
+  const isSelected = object && selects(pairsAt(object, 'spec.podSelector.matchLabels'), pod.metadata.labels);
   return isSelected ? good(words.protects) : off(words.unprotected);
+}
+
+/** A trouble if the Ingress names a port that the Service does not have. */
+function portLink({ words, world }: Sight, ingress: string, service: string): State | undefined {
+  const { state } = world.kernel;
+  const wanted = textAt(objectNamed(state, ingress), 'spec.rules.0.http.paths.0.backend.service.port.number');
+  const ports = listAt(objectNamed(state, service), 'spec.ports').map((each) => textAt(each, 'port'));
+  return wanted === '' || ports.length === 0 || ports.includes(wanted) ? undefined : broken(words.noPort(wanted));
 }
 
 function refersTo({ spec }: Pod, kind: 'configMap' | 'secret', name: string): boolean {
