@@ -1,6 +1,7 @@
-/** The picture of a lesson is broken at the start and whole after the first solution. */
+/** The picture of a lesson about one repair is broken at the start and whole after the first solution. */
 import { expect, test } from 'vitest';
 import { prepare } from '../../src/lessons/prepare.ts';
+import { isSequence } from '../../src/lessons/tasks.ts';
 import { componentOf, pictureOf } from '../../src/tutor/pictures/lesson-picture.ts';
 import { hasTrouble } from '../../src/tutor/pictures/picture.ts';
 import { inspect } from '../../src/tutor/xray/inspect.ts';
@@ -10,7 +11,9 @@ import { goalsNow } from './scene.ts';
 
 const SECOND = 1_000_000;
 
-test.each(lessons.filter((_, index) => isInSample(index)))('$id', { timeout: 300_000 }, async (lesson) => {
+const repairs = lessons.filter((lesson, index) => isInSample(index) && !isSequence(lesson));
+
+test.each(repairs)('$id', { timeout: 300_000 }, async (lesson) => {
   const { world, shell } = await prepare(lesson);
   world.stopKeyframes();
   const troubled = async (isSecret: boolean) => {

@@ -13,7 +13,15 @@ import { lessons } from '../lessons/all-lessons.ts';
 
 export function lessonWith(goals: readonly Predicate[], rest: Partial<Lesson> = {}): Lesson {
   const entries = goals.map((predicate, index) => [`goal-${index}`, { predicate, stableForSeconds: 0 }]);
-  return { ...lessons[0]!, track: 'tour', picture: [], weak: [], goals: Object.fromEntries(entries), ...rest };
+  return {
+    ...lessons[0]!,
+    track: 'tour',
+    mode: 'fix',
+    picture: [],
+    weak: [],
+    goals: Object.fromEntries(entries),
+    ...rest,
+  };
 }
 
 /** The goals' states after one check of each. */

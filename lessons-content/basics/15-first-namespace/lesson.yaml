@@ -10,7 +10,7 @@ teaches:
   commands: [kubectl -n, kubectl -A]
   terms: [namespace]
 needs:
-  commands: [kubectl get, kubectl create, kubectl apply, kubectl exec, kubectl delete, nano]
+  commands: [kubectl get, kubectl create, kubectl apply, kubectl exec, kubectl delete, nano, kubectl -l]
   terms: [Deployment, Service, pod, CoreDNS, control plane, kubectl]
 world:
   cluster: |

@@ -4,7 +4,20 @@ import { summarizePod } from '../../sim/api/pod-row.ts';
 import type { Pod } from '../../sim/api/types.ts';
 import { isOver, objectNamed, partsOfTarget } from '../../sim/observe.ts';
 import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
-import { box, broken, fullTarget, good, idOf, listAt, off, pairsAt, type Sight, textAt, valueAt, warning } from './sight.ts';
+import {
+  box,
+  broken,
+  fullTarget,
+  good,
+  idOf,
+  listAt,
+  off,
+  pairsAt,
+  type Sight,
+  textAt,
+  valueAt,
+  warning,
+} from './sight.ts';
 import { groupOf, type PodGroup, podState, selects } from './workloads.ts';
 
 /** The pods of a namespace side by side, each with its labels. */
