@@ -23,8 +23,8 @@ test('the remark appears after the deletion and disappears when the container ha
   );
   expect(await remarksAfter('kubectl delete pod -n kube-system -l k8s-app=kube-dns')).toEqual([]);
   const [remark] = await remarksAfter('kubectl delete pod -n kube-system -l component=kube-scheduler');
-  expect(remark).toMatch(/only its mirror/);
-  expect(viewOf(run, 0, 'es').remarks[0]).toMatch(/solo borró su reflejo/);
+  expect(remark).toMatch(/only the mirror pod/);
+  expect(viewOf(run, 0, 'es').remarks[0]).toMatch(/solo borró el mirror pod/);
   const asked = lesson.steps.findIndex(({ ask }) => ask !== undefined && ask.evidence.length > 0);
   while (run.state.stepIndex < asked) run.next();
   expect(viewOf(run, asked, 'en').remarks).toEqual([]);

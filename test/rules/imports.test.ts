@@ -84,7 +84,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   why: [],
   released: [],
   shell: ['platform', 'released', 'why'],
-  lessons: ['platform', 'shell'],
+  lessons: ['platform', 'released', 'shell'],
   check: ['shell', 'why'],
   fuzz: ['lessons', 'shell'],
   serve: ['lessons', 'node', 'platform', 'shell', 'tutor', 'ui'],

@@ -7,7 +7,7 @@ const head = (id: string): LessonHead => {
   const words = { title: id, subject: '', summary: '' };
   return {
     ...{ id, level: 1, minutes: 5, certs: [], concepts: [], commands: [], glossaryTerms: [], mode: 'fix', sources: [] },
-    track: id.startsWith('etcd') ? 'etcd' : 'tour',
+    track: id.startsWith('etcd') ? 'etcd' : id === 'first-pod' ? 'basics' : 'tour',
     texts: { en: words, es: words },
   };
 };
@@ -16,13 +16,14 @@ const started = { step: 1, done: false, unaided: [] };
 
 /** @param lessons  progress in the order in which the lessons were opened */
 function recommended(lessons: Readonly<Record<string, typeof solved>>): string | undefined {
-  const ids = ['first-rollout', 'first-look', 'etcd-1', 'etcd-2', 'etcd-3', 'service-selector'];
+  const ids = ['first-rollout', 'first-look', 'etcd-1', 'etcd-2', 'etcd-3', 'service-selector', 'first-pod'];
   return listLessons(ids.map(head), { version: 1, lessons }, 'en', 0).find(({ isNext }) => isNext)?.id;
 }
 
 test('the first steps come first', () => {
   expect(recommended({})).toBe('first-look');
-  expect(recommended({ 'first-look': solved })).toBe('first-rollout');
+  expect(recommended({ 'first-look': solved })).toBe('first-pod');
+  expect(recommended({ 'first-look': solved, 'first-pod': solved })).toBe('first-rollout');
 });
 
 test('an unsolved lesson is continued', () => {

@@ -4,6 +4,8 @@ level: 3
 minutes: 9
 prerequisites: [fits-nowhere]
 concepts: [CNI, pod network, hostNetwork, node conditions]
+teaches: { commands: [kubectl events, ssh], terms: [CNI] }
+needs: { commands: [kubectl get, kubectl -o, kubectl describe, kubectl apply, kubectl rollout], terms: [Deployment, kubectl, label, node, pod, event, container, kubelet] }
 certs: [CKA/extension-interfaces, CKA/clusters-and-nodes, CKA/pod-connectivity]
 mode: fix
 sources:

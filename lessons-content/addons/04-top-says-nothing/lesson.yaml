@@ -4,6 +4,8 @@ level: 1
 minutes: 6
 prerequisites: [first-look]
 concepts: [metrics-server, kubectl top, kubelet, certificates]
+teaches: { terms: [add-on, certificate, kubeadm] }
+needs: { commands: [kubectl top, kubectl get, kubectl -n, kubectl -l, kubectl logs, kubectl -o, kubectl edit], terms: [kubectl, pod, API server, kubelet, node, request, Deployment, probe] }
 certs: [CKA/resource-usage, CKAD/cli-monitoring]
 mode: fix
 sources: ["talk 114: Monitoring", "kubernetes-sigs/metrics-server#196", "K8sQuest 14"]

@@ -4,6 +4,8 @@ level: 1
 minutes: 6
 prerequisites: [first-look]
 concepts: [HorizontalPodAutoscaler, requests, utilization]
+teaches: { terms: [watch] }
+needs: { commands: [kubectl get, kubectl top, kubectl describe, kubectl set, kubectl edit], terms: [Deployment, kubectl, pod, container, request] }
 certs: [CKA/autoscaling, CKAD/resource-requirements]
 mode: fix
 sources: ["talk 115: Autoscaler", "StackOverflow 54106725"]

@@ -4,6 +4,8 @@ level: 2
 minutes: 8
 prerequisites: [service-selector]
 concepts: [ExternalDNS, DNS, ownership, several clusters]
+teaches: { terms: [add-on] }
+needs: { commands: [kubectl get, kubectl -o, kubectl logs, kubectl -n], terms: [Ingress, kubectl, Service, container, pod] }
 certs: [CKA/coredns]
 mode: fix
 sources: ["talk 116: External DNS", "kubernetes-sigs/external-dns#583", "kubernetes-sigs/external-dns#5993"]

@@ -4,6 +4,8 @@ level: 3
 minutes: 10
 prerequisites: [service-selector]
 concepts: [several clusters, contexts, DNS, ExternalDNS, health checks]
+teaches: { commands: [kubectl west] }
+needs: { commands: [kubectl get, kubectl logs], terms: [kubectl, pod, Service] }
 certs: [KCNA/ecosystem, CKA/coredns]
 mode: incident
 sources: ["talk 112: Federation", "kubernetes/kubernetes#36923"]

@@ -4,6 +4,8 @@ level: 2
 minutes: 8
 prerequisites: [first-look]
 concepts: [high availability, load balancer, health checks, readyz]
+teaches: { commands: [systemctl reload, ssh, journalctl] }
+needs: { commands: [kubectl get, nano], terms: [API server, control plane, kubectl] }
 certs: [CKA/high-availability]
 mode: symptom
 sources:

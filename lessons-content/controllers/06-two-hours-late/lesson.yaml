@@ -4,6 +4,8 @@ level: 1
 minutes: 5
 prerequisites: [first-look]
 concepts: [CronJob, Job, schedule, time zones]
+teaches: { commands: [ssh] }
+needs: { commands: [kubectl get, kubectl -o, kubectl edit], terms: [CronJob, Job, kubectl, controller] }
 certs: [CKAD/workload-types, KCNA/core-concepts]
 mode: fix
 sources: ["digitalocean/DOKS#12", "kubernetes/kubernetes#47202"]

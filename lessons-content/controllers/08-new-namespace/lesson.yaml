@@ -4,6 +4,8 @@ level: 3
 minutes: 10
 prerequisites: [frozen-manager]
 concepts: [kube-controller-manager, kube-root-ca.crt, projected volumes, namespaces]
+teaches: { commands: [ssh] }
+needs: { commands: [kubectl get, kubectl -n, kubectl -A, nano], terms: [Deployment, kubectl, namespace, pod] }
 certs: [CKA/components, CKA/clusters-and-nodes]
 mode: symptom
 sources: ["talk 104: --root-ca-file", "kubernetes/kubernetes#96197"]

@@ -4,6 +4,8 @@ level: 1
 minutes: 7
 prerequisites: [first-look]
 concepts: [etcd, leader, elections]
+teaches: { commands: [etcdctl endpoint, ssh, crictl stop, crictl ps, etcdctl member, etcdctl move-leader], terms: [etcd, leader] }
+needs: { commands: [kubectl label], terms: [control plane, container, kubectl, label, node] }
 certs: [CKA/high-availability]
 mode: learn
 sources:

@@ -4,6 +4,8 @@ level: 3
 minutes: 18
 prerequisites: [etcd-quorum]
 concepts: [etcd, static cluster, discovery, SRV records]
+teaches: { commands: [ssh, journalctl, etcdctl put, etcdctl get, systemctl restart], terms: [etcd] }
+needs: { terms: [node, Service] }
 certs: [CKA/high-availability]
 mode: learn
 sources:

@@ -4,6 +4,7 @@ level: 3
 minutes: 12
 prerequisites: [service-selector, rbac-forbidden, sleeping-typo]
 concepts: [DNS, RBAC, Service, targetPort, EndpointSlice]
+needs: { commands: [kubectl exec, kubectl get, kubectl -n, kubectl logs, kubectl -l, kubectl edit, kubectl describe], terms: [kubectl, pod, Service, CoreDNS] }
 certs: [CKA/coredns, CKA/services-and-networking, CKA/rbac]
 mode: incident
 sources:

@@ -4,6 +4,8 @@ level: 2
 minutes: 9
 prerequisites: [fits-nowhere]
 concepts: [PriorityClass, preemption, requests, Events]
+teaches: { commands: [kubectl events] }
+needs: { commands: [kubectl get, kubectl -o, kubectl create, kubectl edit], terms: [Deployment, kubectl, pod] }
 certs: [CKA/pod-placement, CKA/resource-usage, CKAD/resource-requirements]
 mode: incident
 sources: ["Grafana 2019: how a production outage was caused using Kubernetes pod priorities", "SREGym priority_preemption_cascade"]

@@ -4,6 +4,8 @@ level: 2
 minutes: 14
 prerequisites: [static-pod-typo, kubelet-exits]
 concepts: [static pods, flags, API server, scheduler, kubelet]
+teaches: { commands: [ssh, crictl ps, crictl logs, kubectl events, journalctl, systemctl restart], terms: [kube-proxy] }
+needs: { commands: [kubectl get, nano, kubectl logs, kubectl -n, kubectl -l, kubectl rollout], terms: [kubectl, node, pod, control plane, kubelet] }
 certs: [CKA/components, CKA/life-cycle]
 mode: incident
 sources: ["talk 25: allow-privileged", "talk 56: storage-backend", "talk 57: allow-privileged", "talk 86: algorithm-provider=", "Azure/aks-engine#1368", "kubernetes-retired/contrib#2830"]

@@ -4,6 +4,8 @@ level: 3
 minutes: 10
 prerequisites: [service-selector, lost-network]
 concepts: [routes, pod network, Service]
+teaches: { commands: [ssh] }
+needs: { commands: [kubectl exec, kubectl get, kubectl -l, kubectl -o], terms: [kubectl, pod, Service] }
 certs: [CKA/pod-connectivity, CKA/clusters-and-nodes]
 mode: incident
 sources: ["Datadog 2023: multi-region infrastructure connectivity issue", "Heroku 2025: summary of the June 10 outage"]

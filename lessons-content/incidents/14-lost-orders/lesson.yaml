@@ -4,6 +4,8 @@ level: 3
 minutes: 11
 prerequisites: [terminating]
 concepts: [StatefulSet, Terminating, fencing, kubelet]
+teaches: { commands: [crictl ps, ssh, crictl stop], terms: [StatefulSet] }
+needs: { commands: [kubectl exec, kubectl logs, kubectl get], terms: [kubectl, node, pod, volume] }
 certs: [CKA/clusters-and-nodes, CKA/self-healing, CKAD/workload-types]
 mode: incident
 sources: ["Gravitational 2018: running PostgreSQL on Kubernetes", "kubernetes.io: force delete StatefulSet pods"]

@@ -4,6 +4,8 @@ level: 2
 minutes: 7
 prerequisites: [first-look]
 concepts: [kubelet, static pods, manifests]
+teaches: { commands: [ssh, journalctl], terms: [static pod, watch] }
+needs: { commands: [kubectl get, kubectl describe, kubectl -l, kubectl -n, nano], terms: [Deployment, event, kubectl, pod, node, kubelet, scheduler, manifest] }
 certs: [CKA/components]
 mode: fix
 sources:

@@ -4,6 +4,8 @@ level: 1
 minutes: 6
 prerequisites: [first-look]
 concepts: [init containers, Service, kubectl logs -c]
+teaches: { terms: [init container, watch] }
+needs: { commands: [kubectl get, kubectl logs, kubectl expose], terms: [container, Deployment, kubectl, pod, Service] }
 certs: [CKAD/multi-container-pods]
 mode: fix
 sources: ["apache/airflow#11979"]

@@ -4,6 +4,8 @@ level: 2
 minutes: 9
 prerequisites: [impatient-probe]
 concepts: [liveness probe, readiness probe, dependencies, CrashLoopBackOff]
+teaches: { commands: [kubectl events] }
+needs: { commands: [kubectl get, nano], terms: [Deployment, kubectl, pod, replica] }
 certs: [CKA/self-healing, CKAD/probes]
 mode: symptom
 sources: ["mozmeao/infra#660"]

@@ -4,6 +4,8 @@ level: 2
 minutes: 9
 prerequisites: [first-rollout]
 concepts: [images, kubelet configuration, serializeImagePulls, maxParallelImagePulls]
+teaches: { commands: [kubectl events, systemctl restart, ssh] }
+needs: { commands: [kubectl get, kubectl describe, kubectl -l, kubectl -A, kubectl -o, kubectl -n, nano], terms: [Deployment, event, image, kubectl, pod, namespace, node, kubelet, container] }
 certs: [CKA/clusters-and-nodes]
 mode: fix
 sources: ["talk 34: --serialize-image-pulls=false", "kubernetes/kubernetes#109673", "kubernetes/kubernetes#83471"]

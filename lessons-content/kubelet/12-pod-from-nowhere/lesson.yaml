@@ -4,6 +4,8 @@ level: 2
 minutes: 9
 prerequisites: [static-pod-typo]
 concepts: [static pods, mirror pods, kubelet configuration, ownerReferences]
+teaches: { commands: [ssh, systemctl restart] }
+needs: { commands: [kubectl get, kubectl logs, kubectl describe, nano], terms: [kubectl, node, pod, container, Service] }
 certs: [CKA/clusters-and-nodes, CKS/cis-benchmark]
 mode: symptom
 sources: ["talk 18: Creates pods: remote endpoint", "Microsoft's threat matrix, MS-TA9017"]

@@ -4,6 +4,8 @@ level: 2
 minutes: 9
 prerequisites: [config-error]
 concepts: [seccomp, security context, DaemonSet, nodes]
+teaches: { commands: [kubectl events, ssh], terms: [DaemonSet] }
+needs: { commands: [kubectl get, kubectl -o], terms: [kubectl, node, pod, event, kubelet] }
 certs: [CKS/apparmor-seccomp, CKAD/security-contexts]
 mode: fix
 sources: ["talk 113: Seccomp", "DataDog/helm-charts#774"]

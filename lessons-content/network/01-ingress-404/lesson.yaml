@@ -4,6 +4,8 @@ level: 1
 minutes: 6
 prerequisites: [first-look]
 concepts: [Ingress, IngressClass, ingress controller, Service]
+teaches: { commands: [kubectl patch], terms: [watch] }
+needs: { commands: [kubectl get, kubectl describe, kubectl edit], terms: [kubectl, pod, controller, Ingress, Service] }
 certs: [CKA/ingress, CKAD/ingress]
 mode: faded
 sources: ["talk 108: Ingress", "kubernetes/ingress-nginx#7674"]

@@ -4,6 +4,7 @@ level: 1
 minutes: 5
 prerequisites: [first-look]
 concepts: [Ingress, path types]
+needs: { commands: [kubectl exec, kubectl get, kubectl -o, kubectl explain, nano, kubectl apply], terms: [manifest] }
 certs: [CKA/ingress, CKAD/ingress]
 mode: symptom
 sources: ["talk 108: Ingress"]

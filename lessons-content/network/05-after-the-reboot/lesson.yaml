@@ -4,6 +4,8 @@ level: 2
 minutes: 8
 prerequisites: [service-selector]
 concepts: [kernel parameters, bridge, kube-proxy, conntrack]
+teaches: { commands: [ssh, iptables-save, sysctl], terms: [kube-proxy] }
+needs: { commands: [kubectl get, kubectl -o, kubectl exec, kubectl -l, nano], terms: [kubectl, node, pod, Service] }
 certs: [CKA/infrastructure, CKA/pod-connectivity, CKA/services-and-networking]
 mode: fix
 sources: ["kubernetes/kubernetes#21613", "kubernetes/kubernetes#33798"]

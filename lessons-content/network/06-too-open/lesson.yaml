@@ -4,6 +4,7 @@ level: 2
 minutes: 7
 prerequisites: [nothing-resolves]
 concepts: [NetworkPolicy, namespaceSelector, podSelector]
+needs: { commands: [kubectl exec, kubectl -n, kubectl apply, kubectl describe, nano], terms: [kubectl, namespace, Secret, Service, label, manifest, pod] }
 certs: [CKA/network-policies, CKAD/network-policies, CKS/network-policies]
 mode: symptom
 sources: ["talk 111: Network policy", "kubernetes/website#1285", "redhat-appstudio/infra-deployments#7039"]

@@ -4,6 +4,8 @@ level: 3
 minutes: 12
 prerequisites: [lost-network]
 concepts: [podCIDR, CNI, flannel, kube-controller-manager]
+teaches: { commands: [kubectl events, ssh, kubectl drain] }
+needs: { commands: [kubectl get, kubectl -o, kubectl describe, nano, kubectl delete], terms: [kubectl, node, pod] }
 certs: [CKA/pod-connectivity, CKA/extension-interfaces]
 mode: symptom
 sources:

@@ -4,6 +4,8 @@ level: 1
 minutes: 6
 prerequisites: [first-look]
 concepts: [kubelet, systemd, journalctl, KubeletConfiguration]
+teaches: { commands: [crictl logs, crictl ps, ssh, systemctl status, journalctl] }
+needs: { commands: [kubectl get, nano], terms: [API server, container, kubectl, kubelet, node, pod, Service, image] }
 certs: [CKA/clusters-and-nodes]
 mode: faded
 sources: ["talk 22: Deployment: init system", "talk 33: Files at /var/lib/kubelet", "rancher/rke2#3063"]

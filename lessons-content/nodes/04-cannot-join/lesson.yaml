@@ -4,6 +4,8 @@ level: 1
 minutes: 6
 prerequisites: [first-look]
 concepts: [kubeadm join, bootstrap tokens, certificates]
+teaches: { commands: [ssh, kubeadm join, kubeadm token], terms: [kubeadm, certificate] }
+needs: { commands: [kubectl get], terms: [kubectl, node, Secret, kubelet, control plane] }
 certs: [CKA/kubeadm]
 mode: faded
 sources: ["kubernetes/kubeadm#668", "kubernetes/kubeadm#630"]

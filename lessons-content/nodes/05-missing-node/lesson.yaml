@@ -4,6 +4,8 @@ level: 2
 minutes: 8
 prerequisites: [kubelet-exits]
 concepts: [node names, hostname-override, client certificates, NodeRestriction]
+teaches: { commands: [systemctl is-active, ssh, systemctl restart, journalctl, systemctl status, systemctl cat] }
+needs: { commands: [kubectl get, nano], terms: [kubectl, kubelet, node, pod] }
 certs: [CKA/infrastructure, CKA/clusters-and-nodes]
 mode: symptom
 sources: ["talk 32: --hostname-override", "kubernetes/kubernetes#47695"]

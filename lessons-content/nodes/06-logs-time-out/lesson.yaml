@@ -4,6 +4,8 @@ level: 2
 minutes: 8
 prerequisites: [kubelet-exits]
 concepts: [kubelet API, port 10250, firewall, kubectl logs]
+teaches: { commands: [ssh, iptables] }
+needs: { commands: [kubectl get, kubectl logs, kubectl exec, kubectl scale], terms: [Deployment, kubectl, pod, API server, container, kubelet, node] }
 certs: [CKA/infrastructure, CKA/container-output]
 mode: fix
 sources: ["talk 50: Fetch pod logs through kubelet", "MicrosoftDocs/azure-docs#37918"]

@@ -4,6 +4,8 @@ level: 2
 minutes: 8
 prerequisites: [service-selector]
 concepts: [search domains, clusterDomain, resolv.conf, CoreDNS]
+teaches: { commands: [ssh, systemctl restart] }
+needs: { commands: [kubectl get, kubectl exec, kubectl rollout, nano], terms: [Deployment, kubectl, node, pod, Service, namespace, container, CoreDNS, kubelet, probe] }
 certs: [CKA/coredns, CKA/clusters-and-nodes]
 mode: fix
 sources: ["talk 27: cluster-domain=", "kubernetes/minikube#1674"]

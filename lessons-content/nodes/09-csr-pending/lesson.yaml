@@ -4,6 +4,8 @@ level: 2
 minutes: 9
 prerequisites: [cannot-join]
 concepts: [TLS bootstrap, CertificateSigningRequest, approval, ClusterRoleBinding]
+teaches: { commands: [systemctl is-active, ssh, kubeadm join, kubectl certificate, kubeadm init], terms: [kubeadm, certificate] }
+needs: { commands: [kubectl get, kubectl describe, kubectl -o, kubectl auth, kubectl create], terms: [kubectl, kubelet, node, controller] }
 certs: [CKA/kubeadm, CKS/api-access]
 mode: fix
 sources: ["talk 105: --insecure-experimental-approve-all-kubelet-csrs-for-group", "kubernetes/kubeadm#747"]

@@ -4,6 +4,8 @@ level: 2
 minutes: 8
 prerequisites: [another-operation]
 concepts: [Helm, CustomResourceDefinition, schema]
+teaches: { terms: [CRD] }
+needs: { commands: [helm upgrade, helm history, kubectl explain, kubectl apply], terms: [kubectl] }
 certs: [CKA/helm-kustomize, CKA/operators, CKAD/custom-resources, CKAD/helm]
 mode: fix
 sources: ["seaweedfs/seaweedfs-operator#203", "mogenius/renovate-operator#136"]

@@ -4,6 +4,8 @@ level: 2
 minutes: 8
 prerequisites: [service-selector]
 concepts: [NodePort, externalTrafficPolicy, kube-proxy, source address]
+teaches: { commands: [ssh, iptables-save] }
+needs: { commands: [kubectl get, kubectl -o, kubectl edit], terms: [kubectl, node, pod, Service] }
 certs: [CKA/service-types, CKAD/services]
 mode: fix
 sources:

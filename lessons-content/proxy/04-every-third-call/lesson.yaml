@@ -4,6 +4,8 @@ level: 2
 minutes: 9
 prerequisites: [service-selector]
 concepts: [hairpin traffic, CNI configuration, bridge, Service]
+teaches: { commands: [ssh], terms: [CNI, kube-proxy] }
+needs: { commands: [kubectl get, kubectl -l, kubectl exec, kubectl delete, nano], terms: [kubectl, pod, Service, node] }
 certs: [CKA/services-and-networking, CKA/extension-interfaces]
 mode: fix
 sources: ["talk 31: --hairpin-mode", "kubernetes/kubernetes#20475"]

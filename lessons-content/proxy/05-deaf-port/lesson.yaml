@@ -4,6 +4,8 @@ level: 2
 minutes: 8
 prerequisites: [service-selector]
 concepts: [kube-proxy, iptables, NodePort, hostNetwork]
+teaches: { commands: [ssh, iptables-save] }
+needs: { commands: [kubectl get, kubectl -l, kubectl -n, kubectl -o, kubectl label], terms: [Deployment, kubectl, node, pod, Service] }
 certs: [CKA/services-and-networking, CKA/service-types]
 mode: fix
 sources: ["talk 44: --cleanup-iptables", "kubernetes/kubernetes#28465", "kubernetes/kubernetes#119265"]

@@ -4,6 +4,8 @@ level: 1
 minutes: 5
 prerequisites: [first-look]
 concepts: [labels, nodeSelector, taints, FailedScheduling]
+teaches: { commands: [kubectl events], terms: [taint] }
+needs: { commands: [kubectl get, kubectl label], terms: [Deployment, event, kubectl, node, pod, scheduler, label] }
 certs: [CKA/pod-placement, KCNA/scheduling]
 mode: fix
 sources: ["talk 82: Policies aware", "dell/csm#319"]

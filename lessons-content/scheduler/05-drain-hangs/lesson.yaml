@@ -4,6 +4,8 @@ level: 2
 minutes: 7
 prerequisites: [zero-of-four]
 concepts: [kubectl drain, PodDisruptionBudget, eviction, cordon]
+teaches: { commands: [kubectl drain], terms: [drain] }
+needs: { commands: [kubectl get, kubectl -l, kubectl -o, kubectl edit, kubectl scale], terms: [Deployment, kubectl, node, pod] }
 certs: [CKA/life-cycle, CKA/self-healing, CKAD/rolling-updates]
 mode: symptom
 sources: ["kubernetes/kubernetes#66811"]

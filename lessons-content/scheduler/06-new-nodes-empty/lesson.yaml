@@ -4,6 +4,8 @@ level: 2
 minutes: 8
 prerequisites: [fits-nowhere]
 concepts: [taints, cloud controller manager, routes]
+teaches: { commands: [kubectl events, kubectl taint], terms: [taint, DaemonSet] }
+needs: { commands: [kubectl get, kubectl -l, kubectl describe, kubectl exec, kubectl -n, kubectl apply], terms: [Deployment, event, kubectl, node, pod, scheduler, controller, manifest] }
 certs: [CKA/extension-interfaces, CKA/clusters-and-nodes]
 mode: fix
 sources: ["talk 102: --configure-cloud-routes", "kubernetes/cloud-provider-openstack#2200"]

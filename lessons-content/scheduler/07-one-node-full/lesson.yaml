@@ -4,6 +4,8 @@ level: 3
 minutes: 10
 prerequisites: [fits-nowhere, one-per-node]
 concepts: [KubeSchedulerConfiguration, scores, MostAllocated, topologySpreadConstraints]
+teaches: { commands: [ssh, crictl stop] }
+needs: { commands: [kubectl get, kubectl -l, kubectl -o, kubectl delete, kubectl explain, kubectl edit], terms: [Deployment, kubectl, node, pod, scheduler, manifest] }
 certs: [CKA/pod-placement, CKA/self-healing]
 mode: fix
 sources: ["talk 90: Customization", "talk 92: Priorities rank", "updates.moonlightwork.com/outage-post-mortem-87370"]

@@ -4,6 +4,8 @@ level: 1
 minutes: 5
 prerequisites: [claim-pending]
 concepts: [StorageClass, provisioner, PersistentVolumeClaim]
+teaches: { terms: [annotation] }
+needs: { commands: [kubectl get, kubectl -o, kubectl describe, kubectl edit, nano], terms: [Deployment, kubectl, PersistentVolumeClaim, pod, volume, event, StorageClass] }
 certs: [CKA/storage-classes, CKA/volume-claims, CKAD/volumes]
 mode: fix
 sources: ["talk 109: Volumes", "kubernetes/website#26943"]

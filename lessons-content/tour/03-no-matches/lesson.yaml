@@ -4,6 +4,8 @@ level: 1
 minutes: 5
 prerequisites: [first-look]
 concepts: [apiVersion, API removals, kubectl explain, CronJob]
+teaches: { commands: [kubectl api-resources] }
+needs: { commands: [kubectl apply, kubectl create, kubectl logs, kubectl explain, nano], terms: [container, CronJob, kubectl, manifest, Job] }
 certs: [CKAD/api-deprecations]
 mode: symptom
 sources: ["hetznercloud/hcloud-cloud-controller-manager#24", "helm/helm#7219"]

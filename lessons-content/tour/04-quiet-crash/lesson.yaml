@@ -4,6 +4,8 @@ level: 1
 minutes: 5
 prerequisites: [first-look]
 concepts: [container, process, exit code, CrashLoopBackOff, kubectl diff]
+teaches: { commands: [kubectl diff] }
+needs: { commands: [kubectl get, kubectl logs, kubectl delete, kubectl -l, kubectl describe, kubectl edit, kubectl apply], terms: [container, Deployment, kubectl, pod] }
 certs: [CKAD/debugging, KCNA/debugging]
 mode: faded
 sources: ["stackoverflow.com/questions/41604499"]

@@ -24,7 +24,7 @@ const slides = [
   [106, 'addons'],
 ] as const;
 
-const suggestionCount = 3;
+const suggestionCount = 2;
 
 export function arrange(
   lessons: readonly LessonSummary[],
@@ -50,26 +50,44 @@ export function arrange(
         .filter(({ track }) => track === arrangement)
         .map((lesson) => ({ ...lesson, heading: text.learning.arrangements[arrangement] }));
     case 'talk':
-      return lessons
-        .flatMap((lesson) => {
-          if (lesson.track === 'talk')
-            return [{ bullet: 0, lesson: { ...lesson, heading: text.tracks['talk'] ?? '' } }];
-          const bullet = Math.min(...lesson.talk);
-          const [, track] = slides.findLast(([first]) => first <= bullet) ?? [];
-          return track && bullet < Infinity
-            ? [{ bullet, lesson: { ...lesson, heading: text.learning.afterTalk(text.tracks[track] ?? track) } }]
-            : [];
-        })
-        .sort((a, b) => a.bullet - b.bullet)
-        .map(({ lesson }) => lesson);
+      return varied(forTalk(lessons, text));
     case 'on-call':
       return lessons
         .filter(({ mode }) => mode === 'incident')
         .map((lesson) => ({ ...lesson, heading: text.home.level(lesson.level) }))
         .sort((a, b) => a.level - b.level);
     default:
-      return forCertificate(lessons, arrangement);
+      return varied(forCertificate(lessons, arrangement));
   }
+}
+
+function forTalk(lessons: readonly LessonSummary[], text: Text): readonly LessonSummary[] {
+  return lessons
+    .flatMap((lesson) => {
+      if (lesson.track === 'talk') return [{ bullet: 0, lesson: { ...lesson, heading: text.tracks['talk'] ?? '' } }];
+      const bullet = Math.min(...lesson.talk);
+      const [, track] = slides.findLast(([first]) => first <= bullet) ?? [];
+      return track && bullet < Infinity
+        ? [{ bullet, lesson: { ...lesson, heading: text.learning.afterTalk(text.tracks[track] ?? track) } }]
+        : [];
+    })
+    .sort((a, b) => a.bullet - b.bullet)
+    .map(({ lesson }) => lesson);
+}
+
+/** After two guided repairs comes one that gives the symptom alone, as long as their group has one left. Incidents keep their place at the end. */
+function varied(path: readonly LessonSummary[]): readonly LessonSummary[] {
+  const left = [...path];
+  const ordered: LessonSummary[] = [];
+  const isGuided = ({ mode }: LessonSummary) => mode === 'fix' || mode === 'faded';
+  while (left.length > 0) {
+    const isTime = ordered.slice(-2).filter(isGuided).length === 2;
+    const alone = isTime
+      ? left.findIndex(({ heading, mode }) => heading === left[0]?.heading && mode === 'symptom')
+      : 0;
+    ordered.push(...left.splice(Math.max(0, alone), 1));
+  }
+  return ordered;
 }
 
 function forCertificate(lessons: readonly LessonSummary[], certificate: Certificate): readonly LessonSummary[] {

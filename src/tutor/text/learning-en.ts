@@ -92,6 +92,6 @@ export const learningEnglish = {
     `This page needs ${what}, which does not exist. An earlier page creates it:\n\n${commands}`,
   /** Shown after a static pod was deleted with kubectl. */
   mirrorDeleted:
-    'That deleted only its mirror in the API, and the kubelet has made a new one: that is why AGE is so short. The container never stopped. `crictl` on the machine can stop it.',
+    'That deleted only the mirror pod, its copy in the API. The kubelet has created a new one, which is why AGE is so short. The container never stopped. `crictl` on the machine can stop it.',
   otherWorld: 'The cluster of this lesson is described differently now: `restart` starts it again, at this step.',
 };

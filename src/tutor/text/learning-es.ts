@@ -87,7 +87,7 @@ export const learningSpanish: typeof learningEnglish = {
   skipped: (what, commands) =>
     `Esta página necesita ${what}, que no existe. Se crea en una página anterior:\n\n${commands}`,
   mirrorDeleted:
-    'Eso solo borró su reflejo en la API, y el kubelet hizo otro: por eso AGE es tan corto. El contenedor no paró en ningún momento. `crictl`, en la máquina, sí lo puede parar.',
+    'Eso solo borró el mirror pod, su copia en la API, y el kubelet creó otro: por eso AGE es tan corto. El contenedor no paró en ningún momento. `crictl`, en la máquina, sí lo puede parar.',
   otherWorld:
     'El clúster de esta lección ahora se describe de otra forma: `reiniciar` lo arranca de nuevo, en este paso.',
 };

@@ -1,0 +1,64 @@
+/** The built-in lessons as a course: each follows the rules of style, and each path teaches a command or a term before it needs it. */
+import { describe, expect, test } from 'vitest';
+import { headOf, type Lesson, TRACKS } from '../../src/lessons/lesson.ts';
+import { listLessons } from '../../src/tutor/lessons/lesson-list.ts';
+import { type Arrangement, arrange, PATHS } from '../../src/tutor/lessons/lesson-order.ts';
+import { textFor } from '../../src/tutor/text/language.ts';
+import { lessons } from './all-lessons.ts';
+import { givesSymptomAlone, guidedRuns, styleFaults } from './style.ts';
+import { declarationFaults, orderFaults } from './vocabulary.ts';
+
+const listed = listLessons(lessons.map(headOf), { version: 1, lessons: {} }, 'en', 0);
+const lessonsOn = (path: Arrangement) =>
+  arrange(listed, path, textFor('en')).flatMap(({ id }) => lessons.filter((lesson) => lesson.id === id));
+const faultsOf = (check: (lesson: Lesson) => string[]) =>
+  lessons.flatMap((lesson) => check(lesson).map((fault) => `${lesson.id}: ${fault}`));
+const paths = [...PATHS.filter((path) => path !== 'pack'), 'tracks' as const];
+const firstSteps = lessonsOn('first-steps');
+
+test('every lesson follows the rules of style', () => {
+  expect(faultsOf(styleFaults)).toEqual([]);
+});
+
+test('every lesson declares the commands and terms that it uses', () => {
+  expect(faultsOf(declarationFaults)).toEqual([]);
+});
+
+test.each(paths)('the path %s teaches each command and term before a lesson needs it', (path) => {
+  expect(lessonsOn(path).length).toBeGreaterThan(7);
+  expect(orderFaults(lessonsOn(path), path === 'first-steps' ? [] : firstSteps)).toEqual([]);
+});
+
+test('the first steps need nothing from the opener before them', () => {
+  expect(orderFaults(firstSteps.slice(1))).toEqual([]);
+});
+
+test.each(['talk', 'CKA', 'CKAD'] as const)('on the path %s, a third of the repairs give the symptom alone', (path) => {
+  const repairs = lessonsOn(path).filter(({ mode }) => mode !== 'learn');
+  expect(repairs.filter(givesSymptomAlone).length).toBeGreaterThanOrEqual(repairs.length / 3);
+});
+
+test.each(TRACKS)('of any three lessons in a row in the track %s, one gives the symptom alone', (track) => {
+  expect(guidedRuns(lessons.filter((lesson) => lesson.track === track))).toEqual([]);
+});
+
+describe('the checks notice', () => {
+  const lesson = lessons.find(({ id }) => id === 'service-selector')!;
+
+  test('a step that is too long, and a repair whose tool no hint names', () => {
+    const { en } = lesson.texts;
+    const texts = { ...lesson.texts, en: { ...en, hints: {}, steps: { ...en.steps, fix: 'Repair it. '.repeat(100) } } };
+    expect(styleFaults({ ...lesson, texts })).toEqual([
+      'en: fix has 200 words; at most 75',
+      expect.stringMatching(/^en: fix does not fit 80×24/),
+      'neither step fix nor one of its hints names the tool of the repair',
+    ]);
+  });
+
+  test('a command that is not declared, and a path in the wrong order', () => {
+    expect(declarationFaults({ ...lesson, needs: { commands: [], terms: [] } })).toContain(
+      'uses kubectl edit, which is neither in teaches.commands nor in needs.commands',
+    );
+    expect(orderFaults(firstSteps.toReversed())).not.toEqual([]);
+  });
+});
