@@ -1,7 +1,7 @@
 title: { en: A Service inside the cluster, es: Un Service dentro del clúster }
 certs: [CKA/service-types, CKAD/services]
 weight: 4
-study: [service-selector, wrong-door]
+study: [first-service, service-selector]
 draw: { port: 3000..3999, target: 8001..8099 }
 namespace: <ns>
 setup: |

@@ -1,7 +1,7 @@
 title: { en: ClusterRoles for a user, es: ClusterRoles para un usuario }
 certs: [CKA/rbac, CKAD/access-control]
 weight: 6
-study: [rbac-forbidden, logs-forbidden]
+study: [first-role, rbac-forbidden]
 draw: { kind: [deployments, statefulsets, daemonsets], wide: [nodes, persistentvolumes] }
 namespace: <ns>
 goals:

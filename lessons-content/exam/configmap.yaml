@@ -1,7 +1,7 @@
 title: { en: A ConfigMap as variable and file, es: Un ConfigMap como variable y archivo }
 certs: [CKA/configuration, CKAD/configmaps]
 weight: 6
-study: [config-error, three-readers]
+study: [first-configmap, config-error]
 draw: { workers: 2..32 }
 namespace: <ns>
 setup: |

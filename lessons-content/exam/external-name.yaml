@@ -1,7 +1,7 @@
 title: { en: A DNS alias for a Service, es: Un alias DNS para un Service }
 certs: [CKA/coredns, CKAD/services]
 weight: 4
-study: [db-not-found]
+study: [service-names, db-not-found]
 namespace: <ns>
 setup: |
   kubectl create namespace <far>

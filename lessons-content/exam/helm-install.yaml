@@ -1,7 +1,7 @@
 title: { en: Install a Helm chart, es: Instalar un chart de Helm }
 certs: [CKA/helm-kustomize, CKAD/helm]
 weight: 5
-study: [another-operation]
+study: [first-chart, another-operation]
 draw: { version: [6.7.1, 6.9.2], count: 2..4 }
 namespace: <ns>
 goals:

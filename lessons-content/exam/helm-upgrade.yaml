@@ -1,7 +1,7 @@
 title: { en: Upgrade and remove Helm releases, es: Actualizar y eliminar releases de Helm }
 certs: [CKA/helm-kustomize, CKAD/helm]
 weight: 6
-study: [another-operation, unknown-spec-field]
+study: [first-chart, another-operation]
 draw: { version: [6.9.2, 6.14.1] }
 namespace: <ns>
 setup: |

@@ -1,7 +1,7 @@
 title: { en: An Ingress with two paths, es: Un Ingress con dos rutas }
 certs: [CKA/ingress, CKAD/ingress]
 weight: 6
-study: [ingress-404, only-the-root]
+study: [first-ingress, ingress-404]
 draw: { port: 8001..8099 }
 cluster: "{ workers: 1, addons: { traefik: true, metallb: true } }"
 namespace: <ns>

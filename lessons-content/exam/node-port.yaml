@@ -1,7 +1,7 @@
 title: { en: A NodePort with a named port, es: Un NodePort con un puerto con nombre }
 certs: [CKA/service-types, CKAD/services]
 weight: 5
-study: [local-only, wrong-door]
+study: [first-service, local-only]
 draw: { nodePort: 30010..30080 }
 namespace: <ns>
 setup: k create deployment <app> --image=nginx:1.27 --replicas=2

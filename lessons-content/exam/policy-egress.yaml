@@ -1,7 +1,7 @@
 title: { en: Limit outgoing connections, es: Limitar las conexiones salientes }
 certs: [CKA/network-policies, CKAD/network-policies]
 weight: 6
-study: [nothing-resolves, too-open]
+study: [first-policy, nothing-resolves]
 cluster: "{ workers: 1, addons: { calico: true } }"
 namespace: <ns>
 setup: |

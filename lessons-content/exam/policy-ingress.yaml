@@ -1,7 +1,7 @@
 title: { en: Allow only one client, es: Permitir un solo cliente }
 certs: [CKA/network-policies, CKAD/network-policies]
 weight: 6
-study: [too-open, nothing-resolves]
+study: [first-policy, too-open]
 cluster: "{ workers: 1, addons: { calico: true } }"
 namespace: <ns>
 setup: |

@@ -1,7 +1,7 @@
 title: { en: Meet existing NetworkPolicies, es: Cumplir las NetworkPolicies existentes }
 certs: [CKAD/network-policies, CKA/network-policies]
 weight: 4
-study: [too-open]
+study: [first-policy, too-open]
 cluster: "{ workers: 1, addons: { calico: true } }"
 namespace: <ns>
 setup: |

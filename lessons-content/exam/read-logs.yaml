@@ -1,7 +1,7 @@
 title: { en: Extract lines from logs, es: Extraer líneas de los logs }
 certs: [CKAD/container-logs]
 weight: 4
-study: [last-words, silent-log]
+study: [inside-a-pod, last-words]
 draw: { first second third fourth: 1000..9999 }
 namespace: <ns>
 setup: |

@@ -1,7 +1,7 @@
 title: { en: Read and change a Secret, es: Leer y cambiar un Secret }
 certs: [CKAD/secrets, CKA/configuration]
 weight: 4
-study: [three-readers, right-password]
+study: [first-secret, three-readers]
 draw: { old new spare: 1000..9999 }
 namespace: <ns>
 setup: |

@@ -1,7 +1,7 @@
 title: { en: Requests and limits, es: Requests y limits }
 certs: [CKAD/resource-requirements, CKA/pod-placement]
 weight: 4
-study: [exit-137, fits-nowhere]
+study: [requests-and-limits, exit-137]
 draw: { cpu: [100, 200, 250], most: [500, 750], memory: [128, 256] }
 namespace: <ns>
 setup: k create deployment <other> --image=nginx:1.27

@@ -1,7 +1,7 @@
 title: { en: A Role for a ServiceAccount, es: Un Role para una ServiceAccount }
 certs: [CKA/rbac, CKAD/access-control, CKAD/service-accounts]
 weight: 5
-study: [rbac-forbidden]
+study: [first-role, rbac-forbidden]
 draw: { kind other: [configmaps, secrets, services], verb: [create, update, patch] }
 namespace: <ns>
 goals:

@@ -1,7 +1,7 @@
 title: { en: Ephemeral volumes, es: Volúmenes efímeros }
 certs: [CKAD/volumes]
 weight: 5
-study: [pods-sent-away, three-readers]
+study: [first-volume, pods-sent-away]
 draw: { size: [32, 64, 128] }
 namespace: <ns>
 setup: k create deployment <app> --image=nginx:1.27

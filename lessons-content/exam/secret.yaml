@@ -1,7 +1,7 @@
 title: { en: A Secret for a pod, es: Un Secret para un pod }
 certs: [CKA/configuration, CKAD/secrets]
 weight: 5
-study: [right-password, config-error]
+study: [first-secret, right-password]
 draw: { code: 1000..9999 }
 namespace: <ns>
 goals:

@@ -1,7 +1,7 @@
 title: { en: ServiceAccounts and their tokens, es: ServiceAccounts y sus tokens }
 certs: [CKAD/service-accounts]
 weight: 5
-study: [after-an-hour, rbac-forbidden]
+study: [first-role, after-an-hour]
 namespace: <ns>
 setup: |
   for name in <account> <second> <third>; do k create serviceaccount $name; done

@@ -1,7 +1,7 @@
 title: { en: A static pod, es: Un static pod }
 certs: [CKA/pod-placement]
 weight: 5
-study: [static-pod-typo, pod-from-nowhere]
+study: [hand-kubelet, static-pod-typo]
 draw: { tag: ["1.26", "1.27", "1.28"] }
 host: node-1
 settle: 5s

@@ -1,7 +1,7 @@
 title: { en: A PersistentVolume and its claim, es: Un PersistentVolume y su claim }
 certs: [CKA/volume-types, CKA/volume-claims, CKAD/volumes]
 weight: 5
-study: [claim-pending]
+study: [first-volume, claim-pending]
 draw: { size: 2..9, mode: [ReadWriteOnce, ReadWriteMany, ReadOnlyMany] }
 namespace: <ns>
 goals:
