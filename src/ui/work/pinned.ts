@@ -24,7 +24,28 @@ export function pinnedRows(scene: Scene, width: number): Row[] {
   const { lesson } = scene;
   const isTaskInView = isLastPage(scene.state);
   const news = lesson && isTaskInView ? obstacleRows(lesson, scene, width) : [];
-  return [...(isTaskInView ? taskRows(scene, width) : []), ...news, ...actionRows(scene, width)];
+  const task = isTaskInView ? taskRows(scene, width) : [];
+  const status = statusWithoutRoom(scene, width);
+  if (!status) return [...task, ...news, ...actionRows(scene, width)];
+  return [...task.slice(0, status.at), ...status.rows, ...task.slice(status.at), ...news];
+}
+
+/** The first status that does not fit beside its goal. It stands under that goal, and replaces the row of advice. */
+function statusWithoutRoom(scene: Scene, width: number): { at: number; rows: Row[] } | undefined {
+  if (scene.screen !== 'lesson' || scene.step !== 'task' || isCommandInPrompt(scene)) return undefined;
+  let at = 0;
+  for (const goal of scene.lesson?.goals ?? []) {
+    const rows = goalRows(goal, scene, width);
+    const status = statusOf(goal, scene);
+    at += rows.length;
+    if (goal.state === 'open' && !rows.at(-1)?.text.includes(status))
+      return { at, rows: hanging('  ', literal(status), scene, width) };
+  }
+  return undefined;
+}
+
+function isCommandInPrompt({ state, terminal }: Scene): boolean {
+  return state.reading.offered !== undefined && terminal?.editor.line !== '';
 }
 
 /** The question, the goals, or the sentence to keep. Their height does not depend on the state of the cluster. */
@@ -98,7 +119,7 @@ function questionRows(lesson: LessonView, question: QuestionView, scene: Scene, 
   ];
 }
 
-/** The status stands beside the goal if there is room; if not, `actionRows` shows it. */
+/** The status stands beside the goal if there is room; if not, `statusWithoutRoom` places it. */
 function goalRows(goal: GoalView, scene: Scene, width: number): Row[] {
   const [sign, style] = goalSigns[goal.state];
   const rows = hanging(`${scene.theme.paint(style, sign)} `, goal.text, scene, width);
@@ -121,9 +142,9 @@ function obstacleRows({ goals, shortCut }: LessonView, scene: Scene, width: numb
 }
 
 function actionRows(scene: Scene, width: number): Row[] {
-  const { following, isImprovising, lesson, screen, state, step, terminal, text, theme } = scene;
+  const { following, isImprovising, lesson, screen, state, step, text, theme } = scene;
   const words = text.prompt;
-  const { page, pages, offered } = state.reading;
+  const { page, pages } = state.reading;
   const onEnter = (what: string) =>
     hanging(theme.paint('key', `${words.enter} ▸ `), literal(what), scene, width, enter);
   const advice = (markdown: string) => hanging('', markdown, scene, width);
@@ -132,7 +153,7 @@ function actionRows(scene: Scene, width: number): Row[] {
   if (screen === 'exam') return pages.length > 1 ? onEnter(words.otherPage(state.exam.top + 1, pages.length)) : [];
   if (screen === 'talk') return isImprovising ? advice(text.present.toScript('F9')) : [];
   // This holds also when the goals are met while the command stands in the prompt.
-  if (offered !== undefined && terminal?.editor.line !== '') return onEnter(words.runIt);
+  if (isCommandInPrompt(scene)) return onEnter(words.runIt);
   switch (step) {
     case 'command':
       return commandRows(command ?? '', scene, width);
@@ -140,12 +161,8 @@ function actionRows(scene: Scene, width: number): Row[] {
       return onEnter(words.readOn(page + 1, pages.length));
     case 'question':
       return advice(words.answer(lesson?.question?.options.length ?? 0));
-    case 'task': {
-      const unseen = lesson?.goals.find(
-        (goal) => goal.state === 'open' && !goalRows(goal, scene, width).at(-1)?.text.includes(statusOf(goal, scene)),
-      );
-      return advice(unseen ? literal(statusOf(unseen, scene)) : words.yourTurn);
-    }
+    case 'task':
+      return advice(words.yourTurn);
     case 'finished':
       return onEnter(following ? words.nextLesson(following.title) : words.toList);
     case 'read':

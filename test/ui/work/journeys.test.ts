@@ -103,3 +103,9 @@ test('the last step shows the cause, `more` the rest, and `back` returns', async
   await app.run('');
   expect(app.screen()).toContain('step 5 of 6');
 });
+
+test('a status that does not fit beside its goal stands under that goal, not under the last one', async () => {
+  const app = await open('all-restart', 1);
+  await app.sees('Now: ');
+  expect(app.pinned()).toMatch(/○ Three pods of cafe.*\n +Now: \d of 3 pods are Ready\.\n • orders stays/);
+});
