@@ -19,7 +19,8 @@ const english = {
   absent: (target: string) => `There is no ${target}.`,
   present: 'It is still there.',
   updated: (updated: string, wanted: string) => `${updated} of ${wanted} pods are of the new version.`,
-  replicas: (seen: string, wanted: string) => `There are ${seen} pods, not ${wanted}.`,
+  replicas: (seen: string, wanted: string) =>
+    `${seen === '1' ? 'There is 1 pod' : `There are ${seen} pods`}, not ${wanted}.`,
   phase: (phase: string) => `It is ${phase}.`,
   stillRunning: (running: number) => `${running} ${running === 1 ? 'container still runs' : 'containers still run'}.`,
   containers: (running: number, wanted: number) => `${running} of ${wanted} containers run.`,
@@ -68,7 +69,7 @@ const spanish: Words = {
   absent: (target) => `No existe ${target}.`,
   present: 'Sigue ahí.',
   updated: (updated, wanted) => `${updated} de ${wanted} pods son de la versión nueva.`,
-  replicas: (seen, wanted) => `Hay ${seen} pods, no ${wanted}.`,
+  replicas: (seen, wanted) => `Hay ${seen} ${seen === '1' ? 'pod' : 'pods'}, no ${wanted}.`,
   phase: (phase) => `Está en ${phase}.`,
   stillRunning: (running) => `${running} ${running === 1 ? 'contenedor sigue' : 'contenedores siguen'} en marcha.`,
   containers: (running, wanted) => `${running} de ${wanted} contenedores están en marcha.`,

@@ -31,7 +31,7 @@ steps:
   - { id: flags }
   - id: first
     goals: [runs]
-    solution: [mkdir pods, cp hello.yaml pods, timeout 15 kubelet --pod-manifest-path=pods]
+    solution: [mkdir pods, cp hello.yaml pods, timeout 10 kubelet --pod-manifest-path=pods]
   - { id: predict, ask: { options: [answers, stopped], answer: answers, observeAt: alone, shownBy: ["200 OK"] } }
   - { id: alone }
   - id: unit

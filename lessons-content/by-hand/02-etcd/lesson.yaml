@@ -44,7 +44,8 @@ steps:
     decoys:
       - [etcdctl put replicas 3]
   - { id: watch }
-  - { id: predict, ask: { options: [nothing, pods], answer: nothing, observeAt: stop } }
+  - { id: predict, ask: { options: [nothing, pods], answer: nothing, observeAt: count } }
+  - { id: count }
   - { id: stop }
   - id: back
     goals: [back]
@@ -53,10 +54,10 @@ steps:
       - [rm -r /var/lib/etcd, systemctl start etcd]
   - { id: debrief }
 goals:
-  runs: { etcdUnit: { unit: etcd, members: 1 }, and: [{ succeeds: ssh cp-1 test -d /var/lib/etcd/member }], stableFor: 1s }
+  runs: { process: { process: cp-1/etcd, state: leader }, and: [{ succeeds: ssh cp-1 test -d /var/lib/etcd/member }], stableFor: 1s }
   stored: { etcdKey: { machine: cp-1, key: /shop/replicas, equals: "3" }, stableFor: 1s }
   back:
-    etcdUnit: { unit: etcd, members: 1 }
+    process: { process: cp-1/etcd, state: leader }
     and: [{ etcdKey: { machine: cp-1, key: /shop/replicas, equals: "5" } }]
     stableFor: 1s
 hints:

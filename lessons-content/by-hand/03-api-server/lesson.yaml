@@ -51,7 +51,9 @@ steps:
       - sh cert.sh admin /O=system:masters/CN=admin
       - sh kubeconfig.sh admin
       - mkdir -p .kube; cp admin.conf .kube/config
-  - { id: stored }
+  - id: stored
+    goals: [stored]
+    solution: [kubectl create namespace shop, etcdctl get --prefix --keys-only /registry/namespaces/s]
   - { id: renew }
   - id: repair
     goals: [trusted]
@@ -74,6 +76,7 @@ goals:
     stableFor: 1s
   ready: { succeeds: "ssh cp-1 curl -sf --cacert ca.crt https://cp-1:6443/readyz", stableFor: 2s }
   admin: { succeeds: ssh cp-1 kubectl get namespaces, stableFor: 1s }
+  stored: { exists: namespace/shop, stableFor: 1s }
   trusted:
     succeeds: "ssh cp-1 'curl -sf --cacert ca.crt https://cp-1:6443/readyz && kubectl get namespaces'"
     stableFor: 2s

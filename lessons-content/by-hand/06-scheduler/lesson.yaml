@@ -52,8 +52,8 @@ steps:
         - sh kubeconfig.sh scheduler
         - sed -i 's/kubeconfig=/&scheduler.conf/' /etc/systemd/system/kube-scheduler.service
         - systemctl enable --now kube-scheduler
-  - { id: events }
-  - { id: night, picture: [deployment/web] }
+  - { id: events, picture: [deployment/web] }
+  - { id: night }
   - id: repair
     goals: [three]
     symptomOnly: true
