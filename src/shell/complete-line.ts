@@ -1,9 +1,8 @@
 /** Tab completion: command names, then the command's own completions, then files. */
 
-import { parentOf } from '../sim/kernel/paths.ts';
+import { parentOf, resolvePath } from '../sim/kernel/paths.ts';
 import type { ShellCommand } from './command.ts';
 import type { MachineShell } from './machine/shell.ts';
-import { resolvePath } from './resolve-path.ts';
 
 export interface Completion {
   readonly from: number;

@@ -1,5 +1,6 @@
 /** `apparmor_parser` and `aa-status` on the nodes, and `capsh --decode`. @source gitlab.com/apparmor parser/parser_main.c, binutils/aa_status.c */
 
+import { resolvePath } from '../../sim/kernel/paths.ts';
 import {
   DEFAULT_PROFILE,
   FRESH,
@@ -14,7 +15,6 @@ import { containerConfigOf } from '../../sim/runtime/container-process.ts';
 import { capabilityList } from '../../sim/runtime/tools/privileges.ts';
 import { type CommandIo, fail, notSimulated, type ShellCommand } from '../command.ts';
 import { pidOf, processesOf } from '../machine-state.ts';
-import { resolvePath } from '../resolve-path.ts';
 
 async function loaded({ fs }: CommandIo): Promise<Map<string, Mode>> {
   const text = (await fs.exists(LOADED)) ? await fs.readFile(LOADED) : FRESH;

@@ -1,8 +1,8 @@
 /** `gpg --dearmor`, which guides for installing packages use to save the key of a repository. */
 
 import { decodeBase64 } from '../../sim/api/base64.ts';
+import { resolvePath } from '../../sim/kernel/paths.ts';
 import { fail, notSimulated, type ShellCommand } from '../command.ts';
-import { resolvePath } from '../resolve-path.ts';
 
 export const gpg: ShellCommand = {
   name: 'gpg',

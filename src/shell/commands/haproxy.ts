@@ -1,8 +1,8 @@
 /** `haproxy -c -f FILE` on the load balancer: checks a configuration file. */
 
 import { haproxyProblems } from '../../sim/host/haproxy-config.ts';
+import { resolvePath } from '../../sim/kernel/paths.ts';
 import { type CommandIo, notSimulated, type ShellCommand } from '../command.ts';
-import { resolvePath } from '../resolve-path.ts';
 
 export const haproxy: ShellCommand = {
   name: 'haproxy',

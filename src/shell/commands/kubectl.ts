@@ -1,6 +1,7 @@
 /** The `kubectl` command. The program itself is in src/sim/kubectl; this file connects it to a machine's files, terminal and network. */
 
 import { textOf } from '../../sim/api/bytes.ts';
+import { resolvePath } from '../../sim/kernel/paths.ts';
 import type { KernelEvent } from '../../sim/kernel/queue.ts';
 import type { CommandContext } from '../../sim/kubectl/client.ts';
 import { complete } from '../../sim/kubectl/complete.ts';
@@ -13,7 +14,6 @@ import { absentDownload, knownUrl } from '../known-urls.ts';
 import { versionOf } from '../kubeadm/installed.ts';
 import { asTask, perform } from '../perform.ts';
 import type { PodTerminal } from '../pod-terminal.ts';
-import { resolvePath } from '../resolve-path.ts';
 import { editorOf, runEditor } from '../run-editor.ts';
 
 export const kubectl: ShellCommand = {

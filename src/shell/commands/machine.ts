@@ -1,11 +1,10 @@
 /** Small commands about the machine itself: its name, power and editors. */
 
 import { HOSTNAME_FILE, hostnameOf } from '../../sim/kernel/hosts.ts';
-import { parentOf } from '../../sim/kernel/paths.ts';
+import { parentOf, resolvePath } from '../../sim/kernel/paths.ts';
 import { quote } from '../bash-text.ts';
 import { fail, notSimulated, type ShellCommand } from '../command.ts';
 import { machineOf } from '../machine-state.ts';
-import { resolvePath } from '../resolve-path.ts';
 
 export const hostnamectl: ShellCommand = {
   name: 'hostnamectl',

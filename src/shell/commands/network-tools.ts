@@ -1,8 +1,8 @@
 /** `iptables`, `iptables-save`, `iptables-restore`, the same for IPv6, `nft`, `conntrack`, `ip`, `bridge`: runs the machine's simulated program once. */
 
 import type { NetworkCommand } from '../../sim/host/iptables.machine.ts';
+import { resolvePath } from '../../sim/kernel/paths.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
-import { resolvePath } from '../resolve-path.ts';
 
 async function runTool(
   program: NetworkCommand,

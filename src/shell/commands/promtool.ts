@@ -1,10 +1,10 @@
 /** `promtool` on the laptop: checks the files of Prometheus before they are applied, and queries it through a forwarded port. */
 
 import { queryAnswer, promtool as work } from '../../sim/addons/prometheus/promtool.ts';
+import { resolvePath } from '../../sim/kernel/paths.ts';
 import { parseUrl } from '../../sim/runtime/tools/http-messages.ts';
 import type { CommandIo, ShellCommand } from '../command.ts';
 import { fetchUrl } from '../http-fetch.ts';
-import { resolvePath } from '../resolve-path.ts';
 
 export const promtool: ShellCommand = {
   name: 'promtool',

@@ -4,9 +4,8 @@
  */
 
 import { matchesGlob } from '../../sim/api/regex/glob.ts';
-import { baseName, parentOf } from '../../sim/kernel/paths.ts';
+import { baseName, parentOf, resolvePath } from '../../sim/kernel/paths.ts';
 import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../command.ts';
-import { resolvePath } from '../resolve-path.ts';
 import { hostBehind, unreachable } from './ssh.ts';
 
 const usage = `usage: scp [-346ABCOpqRrsTv] [-c cipher] [-D sftp_server_path] [-F ssh_config]

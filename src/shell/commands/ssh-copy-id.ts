@@ -1,7 +1,8 @@
 /** `ssh-copy-id`: adds a public key to the authorized keys of another machine. */
+
+import { resolvePath } from '../../sim/kernel/paths.ts';
 import { quote } from '../bash-text.ts';
 import { fail, notSimulated, type ShellCommand } from '../command.ts';
-import { resolvePath } from '../resolve-path.ts';
 
 const USUAL_KEYS = ['ed25519', 'ecdsa', 'rsa'].map((type) => `/root/.ssh/id_${type}.pub`);
 

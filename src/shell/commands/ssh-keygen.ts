@@ -2,8 +2,8 @@
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { hashText } from '../../sim/kernel/hash.ts';
+import { resolvePath } from '../../sim/kernel/paths.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
-import { resolvePath } from '../resolve-path.ts';
 
 /** Type → name in the public key, default bits, and bytes of the public key. */
 const TYPES: Readonly<Record<string, readonly [name: string, bits: number, bytes: number]>> = {

@@ -9,9 +9,9 @@ import {
   etcdErrors,
 } from '../../sim/api/etcd.ts';
 import type { ClientTls } from '../../sim/kernel/io.ts';
+import { resolvePath } from '../../sim/kernel/paths.ts';
 import type { CommandIo } from '../command.ts';
 import { durationMs } from '../commands/clock.ts';
-import { resolvePath } from '../resolve-path.ts';
 import { speakingText } from './byte-text.ts';
 import { BAD_CONNECTION, EtcdctlError } from './errors.ts';
 import type { Options } from './options.ts';

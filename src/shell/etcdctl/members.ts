@@ -3,8 +3,8 @@
 import type { ResponseHeader } from '../../sim/api/etcd.ts';
 import type { AlarmMember, EtcdMember } from '../../sim/api/etcd-maintenance.ts';
 import { readSnapshot } from '../../sim/etcd/restore.ts';
+import { resolvePath } from '../../sim/kernel/paths.ts';
 import type { CommandIo } from '../command.ts';
-import { resolvePath } from '../resolve-path.ts';
 import type { EtcdClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError } from './errors.ts';
 import { unsupported } from './key-values.ts';

@@ -3,6 +3,7 @@
  * @source cmd/kubeadm/app/cmd/config.go
  */
 
+import { resolvePath } from '../../sim/kernel/paths.ts';
 import { configurationText, imagesOf } from '../../sim/kubeadm/configuration.ts';
 import { kubeProxyConfiguration } from '../../sim/kubeadm/kube-proxy.ts';
 import { kubeletConfiguration } from '../../sim/kubeadm/node-files.ts';
@@ -14,7 +15,6 @@ import { objects, record, text } from '../../sim/kubectl/fields.ts';
 import { type Flags, parseFlags, parseSpecs } from '../../sim/kubectl/flags.ts';
 import type { CommandIo } from '../command.ts';
 import { machineOf } from '../machine-state.ts';
-import { resolvePath } from '../resolve-path.ts';
 import { pullImage } from './images.ts';
 import { versionOf } from './installed.ts';
 import {

@@ -4,13 +4,13 @@
  */
 
 import { parseApiPath } from '../../sim/api/path.ts';
+import { resolvePath } from '../../sim/kernel/paths.ts';
 import type { JsonObject } from '../../sim/kubectl/client.ts';
 import { KubectlError } from '../../sim/kubectl/errors.ts';
 import { isObject } from '../../sim/kubectl/fields.ts';
 import { logPrefix } from '../../sim/kubectl/request-log.ts';
 import { toYaml } from '../../sim/kubectl/yaml.ts';
 import type { CommandIo } from '../command.ts';
-import { resolvePath } from '../resolve-path.ts';
 import type { ClusterClient } from './cluster-client.ts';
 import type { Directories } from './node-files.ts';
 

@@ -6,6 +6,7 @@
 import { parseCertificates, publicKeyHash } from '../../sim/api/certificate.ts';
 import { applyMergePatch } from '../../sim/api/patch/patch.ts';
 import type { KubeObject } from '../../sim/api/types.ts';
+import { resolvePath } from '../../sim/kernel/paths.ts';
 import {
   administrators,
   bootstrapRights,
@@ -25,7 +26,6 @@ import { KubectlError, StatusError } from '../../sim/kubectl/errors.ts';
 import { parseFlags, parseSpecs } from '../../sim/kubectl/flags.ts';
 import type { CommandIo } from '../command.ts';
 import { machineOf } from '../machine-state.ts';
-import { resolvePath } from '../resolve-path.ts';
 import { corednsFor, install } from './addons.ts';
 import { type ClusterClient, clientOf, createOrUpdate, markControlPlane } from './cluster-client.ts';
 import { dryRunClient, dryRunDirectories, printFile } from './dry-run.ts';

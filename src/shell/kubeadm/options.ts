@@ -7,6 +7,7 @@ import { load, loadAll } from 'js-yaml';
 import { type Cidr, formatCidr, parseCidr, sizeOf } from '../../sim/api/address.ts';
 import { aggregateText, type FieldError, fieldErrorText, invalid } from '../../sim/api/field-error.ts';
 import { badGoDuration, parseGoDuration } from '../../sim/api/time.ts';
+import { resolvePath } from '../../sim/kernel/paths.ts';
 import type { ClusterConfiguration, ControlPlaneNode, ExtraVolume, OwnImage } from '../../sim/kubeadm/configuration.ts';
 import { PKI } from '../../sim/kubeadm/pki.ts';
 import { KUBERNETES_VERSION, minorOf, versionsOf } from '../../sim/kubeadm/releases.ts';
@@ -17,7 +18,6 @@ import type { Flags } from '../../sim/kubectl/flags.ts';
 import { logPrefix } from '../../sim/kubectl/request-log.ts';
 import type { CommandIo } from '../command.ts';
 import { machineOf } from '../machine-state.ts';
-import { resolvePath } from '../resolve-path.ts';
 import { versionOf } from './installed.ts';
 
 export interface InitOptions {

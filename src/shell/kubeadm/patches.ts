@@ -7,11 +7,11 @@ import { loadAll } from 'js-yaml';
 import { applyPatch, type PatchType } from '../../sim/api/patch/patch.ts';
 import { steadyRegex } from '../../sim/api/regex/steady-regex.ts';
 import { filesBelow } from '../../sim/kernel/disk-files.ts';
+import { resolvePath } from '../../sim/kernel/paths.ts';
 import { yamlOf } from '../../sim/kubeadm/yaml.ts';
 import { KubectlError } from '../../sim/kubectl/errors.ts';
 import type { CommandIo } from '../command.ts';
 import { machineOf } from '../machine-state.ts';
-import { resolvePath } from '../resolve-path.ts';
 import { parseDocument } from './options.ts';
 
 /** Applies the patches for a target, such as `etcd`, to its YAML. @throws KubectlError */

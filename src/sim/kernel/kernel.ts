@@ -400,7 +400,11 @@ export function createKernel(
     removeLog: (name) => {
       hostOf(state, running().host).logs.delete(name);
     },
-    disk: (path, fresh) => kernel.files.disk(running().host, kernel.files.hostPath(running(), at(path)), fresh),
+    disk: (path, fresh) => {
+      // Saved clusters may have data under a relative path.
+      const isOld = !path.startsWith('/') && hostOf(state, running().host).disks.has(path);
+      return kernel.files.disk(running().host, isOld ? path : kernel.files.hostPath(running(), at(path)), fresh);
+    },
     machineDisk: <T>(path: string) => hostOf(state, running().host).disks.get(path) as T | undefined,
     linux: (name, fresh) => linuxData(hostOf(state, running().host), name, fresh),
     dropDisk: (path) => {

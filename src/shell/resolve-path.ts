@@ -1,1 +1,0 @@
-export { resolvePath } from '../sim/kernel/paths.ts';
