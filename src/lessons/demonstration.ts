@@ -61,3 +61,14 @@ export function demonstrationOf(lesson: Lesson, language: LessonLanguage): reado
     return shown;
   });
 }
+
+/** Whether a line changes only the shell: its machine, its directory or a variable. */
+export function movesShell(line: string): boolean {
+  return /^(ssh \S+$|exit$|cd\b[^;&|]*$|alias |export |\w+=(\S*|\$\(.*\))$)/.test(line);
+}
+
+/** The lines that bring a new shell to where the steps of a sequence before this one have led. */
+export function wayBackTo(lesson: Lesson, index: number): string[] {
+  const earlier = isSequence(lesson) ? lesson.steps.slice(0, index) : [];
+  return earlier.flatMap((_, at) => scriptOf(lesson, at, 'en')).filter(movesShell);
+}

@@ -1,6 +1,6 @@
 /** Verifies a lesson: its tasks (prove-task.ts) and its texts (prove-texts.ts), with several seeds. */
 import type { Files } from '../platform/files.ts';
-import { afterText, scriptOf } from './demonstration.ts';
+import { afterText, movesShell, scriptOf } from './demonstration.ts';
 import type { Lesson } from './lesson.ts';
 import { enter, type Prepared, prepare } from './prepare.ts';
 import { proveTask, type Stage } from './prove-task.ts';
@@ -107,7 +107,6 @@ type Copier = (prepared: Prepared) => Prepared;
 /** A copy of a world has a new shell. This one goes to the same machine and directory, and sets the same variables. */
 async function copyAt(played: Prepared, copyOf: Copier): Promise<Prepared> {
   const copy = copyOf(played);
-  const movesShell = /^(ssh \S+$|exit$|cd\b[^;&|]*$|alias |export |\w+=(\S*|\$\(.*\))$)/;
-  for (const line of played.shell.history().filter((each) => movesShell.test(each))) await typed(copy, line, 0);
+  for (const line of played.shell.history().filter(movesShell)) await typed(copy, line, 0);
   return copy;
 }

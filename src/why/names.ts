@@ -24,7 +24,7 @@ export function whyNoNames(the: Case): readonly Finding[] {
     const [forAddress, forDomain] = [latest(onKubelet, onService), latest(onKubelet, onCorefile)];
     if (forAddress !== undefined && clusterDns.length > 0 && !clusterDns.some(exists))
       return finding((words) => words.noNameServer(host, clusterDns.join(', ')), forAddress);
-    if (forDomain !== undefined && servers.some((server) => !serves(server, clusterDomain)))
+    if (forDomain !== undefined && clusterDomain !== '' && servers.some((server) => !serves(server, clusterDomain)))
       return finding((words) => words.unknownDomain(host, clusterDomain), forDomain);
     return [];
   });

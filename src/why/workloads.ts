@@ -9,7 +9,7 @@ import { whyNobodyAnswers } from './announcements.ts';
 import { whyNoBalancer, whyNoRecord } from './cloud.ts';
 import { whyNoInstance, whyPart } from './components.ts';
 import { whySwitchedOff, whyWriteFails } from './controllers.ts';
-import { type Case, distinct, type Finding, finding, machinesOf, nameOf, once } from './finding.ts';
+import { type Case, distinct, type Finding, finding, machinesOf, nameOf, once, partsByHand } from './finding.ts';
 import { whyNoTable } from './machines.ts';
 import { inputOnOwner } from './owners.ts';
 import { inputOnObject, latest } from './past-inputs.ts';
@@ -249,7 +249,10 @@ function slicesOf({ state }: Case, namespace: string, service: string): Endpoint
 }
 
 function whyNoRules(the: Case, subject: string): Finding | undefined {
+  // A control plane that was built by hand need not be a node.
+  const lacksKubelet = (parts: readonly string[]) => parts.length > 0 && !parts.includes('kubelet');
   const nodes = machinesOf(the)
+    .filter(({ name }) => !lacksKubelet(partsByHand(the, name)))
     .filter(({ role, name }) => (role === 'worker' || role === 'controlPlane') && the.state.hosts.get(name)?.powered)
     .map(({ name }) => name);
   const broken = nodes.flatMap((name) => {

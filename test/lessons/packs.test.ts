@@ -87,3 +87,17 @@ test('a saved lesson is reloaded; errors are shown above the text', () => {
   expect(shown()).toBe(fakeLesson);
   expect(taken.length).toBe(2);
 });
+
+test('a lesson can continue the world of an earlier one, but of no other', () => {
+  const { root, folder } = pack();
+  const yaml = readFileSync(join(folder, 'lesson.yaml'), 'utf8');
+  const first = loadLessons(nodeFiles, [root]).lessons[0]!;
+  cpSync(folder, join(root, 'next'), { recursive: true });
+  const loadAfter = (id: string) => {
+    const next = yaml.replace(/^id: .*/m, 'id: next').replace('world:', `world:\n  after: ${id}`);
+    writeFileSync(join(root, 'next', 'lesson.yaml'), next);
+    return loadLessons(nodeFiles, [root]);
+  };
+  expect(loadAfter(first.id).lessons[1]?.world.timeline).toEqual([...first.world.timeline, ...first.world.timeline]);
+  expect(loadAfter('next').complaints.map(formatComplaint).join()).toContain("there is no earlier lesson 'next'");
+});

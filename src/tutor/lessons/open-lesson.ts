@@ -1,7 +1,7 @@
 /** An open lesson: its run and its cluster. Both are saved continuously, so that nothing is lost when the learner leaves. */
 
 import { showCure } from '../../lessons/cure.ts';
-import { commandsBeforeAnswer } from '../../lessons/demonstration.ts';
+import { commandsBeforeAnswer, wayBackTo } from '../../lessons/demonstration.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { afterSuccess } from '../../lessons/review.ts';
 import type { KeptRun, Run } from '../../lessons/run.ts';
@@ -9,6 +9,7 @@ import { savedStep } from '../../lessons/step-after-edit.ts';
 import { goalsUpTo, isSequence } from '../../lessons/tasks.ts';
 import { newTermsByStep } from '../../lessons/terms.ts';
 import type { SaveProblem } from '../../platform/save-problem.ts';
+import type { Shell } from '../../shell/shell.ts';
 import { hashText } from '../../sim/kernel/hash.ts';
 import { isChange } from '../../sim/world.ts';
 import { createWorldProvider, type WorldProvider } from '../cluster/provider.ts';
@@ -297,7 +298,7 @@ interface LessonHooks {
 }
 
 function clusterOf(
-  { prepared }: Run,
+  { lesson, prepared, state }: Run,
   options: OpenLessonOptions,
   left: OpenedLesson | undefined,
   { task, whyGuard, onCommandEnd }: LessonHooks,
@@ -309,6 +310,7 @@ function clusterOf(
     gateway,
     openShell() {
       const shell = guardWhy(options.openShell(gateway, prepared), whyGuard);
+      if (left) void typeQuietly(shell, wayBackTo(lesson, state.farthest));
       return {
         ...shell,
         lost: left?.lost,
@@ -326,6 +328,10 @@ function clusterOf(
   // In a presentation, time is paused until the presenter continues.
   if (options.keepsProgress === false) cluster.setPaused(true);
   return cluster;
+}
+
+async function typeQuietly(shell: Pick<Shell, 'run'>, lines: readonly string[]): Promise<void> {
+  for (const line of lines) await shell.run(line, () => {}, new AbortController().signal);
 }
 
 /** @returns the answer and commands that solve this step */
