@@ -255,6 +255,8 @@ export interface ShellSession {
   readonly firstCommand?: string;
   /** What its saved cluster could not carry over. The status line has no room for a long list. */
   readonly lost?: readonly string[] | undefined;
+  /** Resolves when a continued lesson's shell is back on its machine, and so has another prompt. */
+  readonly returning?: Promise<void> | undefined;
   prompt(): string;
   /** @returns the exit status; never rejects */
   run(line: string, write: (text: string) => void, signal: AbortSignal): Promise<number>;

@@ -310,10 +310,10 @@ function clusterOf(
     gateway,
     openShell() {
       const shell = guardWhy(options.openShell(gateway, prepared), whyGuard);
-      if (left) void typeQuietly(shell, wayBackTo(lesson, state.farthest));
       return {
         ...shell,
         lost: left?.lost,
+        returning: left && typeQuietly(shell, wayBackTo(lesson, state.farthest)),
         run(line, write, signal) {
           const before = world.inputs.length;
           return shell.run(line, write, signal).finally(() => onCommandEnd(before));

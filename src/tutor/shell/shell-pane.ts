@@ -217,6 +217,7 @@ export function createShellPane(session: ShellSession, history: readonly string[
     terminal.prompt = session.prompt();
     onChange();
   };
+  void session.returning?.then(showPrompt);
 
   const effects: Readonly<Record<Exclude<Effect, 'interrupt'>, () => void>> = {
     submit: () => {
