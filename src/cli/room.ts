@@ -53,6 +53,9 @@ export async function startRoom(
     room,
     link: served.address + takeHomePath,
     invitation,
-    draw: (width, height) => composeLastSlide(invitation, width, height - 1, themeFor(environment), textFor(language)),
+    draw: (width, height) => [
+      ...composeLastSlide(invitation, width, height - 1, themeFor(environment), textFor(language)),
+      textFor(language).lesson.preparing,
+    ],
   };
 }

@@ -18,7 +18,7 @@ const talk = lessonOf('descomponiendo')!;
 
 /** @returns for each step, the requests that were answered and that failed during it, and the paths in its statechart */
 async function give(lesson: Lesson, secondsPerStep: number) {
-  const prepared = await prepare(lesson, Number(process.env['SEED'] ?? 1));
+  const prepared = await prepare(lesson);
   const { world } = prepared;
   const counts = () => (requestsOf(world, 'visitor').caption.match(/(?<=[✓✗] )\d+/g) ?? []).map(Number);
   const steps = [];
@@ -37,7 +37,7 @@ async function give(lesson: Lesson, secondsPerStep: number) {
 
 describe('the talk', () => {
   test('at the pace of a speaker, the website answers at every step, and requests fail only without kube-proxy', async () => {
-    const steps = await give(talk, Number(process.env['PACE'] ?? 40));
+    const steps = await give(talk, 30);
     expect(steps.filter(({ answered }) => answered === 0)).toEqual([]);
     const failing = steps.filter(({ failed }) => failed > 0).map(({ id }) => id);
     expect(failing.filter((id) => id !== 'proxy-back')).toEqual(['proxy-out']);

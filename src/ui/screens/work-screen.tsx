@@ -47,7 +47,7 @@ export function WithText({ rows, width, children }: WithTextProps) {
 export function CoverScreen() {
   const lines = useTutor(({ state: { width, height, stage, message, sticky }, text, theme }) =>
     typeof stage.cover === 'object'
-      ? [...composeLastSlide(stage.cover, width, height - 1, theme, text), message]
+      ? [...composeLastSlide(stage.cover, width, height - 1, theme, text), message || sticky]
       : [sticky],
   );
   return <Lines lines={lines} />;

@@ -57,7 +57,9 @@ export function taskRows(scene: Scene, width: number): Row[] {
     return hanging(`${theme.paint('good', '◆')} `, `**${lesson.keep.replaceAll('**', '')}**`, scene, width);
   const question =
     lesson.question && lesson.stepAfterRepair === undefined ? questionRows(lesson, lesson.question, scene, width) : [];
-  return [...lesson.goals.flatMap((goal) => goalRows(goal, scene, width)), ...question];
+  // A resumed talk does not know which earlier tasks were solved, and only the presenter's script solves them.
+  const goals = scene.screen === 'talk' && lesson.kind !== 'do' ? [] : lesson.goals;
+  return [...goals.flatMap((goal) => goalRows(goal, scene, width)), ...question];
 }
 
 /** @returns the announcement of success, if there is one */
