@@ -8,7 +8,10 @@ teaches: { commands: [ssh] }
 needs: { commands: [kubectl exec, kubectl get, kubectl describe, kubectl -n, kubectl edit, kubectl logs, nano], terms: [Deployment, kubectl, pod, Service] }
 certs: [CKA/components, CKA/coredns]
 mode: incident
-sources: []
+sources:
+  - "Monzo, post-mortem of the outage of 2017-10-27 (community.monzo.com, topic 26296, post 95)"
+  - "InfoQ, November 2017: Monzo outage post-mortem"
+  - "The Register, 2017-10-31: Kubernetes bug at Monzo"
 world:
   cluster: small
   manifests: [web.yaml, client.yaml]

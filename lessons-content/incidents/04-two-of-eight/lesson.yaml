@@ -29,7 +29,7 @@ steps:
   - { id: fix, goals: [scheduler, cart] }
   - { id: debrief }
 goals:
-  scheduler: { podsReady: { namespace: kube-system, selector: component=kube-scheduler, count: 1 }, stableFor: 5s }
+  scheduler: { podsReady: { namespace: kube-system, selector: tier=control-plane, count: 4 }, stableFor: 5s }
   cart: { podsReady: { namespace: shop, selector: app=cart, count: 8, owned: true }, stableFor: 5s }
 forbid: [{ deleted: resourcequota/shop/fair-share }]
 hints:

@@ -55,12 +55,13 @@ goals:
 forbid: [{ deleted: service/programme }]
 hints:
   - { when: { file: { host: cp-1, path: /etc/kubernetes/pki/ca.crt, has: "BEGIN" }, met: false }, say: gone }
+  - { when: { goal: nodes, met: true, run: "cp … /mnt/old-disk", notRun: .kube/config }, say: laptop }
   - { when: { goal: nodes, met: true }, say: names, goals: [programme] }
   - { when: { goal: nodes, met: true }, say: pods, goals: [programme] }
   - { when: { notRun: "/mnt" }, say: journal, goals: [nodes] }
   - { when: { notRun: "/mnt" }, say: disk, goals: [nodes] }
   - { say: memory, goals: [nodes] }
-  - { say: laptop }
+  - { say: laptop, until: { run: .kube/config } }
 solutions:
   - - "ssh cp-1 'cp -r /mnt/old-disk/etc/kubernetes /etc; reboot'"
     - "sleep 60"
