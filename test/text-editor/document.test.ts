@@ -36,6 +36,7 @@ test.each<[string, string, string, string]>([
     'spec:\rports:\r- port: 80\rname: a',
     'spec:\n  ports:\n    - port: 80\n      name: a\n',
   ],
+  ['Enter after a plain list item stays at its dash', '  - --a=1\n', `${end}\r- --b`, '  - --a=1\n  - --b\n'],
   ['Enter indents a block of text', '- run: |\n', `${end}\rx`, '- run: |\n    x\n'],
   ['Enter before a line leaves it as it is', '  a: 1\n', `${right}\r`, '\n  a: 1\n'],
   ['Tab and Shift-Tab', 'a\n   b\n', `\t${down}${keys.shiftTab}`, '  a\n b\n'],

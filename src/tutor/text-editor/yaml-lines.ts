@@ -30,6 +30,8 @@ export function looksLikeYaml(text: string, path: string): boolean {
 export function indentAfter(line: string, isYaml: boolean): string {
   if (!isYaml) return /^[ \t]*/.exec(line)?.[0] ?? '';
   const { lead, key, value } = splitYamlLine(line);
+  // A list item such as `- --flag` is complete, so the next item follows. Deeper, it would become a part of this one.
+  if (key === '' && /^[^|>]/.test(value)) return lead.replace(/- +$/, '').replaceAll('-', ' ');
   const opensBlock = key !== '' && /^([|>][+-]?)?$/.test(value.trim());
   return lead.replaceAll('-', ' ') + (opensBlock ? '  ' : '');
 }
