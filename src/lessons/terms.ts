@@ -5,10 +5,16 @@ import type { Lesson } from './lesson.ts';
 /** These are also ordinary words, as in "each request to the API server". They count as terms only in a text about resources. */
 const AMOUNTS: readonly string[] = ['request', 'limit'];
 const ABOUT_RESOURCES = /\bCPU|memory|resources|`(?:requests|limits)\b/i;
+/** In lower case these are ordinary words, as in "doing its job", unless they stand in a command. */
+const KINDS: readonly string[] = ['Job', 'Secret', 'Service'];
 
 /** @returns the terms of the glossary in this English text */
 export function termsIn(text: string): string[] {
-  const isMeant = (term: string) => !AMOUNTS.includes(term) || ABOUT_RESOURCES.test(text);
+  const code = text.match(/```[\s\S]*?```|`[^`]*`/g)?.join(' ') ?? '';
+  const isMeant = (term: string) =>
+    KINDS.includes(term)
+      ? text.includes(term) || mentions(code, term)
+      : !AMOUNTS.includes(term) || ABOUT_RESOURCES.test(text);
   return Object.keys(glossaryEnglish).filter((term) => mentions(text, term) && isMeant(term));
 }
 

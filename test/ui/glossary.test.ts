@@ -53,3 +53,8 @@ test('a request is a term only where the text is about resources', () => {
   expect(termsIn('Each request is checked.')).toEqual([]);
   expect(termsIn('Its request for CPU is too high.')).toEqual(['request']);
 });
+
+test('a job, a secret and a service in lower case are terms only in a command', () => {
+  expect(termsIn('It does its job, stays in service and keeps the secret recipes.')).toEqual([]);
+  expect(termsIn('Two Jobs read what `get secrets` lists.')).toEqual(['Job', 'Secret']);
+});

@@ -167,10 +167,13 @@ export function podsBox(sight: Sight, group: PodGroup): Box {
     isTrouble(worst) && own,
     ready < wanted && (ready === 0 ? broken : warning)(words.missingPods(wanted - ready)),
     counts.some(({ predicate }) => predicate.nodes !== undefined) && warning(words.tooFewNodes),
-    ...containers.filter(isUnmet).map(({ predicate }) => extra(predicate.count, predicate.host)),
+    // kubectl does not show containers that run without a pod.
+    ...(sight.isSecret ? [] : containers.filter(isUnmet)).map(({ predicate }) =>
+      extra(predicate.count, predicate.host),
+    ),
     ...logs.filter(isUnmet).map(({ predicate }) => warning(words.notInLog(predicate.has))),
     own,
-    containers.length > 0 && good(words.gone),
+    containers.length > 0 && !containers.some(isUnmet) && good(words.gone),
     { health: 'off', word: words.none },
   );
   const absent = Array.from({ length: Math.min(20, Math.max(0, wanted - pods.length)) }, (): Health => 'off');
