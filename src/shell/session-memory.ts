@@ -30,6 +30,8 @@ export interface SessionMemory {
    * Undefined without a terminal, as in scripts.
    */
   enter: ((place: Place) => Promise<number>) | undefined;
+  /** The machine that the running line has rebooted or switched off; a login there ends with the line. */
+  shutDown?: string | undefined;
   /** Opens a new shell on a machine. */
   open(host: string, user: string, gateway?: Gateway): MachineShell;
 }

@@ -138,6 +138,13 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
     const result = await Promise.race([running.result, arrival]);
     signal.removeEventListener('abort', abort);
     if (result === undefined) return 0;
+    const { machine, suspended } = last();
+    const isCutOff = memory.shutDown === machine.host;
+    memory.shutDown = undefined;
+    if (isCutOff && suspended !== undefined) {
+      terminals.pop()?.leave(255);
+      return follow(suspended, write, signal);
+    }
     return result.exited ? leave(result.exitCode, write, signal) : result.exitCode;
   }
 

@@ -135,6 +135,23 @@ describe('a terminal', () => {
     expect(await say(shell, 'ssh node-1')).toContain('No route to host');
   });
 
+  it('closes the ssh connection when the machine reboots', async () => {
+    const { shell } = stage();
+    await say(shell, 'ssh node-1');
+    expect(await say(shell, 'reboot')).toContain('closed by remote host');
+    expect(shell.prompt()).toBe('kubernetes-admin@laptop:~$ ');
+    await say(shell, 'ssh node-1');
+    await say(shell, 'ssh node-2 reboot');
+    expect(await say(shell, 'hostname')).toBe('node-1');
+  });
+
+  it('refuses a route that is no address, and systemctl enable without a unit', async () => {
+    const { shell } = stage();
+    expect(await say(shell, 'ssh node-1 ip route add RANGE via 192.168.56.22')).toContain('rather than "RANGE"');
+    expect(await say(shell, 'ssh node-1 ip route add 10.9.0.0/24 via IP')).toContain('rather than "IP"');
+    expect(await say(shell, 'ssh node-1 systemctl enable')).toContain('Too few arguments.');
+  });
+
   it('completes commands, kinds, names, machines, faults and files', async () => {
     const { shell } = stage();
     const candidates = async (line: string) => (await shell.complete(line, line.length)).candidates;

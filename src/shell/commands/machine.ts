@@ -3,7 +3,7 @@
 import { HOSTNAME_FILE, hostnameOf } from '../../sim/kernel/hosts.ts';
 import { parentOf, resolvePath } from '../../sim/kernel/paths.ts';
 import { quote } from '../bash-text.ts';
-import { fail, notSimulated, type ShellCommand } from '../command.ts';
+import { type CommandIo, fail, notSimulated, type ShellCommand } from '../command.ts';
 import { machineOf } from '../machine-state.ts';
 
 export const hostnamectl: ShellCommand = {
@@ -38,8 +38,7 @@ const reboot: ShellCommand = {
     io.gateway.inject({ type: 'fault', fault: { kind: 'power', host }, heal: false });
     await io.gateway.sleep(15_000, io.signal);
     io.gateway.inject({ type: 'fault', fault: { kind: 'power', host }, heal: true });
-    io.stderr(`Connection to ${host} closed by remote host.\n`);
-    return 255;
+    return hangUp(io);
   },
 };
 
@@ -48,10 +47,15 @@ const poweroff: ShellCommand = {
   run(_args, io) {
     if (io.host === 'laptop') return notSimulated(io, 'poweroff of the laptop');
     io.gateway.inject({ type: 'fault', fault: { kind: 'power', host: io.host }, heal: false });
-    io.stderr(`Connection to ${io.host} closed by remote host.\n`);
-    return 255;
+    return hangUp(io);
   },
 };
+
+function hangUp(io: CommandIo): number {
+  io.memory.shutDown = io.host;
+  io.stderr(`Connection to ${io.host} closed by remote host.\n`);
+  return 255;
+}
 
 /** Options of sudo that change nothing for root. `-u` is followed by a name. */
 const SUDO_OPTION =

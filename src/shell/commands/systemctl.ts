@@ -75,7 +75,7 @@ export const systemctl: ShellCommand = {
         return 0;
       case 'enable':
       case 'disable':
-        return enable(verb, units, flags, io);
+        return units.length === 0 ? fail(io, 'Too few arguments.') : enable(verb, units, flags, io);
       case 'reboot':
       case 'poweroff':
         return (await io.run(verb)).exitCode;

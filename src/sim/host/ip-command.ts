@@ -1,5 +1,5 @@
 /** `ip` and `bridge`: show and change a host's interfaces, addresses and routes. */
-import { canonicalIp, isIpv6 } from '../api/address.ts';
+import { canonicalIp, isIpv6, parseCidr } from '../api/address.ts';
 import { deleteInterface, interfacesLike, mtuOf, type Tunnel } from '../client/netlink.ts';
 import { NETNS_DISK, type NetworkNamespaces, type PodInterface, podInterfaces } from '../client/pod-interfaces.ts';
 import { hashText } from '../kernel/hash.ts';
@@ -58,10 +58,13 @@ function ipRoute(network: HostNetwork, verb: string, words: readonly string[], f
   const everything = family === 6 || isIpv6(option('via') ?? '') ? '::/0' : '0.0.0.0/0';
   const to = word === 'default' ? everything : word;
   const cidr = to.includes('/') ? to : `${to}/${isIpv6(to) ? 128 : 32}`;
+  if (parseCidr(cidr) === undefined) return invalid('any valid prefix', word);
+  const via = option('via');
+  if (via !== undefined && canonicalIp(via) === undefined) return invalid('inet address', via);
   const known = network.routes.some((route) => route.to === cidr);
   if (verb === 'add' || verb === 'replace') {
     if (known && verb === 'add') return { stdout: '', stderr: 'RTNETLINK answers: File exists\n', exitCode: 2 };
-    const route = { to: cidr, via: option('via'), dev: option('dev') ?? UPLINK };
+    const route = { to: cidr, via, dev: option('dev') ?? UPLINK };
     network.routes = Object.freeze([...network.routes.filter((other) => other.to !== cidr), route]);
     return success('');
   }
@@ -73,13 +76,16 @@ function ipRoute(network: HostNetwork, verb: string, words: readonly string[], f
   return notSimulated(`ip route ${verb}`);
 }
 
+function invalid(expected: string, word: string): CommandResult {
+  return { stdout: '', stderr: `Error: ${expected} is expected rather than "${word}".\n`, exitCode: 1 };
+}
+
 /** `ip route get` */
 function routeTo(network: HostNetwork, text: string): CommandResult {
   const { routes } = network;
   const interfaces = interfacesLike(network, text);
   const ip = canonicalIp(text);
-  if (ip === undefined)
-    return { stdout: '', stderr: `Error: any valid prefix is expected rather than "${text}".\n`, exitCode: 1 };
+  if (ip === undefined) return invalid('any valid prefix', text);
   const isOwn = [...interfaces.values()].includes(ip);
   const way = isOwn ? { dev: 'lo', src: ip } : findRoute(routes, ip);
   if (way === undefined) return { stdout: '', stderr: 'RTNETLINK answers: Network is unreachable\n', exitCode: 2 };
