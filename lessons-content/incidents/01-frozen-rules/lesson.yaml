@@ -5,7 +5,7 @@ minutes: 10
 prerequisites: [service-selector, static-pod-typo]
 concepts: [kube-proxy, DaemonSet, iptables, EndpointSlice]
 teaches: { commands: [ssh, iptables-save] }
-needs: { commands: [kubectl exec, kubectl get, kubectl -o, kubectl -n, kubectl edit], terms: [kubectl, pod, Service] }
+needs: { commands: [kubectl exec, kubectl get, kubectl -o, kubectl describe, kubectl -n, kubectl edit], terms: [kubectl, pod, Service] }
 certs: [CKA/services-and-networking, CKA/service-types]
 mode: incident
 sources:

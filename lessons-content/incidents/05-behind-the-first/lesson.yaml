@@ -4,7 +4,7 @@ level: 3
 minutes: 12
 prerequisites: [service-selector, rbac-forbidden, sleeping-typo]
 concepts: [DNS, RBAC, Service, targetPort, EndpointSlice]
-needs: { commands: [kubectl exec, kubectl get, kubectl -n, kubectl logs, kubectl -l, kubectl edit, kubectl describe], terms: [kubectl, pod, Service, CoreDNS] }
+needs: { commands: [kubectl exec, kubectl get, kubectl -n, kubectl -l, kubectl logs, kubectl edit, kubectl describe], terms: [kubectl, pod, Service] }
 certs: [CKA/coredns, CKA/services-and-networking, CKA/rbac]
 mode: incident
 sources:

@@ -5,7 +5,7 @@ minutes: 13
 prerequisites: [kubelet-exits, sleeping-typo]
 concepts: [removed flags, node labels, DaemonSet, routes, CNI]
 teaches: { commands: [ssh, journalctl, systemctl restart] }
-needs: { commands: [kubectl exec, kubectl get, nano, kubectl -n, kubectl -o, kubectl edit], terms: [kubectl, node, pod, Service] }
+needs: { commands: [kubectl exec, kubectl get, nano, kubectl describe, kubectl -n, kubectl -o, kubectl edit], terms: [kubectl, node, pod, Service] }
 certs: [CKA/life-cycle, CKA/clusters-and-nodes, CKAD/api-deprecations]
 mode: incident
 sources:

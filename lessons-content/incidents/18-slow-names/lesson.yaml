@@ -5,7 +5,7 @@ minutes: 11
 prerequisites: [service-selector, sleeping-typo]
 concepts: [conntrack, DNS, kube-proxy, nf_conntrack_max, kernel log]
 teaches: { commands: [ssh, kubectl debug, sysctl] }
-needs: { commands: [kubectl logs, kubectl -l, kubectl get, kubectl -o, kubectl rollout], terms: [kubectl, pod, Service] }
+needs: { commands: [kubectl logs, kubectl -l, kubectl get, kubectl -o, kubectl rollout, kubectl -n], terms: [kubectl, pod, Service] }
 certs: [CKA/services-and-networking, CKA/coredns]
 mode: incident
 sources:
