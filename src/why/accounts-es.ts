@@ -9,7 +9,7 @@ export const accountsSpanish = {
       'Sin mayoría en etcd, la API no puede leer ni escribir, así que no se puede cambiar nada en el clúster. Los contenedores en marcha y las reglas de los Services se quedan como están.',
   },
   kubelet: {
-    does: 'El **kubelet** es el agente de cada nodo. Arranca los pods asignados a su nodo, ejecuta sus sondas e informa de su estado. También arranca **pods estáticos** a partir de los archivos de un directorio, sin ningún API server.',
+    does: 'El **kubelet** es el agente de cada nodo. Arranca los pods asignados a su nodo, ejecuta sus sondas e informa de su estado. También arranca **static pods** a partir de los archivos de un directorio, sin ningún API server.',
     flags: `- \`--kubeconfig\`: dónde está el API server y quién es este nodo.
 - \`--container-runtime-endpoint\`: el runtime que ejecuta los contenedores.
 - \`--config\`: un archivo con el resto, como \`staticPodPath\` y \`clusterDNS\`.`,
