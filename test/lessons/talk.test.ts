@@ -7,10 +7,10 @@ import { loadLibrary } from '../../src/lessons/library.ts';
 import { prepare } from '../../src/lessons/prepare.ts';
 import { shortVersionOf, versionsFor, withShortVersions } from '../../src/lessons/short-version.ts';
 import { nodeFiles } from '../../src/node/files.ts';
+import { ACCOUNT_PARTS, accountsIn, COMPONENTS } from '../../src/shell/accounts/accounts.ts';
 import { chartOf } from '../../src/tutor/pictures/programs.ts';
 import { requestsOf } from '../../src/tutor/pictures/requests.ts';
 import { beatsOf } from '../../src/tutor/present/beats.ts';
-import { ACCOUNT_PARTS, accountsIn, COMPONENTS } from '../../src/why/accounts.ts';
 
 const { lessons } = loadLibrary(nodeFiles);
 const lessonOf = withShortVersions((id) => lessons.find((lesson) => lesson.id === id));

@@ -1,5 +1,5 @@
 /** `explain kubelet`: the account of a component, with the flags that it has in this cluster. */
-import { ACCOUNT_PARTS, accountsIn, type Component } from '../../why/accounts.ts';
+import { ACCOUNT_PARTS, accountsIn, type Component } from '../accounts/accounts.ts';
 import type { CommandIo } from '../command.ts';
 import { stateOf } from '../machine-state.ts';
 import { ownWords } from '../own-messages.ts';

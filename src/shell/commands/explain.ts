@@ -5,10 +5,10 @@
 import { editDistance } from '../../sim/api/edit-distance.ts';
 import { allKinds, findKind } from '../../sim/api/kinds.ts';
 import type { DecisionRecord } from '../../sim/scheduler/decision-record.ts';
-import { COMPONENTS, componentCalled } from '../../why/accounts.ts';
 import { allRetired, type Retired, retiredByTopic, retiredCalled, storyOf } from '../../why/then-and-now.ts';
 import { whyEnglish } from '../../why/words-en.ts';
 import { whySpanish } from '../../why/words-es.ts';
+import { COMPONENTS, componentCalled } from '../accounts/accounts.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
 import { decisionText } from '../decision-text.ts';
 import { stateOf } from '../machine-state.ts';
