@@ -65,7 +65,9 @@ function expectWholeText({ session, tutor }: OpenTutor): void {
   if (!lesson) return;
   const pages = reading.pages.map((_, page) => {
     session.send({ type: 'page.turn', page });
-    return lettersOf(workPanes(tutor.scene()).text);
+    const { text, textWidth } = workPanes(tutor.scene());
+    // The strip of requests stands above the text, unless that has a column of its own.
+    return lettersOf(text.slice(Number(textWidth === 0 && lesson.picture?.requests !== undefined)));
   });
   const whole = rendered(lesson.question ? splitQuestion(lesson.text)[0] : lesson.text, tutor.scene());
   // A table's cells are cut to its columns.
