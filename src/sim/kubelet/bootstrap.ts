@@ -3,8 +3,10 @@
  * certificate with the token in its bootstrap kubeconfig, and joins the cluster as soon as somebody has approved and signed the request.
  * @source pkg/kubelet/certificate/bootstrap/bootstrap.go, staging/src/k8s.io/client-go/util/certificate
  */
+
 import { decodeBase64, encodeBase64 } from '../api/base64.ts';
-import { issue, newKeyId, parseCertificates, privateKeyPem, signingRequestPem } from '../api/certificate.ts';
+import { newKeyId, parseCertificates, privateKeyPem, signingRequestPem } from '../api/certificate.ts';
+import { selfSigned } from '../api/self-signed.ts';
 import { formatTime } from '../api/time.ts';
 import type { CertificateSigningRequest } from '../api/types.ts';
 import {
@@ -26,7 +28,6 @@ const REQUESTS = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
 const USER_AGENT = 'kubelet/v1.36.2';
 /** Time after which a new request replaces one that nobody has signed. */
 const PATIENCE_US = 15 * 60 * SECOND;
-const YEAR_MS = 365 * 24 * 3_600_000;
 
 const informers = defineInformers({ requests: { path: REQUESTS } });
 
@@ -181,16 +182,7 @@ export function bootstrapEvent(me: Bootstrap, io: Io, event: KernelEvent): Boots
 /** Creates the self-signed certificate of the kubelet's server, if there is none. @source cmd/kubelet/app/server.go (InitializeTLS) */
 export function ensureServingCertificate(io: Io, { certDirectory, hostname, tlsFiles }: KubeletConfig): void {
   if (tlsFiles !== undefined || io.readFile(`${certDirectory}/kubelet.crt`) !== undefined) return;
-  const bornAt = Math.floor(io.wallMs() / 1_000);
-  const [notBefore, notAfter] = [io.wallMs() - 3_600_000, io.wallMs() + YEAR_MS];
-  const [caKeyId, keyId] = [newKeyId(() => io.random()), newKeyId(() => io.random())];
-  const ca = { subject: { cn: `${hostname}-ca@${bornAt}` }, keyId: caKeyId, notBefore, notAfter, isCa: true };
-  const authority = { certificate: issue('self', ca), key: privateKeyPem(caKeyId) };
-  const subject = { cn: `${hostname}@${bornAt}` };
-  const usages = ['server auth'] as const;
-  io.writeFile(
-    `${certDirectory}/kubelet.crt`,
-    issue(authority, { subject, keyId, notBefore, notAfter, sans: [hostname], usages }),
-  );
-  io.writeFile(`${certDirectory}/kubelet.key`, privateKeyPem(keyId));
+  const { certificate, key } = selfSigned([hostname], io.wallMs(), () => io.random());
+  io.writeFile(`${certDirectory}/kubelet.crt`, certificate);
+  io.writeFile(`${certDirectory}/kubelet.key`, key);
 }

@@ -16,6 +16,7 @@ const FLAGS: FlagHelp = {
   'advertise-address': 'address behind the Service "kubernetes"',
   'tls-cert-file': 'certificate that the server presents',
   'tls-private-key-file': 'its private key',
+  'cert-dir': 'without them: folder for a self-signed pair',
   'client-ca-file': 'CA that signs the certificates of clients',
   'anonymous-auth': 'accept clients without credentials (true)',
   'authentication-config': 'file with the paths open to such clients',

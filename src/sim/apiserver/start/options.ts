@@ -19,6 +19,8 @@ export interface Options {
   readonly etcdCertFile: string;
   readonly etcdKeyFile: string;
   readonly compactionIntervalMs: number;
+  /** No certificate is given, so the server makes the next two files in --cert-dir. */
+  readonly signsItself: boolean;
   readonly tlsCertFile: string;
   readonly tlsKeyFile: string;
   readonly clientCaFile: string;
@@ -118,6 +120,7 @@ export const NO_OPTIONS: Options = Object.freeze(optionsOf({ values: new Map(), 
 
 function optionsOf(flags: ParsedFlags, hostIp: string): Options {
   const advertise = flagText(flags, 'advertise-address');
+  const signsItself = flagText(flags, 'tls-cert-file') + flagText(flags, 'tls-private-key-file') === '';
   const issuers = flagList(flags, 'service-account-issuer');
   const audiences = flagList(flags, 'api-audiences');
   const [from = 30_000, to = 32_767] = (flagText(flags, 'service-node-port-range') || '30000-32767')
@@ -132,8 +135,9 @@ function optionsOf(flags: ParsedFlags, hostIp: string): Options {
     etcdCertFile: flagText(flags, 'etcd-certfile'),
     etcdKeyFile: flagText(flags, 'etcd-keyfile'),
     compactionIntervalMs: flagMs(flags, 'etcd-compaction-interval'),
-    tlsCertFile: flagText(flags, 'tls-cert-file'),
-    tlsKeyFile: flagText(flags, 'tls-private-key-file'),
+    signsItself,
+    tlsCertFile: signsItself ? `${flagText(flags, 'cert-dir')}/apiserver.crt` : flagText(flags, 'tls-cert-file'),
+    tlsKeyFile: signsItself ? `${flagText(flags, 'cert-dir')}/apiserver.key` : flagText(flags, 'tls-private-key-file'),
     clientCaFile: flagText(flags, 'client-ca-file'),
     anonymousAuth: flagBool(flags, 'anonymous-auth'),
     authenticationConfigFile: flagText(flags, 'authentication-config'),

@@ -1,8 +1,10 @@
 /** Startup of kube-apiserver: flags, files, connection to etcd, loading the watch cache. */
 
+import { addressAt, parseCidr } from '../../api/address.ts';
 import { checkKeyPair, parseCertificates, privateKeyIdOf, publicKeyIdsOf } from '../../api/certificate.ts';
 import { prefixRangeEnd, type RangeResponse, type WatchResponse } from '../../api/etcd.ts';
 import { goQuote } from '../../api/field-error.ts';
+import { selfSigned } from '../../api/self-signed.ts';
 import { klog } from '../../client/klog.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
@@ -57,6 +59,7 @@ export function configure(server: Server): boolean {
       klog(io, 'W', 'plugins.go:157', `not simulated: admission plugin ${plugin}`);
     }
   }
+  ensureServingCertificate(io, parsed.options);
   const credentials = readCredentials(server, parsed.options);
   if (typeof credentials === 'string') {
     commandFailed(io, credentials);
@@ -104,6 +107,18 @@ export function configure(server: Server): boolean {
   for (const path of [clientCaFile, tlsCertFile, tlsKeyFile, etcdCertFile, etcdKeyFile, proxyCertFile])
     if (path !== '') io.watchFiles(path);
   return true;
+}
+
+/** @source staging/src/k8s.io/apiserver/pkg/server/options/serving.go (MaybeDefaultWithSelfSignedCerts) */
+function ensureServingCertificate(io: Io, options: Options): void {
+  const { signsItself, tlsCertFile, tlsKeyFile, advertiseAddress, serviceClusterIpRanges } = options;
+  if (!signsItself || io.readFile(tlsCertFile) !== undefined) return;
+  const serviceIp = serviceClusterIpRanges.flatMap((range) => parseCidr(range) ?? []).map((cidr) => addressAt(cidr, 1));
+  const names = ['kubernetes.default.svc', 'kubernetes.default', 'kubernetes', 'localhost', ...serviceIp.slice(0, 1)];
+  const made = selfSigned([advertiseAddress, ...names], io.wallMs(), () => io.random());
+  io.writeFile(tlsCertFile, made.certificate + made.authority);
+  io.writeFile(tlsKeyFile, made.key);
+  klog(io, 'I', 'serving.go:380', `Generated self-signed cert (${tlsCertFile}, ${tlsKeyFile})`);
 }
 
 /** @returns an error message if the file cannot be used */
@@ -222,17 +237,10 @@ export function reloadCredentials(server: Server): undefined {
 /** Listens on the secure port. */
 export function serve({ me, io }: Server): boolean {
   const { securePort, bindAddress } = me.options;
-  const tls =
-    me.credentials.servingCertificate === ''
-      ? undefined
-      : {
-          certificate: me.credentials.servingCertificate,
-          key: me.credentials.servingKey,
-          clientCa: me.credentials.clientCa,
-          clientAuth: 'request' as const,
-        };
+  const { servingCertificate: certificate, servingKey: key, clientCa } = me.credentials;
+  const tls = { certificate, key, clientCa, clientAuth: 'request' } as const;
   const ip = bindAddress === '0.0.0.0' || bindAddress === '::' ? undefined : bindAddress;
-  if (io.listen(securePort, { ...(tls !== undefined && { tls }), ...(ip !== undefined && { ip }) })) return true;
+  if (io.listen(securePort, { tls, ...(ip !== undefined && { ip }) })) return true;
   const address = `${bindAddress}:${securePort}`;
   klog(
     io,
@@ -363,17 +371,11 @@ function readCredentials({ io }: Server, options: Options): Omit<Credentials, 'e
   if (signingKey === undefined) {
     return `failed to parse service-account-issuer-key-file: error parsing private key file ${options.serviceAccountSigningKeyFile}: data does not contain a valid RSA or ECDSA private key`;
   }
-  let servingCertificate = '';
-  let servingKey = '';
-  if (options.tlsCertFile !== '' || options.tlsKeyFile !== '') {
-    const [certificate, key] = [io.readFile(options.tlsCertFile), io.readFile(options.tlsKeyFile)];
-    if (certificate === undefined) return missing(options.tlsCertFile);
-    if (key === undefined) return missing(options.tlsKeyFile);
-    const error = checkKeyPair(certificate, key);
-    if (error !== undefined) return error;
-    servingCertificate = certificate;
-    servingKey = key;
-  }
+  const [servingCertificate, servingKey] = [io.readFile(options.tlsCertFile), io.readFile(options.tlsKeyFile)];
+  if (servingCertificate === undefined) return missing(options.tlsCertFile);
+  if (servingKey === undefined) return missing(options.tlsKeyFile);
+  const mismatch = checkKeyPair(servingCertificate, servingKey);
+  if (mismatch !== undefined) return mismatch;
   const read = (path: string) => (path === '' ? undefined : io.readFile(path));
   const ca = read(options.kubeletCaFile);
   const kubeletTls = {
