@@ -45,12 +45,13 @@ test.each(TRACKS)('of any three lessons in a row in the track %s, one gives the 
 describe('the checks notice', () => {
   const lesson = lessons.find(({ id }) => id === 'service-selector')!;
 
-  test('a step that is too long, and a repair whose tool no hint names', () => {
+  test('a step that is too long or has lost its command, and a repair whose tool no hint names', () => {
     const { en } = lesson.texts;
     const texts = { ...lesson.texts, en: { ...en, hints: {}, steps: { ...en.steps, fix: 'Repair it. '.repeat(100) } } };
     expect(styleFaults({ ...lesson, texts })).toEqual([
       'en: fix has 200 words; at most 75',
       expect.stringMatching(/^en: fix does not fit 80×24/),
+      'the languages show different commands',
       'neither step fix nor one of its hints names the tool of the repair',
     ]);
   });

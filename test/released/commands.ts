@@ -129,7 +129,7 @@ export const RELEASED: readonly ReleasedLine[] = [
   { line: 'k8s-descompuesto verify every-field --lessons lessons --seeds 1 --json', status: 0, prints: proofs },
   { line: 'k8s-descompuesto verify every-fault --lessons lessons --seeds=1', status: 0 },
   {
-    line: 'rm lessons/every-fault/es.md; k8s-descompuesto verify every-fault --lessons lessons --json',
+    line: 'rm lessons/every-fault/e[ns].md; k8s-descompuesto verify every-fault --lessons lessons --json',
     status: 1,
     prints: proofs,
   },

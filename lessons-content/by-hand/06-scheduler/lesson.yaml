@@ -10,7 +10,7 @@ teaches:
 needs:
   commands: [ssh, nano, systemctl edit, systemctl enable, systemctl restart, systemctl status, journalctl, kubectl get, kubectl create, kubectl describe, kubectl scale, systemctl daemon-reload]
   terms: [API server, kubeconfig, kubelet, node, pod, event, replica, kubectl, container, controller, Deployment]
-certs: [CKA/components, CKA/pod-placement]
+certs: [CKA/components]
 mode: learn
 sources: ["kelseyhightower/kubernetes-the-hard-way"]
 world:

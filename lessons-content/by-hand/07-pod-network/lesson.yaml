@@ -9,7 +9,7 @@ teaches:
 needs:
   commands: [ssh, nano, kubectl get, kubectl delete, kubectl create, kubectl exec, kubectl describe, kubectl -o]
   terms: [CNI, node, pod, API server, Service, kubectl]
-certs: [CKA/components, CKA/pod-connectivity, CKA/extension-interfaces]
+certs: [CKA/components, CKA/extension-interfaces]
 mode: learn
 sources: ["kelseyhightower/kubernetes-the-hard-way"]
 world:

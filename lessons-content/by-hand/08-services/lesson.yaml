@@ -10,7 +10,7 @@ teaches:
 needs:
   commands: [ssh, scp, systemctl edit, systemctl enable, systemctl restart, systemctl start, systemctl status, kubectl get, kubectl expose, kubectl exec, kubectl apply, openssl, journalctl, kubectl -n, systemctl daemon-reload]
   terms: [Service, kubeconfig, kubelet, API server, Deployment, node, pod, kubectl, watch]
-certs: [CKA/components, CKA/service-types, CKA/coredns, CKA/services-and-networking]
+certs: [CKA/components]
 mode: learn
 sources: ["kelseyhightower/kubernetes-the-hard-way"]
 world:

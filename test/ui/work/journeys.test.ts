@@ -36,9 +36,9 @@ test('Enter alone leads from the first step to the next lesson, and never past a
   await app.sees('✓ Solved');
   await app.sees(/After your fix: \$ kubectl get deployment web\n.*NAME.*\n.*web +3\/3/);
   while (!app.pinned().includes('Lesson complete')) await app.run('');
-  expect(app.pinned()).toMatch(/You declare how many pods[\s\S]*Enter ▸ next lesson: Stuck halfway/);
+  expect(app.pinned()).toMatch(/You declare how many pods[\s\S]*Enter ▸ next lesson: Your first pod/);
   await app.run('');
-  expect(app.screen()).toMatch(/Stuck halfway .* step 1 of/);
+  expect(app.screen()).toMatch(/Your first pod .* step 1 of/);
 });
 
 test('the question stays in view after its command has run, and a digit answers it', async () => {
