@@ -36,7 +36,7 @@ test.each([
   const rows = lines.slice(1, 5).map((line) => line.trimEnd());
   expect(rows.join(' ')).toContain('broken on purpose');
   expect(rows.map((row, index) => open[index + 1]?.slice(0, row.length))).toEqual(rows);
-  expect(lines.join('\n')).toContain('A fresh cluster is coming up');
+  expect(lines.join('\n')).toContain('Preparing the cluster');
 });
 
 test('a lesson that continues at a later step shows only its title', () => {

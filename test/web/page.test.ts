@@ -156,7 +156,7 @@ inBrowser('a link shows the first step while its cluster starts', async () => {
   const learner = await visit(await serveWeb(), phone);
   await learner.page.context().route(/page-tutor.*\.js/, () => {});
   await learner.page.goto(`${learner.page.url().split('#')[0]}?again#lesson=first-look`);
-  expect(await learner.sees('A fresh cluster is coming up')).toContain('broken on purpose');
+  expect(await learner.sees('Preparing the cluster')).toContain('broken on purpose');
 });
 
 inBrowser('the files of --out work in a folder of any static server, and offline after the first visit', async () => {

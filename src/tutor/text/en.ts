@@ -84,7 +84,7 @@ export const en = {
     },
     noCommand: 'This page has no further command.',
     onlyLesson: 'This page has only this lesson.',
-    preparing: 'A fresh cluster is coming up for this lesson…',
+    preparing: 'Preparing the cluster of this lesson…',
   },
   exam: examEnglish,
   learning: learningEnglish,

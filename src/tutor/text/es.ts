@@ -94,7 +94,7 @@ export const es: Text = {
     },
     noCommand: 'Esta página no tiene más comandos.',
     onlyLesson: 'Esta página solo tiene esta lección.',
-    preparing: 'Está arrancando un clúster nuevo para esta lección…',
+    preparing: 'Preparando el clúster de esta lección…',
   },
   exam: examSpanish,
   learning: learningSpanish,
