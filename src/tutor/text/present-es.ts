@@ -9,7 +9,7 @@ export const presentSpanish: PresentText = {
   roomIsPublic: 'Cualquiera en esta red puede entrar, leer el paso y enviar su respuesta.',
   roomIsLocal: 'Solo esta máquina puede entrar. Para tu público, añade --host 0.0.0.0.',
   noRoom: 'Esta charla no tiene sala. Iníciala con --room, y el público podrá seguirla en su navegador.',
-  wentBack: 'El clúster y la terminal están como antes de este compás.',
+  wentBack: 'El clúster y la terminal están como antes de este punto.',
   beginning: 'Este es el principio de la lección.',
   cameBack: 'De vuelta al guion: clúster y terminal están como antes de la pregunta.',
   noCheckpoint: 'No hay más puntos de control.',
@@ -18,7 +18,7 @@ export const presentSpanish: PresentText = {
   met: 'Listo: se cumplen todos los objetivos de este paso.',
   notMet: 'Tras veinte minutos de tiempo del clúster, los objetivos siguen sin cumplirse.',
   noKey: 'Alt-4 abre la terminal. Aquí solo funcionan las teclas de la última fila y las de la ayuda (?).',
-  leaveAgain: 'Otra vez q y sales de la lección. Te espera en este compás y el reloj de la charla sigue.',
+  leaveAgain: 'Otra vez q y sales de la lección. Te espera en este punto y el reloj de la charla sigue.',
   quitAgain: 'La misma tecla otra vez termina la charla. Si vuelves en menos de una hora, puede seguir aquí.',
   toScript: (key) => `${key}: de vuelta al guion. El clúster estará como antes de la pregunta.`,
   vote: (count) => `¿Qué dice la sala? 1–${count}, una vez por mano o una vez por todas.`,
@@ -35,7 +35,7 @@ export const presentSpanish: PresentText = {
   nobody: 'Nadie está presentando todavía. En la otra terminal: k8s-descompuesto learn LECCIÓN --present',
   ended: 'La presentación ha terminado; los relojes están parados.',
   step: (step, count) => `paso ${step} de ${count}`,
-  beat: (beat, count) => `compás ${beat} de ${count}`,
+  beat: (beat, count) => `punto ${beat} de ${count}`,
   noNotes: 'Este paso no tiene notas.',
   rightAnswer: (option, words) => `**Respuesta: ${option}**, ${words}`,
   end: 'el final',
@@ -52,5 +52,5 @@ export const presentSpanish: PresentText = {
   behind: (time) => `${time} por detrás`,
   leave: 'q para salir; las notas te siguen solas.',
   resume: (beat, count, title, minutes) =>
-    `Tu charla se interrumpió ${minutes === 0 ? 'hace un momento' : `hace ${minutes} min`}, en el compás ${beat} de ${count}: ${title}.\n¿Seguir ahí, con su reloj? [S/n] `,
+    `Tu charla se interrumpió ${minutes === 0 ? 'hace un momento' : `hace ${minutes} min`}, en el punto ${beat} de ${count}: ${title}.\n¿Seguir ahí, con su reloj? [S/n] `,
 };

@@ -79,8 +79,8 @@ export const promptSpanish: typeof promptEnglish = {
   keys: {
     attach: 'conectar tu propio kubectl',
     backToNow: 'volver a ahora',
-    beatBack: 'compás anterior',
-    beatForward: 'compás siguiente',
+    beatBack: 'retroceder',
+    beatForward: 'avanzar',
     blank: 'pantalla en negro',
     cancelFind: 'cancelar',
     certificate: 'lecciones para un examen',
