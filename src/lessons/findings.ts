@@ -8,20 +8,26 @@ export type LocalizedText = Readonly<Record<LessonLanguage, string>>;
 
 export type Words = typeof english;
 
+/** Writes a lesson's KIND/NAMESPACE/NAME as KIND/NAME, the form that kubectl accepts, followed by the namespace. */
+function located(target: string, preposition: string): string {
+  return target.replace(/^([^/]+)\/([^/]+)\/([^/]+)$/, `$1/$3 ${preposition} $2`);
+}
+
 const english = {
   nothing: '',
   podsReady: (ready: number, wanted: number) => `${ready} of ${wanted} pods ${ready === 1 ? 'is' : 'are'} Ready.`,
   spread: (nodes: number, wanted: number) => `They run on ${nodes} ${nodes === 1 ? 'node' : 'nodes'}, not ${wanted}.`,
   unowned: 'Pods that you create by hand do not count.',
-  otherProgram: 'The Ready pods no longer run their program.',
-  otherProbe: 'Without their readiness probe, Ready proves nothing.',
+  otherProgram: 'The Ready pods run a different image or command.',
+  otherProbe: 'The Ready pods lack the required readiness probe.',
   nodesReady: (ready: number, wanted: number) => `${ready} of ${wanted} nodes ${ready === 1 ? 'is' : 'are'} Ready.`,
-  absent: (target: string) => `There is no ${target}.`,
+  absent: (target: string) => `There is no ${located(target, 'in')}.`,
   present: 'It is still there.',
   updated: (updated: string, wanted: string) => `${updated} of ${wanted} pods are of the new version.`,
   replicas: (seen: string, wanted: string) =>
     `${seen === '1' ? 'There is 1 pod' : `There are ${seen} pods`}, not ${wanted}.`,
   phase: (phase: string) => `It is ${phase}.`,
+  waiting: (reason: string) => `Its status is ${reason}.`,
   stillRunning: (running: number) => `${running} ${running === 1 ? 'container still runs' : 'containers still run'}.`,
   containers: (running: number, wanted: number) => `${running} of ${wanted} containers run.`,
   logLacks: 'The log does not show it.',
@@ -63,14 +69,15 @@ const spanish: Words = {
   podsReady: (ready, wanted) => `${ready} de ${wanted} pods ${ready === 1 ? 'está' : 'están'} Ready.`,
   spread: (nodes, wanted) => `Están en ${nodes} ${nodes === 1 ? 'nodo' : 'nodos'}, no en ${wanted}.`,
   unowned: 'Los pods que creas a mano no cuentan.',
-  otherProgram: 'Los pods Ready ya no ejecutan su programa.',
-  otherProbe: 'Sin su readiness probe, Ready no demuestra nada.',
+  otherProgram: 'Los pods Ready ejecutan otra imagen u otro comando.',
+  otherProbe: 'A los pods Ready les falta la readiness probe requerida.',
   nodesReady: (ready, wanted) => `${ready} de ${wanted} nodos ${ready === 1 ? 'está' : 'están'} Ready.`,
-  absent: (target) => `No existe ${target}.`,
+  absent: (target) => `No existe ${located(target, 'en')}.`,
   present: 'Sigue ahí.',
   updated: (updated, wanted) => `${updated} de ${wanted} pods son de la versión nueva.`,
   replicas: (seen, wanted) => `Hay ${seen} ${seen === '1' ? 'pod' : 'pods'}, no ${wanted}.`,
   phase: (phase) => `Está en ${phase}.`,
+  waiting: (reason) => `Su estado es ${reason}.`,
   stillRunning: (running) => `${running} ${running === 1 ? 'contenedor sigue' : 'contenedores siguen'} en marcha.`,
   containers: (running, wanted) => `${running} de ${wanted} contenedores están en marcha.`,
   logLacks: 'El log no lo muestra.',

@@ -261,9 +261,17 @@ export function fieldLack(
   if (object === undefined) return localized((words) => words.absent(target));
   const count = value === undefined ? '0' : seen;
   if (path === 'metadata.name') return localized((words) => words.present);
-  if (path === 'status.updatedReplicas') return localized((words) => words.updated(count, equals));
+  if (path === 'status.updatedReplicas') {
+    const all = textOf(fieldAt(object, 'status.replicas') ?? count);
+    const isTooMany = Number(count) > Number(equals);
+    return localized((words) => (isTooMany ? words.replicas(all, equals) : words.updated(count, equals)));
+  }
   if (path === 'status.replicas') return localized((words) => words.replicas(count, equals));
-  if (path === 'status.phase' && value !== undefined) return localized((words) => words.phase(seen));
+  if (path === 'status.phase' && value !== undefined) {
+    // `kubectl get pods` prints why a container waits, not the pod's phase.
+    const reason = fieldAt(object, 'status.containerStatuses[0].state.waiting.reason');
+    return localized((words) => (reason === undefined ? words.phase(seen) : words.waiting(textOf(reason))));
+  }
   // Which setting is wrong is what the learner has to find out.
   return noDetail;
 }

@@ -78,9 +78,7 @@ test('pods that are Ready only because their probe is gone do not count', async 
   const { view, type } = await atTheTask('db-not-found');
   const remove = [{ op: 'remove', path: '/spec/template/spec/containers/0/readinessProbe' }];
   await type(`kubectl patch deployment board --type=json -p '${JSON.stringify(remove)}'`, 30);
-  expect(view().goals).toMatchObject([
-    { state: 'open', detail: 'Without their readiness probe, Ready proves nothing.' },
-  ]);
+  expect(view().goals).toMatchObject([{ state: 'open', detail: 'The Ready pods lack the required readiness probe.' }]);
 }, 60_000);
 
 test('no goal is met or on its way while a short cut is taken', async () => {

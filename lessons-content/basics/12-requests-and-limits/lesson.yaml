@@ -81,6 +81,10 @@ goals:
       - { object: { target: deployment/photos, path: status.readyReplicas, equals: "1" } }
     stableFor: 5s
 hints:
+  - say: indent
+    goals: [sized]
+    when: { run: "apply … web.yaml", object: { target: deployment/web, path: "spec.template.spec.containers[0].resources.limits.memory", equals: <none> } }
+    unasked: true
   - { say: values, goals: [sized] }
   - { say: apply, goals: [sized] }
   - { say: reason, goals: [photos] }

@@ -88,6 +88,10 @@ hints:
   - { say: wrong, goals: [claimed], when: { exists: pvc/orders } }
   - { say: copy, goals: [claimed] }
   - { say: edit, goals: [claimed] }
+  - say: indent
+    goals: [mounted]
+    when: { run: "apply … orders.yaml", object: { target: deployment/orders, path: "spec.template.spec.volumes[0].name", equals: <none> } }
+    unasked: true
   - { say: parts, goals: [mounted] }
   - { say: add, goals: [mounted] }
   - { say: which, goals: [found] }

@@ -17,7 +17,7 @@ world:
     - { at: 5s, clock: "03:10", run: "kubectl scale deployment web --replicas=0" }
     - { at: 7s, clock: "08:30" }
 changeLog:
-  - { en: "03:10 night job: “save power” ran without errors", es: "03:10 tarea nocturna: «ahorrar energía» terminó sin errores" }
+  - { en: "03:10 nightly script: “save power” ran without errors", es: "03:10 script nocturno: «ahorrar energía» terminó sin errores" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [nodes, wanted, image], answer: wanted, evidence: ["0/0", "replicas: 0", "0 desired"] } }

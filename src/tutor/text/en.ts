@@ -65,7 +65,7 @@ export const en = {
     hint: 'Hint',
     hintPause: (seconds: number) => `The next hint comes in ${seconds} s, or after your next command.`,
     noHint: 'There are no more hints. `solution` shows one way to fix it.',
-    noHintNeeded: 'You need no hint: the lesson is solved.',
+    noHintNeeded: 'You need no hint: no task is open.',
     noQuestion: 'No question is open.',
     chooseFrom: (count: number) => `The options are 1 to ${count}.`,
     firstStep: 'This is the first step.',

@@ -76,7 +76,7 @@ export const es: Text = {
     hint: 'Pista',
     hintPause: (seconds) => `La siguiente pista llega en ${seconds} s, o tras tu próximo comando.`,
     noHint: 'No hay más pistas. Con `solución` ves una manera de arreglarlo.',
-    noHintNeeded: 'No necesitas pistas: la lección está resuelta.',
+    noHintNeeded: 'No necesitas pistas: no hay ninguna tarea pendiente.',
     noQuestion: 'No hay ninguna pregunta abierta.',
     chooseFrom: (count) => `Las opciones van de 1 a ${count}.`,
     firstStep: 'Este es el primer paso.',
