@@ -57,11 +57,6 @@ export function readLessonText(
       single[section.heading] = section.text;
       continue;
     }
-    if (step === undefined && section.heading === 'details') {
-      const last = data.steps.at(-1)?.id ?? '';
-      steps[last] = `${steps[last]}\n\n${section.text}`;
-      continue;
-    }
     if (step === undefined) {
       complain(section.line, section.heading, `is no step; steps: ${data.steps.map(({ id }) => id).join(', ')}`);
       continue;

@@ -96,10 +96,18 @@ async function proveSequence(lesson: Lesson, played: Prepared, copyOf: Copier): 
       type: (prepared, fix) => typeLines(prepared, afterText(lesson, index, fix, 'en')),
     };
     // The command of success belongs to the last task.
-    const proved = await proveTask(focusOn(lesson, index), stage, nextTask(lesson, index + 1) < 0);
+    const proved = await proveTask(withRepeats(lesson, index), stage, nextTask(lesson, index + 1) < 0);
     results.push(...proved.map((each) => ({ ...each, name: `step ${step.id}: ${each.name}` })));
   }
   return results;
+}
+
+/** A learner may run all commands of a step before asking for its solution, which then repeats some of them. That must work too. */
+function withRepeats(lesson: Lesson, index: number): Lesson {
+  const task = focusOn(lesson, index);
+  const [shown, [solution = []]] = [scriptOf(lesson, index, 'en'), task.solutions];
+  const isMixed = solution.some((line) => shown.includes(line)) && solution.some((line) => !shown.includes(line));
+  return isMixed ? { ...task, solutions: [...task.solutions, [...shown, ...solution]] } : task;
 }
 
 type Copier = (prepared: Prepared) => Prepared;

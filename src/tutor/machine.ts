@@ -122,7 +122,7 @@ const takeLesson = change<'lesson.change'>((draft, { lesson, pages }) => {
   const before = draft.lesson;
   const isOtherStep = before?.id !== lesson?.id || before?.stepIndex !== lesson?.stepIndex;
   if (isOtherStep || before?.commands.join('\n') !== lesson?.commands.join('\n')) {
-    draft.reading.ran = [];
+    draft.reading.ran = [...(lesson?.ranBefore ?? [])];
     draft.reading.offered = undefined;
   }
   // The commands of a solution, and goals that were just met, are pinned on the last page.

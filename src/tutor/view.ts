@@ -227,6 +227,8 @@ export interface StepView {
   readonly isSolved: boolean;
   /** False while no task is open, as between the tasks of a sequence. By default, whether the lesson is unsolved. */
   readonly needsHelp?: boolean;
+  /** On a step that the learner went back to, the indexes of the commands that have run. Enter must not break the cluster again. */
+  readonly ranBefore?: readonly number[];
   readonly isFinished: boolean;
 }
 

@@ -70,6 +70,8 @@ test('a task counts once it is reached, has its own help, and stays solved when 
   run.hint();
   expect(view().hints).toEqual(['pista dos']);
   await type('kubectl scale deployment web --replicas=1');
+  run.back();
+  expect(view()).toMatchObject({ commands: ['kubectl scale deployment web --replicas=0'], ranBefore: [0] });
   expect([run.state.solved, run.isSolved(), taskOf(run, run.state.farthest).isSecret]).toEqual([
     ['made', 'again'],
     true,

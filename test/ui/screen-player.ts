@@ -13,7 +13,7 @@ export interface Played {
 
 /** Ample, because a machine that is busy with other things is slow, not wrong. */
 const timeoutMs = 180_000;
-const mostMoves = 150;
+const mostMoves = 600;
 const ctrlX = '\x18';
 
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -38,19 +38,21 @@ export async function playByScreen(tutor: Played, language: Language): Promise<v
     await tutor.enters(line);
     await pause(tutor.reactionMs);
   };
-  let hasSolution = false;
+  /** The step at which a solution was last shown, as the header counts it. */
+  let solvedStep: string | undefined;
 
   for (let moves = 0; moves < mostMoves; moves++) {
     const screen = await until(tutor, 'the prompt', (each) => isAtPrompt(each) || isInEditor(each));
     if (screen.includes(`✓ ${lesson.complete}`)) return;
+    const step = /\d+( \w+ |\/)\d+ *$/.exec(screen.split('\n')[0] ?? '')?.[0] ?? '';
     if (isInEditor(screen)) await move(ctrlX);
     else if (offersMove(screen)) await move(screen.includes(asksForDigit) ? '1' : '');
     // The fix may take a while to work.
-    else if (hasSolution) await until(tutor, 'the goal', offersMove);
+    else if (solvedStep === step) await until(tutor, 'the goal', offersMove);
     else {
       // The tutor asks before it shows a solution.
       for (const word of ['hint', 'solution', 'solution'] as const) await move(nameOf(word, language));
-      hasSolution = true;
+      solvedStep = step;
     }
   }
   throw new Error(`does not know what to do:\n${await tutor.screen()}`);

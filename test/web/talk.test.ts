@@ -22,8 +22,8 @@ inBrowser(
         await speaker.sees(text, 1_500).catch(() => {});
       }
     };
-    const invitation = await speaker.sees('Follow along in your browser', slowMs);
-    expect(invitation).toContain('Only this machine can join');
+    await speaker.sees('Follow along in your browser', slowMs);
+    const invitation = await speaker.sees('Only this machine can join', slowMs);
     const address = /http:\S+/.exec(invitation)![0];
     const [first, second] = [await visit(address), await visit(address, phone)];
     await speaker.sees('2 in the room', slowMs);

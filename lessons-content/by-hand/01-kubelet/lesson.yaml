@@ -41,6 +41,7 @@ steps:
       - sed -i '/^Exec/s/$/ --pod-manifest-path=pods/' $unit
       - systemctl daemon-reload
       - systemctl enable --now kubelet
+      - systemctl restart kubelet
     decoys:
       - [systemctl enable --now kubelet]
   - { id: again }

@@ -36,6 +36,7 @@ steps:
       - sed -i '/^Exec/s|$| --data-dir=/var/lib/etcd|' $unit
       - systemctl daemon-reload
       - systemctl enable --now etcd
+      - systemctl restart etcd
     decoys:
       - [systemctl enable --now etcd]
   - id: keys

@@ -36,7 +36,8 @@ steps:
   - { id: look }
   - id: bind
     goals: [bound]
-    solution: ["sed -i s/NODE/node-1/ binding.yaml", kubectl create -f binding.yaml]
+    # The pod is replaced first, in case the learner has bound it to a wrong node.
+    solution: [kubectl replace --force -f client.yaml, "sed -i s/NODE/node-1/ binding.yaml", kubectl create -f binding.yaml]
   - { id: bound }
   - id: start
     goals: [scheduled]

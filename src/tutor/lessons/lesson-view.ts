@@ -37,6 +37,8 @@ export function viewOf(run: Run, farthest: number, language: Language): StepView
     ? []
     : lesson.steps.slice(0, state.stepIndex).filter(({ creates }) => creates.some(isMissing));
   const skippedCommands = skipped.flatMap(({ id }) => commandsIn(text.steps[id] ?? ''));
+  const commands = solution.length > 0 ? solution : [...skippedCommands, ...commandsIn(text.steps[step.id] ?? '')];
+  const isRevisited = state.stepIndex < farthest && solution.length === 0;
   return {
     id: lesson.id,
     title: text.title,
@@ -63,7 +65,10 @@ export function viewOf(run: Run, farthest: number, language: Language): StepView
         : [],
     hints: needsHelp ? run.currentHints().flatMap((key) => text.hints[key] ?? []) : [],
     solution,
-    commands: solution.length > 0 ? solution : [...skippedCommands, ...commandsIn(text.steps[step.id] ?? '')],
+    commands,
+    ranBefore: isRevisited
+      ? commands.flatMap((line, index) => (run.holds([{ kind: 'run', text: line }]) ? [index] : []))
+      : [],
     missing: step.creates.filter(isMissing),
     canHint: hintInMs === 0,
     hintInSeconds: Number.isFinite(hintInMs) ? Math.ceil(hintInMs / 1_000) : undefined,
