@@ -26,7 +26,7 @@ export function etcdDiskOf(state: KernelState, host: Host): EtcdDisk | undefined
   }
   if (!hasSeveral) return first;
   // A restore often goes to a new directory. While etcd is down, the newest one that it has used for the cluster counts.
-  const server = state.listeners.get(`${host.ip}:${CLIENT_PORT}`)?.process;
+  const server = state.listeners.get(`${host.ip}:${CLIENT_PORT}`)?.process ?? state.processes.get(`${host.name}/etcd`);
   const inUse = server?.program === 'etcd' ? (server.memory as EtcdMemory).server?.disk : undefined;
   return inUse ?? later ?? first;
 }

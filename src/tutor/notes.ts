@@ -37,7 +37,8 @@ export function changesNote(entries: readonly string[], { lesson }: Text): Note 
 }
 
 export function solutionNote(commands: readonly string[], { learning }: Text): Note {
-  return { key: 'solution', tone: 'hint', markdown: `**${learning.solution}:**\n\n${commandBlock(commands)}` };
+  const markdown = `**${learning.solution}:**\n\n${commandBlock(commands)}`;
+  return { key: `solution ${commands.join('; ')}`, tone: 'hint', markdown };
 }
 
 /** The command that failed before, with what it prints now. */
@@ -70,7 +71,7 @@ function verdictNote(
   const words = learning.verdict[isUntried ? 'untried' : isPrediction ? 'prediction' : 'hypothesis'];
   const verdict = isRight ? `✓ ${words.right(chosen)}` : `✗ ${words.wrong(chosen, answer)}`;
   const evidence = seen === '' ? '' : `  \n${learning.inOutput} ${quoted(seen)}`;
-  return { key: `verdict ${chosen}`, tone: isRight ? 'right' : 'wrong', markdown: `${verdict}${evidence}` };
+  return { key: `verdict ${chosen} ${answer}`, tone: isRight ? 'right' : 'wrong', markdown: `${verdict}${evidence}` };
 }
 
 function replyNotes({ answer, chosen, explanation, options, seen }: QuestionView, text: Text): readonly Note[] {

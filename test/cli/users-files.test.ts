@@ -62,8 +62,10 @@ it('manifests, scripts, sessions and progress may be in UTF-16 with CRLF', async
 });
 
 it('a lesson is the same in UTF-16 and with spaces at the ends of its lines', async () => {
-  const exported = async (change: Parameters<typeof lesson>[0]) =>
-    run('learn', ...(await lesson(change)), '--export', 'md');
+  const exported = async (change: Parameters<typeof lesson>[0]) => {
+    const result = await run('learn', ...(await lesson(change)), '--export', 'md');
+    return { ...result, out: result.out.replace(/--lessons \S+/, '') };
+  };
   const plain = await exported((text) => text);
   expect(plain.out).toContain('$ kubectl get pods,services\nNAME');
   expect(await exported((text) => asPowerShell(text.replaceAll('\n', ' \n')))).toEqual(plain);

@@ -92,7 +92,8 @@ function boot({ nodes = 3, zones = [], managers = 1, flags = [] }: Shape): Kerne
       putFile(state.hosts.get(host)!.files, path, Object.freeze({ content, modifiedMs: 0 }));
   for (let i = 2; i <= managers; i++) {
     addHost(state, `cp-${i}`, `192.168.56.${10 + i}`);
-    for (const [path, file] of state.hosts.get('cp-1')!.files) putFile(state.hosts.get(`cp-${i}`)!.files, path, file);
+    for (const [path, file] of state.hosts.get('cp-1')!.files)
+      if (path !== '/etc/hostname') putFile(state.hosts.get(`cp-${i}`)!.files, path, file);
   }
   // Replaces kubeadm's ClusterRoleBinding for administrators, which is not created here.
   const admin = state.hosts.get('cp-1')!.files.get('/etc/kubernetes/super-admin.conf')!;

@@ -12,6 +12,7 @@ test.each(['en', 'es'] as const)(
     tutor.type('j');
     const { arrangements } = tutor.session.text().learning;
     tutor.click(arrangements.tracks);
+    tutor.press('home');
     const rows = tutor.screen().split('\n');
     for (const { subject, title } of tutor.session.scene().lessons.slice(0, 5))
       expect(rows.find((row) => row.includes(title))).toContain(subject.slice(0, 30));

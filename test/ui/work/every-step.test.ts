@@ -32,7 +32,9 @@ const rendered = (markdown: string, { theme }: Scene) => letters(composeMarkdown
 /** @returns what must be pinned, from the lesson's data */
 function mustBePinned(scene: Scene): string[] {
   const { lesson, state, step, terminal } = scene;
-  const command = step === 'command' && terminal?.editor.line === '' ? [letters(commandOnOffer(scene) ?? '?')] : [];
+  // A here-document is offered by its first line.
+  const [offered = ''] = (commandOnOffer(scene) ?? '?').split('\n');
+  const command = step === 'command' && terminal?.editor.line === '' ? [letters(offered)] : [];
   if (!lesson || !isLastPage(state)) return [...command, 'Enter▸'];
   const question = lesson.stepAfterRepair === undefined ? lesson.question : undefined;
   const markdown = [
@@ -114,7 +116,9 @@ for (const [index, { id, steps }] of lessons.entries())
         else if (step === 'task') await played.run('solution');
         else if (step === 'command') {
           played.press('enter');
-          const opensEditor = /^(kubectl edit|nano) /.test(tutor.scene().terminal?.editor.line ?? '');
+          const opensEditor = /^(ssh -t \S+ )?(kubectl edit|systemctl edit|nano) /.test(
+            tutor.scene().terminal?.editor.line ?? '',
+          );
           played.press('enter');
           if (opensEditor) {
             await played.sees('Ctrl-X');
