@@ -9,6 +9,7 @@ import { type Lesson, type LessonLanguage, type LessonText, type LessonWorld, TR
 import { readLessonText } from './lesson-text.ts';
 import { type LessonData, readLessonYaml } from './lesson-yaml.ts';
 import { plainText } from './plain-text.ts';
+import { releasedStepIds } from './step-after-edit.ts';
 import type { Complaint } from './yaml-place.ts';
 
 const mostBytes = 256 * 1024;
@@ -39,6 +40,8 @@ export function loadLessons(files: Files, roots: readonly string[], known: reado
       if (lesson === undefined) continue;
       const twin = lessons.find(({ id }) => id === lesson.id);
       if (twin === undefined) lessons.push(lesson);
+      // A pack may have used an id before a built-in lesson got it.
+      else if (known.includes(twin) && releasedStepIds(twin) === undefined) lessons[lessons.indexOf(twin)] = lesson;
       else
         complaints.push({
           file: joinPath(folder, 'lesson.yaml'),

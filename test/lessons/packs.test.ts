@@ -10,6 +10,7 @@ import { nodeFiles } from '../../src/node/files.ts';
 import { createLessonReload } from '../../src/tutor/lessons/lesson-reload.ts';
 import type { LessonView } from '../../src/tutor/view.ts';
 import { fakeLesson } from '../ui/fake-cluster.ts';
+import { lessons as builtIn } from './all-lessons.ts';
 
 const original = fileURLToPath(new URL('../../lessons-content/proxy/01-selector', import.meta.url));
 
@@ -30,6 +31,18 @@ test('control and bidirectional characters are removed', () => {
   const [lesson] = loadLessons(nodeFiles, [root]).lessons;
   expect(lesson?.texts.en.title).toBe('Evil]52;c;aGk= title');
   expect(lesson?.concepts[0]).toBe('[2Jx');
+});
+
+test("a pack's lesson replaces a built-in one that is newer than the releases, and no other", () => {
+  const withId = (id: string) => {
+    const { root, folder } = pack();
+    const file = join(folder, 'lesson.yaml');
+    writeFileSync(file, readFileSync(file, 'utf8').replace(/^id: .*/, `id: ${id}`));
+    const { lessons, complaints } = loadLessons(nodeFiles, [root], builtIn);
+    return [lessons.filter((lesson) => lesson.id === id).map((lesson) => lesson.folder === folder), complaints.length];
+  };
+  expect(withId('first-service')).toEqual([[true], 0]);
+  expect(withId('first-look')).toEqual([[false], 1]);
 });
 
 test('links, paths outside the folder and huge files are rejected', () => {
