@@ -4,6 +4,7 @@
  */
 import { afterAll, expect, test } from 'vitest';
 import { openLessons } from '../../src/lessons/open-lessons.ts';
+import { isSequence } from '../../src/lessons/tasks.ts';
 import { nodeFiles } from '../../src/node/files.ts';
 import { bytesOf, createWanderer } from './monkey.ts';
 import { openTutor } from './open-tutor.ts';
@@ -17,7 +18,8 @@ const usual = ['service-selector', 'first-look'];
 const speed = 5;
 const keysPressed = 20;
 
-const lessons = (await openLessons(nodeFiles, [])).lessons();
+/** A sequence has no solution that works from its start. */
+const lessons = (await openLessons(nodeFiles, [])).lessons().filter((lesson) => !isSequence(lesson));
 const tutor = await openTutor(speed);
 afterAll(tutor.close);
 tutor.resize(200, 60);

@@ -54,16 +54,23 @@ function withSummary(markdown: string, { lesson, screen }: Scene): string {
 
 function pageSizeOf(scene: Scene): PageSize {
   const { lesson, screen, state } = scene;
-  const { isWide, mainWidth, roomForText, textWidth: width } = geometryOf(scene);
+  const { gap, isWide, mainWidth, pictureRows, roomForText, textWidth: width } = geometryOf(scene);
   if (isWide) return { width, rows: roomForText, lastRows: roomForText };
   const commands = lesson?.solution.length ? [] : (lesson?.commands ?? []);
-  const action = Math.max(1, ...commands.map((command) => commandRows(command, scene, mainWidth).length));
+  const rowsOf = (lines: readonly string[]) =>
+    Math.max(1, ...lines.map((command) => commandRows(command, scene, mainWidth).length));
+  const action = rowsOf(commands);
   const isReading = commands.length === 0 && (lesson?.kind === 'read' || lesson?.kind === 'predict');
   // An audience reads the text first, and sees the output at the next beat.
   const output = screen === 'talk' ? 0 : Math.max(isReading ? 2 : 3, Math.floor(state.height / (isReading ? 6 : 4.5)));
   const task = taskRows(scene, mainWidth).length;
-  const rows = Math.max(2, roomForText - action - output);
-  return { width, rows, lastRows: task === 0 ? rows : roomForText - action - output - task };
+  // The long command of a solution takes rows from the output and the picture first, and only then from the text.
+  const besideSolution = roomForText + pictureRows + gap - rowsOf(lesson?.solution ?? []) - 1;
+  const room = lesson?.solution.length
+    ? Math.min(roomForText - action - output, besideSolution)
+    : roomForText - action - output;
+  const rows = Math.max(2, room);
+  return { width, rows, lastRows: task === 0 ? rows : room - task };
 }
 
 /** Explains the new terms below a text that leaves room for that. A term in bold is explained by the text itself. */
