@@ -6,7 +6,7 @@ import { isInSample, isWhole } from './test/sample.ts';
 import { ALTERNATING_FILES, SAMPLING_FILES, SLOW_FILES } from './test/slow-files.ts';
 
 /** Replaces modules of `src`, so it must load them one by one. */
-const alone = ['test/fuzz/etcd-fuzzer.test.ts'];
+const alone = ['test/dev/fuzz/etcd-fuzzer.test.ts'];
 const common = {
   pool: 'threads',
   // A machine that is busy with other things is slow, not wrong.

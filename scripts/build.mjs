@@ -92,7 +92,7 @@ async function precomputed() {
 
 /** Hash of every file that the simulation imports, also from libraries. A simulator with the same hash replays a session exactly. */
 async function simulatorId() {
-  const entry = { absWorkingDir: root, entryPoints: ['src/sim/world.ts'], platform: 'node', format: 'esm' };
+  const entry = { absWorkingDir: root, entryPoints: ['src/cluster/world.ts'], platform: 'node', format: 'esm' };
   const { metafile } = await build({ ...entry, bundle: true, write: false, metafile: true });
   const hash = createHash('sha256');
   for (const path of Object.keys(metafile.inputs).sort()) hash.update(path).update(readFileSync(join(root, path)));

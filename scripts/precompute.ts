@@ -1,13 +1,13 @@
 /** Data that the build computes once to make every start faster: parsed lessons, the first cluster, a booted cluster, the field descriptions. */
 import { join } from 'node:path';
-import { bootImages } from '../src/lessons/booted-world.ts';
-import { lessonAssets } from '../src/lessons/build-output.ts';
-import { loadTasks, TASKS_ASSET, taskFiles } from '../src/lessons/exam-library.ts';
+import { kubeadmFiles } from '../src/cluster/bootstrap/files.ts';
+import { createWorld, NAMED_CLUSTERS } from '../src/cluster/world.ts';
+import { loadTasks, TASKS_ASSET, taskFiles } from '../src/lessons/exam/library.ts';
 import { formatComplaint, loadLessons } from '../src/lessons/load.ts';
 import { readPlacement } from '../src/lessons/placement.ts';
+import { bootImages } from '../src/lessons/start/booted-world.ts';
+import { lessonAssets } from '../src/lessons/start/build-output.ts';
 import { nodeFiles } from '../src/node/files.ts';
-import { kubeadmFiles } from '../src/sim/kubeadm/files.ts';
-import { createWorld, NAMED_CLUSTERS } from '../src/sim/world.ts';
 import { createClusterLook } from '../src/tutor/cluster/cluster-view.ts';
 import { kubernetesDescriptions } from './descriptions.ts';
 

@@ -1,20 +1,21 @@
 /** Sends objects to the API server of a simulated cluster, as its administrator, and returns what it answers. */
-import { connectToApi } from '../shell/api-connection.ts';
-import { createGateway } from '../shell/gateway.ts';
-import { asTask, perform } from '../shell/perform.ts';
-import { asNew } from '../sim/kubectl/changes.ts';
+
+import type { World } from '../cluster/world.ts';
+import { asNew } from '../k8s/kubectl/change/changes.ts';
 import {
   type CommandContext,
   type HttpRequest,
   type HttpResponse,
   isFailure,
   type JsonObject,
-} from '../sim/kubectl/client.ts';
-import { pathOf, type Resource } from '../sim/kubectl/discovery.ts';
-import { isObject, nameOf, namespaceOf, record, text } from '../sim/kubectl/fields.ts';
-import { Flags } from '../sim/kubectl/flags.ts';
-import { refusal, Session } from '../sim/kubectl/session.ts';
-import type { World } from '../sim/world.ts';
+} from '../k8s/kubectl/client.ts';
+import { pathOf, type Resource } from '../k8s/kubectl/discovery.ts';
+import { Flags } from '../k8s/kubectl/flags.ts';
+import { refusal, Session } from '../k8s/kubectl/session.ts';
+import { isObject, nameOf, namespaceOf, record, text } from '../lib/fields.ts';
+import { connectToApi } from '../terminal/api-connection.ts';
+import { createGateway } from '../terminal/gateway.ts';
+import { asTask, perform } from '../terminal/perform.ts';
 import { RETIRED_APIS } from '../why/retired/objects.ts';
 import type { Answer, Refusal } from './verdict.ts';
 

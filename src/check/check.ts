@@ -1,8 +1,9 @@
 /** Asks the API server of a simulated cluster about the user's objects, with the policies, quotas and webhooks among them in force. */
-import type { JsonObject } from '../sim/kubectl/client.ts';
-import { nameOf, namespaceOf, record, text, withField } from '../sim/kubectl/fields.ts';
-import { objectsOf } from '../sim/observe.ts';
-import type { World } from '../sim/world.ts';
+
+import { objectsOf } from '../cluster/observe/objects.ts';
+import type { World } from '../cluster/world.ts';
+import type { JsonObject } from '../k8s/kubectl/client.ts';
+import { nameOf, namespaceOf, record, text, withField } from '../lib/fields.ts';
 import { type Api, type Applied, connect } from './api.ts';
 import { checkDependents } from './dependents.ts';
 import type { Found } from './documents.ts';

@@ -3,15 +3,15 @@
  * refuses, which otherwise shows only in an Event. The controllers themselves would wait for a pod to be ready or for a schedule, so `check` acts for them.
  */
 
-import { templateHash } from '../sim/api/hash.ts';
-import type { CronJob, Deployment, KubeObject, StatefulSet } from '../sim/api/types.ts';
-import { jobOf } from '../sim/controllers/cronjob.ts';
-import { newSetOf } from '../sim/controllers/deployment-revision.ts';
-import { claimOf, podOf } from '../sim/controllers/statefulset-pods.ts';
-import { wallMs } from '../sim/kernel/kernel.ts';
-import type { JsonObject } from '../sim/kubectl/client.ts';
-import { at, integer, namespaceOf, sameValue, text, withField } from '../sim/kubectl/fields.ts';
-import { objectsOf } from '../sim/observe.ts';
+import { objectsOf } from '../cluster/observe/objects.ts';
+import { templateHash } from '../k8s/api/hash.ts';
+import type { CronJob, Deployment, KubeObject, StatefulSet } from '../k8s/api/types.ts';
+import { jobOf } from '../k8s/controllers/jobs/cronjob.ts';
+import { newSetOf } from '../k8s/controllers/workloads/deployment-revision.ts';
+import { claimOf, podOf } from '../k8s/controllers/workloads/statefulset-pods.ts';
+import type { JsonObject } from '../k8s/kubectl/client.ts';
+import { wallMs } from '../kernel/kernel.ts';
+import { at, integer, namespaceOf, sameValue, text, withField } from '../lib/fields.ts';
 import type { Api } from './api.ts';
 import type { Answer, Refusal } from './verdict.ts';
 import { createdFor } from './workload-pods.ts';

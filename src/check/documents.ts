@@ -1,12 +1,13 @@
 /** Finds the objects in the text of a file, each with its line. A document that cannot be read does not hide those after it. */
-import { steadyRegex } from '../sim/api/regex/steady-regex.ts';
-import { baseName } from '../sim/kernel/paths.ts';
-import { KubectlError } from '../sim/kubectl/errors.ts';
-import { has, isObject, list, text } from '../sim/kubectl/fields.ts';
-import { parseManifests } from '../sim/kubectl/manifest.ts';
-import { YamlComplaint } from '../sim/kubectl/yaml-cursor.ts';
-import { MOST_YAML_BYTES, readYaml, type YamlNode } from '../sim/kubectl/yaml-nodes.ts';
-import { parseYaml, toValue } from '../sim/kubectl/yaml-values.ts';
+
+import { KubectlError } from '../k8s/kubectl/errors.ts';
+import { parseManifests } from '../k8s/kubectl/manifest.ts';
+import { has, isObject, list, text } from '../lib/fields.ts';
+import { baseName } from '../lib/paths.ts';
+import { steadyRegex } from '../lib/regex/steady-regex.ts';
+import { YamlComplaint } from '../lib/yaml/cursor.ts';
+import { MOST_YAML_BYTES, readYaml, type YamlNode } from '../lib/yaml/nodes.ts';
+import { parseYaml, toValue } from '../lib/yaml/values.ts';
 import { skipReason } from './skips.ts';
 import type { Given, Place, Result } from './verdict.ts';
 

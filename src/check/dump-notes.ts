@@ -1,10 +1,11 @@
 /** Says which rules of a real cluster its dump may lack. `check` would otherwise accept in silence what that cluster refuses. */
-import { compareQuantities } from '../sim/api/quantity.ts';
-import type { KubeObject } from '../sim/api/types.ts';
-import { nameOf as pathOf } from '../sim/copy/dump.ts';
-import { has, nameOf, record, text } from '../sim/kubectl/fields.ts';
-import { objectNamed } from '../sim/observe.ts';
-import type { World } from '../sim/world.ts';
+
+import { nameOf as pathOf } from '../cluster/copy/dump.ts';
+import { objectNamed } from '../cluster/observe/objects.ts';
+import type { World } from '../cluster/world.ts';
+import { compareQuantities } from '../k8s/api/quantity.ts';
+import type { KubeObject } from '../k8s/api/types.ts';
+import { has, nameOf, record, text } from '../lib/fields.ts';
 import { POLICY_KINDS, parametersAmong } from './order.ts';
 
 /** Each with the name by which `kubectl get` fetches it. */

@@ -1,6 +1,6 @@
 /** The order in which `check` sends objects, so that the result does not depend on the order of the files. */
-import type { JsonObject } from '../sim/kubectl/client.ts';
-import { at, isObject, nameOf, namespaceOf, record, text } from '../sim/kubectl/fields.ts';
+import type { JsonObject } from '../k8s/kubectl/client.ts';
+import { at, isObject, nameOf, namespaceOf, record, text } from '../lib/fields.ts';
 import type { Given } from './verdict.ts';
 import { WEBHOOK_KINDS } from './webhooks.ts';
 

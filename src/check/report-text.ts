@@ -1,5 +1,5 @@
 /** Prints the report of `check` for people, and as JUnit XML for CI systems. */
-import { cleanText } from '../shell/clean-text.ts';
+import { cleanText } from '../terminal/clean-text.ts';
 import type { Refusal, Report, Result } from './verdict.ts';
 
 /** A line for each problem, starting with `file:line:` as editors and CI systems expect; then the counts. */

@@ -1,14 +1,15 @@
 /** What `--skip` and `--ignore-unknown-kinds` leave out of a check. */
-import { allKinds } from '../sim/api/kinds.ts';
-import { parseApiVersion } from '../sim/api/path.ts';
-import { matchesGlob } from '../sim/api/regex/glob.ts';
-import type { PodSpec } from '../sim/api/types.ts';
-import { TEMPLATE_PATHS } from '../sim/copy/dump.ts';
-import { namedBy } from '../sim/copy/references.ts';
-import type { JsonObject } from '../sim/kubectl/client.ts';
-import { namespaceOf, record, text } from '../sim/kubectl/fields.ts';
-import { objectsOf } from '../sim/observe.ts';
-import type { World } from '../sim/world.ts';
+
+import { TEMPLATE_PATHS } from '../cluster/copy/dump.ts';
+import { namedBy } from '../cluster/copy/references.ts';
+import { objectsOf } from '../cluster/observe/objects.ts';
+import type { World } from '../cluster/world.ts';
+import { allKinds } from '../k8s/api/kinds.ts';
+import { parseApiVersion } from '../k8s/api/path.ts';
+import type { PodSpec } from '../k8s/api/types.ts';
+import type { JsonObject } from '../k8s/kubectl/client.ts';
+import { namespaceOf, record, text } from '../lib/fields.ts';
+import { matchesGlob } from '../lib/regex/glob.ts';
 import { RETIRED_APIS } from '../why/retired/objects.ts';
 
 export interface Skipping {

@@ -1,12 +1,13 @@
 /** Admission webhooks are programs. Those that are simulated run and are called; for all others, `check` says which objects they would have seen. */
-import type { KubeObject } from '../sim/api/types.ts';
-import type { Webhook, WebhookConfiguration } from '../sim/api/validation/webhook-validation.ts';
-import type { JsonObject } from '../sim/kubectl/client.ts';
-import { at, nameOf, namespaceOf, objects, record, text, texts } from '../sim/kubectl/fields.ts';
-import { isTrue, objectNamed, objectsOf } from '../sim/observe.ts';
-import { commandOf, isSimulatedProgram, resolveCommand } from '../sim/runtime/command.ts';
-import { lookUpImage } from '../sim/runtime/images.ts';
-import type { World } from '../sim/world.ts';
+
+import { isTrue, objectNamed, objectsOf } from '../cluster/observe/objects.ts';
+import type { World } from '../cluster/world.ts';
+import type { KubeObject } from '../k8s/api/types.ts';
+import type { Webhook, WebhookConfiguration } from '../k8s/api/validation/webhook-validation.ts';
+import type { JsonObject } from '../k8s/kubectl/client.ts';
+import { at, nameOf, namespaceOf, objects, record, text, texts } from '../lib/fields.ts';
+import { commandOf, isSimulatedProgram, resolveCommand } from '../linux/containerd/command.ts';
+import { lookUpImage } from '../linux/containerd/images.ts';
 import type { Api } from './api.ts';
 
 export const WEBHOOK_KINDS = ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'];

@@ -1,7 +1,7 @@
 /** The pods and claims that the controllers would create for the workloads in a file. */
-import type { DaemonSet, Deployment, KubeObject, Node, Pod, StatefulSet } from '../sim/api/types.ts';
-import { daemonTolerations, pinnedTo, placementOn } from '../sim/controllers/daemonset-placement.ts';
-import { podFromTemplate } from '../sim/controllers/pods.ts';
+import type { DaemonSet, Deployment, KubeObject, Node, Pod, StatefulSet } from '../k8s/api/types.ts';
+import { daemonTolerations, pinnedTo, placementOn } from '../k8s/controllers/workloads/daemonset-placement.ts';
+import { podFromTemplate } from '../k8s/controllers/workloads/pods.ts';
 
 type Template = Deployment['spec']['template'];
 

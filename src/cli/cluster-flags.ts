@@ -1,7 +1,7 @@
 /** Reads `--cluster` and `--with-secrets`. */
 
+import type { ClusterSpec } from '../cluster/world.ts';
 import { clusterFor } from '../library/cluster-for.ts';
-import type { ClusterSpec } from '../sim/world.ts';
 import { decideLanguage } from '../tutor/text/language.ts';
 import type { CommandContext } from './command.ts';
 import type { Parsed } from './flags.ts';

@@ -1,5 +1,5 @@
 /** Types that all commands share. */
-import { plainText } from '../lessons/plain-text.ts';
+import { plainText } from '../lessons/schema/plain-text.ts';
 import type { Platform } from '../platform/platform.ts';
 import type { Flag, Parsed } from './flags.ts';
 

@@ -51,7 +51,7 @@ export const tutorCommand: Command = {
   operandLimit: 0,
   example: 'npx k8s-descompuesto --lang es',
   runsUntilStopped: true,
-  load: async () => (await import('./tutor.ts')).runTutor,
+  load: async () => (await import('./commands/tutor.ts')).runTutor,
 };
 
 export const commands: readonly Command[] = [
@@ -101,7 +101,7 @@ export const commands: readonly Command[] = [
     ],
     operandLimit: Number.POSITIVE_INFINITY,
     example: 'k8s-descompuesto learn first-look --lang es',
-    load: async () => (await import('./learn.ts')).runLearn,
+    load: async () => (await import('./commands/learn.ts')).runLearn,
   },
   {
     name: 'exam',
@@ -119,7 +119,7 @@ export const commands: readonly Command[] = [
     operandLimit: 1,
     example: 'k8s-descompuesto exam cka --tasks 4',
     runsUntilStopped: true,
-    load: async () => (await import('./exam.ts')).runExam,
+    load: async () => (await import('./commands/exam.ts')).runExam,
   },
   {
     name: 'web',
@@ -135,7 +135,7 @@ export const commands: readonly Command[] = [
     operandLimit: 0,
     example: 'k8s-descompuesto web --lesson first-look',
     runsUntilStopped: true,
-    load: async () => (await import('./web.ts')).runWeb,
+    load: async () => (await import('./commands/web.ts')).runWeb,
   },
   {
     name: 'notes',
@@ -145,7 +145,7 @@ export const commands: readonly Command[] = [
     operandLimit: 0,
     example: 'k8s-descompuesto notes',
     runsUntilStopped: true,
-    load: async () => (await import('./notes.ts')).runNotes,
+    load: async () => (await import('./commands/notes.ts')).runNotes,
   },
   {
     name: 'play',
@@ -155,7 +155,7 @@ export const commands: readonly Command[] = [
     operandLimit: 1,
     example: 'k8s-descompuesto play talk.cast',
     runsUntilStopped: true,
-    load: async () => (await import('./play.ts')).runPlay,
+    load: async () => (await import('./commands/play.ts')).runPlay,
   },
   {
     name: 'handout',
@@ -168,7 +168,7 @@ export const commands: readonly Command[] = [
     ],
     operandLimit: Number.POSITIVE_INFINITY,
     example: 'k8s-descompuesto handout press-enter etcd-quorum > talk.html',
-    load: async () => (await import('./handout.ts')).runHandout,
+    load: async () => (await import('./commands/handout.ts')).runHandout,
   },
   {
     name: 'lessons',
@@ -177,7 +177,7 @@ export const commands: readonly Command[] = [
     flags: [json, language, lessonFolders],
     operandLimit: 0,
     example: 'k8s-descompuesto lessons',
-    load: async () => (await import('./lessons.ts')).runLessons,
+    load: async () => (await import('./commands/lessons.ts')).runLessons,
   },
   {
     name: 'verify',
@@ -195,7 +195,7 @@ export const commands: readonly Command[] = [
     ],
     operandLimit: Number.POSITIVE_INFINITY,
     example: 'k8s-descompuesto verify first-look --seeds 5',
-    load: async () => (await import('./verify.ts')).runVerify,
+    load: async () => (await import('./commands/verify.ts')).runVerify,
   },
   {
     name: 'shell',
@@ -210,7 +210,7 @@ export const commands: readonly Command[] = [
     ],
     operandLimit: 1,
     example: "k8s-descompuesto shell -c 'kubectl get nodes'",
-    load: async () => (await import('./shell.ts')).runShell,
+    load: async () => (await import('./commands/shell.ts')).runShell,
   },
   {
     name: 'serve',
@@ -248,7 +248,7 @@ export const commands: readonly Command[] = [
         ['a NodePort', 'kubectl get --raw /api/v1/nodes/NODE:PORT/proxy/'],
       ],
     },
-    load: async () => (await import('./serve.ts')).runServe,
+    load: async () => (await import('./commands/serve.ts')).runServe,
   },
   {
     name: 'check',
@@ -287,7 +287,7 @@ export const commands: readonly Command[] = [
     ],
     operandLimit: 0,
     example: 'k8s-descompuesto check -f policies/ -f manifests/',
-    load: async () => (await import('./check.ts')).runCheck,
+    load: async () => (await import('./commands/check.ts')).runCheck,
   },
   {
     name: 'schedule',
@@ -311,7 +311,7 @@ export const commands: readonly Command[] = [
     ],
     operandLimit: 1,
     example: 'k8s-descompuesto schedule -f pod.yaml',
-    load: async () => (await import('./schedule.ts')).runSchedule,
+    load: async () => (await import('./commands/schedule.ts')).runSchedule,
   },
   {
     name: 'replay',
@@ -320,7 +320,7 @@ export const commands: readonly Command[] = [
     flags: [{ name: 'until', value: 'T', about: 'stop at this simulated time, such as 90s or 5m' }, json],
     operandLimit: 1,
     example: 'k8s-descompuesto replay monday.session --until 5m',
-    load: async () => (await import('./replay.ts')).runReplay,
+    load: async () => (await import('./commands/replay.ts')).runReplay,
   },
   {
     name: 'fuzz',
@@ -334,7 +334,7 @@ export const commands: readonly Command[] = [
     ],
     operandLimit: 0,
     example: 'k8s-descompuesto fuzz --seeds 1..100 --json',
-    load: async () => (await import('./fuzz.ts')).runFuzz,
+    load: async () => (await import('./commands/fuzz.ts')).runFuzz,
   },
   {
     name: 'images',
@@ -343,7 +343,7 @@ export const commands: readonly Command[] = [
     flags: [],
     operandLimit: 1,
     example: 'k8s-descompuesto images nginx',
-    load: async () => (await import('./images.ts')).runImages,
+    load: async () => (await import('./commands/images.ts')).runImages,
   },
   {
     name: 'bench',
@@ -354,9 +354,9 @@ export const commands: readonly Command[] = [
     example: 'k8s-descompuesto bench first-frame-warm',
     more: {
       title: 'Benchmarks (`etcd` runs all that start with `etcd-`)',
-      rows: async () => (await import('../bench/benchmarks.ts')).benchmarks.map(({ name, what }) => [name, what]),
+      rows: async () => (await import('../dev/bench/benchmarks.ts')).benchmarks.map(({ name, what }) => [name, what]),
     },
-    load: async () => (await import('./bench.ts')).runBench,
+    load: async () => (await import('./commands/bench.ts')).runBench,
   },
   {
     name: 'progress',
@@ -365,7 +365,7 @@ export const commands: readonly Command[] = [
     flags: [],
     operandLimit: 2,
     example: 'k8s-descompuesto progress export',
-    load: async () => (await import('./progress.ts')).runProgress,
+    load: async () => (await import('./commands/progress.ts')).runProgress,
   },
   {
     name: 'new-lesson',
@@ -374,7 +374,7 @@ export const commands: readonly Command[] = [
     flags: [{ name: 'folder', value: 'DIR', about: 'where to create it (default: the current folder)' }],
     operandLimit: 1,
     example: 'k8s-descompuesto new-lesson broken-service',
-    load: async () => (await import('./new-lesson.ts')).runNewLesson,
+    load: async () => (await import('./commands/new-lesson.ts')).runNewLesson,
   },
   {
     name: 'doctor',
@@ -383,6 +383,6 @@ export const commands: readonly Command[] = [
     flags: [json, language],
     operandLimit: 0,
     example: 'k8s-descompuesto doctor',
-    load: async () => (await import('./doctor.ts')).runDoctor,
+    load: async () => (await import('./commands/doctor.ts')).runDoctor,
   },
 ];

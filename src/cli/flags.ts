@@ -1,5 +1,5 @@
 /** Parses the flags of every command. */
-import { didYouMean } from '../lessons/did-you-mean.ts';
+import { didYouMean } from '../lessons/schema/did-you-mean.ts';
 
 export interface Flag {
   readonly name: string;

@@ -1,13 +1,13 @@
 /** The interactive `shell`, with Node's readline for line editing. */
 
 import { createInterface, type Interface } from 'node:readline';
-import { enter } from '../lessons/prepare.ts';
+import type { World } from '../cluster/world.ts';
+import { enter } from '../lessons/start/prepare.ts';
 import { createOutsideEditor } from '../node/outside-editor.ts';
 import { progressDirectory } from '../node/state-folder.ts';
-import { cleanText } from '../shell/clean-text.ts';
-import type { Gateway, Pace } from '../shell/gateway.ts';
-import type { Shell, ShellOptions } from '../shell/shell.ts';
-import type { World } from '../sim/world.ts';
+import { cleanText } from '../terminal/clean-text.ts';
+import type { Gateway, Pace } from '../terminal/gateway.ts';
+import type { Shell, ShellOptions } from '../terminal/shell.ts';
 import { decideLanguage, textFor } from '../tutor/text/language.ts';
 import type { CommandContext } from './command.ts';
 

@@ -1,13 +1,13 @@
 /** Entry point of the command line: parses the arguments, runs the command and sets the exit status. */
 
 import { isatty } from 'node:tty';
-import { didYouMean } from '../lessons/did-you-mean.ts';
-import { plainText } from '../lessons/plain-text.ts';
+import { describeWith } from '../k8s/api/encoding/description-source.ts';
+import { didYouMean } from '../lessons/schema/did-you-mean.ts';
+import { plainText } from '../lessons/schema/plain-text.ts';
 import { removeOldCache } from '../node/old-cache.ts';
 import { createNodePlatform } from '../node/platform.ts';
 import { InputError } from '../platform/input-error.ts';
 import { explainSaveProblem, saveProblem } from '../platform/save-problem.ts';
-import { describeWith } from '../sim/api/description-source.ts';
 import { type Command, type CommandContext, complain, exitStatus } from './command.ts';
 import { commands, tutorCommand } from './commands.ts';
 import { parseFlags } from './flags.ts';

@@ -1,7 +1,7 @@
 /** Serves the tutor's cluster to the user's own kubectl. */
 import { homedir } from 'node:os';
 import { attach } from '../serve/attach.ts';
-import { quote } from '../shell/bash-text.ts';
+import { quote } from '../terminal/bash-text.ts';
 import type { Attach } from '../tutor/cluster/provider.ts';
 
 export const attachOwnKubectl: Attach = async (gateway, directory, isShown) => {

@@ -1,12 +1,12 @@
 /** A practice exam in the interactive shell, for pipes, screen readers and `--json`. */
 
-import { openExamLibrary } from '../lessons/exam-library.ts';
-import type { ExamPlan } from '../lessons/exam-plan.ts';
-import { type ExamResult, type GradedTask, resultOf } from '../lessons/exam-result.ts';
-import { beginSitting, gradeAll, type Sitting } from '../lessons/exam-sitting.ts';
+import type { World } from '../cluster/world.ts';
+import { openExamLibrary } from '../lessons/exam/library.ts';
+import type { ExamPlan } from '../lessons/exam/plan.ts';
+import { type ExamResult, type GradedTask, resultOf } from '../lessons/exam/result.ts';
+import { beginSitting, gradeAll, type Sitting } from '../lessons/exam/sitting.ts';
 import { openLessons } from '../lessons/open-lessons.ts';
 import { InputError } from '../platform/input-error.ts';
-import type { World } from '../sim/world.ts';
 import { endQuestion, examWordOf, refusedAids, taskListLines, taskMarkdown } from '../tutor/exam/exam-commands.ts';
 import { neutralise } from '../tutor/line.ts';
 import { type Language, textFor } from '../tutor/text/language.ts';

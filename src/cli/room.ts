@@ -9,8 +9,8 @@ import type { LinkSlide } from '../tutor/state.ts';
 import { type Language, textFor } from '../tutor/text/language.ts';
 import { composeLastSlide } from '../ui/parts/last-slide.ts';
 import type { CommandContext } from './command.ts';
+import { themeFor } from './commands/tutor.ts';
 import { takeHomePage } from './take-home.ts';
-import { themeFor } from './tutor.ts';
 
 export interface RoomOptions {
   readonly listening: Listening;

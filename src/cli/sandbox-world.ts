@@ -1,7 +1,8 @@
 /** Creates the tutor's first cluster for `--cluster` and `--state`. */
-import { bootedWorld, bootUntilReady } from '../lessons/booted-world.ts';
-import { openSession } from '../shell/open-session.ts';
-import { createWorld, NAMED_CLUSTERS } from '../sim/world.ts';
+
+import { createWorld, NAMED_CLUSTERS } from '../cluster/world.ts';
+import { bootedWorld, bootUntilReady } from '../lessons/start/booted-world.ts';
+import { openSession } from '../terminal/sessions/open-session.ts';
 import type { TutorOpening } from '../tutor/set-up.ts';
 import type { Language } from '../tutor/text/language.ts';
 import { clusterFromFlags } from './cluster-flags.ts';

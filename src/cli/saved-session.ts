@@ -1,8 +1,8 @@
 /** Opens a saved session from a file or from the text that `share` prints. */
 import { readText } from '../node/read-text.ts';
-import type { OpenedSession } from '../shell/open-session.ts';
-import { type SavedSession, sessionFromText, type Unopened } from '../shell/session-text.ts';
-import { trySession } from '../shell/try-session.ts';
+import type { OpenedSession } from '../terminal/sessions/open-session.ts';
+import { type SavedSession, sessionFromText, type Unopened } from '../terminal/sessions/session-text.ts';
+import { trySession } from '../terminal/sessions/try-session.ts';
 import { formatMoment } from '../tutor/format-time.ts';
 import { type Language, textFor } from '../tutor/text/language.ts';
 import { readRecording } from '../ui/player.ts';

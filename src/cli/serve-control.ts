@@ -1,13 +1,13 @@
 /** The control address of `serve --json`, through which tests in other languages move time, inject faults and go back. docs/FORMATS.md has its requests. */
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import type { World } from '../cluster/world.ts';
 import { durationUs } from '../library/arguments.ts';
 import { dateOf } from '../library/clients.ts';
 import { healFaults, injectFault } from '../library/faults.ts';
 import { HOST, listenLocally } from '../serve/local-port.ts';
 import type { SteeredWorld } from '../serve/steered-world.ts';
 import { takeBody } from '../serve/take-body.ts';
-import type { World } from '../sim/world.ts';
 
 export interface Control {
   /** `http://127.0.0.1:40123` */

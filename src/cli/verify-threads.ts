@@ -1,10 +1,10 @@
 /** Verifies lessons and exam tasks on several cores. Each worker thread runs this file too, and answers one trial after the other. */
 import { once } from 'node:events';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
-import { runTaskTrial, type TaskTrial } from '../lessons/exam-verify.ts';
-import { type Check, runTrial, type Trial } from '../lessons/verify.ts';
+import { describeWith } from '../k8s/api/encoding/description-source.ts';
+import { runTaskTrial, type TaskTrial } from '../lessons/exam/verify.ts';
+import { type Check, runTrial, type Trial } from '../lessons/verify/verify.ts';
 import { nodeFiles } from '../node/files.ts';
-import { describeWith } from '../sim/api/description-source.ts';
 
 const ROLE = 'verifier';
 

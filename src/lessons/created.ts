@@ -1,6 +1,7 @@
 /** Objects that the commands of a step create and later steps need. */
-import type { KernelState } from '../sim/kernel/state.ts';
-import { objectNamed } from '../sim/observe.ts';
+
+import { objectNamed } from '../cluster/observe/objects.ts';
+import type { KernelState } from '../kernel/state.ts';
 
 const REVISION = 'deployment.kubernetes.io/revision';
 

@@ -1,9 +1,9 @@
 /** The commands an expert types at each step of a lesson, for demonstrations. */
 
-import { commandsIn } from './commands-in.ts';
 import type { Lesson, LessonLanguage } from './lesson.ts';
-import type { Prepared } from './prepare.ts';
+import type { Prepared } from './start/prepare.ts';
 import { isSequence, nextTask, solutionAt } from './tasks.ts';
+import { commandsIn } from './texts/commands-in.ts';
 
 /** Pause between two commands, for reading the output. */
 export const readingSeconds = 3;

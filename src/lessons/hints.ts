@@ -2,8 +2,8 @@
  * Gradual hints: where to look, which component, which command. Hints that match the situation, such as "you
  * restarted the pods, but the rules are still the old ones", come first.
  */
-import type { World } from '../sim/world.ts';
-import { check, look } from './goals.ts';
+import type { World } from '../cluster/world.ts';
+import { check, look } from './goals/goals.ts';
 import type { Hint, HintCondition, Lesson, PassivePredicate, Predicate, WeakCondition } from './lesson.ts';
 
 /** State that hint conditions can use. */

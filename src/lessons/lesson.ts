@@ -1,7 +1,7 @@
 /** Data types of a lesson: `lesson.yaml` and its texts. */
-import type { Fault } from '../sim/world.ts';
-import { commandsIn } from './commands-in.ts';
-import { termsIn } from './terms.ts';
+import type { Fault } from '../cluster/world.ts';
+import { commandsIn } from './texts/commands-in.ts';
+import { termsIn } from './texts/terms.ts';
 
 /** The built-in chapters. A pack may name others. */
 export const TRACKS = [

@@ -1,7 +1,7 @@
 /** Loads the built-in lessons and those of additional folders. */
 import type { Files } from '../platform/files.ts';
-import { builtInLessons } from './build-output.ts';
 import { type LoadedLessons, loadLessons } from './load.ts';
+import { builtInLessons } from './start/build-output.ts';
 
 export function loadLibrary(files: Files, extra: readonly string[] = []): LoadedLessons {
   const sources = files.lessonSources;

@@ -4,13 +4,13 @@
  */
 import type { Files } from '../platform/files.ts';
 import { fileNameOf, joinPath } from '../platform/path.ts';
-import { withIncludedText } from './included-text.ts';
 import { type Lesson, type LessonLanguage, type LessonText, type LessonWorld, TRACKS } from './lesson.ts';
-import { readLessonText } from './lesson-text.ts';
-import { type LessonData, readLessonYaml } from './lesson-yaml.ts';
-import { plainText } from './plain-text.ts';
+import { withIncludedText } from './schema/included-text.ts';
+import { readLessonText } from './schema/lesson-text.ts';
+import { type LessonData, readLessonYaml } from './schema/lesson-yaml.ts';
+import { plainText } from './schema/plain-text.ts';
+import type { Complaint } from './schema/yaml-place.ts';
 import { releasedStepIds } from './step-after-edit.ts';
-import type { Complaint } from './yaml-place.ts';
 
 const mostBytes = 256 * 1024;
 /** Maximum depth of lesson folders: `<root>/<track>/<lesson>` plus one or two levels. */

@@ -1,8 +1,8 @@
 /** Loads the lessons for the UI, fast enough for the first frame. */
 import type { Files } from '../platform/files.ts';
-import { builtInLesson, builtInLessonHeads } from './build-output.ts';
 import { headOf, type Lesson, type LessonHead } from './lesson.ts';
-import { withShortVersions } from './short-version.ts';
+import { builtInLesson, builtInLessonHeads } from './start/build-output.ts';
+import { withShortVersions } from './texts/short-version.ts';
 
 export interface OpenedLessons {
   readonly heads: readonly LessonHead[];

@@ -1,11 +1,11 @@
 /** The placement test: one question per component, and the lessons that a right answer allows to skip. Data, like lessons. */
 import type { Files } from '../platform/files.ts';
 import { joinPath } from '../platform/path.ts';
-import { readBuildOutput } from './build-output.ts';
 import { LANGUAGES, type Lesson, type LessonLanguage, type LessonText, TRACKS, type Track } from './lesson.ts';
-import { readLessonText } from './lesson-text.ts';
-import { choice, fields, list, number, text } from './shape.ts';
-import { type Complaint, readYaml } from './yaml-place.ts';
+import { readLessonText } from './schema/lesson-text.ts';
+import { choice, fields, list, number, text } from './schema/shape.ts';
+import { type Complaint, readYaml } from './schema/yaml-place.ts';
+import { readBuildOutput } from './start/build-output.ts';
 
 export interface PlacementQuestion {
   readonly id: string;

@@ -1,22 +1,22 @@
 /** The state of one lesson in progress: steps, predictions, goals, hints. Immutable, updated with Immer. */
 import { type Draft, produce } from 'immer';
-import type { Shell } from '../shell/shell.ts';
-import { createActivity, type KeptActivity } from './activity.ts';
-import { commandsIn } from './commands-in.ts';
-import { createEvidenceRecorder, oneBlank, type SavedEvidence } from './evidence.ts';
-import type { LocalizedText } from './findings.ts';
-import { checkGoal, type GoalFinding, sendsRequests } from './goal-check.ts';
-import { type GoalState, rewoundGoal, unseen, updatedGoal } from './goal-state.ts';
-import { check } from './goals.ts';
-import { firstShortCut } from './goals-in-copy.ts';
+import type { Shell } from '../terminal/shell.ts';
+import { createActivity, type KeptActivity } from './goals/activity.ts';
+import { createEvidenceRecorder, oneBlank, type SavedEvidence } from './goals/evidence.ts';
+import type { LocalizedText } from './goals/findings.ts';
+import { checkGoal, type GoalFinding, sendsRequests } from './goals/goal-check.ts';
+import { type GoalState, rewoundGoal, unseen, updatedGoal } from './goals/goal-state.ts';
+import { check } from './goals/goals.ts';
+import { firstShortCut } from './goals/goals-in-copy.ts';
+import { isOnlyMirror } from './goals/mirror-pod.ts';
+import { lookAhead } from './goals/predict-goals.ts';
 import { allHold, currentHints, findingIn, nextHint, unaskedHints, weakFixRemarks } from './hints.ts';
 import type { HintCondition, Lesson, Question } from './lesson.ts';
-import { isOnlyMirror } from './mirror-pod.ts';
-import { lookAhead } from './predict-goals.ts';
-import type { Prepared } from './prepare.ts';
 import { watchRewinds } from './rewinds.ts';
+import type { Prepared } from './start/prepare.ts';
 import { releasedStepIds, stepAfterEdit, stepIdsOf } from './step-after-edit.ts';
 import { focusOn, goalsUpTo, isSequence, isTask } from './tasks.ts';
+import { commandsIn } from './texts/commands-in.ts';
 import { awaitedPredictions, showingCommand } from './verdicts.ts';
 
 export interface RunState {

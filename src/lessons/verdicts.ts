@@ -3,9 +3,9 @@
  * the outcome, and at the latest where the lesson explains it. A prediction gets none if this cluster did something else than the script.
  */
 
-import { commandsIn } from './commands-in.ts';
 import type { Lesson, Question } from './lesson.ts';
 import type { Run } from './run.ts';
+import { commandsIn } from './texts/commands-in.ts';
 
 export interface Verdict {
   /** Id of the question's step. */

@@ -2,7 +2,7 @@
 import type { Files } from '../platform/files.ts';
 import type { Lesson } from './lesson.ts';
 import { formatComplaint, loadLesson } from './load.ts';
-import type { Complaint } from './yaml-place.ts';
+import type { Complaint } from './schema/yaml-place.ts';
 
 /** Debounce, because editors write a file in several steps. */
 const settleMs = 120;

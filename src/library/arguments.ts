@@ -1,8 +1,8 @@
 /** Checks arguments at run time, because callers may use JavaScript without types. */
 import { inspect } from 'node:util';
-import { didYouMean } from '../lessons/did-you-mean.ts';
-import { parseDuration } from '../sim/api/time.ts';
-import type { Us } from '../sim/kernel/units.ts';
+import { didYouMean } from '../lessons/schema/did-you-mean.ts';
+import { parseDuration } from '../lib/time/time.ts';
+import type { Us } from '../lib/units.ts';
 
 /** @param method  names the caller in the error */
 export function durationUs(method: string, duration: unknown): Us {

@@ -3,13 +3,13 @@
  * cluster does not depend on the speed of this machine.
  */
 
+import type { World } from '../cluster/world.ts';
+import type { CallId } from '../kernel/io.ts';
+import type { KernelEvent } from '../kernel/queue.ts';
+import type { Us } from '../lib/units.ts';
 import { BROKEN, lastEventsOf } from '../serve/last-events.ts';
 import type { Asking, LiveWorld } from '../serve/live-world.ts';
-import { reportOpenedStreams } from '../serve/opened-streams.ts';
-import type { CallId } from '../sim/kernel/io.ts';
-import type { KernelEvent } from '../sim/kernel/queue.ts';
-import type { Us } from '../sim/kernel/units.ts';
-import type { World } from '../sim/world.ts';
+import { reportOpenedStreams } from '../serve/streams/opened-streams.ts';
 
 export interface ClientCalls {
   /** For the server. The IDs that it gets are not those of the world, which do not exist yet. */

@@ -1,10 +1,11 @@
 /** Keeps everything outside a cluster in step with it: real clients, and the test's fake timers. The cluster's time stands still meanwhile. */
+
+import type { World } from '../cluster/world.ts';
+import type { Us } from '../lib/units.ts';
 import { realNowMs, realSleep } from '../node/real-time.ts';
 import { nextTurn } from '../platform/next-turn.ts';
 import { expireBrokenWatches } from '../serve/broken-watches.ts';
-import type { Outside } from '../shell/gateway.ts';
-import type { Us } from '../sim/kernel/units.ts';
-import type { World } from '../sim/world.ts';
+import type { Outside } from '../terminal/gateway.ts';
 import { type ClientCalls, createClientCalls } from './client-calls.ts';
 import type { Connections } from './connections.ts';
 import { type Endpoint, openEndpoint } from './endpoint.ts';

@@ -2,11 +2,12 @@
  * Decides when a cluster's time passes: while the test waits for it, and in between as far as real clients need for their answers. While a client
  * in another process is connected, it also follows the real clock.
  */
+
+import type { World } from '../cluster/world.ts';
+import type { Us } from '../lib/units.ts';
 import { realNowMs, realSleep } from '../node/real-time.ts';
 import { nextTurn } from '../platform/next-turn.ts';
-import { createGateway, type Gateway } from '../shell/gateway.ts';
-import type { Us } from '../sim/kernel/units.ts';
-import type { World } from '../sim/world.ts';
+import { createGateway, type Gateway } from '../terminal/gateway.ts';
 import { type Clients, createClients } from './clients.ts';
 import type { FakeClock } from './fake-clock.ts';
 

@@ -1,12 +1,12 @@
 /** Reads the value of `--cluster` and of the option `cluster`: a name, a cluster file, or the dump of a real cluster. */
 import { statSync } from 'node:fs';
 import { relative } from 'node:path';
-import { didYouMean } from '../lessons/did-you-mean.ts';
+import { type CopyOptions, copyCluster } from '../cluster/copy/copy-cluster.ts';
+import { type DumpFolder, isDump } from '../cluster/copy/read-dump.ts';
+import { type ClusterSpec, NAMED_CLUSTERS, parseClusterSpec } from '../cluster/world.ts';
+import { didYouMean } from '../lessons/schema/did-you-mean.ts';
 import { objectFilesAt } from '../node/object-files.ts';
 import { readText } from '../node/read-text.ts';
-import { type CopyOptions, copyCluster } from '../sim/copy/copy-cluster.ts';
-import { type DumpFolder, isDump } from '../sim/copy/read-dump.ts';
-import { type ClusterSpec, NAMED_CLUSTERS, parseClusterSpec } from '../sim/world.ts';
 
 export interface DumpOptions extends CopyOptions {
   /** Gets the short notice about what the copy lacks. */

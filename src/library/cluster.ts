@@ -1,6 +1,7 @@
 /** The `Cluster` that a test holds. */
-import type { Shell } from '../shell/shell.ts';
-import type { World } from '../sim/world.ts';
+
+import type { World } from '../cluster/world.ts';
+import type { Shell } from '../terminal/shell.ts';
 import type { Cluster, Snapshot } from './api.ts';
 import { checkNamespace, checkOptions, checkSwitch, durationUs, shown } from './arguments.ts';
 import { dateOf } from './clients.ts';

@@ -1,9 +1,9 @@
 /** Reads the options of `createCluster` and boots the cluster. */
 
-import { bootedWorld } from '../lessons/booted-world.ts';
+import { type ClusterSpec, parseClusterSpec } from '../cluster/world.ts';
+import { describeWith, descriptionSource } from '../k8s/api/encoding/description-source.ts';
+import { bootedWorld } from '../lessons/start/booted-world.ts';
 import { nodeFiles } from '../node/files.ts';
-import { describeWith, descriptionSource } from '../sim/api/description-source.ts';
-import { type ClusterSpec, parseClusterSpec } from '../sim/world.ts';
 import type { Cluster, ClusterOptions } from './api.ts';
 import { checkOptions, checkSwitch, isRecord, shown } from './arguments.ts';
 import { clusterOf } from './cluster.ts';

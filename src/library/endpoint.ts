@@ -3,13 +3,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { API_PORT, hostsOf } from '../cluster/spec/hosts.ts';
 import { makeCertificates } from '../serve/certificate.ts';
 import { ADMIN, exchangeIdentities } from '../serve/identity.ts';
 import { ENTRY_NAME, writeKubeconfig } from '../serve/kubeconfig.ts';
 import type { LiveWorld } from '../serve/live-world.ts';
 import { createLocalServer, HOST, isReached, localPortOf } from '../serve/local-port.ts';
 import { certificateTranslator } from '../serve/signed-certificates.ts';
-import { API_PORT, hostsOf } from '../sim/spec/hosts.ts';
 import { type Connections, trackConnections } from './connections.ts';
 
 export interface Endpoint {

@@ -1,6 +1,6 @@
 /** One interface to the fake timers of Vitest, Jest and node:test. */
 
-import { isObject } from '../sim/kubectl/fields.ts';
+import { isObject } from '../lib/fields.ts';
 import type { FakeTimers } from './api.ts';
 
 export interface FakeClock {

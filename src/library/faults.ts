@@ -1,9 +1,10 @@
 /** Checks, injects and heals the faults of a test. */
-import { readFault } from '../lessons/fault-shapes.ts';
-import { type Complaint, Place } from '../lessons/yaml-place.ts';
-import { isLasting } from '../sim/faults.ts';
-import { isObject } from '../sim/kubectl/fields.ts';
-import { describeFault, type Fault, type World } from '../sim/world.ts';
+
+import { isLasting } from '../cluster/faults/faults.ts';
+import { describeFault, type Fault, type World } from '../cluster/world.ts';
+import { readFault } from '../lessons/schema/fault-shapes.ts';
+import { type Complaint, Place } from '../lessons/schema/yaml-place.ts';
+import { isObject } from '../lib/fields.ts';
 import { shown } from './arguments.ts';
 
 /** @returns the fault, or a sentence that says what is wrong with it */

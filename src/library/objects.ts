@@ -1,14 +1,15 @@
 /** Reads objects from etcd for `get` and `list`, as `kubectl get -o json` prints them. */
-import { didYouMean } from '../lessons/did-you-mean.ts';
-import type { Kind } from '../sim/api/kind.ts';
-import type { CustomResourceDefinition } from '../sim/api/kinds/customresourcedefinitions.ts';
-import { allKinds, findKind } from '../sim/api/kinds.ts';
-import { matchesSelector, parseSelector } from '../sim/api/selector.ts';
-import { currentValue, type Mvcc, visitKeys } from '../sim/etcd/mvcc.ts';
-import { deepFreeze } from '../sim/kernel/clone.ts';
-import { isObject } from '../sim/kubectl/fields.ts';
-import { endOfPrefix, isTrue, objectsOf, truth } from '../sim/observe.ts';
-import type { World } from '../sim/world.ts';
+
+import { endOfPrefix, isTrue, objectsOf, truth } from '../cluster/observe/objects.ts';
+import type { World } from '../cluster/world.ts';
+import type { Kind } from '../k8s/api/kind.ts';
+import type { CustomResourceDefinition } from '../k8s/api/kinds/cluster/customresourcedefinitions.ts';
+import { allKinds, findKind } from '../k8s/api/kinds.ts';
+import { matchesSelector, parseSelector } from '../k8s/api/selector.ts';
+import { currentValue, type Mvcc, visitKeys } from '../k8s/etcd/store/mvcc.ts';
+import { deepFreeze } from '../kernel/clone.ts';
+import { didYouMean } from '../lessons/schema/did-you-mean.ts';
+import { isObject } from '../lib/fields.ts';
 import type { KubernetesObject } from './api.ts';
 import { checkNamespace, shown } from './arguments.ts';
 

@@ -1,12 +1,13 @@
 /** `run` and `apply`: scripts in the simulated shell. */
+
+import { isTrue, objectsOf } from '../cluster/observe/objects.ts';
+import type { CustomResourceDefinition } from '../k8s/api/kinds/cluster/customresourcedefinitions.ts';
+import { findCondition } from '../k8s/api/table.ts';
+import type { KubeObject } from '../k8s/api/types.ts';
+import type { Us } from '../lib/units.ts';
 import { normalizeText } from '../platform/decode-text.ts';
-import { quote } from '../shell/bash-text.ts';
-import type { Shell } from '../shell/shell.ts';
-import type { CustomResourceDefinition } from '../sim/api/kinds/customresourcedefinitions.ts';
-import { findCondition } from '../sim/api/table.ts';
-import type { KubeObject } from '../sim/api/types.ts';
-import type { Us } from '../sim/kernel/units.ts';
-import { isTrue, objectsOf } from '../sim/observe.ts';
+import { quote } from '../terminal/bash-text.ts';
+import type { Shell } from '../terminal/shell.ts';
 import type { Applied, ApplyOptions, RunResult } from './api.ts';
 import { isRecord, shown } from './arguments.ts';
 import { type Clock, ECHO_US } from './clock.ts';
@@ -27,7 +28,7 @@ const PATH = /^(?=.*[./])[^\s{]+$/;
 
 /** The shell is loaded on first use, because a test with its own client does not need it. */
 export async function openShell({ gateway }: Clock): Promise<Shell> {
-  return (await import('../shell/shell.ts')).createShell(gateway);
+  return (await import('../terminal/shell.ts')).createShell(gateway);
 }
 
 /** @throws if the script has not ended within its timeout */

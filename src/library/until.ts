@@ -1,10 +1,11 @@
 /** `until`: lets time pass until a condition holds. */
+
+import { revisionOf } from '../cluster/observe/objects.ts';
+import { formatGoDuration } from '../lib/time/time.ts';
+import type { Us } from '../lib/units.ts';
 import { realNowMs, realSleep } from '../node/real-time.ts';
 import { nextTurn } from '../platform/next-turn.ts';
-import type { Gateway } from '../shell/gateway.ts';
-import { formatGoDuration } from '../sim/api/time.ts';
-import type { Us } from '../sim/kernel/units.ts';
-import { revisionOf } from '../sim/observe.ts';
+import type { Gateway } from '../terminal/gateway.ts';
 import { shown } from './arguments.ts';
 import type { Clock } from './clock.ts';
 import { hasOperations } from './silence.ts';

@@ -1,9 +1,9 @@
 /** Sends a real client's request into the simulation and writes the response, whole or as a stream. */
 
-import type { Asked } from '../shell/http/convert-request.ts';
-import { eventLine, LOG_HEADERS, STREAM_HEADERS, wireOf } from '../shell/http/reply.ts';
-import type { HttpRequest, HttpResponse } from '../sim/api/http.ts';
-import type { KernelEvent } from '../sim/kernel/queue.ts';
+import type { HttpRequest, HttpResponse } from '../k8s/api/http.ts';
+import type { KernelEvent } from '../kernel/queue.ts';
+import type { Asked } from '../terminal/http/convert-request.ts';
+import { eventLine, LOG_HEADERS, STREAM_HEADERS, wireOf } from '../terminal/http/reply.ts';
 import type { Asking, LiveWorld } from './live-world.ts';
 import type { Response } from './local-port.ts';
 

@@ -1,6 +1,6 @@
 /** Serves the tutor's cluster to the learner's own kubectl. */
 import { join } from 'node:path';
-import type { Gateway } from '../shell/gateway.ts';
+import type { Gateway } from '../terminal/gateway.ts';
 import { type Served, serve } from './serve.ts';
 import { shareWorld } from './shared-world.ts';
 

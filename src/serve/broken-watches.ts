@@ -2,10 +2,10 @@
  * A restored cluster uses its revisions again. A client whose watch broke before the restore would resume at a revision that now means
  * something else, and silently keep a wrong cache. So it gets the same 410 Expired as the watches that were open.
  */
-import { type HttpRequest, type HttpResponse, isOn } from '../sim/api/http.ts';
-import type { CallId } from '../sim/kernel/io.ts';
-import type { KernelEvent } from '../sim/kernel/queue.ts';
-import { isObject } from '../sim/kubectl/fields.ts';
+import { type HttpRequest, type HttpResponse, isOn } from '../k8s/api/http.ts';
+import type { CallId } from '../kernel/io.ts';
+import type { KernelEvent } from '../kernel/queue.ts';
+import { isObject } from '../lib/fields.ts';
 import { lastEventsOf } from './last-events.ts';
 import type { Asking, LiveWorld } from './live-world.ts';
 

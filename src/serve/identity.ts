@@ -4,11 +4,11 @@
  */
 import type { DetailedPeerCertificate, PeerCertificate, TLSSocket } from 'node:tls';
 import { load } from 'js-yaml';
-import { issue } from '../sim/api/certificate.ts';
-import type { ClientTls } from '../sim/kernel/io.ts';
-import { wallMs } from '../sim/kernel/kernel.ts';
-import { firstControlPlane } from '../sim/spec/hosts.ts';
-import type { World } from '../sim/world.ts';
+import { firstControlPlane } from '../cluster/spec/hosts.ts';
+import type { World } from '../cluster/world.ts';
+import { issue } from '../k8s/api/certificates/certificate.ts';
+import type { ClientTls } from '../kernel/io.ts';
+import { wallMs } from '../kernel/kernel.ts';
 import type { Subject } from './certificate.ts';
 
 /** The user of real clients that present no certificate of their own. */

@@ -4,7 +4,7 @@
  */
 
 import { COLLECTION_STYLE, EVENT_ID, type Event, getScalarValue, load, parseEvents } from 'js-yaml';
-import { steadyRegex } from '../sim/api/regex/steady-regex.ts';
+import { steadyRegex } from '../lib/regex/steady-regex.ts';
 
 /** Entries with the same name in `clusters`, `users` and `contexts`, and the current context. */
 export interface Entries {

@@ -1,7 +1,7 @@
 /** How the calls of real clients end when a snapshot replaces the world. */
-import type { HttpRequest } from '../sim/api/http.ts';
-import { expired } from '../sim/api/status.ts';
-import type { KernelEvent } from '../sim/kernel/queue.ts';
+import type { HttpRequest } from '../k8s/api/http.ts';
+import { expired } from '../k8s/api/status.ts';
+import type { KernelEvent } from '../kernel/queue.ts';
 import type { Asking } from './live-world.ts';
 
 export const BROKEN: KernelEvent = { type: 'REPLY', ok: false, error: 'connection reset by peer' };

@@ -2,10 +2,11 @@
  * Runs a world in real time. Requests of clients are logged as inputs, so they can be replayed. Clients do not wait for the simulated network
  * latency: the world runs slightly ahead of the clock until the response is there, then pauses until the clock catches up.
  */
-import type { CallId } from '../sim/kernel/io.ts';
-import type { KernelEvent } from '../sim/kernel/queue.ts';
-import type { Input, World } from '../sim/world.ts';
-import { reportOpenedStreams } from './opened-streams.ts';
+
+import type { Input, World } from '../cluster/world.ts';
+import type { CallId } from '../kernel/io.ts';
+import type { KernelEvent } from '../kernel/queue.ts';
+import { reportOpenedStreams } from './streams/opened-streams.ts';
 
 export type Asking = Extract<Input, { type: 'request' }>;
 

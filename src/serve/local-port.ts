@@ -5,18 +5,18 @@ import { createSecureServer, type Http2ServerRequest } from 'node:http2';
 import type { Server, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
-import { BODY_LIMIT, readBody } from '../shell/http/body.ts';
-import { askedBy } from '../shell/http/convert-request.ts';
-import { PLAIN_FORM, wireOf } from '../shell/http/reply.ts';
-import type { HttpResponse } from '../sim/api/http.ts';
-import { forbidden, internalError, methodNotAllowed, requestEntityTooLarge } from '../sim/api/status.ts';
-import type { ClientTls } from '../sim/kernel/io.ts';
+import type { HttpResponse } from '../k8s/api/http.ts';
+import { forbidden, internalError, methodNotAllowed, requestEntityTooLarge } from '../k8s/api/status.ts';
+import type { ClientTls } from '../kernel/io.ts';
+import { BODY_LIMIT, readBody } from '../terminal/http/body.ts';
+import { askedBy } from '../terminal/http/convert-request.ts';
+import { PLAIN_FORM, wireOf } from '../terminal/http/reply.ts';
 import { answerCall } from './answer.ts';
 import type { Identities } from './identity.ts';
 import type { LiveWorld } from './live-world.ts';
 import { HANDSHAKE_TIMEOUT_MS, refusePlainHttp } from './plain-http.ts';
+import { refuse, serveUpgrade } from './streams/upgrade.ts';
 import { takeBody } from './take-body.ts';
-import { refuse, serveUpgrade } from './upgrade.ts';
 
 export type Request = IncomingMessage | Http2ServerRequest;
 

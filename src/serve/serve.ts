@@ -2,9 +2,9 @@
 
 import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { API_PORT, hostsOf } from '../cluster/spec/hosts.ts';
 import { saveFile } from '../node/save-file.ts';
 import { explainSaveProblem } from '../platform/save-problem.ts';
-import { API_PORT, hostsOf } from '../sim/spec/hosts.ts';
 import { type Certificates, makeCertificates, type Subject } from './certificate.ts';
 import { etcdctlSettings, openEtcdPorts, urlOf } from './etcd/serve.ts';
 import { ADMIN, exchangeIdentities } from './identity.ts';

@@ -2,10 +2,11 @@
  * Gives real clients access to the tutor's world, whose clock the learner controls. For a response, the world advances as far as it does for a
  * command in the shell.
  */
-import type { Gateway } from '../shell/gateway.ts';
-import type { CallId } from '../sim/kernel/io.ts';
+
+import type { CallId } from '../kernel/io.ts';
+import type { Gateway } from '../terminal/gateway.ts';
 import type { LiveWorld } from './live-world.ts';
-import { reportOpenedStreams } from './opened-streams.ts';
+import { reportOpenedStreams } from './streams/opened-streams.ts';
 
 const LOOK_MS = 50;
 const MOMENT_US = 200_000;

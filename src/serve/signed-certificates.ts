@@ -2,10 +2,11 @@
  * The certificates that the simulated cluster signs are data. In the answers to real clients, those for real keys are replaced by X.509
  * certificates of our real CA, with which the client can log in.
  */
+
+import { parseCertificates } from '../k8s/api/certificates/certificate.ts';
+import { publicKeyIn } from '../k8s/api/certificates/signing-request-der.ts';
+import type { CertificateSigningRequest } from '../k8s/api/types.ts';
 import { realNowMs } from '../node/real-time.ts';
-import { parseCertificates } from '../sim/api/certificate.ts';
-import { publicKeyIn } from '../sim/api/signing-request-der.ts';
-import type { CertificateSigningRequest } from '../sim/api/types.ts';
 import { certify, type RealPair } from './certificate.ts';
 
 const BACKDATE_MS = 300_000;

@@ -1,10 +1,11 @@
 /** A world in real time that a test in another process can also advance, snapshot and restore. */
+
+import type { World } from '../cluster/world.ts';
+import type { CallId } from '../kernel/io.ts';
+import type { KernelEvent } from '../kernel/queue.ts';
+import type { Us } from '../lib/units.ts';
 import { realSleep } from '../node/real-time.ts';
 import { nextTurn } from '../platform/next-turn.ts';
-import type { CallId } from '../sim/kernel/io.ts';
-import type { KernelEvent } from '../sim/kernel/queue.ts';
-import type { Us } from '../sim/kernel/units.ts';
-import type { World } from '../sim/world.ts';
 import { expireBrokenWatches } from './broken-watches.ts';
 import { lastEventsOf } from './last-events.ts';
 import type { Asking, LiveWorld, RealTimeWorld } from './live-world.ts';

@@ -1,7 +1,7 @@
 /** Reads a request body up to the API server's size limit. */
 import type { IncomingMessage } from 'node:http';
 import type { Http2ServerRequest } from 'node:http2';
-import { BODY_LIMIT } from '../shell/http/body.ts';
+import { BODY_LIMIT } from '../terminal/http/body.ts';
 
 /** @returns undefined if the body exceeds the limit */
 export function takeBody(request: IncomingMessage | Http2ServerRequest): Promise<Buffer | undefined> {

@@ -1,7 +1,8 @@
 /** What a tutor is made of, and what it needs from the view that shows it. */
-import type { ExamPlan } from '../lessons/exam-plan.ts';
+
+import type { World } from '../cluster/world.ts';
+import type { ExamPlan } from '../lessons/exam/plan.ts';
 import type { Platform } from '../platform/platform.ts';
-import type { World } from '../sim/world.ts';
 import type { Commands } from './commands/commands.ts';
 import type { ExamRun } from './exam/exam-state.ts';
 import type { Talk } from './present/talk.ts';

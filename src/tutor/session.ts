@@ -3,8 +3,8 @@
  * machine emits, and reports back what they changed.
  */
 import { type Actor, createActor } from 'xstate';
+import type { World } from '../cluster/world.ts';
 import { InputError } from '../platform/input-error.ts';
-import type { World } from '../sim/world.ts';
 import { lastChange } from './cluster/trace-scroll.ts';
 import { type CommandId, type Commands, createCommands } from './commands/commands.ts';
 import { createExamSession, type ExamSession } from './exam/exam-session.ts';

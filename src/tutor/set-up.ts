@@ -1,14 +1,14 @@
 /** Creates the tutor on any platform: lessons, clusters, shells and saved progress. */
 
-import { readBuildOutput } from '../lessons/build-output.ts';
-import type { ExamPlan } from '../lessons/exam-plan.ts';
+import { createWorld, NAMED_CLUSTERS, rememberKubeadmFiles, type World } from '../cluster/world.ts';
+import type { ExamPlan } from '../lessons/exam/plan.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { openLessons } from '../lessons/open-lessons.ts';
+import { readBuildOutput } from '../lessons/start/build-output.ts';
 import type { Files } from '../platform/files.ts';
 import type { OutsideEditor } from '../platform/outside-editor.ts';
 import type { Platform } from '../platform/platform.ts';
-import type { OpenedSession } from '../shell/open-session.ts';
-import { createWorld, NAMED_CLUSTERS, rememberKubeadmFiles, type World } from '../sim/world.ts';
+import type { OpenedSession } from '../terminal/sessions/open-session.ts';
 import { type Attach, createWorldProvider } from './cluster/provider.ts';
 import { createLessonProvider } from './lessons/lesson-provider.ts';
 import type { Watch } from './lessons/lesson-reload.ts';
@@ -107,7 +107,7 @@ export async function setUpTutor(
       // Load the shell, goals and hints only when a lesson is opened.
       begin: async (lesson, seed, left) => {
         const [{ enter, prepare }, { createRun }] = await Promise.all([
-          import('../lessons/prepare.ts'),
+          import('../lessons/start/prepare.ts'),
           import('../lessons/run.ts'),
         ]);
         if (left) {
@@ -135,7 +135,7 @@ export async function setUpTutor(
         attach,
         hasBooted: isOld,
         openShell: (gateway) => ({
-          ...laptopShell(async () => (await import('../shell/shell.ts')).createShell(gateway, shellOptions)),
+          ...laptopShell(async () => (await import('../terminal/shell.ts')).createShell(gateway, shellOptions)),
           lost,
         }),
         speed: speed ?? homeSpeed,

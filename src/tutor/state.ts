@@ -1,5 +1,5 @@
 /** The context of the tutor's machine: plain, frozen data. Which screen is open is the machine's state; the cluster and the shell are in the session. */
-import { type ExamPlan, USUAL_TASKS } from '../lessons/exam-plan.ts';
+import { type ExamPlan, USUAL_TASKS } from '../lessons/exam/plan.ts';
 import type { TraceTop } from './cluster/trace-scroll.ts';
 import type { FindState } from './find.ts';
 import type { Arrangement } from './lessons/lesson-order.ts';

@@ -3,9 +3,9 @@
  * `cluster/provider.ts` implements them for a simulated cluster; tests use fake ones.
  */
 
+import type { Crash } from '../cluster/world.ts';
 import type { Cure } from '../lessons/cure.ts';
 import type { SaveProblem } from '../platform/save-problem.ts';
-import type { Crash } from '../sim/world.ts';
 import type { TrafficView } from './cluster/traffic-view.ts';
 import type { Picture } from './pictures/picture.ts';
 import type { KeptAside } from './saving/unopened-session.ts';

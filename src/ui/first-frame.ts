@@ -2,7 +2,7 @@
  * The frame shown while the simulator is loading: the first screen with a cluster that is still off. Loading Ink takes longer than starting Node, so
  * this frame is written as plain ANSI text; then Ink takes over.
  */
-import { builtInLessonHeads, readBuildOutput } from '../lessons/build-output.ts';
+import { builtInLessonHeads, readBuildOutput } from '../lessons/start/build-output.ts';
 import type { Files } from '../platform/files.ts';
 import { staticCluster } from '../tutor/cluster/static-cluster.ts';
 import { listLessons } from '../tutor/lessons/lesson-list.ts';

@@ -2,7 +2,7 @@
  * The frame shown while a linked lesson is being opened: the text of its first step, so that the learner reads while the simulator loads and the
  * cluster starts. Like the first frame, it is plain ANSI text.
  */
-import { builtInLesson, builtInLessonHeads } from '../lessons/build-output.ts';
+import { builtInLesson, builtInLessonHeads } from '../lessons/start/build-output.ts';
 import { block, wrap } from '../tutor/line.ts';
 import { loadProgress, progressPath } from '../tutor/saving/progress-file.ts';
 import { createState, smallestScreen } from '../tutor/state.ts';

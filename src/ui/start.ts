@@ -1,5 +1,5 @@
 /** Runs the tutor on the real terminal until the user quits. */
-import { plainText } from '../lessons/plain-text.ts';
+import { plainText } from '../lessons/schema/plain-text.ts';
 import { InputError } from '../platform/input-error.ts';
 import type { OutsideEditor } from '../platform/outside-editor.ts';
 import type { Platform, Program } from '../platform/platform.ts';

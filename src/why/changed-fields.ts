@@ -1,9 +1,9 @@
 /** Tells what a request that sent a whole object has changed in it. */
 
-import { deepEqual } from '../sim/api/equal.ts';
-import type { EtcdValue } from '../sim/api/etcd.ts';
-import { withoutEncryption } from '../sim/client/encrypted-value.ts';
-import { truth } from '../sim/observe.ts';
+import { truth } from '../cluster/observe/objects.ts';
+import { deepEqual } from '../k8s/api/equal.ts';
+import type { EtcdValue } from '../k8s/api/protocols/etcd.ts';
+import { withoutEncryption } from '../k8s/client/encrypted-value.ts';
 import type { Case } from './finding.ts';
 
 /**

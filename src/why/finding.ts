@@ -1,11 +1,12 @@
 /** A problem and its causes: a tree whose leaves are inputs, because nothing breaks by itself in the simulation. */
-import type { KubeObject, Node } from '../sim/api/types.ts';
-import type { Kernel } from '../sim/kernel/kernel.ts';
-import type { KernelState, Process } from '../sim/kernel/state.ts';
-import { objectNamed, objectsOf } from '../sim/observe.ts';
-import { hostsOf } from '../sim/spec/hosts.ts';
-import type { HostSpec } from '../sim/spec.ts';
-import type { ClusterSpec, LoggedInput, World } from '../sim/world.ts';
+
+import { objectNamed, objectsOf } from '../cluster/observe/objects.ts';
+import { hostsOf } from '../cluster/spec/hosts.ts';
+import type { HostSpec } from '../cluster/spec/spec.ts';
+import type { ClusterSpec, LoggedInput, World } from '../cluster/world.ts';
+import type { KubeObject, Node } from '../k8s/api/types.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { KernelState, Process } from '../kernel/state.ts';
 import { type Retired, storyOf } from './then-and-now.ts';
 import { type WhyWords, whyEnglish } from './words-en.ts';
 

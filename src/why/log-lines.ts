@@ -1,5 +1,5 @@
 /** Finds what a component has last written to its log. */
-import type { LogLine } from '../sim/kernel/state.ts';
+import type { LogLine } from '../kernel/state.ts';
 import type { Case } from './finding.ts';
 
 /** The newest log line of a component that matches; '' if there is none. */

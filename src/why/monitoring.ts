@@ -1,15 +1,15 @@
 /** Explains what Prometheus lacks: new settings, or metrics from its targets. */
 
-import type { Prometheus } from '../sim/addons/prometheus/memory.ts';
-import { urlOf } from '../sim/addons/prometheus/targets.ts';
-import type { Node, Pod } from '../sim/api/types.ts';
-import { objectsOf } from '../sim/observe.ts';
-import { whyNode } from './components.ts';
-import { whyDenied } from './denied.ts';
+import type { Prometheus } from '../addons/prometheus/memory.ts';
+import { urlOf } from '../addons/prometheus/targets.ts';
+import { objectsOf } from '../cluster/observe/objects.ts';
+import type { Node, Pod } from '../k8s/api/types.ts';
+import { whyNode } from './control-plane/components.ts';
+import { whyDenied } from './control-plane/denied.ts';
 import { type Case, type Finding, finding, once, processesOf, processOfContainer, shorten } from './finding.ts';
 import { inputOnObject, latest } from './past-inputs.ts';
-import { accountOf, whyPod } from './pods.ts';
-import { whyFirewallBefore } from './probes.ts';
+import { accountOf, whyPod } from './workloads/pods.ts';
+import { whyFirewallBefore } from './workloads/probes.ts';
 
 /** @returns undefined if no Prometheus runs in the pod, or if it reads its files and reaches its targets */
 export function whyPrometheus(the: Case, pod: Pod): Finding | undefined {

@@ -1,12 +1,12 @@
 /** Explains ServiceMonitors and PodMonitors from which no Prometheus gets targets. */
-import type { Monitor, PrometheusObject } from '../sim/addons/prometheus-operator/objects.ts';
-import { selected } from '../sim/addons/prometheus-operator/selection.ts';
-import { formatLabelSelector, matchesSelector, selectorOf } from '../sim/api/selector.ts';
-import type { KubeObject, Pod, Service } from '../sim/api/types.ts';
-import { customObjects, objectsOf } from '../sim/observe.ts';
+import type { Monitor, PrometheusObject } from '../addons/prometheus-operator/objects.ts';
+import { selected } from '../addons/prometheus-operator/selection.ts';
+import { customObjects, objectsOf } from '../cluster/observe/objects.ts';
+import { formatLabelSelector, matchesSelector, selectorOf } from '../k8s/api/selector.ts';
+import type { KubeObject, Pod, Service } from '../k8s/api/types.ts';
 import { type Case, type Finding, finding } from './finding.ts';
-import { inputOnOwner } from './owners.ts';
 import { latest } from './past-inputs.ts';
+import { inputOnOwner } from './workloads/owners.ts';
 
 export function whyMonitor(the: Case, object: KubeObject): Finding | undefined {
   const monitor = object as Monitor;

@@ -1,13 +1,13 @@
 /** Finds dashboards that let everybody act with the rights of their own ServiceAccount. */
-import type { Dashboard } from '../sim/addons/dashboards/dashboard.machine.ts';
-import { PRODUCTS } from '../sim/addons/dashboards/products.ts';
-import type { KubeObject, Pod } from '../sim/api/types.ts';
-import type { Process } from '../sim/kernel/state.ts';
-import { objectsOf } from '../sim/observe.ts';
+import type { Dashboard } from '../addons/dashboards/dashboard.machine.ts';
+import { PRODUCTS } from '../addons/dashboards/products.ts';
+import { objectsOf } from '../cluster/observe/objects.ts';
+import type { KubeObject, Pod } from '../k8s/api/types.ts';
+import type { Process } from '../kernel/state.ts';
 import { type Case, type Finding, finding, once } from './finding.ts';
-import { inputOnOwner } from './owners.ts';
 import { inputOnObject } from './past-inputs.ts';
-import { accountOf } from './pods.ts';
+import { inputOnOwner } from './workloads/owners.ts';
+import { accountOf } from './workloads/pods.ts';
 
 interface ClusterRoleBinding extends KubeObject {
   readonly roleRef?: { readonly name?: string };

@@ -1,18 +1,18 @@
 /** Explains Jobs and CronJobs that fail, autoscalers without metrics, and APIServices that are not available. */
 
-import { parseCron } from '../sim/api/cron-schedule.ts';
-import type { CronJob, KubeObject, Pod } from '../sim/api/types.ts';
-import { nextTime } from '../sim/controllers/cronjob-schedule.ts';
-import { wallMs } from '../sim/kernel/kernel.ts';
-import { isTrue, objectNamed, objectsOf } from '../sim/observe.ts';
-import { whyNoInstance } from './components.ts';
+import { isTrue, objectNamed, objectsOf } from '../cluster/observe/objects.ts';
+import type { CronJob, KubeObject, Pod } from '../k8s/api/types.ts';
+import { nextTime } from '../k8s/controllers/jobs/cronjob-schedule.ts';
+import { wallMs } from '../kernel/kernel.ts';
+import { parseCron } from '../lib/time/cron-schedule.ts';
+import { whyNoInstance } from './control-plane/components.ts';
+import { failedCreation, inputsOnRefusal } from './control-plane/refusals.ts';
 import { type Case, distinct, type Finding, finding, nameOf, once, shorten } from './finding.ts';
-import { inputOnOwner, lastEvent } from './owners.ts';
 import { inputOnServers, latest } from './past-inputs.ts';
-import { whyPod } from './pods.ts';
-import { failedCreation, inputsOnRefusal } from './refusals.ts';
 import { LAST_APPLIED } from './then-and-now.ts';
-import { whyBackend } from './workloads.ts';
+import { inputOnOwner, lastEvent } from './workloads/owners.ts';
+import { whyPod } from './workloads/pods.ts';
+import { whyBackend } from './workloads/workloads.ts';
 
 interface Conditional extends KubeObject {
   readonly spec?: { readonly suspend?: boolean };

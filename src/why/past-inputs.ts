@@ -1,15 +1,15 @@
 /** Searches the input log for the user action that caused a problem; every chain of causes ends in one. */
 
-import type { CloudCollection } from '../sim/api/cloud.ts';
-import type { AppRequest } from '../sim/api/http.ts';
-import { findKind, storageKey } from '../sim/api/kinds.ts';
-import { parseApiPath } from '../sim/api/path.ts';
-import type { ConfigMap, KubeObject } from '../sim/api/types.ts';
-import { definitionOf, describeFault, type Fault } from '../sim/faults.ts';
-import { isChange } from '../sim/input-effect.ts';
-import type { Input, LoggedInput } from '../sim/inputs.ts';
-import { kubeadmFiles } from '../sim/kubeadm/files.ts';
-import { truth } from '../sim/observe.ts';
+import { kubeadmFiles } from '../cluster/bootstrap/files.ts';
+import { definitionOf, describeFault, type Fault } from '../cluster/faults/faults.ts';
+import { isChange } from '../cluster/input-effect.ts';
+import type { Input, LoggedInput } from '../cluster/inputs.ts';
+import { truth } from '../cluster/observe/objects.ts';
+import type { AppRequest } from '../k8s/api/http.ts';
+import { findKind, storageKey } from '../k8s/api/kinds.ts';
+import { parseApiPath } from '../k8s/api/path.ts';
+import type { CloudCollection } from '../k8s/api/protocols/cloud.ts';
+import type { ConfigMap, KubeObject } from '../k8s/api/types.ts';
 import { lastPatchOf } from './changed-fields.ts';
 import { changedLines } from './changed-lines.ts';
 import { type Case, type Finding, machinesOf } from './finding.ts';

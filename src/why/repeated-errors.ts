@@ -1,15 +1,16 @@
 /** Finds components and add-ons that look healthy, but keep logging errors. */
-import type { Pod } from '../sim/api/types.ts';
-import type { KernelState, LogLine, Process } from '../sim/kernel/state.ts';
-import { SECOND } from '../sim/kernel/units.ts';
-import { objectsOf } from '../sim/observe.ts';
-import { whyRefusedByCloud } from './cloud.ts';
-import { whyNoAccess } from './dependencies.ts';
+
+import { objectsOf } from '../cluster/observe/objects.ts';
+import type { Pod } from '../k8s/api/types.ts';
+import type { KernelState, LogLine, Process } from '../kernel/state.ts';
+import { SECOND } from '../lib/units.ts';
+import { whyRefusedByCloud } from './control-plane/cloud.ts';
+import { whyBlocks } from './control-plane/refusals.ts';
 import { type Case, type Finding, finding, MOST_MACHINES_TO_FORK, nameOf, processOfContainer } from './finding.ts';
 import { errorIn } from './log-lines.ts';
-import { inputOnDependencies } from './owners.ts';
 import { inputOnFile, isOfKubeletConfig } from './past-inputs.ts';
-import { whyBlocks } from './refusals.ts';
+import { whyNoAccess } from './workloads/dependencies.ts';
+import { inputOnDependencies } from './workloads/owners.ts';
 
 /** Errors as klog, CoreDNS, logrus, zap and Traefik write them; not those of web servers and databases. */
 const ERROR = /^E\d{4} |^\[ERROR\] plugin|level=error|"level":"error"|^\S+ ERR /;

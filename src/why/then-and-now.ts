@@ -1,5 +1,5 @@
 /** Looks up what was retired or renamed in command lines, objects and questions, and says what to use today. */
-import type { KubeObject } from '../sim/api/types.ts';
+import type { KubeObject } from '../k8s/api/types.ts';
 import { PROGRAMS, type ProgramName, RETIRED_FLAGS } from './retired/flags.ts';
 import { RETIRED_ANNOTATIONS, RETIRED_APIS, RETIRED_FIELDS } from './retired/objects.ts';
 import { RETIRED_GATES, RETIRED_PARTS } from './retired/projects.ts';

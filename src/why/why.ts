@@ -3,7 +3,11 @@
  * engineer would: who should have acted? Is it running? Can it reach the others? What does it log? Who changed what it reads?
  */
 
-import { allKinds, findKind } from '../sim/api/kinds.ts';
+import { customObjects, objectNamed, objectsOf } from '../cluster/observe/objects.ts';
+import { hostsOf } from '../cluster/spec/hosts.ts';
+import type { HostSpec } from '../cluster/spec/spec.ts';
+import type { World } from '../cluster/world.ts';
+import { allKinds, findKind } from '../k8s/api/kinds.ts';
 import type {
   KubeObject,
   Namespace,
@@ -12,22 +16,23 @@ import type {
   PersistentVolumeClaim,
   Pod,
   Service,
-} from '../sim/api/types.ts';
-import type { Process } from '../sim/kernel/state.ts';
-import { customObjects, objectNamed, objectsOf } from '../sim/observe.ts';
-import { hostsOf } from '../sim/spec/hosts.ts';
-import type { HostSpec } from '../sim/spec.ts';
-import type { World } from '../sim/world.ts';
-import { whyNoCluster } from './bare-machines.ts';
-import { whyBudget, whyNotDrained } from './budgets.ts';
-import { whyClaim, whyNotGrown, whyNotReclaimed } from './claims.ts';
-import { whyNoCloud } from './cloud.ts';
-import { retiredInUse, whyFull, whyNode, whyNoInstance, whyPart } from './components.ts';
-import { whySwitchedOff } from './controllers.ts';
-import { whyAllFinalizers, whyFinalizers, whyTerminating } from './deletions.ts';
-import { whyDenied, whyDeniedLately } from './denied.ts';
-import { whyUndecryptable } from './encryption.ts';
-import { whyEmptyData } from './etcd-data.ts';
+} from '../k8s/api/types.ts';
+import type { Process } from '../kernel/state.ts';
+import { whyNoCluster } from './control-plane/bare-machines.ts';
+import { whyNoCloud } from './control-plane/cloud.ts';
+import { retiredInUse, whyFull, whyNode, whyNoInstance, whyPart } from './control-plane/components.ts';
+import { whySwitchedOff } from './control-plane/controllers.ts';
+import { whyDenied, whyDeniedLately } from './control-plane/denied.ts';
+import { whyUndecryptable } from './control-plane/encryption.ts';
+import { whyEmptyData } from './control-plane/etcd-data.ts';
+import { flagsWithoutEffect } from './control-plane/idle-flags.ts';
+import { whyKubeconfig } from './control-plane/kubeconfig.ts';
+import { whyMachines } from './control-plane/machines.ts';
+import { whyOldSettings } from './control-plane/old-settings.ts';
+import { whyIgnoredManifest, whyTwoManifests } from './control-plane/static-pods.ts';
+import { whyServersDiffer } from './control-plane/unequal-servers.ts';
+import { whySkew } from './control-plane/version-skew.ts';
+import { whyWebhook, whyWebhooks } from './control-plane/webhooks.ts';
 import {
   type Case,
   causesOf,
@@ -44,36 +49,31 @@ import {
   remarking,
   wasRemoved,
 } from './finding.ts';
-import { flagsWithoutEffect } from './idle-flags.ts';
-import { whyKubeconfig } from './kubeconfig.ts';
-import { whyMachines } from './machines.ts';
 import { whyMonitoring, whyPrometheus } from './monitoring.ts';
 import { whyMonitor } from './monitors.ts';
-import { whyNoNames, whyNoUpstream } from './names.ts';
+import { whyNoNames, whyNoUpstream } from './network/names.ts';
+import { whyOpenPorts, whyPodsFromUrl } from './network/open-ports.ts';
+import { whyUnreserved } from './network/pod-addresses.ts';
+import { limitsOf, whyNoLookups, whyPolicies, whyPolicy } from './network/policies.ts';
+import { GATEWAYS, whyGateway } from './network/route-controllers.ts';
+import { routes, whyRoute } from './network/routes.ts';
+import { limitsOfService, whyMasqueraded, whyNoAddress } from './network/services.ts';
+import { whyKubeletFails, whyRequestsFail } from './network/test-requests.ts';
 import { whyOldManifests } from './old-manifests.ts';
-import { whyOldSettings } from './old-settings.ts';
 import { whyOpenDashboard, whyOpenDashboards } from './open-dashboards.ts';
-import { whyOpenPorts, whyPodsFromUrl } from './open-ports.ts';
 import { whyApiService, whyAutoscaler, whyCronJob, whyJob, whyNotReady, whyReleases } from './other-objects.ts';
-import { inputOnOwner, topOwnerOf } from './owners.ts';
 import { lastInput } from './past-inputs.ts';
-import { whyUnreserved } from './pod-addresses.ts';
-import { accountOf, whyCrashed, whyNotReloaded, whyPod } from './pods.ts';
-import { limitsOf, whyNoLookups, whyPolicies, whyPolicy } from './policies.ts';
-import { whyLostFrom, whyLostPackets, whyUnreachable } from './probes.ts';
 import { whyRepeatedErrors } from './repeated-errors.ts';
-import { GATEWAYS, whyGateway } from './route-controllers.ts';
-import { routes, whyRoute } from './routes.ts';
-import { limitsOfService, whyMasqueraded, whyNoAddress } from './services.ts';
-import { whyNoPodNames } from './stateful-sets.ts';
-import { whyIgnoredManifest, whyTwoManifests } from './static-pods.ts';
-import { whyKubeletFails, whyRequestsFail } from './test-requests.ts';
 import { retiredCalled, retiredIn, storyOf } from './then-and-now.ts';
-import { whyServersDiffer } from './unequal-servers.ts';
-import { whySkew } from './version-skew.ts';
-import { whyWebhook, whyWebhooks } from './webhooks.ts';
 import type { WhyWords } from './words-en.ts';
-import { whyService, whyWorkload } from './workloads.ts';
+import { whyBudget, whyNotDrained } from './workloads/budgets.ts';
+import { whyClaim, whyNotGrown, whyNotReclaimed } from './workloads/claims.ts';
+import { whyAllFinalizers, whyFinalizers, whyTerminating } from './workloads/deletions.ts';
+import { inputOnOwner, topOwnerOf } from './workloads/owners.ts';
+import { accountOf, whyCrashed, whyNotReloaded, whyPod } from './workloads/pods.ts';
+import { whyLostFrom, whyLostPackets, whyUnreachable } from './workloads/probes.ts';
+import { whyNoPodNames } from './workloads/stateful-sets.ts';
+import { whyService, whyWorkload } from './workloads/workloads.ts';
 
 export interface WhyLine {
   /** 0 = the symptom. */

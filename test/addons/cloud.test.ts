@@ -1,7 +1,7 @@
 /** A cluster in the cloud continues from its image: the machines, load balancers and controllers of the cloud, too. */
 import { expect, test } from 'vitest';
-import { enter } from '../../src/lessons/prepare.ts';
-import { type ClusterImage, createWorld, NAMED_CLUSTERS, type World, worldFromImage } from '../../src/sim/world.ts';
+import { type ClusterImage, createWorld, NAMED_CLUSTERS, type World, worldFromImage } from '../../src/cluster/world.ts';
+import { enter } from '../../src/lessons/start/prepare.ts';
 
 const run = async (world: World, script: string) => (await enter(world).shell.runScript(script)).stdout;
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { parseCorefile } from '../../src/sim/addons/corefile.ts';
-import type { DnsAnswer, DnsQuestion } from '../../src/sim/api/dns.ts';
-import type { KubeObject } from '../../src/sim/api/types.ts';
-import { COREFILE, ProxyWorld, service, slice } from '../proxy/proxy-world.ts';
+import { parseCorefile } from '../../src/addons/coredns/corefile.ts';
+import type { KubeObject } from '../../src/k8s/api/types.ts';
+import type { DnsAnswer, DnsQuestion } from '../../src/lib/dns.ts';
+import { COREFILE, ProxyWorld, service, slice } from '../k8s/proxy/proxy-world.ts';
 
 const namespace = (name: string): KubeObject => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } });
 const DNS = service('kube-dns', '10.96.0.10', {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { nextAction } from '../../src/sim/addons/etcd-operator/reconcile.ts';
+import { nextAction } from '../../src/addons/etcd-operator/reconcile.ts';
 
 const first = (of: readonly string[]) => of[0] ?? '';
 const WANTED = { size: 3, version: '3.6.8' };

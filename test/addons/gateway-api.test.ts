@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { gatewayRouters } from '../../src/sim/addons/traefik/gateway-routers.ts';
-import { filterRequest, routerFor, sortRouters } from '../../src/sim/addons/traefik/routers.ts';
-import type { KubeObject } from '../../src/sim/api/types.ts';
+import { gatewayRouters } from '../../src/addons/traefik/gateway-routers.ts';
+import { filterRequest, routerFor, sortRouters } from '../../src/addons/traefik/routers.ts';
+import type { KubeObject } from '../../src/k8s/api/types.ts';
 
 /** Cases of the Gateway API's conformance suite: rules of an HTTPRoute, a request, and the Service that must answer. */
 const GROUP = 'gateway.networking.k8s.io';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { rulesOf } from '../../src/sim/addons/ingress-nginx/annotations.ts';
-import { answerIngress } from '../../src/sim/addons/ingress-nginx/answer.ts';
-import type { Location, Server } from '../../src/sim/addons/ingress-nginx/configuration.ts';
-import { chooseUpstream, locationFor, rewrittenPath, serverFor } from '../../src/sim/addons/ingress-nginx/locations.ts';
-import type { Ingress } from '../../src/sim/api/types.ts';
+import { rulesOf } from '../../src/addons/ingress-nginx/annotations.ts';
+import { answerIngress } from '../../src/addons/ingress-nginx/answer.ts';
+import type { Location, Server } from '../../src/addons/ingress-nginx/configuration.ts';
+import { chooseUpstream, locationFor, rewrittenPath, serverFor } from '../../src/addons/ingress-nginx/locations.ts';
+import type { Ingress } from '../../src/k8s/api/types.ts';
 
 function location(path: string, type: Location['type'] = 'Prefix', annotations: Record<string, string> = {}): Location {
   const prefixed = Object.entries(annotations).map(([name, value]) => [`nginx.ingress.kubernetes.io/${name}`, value]);

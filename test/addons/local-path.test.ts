@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { readConfig } from '../../src/sim/addons/local-path-provisioner/config.ts';
-import { helperPod, readHelperPod } from '../../src/sim/addons/local-path-provisioner/helper-pod.ts';
-import { directoryOf, planVolume } from '../../src/sim/addons/local-path-provisioner/volume.ts';
-import type { Node, PersistentVolumeClaim, StorageClass } from '../../src/sim/api/types.ts';
+import { readConfig } from '../../src/addons/local-path-provisioner/config.ts';
+import { helperPod, readHelperPod } from '../../src/addons/local-path-provisioner/helper-pod.ts';
+import { directoryOf, planVolume } from '../../src/addons/local-path-provisioner/volume.ts';
+import type { Node, PersistentVolumeClaim, StorageClass } from '../../src/k8s/api/types.ts';
 
 const CONFIG = '{"nodePathMap": [{"node": "DEFAULT_PATH_FOR_NON_LISTED_NODES", "paths": ["/opt/"]}]}';
 const TEMPLATE = 'metadata: {name: helper-pod}\nspec: {containers: [{name: helper-pod, image: busybox}]}';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Assignment, assign, overlapOf, type Pool, readPool } from '../../src/sim/addons/metallb/pools.ts';
-import type { Service } from '../../src/sim/api/types.ts';
+import { type Assignment, assign, overlapOf, type Pool, readPool } from '../../src/addons/metallb/pools.ts';
+import type { Service } from '../../src/k8s/api/types.ts';
 
 function pool(name: string, addresses: string[], more = {}): Pool {
   const object = {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { KUBE_ROUTER_STYLE } from '../../src/sim/addons/kube-router/kube-router.ts';
-import { policyChains } from '../../src/sim/addons/network-policy/policy-chains.ts';
-import { chainHash } from '../../src/sim/api/chain-hash.ts';
-import type { NetworkPolicy, Pod } from '../../src/sim/api/types.ts';
+import { KUBE_ROUTER_STYLE } from '../../src/addons/kube-router/kube-router.ts';
+import { policyChains } from '../../src/addons/network-policy/policy-chains.ts';
+import type { NetworkPolicy, Pod } from '../../src/k8s/api/types.ts';
+import { chainHash } from '../../src/lib/chain-hash.ts';
 
 function pod(name: string, podIP: string, nodeName = 'node-1', namespace = 'default'): Pod {
   return {

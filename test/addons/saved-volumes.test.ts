@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { createGateway } from '../../src/shell/gateway.ts';
-import { createShell } from '../../src/shell/shell.ts';
-import { type Session, worldFromImage } from '../../src/sim/world.ts';
-import { openStage, say } from '../shell/story.ts';
+import { type Session, worldFromImage } from '../../src/cluster/world.ts';
+import { createGateway } from '../../src/terminal/gateway.ts';
+import { createShell } from '../../src/terminal/shell.ts';
+import { openStage, say } from '../terminal/story.ts';
 
 const podWith = (name: string) =>
   `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {containers: [{name: main, image: nginx, volumeMounts: [{name: data, mountPath: /data}]}], volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}}`;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { matchesRule, parseRule } from '../../src/sim/addons/traefik/rules.ts';
+import { matchesRule, parseRule } from '../../src/addons/traefik/rules.ts';
 
 const asked = {
   method: 'GET',

@@ -3,10 +3,10 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { check } from '../../src/check/check.ts';
 import { objectsIn } from '../../src/check/documents.ts';
 import type { Report } from '../../src/check/verdict.ts';
-import { bootedWorld } from '../../src/lessons/booted-world.ts';
-import { knownUrl } from '../../src/shell/known-urls.ts';
-import { copyCluster } from '../../src/sim/copy/copy-cluster.ts';
-import { type ClusterSpec, NAMED_CLUSTERS } from '../../src/sim/world.ts';
+import { copyCluster } from '../../src/cluster/copy/copy-cluster.ts';
+import { type ClusterSpec, NAMED_CLUSTERS } from '../../src/cluster/world.ts';
+import { bootedWorld } from '../../src/lessons/start/booted-world.ts';
+import { knownUrl } from '../../src/terminal/urls/known-urls.ts';
 
 let report: Report;
 

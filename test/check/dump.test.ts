@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { check } from '../../src/check/check.ts';
 import { objectsIn } from '../../src/check/documents.ts';
-import { bootedWorld } from '../../src/lessons/booted-world.ts';
+import { copyCluster } from '../../src/cluster/copy/copy-cluster.ts';
+import { bootedWorld } from '../../src/lessons/start/booted-world.ts';
 import type { Cluster } from '../../src/library/api.ts';
 import { createCluster } from '../../src/library/create-cluster.ts';
-import { copyCluster } from '../../src/sim/copy/copy-cluster.ts';
 
 const commandIn = (page: string) =>
   /(kubectl get all.*?) > dump\.yaml/.exec(readFileSync(join(import.meta.dirname, '../..', page), 'utf8'))?.[1] ?? '';

@@ -6,8 +6,8 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { objectsIn } from '../../src/check/documents.ts';
 import { runWords } from '../../src/cli/main.ts';
 import { readManifestFiles } from '../../src/cli/manifest-files.ts';
+import { nameOf } from '../../src/lib/fields.ts';
 import { createNodePlatform } from '../../src/node/platform.ts';
-import { nameOf } from '../../src/sim/kubectl/fields.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'k8sd-check-'));
 afterAll(() => rmSync(root, { recursive: true }));

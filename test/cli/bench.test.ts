@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { benchmarksFor } from '../../src/bench/benchmarks.ts';
-import { startRealApiServer } from '../../src/bench/real-servers.ts';
+import { benchmarksFor } from '../../src/dev/bench/benchmarks.ts';
+import { startRealApiServer } from '../../src/dev/bench/real-servers.ts';
 
 const namesFor = (...asked: string[]) => benchmarksFor(asked).map(({ name }) => name);
 

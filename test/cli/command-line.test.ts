@@ -7,12 +7,12 @@ import { commands, tutorCommand } from '../../src/cli/commands.ts';
 import { type Flag, parseFlags } from '../../src/cli/flags.ts';
 import { runWords } from '../../src/cli/main.ts';
 import { wholeNumber } from '../../src/cli/numbers.ts';
-import { didYouMean } from '../../src/lessons/did-you-mean.ts';
+import { NAMED_CLUSTERS } from '../../src/cluster/world.ts';
+import { didYouMean } from '../../src/lessons/schema/did-you-mean.ts';
+import { parseDuration } from '../../src/lib/time/time.ts';
 import { createNodePlatform } from '../../src/node/platform.ts';
-import { parseDuration } from '../../src/sim/api/time.ts';
-import { NAMED_CLUSTERS } from '../../src/sim/world.ts';
 import { cells } from '../../src/tutor/line.ts';
-import { profileCases } from '../scheduler/oracle-cases.ts';
+import { profileCases } from '../k8s/scheduler/oracle-cases.ts';
 
 async function type(words: readonly string[], environment: Record<string, string> = {}) {
   let out = '';

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { quote } from '../../src/shell/bash-text.ts';
+import { quote } from '../../src/terminal/bash-text.ts';
 import { removeTemporaryFolder, run } from '../released/run-line.ts';
 
 const root = join(import.meta.dirname, '../..');

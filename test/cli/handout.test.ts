@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { handoutPage } from '../../src/cli/handout.ts';
+import { handoutPage } from '../../src/cli/commands/handout.ts';
 import { loadLibrary } from '../../src/lessons/library.ts';
 import { nodeFiles } from '../../src/node/files.ts';
 

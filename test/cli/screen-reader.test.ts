@@ -3,7 +3,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { setUp } from '../../src/cli/tutor.ts';
+import { setUp } from '../../src/cli/commands/tutor.ts';
 import { createOutsideEditor } from '../../src/node/outside-editor.ts';
 import { createNodePlatform } from '../../src/node/platform.ts';
 import type { Platform } from '../../src/platform/platform.ts';

@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type Control, openControl } from '../../src/cli/serve-control.ts';
-import { bootedWorld } from '../../src/lessons/booted-world.ts';
+import { NAMED_CLUSTERS } from '../../src/cluster/world.ts';
+import { bootedWorld } from '../../src/lessons/start/booted-world.ts';
 import { runInRealTime } from '../../src/serve/live-world.ts';
 import { type Served, serve } from '../../src/serve/serve.ts';
 import { steerWorld } from '../../src/serve/steered-world.ts';
-import { NAMED_CLUSTERS } from '../../src/sim/world.ts';
 import { ask } from '../serve/https-client.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'k8sd-control-'));

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { bytesOfAll, deleteFile, entriesOf, filesBelow, putFile } from '../../src/sim/kernel/disk-files.ts';
-import type { HostFile } from '../../src/sim/kernel/state.ts';
+import { bytesOfAll, deleteFile, entriesOf, filesBelow, putFile } from '../../src/kernel/files/disk-files.ts';
+import type { HostFile } from '../../src/kernel/state.ts';
 
 const file = { content: '', modifiedMs: 0 };
 

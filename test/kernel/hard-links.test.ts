@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { nodeImage, restoreNodes } from '../../src/sim/image/node-data.ts';
-import { addHardLink, contentPath, removeHardLink, renameHardLink } from '../../src/sim/kernel/hard-links.ts';
-import type { FileNode, Host } from '../../src/sim/kernel/state.ts';
+import { nodeImage, restoreNodes } from '../../src/cluster/save/node-data.ts';
+import { addHardLink, contentPath, removeHardLink, renameHardLink } from '../../src/kernel/files/hard-links.ts';
+import type { FileNode, Host } from '../../src/kernel/state.ts';
 
 test('a file stays until its last name goes, also on a machine that was saved', () => {
   const files: Host['files'] = new Map([['/a', { text: 'one\n' } as never]]);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { setup } from 'xstate';
-import { clonePlain } from '../../src/sim/kernel/clone.ts';
-import { hashPlain, hex } from '../../src/sim/kernel/hash.ts';
-import type { CallId, Io } from '../../src/sim/kernel/io.ts';
+import { clonePlain } from '../../src/kernel/clone.ts';
+import { hashPlain, hex } from '../../src/kernel/hash.ts';
+import type { CallId, Io } from '../../src/kernel/io.ts';
 import {
   addHost,
   createKernel,
@@ -11,9 +11,9 @@ import {
   type Kernel,
   type KernelHooks,
   type Program,
-} from '../../src/sim/kernel/kernel.ts';
-import { type Context, givenByKernel } from '../../src/sim/kernel/run-machine.ts';
-import { SECOND } from '../../src/sim/kernel/units.ts';
+} from '../../src/kernel/kernel.ts';
+import { type Context, givenByKernel } from '../../src/kernel/run-machine.ts';
+import { SECOND } from '../../src/lib/units.ts';
 
 interface ServerMemory {
   asked: number;

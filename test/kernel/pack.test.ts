@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { isListOfFrozen, listOfFrozen } from '../../src/sim/kernel/clone.ts';
-import { pack, unpack } from '../../src/sim/kernel/pack.ts';
+import { isListOfFrozen, listOfFrozen } from '../../src/kernel/clone.ts';
+import { pack, unpack } from '../../src/kernel/pack.ts';
 
 const again = <T>(value: T, symbols: readonly symbol[] = []) => unpack(pack(value, symbols), symbols) as T;
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type AnyStateMachine, setup, transition } from 'xstate';
-import { chartOf, dispatch, givenByKernel, start, type Timers } from '../../src/sim/kernel/run-machine.ts';
-import { programs } from '../../src/sim/programs.ts';
+import { programs } from '../../src/cluster/programs.ts';
+import { chartOf, dispatch, givenByKernel, start, type Timers } from '../../src/kernel/run-machine.ts';
 
 const NO_TIMERS: Timers = { arm: () => undefined, disarm: () => undefined };
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { completeSince, createTrace, isAfter, newestFirst, record, type Trace } from '../../src/sim/kernel/trace.ts';
+import { completeSince, createTrace, isAfter, newestFirst, record, type Trace } from '../../src/kernel/trace.ts';
 
 /** Records one row at time `seq`, in microseconds. */
 function tell(trace: Trace, seq: number, cause = 0, notes: readonly string[] = []): void {

@@ -1,13 +1,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { commandsIn } from '../../src/lessons/commands-in.ts';
 import { TRACKS } from '../../src/lessons/lesson.ts';
-import { lessonSchema } from '../../src/lessons/lesson-schema.ts';
-import { readLessonYaml } from '../../src/lessons/lesson-yaml.ts';
 import { formatComplaint } from '../../src/lessons/load.ts';
-import { verifyLesson } from '../../src/lessons/verify.ts';
-import type { Complaint } from '../../src/lessons/yaml-place.ts';
+import { lessonSchema } from '../../src/lessons/schema/lesson-schema.ts';
+import { readLessonYaml } from '../../src/lessons/schema/lesson-yaml.ts';
+import type { Complaint } from '../../src/lessons/schema/yaml-place.ts';
+import { commandsIn } from '../../src/lessons/texts/commands-in.ts';
+import { verifyLesson } from '../../src/lessons/verify/verify.ts';
 import { complaints, lessons } from './all-lessons.ts';
 
 describe('the lessons', () => {

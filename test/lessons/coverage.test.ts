@@ -1,7 +1,7 @@
 /** The lessons teach every bullet of the talk that this program comes from, and the competences of CKA and CKAD at least twice. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { CERTIFICATES, curricula } from '../../src/lessons/certificates.ts';
+import { CERTIFICATES, curricula } from '../../src/lessons/exam/certificates.ts';
 import { lessons } from './all-lessons.ts';
 
 const bullets = readFileSync(new URL('talk.txt', import.meta.url), 'utf8')

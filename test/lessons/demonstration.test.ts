@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { demonstrationOf, readingSeconds } from '../../src/lessons/demonstration.ts';
 import type { Lesson } from '../../src/lessons/lesson.ts';
 import { loadLibrary } from '../../src/lessons/library.ts';
-import { prepare } from '../../src/lessons/prepare.ts';
 import { createRun, type Run } from '../../src/lessons/run.ts';
+import { prepare } from '../../src/lessons/start/prepare.ts';
 import { nodeFiles } from '../../src/node/files.ts';
 
 const SECOND = 1_000_000;

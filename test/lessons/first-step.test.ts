@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { loadLesson } from '../../src/lessons/load.ts';
-import { prepare } from '../../src/lessons/prepare.ts';
+import { prepare } from '../../src/lessons/start/prepare.ts';
 import { nodeFiles } from '../../src/node/files.ts';
 
 async function outputAtStart(lesson: string, script: string): Promise<string> {

@@ -3,8 +3,8 @@ import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
 import type { Lesson } from '../../src/lessons/lesson.ts';
 import { loadLessons } from '../../src/lessons/load.ts';
-import { enter, type Prepared, prepare } from '../../src/lessons/prepare.ts';
 import { createRun, type Run } from '../../src/lessons/run.ts';
+import { enter, type Prepared, prepare } from '../../src/lessons/start/prepare.ts';
 import { nodeFiles } from '../../src/node/files.ts';
 
 let lesson: Lesson;

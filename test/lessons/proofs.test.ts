@@ -1,6 +1,6 @@
 /** Verifies a few lessons with their own seed. The next commit verifies others. */
 import { expect, test } from 'vitest';
-import { runTrial, verifyLesson } from '../../src/lessons/verify.ts';
+import { runTrial, verifyLesson } from '../../src/lessons/verify/verify.ts';
 import { isInSample } from '../sample.ts';
 import { lessons } from './all-lessons.ts';
 

@@ -1,8 +1,8 @@
 /** AUTHORING.md ends with tables that are generated from the schema. `UPDATE_GOLDEN=1` rewrites them. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { forbidden, goal } from '../../src/lessons/predicate-shapes.ts';
-import { FAULTS } from '../../src/sim/world.ts';
+import { FAULTS } from '../../src/cluster/world.ts';
+import { forbidden, goal } from '../../src/lessons/schema/predicate-shapes.ts';
 
 interface Field {
   readonly description?: string;

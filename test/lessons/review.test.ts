@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { domainOf } from '../../src/lessons/certificates.ts';
+import { domainOf } from '../../src/lessons/exam/certificates.ts';
 import { afterSuccess, daysUntilReview, isMastered, type Success } from '../../src/lessons/review.ts';
 
 const day = 86_400_000;

@@ -1,16 +1,16 @@
 /** Lessons whose steps build on each other, in a pack with one language and a chapter of its own. */
 import { fileURLToPath } from 'node:url';
 import { expect, test, vi } from 'vitest';
+import { handoutPage } from '../../src/cli/commands/handout.ts';
 import { exportLessons } from '../../src/cli/export/export.ts';
-import { handoutPage } from '../../src/cli/handout.ts';
 import type { Lesson } from '../../src/lessons/lesson.ts';
-import { readLessonYaml } from '../../src/lessons/lesson-yaml.ts';
 import { loadLibrary } from '../../src/lessons/library.ts';
-import { prepare } from '../../src/lessons/prepare.ts';
 import { realLessonOf } from '../../src/lessons/real/real-lesson.ts';
 import { createRun } from '../../src/lessons/run.ts';
-import { verifyLesson } from '../../src/lessons/verify.ts';
-import type { Complaint } from '../../src/lessons/yaml-place.ts';
+import { readLessonYaml } from '../../src/lessons/schema/lesson-yaml.ts';
+import type { Complaint } from '../../src/lessons/schema/yaml-place.ts';
+import { prepare } from '../../src/lessons/start/prepare.ts';
+import { verifyLesson } from '../../src/lessons/verify/verify.ts';
 import { nodeFiles } from '../../src/node/files.ts';
 import { taskOf, viewOf } from '../../src/tutor/lessons/lesson-view.ts';
 

@@ -2,8 +2,8 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { loadLessons } from '../../src/lessons/load.ts';
-import { prepare } from '../../src/lessons/prepare.ts';
 import { createRun } from '../../src/lessons/run.ts';
+import { prepare } from '../../src/lessons/start/prepare.ts';
 import { nodeFiles } from '../../src/node/files.ts';
 import { viewOf } from '../../src/tutor/lessons/lesson-view.ts';
 

@@ -1,8 +1,9 @@
 /** The rules of style that a program can check. */
-import { commandsIn, withoutCommands } from '../../src/lessons/commands-in.ts';
+
 import { sentenceToKeep } from '../../src/lessons/cure.ts';
 import { LANGUAGES, type Lesson, type LessonLanguage } from '../../src/lessons/lesson.ts';
 import { isSequence, isTask } from '../../src/lessons/tasks.ts';
+import { commandsIn, withoutCommands } from '../../src/lessons/texts/commands-in.ts';
 import { isHypothesis } from '../../src/lessons/verdicts.ts';
 import { debriefParts } from '../../src/tutor/lessons/lesson-frame.ts';
 import { textFor } from '../../src/tutor/text/language.ts';

@@ -1,13 +1,13 @@
 /** The talk `descomponiendo`: what its texts claim about the website, its short version, and the text that it shares with `explain`. */
 import { describe, expect, test } from 'vitest';
 import { demonstrate, demonstrationOf } from '../../src/lessons/demonstration.ts';
-import { withIncludedText } from '../../src/lessons/included-text.ts';
 import { LANGUAGES, type Lesson } from '../../src/lessons/lesson.ts';
 import { loadLibrary } from '../../src/lessons/library.ts';
-import { prepare } from '../../src/lessons/prepare.ts';
-import { shortVersionOf, versionsFor, withShortVersions } from '../../src/lessons/short-version.ts';
+import { withIncludedText } from '../../src/lessons/schema/included-text.ts';
+import { prepare } from '../../src/lessons/start/prepare.ts';
+import { shortVersionOf, versionsFor, withShortVersions } from '../../src/lessons/texts/short-version.ts';
 import { nodeFiles } from '../../src/node/files.ts';
-import { ACCOUNT_PARTS, accountsIn, COMPONENTS } from '../../src/shell/accounts/accounts.ts';
+import { ACCOUNT_PARTS, accountsIn, COMPONENTS } from '../../src/terminal/accounts/accounts.ts';
 import { chartOf } from '../../src/tutor/pictures/programs.ts';
 import { requestsOf } from '../../src/tutor/pictures/requests.ts';
 import { beatsOf } from '../../src/tutor/present/beats.ts';

@@ -1,7 +1,7 @@
 /** Messages about answers, fixes and goals are true for what this learner has seen, and appear only when it can be seen. */
 import { expect, test } from 'vitest';
-import { prepare } from '../../src/lessons/prepare.ts';
 import { createRun, type Run } from '../../src/lessons/run.ts';
+import { prepare } from '../../src/lessons/start/prepare.ts';
 import { viewOf } from '../../src/tutor/lessons/lesson-view.ts';
 import { guardWhy } from '../../src/tutor/lessons/why-guard.ts';
 import { lessons } from './all-lessons.ts';

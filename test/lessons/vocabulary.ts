@@ -1,7 +1,8 @@
 /** Finds the commands and terms that a lesson uses, to compare them with what it declares. */
-import { commandsIn } from '../../src/lessons/commands-in.ts';
+
 import type { Lesson, Vocabulary } from '../../src/lessons/lesson.ts';
-import { termsIn } from '../../src/lessons/terms.ts';
+import { commandsIn } from '../../src/lessons/texts/commands-in.ts';
+import { termsIn } from '../../src/lessons/texts/terms.ts';
 
 const WITH_VERB =
   /(?<![\w./-])(kubectl|helm|systemctl|crictl|kubeadm|etcdctl)((?: +(?:-n \S+|-\S+))*) +([a-z][a-z-]*)(?![\w=/.])/g;

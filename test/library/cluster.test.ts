@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, expectTypeOf, it } from 'vitest';
+import type { ClusterSpec, Fault, NAMED_CLUSTERS } from '../../src/cluster/world.ts';
+import type { OwnImage } from '../../src/k8s/api/protocols/own-image.ts';
 import type * as api from '../../src/library/api.ts';
 import { createCluster } from '../../src/library/index.ts';
-import type { OwnImage } from '../../src/sim/api/own-image.ts';
-import type { ClusterSpec, Fault, NAMED_CLUSTERS } from '../../src/sim/world.ts';
 
 const cluster = await createCluster({ images: { 'registry.example/job': { exits: { code: 3 } } } });
 const clean = cluster.snapshot();

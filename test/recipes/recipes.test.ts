@@ -23,7 +23,7 @@ const recipes: readonly Recipe[] = [
   {
     file: 'src/sim/api/kinds/lamps.ts',
     exports: 'lamps',
-    list: 'src/sim/api/kinds.ts',
+    list: 'src/k8s/api/kinds.ts',
     after: '  jobs,',
     text: `
       import { defineKind } from '../kind.ts';
@@ -37,7 +37,7 @@ const recipes: readonly Recipe[] = [
   {
     file: 'src/sim/controllers/greeter.ts',
     exports: 'greeter',
-    list: 'src/sim/controllers/controllers.ts',
+    list: 'src/k8s/controllers/controllers.ts',
     after: '  ttlController,',
     text: `
       import { NOTHING_TO_DO } from './controller.ts';
@@ -57,7 +57,7 @@ const recipes: readonly Recipe[] = [
   {
     file: 'src/sim/faults/rename.ts',
     exports: 'rename',
-    list: 'src/sim/faults.ts',
+    list: 'src/cluster/faults/faults.ts',
     after: '  kill,',
     text: `
       import { defineFault, host } from './define.ts';
@@ -71,7 +71,7 @@ const recipes: readonly Recipe[] = [
   {
     file: 'src/shell/commands/shout.ts',
     exports: 'shout',
-    list: 'src/shell/commands.ts',
+    list: 'src/terminal/commands.ts',
     after: '  kubectl,',
     text: `
       export const shout = {
@@ -82,7 +82,7 @@ const recipes: readonly Recipe[] = [
   {
     file: 'src/sim/kubectl/greet.ts',
     exports: 'greetCommand',
-    list: 'src/sim/kubectl/commands.ts',
+    list: 'src/k8s/kubectl/commands.ts',
     after: '      configCommand,',
     text: `
       export const greetCommand = {
@@ -94,7 +94,7 @@ const recipes: readonly Recipe[] = [
   {
     file: 'src/sim/runtime/tools/host-id.ts',
     exports: 'hostid',
-    list: 'src/sim/runtime/tools/tools.ts',
+    list: 'src/sh/tools/tools.ts',
     after: '      grep,',
     text: `
       import { write } from '../shell/streams.ts';
@@ -103,7 +103,7 @@ const recipes: readonly Recipe[] = [
   {
     file: 'src/sim/runtime/cni/picky.ts',
     exports: 'attachToPicky',
-    list: 'src/sim/runtime/cni/chain.ts',
+    list: 'src/linux/cni/chain.ts',
     after: '  flannel: attachToFlannel,',
     entry: 'picky: attachToPicky',
     text: `
@@ -112,7 +112,7 @@ const recipes: readonly Recipe[] = [
   {
     file: 'src/sim/greeting-invariants.ts',
     exports: 'checkGreetings',
-    list: 'src/sim/invariants.ts',
+    list: 'src/cluster/invariants/invariants.ts',
     after: '  checkVolumes,',
     text: `
       import { objectsOf } from './observe.ts';
@@ -123,7 +123,7 @@ const recipes: readonly Recipe[] = [
   {
     file: 'src/sim/addons/beacon.machine.ts',
     exports: 'beaconProgram',
-    list: 'src/sim/programs.ts',
+    list: 'src/cluster/programs.ts',
     after: '  birdProgram,',
     text: `
       import { createMachine } from 'xstate';
@@ -137,7 +137,7 @@ const recipes: readonly Recipe[] = [
   {
     file: 'src/sim/kubeadm/beacon.ts',
     exports: 'beaconAddon',
-    list: 'src/sim/kubeadm/optional-addons.ts',
+    list: 'src/addons/addons.ts',
     after: '  prometheusAddon,',
     text: `
       const objects = (version) => [{
@@ -189,7 +189,7 @@ beforeAll(() => {
   symlinkSync(join(root, 'packages'), join(copy, 'packages'));
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
   for (const recipe of recipes) add(recipe);
-  const tools = join(copy, 'src/sim/runtime/images/tools.ts');
+  const tools = join(copy, 'src/apps/catalogue/images/tools.ts');
   writeFileSync(
     tools,
     readFileSync(tools, 'utf8').replace('(): Images => ({', (start) => start + images),

@@ -9,10 +9,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
-import { benchmarksFor } from '../../src/bench/benchmarks.ts';
 import { commands, tutorCommand } from '../../src/cli/commands.ts';
 import { parseFlags } from '../../src/cli/flags.ts';
-import { parseClusterSpec } from '../../src/sim/world.ts';
+import { parseClusterSpec } from '../../src/cluster/world.ts';
+import { benchmarksFor } from '../../src/dev/bench/benchmarks.ts';
 import { parseLink } from '../../src/web/link.ts';
 import { program, removeTemporaryFolder, run } from './run-line.ts';
 

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { benchmarks } from '../../src/bench/benchmarks.ts';
+import { benchmarks } from '../../src/dev/bench/benchmarks.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 

@@ -15,7 +15,7 @@ interface Import {
 function partOf(file: string): string {
   const parts = file.split('/');
   if (parts[1] !== 'sim') return parts[1] ?? '';
-  if (file === 'src/sim/spec.ts') return 'sim/spec';
+  if (file === 'src/cluster/spec/spec.ts') return 'sim/spec';
   return parts.length === 3 ? 'sim/world' : `sim/${parts[2]}`;
 }
 
@@ -198,7 +198,7 @@ describe('the simulation', () => {
   ];
 
   /** Reads the database of time zones with a fixed locale. */
-  const timeZones = 'src/sim/api/time-zones.ts uses the locale';
+  const timeZones = 'src/lib/time/time-zones.ts uses the locale';
 
   it('uses neither the real clock, nor unseeded random numbers, nor the platform', () => {
     const found = simulation.flatMap((file) => {

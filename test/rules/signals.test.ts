@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { programs } from '../../src/sim/programs.ts';
+import { programs } from '../../src/cluster/programs.ts';
 
 interface StateConfig {
   readonly on?: object;

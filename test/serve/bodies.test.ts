@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { readBody } from '../../src/shell/http/body.ts';
-import { repeatedFields } from '../../src/shell/http/repeated-fields.ts';
+import { readBody } from '../../src/terminal/http/body.ts';
+import { repeatedFields } from '../../src/terminal/http/repeated-fields.ts';
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
 

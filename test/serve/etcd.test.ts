@@ -3,7 +3,7 @@ import { connect } from 'node:tls';
 import { credentials, Client as GrpcClient, Metadata, type ServiceError } from '@grpc/grpc-js';
 import { Etcd3 } from 'etcd3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { replaySession } from '../../src/sim/world.ts';
+import { replaySession } from '../../src/cluster/world.ts';
 import { ask } from './https-client.ts';
 import { type ServedCluster, serveCluster } from './served-cluster.ts';
 

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { dirname } from 'node:path';
 import { expect, it } from 'vitest';
-import { enter } from '../../src/lessons/prepare.ts';
+import { enter } from '../../src/lessons/start/prepare.ts';
 import { COMMANDS, EXPLAINED } from './etcdctl-commands.ts';
 import { debianTool, type Ran } from './real-tools.ts';
 import { serveCluster } from './served-cluster.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { loadAll } from 'js-yaml';
 import { afterAll, expect, test } from 'vitest';
-import { starterChart } from '../../src/shell/helm/starter-chart.ts';
+import { starterChart } from '../../src/terminal/commands/helm/starter-chart.ts';
 import { runReal } from './real-tools.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'k8sd-starter-'));

@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { HttpRequest } from '../../src/sim/api/http.ts';
-import { replaySession } from '../../src/sim/world.ts';
+import { replaySession } from '../../src/cluster/world.ts';
+import type { HttpRequest } from '../../src/k8s/api/http.ts';
 import { ask } from './https-client.ts';
 import { debianTool, runReal } from './real-tools.ts';
 import { type ServedCluster, serveCluster, wordsOf } from './served-cluster.ts';

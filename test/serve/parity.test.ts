@@ -2,9 +2,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { bootUntilReady } from '../../src/lessons/booted-world.ts';
-import { enter } from '../../src/lessons/prepare.ts';
-import { createWorld, NAMED_CLUSTERS } from '../../src/sim/world.ts';
+import { createWorld, NAMED_CLUSTERS } from '../../src/cluster/world.ts';
+import { bootUntilReady } from '../../src/lessons/start/booted-world.ts';
+import { enter } from '../../src/lessons/start/prepare.ts';
 import { inOrder } from '../in-order.ts';
 import { COMMANDS, EXPLAINED, FILES } from './parity-commands.ts';
 import { serveCluster } from './served-cluster.ts';

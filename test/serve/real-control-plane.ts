@@ -1,6 +1,6 @@
 /** The real kube-apiserver, controller manager and scheduler from PATH, on loopback. There is no kubelet, so no pod runs. */
 import { spawn } from 'node:child_process';
-import { findProgram, startRealApiServer } from '../../src/bench/real-servers.ts';
+import { findProgram, startRealApiServer } from '../../src/dev/bench/real-servers.ts';
 import { writeKubeconfig } from '../../src/serve/kubeconfig.ts';
 
 const CONTROLLERS = ['kube-controller-manager', 'kube-scheduler'];

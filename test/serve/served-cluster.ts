@@ -2,10 +2,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { bootUntilReady } from '../../src/lessons/booted-world.ts';
+import { createWorld, NAMED_CLUSTERS, type World } from '../../src/cluster/world.ts';
+import { bootUntilReady } from '../../src/lessons/start/booted-world.ts';
 import { runInRealTime } from '../../src/serve/live-world.ts';
 import { type Served, serve } from '../../src/serve/serve.ts';
-import { createWorld, NAMED_CLUSTERS, type World } from '../../src/sim/world.ts';
 import { type Ran, runReal } from './real-tools.ts';
 
 export interface ServedCluster extends Served {

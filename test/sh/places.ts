@@ -1,9 +1,10 @@
 /** The places where a recorded script must give the recorded answer. */
-import { quote } from '../../src/shell/bash-text.ts';
-import { createGateway } from '../../src/shell/gateway.ts';
-import { createSessionMemory } from '../../src/shell/shell.ts';
-import { createWorld, NAMED_CLUSTERS } from '../../src/sim/world.ts';
-import { runInContainer } from '../runtime/container-shell.ts';
+
+import { createWorld, NAMED_CLUSTERS } from '../../src/cluster/world.ts';
+import { quote } from '../../src/terminal/bash-text.ts';
+import { createGateway } from '../../src/terminal/gateway.ts';
+import { createSessionMemory } from '../../src/terminal/shell.ts';
+import { runInContainer } from '../apps/container-shell.ts';
 import { DIRECTORY, ENVIRONMENT, isForBusybox, type Result } from './table.ts';
 
 type Place = (script: string) => Result | Promise<Result>;

@@ -1,6 +1,6 @@
 /** The tutor's words and function keys at the prompt. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { createWorld, NAMED_CLUSTERS } from '../../src/sim/world.ts';
+import { createWorld, NAMED_CLUSTERS } from '../../src/cluster/world.ts';
 import { plainLetters } from '../../src/tutor/matching.ts';
 import { commandsOfLine, type WordCommand, words, wordsOn } from '../../src/tutor/words.ts';
 import { fakeLesson } from '../ui/fake-cluster.ts';

@@ -1,5 +1,5 @@
 /** A small fake cluster and lesson without a simulation, for tests of the screens. */
-import { FAULTS } from '../../src/sim/world.ts';
+import { FAULTS } from '../../src/cluster/world.ts';
 import type { Hop, TrafficView } from '../../src/tutor/cluster/traffic-view.ts';
 import { arrange } from '../../src/tutor/lessons/lesson-order.ts';
 import { plainLink, untold } from '../../src/tutor/pictures/picture.ts';

@@ -1,6 +1,6 @@
 /** Types, clicks and scrolls at random in the tutor. K8SD_MONKEY=100000 sets the number of keys. */
 import { expect, onTestFinished, test } from 'vitest';
-import { createWorld, NAMED_CLUSTERS } from '../../src/sim/world.ts';
+import { createWorld, NAMED_CLUSTERS } from '../../src/cluster/world.ts';
 import { cells } from '../../src/tutor/line.ts';
 import { isAtPrompt } from '../../src/tutor/scene.ts';
 import type { TutorOpening } from '../../src/tutor/set-up.ts';

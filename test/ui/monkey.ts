@@ -1,5 +1,5 @@
 /** Generates random input for tests: all keys of the keymap, words, digits, commands and the mouse, with a seed to reproduce failures. */
-import { nextInt, type RandomStream, randomStream } from '../../src/sim/kernel/random.ts';
+import { nextInt, type RandomStream, randomStream } from '../../src/kernel/random.ts';
 import { words } from '../../src/tutor/words.ts';
 import { keymap } from '../../src/ui/input/keymap.ts';
 

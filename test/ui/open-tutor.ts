@@ -2,7 +2,7 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setUp } from '../../src/cli/tutor.ts';
+import { setUp } from '../../src/cli/commands/tutor.ts';
 import { createOutsideEditor } from '../../src/node/outside-editor.ts';
 import { createNodePlatform } from '../../src/node/platform.ts';
 import { withoutColours } from '../../src/tutor/line.ts';

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { enter } from '../../src/lessons/prepare.ts';
-import { oneSlice } from '../../src/shell/run-in-slices.ts';
-import { objectNamed } from '../../src/sim/observe.ts';
-import { createWorld, NAMED_CLUSTERS, type World } from '../../src/sim/world.ts';
+import { objectNamed } from '../../src/cluster/observe/objects.ts';
+import { createWorld, NAMED_CLUSTERS, type World } from '../../src/cluster/world.ts';
+import { enter } from '../../src/lessons/start/prepare.ts';
+import { oneSlice } from '../../src/terminal/run-in-slices.ts';
 import { createWorldProvider, type WorldProvider } from '../../src/tutor/cluster/provider.ts';
 
 const SECOND = 1_000_000;

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { type Browser, type BrowserContextOptions, chromium, type Frame, type Page } from 'playwright-core';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
-import { findChromium, quietFlags } from '../../src/bench/chromium.ts';
+import { findChromium, quietFlags } from '../../src/dev/bench/chromium.ts';
 import { bin } from '../e2e/terminal.ts';
 import { isWhole } from '../sample.ts';
 

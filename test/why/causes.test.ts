@@ -1,7 +1,7 @@
 /** Faults from public incident reports, for which `why` once named another cause or none. */
 import { expect, test } from 'vitest';
-import { enter } from '../../src/lessons/prepare.ts';
-import { createWorld, NAMED_CLUSTERS, type World } from '../../src/sim/world.ts';
+import { createWorld, NAMED_CLUSTERS, type World } from '../../src/cluster/world.ts';
+import { enter } from '../../src/lessons/start/prepare.ts';
 
 const booted = new Map<string, World>();
 

@@ -1,7 +1,7 @@
 /** The faults of exam courses and on-call shifts, and healthy clusters that resemble them. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { enter } from '../../src/lessons/prepare.ts';
-import { createWorld, NAMED_CLUSTERS, type World } from '../../src/sim/world.ts';
+import { createWorld, NAMED_CLUSTERS, type World } from '../../src/cluster/world.ts';
+import { enter } from '../../src/lessons/start/prepare.ts';
 import { why, whyAll } from '../../src/why/why.ts';
 import { whyEnglish } from '../../src/why/words-en.ts';
 import { whySpanish } from '../../src/why/words-es.ts';

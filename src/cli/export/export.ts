@@ -1,7 +1,7 @@
 /** `learn --export`: played lessons as one HTML or Markdown file to read offline or to print. */
 
 import type { Lesson } from '../../lessons/lesson.ts';
-import { plainText } from '../../lessons/plain-text.ts';
+import { plainText } from '../../lessons/schema/plain-text.ts';
 import type { Language } from '../../tutor/text/language.ts';
 import { escaped, html, htmlPage, inline } from './html.ts';
 import { fenced, safeLine, safeMarkdown } from './markdown.ts';

@@ -1,8 +1,8 @@
 /** Lessons as a single HTML file that needs no other file and no script. */
 import { getDefaults, type MarkedOptions, Parser, Renderer, type Tokens } from 'marked';
 import type { Lesson } from '../../lessons/lesson.ts';
-import { blockTokensOf, inlineTokensOf } from '../../lessons/markdown-tokens.ts';
-import { plainText } from '../../lessons/plain-text.ts';
+import { blockTokensOf, inlineTokensOf } from '../../lessons/schema/markdown-tokens.ts';
+import { plainText } from '../../lessons/schema/plain-text.ts';
 import type { Language } from '../../tutor/text/language.ts';
 
 const style = `:root{color-scheme:light dark}body{font:17px/1.5 system-ui,sans-serif;max-width:48rem;margin:auto;padding:1rem}

@@ -3,8 +3,8 @@
  * allow all three.
  */
 import type { MarkedToken, Token, Tokens } from 'marked';
-import { blockTokensOf, inlineTokensOf } from '../../lessons/markdown-tokens.ts';
-import { plainText } from '../../lessons/plain-text.ts';
+import { blockTokensOf, inlineTokensOf } from '../../lessons/schema/markdown-tokens.ts';
+import { plainText } from '../../lessons/schema/plain-text.ts';
 import { isWebLink } from './html.ts';
 
 export function safeMarkdown(source: string): string {

@@ -3,8 +3,8 @@
 import { demonstrate, demonstrationOf, goalLimitUs } from '../../lessons/demonstration.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { optionOrder } from '../../lessons/option-order.ts';
-import { prepare } from '../../lessons/prepare.ts';
 import { createRun, type Run } from '../../lessons/run.ts';
+import { prepare } from '../../lessons/start/prepare.ts';
 import { solutionAt } from '../../lessons/tasks.ts';
 import { nodeFiles } from '../../node/files.ts';
 import { createClusterLook } from '../../tutor/cluster/cluster-view.ts';

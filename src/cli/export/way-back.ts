@@ -1,6 +1,6 @@
 /** How the reader of a printed lesson opens it. */
 import type { Lesson } from '../../lessons/lesson.ts';
-import { quote } from '../../shell/bash-text.ts';
+import { quote } from '../../terminal/bash-text.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
 
 export interface WayBack {

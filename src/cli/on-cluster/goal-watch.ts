@@ -1,6 +1,6 @@
 /** Follows the goals of a lesson on a real cluster. */
-import { type LocalizedText, localized } from '../../lessons/findings.ts';
-import { type Checker, checkGoal } from '../../lessons/goal-check.ts';
+import { type LocalizedText, localized } from '../../lessons/goals/findings.ts';
+import { type Checker, checkGoal } from '../../lessons/goals/goal-check.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { type Kubectl, lackOn, violationOn } from '../../lessons/real/real-goals.ts';
 

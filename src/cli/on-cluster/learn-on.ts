@@ -8,7 +8,7 @@ import { type RealLesson, realLessonOf } from '../../lessons/real/real-lesson.ts
 import { remove } from '../../node/remove.ts';
 import { saveFile } from '../../node/save-file.ts';
 import { explainSaveProblem } from '../../platform/save-problem.ts';
-import { quote } from '../../shell/bash-text.ts';
+import { quote } from '../../terminal/bash-text.ts';
 import type { Language } from '../../tutor/text/language.ts';
 import { ON_CLUSTER_TEXT } from '../../tutor/text/on-cluster.ts';
 import { type CommandContext, complain, exitStatus } from '../command.ts';

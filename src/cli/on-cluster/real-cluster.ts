@@ -2,7 +2,7 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import type { Kubectl } from '../../lessons/real/real-goals.ts';
-import { nameOf, objects, record, text } from '../../sim/kubectl/fields.ts';
+import { nameOf, objects, record, text } from '../../lib/fields.ts';
 import type { OnClusterText } from '../../tutor/text/on-cluster.ts';
 import type { CommandContext } from '../command.ts';
 

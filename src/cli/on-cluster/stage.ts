@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Kubectl } from '../../lessons/real/real-goals.ts';
 import type { RealLesson } from '../../lessons/real/real-lesson.ts';
-import { integer, objects, text } from '../../sim/kubectl/fields.ts';
+import { integer, objects, text } from '../../lib/fields.ts';
 import type { GoalWatch } from './goal-watch.ts';
 
 const POLL_MS = 1_000;

@@ -1,9 +1,10 @@
 /** Checks a lesson's goals on a real cluster, with the same findings as in the simulation. It stores nothing there. */
-import type { KubeObject, Pod } from '../../sim/api/types.ts';
-import { at, objects, text } from '../../sim/kubectl/fields.ts';
-import { partsOfTarget } from '../../sim/observe.ts';
-import { type LocalizedText, localized } from '../findings.ts';
-import { accessLack, accessReview, fieldLack, orphanAmong, podsLack, tooMuchAccess } from '../goals.ts';
+
+import { partsOfTarget } from '../../cluster/observe/objects.ts';
+import type { KubeObject, Pod } from '../../k8s/api/types.ts';
+import { at, objects, text } from '../../lib/fields.ts';
+import { type LocalizedText, localized } from '../goals/findings.ts';
+import { accessLack, accessReview, fieldLack, orphanAmong, podsLack, tooMuchAccess } from '../goals/goals.ts';
 import type { Forbidden, Predicate } from '../lesson.ts';
 
 /** Runs kubectl in the lesson's context and namespace. @returns its output @throws with its message if it fails */

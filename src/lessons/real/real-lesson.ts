@@ -3,15 +3,15 @@
  * goals lie in API objects of one namespace.
  */
 import { dump } from 'js-yaml';
-import { kindOf } from '../../sim/api/kinds.ts';
-import { at, isObject, record, text } from '../../sim/kubectl/fields.ts';
-import { parseManifests } from '../../sim/kubectl/manifest.ts';
-import { partsOfTarget } from '../../sim/observe.ts';
-import { SMALL } from '../../sim/spec/named-clusters.ts';
-import { parseClusterSpec } from '../../sim/spec/parse.ts';
-import { commandsIn } from '../commands-in.ts';
+import { partsOfTarget } from '../../cluster/observe/objects.ts';
+import { SMALL } from '../../cluster/spec/named-clusters.ts';
+import { parseClusterSpec } from '../../cluster/spec/parse.ts';
+import { kindOf } from '../../k8s/api/kinds.ts';
+import { parseManifests } from '../../k8s/kubectl/manifest.ts';
+import { at, isObject, record, text } from '../../lib/fields.ts';
 import type { Forbidden, Lesson, Predicate } from '../lesson.ts';
 import { isSequence } from '../tasks.ts';
+import { commandsIn } from '../texts/commands-in.ts';
 import { isContainedChange, isContainedKind, isReading, type Scope, simulatedCommandIn, wordsOf } from './commands.ts';
 import { renamed } from './renamed.ts';
 import { hasContainedRights, isHarmlessLabel, withPodSecurity } from './rights.ts';

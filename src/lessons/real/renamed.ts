@@ -1,6 +1,7 @@
 /** Moves a lesson into another namespace: its files, commands, goals and texts. */
-import { steadyRegex } from '../../sim/api/regex/steady-regex.ts';
-import { isObject } from '../../sim/kubectl/fields.ts';
+
+import { isObject } from '../../lib/fields.ts';
+import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import type { Lesson } from '../lesson.ts';
 
 export function renamed(lesson: Lesson, from: string, to: string): Lesson {

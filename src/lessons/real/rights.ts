@@ -1,9 +1,9 @@
 /** Keeps the rights that a lesson gets on a real cluster inside its namespace. */
-import { decodeObject } from '../../sim/api/decode.ts';
-import { findKind, kindOf } from '../../sim/api/kinds.ts';
-import type { Pod } from '../../sim/api/types.ts';
-import { violations } from '../../sim/apiserver/admit/pod-security-checks.ts';
-import { at, list, objects, text } from '../../sim/kubectl/fields.ts';
+import { decodeObject } from '../../k8s/api/encoding/decode.ts';
+import { findKind, kindOf } from '../../k8s/api/kinds.ts';
+import type { Pod } from '../../k8s/api/types.ts';
+import { violations } from '../../k8s/apiserver/admit/pod-security-checks.ts';
+import { at, list, objects, text } from '../../lib/fields.ts';
 
 const ENFORCE = 'pod-security.kubernetes.io/enforce';
 /** The others can create bindings, or have more rights than a namespace needs. */

@@ -1,8 +1,8 @@
 /** Translates a real client's gRPC call into simulated requests to an etcd member, and their responses back. */
 
-import { completed } from '../../shell/etcd-messages/json-gateway.ts';
-import type { Rpc } from '../../shell/etcd-messages/schema.ts';
-import type { EtcdMember } from '../../sim/api/etcd-maintenance.ts';
+import type { EtcdMember } from '../../k8s/api/protocols/etcd-maintenance.ts';
+import { completed } from '../../terminal/etcd-messages/json-gateway.ts';
+import type { Rpc } from '../../terminal/etcd-messages/schema.ts';
 import { ask, type Call, type Caller, type Line, notSimulated } from './caller.ts';
 import { rememberPassword } from './passwords.ts';
 import { keepAlive, takeSnapshot } from './streams.ts';

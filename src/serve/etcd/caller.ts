@@ -1,10 +1,10 @@
 /** The client of an etcd member, and how its requests enter the simulation. */
 
-import type { GrpcError } from '../../shell/etcd-messages/codes.ts';
-import type { Fields } from '../../shell/etcd-messages/fields.ts';
-import { type EtcdError, type EtcdRequest, type EtcdResult, etcdErrors } from '../../sim/api/etcd.ts';
-import type { ClientTls } from '../../sim/kernel/io.ts';
-import type { KernelEvent } from '../../sim/kernel/queue.ts';
+import { type EtcdError, type EtcdRequest, type EtcdResult, etcdErrors } from '../../k8s/api/protocols/etcd.ts';
+import type { ClientTls } from '../../kernel/io.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import type { GrpcError } from '../../terminal/etcd-messages/codes.ts';
+import type { Fields } from '../../terminal/etcd-messages/fields.ts';
 import type { LiveWorld } from '../live-world.ts';
 
 export interface Caller {

@@ -1,9 +1,9 @@
 /** Converts a member's store into etcd's database file. @source etcd:server/storage/schema, etcd:server/storage/mvcc/revision.go */
 
-import { messageOf } from '../../shell/etcd-messages/schema.ts';
-import type { EtcdKeyValue } from '../../sim/api/etcd.ts';
-import type { EtcdSnapshotAuth, EtcdSnapshotBlob } from '../../sim/api/etcd-maintenance.ts';
-import { createAuthStore, type EtcdUser, savedAuth } from '../../sim/etcd/auth.ts';
+import type { EtcdKeyValue } from '../../k8s/api/protocols/etcd.ts';
+import type { EtcdSnapshotAuth, EtcdSnapshotBlob } from '../../k8s/api/protocols/etcd-maintenance.ts';
+import { createAuthStore, type EtcdUser, savedAuth } from '../../k8s/etcd/store/auth.ts';
+import { messageOf } from '../../terminal/etcd-messages/schema.ts';
 import { boltFile, type Item } from './bolt.ts';
 import { encode } from './wire.ts';
 

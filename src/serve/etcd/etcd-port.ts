@@ -1,7 +1,7 @@
 /** The client URL of one etcd member on a local port: gRPC, the JSON gateway and plain HTTP. */
 import { createServer as createHttpServer } from 'node:http';
 import { createServer, type TLSSocket } from 'node:tls';
-import type { ClientTls } from '../../sim/kernel/io.ts';
+import type { ClientTls } from '../../kernel/io.ts';
 import { type LocalPort, type LocalPortOptions, listenLocally } from '../local-port.ts';
 import type { Caller } from './caller.ts';
 import { type CallerOf, openGrpcServer } from './grpc.ts';

@@ -8,9 +8,9 @@ import {
   type ServerUnaryCall,
   type sendUnaryData,
 } from '@grpc/grpc-js';
-import { GRPC_CODES, type GrpcError } from '../../shell/etcd-messages/codes.ts';
-import type { Fields } from '../../shell/etcd-messages/fields.ts';
-import { type Rpc, rpcs } from '../../shell/etcd-messages/schema.ts';
+import { GRPC_CODES, type GrpcError } from '../../terminal/etcd-messages/codes.ts';
+import type { Fields } from '../../terminal/etcd-messages/fields.ts';
+import { type Rpc, rpcs } from '../../terminal/etcd-messages/schema.ts';
 import { openCall } from './call.ts';
 import type { Caller } from './caller.ts';
 import { decode, encode } from './wire.ts';

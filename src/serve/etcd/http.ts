@@ -1,7 +1,8 @@
 /** etcd's plain HTTP: the gateway, which translates gRPC messages from and to JSON, and pages such as /health. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { GrpcError } from '../../shell/etcd-messages/codes.ts';
-import type { Fields } from '../../shell/etcd-messages/fields.ts';
+import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
+import type { GrpcError } from '../../terminal/etcd-messages/codes.ts';
+import type { Fields } from '../../terminal/etcd-messages/fields.ts';
 import {
   GATEWAY_HEADERS,
   gatewayErrorLine,
@@ -9,9 +10,8 @@ import {
   gatewayRequest,
   gatewayText,
   isGatewayPath,
-} from '../../shell/etcd-messages/json-gateway.ts';
-import type { Rpc } from '../../shell/etcd-messages/schema.ts';
-import type { HttpRequest, HttpResponse } from '../../sim/api/http.ts';
+} from '../../terminal/etcd-messages/json-gateway.ts';
+import type { Rpc } from '../../terminal/etcd-messages/schema.ts';
 import { takeBody } from '../take-body.ts';
 import { openCall } from './call.ts';
 import { ask, type Caller } from './caller.ts';

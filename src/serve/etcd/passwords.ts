@@ -2,8 +2,8 @@
  * The passwords that real clients have set or used. The simulation keeps only fast hashes, but the database file of a snapshot needs bcrypt's.
  */
 import { hashSync } from 'bcryptjs';
-import type { Fields } from '../../shell/etcd-messages/fields.ts';
-import { type EtcdUser, isPasswordOf } from '../../sim/etcd/auth.ts';
+import { type EtcdUser, isPasswordOf } from '../../k8s/etcd/store/auth.ts';
+import type { Fields } from '../../terminal/etcd-messages/fields.ts';
 import type { LiveWorld } from '../live-world.ts';
 
 /** The lowest that bcrypt allows. */

@@ -1,6 +1,6 @@
 /** Serves the client URL of every etcd member to real clients: ports, certificates of etcd's own CA, and settings for etcdctl. */
 import { join } from 'node:path';
-import { hostsOf } from '../../sim/spec/hosts.ts';
+import { hostsOf } from '../../cluster/spec/hosts.ts';
 import type { Certificates } from '../certificate.ts';
 import { exchangeIdentities } from '../identity.ts';
 import type { LiveWorld } from '../live-world.ts';

@@ -1,6 +1,6 @@
 /** The two gRPC streams besides watches: lease keep-alives and snapshots. */
 import { createHash } from 'node:crypto';
-import type { SnapshotResponse } from '../../sim/api/etcd-maintenance.ts';
+import type { SnapshotResponse } from '../../k8s/api/protocols/etcd-maintenance.ts';
 import { ask, type Call, type Caller, type Line } from './caller.ts';
 import { databaseOf } from './database.ts';
 import { realHashOf } from './passwords.ts';

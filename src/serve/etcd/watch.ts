@@ -1,7 +1,7 @@
 /** Several watches on one gRPC stream; each is a separate call in the simulation. @source etcd:server/etcdserver/api/v3rpc/watch.go */
 
-import type { Fields } from '../../shell/etcd-messages/fields.ts';
-import { etcdErrors, type ResponseHeader, type WatchResponse } from '../../sim/api/etcd.ts';
+import { etcdErrors, type ResponseHeader, type WatchResponse } from '../../k8s/api/protocols/etcd.ts';
+import type { Fields } from '../../terminal/etcd-messages/fields.ts';
 import { ask, type Call, type Caller, type Heard, type Line } from './caller.ts';
 
 /** Watch ID that stands for all watches of the stream, or for a watch that was not created. */

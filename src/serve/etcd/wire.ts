@@ -1,9 +1,9 @@
 /** Converts between Protobuf and the simulation's requests and responses. */
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
-import { bytesOf, textOf } from '../../shell/etcd-messages/bytes.ts';
-import { DEEPEST, emptyOf, type Fields, isZero } from '../../shell/etcd-messages/fields.ts';
-import type { Field, Message } from '../../shell/etcd-messages/schema.ts';
-import type { EtcdValue } from '../../sim/api/etcd.ts';
+import type { EtcdValue } from '../../k8s/api/protocols/etcd.ts';
+import { bytesOf, textOf } from '../../terminal/etcd-messages/bytes.ts';
+import { DEEPEST, emptyOf, type Fields, isZero } from '../../terminal/etcd-messages/fields.ts';
+import type { Field, Message } from '../../terminal/etcd-messages/schema.ts';
 
 /**
  * @param method  the request's method name in the simulation

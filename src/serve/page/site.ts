@@ -1,7 +1,7 @@
 /** The static files of the web page. They are the package's own files: the Web Worker runs the same bundle as the terminal. */
 import { createHash } from 'node:crypto';
-import { builtInLessonHeads, lessonAssets } from '../../lessons/build-output.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
+import { builtInLessonHeads, lessonAssets } from '../../lessons/start/build-output.ts';
 import type { Files } from '../../platform/files.ts';
 
 /** File contents by relative path. */

@@ -1,12 +1,13 @@
 /** Creates the `ClusterView` of the screens: machines and processes from the simulation, nodes and pods from etcd's store. */
-import { summarizePod } from '../../sim/api/pod-row.ts';
-import type { KubeObject, Lease, Node, Pod } from '../../sim/api/types.ts';
-import { currentValue, type Mvcc } from '../../sim/etcd/mvcc.ts';
-import type { EtcdMemory } from '../../sim/etcd/server-memory.ts';
-import type { KernelState, Process } from '../../sim/kernel/state.ts';
-import { completeSince, newestFirst } from '../../sim/kernel/trace.ts';
-import { truth } from '../../sim/observe.ts';
-import { allHostsOf, type World } from '../../sim/world.ts';
+
+import { truth } from '../../cluster/observe/objects.ts';
+import { allHostsOf, type World } from '../../cluster/world.ts';
+import { summarizePod } from '../../k8s/api/pods/pod-row.ts';
+import type { KubeObject, Lease, Node, Pod } from '../../k8s/api/types.ts';
+import type { EtcdMemory } from '../../k8s/etcd/server-memory.ts';
+import { currentValue, type Mvcc } from '../../k8s/etcd/store/mvcc.ts';
+import type { KernelState, Process } from '../../kernel/state.ts';
+import { completeSince, newestFirst } from '../../kernel/trace.ts';
 import type { TaskView } from '../task-view.ts';
 import type { ClusterView, Health, LinkView, NodeView, PartView, PodView } from '../view.ts';
 import { createStoreReader } from './store-reader.ts';

@@ -1,7 +1,8 @@
 /** Reports a crash in the code of a simulated process: a bug of ours that does not stop the cluster. */
+
+import type { Crash, World } from '../../cluster/world.ts';
 import { joinPath } from '../../platform/path.ts';
 import type { Platform } from '../../platform/platform.ts';
-import type { Crash, World } from '../../sim/world.ts';
 
 /** @param repro  how to reproduce it */
 export function crashText({ process, at, error }: Crash, repro: string): string {

@@ -1,10 +1,10 @@
 /** History of a cluster: marks on the timeline, views of past moments, and other branches left by a fork. */
 
+import { compareStates } from '../../cluster/observe/compare.ts';
+import { createMilestoneReader } from '../../cluster/observe/milestones.ts';
+import { describeFault, isChange, type World, type WorldInSteps } from '../../cluster/world.ts';
 import { watchRewinds } from '../../lessons/rewinds.ts';
-import { oneSlice } from '../../shell/run-in-slices.ts';
-import { compareStates } from '../../sim/compare.ts';
-import { createMilestoneReader } from '../../sim/milestones.ts';
-import { describeFault, isChange, type World, type WorldInSteps } from '../../sim/world.ts';
+import { oneSlice } from '../../terminal/run-in-slices.ts';
 import type { CourseView, DifferenceView, HistoryProvider, MarkView } from '../view.ts';
 
 /** Maximum number of marks; those about pods are dropped first. */

@@ -2,9 +2,9 @@
  * Selects the messages that the map shows, with sender, receiver, action and object. Probes and routine writes of controllers are left out, because they
  * never stop and carry no news. Heartbeats and lease renewals have the action `pulse` and are shown only when nothing else happens.
  */
-import { findKind } from '../../sim/api/kinds.ts';
-import { parseApiPath } from '../../sim/api/path.ts';
-import type { KernelState } from '../../sim/kernel/state.ts';
+import { findKind } from '../../k8s/api/kinds.ts';
+import { parseApiPath } from '../../k8s/api/path.ts';
+import type { KernelState } from '../../kernel/state.ts';
 import type { Hop, HopAct } from './traffic-view.ts';
 
 /** The common fields of queued and processed kernel events. */

@@ -1,11 +1,12 @@
 /** Connects a simulated world to the screens: advances its clock in real time and provides views and a shell. */
-import { createGateway, type Gateway } from '../../shell/gateway.ts';
-import { compareStates } from '../../sim/compare.ts';
-import { nextFaultWord } from '../../sim/faults/choices.ts';
-import { objectsOf } from '../../sim/observe.ts';
-import { lacksPodNetwork } from '../../sim/spec.ts';
-import { traceRowsOf, wordsFor } from '../../sim/trace-words.ts';
-import { describeFault, FAULTS, type World } from '../../sim/world.ts';
+
+import { nextFaultWord } from '../../cluster/faults/choices.ts';
+import { compareStates } from '../../cluster/observe/compare.ts';
+import { objectsOf } from '../../cluster/observe/objects.ts';
+import { traceRowsOf, wordsFor } from '../../cluster/observe/trace-words.ts';
+import { lacksPodNetwork } from '../../cluster/spec/spec.ts';
+import { describeFault, FAULTS, type World } from '../../cluster/world.ts';
+import { createGateway, type Gateway } from '../../terminal/gateway.ts';
 import { why, whyAll } from '../../why/why.ts';
 import type { TaskView } from '../task-view.ts';
 import type { Attached, ClusterProvider, MarkView, ShellSession, TraceRow } from '../view.ts';

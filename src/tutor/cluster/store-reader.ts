@@ -2,9 +2,9 @@
  * Reads objects from etcd's store incrementally: only those that changed since the last read. With thousands of pods, reading all of them for every frame
  * would take most of the time.
  */
-import { findKind, storageRange } from '../../sim/api/kinds.ts';
-import type { KubeObject } from '../../sim/api/types.ts';
-import { currentValue, logPosition, type Mvcc, type StoredKeyValue, visitKeys } from '../../sim/etcd/mvcc.ts';
+import { findKind, storageRange } from '../../k8s/api/kinds.ts';
+import type { KubeObject } from '../../k8s/api/types.ts';
+import { currentValue, logPosition, type Mvcc, type StoredKeyValue, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
 
 export interface StoreReader<View> {
   /** @returns the views, ordered by key; the same array if nothing has changed */

@@ -3,9 +3,9 @@
  * recently are highlighted.
  */
 
-import { peek } from '../../sim/kernel/queue.ts';
-import { isAfter, newestFirst, type TraceRow } from '../../sim/kernel/trace.ts';
-import type { World } from '../../sim/world.ts';
+import type { World } from '../../cluster/world.ts';
+import { peek } from '../../kernel/queue.ts';
+import { isAfter, newestFirst, type TraceRow } from '../../kernel/trace.ts';
 import { hopOf, type Message, subjectOf } from './hops.ts';
 import type { Hop, TrafficView } from './traffic-view.ts';
 

@@ -1,5 +1,5 @@
 /** Commands of the practice exam. */
-import { EXAMS, type ExamPlan, MOST_TASKS } from '../../lessons/exam-plan.ts';
+import { EXAMS, type ExamPlan, MOST_TASKS } from '../../lessons/exam/plan.ts';
 import { endQuestion } from '../exam/exam-commands.ts';
 import type { Session } from '../session.ts';
 import { shownAs } from '../words.ts';

@@ -1,8 +1,8 @@
 /** Commands of the sandbox menus: inject a fault; save, share and reopen a cluster. */
 
-import { sessionFromText } from '../../shell/session-text.ts';
-import { tryToOpen } from '../../shell/try-session.ts';
-import { createWorld, NAMED_CLUSTERS } from '../../sim/world.ts';
+import { createWorld, NAMED_CLUSTERS } from '../../cluster/world.ts';
+import { sessionFromText } from '../../terminal/sessions/session-text.ts';
+import { tryToOpen } from '../../terminal/sessions/try-session.ts';
 import { withAsking, withFilter } from '../find.ts';
 import { formatTime } from '../format-time.ts';
 import { type MenuChoice, type MenuKind, type MenuState, menuRows } from '../menu.ts';

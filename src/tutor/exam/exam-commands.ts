@@ -1,6 +1,6 @@
 /** The command lines that a practice exam handles or refuses, and its answers. */
 import type { LessonLanguage } from '../../lessons/lesson.ts';
-import { fail, type ShellCommand } from '../../shell/command.ts';
+import { fail, type ShellCommand } from '../../terminal/command.ts';
 import { literal } from '../notes.ts';
 import type { Text } from '../text/en.ts';
 import { readWord } from '../words.ts';

@@ -1,12 +1,12 @@
 /** Connects a practice exam to the screens: the cluster of a task runs in real time, as that of a lesson does. */
-import type { Grade } from '../../lessons/exam.ts';
-import { openExamLibrary } from '../../lessons/exam-library.ts';
-import type { ExamPlan } from '../../lessons/exam-plan.ts';
-import { resultOf } from '../../lessons/exam-result.ts';
-import { beginSitting, gradeAll } from '../../lessons/exam-sitting.ts';
+import type { Grade } from '../../lessons/exam/grade.ts';
+import { openExamLibrary } from '../../lessons/exam/library.ts';
+import type { ExamPlan } from '../../lessons/exam/plan.ts';
+import { resultOf } from '../../lessons/exam/result.ts';
+import { beginSitting, gradeAll } from '../../lessons/exam/sitting.ts';
 import type { OpenedLessons } from '../../lessons/open-lessons.ts';
 import type { Files } from '../../platform/files.ts';
-import type { ShellOptions } from '../../shell/shell.ts';
+import type { ShellOptions } from '../../terminal/shell.ts';
 import { createWorldProvider, type WorldProvider } from '../cluster/provider.ts';
 import { textFor } from '../text/language.ts';
 import { refusedAids } from './exam-commands.ts';

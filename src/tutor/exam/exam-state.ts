@@ -1,6 +1,6 @@
 /** What the screens show of a practice exam. */
-import type { ExamResult } from '../../lessons/exam-result.ts';
-import type { ExamTask } from '../../lessons/exam-task.ts';
+import type { ExamResult } from '../../lessons/exam/result.ts';
+import type { ExamTask } from '../../lessons/exam/task.ts';
 import type { LessonLanguage } from '../../lessons/lesson.ts';
 import type { ClusterProvider } from '../view.ts';
 

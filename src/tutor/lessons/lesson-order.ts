@@ -1,5 +1,5 @@
 /** Order of the lessons on the first screen: suggestions, paths through the lessons, all of them by track, or by review date. */
-import { CERTIFICATES, type Certificate, domainOf } from '../../lessons/certificates.ts';
+import { CERTIFICATES, type Certificate, domainOf } from '../../lessons/exam/certificates.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';
 

@@ -1,12 +1,12 @@
 /** Loads lessons, starts them on a new cluster and saves progress after every step. */
 
 import type { Lesson, LessonHead } from '../../lessons/lesson.ts';
-import type { Prepared } from '../../lessons/prepare.ts';
 import type { Run } from '../../lessons/run.ts';
+import type { Prepared } from '../../lessons/start/prepare.ts';
 import type { Files } from '../../platform/files.ts';
 import { nextTurn } from '../../platform/next-turn.ts';
 import type { SaveProblem } from '../../platform/save-problem.ts';
-import type { Gateway } from '../../shell/gateway.ts';
+import type { Gateway } from '../../terminal/gateway.ts';
 import type { Attach } from '../cluster/provider.ts';
 import { type LessonProgress, loadProgress, type Progress, saveProgress } from '../saving/progress-file.ts';
 import type { OpenedLesson } from '../saving/saved-lesson.ts';

@@ -1,10 +1,10 @@
 /** Creates the `StepView` of the current step for the screens. */
 
-import { commandsIn } from '../../lessons/commands-in.ts';
 import { isCreated } from '../../lessons/created.ts';
 import { optionOrder } from '../../lessons/option-order.ts';
 import type { Run } from '../../lessons/run.ts';
 import { goalsUpTo, isSequence, isSymptomAlone, nextTask } from '../../lessons/tasks.ts';
+import { commandsIn } from '../../lessons/texts/commands-in.ts';
 import { hasShown, isHypothesis, observedAt, type Verdict, verdictOn, verdictsAt } from '../../lessons/verdicts.ts';
 import type { GoalView, QuestionView, TaskView, VerdictView } from '../task-view.ts';
 import { type Language, textFor } from '../text/language.ts';

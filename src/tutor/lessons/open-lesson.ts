@@ -1,5 +1,7 @@
 /** An open lesson: its run and its cluster. Both are saved continuously, so that nothing is lost when the learner leaves. */
 
+import { isChange } from '../../cluster/world.ts';
+import { hashText } from '../../kernel/hash.ts';
 import { showCure } from '../../lessons/cure.ts';
 import { commandsBeforeAnswer, wayBackTo } from '../../lessons/demonstration.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
@@ -7,11 +9,9 @@ import { afterSuccess } from '../../lessons/review.ts';
 import type { KeptRun, Run } from '../../lessons/run.ts';
 import { savedStep } from '../../lessons/step-after-edit.ts';
 import { goalsUpTo, isSequence } from '../../lessons/tasks.ts';
-import { newTermsByStep } from '../../lessons/terms.ts';
+import { newTermsByStep } from '../../lessons/texts/terms.ts';
 import type { SaveProblem } from '../../platform/save-problem.ts';
-import type { Shell } from '../../shell/shell.ts';
-import { hashText } from '../../sim/kernel/hash.ts';
-import { isChange } from '../../sim/world.ts';
+import type { Shell } from '../../terminal/shell.ts';
 import { createWorldProvider, type WorldProvider } from '../cluster/provider.ts';
 import { componentOf } from '../pictures/lesson-picture.ts';
 import type { LessonProgress } from '../saving/progress-file.ts';

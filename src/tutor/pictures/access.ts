@@ -1,7 +1,8 @@
 /** The chain user → binding → role → verb, by RBAC's own rules. */
+
+import type { RbacSubject, RoleBindingObject } from '../../k8s/api/types.ts';
+import { ruleAllows } from '../../k8s/apiserver/authorize/rbac.ts';
 import type { Predicate } from '../../lessons/lesson.ts';
-import type { RbacSubject, RoleBindingObject } from '../../sim/api/types.ts';
-import { ruleAllows } from '../../sim/apiserver/authorize/rbac.ts';
 import { type Box, plainLink, type State, untold } from './picture.ts';
 import { box, broken, good, idOf, named, type Sight } from './sight.ts';
 

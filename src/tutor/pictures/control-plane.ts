@@ -1,12 +1,12 @@
 /** The control plane, in which everything links to the API server, and the members of etcd. */
 
-import type { ApiServer } from '../../sim/apiserver/memory.ts';
-import { hasUnsyncedInformer } from '../../sim/apiserver/store/unreadable.ts';
-import { NONE } from '../../sim/etcd/raft-message.ts';
-import type { EtcdMemory } from '../../sim/etcd/server-memory.ts';
-import type { Process } from '../../sim/kernel/state.ts';
-import { etcdDiskOf } from '../../sim/observe.ts';
-import { allHostsOf, type World } from '../../sim/world.ts';
+import { etcdDiskOf } from '../../cluster/observe/objects.ts';
+import { allHostsOf, type World } from '../../cluster/world.ts';
+import type { ApiServer } from '../../k8s/apiserver/memory.ts';
+import { hasUnsyncedInformer } from '../../k8s/apiserver/store/unreadable.ts';
+import { NONE } from '../../k8s/etcd/raft/message.ts';
+import type { EtcdMemory } from '../../k8s/etcd/server-memory.ts';
+import type { Process } from '../../kernel/state.ts';
 import { partView, processOf } from '../cluster/cluster-view.ts';
 import type { Health } from '../view.ts';
 import { type Box, type Link, plainLink, type State, untold } from './picture.ts';

@@ -33,10 +33,10 @@
  * nothing is drawn as missing. A lesson of the mode `learn` draws only the chain that it lists.
  */
 
+import { objectNamed, partsOfTarget } from '../../cluster/observe/objects.ts';
+import type { World } from '../../cluster/world.ts';
+import { claimNameOf } from '../../k8s/api/pods/pod-claims.ts';
 import type { Lesson, Predicate } from '../../lessons/lesson.ts';
-import { claimNameOf } from '../../sim/api/pod-claims.ts';
-import { objectNamed, partsOfTarget } from '../../sim/observe.ts';
-import type { World } from '../../sim/world.ts';
 import { storedObject } from '../xray/object.ts';
 import { accessChain } from './access.ts';
 import {

@@ -1,10 +1,11 @@
 /** A cluster that is being built: which components run on a machine and which are missing, and the routes between the pods' ranges. */
-import { networkOf } from '../../sim/host/connection-routing.ts';
-import { unitStatus } from '../../sim/host/systemd-units.ts';
-import { filesBelow } from '../../sim/kernel/disk-files.ts';
-import { isTrue } from '../../sim/observe.ts';
-import { CNI_DIRECTORY } from '../../sim/runtime/cni/configuration.ts';
-import { allHostsOf, type World } from '../../sim/world.ts';
+
+import { isTrue } from '../../cluster/observe/objects.ts';
+import { allHostsOf, type World } from '../../cluster/world.ts';
+import { filesBelow } from '../../kernel/files/disk-files.ts';
+import { CNI_DIRECTORY } from '../../linux/cni/configuration.ts';
+import { networkOf } from '../../linux/network/connection-routing.ts';
+import { unitStatus } from '../../linux/systemd/systemd-units.ts';
 import { controlPlaneHosts } from './control-plane.ts';
 import { type Box, type Link, plainLink, type State, untold } from './picture.ts';
 import { box, broken, good, named, type Sight, warning } from './sight.ts';

@@ -1,9 +1,10 @@
 /** The nodes side by side: their health, or whether a pod fits their room, taints and labels. */
-import { matchesRequiredNodeAffinity } from '../../sim/api/node-selector.ts';
-import { firstUntoleratedTaint } from '../../sim/api/tolerations.ts';
-import type { Node, Pod } from '../../sim/api/types.ts';
-import { isOver, isTrue } from '../../sim/observe.ts';
-import { amounts, podRequests } from '../../sim/scheduler/resources.ts';
+
+import { isOver, isTrue } from '../../cluster/observe/objects.ts';
+import { matchesRequiredNodeAffinity } from '../../k8s/api/pods/node-selector.ts';
+import { firstUntoleratedTaint } from '../../k8s/api/pods/tolerations.ts';
+import type { Node, Pod } from '../../k8s/api/types.ts';
+import { amounts, podRequests } from '../../k8s/scheduler/resources.ts';
 import { processOf } from '../cluster/cluster-view.ts';
 import { objectBox } from './objects.ts';
 import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';

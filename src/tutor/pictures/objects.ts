@@ -1,8 +1,9 @@
 /** Boxes of single objects of any kind, of Helm releases, and the chain claim → class → volume. */
-import { findKind } from '../../sim/api/kinds.ts';
-import { claimNameOf } from '../../sim/api/pod-claims.ts';
-import type { KubeObject } from '../../sim/api/types.ts';
-import { objectNamed, partsOfTarget } from '../../sim/observe.ts';
+
+import { objectNamed, partsOfTarget } from '../../cluster/observe/objects.ts';
+import { findKind } from '../../k8s/api/kinds.ts';
+import { claimNameOf } from '../../k8s/api/pods/pod-claims.ts';
+import type { KubeObject } from '../../k8s/api/types.ts';
 import { type Box, plainLink, type State, untold } from './picture.ts';
 import {
   absent,

@@ -1,7 +1,8 @@
 /** The copies of one program on the machines: as boxes, and as its statechart with the states that they are in. */
-import type { Process } from '../../sim/kernel/state.ts';
-import { newestFirst } from '../../sim/kernel/trace.ts';
-import { allHostsOf, type World } from '../../sim/world.ts';
+
+import { allHostsOf, type World } from '../../cluster/world.ts';
+import type { Process } from '../../kernel/state.ts';
+import { newestFirst } from '../../kernel/trace.ts';
 import { nodeHealth, partView, processOf } from '../cluster/cluster-view.ts';
 import { chartViewOf, statesOf } from '../xray/machine.ts';
 import { controlPlaneHosts } from './control-plane.ts';

@@ -1,5 +1,5 @@
 /** The requests of a client pod, read from its log on its node, so that they are known also while the API is down. */
-import type { World } from '../../sim/world.ts';
+import type { World } from '../../cluster/world.ts';
 import type { Requests } from './picture.ts';
 
 const mostShown = 200;

@@ -1,8 +1,9 @@
 /** What a pod is given: labels, variables, probes and resources, and whether an object is in use by the next one. */
-import { claimNameOf } from '../../sim/api/pod-claims.ts';
-import { summarizePod } from '../../sim/api/pod-row.ts';
-import type { Pod } from '../../sim/api/types.ts';
-import { isOver, objectNamed, partsOfTarget } from '../../sim/observe.ts';
+
+import { isOver, objectNamed, partsOfTarget } from '../../cluster/observe/objects.ts';
+import { claimNameOf } from '../../k8s/api/pods/pod-claims.ts';
+import { summarizePod } from '../../k8s/api/pods/pod-row.ts';
+import type { Pod } from '../../k8s/api/types.ts';
 import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
 import {
   box,

@@ -1,11 +1,12 @@
 /** What the routines of one picture share: the cluster's objects, the lesson's goals, and what may be told. */
-import { look } from '../../lessons/goals.ts';
+
+import { objectsOf, partsOfTarget } from '../../cluster/observe/objects.ts';
+import type { World } from '../../cluster/world.ts';
+import { findKind } from '../../k8s/api/kinds.ts';
+import type * as Api from '../../k8s/api/types.ts';
+import { look } from '../../lessons/goals/goals.ts';
 import { isPassive, type Lesson, type Predicate } from '../../lessons/lesson.ts';
 import type { RunState } from '../../lessons/run.ts';
-import { findKind } from '../../sim/api/kinds.ts';
-import type * as Api from '../../sim/api/types.ts';
-import { objectsOf, partsOfTarget } from '../../sim/observe.ts';
-import type { World } from '../../sim/world.ts';
 import { subjectId } from '../xray/subjects.ts';
 import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
 import { type Words, wordsIn } from './words.ts';

@@ -1,9 +1,10 @@
 /** The way of a request: client → a node's rules or an Ingress or a Gateway → Service → endpoints → pods. */
-import { formatSelector, matchesSelector, selectorOfMap } from '../../sim/api/selector.ts';
-import type { KubeObject, Service } from '../../sim/api/types.ts';
-import { networkOf } from '../../sim/host/connection-routing.ts';
-import type { Host, KernelState } from '../../sim/kernel/state.ts';
-import { customObjects, objectNamed, partsOfTarget } from '../../sim/observe.ts';
+
+import { customObjects, objectNamed, partsOfTarget } from '../../cluster/observe/objects.ts';
+import { formatSelector, matchesSelector, selectorOfMap } from '../../k8s/api/selector.ts';
+import type { KubeObject, Service } from '../../k8s/api/types.ts';
+import type { Host, KernelState } from '../../kernel/state.ts';
+import { networkOf } from '../../linux/network/connection-routing.ts';
 import { processOf } from '../cluster/cluster-view.ts';
 import { type IptablesTab, iptablesTabOf, type ServiceRules } from '../xray/iptables.ts';
 import { lastChangeOf } from '../xray/last-change.ts';

@@ -1,8 +1,9 @@
 /** Groups of pods, and the chain workload → ReplicaSets → pods. */
-import { summarizePod } from '../../sim/api/pod-row.ts';
-import { matchesSelector, parseSelector } from '../../sim/api/selector.ts';
-import type { Container, ContainerStatus, KubeObject, Pod, StringMap } from '../../sim/api/types.ts';
-import { isOver, partsOfTarget } from '../../sim/observe.ts';
+
+import { isOver, partsOfTarget } from '../../cluster/observe/objects.ts';
+import { summarizePod } from '../../k8s/api/pods/pod-row.ts';
+import { matchesSelector, parseSelector } from '../../k8s/api/selector.ts';
+import type { Container, ContainerStatus, KubeObject, Pod, StringMap } from '../../k8s/api/types.ts';
 import { podHealth } from '../cluster/cluster-view.ts';
 import type { Health } from '../view.ts';
 import { objectBox } from './objects.ts';

@@ -14,10 +14,10 @@ import {
   text,
   texts,
   wrongPlace,
-} from '../../shell/json-shape.ts';
-import type { OpenedSession } from '../../shell/open-session.ts';
-import { sessionFromJson, type Unopened } from '../../shell/session-text.ts';
-import { tryToOpen } from '../../shell/try-session.ts';
+} from '../../terminal/sessions/json-shape.ts';
+import type { OpenedSession } from '../../terminal/sessions/open-session.ts';
+import { sessionFromJson, type Unopened } from '../../terminal/sessions/session-text.ts';
+import { tryToOpen } from '../../terminal/sessions/try-session.ts';
 import { progressPath } from '../saving/progress-file.ts';
 import { sandboxDirectory } from '../saving/sandbox-files.ts';
 import { readOwnFile } from '../saving/set-aside.ts';

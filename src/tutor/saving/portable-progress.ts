@@ -1,6 +1,7 @@
 /** Exports progress as one line of text, and merges it with the progress on another machine. */
+
+import { base64ToBytes, bytesToBase64Url, textOfUtf8 } from '../../lib/base64.ts';
 import { deflateBest, inflateUpTo } from '../../platform/deflate.ts';
-import { base64ToBytes, bytesToBase64Url, textOfUtf8 } from '../../sim/api/base64.ts';
 import { type LessonProgress, type Progress, parseProgress, progressVersion } from './progress-file.ts';
 
 const prefix = 'k8sd-progress-';

@@ -2,13 +2,14 @@
  * Saves an unfinished lesson to disk, so that its cluster and progress survive quitting or a crash. The file is an ordinary saved session with the
  * learner's progress added.
  */
+
+import type { World } from '../../cluster/world.ts';
 import type { KeptRun } from '../../lessons/run.ts';
 import type { Files } from '../../platform/files.ts';
 import { folderOf, joinPath } from '../../platform/path.ts';
 import type { SaveProblem } from '../../platform/save-problem.ts';
-import { sessionFromJson, type Unopened } from '../../shell/session-text.ts';
-import { tryToOpen } from '../../shell/try-session.ts';
-import type { World } from '../../sim/world.ts';
+import { sessionFromJson, type Unopened } from '../../terminal/sessions/session-text.ts';
+import { tryToOpen } from '../../terminal/sessions/try-session.ts';
 import type { TypedCommand } from '../cluster/history.ts';
 import { sandboxDirectory } from './sandbox-files.ts';
 import { readOwnFile } from './set-aside.ts';

@@ -1,7 +1,7 @@
 /** Keeps a file with a session that the tutor cannot continue from, before the tutor saves another under that name. */
 import type { Files } from '../../platform/files.ts';
 import { fileNameOf } from '../../platform/path.ts';
-import { sessionFromJson, type Unopened } from '../../shell/session-text.ts';
+import { sessionFromJson, type Unopened } from '../../terminal/sessions/session-text.ts';
 import { lastMomentPath, momentName, saveMoment } from './sandbox-files.ts';
 import { readOwnFile, setAside } from './set-aside.ts';
 

@@ -1,5 +1,5 @@
 /** Handles keys in the shell pane: editing, running, completing and interrupting commands. Output is added to the scrollback as it arrives. */
-import { CLEAR_SCREEN } from '../../shell/clean-text.ts';
+import { CLEAR_SCREEN } from '../../terminal/clean-text.ts';
 import { withoutColours } from '../line.ts';
 import type { Text } from '../text/en.ts';
 import type { ShellSession } from '../view.ts';

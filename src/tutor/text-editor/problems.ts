@@ -1,9 +1,9 @@
 /** Reads the errors that `kubectl edit` writes as a comment above a refused object, and finds the line that each is about. */
-import { kindOf } from '../../sim/api/kinds.ts';
-import { unconvertible } from '../../sim/api/patch/patch-errors.ts';
-import { isObject, text as textAt } from '../../sim/kubectl/fields.ts';
-import { YamlComplaint } from '../../sim/kubectl/yaml-cursor.ts';
-import { parseYaml } from '../../sim/kubectl/yaml-values.ts';
+import { kindOf } from '../../k8s/api/kinds.ts';
+import { unconvertible } from '../../k8s/api/patch/patch-errors.ts';
+import { isObject, text as textAt } from '../../lib/fields.ts';
+import { YamlComplaint } from '../../lib/yaml/cursor.ts';
+import { parseYaml } from '../../lib/yaml/values.ts';
 import { type YamlField, yamlFields } from './yaml-lines.ts';
 
 export interface Problem {

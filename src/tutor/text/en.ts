@@ -1,4 +1,4 @@
-import { glossaryEnglish } from '../../lessons/glossary-en.ts';
+import { glossaryEnglish } from '../../lessons/texts/glossary-en.ts';
 import { explainSaveProblem } from '../../platform/save-problem.ts';
 import { whyEnglish } from '../../why/words-en.ts';
 import type { KeptAside } from '../saving/unopened-session.ts';

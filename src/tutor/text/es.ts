@@ -1,4 +1,4 @@
-import { glossarySpanish, spanishNames } from '../../lessons/glossary-es.ts';
+import { glossarySpanish, spanishNames } from '../../lessons/texts/glossary-es.ts';
 import type { SaveCause } from '../../platform/save-problem.ts';
 import { traceInSpanish } from '../../why/trace-es.ts';
 import { whySpanish } from '../../why/words-es.ts';

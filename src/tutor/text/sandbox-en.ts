@@ -1,4 +1,4 @@
-import type { Unopened } from '../../shell/session-text.ts';
+import type { Unopened } from '../../terminal/sessions/session-text.ts';
 
 /** Texts of the sandbox and its menus. */
 export const sandboxEnglish = {

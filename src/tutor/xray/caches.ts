@@ -1,11 +1,12 @@
 /** Reads a component's caches and compares them with etcd's store, to show stale ones. */
-import { parseStorageKey } from '../../sim/api/kinds.ts';
-import type { ApiServer } from '../../sim/apiserver/memory.ts';
-import { type CacheDifference, differences, watchedBy } from '../../sim/cache-invariants.ts';
-import type { Informer } from '../../sim/client/informer.ts';
-import { currentValue, type Mvcc, visitKeys } from '../../sim/etcd/mvcc.ts';
-import type { KernelState, Process } from '../../sim/kernel/state.ts';
-import { truth } from '../../sim/observe.ts';
+
+import { type CacheDifference, differences, watchedBy } from '../../cluster/invariants/caches.ts';
+import { truth } from '../../cluster/observe/objects.ts';
+import { parseStorageKey } from '../../k8s/api/kinds.ts';
+import type { ApiServer } from '../../k8s/apiserver/memory.ts';
+import type { Informer } from '../../k8s/client/informer.ts';
+import { currentValue, type Mvcc, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
+import type { KernelState, Process } from '../../kernel/state.ts';
 import { lastChangeIn } from './last-change.ts';
 
 export interface CachesTab {

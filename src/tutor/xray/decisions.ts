@@ -1,7 +1,8 @@
 /** Reads the scheduler's last decisions, with the result of every filter and score for every node. */
-import type { KernelState } from '../../sim/kernel/state.ts';
-import type { DecisionRecord } from '../../sim/scheduler/decision-record.ts';
-import type { Scheduler } from '../../sim/scheduler/memory.ts';
+
+import type { DecisionRecord } from '../../k8s/scheduler/decision-record.ts';
+import type { Scheduler } from '../../k8s/scheduler/memory.ts';
+import type { KernelState } from '../../kernel/state.ts';
 
 export interface DecisionsTab {
   readonly tab: 'decisions';

@@ -1,9 +1,9 @@
 /** Reads the Events about an object. */
-import { findKind, storageRange } from '../../sim/api/kinds.ts';
-import { parseTime } from '../../sim/api/time.ts';
-import type { KubeEvent } from '../../sim/api/types.ts';
-import { visitKeys } from '../../sim/etcd/mvcc.ts';
-import { EPOCH_MS } from '../../sim/kernel/units.ts';
+import { findKind, storageRange } from '../../k8s/api/kinds.ts';
+import type { KubeEvent } from '../../k8s/api/types.ts';
+import { visitKeys } from '../../k8s/etcd/store/mvcc.ts';
+import { parseTime } from '../../lib/time/time.ts';
+import { EPOCH_MS } from '../../lib/units.ts';
 import type { StoredObject } from './object.ts';
 
 export interface EventsTab {

@@ -1,10 +1,11 @@
 /** Reads an object's revisions with their writers, and the manager of each field. */
-import { pathsOf } from '../../sim/api/managed-fields/field-set.ts';
-import { managersOf } from '../../sim/api/managed-fields/ledger.ts';
-import type { KubeObject } from '../../sim/api/types.ts';
-import type { FieldDifference } from '../../sim/compare.ts';
-import type { StoredKeyValue } from '../../sim/etcd/mvcc.ts';
-import type { Trace } from '../../sim/kernel/trace.ts';
+
+import type { FieldDifference } from '../../cluster/observe/compare.ts';
+import { pathsOf } from '../../k8s/api/managed-fields/field-set.ts';
+import { managersOf } from '../../k8s/api/managed-fields/ledger.ts';
+import type { KubeObject } from '../../k8s/api/types.ts';
+import type { StoredKeyValue } from '../../k8s/etcd/store/mvcc.ts';
+import type { Trace } from '../../kernel/trace.ts';
 import type { StoredObject } from './object.ts';
 import { type Writer, writersOf } from './writers.ts';
 

@@ -1,9 +1,9 @@
 /** The X-ray tabs of an API object; pods and nodes have additional ones. */
 
-import { summarizePod } from '../../sim/api/pod-row.ts';
-import type { KubeObject, Node, Pod } from '../../sim/api/types.ts';
-import { toYaml } from '../../sim/kubectl/yaml.ts';
-import type { World } from '../../sim/world.ts';
+import type { World } from '../../cluster/world.ts';
+import { summarizePod } from '../../k8s/api/pods/pod-row.ts';
+import type { KubeObject, Node, Pod } from '../../k8s/api/types.ts';
+import { toYaml } from '../../k8s/kubectl/output/yaml.ts';
 import { type Retired, retiredIn } from '../../why/then-and-now.ts';
 import { nodeHealth, podHealth } from '../cluster/cluster-view.ts';
 import { cachesTabOf, hasCaches } from './caches.ts';

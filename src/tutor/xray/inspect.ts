@@ -1,8 +1,8 @@
 /** Entry point of the X-ray: the tabs of a part, a node or an object, and the content of one of them. */
 
-import type { KubeObject, Node } from '../../sim/api/types.ts';
-import type { ApiServer } from '../../sim/apiserver/memory.ts';
-import type { World } from '../../sim/world.ts';
+import type { World } from '../../cluster/world.ts';
+import type { KubeObject, Node } from '../../k8s/api/types.ts';
+import type { ApiServer } from '../../k8s/apiserver/memory.ts';
 import { partView, processOf } from '../cluster/cluster-view.ts';
 import { cachesTabOf, hasCaches } from './caches.ts';
 import { configTabOf } from './config.ts';

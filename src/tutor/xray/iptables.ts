@@ -2,14 +2,15 @@
  * Reads a machine's iptables rules as written by kube-proxy, from a Service's address through KUBE-SVC and KUBE-SEP to a pod, and compares them with the
  * API, to show stale rules.
  */
-import { formatCidr } from '../../sim/api/address.ts';
-import type { EndpointSlice, KubeObject, Pod, Service } from '../../sim/api/types.ts';
-import { networkOf } from '../../sim/host/connection-routing.ts';
-import type { Chain } from '../../sim/host/iptables.ts';
-import { printRule } from '../../sim/host/iptables-print.ts';
-import { chainOf, commentOf, type Rule } from '../../sim/host/iptables-rule.ts';
-import type { KernelState } from '../../sim/kernel/state.ts';
-import { objectsOf } from '../../sim/observe.ts';
+
+import { objectsOf } from '../../cluster/observe/objects.ts';
+import type { EndpointSlice, KubeObject, Pod, Service } from '../../k8s/api/types.ts';
+import type { KernelState } from '../../kernel/state.ts';
+import { formatCidr } from '../../lib/address.ts';
+import type { Chain } from '../../linux/netfilter/iptables.ts';
+import { printRule } from '../../linux/netfilter/iptables-print.ts';
+import { chainOf, commentOf, type Rule } from '../../linux/netfilter/iptables-rule.ts';
+import { networkOf } from '../../linux/network/connection-routing.ts';
 import { lastChangeOf } from './last-change.ts';
 import { memoizeLast } from './memoize-last.ts';
 

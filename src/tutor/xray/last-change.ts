@@ -1,7 +1,8 @@
 /** Tracks the revision of the last change of each kind, to invalidate cached views. */
-import { logPosition } from '../../sim/etcd/mvcc.ts';
-import type { KernelState } from '../../sim/kernel/state.ts';
-import { truth } from '../../sim/observe.ts';
+
+import { truth } from '../../cluster/observe/objects.ts';
+import { logPosition } from '../../k8s/etcd/store/mvcc.ts';
+import type { KernelState } from '../../kernel/state.ts';
 
 /** Written all the time, without effect on the views. */
 const heartbeats = ['/registry/leases', '/registry/events', '/registry/masterleases'];

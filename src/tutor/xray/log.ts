@@ -1,9 +1,9 @@
 /** Reads the log of a component or pod, as shown by `journalctl -u` or `crictl logs`. */
 
-import { syslogTime } from '../../shell/syslog.ts';
-import { journal } from '../../sim/host/systemd-units.ts';
-import type { Kernel } from '../../sim/kernel/kernel.ts';
-import type { Host } from '../../sim/kernel/state.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import type { Host } from '../../kernel/state.ts';
+import { journal } from '../../linux/systemd/systemd-units.ts';
+import { syslogTime } from '../../terminal/syslog.ts';
 import { type Retired, retiredFlags } from '../../why/then-and-now.ts';
 
 export interface LogTab {

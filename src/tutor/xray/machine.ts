@@ -1,7 +1,7 @@
 /** Reads a component's statechart from its XState machine, its memory and its last transitions. */
 import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition } from 'xstate';
-import type { Process } from '../../sim/kernel/state.ts';
-import type { World } from '../../sim/world.ts';
+import type { World } from '../../cluster/world.ts';
+import type { Process } from '../../kernel/state.ts';
 import { partView, processOf } from '../cluster/cluster-view.ts';
 import type { ChartView, StateView, TransitionView, XRayView } from '../view.ts';
 import { movesOf } from './moves.ts';

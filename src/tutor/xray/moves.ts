@@ -1,7 +1,8 @@
 /** Reads the last state transitions of a process from the trace, with the chain of messages that caused each. */
-import type { KernelState } from '../../sim/kernel/state.ts';
-import { isAfter, newestFirst, type Trace, type TraceRow as TracedRow } from '../../sim/kernel/trace.ts';
-import { nameOf, type TraceRow, wordsFor } from '../../sim/trace-words.ts';
+
+import { nameOf, type TraceRow, wordsFor } from '../../cluster/observe/trace-words.ts';
+import type { KernelState } from '../../kernel/state.ts';
+import { isAfter, newestFirst, type Trace, type TraceRow as TracedRow } from '../../kernel/trace.ts';
 import type { MoveView } from '../view.ts';
 
 const movesShown = 30;

@@ -1,12 +1,13 @@
 /** Reads a node's conditions, lease, resource requests compared with its capacity, and pods. */
-import { podRequests } from '../../sim/api/pod-resources.ts';
-import { summarizePod } from '../../sim/api/pod-row.ts';
-import { formatMilli, resourceBaseUnits } from '../../sim/api/quantity.ts';
-import { parseMicroTime, parseTime } from '../../sim/api/time.ts';
-import type { KubeObject, Node, Pod } from '../../sim/api/types.ts';
-import { wallMs } from '../../sim/kernel/kernel.ts';
-import type { KernelState } from '../../sim/kernel/state.ts';
-import { isOver, objectNamed, objectsOf } from '../../sim/observe.ts';
+
+import { isOver, objectNamed, objectsOf } from '../../cluster/observe/objects.ts';
+import { podRequests } from '../../k8s/api/pods/pod-resources.ts';
+import { summarizePod } from '../../k8s/api/pods/pod-row.ts';
+import { formatMilli, resourceBaseUnits } from '../../k8s/api/quantity.ts';
+import type { KubeObject, Node, Pod } from '../../k8s/api/types.ts';
+import { wallMs } from '../../kernel/kernel.ts';
+import type { KernelState } from '../../kernel/state.ts';
+import { parseMicroTime, parseTime } from '../../lib/time/time.ts';
 import { podHealth } from '../cluster/cluster-view.ts';
 import type { Health } from '../view.ts';
 

@@ -1,10 +1,11 @@
 /** Reads an API object from etcd's store, with all revisions that are not compacted. */
-import type { Kind } from '../../sim/api/kind.ts';
-import { allKinds, storageKey } from '../../sim/api/kinds.ts';
-import type { KubeObject } from '../../sim/api/types.ts';
-import type { Mvcc, StoredKeyValue } from '../../sim/etcd/mvcc.ts';
-import type { KernelState } from '../../sim/kernel/state.ts';
-import { truth } from '../../sim/observe.ts';
+
+import { truth } from '../../cluster/observe/objects.ts';
+import type { Kind } from '../../k8s/api/kind.ts';
+import { allKinds, storageKey } from '../../k8s/api/kinds.ts';
+import type { KubeObject } from '../../k8s/api/types.ts';
+import type { Mvcc, StoredKeyValue } from '../../k8s/etcd/store/mvcc.ts';
+import type { KernelState } from '../../kernel/state.ts';
 
 export interface StoredObject {
   readonly id: string;

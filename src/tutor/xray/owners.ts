@@ -1,9 +1,9 @@
 /** Reads the tree of owner references around an object, from the topmost owner down. */
-import type { Kind } from '../../sim/api/kind.ts';
-import { allKinds, storageRange } from '../../sim/api/kinds.ts';
-import { summarizePod } from '../../sim/api/pod-row.ts';
-import type { KubeObject, OwnerReference, Pod } from '../../sim/api/types.ts';
-import { type Mvcc, visitKeys } from '../../sim/etcd/mvcc.ts';
+import type { Kind } from '../../k8s/api/kind.ts';
+import { allKinds, storageRange } from '../../k8s/api/kinds.ts';
+import { summarizePod } from '../../k8s/api/pods/pod-row.ts';
+import type { KubeObject, OwnerReference, Pod } from '../../k8s/api/types.ts';
+import { type Mvcc, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
 import { podHealth } from '../cluster/cluster-view.ts';
 import type { Health } from '../view.ts';
 import type { StoredObject } from './object.ts';

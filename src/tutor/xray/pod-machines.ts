@@ -1,10 +1,11 @@
 /** Reads the kubelet's state machines of a pod and its containers, and the processes in it. */
-import type { Pod } from '../../sim/api/types.ts';
-import type { KernelState, Process } from '../../sim/kernel/state.ts';
-import { containerMachine } from '../../sim/kubelet/container.machine.ts';
-import type { KubeletMemory } from '../../sim/kubelet/memory.ts';
-import { podMachine } from '../../sim/kubelet/pod.machine.ts';
-import type { World } from '../../sim/world.ts';
+
+import type { World } from '../../cluster/world.ts';
+import type { Pod } from '../../k8s/api/types.ts';
+import { containerMachine } from '../../k8s/kubelet/containers/container.machine.ts';
+import type { KubeletMemory } from '../../k8s/kubelet/memory.ts';
+import { podMachine } from '../../k8s/kubelet/pods/pod.machine.ts';
+import type { KernelState, Process } from '../../kernel/state.ts';
 import { processOf } from '../cluster/cluster-view.ts';
 import { chartViewOf, type MachineTab } from './machine.ts';
 

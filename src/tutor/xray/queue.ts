@@ -1,11 +1,11 @@
 /** Reads a component's work queues: waiting and active items, and retries with their time and error. */
 
-import { findKind } from '../../sim/api/kinds.ts';
-import type { ApiServer } from '../../sim/apiserver/memory.ts';
-import type { ControllerManager } from '../../sim/controllers/controller-manager.machine.ts';
-import type { KernelState, Process } from '../../sim/kernel/state.ts';
-import type { Scheduler } from '../../sim/scheduler/memory.ts';
-import type { QueuedPod } from '../../sim/scheduler/scheduling-queue.ts';
+import { findKind } from '../../k8s/api/kinds.ts';
+import type { ApiServer } from '../../k8s/apiserver/memory.ts';
+import type { ControllerManager } from '../../k8s/controllers/controller-manager.machine.ts';
+import type { Scheduler } from '../../k8s/scheduler/memory.ts';
+import type { QueuedPod } from '../../k8s/scheduler/queue/scheduling-queue.ts';
+import type { KernelState, Process } from '../../kernel/state.ts';
 
 export interface QueueTab {
   readonly tab: 'queue';

@@ -1,10 +1,11 @@
 /** Reads the raft state of all etcd members: logs, progress, leader and votes. */
-import type { TxnOp } from '../../sim/api/etcd.ts';
-import type { Mutation, Proposal } from '../../sim/etcd/mutation.ts';
-import { type ConfChange, NONE, type RaftEntry } from '../../sim/etcd/raft-message.ts';
-import type { EtcdDisk, EtcdMemory } from '../../sim/etcd/server-memory.ts';
-import type { KernelState, Process } from '../../sim/kernel/state.ts';
-import { etcdDiskOf } from '../../sim/observe.ts';
+
+import { etcdDiskOf } from '../../cluster/observe/objects.ts';
+import type { TxnOp } from '../../k8s/api/protocols/etcd.ts';
+import { type ConfChange, NONE, type RaftEntry } from '../../k8s/etcd/raft/message.ts';
+import type { EtcdDisk, EtcdMemory } from '../../k8s/etcd/server-memory.ts';
+import type { Mutation, Proposal } from '../../k8s/etcd/store/mutation.ts';
+import type { KernelState, Process } from '../../kernel/state.ts';
 
 export interface RaftTab {
   readonly tab: 'raft';

@@ -1,10 +1,10 @@
 /** Lists the ids of everything that the X-ray can open: parts (`cp-1/etcd`) and objects (`node/node-1`, `pod/default/web-…`). */
 
-import type { Kind } from '../../sim/api/kind.ts';
-import { allKinds } from '../../sim/api/kinds.ts';
-import type { KubeObject } from '../../sim/api/types.ts';
-import { objectsOf } from '../../sim/observe.ts';
-import type { World } from '../../sim/world.ts';
+import { objectsOf } from '../../cluster/observe/objects.ts';
+import type { World } from '../../cluster/world.ts';
+import type { Kind } from '../../k8s/api/kind.ts';
+import { allKinds } from '../../k8s/api/kinds.ts';
+import type { KubeObject } from '../../k8s/api/types.ts';
 import { createClusterLook } from '../cluster/cluster-view.ts';
 import { lastChangeOf } from './last-change.ts';
 import { memoizeLast } from './memoize-last.ts';

@@ -1,9 +1,9 @@
 /** Reads the open watches of an API server, by client. */
 
-import { parseStorageKey } from '../../sim/api/kinds.ts';
-import type { ApiServer } from '../../sim/apiserver/memory.ts';
-import type { KernelState, Process } from '../../sim/kernel/state.ts';
-import { nameOf } from '../../sim/trace-words.ts';
+import { nameOf } from '../../cluster/observe/trace-words.ts';
+import { parseStorageKey } from '../../k8s/api/kinds.ts';
+import type { ApiServer } from '../../k8s/apiserver/memory.ts';
+import type { KernelState, Process } from '../../kernel/state.ts';
 
 export interface WatchersTab {
   readonly tab: 'watchers';

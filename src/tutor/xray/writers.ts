@@ -3,10 +3,10 @@
  * the request's user agent, as in a real `metadata.managedFields`.
  */
 
-import type { TxnResponse } from '../../sim/api/etcd.ts';
-import type { HttpRequest } from '../../sim/api/http.ts';
-import type { EtcdTag } from '../../sim/apiserver/store/etcd-connection.ts';
-import { isAfter, newestFirst, type Trace, type TraceRow } from '../../sim/kernel/trace.ts';
+import type { HttpRequest } from '../../k8s/api/http.ts';
+import type { TxnResponse } from '../../k8s/api/protocols/etcd.ts';
+import type { EtcdTag } from '../../k8s/apiserver/store/etcd-connection.ts';
+import { isAfter, newestFirst, type Trace, type TraceRow } from '../../kernel/trace.ts';
 
 export interface Writer {
   readonly atUs: number;

@@ -1,5 +1,5 @@
 /** The texts of a practice exam as lines: the score, and the result of a task. The plain shell and the tutor's screen show the same. */
-import type { ExamResult, GradedTask, Score } from '../../lessons/exam-result.ts';
+import type { ExamResult, GradedTask, Score } from '../../lessons/exam/result.ts';
 import { wrap } from '../../tutor/line.ts';
 import { literal } from '../../tutor/notes.ts';
 import type { Text } from '../../tutor/text/en.ts';

@@ -1,8 +1,8 @@
 /** Lays out the page before a practice exam and its result, and draws its clock. */
 
-import { curricula } from '../../lessons/certificates.ts';
-import { type ExamPlan, minutesOf } from '../../lessons/exam-plan.ts';
-import type { GradedTask } from '../../lessons/exam-result.ts';
+import { curricula } from '../../lessons/exam/certificates.ts';
+import { type ExamPlan, minutesOf } from '../../lessons/exam/plan.ts';
+import type { GradedTask } from '../../lessons/exam/result.ts';
 import { cells, clip, firstAround, toWidth, wrap } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { Scene } from '../scene.ts';

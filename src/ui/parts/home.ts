@@ -1,5 +1,5 @@
 /** Lays out the first screen and the lists of lessons. */
-import { CERTIFICATES, coverage } from '../../lessons/certificates.ts';
+import { CERTIFICATES, coverage } from '../../lessons/exam/certificates.ts';
 import { type HomeChoice, homeChoices, progressIn } from '../../tutor/lessons/home-choices.ts';
 import { block, firstAround, neutralise, toWidth, wrap } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';

@@ -1,7 +1,7 @@
 /** Renders Markdown as screen lines. */
 import type { Token, Tokens } from 'marked';
-import { blockTokensOf } from '../../lessons/markdown-tokens.ts';
-import { plainText } from '../../lessons/plain-text.ts';
+import { blockTokensOf } from '../../lessons/schema/markdown-tokens.ts';
+import { plainText } from '../../lessons/schema/plain-text.ts';
 import { cells, neutralise, splitAt, toWidth, wrap } from '../../tutor/line.ts';
 import type { Style, Theme } from '../theme.ts';
 

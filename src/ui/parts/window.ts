@@ -1,5 +1,5 @@
 /** The lines of the help and of the glossary. */
-import { mentions } from '../../lessons/terms.ts';
+import { mentions } from '../../lessons/texts/terms.ts';
 import { cells, toWidth, wrap } from '../../tutor/line.ts';
 import { holds } from '../../tutor/matching.ts';
 import { textFor } from '../../tutor/text/language.ts';

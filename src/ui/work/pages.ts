@@ -1,7 +1,7 @@
 /** Splits the Markdown of a step into pages that fit, between paragraphs, items, commands or sentences. Nothing is left out. */
 import type { Token, Tokens } from 'marked';
-import { commandsIn } from '../../lessons/commands-in.ts';
-import { blockTokensOf } from '../../lessons/markdown-tokens.ts';
+import { blockTokensOf } from '../../lessons/schema/markdown-tokens.ts';
+import { commandsIn } from '../../lessons/texts/commands-in.ts';
 import { neutralise } from '../../tutor/line.ts';
 import { codeLines, composeMarkdown, composeTokens } from '../parts/markdown.ts';
 import { type Row, rowsFrom } from '../rows.ts';

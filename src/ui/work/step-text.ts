@@ -1,7 +1,7 @@
 /** The text of a step or of an exam's task, in pages that leave room for the picture, the shell and what is pinned. */
 
-import { withoutCommands } from '../../lessons/commands-in.ts';
-import { mentions } from '../../lessons/terms.ts';
+import { withoutCommands } from '../../lessons/texts/commands-in.ts';
+import { mentions } from '../../lessons/texts/terms.ts';
 import { taskMarkdown } from '../../tutor/exam/exam-commands.ts';
 import { wrap } from '../../tutor/line.ts';
 import { rowsFrom } from '../rows.ts';

@@ -3,7 +3,7 @@
  * This module remembers the results, which Ink only reads.
  */
 import * as original from '@alcalzone/ansi-tokenize';
-import { memoByText } from '../../sim/api/memo.ts';
+import { memoByText } from '../../lib/memo.ts';
 
 export { styledCharsToString } from '@alcalzone/ansi-tokenize';
 

@@ -1,8 +1,8 @@
 /** Sets up the tutor for the page: opens what the link names, and keeps the page informed of where the learner is. */
 
-import { similarTo } from '../../lessons/did-you-mean.ts';
 import { type OpenedLessons, openLessons } from '../../lessons/open-lessons.ts';
-import { tryToOpen } from '../../shell/try-session.ts';
+import { similarTo } from '../../lessons/schema/did-you-mean.ts';
+import { tryToOpen } from '../../terminal/sessions/try-session.ts';
 import type { TutorOptions } from '../../tutor/options.ts';
 import { createFollower } from '../../tutor/present/follow.ts';
 import type { Remote } from '../../tutor/remote.ts';

@@ -1,6 +1,6 @@
 /** Moves progress and saved moments into and out of the browser, in the formats of the terminal. */
 import type { Files } from '../../platform/files.ts';
-import { needsBrotli, type ReadSession, sessionFromText, sessionToText } from '../../shell/session-text.ts';
+import { needsBrotli, type ReadSession, sessionFromText, sessionToText } from '../../terminal/sessions/session-text.ts';
 import type { Remote } from '../../tutor/remote.ts';
 import { joinProgress, packProgress, unpackProgress } from '../../tutor/saving/portable-progress.ts';
 import { loadProgress, progressPath, saveProgress } from '../../tutor/saving/progress-file.ts';

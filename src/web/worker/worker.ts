@@ -1,8 +1,8 @@
 /** Entry point of the page's Web Worker: shows the first frame, then loads and starts the tutor. */
 import { Buffer } from 'buffer/index.js';
+import { describeWith } from '../../k8s/api/encoding/description-source.ts';
 import { soon } from '../../platform/next-turn.ts';
 import type { Platform } from '../../platform/platform.ts';
-import { describeWith } from '../../sim/api/description-source.ts';
 import type { Remote } from '../../tutor/remote.ts';
 import { type FirstFrame, firstFrame } from '../../ui/first-frame.ts';
 import { lessonPreview } from '../../ui/lesson-preview.ts';
@@ -31,7 +31,7 @@ async function run(start: Start): Promise<void> {
     setUpPageTutor({ platform, directory, language, lessonFolders: [] }, start),
   );
   // The shell loads beside the simulator instead of after it.
-  if (link.lesson !== undefined) void import('../../lessons/prepare.ts');
+  if (link.lesson !== undefined) void import('../../lessons/start/prepare.ts');
   if (isPlain) return runPlain(platform, loading);
   const tutor = await startTutor({
     platform,

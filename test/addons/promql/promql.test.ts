@@ -1,10 +1,10 @@
 /** Compares PromQL with a real `promtool` 2.42: its answers (`test rules`, half a minute after the last sample) and its error messages (`check rules`). */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { evaluate, type Value } from '../../../src/sim/addons/prometheus/promql/evaluate.ts';
-import { parseQuery } from '../../../src/sim/addons/prometheus/promql/parse.ts';
-import type { Labels } from '../../../src/sim/addons/prometheus/promql/values.ts';
-import { addBlock, type Source, samplesOf } from '../../../src/sim/addons/prometheus/samples.ts';
+import { evaluate, type Value } from '../../../src/addons/prometheus/promql/evaluate.ts';
+import { parseQuery } from '../../../src/addons/prometheus/promql/parse.ts';
+import type { Labels } from '../../../src/addons/prometheus/promql/values.ts';
+import { addBlock, type Source, samplesOf } from '../../../src/addons/prometheus/samples.ts';
 
 const MINUTE = 60_000;
 const up = (instance: string, job: string): Labels => ({ __name__: 'up', instance, job });

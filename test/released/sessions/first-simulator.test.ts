@@ -5,8 +5,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { hashText } from '../../../src/kernel/hash.ts';
 import { type FirstSession, freshImage, imageOf, replaySession } from '../../../src/released/simulator-0.1.0.js';
-import { hashText } from '../../../src/sim/kernel/hash.ts';
 
 const read = (name: string) => readFileSync(join(import.meta.dirname, `${name}.k8sd`), 'utf8');
 const parse = (text: string): FirstSession => JSON.parse(text);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { bigCluster, withOneChange } from '../../../src/bench/fake-cluster.ts';
+import { bigCluster, withOneChange } from '../../../src/dev/bench/fake-cluster.ts';
 import type { Hop, TrafficView } from '../../../src/tutor/cluster/traffic-view.ts';
 import { cells } from '../../../src/tutor/line.ts';
 import { textFor } from '../../../src/tutor/text/language.ts';

@@ -1,8 +1,8 @@
 /** Slow motion shows the messages that a command causes, from component to component. */
 import { beforeAll, expect, test } from 'vitest';
-import { createGateway } from '../../../src/shell/gateway.ts';
-import { createShell } from '../../../src/shell/shell.ts';
-import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/sim/world.ts';
+import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/cluster/world.ts';
+import { createGateway } from '../../../src/terminal/gateway.ts';
+import { createShell } from '../../../src/terminal/shell.ts';
 import { createWorldProvider, type WorldProvider } from '../../../src/tutor/cluster/provider.ts';
 import type { Hop, HopAct } from '../../../src/tutor/cluster/traffic-view.ts';
 

@@ -1,6 +1,6 @@
 /** Navigating in the X-ray with the keys of the footer. */
 import { beforeAll, expect, test } from 'vitest';
-import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/sim/world.ts';
+import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/cluster/world.ts';
 import { createWorldProvider } from '../../../src/tutor/cluster/provider.ts';
 import { fakeProvider } from '../fake-cluster.ts';
 import { openFake } from '../open-fake.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createWorld, type Fault, NAMED_CLUSTERS } from '../../../src/sim/world.ts';
+import { createWorld, type Fault, NAMED_CLUSTERS } from '../../../src/cluster/world.ts';
 import { type RaftTab, raftTabOf } from '../../../src/tutor/xray/raft.ts';
 
 const SECOND = 1_000_000;

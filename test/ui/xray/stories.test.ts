@@ -1,8 +1,8 @@
 /** The X-ray shows changes of the cluster. All tests share one cluster, so their order matters. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { createGateway } from '../../../src/shell/gateway.ts';
-import { createShell } from '../../../src/shell/shell.ts';
-import { createWorld, type Fault, NAMED_CLUSTERS, type World } from '../../../src/sim/world.ts';
+import { createWorld, type Fault, NAMED_CLUSTERS, type World } from '../../../src/cluster/world.ts';
+import { createGateway } from '../../../src/terminal/gateway.ts';
+import { createShell } from '../../../src/terminal/shell.ts';
 import { inspect } from '../../../src/tutor/xray/inspect.ts';
 import type { TabId, TabView } from '../../../src/tutor/xray/inspection.ts';
 import { subjectsOf } from '../../../src/tutor/xray/subjects.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createTrace, NO_NOTES, record } from '../../../src/sim/kernel/trace.ts';
+import { createTrace, NO_NOTES, record } from '../../../src/kernel/trace.ts';
 import { writersOf } from '../../../src/tutor/xray/writers.ts';
 
 test('a transaction without a response from etcd gives no writer', () => {

@@ -1,0 +1,129 @@
+/** The configuration of Alertmanager: who hears of which alert. @source config/config.go of prometheus/alertmanager */
+
+import { load, YAMLException } from 'js-yaml';
+import { goQuote } from '../../k8s/api/field-error.ts';
+import { goRegexProblem, matchesGoRegex } from '../../lib/regex/go-regex.ts';
+import { goYamlProblem } from '../../lib/yaml/problem.ts';
+import { promDurationMs } from '../prometheus/promql/tokens.ts';
+import type { Labels } from '../prometheus/promql/values.ts';
+
+export interface Matcher {
+  readonly name: string;
+  readonly value: string;
+  readonly isRegex: boolean;
+  readonly isEqual: boolean;
+}
+
+export interface Route {
+  readonly receiver: string;
+  /** `...`: all labels. */
+  readonly groupBy: readonly string[];
+  readonly groupWaitMs: number;
+  readonly groupIntervalMs: number;
+  readonly repeatIntervalMs: number;
+  readonly matchers: readonly Matcher[];
+  /** Also tries the routes after this one. */
+  readonly goesOn: boolean;
+  readonly routes: readonly Route[];
+}
+
+export interface Receiver {
+  readonly name: string;
+  readonly webhooks: readonly string[];
+  /** Other ways of telling people, such as `slack_configs`. */
+  readonly others: readonly string[];
+}
+
+export interface AlertConfig {
+  readonly route: Route;
+  readonly receivers: readonly Receiver[];
+}
+
+/** The configuration in the image. */
+const IMAGE_CONFIG = `route: {receiver: web.hook, group_by: [alertname], group_wait: 30s, group_interval: 5m, repeat_interval: 1h}
+receivers: [{name: web.hook, webhook_configs: [{url: 'http://127.0.0.1:5001/'}]}]
+`;
+
+type Fields = Readonly<Record<string, unknown>>;
+
+export function readAlertConfig(text = IMAGE_CONFIG): AlertConfig | string {
+  let top: Fields;
+  try {
+    top = (load(text) ?? {}) as Fields;
+  } catch (problem) {
+    if (!(problem instanceof YAMLException)) throw problem;
+    return `yaml: ${goYamlProblem(problem)}`;
+  }
+  if (top['route'] === undefined) return 'no route provided in config';
+  const receivers = list(top['receivers']).map((one): Receiver => {
+    const { name, webhook_configs, ...others } = one;
+    const webhooks = list(webhook_configs).map(({ url }) => String(url));
+    return { name: String(name), webhooks, others: Object.keys(others) };
+  });
+  const route = routeFrom(top['route'] as Fields, undefined);
+  const [problem] = patternsOf(route).flatMap((pattern) => goRegexProblem(anchored(pattern)) ?? []);
+  if (problem !== undefined) return problem;
+  if (route.receiver === '') return 'root route must specify a default receiver';
+  const unknown = receiversOf(route).find((name) => receivers.every((receiver) => receiver.name !== name));
+  return unknown === undefined ? { route, receivers } : `undefined receiver ${goQuote(unknown)} used in route`;
+}
+
+function list(given: unknown): readonly Fields[] {
+  return Array.isArray(given) ? given : [];
+}
+
+function receiversOf({ receiver, routes }: Route): readonly string[] {
+  return [receiver, ...routes.flatMap(receiversOf)];
+}
+
+function patternsOf({ matchers, routes }: Route): readonly string[] {
+  return [...matchers.filter(({ isRegex }) => isRegex).map(({ value }) => value), ...routes.flatMap(patternsOf)];
+}
+
+const anchored = (pattern: string): string => `^(?:${pattern})$`;
+
+/** What a route does not say, it takes from the one above it. */
+function routeFrom(fields: Fields, above: Route | undefined): Route {
+  const duration = (name: string, otherwise: number) => promDurationMs(String(fields[name] ?? '')) ?? otherwise;
+  const pairs = (name: string, isRegex: boolean) =>
+    Object.entries((fields[name] ?? {}) as Labels).map(
+      ([label, value]): Matcher => ({ name: label, value: String(value), isRegex, isEqual: true }),
+    );
+  const given = Array.isArray(fields['matchers']) ? fields['matchers'].map(String) : [];
+  const own: Route = {
+    receiver: String(fields['receiver'] ?? above?.receiver ?? ''),
+    groupBy: Array.isArray(fields['group_by']) ? fields['group_by'].map(String) : (above?.groupBy ?? []),
+    groupWaitMs: duration('group_wait', above?.groupWaitMs ?? 30_000),
+    groupIntervalMs: duration('group_interval', above?.groupIntervalMs ?? 300_000),
+    repeatIntervalMs: duration('repeat_interval', above?.repeatIntervalMs ?? 4 * 3_600_000),
+    matchers: [...given.flatMap(matcherFrom), ...pairs('match', false), ...pairs('match_re', true)],
+    goesOn: fields['continue'] === true,
+    routes: [],
+  };
+  return { ...own, routes: list(fields['routes']).map((one) => routeFrom(one, own)) };
+}
+
+/** `severity="critical"`, `team=~a|b` */
+export function matcherFrom(text: string): readonly Matcher[] {
+  const [, name, op, value = ''] = /^([\w.]+)\s*(=~|!~|!=|=)\s*(.*)$/s.exec(text.trim()) ?? [];
+  if (name === undefined || op === undefined) return [];
+  return [{ name, value: value.replace(/^"(.*)"$/, '$1'), isRegex: op.includes('~'), isEqual: op.startsWith('=') }];
+}
+
+export function isMatching(matchers: readonly Matcher[], labels: Labels): boolean {
+  return matchers.every(({ name, value, isRegex, isEqual }) => {
+    const own = labels[name] ?? '';
+    return (isRegex ? matchesGoRegex(anchored(value), own) : own === value) === isEqual;
+  });
+}
+
+/** The routes whose receivers hear of an alert. */
+export function routesFor(route: Route, labels: Labels): readonly Route[] {
+  const found: Route[] = [];
+  for (const inner of route.routes) {
+    if (!isMatching(inner.matchers, labels)) continue;
+    found.push(...routesFor(inner, labels));
+    if (!inner.goesOn) break;
+  }
+  return found.length === 0 ? [route] : found;
+}

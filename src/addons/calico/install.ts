@@ -1,0 +1,95 @@
+/**
+ * `install` of Calico's image cni: copies the CNI plugins to the node and writes their configuration.
+ * @source projectcalico/calico cni-plugin/pkg/install/install.go
+ */
+import { setup } from 'xstate';
+import type { Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { encodeBase64 } from '../../lib/base64.ts';
+import { jsonComplaint } from '../../lib/go-json.ts';
+import { calicoLog } from './log.ts';
+
+interface Install {
+  readonly env: Readonly<Record<string, string>>;
+}
+
+type Ctx = Context<Install, Io>;
+
+const BINARIES = '/host/opt/cni/bin';
+const CONFIGURATION = '/host/etc/cni/net.d';
+const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
+const PLUGINS = ['bandwidth', 'calico', 'calico-ipam', 'flannel', 'host-local', 'loopback', 'portmap', 'tuning'];
+const SOURCE = 'cni-installer/<nil> <nil>';
+
+const machine = setup({
+  types: {} as { context: Ctx; events: KernelEvent },
+  actions: {
+    install: ({ context: { me, io } }) => {
+      const problem = install(me.env, io);
+      if (problem !== undefined) calicoLog(io, 'FATAL', SOURCE, problem);
+      io.exit(problem === undefined ? 0 : 1);
+    },
+  },
+}).createMachine({
+  id: 'calico-install',
+  context: givenByKernel,
+  initial: 'Running',
+  states: { Running: { entry: 'install' } },
+});
+
+export const calicoInstallProgram: Program = {
+  name: 'calico-install',
+  machine,
+  init: ({ env }): Install => ({ env }),
+};
+
+function install(env: Install['env'], io: Io): string | undefined {
+  const say = (message: string) => calicoLog(io, 'INFO', SOURCE, message);
+  say('Running as a Kubernetes pod');
+  for (const name of PLUGINS) {
+    const path = `${BINARIES}/${name}`;
+    const problem = io.writeFile(path, '\u007fELF\n');
+    if (problem !== undefined) return `Failed to install ${path}: ${problem}`;
+    say(`Installed ${path}`);
+  }
+  say(`Wrote Calico CNI binaries to ${BINARIES}`);
+  const name = env['CNI_CONF_NAME'] ?? '10-calico.conflist';
+  const text = (env['CNI_NETWORK_CONFIG'] ?? '')
+    .replaceAll('__KUBERNETES_NODE_NAME__', env['KUBERNETES_NODE_NAME'] ?? io.host)
+    .replaceAll('__KUBECONFIG_FILEPATH__', '/etc/cni/net.d/calico-kubeconfig')
+    .replaceAll('__CNI_MTU__', env['CNI_MTU'] ?? '1500');
+  const complaint = jsonComplaint(text, true);
+  if (complaint !== undefined) return `CNI config is not valid JSON: ${complaint.message}`;
+  const problem =
+    io.writeFile(`${CONFIGURATION}/calico-kubeconfig`, kubeconfig(env, io)) ??
+    io.writeFile(`${CONFIGURATION}/${name}`, text);
+  if (problem !== undefined) return `open ${CONFIGURATION}/${name}: ${problem}`;
+  say(`Created ${CONFIGURATION}/${name}`);
+  say('Done configuring CNI.  Sleep= false');
+  return undefined;
+}
+
+function kubeconfig(env: Install['env'], io: Io): string {
+  const server = `https://${env['KUBERNETES_SERVICE_HOST'] ?? ''}:${env['KUBERNETES_SERVICE_PORT'] ?? ''}`;
+  const authority = encodeBase64(io.readFile(`${ACCOUNT}/ca.crt`) ?? '');
+  return `# Kubeconfig file for Calico CNI plugin.
+apiVersion: v1
+kind: Config
+clusters:
+- name: local
+  cluster:
+    server: ${server}
+    certificate-authority-data: ${authority}
+users:
+- name: calico
+  user:
+    token: ${io.readFile(`${ACCOUNT}/token`) ?? ''}
+contexts:
+- name: calico-context
+  context:
+    cluster: local
+    user: calico
+current-context: calico-context`;
+}

@@ -1,0 +1,263 @@
+/**
+ * Tigera's operator: installs Calico as the object Installation asks, and reports in TigeraStatus objects. Models tigera/operator v1.40.
+ */
+import { load } from 'js-yaml';
+import { setup } from 'xstate';
+import { semanticEqual } from '../../k8s/api/equal.ts';
+import { findKind } from '../../k8s/api/kinds.ts';
+import { formatApiPath } from '../../k8s/api/path.ts';
+import type { ConfigMap, DaemonSet, KubeObject } from '../../k8s/api/types.ts';
+import {
+  type ApiClient,
+  apiClientEvent,
+  apiRequest,
+  createApiClient,
+  inClusterConfig,
+  readReply,
+} from '../../k8s/client/api-client.ts';
+import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import type { Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { ofFamily } from '../../lib/address.ts';
+import { formatTime } from '../../lib/time/time.ts';
+import { SECOND } from '../../lib/units.ts';
+import { poolsOfInstallation } from './installation.ts';
+import { GROUP } from './pools.ts';
+
+export interface Manifests {
+  /** Of all custom resources. */
+  definitions(): KubeObject[];
+  calico(): KubeObject[];
+}
+
+interface Operator {
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  client: ApiClient | undefined;
+  /** Range of all pods; undefined until kubeadm's configuration has been read, '' if there is none. */
+  range: string | undefined;
+  readonly caches: InformerSet<'installations' | 'statuses' | 'pools' | 'daemonsets'>;
+  /** Objects that it still has to create, in this order. */
+  missing: readonly KubeObject[];
+  /** Objects that it has created or found since `missing` was last empty. */
+  found: readonly KubeObject[];
+  hasStarted: boolean;
+  /** Why it cannot install Calico. */
+  problem: string;
+}
+
+type Ctx = Context<Operator, Io>;
+type Args = { context: Ctx; event: KernelEvent };
+
+const OPERATOR = '/apis/operator.tigera.io/v1';
+const informers = defineInformers({
+  installations: { path: `${OPERATOR}/installations` },
+  statuses: { path: `${OPERATOR}/tigerastatuses` },
+  pools: { path: `/apis/${GROUP}/ippools` },
+  daemonsets: { path: '/apis/apps/v1/namespaces/calico-system/daemonsets' },
+});
+
+const RANGE = 'range';
+const CREATED = 'created';
+const WRITTEN = 'written';
+const RETRY = 'RETRY';
+const RETRY_US = 5 * SECOND;
+
+export function defineTigeraOperator(manifests: Manifests): Program {
+  const machine = setup({
+    types: {} as { context: Ctx; events: KernelEvent },
+    actions: {
+      start: (args) => start(args, manifests),
+      install: ({ context: { me, io } }) => converge(me, io, manifests),
+      work: (args) => work(args, manifests),
+      retry: ({ context: { me, io } }) => createNext(me, io),
+      end: ({ context }) => context.io.exit(0),
+    },
+    guards: { isInformed: ({ context: { me } }) => me.range !== undefined && informers.synced(me.caches) },
+  }).createMachine({
+    id: 'tigera-operator',
+    context: givenByKernel,
+    initial: 'Starting',
+    on: { SIGTERM: { actions: 'end' }, [RETRY]: { actions: 'retry' }, '*': { actions: 'work' } },
+    states: {
+      Starting: {
+        entry: 'start',
+        always: { guard: 'isInformed', target: 'Running' },
+      },
+      Running: { entry: 'install' },
+    },
+  });
+  return {
+    name: 'tigera-operator',
+    cpu: { idleMillis: 1, eventUs: 300 },
+    machine,
+    init: ({ args, env }): Operator => ({
+      args,
+      env,
+      client: undefined,
+      range: undefined,
+      caches: informers.create(),
+      missing: [],
+      found: [],
+      hasStarted: false,
+      problem: '',
+    }),
+  };
+}
+
+function say(io: Io, level: 'info' | 'error', logger: string, msg: string): void {
+  io.log(JSON.stringify({ level, ts: formatTime(io.wallMs()), logger, msg }));
+}
+
+function start({ context: { me, io } }: Args, manifests: Manifests): void {
+  say(io, 'info', 'setup', 'Version: v1.40.3');
+  const found = inClusterConfig(io, me.env, 'operator');
+  if (!found.ok) {
+    say(io, 'error', 'setup', found.error);
+    io.exit(1);
+    return;
+  }
+  me.client = createApiClient(found.config, 20, 30);
+  apiRequest(me.client, io, { method: 'GET', path: '/api/v1/namespaces/kube-system/configmaps/kubeadm-config' }, RANGE);
+  if (me.args.some((arg) => /^--?manage-crds(=true)?$/.test(arg))) create(me, io, manifests.definitions());
+  informers.start(me.caches, me.client, io);
+}
+
+function work({ context: { me, io }, event }: Args, manifests: Manifests): void {
+  if (me.client === undefined || apiClientEvent(me.client, io, event)) return;
+  if (event.type === 'REPLY' && event['tag'] === CREATED) {
+    created(me, io, event);
+    return;
+  }
+  let isChanged = false;
+  if (event.type === 'REPLY' && event['tag'] === RANGE) {
+    const reply = readReply(event);
+    const text = reply.ok ? (reply.body as ConfigMap).data?.['ClusterConfiguration'] : undefined;
+    const { networking } = load(text ?? '{}') as { networking?: { podSubnet?: string } };
+    me.range = ofFamily(networking?.podSubnet ?? '', 4) ?? '';
+  }
+  informers.event(me.caches, me.client, io, event, (name, { type, object }) => {
+    isChanged = true;
+    // The operator recreates calico-node when it is deleted.
+    if (name === 'daemonsets' && type === 'deleted' && object.metadata.name === 'calico-node') me.hasStarted = false;
+  });
+  if (isChanged) converge(me, io, manifests);
+}
+
+/** Installs Calico once its IP pools are valid. */
+function converge(me: Operator, io: Io, manifests: Manifests): void {
+  const { caches, range } = me;
+  const installation = caches.installations.objects.get('default');
+  if (range === undefined || !informers.synced(caches) || installation === undefined) return;
+  const pools = poolsOfInstallation(installation, range);
+  const problem = typeof pools === 'string' ? pools : '';
+  if (problem !== me.problem && problem !== '') say(io, 'error', 'controller_ippool', problem);
+  me.problem = problem;
+  report(me, io, 'ippools', problem, '');
+  if (typeof pools === 'string') {
+    report(me, io, 'calico', 'waiting for enabled IP pools to be created', '');
+    return;
+  }
+  for (const pool of pools) updatePool(me, io, pool);
+  if (!me.hasStarted) {
+    me.hasStarted = true;
+    create(me, io, [...pools, ...manifests.calico().map((object) => ownedBy(installation, object))]);
+  }
+  const { desiredNumberScheduled = 0, numberReady = 0 } =
+    (caches.daemonsets.objects.get('calico-system/calico-node') as DaemonSet | undefined)?.status ?? {};
+  const awaited = desiredNumberScheduled - numberReady;
+  const waits = `DaemonSet "calico-system/calico-node" is not available (awaiting ${awaited} nodes)`;
+  report(me, io, 'calico', '', desiredNumberScheduled > 0 && awaited === 0 ? '' : waits);
+}
+
+/** The garbage collector removes Calico when its Installation is deleted. The IP pools stay. */
+function ownedBy({ apiVersion, kind, metadata: { name, uid = '' } }: KubeObject, object: KubeObject): KubeObject {
+  const ownerReferences = [{ apiVersion, kind, name, uid, controller: true, blockOwnerDeletion: true }];
+  return { ...object, metadata: { ...object.metadata, ownerReferences } };
+}
+
+function updatePool({ client, caches }: Operator, io: Io, pool: KubeObject): void {
+  const { name } = pool.metadata;
+  const known = caches.pools.objects.get(name);
+  if (client === undefined || known === undefined || semanticEqual(known['spec'], pool['spec'])) return;
+  const contentType = 'application/merge-patch+json';
+  const body = { spec: pool['spec'] };
+  apiRequest(client, io, { method: 'PATCH', path: `/apis/${GROUP}/ippools/${name}`, body, contentType }, WRITTEN);
+}
+
+function create(me: Operator, io: Io, objects: readonly KubeObject[]): void {
+  const isIdle = me.missing.length === 0;
+  me.missing = [...me.missing, ...objects];
+  if (isIdle) createNext(me, io);
+}
+
+function createNext({ client, missing: [body] }: Operator, io: Io): void {
+  if (client === undefined || body === undefined) return;
+  const { namespace } = body.metadata;
+  const kind = findKind(body.kind);
+  const path =
+    kind === undefined
+      ? `/apis/${GROUP}/ippools`
+      : formatApiPath({ group: kind.group, version: kind.version, resource: kind.plural, namespace });
+  apiRequest(client, io, { method: 'POST', path, body }, CREATED);
+}
+
+function created(me: Operator, io: Io, event: KernelEvent): void {
+  const reply = readReply(event);
+  if (reply.ok || /already exists/.test(reply.error)) {
+    me.found = me.missing.length === 1 ? [] : [...me.found, ...me.missing.slice(0, 1)];
+    me.missing = me.missing.slice(1);
+    createNext(me, io);
+    return;
+  }
+  say(io, 'error', 'controller_installation', reply.error);
+  // It starts again, because what it has found may have been the terminating namespace of a previous Installation.
+  me.missing = [...me.found, ...me.missing];
+  me.found = [];
+  io.setTimer(RETRY, RETRY_US, { type: RETRY });
+}
+
+/** Writes a TigeraStatus if it has changed. @param problem  it is degraded  @param waits  it is progressing */
+function report({ client, caches }: Operator, io: Io, name: string, problem: string, waits: string): void {
+  const installation = caches.installations.objects.get('default');
+  if (client === undefined || installation === undefined) return;
+  const known = caches.statuses.objects.get(name);
+  if (known === undefined) {
+    const body = ownedBy(installation, {
+      apiVersion: 'operator.tigera.io/v1',
+      kind: 'TigeraStatus',
+      metadata: { name },
+      spec: {},
+    });
+    apiRequest(client, io, { method: 'POST', path: `${OPERATOR}/tigerastatuses`, body }, WRITTEN);
+    return;
+  }
+  const before = (known['status'] as { readonly conditions?: readonly Condition[] } | undefined)?.conditions ?? [];
+  const isDone = problem === '' && waits === '';
+  const conditions = [
+    conditionOf('Available', isDone, isDone ? 'All objects available' : ''),
+    conditionOf('Progressing', waits !== '', waits),
+    conditionOf('Degraded', problem !== '', problem),
+  ].map((condition) => {
+    const old = before.find(({ type }) => type === condition.type);
+    const isSame = old?.status === condition.status;
+    return { ...condition, lastTransitionTime: isSame ? old.lastTransitionTime : formatTime(io.wallMs()) };
+  });
+  if (semanticEqual(conditions, before)) return;
+  const path = `${OPERATOR}/tigerastatuses/${name}/status`;
+  const contentType = 'application/merge-patch+json';
+  apiRequest(client, io, { method: 'PATCH', path, body: { status: { conditions } }, contentType }, WRITTEN);
+}
+
+interface Condition {
+  readonly type: string;
+  readonly status: string;
+  readonly message: string;
+  readonly lastTransitionTime?: string;
+}
+
+function conditionOf(type: string, isTrue: boolean, message: string): Condition {
+  return { type, status: isTrue ? 'True' : 'False', message };
+}

@@ -1,0 +1,399 @@
+/** Decides the next steps of cert-manager's controller for an object. */
+
+import {
+  issue,
+  newKeyId,
+  parseCertificates,
+  parseSigningRequest,
+  privateKeyPem,
+  signingRequestPem,
+} from '../../k8s/api/certificates/certificate.ts';
+import type { HttpRequest } from '../../k8s/api/http.ts';
+import type { KubeObject } from '../../k8s/api/types.ts';
+import type { InformerSet } from '../../k8s/client/informer.ts';
+import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
+import { formatTime } from '../../lib/time/time.ts';
+
+export type Caches = InformerSet<'certificates' | 'clusterissuers' | 'ingresses' | 'issuers' | 'requests' | 'secrets'>;
+
+export interface Known {
+  readonly caches: Caches;
+  /** Private keys of certificates that are being issued, by `namespace/name`. */
+  readonly keys: Map<string, string>;
+  /** cert-manager's own namespace, in which ClusterIssuers look for their Secrets. */
+  readonly namespace: string;
+  readonly nowMs: number;
+  random(): number;
+}
+
+export type Step =
+  | { readonly k: 'write'; readonly request: HttpRequest }
+  /** Reconcile again after a delay. */
+  | { readonly k: 'later'; readonly delayMs: number }
+  | {
+      readonly k: 'event';
+      readonly component: string;
+      readonly about: KubeObject;
+      readonly type: 'Normal' | 'Warning';
+      readonly reason: string;
+      readonly message: string;
+    };
+
+interface Condition {
+  readonly type: string;
+  readonly status: 'True' | 'False';
+  readonly reason: string;
+  readonly message: string;
+}
+
+interface IssuerRef {
+  readonly name: string;
+  readonly kind?: string;
+}
+
+interface CertificateSpec {
+  readonly secretName: string;
+  readonly issuerRef: IssuerRef;
+  readonly dnsNames?: readonly string[];
+  readonly ipAddresses?: readonly string[];
+  readonly commonName?: string;
+  readonly isCA?: boolean;
+  /** Duration such as `2160h`. */
+  readonly duration?: string;
+}
+
+interface RequestSpec {
+  readonly request: string;
+  readonly issuerRef: IssuerRef;
+  readonly isCA?: boolean;
+  readonly duration?: string;
+}
+
+const HOUR_MS = 3_600_000;
+const USUAL_HOURS = 90 * 24;
+const GROUP = '/apis/cert-manager.io/v1';
+
+const specOf = <Spec>(object: KubeObject) => object['spec'] as Spec;
+const statusOf = (object: KubeObject) => (object['status'] ?? {}) as { readonly conditions?: readonly (Condition & { readonly lastTransitionTime?: string })[]; readonly certificate?: string; readonly ca?: string; readonly revision?: number }; // biome-ignore format: a type
+const placeOf = ({ metadata }: KubeObject) => `${metadata.namespace ?? ''}/${metadata.name}`.replace(/^\//, '');
+const isTrue = (object: KubeObject, type: string) => statusOf(object).conditions?.some((one) => one.type === type && one.status === 'True') === true; // biome-ignore format: one expression
+
+export function nextSteps(kind: string, object: KubeObject, known: Known): Step[] {
+  switch (kind) {
+    case 'issuers':
+    case 'clusterissuers':
+      return issuerSteps(object, known);
+    case 'certificates':
+      return certificateSteps(object, known);
+    case 'requests':
+      return requestSteps(object, known);
+    default:
+      return ingressSteps(object, known);
+  }
+}
+
+function event(
+  component: string,
+  about: KubeObject,
+  reason: string,
+  message: string,
+  type: 'Normal' | 'Warning' = 'Normal',
+): Step {
+  return { k: 'event', component, about, type, reason, message };
+}
+
+/** Updates the status if conditions or other fields have changed. */
+function statusSteps(
+  resource: string,
+  object: KubeObject,
+  conditions: readonly Condition[],
+  { nowMs }: Known,
+  more: object = {},
+): Step[] {
+  const { namespace, name, generation } = object.metadata;
+  const before = statusOf(object).conditions ?? [];
+  const isSame = (one: Condition) => before.some((other) => other.type === one.type && other.status === one.status && other.reason === one.reason && other.message === one.message); // biome-ignore format: one expression
+  if (conditions.every(isSame) && Object.keys(more).length === 0) return [];
+  const changed = conditions.map((one) => {
+    const known = before.find(({ type, status }) => type === one.type && status === one.status);
+    const lastTransitionTime = known?.lastTransitionTime ?? formatTime(nowMs);
+    return {
+      ...one,
+      lastTransitionTime,
+      ...(resource !== 'certificaterequests' && { observedGeneration: generation ?? 1 }),
+    };
+  });
+  const others = before.filter(({ type }) => !conditions.some((one) => one.type === type));
+  const place = namespace === undefined ? '' : `/namespaces/${namespace}`;
+  const body = { status: { conditions: [...others, ...changed], ...more } };
+  const path = `${GROUP}${place}/${resource}/${name}/status`;
+  return [{ k: 'write', request: { method: 'PATCH', path, body, contentType: 'application/merge-patch+json' } }];
+}
+
+function issuerSteps(issuer: KubeObject, known: Known): Step[] {
+  const { namespace, name } = issuer.metadata;
+  const spec = specOf<{ readonly selfSigned?: object; readonly ca?: { readonly secretName: string }; readonly acme?: { readonly server: string } }>(issuer); // biome-ignore format: a type
+  const resource = namespace === undefined ? 'clusterissuers' : 'issuers';
+  const ready = (status: 'True' | 'False', reason: string, message: string): Condition[] => [{ type: 'Ready', status, reason, message }]; // biome-ignore format: one expression
+  if (spec.selfSigned !== undefined) return statusSteps(resource, issuer, ready('True', 'IsReady', ''), known);
+  if (spec.ca !== undefined) {
+    const secret = known.caches.secrets.objects.get(`${namespace ?? known.namespace}/${spec.ca.secretName}`);
+    const why = `Error getting keypair for CA issuer: secrets "${spec.ca.secretName}" not found`;
+    const conditions = secret === undefined ? ready('False', 'ErrGetKeyPair', why) : ready('True', 'KeyPairVerified', 'Signing CA verified'); // biome-ignore format: one expression
+    return statusSteps(resource, issuer, conditions, known);
+  }
+  // The simulated cluster has no internet, so ACME servers are unreachable.
+  const host = /^https?:\/\/([^/:]+)/.exec(spec.acme?.server ?? '')?.[1] ?? name;
+  const why = `Failed to register ACME account: Get "${spec.acme?.server}": dial tcp: lookup ${host}: no such host`;
+  return statusSteps(resource, issuer, ready('False', 'ErrRegisterACMEAccount', why), known);
+}
+
+function issuerOf({ caches }: Known, namespace: string, { kind = 'Issuer', name }: IssuerRef): KubeObject | undefined {
+  return kind === 'ClusterIssuer'
+    ? caches.clusterissuers.objects.get(name)
+    : caches.issuers.objects.get(`${namespace}/${name}`);
+}
+
+const decoded = (secret: KubeObject | undefined, key: string) => decodeBase64(((secret?.['data'] ?? {}) as Record<string, string>)[key] ?? '') ?? ''; // biome-ignore format: one expression
+
+/** Why a certificate must be issued; undefined if its Secret contains a valid one. */
+function issuingReason(
+  spec: CertificateSpec,
+  secret: KubeObject | undefined,
+  nowMs: number,
+): readonly [string, string] | undefined {
+  if (secret === undefined) return ['DoesNotExist', 'Issuing certificate as Secret does not exist'];
+  const [certificate] = parseCertificates(decoded(secret, 'tls.crt'));
+  if (certificate === undefined) return ['MissingData', 'Issuing certificate as Secret does not contain a certificate'];
+  const names = [...(spec.dnsNames ?? []), ...(spec.ipAddresses ?? [])];
+  if (names.join() !== certificate.sans.join()) return ['SecretMismatch', 'Existing issued Secret is not up to date for spec: [spec.dnsNames]']; // biome-ignore format: a message
+  if (nowMs >= renewalMs(certificate)) return ['Renewing', `Renewing certificate as renewal was scheduled at ${formatTime(renewalMs(certificate))}`]; // biome-ignore format: a message
+  return undefined;
+}
+
+/** Renewal time: after two thirds of the certificate's lifetime. */
+function renewalMs({ notBefore, notAfter }: { readonly notBefore: number; readonly notAfter: number }): number {
+  return notBefore + ((notAfter - notBefore) * 2) / 3;
+}
+
+function certificateSteps(certificate: KubeObject, known: Known): Step[] {
+  const { caches, nowMs } = known;
+  const { namespace = '', name } = certificate.metadata;
+  const spec = specOf<CertificateSpec>(certificate);
+  const secret = caches.secrets.objects.get(`${namespace}/${spec.secretName}`);
+  const why = issuingReason(spec, secret, nowMs);
+  if (why === undefined) return readySteps(certificate, secret, known);
+  const [reason, message] = why;
+  const request = caches.requests.objects.get(`${namespace}/${name}-${nextRevision(certificate)}`);
+  if (request === undefined) {
+    const issuing: Condition = { type: 'Issuing', status: 'True', reason, message };
+    // During a renewal, the old certificate stays Ready.
+    const conditions = reason === 'Renewing' ? [issuing] : [issuing, { ...issuing, type: 'Ready', status: 'False' } as const]; // biome-ignore format: one list
+    return [
+      event('certificates-trigger', certificate, 'Issuing', message),
+      event(
+        'certificates-key-manager',
+        certificate,
+        'Generated',
+        `Stored new private key in temporary Secret resource "${name}-${newKeyId(known.random).slice(0, 5)}"`,
+      ),
+      event(
+        'certificates-request-manager',
+        certificate,
+        'Requested',
+        `Created new CertificateRequest resource "${name}-${nextRevision(certificate)}"`,
+      ),
+      ...statusSteps('certificates', certificate, conditions, known),
+      { k: 'write', request: newRequest(certificate, known) },
+    ];
+  }
+  return isTrue(request, 'Ready') ? storeCertificate(certificate, request, secret, known) : [];
+}
+
+/** Updates the status of a certificate whose Secret is valid. */
+function readySteps(certificate: KubeObject, secret: KubeObject | undefined, known: Known): Step[] {
+  const [issued] = parseCertificates(decoded(secret, 'tls.crt'));
+  if (issued === undefined) return [];
+  const renewal = renewalMs(issued);
+  const later: Step = { k: 'later', delayMs: renewal - known.nowMs };
+  const isIssuing = isTrue(certificate, 'Issuing');
+  if (isTrue(certificate, 'Ready') && !isIssuing) return [later];
+  const ready: Condition = { type: 'Ready', status: 'True', reason: 'Ready', message: 'Certificate is up to date and has not expired' }; // biome-ignore format: one object
+  const status = {
+    notBefore: formatTime(issued.notBefore),
+    notAfter: formatTime(issued.notAfter),
+    renewalTime: formatTime(renewal),
+    ...(isIssuing && { revision: nextRevision(certificate) }),
+  };
+  return [...statusSteps('certificates', withoutIssuing(certificate), [ready], known, status), later];
+}
+
+function withoutIssuing(certificate: KubeObject): KubeObject {
+  const status = statusOf(certificate);
+  return {
+    ...certificate,
+    status: { ...status, conditions: status.conditions?.filter(({ type }) => type !== 'Issuing') },
+  };
+}
+
+/** Number of the next issuance, counted in the status. */
+function nextRevision(certificate: KubeObject): number {
+  return (statusOf(certificate).revision ?? 0) + 1;
+}
+
+function newRequest(certificate: KubeObject, { keys, random, namespace: own }: Known): HttpRequest {
+  const { namespace = '', name, uid } = certificate.metadata;
+  const {
+    issuerRef,
+    commonName = '',
+    dnsNames = [],
+    ipAddresses = [],
+    isCA,
+    duration,
+  } = specOf<CertificateSpec>(certificate);
+  const keyId = newKeyId(random);
+  keys.set(placeOf(certificate), keyId);
+  const csr = signingRequestPem({ subject: { cn: commonName, o: [] }, sans: [...dnsNames, ...ipAddresses], keyId });
+  const owner = {
+    apiVersion: 'cert-manager.io/v1',
+    kind: 'Certificate',
+    name,
+    uid,
+    controller: true,
+    blockOwnerDeletion: true,
+  };
+  const revision = nextRevision(certificate);
+  const annotations = {
+    'cert-manager.io/certificate-name': name,
+    'cert-manager.io/certificate-revision': String(revision),
+  };
+  return {
+    method: 'POST',
+    path: `${GROUP}/namespaces/${namespace}/certificaterequests`,
+    body: {
+      apiVersion: 'cert-manager.io/v1',
+      kind: 'CertificateRequest',
+      metadata: { name: `${name}-${revision}`, namespace, annotations, ownerReferences: [owner] },
+      spec: {
+        request: encodeBase64(csr),
+        issuerRef,
+        username: `system:serviceaccount:${own}:cert-manager`,
+        ...(isCA === true && { isCA }),
+        ...(duration && { duration }),
+      },
+    },
+  };
+}
+
+function storeCertificate(
+  certificate: KubeObject,
+  request: KubeObject,
+  secret: KubeObject | undefined,
+  { keys }: Known,
+): Step[] {
+  const { namespace = '', name } = certificate.metadata;
+  const { secretName, issuerRef, dnsNames = [] } = specOf<CertificateSpec>(certificate);
+  const { certificate: pem = '', ca = '' } = statusOf(request);
+  const keyId = keys.get(placeOf(certificate));
+  // The private key is only in memory, so a request whose key was lost in a restart is deleted.
+  if (keyId === undefined) return [{ k: 'write', request: { method: 'DELETE', path: `${GROUP}/namespaces/${namespace}/certificaterequests/${request.metadata.name}` } }]; // biome-ignore format: one list
+  const annotations = {
+    'cert-manager.io/alt-names': dnsNames.join(','),
+    'cert-manager.io/certificate-name': name,
+    'cert-manager.io/issuer-kind': issuerRef.kind ?? 'Issuer',
+    'cert-manager.io/issuer-name': issuerRef.name,
+  };
+  const data = { 'ca.crt': ca, 'tls.crt': pem, 'tls.key': encodeBase64(privateKeyPem(keyId)) };
+  const labels = { 'controller.cert-manager.io/fao': 'true' };
+  const path = `/api/v1/namespaces/${namespace}/secrets`;
+  const body = { apiVersion: 'v1', kind: 'Secret', metadata: { name: secretName, namespace, annotations, labels }, type: 'kubernetes.io/tls', data }; // biome-ignore format: one object
+  const write: HttpRequest =
+    secret === undefined
+      ? { method: 'POST', path, body }
+      : { method: 'PATCH', path: `${path}/${secretName}`, body: { metadata: { annotations, labels }, data }, contentType: 'application/merge-patch+json' }; // biome-ignore format: one object
+  return [
+    { k: 'write', request: write },
+    event('certificates-issuing', certificate, 'Issuing', 'The certificate has been successfully issued'),
+  ];
+}
+
+function requestSteps(request: KubeObject, known: Known): Step[] {
+  if (isTrue(request, 'Ready')) return [];
+  const { namespace = '' } = request.metadata;
+  const { issuerRef } = specOf<RequestSpec>(request);
+  const kind = issuerRef.kind ?? 'Issuer';
+  const approved: Condition = { type: 'Approved', status: 'True', reason: 'cert-manager.io', message: 'Certificate request has been approved by cert-manager.io' }; // biome-ignore format: one object
+  const pending = (message: string): Condition[] => [approved, { type: 'Ready', status: 'False', reason: 'Pending', message }]; // biome-ignore format: one list
+  const issuer = issuerOf(known, namespace, issuerRef);
+  if (issuer === undefined) {
+    const text = `Referenced "${kind}" not found: ${kind.toLowerCase()}.cert-manager.io "${issuerRef.name}" not found`;
+    const steps = statusSteps('certificaterequests', request, pending(text), known);
+    return steps.length === 0
+      ? []
+      : [...steps, event('certificaterequests-issuer-selfsigned', request, 'IssuerNotFound', text)];
+  }
+  if (!isTrue(issuer, 'Ready')) return statusSteps('certificaterequests', request, pending('Referenced issuer does not have a Ready status condition'), known); // biome-ignore format: one line
+  const signed = sign(request, issuer, known);
+  if (signed === undefined) return [];
+  const ready: Condition = { type: 'Ready', status: 'True', reason: 'Issued', message: 'Certificate fetched from issuer successfully' }; // biome-ignore format: one object
+  return [
+    ...statusSteps('certificaterequests', request, [approved, ready], known, signed),
+    event('certificaterequests-issuer-ca', request, 'CertificateIssued', ready.message),
+  ];
+}
+
+function sign(
+  request: KubeObject,
+  issuer: KubeObject,
+  { caches, nowMs, namespace: own }: Known,
+): { certificate: string; ca: string } | undefined {
+  const { request: text, isCA = false, duration } = specOf<RequestSpec>(request);
+  const csr = parseSigningRequest(decodeBase64(text) ?? '');
+  if (csr === undefined) return undefined;
+  const hours = Number(/^(\d+)h/.exec(duration ?? '')?.[1] ?? USUAL_HOURS);
+  const notBefore = nowMs - (nowMs % 1_000);
+  const wanted = { subject: csr.subject, keyId: csr.keyId, notBefore, notAfter: notBefore + hours * HOUR_MS, sans: csr.sans, isCa: isCA, usages: ['server auth'] as const }; // biome-ignore format: one object
+  const { ca } = specOf<{ readonly ca?: { readonly secretName: string } }>(issuer);
+  if (ca === undefined) {
+    const own = encodeBase64(issue('self', wanted));
+    return { certificate: own, ca: own };
+  }
+  const secret = caches.secrets.objects.get(`${issuer.metadata.namespace ?? own}/${ca.secretName}`);
+  const authority = { certificate: decoded(secret, 'tls.crt'), key: decoded(secret, 'tls.key') };
+  return { certificate: encodeBase64(issue(authority, wanted)), ca: encodeBase64(authority.certificate) };
+}
+
+/** An annotated Ingress gets a Certificate for each of its TLS Secrets. */
+function ingressSteps(ingress: KubeObject, { caches }: Known): Step[] {
+  const { namespace = '', name, uid, annotations = {} } = ingress.metadata;
+  const cluster = annotations['cert-manager.io/cluster-issuer'];
+  const issuer = cluster ?? annotations['cert-manager.io/issuer'];
+  if (issuer === undefined) return [];
+  const { tls = [] } = specOf<{ readonly tls?: readonly { readonly hosts?: readonly string[]; readonly secretName?: string }[] }>(ingress); // biome-ignore format: a type
+  const issuerRef = {
+    name: issuer,
+    kind: cluster === undefined ? 'Issuer' : 'ClusterIssuer',
+    group: 'cert-manager.io',
+  };
+  const owner = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'Ingress',
+    name,
+    uid,
+    controller: true,
+    blockOwnerDeletion: true,
+  };
+  return tls.flatMap(({ hosts = [], secretName = '' }): Step[] => {
+    if (secretName === '' || caches.certificates.objects.has(`${namespace}/${secretName}`)) return [];
+    const body = {
+      apiVersion: 'cert-manager.io/v1',
+      kind: 'Certificate',
+      metadata: { name: secretName, namespace, ownerReferences: [owner] },
+      spec: { secretName, dnsNames: hosts, issuerRef, usages: ['digital signature', 'key encipherment'] },
+    };
+    return [
+      { k: 'write', request: { method: 'POST', path: `${GROUP}/namespaces/${namespace}/certificates`, body } },
+      event('ingress-shim', ingress, 'CreateCertificate', `Successfully created Certificate "${secretName}"`),
+    ];
+  });
+}

@@ -1,0 +1,220 @@
+/**
+ * The cloud controller manager: one leader runs the controllers that need the cloud's API, for nodes, load balancers and routes.
+ * @source k8s.io/cloud-provider/app/controllermanager.go
+ */
+import { setup } from 'xstate';
+import { uuidOf } from '../../k8s/api/hash.ts';
+import type { Node, Service } from '../../k8s/api/types.ts';
+import {
+  type ApiClient,
+  apiClientEvent,
+  type ConfigResult,
+  configFromKubeconfig,
+  createApiClient,
+  inClusterConfig,
+} from '../../k8s/client/api-client.ts';
+import { createEventRecorder, eventRecorderEvent } from '../../k8s/client/event-recorder.ts';
+import { flagBool, flagInt, flagMs, flagText, type ParsedFlags, parseFlags } from '../../k8s/client/flags.ts';
+import { type Delta, defineInformers } from '../../k8s/client/informer.ts';
+import { klog } from '../../k8s/client/klog.ts';
+import { createElection, type Election, electionEvent, startElection } from '../../k8s/client/leader-election.ts';
+import { add, createWorkQueue, WORK_DUE } from '../../k8s/client/work-queue.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { managerFlags } from './flags.ts';
+import { lifecycleWork, nodesInNeed, nodeWork } from './nodes.ts';
+import { ALL_ROUTES, routeWork } from './routes.ts';
+import { hostsWork, needsSync, servicesBehind, serviceWork } from './services.ts';
+import { type AllWork, type Manager, type QueueName, startWork, workAnswered } from './work.ts';
+
+interface CloudControllerManager extends Omit<Manager, 'io' | 'client' | 'flags'> {
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  client: ApiClient | undefined;
+  flags: ParsedFlags | undefined;
+  election: Election | undefined;
+}
+
+type Ctx = Context<CloudControllerManager, Io>;
+type Args = { context: Ctx; event: KernelEvent };
+
+const informers = defineInformers({
+  nodes: { path: '/api/v1/nodes' },
+  services: { path: '/api/v1/services' },
+});
+
+const allWork: AllWork = {
+  nodes: nodeWork,
+  lifecycle: lifecycleWork,
+  services: serviceWork,
+  hosts: hostsWork,
+  routes: routeWork,
+};
+
+export const cloudControllerManagerMachine = setup({
+  types: {} as { context: Ctx; events: KernelEvent },
+  actions: { start, begin, work, monitor, checkRoutes, lose },
+}).createMachine({
+  id: 'cloud-controller-manager',
+  context: givenByKernel,
+  initial: 'electing',
+  states: {
+    electing: { entry: 'start', on: { LEADER_ELECTED: 'leading', '*': { actions: 'work' } } },
+    leading: {
+      entry: 'begin',
+      on: {
+        MONITOR: { actions: 'monitor' },
+        CHECK_ROUTES: { actions: 'checkRoutes' },
+        LEADER_LOST: { actions: 'lose' },
+        '*': { actions: 'work' },
+      },
+    },
+  },
+});
+
+export const cloudControllerManagerProgram: Program = {
+  name: 'cloud-controller-manager',
+  cpu: { idleMillis: 1, eventUs: 300 },
+  machine: cloudControllerManagerMachine,
+  init: ({ args, env }): CloudControllerManager => ({
+    args,
+    env,
+    token: env['CLOUD_TOKEN'] ?? '',
+    client: undefined,
+    flags: undefined,
+    election: undefined,
+    caches: informers.create(),
+    recorders: {
+      nodes: createEventRecorder('cloud-node-controller'),
+      lifecycle: createEventRecorder('cloud-node-lifecycle-controller'),
+      services: createEventRecorder('service-controller'),
+      routes: createEventRecorder('route_controller'),
+    },
+    queues: {
+      nodes: createWorkQueue('nodes'),
+      lifecycle: createWorkQueue('lifecycle'),
+      services: createWorkQueue('services'),
+      hosts: createWorkQueue('hosts'),
+      routes: createWorkQueue('routes'),
+    },
+    backends: new Map(),
+  }),
+};
+
+function start({ context: { me, io } }: Args): void {
+  const parsed = parseFlags(managerFlags, me.args);
+  if (!parsed.ok) {
+    io.log(`Error: ${parsed.error}`);
+    io.exit(1);
+    return;
+  }
+  const { flags } = parsed;
+  me.flags = flags;
+  klog(io, 'I', 'serving.go:386', 'Generated self-signed cert in-memory');
+  const provider = flagText(flags, 'cloud-provider');
+  const problem =
+    provider === ''
+      ? '--cloud-provider cannot be empty'
+      : provider === 'cloud'
+        ? me.token === '' &&
+          'Cloud provider could not be initialized: could not init cloud provider "cloud": environment variable CLOUD_TOKEN is required'
+        : `Cloud provider could not be initialized: unknown cloud provider "${provider}"`;
+  const found = clientConfig(me, flags, io);
+  if (problem !== false || !found.ok) {
+    klog(io, 'F', 'main.go:74', problem || (found.ok ? '' : found.error));
+    io.exit(255);
+    return;
+  }
+  klog(io, 'I', 'controllermanager.go:168', 'Version: v1.36.0');
+  me.client = createApiClient(found.config, flagInt(flags, 'kube-api-qps'), flagInt(flags, 'kube-api-burst'));
+  io.listen(flagInt(flags, 'secure-port'));
+  if (!flagBool(flags, 'leader-elect')) {
+    io.raise({ type: 'LEADER_ELECTED' });
+    return;
+  }
+  const identity = `${io.hostname}_${uuidOf(`${io.self} ${io.random()}`)}`;
+  me.election = createElection(flagText(flags, 'leader-elect-resource-name'), identity);
+  startElection(me.election, me.client, io);
+}
+
+function clientConfig({ env }: CloudControllerManager, flags: ParsedFlags, io: Io): ConfigResult {
+  const path = flagText(flags, 'kubeconfig');
+  return path === ''
+    ? inClusterConfig(io, env, 'cloud-controller-manager')
+    : configFromKubeconfig(io.readFile(path), path, 'cloud-controller-manager');
+}
+
+function begin({ context: { me, io } }: Args): void {
+  if (me.client === undefined || me.flags === undefined) return;
+  for (const name of ['cloud-node', 'cloud-node-lifecycle', 'service', 'route'])
+    klog(io, 'I', 'controllermanager.go:354', `Started "${name}-controller"`);
+  informers.start(me.caches, me.client, io);
+  io.setTimer('monitor', flagMs(me.flags, 'node-monitor-period') * 1_000, { type: 'MONITOR' });
+  io.raise({ type: 'CHECK_ROUTES' });
+}
+
+/** Somebody else may have changed the cloud's route table. */
+function checkRoutes({ context }: Args): void {
+  const manager = managerOf(context);
+  if (manager === undefined || !setsRoutes(manager)) return;
+  context.io.setTimer('routes', flagMs(manager.flags, 'route-reconciliation-period') * 1_000, { type: 'CHECK_ROUTES' });
+  if (!informers.synced(manager.caches)) return;
+  add(manager.queues.routes, ALL_ROUTES);
+  startWork(allWork, manager);
+}
+
+function setsRoutes({ flags }: Manager): boolean {
+  return flagBool(flags, 'configure-cloud-routes') && flagBool(flags, 'allocate-node-cidrs');
+}
+
+function lose({ context: { io } }: Args): void {
+  klog(io, 'F', 'controllermanager.go:297', 'leaderelection lost');
+  io.exit(255);
+}
+
+function managerOf({ me, io }: Ctx): Manager | undefined {
+  const { client, flags } = me;
+  return client === undefined || flags === undefined ? undefined : { ...me, io, client, flags };
+}
+
+function monitor({ context }: Args): void {
+  const manager = managerOf(context);
+  if (manager === undefined) return;
+  context.io.setTimer('monitor', flagMs(manager.flags, 'node-monitor-period') * 1_000, { type: 'MONITOR' });
+  if (!informers.synced(manager.caches)) return;
+  for (const name of nodesInNeed(manager)) add(manager.queues.lifecycle, name);
+  startWork(allWork, manager);
+}
+
+function work({ context, event }: Args): void {
+  const { me, io } = context;
+  const manager = managerOf(context);
+  if (event.type === 'SIGTERM') io.exit(0);
+  if (manager === undefined || apiClientEvent(manager.client, io, event)) return;
+  if (event.type === 'REQUEST') {
+    io.reply(event['call'] as CallId, { status: 200, body: 'ok' });
+    return;
+  }
+  if (me.election !== undefined && electionEvent(me.election, manager.client, io, event)) return;
+  if (Object.values(me.recorders).some((recorder) => eventRecorderEvent(recorder, event))) return;
+  if (event.type === WORK_DUE) add(me.queues[event['queue'] as QueueName], event['key'] as string);
+  else if (!workAnswered(allWork, manager, event))
+    informers.event(me.caches, manager.client, io, event, (name, delta) => changed(manager, name, delta));
+  if (!informers.synced(me.caches)) return;
+  for (const key of servicesBehind(manager)) add(me.queues.hosts, key);
+  startWork(allWork, manager);
+}
+
+function changed(manager: Manager, name: 'nodes' | 'services', { type, key, object, old }: Delta): void {
+  const { queues, backends } = manager;
+  if (name === 'services') {
+    if (type === 'deleted') backends.delete(key);
+    else if (needsSync(object as Service, old as Service | undefined)) add(queues.services, key);
+    return;
+  }
+  if (type !== 'deleted') add(queues.nodes, key);
+  const isMoved = type !== 'updated' || (old as Node).spec?.podCIDR !== (object as Node).spec?.podCIDR;
+  if (isMoved && setsRoutes(manager)) add(queues.routes, ALL_ROUTES);
+}

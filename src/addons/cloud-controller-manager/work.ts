@@ -1,0 +1,120 @@
+/**
+ * The controllers' work: each key of a queue goes through steps. A step decides on one request to the cloud or to the API server and names
+ * the step that reads the reply.
+ */
+import type { HttpRequest } from '../../k8s/api/http.ts';
+import type { KubeObject, Node, Service } from '../../k8s/api/types.ts';
+import { type ApiClient, apiRequest, readReply } from '../../k8s/client/api-client.ts';
+import { type CloudRequest, cloudRequest, readCloudReply } from '../../k8s/client/cloud-client.ts';
+import { type EventRecorder, recordEvent, referenceTo } from '../../k8s/client/event-recorder.ts';
+import type { ParsedFlags } from '../../k8s/client/flags.ts';
+import type { InformerSet } from '../../k8s/client/informer.ts';
+import { addAfter, done, forget, take, type WorkQueue } from '../../k8s/client/work-queue.ts';
+import type { Io } from '../../kernel/io.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { SECOND } from '../../lib/units.ts';
+
+export interface Manager {
+  readonly io: Io;
+  readonly client: ApiClient;
+  readonly token: string;
+  readonly flags: ParsedFlags;
+  readonly caches: InformerSet<'nodes' | 'services'>;
+  readonly recorders: Readonly<Record<Exclude<QueueName, 'hosts'>, EventRecorder>>;
+  readonly queues: Readonly<Record<QueueName, WorkQueue>>;
+  /** Service → the nodes that its load balancer sends connections to. */
+  readonly backends: Map<string, readonly string[]>;
+}
+
+export type QueueName = 'nodes' | 'lifecycle' | 'services' | 'hosts' | 'routes';
+
+export interface Reply {
+  readonly ok: boolean;
+  readonly status: number;
+  readonly body: unknown;
+  readonly error: string;
+}
+
+export interface CloudStep {
+  readonly cloud: CloudRequest;
+  readonly next: string;
+}
+
+export type Next =
+  | CloudStep
+  | { readonly api: HttpRequest; readonly next: string }
+  /** Try again later, after longer and longer delays. */
+  | { readonly error: string }
+  | 'done';
+
+export interface Work {
+  /** The first step is `start`. */
+  readonly steps: Readonly<Record<string, (manager: Manager, key: string, reply: Reply) => Next>>;
+  readonly firstRetryMs: number;
+  readonly lastRetryMs: number;
+  failed(manager: Manager, key: string, error: string): void;
+}
+
+export type AllWork = Readonly<Record<QueueName, Work>>;
+
+interface Tag {
+  readonly queue: QueueName;
+  readonly key: string;
+  readonly step: string;
+}
+
+const NO_REPLY: Reply = { ok: true, status: 0, body: undefined, error: '' };
+
+/** Starts the work on all keys that are ready. */
+export function startWork(all: AllWork, manager: Manager): void {
+  for (const queue of Object.keys(all) as QueueName[])
+    for (let key = take(manager.queues[queue]); key !== undefined; key = take(manager.queues[queue]))
+      continueWork(all, manager, { queue, key, step: 'start' }, NO_REPLY);
+}
+
+/** @returns whether the event was a reply for one of the steps */
+export function workAnswered(all: AllWork, manager: Manager, event: KernelEvent): boolean {
+  const tag =
+    event.type === 'REPLY' ? (event['tag'] as (Tag & { readonly of?: 'cloud' | 'api' }) | undefined) : undefined;
+  if (tag?.of === undefined) return false;
+  const { ok, ...reply } = tag.of === 'cloud' ? readCloudReply(event) : readReply(event);
+  continueWork(all, manager, tag, { ...NO_REPLY, ...reply, ok });
+  return true;
+}
+
+function continueWork(all: AllWork, manager: Manager, { queue: name, key, step }: Tag, reply: Reply): void {
+  const { io, client, token, queues } = manager;
+  const [work, queue] = [all[name], queues[name]];
+  const outcome = work.steps[step]!(manager, key, reply);
+  if (outcome === 'done') {
+    forget(queue, key);
+    done(queue, key);
+  } else if ('error' in outcome) {
+    work.failed(manager, key, outcome.error);
+    const failures = queue.failures.get(key) ?? 0;
+    queue.failures.set(key, failures + 1);
+    done(queue, key);
+    addAfter(queue, io, key, Math.min(work.lastRetryMs, work.firstRetryMs * 2 ** failures) * 1_000);
+  } else if ('cloud' in outcome)
+    cloudRequest(io, token, outcome.cloud, { of: 'cloud', queue: name, key, step: outcome.next });
+  else apiRequest(client, io, outcome.api, { of: 'api', queue: name, key, step: outcome.next }, 10 * (SECOND / 1_000));
+}
+
+export function tell(
+  { recorders, client, io }: Manager,
+  queue: keyof Manager['recorders'],
+  about: KubeObject,
+  type: 'Normal' | 'Warning',
+  reason: string,
+  message: string,
+): void {
+  recordEvent(recorders[queue], client, io, referenceTo(about), type, reason, message);
+}
+
+export function nodeNamed({ caches }: Manager, name: string): Node | undefined {
+  return caches.nodes.objects.get(name) as Node | undefined;
+}
+
+export function serviceNamed({ caches }: Manager, key: string): Service | undefined {
+  return caches.services.objects.get(key) as Service | undefined;
+}

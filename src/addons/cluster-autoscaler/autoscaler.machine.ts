@@ -1,0 +1,206 @@
+/**
+ * The cluster autoscaler: asks the cloud for more machines when pods fit no node, and removes nodes that are not needed. Like the real one, it
+ * contains the scheduler's code, to try out where pods would run.
+ * @source autoscaler:cluster-autoscaler/main.go
+ */
+import { setup } from 'xstate';
+import { uuidOf } from '../../k8s/api/hash.ts';
+import type { CloudGroup, CloudMachine } from '../../k8s/api/protocols/cloud.ts';
+import type { ConfigMap } from '../../k8s/api/types.ts';
+import {
+  apiClientEvent,
+  configFromKubeconfig,
+  createApiClient,
+  inClusterConfig,
+  readReply,
+} from '../../k8s/client/api-client.ts';
+import { readCloudReply } from '../../k8s/client/cloud-client.ts';
+import { createEventRecorder, eventRecorderEvent } from '../../k8s/client/event-recorder.ts';
+import { flagBool, flagInt, flagList, flagMs, flagText, type ParsedFlags, parseFlags } from '../../k8s/client/flags.ts';
+import { klog } from '../../k8s/client/klog.ts';
+import { createElection, electionEvent, startElection } from '../../k8s/client/leader-election.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { grown, runOnce, writeStatus } from './loop.ts';
+import { type Asked, askCloud, type ClusterAutoscaler, informers, log, type Running } from './memory.ts';
+import { autoscalerFlags, type Limits, readLimits } from './options.ts';
+import { deleted, drain, marked } from './removal.ts';
+
+type Ctx = Context<ClusterAutoscaler, Io>;
+type Args = { context: Ctx; event: KernelEvent };
+
+const NAME = 'cluster-autoscaler';
+const PORT = 8085;
+
+export const clusterAutoscalerMachine = setup({
+  types: {} as { context: Ctx; events: KernelEvent },
+  actions: { start, begin, scan, work, lose },
+}).createMachine({
+  id: NAME,
+  context: givenByKernel,
+  initial: 'electing',
+  states: {
+    electing: { entry: 'start', on: { LEADER_ELECTED: 'scaling', '*': { actions: 'work' } } },
+    scaling: {
+      entry: 'begin',
+      on: { SCAN: { actions: 'scan' }, LEADER_LOST: { actions: 'lose' }, '*': { actions: 'work' } },
+    },
+  },
+});
+
+export const clusterAutoscalerProgram: Program = {
+  name: NAME,
+  cpu: { idleMillis: 2, eventUs: 500 },
+  machine: clusterAutoscalerMachine,
+  init: ({ args, env }): ClusterAutoscaler => ({
+    args,
+    env,
+    client: undefined,
+    flags: undefined,
+    limits: [],
+    election: undefined,
+    caches: informers.create(),
+    recorder: createEventRecorder(NAME),
+    groups: [],
+    machines: [],
+    growing: undefined,
+    backoffs: new Map(),
+    unregistered: new Map(),
+    unneeded: new Map(),
+    removals: new Map(),
+    lastGrowthMs: 0,
+    lastRemovalFailureMs: 0,
+    transitions: new Map(),
+    statusMap: undefined,
+  }),
+};
+
+function start({ context: { me, io } }: Args): void {
+  const parsed = parseFlags(autoscalerFlags, me.args);
+  if (!parsed.ok) {
+    io.log(parsed.error);
+    io.exit(2);
+    return;
+  }
+  const { flags } = parsed;
+  klog(io, 'I', 'main.go:274', 'Cluster Autoscaler 1.36.0');
+  const limits = flagList(flags, 'nodes').map(readLimits);
+  const problem = problemOf(me, flags, limits);
+  const path = flagText(flags, 'kubeconfig');
+  const found = path === '' ? inClusterConfig(io, me.env, NAME) : configFromKubeconfig(io.readFile(path), path, NAME);
+  if (problem !== undefined || !found.ok) {
+    klog(io, 'F', 'cloud_provider_builder.go:67', problem ?? (found.ok ? '' : found.error));
+    io.exit(255);
+    return;
+  }
+  me.flags = flags;
+  me.limits = limits as Limits[];
+  // An hour ago, so that a new autoscaler may remove nodes at once.
+  me.lastGrowthMs = io.wallMs() - 3_600_000;
+  me.lastRemovalFailureMs = me.lastGrowthMs;
+  me.client = createApiClient(found.config, flagInt(flags, 'kube-client-qps'), flagInt(flags, 'kube-client-burst'));
+  io.listen(PORT);
+  if (!flagBool(flags, 'leader-elect')) {
+    io.raise({ type: 'LEADER_ELECTED' });
+    return;
+  }
+  const identity = `${io.hostname}_${uuidOf(`${io.self} ${io.random()}`)}`;
+  me.election = createElection(flagText(flags, 'leader-elect-resource-name'), identity);
+  startElection(me.election, me.client, io);
+}
+
+function problemOf(
+  { env }: ClusterAutoscaler,
+  flags: ParsedFlags,
+  limits: readonly (Limits | string)[],
+): string | undefined {
+  const provider = flagText(flags, 'cloud-provider');
+  if (provider !== 'cloud') return `not simulated: --cloud-provider=${provider}, only --cloud-provider=cloud`;
+  if ((env['CLOUD_TOKEN'] ?? '') === '')
+    return 'Failed to create cloud provider: environment variable CLOUD_TOKEN is required';
+  const bad = limits.find((each) => typeof each === 'string');
+  return bad === undefined ? undefined : `Failed to create cloud provider: failed to parse node group spec: ${bad}`;
+}
+
+function runningOf({ me, io }: Ctx): Running | undefined {
+  const { client, flags } = me;
+  return client === undefined || flags === undefined ? undefined : { me, io, client, flags };
+}
+
+function begin({ context }: Args): void {
+  const running = runningOf(context);
+  if (running === undefined) return;
+  informers.start(context.me.caches, running.client, context.io);
+  scan({ context });
+}
+
+/** Asks the cloud for its groups and machines, then decides. */
+function scan({ context }: Pick<Args, 'context'>): void {
+  const running = runningOf(context);
+  if (running === undefined) return;
+  context.io.setTimer('scan', flagMs(running.flags, 'scan-interval') * 1_000, { type: 'SCAN' });
+  if (!informers.synced(context.me.caches) || context.me.growing !== undefined) return;
+  log(running, 4, 'static_autoscaler.go:290', 'Starting main loop');
+  askCloud(running, { method: 'GET', collection: 'groups' }, { of: 'groups' });
+}
+
+function lose({ context: { io } }: Args): void {
+  klog(io, 'F', 'main.go:362', 'lost master');
+  io.exit(255);
+}
+
+function work({ context, event }: Args): void {
+  const { me, io } = context;
+  const running = runningOf(context);
+  if (event.type === 'SIGTERM') io.exit(0);
+  if (running === undefined || apiClientEvent(running.client, io, event)) return;
+  if (event.type === 'REQUEST') {
+    io.reply(event['call'] as CallId, { status: 200, headers: {}, body: 'OK' });
+    return;
+  }
+  if (me.election !== undefined && electionEvent(me.election, running.client, io, event)) return;
+  if (eventRecorderEvent(me.recorder, event)) return;
+  if (event.type === 'DRAIN') drain(running, event['node'] as string);
+  else if (!answered(running, event)) informers.event(me.caches, running.client, io, event, () => undefined);
+}
+
+/** @returns whether the event was a reply to a request of the loop */
+function answered(running: Running, event: KernelEvent): boolean {
+  const tag = event['tag'] as (Asked & { readonly at?: 'cloud' | 'api' }) | undefined;
+  if (event.type !== 'REPLY' || tag?.at === undefined) return false;
+  const { me } = running;
+  const reply = tag.at === 'cloud' ? readCloudReply(event) : readReply(event);
+  const error = reply.ok ? undefined : reply.error;
+  if (tag.of === 'groups' || tag.of === 'machines') {
+    if (!reply.ok) {
+      log(running, 0, 'static_autoscaler.go:345', `Failed to refresh cloud provider config: ${error}`, 'E');
+    } else if (tag.of === 'groups') {
+      me.groups = reply.body as CloudGroup[];
+      askCloud(running, { method: 'GET', collection: 'machines' }, { of: 'machines' });
+    } else {
+      me.machines = reply.body as CloudMachine[];
+      runOnce(running);
+    }
+  } else if (tag.of === 'growth') grown(running, error);
+  else if (tag.of === 'marked') marked(running, tag.node, error);
+  else if (tag.of === 'deleted') deleted(running, tag.node, error);
+  else if (tag.of === 'status' || tag.of === 'statusWritten') statusRead(running, tag.of, reply);
+  return true;
+}
+
+function statusRead(
+  running: Running,
+  of: 'status' | 'statusWritten',
+  reply: { readonly ok: boolean; readonly status?: number; readonly body?: unknown; readonly error?: string },
+): void {
+  const { me } = running;
+  if (reply.ok || (of === 'status' && reply.status === 404)) {
+    me.statusMap = reply.ok ? (reply.body as ConfigMap) : undefined;
+    if (of === 'status') writeStatus(running);
+    return;
+  }
+  const what = of === 'status' ? 'retrieve status configmap for update' : 'write status configmap';
+  log(running, 0, 'status.go:135', `Failed to ${what}: ${reply.error}`, 'E');
+}

@@ -1,0 +1,290 @@
+/**
+ * One loop of the autoscaler: compares the cloud's machines with the cluster's nodes, then adds machines for pods that fit nowhere, or removes
+ * nodes that are not needed.
+ * @source autoscaler:cluster-autoscaler/core/static_autoscaler.go RunOnce
+ */
+
+import type { DaemonSet, KubeObject, Node, Pod, PodDisruptionBudget } from '../../k8s/api/types.ts';
+import { flagBool, flagInt, flagMs } from '../../k8s/client/flags.ts';
+import { keyOf } from '../../k8s/client/informer.ts';
+import { formatGoDuration, parseTime } from '../../lib/time/time.ts';
+import { askApi, askCloud, log, type Running, tell } from './memory.ts';
+import { markCandidates, startRemoval } from './removal.ts';
+import { unneededNodes } from './scale-down.ts';
+import { type Growth, type Picture, planGrowth, podsToHelp, type Refused, type Say } from './scale-up.ts';
+import { clusterOf, daemonPodsOf, type Group, templateOf } from './simulation.ts';
+import { goTime, statusText } from './status.ts';
+
+/** Pods younger than this may have companions that are not created yet. */
+const NEW_POD_MS = 2_000;
+const LONG_GONE_MS = 60_000;
+
+export function runOnce(running: Running): void {
+  const { flags, io } = running;
+  const picture = pictureOf(running);
+  const say: Say = (level, source, text) => log(running, level, source, text);
+  removeUnregistered(running, picture, say);
+  const pods = podsToHelp(picture, pendingPods(running), say);
+  let isGrowing = false;
+  const areNew = pods.every(({ metadata }) => io.wallMs() - (parseTime(metadata.creationTimestamp) ?? 0) < NEW_POD_MS);
+  if (pods.length === 0) say(1, 'static_autoscaler.go:598', 'No unschedulable pods');
+  else if (areNew)
+    say(1, 'static_autoscaler.go:611', 'Unschedulable pods are very new, waiting one iteration for more');
+  else
+    isGrowing = grow(
+      running,
+      planGrowth(picture, pods, (group) => reasonToSkip(running, group), say),
+    );
+  if (!isGrowing && flagBool(flags, 'scale-down-enabled')) shrink(running, picture, pods.length > 0 && areNew, say);
+  if (flagBool(flags, 'write-status-configmap'))
+    askApi(running, { method: 'GET', path: statusPath(running) }, { of: 'status' });
+}
+
+function isReady({ status }: Node): boolean {
+  return status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
+}
+
+/** A node that is not ready may be about to start, until it is too old for that. */
+function hasStarted(node: Node, { io, flags }: Running): boolean {
+  const ageMs = io.wallMs() - (parseTime(node.metadata.creationTimestamp) ?? 0);
+  return isReady(node) || ageMs > flagMs(flags, 'max-node-startup-time');
+}
+
+/** The node of a machine is found by its provider ID, which the cloud controller manager sets. */
+function pictureOf(running: Running): Picture {
+  const { me } = running;
+  const { caches } = me;
+  const nodes = [...caches.nodes.objects.values()] as Node[];
+  const begun = nodes.filter((node) => hasStarted(node, running));
+  const daemonSets = [...caches.daemonSets.objects.values()] as DaemonSet[];
+  const groups = me.groups.flatMap((known): Group[] => {
+    const limits = me.limits.length === 0 ? known : me.limits.find(({ name }) => name === known.name);
+    if (limits === undefined) return [];
+    const machines = me.machines.filter(({ group }) => group === known.name);
+    const own = begun.filter((node) => machines.some(({ id }) => id === node.spec?.providerID));
+    const template = templateOf(known, own.find(isReady));
+    const { name, minimum, maximum } = limits;
+    const daemonPods = daemonPodsOf(template, daemonSets);
+    return [{ name, minimum, maximum, machines, upcoming: machines.length - own.length, template, daemonPods }];
+  });
+  const { budgets, daemonSets: _, ...looked } = caches;
+  const objects = [...Object.values(looked), budgets].flatMap((cache) => [...cache.objects.values()]);
+  return { objects, groups, started: new Set(begun.map(({ metadata }) => metadata.name)) };
+}
+
+/** Deletes machines that have not joined the cluster in time, and waits before it asks for others. */
+function removeUnregistered(running: Running, { groups }: Picture, say: Say): void {
+  const { me, io, flags } = running;
+  const nodes = [...me.caches.nodes.objects.values()] as Node[];
+  const absent = groups
+    .flatMap(({ machines }) => machines)
+    .filter(({ id }) => !nodes.some(({ spec }) => spec?.providerID === id));
+  me.unregistered = new Map(absent.map(({ id }) => [id, me.unregistered.get(id) ?? io.wallMs()]));
+  if (absent.length > 0) say(1, 'static_autoscaler.go:406', `${absent.length} unregistered nodes present`);
+  const patience = flagMs(flags, 'max-node-provision-time');
+  for (const { name, id, group } of absent) {
+    if (io.wallMs() - me.unregistered.get(id)! < patience) continue;
+    const text = `Nodes added to group ${group} failed to register within ${formatGoDuration(patience * 1_000)}`;
+    tell(running, me.statusMap, 'Warning', 'ScaleUpTimedOut', text);
+    say(0, 'static_autoscaler.go:790', `Marking unregistered node ${id} for removal`);
+    askCloud(running, { method: 'DELETE', collection: 'machines', name }, { of: 'other' });
+    tell(running, me.statusMap, 'Normal', 'DeleteUnregistered', `Removed unregistered node ${id}`);
+    backOff(running, group, text);
+  }
+}
+
+function pendingPods({ me, flags }: Running): Pod[] {
+  const cutoff = flagInt(flags, 'expendable-pods-priority-cutoff');
+  return ([...me.caches.pods.objects.values()] as Pod[]).filter(
+    ({ metadata, spec, status }) =>
+      (spec.nodeName ?? '') === '' &&
+      metadata.deletionTimestamp === undefined &&
+      (spec.priority ?? 0) >= cutoff &&
+      status?.conditions?.some(({ type, reason }) => type === 'PodScheduled' && reason === 'Unschedulable') === true,
+  );
+}
+
+function reasonToSkip(running: Running, { name, machines, maximum }: Group): string | undefined {
+  const { me, io } = running;
+  const backoff = me.backoffs.get(name);
+  if (backoff !== undefined && io.wallMs() < backoff.untilMs) {
+    const text = `Node group ${name} is not ready for scaleup - backoff with status: {IsBackedOff:true ErrorInfo:{ErrorMessage:${backoff.error}}}`;
+    log(running, 0, 'orchestrator.go:582', text, 'W');
+    return 'in backoff after failed scale-up';
+  }
+  if (machines.length < maximum) return undefined;
+  log(running, 4, 'orchestrator.go:403', `Skipping node group ${name} - max size reached`);
+  return 'max node group size reached';
+}
+
+/** @returns whether machines are asked for */
+function grow(running: Running, plan: Growth | readonly Refused[]): boolean {
+  const { me } = running;
+  if ('group' in plan) {
+    const { group, newNodes, pods } = plan;
+    const { name, machines, maximum } = group;
+    const [before, after] = [machines.length, machines.length + newNodes];
+    log(running, 1, 'orchestrator.go:266', `Final scale-up plan: [{${name} ${before}->${after} (max: ${maximum})}]`);
+    log(running, 0, 'executor.go:166', `Scale-up: setting group ${name} size to ${after}`);
+    const text = `Scale-up: setting group ${name} size to ${after} instead of ${before} (max: ${maximum})`;
+    tell(running, me.statusMap, 'Normal', 'ScaledUpGroup', text);
+    me.growing = { group: name, before, after, maximum, pods: pods.map(keyOf), left: newNodes };
+    askForMachine(running, name);
+    return true;
+  }
+  for (const { pod, reasons } of plan)
+    tell(running, pod, 'Normal', 'NotTriggerScaleUp', `pod didn't trigger scale-up: ${reasons}`);
+  return false;
+}
+
+function askForMachine(running: Running, group: string): void {
+  askCloud(running, { method: 'POST', collection: 'machines', body: { group } }, { of: 'growth' });
+}
+
+/** The cloud has created one machine, or refused it. */
+export function grown(running: Running, error: string | undefined): void {
+  const { me, io } = running;
+  const { growing } = me;
+  if (growing === undefined) return;
+  const { group, before, after, maximum, pods } = growing;
+  const nowMs = io.wallMs();
+  if (error !== undefined) {
+    me.growing = undefined;
+    tell(running, me.statusMap, 'Warning', 'FailedToScaleUpGroup', `Scale-up failed for group ${group}: ${error}`);
+    log(
+      running,
+      0,
+      'static_autoscaler.go:566',
+      `Failed to scale up: failed to increase node group size: ${error}`,
+      'E',
+    );
+    backOff(running, group, error);
+    return;
+  }
+  if (--growing.left > 0) {
+    askForMachine(running, group);
+    return;
+  }
+  me.growing = undefined;
+  me.lastGrowthMs = nowMs;
+  me.backoffs.delete(group);
+  const text = `Scale-up: group ${group} size set to ${after} instead of ${before} (max: ${maximum})`;
+  tell(running, me.statusMap, 'Normal', 'ScaledUpGroup', text);
+  const why = `pod triggered scale-up: [{${group} ${before}->${after} (max: ${maximum})}]`;
+  for (const key of pods) tell(running, me.caches.pods.objects.get(key), 'Normal', 'TriggeredScaleUp', why);
+}
+
+/** Waits longer after each failure of a group. */
+function backOff({ me, io, flags }: Running, group: string, error: string): void {
+  const nowMs = io.wallMs();
+  const last = me.backoffs.get(group);
+  const isFirst = last === undefined || nowMs - last.lastMs > flagMs(flags, 'node-group-backoff-reset-timeout');
+  const first = flagMs(flags, 'initial-node-group-backoff-duration');
+  const longest = flagMs(flags, 'max-node-group-backoff-duration');
+  const delayMs = isFirst ? first : Math.min(longest, 2 * (last.untilMs - last.lastMs));
+  me.backoffs.set(group, { untilMs: nowMs + delayMs, lastMs: nowMs, error });
+}
+
+function shrink(running: Running, picture: Picture, isForbidden: boolean, say: Say): void {
+  const { me, io, flags } = running;
+  const nowMs = io.wallMs();
+  say(4, 'static_autoscaler.go:630', 'Calculating unneeded nodes');
+  const found = unneededNodes(
+    clusterOf(
+      picture.objects.filter((object) => !isLongGone(object, nowMs)),
+      picture.started,
+      picture.groups,
+    ),
+    candidatesOf(running, picture),
+    [...me.caches.budgets.objects.values()] as PodDisruptionBudget[],
+    flags,
+    say,
+  );
+  me.unneeded = new Map(
+    found.map(({ node: { metadata } }) => [metadata.name, me.unneeded.get(metadata.name) ?? nowMs]),
+  );
+  for (const [name, sinceMs] of me.unneeded)
+    say(4, 'nodes.go:126', `${name} is unneeded since ${goTime(sinceMs)} duration ${(nowMs - sinceMs) / 1_000}s`);
+  const isCoolingDown =
+    isForbidden ||
+    nowMs < me.lastGrowthMs + flagMs(flags, 'scale-down-delay-after-add') ||
+    nowMs < me.lastRemovalFailureMs + flagMs(flags, 'scale-down-delay-after-failure');
+  const times = `lastScaleUpTime=${goTime(me.lastGrowthMs)} lastScaleDownFailTime=${goTime(me.lastRemovalFailureMs)}`;
+  say(
+    4,
+    'static_autoscaler.go:673',
+    `Scale down status: ${times} scaleDownForbidden=${isForbidden} scaleDownInCooldown=${isCoolingDown}`,
+  );
+  if (isCoolingDown) return;
+  say(4, 'static_autoscaler.go:695', 'Starting scale down');
+  const sizes = new Map(picture.groups.map(({ name, machines }) => [name, machines.length]));
+  for (const { group } of me.removals.values()) sizes.set(group, (sizes.get(group) ?? 0) - 1);
+  for (const each of found) {
+    const { name } = each.node.metadata;
+    const unneededMs = nowMs - me.unneeded.get(name)!;
+    say(2, 'nodes.go:161', `${name} was unneeded for ${unneededMs / 1_000}s`);
+    const machine = me.machines.find(({ id }) => id === each.node.spec?.providerID);
+    const group = picture.groups.find((known) => known.name === machine?.group);
+    const patience = flagMs(flags, isReady(each.node) ? 'scale-down-unneeded-time' : 'scale-down-unready-time');
+    if (machine === undefined || group === undefined || unneededMs < patience) continue;
+    const size = sizes.get(group.name) ?? 0;
+    if (size <= group.minimum) {
+      say(1, 'nodes.go:262', `Skipping ${name} - node group min size reached`);
+      continue;
+    }
+    sizes.set(group.name, size - 1);
+    startRemoval(running, each, group.name, machine.name);
+  }
+  markCandidates(running, me.unneeded, flagInt(flags, 'max-bulk-soft-taint-count'));
+}
+
+/** A pod that should have ended by now: its kubelet has gone silent. */
+function isLongGone({ kind, metadata: { deletionTimestamp } }: KubeObject, nowMs: number): boolean {
+  return kind === 'Pod' && nowMs - (parseTime(deletionTimestamp) ?? nowMs) > LONG_GONE_MS;
+}
+
+/** Nodes of groups that have more than their minimum. */
+function candidatesOf(running: Running, { groups, started }: Picture): string[] {
+  const nodes = [...running.me.caches.nodes.objects.values()] as Node[];
+  return groups.flatMap(({ machines, minimum }) =>
+    nodes.flatMap(({ metadata: { name }, spec }) => {
+      if (!started.has(name) || running.me.removals.has(name)) return [];
+      if (!machines.some(({ id }) => id === spec?.providerID)) return [];
+      if (machines.length > minimum) return [name];
+      const sizes = `(current: ${machines.length}, min: ${minimum})`;
+      log(running, 1, 'pre_filtering_processor.go:67', `Skipping ${name} - node group min size reached ${sizes}`);
+      return [];
+    }),
+  );
+}
+
+function statusPath({ flags }: Running, isNew = false): string {
+  const { values } = flags;
+  const path = `/api/v1/namespaces/${values.get('namespace')}/configmaps`;
+  return isNew ? path : `${path}/${values.get('status-config-map-name')}`;
+}
+
+/** Writes the status into the ConfigMap as it was read, or into a new one. */
+export function writeStatus(running: Running): void {
+  const { me, io, flags } = running;
+  const { groups } = pictureOf(running);
+  const nodes = [...me.caches.nodes.objects.values()] as Node[];
+  const countsOf = (some: readonly Node[]) => ({
+    registered: some.length,
+    ready: some.filter(isReady).length,
+    candidates: some.filter(({ metadata }) => me.unneeded.has(metadata.name)).length,
+  });
+  const states = groups.map((group) => {
+    const own = nodes.filter(({ spec }) => group.machines.some(({ id }) => id === spec?.providerID));
+    const backoff = me.backoffs.get(group.name);
+    return { ...countsOf(own), group, backoff: backoff && io.wallMs() < backoff.untilMs ? backoff : undefined };
+  });
+  const status = statusText(countsOf(nodes), states, me.transitions, io.wallMs());
+  const annotations = { 'cluster-autoscaler.kubernetes.io/last-updated': goTime(io.wallMs()) };
+  const known = me.statusMap;
+  const name = flags.values.get('status-config-map-name');
+  const metadata = { ...(known?.metadata ?? { name, namespace: flags.values.get('namespace') }), annotations };
+  const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { status } };
+  const isNew = known === undefined;
+  askApi(running, { method: isNew ? 'POST' : 'PUT', path: statusPath(running, isNew), body }, { of: 'statusWritten' });
+}

@@ -1,0 +1,64 @@
+/** A storage driver whose command line has only an endpoint and a node, as most do. */
+import { setup } from 'xstate';
+import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
+import { type FlagTable, flagText, type ParsedFlags } from '../../k8s/client/flags.ts';
+import { klog } from '../../k8s/client/klog.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { type DriverMemory, driverEvent, type Handlers, newDriver } from './driver.ts';
+import { readGoFlags } from './go-flags.ts';
+
+interface DriverProcess {
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  flags: ParsedFlags | undefined;
+  client: ApiClient | undefined;
+  readonly driver: DriverMemory;
+}
+
+type Args = { context: Context<DriverProcess, Io>; event: KernelEvent };
+
+const COMMON: FlagTable = {
+  v: { type: 'int', default: '0' },
+  endpoint: { type: 'string', default: 'unix:///tmp/csi.sock' },
+  nodeid: { type: 'string', default: '' },
+  drivername: { type: 'string', default: '' },
+};
+
+export function driverProgram(name: string, handlers: Handlers, more: FlagTable = {}): Program {
+  const start = ({ context: { me, io } }: Args) => {
+    const read = readGoFlags({ ...COMMON, ...more }, me.args);
+    if (!read.ok) {
+      io.log(read.error);
+      io.exit(2);
+      return;
+    }
+    me.flags = read.flags;
+    const found = inClusterConfig(io, me.env, name);
+    if (found.ok) me.client = createApiClient(found.config);
+    const endpoint = flagText(read.flags, 'endpoint');
+    io.listenAt(endpoint.replace(/^unix:(\/\/)?/, ''));
+    klog(io, 'I', 'server.go:117', `Listening for connections on address: ${endpoint}`);
+  };
+  const work = ({ context: { me, io }, event }: Args) => {
+    const node = me.flags === undefined ? '' : flagText(me.flags, 'nodeid');
+    if (driverEvent(me.driver, handlers, { io, client: me.client, node }, event) || event.type !== 'REQUEST') return;
+    io.reply(event['call'] as CallId, { status: 200, body: 'ok' });
+  };
+  return {
+    name,
+    cpu: { idleMillis: 1, eventUs: 300 },
+    machine: setup({
+      types: {} as { context: Args['context']; events: KernelEvent },
+      actions: { start, work, stop: ({ context }) => context.io.exit(0) },
+    }).createMachine({
+      id: name,
+      context: givenByKernel,
+      initial: 'Serving',
+      states: { Serving: { entry: 'start', on: { SIGTERM: { actions: 'stop' }, '*': { actions: 'work' } } } },
+    }),
+    init: ({ args, env }): DriverProcess => ({ args, env, flags: undefined, client: undefined, driver: newDriver() }),
+  };
+}

@@ -1,0 +1,140 @@
+/**
+ * node-driver-registrar: asks the driver for its name, then creates a socket in the kubelet's plugin directory, by which the kubelet finds it.
+ * @source kubernetes-csi/node-driver-registrar:cmd/csi-node-driver-registrar
+ */
+import { setup } from 'xstate';
+import type { CsiMethod, CsiReply, CsiRequest, PluginInfo } from '../../k8s/api/protocols/csi.ts';
+import { type FlagTable, flagText, type ParsedFlags } from '../../k8s/client/flags.ts';
+import { klog } from '../../k8s/client/klog.ts';
+import { csi, runTask, type Steps, sleep, type Tasks, taskAnswered } from '../../k8s/client/steps.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { readGoFlags } from './go-flags.ts';
+
+interface Registrar {
+  readonly args: readonly string[];
+  flags: ParsedFlags | undefined;
+  driver: string;
+  readonly tasks: Tasks;
+}
+
+type Args = { context: Context<Registrar, Io>; event: KernelEvent };
+
+const FLAGS: FlagTable = {
+  v: { type: 'int', default: '0' },
+  'csi-address': { type: 'string', default: '/run/csi/socket' },
+  'kubelet-registration-path': { type: 'string', default: '' },
+  'plugin-registration-path': { type: 'string', default: '/registration' },
+  'operation-timeout': { type: 'duration', default: '1s' },
+  timeout: { type: 'duration', default: '1s' },
+  'health-port': { type: 'int', default: '0' },
+  'http-endpoint': { type: 'string', default: '' },
+  mode: { type: 'string', default: 'registration' },
+};
+
+const FIND = 'driver';
+
+export const driverRegistrarProgram: Program = {
+  name: 'csi-node-driver-registrar',
+  cpu: { idleMillis: 0, eventUs: 100 },
+  machine: setup({
+    types: {} as { context: Args['context']; events: KernelEvent },
+    actions: { start, find, answer, stop },
+  }).createMachine({
+    id: 'csi-node-driver-registrar',
+    context: givenByKernel,
+    initial: 'Waiting',
+    states: {
+      /** Waits until the driver answers on its socket. */
+      Waiting: {
+        entry: 'start',
+        on: { REGISTERED: 'Registered', SIGTERM: { actions: 'stop' }, '*': { actions: 'find' } },
+      },
+      Registered: { on: { REQUEST: { actions: 'answer' }, SIGTERM: { actions: 'stop' } } },
+    },
+  }),
+  init: ({ args }): Registrar => ({ args, flags: undefined, driver: '', tasks: new Map() }),
+};
+
+function start(args: Args): void {
+  const { me, io } = args.context;
+  const read = readGoFlags(FLAGS, me.args);
+  if (!read.ok || flagText(read.flags, 'kubelet-registration-path') === '') {
+    if (!read.ok) io.log(read.error);
+    else klog(io, 'E', 'main.go:133', 'kubelet-registration-path is a required parameter');
+    io.exit(read.ok ? 1 : 2);
+    return;
+  }
+  me.flags = read.flags;
+  const port = /:(\d+)$/.exec(flagText(read.flags, 'http-endpoint'))?.[1];
+  if (port !== undefined) io.listen(Number(port));
+  klog(io, 'I', 'main.go:164', `"Attempting to open a gRPC connection" csiAddress="${addressOf(me)}"`);
+  look(me, io);
+}
+
+function find({ context: { me, io }, event }: Args): void {
+  if (taskAnswered(me.tasks, event) === FIND) look(me, io);
+}
+
+function look(me: Registrar, io: Io): void {
+  const found = runTask(me.tasks, FIND, () => driverName(addressOf(me)), io, undefined);
+  if (found?.ok !== true) return;
+  me.driver = found.value;
+  klog(io, 'I', 'main.go:172', `"CSI driver name" csiDriverName="${me.driver}"`);
+  klog(io, 'I', 'node_register.go:56', `"Starting Registration Server" socketPath="${socketOf(me)}"`);
+  io.listenAt(socketOf(me));
+  if (io.readFile(socketOf(me)) !== undefined) io.raise({ type: 'REGISTERED' });
+  else {
+    // The kubelet finds a driver only by that file.
+    const error = `listen unix ${socketOf(me)}: bind: no space left on device`;
+    klog(io, 'E', 'node_register.go:60', `"Failed to listen on socket" err="${error}"`);
+    io.exit(1);
+  }
+}
+
+function* driverName(socket: string): Steps<string> {
+  for (;;) {
+    const info = yield* csi(socket, 'GetPluginInfo', {});
+    if (info.ok) return info.body.name;
+    yield* sleep(1_000);
+  }
+}
+
+/** Answers the kubelet, and probes. */
+function answer({ context: { me, io }, event }: Args): void {
+  const call = event['call'] as CallId;
+  const { method, arguments: given } = event['body'] as Partial<CsiRequest<CsiMethod>>;
+  if (method === 'GetInfo') {
+    const endpoint = flagText(me.flags!, 'kubelet-registration-path');
+    const info: PluginInfo = { name: me.driver, endpoint, versions: ['1.0.0'] };
+    io.reply(call, { result: info } satisfies CsiReply<'GetInfo'>);
+  } else if (method === 'NotifyRegistrationStatus') {
+    const { error } = given as { readonly error: string };
+    io.reply(call, { result: {} });
+    const status = `status="plugin_registered:${error === ''}${error === '' ? '' : ` error:${JSON.stringify(error)}`}"`;
+    klog(io, 'I', 'main.go:108', `"Received NotifyRegistrationStatus call" ${status}`);
+    if (error === '') return;
+    klog(
+      io,
+      'E',
+      'main.go:110',
+      `"Registration process failed with error, restarting registration container" err=${JSON.stringify(error)}`,
+    );
+    io.exit(1);
+  } else io.reply(call, { status: 200, body: 'ok' });
+}
+
+function stop({ context: { me, io } }: Args): void {
+  if (me.driver !== '') io.removeFile(socketOf(me));
+  io.exit(0);
+}
+
+function addressOf({ flags }: Registrar): string {
+  return flags === undefined ? '' : flagText(flags, 'csi-address').replace(/^unix:(\/\/)?/, '');
+}
+
+function socketOf({ flags, driver }: Registrar): string {
+  return `${flags === undefined ? '' : flagText(flags, 'plugin-registration-path')}/${driver}-reg.sock`;
+}

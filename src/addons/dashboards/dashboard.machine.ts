@@ -1,0 +1,207 @@
+/**
+ * Web interfaces for a cluster: the Kubernetes Dashboard and Headlamp. They ask the API server with the token of their visitor. Some are set up to use
+ * their own instead, and then everybody who reaches them has the rights of their ServiceAccount.
+ */
+import { loadAll } from 'js-yaml';
+import { setup } from 'xstate';
+import {
+  type AppRequest,
+  type AppResponse,
+  type HttpRequest,
+  type HttpResponse,
+  readQuery,
+  tokenOf,
+} from '../../k8s/api/http.ts';
+import { kindOf } from '../../k8s/api/kinds.ts';
+import { formatApiPath } from '../../k8s/api/path.ts';
+import type { KubeObject } from '../../k8s/api/types.ts';
+import { type ApiConfig, inClusterConfig, inClusterNamespace, readReply } from '../../k8s/client/api-client.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { formatTime } from '../../lib/time/time.ts';
+import { selfSigned } from '../shared/self-signed.ts';
+import { loginPage, type Table, tableText } from './overview.ts';
+import { PRODUCTS, type Product } from './products.ts';
+
+export interface Dashboard {
+  readonly product: string;
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  config: ApiConfig | undefined;
+  /** Whether visitors need no token. */
+  isOpen: boolean;
+}
+
+type Ctx = Context<Dashboard, Io>;
+type Args = { context: Ctx; event: KernelEvent };
+
+/** Tag of a question to the API server: the visitor's request that waits for it. */
+type Tag =
+  | { readonly kind: 'api'; readonly call: CallId }
+  | { readonly kind: 'created'; readonly call: CallId; readonly name: string }
+  | { readonly kind: 'page'; readonly call: CallId; readonly page: Page };
+
+interface Page {
+  readonly namespace: string;
+  readonly token: string;
+  /** The text so far, and the resources that are still to be shown. */
+  readonly text: string;
+  readonly left: readonly string[];
+}
+
+const SHOWN = ['deployments', 'pods', 'services', 'secrets'];
+
+const machine = setup({
+  types: {} as { context: Ctx; events: KernelEvent },
+  actions: { start, work, end: ({ context: { io } }) => io.exit(0) },
+}).createMachine({
+  id: 'dashboard',
+  context: givenByKernel,
+  initial: 'serving',
+  states: { serving: { entry: 'start', on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } } } },
+});
+
+export const dashboardPrograms: readonly Program[] = Object.keys(PRODUCTS).map((product) => ({
+  name: product,
+  machine,
+  init: ({ args, env }): Dashboard => ({ product, args, env, config: undefined, isOpen: false }),
+}));
+
+function productOf({ product }: Dashboard): Product {
+  return PRODUCTS[product]!;
+}
+
+function log(io: Io, text: string): void {
+  io.log(`${formatTime(io.wallMs()).replace(/-/g, '/').replace('T', ' ').replace('Z', '')} ${text}`);
+}
+
+function start({ context: { me, io } }: Args): void {
+  const product = productOf(me);
+  const found = inClusterConfig(io, me.env, product.userAgent);
+  if (!found.ok) {
+    log(io, `Error while initializing connection to Kubernetes apiserver. Reason: ${found.error}`);
+    io.exit(2);
+    return;
+  }
+  me.config = found.config;
+  me.isOpen = product.isOpen(me.args);
+  const [http, https] = [product.http(me.args), product.https(me.args)];
+  if (https !== undefined) {
+    const pair = selfSigned(io, { subject: { cn: product.title }, years: 1 });
+    io.listen(https, { tls: { ...pair, clientAuth: 'none' } });
+    log(io, `Serving securely on HTTPS port: ${https}`);
+  }
+  if (http !== undefined) {
+    io.listen(http);
+    log(io, `Serving insecurely on HTTP port: ${http}`);
+  }
+}
+
+function work({ context: { me, io }, event }: Args): void {
+  if (event.type === 'REQUEST') visited(me, io, event);
+  if (event.type === 'REPLY') answered(me, io, event);
+}
+
+function visited(me: Dashboard, io: Io, event: KernelEvent): void {
+  const call = event['call'] as CallId;
+  const request = event['body'] as AppRequest;
+  const product = productOf(me);
+  const [path = '/', query = ''] = String(request?.path ?? '/').split('?');
+  if (!/^kube-probe/.test(request.headers?.['User-Agent'] ?? '')) {
+    const contents = request.body === undefined ? '' : ' { contents hidden }';
+    log(io, `Incoming HTTP/1.1 ${request.method} ${path} request from ${String(event['fromIp'])}:${contents}`);
+  }
+  const own = me.isOpen ? io.readFile(me.config?.tokenFile ?? '')?.trim() : undefined;
+  const token = tokenOf(request) ?? own;
+  if (path === '/') {
+    const namespace = readQuery(query)['namespace'] ?? 'default';
+    if (token !== undefined)
+      showNext(me, io, call, { namespace, token, text: `${product.title}: ${namespace}\n`, left: SHOWN });
+    else io.reply(call, { status: 200, body: loginPage(product.title, inClusterNamespace(io) ?? '', 'ACCOUNT') });
+  } else if (product.api !== undefined && path.startsWith(`${product.api}/`)) {
+    const asked: HttpRequest = {
+      method: request.method as HttpRequest['method'],
+      path: path.slice(product.api.length),
+      query: readQuery(query),
+      ...(request.body !== undefined && { body: parsed(request.body) }),
+    };
+    ask(me, io, asked, token, { kind: 'api', call });
+  } else if (product.api === undefined && request.method === 'POST' && path === '/api/v1/appdeploymentfromfile') {
+    create(me, io, call, request, token);
+  } else if (product.api === undefined && path === '/api/v1/login/skippable') {
+    io.reply(call, json(200, { skippable: me.isOpen }));
+  } else io.reply(call, { status: 501, body: `not simulated: ${path} of ${product.title}\n` });
+}
+
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+function json(status: number, body: unknown): AppResponse {
+  return { status, headers: { 'Content-Type': 'application/json' }, body: `${JSON.stringify(body)}\n` };
+}
+
+function ask(me: Dashboard, io: Io, request: HttpRequest, token: string | undefined, tag: Tag): void {
+  if (me.config === undefined) return;
+  const { server, tls, userAgent } = me.config;
+  io.request(server, { ...request, userAgent, ...(token !== undefined && { token }) }, { tag, tls, timeoutMs: 30_000 });
+}
+
+/** Asks for the next table of the page. */
+function showNext(me: Dashboard, io: Io, call: CallId, page: Page): void {
+  const [resource = ''] = page.left;
+  const group = resource === 'deployments' ? '/apis/apps/v1' : '/api/v1';
+  const path = `${group}/namespaces/${page.namespace}/${resource}`;
+  ask(me, io, { method: 'GET', path, accept: 'table' }, page.token, { kind: 'page', call, page });
+}
+
+/** Creates the objects of a YAML file, as people do with the button `+`. */
+function create(me: Dashboard, io: Io, call: CallId, { body = '' }: AppRequest, token: string | undefined): void {
+  const { content = '', namespace = 'default' } = (parsed(body) ?? {}) as {
+    readonly content?: string;
+    readonly namespace?: string;
+  };
+  let objects: readonly KubeObject[];
+  try {
+    objects = loadAll(content) as KubeObject[];
+  } catch (problem) {
+    io.reply(call, json(400, { error: problem instanceof Error ? problem.message : String(problem) }));
+    return;
+  }
+  const [object] = objects;
+  const { apiVersion = '', kind: type = '' } = object ?? {};
+  const kind = kindOf(apiVersion, type);
+  if (object === undefined || kind === undefined || objects.length > 1) {
+    const problem =
+      objects.length > 1
+        ? 'not simulated: files with several objects'
+        : `no matches for kind "${type}" in version "${apiVersion}"`;
+    io.reply(call, json(objects.length > 1 ? 501 : 400, { error: problem }));
+    return;
+  }
+  const place = kind.namespaced ? { namespace: object.metadata.namespace ?? namespace } : {};
+  const path = formatApiPath({ group: kind.group, version: kind.version, resource: kind.plural, ...place });
+  ask(me, io, { method: 'POST', path, body: object }, token, { kind: 'created', call, name: object.metadata.name });
+}
+
+function answered(me: Dashboard, io: Io, event: KernelEvent): void {
+  const tag = event['tag'] as Tag;
+  const reply = readReply(event);
+  if (!io.isOpen(tag.call)) return;
+  if (tag.kind === 'page') {
+    const { page, call } = tag;
+    const [resource, ...left] = page.left;
+    const shown = reply.ok ? tableText(reply.body as Table) : `  ${reply.error}`;
+    const next = { ...page, text: `${page.text}\n${resource}\n${shown}\n`, left };
+    if (left.length > 0) showNext(me, io, call, next);
+    else io.reply(call, { status: 200, headers: { 'Content-Type': 'text/plain' }, body: next.text });
+  } else if (event['ok'] !== true) io.reply(tag.call, { status: 502, body: `${String(event['error'])}\n` });
+  else if (tag.kind === 'created' && reply.ok) io.reply(tag.call, json(201, { name: tag.name, error: '' }));
+  else io.reply(tag.call, json((event['body'] as HttpResponse).status, (event['body'] as HttpResponse).body));
+}

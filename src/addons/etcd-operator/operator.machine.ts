@@ -1,0 +1,180 @@
+/**
+ * etcd-operator, etcd-backup-operator and etcd-restore-operator: three programs in one image. Each watches one resource while it is the
+ * leader.
+ * Models CoreOS' etcd-operator v0.9.4, but with a Lease as leader lock. @source etcd-operator:cmd/, pkg/controller/
+ */
+import { setup } from 'xstate';
+import type { AppRequest } from '../../k8s/api/http.ts';
+import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
+import { createEventRecorder, type EventRecorder, eventRecorderEvent } from '../../k8s/client/event-recorder.ts';
+import { type Delta, defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { createElection, type Election, electionEvent, startElection } from '../../k8s/client/leader-election.ts';
+import type { Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { BACKUP, type Backup, backupAnswered, type EtcdBackup, makeBackup, manageBackup } from './backup.ts';
+import { answered, manage, RECONCILE, reconcile, uidOf } from './cluster.ts';
+import type { ManagedCluster } from './cluster-status.ts';
+import { API_VERSION, type EtcdCluster } from './objects.ts';
+import { answerIn, type OperatorContext, say } from './requests.ts';
+import { BACKUP_PORT, type EtcdRestore, manageRestore, type Restore, restoreAnswered, serveBackup } from './restore.ts';
+
+/** The resource that each program manages. */
+const RESOURCES = {
+  'etcd-operator': 'etcdclusters',
+  'etcd-backup-operator': 'etcdbackups',
+  'etcd-restore-operator': 'etcdrestores',
+} as const;
+
+export interface EtcdOperator {
+  readonly name: keyof typeof RESOURCES;
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  client: ApiClient | undefined;
+  election: Election | undefined;
+  readonly recorder: EventRecorder;
+  readonly caches: InformerSet;
+  /** By the object's uid. */
+  readonly clusters: Map<string, ManagedCluster>;
+  readonly backups: Map<string, Backup>;
+  readonly restores: Map<string, Restore>;
+}
+
+type Ctx = Context<EtcdOperator, Io>;
+type Args = { context: Ctx; event: KernelEvent };
+
+const informers = defineInformers<string>({});
+
+export const etcdOperatorMachine = setup({
+  types: {} as { context: Ctx; events: KernelEvent },
+  actions: {
+    start,
+    watch: ({ context: { me, io } }) => {
+      if (me.client === undefined) return;
+      const namespace = me.args.includes('-cluster-wide') ? '' : `/namespaces/${me.env['MY_POD_NAMESPACE']}`;
+      informers.follow(me.caches, `/apis/${API_VERSION}${namespace}/${RESOURCES[me.name]}`, me.client, io);
+      if (me.name === 'etcd-restore-operator') io.listen(BACKUP_PORT);
+    },
+    work,
+    /** Exit code of the Go runtime for an unhandled signal. */
+    die: ({ context: { io } }) => io.exit(2),
+    lose: ({ context: { io } }) => {
+      say(io, 'fatal', 'leader election lost');
+      io.exit(1);
+    },
+  },
+}).createMachine({
+  id: 'etcd-operator',
+  context: givenByKernel,
+  initial: 'electing',
+  on: { SIGTERM: { actions: 'die' }, '*': { actions: 'work' } },
+  states: {
+    electing: {
+      entry: 'start',
+      on: { LEADER_ELECTED: 'leading' },
+    },
+    leading: {
+      entry: 'watch',
+      on: { LEADER_LOST: { actions: 'lose' } },
+    },
+  },
+});
+
+export const etcdOperatorPrograms: readonly Program[] = (Object.keys(RESOURCES) as EtcdOperator['name'][]).map(
+  (name) => ({
+    name,
+    machine: etcdOperatorMachine,
+    init: ({ args, env }): EtcdOperator => ({
+      name,
+      args,
+      env,
+      client: undefined,
+      election: undefined,
+      recorder: createEventRecorder(env['MY_POD_NAME'] ?? ''),
+      caches: informers.create(),
+      clusters: new Map(),
+      backups: new Map(),
+      restores: new Map(),
+    }),
+  }),
+);
+
+function start({ context: { me, io } }: Args): void {
+  const missing = ['MY_POD_NAMESPACE', 'MY_POD_NAME'].find((name) => (me.env[name] ?? '') === '');
+  const config = inClusterConfig(io, me.env, me.name);
+  if (missing !== undefined || !config.ok) {
+    say(io, 'fatal', missing === undefined && !config.ok ? config.error : `must set env (${missing})`);
+    io.exit(1);
+    return;
+  }
+  say(io, 'info', 'etcd-operator Version: 0.9.4');
+  me.client = createApiClient(config.config);
+  me.election = {
+    ...createElection(me.name, me.env['MY_POD_NAME'] ?? ''),
+    namespace: me.env['MY_POD_NAMESPACE'] ?? '',
+  };
+  startElection(me.election, me.client, io);
+}
+
+function work({ context: { me, io }, event }: Args): void {
+  const { client, election, recorder } = me;
+  if (client === undefined || election === undefined) return;
+  if (apiClientEvent(client, io, event) || electionEvent(election, client, io, event)) return;
+  if (eventRecorderEvent(recorder, event)) return;
+  const context: OperatorContext = { io, client, recorder };
+  if (informers.event(me.caches, client, io, event, (_name, delta) => changed(me, context, delta))) return;
+  const uid = String(event['uid']);
+  const cluster = me.clusters.get(uid);
+  const backup = me.backups.get(uid);
+  if (event.type === RECONCILE && cluster !== undefined) reconcile(context, cluster);
+  else if (event.type === BACKUP && backup !== undefined) makeBackup(context, backup);
+  else if (event.type === 'REQUEST') {
+    io.reply(event['call'] as number, serveBackup(context, me.restores.values(), event['body'] as AppRequest));
+  } else if (event.type === 'REPLY') {
+    reply(me, context, event);
+  }
+}
+
+function reply(me: EtcdOperator, context: OperatorContext, event: KernelEvent): void {
+  const answer = answerIn(context, event);
+  if (answer === undefined) return;
+  const [cluster, backup, restore] = [me.clusters, me.backups, me.restores].map((known) => known.get(answer.uid)) as [
+    ManagedCluster | undefined,
+    Backup | undefined,
+    Restore | undefined,
+  ];
+  if (cluster !== undefined) answered(context, cluster, answer);
+  else if (backup !== undefined) backupAnswered(context, backup, answer);
+  else if (restore !== undefined) restoreAnswered(context, restore, answer);
+}
+
+function changed(me: EtcdOperator, context: OperatorContext, { type, object }: Delta): void {
+  const { uid = '' } = object.metadata;
+  if (type === 'deleted') {
+    const cluster = me.clusters.get(uid);
+    if (cluster !== undefined) context.io.clearTimer(`reconcile:${uidOf(cluster)}`);
+    for (const known of [me.clusters, me.backups, me.restores]) known.delete(uid);
+    return;
+  }
+  if (me.name === 'etcd-operator') clusterChanged(me, context, object as EtcdCluster, uid);
+  else if (me.name === 'etcd-restore-operator') {
+    if (!me.restores.has(uid)) me.restores.set(uid, manageRestore(context, object as EtcdRestore));
+  } else {
+    const known = me.backups.get(uid);
+    if (known === undefined) me.backups.set(uid, manageBackup(context, object as EtcdBackup));
+    else known.object = object as EtcdBackup;
+  }
+}
+
+function clusterChanged(me: EtcdOperator, context: OperatorContext, object: EtcdCluster, uid: string): void {
+  const known = me.clusters.get(uid);
+  if (object.status?.phase === 'Failed') {
+    const { name } = object.metadata;
+    say(context.io, 'warning', `fail to handle event: ignore failed cluster (${name}). Please delete its CR`);
+  } else if (known === undefined) {
+    me.clusters.set(uid, manage(context, object));
+  } else {
+    known.object = object;
+  }
+}

@@ -1,0 +1,205 @@
+/**
+ * ExternalDNS: keeps the records of a DNS zone as Services and Ingresses ask for them. A webhook beside it talks to the DNS provider.
+ * @source external-dns:controller/{execute,controller}.go, provider/webhook/webhook.go
+ */
+import { setup } from 'xstate';
+import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+import type { Ingress, Service } from '../../k8s/api/types.ts';
+import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
+import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { logrus } from '../../k8s/client/logrus.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { type Endpoint, ingressEndpoints, serviceEndpoints } from './endpoints.ts';
+import { type Options, readOptions, type Source } from './options.ts';
+import { type Changes, isBelow, planChanges } from './plan.ts';
+
+interface ExternalDns {
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  options: Options | undefined;
+  client: ApiClient | undefined;
+  readonly caches: InformerSet<Source>;
+  /** Failed attempts to reach the webhook at the start. */
+  attempts: number;
+  /** The domains that the webhook serves; undefined until it has answered. */
+  domains: readonly string[] | undefined;
+  softErrors: number;
+}
+
+type Ctx = Context<ExternalDns, Io>;
+type Args = { context: Ctx; event: KernelEvent };
+/** What the webhook was asked for. `wanted` are the records as they should be. */
+type Asked = { readonly of: 'domains' | 'records' | 'changes' };
+
+const informers = defineInformers<Source>({
+  service: { path: '/api/v1/services' },
+  ingress: { path: '/apis/networking.k8s.io/v1/ingresses' },
+});
+export const MEDIA_TYPE = 'application/external.dns.webhook+json;version=1';
+const METRICS_PORT = 7979;
+const MOST_ATTEMPTS = 5;
+const FIRST_RETRY_US = 500_000;
+
+export const externalDnsMachine = setup({
+  types: {} as { context: Ctx; events: KernelEvent },
+  actions: { start, connect, run, work },
+}).createMachine({
+  id: 'external-dns',
+  context: givenByKernel,
+  initial: 'running',
+  states: {
+    running: {
+      entry: 'start',
+      on: { CONNECT: { actions: 'connect' }, RUN: { actions: 'run' }, '*': { actions: 'work' } },
+    },
+  },
+});
+
+export const externalDnsProgram: Program = {
+  name: 'external-dns',
+  cpu: { idleMillis: 1, eventUs: 200 },
+  machine: externalDnsMachine,
+  init: ({ args, env }): ExternalDns => ({
+    args,
+    env,
+    options: undefined,
+    client: undefined,
+    caches: informers.create(),
+    attempts: 0,
+    domains: undefined,
+    softErrors: 0,
+  }),
+};
+
+function stop(io: Io, message: string): void {
+  logrus(io, 'fatal', message);
+  io.exit(1);
+}
+
+function start({ context: { me, io } }: Args): void {
+  const options = readOptions(me.args);
+  if (typeof options === 'string') {
+    stop(io, options);
+    return;
+  }
+  logrus(io, 'info', 'Instantiating new Kubernetes client');
+  const found = inClusterConfig(io, me.env, 'external-dns');
+  if (!found.ok) {
+    stop(io, found.error);
+    return;
+  }
+  logrus(io, 'info', 'Using inCluster-config based on serviceaccount-token');
+  const server = `https://${me.env['KUBERNETES_SERVICE_HOST']}:${me.env['KUBERNETES_SERVICE_PORT']}`;
+  logrus(io, 'info', `Created Kubernetes client ${server}`);
+  me.options = options;
+  me.client = createApiClient(found.config, 5, 10);
+  if (options.namespace === '') informers.start(me.caches, me.client, io, options.sources);
+  else informers.startIn(options.namespace, me.caches, me.client, io, options.sources);
+  io.listen(METRICS_PORT);
+  io.raise({ type: 'CONNECT' });
+}
+
+function askWebhook({ me, io }: Ctx, method: 'GET' | 'POST', path: string, of: Asked['of'], body?: object): void {
+  const [, host = '', port = '80', base = ''] =
+    /^http:\/\/([^:/]+)(?::(\d+))?(.*)$/.exec(me.options?.webhookUrl ?? '') ?? [];
+  const headers = { Accept: MEDIA_TYPE, ...(body && { 'Content-Type': MEDIA_TYPE }) };
+  const request: AppRequest = {
+    method,
+    path: `${base.replace(/\/$/, '')}${path}`,
+    headers,
+    ...(body && { body: JSON.stringify(body) }),
+  };
+  const tag: Asked = { of };
+  io.request(`${host === 'localhost' ? '127.0.0.1' : host}:${port}`, request, { tag, timeoutMs: 15_000 });
+}
+
+function connect({ context }: Args): void {
+  askWebhook(context, 'GET', '/', 'domains');
+}
+
+function run({ context }: Args): void {
+  const { me, io } = context;
+  if (me.options === undefined) return;
+  io.setTimer('run', me.options.intervalMs * 1_000, { type: 'RUN' });
+  if (me.options.sources.every((source) => me.caches[source].synced)) askWebhook(context, 'GET', '/records', 'records');
+  else io.setTimer('run', FIRST_RETRY_US, { type: 'RUN' });
+}
+
+function work({ context, event }: Args): void {
+  const { me, io } = context;
+  if (event.type === 'SIGTERM') io.exit(0);
+  if (me.client === undefined || apiClientEvent(me.client, io, event)) return;
+  if (event.type === 'REQUEST') {
+    io.reply(event['call'] as CallId, { status: 200, headers: {}, body: 'OK' } satisfies AppResponse);
+    return;
+  }
+  const tag = event['tag'] as Asked | undefined;
+  if (event.type !== 'REPLY' || tag?.of === undefined) {
+    informers.event(me.caches, me.client, io, event, () => undefined);
+    return;
+  }
+  const answer = event['ok'] === true ? (event['body'] as AppResponse) : undefined;
+  if (tag.of === 'domains') connected(context, answer, String(event['error']));
+  else if (answer === undefined || answer.status >= 300)
+    failed(context, tag.of, answer?.status, String(event['error']));
+  else if (tag.of === 'records') compare(context, JSON.parse(answer.body) as Endpoint[]);
+  else succeeded(context);
+}
+
+function connected(context: Ctx, answer: AppResponse | undefined, error: string): void {
+  const { me, io } = context;
+  const { include = [] } = answer?.status === 200 ? (JSON.parse(answer.body) as { include?: string[] }) : {};
+  if (answer?.status === 200) {
+    me.domains = include;
+    io.raise({ type: 'RUN' });
+    return;
+  }
+  if (++me.attempts < MOST_ATTEMPTS) {
+    io.setTimer('connect', FIRST_RETRY_US * 1.5 ** me.attempts, { type: 'CONNECT' });
+    return;
+  }
+  const why =
+    answer === undefined ? `Get "${me.options?.webhookUrl}": ${error}` : `server error: status code ${answer.status}`;
+  stop(io, `failed to connect to webhook: ${why}`);
+}
+
+function failed({ me, io }: Ctx, of: Asked['of'], status: number | undefined, error: string): void {
+  const text =
+    status === undefined
+      ? `${of === 'records' ? 'Get' : 'Post'} "${me.options?.webhookUrl}/records": ${error}`
+      : `failed to ${of === 'records' ? 'get records' : 'apply changes'} with code ${status}`;
+  if (status === undefined || status < 500) {
+    stop(io, `Failed to do run once: ${text}`);
+    return;
+  }
+  me.softErrors++;
+  logrus(io, 'error', `Failed to do run once: soft error\n${text} (consecutive soft errors: ${me.softErrors})`);
+}
+
+function compare(context: Ctx, existing: readonly Endpoint[]): void {
+  const { me, io } = context;
+  const { options, domains = [] } = me;
+  if (options === undefined) return;
+  const wanted = [
+    ...serviceEndpoints([...me.caches.service.objects.values()] as Service[]),
+    ...ingressEndpoints([...me.caches.ingress.objects.values()] as Ingress[]),
+  ];
+  const served = wanted.filter(
+    ({ dnsName }) => domains.length === 0 || domains.some((domain) => isBelow(dnsName, domain)),
+  );
+  const { changes, skipped } = planChanges(existing, served, options);
+  if (options.isDebug) for (const line of skipped) logrus(io, 'debug', line);
+  if (Object.values(changes).every((list) => list.length === 0)) {
+    logrus(io, 'info', 'All records are already up to date');
+    succeeded(context);
+  } else if (!options.isDryRun) askWebhook(context, 'POST', '/records', 'changes', changes satisfies Changes);
+}
+
+function succeeded({ me, io }: Ctx): void {
+  if (me.softErrors > 0) logrus(io, 'info', `Reconciliation succeeded after ${me.softErrors} consecutive soft errors`);
+  me.softErrors = 0;
+  if (me.options?.isOnce === true) io.exit(0);
+}

@@ -1,0 +1,305 @@
+/**
+ * The custom resources of the Gateway API, with the fields and defaults of its standard channel.
+ * @source kubernetes-sigs/gateway-api config/crd/standard
+ */
+import type { KubeObject } from '../../k8s/api/types.ts';
+import { type Addon, KUBERNETES_SIGS } from '../addon.ts';
+
+const GROUP = 'gateway.networking.k8s.io';
+const text = { type: 'string' };
+const number = { type: 'integer', format: 'int32' };
+const any = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
+const list = (items: object) => ({ type: 'array', items });
+const object = (properties: object, required: readonly string[] = []) => ({
+  type: 'object',
+  properties,
+  ...(required.length > 0 && { required }),
+});
+const standard = (schema: object, value: unknown) => ({ ...schema, default: value });
+const ruled = (schema: object, rule: string, message: string) => ({
+  ...schema,
+  'x-kubernetes-validations': [{ message, rule }],
+});
+const fixed = (schema: object) => ruled(schema, 'self == oldSelf', 'Value is immutable');
+const choice = (...values: string[]) => ({ ...text, enum: values });
+
+const port = { ...number, minimum: 1, maximum: 65_535 };
+const reference = { group: text, kind: text, name: text, namespace: text };
+const backend = object(
+  {
+    ...reference,
+    group: standard(text, ''),
+    kind: standard(text, 'Service'),
+    port,
+    weight: standard({ ...number, minimum: 0 }, 1),
+    filters: list(any),
+  },
+  ['name'],
+);
+const parent = object(
+  { ...reference, group: standard(text, GROUP), kind: standard(text, 'Gateway'), sectionName: text, port },
+  ['name'],
+);
+const selector = object({ matchLabels: { type: 'object', additionalProperties: text }, matchExpressions: list(any) });
+
+const listener = object(
+  {
+    name: text,
+    hostname: text,
+    port,
+    protocol: text,
+    tls: object({
+      mode: standard(choice('Terminate', 'Passthrough'), 'Terminate'),
+      certificateRefs: list(
+        object({ ...reference, group: standard(text, ''), kind: standard(text, 'Secret') }, ['name']),
+      ),
+      options: any,
+    }),
+    allowedRoutes: standard(
+      object({
+        namespaces: standard(object({ from: standard(choice('All', 'Selector', 'Same'), 'Same'), selector }), {
+          from: 'Same',
+        }),
+        kinds: list(object({ group: standard(text, GROUP), kind: text }, ['kind'])),
+      }),
+      { namespaces: { from: 'Same' } },
+    ),
+  },
+  ['name', 'port', 'protocol'],
+);
+
+const PLAIN_LACKS_TLS = "!has(self.tls) || !(self.protocol in ['HTTP', 'TCP', 'UDP'])";
+
+const pathChange = object(
+  { type: choice('ReplaceFullPath', 'ReplacePrefixMatch'), replaceFullPath: text, replacePrefixMatch: text },
+  ['type'],
+);
+const named = list(object({ name: text, value: text }, ['name', 'value']));
+const headers = object({ set: named, add: named, remove: list(text) });
+const matches = list(
+  object({ name: text, value: text, type: standard(choice('Exact', 'RegularExpression'), 'Exact') }, ['name', 'value']),
+);
+const filter = object(
+  {
+    type: choice(
+      'RequestHeaderModifier',
+      'ResponseHeaderModifier',
+      'RequestMirror',
+      'RequestRedirect',
+      'URLRewrite',
+      'ExtensionRef',
+      'CORS',
+    ),
+    requestHeaderModifier: headers,
+    responseHeaderModifier: headers,
+    requestMirror: any,
+    cors: any,
+    requestRedirect: object({
+      scheme: choice('http', 'https'),
+      hostname: text,
+      path: pathChange,
+      port,
+      statusCode: standard({ type: 'integer', enum: [301, 302, 303, 307, 308] }, 302),
+    }),
+    urlRewrite: object({ hostname: text, path: pathChange }),
+    extensionRef: object({ group: text, kind: text, name: text }),
+  },
+  ['type'],
+);
+const NAMES_PORT = "has(self.port) || self.kind != 'Service' || self.group != ''";
+const ANY_PATH = { type: 'PathPrefix', value: '/' };
+const rule = object({
+  name: text,
+  matches: standard(
+    list(
+      object({
+        path: standard(
+          object({
+            type: standard(choice('Exact', 'PathPrefix', 'RegularExpression'), 'PathPrefix'),
+            value: standard(text, '/'),
+          }),
+          ANY_PATH,
+        ),
+        headers: matches,
+        queryParams: matches,
+        method: choice('GET', 'HEAD', 'POST', 'PUT', 'DELETE', 'CONNECT', 'OPTIONS', 'TRACE', 'PATCH'),
+      }),
+    ),
+    [{ path: ANY_PATH }],
+  ),
+  filters: { ...list(filter), maxItems: 16 },
+  backendRefs: { ...list(ruled(backend, NAMES_PORT, 'Must have port for Service reference')), maxItems: 16 },
+  timeouts: any,
+});
+const REDIRECTS_OR_FORWARDS =
+  '!has(self.backendRefs) || self.backendRefs.size() == 0 || !has(self.filters) || !self.filters.exists(f, has(f.requestRedirect))';
+const route = (rules: object) =>
+  object({
+    parentRefs: list(parent),
+    hostnames: list(text),
+    rules: standard({ ...list(rules), maxItems: 16 }, [{ matches: [{ path: ANY_PATH }] }]),
+  });
+
+/** What an object says before any controller has looked at it. */
+const pending = (...types: string[]) =>
+  standard(any, {
+    conditions: types.map((type) => ({
+      type,
+      status: 'Unknown',
+      reason: 'Pending',
+      message: 'Waiting for controller',
+      lastTransitionTime: '1970-01-01T00:00:00Z',
+    })),
+  });
+
+const column = (name: string, jsonPath: string, type = 'string') => ({ name, type, jsonPath });
+const AGE = column('Age', '.metadata.creationTimestamp', 'date');
+const HOSTS = column('Hostnames', '.spec.hostnames');
+const accepted = (name: string, type: string) => column(name, `.status.conditions[?(@.type=="${type}")].status`);
+
+export function gatewayApiObjects(version: string): KubeObject[] {
+  const make = (kind: string, plural: string, spec: object, columns: readonly object[], more: Partial<Resource> = {}) =>
+    resource(version, {
+      kind,
+      plural,
+      spec,
+      columns,
+      versions: ['v1', 'v1beta1'],
+      isNamespaced: true,
+      shortName: undefined,
+      status: any,
+      ...more,
+    });
+  const minor = Number(version.split('.')[1]);
+  const idle = (kind: string, since: number) =>
+    minor < since ? [] : [make(kind, `${kind.toLowerCase()}s`, any, [AGE], { versions: ['v1'], isIdle: true })];
+  const tls = ruled(any, 'false', 'not simulated: certificates of clients, and for backends');
+  const addresses = list(object({ type: standard(text, 'IPAddress'), value: text }));
+  return [
+    make('BackendTLSPolicy', 'backendtlspolicies', any, [AGE], { versions: ['v1'], shortName: 'btlspolicy' }),
+    make(
+      'GatewayClass',
+      'gatewayclasses',
+      object({ controllerName: fixed(text), description: text, parametersRef: any }, ['controllerName']),
+      [column('Controller', '.spec.controllerName'), accepted('Accepted', 'Accepted'), AGE],
+      { isNamespaced: false, shortName: 'gc', status: pending('Accepted') },
+    ),
+    make(
+      'Gateway',
+      'gateways',
+      object(
+        {
+          gatewayClassName: text,
+          listeners: {
+            ...list(ruled(listener, PLAIN_LACKS_TLS, "tls must not be specified for protocols ['HTTP', 'TCP', 'UDP']")),
+            maxItems: 64,
+          },
+          addresses,
+          infrastructure: any,
+          allowedListeners: any,
+          tls,
+        },
+        ['gatewayClassName', 'listeners'],
+      ),
+      [
+        column('Class', '.spec.gatewayClassName'),
+        column('Address', '.status.addresses[*].value'),
+        accepted('Programmed', 'Programmed'),
+        AGE,
+      ],
+      { shortName: 'gtw', status: pending('Accepted', 'Programmed') },
+    ),
+    make('GRPCRoute', 'grpcroutes', any, [HOSTS, AGE], { versions: ['v1'], isIdle: true }),
+    make(
+      'HTTPRoute',
+      'httproutes',
+      route(ruled(rule, REDIRECTS_OR_FORWARDS, 'RequestRedirect filter must not be used together with backendRefs')),
+      [HOSTS, AGE],
+    ),
+    ...idle('ListenerSet', 5),
+    make(
+      'ReferenceGrant',
+      'referencegrants',
+      object(
+        {
+          from: list(object({ group: text, kind: text, namespace: text })),
+          to: list(object({ group: text, kind: text, name: text })),
+        },
+        ['from', 'to'],
+      ),
+      [AGE],
+      { versions: minor < 5 ? ['v1beta1'] : ['v1beta1', 'v1'], shortName: 'refgrant' },
+    ),
+    ...idle('TCPRoute', 6),
+    ...idle('TLSRoute', 5),
+    ...idle('UDPRoute', 6),
+  ];
+}
+
+interface Resource {
+  readonly kind: string;
+  readonly plural: string;
+  readonly spec: object;
+  readonly columns: readonly object[];
+  /** The first one is stored. */
+  readonly versions: readonly string[];
+  readonly isNamespaced: boolean;
+  readonly shortName: string | undefined;
+  readonly status: object;
+  /** No simulated controller reads its objects. */
+  readonly isIdle?: true;
+}
+
+function resource(
+  version: string,
+  { kind, plural, spec, status, columns, versions, isNamespaced, shortName, isIdle }: Resource,
+): KubeObject {
+  const schema = object({ apiVersion: text, kind: text, metadata: { type: 'object' }, spec, status }, ['spec']);
+  return {
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: {
+      name: `${plural}.${GROUP}`,
+      annotations: {
+        'api-approved.kubernetes.io': 'https://github.com/kubernetes-sigs/gateway-api/pull/3328',
+        'gateway.networking.k8s.io/bundle-version': version,
+        'gateway.networking.k8s.io/channel': 'standard',
+      },
+    },
+    spec: {
+      group: GROUP,
+      names: {
+        categories: ['gateway-api'],
+        kind,
+        listKind: `${kind}List`,
+        plural,
+        ...(shortName !== undefined && { shortNames: [shortName] }),
+        singular: kind.toLowerCase(),
+      },
+      scope: isNamespaced ? 'Namespaced' : 'Cluster',
+      versions: versions.map((name, index) => ({
+        name,
+        served: true,
+        storage: index === 0,
+        // The only way in which a definition can make the API server warn its clients.
+        ...(isIdle && { deprecated: true, deprecationWarning: `not simulated: a ${kind} has no effect` }),
+        additionalPrinterColumns: columns,
+        schema: { openAPIV3Schema: schema },
+        ...(kind !== 'ReferenceGrant' && { subresources: { status: {} } }),
+      })),
+    },
+  };
+}
+
+export const gatewayApiAddon: Addon = {
+  published: [
+    {
+      urls: [
+        `${KUBERNETES_SIGS}/gateway-api/releases/download/VERSION/standard-install.yaml`,
+        `${KUBERNETES_SIGS}/gateway-api/releases/latest/download/standard-install.yaml`,
+      ],
+      newest: 'v1.6.1',
+      objects: gatewayApiObjects,
+    },
+  ],
+};

@@ -1,0 +1,230 @@
+/** Serves requests on the controller's ports: forwards them to pods, or judges an Ingress for the API server. */
+import { newKeyId } from '../../k8s/api/certificates/certificate.ts';
+import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+import { nginxPage } from '../../k8s/api/protocols/nginx-page.ts';
+import type { Ingress, StringMap } from '../../k8s/api/types.ts';
+import { klog } from '../../k8s/client/klog.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { civilTime } from '../../lib/time/time.ts';
+import { type StickyCookie, stickTo, stuckTo } from '../shared/sticky-cookie.ts';
+import { ingressProblem, pathProblems, reviewed } from './admission.ts';
+import { absentAnnotations } from './annotations.ts';
+import { addedHeaders, answerIngress, type Excess, lowerCase } from './answer.ts';
+import type { Location, Server } from './configuration.ts';
+import type { Options } from './options.ts';
+
+export interface HttpProxy {
+  servers: readonly Server[];
+  /** Upstream → number of requests so far, for round-robin. */
+  readonly turns: Map<string, number>;
+  readonly excess: Map<string, Excess>;
+  requests: number;
+}
+
+/** Returned with the answer of a pod. */
+export interface Forwarded {
+  readonly forwarded: CallId;
+  readonly request: AppRequest;
+  readonly fromIp: string;
+  readonly isSecure: boolean;
+  readonly requestId: string;
+  readonly upstream: string;
+  readonly address: string;
+  /** Addresses to try if this one refuses the connection. */
+  readonly others: readonly string[];
+  readonly isSecureBackend: boolean;
+  readonly timeoutMs: number;
+  readonly at: number;
+  /** For the response. */
+  readonly added: StringMap;
+  /** Set if the request begins a sticky session. */
+  readonly cookie: StickyCookie | undefined;
+  /** `custom-http-errors`; absent once the error backend has been asked. */
+  readonly errors?: ErrorPages | undefined;
+}
+
+interface ErrorPages {
+  readonly statuses: readonly number[];
+  /** A pod of the default backend; without one, the controller's own backend answers 404. */
+  readonly address: string | undefined;
+}
+
+interface Known {
+  readonly options: Options;
+  /** Those of this controller. */
+  readonly ingresses: readonly Ingress[];
+  isOwn(ingress: Ingress): boolean;
+  readonly settings: StringMap;
+}
+
+/** nginx tries three pods before it gives up. */
+const TRIES = 3;
+
+export function serveRequest(me: HttpProxy, io: Io, event: KernelEvent, known: Known): void {
+  const call = event['call'] as CallId;
+  const request = event['body'] as AppRequest;
+  if (typeof request.path !== 'string') {
+    io.cancel(call, 'malformed HTTP response');
+    return;
+  }
+  if (event['port'] === known.options.webhookPort) {
+    io.reply(call, review(io, request, known));
+    return;
+  }
+  me.requests++;
+  const requestId = newKeyId(() => io.random()) + newKeyId(() => io.random());
+  const fromIp = String(event['fromIp']);
+  const isSecure = event['port'] === known.options.httpsPort;
+  const visit = {
+    request,
+    fromIp,
+    isSecure,
+    requestId,
+    nowMs: io.wallMs(),
+    excess: me.excess,
+    random: () => io.random(),
+  };
+  const outcome = answerIngress(me.servers, visit);
+  const added = outcome.location === undefined ? {} : addedHeaders(outcome.location, visit);
+  const errors = outcome.location && {
+    statuses: outcome.location.rules.customErrors,
+    address: outcome.location.errorBackend?.addresses[0],
+  };
+  const asked = { forwarded: call, request, fromIp, isSecure, requestId, at: io.now, added, errors };
+  if (outcome.k === 'answers') {
+    if (outcome.response.status === 413) {
+      const host = request.headers?.['Host'] ?? '';
+      io.log(
+        `${timeOf(io, 'error')} [error] 29#29: *${me.requests} client intended to send too large body: ${request.body?.length} bytes, client: ${fromIp}, server: ${host}, request: "${request.method} ${request.path} HTTP/1.1", host: "${host}"`,
+      );
+    }
+    reply(io, asked, outcome.response, outcome.upstream ?? '', '-');
+    return;
+  }
+  const { upstream, location, request: sent } = outcome;
+  const { addresses } = upstream;
+  const sticky = cookieOf(location, isSecure);
+  const kept = stuckTo(sticky, lowerCase(request.headers)['cookie'], addresses);
+  const turn = me.turns.get(upstream.name) ?? 0;
+  if (kept === undefined) me.turns.set(upstream.name, turn + 1);
+  const first = kept === undefined ? turn % addresses.length : addresses.indexOf(kept);
+  const cookie = kept === undefined ? sticky : undefined;
+  const [address = '', ...others] = [...addresses.slice(first), ...addresses.slice(0, first)].slice(0, TRIES);
+  const { isSecureBackend, readTimeoutMs: timeoutMs } = location.rules;
+  forward(io, {
+    ...asked,
+    request: sent,
+    upstream: upstream.name,
+    address,
+    others,
+    isSecureBackend,
+    timeoutMs,
+    cookie,
+  });
+}
+
+/** @source rootfs/etc/nginx/lua/balancer/sticky.lua */
+function cookieOf({ rules: { affinity }, path }: Location, isSecure: boolean): StickyCookie | undefined {
+  if (affinity === undefined) return undefined;
+  const lifetime = affinity.maxAge === '' ? '' : `; Max-Age=${affinity.maxAge}`;
+  const attributes = `${lifetime}; Path=${affinity.path || path}${isSecure ? '; Secure' : ''}; HttpOnly`;
+  return { name: affinity.cookie, attributes };
+}
+
+function forward(io: Io, tag: Forwarded): void {
+  const tls = tag.isSecureBackend ? { insecureSkipVerify: true } : undefined;
+  io.request(tag.address, tag.request, { tag, tls, timeoutMs: tag.timeoutMs });
+}
+
+export function forwardAnswered(me: HttpProxy, io: Io, tag: Forwarded, event: KernelEvent): void {
+  if (event['ok'] === true) {
+    const added = { ...tag.added, ...(tag.cookie && { 'Set-Cookie': stickTo(tag.cookie, tag.address) }) };
+    reply(io, { ...tag, added }, event['body'] as AppResponse, tag.upstream, tag.address);
+    return;
+  }
+  const isLate = /timeout|deadline/.test(String(event['error']));
+  const why = isLate ? 'upstream timed out (110: Operation timed out)' : 'connect() failed (111: Connection refused)';
+  const { request, fromIp, address, others } = tag;
+  const host = request.headers?.['Host'] ?? '';
+  const line = `"${request.method} ${request.path} HTTP/1.1"`;
+  io.log(
+    `${timeOf(io, 'error')} [error] 29#29: *${me.requests} ${why} while connecting to upstream, client: ${fromIp}, server: ${host}, request: ${line}, upstream: "http://${address}${request.path}", host: "${host}"`,
+  );
+  const [next, ...rest] = others;
+  if (next !== undefined) forward(io, { ...tag, address: next, others: rest });
+  else reply(io, tag, nginxPage(isLate ? 504 : 502, 'nginx'), tag.upstream, address);
+}
+
+type Asked = Pick<Forwarded, 'forwarded' | 'request' | 'fromIp' | 'isSecure' | 'requestId' | 'at' | 'added' | 'errors'>;
+
+/** Asks the default backend for the page of an error. */
+function askForErrorPage(io: Io, asked: Asked, status: number, upstream: string, address: string): void {
+  const { path, headers: own } = asked.request;
+  const headers = {
+    ...own,
+    'X-Code': String(status),
+    'X-Format': lowerCase(own)['accept'] ?? '',
+    'X-Original-URI': path,
+  };
+  const request = { method: 'GET', path: '/', headers };
+  const once = { others: [], isSecureBackend: false, timeoutMs: 60_000, cookie: undefined, errors: undefined };
+  forward(io, { ...asked, request, upstream, address, ...once });
+}
+
+function reply(io: Io, asked: Asked, given: AppResponse, upstream: string, address: string): void {
+  const isCustom = asked.errors?.statuses.includes(given.status) === true;
+  if (isCustom && asked.errors?.address !== undefined) {
+    askForErrorPage(io, asked, given.status, upstream, asked.errors.address);
+    return;
+  }
+  const response = isCustom ? nginxPage(404, 'nginx') : given;
+  const headers = {
+    ...response.headers,
+    ...(asked.isSecure && { 'Strict-Transport-Security': 'max-age=31536000; includeSubDomains' }),
+    ...asked.added,
+  };
+  io.reply(asked.forwarded, { ...response, headers });
+  // Requests for unknown hosts and paths are not logged by default.
+  if (upstream === '') return;
+  const { request, fromIp, requestId } = asked;
+  const seconds = ((io.now - asked.at) / 1_000_000).toFixed(3);
+  const agent = request.headers?.['User-Agent'] ?? '-';
+  const { status, body } = response;
+  const isAnswered = address !== '-';
+  const upstreamPart = isAnswered ? `${address} ${body.length} ${seconds} ${status}` : '- - - -';
+  const sizes = `${request.path.length + 70} ${seconds}`;
+  io.log(
+    `${fromIp} - - [${timeOf(io, 'access')}] "${request.method} ${request.path} HTTP/1.1" ${status} ${body.length} "-" "${agent}" ${sizes} [${upstream}] [] ${upstreamPart} ${requestId}`,
+  );
+}
+
+const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
+
+/** The time in nginx's logs: `01/Jan/2026:09:00:00 +0000`, or `2026/01/01 09:00:00` for errors. */
+function timeOf(io: Io, log: 'access' | 'error'): string {
+  const { year, month, day, hour, minute, second } = civilTime(io.wallMs());
+  const two = (value: number) => String(value).padStart(2, '0');
+  const clock = [hour, minute, second].map(two).join(':');
+  if (log === 'error') return `${year}/${two(month)}/${two(day)} ${clock}`;
+  return `${two(day)}/${MONTHS[month - 1]}/${year}:${clock} +0000`;
+}
+
+function review(io: Io, { body = '' }: AppRequest, { ingresses, isOwn, settings }: Known): AppResponse {
+  let asked: { readonly uid: string; readonly object: Ingress };
+  try {
+    asked = (JSON.parse(body) as { readonly request: typeof asked }).request;
+  } catch {
+    return { status: 400, body: 'unexpected end of JSON input\n' };
+  }
+  const { uid, object } = asked;
+  const key = `${object.metadata.namespace}/${object.metadata.name}`;
+  const problem = isOwn(object) ? ingressProblem(object, ingresses, settings) : undefined;
+  if (problem === undefined)
+    klog(io, 'I', 'main.go:107', `"successfully validated configuration, accepting" ingress="${key}"`);
+  else klog(io, 'E', 'main.go:96', `"invalid ingress configuration" err=${JSON.stringify(problem)} ingress="${key}"`);
+  return reviewed(uid, problem, [
+    ...pathProblems(object),
+    ...(isOwn(object) && problem === undefined ? absentAnnotations(object) : []),
+  ]);
+}

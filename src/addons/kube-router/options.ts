@@ -1,0 +1,56 @@
+/** Flags of kube-router. Those for BGP, tunnels and load balancing are accepted but ignored, because published manifests set them. */
+import { type FlagTable, flagBool, flagMs, flagText, parseFlags } from '../../k8s/client/flags.ts';
+
+export interface Options {
+  readonly runsFirewall: boolean;
+  readonly runsRouter: boolean;
+  readonly hasIpv6: boolean;
+  readonly kubeconfig: string;
+  readonly hostname: string;
+  readonly syncPeriodMs: number;
+  readonly healthPort: number;
+}
+
+const WITHOUT_EFFECT =
+  'advertise-cluster-ip advertise-external-ip advertise-loadbalancer-ip advertise-pod-cidr auto-mtu bgp-graceful-restart ' +
+  'disable-source-dest-check enable-cni enable-ibgp enable-ipv4 enable-overlay enable-pod-egress hairpin-mode nodes-full-mesh';
+
+const flagTable: FlagTable = {
+  ...Object.fromEntries(WITHOUT_EFFECT.split(' ').map((name) => [name, { type: 'bool' }] as const)),
+  'run-firewall': { type: 'bool', default: 'true' },
+  'run-router': { type: 'bool', default: 'true' },
+  'run-service-proxy': { type: 'bool', default: 'true' },
+  'enable-ipv6': { type: 'bool', default: 'false' },
+  'netpol-default-deny': { type: 'bool', default: 'false' },
+  'use-nftables-for-netpol': { type: 'bool', default: 'false' },
+  kubeconfig: { type: 'string', default: '' },
+  master: { type: 'string', default: '' },
+  'hostname-override': { type: 'string', default: '' },
+  'iptables-sync-period': { type: 'duration', default: '5m0s' },
+  'health-port': { type: 'int', default: '20244' },
+  'service-cluster-ip-range': { type: 'strings', default: '10.96.0.0/12' },
+  v: { type: 'int', default: '0' },
+};
+
+/** Flags of modes that are not simulated. */
+const NOT_SIMULATED = ['run-service-proxy', 'netpol-default-deny', 'use-nftables-for-netpol'];
+
+export function readOptions(
+  args: readonly string[],
+): { readonly ok: true; readonly options: Options } | { readonly ok: false; readonly error: string; status: 1 | 64 } {
+  const parsed = parseFlags(flagTable, args);
+  if (!parsed.ok) return { ...parsed, status: 1 };
+  const { flags } = parsed;
+  const missing = NOT_SIMULATED.find((name) => flagBool(flags, name));
+  if (missing !== undefined) return { ok: false, error: `not simulated: kube-router --${missing}`, status: 64 };
+  const options = {
+    runsFirewall: flagBool(flags, 'run-firewall'),
+    runsRouter: flagBool(flags, 'run-router'),
+    hasIpv6: flagBool(flags, 'enable-ipv6'),
+    kubeconfig: flagText(flags, 'kubeconfig'),
+    hostname: flagText(flags, 'hostname-override'),
+    syncPeriodMs: flagMs(flags, 'iptables-sync-period'),
+    healthPort: Number(flagText(flags, 'health-port')),
+  };
+  return { ok: true, options };
+}

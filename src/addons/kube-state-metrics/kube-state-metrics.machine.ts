@@ -1,0 +1,189 @@
+/** kube-state-metrics: watches the objects of the cluster and describes them as metrics. Models kubernetes/kube-state-metrics v2. */
+import { setup } from 'xstate';
+import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+import { metricsText } from '../../k8s/api/protocols/prometheus.ts';
+import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
+import { type FlagTable, flagInt, flagList, parseFlags } from '../../k8s/client/flags.ts';
+import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { klog } from '../../k8s/client/klog.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { STORES } from './object-metrics.ts';
+
+interface KubeStateMetrics {
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  telemetryPort: number;
+  client: ApiClient | undefined;
+  /** By path. */
+  readonly caches: InformerSet<string>;
+}
+
+type Ctx = Context<KubeStateMetrics, Io>;
+type Args = { context: Ctx; event: KernelEvent };
+
+const informers = defineInformers<string>({});
+const text = { type: 'string', default: '' } as const;
+const flag = { type: 'bool', default: 'false' } as const;
+const list = { type: 'strings', default: '' } as const;
+
+const flagTable: FlagTable = {
+  port: { type: 'int', default: '8080' },
+  'telemetry-port': { type: 'int', default: '8081' },
+  host: text,
+  'telemetry-host': text,
+  resources: list,
+  namespaces: list,
+  'namespaces-denylist': list,
+  'metric-allowlist': list,
+  'metric-denylist': list,
+  'metric-opt-in-list': list,
+  'metric-labels-allowlist': list,
+  'metric-annotations-allowlist': list,
+  node: text,
+  pod: text,
+  'pod-namespace': text,
+  'tls-config': text,
+  'track-unscheduled-pods': flag,
+  'auth-filter': flag,
+  'use-apiserver-cache': flag,
+  v: { type: 'int', default: '0' },
+};
+
+/** Resources that the real program describes besides ours; `--resources` may name them. */
+const OTHERS =
+  'certificatesigningrequests clusterrolebindings clusterroles configmaps endpoints endpointslices ingressclasses ingresses leases limitranges mutatingadmissionpolicies mutatingadmissionpolicybindings mutatingwebhookconfigurations networkpolicies replicationcontrollers rolebindings roles secrets serviceaccounts storageclasses validatingadmissionpolicies validatingadmissionpolicybindings validatingwebhookconfigurations volumeattachments'.split(
+    ' ',
+  );
+
+export const kubeStateMetricsMachine = setup({
+  types: {} as { context: Ctx; events: KernelEvent },
+  actions: { start, work, end: ({ context: { io } }) => io.exit(0) },
+}).createMachine({
+  id: 'kube-state-metrics',
+  context: givenByKernel,
+  initial: 'serving',
+  states: { serving: { entry: 'start', on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } } } },
+});
+
+export const kubeStateMetricsProgram: Program = {
+  name: 'kube-state-metrics',
+  cpu: { idleMillis: 1, eventUs: 500 },
+  machine: kubeStateMetricsMachine,
+  init: ({ args, env }): KubeStateMetrics => ({
+    args,
+    env,
+    telemetryPort: 0,
+    client: undefined,
+    caches: informers.create(),
+  }),
+};
+
+function start({ context: { me, io } }: Args): void {
+  const parsed = parseFlags(flagTable, me.args);
+  const resources = parsed.ok ? flagList(parsed.flags, 'resources') : [];
+  const unknown = resources.find((name) => STORES[name] === undefined && !OTHERS.includes(name));
+  if (!parsed.ok || unknown !== undefined) {
+    io.log(
+      `Error: ${parsed.ok ? `resource ${unknown} does not exist. Available resources: ${Object.keys(STORES).join(',')}` : parsed.error}`,
+    );
+    io.exit(1);
+    return;
+  }
+  const found = inClusterConfig(io, me.env, 'kube-state-metrics');
+  if (!found.ok) {
+    klog(io, 'E', 'main.go:59', `"Failed to run kube-state-metrics" err="failed to create client: ${found.error}"`);
+    io.exit(1);
+    return;
+  }
+  me.client = createApiClient(found.config);
+  me.telemetryPort = flagInt(parsed.flags, 'telemetry-port');
+  const ports = { metrics: flagInt(parsed.flags, 'port'), telemetry: me.telemetryPort };
+  for (const [name, port] of Object.entries(ports)) {
+    io.listen(port);
+    klog(
+      io,
+      'I',
+      'server.go:372',
+      `"Started ${name === 'metrics' ? 'metrics' : 'kube-state-metrics self metrics'} server" ${name}ServerAddress="[::]:${port}"`,
+    );
+  }
+  const wanted = resources.length === 0 ? Object.keys(STORES) : resources;
+  const namespaces = flagList(parsed.flags, 'namespaces');
+  for (const name of wanted) {
+    const path = STORES[name]?.path;
+    if (path === undefined) continue;
+    const isNamespaced = !['namespaces', 'nodes', 'persistentvolumes'].includes(name);
+    const paths =
+      isNamespaced && namespaces.length > 0
+        ? namespaces.map((one) => path.replace(/[^/]+$/, `namespaces/${one}/$&`))
+        : [path];
+    for (const each of paths) informers.follow(me.caches, each, me.client, io);
+  }
+}
+
+function work({ context: { me, io }, event }: Args): void {
+  const { client } = me;
+  if (client === undefined || apiClientEvent(client, io, event)) return;
+  if (event.type === 'REQUEST') io.reply(event['call'] as CallId, answer(me, io, event));
+  else informers.event(me.caches, client, io, event, () => {});
+}
+
+function answer(me: KubeStateMetrics, io: Io, event: KernelEvent): AppResponse {
+  const [path] = String((event['body'] as AppRequest | undefined)?.path ?? '').split('?');
+  const isTelemetry = event['port'] === me.telemetryPort;
+  switch (path) {
+    case '/metrics':
+      return { status: 200, body: isTelemetry ? ownMetrics(me, io) : objectMetrics(me) };
+    case '/healthz':
+    case '/livez':
+    case '/readyz':
+      return { status: 200, body: 'OK' };
+    case '/':
+      return { status: 200, headers: { 'Content-Type': 'text/html' }, body: PAGE };
+    default:
+      return { status: 404, body: '404 page not found\n' };
+  }
+}
+
+const PAGE = `<!doctype html>
+<title>Kube-State-Metrics</title>
+<h1>Kube-State-Metrics</h1>
+<ul><li><a href="metrics">metrics</a></li><li><a href="healthz">healthz</a></li><li><a href="livez">livez</a></li></ul>
+`;
+
+function objectMetrics({ caches }: KubeStateMetrics): string {
+  const families = Object.values(STORES).flatMap(({ path, families: all }) => {
+    const resource = path.slice(path.lastIndexOf('/'));
+    const found = Object.values(caches).filter((cache) => cache.path.endsWith(resource));
+    const objects = found.flatMap((cache) => [...cache.objects.values()]);
+    return all.map(({ name, type, help, of }) => ({ name, type, help, samples: objects.flatMap(of) }));
+  });
+  return metricsText(families);
+}
+
+function ownMetrics({ caches }: KubeStateMetrics, io: Io): string {
+  const results = Object.values(caches).map(({ path, failures, synced }) => {
+    const labels = {
+      resource: path.slice(path.lastIndexOf('/') + 1),
+      result: failures > 0 || !synced ? 'error' : 'success',
+    };
+    return { labels, value: Math.max(1, failures) };
+  });
+  return metricsText([
+    {
+      name: 'kube_state_metrics_list_total',
+      type: 'counter',
+      help: 'Number of total resource list in kube-state-metrics',
+      samples: results,
+    },
+    {
+      name: 'process_cpu_seconds_total',
+      type: 'counter',
+      help: 'Total user and system CPU time spent in seconds.',
+      samples: [{ labels: {}, value: io.cpuTime(io.self) / 1e6 }],
+    },
+  ]);
+}

@@ -1,0 +1,265 @@
+/**
+ * longhorn-manager, whose subcommands are four programs: `daemon` on every node, `deploy-driver`, which installs the CSI driver, the driver
+ * itself (`csi`), and `uninstall`.
+ * @source longhorn/longhorn-manager:app/daemon.go, app/driver.go, app/csi.go
+ */
+import { load } from 'js-yaml';
+import { setup } from 'xstate';
+import { uuidOf } from '../../k8s/api/hash.ts';
+import type { ConfigMap, KubeObject } from '../../k8s/api/types.ts';
+import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
+import { type FlagTable, flagText, type ParsedFlags, parseFlags } from '../../k8s/client/flags.ts';
+import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { logrus } from '../../k8s/client/logrus.ts';
+import {
+  api,
+  apiObject,
+  atOnce,
+  runTask,
+  type Steps,
+  StepsFailed,
+  sleep,
+  taskAnswered,
+} from '../../k8s/client/steps.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { type DriverMemory, driverEvent, newDriver } from '../csi/driver.ts';
+import { selfSigned } from '../shared/self-signed.ts';
+import { longhornDriver } from './csi-driver.ts';
+import { CLASSES, CONFIRMATION, longhornPath } from './objects.ts';
+import { driverObjects } from './sidecars.ts';
+import { uninstall } from './uninstall.ts';
+
+interface Manager {
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  flags: ParsedFlags | undefined;
+  client: ApiClient | undefined;
+  readonly driver: DriverMemory;
+  readonly caches: InformerSet<'configmaps'>;
+}
+
+type Args = { context: Context<Manager, Io>; event: KernelEvent };
+
+const PORTS = { api: 9_500, webhook: 9_502, recovery: 9_503 };
+const TASK = 'main';
+const CLASS_TASK = 'class';
+const APPLIED = 'longhorn.io/last-applied-configmap';
+
+const informers = defineInformers({
+  configmaps: { path: '/api/v1/configmaps', query: { fieldSelector: 'metadata.name=longhorn-storageclass' } },
+});
+
+const text = { type: 'string', default: '' } as const;
+const flagTable: FlagTable = {
+  'engine-image': text,
+  'instance-manager-image': text,
+  'share-manager-image': text,
+  'backing-image-manager-image': text,
+  'support-bundle-manager-image': text,
+  'manager-image': text,
+  'service-account': text,
+  'upgrade-version-check': { type: 'bool', default: 'false' },
+  'manager-url': text,
+  'kubelet-root-dir': text,
+  force: { type: 'bool', default: 'false' },
+  nodeid: text,
+  endpoint: text,
+  drivername: text,
+};
+
+export const longhornManagerProgram: Program = {
+  name: 'longhorn-manager',
+  cpu: { idleMillis: 2, eventUs: 500 },
+  machine: setup({
+    types: {} as { context: Args['context']; events: KernelEvent },
+    actions: { start, work, stop: ({ context }) => context.io.exit(0) },
+  }).createMachine({
+    id: 'longhorn-manager',
+    context: givenByKernel,
+    initial: 'Running',
+    states: { Running: { entry: 'start', on: { SIGTERM: { actions: 'stop' }, '*': { actions: 'work' } } } },
+  }),
+  init: ({ args, env }): Manager => ({
+    args,
+    env,
+    flags: undefined,
+    client: undefined,
+    driver: newDriver(),
+    caches: informers.create(),
+  }),
+};
+
+function commandOf({ args }: Manager): string {
+  return args.find((argument) => !argument.startsWith('-')) ?? '';
+}
+
+function start({ context: { me, io } }: Args): void {
+  const command = commandOf(me);
+  const read = parseFlags(flagTable, me.args.slice(me.args.indexOf(command) + 1));
+  if (!read.ok) {
+    io.log(`Incorrect Usage: ${read.error}`);
+    io.exit(1);
+    return;
+  }
+  me.flags = read.flags;
+  const found = inClusterConfig(io, me.env, 'longhorn-manager');
+  if (!found.ok) {
+    logrus(io, 'fatal', `Error starting manager: failed to get client config: ${found.error}`);
+    io.exit(1);
+    return;
+  }
+  me.client = createApiClient(found.config, 50, 100);
+  if (command === 'csi') {
+    io.listenAt(flagText(read.flags, 'endpoint').replace(/^unix:\/\//, ''));
+    logrus(io, 'info', `Listening for connections on address: ${flagText(read.flags, 'endpoint')}`);
+    return;
+  }
+  if (command === 'daemon') {
+    serve(io);
+    informers.startIn(namespaceOf(me), me.caches, me.client, io, ['configmaps']);
+  }
+  run(me, io);
+}
+
+/** The API, and the webhook whose readiness the kubelet probes. */
+function serve(io: Io): void {
+  const cn = 'longhorn-admission-webhook.longhorn-system.svc';
+  const pair = selfSigned(io, { subject: { cn }, sans: [cn], years: 10 });
+  io.listen(PORTS.api);
+  io.listen(PORTS.recovery);
+  io.listen(PORTS.webhook, { tls: { ...pair, clientAuth: 'none' } });
+}
+
+function work({ context: { me, io }, event }: Args): void {
+  const { client, flags, driver } = me;
+  if (client === undefined || flags === undefined || apiClientEvent(client, io, event)) return;
+  if (commandOf(me) === 'csi') {
+    driverEvent(driver, longhornDriver, { io, client, node: flagText(flags, 'nodeid') }, event);
+  } else if (event.type === 'REQUEST') {
+    io.reply(event['call'] as CallId, { status: 200, headers: { 'Content-Type': 'application/json' }, body: '{}\n' });
+  } else {
+    const task = taskAnswered(driver.tasks, event);
+    if (task === TASK) run(me, io);
+    else if (task === CLASS_TASK) replaceClass(me, io);
+    else
+      informers.event(me.caches, client, io, event, (_, { type }) => {
+        if (type !== 'updated') return;
+        driver.tasks.delete(CLASS_TASK);
+        replaceClass(me, io);
+      });
+  }
+}
+
+function namespaceOf({ env }: Manager): string {
+  return env['POD_NAMESPACE'] ?? env['LONGHORN_NAMESPACE'] ?? 'longhorn-system';
+}
+
+function run(me: Manager, io: Io): void {
+  const command = commandOf(me);
+  const steps = () =>
+    command === 'daemon' ? register(me, io) : command === 'uninstall' ? uninstall(namespaceOf(me)) : deploy(me, io);
+  const done = runTask(me.driver.tasks, TASK, steps, io, me.client);
+  if (done?.ok === false) {
+    const doing = command === 'daemon' ? 'Error starting manager: ' : 'Error deploying driver: ';
+    logrus(io, 'fatal', `${command === 'uninstall' ? '' : doing}${done.error}`);
+    io.exit(1);
+  } else if (done !== undefined && command === 'uninstall') {
+    logrus(io, 'info', 'Uninstallation completed');
+    io.exit(0);
+  }
+}
+
+function replaceClass(me: Manager, io: Io): void {
+  const done = runTask(me.driver.tasks, CLASS_TASK, () => syncClass(namespaceOf(me)), io, me.client);
+  if (done?.ok === false) logrus(io, 'error', `Failed to sync ConfigMap: ${done.error}`);
+}
+
+/** Announces the node's disk, and creates the StorageClass and the settings from their ConfigMaps. */
+function* register(me: Manager, io: Io): Steps<void> {
+  const { env } = me;
+  const namespace = namespaceOf(me);
+  const name = env['NODE_NAME'] ?? io.host;
+  const metadata = { name, namespace };
+  const data = env['LONGHORN_DATA_PATH'] ?? '/var/lib/longhorn/';
+  yield* atOnce(() => prepareDisk(io, data.replace(/\/$/, '')));
+  const disks = { 'default-disk': { path: data, allowScheduling: true } };
+  const node = {
+    apiVersion: 'longhorn.io/v1beta2',
+    kind: 'Node',
+    metadata,
+    spec: { name, allowScheduling: true, disks },
+  };
+  yield* ensure(longhornPath(namespace, 'nodes'), node);
+  const conditions = ['Ready', 'Schedulable'].map((type) => ({ type, status: 'True' }));
+  const path = `${longhornPath(namespace, 'nodes', name)}/status`;
+  yield* api({ method: 'PATCH', path, body: { status: { conditions } }, contentType: 'application/merge-patch+json' });
+  yield* syncClass(namespace);
+  const defaults = yield* fileOf(namespace, 'default-setting');
+  const value = String(new RegExp(`^${CONFIRMATION}: "?true`, 'm').test(defaults));
+  const setting = { apiVersion: node.apiVersion, kind: 'Setting', metadata: { name: CONFIRMATION, namespace }, value };
+  yield* ensure(longhornPath(namespace, 'settings'), setting);
+}
+
+/** The only file of one of Longhorn's ConfigMaps. */
+function* fileOf(namespace: string, name: string): Steps<string> {
+  const path = `/api/v1/namespaces/${namespace}/configmaps/longhorn-${name}`;
+  return (yield* apiObject<ConfigMap>({ method: 'GET', path })).data?.[`${name}.yaml`] ?? '';
+}
+
+/** A StorageClass cannot be changed, so it is replaced when its ConfigMap changes. */
+function* syncClass(namespace: string): Steps<void> {
+  const text = yield* fileOf(namespace, 'storageclass');
+  const wanted = load(text) as KubeObject;
+  const path = `${CLASSES}/${wanted.metadata.name}`;
+  const found = yield* api({ method: 'GET', path });
+  if (found.ok) {
+    const { annotations, uid } = (found.body as KubeObject).metadata;
+    if (annotations?.[APPLIED] === text) return;
+    yield* api({ method: 'DELETE', path, body: { preconditions: { uid } } });
+  }
+  const annotations = { ...wanted.metadata.annotations, [APPLIED]: text };
+  yield* ensure(CLASSES, { ...wanted, metadata: { ...wanted.metadata, annotations } });
+}
+
+function prepareDisk(io: Io, path: string): void {
+  const disk = { diskName: 'default-disk', diskUUID: uuidOf(io.host), diskDriver: '' };
+  io.writeFile(`${path}/longhorn-disk.cfg`, JSON.stringify(disk));
+  const directory = { kind: 'directory', mode: 0o755, uid: 0, gid: 0, target: '', modifiedMs: io.wallMs() } as const;
+  io.writeNode(`${path}/replicas`, directory);
+}
+
+function* deploy(me: Manager, io: Io): Steps<void> {
+  const { env, flags } = me;
+  const options = {
+    namespace: namespaceOf(me),
+    account: env['SERVICE_ACCOUNT'] ?? 'longhorn-service-account',
+    managerImage: flagText(flags!, 'manager-image'),
+    managerUrl: flagText(flags!, 'manager-url'),
+    env,
+  };
+  yield* atOnce(() => logrus(io, 'info', 'Deploying CSI driver'));
+  for (const object of driverObjects(options)) {
+    const [group, plural] = object.kind === 'CSIDriver' ? ['storage.k8s.io', 'csidrivers'] : ['apps', pluralOf(object)];
+    const place = object.metadata.namespace === undefined ? '' : `/namespaces/${object.metadata.namespace}`;
+    yield* atOnce(() => logrus(io, 'info', `Creating ${object.kind} ${object.metadata.name}`));
+    yield* ensure(`/apis/${group}/v1${place}/${plural}`, object);
+  }
+  yield* atOnce(() => logrus(io, 'info', 'CSI deployment done'));
+}
+
+function pluralOf({ kind }: KubeObject): string {
+  return `${kind.toLowerCase()}s`;
+}
+
+/** Creates an object unless it exists. The API server may not serve its resource yet. */
+function* ensure(path: string, body: KubeObject): Steps<void> {
+  for (let tries = 0; ; tries++) {
+    const made = yield* api({ method: 'POST', path, body });
+    if (made.ok || made.status === 409) return;
+    if (tries === 10) throw new StepsFailed(made.error);
+    yield* sleep(2_000);
+  }
+}

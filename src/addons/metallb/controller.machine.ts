@@ -1,0 +1,254 @@
+/**
+ * MetalLB's controller: gives each Service of type LoadBalancer an address from an IPAddressPool. The speakers bring its packets to a node.
+ * Models metallb/metallb v0.15.
+ */
+import { setup } from 'xstate';
+import { newKeyId } from '../../k8s/api/certificates/certificate.ts';
+import type { AppRequest } from '../../k8s/api/http.ts';
+import type { KubeObject, Service } from '../../k8s/api/types.ts';
+import type { WebhookConfiguration } from '../../k8s/api/validation/webhook-validation.ts';
+import {
+  type ApiClient,
+  apiClientEvent,
+  apiRequest,
+  createApiClient,
+  inClusterConfig,
+  inClusterNamespace,
+  readReply,
+} from '../../k8s/client/api-client.ts';
+import {
+  createEventRecorder,
+  type EventRecorder,
+  eventRecorderEvent,
+  recordEvent,
+  referenceTo,
+} from '../../k8s/client/event-recorder.ts';
+import { goKitLog } from '../../k8s/client/go-kit-log.ts';
+import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { encodeBase64 } from '../../lib/base64.ts';
+import { selfSigned } from '../shared/self-signed.ts';
+import { type Assignment, assign, keyOf, overlapOf, type Pool, readPool } from './pools.ts';
+
+interface MetallbController {
+  readonly env: Readonly<Record<string, string>>;
+  client: ApiClient | undefined;
+  readonly caches: InformerSet<'services' | 'namespaces' | 'pools'>;
+  readonly recorder: EventRecorder;
+  readonly assigned: Map<string, Assignment>;
+  /** Services without an address, with the error, so that each is told once. */
+  readonly waiting: Map<string, string>;
+}
+
+type Ctx = Context<MetallbController, Io>;
+type Args = { context: Ctx; event: KernelEvent };
+
+const informers = defineInformers({
+  services: { path: '/api/v1/services' },
+  namespaces: { path: '/api/v1/namespaces' },
+  pools: { path: '/apis/metallb.io/v1beta1/ipaddresspools' },
+});
+
+const HOOKS = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/metallb-webhook-configuration';
+const PORTS = { webhook: 9_443, health: 17_472, metrics: 7_472, newMetrics: 9_120 };
+
+export const metallbControllerMachine = setup({
+  types: {} as { context: Ctx; events: KernelEvent },
+  actions: { start, work, assignAll, end: ({ context }) => context.io.exit(0) },
+  guards: { synced: ({ context: { me } }) => informers.synced(me.caches) },
+}).createMachine({
+  id: 'metallb-controller',
+  context: givenByKernel,
+  initial: 'Syncing',
+  on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
+  states: {
+    Syncing: {
+      entry: 'start',
+      always: { guard: 'synced', target: 'Assigning' },
+    },
+    Assigning: { entry: 'assignAll' },
+  },
+});
+
+export const metallbControllerProgram: Program = {
+  name: 'metallb-controller',
+  cpu: { idleMillis: 1, eventUs: 300 },
+  machine: metallbControllerMachine,
+  init: ({ env }): MetallbController => ({
+    env,
+    client: undefined,
+    caches: informers.create(),
+    recorder: createEventRecorder('metallb-controller'),
+    assigned: new Map(),
+    waiting: new Map(),
+  }),
+};
+
+function start({ context: { me, io } }: Args): void {
+  goKitLog(io, 'info', { msg: 'MetalLB controller starting version 0.15.3' });
+  const found = inClusterConfig(io, me.env, 'metallb-controller');
+  if (!found.ok) {
+    goKitLog(io, 'error', { op: 'startup', error: found.error, msg: 'failed to create k8s client' });
+    io.exit(1);
+    return;
+  }
+  me.client = createApiClient(found.config, 20, 30);
+  for (const port of [PORTS.health, PORTS.metrics, PORTS.newMetrics]) io.listen(port);
+  serveWebhook(me, me.client, io);
+  createSpeakerSecret(me, me.client, io);
+  informers.start(me.caches, me.client, io, ['services', 'namespaces']);
+  informers.startIn(namespaceOf(me.env, io), me.caches, me.client, io, ['pools']);
+}
+
+/** The speakers sign their messages with it, and wait for it. */
+function createSpeakerSecret({ env }: MetallbController, client: ApiClient, io: Io): void {
+  const name = env['METALLB_ML_SECRET_NAME'];
+  if (name === undefined || name === '') return;
+  const namespace = namespaceOf(env, io);
+  const secretkey = encodeBase64(newKeyId(() => io.random()));
+  const body = { apiVersion: 'v1', kind: 'Secret', metadata: { name, namespace }, data: { secretkey } };
+  apiRequest(client, io, { method: 'POST', path: `/api/v1/namespaces/${namespace}/secrets`, body }, 'written');
+}
+
+export function namespaceOf(env: MetallbController['env'], io: Io): string {
+  return env['METALLB_NAMESPACE'] ?? inClusterNamespace(io) ?? 'metallb-system';
+}
+
+/** Makes a certificate for its webhook and writes the CA into the webhook configuration. */
+function serveWebhook({ env }: MetallbController, client: ApiClient, io: Io): void {
+  const namespace = namespaceOf(env, io);
+  const cn = `metallb-webhook-service.${namespace}.svc`;
+  const { certificate, key } = selfSigned(io, { subject: { cn, o: ['metallb'] }, sans: [cn], isCa: true, years: 10 });
+  io.listen(PORTS.webhook, { tls: { certificate, key, clientAuth: 'none' } });
+  apiRequest(client, io, { method: 'GET', path: HOOKS }, { bundle: encodeBase64(certificate) });
+}
+
+function writeBundle(client: ApiClient, io: Io, hooks: WebhookConfiguration, caBundle: string): void {
+  const webhooks = (hooks.webhooks ?? []).map((hook) => ({
+    ...hook,
+    clientConfig: { ...hook.clientConfig, caBundle },
+  }));
+  apiRequest(client, io, { method: 'PUT', path: HOOKS, body: { ...hooks, webhooks } }, 'written');
+}
+
+function poolsOf({ caches }: MetallbController): Pool[] {
+  const all = [...caches.pools.objects.values()].map(readPool);
+  return all.filter((pool) => typeof pool !== 'string');
+}
+
+function work({ context: { me, io }, event }: Args): void {
+  const { client, caches } = me;
+  if (client === undefined || apiClientEvent(client, io, event) || eventRecorderEvent(me.recorder, event)) return;
+  if (event.type === 'REQUEST') {
+    answer(me, io, event);
+    return;
+  }
+  const tag = event.type === 'REPLY' ? (event['tag'] as { readonly bundle?: string } | undefined) : undefined;
+  if (typeof tag?.bundle === 'string') {
+    const reply = readReply(event);
+    if (reply.ok) writeBundle(client, io, reply.body as WebhookConfiguration, tag.bundle);
+    return;
+  }
+  let isFreed = false;
+  const changed = new Set<string>();
+  informers.event(caches, client, io, event, (name, { type, object }) => {
+    if (name !== 'services') isFreed = true;
+    else if (type === 'deleted') isFreed = me.assigned.delete(keyOf(object)) || isFreed;
+    else changed.add(keyOf(object));
+  });
+  if (!informers.synced(caches)) return;
+  if (isFreed) assignAll({ context: { me, io }, event });
+  else for (const key of changed) if (converge(me, io, key)) assignAll({ context: { me, io }, event });
+}
+
+/** After a change of the pools, and whenever an address has become free. */
+function assignAll({ context: { me, io } }: Args): void {
+  // Services that have an address come first, so that a restarted controller gives none of them away.
+  const lacks = ([, { metadata }]: [string, KubeObject]) =>
+    Number(metadata.annotations?.[POOL_ANNOTATION] === undefined);
+  for (const [key] of [...me.caches.services.objects].sort((a, b) => lacks(a) - lacks(b))) converge(me, io, key);
+}
+
+/** Gives a Service its address, or takes it away. @returns whether an address has become free */
+function converge(me: MetallbController, io: Io, key: string): boolean {
+  const service = me.caches.services.objects.get(key) as Service;
+  const { type, loadBalancerClass } = service.spec;
+  if ((loadBalancerClass ?? '') !== '') return me.assigned.delete(key);
+  const pools = poolsOf(me);
+  if (type !== 'LoadBalancer' || pools.length === 0) {
+    if (service.metadata.annotations?.[POOL_ANNOTATION] !== undefined) write(me, io, service, undefined);
+    return me.assigned.delete(key);
+  }
+  const others = [...me.assigned].filter(([other]) => other !== key).map(([, assignment]) => assignment);
+  const namespace = me.caches.namespaces.objects.get(service.metadata.namespace ?? '');
+  const result = assign(service, namespace?.metadata.labels, pools, others);
+  const before = me.assigned.get(key);
+  if (!result.ok) {
+    me.assigned.delete(key);
+    if (me.waiting.get(key) === result.error) return false;
+    me.waiting.set(key, result.error);
+    goKitLog(io, 'error', { error: result.error, msg: 'IP allocation failed', op: 'allocateIPs' });
+    tell(me, io, service, 'Warning', 'AllocationFailed', `Failed to allocate IP for "${key}": ${result.error}`);
+    if (service.status?.loadBalancer?.ingress !== undefined) write(me, io, service, undefined);
+    return before !== undefined;
+  }
+  const { assignment } = result;
+  me.waiting.delete(key);
+  me.assigned.set(key, assignment);
+  if (service.status?.loadBalancer?.ingress?.[0]?.ip === assignment.ip || before?.ip === assignment.ip) return false;
+  goKitLog(io, 'info', { event: 'ipAllocated', ip: [assignment.ip], msg: 'IP address assigned by controller' });
+  tell(me, io, service, 'Normal', 'IPAllocated', `Assigned IP ["${assignment.ip}"]`);
+  write(me, io, service, assignment);
+  return before !== undefined;
+}
+
+function tell(
+  { recorder, client }: MetallbController,
+  io: Io,
+  service: Service,
+  type: 'Normal' | 'Warning',
+  reason: string,
+  message: string,
+): void {
+  if (client !== undefined) recordEvent(recorder, client, io, referenceTo(service), type, reason, message);
+}
+
+const POOL_ANNOTATION = 'metallb.io/ip-allocated-from-pool';
+
+function write({ client }: MetallbController, io: Io, service: Service, assignment: Assignment | undefined): void {
+  const { metadata } = service;
+  const { [POOL_ANNOTATION]: _, ...others } = metadata.annotations ?? {};
+  const annotations = assignment === undefined ? others : { ...others, [POOL_ANNOTATION]: assignment.pool };
+  const loadBalancer = assignment === undefined ? {} : { ingress: [{ ip: assignment.ip }] };
+  const body = { ...service, metadata: { ...metadata, annotations }, status: { ...service.status, loadBalancer } };
+  const path = `/api/v1/namespaces/${metadata.namespace}/services/${metadata.name}/status`;
+  if (client !== undefined) apiRequest(client, io, { method: 'PUT', path, body }, 'written');
+}
+
+function answer(me: MetallbController, io: Io, event: KernelEvent): void {
+  const call = event['call'] as CallId;
+  if (event['port'] !== PORTS.webhook) {
+    io.reply(call, { status: 200, body: 'ok' });
+    return;
+  }
+  const { request } = JSON.parse((event['body'] as AppRequest).body ?? '{}') as {
+    readonly request: { readonly uid: string; readonly object: KubeObject | null };
+  };
+  const problem = request.object?.kind === 'IPAddressPool' ? poolProblem(me, request.object) : undefined;
+  const verdict =
+    problem === undefined ? { allowed: true } : { allowed: false, status: { message: problem, code: 403 } };
+  const review = {
+    apiVersion: 'admission.k8s.io/v1',
+    kind: 'AdmissionReview',
+    response: { uid: request.uid, ...verdict },
+  };
+  io.reply(call, { status: 200, headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(review) });
+}
+
+function poolProblem(me: MetallbController, object: KubeObject): string | undefined {
+  const pool = readPool(object);
+  return typeof pool === 'string' ? pool : overlapOf(pool, poolsOf(me));
+}

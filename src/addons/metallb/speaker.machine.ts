@@ -1,0 +1,262 @@
+/**
+ * MetalLB's speaker, one on each node: for every load balancer address, the speakers agree on one node, which answers ARP requests for it.
+ * They notice by pings when another speaker is gone. Models metallb/metallb v0.15 in layer 2 mode.
+ */
+import { setup } from 'xstate';
+import { sha256Hex } from '../../k8s/api/certificates/certificate.ts';
+import { deepEqual } from '../../k8s/api/equal.ts';
+import { matchesSelector, selectorOf } from '../../k8s/api/selector.ts';
+import type { EndpointSlice, KubeList, KubeObject, LabelSelector, Node, Pod, Service } from '../../k8s/api/types.ts';
+import {
+  type ApiClient,
+  apiClientEvent,
+  apiRequest,
+  createApiClient,
+  inClusterConfig,
+  readReply,
+} from '../../k8s/client/api-client.ts';
+import {
+  createEventRecorder,
+  type EventRecorder,
+  eventRecorderEvent,
+  recordEvent,
+  referenceTo,
+} from '../../k8s/client/event-recorder.ts';
+import { goKitLog } from '../../k8s/client/go-kit-log.ts';
+import { defineInformers, type InformerSet, indexed } from '../../k8s/client/informer.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { SECOND } from '../../lib/units.ts';
+import { serviceOfSlice } from '../shared/service-endpoints.ts';
+import { namespaceOf } from './controller.machine.ts';
+import { keyOf, poolOf, readPool } from './pools.ts';
+
+export interface Speaker {
+  readonly env: Readonly<Record<string, string>>;
+  client: ApiClient | undefined;
+  readonly caches: InformerSet<'services' | 'slices' | 'nodes' | 'pools' | 'advertisements'>;
+  readonly recorder: EventRecorder;
+  /** Speakers on other nodes. */
+  readonly others: Map<string, { readonly ip: string; isAlive: boolean }>;
+  /** Node that was pinged last. */
+  pinged: string;
+  /** Service → the address that this node announces. */
+  readonly announced: Map<string, string>;
+}
+
+type Ctx = Context<Speaker, Io>;
+type Args = { context: Ctx; event: KernelEvent };
+
+const informers = defineInformers({
+  services: { path: '/api/v1/services' },
+  slices: { path: '/apis/discovery.k8s.io/v1/endpointslices', indexes: { byService: serviceOfSlice } },
+  nodes: { path: '/api/v1/nodes' },
+  pools: { path: '/apis/metallb.io/v1beta1/ipaddresspools' },
+  advertisements: { path: '/apis/metallb.io/v1beta1/l2advertisements' },
+});
+
+const GOSSIP_PORT = 7_946;
+const PING_EVERY_US = SECOND;
+const PING_TIMEOUT_MS = 500;
+/** Until the speakers of all nodes are found, and afterwards. */
+const JOIN_EVERY_US = 5 * SECOND;
+const REJOIN_EVERY_US = 60 * SECOND;
+const EXCLUDED = 'node.kubernetes.io/exclude-from-external-load-balancers';
+
+export const metallbSpeakerMachine = setup({
+  types: {} as { context: Ctx; events: KernelEvent },
+  actions: { start, work, join, ping, announceAll, end: ({ context }) => context.io.exit(0) },
+  guards: { synced: ({ context: { me } }) => informers.synced(me.caches) },
+}).createMachine({
+  id: 'metallb-speaker',
+  context: givenByKernel,
+  initial: 'Syncing',
+  on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
+  states: {
+    Syncing: {
+      entry: 'start',
+      always: { guard: 'synced', target: 'Announcing' },
+    },
+    Announcing: {
+      entry: ['join', 'ping', 'announceAll'],
+      on: { JOIN: { actions: 'join' }, PING: { actions: 'ping' } },
+    },
+  },
+});
+
+export const metallbSpeakerProgram: Program = {
+  name: 'metallb-speaker',
+  cpu: { idleMillis: 1, eventUs: 200 },
+  machine: metallbSpeakerMachine,
+  saving: { version: 1, holdsData: false },
+  init: ({ env }): Speaker => ({
+    env,
+    client: undefined,
+    caches: informers.create(),
+    recorder: createEventRecorder('metallb-speaker'),
+    others: new Map(),
+    pinged: '',
+    announced: new Map(),
+  }),
+};
+
+function start({ context: { me, io } }: Args): void {
+  goKitLog(io, 'info', { msg: 'MetalLB speaker starting version 0.15.3' });
+  const found = inClusterConfig(io, me.env, 'metallb-speaker');
+  if (!found.ok) {
+    goKitLog(io, 'error', { op: 'startup', error: found.error, msg: 'failed to create k8s client' });
+    io.exit(1);
+    return;
+  }
+  me.client = createApiClient(found.config, 20, 30);
+  // Speakers write Events at the same moment, which must have different names.
+  me.recorder.nextId = Math.floor(io.random() * 900_000);
+  for (const port of [7_472, 9_120, 17_472, GOSSIP_PORT]) io.listen(port);
+  informers.start(me.caches, me.client, io, ['services', 'slices', 'nodes']);
+  informers.startIn(namespaceOf(me.env, io), me.caches, me.client, io, ['pools', 'advertisements']);
+}
+
+/** Finds the other speakers by the labels of their pods. */
+function join({ context: { me, io } }: Args): void {
+  const path = `/api/v1/namespaces/${namespaceOf(me.env, io)}/pods`;
+  const labelSelector = me.env['METALLB_ML_LABELS'] ?? 'app=metallb,component=speaker';
+  if (me.client !== undefined) apiRequest(me.client, io, { method: 'GET', path, query: { labelSelector } }, 'speakers');
+  const isComplete = me.others.size + 1 >= me.caches.nodes.objects.size;
+  io.setTimer('join', isComplete ? REJOIN_EVERY_US : JOIN_EVERY_US, { type: 'JOIN' });
+}
+
+function joined(me: Speaker, { items }: KubeList): void {
+  const found = (items as readonly Pod[]).filter(({ status }) => status?.phase === 'Running');
+  const nodes = new Set(found.map(({ spec }) => spec.nodeName ?? ''));
+  for (const node of me.others.keys()) if (!nodes.has(node)) me.others.delete(node);
+  for (const { spec, status } of found) {
+    const node = spec.nodeName ?? '';
+    if (node === me.env['METALLB_NODE_NAME'] || me.others.has(node)) continue;
+    me.others.set(node, { ip: status?.podIP ?? '', isAlive: true });
+  }
+}
+
+/** Pings one speaker a second, in turn. */
+function ping({ context: { me, io } }: Args): void {
+  const nodes = [...me.others.keys()];
+  me.pinged = nodes[(nodes.indexOf(me.pinged) + 1) % nodes.length] ?? '';
+  const other = me.others.get(me.pinged);
+  const options = { tag: { ping: me.pinged }, timeoutMs: PING_TIMEOUT_MS };
+  if (other !== undefined) io.request(`${other.ip}:${GOSSIP_PORT}`, { method: 'GET', path: '/' }, options);
+  io.setTimer('ping', PING_EVERY_US, { type: 'PING' });
+}
+
+function work({ context: { me, io }, event }: Args): void {
+  const { client, caches } = me;
+  if (client === undefined || apiClientEvent(client, io, event) || eventRecorderEvent(me.recorder, event)) return;
+  if (event.type === 'REQUEST') {
+    io.reply(event['call'] as CallId, { status: 200, body: 'ok' });
+    const isKnown = event['port'] !== GOSSIP_PORT || [...me.others.values()].some(({ ip }) => ip === event['fromIp']);
+    if (!isKnown) join({ context: { me, io }, event });
+    return;
+  }
+  const tag =
+    event.type === 'REPLY' ? (event['tag'] as { readonly ping?: string } | 'speakers' | undefined) : undefined;
+  if (tag === 'speakers') {
+    const reply = readReply(event);
+    if (reply.ok) joined(me, reply.body as KubeList);
+    announceAll({ context: { me, io }, event });
+    return;
+  }
+  if (typeof tag === 'object' && tag.ping !== undefined) {
+    const other = me.others.get(tag.ping);
+    const isAlive = event['ok'] === true;
+    if (other === undefined || other.isAlive === isAlive) return;
+    other.isAlive = isAlive;
+    const event_ = isAlive ? 'join' : 'leave';
+    goKitLog(io, 'info', {
+      event: `Node ${event_} event forces announcement update`,
+      node: tag.ping,
+      op: 'memberDiscovery',
+    });
+    announceAll({ context: { me, io }, event });
+    return;
+  }
+  const changed = new Set<string>();
+  let isSettings = false;
+  informers.event(caches, client, io, event, (name, { object, old }) => {
+    if (name === 'services') changed.add(keyOf(object));
+    else if (name === 'slices') for (const key of serviceOfSlice(object)) changed.add(key);
+    else isSettings ||= name !== 'nodes' || !deepEqual(object.metadata.labels, old?.metadata.labels);
+  });
+  if (!informers.synced(caches)) return;
+  if (isSettings) announceAll({ context: { me, io }, event });
+  else for (const key of changed) announce(me, io, key);
+}
+
+function announceAll({ context: { me, io } }: Args): void {
+  for (const key of new Set([...me.announced.keys(), ...me.caches.services.objects.keys()])) announce(me, io, key);
+}
+
+/** Starts or stops to answer for the address of a Service. */
+function announce(me: Speaker, io: Io, key: string): void {
+  const service = me.caches.services.objects.get(key) as Service | undefined;
+  const ip = service?.spec.type === 'LoadBalancer' ? service.status?.loadBalancer?.ingress?.[0]?.ip : undefined;
+  const node = me.env['METALLB_NODE_NAME'] ?? io.host;
+  const isMine = service !== undefined && ip !== undefined && speakerFor(me, node, service, ip) === node;
+  const before = me.announced.get(key);
+  if (isMine && before === ip) return;
+  if (before !== undefined) {
+    io.answerArp(before, false);
+    me.announced.delete(key);
+    goKitLog(io, 'info', { event: 'serviceWithdrawn', ip: [before], msg: 'withdrawing service announcement' });
+  }
+  if (!isMine) return;
+  me.announced.set(key, ip);
+  io.answerArp(ip, true);
+  goKitLog(io, 'info', { event: 'serviceAnnounced', ips: [ip], msg: 'service has IP, announcing', protocol: 'layer2' });
+  const message = `announcing from node "${node}" with protocol "layer2"`;
+  if (me.client !== undefined)
+    recordEvent(me.recorder, me.client, io, referenceTo(service), 'Normal', 'nodeAssigned', message);
+}
+
+/** All speakers come to the same result: the lowest hash of node and address. @source speaker/layer2_controller.go */
+function speakerFor(me: Speaker, own: string, service: Service, ip: string): string | undefined {
+  const slices = indexed(me.caches.slices, 'byService', keyOf(service)) as EndpointSlice[];
+  const serving = slices.flatMap(({ endpoints }) =>
+    (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false),
+  );
+  if (serving.length === 0) return undefined;
+  const isLocal = service.spec.externalTrafficPolicy === 'Local';
+  const alive = [own, ...[...me.others].filter(([, { isAlive }]) => isAlive).map(([node]) => node)];
+  const usable = alive.filter((node) => {
+    const object = me.caches.nodes.objects.get(node) as Node | undefined;
+    const isServing = !isLocal || serving.some(({ nodeName }) => nodeName === node);
+    return object !== undefined && !isExcluded(object) && isServing && isAdvertised(me, object, ip);
+  });
+  const hashes = usable.map((node) => [sha256Hex(`${node}#${ip}`), node] as const);
+  return hashes.sort(([a], [b]) => (a < b ? -1 : 1))[0]?.[1];
+}
+
+function isExcluded({ metadata }: KubeObject): boolean {
+  return metadata.labels?.[EXCLUDED] !== undefined;
+}
+
+interface Advertisement {
+  readonly ipAddressPools?: readonly string[];
+  readonly ipAddressPoolSelectors?: readonly LabelSelector[];
+  readonly nodeSelectors?: readonly LabelSelector[];
+}
+
+/** Without an L2Advertisement for its pool, no node announces an address. */
+export function isAdvertised({ caches }: Speaker, node: Node, ip: string): boolean {
+  const objects = [...caches.pools.objects.values()];
+  const pools = objects.map(readPool).filter((pool) => typeof pool !== 'string');
+  const pool = objects.find(({ metadata }) => metadata.name === poolOf(pools, ip)?.name);
+  if (pool === undefined) return false;
+  return [...caches.advertisements.objects.values()].some(({ spec }) => {
+    const { ipAddressPools = [], ipAddressPoolSelectors = [], nodeSelectors = [] } = (spec ?? {}) as Advertisement;
+    const matches = (selectors: readonly LabelSelector[], { metadata }: KubeObject) =>
+      selectors.some((selector) => matchesSelector(selectorOf(selector), metadata.labels));
+    const isForAll = ipAddressPools.length === 0 && ipAddressPoolSelectors.length === 0;
+    const isForPool = isForAll || ipAddressPools.includes(pool.metadata.name) || matches(ipAddressPoolSelectors, pool);
+    return isForPool && (nodeSelectors.length === 0 || matches(nodeSelectors, node));
+  });
+}

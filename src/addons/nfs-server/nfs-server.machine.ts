@@ -1,0 +1,98 @@
+/**
+ * NFS servers: one in a container, which exports one directory as its root, as the images nfs-server-alpine and volume-nfs do; and that of a machine,
+ * which exports the directories in /etc/exports.
+ */
+import { setup } from 'xstate';
+import { NFS_PORT, type NfsReply, type NfsRequest } from '../../k8s/client/nfs.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import { hostsEntry } from '../../kernel/network/resolver.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { clientOf, EXPORTS, type Export, exportOf, parseExports } from './exports.ts';
+
+export interface NfsServer {
+  /** Directory that clients mount as `/`; of a machine: `/`. */
+  readonly root: string;
+  readonly isReadOnly: boolean;
+  /** Of a machine. */
+  exports: readonly Export[] | undefined;
+}
+
+type Args = { context: Context<NfsServer, Io>; event: KernelEvent };
+
+function serverProgram(name: string, init: Program['init']): Program {
+  return {
+    name,
+    cpu: { idleMillis: 1, eventUs: 200 },
+    machine: setup({
+      types: {} as { context: Args['context']; events: KernelEvent },
+      actions: { start, answer, readExports, stop: ({ context }) => context.io.exit(0) },
+    }).createMachine({
+      id: name,
+      context: givenByKernel,
+      initial: 'Serving',
+      states: {
+        Serving: {
+          entry: 'start',
+          on: { REQUEST: { actions: 'answer' }, SIGHUP: { actions: 'readExports' }, SIGTERM: { actions: 'stop' } },
+        },
+      },
+    }),
+    init,
+  };
+}
+
+export const nfsServerProgram = serverProgram(
+  'nfs-server',
+  ({ args, env }): NfsServer => ({
+    root: env['SHARED_DIRECTORY'] ?? args.find((argument) => argument.startsWith('/')) ?? '',
+    isReadOnly: env['READ_ONLY'] !== undefined,
+    exports: undefined,
+  }),
+);
+
+export const machineNfsProgram = serverProgram(
+  'rpc.nfsd',
+  (): NfsServer => ({ root: '/', isReadOnly: false, exports: [] }),
+);
+
+function start(args: Args): void {
+  const { me, io } = args.context;
+  if (me.root === '') {
+    io.log('The SHARED_DIRECTORY environment variable is unset or null, exiting...');
+    io.exit(1);
+    return;
+  }
+  readExports(args);
+  if (me.exports === undefined) io.log('Writing SHARED_DIRECTORY to /etc/exports file');
+  io.listen(111);
+  if (!io.listen(NFS_PORT)) {
+    io.log('rpc.nfsd: unable to bind AF_INET TCP socket: errno 98 (Address already in use)');
+    io.exit(1);
+  } else if (me.exports === undefined) io.log('Startup successful.');
+}
+
+function readExports({ context: { me, io } }: Args): void {
+  if (me.exports !== undefined) me.exports = parseExports(io.readFile(EXPORTS) ?? '');
+}
+
+function answer({ context: { me, io }, event }: Args): void {
+  const { export: wanted } = event['body'] as Partial<NfsRequest>;
+  const call = event['call'] as CallId;
+  if (wanted === undefined) io.cancel(call, 'connection reset by peer');
+  else io.reply(call, share(me, io, wanted, String(event['fromIp'])));
+}
+
+function share(me: NfsServer, io: Io, wanted: string, ip: string): NfsReply {
+  const path = `${me.root.replace(/\/$/, '')}${wanted}`.replace(/(.)\/$/, '$1');
+  if (wanted !== '/' && !io.isDirectory(path)) return { refusal: 'No such file or directory' };
+  const place = { host: io.host, path: io.sourceOf(path) };
+  if (me.exports === undefined) return { ...place, ...(me.isReadOnly && { readOnly: true }) };
+  const found = exportOf(me.exports, path);
+  if (found === undefined) return { refusal: 'No such file or directory' };
+  const client = clientOf(found, ip, (name) => hostsEntry(io.readFile, name));
+  if (client === undefined) return { refusal: 'access denied by server' };
+  const has = (option: string) => client.options.includes(option);
+  return { ...place, ...(!has('rw') && { readOnly: true }), ...(!has('no_root_squash') && { squashesRoot: true }) };
+}

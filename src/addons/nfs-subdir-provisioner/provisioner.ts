@@ -1,0 +1,99 @@
+/**
+ * nfs-subdir-external-provisioner: gives each claim a directory in the NFS share that is mounted in its own pod.
+ * @source kubernetes-sigs/nfs-subdir-external-provisioner:cmd/nfs-subdir-external-provisioner/provisioner.go
+ */
+import type { PersistentVolume, PersistentVolumeClaim, StorageClass, StringMap } from '../../k8s/api/types.ts';
+import { copyTree } from '../../k8s/client/copy-tree.ts';
+import { type Answered, known, type Steps, StepsFailed } from '../../k8s/client/steps.ts';
+import type { Io } from '../../kernel/io.ts';
+import { baseName } from '../../lib/paths.ts';
+import { type NewVolume, type Provisioner, provisionController } from '../csi/provision-controller.ts';
+import { sidecarProgram } from '../csi/sidecar.ts';
+
+const MOUNTED = '/persistentvolumes';
+/** The user as which a server with `root_squash` treats root. */
+const NOBODY = 65_534;
+
+export const nfsSubdirProgram = sidecarProgram({
+  name: 'nfs-subdir-external-provisioner',
+  flags: {},
+  connect: provisionerName,
+  ...provisionController({ create, remove }),
+});
+
+function* provisionerName(env: StringMap): Steps<string> {
+  const missing = ['NFS_SERVER', 'NFS_PATH'].find((name) => !env[name]);
+  if (missing !== undefined) throw new StepsFailed(`${missing} not set`);
+  const name = env['PROVISIONER_NAME'];
+  if (!name) throw new StepsFailed('environment variable PROVISIONER_NAME is not set! Please set it.');
+  return yield* known(name);
+}
+
+function* create(
+  claim: PersistentVolumeClaim,
+  { parameters }: StorageClass,
+  name: string,
+  { env, withFiles }: Provisioner,
+): Steps<Answered<NewVolume>> {
+  if (claim.spec.selector !== undefined) return { ok: false, error: 'claim Selector is not supported' };
+  const { metadata } = claim;
+  const directory =
+    filled(parameters?.['pathPattern'] ?? '', claim) || `${metadata.namespace}-${metadata.name}-${name}`;
+  const error = yield* withFiles((io) => makeDirectory(io, directory));
+  if (error !== undefined) return { ok: false, error: `unable to create directory to provision new pv: ${error}` };
+  const nfs = { server: env['NFS_SERVER'] ?? '', path: `${shareOf(env)}/${directory}` };
+  return {
+    ok: true,
+    body: { spec: { capacity: { storage: claim.spec.resources?.requests?.['storage'] ?? '0' }, nfs } },
+  };
+}
+
+const shareOf = (env: StringMap) => (env['NFS_PATH'] ?? '').replace(/\/+$/, '');
+
+/** Replaces the placeholders for a claim's name, namespace, labels and annotations. */
+function filled(pattern: string, { metadata }: PersistentVolumeClaim): string {
+  const { name, namespace = '', labels, annotations } = metadata;
+  const own: StringMap = { name, namespace };
+  return pattern.replace(
+    /\$\{\.PVC\.(?:(labels|annotations)\.)?(.*?)\}/g,
+    (_, map: string | undefined, key: string) => {
+      const values = map === undefined ? own : map === 'labels' ? labels : annotations;
+      return values?.[key] ?? '';
+    },
+  );
+}
+
+/** Like `mkdir -p`. Everybody may write to the directory, because the user of the pod is unknown. @returns an error as text */
+function makeDirectory(io: Io, directory: string): string | undefined {
+  const user = io.squashesRoot(MOUNTED) ? NOBODY : 0;
+  let path = MOUNTED;
+  for (const name of directory.split('/').filter((part) => part !== '')) {
+    const { uid = 0, mode = 0o755 } = io.readNode(path) ?? {};
+    path += `/${name}`;
+    if (io.isDirectory(path)) continue;
+    const mayWrite = user === 0 || uid === user || (mode & 0o002) !== 0;
+    const node = { kind: 'directory', mode: 0o777, uid: user, gid: user, target: '', modifiedMs: io.wallMs() } as const;
+    const error = mayWrite ? io.writeNode(path, node) : 'permission denied';
+    if (error !== undefined) return `mkdir ${path}: ${error}`;
+  }
+  return undefined;
+}
+
+/** Keeps the files under another name, unless the storage class says otherwise. */
+function* remove({ spec }: PersistentVolume, work: Provisioner): Steps<Answered<unknown>> {
+  const nfs = spec['nfs'] as { readonly path: string } | undefined;
+  const path = MOUNTED + (nfs?.path ?? '').slice(shareOf(work.env).length);
+  const done = { ok: true, body: undefined } as const;
+  if (path === MOUNTED || !(yield* work.withFiles((io) => io.isDirectory(path)))) return done;
+  const storageClass = yield* work.get<StorageClass>('classes', spec.storageClassName ?? '');
+  if (storageClass === undefined)
+    return { ok: false, error: `storageclasses.storage.k8s.io "${spec.storageClassName}" not found` };
+  const { onDelete, archiveOnDelete = 'true' } = storageClass.parameters ?? {};
+  if (onDelete === 'retain') return done;
+  yield* work.withFiles((io) => {
+    if (onDelete !== 'delete' && !/^(0|f|false)$/i.test(archiveOnDelete))
+      copyTree(io, path, `${MOUNTED}/archived-${baseName(path)}`);
+    io.removeTree(path);
+  });
+  return done;
+}

@@ -1,0 +1,223 @@
+/** prometheus-adapter: serves metrics.k8s.io from the metrics in Prometheus. Models kubernetes-sigs/prometheus-adapter v0.12. */
+import { setup } from 'xstate';
+import { type AppRequest, type AppResponse, tokenOf } from '../../k8s/api/http.ts';
+import { parseApiPath } from '../../k8s/api/path.ts';
+import { metricsText } from '../../k8s/api/protocols/prometheus.ts';
+import { forbidden } from '../../k8s/api/status.ts';
+import type { KubeObject } from '../../k8s/api/types.ts';
+import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
+import { componentMetrics } from '../../k8s/client/component-metrics.ts';
+import { type FlagTable, flagInt, flagTable, flagText, parseFlags } from '../../k8s/client/flags.ts';
+import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { klog } from '../../k8s/client/klog.ts';
+import {
+  apiObject,
+  atOnce,
+  runTask,
+  type Steps,
+  StepsFailed,
+  type Tasks,
+  taskAnswered,
+} from '../../k8s/client/steps.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { answerMetrics, json } from '../metrics-server/answer.ts';
+import type { Points } from '../metrics-server/points.ts';
+import { accessReview, type Caller, callerOf, type FrontProxy, frontProxyOf, isAlwaysAllowed } from '../shared/delegated-access.ts'; // biome-ignore format: one import
+import { selfSigned } from '../shared/self-signed.ts';
+import { type Rules, readRules, usageOfAll } from './usage.ts';
+
+const informers = defineInformers({ nodes: { path: '/api/v1/nodes' }, pods: { path: '/api/v1/pods' } });
+
+interface Asked {
+  readonly call: CallId;
+  readonly request: AppRequest;
+  readonly certificate: string | undefined;
+}
+
+interface Adapter {
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  port: number;
+  /** `host:port` */
+  prometheus: string;
+  rules: Rules | undefined;
+  client: ApiClient | undefined;
+  frontProxy: FrontProxy | undefined;
+  readonly caches: InformerSet<'nodes' | 'pods'>;
+  readonly tasks: Tasks;
+  /** By the name of their task. */
+  readonly asked: Map<string, Asked>;
+}
+
+type Args = { context: Context<Adapter, Io>; event: KernelEvent };
+
+const LEARN = 'front proxy';
+const AUTHENTICATION = '/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication';
+
+const table: FlagTable = flagTable({
+  string:
+    'cert-dir config prometheus-url=https://localhost prometheus-auth-config prometheus-auth-incluster prometheus-ca-file prometheus-client-tls-cert-file prometheus-client-tls-key-file prometheus-token-file prometheus-verb tls-cert-file tls-private-key-file tls-min-version lister-kubeconfig authentication-kubeconfig authorization-kubeconfig',
+  strings: 'tls-cipher-suites prometheus-header',
+  int: 'secure-port=6443 v=0',
+  bool: 'logtostderr disable-http2',
+  duration: 'metrics-relist-interval=10m metrics-max-age=0s',
+});
+
+const machine = setup({
+  types: {} as { context: Args['context']; events: KernelEvent },
+  actions: { start, work, stop: ({ context: { io } }) => io.exit(0) },
+}).createMachine({
+  id: 'prometheus-adapter',
+  context: givenByKernel,
+  initial: 'Running',
+  states: { Running: { entry: 'start', on: { SIGTERM: { actions: 'stop' }, '*': { actions: 'work' } } } },
+});
+
+export const prometheusAdapterProgram: Program = {
+  name: 'prometheus-adapter',
+  cpu: { idleMillis: 1, eventUs: 500 },
+  machine,
+  init: ({ args, env }): Adapter => ({
+    args,
+    env,
+    port: 0,
+    prometheus: '',
+    rules: undefined,
+    client: undefined,
+    frontProxy: undefined,
+    caches: informers.create(),
+    tasks: new Map(),
+    asked: new Map(),
+  }),
+};
+
+function fail(io: Io, problem: string): void {
+  klog(io, 'E', 'adapter.go:287', problem);
+  io.exit(1);
+}
+
+function start({ context: { me, io } }: Args): void {
+  const read = parseFlags(table, me.args);
+  const found = inClusterConfig(io, me.env, 'prometheus-adapter');
+  if (!read.ok || !found.ok) {
+    fail(io, read.ok ? (found.ok ? '' : `unable to construct client: ${found.error}`) : read.error);
+    return;
+  }
+  const { flags } = read;
+  const path = flagText(flags, 'config');
+  const text = io.readFile(path);
+  if (text === undefined) {
+    fail(
+      io,
+      `unable to load metrics discovery config: unable to load metrics discovery config file: open ${path}: no such file or directory`,
+    );
+    return;
+  }
+  me.rules = readRules(text);
+  me.port = flagInt(flags, 'secure-port');
+  me.prometheus = flagText(flags, 'prometheus-url').replace(/^https?:\/\/|\/.*$/g, '');
+  me.client = createApiClient(found.config);
+  learn(me, io);
+}
+
+/** It needs the front proxy's settings to authenticate requests. */
+function learn(me: Adapter, io: Io): void {
+  const outcome = runTask(
+    me.tasks,
+    LEARN,
+    () => apiObject<KubeObject>({ method: 'GET', path: AUTHENTICATION }),
+    io,
+    me.client,
+  );
+  if (outcome === undefined || me.client === undefined) return;
+  if (!outcome.ok) {
+    fail(io, `unable to load configmap based request-header-client-ca-file: ${outcome.error}`);
+    return;
+  }
+  me.frontProxy = frontProxyOf(outcome.value);
+  informers.start(me.caches, me.client, io);
+  const pair = selfSigned(io, { subject: { cn: 'localhost' }, sans: ['localhost'], years: 1 });
+  io.listen(me.port, { tls: { ...pair, clientAuth: 'request' } });
+  klog(io, 'I', 'secure_serving.go:211', `"Serving securely on [::]:${me.port}"`);
+}
+
+function work({ context: { me, io }, event }: Args): void {
+  const { client } = me;
+  if (client === undefined || apiClientEvent(client, io, event)) return;
+  if (event.type === 'REQUEST') {
+    const request = event['body'] as AppRequest;
+    const call = event['call'] as CallId;
+    if (typeof request.path !== 'string') {
+      io.cancel(call, 'malformed HTTP request');
+      return;
+    }
+    const task = `request ${call}`;
+    me.asked.set(task, { call, request, certificate: event['clientCertificate'] as string | undefined });
+    go(me, io, task);
+    return;
+  }
+  const task = taskAnswered(me.tasks, event);
+  if (task === LEARN) learn(me, io);
+  else if (task !== undefined) go(me, io, task);
+  else informers.event(me.caches, client, io, event, () => undefined);
+}
+
+/** Continues to answer a request until it waits for the API server or for Prometheus. */
+function go(me: Adapter, io: Io, task: string): void {
+  const asked = me.asked.get(task);
+  if (asked === undefined) return;
+  const outcome = runTask(me.tasks, task, () => answer(me, io, asked), io, me.client);
+  if (outcome === undefined) return;
+  me.asked.delete(task);
+  if (!outcome.ok) klog(io, 'E', 'provider.go:284', `unable to authorize the request: ${outcome.error}`);
+  io.reply(asked.call, outcome.ok ? outcome.value : { status: 500, body: `Internal Server Error: ${outcome.error}\n` });
+}
+
+function* answer(me: Adapter, io: Io, { request, certificate }: Asked): Steps<AppResponse> {
+  const [place = ''] = request.path.split('?');
+  if (/^\/(healthz|livez|readyz)/.test(place)) return { status: 200, body: 'ok' };
+  const caller = yield* identify(me, io, request, certificate);
+  if (!isAlwaysAllowed(request, caller)) {
+    const path = '/apis/authorization.k8s.io/v1/subjectaccessreviews';
+    const review = yield* apiObject<KubeObject>({ method: 'POST', path, body: accessReview(request, caller) });
+    const { allowed = false } = review['status'] as { readonly allowed?: boolean };
+    const detail = `User "${caller.user}" cannot get path "${place}"`;
+    if (!allowed) return json(403, forbidden({ group: '', resource: '' }, '', detail));
+  }
+  if (place === '/metrics')
+    return { status: 200, body: yield* atOnce(() => metricsText(componentMetrics(undefined, io))) };
+  const points = yield* usageFor(me, io, place);
+  return yield* atOnce(() => {
+    const { nodes, pods } = me.caches;
+    return answerMetrics({ nodes: nodes.objects, pods: pods.objects, points, nowMs: io.wallMs() }, request);
+  });
+}
+
+/** If Prometheus does not answer, nothing has any usage. */
+function* usageFor({ rules, prometheus }: Adapter, io: Io, place: string): Steps<Points> {
+  const path = parseApiPath(place);
+  const resource = path.type === 'resource' ? path.resource : '';
+  if (rules === undefined || (resource !== 'nodes' && resource !== 'pods')) return new Map();
+  try {
+    return yield* usageOfAll(rules, resource, prometheus);
+  } catch (problem) {
+    if (!(problem instanceof StepsFailed)) throw problem;
+    yield* atOnce(() => klog(io, 'E', 'provider.go:284', `failed querying node metrics: ${problem.message}`));
+    return new Map();
+  }
+}
+
+/** The front proxy names the caller; everybody else needs a token. */
+function* identify(me: Adapter, io: Io, request: AppRequest, certificate: string | undefined): Steps<Caller> {
+  const token = tokenOf(request);
+  const front = me.frontProxy ?? { ca: '', names: [] };
+  if (token === undefined) return yield* atOnce(() => callerOf(request, certificate, front, io.wallMs()));
+  const body = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenReview', metadata: {}, spec: { token } };
+  const path = '/apis/authentication.k8s.io/v1/tokenreviews';
+  const { status } = yield* apiObject<KubeObject>({ method: 'POST', path, body });
+  const { user } = status as { readonly user?: { readonly username?: string; readonly groups?: readonly string[] } };
+  return { user: user?.username ?? 'system:anonymous', groups: user?.groups ?? [] };
+}

@@ -1,0 +1,75 @@
+/** Usage of nodes and containers, as Prometheus calculates it from the queries in the adapter's configuration. @source pkg/resourceprovider/provider.go of kubernetes-sigs/prometheus-adapter */
+import { load } from 'js-yaml';
+import type { AppResponse } from '../../k8s/api/http.ts';
+import { call, type Steps, StepsFailed } from '../../k8s/client/steps.ts';
+import type { Pair, Points } from '../metrics-server/points.ts';
+
+interface ResourceRule {
+  readonly containerQuery: string;
+  readonly nodeQuery: string;
+  readonly containerLabel: string;
+  /** Label → the resource whose name it has. */
+  readonly resources?: { readonly overrides?: Readonly<Record<string, { readonly resource: string }>> };
+}
+
+export interface Rules {
+  readonly cpu: ResourceRule;
+  readonly memory: ResourceRule;
+}
+
+interface Sample {
+  readonly metric: Readonly<Record<string, string>>;
+  readonly value: readonly [seconds: number, text: string];
+}
+
+const WINDOW_MS = 300_000;
+
+/** @returns undefined if the configuration has no rules for CPU and memory */
+export function readRules(text: string): Rules | undefined {
+  const { resourceRules } = (load(text) ?? {}) as { readonly resourceRules?: Partial<Rules> };
+  return resourceRules?.cpu === undefined || resourceRules.memory === undefined ? undefined : (resourceRules as Rules);
+}
+
+/** @param prometheus  `host:port` */
+export function* usageOfAll(rules: Rules, resource: 'nodes' | 'pods', prometheus: string): Steps<Points> {
+  const cpu = yield* valuesOf(rules, 'cpu', resource, prometheus);
+  const memory = yield* valuesOf(rules, 'memory', resource, prometheus);
+  const points = [...cpu].flatMap(([key, { atMs, value }]): (readonly [string, Pair])[] => {
+    const memoryBytes = Math.floor(memory.get(key)?.value ?? 0);
+    // Prometheus has calculated the rate already: the CPU time that it means since the beginning of the window.
+    const last = { startedAtMs: 0, atMs, cpuSeconds: Math.max(0, value) * (WINDOW_MS / 1_000), memoryBytes };
+    return memory.has(key) ? [[key, { last, before: { ...last, atMs: atMs - WINDOW_MS, cpuSeconds: 0 } }]] : [];
+  });
+  return new Map(points);
+}
+
+type Values = ReadonlyMap<string, { readonly atMs: number; readonly value: number }>;
+
+/** By `node-1` or `default/web/nginx`. */
+function* valuesOf(
+  rules: Rules,
+  measure: 'cpu' | 'memory',
+  resource: 'nodes' | 'pods',
+  prometheus: string,
+): Steps<Values> {
+  const rule = rules[measure];
+  const failed = `unable to fetch node ${measure === 'cpu' ? 'CPU' : measure} metrics: unable to execute query`;
+  const labelOf = (wanted: string) =>
+    Object.entries(rule.resources?.overrides ?? {}).find(([, one]) => one.resource === wanted)?.[0] ?? wanted;
+  const labels = resource === 'nodes' ? [labelOf('node')] : [labelOf('namespace'), labelOf('pod'), rule.containerLabel];
+  const query = (resource === 'nodes' ? rule.nodeQuery : rule.containerQuery)
+    .replaceAll('<<.GroupBy>>', labels.join(','))
+    .replaceAll('<<.LabelMatchers>>', `${labels[0]}!=""`);
+  const path = `/api/v1/query?query=${encodeURIComponent(query)}`;
+  const answer = yield* call(prometheus, { method: 'GET', path, headers: {} });
+  if (!answer.ok) throw new StepsFailed(`${failed}: ${answer.error}`);
+  const { status, body = '' } = answer.body as AppResponse;
+  if (status !== 200) throw new StepsFailed(`${failed}: ${body}`);
+  const { data } = JSON.parse(body) as { readonly data: { readonly result: readonly Sample[] } };
+  return new Map(
+    data.result.map(({ metric, value: [seconds, text] }) => [
+      labels.map((label) => metric[label] ?? '').join('/'),
+      { atMs: Math.floor(seconds * 1_000), value: Number(text) },
+    ]),
+  );
+}

@@ -1,0 +1,365 @@
+/**
+ * prometheus-operator: creates a StatefulSet with its configuration for each Prometheus and Alertmanager, and again whenever a monitor or rule changes.
+ * Models prometheus-operator/prometheus-operator v0.93.
+ */
+import { setup } from 'xstate';
+import type { AppRequest } from '../../k8s/api/http.ts';
+import type { KubeList, KubeObject, Pod, StatefulSet } from '../../k8s/api/types.ts';
+import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
+import { type Delta, defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import {
+  api,
+  apiObject,
+  atOnce,
+  runTask,
+  type Steps,
+  StepsFailed,
+  type Tasks,
+  taskAnswered,
+} from '../../k8s/client/steps.ts';
+import {
+  add,
+  addRateLimited,
+  createWorkQueue,
+  done,
+  forget,
+  take,
+  WORK_DUE,
+  type WorkQueue,
+} from '../../k8s/client/work-queue.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { MILLISECOND } from '../../lib/units.ts';
+import { reviewRule } from './admission.ts';
+import { syncKubelets } from './kubelets.ts';
+import { log } from './log.ts';
+import { type AlertmanagerObject, GROUP, type Instance, MANAGER, type Monitor, type PrometheusObject, type PrometheusRule, pathOf } from './objects.ts'; // biome-ignore format: one import
+import { type Options, readOptions } from './options.ts';
+import { type Plan, planAlertmanager, planPrometheus, type Watched } from './plan.ts';
+import { InvalidSettings } from './references.ts';
+import { ensure, ensureSet, warn } from './requests.ts';
+import { type Outcome, statusOf } from './status.ts';
+
+const informers = defineInformers({
+  prometheuses: { path: `/apis/${GROUP}/v1/prometheuses` },
+  alertmanagers: { path: `/apis/${GROUP}/v1/alertmanagers` },
+  servicemonitors: { path: `/apis/${GROUP}/v1/servicemonitors` },
+  podmonitors: { path: `/apis/${GROUP}/v1/podmonitors` },
+  prometheusrules: { path: `/apis/${GROUP}/v1/prometheusrules` },
+  statefulsets: { path: '/apis/apps/v1/statefulsets', query: { labelSelector: `managed-by=${MANAGER}` } },
+  secrets: { path: '/api/v1/secrets' },
+  configmaps: { path: '/api/v1/configmaps' },
+  namespaces: { path: '/api/v1/namespaces' },
+});
+
+type Cache = 'alertmanagers' | 'configmaps' | 'namespaces' | 'podmonitors' | 'prometheuses' | 'prometheusrules' | 'secrets' | 'servicemonitors' | 'statefulsets'; // biome-ignore format: one line
+
+interface Operator {
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  options: Options | undefined;
+  client: ApiClient | undefined;
+  readonly caches: InformerSet<Cache>;
+  readonly queue: WorkQueue;
+  readonly tasks: Tasks;
+  /** Results of the last reconciliations, by `prometheuses monitoring/k8s`. */
+  readonly outcomes: Map<string, Outcome>;
+}
+
+type Ctx = Context<Operator, Io>;
+type Args = { context: Ctx; event: KernelEvent };
+
+const KUBELETS = 'kubelets';
+const PREPARE = 'prepare';
+
+export const prometheusOperatorMachine = setup({
+  types: {} as { context: Ctx; events: KernelEvent },
+  actions: { start, watch, work, stop: ({ context: { io } }) => io.exit(0) },
+}).createMachine({
+  id: 'prometheus-operator',
+  context: givenByKernel,
+  initial: 'Starting',
+  on: { SIGTERM: { actions: 'stop' }, '*': { actions: 'work' } },
+  states: {
+    /** Looks whether the custom resources are installed. */
+    Starting: { entry: 'start', on: { PREPARED: 'Working' } },
+    Working: { entry: 'watch' },
+  },
+});
+
+export const prometheusOperatorProgram: Program = {
+  name: MANAGER,
+  cpu: { idleMillis: 1, eventUs: 500 },
+  machine: prometheusOperatorMachine,
+  init: ({ args, env }): Operator => ({
+    args,
+    env,
+    options: undefined,
+    client: undefined,
+    caches: informers.create(),
+    queue: createWorkQueue(MANAGER),
+    tasks: new Map(),
+    outcomes: new Map(),
+  }),
+};
+
+function start({ context: { me, io } }: Args): void {
+  const options = readOptions(me.args);
+  if (typeof options === 'string') {
+    io.log(options);
+    io.exit(2);
+    return;
+  }
+  me.options = options;
+  log(io, 'info', 'cmd/operator/main.go:289', 'Starting Prometheus Operator', { version: '(version=0.93.1)' });
+  const found = inClusterConfig(io, me.env, 'PrometheusOperator/0.93.1');
+  if (!found.ok) {
+    log(io, 'error', 'cmd/operator/main.go:318', 'failed to create Kubernetes client configuration', {
+      err: found.error,
+    });
+    io.exit(1);
+    return;
+  }
+  me.client = createApiClient(found.config, 100, 100);
+  const [certificate, key] = options.tls?.map((path) => io.readFile(path)) ?? [];
+  const missing = options.tls?.find((path) => io.readFile(path) === undefined);
+  if (missing !== undefined) {
+    const err = `open ${missing}: no such file or directory`;
+    log(io, 'error', 'cmd/operator/main.go:790', 'failed to create web server', { err });
+    io.exit(1);
+    return;
+  }
+  io.listen(options.port, certificate === undefined ? {} : { tls: { certificate, key, clientAuth: 'none' } });
+  prepare(me, io);
+}
+
+function prepare(me: Operator, io: Io): void {
+  const outcome = runTask(me.tasks, PREPARE, checkResources, io, me.client);
+  if (outcome === undefined) return;
+  if (outcome.ok) {
+    for (const resource of outcome.value) {
+      const what = `resource "${resource}" (group: "${GROUP}/v1") not installed in the cluster`;
+      log(io, 'warn', 'cmd/operator/main.go:83', what);
+    }
+    if (outcome.value.length === 0 || me.options?.kubelets !== undefined) {
+      io.raise({ type: 'PREPARED' });
+      return;
+    }
+    const why = 'no controller can be started, check the RBAC permissions of the service account';
+    log(io, 'error', 'cmd/operator/main.go:736', why);
+  } else
+    log(io, 'error', 'cmd/operator/main.go:332', 'failed to request Kubernetes server version', { err: outcome.error });
+  io.exit(1);
+}
+
+/** @returns the custom resources that are missing */
+function* checkResources(): Steps<readonly string[]> {
+  yield* apiObject({ method: 'GET', path: '/version' });
+  const found = yield* api({ method: 'GET', path: `/apis/${GROUP}/v1` });
+  const { resources = [] } = (found.ok ? found.body : {}) as { resources?: readonly { readonly name: string }[] };
+  return ['prometheuses', 'alertmanagers'].filter((wanted) => resources.every(({ name }) => name !== wanted));
+}
+
+function watch({ context: { me, io } }: Args): void {
+  const { client, options } = me;
+  if (client === undefined || options === undefined) return;
+  informers.start(me.caches, client, io);
+  if (options.kubelets !== undefined) add(me.queue, KUBELETS);
+}
+
+function work({ context: { me, io }, event }: Args): void {
+  const { client } = me;
+  if (event.type === 'REQUEST')
+    io.reply(event['call'] as CallId, reviewRule(event['body'] as AppRequest) ?? { status: 200, body: metrics(me) });
+  if (client === undefined || apiClientEvent(client, io, event)) return;
+  const task = taskAnswered(me.tasks, event);
+  if (task === PREPARE) prepare(me, io);
+  else if (task !== undefined) {
+    if (task !== '') go(me, io, task);
+  } else if (event.type === WORK_DUE) add(me.queue, event['key'] as string);
+  else informers.event(me.caches, client, io, event, (cache, delta) => changed(me, cache, delta));
+  for (let key = nextKey(me); key !== undefined; key = nextKey(me)) go(me, io, key);
+}
+
+function metrics({ outcomes }: Operator): string {
+  const all = [...outcomes.values()];
+  const count = (isOk: boolean) => all.filter(({ ok }) => ok === isOk).length;
+  return [
+    'prometheus_operator_ready 1',
+    `prometheus_operator_syncs{status="ok"} ${count(true)}`,
+    `prometheus_operator_syncs{status="failed"} ${count(false)}`,
+    '',
+  ].join('\n');
+}
+
+/** Custom resources wait until all caches are complete. */
+function nextKey({ queue, caches }: Operator): string | undefined {
+  const isReady = informers.synced(caches);
+  if (isReady || queue.ready[0] === KUBELETS) return take(queue);
+  return undefined;
+}
+
+/** Queues what a change may concern: `sync prometheuses monitoring/k8s`, or only its status. */
+function changed({ queue, caches }: Operator, cache: Cache, { type, key, object, old }: Delta): void {
+  const isSame =
+    type === 'updated' &&
+    old?.metadata.generation !== undefined &&
+    old.metadata.generation === object.metadata.generation &&
+    JSON.stringify([old.metadata.labels, old.metadata.annotations]) ===
+      JSON.stringify([object.metadata.labels, object.metadata.annotations]);
+  const all = (kind: 'alertmanagers' | 'prometheuses') =>
+    [...caches[kind].objects.keys()].map((name) => `sync ${kind} ${name}`);
+  switch (cache) {
+    case 'prometheuses':
+    case 'alertmanagers':
+      if (!isSame) add(queue, `sync ${cache} ${key}`);
+      return;
+    case 'statefulsets': {
+      const owner = object.metadata.ownerReferences?.find(({ controller }) => controller === true);
+      const kind = owner?.kind === 'Prometheus' ? 'prometheuses' : 'alertmanagers';
+      if (owner !== undefined)
+        add(queue, `${isSame ? 'status' : 'sync'} ${kind} ${object.metadata.namespace}/${owner.name}`);
+      return;
+    }
+    case 'secrets':
+      for (const name of [...all('prometheuses'), ...all('alertmanagers')]) add(queue, name);
+      return;
+    default:
+      if (!isSame) for (const name of all('prometheuses')) add(queue, name);
+  }
+}
+
+/** Continues a task until it waits for an answer. */
+function go(me: Operator, io: Io, key: string): void {
+  const { client, options, queue, tasks } = me;
+  if (client === undefined || options === undefined) return;
+  const outcome = runTask(tasks, key, () => stepsOf(me, io, options, key), io, client);
+  if (outcome === undefined) return;
+  const [verb = '', cache = '', name = ''] = key.split(' ');
+  if (key === KUBELETS) {
+    if (!outcome.ok) {
+      const source = 'pkg/kubelet/controller.go:395';
+      log(io, 'error', source, 'Failed to synchronize nodes', { component: 'kubelet_endpoints', err: outcome.error });
+    }
+    io.setTimer(KUBELETS, options.kubeletPeriodMs * MILLISECOND, { type: WORK_DUE, key });
+  } else {
+    if (verb === 'sync') {
+      if (!outcome.ok) me.outcomes.set(`${cache} ${name}`, { ok: false, reason: '', message: outcome.error });
+      add(queue, `status ${cache} ${name}`);
+    }
+    if (outcome.ok) forget(queue, key);
+    else {
+      log(io, 'error', 'pkg/operator/resource_reconciler.go:691', 'Unhandled Error', {
+        err: `sync "${name}" failed: ${outcome.error}`,
+      });
+      addRateLimited(queue, io, key);
+    }
+  }
+  done(queue, key);
+}
+
+function stepsOf(me: Operator, io: Io, options: Options, key: string): Steps<void> {
+  const [verb, cache, name = ''] = key.split(' ');
+  if (options.kubelets !== undefined && key === KUBELETS) return syncKubelets(options.kubelets);
+  const kind = cache === 'prometheuses' ? 'prometheuses' : 'alertmanagers';
+  return verb === 'sync' ? sync(me, io, options, kind, name) : report(me, io, kind, name);
+}
+
+function* sync(
+  me: Operator,
+  io: Io,
+  options: Options,
+  kind: 'alertmanagers' | 'prometheuses',
+  name: string,
+): Steps<void> {
+  const instance = yield* atOnce(() => me.caches[kind].objects.get(name) as Instance | undefined);
+  if (instance === undefined || instance.metadata.deletionTimestamp !== undefined) {
+    yield* atOnce(() => void me.outcomes.delete(`${kind} ${name}`));
+    return;
+  }
+  const isPrometheus = kind === 'prometheuses';
+  const component = isPrometheus ? 'prometheus-controller' : 'alertmanager-controller';
+  const source = isPrometheus ? 'pkg/prometheus/server/operator.go:914' : 'pkg/alertmanager/operator.go:617';
+  const say = (level: 'info' | 'warn', text: string) =>
+    atOnce(() => log(io, level, source, text, { component, key: name }));
+  yield* say('info', `sync ${isPrometheus ? 'prometheus' : 'alertmanager'}`);
+  if (instance.spec.paused === true) {
+    yield* say('info', 'no action taken (the resource is paused)');
+    return;
+  }
+  for (const field of ignoredFields(instance)) {
+    yield* say('warn', `not simulated: ${field} of ${instance.kind} ${name}`);
+  }
+  const plan = yield* atOnce(() => planFor(me, options, instance));
+  if (typeof plan === 'string') throw new StepsFailed(plan);
+  const nowMs = yield* atOnce(() => io.wallMs());
+  for (const rejected of plan.rejected) {
+    yield* say('warn', `skipping object: ${rejected.why}`);
+    yield* warn(rejected, nowMs);
+  }
+  const { namespace = '' } = instance.metadata;
+  for (const object of plan.objects) {
+    if (object.kind === 'StatefulSet') {
+      yield* ensureSet(pathOf('apps/v1', 'statefulsets', namespace), object as StatefulSet);
+    } else yield* ensure(pathOf('v1', `${object.kind.toLowerCase()}s`, namespace), object);
+  }
+  for (const { metadata } of plan.excess) {
+    yield* api({ method: 'DELETE', path: pathOf('v1', 'configmaps', namespace, metadata.name) });
+  }
+  const { reason, message } = plan;
+  yield* atOnce(() => void me.outcomes.set(`${kind} ${name}`, { ok: true, reason, message }));
+}
+
+/** Settings that would change much, but do nothing here. */
+const NOT_SIMULATED = ['thanos', 'alertmanagerConfiguration', 'apiserverConfig', 'scrapeClasses', 'remoteWrite', 'remoteRead']; // biome-ignore format: a list
+
+function ignoredFields({ spec }: Instance): readonly string[] {
+  const given = NOT_SIMULATED.filter((name) => spec[name] !== undefined);
+  return Number(spec['shards'] ?? 1) > 1 ? [...given, 'shards'] : given;
+}
+
+/** @returns an error message if it cannot be planned */
+function planFor(me: Operator, options: Options, instance: Instance): Plan | string {
+  try {
+    return instance.kind === 'Prometheus'
+      ? planPrometheus(instance as PrometheusObject, watched(me), options)
+      : planAlertmanager(instance as AlertmanagerObject, watched(me), options);
+  } catch (problem) {
+    if (problem instanceof InvalidSettings) return problem.message;
+    throw problem;
+  }
+}
+
+function watched({ caches }: Operator): Watched {
+  const all = <T extends KubeObject>(cache: Cache) => [...caches[cache].objects.values()] as T[];
+  return {
+    find: (kind, key) => caches[kind === 'secret' ? 'secrets' : 'configmaps'].objects.get(key),
+    monitors: [...all<Monitor>('servicemonitors'), ...all<Monitor>('podmonitors')],
+    rules: all<PrometheusRule>('prometheusrules'),
+    namespaces: all('namespaces'),
+    configMaps: all('configmaps'),
+  };
+}
+
+function* report(me: Operator, io: Io, kind: 'alertmanagers' | 'prometheuses', name: string): Steps<void> {
+  const [instance, set, outcome] = yield* atOnce(() => {
+    const found = me.caches[kind].objects.get(name) as Instance | undefined;
+    const prefix = kind === 'prometheuses' ? 'prometheus' : 'alertmanager';
+    const key = name.replace('/', `/${prefix}-`);
+    const own = me.caches.statefulsets.objects.get(key) as StatefulSet | undefined;
+    return [found, own, me.outcomes.get(`${kind} ${name}`)] as const;
+  });
+  if (instance === undefined || outcome === undefined) return;
+  const { namespace = '', name: own } = instance.metadata;
+  const labels = Object.entries(set?.spec.selector.matchLabels ?? {}).map(([label, value]) => `${label}=${value}`);
+  const query = { labelSelector: labels.join(',') };
+  const path = pathOf('v1', 'pods', namespace);
+  const pods = set === undefined ? [] : (yield* apiObject<KubeList<Pod>>({ method: 'GET', path, query })).items;
+  const nowMs = yield* atOnce(() => io.wallMs());
+  const status = statusOf(instance, set, pods, outcome, nowMs);
+  if (JSON.stringify(status) === JSON.stringify(instance.status)) return;
+  const place = `${pathOf(`${GROUP}/v1`, kind, namespace, own)}/status`;
+  yield* apiObject({ method: 'PATCH', path: place, body: { status }, contentType: 'application/merge-patch+json' });
+}

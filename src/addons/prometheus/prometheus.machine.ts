@@ -1,0 +1,255 @@
+/**
+ * Prometheus: finds targets, asks them for their metrics, evaluates rules and answers queries. Models prometheus/prometheus v3.
+ */
+import { setup } from 'xstate';
+import { apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { MILLISECOND, SECOND } from '../../lib/units.ts';
+import { notify } from './alerting.ts';
+import { answerWeb } from './api.ts';
+import { type Config, readConfig } from './config.ts';
+import { informers, pathsOf } from './informers.ts';
+import { evaluationAt, type Prometheus } from './memory.ts';
+import { readOptions } from './options.ts';
+import { fileAt, matchingFiles, withFiles } from './promtool.ts';
+import { evaluateGroup, type RuleGroup, readRules } from './rules.ts';
+import { SCRAPE, scrape, scrapeEvent, syncTargets } from './scraping.ts';
+import { slog } from './slog.ts';
+
+type Ctx = Context<Prometheus, Io>;
+type Args = { context: Ctx; event: KernelEvent };
+
+const SYNC = 'SYNC_TARGETS';
+const EVALUATE = 'EVALUATE_RULES';
+const NOT_SIMULATED = 64;
+const SYNC_US = 5 * SECOND;
+
+export const prometheusMachine = setup({
+  types: {} as { context: Ctx; events: KernelEvent },
+  actions: {
+    start,
+    work,
+    reload: ({ context: { me, io } }) => void reload(me, io),
+    end: ({ context: { io } }) => {
+      slog(io, 'WARN', 'main.go:1003', 'Received an OS signal, exiting gracefully...', { signal: 'terminated' });
+      slog(io, 'INFO', 'main.go:1462', 'See you next time!');
+      io.exit(0);
+    },
+  },
+}).createMachine({
+  id: 'prometheus',
+  context: givenByKernel,
+  initial: 'serving',
+  states: {
+    serving: {
+      entry: 'start',
+      on: { SIGTERM: { actions: 'end' }, SIGHUP: { actions: 'reload' }, '*': { actions: 'work' } },
+    },
+  },
+});
+
+interface Container {
+  readonly user?: { readonly uid: number; readonly gid: number; readonly groups?: readonly number[] };
+}
+
+export const prometheusProgram: Program = {
+  name: 'prometheus',
+  cpu: { idleMillis: 3, eventUs: 2_000 },
+  machine: prometheusMachine,
+  saving: { version: 1, holdsData: true },
+  init: ({ args, env, config }): Prometheus => {
+    const { uid = 0, gid = 0, groups = [] } = (config as Container | undefined)?.user ?? {};
+    return {
+      args,
+      env,
+      uid,
+      groups: [gid, ...groups],
+      options: undefined,
+      config: undefined,
+      configText: '',
+      client: undefined,
+      caches: informers.create(),
+      isStale: false,
+      targets: new Map(),
+      dropped: [],
+      ended: [],
+      groupsOfRules: [],
+      resolved: [],
+      startedMs: 0,
+      reloadError: '',
+    };
+  },
+};
+
+function start({ context: { me, io } }: Args): void {
+  const read = readOptions(me.args);
+  if (!read.ok) {
+    for (const line of read.error.split('\n')) io.log(line);
+    io.exit(2);
+    return;
+  }
+  const { options } = read;
+  me.options = options;
+  me.startedMs = io.wallMs();
+  const text = fileAt(io, options.configFile);
+  const problem = text === undefined ? `open ${options.configFile}: no such file or directory` : '';
+  const result = readConfig(text ?? '', options.configFile);
+  if (!result.ok && 'notSimulated' in result) {
+    io.log(`not simulated: ${result.notSimulated}`);
+    io.exit(NOT_SIMULATED);
+    return;
+  }
+  if (problem !== '' || !result.ok) {
+    const err = problem || (result.ok ? '' : result.error);
+    slog(io, 'ERROR', 'main.go:643', `Error loading config (--config.file=${options.configFile})`, {
+      file: options.configFile,
+      err,
+    });
+    io.exit(2);
+    return;
+  }
+  slog(io, 'INFO', 'main.go:725', 'Starting Prometheus Server', { mode: 'server', version: '(version=3.14.0)' });
+  if (!canStore(me, io, options.dataDirectory)) {
+    const file = `${options.dataDirectory.replace(/\/$/, '')}/queries.active`;
+    const err = `open ${file}: permission denied`;
+    slog(io, 'ERROR', 'query_logger.go:113', 'Error opening query log file', {
+      component: 'activeQueryTracker',
+      file,
+      err,
+    });
+    io.log('panic: Unable to create mmap-ed active query log');
+    io.exit(2);
+    return;
+  }
+  io.listen(options.port, options.isLocal ? { ip: '127.0.0.1' } : undefined);
+  slog(io, 'INFO', 'web.go:661', 'Start listening for connections', {
+    component: 'web',
+    address: `0.0.0.0:${options.port}`,
+  });
+  if (reload(me, io)) slog(io, 'INFO', 'main.go:1307', 'Server is ready to receive web requests.');
+  else io.exit(1);
+}
+
+/** Whether its user may write into the data directory, for example on a volume that belongs to root. */
+function canStore({ uid, groups }: Prometheus, io: Io, directory: string): boolean {
+  const path = directory.replace(/(.)\/$/, '$1');
+  if (uid === 0 || io.sourceOf(path).startsWith('/var/lib/containerd/')) return true;
+  const { mode = 0o755, uid: owner = 0, gid = 0 } = io.readNode(path) ?? {};
+  const bits = owner === uid ? mode >> 6 : groups.includes(gid) ? mode >> 3 : mode;
+  return (bits & 2) !== 0;
+}
+
+/** Loads the configuration and the rule files. If they have errors, the present ones stay in use. */
+export function reload(me: Prometheus, io: Io): boolean {
+  const { configFile = '' } = me.options ?? {};
+  slog(io, 'INFO', 'main.go:1491', 'Loading configuration file', { filename: configFile });
+  const text = fileAt(io, configFile) ?? '';
+  const result = readConfig(text, configFile);
+  const groups = result.ok ? rulesOf(io, result.config) : [];
+  const errors = groups.filter((group) => typeof group === 'string');
+  if (!result.ok || errors.length > 0) {
+    for (const err of errors)
+      slog(io, 'ERROR', 'manager.go:199', 'loading groups failed', { component: 'rule manager', err });
+    const err = result.ok
+      ? 'one or more errors occurred while applying the new configuration'
+      : 'notSimulated' in result
+        ? `not simulated: ${result.notSimulated}`
+        : `couldn't load configuration: ${result.error}`;
+    me.reloadError = errors[0] ?? err;
+    slog(io, 'ERROR', 'main.go:1333', 'Error reloading config', {
+      err: `${err} (--config.file=${JSON.stringify(configFile)})`,
+    });
+    return false;
+  }
+  me.config = result.config;
+  me.configText = text;
+  me.groupsOfRules = groups.filter((group) => typeof group !== 'string').map((group) => keptGroup(me, group));
+  for (const [i, { intervalMs }] of me.groupsOfRules.entries()) evaluateLater(io, i, intervalMs);
+  if (!followObjects(me, io)) return false;
+  syncTargets(me, io);
+  me.reloadError = '';
+  slog(io, 'INFO', 'main.go:1531', 'Completed loading of configuration file', { filename: configFile });
+  return true;
+}
+
+/** Groups that have not changed keep their alerts. */
+function keptGroup({ groupsOfRules }: Prometheus, group: RuleGroup): RuleGroup {
+  const textOf = ({ name, file, rules }: RuleGroup) =>
+    JSON.stringify([
+      name,
+      file,
+      rules.map(({ name: rule, query, forMs, labels, annotations }) => [rule, query, forMs, labels, annotations]),
+    ]);
+  return groupsOfRules.find((known) => textOf(known) === textOf(group)) ?? group;
+}
+
+function rulesOf(io: Io, { ruleFiles, evaluationIntervalMs }: Config): readonly (RuleGroup | string)[] {
+  const files = ruleFiles.flatMap((pattern) => withFiles(io, matchingFiles(pattern)));
+  return files.flatMap((path): readonly (RuleGroup | string)[] =>
+    readRules(io.readFile(path) ?? '', path, evaluationIntervalMs),
+  );
+}
+
+/** Starts the informers that the configuration needs, and stops the others. */
+function followObjects(me: Prometheus, io: Io): boolean {
+  const { scrapes = [], alertmanagers = [] } = me.config ?? {};
+  const wanted = new Set(
+    [...scrapes, ...alertmanagers].flatMap(({ kubernetes }) => kubernetes.flatMap((one) => pathsOf(one, io))),
+  );
+  for (const path of Object.keys(me.caches)) if (!wanted.has(path)) informers.forget(me.caches, path, io);
+  if (wanted.size === 0) return true;
+  if (me.client === undefined) {
+    const found = inClusterConfig(io, me.env, 'Prometheus/3.14.0');
+    if (!found.ok) {
+      slog(io, 'ERROR', 'manager.go:443', 'Cannot create service discovery', {
+        component: 'discovery manager scrape',
+        err: found.error,
+      });
+      return true;
+    }
+    me.client = createApiClient(found.config);
+  }
+  for (const path of wanted) informers.follow(me.caches, path, me.client, io);
+  return true;
+}
+
+function evaluateLater(io: Io, group: number, delayMs: number): void {
+  io.setTimer(`rules:${group}`, delayMs * MILLISECOND, { type: EVALUATE, group });
+}
+
+function work({ context: { me, io }, event }: Args): void {
+  const { client } = me;
+  if (client !== undefined && apiClientEvent(client, io, event)) return;
+  switch (event.type) {
+    case 'REQUEST':
+      io.reply(
+        event['call'] as CallId,
+        answerWeb(me, io, event['body'], () => reload(me, io)),
+      );
+      return;
+    case SCRAPE:
+      scrape(me, io, String(event['target']));
+      return;
+    case SYNC:
+      me.isStale = false;
+      syncTargets(me, io);
+      return;
+    case EVALUATE: {
+      const group = me.groupsOfRules[Number(event['group'])];
+      if (group === undefined) return;
+      evaluateLater(io, Number(event['group']), group.intervalMs);
+      me.resolved.push(...evaluateGroup(group, evaluationAt(me, io.wallMs())));
+      notify(me, io, group);
+      return;
+    }
+  }
+  if (scrapeEvent(me, io, event) || client === undefined) return;
+  informers.event(me.caches, client, io, event, () => {
+    if (me.isStale) return;
+    me.isStale = true;
+    io.setTimer(SYNC, SYNC_US, { type: SYNC });
+  });
+}

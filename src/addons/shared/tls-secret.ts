@@ -1,0 +1,19 @@
+/** Certificates in Secrets of the type kubernetes.io/tls. */
+
+import { checkKeyPair } from '../../k8s/api/certificates/certificate.ts';
+import type { KubeObject, Secret } from '../../k8s/api/types.ts';
+import { decodeBase64 } from '../../lib/base64.ts';
+
+export interface KeyPair {
+  readonly certificate: string;
+  readonly key: string;
+}
+
+/** @returns undefined if the Secret is missing, or certificate and key do not belong together */
+export function keyPairOf(secret: KubeObject | undefined): KeyPair | undefined {
+  const { data } = (secret as Secret | undefined) ?? {};
+  const certificate = decodeBase64(data?.['tls.crt'] ?? '');
+  const key = decodeBase64(data?.['tls.key'] ?? '');
+  if (!certificate || !key || checkKeyPair(certificate, key) !== undefined) return undefined;
+  return { certificate, key };
+}

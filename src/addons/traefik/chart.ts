@@ -1,0 +1,266 @@
+/** @source traefik/traefik-helm-chart traefik */
+
+import { account, head, type PublishedChart, podLabels, selector } from '../../k8s/manifests/published-chart.ts';
+import { yamlOf } from '../../lib/yaml/sorted-yaml.ts';
+import { OWN_RESOURCES, traefikResources } from './resources.ts';
+
+const NAME = 'traefik';
+const FULL = '{{ include "traefik.fullname" . }}';
+const READ = 'verbs: [get, list, watch]';
+const GATEWAY = 'gateway.networking.k8s.io';
+
+const VALUES = `image:
+  registry: docker.io
+  repository: traefik
+  # The chart's appVersion when empty.
+  tag: ""
+  pullPolicy: IfNotPresent
+deployment:
+  replicas: 1
+ingressClass:
+  enabled: true
+  isDefaultClass: true
+  name: ""
+api:
+  dashboard: true
+ingressRoute:
+  dashboard:
+    enabled: false
+    matchRule: PathPrefix(\`/dashboard\`) || PathPrefix(\`/api\`)
+    entryPoints: [traefik]
+    middlewares: []
+providers:
+  # Serves IngressRoutes with their Middlewares.
+  kubernetesCRD:
+    enabled: true
+    allowCrossNamespace: false
+    allowEmptyServices: true
+    ingressClass: ""
+  kubernetesIngress:
+    enabled: true
+    publishedService:
+      enabled: true
+  # Serves Gateways and HTTPRoutes; needs the resources of the Gateway API.
+  kubernetesGateway:
+    enabled: false
+gatewayClass:
+  enabled: true
+  name: ""
+gateway:
+  enabled: true
+  name: ""
+logs:
+  general:
+    level: INFO
+  access:
+    enabled: false
+ports:
+  web:
+    port: 8000
+    exposedPort: 80
+    nodePort:
+  websecure:
+    port: 8443
+    exposedPort: 443
+    nodePort:
+additionalArguments: []
+service:
+  enabled: true
+  type: LoadBalancer
+  annotations: {}
+resources: {}
+nodeSelector: {}
+tolerations: []
+`;
+
+const DEPLOYMENT = `${head(NAME, 'apps/v1 Deployment')}spec:
+  replicas: {{ .Values.deployment.replicas }}
+  strategy:
+    type: RollingUpdate
+    rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
+${podLabels(NAME)}    spec:
+      serviceAccountName: ${FULL}
+      terminationGracePeriodSeconds: 60
+      securityContext:
+        runAsGroup: 65532
+        runAsNonRoot: true
+        runAsUser: 65532
+        seccompProfile: {type: RuntimeDefault}
+      containers:
+        - name: ${FULL}
+          image: {{ .Values.image.registry }}/{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          args:
+            - --entryPoints.traefik.address=:8080/tcp
+            {{- range $name, $port := .Values.ports }}
+            - --entryPoints.{{ $name }}.address=:{{ $port.port }}/tcp
+            {{- end }}
+            {{- if .Values.api.dashboard }}
+            - --api.dashboard=true
+            {{- end }}
+            - --ping=true
+            {{- with .Values.providers.kubernetesCRD }}
+            {{- if .enabled }}
+            - --providers.kubernetescrd
+            {{- if .allowCrossNamespace }}
+            - --providers.kubernetescrd.allowCrossNamespace=true
+            {{- end }}
+            {{- if .allowEmptyServices }}
+            - --providers.kubernetescrd.allowEmptyServices=true
+            {{- end }}
+            {{- with .ingressClass }}
+            - --providers.kubernetescrd.ingressClass={{ . }}
+            {{- end }}
+            {{- end }}
+            {{- end }}
+            {{- if .Values.providers.kubernetesIngress.enabled }}
+            - --providers.kubernetesingress
+            {{- if and .Values.service.enabled .Values.providers.kubernetesIngress.publishedService.enabled }}
+            - --providers.kubernetesingress.ingressendpoint.publishedservice={{ .Release.Namespace }}/${FULL}
+            {{- end }}
+            {{- end }}
+            {{- if .Values.providers.kubernetesGateway.enabled }}
+            - --providers.kubernetesgateway
+            - --providers.kubernetesgateway.statusaddress.service.name=${FULL}
+            - --providers.kubernetesgateway.statusaddress.service.namespace={{ .Release.Namespace }}
+            {{- end }}
+            - --entryPoints.websecure.http.tls=true
+            - --log.level={{ .Values.logs.general.level }}
+            {{- if .Values.logs.access.enabled }}
+            - --accesslog=true
+            {{- end }}
+            {{- range .Values.additionalArguments }}
+            - {{ . | quote }}
+            {{- end }}
+          ports:
+            - {name: traefik, containerPort: 8080, protocol: TCP}
+            {{- range $name, $port := .Values.ports }}
+            - {name: {{ $name }}, containerPort: {{ $port.port }}, protocol: TCP}
+            {{- end }}
+          livenessProbe:
+            httpGet: {path: /ping, port: 8080}
+            initialDelaySeconds: 2
+            timeoutSeconds: 2
+          readinessProbe:
+            httpGet: {path: /ping, port: 8080}
+            initialDelaySeconds: 2
+            timeoutSeconds: 2
+            failureThreshold: 1
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+            readOnlyRootFilesystem: true
+          resources: {{- toYaml .Values.resources | nindent 12 }}
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - {name: data, emptyDir: {}}
+        - {name: tmp, emptyDir: {}}
+      {{- with .Values.nodeSelector }}
+      nodeSelector: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- with .Values.tolerations }}
+      tolerations: {{- toYaml . | nindent 8 }}
+      {{- end }}
+`;
+
+const SERVICE = `{{- if .Values.service.enabled }}
+${head(NAME, 'v1 Service')}  {{- with .Values.service.annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  type: {{ .Values.service.type }}
+  ports:
+    {{- range $name, $port := .Values.ports }}
+    - name: {{ $name }}
+      port: {{ $port.exposedPort }}
+      targetPort: {{ $name }}
+      protocol: TCP
+      {{- with $port.nodePort }}
+      nodePort: {{ . }}
+      {{- end }}
+    {{- end }}
+${selector(NAME)}{{- end }}
+`;
+
+const CLASSES = `{{- if .Values.ingressClass.enabled }}
+apiVersion: networking.k8s.io/v1
+kind: IngressClass
+metadata:
+  name: {{ .Values.ingressClass.name | default (include "traefik.fullname" .) }}
+  labels: {{- include "traefik.labels" . | nindent 4 }}
+  annotations:
+    ingressclass.kubernetes.io/is-default-class: {{ .Values.ingressClass.isDefaultClass | quote }}
+spec:
+  controller: traefik.io/ingress-controller
+{{- end }}
+{{- if .Values.providers.kubernetesGateway.enabled }}
+{{- $class := .Values.gatewayClass.name | default "traefik" }}
+{{- if .Values.gatewayClass.enabled }}
+---
+apiVersion: ${GATEWAY}/v1
+kind: GatewayClass
+metadata:
+  name: {{ $class }}
+  labels: {{- include "traefik.labels" . | nindent 4 }}
+spec:
+  controllerName: traefik.io/gateway-controller
+{{- end }}
+{{- if .Values.gateway.enabled }}
+---
+apiVersion: ${GATEWAY}/v1
+kind: Gateway
+metadata:
+  name: {{ .Values.gateway.name | default "traefik-gateway" }}
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "traefik.labels" . | nindent 4 }}
+spec:
+  gatewayClassName: {{ $class }}
+  listeners:
+    - {name: web, port: {{ .Values.ports.web.port }}, protocol: HTTP}
+{{- end }}
+{{- end }}
+`;
+
+const DASHBOARD = `{{- if .Values.ingressRoute.dashboard.enabled }}
+${head(NAME, 'traefik.io/v1alpha1 IngressRoute', { suffix: '-dashboard' })}spec:
+  entryPoints: {{- toYaml .Values.ingressRoute.dashboard.entryPoints | nindent 4 }}
+  routes:
+    - match: {{ .Values.ingressRoute.dashboard.matchRule }}
+      kind: Rule
+      services:
+        - {name: api@internal, kind: TraefikService}
+      {{- with .Values.ingressRoute.dashboard.middlewares }}
+      middlewares: {{- toYaml . | nindent 8 }}
+      {{- end }}
+{{- end }}
+`;
+
+export const traefik: PublishedChart = {
+  name: NAME,
+  description: 'A Traefik based Kubernetes ingress controller',
+  home: 'https://traefik.io/',
+  keywords: ['traefik', 'ingress', 'networking'],
+  versions: { '41.3.0': 'v3.7.11', '40.3.0': 'v3.7.4', '39.0.9': 'v3.6.15' },
+  values: VALUES,
+  files: () => ({
+    'crds/traefik.yaml': traefikResources().map(yamlOf).join('---\n'),
+    'templates/dashboard.yaml': DASHBOARD,
+    'templates/deployment.yaml': DEPLOYMENT,
+    'templates/ingressclass.yaml': CLASSES,
+    'templates/rbac.yaml': account(NAME, {
+      cluster: [
+        `apiGroups: [""], resources: [configmaps, nodes, services, secrets, namespaces, pods], ${READ}`,
+        `apiGroups: [discovery.k8s.io], resources: [endpointslices], ${READ}`,
+        `apiGroups: [networking.k8s.io], resources: [ingressclasses, ingresses], ${READ}`,
+        'apiGroups: [networking.k8s.io], resources: [ingresses/status], verbs: [update]',
+        `apiGroups: [traefik.io], resources: [${OWN_RESOURCES.join(', ')}], ${READ}`,
+        `apiGroups: [${GATEWAY}], resources: [gatewayclasses, gateways, httproutes, referencegrants], ${READ}`,
+        `apiGroups: [${GATEWAY}], resources: [gatewayclasses/status, gateways/status, httproutes/status], verbs: [update]`,
+      ],
+    }),
+    'templates/service.yaml': SERVICE,
+    'templates/NOTES.txt': `${FULL} with {{ .Values.image.registry }}/{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }} has been deployed successfully on {{ .Release.Namespace }} namespace!\n`,
+  }),
+};

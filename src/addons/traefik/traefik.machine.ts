@@ -1,0 +1,450 @@
+/** Traefik: serves Ingresses, IngressRoutes and the Gateway API. Models traefik/traefik v3. */
+import { setup } from 'xstate';
+import { parseCertificates } from '../../k8s/api/certificates/certificate.ts';
+import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+import type { Ingress, Service, StringMap } from '../../k8s/api/types.ts';
+import {
+  type ApiClient,
+  apiClientEvent,
+  apiRequest,
+  createApiClient,
+  inClusterConfig,
+} from '../../k8s/client/api-client.ts';
+import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { formatTime } from '../../lib/time/time.ts';
+import { MILLISECOND } from '../../lib/units.ts';
+import { givenAddresses, serviceAddresses, statusUpdates } from '../shared/ingress-status.ts';
+import { selfSigned } from '../shared/self-signed.ts';
+import { serviceOfSlice } from '../shared/service-endpoints.ts';
+import { stickTo, stuckTo } from '../shared/sticky-cookie.ts';
+import { type KeyPair, keyPairOf } from '../shared/tls-secret.ts';
+import { GATEWAY_GROUP } from './gateway-api.ts';
+import { gatewayRouters } from './gateway-routers.ts';
+import { ingressRouters, isOwnIngress } from './ingress-routers.ts';
+import { applyMiddlewares, type Bucket, type Middleware, responseHeaders } from './middlewares.ts';
+import { type EntryPoint, type Options, type PublishedAddress, readOptions } from './options.ts';
+import { ownResources, ownRoutes, routeRouters } from './route-routers.ts';
+import {
+  type Backend,
+  changedHeaders,
+  chooseBackend,
+  type Filter,
+  filterRequest,
+  lowerCase,
+  type Router,
+  routerFor,
+  ruleText,
+  sortRouters,
+} from './routers.ts';
+import { statusUpdate } from './statuses.ts';
+
+export interface Traefik {
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  options: Options | undefined;
+  client: ApiClient | undefined;
+  readonly caches: InformerSet<keyof typeof COLLECTIONS>;
+  routers: readonly Router[];
+  /** Router → credits of its backends, for weighted round-robin. */
+  readonly credits: Map<string, number[]>;
+  /** Backend → number of requests so far, for round-robin over its pods. */
+  readonly requests: Map<string, number>;
+  ownCertificate: KeyPair;
+  /** Host names with a certificate of their own, to notice changes. */
+  certificates: string;
+  /** Lines about routes and Middlewares that do not work, to log only new ones. */
+  problems: readonly string[];
+  /** For rate limits. */
+  readonly buckets: Map<string, Bucket>;
+}
+
+interface Forwarded {
+  readonly forwarded: CallId;
+  /** Of the router and of its backend. */
+  readonly filters: readonly Filter[];
+  readonly middlewares: readonly Middleware[];
+  /** The value of `Set-Cookie` for a new sticky session, or ''. */
+  readonly cookie: string;
+  readonly isTls: boolean;
+  /** The header of a request from another site's page. */
+  readonly origin: string | undefined;
+}
+
+type Ctx = Context<Traefik, Io>;
+type Args = { context: Ctx; event: KernelEvent };
+
+const COLLECTIONS = {
+  services: { path: '/api/v1/services' },
+  slices: { path: '/apis/discovery.k8s.io/v1/endpointslices', indexes: { byService: serviceOfSlice } },
+  secrets: { path: '/api/v1/secrets' },
+  ingresses: { path: '/apis/networking.k8s.io/v1/ingresses' },
+  classes: { path: '/apis/networking.k8s.io/v1/ingressclasses' },
+  namespaces: { path: '/api/v1/namespaces' },
+  gatewayClasses: { path: `/apis/${GATEWAY_GROUP}/v1/gatewayclasses` },
+  gateways: { path: `/apis/${GATEWAY_GROUP}/v1/gateways` },
+  routes: { path: `/apis/${GATEWAY_GROUP}/v1/httproutes` },
+  grants: { path: `/apis/${GATEWAY_GROUP}/v1beta1/referencegrants` },
+  ingressRoutes: { path: '/apis/traefik.io/v1alpha1/ingressroutes' },
+  middlewares: { path: '/apis/traefik.io/v1alpha1/middlewares' },
+  traefikServices: { path: '/apis/traefik.io/v1alpha1/traefikservices' },
+};
+const informers = defineInformers(COLLECTIONS);
+
+/** Collections of each provider. */
+const INGRESS = ['services', 'slices', 'secrets', 'ingresses', 'classes'] as const;
+const GATEWAY = [
+  'services',
+  'slices',
+  'secrets',
+  'namespaces',
+  'gatewayClasses',
+  'gateways',
+  'routes',
+  'grants',
+] as const;
+
+/** Traefik's own resources. Without them, it still serves the others. */
+const OWN = ['ingressRoutes', 'middlewares', 'traefikServices'] as const;
+
+/** `providers.providersThrottleDuration` is two seconds, but the first change counts at once. */
+const THROTTLE_US = 100 * MILLISECOND;
+const TEXT = { 'Content-Type': 'text/plain; charset=utf-8', 'X-Content-Type-Options': 'nosniff' };
+
+export const traefikMachine = setup({
+  types: {} as { context: Ctx; events: KernelEvent },
+  actions: { start, work, configure, end: ({ context }) => context.io.exit(0) },
+  guards: {
+    synced: ({ context: { me } }) => wantedOf(me.options).every((name) => me.caches[name].synced || isOwn(name)),
+  },
+}).createMachine({
+  id: 'traefik',
+  context: givenByKernel,
+  initial: 'Starting',
+  on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
+  states: {
+    Starting: {
+      entry: 'start',
+      always: { guard: 'synced', target: 'Serving' },
+    },
+    Serving: {
+      entry: 'configure',
+      on: { CONFIGURE: { actions: 'configure' } },
+    },
+  },
+});
+
+export const traefikProgram: Program = {
+  name: 'traefik',
+  cpu: { idleMillis: 1, eventUs: 300 },
+  machine: traefikMachine,
+  saving: { version: 1, holdsData: false },
+  init: ({ args, env }): Traefik => ({
+    args,
+    env,
+    options: undefined,
+    client: undefined,
+    caches: informers.create(),
+    routers: [],
+    credits: new Map(),
+    requests: new Map(),
+    ownCertificate: { certificate: '', key: '' },
+    certificates: '',
+    problems: [],
+    buckets: new Map(),
+  }),
+};
+
+function wantedOf(options: Options | undefined): readonly (keyof typeof COLLECTIONS)[] {
+  if (options === undefined) return INGRESS;
+  return [
+    ...new Set([
+      ...(options.servesIngresses ? INGRESS : []),
+      ...(options.servesGateways ? GATEWAY : []),
+      ...(options.servesRoutes ? (['services', 'slices', 'secrets', ...OWN] as const) : []),
+    ]),
+  ];
+}
+
+const isOwn = (name: string): boolean => OWN.some((each) => each === name);
+
+function log(io: Io, line: string): void {
+  io.log(`${formatTime(io.wallMs())} ${line}`);
+}
+
+function start({ context: { me, io } }: Args): void {
+  if (me.args.includes('version')) {
+    io.log('Version:      3.7.11\nCodename:     langres\nOS/Arch:      linux/amd64');
+    io.exit(0);
+    return;
+  }
+  const read = readOptions(
+    me.args,
+    io.readFile('/etc/traefik/traefik.yml') ?? io.readFile('/etc/traefik/traefik.yaml'),
+  );
+  if (!read.ok) {
+    io.log(
+      JSON.stringify({ level: 'error', error: read.error, time: formatTime(io.wallMs()), message: 'Command error' }),
+    );
+    io.exit(1);
+    return;
+  }
+  const { options } = read;
+  me.options = options;
+  for (const name of options.notSimulated) log(io, `ERR not simulated: provider ${name}`);
+  me.ownCertificate = ownCertificate(io);
+  const taken = options.entryPoints.find(({ port }) => !listen(me, io, port, {}));
+  if (taken !== undefined) {
+    log(
+      io,
+      `ERR Command error error="error while building entryPoint ${taken.name}: error opening listener: listen tcp :${taken.port}: bind: address already in use"`,
+    );
+    io.exit(1);
+    return;
+  }
+  if (options.apiPort !== undefined) io.listen(options.apiPort);
+  if (wantedOf(options).length === 0) return;
+  const found = inClusterConfig(io, me.env, 'traefik');
+  if (!found.ok) {
+    log(io, `ERR Provider error, retrying error="${found.error}" providerName=kubernetes`);
+    return;
+  }
+  me.client = createApiClient(found.config, 5, 10);
+  informers.start(me.caches, me.client, io, wantedOf(options));
+}
+
+function ownCertificate(io: Io): KeyPair {
+  return selfSigned(io, { subject: { cn: 'TRAEFIK DEFAULT CERT' }, sans: ['traefik.default'], years: 10 });
+}
+
+/** Every entry point serves clients with and without TLS. */
+function listen({ ownCertificate }: Traefik, io: Io, port: number, byName: Readonly<Record<string, KeyPair>>): boolean {
+  return io.listen(port, { tls: { ...ownCertificate, clientAuth: 'none', acceptsPlain: true, byName } });
+}
+
+/** Derives all routers anew, and writes the status of the objects behind them. */
+function configure({ context: { me, io } }: Args): void {
+  const { options, client, caches } = me;
+  if (options === undefined || client === undefined) return;
+  const ingresses = ([...caches.ingresses.objects.values()] as Ingress[]).filter((ingress) =>
+    isOwnIngress(ingress, caches.classes.objects, options),
+  );
+  const problems = new Set<string>();
+  const fail = (line: string) => problems.add(line);
+  const own = ownResources(caches, options, fail);
+  const fromRoutes = options.servesRoutes ? routeRouters(caches, options, own, fail) : [];
+  const warnings = new Set<string>();
+  const fromIngresses = ingressRouters(caches, ingresses, options, own, (message) => warnings.add(message));
+  for (const warning of warnings) log(io, warning);
+  const addresses = published(me, options.gatewayAddress).map(({ ip, hostname }) =>
+    ip === undefined ? { type: 'Hostname', value: hostname } : { type: 'IPAddress', value: ip },
+  );
+  const fromGateways = gatewayRouters({ caches, own, fail }, options.entryPoints, addresses);
+  for (const line of problems) if (!me.problems.includes(line)) log(io, line);
+  me.problems = [...problems];
+  me.routers = sortRouters([...fromRoutes, ...fromIngresses, ...fromGateways.routers]);
+  const updates = fromGateways.statuses.flatMap((status) => statusUpdate(status, io.wallMs()) ?? []);
+  const isPublished = Object.values(options.ingressAddress).some((text) => text !== '');
+  if (isPublished) updates.push(...statusUpdates(ingresses, published(me, options.ingressAddress)));
+  for (const update of updates) apiRequest(client, io, update, 'status');
+  showCertificates(me, io, options, ingresses, fromGateways.certificates);
+}
+
+function published(
+  { caches }: Traefik,
+  { ip, hostname, service }: PublishedAddress,
+): ReturnType<typeof serviceAddresses> {
+  if (ip !== '' || hostname !== '') return givenAddresses(ip || hostname);
+  const found = caches.services.objects.get(service) as Service | undefined;
+  return found === undefined ? [] : serviceAddresses(found);
+}
+
+/** Certificates belong to the names in them, whichever Ingress or Gateway mentions them. */
+function showCertificates(
+  me: Traefik,
+  io: Io,
+  options: Options,
+  ingresses: readonly Ingress[],
+  fromGateways: readonly KeyPair[],
+): void {
+  const secrets = [
+    ...ingresses.flatMap(({ metadata, spec }) =>
+      (spec.tls ?? []).map(({ secretName }) => `${metadata.namespace}/${secretName}`),
+    ),
+    ...ownRoutes(me.caches, options).map(({ metadata, spec }) => `${metadata.namespace}/${spec.tls?.secretName}`),
+  ].map((name) => me.caches.secrets.objects.get(name));
+  const pairs = [...fromGateways, ...secrets.flatMap((secret) => keyPairOf(secret) ?? [])];
+  const byName = Object.fromEntries(
+    pairs.flatMap((pair) => (parseCertificates(pair.certificate)[0]?.sans ?? []).map((name) => [name, pair])),
+  );
+  const certificates = JSON.stringify(byName);
+  if (certificates === me.certificates) return;
+  me.certificates = certificates;
+  for (const { port } of options.entryPoints) {
+    io.unlisten(port);
+    listen(me, io, port, byName);
+  }
+}
+
+function work({ context: { me, io }, event }: Args): void {
+  const { client, options } = me;
+  if (event.type === 'REQUEST') {
+    serve(me, io, event);
+    return;
+  }
+  if (client === undefined || options === undefined || apiClientEvent(client, io, event)) return;
+  const tag = event.type === 'REPLY' ? (event['tag'] as Partial<Forwarded> | undefined) : undefined;
+  if (tag?.forwarded !== undefined) {
+    answered(io, tag as Forwarded, event);
+    return;
+  }
+  let isChanged = false;
+  informers.event(me.caches, client, io, event, () => {
+    isChanged = true;
+  });
+  if (isChanged) io.setTimer('configure', THROTTLE_US, { type: 'CONFIGURE' });
+}
+
+function textAnswer(status: number, body: string): AppResponse {
+  return { status, headers: TEXT, body };
+}
+
+function serve(me: Traefik, io: Io, event: KernelEvent): void {
+  const call = event['call'] as CallId;
+  const request = event['body'] as AppRequest;
+  const { options } = me;
+  const point = options?.entryPoints.find(({ port }) => port === event['port']);
+  if (options === undefined || typeof request.path !== 'string') io.cancel(call, 'malformed HTTP response');
+  else if (point === undefined || point.name === 'traefik') io.reply(call, apiAnswer(me, options, request));
+  else route(me, io, options, point, event, request);
+}
+
+/** The API of Traefik: health and the list of routers. */
+function apiAnswer({ routers }: Traefik, { answersPing }: Options, { path }: AppRequest): AppResponse {
+  if (path === '/ping' && answersPing) return textAnswer(200, 'OK');
+  if (path !== '/api/http/routers') return textAnswer(404, '404 page not found\n');
+  const list = routers.map((router) => ({
+    entryPoints: [router.entryPoint],
+    ...((router.own || router.middlewares.length > 0) && { middlewares: router.middlewares.map(({ name }) => name) }),
+    priority: router.priority,
+    rule: ruleText(router),
+    status: router.problem === '' ? 'enabled' : 'disabled',
+    ...(router.problem !== '' && { error: [router.problem] }),
+    name: router.name,
+    provider: router.provider,
+  }));
+  return { status: 200, headers: { 'Content-Type': 'application/json' }, body: `${JSON.stringify(list)}\n` };
+}
+
+function route(
+  me: Traefik,
+  io: Io,
+  options: Options,
+  point: EntryPoint,
+  event: KernelEvent,
+  request: AppRequest,
+): void {
+  const call = event['call'] as CallId;
+  const secure = options.entryPoints.find(({ name }) => name === point.redirectsTo);
+  const host = (lowerCase(request.headers ?? {})['host'] ?? '').replace(/:\d+$/, '');
+  if (secure !== undefined) {
+    const location = `https://${host}${secure.port === 443 || secure.port === 8_443 ? '' : `:${secure.port}`}${request.path}`;
+    io.reply(call, { status: 301, headers: { Location: location }, body: 'Moved Permanently' });
+    return;
+  }
+  const isTls = event['isSecure'] === true;
+  const fromIp = String(event['fromIp']);
+  const router = routerFor(me.routers, request, point.name, isTls, fromIp);
+  if (router === undefined) {
+    io.reply(call, textAnswer(404, '404 page not found\n'));
+    return;
+  }
+  const visit = { isTls, fromIp, now: io.now, buckets: me.buckets };
+  const pass = ({ middlewares = [], filters = [] }: Router | Backend, given: AppRequest): AppRequest | AppResponse => {
+    const passed = applyMiddlewares(middlewares, given, visit);
+    const filtered = 'status' in passed ? passed : filterRequest(filters, router, passed);
+    return 'location' in filtered
+      ? { status: filtered.status, headers: { Location: filtered.location }, body: 'Found' }
+      : filtered;
+  };
+  const passed = pass(router, request);
+  if ('status' in passed || router.own?.isInternal === true) {
+    io.reply(call, 'status' in passed ? passed : apiAnswer(me, options, passed));
+    return;
+  }
+  const headers = lowerCase(request.headers ?? {});
+  const target = choosePod(me, router, headers['cookie']);
+  if ('status' in target) {
+    io.reply(call, target);
+    return;
+  }
+  const { backend, address, cookie } = target;
+  const sent = pass(backend, passed);
+  if ('status' in sent) {
+    io.reply(call, sent);
+    return;
+  }
+  const tag: Forwarded = {
+    forwarded: call,
+    filters: [...router.filters, ...(backend.filters ?? [])],
+    middlewares: [...router.middlewares, ...(backend.middlewares ?? [])],
+    cookie,
+    isTls,
+    origin: headers['origin'],
+  };
+  const forwarded = {
+    'X-Forwarded-For': fromIp,
+    'X-Forwarded-Host': host,
+    'X-Forwarded-Port': isTls ? '443' : '80',
+    'X-Forwarded-Proto': isTls ? 'https' : 'http',
+    'X-Forwarded-Server': io.hostname,
+    'X-Real-Ip': fromIp,
+  };
+  io.request(address, { ...sent, headers: { ...sent.headers, ...forwarded } }, { tag, timeoutMs: 60_000 });
+  if (options.logsRequests)
+    io.log(`${fromIp} - - "${request.method} ${request.path} HTTP/1.1" "${router.name}" "http://${address}"`);
+}
+
+interface Choice {
+  readonly backend: Backend;
+  readonly address: string;
+  readonly cookie: string;
+}
+
+/** The pod that the request's cookies name, or the next one in turn. @returns a response if there is none */
+function choosePod(me: Traefik, router: Router, cookies: string | undefined): Choice | AppResponse {
+  const kept = router.backends.find(({ stickyChoice, name }) => stuckTo(stickyChoice, cookies, [name]) !== undefined);
+  const backend = kept ?? chooseBackend(me.credits, router);
+  if (backend === undefined || backend.isBroken) return textAnswer(500, 'Internal Server Error');
+  const { name, addresses, sticky, stickyChoice } = backend;
+  const known = stuckTo(sticky, cookies, addresses);
+  const turn = me.requests.get(name) ?? 0;
+  if (known === undefined) me.requests.set(name, turn + 1);
+  const address = known ?? addresses[turn % addresses.length];
+  if (address === undefined) return textAnswer(503, 'no available server\n');
+  // A response has room for one cookie, so a session that is sticky on both levels gets them one after the other.
+  if (kept === undefined && stickyChoice !== undefined)
+    return { backend, address, cookie: stickTo(stickyChoice, name) };
+  return { backend, address, cookie: known === undefined && sticky !== undefined ? stickTo(sticky, address) : '' };
+}
+
+function answered(
+  io: Io,
+  { forwarded, filters, middlewares, cookie, isTls, origin }: Forwarded,
+  event: KernelEvent,
+): void {
+  if (event['ok'] !== true) {
+    const isLate = /timeout|deadline/.test(String(event['error']));
+    io.reply(forwarded, isLate ? textAnswer(504, 'Gateway Timeout') : textAnswer(502, 'Bad Gateway'));
+    return;
+  }
+  const response = event['body'] as AppResponse;
+  const headers = filters.reduce<StringMap>((all, filter) => changedHeaders(all, filter.responseHeaderModifier), {
+    ...response.headers,
+    ...(cookie !== '' && { 'Set-Cookie': cookie }),
+  });
+  io.reply(forwarded, { ...response, headers: responseHeaders(middlewares, headers, origin, isTls) });
+}

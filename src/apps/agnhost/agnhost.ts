@@ -1,0 +1,65 @@
+/**
+ * agnhost, the image of Kubernetes' end-to-end tests: one binary with many programs, selected by the first argument.
+ * @source test/images/agnhost/agnhost.go
+ */
+
+import { end, endNotSimulated, print, type Server } from '../shared/server.ts';
+import { vishStress } from '../stress/vish-stress.ts';
+import { crdConversionWebhook } from './conversion.ts';
+import { grpcHealthChecking } from './grpc.ts';
+import { guestbook } from './guestbook.ts';
+import { netexec } from './netexec.ts';
+import { AGNHOST_SERVERS } from './servers.ts';
+import { AGNHOST_TOOLS } from './tools.ts';
+import { webhook } from './webhook.ts';
+
+const COMMANDS: Readonly<Record<string, Server>> = {
+  'crd-conversion-webhook': crdConversionWebhook,
+  'grpc-health-checking': grpcHealthChecking,
+  guestbook,
+  netexec,
+  stress: vishStress,
+  webhook,
+  ...AGNHOST_SERVERS,
+  ...AGNHOST_TOOLS,
+};
+
+/** Subcommands that exist, but are not simulated. */
+const NOT_SIMULATED = [
+  'audit-proxy',
+  'external-metrics-server',
+  'fake-registry-server',
+  'mtlsclient',
+  'mtlsserver',
+  'net',
+  'nettest',
+  'podcertificatesigner',
+  'port-forward-tester',
+  'resource-consumer-controller',
+  'test-service-account-issuer-discovery',
+];
+
+/** Name such as `agnhost netexec` → program. */
+export const AGNHOST: Readonly<Record<string, Server>> = {
+  agnhost: { remember: () => ({}), start: (run) => explain(run) },
+  ...Object.fromEntries(Object.entries(COMMANDS).map(([name, server]) => [`agnhost ${name}`, server])),
+};
+
+/** @returns the key in the table above, and the remaining arguments */
+export function agnhostCommand(args: readonly string[]): { server: string; args: readonly string[] } {
+  const server = `agnhost ${args[0]}`;
+  return Object.hasOwn(AGNHOST, server) ? { server, args: args.slice(1) } : { server: 'agnhost', args };
+}
+
+/** Prints the usage, or an error for an unknown command. */
+function explain(run: Parameters<Server['start']>[0]): void {
+  const [command = '--help'] = run.me.args;
+  if (NOT_SIMULATED.includes(command)) endNotSimulated(run, `agnhost ${command}`);
+  else if (command === '--version') end(run, 0, `app version ${run.me.config?.tag ?? ''}`, 'stdout');
+  else if (command === '--help' || command === '-h' || command === 'help') {
+    const names = [...Object.keys(COMMANDS), ...NOT_SIMULATED].sort();
+    print(run, `Usage:\n  app [command]\n\nAvailable Commands:\n${names.map((name) => `  ${name}\n`).join('')}`);
+    end(run, 0);
+  } else if (command.startsWith('-')) end(run, 1, `Error: unknown flag: ${command}`);
+  else end(run, 1, `Error: unknown command "${command}" for "app"`);
+}

@@ -1,0 +1,275 @@
+/** Small servers among agnhost's subcommands. @source test/images/agnhost, a folder each */
+
+import { type FlagTable, flagBool, flagInt, flagText } from '../../k8s/client/flags.ts';
+import type { CallId } from '../../kernel/io.ts';
+import { isIpv4 } from '../../kernel/network/resolver.ts';
+import { isRawText } from '../../lib/raw-text.ts';
+import { formatGoDuration } from '../../lib/time/time.ts';
+import { SECOND } from '../../lib/units.ts';
+import { cobraFlags } from '../shared/cobra.ts';
+import { containerFiles } from '../shared/container-files.ts';
+import { getResult, httpGet } from '../shared/go-client.ts';
+import {
+  type Answer,
+  clientPort,
+  goFatal,
+  goListen,
+  goLog,
+  httpError,
+  redirect,
+  responseOf,
+  routedServer,
+  serveRoutes,
+  type Visit,
+} from '../shared/go-http.ts';
+import { type Asked, end, endNotSimulated, httpRequestOf, isProbe, type Run, type Server } from '../shared/server.ts';
+
+const listening =
+  (port: number) =>
+  (run: Run): void => {
+    if (cobraFlags(run, {}) !== undefined) goListen(run, port);
+  };
+
+/** `liveness`: healthy for ten seconds, then unhealthy. */
+const liveness = routedServer(listening(8080), {
+  '/started': ({ io, me }) => ({ body: formatGoDuration(io.now - me.startedAt) }),
+  '/healthz': ({ io, me }) => {
+    const seconds = (io.now - me.startedAt) / SECOND;
+    return seconds > 10 ? { status: 500, body: `error: ${seconds}` } : { body: 'ok' };
+  },
+  '/redirect': (_run, visit) => redirect(visit, visit.form['loc'] ?? ''),
+});
+
+const fakeGitServer = routedServer(listening(8000), { '/': () => ({ body: 'I am a fake git server' }) });
+
+const HOSTNAME_FLAGS: FlagTable = {
+  tcp: { type: 'bool', default: 'false' },
+  udp: { type: 'bool', default: 'false' },
+  http: { type: 'bool', default: 'true' },
+  close: { type: 'bool', default: 'false' },
+  port: { type: 'int', default: '9376' },
+};
+
+const serveHostname: Server<{ speaksHttp: boolean }> = {
+  remember: () => ({ speaksHttp: true }),
+  start(run) {
+    const flags = cobraFlags(run, HOSTNAME_FLAGS);
+    if (flags === undefined) return;
+    run.state.speaksHttp = flagBool(flags, 'http');
+    const port = flagInt(flags, 'port');
+    if (run.state.speaksHttp && (flagBool(flags, 'tcp') || flagBool(flags, 'udp')))
+      goFatal(run, "Can't server TCP/UDP mode and HTTP mode at the same time");
+    else if (goListen(run, port)) goLog(run, `Serving on port ${port}.`);
+  },
+  asked(run, asked) {
+    const { io, state } = run;
+    const { call, fromIp, body } = asked;
+    if (state.speaksHttp) {
+      const request = httpRequestOf(run, asked);
+      if (request === undefined) return;
+      if (!isProbe(request)) goLog(run, `HTTP request from ${fromIp}:${clientPort(call)}`);
+      io.reply(call, responseOf(io, { body: io.hostname }));
+    } else {
+      goLog(run, `TCP request from ${fromIp}:${clientPort(call)}`);
+      if (isRawText(body)) io.reply(call, { text: io.hostname });
+      else io.cancel(call, 'malformed HTTP response');
+    }
+  },
+  stop(run) {
+    goLog(run, 'Shutting down after receiving signal: terminated.');
+    goLog(run, 'Awaiting pod deletion.');
+    run.io.setTimer('stop', 60 * SECOND, { type: 'TIMER', name: 'stop' });
+  },
+  timer: ({ io }) => io.exit(0),
+};
+
+/** `test-webserver`: serves all files of the container. */
+const testWebserver = routedServer(
+  (run) => {
+    const flags = cobraFlags(run, { port: { type: 'int', default: '80' } });
+    if (flags !== undefined) goListen(run, flagInt(flags, 'port'));
+  },
+  { '/': fileAnswer },
+);
+
+function fileAnswer(run: Run, visit: Visit): Answer {
+  const { path } = visit;
+  const files = containerFiles(run);
+  const found = files.stat(path);
+  const headers = {
+    'Cache-Control': 'private',
+    'Access-Control-Allow-Origin': '*',
+    'Access-Control-Allow-Credentials': 'true',
+  };
+  if (found === undefined) return httpError('404 page not found', 404);
+  if (found.kind !== 'directory') return { headers, body: files.read(path) ?? '' };
+  if (!path.endsWith('/')) return { ...redirect(visit, `${path.slice(path.lastIndexOf('/') + 1)}/`, 301), body: '' };
+  const index = files.read(`${path}index.html`);
+  if (index !== undefined) return { headers, body: index };
+  const links = files.names(path).map((name) => {
+    const shown = files.stat(`${path}${name}`)?.kind === 'directory' ? `${name}/` : name;
+    return `<a href="${shown}">${shown}</a>\n`;
+  });
+  const page = `<!doctype html>\n<meta name="viewport" content="width=device-width">\n<pre>\n${links.join('')}</pre>\n`;
+  return { headers: { ...headers, 'Content-Type': 'text/html; charset=utf-8' }, body: page };
+}
+
+/** `porter`: listens on a port for each variable such as `SERVE_PORT_80`, and responds with its value. */
+const porter: Server<{ readonly texts: Record<number, string>; isJson: boolean }> = {
+  remember: () => ({ texts: {}, isJson: false }),
+  start(run) {
+    const { me, state, io } = run;
+    const flags = cobraFlags(run, { 'json-response': { type: 'bool', default: 'false' } });
+    if (flags === undefined) return;
+    state.isJson = flagBool(flags, 'json-response');
+    const files = containerFiles(run);
+    for (const [name, text] of Object.entries(me.env)) {
+      const [, kind, digits] = /^SERVE_(?:(TCP|UDP|TLS|SCTP)_)?PORT_(\d+)$/.exec(name) ?? [];
+      if (digits === undefined) continue;
+      if (kind === 'SCTP') {
+        endNotSimulated(run, 'SCTP');
+        return;
+      }
+      const port = Number(digits);
+      const certificate = files.read(me.env['CERT_FILE'] || '/localhost.crt') ?? '';
+      const key = files.read(me.env['KEY_FILE'] || '/localhost.key') ?? '';
+      const tls = kind === 'TLS' ? ({ certificate, key, clientAuth: 'none' } as const) : undefined;
+      if (io.listen(port, { tls })) state.texts[port] = text;
+      else goLog(run, `server on port "${port}" failed: listen tcp 0.0.0.0:${port}: bind: address already in use`);
+    }
+  },
+  asked(run, asked) {
+    const { io, state } = run;
+    const text = state.texts[asked.port] ?? '';
+    if (isRawText(asked.body)) {
+      io.reply(asked.call, { text });
+      return;
+    }
+    const request = httpRequestOf(run, asked);
+    if (request === undefined) return;
+    const headers = state.isJson ? { 'Content-Type': 'application/json' } : {};
+    const body = state.isJson ? JSON.stringify({ Method: request.method, Body: text }) : text;
+    io.reply(asked.call, responseOf(io, { headers, body }));
+  },
+};
+
+/** State of a `/checknosnat` request, which calls `/whoami` on other pods in turn. */
+interface SnatCheck {
+  readonly call: CallId;
+  readonly ips: readonly string[];
+  at: number;
+  readonly errors: string[];
+}
+
+/** `no-snat-test`: checks that pods see each other's IP addresses, without source NAT. */
+const noSnatTest: Server = {
+  remember: () => ({}),
+  start(run) {
+    const flags = cobraFlags(run, { port: { type: 'string', default: '8080' } });
+    if (flags === undefined) return;
+    for (const name of ['POD_IP', 'NODE_IP']) {
+      const ip = run.me.env[name];
+      if (ip === undefined) end(run, 1, `${name} env var was not present in the environment`);
+      else if (!isIpv4(ip)) end(run, 1, `${name} env var contained ${JSON.stringify(ip)}, which is not an IP address`);
+      else continue;
+      return;
+    }
+    goListen(run, Number(flagText(flags, 'port')));
+  },
+  asked: (run, asked) =>
+    serveRoutes(run, asked, {
+      '/whoami': (_run, { remote }) => ({ body: remote }),
+      '/checknosnat': ({ io }, { call, form }) => {
+        const check: SnatCheck = { call, ips: (form['ips'] ?? '').split(','), at: 0, errors: [] };
+        httpGet(io, withPort(check.ips[0]!), '/whoami', check);
+        return undefined;
+      },
+    }),
+  replied({ me, io }, reply) {
+    const check = reply.tag as SnatCheck;
+    const url = `http://${check.ips[check.at]}/whoami`;
+    const result = getResult(reply, url);
+    const [pod = '', node = ''] = [me.env['POD_IP'], me.env['NODE_IP']];
+    if (!result.ok) check.errors.push(result.error);
+    else {
+      const seen = result.body.split(':')[0]!;
+      const start = `Returned ip ${JSON.stringify(seen)} != my Pod ip ${JSON.stringify(pod)}`;
+      if (seen === node) check.errors.push(`${start}, == my Node ip ${JSON.stringify(node)} - SNAT`);
+      else if (seen !== pod)
+        check.errors.push(
+          `${start} or my Node ip ${JSON.stringify(node)} - SNAT to unexpected ip (possible SNAT through unexpected interface on the way into another node)`,
+        );
+    }
+    const next = check.ips[++check.at];
+    if (next !== undefined) httpGet(io, withPort(next), '/whoami', check);
+    else
+      io.reply(
+        check.call,
+        responseOf(io, { status: check.errors.length > 0 ? 500 : 200, body: check.errors.join(', ') }),
+      );
+  },
+};
+
+const withPort = (address: string) => (address.includes(':') ? address : `${address}:80`);
+
+/** `no-snat-test-proxy`: forwards `/checknosnat` to a pod, for clients outside of the pod network. */
+const noSnatTestProxy: Server = {
+  remember: () => ({}),
+  start(run) {
+    const flags = cobraFlags(run, { port: { type: 'string', default: '31235' } });
+    if (flags !== undefined) goListen(run, Number(flagText(flags, 'port')));
+  },
+  asked: (run, asked) =>
+    serveRoutes(run, asked, {
+      '/checknosnat': ({ io }, { call, form }) => {
+        const { target = '', ips = '' } = form;
+        const path = `/checknosnat?ips=${ips}`;
+        httpGet(io, withPort(target), path, { call, url: `http://${target}${path}` } satisfies Proxied, 30_000);
+        return undefined;
+      },
+    }),
+  replied({ io }, reply) {
+    const { call, url } = reply.tag as Proxied;
+    const result = getResult(reply, url);
+    const answer = result.ok
+      ? { status: result.status, body: result.body }
+      : { status: 500, body: `error querying ${JSON.stringify(url)}, err: ${result.error}` };
+    io.reply(call, responseOf(io, answer));
+  },
+};
+
+interface Proxied {
+  readonly call: CallId;
+  readonly url: string;
+}
+
+/** `tcp-reset`: resets every connection. */
+const tcpReset: Server = {
+  remember: () => ({}),
+  start(run) {
+    const flags = cobraFlags(run, { port: { type: 'int', default: '8080' } });
+    if (flags === undefined) return;
+    const port = flagInt(flags, 'port');
+    if (goListen(run, port, 'Error from net.Listen(): ')) goLog(run, `Serving on port ${port}.`);
+  },
+  asked(run, { call, fromIp }: Asked) {
+    run.io.cancel(call, 'connection reset by peer');
+    goLog(run, `TCP request from ${fromIp}:${clientPort(call)}`);
+  },
+  stop(run) {
+    goLog(run, 'Shutting down after receiving signal: terminated.');
+    goLog(run, 'Awaiting pod deletion.');
+    run.io.exit(0);
+  },
+};
+
+export const AGNHOST_SERVERS: Readonly<Record<string, Server>> = {
+  'fake-gitserver': fakeGitServer,
+  liveness,
+  'no-snat-test': noSnatTest,
+  'no-snat-test-proxy': noSnatTestProxy,
+  porter,
+  'serve-hostname': serveHostname,
+  'tcp-reset': tcpReset,
+  'test-webserver': testWebserver,
+};

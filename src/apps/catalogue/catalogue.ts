@@ -1,0 +1,154 @@
+/** All images by full name, such as `docker.io/library/nginx`. Add an image to the file that fits its subject. */
+import { editDistance } from '../../lib/edit-distance.ts';
+import { bitnamiImages } from '../bitnami/images.ts';
+import { databaseTools } from './data/database-tools.ts';
+import { documentDatabases } from './data/document-databases.ts';
+import { keyValueStores } from './data/key-value-stores.ts';
+import { queues } from './data/queues.ts';
+import { searchEngines } from './data/search-engines.ts';
+import { sqlDatabases } from './data/sql-databases.ts';
+import { storage } from './data/storage.ts';
+import type { ImageData, Images } from './image-data.ts';
+import { business } from './images/business.ts';
+import { dashboards } from './images/dashboards.ts';
+import { delivery } from './images/delivery.ts';
+import { demos } from './images/demos.ts';
+import { homeServers } from './images/home-servers.ts';
+import { kubernetes } from './images/kubernetes.ts';
+import { kubernetesExamples } from './images/kubernetes-examples.ts';
+import { kubernetesTests } from './images/kubernetes-tests.ts';
+import { languages } from './images/languages.ts';
+import { logs } from './images/logs.ts';
+import { machineLearning } from './images/machine-learning.ts';
+import { metrics } from './images/metrics.ts';
+import { microserviceDemos } from './images/microservice-demos.ts';
+import { networking } from './images/networking.ts';
+import { security } from './images/security.ts';
+import { selfHosted } from './images/self-hosted.ts';
+import { systems } from './images/systems.ts';
+import { tools } from './images/tools.ts';
+import { tracing } from './images/tracing.ts';
+import { tutorials } from './images/tutorials.ts';
+import { webServers } from './images/web-servers.ts';
+import { websites } from './images/websites.ts';
+import { publishedImage } from './publishers.ts';
+
+/** Searched in this order. The data of a file is created at the first search in it, so what every cluster needs comes first. */
+const FILES: readonly (() => Images)[] = [
+  kubernetes,
+  webServers,
+  systems,
+  languages,
+  sqlDatabases,
+  documentDatabases,
+  keyValueStores,
+  searchEngines,
+  databaseTools,
+  bitnamiImages,
+  kubernetesExamples,
+  kubernetesTests,
+  microserviceDemos,
+  tutorials,
+  demos,
+  tools,
+  websites,
+  business,
+  homeServers,
+  machineLearning,
+  selfHosted,
+  delivery,
+  metrics,
+  logs,
+  tracing,
+  dashboards,
+  networking,
+  queues,
+  security,
+  storage,
+];
+const made: Images[] = [];
+
+function imagesIn(file: number): Images {
+  made[file] ??= FILES[file]!();
+  return made[file];
+}
+
+/** Registries that mirror others, as pairs of prefixes: mirror, original. */
+const MIRRORS: readonly (readonly [string, string])[] = [
+  ['k8s.gcr.io/', 'registry.k8s.io/'],
+  ['gcr.io/google-containers/', 'registry.k8s.io/'],
+  ['gcr.io/google_containers/', 'registry.k8s.io/'],
+  ['us.gcr.io/k8s-artifacts-prod/', 'registry.k8s.io/'],
+  ['us-docker.pkg.dev/google-samples/containers/gke/', 'gcr.io/google-samples/'],
+  ['gcr.io/google_samples/', 'gcr.io/google-samples/'],
+  ['us-central1-docker.pkg.dev/google-samples/microservices-demo/', 'gcr.io/google-samples/microservices-demo/'],
+  ['us-central1-docker.pkg.dev/online-boutique-ci/microservices-demo/', 'gcr.io/google-samples/microservices-demo/'],
+  ['us-central1-docker.pkg.dev/bank-of-anthos-ci/bank-of-anthos/', 'gcr.io/bank-of-anthos-ci/'],
+  ['public.ecr.aws/docker/library/', 'docker.io/library/'],
+  ['mirror.gcr.io/library/', 'docker.io/library/'],
+  ['mirror.gcr.io/', 'docker.io/library/'],
+  ['mirror.gcr.io/', 'docker.io/'],
+  ['registry.istio.io/release/', 'docker.io/istio/'],
+  ['gcr.io/istio-release/', 'docker.io/istio/'],
+  ['index.docker.io/', 'docker.io/'],
+  ['registry-1.docker.io/', 'docker.io/'],
+  ['docker.l5d.io/', 'docker.io/'],
+  ['ghcr.io/traefik/', 'docker.io/traefik/'],
+  ['docker.io/bitnamilegacy/', 'docker.io/bitnami/'],
+  ['public.ecr.aws/bitnami/', 'docker.io/bitnami/'],
+  ['docker.io/calico/', 'quay.io/calico/'],
+  ['quay.io/prometheus/busybox', 'docker.io/library/busybox'],
+  ['quay.io/prometheus/', 'docker.io/prom/'],
+  ['quay.io/fedora/fedora', 'docker.io/library/fedora'],
+  ['public.ecr.aws/amazonlinux/', 'docker.io/library/'],
+  ['public.ecr.aws/ubuntu/', 'docker.io/library/'],
+  ['public.ecr.aws/nginx/', 'docker.io/library/'],
+  ['public.ecr.aws/eks-distro/kubernetes/pause', 'registry.k8s.io/pause'],
+  ['mcr.microsoft.com/oss/kubernetes/', 'registry.k8s.io/'],
+  ['mcr.microsoft.com/oss/nginx/', 'docker.io/library/'],
+  ['mcr.microsoft.com/oss/bitnami/', 'docker.io/bitnami/'],
+  ['docker.io/elastic/', 'docker.io/library/'],
+  ['docker.io/apache/flink', 'docker.io/library/flink'],
+  ['ghcr.io/home-assistant/', 'docker.io/homeassistant/'],
+  ['ghcr.io/linuxserver/', 'docker.io/linuxserver/'],
+  ['ghcr.io/open-telemetry/opentelemetry-collector-releases/', 'docker.io/otel/'],
+];
+
+/** @param repository  such as `docker.io/library/nginx` */
+export function findImageData(repository: string): ImageData | undefined {
+  const copies = MIRRORS.filter(([from]) => repository.startsWith(from)).map(
+    ([from, to]) => to + repository.slice(from.length),
+  );
+  const names = [repository, ...copies];
+  for (const name of names) {
+    const listed = listedImage(name);
+    if (listed !== undefined) return listed;
+  }
+  if (names.some(isNearlyKnown)) return undefined;
+  for (const name of names) {
+    const published = publishedImage(name);
+    if (published !== undefined) return published;
+  }
+  return undefined;
+}
+
+function listedImage(repository: string): ImageData | undefined {
+  for (let file = 0; file < FILES.length; file++) {
+    const images = imagesIn(file);
+    if (Object.hasOwn(images, repository)) return images[repository];
+  }
+  return undefined;
+}
+
+export function imageNames(): string[] {
+  return FILES.flatMap((_, file) => Object.keys(imagesIn(file))).sort();
+}
+
+/** Whether a name is probably a typo: it differs by one edit from a listed one. A different number does not count: `reviews-v2`, `reviews-v3`. */
+export function isNearlyKnown(repository: string): boolean {
+  const isTypo = (known: string) =>
+    Math.abs(known.length - repository.length) <= 1 &&
+    editDistance(repository, known) <= 1 &&
+    known.replace(/\d+/g, '') !== repository.replace(/\d+/g, '');
+  return imageNames().some(isTypo);
+}

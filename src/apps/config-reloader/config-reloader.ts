@@ -1,0 +1,110 @@
+/**
+ * prometheus-config-reloader: tells Prometheus to read its files again when they have changed, and writes its configuration as plain text.
+ * @source cmd/prometheus-config-reloader of prometheus-operator/prometheus-operator, pkg/reloader of thanos-io/thanos
+ */
+import { ungzip } from 'pako';
+import type { AppRequest } from '../../k8s/api/http.ts';
+import { hashText } from '../../kernel/hash.ts';
+import { bytesOf, textOf } from '../../lib/bytes.ts';
+import { formatMilliTime } from '../../lib/time/time.ts';
+import { SECOND } from '../../lib/units.ts';
+import { type ContainerFiles, containerFiles } from '../shared/container-files.ts';
+import { serveRoutes } from '../shared/go-http.ts';
+import { end, print, type Run, type Server } from '../shared/server.ts';
+
+interface Reloader {
+  hash: number;
+  isSent: boolean;
+}
+
+/** The real one uses inotify; a mounted ConfigMap changes once a minute anyway. */
+const LOOK_US = 5 * SECOND;
+
+function flagsOf({ me }: Run, name: string): readonly string[] {
+  return me.args.filter((arg) => arg.startsWith(`--${name}=`)).map((arg) => arg.slice(name.length + 3));
+}
+
+function flag(run: Run, name: string): string {
+  return flagsOf(run, name)[0] ?? '';
+}
+
+export const configReloader: Server<Reloader> = {
+  remember: () => ({ hash: 0, isSent: true }),
+  start(run) {
+    log(run, 'INFO', `msg="Starting prometheus-config-reloader" version="(version=${run.me.config?.tag ?? ''})"`);
+    const problem = writeConfig(run);
+    if (flag(run, 'watch-interval') === '0') {
+      end(run, problem === undefined ? 0 : 1, problem);
+      return;
+    }
+    run.state.hash = hashOf(run);
+    run.io.listen(Number(flag(run, 'listen-address').split(':').at(-1)) || 8_080);
+    lookAgain(run);
+  },
+  asked: (run, asked) =>
+    serveRoutes(run, asked, {
+      '/healthz': () => ({ body: '' }),
+      '/metrics': () => ({ body: `reloader_last_reload_successful ${run.state.isSent ? 1 : 0}\n` }),
+    }),
+  timer(run) {
+    lookAgain(run);
+    const hash = hashOf(run);
+    if (hash === run.state.hash && run.state.isSent) return;
+    run.state.hash = hash;
+    const problem = writeConfig(run);
+    if (problem !== undefined) log(run, 'ERROR', `msg="apply error" err=${JSON.stringify(problem)}`);
+    const [, address = '', path = '/'] = /^http:\/\/([^/]+)(.*)$/.exec(flag(run, 'reload-url')) ?? [];
+    const request: AppRequest = { method: 'POST', path, headers: {} };
+    run.io.request(address, request, { timeoutMs: 30_000 });
+  },
+  replied(run, { ok, body, error }) {
+    const { status = 0, body: text = '' } = (ok ? body : {}) as { readonly status?: number; readonly body?: string };
+    run.state.isSent = status === 200;
+    const problem = ok
+      ? `received non-200 response: ${status}; have you set \`--web.enable-lifecycle\` Prometheus flag?`
+      : error;
+    if (run.state.isSent) {
+      const [from, to] = ['config-file', 'config-envsubst-file'].map((name) => flag(run, name) || '""');
+      const directories = flagsOf(run, 'watched-dir').join(', ');
+      log(run, 'INFO', `msg="Reload triggered" cfg_in=${from} cfg_out=${to} cfg_dirs="" watched_dirs=${directories}`);
+    } else
+      log(
+        run,
+        'ERROR',
+        `msg="Failed to trigger reload. Retrying." err=${JSON.stringify(`trigger reload: ${problem} ${text}`.trim())}`,
+      );
+  },
+};
+
+function lookAgain({ io }: Run): void {
+  io.setTimer('look', LOOK_US, { type: 'TIMER', name: 'look' });
+}
+
+function hashOf(run: Run): number {
+  const files = containerFiles(run);
+  const texts = flagsOf(run, 'watched-dir').flatMap((directory) =>
+    files.names(directory).map((name) => `${name}\n${files.read(`${directory}/${name}`) ?? ''}`),
+  );
+  return hashText([...texts, files.read(flag(run, 'config-file')) ?? ''].join('\n'));
+}
+
+/** Unpacks the configuration and replaces `$(VARIABLE)`. @returns an error message */
+function writeConfig(run: Run): string | undefined {
+  const [from, to] = [flag(run, 'config-file'), flag(run, 'config-envsubst-file')];
+  if (from === '' || to === '') return undefined;
+  const files = containerFiles(run);
+  const text = configText(files, from);
+  if (text === undefined) return `read file: open ${from}: no such file or directory`;
+  const { env } = run.me;
+  const expanded = text.replace(/\$\(([A-Za-z_]\w*)\)/g, (all, name: string) => env[name] ?? all);
+  return files.write(to, expanded);
+}
+
+function configText(files: ContainerFiles, path: string): string | undefined {
+  const text = files.read(path);
+  return text === undefined || !path.endsWith('.gz') ? text : textOf(ungzip(bytesOf(text)));
+}
+
+function log(run: Run, level: string, text: string): void {
+  print(run, `ts=${formatMilliTime(run.io.wallMs())} level=${level.toLowerCase()} caller=reloader.go ${text}\n`);
+}

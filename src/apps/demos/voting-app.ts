@@ -1,0 +1,244 @@
+/**
+ * Docker's example voting app: `vote` writes votes to redis, `worker` moves them to PostgreSQL, `result` shows them.
+ * @source https://github.com/dockersamples/example-voting-app
+ */
+import type { RawText } from '../../lib/raw-text.ts';
+import { SECOND } from '../../lib/units.ts';
+import { formatDate } from '../../sh/tools/time/dates.ts';
+import type { RedisReply } from '../redis/commands.ts';
+import { problemWith } from '../shared/backend-requests.ts';
+import type { DatabaseRequest } from '../shared/databases/protocol.ts';
+import { continueQuestion, type Question, type QuestionAnswer, startQuestion } from '../shared/databases/question.ts';
+import { type Answer, headerOf, responseOf, visitOf } from '../shared/go-http.ts';
+import { end, endNotSimulated, httpRequestOf, print, type Run, type Server } from '../shared/server.ts';
+
+function gunicornLog(run: Run, pid: number, text: string): void {
+  print(run, `[${formatDate(run.io.wallMs(), '%Y-%m-%d %T')} +0000] [${pid}] [INFO] ${text}\n`, 'stderr');
+}
+
+export const vote: Server = {
+  remember: () => ({}),
+  start(run) {
+    if (run.me.args[0] !== 'app:app') endNotSimulated(run, `gunicorn ${run.me.args.join(' ')}`);
+    else if (!run.io.listen(80)) end(run, 1, "[ERROR] Connection in use: ('0.0.0.0', 80)");
+    else {
+      gunicornLog(run, 1, 'Starting gunicorn 23.0.0');
+      gunicornLog(run, 1, 'Listening at: http://0.0.0.0:80 (1)');
+      gunicornLog(run, 1, 'Using worker: sync');
+      gunicornLog(run, 7, 'Booting worker with pid: 7');
+    }
+  },
+  asked(run, asked) {
+    const request = httpRequestOf(run, asked);
+    if (request === undefined) return;
+    const { path, form } = visitOf(request, asked);
+    const answer = (page: Answer) => run.io.reply(asked.call, responseOf(run.io, page));
+    const voter =
+      /\bvoter_id=(\w+)/.exec(headerOf(request, 'Cookie') ?? '')?.[1] ??
+      Math.floor(run.io.random() * 2 ** 52).toString(16);
+    if (path !== '/')
+      answer({ status: 404, body: '<!doctype html>\n<title>404 Not Found</title>\n<h1>Not Found</h1>\n' });
+    else if (request.method !== 'POST') answer(votePage(run, voter));
+    else if (form['vote'] === undefined)
+      answer({ status: 400, body: '<!doctype html>\n<title>400 Bad Request</title>\n' });
+    else {
+      gunicornLog(run, 7, `Received vote for ${form['vote']}`);
+      const data = JSON.stringify({ voter_id: voter, vote: form['vote'] }).replaceAll('":"', '": "').replace(',', ', ');
+      const tag = { call: asked.call, voter };
+      run.io.request('redis:6379', { redis: ['RPUSH', 'votes', data], password: '' }, { tag, timeoutMs: 5_000 });
+    }
+  },
+  replied(run, { tag, ok, body, error }) {
+    const { call, voter } = tag as { readonly call: number; readonly voter: string };
+    const problem = problemWith(REDIS, { ok, body: body as RedisReply, error });
+    if (problem !== undefined) print(run, `redis.exceptions.ConnectionError: ${problem}\n`, 'stderr');
+    const failed = {
+      status: 500,
+      body: '<!doctype html>\n<title>500 Internal Server Error</title>\n<h1>Internal Server Error</h1>\n',
+    };
+    run.io.reply(call, responseOf(run.io, problem === undefined ? votePage(run, voter) : failed));
+  },
+  stop: ({ io }) => io.exit(0),
+};
+
+const REDIS = {
+  protocol: 'redis',
+  client: 'python',
+  host: 'redis',
+  port: 6379,
+  at: '',
+  says: '',
+  without: 'exits',
+} as const;
+
+function votePage({ me, io }: Run, voter: string): Answer {
+  const a = me.env['OPTION_A'] ?? 'Cats';
+  const b = me.env['OPTION_B'] ?? 'Dogs';
+  const body = `<!DOCTYPE html>
+<html>
+  <head>
+    <meta charset="utf-8">
+    <title>${a} vs ${b}!</title>
+  </head>
+  <body>
+    <h3>${a} vs ${b}!</h3>
+    <form id="choice" name='form' method="POST" action="/">
+      <button id="a" type="submit" name="vote" class="a" value="a">${a}</button>
+      <button id="b" type="submit" name="vote" class="b" value="b">${b}</button>
+    </form>
+    <div id="tip">(Tip: you can change your vote)</div>
+    <div id="hostname">Processed by container ID ${io.hostname}</div>
+  </body>
+</html>
+`;
+  return { body, headers: { 'Set-Cookie': `voter_id=${voter}; Path=/` } };
+}
+
+interface Asking {
+  /** The pending request. */
+  step: 'database' | 'table' | 'redis' | 'next vote' | 'insert' | 'update';
+  question: Question | undefined;
+  vote: { readonly id: string; readonly vote: string };
+}
+
+const newAsking = (): Asking => ({ step: 'database', question: undefined, vote: { id: '', vote: '' } });
+
+const RETRY = { type: 'TIMER', name: 'ask' };
+
+/** Sends the request of the current step. */
+function ask(run: Run<Asking>): void {
+  const { io, state } = run;
+  const { id, vote: choice } = state.vote;
+  const statements = {
+    database: [],
+    table: ['CREATE TABLE IF NOT EXISTS votes (id VARCHAR(255) NOT NULL UNIQUE, vote VARCHAR(255) NOT NULL)'],
+    insert: [`INSERT INTO votes (id, vote) VALUES ('${quoted(id)}', '${quoted(choice)}')`],
+    update: [`UPDATE votes SET vote = '${quoted(choice)}' WHERE id = '${quoted(id)}'`],
+    redis: undefined,
+    'next vote': undefined,
+  }[state.step];
+  const text = state.step === 'redis' ? 'PING\r\n' : 'LPOP votes\r\n';
+  const request: DatabaseRequest | RawText = statements === undefined ? { text } : { ...DATABASE, statements };
+  const [host, port] = statements === undefined ? ['redis', 6379] : ['db', 5432];
+  state.question = startQuestion(io, { tag: 1, host, port, socket: '', timeoutMs: 5_000, request });
+}
+
+const DATABASE = {
+  dialect: 'postgres', user: 'postgres', password: 'postgres', database: 'postgres', connection: 0, stays: false, isLocal: false, isForced: false,
+} as const; // biome-ignore format: a table
+
+function quoted(text: string): string {
+  return text.replaceAll("'", "''");
+}
+
+export const voteWorker: Server<Asking> = {
+  remember: newAsking,
+  start: ask,
+  timer: ask,
+  replied(run, reply) {
+    const { question } = run.state;
+    if (question === undefined) return;
+    continueQuestion(question, run.io, { type: 'REPLY', ...reply });
+    if (question.answer !== undefined) workerAnswered(run, question, question.answer);
+  },
+  stop: ({ io }) => io.exit(143),
+};
+
+function workerAnswered(run: Run<Asking>, { ip }: Question, answer: QuestionAnswer): void {
+  const { io, state } = run;
+  const isLetIn = answer.k === 'reply' && answer.reply.k === 'answers';
+  const go = (step: Asking['step'], seconds = 0) => {
+    state.step = step;
+    if (seconds === 0) ask(run);
+    else io.setTimer('ask', seconds * SECOND, RETRY);
+  };
+  switch (state.step) {
+    case 'database':
+      print(run, isLetIn ? 'Connected to db\n' : 'Waiting for db\n', 'stderr');
+      go(isLetIn ? 'table' : 'database', isLetIn ? 0 : 1);
+      return;
+    case 'table':
+      go('redis');
+      return;
+    case 'redis':
+      if (answer.k === 'failed' && answer.why === 'unknown host') {
+        end(run, 1, 'System.AggregateException: One or more errors occurred. (Name or service not known)');
+        return;
+      }
+      print(run, `Found redis at ${ip}\nConnecting to redis\n`);
+      if (answer.k !== 'text') print(run, 'Waiting for redis\n', 'stderr');
+      go(answer.k === 'text' ? 'next vote' : 'redis', answer.k === 'text' ? 0 : 1);
+      return;
+    case 'next vote': {
+      if (answer.k !== 'text') {
+        print(run, 'Reconnecting Redis\n');
+        go('redis', 1);
+        return;
+      }
+      const [, id, choice] = /"voter_id": ?"([^"]*)", ?"vote": ?"([^"]*)"/.exec(answer.text) ?? [];
+      if (id === undefined || choice === undefined) go('next vote', 1);
+      else {
+        state.vote = { id, vote: choice };
+        print(run, `Processing vote for '${choice}' by '${id}'\n`);
+        go('insert');
+      }
+      return;
+    }
+    case 'insert':
+    case 'update': {
+      const wasRefused = answer.k === 'reply' && answer.reply.k === 'answers' && answer.reply.answers[0]?.k === 'error';
+      if (!isLetIn) print(run, 'Reconnecting DB\n');
+      if (wasRefused && state.step === 'insert') go('update');
+      else go(isLetIn ? 'next vote' : 'database', isLetIn ? 0 : 1);
+      return;
+    }
+  }
+}
+
+const RESULT_PAGE = `<!DOCTYPE html>
+<html ng-app="catsvsdogs">
+  <head>
+    <meta charset="utf-8">
+    <title>Cats vs Dogs -- Result</title>
+  </head>
+  <body ng-controller="statsCtrl">
+    <div class="label">Cats</div><div class="stat">{{aPercent | number:1}}%</div>
+    <div class="label">Dogs</div><div class="stat">{{bPercent | number:1}}%</div>
+    <span ng-if="total == 0">No votes yet</span>
+  </body>
+</html>
+`;
+
+/** The page receives its numbers through a WebSocket, which is not simulated. */
+export const voteResult: Server<Asking> = {
+  remember: newAsking,
+  start(run) {
+    const { me, io } = run;
+    const port = Number(me.env['PORT'] ?? 80);
+    if (me.args[0] !== 'server.js') endNotSimulated(run, `node ${me.args.join(' ')}`);
+    else if (!io.listen(port)) end(run, 1, `Error: listen EADDRINUSE: address already in use :::${port}`);
+    else {
+      print(run, `App running on port ${port}\n`);
+      ask(run);
+    }
+  },
+  timer: ask,
+  asked(run, asked) {
+    const request = httpRequestOf(run, asked);
+    if (request === undefined) return;
+    const isPage = /^\/(index\.html)?(\?|$)/.test(request.path);
+    const page = isPage ? { body: RESULT_PAGE } : { status: 404, body: `Cannot ${request.method} ${request.path}\n` };
+    run.io.reply(asked.call, responseOf(run.io, page));
+  },
+  replied(run, reply) {
+    const { question } = run.state;
+    if (question === undefined) return;
+    continueQuestion(question, run.io, { type: 'REPLY', ...reply });
+    const { answer } = question;
+    if (answer === undefined) return;
+    const isLetIn = answer.k === 'reply' && answer.reply.k === 'answers';
+    print(run, isLetIn ? 'Connected to db\n' : 'Waiting for db\n', isLetIn ? 'stdout' : 'stderr');
+    if (!isLetIn) run.io.setTimer('ask', SECOND, RETRY);
+  },
+  stop: ({ io }) => io.exit(0),
+};

@@ -1,0 +1,325 @@
+/** Apache's httpd: reads its real configuration, serves files, redirects and proxies requests. */
+
+import { checkKeyPair } from '../../k8s/api/certificates/certificate.ts';
+import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+import type { CallId, ServerTls } from '../../kernel/io.ts';
+import { withinPatternLimits } from '../../lib/regex/limit.ts';
+import { containerConfigOf } from '../../linux/container/container-process.ts';
+import { formatDate } from '../../sh/tools/time/dates.ts';
+import { containerFiles, workerFiles, workerProblem } from '../shared/container-files.ts';
+import { clientPort, headerOf, hostOf } from '../shared/go-http.ts';
+import { type Asked, end, httpRequestOf, isProbe, print, type Reply, type Run, type Server } from '../shared/server.ts';
+import { type ApacheDirective, readApacheConfig } from './config.ts';
+import { type ApacheAnswer, answerApache, certificateFiles, listensOf, type Problem, page } from './serve.ts';
+
+const ROOT = '/usr/local/apache2';
+
+interface Httpd {
+  directives: readonly ApacheDirective[];
+}
+
+/** A proxied request. */
+interface Passed {
+  readonly call: CallId;
+  readonly fromIp: string;
+  readonly request: AppRequest;
+  readonly address: string;
+  readonly host: string;
+}
+
+export const httpd: Server<Httpd> = {
+  remember: () => ({ directives: [] }),
+  start,
+  asked,
+  replied,
+  reload,
+  // The image's stop signal is SIGWINCH, which lets open requests finish.
+  stop(run) {
+    log(run, 'mpm_event:notice', 'AH00492: caught SIGWINCH, shutting down gracefully');
+    run.io.exit(0);
+  },
+};
+
+function versionOf({ me }: Run): string {
+  return me.env['HTTPD_VERSION'] ?? '2.4.68';
+}
+
+/** Value of a command line option such as `-f`. */
+function option({ me }: Run, letter: string): string | undefined {
+  const at = me.args.findIndex((arg) => arg.startsWith(`-${letter}`));
+  return at < 0 ? undefined : me.args[at]!.slice(2) || (me.args[at + 1] ?? '');
+}
+
+function readConfig(run: Run): ReturnType<typeof readApacheConfig> {
+  const { me } = run;
+  const given = option(run, 'f') ?? 'conf/httpd.conf';
+  const path = given.startsWith('/') ? given : `${ROOT}/${given}`;
+  const defined = me.args.flatMap((arg, at) => {
+    if (arg === '-D') return [me.args[at + 1] ?? ''];
+    return arg.startsWith('-D') ? [arg.slice(2)] : [];
+  });
+  return readApacheConfig(path, ROOT, containerFiles(run), me.env, defined);
+}
+
+function start(run: Run<Httpd>): void {
+  const { me, io, state } = run;
+  const version = versionOf(run);
+  if (me.args.includes('-v')) {
+    end(run, 0, `Server version: Apache/${version} (Unix)\nServer built:   Jan  1 2026 00:00:00`, 'stdout');
+    return;
+  }
+  const config = readConfig(run);
+  if (!config.ok) {
+    end(run, 1, config.error);
+    return;
+  }
+  state.directives = config.directives;
+  const warning = `AH00558: httpd: Could not reliably determine the server's fully qualified domain name, using ${io.ip}. Set the 'ServerName' directive globally to suppress this message\n`;
+  const hasName = config.directives.some(({ name }) => name === 'servername');
+  if (!hasName) print(run, warning, 'stderr');
+  if (me.args.includes('-t')) {
+    end(run, 0, 'Syntax OK');
+    return;
+  }
+  if (me.args.includes('-M')) {
+    const modules = [...config.modules].map((name) => ` ${name}_module (shared)\n`);
+    end(run, 0, `Loaded Modules:\n${modules.join('')}`.trimEnd(), 'stdout');
+    return;
+  }
+  const action = option(run, 'k');
+  if (action !== undefined && action !== 'start') {
+    signal(run, action);
+    return;
+  }
+  if (!hasName) print(run, warning, 'stderr');
+  if (!listen(run)) return;
+  const pidFile = `${ROOT}/logs/httpd.pid`;
+  const problem = containerFiles(run).write(pidFile, '1\n');
+  if (problem !== undefined) {
+    const number = problem === 'Read-only file system' ? 30 : 13;
+    log(run, 'core:error', `(${number})${problem}: AH00099: could not create ${pidFile}.5AJqxR`);
+    log(run, 'core:error', `AH00100: httpd: could not log pid to file ${pidFile}`);
+    io.exit(1);
+    return;
+  }
+  sayReady(run);
+  const failed = workerProblem(run);
+  if (failed === undefined) return;
+  const id =
+    failed === 'setgid'
+      ? 'AH02156: setgid: unable to set group id to Group 33'
+      : 'AH02162: setuid: unable to change to uid: 33';
+  log(run, 'unixd:alert', `(1)Operation not permitted: ${id}`);
+  log(run, 'core:alert', 'AH00050: Child 8 returned a Fatal error... Apache is exiting!');
+  io.exit(0);
+}
+
+/** User www-data, which the image's configuration names. */
+const WORKER = { uid: 33, gid: 33, groups: [33] };
+
+function sayReady(run: Run<Httpd>): void {
+  const { me, state } = run;
+  if (hasDirective(state.directives, 'rewriterule')) log(run, 'rewrite:warn', 'not simulated: RewriteRule');
+  log(run, 'mpm_event:notice', `AH00489: Apache/${versionOf(run)} (Unix) configured -- resuming normal operations`);
+  log(run, 'core:notice', `AH00094: Command line: 'httpd ${me.args.join(' ') || '-D FOREGROUND'}'`);
+}
+
+function hasDirective(directives: readonly ApacheDirective[], wanted: string): boolean {
+  return directives.some(({ name, block = [] }) => name === wanted || hasDirective(block, wanted));
+}
+
+/** Reloads the configuration. The sender of the signal has already checked it. */
+function reload(run: Run<Httpd>): void {
+  const { io, state } = run;
+  log(run, 'mpm_event:notice', 'AH00493: SIGUSR1 received.  Doing graceful restart');
+  const config = readConfig(run);
+  if (!config.ok) {
+    end(run, 1, config.error);
+    return;
+  }
+  for (const port of listensOf(state.directives)) io.unlisten(port);
+  state.directives = config.directives;
+  if (listen(run)) sayReady(run);
+}
+
+/** `httpd -k graceful`: signals the main process in the same container. */
+function signal(run: Run, action: string): void {
+  const { io } = run;
+  const main = io
+    .processes()
+    .find(
+      ({ program, id, config }) =>
+        program === 'httpd' && id !== io.self && containerConfigOf(config)?.container === run.me.config?.container,
+    )?.id;
+  if (main === undefined) {
+    end(run, 1, 'httpd (no pid file) not running');
+    return;
+  }
+  if (action === 'stop' || action === 'graceful-stop') io.kill(main, 'SIGTERM');
+  else if (action === 'restart' || action === 'graceful') io.kill(main, 'SIGHUP');
+  else {
+    end(run, 1, `httpd: invalid argument -k ${action}`);
+    return;
+  }
+  end(run, 0);
+}
+
+/** @returns false after exiting because it cannot listen on a port */
+function listen(run: Run<Httpd>): boolean {
+  const { io, state } = run;
+  const ports = listensOf(state.directives);
+  const none = 'no listening sockets available, shutting down\nAH00015: Unable to open logs';
+  if (ports.length === 0) {
+    end(run, 1, none);
+    return false;
+  }
+  for (const port of ports) {
+    const tls = tlsOf(run, port);
+    if (typeof tls === 'string') {
+      end(run, 1, tls);
+      return false;
+    }
+    if (io.listen(port, { tls })) continue;
+    const taken = (address: string) =>
+      `(98)Address already in use: AH00072: make_sock: could not bind to address ${address}:${port}\n`;
+    end(run, 1, `${taken('[::]')}${taken('0.0.0.0')}${none}`);
+    return false;
+  }
+  return true;
+}
+
+function tlsOf(run: Run<Httpd>, port: number): ServerTls | string | undefined {
+  const paths = certificateFiles(run.state.directives, port);
+  if (paths === undefined) return undefined;
+  const files = containerFiles(run);
+  const [certificate, key] = paths.map((path) => files.read(path.startsWith('/') ? path : `${ROOT}/${path}`));
+  if (certificate === undefined) return `SSLCertificateFile: file '${paths[0]}' does not exist or is empty`;
+  if (key === undefined) return `SSLCertificateKeyFile: file '${paths[1]}' does not exist or is empty`;
+  const problem = checkKeyPair(certificate, key);
+  return problem === undefined
+    ? { certificate, key, clientAuth: 'none' }
+    : `AH02565: Certificate and private key from ${paths[0]} and ${paths[1]} do not match`;
+}
+
+function asked(run: Run<Httpd>, asked: Asked): void {
+  const { io, state } = run;
+  const { call, port, fromIp } = asked;
+  const request = httpRequestOf(run, asked);
+  if (request === undefined) return;
+  const title = `Apache/${versionOf(run)} (Unix)`;
+  const visit = { directives: state.directives, files: workerFiles(run, WORKER), root: ROOT, request, port, title };
+  const answer = withinPatternLimits<ApacheAnswer>(
+    () => answerApache(visit),
+    (text) => ({ k: 'answers', response: { status: 501, body: `${text}\n` }, problem: { module: 'core', text } }),
+  );
+  if (answer.k === 'answers') {
+    if (answer.problem !== undefined) logProblem(run, answer.problem, `${fromIp}:${clientPort(call)}`);
+    reply(run, call, request, fromIp, answer.response);
+    return;
+  }
+  const { address, host, isSecure, path } = answer;
+  const forwarded = {
+    'X-Forwarded-For': fromIp,
+    'X-Forwarded-Host': hostOf(request),
+    'X-Forwarded-Server': io.hostname,
+  };
+  const passed: Passed = { call, fromIp, request, address, host };
+  const sent = { ...request, path, headers: { ...request.headers, Host: host, ...forwarded } };
+  io.request(address, sent, {
+    tag: passed,
+    timeoutMs: 60_000,
+    tls: isSecure ? { insecureSkipVerify: true } : undefined,
+  });
+}
+
+function replied(run: Run<Httpd>, { tag, ok, body, error }: Reply): void {
+  const { call, fromIp, request, address, host } = tag as Passed;
+  const title = `Apache/${versionOf(run)} (Unix)`;
+  const client = `${fromIp}:${clientPort(call)}`;
+  if (ok) {
+    reply(run, call, request, fromIp, body as AppResponse);
+    return;
+  }
+  if (/lookup/.test(error)) {
+    logProblem(
+      run,
+      {
+        module: 'proxy',
+        text: `AH00898: DNS lookup failure for: ${host.replace(/:\d+$/, '')} returned by ${request.path}`,
+      },
+      client,
+    );
+    reply(
+      run,
+      call,
+      request,
+      fromIp,
+      page({ title }, 500, `DNS lookup failure for: ${host.replace(/:\d+$/, '')}`).response,
+    );
+    return;
+  }
+  const isLate = /timeout|deadline/.test(error);
+  const why = isLate ? '(110)Connection timed out' : '(111)Connection refused';
+  log(run, 'proxy:error', `${why}: AH00957: http: attempt to connect to ${address} (${host}) failed`);
+  logProblem(
+    run,
+    { module: 'proxy_http', text: `AH01114: HTTP: failed to make connection to backend: ${host.replace(/:\d+$/, '')}` },
+    client,
+  );
+  reply(run, call, request, fromIp, page({ title }, 503).response);
+}
+
+function log(run: Run, source: string, text: string): void {
+  const ms = run.io.wallMs();
+  const micros = String((Math.floor(ms) % 1_000) * 1_000 + (run.io.now % 1_000)).padStart(6, '0');
+  const when = `${formatDate(ms, '%a %b %d %T')}.${micros} ${formatDate(ms, '%Y')}`;
+  print(run, `[${when}] [${source}] [pid 1:tid 1] ${text}\n`, 'stderr');
+}
+
+function logProblem(run: Run, { module, text }: Problem, client: string): void {
+  log(run, `${module}:error`, `[client ${client}] ${text}`);
+}
+
+function reply(run: Run<Httpd>, call: CallId, request: AppRequest, fromIp: string, response: AppResponse): void {
+  const format = run.state.directives.findLast(({ name }) => name === 'customlog')?.args[1];
+  const when = formatDate(run.io.wallMs(), '%d/%b/%Y:%T %z');
+  const line = `${fromIp} - - [${when}] "${request.method} ${request.path} HTTP/1.1" ${response.status} ${response.body.length || '-'}`;
+  const more =
+    format === 'combined'
+      ? ` "${headerOf(request, 'Referer') ?? '-'}" "${headerOf(request, 'User-Agent') ?? '-'}"`
+      : '';
+  if (format !== undefined && !isProbe(request)) print(run, `${line}${more}\n`);
+  run.io.reply(call, response);
+}
+
+/** Writes to the log like Apache in PHP's images. */
+export function apacheLog(run: Run, text: string): void {
+  log(run, 'core:notice', text);
+}
+
+export function logAccess(run: Run, request: AppRequest, fromIp: string, status: number): void {
+  const when = formatDate(run.io.wallMs(), '%d/%b/%Y:%T %z');
+  if (!isProbe(request))
+    print(run, `${fromIp} - - [${when}] "${request.method} ${request.path} HTTP/1.1" ${status} -\n`);
+}
+
+/** CPU time of a page of `registry.k8s.io/hpa-example`, which computes a million square roots. */
+const PAGE_US = 60_000;
+
+export const phpApache: Server = {
+  remember: () => ({}),
+  start(run) {
+    if (!run.io.listen(80)) end(run, 1, 'no listening sockets available, shutting down\nAH00015: Unable to open logs');
+    else log(run, 'core:notice', "AH00094: Command line: 'apache2 -D FOREGROUND'");
+  },
+  asked(run, asked) {
+    const { io } = run;
+    const request = httpRequestOf(run, asked);
+    if (request === undefined) return;
+    const response = { status: 200, headers: { 'Content-Type': 'text/html; charset=UTF-8' }, body: 'OK!' };
+    io.setTimer(`reply ${asked.call}`, io.compute(PAGE_US), { type: 'LATE_REPLY', call: asked.call, response });
+    const when = formatDate(io.wallMs(), '%d/%b/%Y:%T %z');
+    if (!isProbe(request)) io.log(`${asked.fromIp} - - [${when}] "${request.method} ${request.path} HTTP/1.1" 200 3`);
+  },
+  stop: ({ io }) => io.exit(0),
+};

@@ -1,0 +1,103 @@
+/** Connection options and errors of `mysql`, `mysqladmin` and `mysqldump`. */
+import type { ContainerRun } from '../../linux/container/container-run.ts';
+import { readText } from '../../sh/files.ts';
+import {
+  type ClientOptions,
+  type OptionWords,
+  optionOf,
+  readClientOptions,
+} from '../shared/databases/client-options.ts';
+import type { Asking, DatabaseRequest } from '../shared/databases/protocol.ts';
+import { type Question, type QuestionAnswer, startQuestion } from '../shared/databases/question.ts';
+import { CONFIG_FILES, optionParts, optionsIn } from './my-cnf.ts';
+
+const NAMES: Readonly<Record<string, string>> = {
+  h: 'host', host: 'host', P: 'port', port: 'port', u: 'user', user: 'user', p: 'password', password: 'password', S: 'socket', socket: 'socket',
+  protocol: 'protocol', 'connect-timeout': 'timeout', connect_timeout: 'timeout', V: 'version', version: 'version', v: 'verbose', verbose: 'verbose',
+  C: 'ignored', 'ssl-mode': 'value ignored', ssl: 'ignored', 'skip-ssl': 'ignored', 'skip-ssl-verify-server-cert': 'ignored', 'no-defaults': 'ignored',
+  'defaults-file': 'value ignored', 'defaults-extra-file': 'value ignored', 'default-character-set': 'value ignored', 'get-server-public-key': 'ignored',
+}; // biome-ignore format: a table
+
+const VALUED = ['host', 'port', 'user', 'password', 'socket', 'protocol', 'timeout', 'value ignored'];
+
+export function readMysqlOptions(
+  args: readonly string[],
+  names: OptionWords['names'],
+  valued: readonly string[],
+): ClientOptions {
+  return readClientOptions(args, {
+    names: { ...NAMES, ...names },
+    valued: new Set([...VALUED, ...valued]),
+    attached: new Set(['password']),
+  });
+}
+
+export function isMariadb(name: string, { task }: ContainerRun): boolean {
+  const isBitnami = task.vars.get('BITNAMI_APP_NAME') === 'mariadb';
+  return name.startsWith('maria') || task.vars.has('MARIADB_VERSION') || isBitnami;
+}
+
+/** An option from the client sections of `my.cnf`. */
+function configuredOption(run: ContainerRun, name: string): string | undefined {
+  const home = run.task.vars.get('HOME') ?? '/root';
+  const lines = [...CONFIG_FILES, `${home}/.my.cnf`].flatMap((path) =>
+    optionsIn(readText(run, path) ?? '', /^(client|mysql)$/),
+  );
+  return lines.map(optionParts).findLast(([known]) => known === name)?.[1];
+}
+
+export interface MysqlAsking extends Asking {
+  readonly database: string;
+  /** A password typed at the prompt. */
+  readonly password?: string | undefined;
+}
+
+export function askMysql(run: ContainerRun, options: ClientOptions, asking: MysqlAsking): Question {
+  const { io, task } = run;
+  const given = (name: string) => optionOf(options, name) ?? configuredOption(run, name);
+  const { password, database, connection = 0, stays = false, isForced = false, statements } = asking;
+  const host = given('host') ?? task.vars.get('MYSQL_HOST') ?? '';
+  const isSocket = (host === '' || host === 'localhost') && optionOf(options, 'protocol')?.toLowerCase() !== 'tcp';
+  return startQuestion(io, {
+    tag: task.pid,
+    host: isSocket ? '' : host || 'localhost',
+    port: Number(given('port') ?? 3306),
+    socket: given('socket') ?? '/var/run/mysqld/mysqld.sock',
+    timeoutMs: Number(optionOf(options, 'timeout') ?? 130) * 1_000,
+    request: {
+      dialect: 'mysql',
+      user: given('user') ?? 'root',
+      password: password ?? given('password') ?? task.vars.get('MYSQL_PWD'),
+      database,
+      connection,
+      stays,
+      statements,
+      isForced,
+      isLocal: isSocket,
+    } satisfies DatabaseRequest,
+  });
+}
+
+/** @returns the client's error message; undefined if the connection succeeded. @source mysql libmysql/errmsg.cc */
+export function mysqlProblem(
+  { host, port, socket }: Question,
+  answer: QuestionAnswer,
+  isMaria: boolean,
+): { readonly code: number; readonly state: string; readonly text: string } | undefined {
+  if (answer.k === 'reply') return answer.reply.k === 'refused' ? answer.reply.error : undefined;
+  const state = 'HY000';
+  const why = answer.k === 'failed' ? answer.why : 'refused';
+  const number = why === 'no socket' ? 2 : why === 'timeout' ? 110 : 111;
+  if (host === '') {
+    const where = isMaria ? 'local server' : 'local MySQL server';
+    return { code: 2002, state, text: `Can't connect to ${where} through socket '${socket}' (${number})` };
+  }
+  if (why === 'unknown host')
+    return {
+      code: 2005,
+      state,
+      text: isMaria ? `Unknown server host '${host}' (-2)` : `Unknown MySQL server host '${host}' (-2)`,
+    };
+  if (isMaria) return { code: 2002, state, text: `Can't connect to server on '${host}' (${number})` };
+  return { code: 2003, state, text: `Can't connect to MySQL server on '${host}:${port}' (${number})` };
+}

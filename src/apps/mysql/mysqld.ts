@@ -1,0 +1,473 @@
+/** `mysqld` and `mariadbd` in a container, started by the image's entrypoint. */
+import { SECOND } from '../../lib/units.ts';
+import { formatDate } from '../../sh/tools/time/dates.ts';
+import {
+  allowsEmptyPassword, beginSetup, bitnamiLog, emptyPassword, endSetup, isBitnami, reportProblems, say,
+} from '../bitnami/bitnami.ts'; // biome-ignore format: a list of names reads best as running text
+import { containerFiles } from '../shared/container-files.ts';
+import { dictionaryPath, loadStore, makeDirectory, saveStore, writeData } from '../shared/databases/data-files.ts';
+import {
+  initScripts,
+  isAmbiguous,
+  isWritable,
+  quoteForShell,
+  runLine,
+  switchProblem,
+  variableOf,
+} from '../shared/databases/entrypoint.ts';
+import type { DatabaseRequest } from '../shared/databases/protocol.ts';
+import {
+  type DatabaseServer,
+  newSession,
+  refuse,
+  replyTo,
+  requestOf,
+  runAll,
+  sessionFor,
+} from '../shared/databases/server.ts';
+import { type Asked, end, print, type Reply, type Run, type Server } from '../shared/server.ts';
+import { newMysqlStore } from '../sql/new-store.ts';
+import { MYSQL_SETTINGS } from '../sql/settings.ts';
+import { mysqlConfig } from './config.ts';
+import { authenticate } from './login.ts';
+import { inMariadbWords } from './mariadb-words.ts';
+import {
+  copied,
+  isCopyRequest,
+  type Replication,
+  replicate,
+  requestChanges,
+  resumeReplication,
+  sendChanges,
+  serveReplica,
+} from './replication.ts';
+
+export interface MysqlState extends DatabaseServer {
+  readonly isMaria: boolean;
+  /** `temporary`: initializes new data and listens on the socket only. */
+  stage: 'entrypoint' | 'temporary' | 'starting' | 'serving' | 'stopping';
+  /** Initialization scripts still to run. */
+  readonly scripts: string[];
+  readonly replication: Replication;
+}
+
+type MysqlRun = Run<MysqlState>;
+
+/** @param program  `mysqld` or `mariadbd` */
+export function mysqlServer(program: string): Server<MysqlState> {
+  return {
+    remember: ({ env, host }) => {
+      const isMaria = program === 'mariadbd' || env['MARIADB_VERSION'] !== undefined;
+      const release = env[isMaria ? 'MARIADB_VERSION' : 'MYSQL_VERSION'] ?? env['APP_VERSION'] ?? '';
+      const version = /\d+\.\d+\.\d+/.exec(release)?.[0] ?? '9.6.0';
+      const hostname = env['HOSTNAME'] ?? host;
+      const shown = isMaria ? `${version}-MariaDB-ubu2404` : version;
+      const settings = new Map(
+        Object.entries({
+          ...MYSQL_SETTINGS,
+          hostname,
+          version: shown,
+          version_comment: isMaria ? 'mariadb.org binary distribution' : 'MySQL Community Server - GPL',
+        }),
+      );
+      return {
+        isMaria,
+        facts: { dialect: 'mysql', version: shown, hostname, settings, startedAtMs: 0, replica: new Map() },
+        directory: '/var/lib/mysql',
+        store: { databases: new Map(), users: new Map() },
+        nextConnection: 8,
+        connections: new Map(),
+        stage: 'entrypoint',
+        scripts: [],
+        replication: { source: undefined, isRunning: false, version: 0, waiting: [], problem: '' },
+      };
+    },
+    start,
+    timer,
+    ended: scriptEnded,
+    asked,
+    replied: (run, reply: Reply) => copied(run, reply),
+    stop,
+  };
+}
+
+function note(run: MysqlRun, text: string, type: 'Note' | 'Warn' | 'ERROR' = 'Note'): void {
+  say(
+    run,
+    `${formatDate(run.io.wallMs(), '%F %T')}+00:00 [${type}] [Entrypoint]: ${text}\n`,
+    type === 'Note' ? 'stdout' : 'stderr',
+  );
+}
+
+/** Writes a line in the format of the server's log. */
+export function serverLog(run: MysqlRun, text: string, code = '', type = 'System', thread = 0): void {
+  const { io, state } = run;
+  // Bitnami's setup hides the server's log.
+  if (isBitnami(run) && /^(entrypoint|temporary)$/.test(state.stage)) return;
+  const ms = String(io.wallMs() % 1_000).padStart(3, '0');
+  const date = formatDate(io.wallMs(), '%F %T');
+  if (state.isMaria) print(run, `${date} ${thread} [${type === 'System' ? 'Note' : type}] ${text}\n`);
+  else if (state.facts.version.startsWith('5.'))
+    print(run, `${date.replace(' ', 'T')}.${ms}000Z ${thread} [${type === 'System' ? 'Note' : type}] ${text}\n`);
+  else print(run, `${date.replace(' ', 'T')}.${ms}000Z ${thread} [${type}] [${code}] [Server] ${text}\n`);
+}
+
+function start(run: MysqlRun): void {
+  const { me, io, state } = run;
+  const { isMaria, facts } = state;
+  if (isBitnami(run)) beginSetup(run, 'MYSQL_*/MARIADB_* env vars');
+  const brand = isMaria ? 'MariaDB' : 'MySQL';
+  const release = me.env[isMaria ? 'MARIADB_VERSION' : 'MYSQL_VERSION'] ?? facts.version;
+  note(run, `Entrypoint script for ${brand} Server ${release} started.`);
+  const problem = mysqlConfig(run);
+  if (problem !== undefined) {
+    const daemon = isMaria ? 'mariadbd' : 'mysqld';
+    note(
+      run,
+      `${daemon} failed while attempting to check config\n\tcommand was: ${daemon} ${me.args.join(' ')} --verbose --help\n\t${problem}`,
+      'ERROR',
+    );
+    io.exit(1);
+    return;
+  }
+  if ((me.config?.user?.uid ?? 0) === 0) {
+    const refused = switchProblem(run, 'mysql', state.directory);
+    if (refused?.startsWith('chown') !== true) note(run, "Switching to dedicated user 'mysql'");
+    if (refused !== undefined) {
+      end(run, 1, refused);
+      return;
+    }
+    note(run, `Entrypoint script for ${brand} Server ${release} started.`);
+  }
+  const isPrepared = io.readFile(dictionaryPath(state.directory, 'mysql')) !== undefined;
+  if (isBitnami(run)) {
+    if (!reportProblems(run, bitnamiProblems(run))) return;
+    reportSteps(run, isPrepared);
+  }
+  if (isPrepared) {
+    io.setTimer('stage', SECOND, { type: 'TIMER', name: 'start' });
+    state.stage = 'starting';
+    return;
+  }
+  const missing = isBitnami(run) ? undefined : missingVariable(run);
+  if (missing !== undefined) {
+    note(run, missing, 'ERROR');
+    io.exit(1);
+    return;
+  }
+  initialize(run);
+}
+
+/** Value of `MYSQL_DATABASE` and similar variables. MariaDB's own names, such as `MARIADB_DATABASE`, take precedence. */
+export function settingOf(run: MysqlRun, name: string): string {
+  const own = run.state.isMaria ? variableOf(run, `MARIADB_${name}`) : '';
+  return own || variableOf(run, `MYSQL_${name}`);
+}
+
+function bitnamiProblems(run: MysqlRun): string[] {
+  const prefix = run.state.isMaria ? 'MARIADB' : 'MYSQL';
+  const wanted = settingOf(run, 'USER') === '' ? ['ROOT_PASSWORD'] : ['ROOT_PASSWORD', 'PASSWORD'];
+  if (allowsEmptyPassword(run)) return [];
+  return wanted.filter((name) => settingOf(run, name) === '').map((name) => emptyPassword(`${prefix}_${name}`));
+}
+
+/** Logs the steps of Bitnami's setup. */
+function reportSteps(run: MysqlRun, isPrepared: boolean): void {
+  const name = run.state.isMaria ? 'mariadb' : 'mysql';
+  const start = `Starting ${name} in background`;
+  const steps = isPrepared ? ['Using persisted data'] : ['Installing database', start, 'Configuring authentication'];
+  for (const text of [`Initializing ${name} database`, ...steps, 'Running mysql_upgrade', `Stopping ${name}`, start])
+    bitnamiLog(run, text);
+}
+
+function missingVariable(run: MysqlRun): string | undefined {
+  const { isMaria } = run.state;
+  for (const name of ['MYSQL_ROOT_PASSWORD', 'MYSQL_DATABASE', 'MYSQL_USER', 'MYSQL_PASSWORD'])
+    if (isAmbiguous(run, name)) return `Both ${name} and ${name}_FILE are set (but are exclusive)`;
+  const ways = [
+    'ROOT_PASSWORD',
+    'ALLOW_EMPTY_PASSWORD',
+    'RANDOM_ROOT_PASSWORD',
+    ...(isMaria ? ['ROOT_PASSWORD_HASH', 'ALLOW_EMPTY_ROOT_PASSWORD'] : []),
+  ];
+  const hasWay = ways.some((way) => settingOf(run, way) !== '');
+  if (!hasWay && isMaria)
+    return 'Database is uninitialized and password option is not specified\n\tYou need to specify one of MARIADB_ROOT_PASSWORD, MARIADB_ROOT_PASSWORD_HASH, MARIADB_ALLOW_EMPTY_ROOT_PASSWORD and MARIADB_RANDOM_ROOT_PASSWORD';
+  const list = '    - MYSQL_ROOT_PASSWORD\n    - MYSQL_ALLOW_EMPTY_PASSWORD\n    - MYSQL_RANDOM_ROOT_PASSWORD';
+  if (!hasWay)
+    return `Database is uninitialized and password option is not specified\n    You need to specify one of the following as an environment variable:\n${list}`;
+  if (settingOf(run, 'USER') === 'root' && !isMaria)
+    return `MYSQL_USER="root", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user\n    Remove MYSQL_USER="root" and use one of the following to control the root user password:\n${list}`;
+  return undefined;
+}
+
+function initialize(run: MysqlRun): void {
+  const { io, state, me } = run;
+  const { directory, facts, isMaria } = state;
+  const others = containerFiles(run)
+    .names(directory)
+    .filter((name) => name !== 'lost+found');
+  note(run, 'Initializing database files');
+  const daemon = isMaria ? 'mariadbd' : '/usr/sbin/mysqld';
+  if (!isMaria)
+    serverLog(run, `${daemon} (mysqld ${facts.version}) initializing of server in progress as process 80`, 'MY-013169');
+  const isBlocked = !isWritable(run, directory);
+  if (isBlocked && isBitnami(run)) {
+    end(run, 1, `mkdir: cannot create directory '${directory}': Permission denied`);
+    return;
+  }
+  if (isBlocked || (others.length > 0 && !isMaria)) {
+    if (isBlocked)
+      print(
+        run,
+        `mysqld: Can't create/write to file '${directory}/is_writable' (OS errno 13 - Permission denied)\n`,
+        'stderr',
+      );
+    const why = isBlocked ? 'the data directory exists and is not writable' : 'the data directory has files in it';
+    serverLog(run, `--initialize specified but ${why}. Aborting.`, isBlocked ? 'MY-010460' : 'MY-010457', 'ERROR');
+    serverLog(
+      run,
+      `The designated data directory ${directory}/ is unusable. You can remove all files that the server added to it.`,
+      'MY-013236',
+      'ERROR',
+    );
+    serverLog(run, 'Aborting', 'MY-010119', 'ERROR');
+    io.exit(1);
+    return;
+  }
+  makeDirectory(io, directory, me.config?.user?.uid || 999);
+  for (const file of ['ibdata1', 'auto.cnf', 'mysql/general_log.CSV']) writeData(io, `${directory}/${file}`, '');
+  io.setTimer('stage', (isMaria ? 3 : 8) * SECOND, { type: 'TIMER', name: 'initialized' });
+}
+
+function timer(run: MysqlRun, name: string): void {
+  const { io, state } = run;
+  if (name === 'initialized') fill(run);
+  else if (name === 'start') serve(run);
+  else if (name === 'copies') requestChanges(run, -1);
+  else if (name === 'stopped') {
+    serverLog(
+      run,
+      `/usr/sbin/mysqld: Shutdown complete (mysqld ${state.facts.version})  ${state.facts.settings.get('version_comment')}.`,
+      'MY-010910',
+    );
+    io.exit(0);
+  }
+}
+
+function readyLine({ state }: MysqlRun, port: string): string {
+  const { facts, isMaria } = state;
+  const socket = isMaria ? facts.settings.get('socket')?.replace('/var/run/', '/run/') : facts.settings.get('socket');
+  const daemon = isMaria ? 'mariadbd' : facts.version.startsWith('5.') ? 'mysqld' : '/usr/sbin/mysqld';
+  const separator = isMaria || facts.version.startsWith('5.') ? '\n' : ' ';
+  return `${daemon}: ready for connections.${separator}Version: '${facts.version}'  socket: '${socket}'  port: ${port}  ${facts.settings.get('version_comment')}${isMaria ? '' : '.'}`;
+}
+
+/** Creates the socket file, by which clients in the container find the server. Exits if the file system is read-only. */
+function openSocket(run: MysqlRun): boolean {
+  const socket = run.state.facts.settings.get('socket')!;
+  if (run.io.writeFile(socket, '') !== 'read-only file system') return true;
+  serverLog(run, `Could not create unix socket lock file ${socket}.lock.`, 'MY-010273', 'ERROR');
+  serverLog(run, 'Unable to setup unix socket lock file.', 'MY-010268', 'ERROR');
+  serverLog(run, 'Aborting', 'MY-010119', 'ERROR');
+  run.io.exit(1);
+  return false;
+}
+
+/** Initializes new data with a temporary server: creates what the variables ask for and runs scripts. */
+function fill(run: MysqlRun): void {
+  const { io, state } = run;
+  note(run, 'Database files initialized');
+  note(run, 'Starting temporary server');
+  const store = newMysqlStore();
+  const problem = saveStore(io, state, store);
+  if (problem !== undefined || !io.listen(port(run), { ip: '127.0.0.1' })) {
+    serverLog(
+      run,
+      problem === undefined
+        ? `Can't start server: Bind on TCP/IP port: Address already in use`
+        : `Disk is full writing '${problem}'`,
+      'MY-010262',
+      'ERROR',
+    );
+    io.exit(1);
+    return;
+  }
+  state.store = store;
+  state.stage = 'temporary';
+  if (!openSocket(run)) return;
+  serverLog(run, readyLine(run, '0'), 'MY-010931');
+  note(run, 'Temporary server started.');
+  const session = newSession(state, io, { user: 'root', from: 'localhost', account: 'root@localhost', database: '' });
+  const quoted = (text: string) => `'${text.replace(/['\\]/g, '\\$&')}'`;
+  const isRandom = settingOf(run, 'RANDOM_ROOT_PASSWORD') !== '';
+  const password = isRandom
+    ? Array.from({ length: 32 }, () => Math.floor(io.random() * 36).toString(36)).join('')
+    : settingOf(run, 'ROOT_PASSWORD');
+  if (isRandom) note(run, `GENERATED ROOT PASSWORD: ${password}`);
+  const [database, user, userPassword] = ['DATABASE', 'USER', 'PASSWORD'].map((name) => settingOf(run, name)) as [
+    string,
+    string,
+    string,
+  ];
+  const host = settingOf(run, 'ROOT_HOST') || '%';
+  const statements = [
+    ...(host === 'localhost'
+      ? []
+      : [
+          `CREATE USER 'root'@${quoted(host)} IDENTIFIED BY ${quoted(password)}`,
+          `GRANT ALL ON *.* TO 'root'@${quoted(host)} WITH GRANT OPTION`,
+        ]),
+    `ALTER USER 'root'@'localhost' IDENTIFIED BY ${quoted(password)}`,
+  ];
+  if (database !== '') {
+    note(run, `Creating database ${database}`);
+    statements.push(`CREATE DATABASE IF NOT EXISTS \`${database}\``);
+  }
+  if (user !== '' && userPassword === '')
+    note(run, 'MYSQL_USER specified, but missing MYSQL_PASSWORD; MYSQL_USER will not be created', 'Warn');
+  if (user !== '' && userPassword !== '') {
+    note(run, `Creating user ${user}`);
+    statements.push(`CREATE USER ${quoted(user)}@'%' IDENTIFIED BY ${quoted(userPassword)}`);
+    if (database !== '') {
+      note(run, `Giving user ${user} access to schema ${database}`);
+      statements.push(`GRANT ALL ON \`${database}\`.* TO ${quoted(user)}@'%'`);
+    }
+  }
+  runAll(state, io, session, { statements, isForced: true });
+  say(run, '\n');
+  state.scripts.push(...initScripts(run));
+  nextScript(run, { MYSQL_PWD: password });
+}
+
+function nextScript(run: MysqlRun, env: Readonly<Record<string, string>>): void {
+  const { state, me } = run;
+  const script = state.scripts.shift();
+  if (script === undefined) {
+    restart(run);
+    return;
+  }
+  const isShell = script.endsWith('.sh');
+  if (!isShell && !script.endsWith('.sql')) {
+    note(run, `/usr/local/bin/docker-entrypoint.sh: ignoring ${script}`, 'Warn');
+    nextScript(run, env);
+    return;
+  }
+  note(run, `/usr/local/bin/docker-entrypoint.sh: running ${script}`);
+  const database = settingOf(run, 'DATABASE');
+  const client = `${state.isMaria ? 'mariadb' : 'mysql'} -uroot${database === '' ? '' : ` --database=${quoteForShell(database)}`}`;
+  const given = isShell ? me.env : env;
+  runLine(run, 'initdb', isShell ? `bash ${quoteForShell(script)}` : `${client} < ${quoteForShell(script)}`, given);
+}
+
+function scriptEnded(run: MysqlRun, _process: string, exitCode: number): void {
+  if (run.state.stage !== 'temporary') return;
+  say(run, '\n');
+  // The entrypoint stops at the first error. Whatever was created before remains.
+  if (exitCode !== 0) run.io.exit(exitCode);
+  else nextScript(run, { MYSQL_PWD: settingOf(run, 'ROOT_PASSWORD') });
+}
+
+function restart(run: MysqlRun): void {
+  const { io, state } = run;
+  note(run, 'Stopping temporary server');
+  serverLog(
+    run,
+    `Received SHUTDOWN from user root. Shutting down mysqld (Version: ${state.facts.version}).`,
+    'MY-013172',
+  );
+  io.unlisten(port(run));
+  io.removeFile(state.facts.settings.get('socket')!);
+  note(run, 'Temporary server stopped');
+  say(run, '\n');
+  note(run, `${state.isMaria ? 'MariaDB' : 'MySQL'} init process done. Ready for start up.`);
+  say(run, '\n');
+  state.stage = 'starting';
+  io.setTimer('stage', SECOND, { type: 'TIMER', name: 'start' });
+}
+
+function port({ state }: MysqlRun): number {
+  return Number(state.facts.settings.get('port'));
+}
+
+function serve(run: MysqlRun): void {
+  const { io, state } = run;
+  const { facts, directory, isMaria } = state;
+  endSetup(run);
+  if (!isMaria) serverLog(run, `/usr/sbin/mysqld (mysqld ${facts.version}) starting as process 1`, 'MY-010116');
+  const store = loadStore(io, directory, 'mysql');
+  if (store === undefined || !isWritable(run, directory)) {
+    serverLog(
+      run,
+      store === undefined
+        ? 'Data Dictionary initialization failed.'
+        : `The innodb_system data file 'ibdata1' must be writable`,
+      'MY-010020',
+      'ERROR',
+    );
+    serverLog(run, 'Aborting', 'MY-010119', 'ERROR');
+    io.exit(1);
+    return;
+  }
+  if (!io.listen(port(run))) {
+    serverLog(run, `Can't start server: Bind on TCP/IP port: Address already in use`, 'MY-010262', 'ERROR');
+    serverLog(run, `Do you already have another mysqld server running on port: ${port(run)} ?`, 'MY-010257', 'ERROR');
+    serverLog(run, 'Aborting', 'MY-010119', 'ERROR');
+    io.exit(1);
+    return;
+  }
+  state.store = store;
+  state.stage = 'serving';
+  if (!openSocket(run)) return;
+  serverLog(run, readyLine(run, String(port(run))), 'MY-010931');
+  resumeReplication(run);
+}
+
+function asked(run: MysqlRun, { call, fromIp, body }: Asked): void {
+  const { io, state } = run;
+  if (isCopyRequest(body)) {
+    serveReplica(run, call, body);
+    return;
+  }
+  const request = requestOf(io, call, body as Partial<DatabaseRequest>, 'mysql');
+  if (request === undefined) return;
+  if (state.stage === 'temporary' && !request.isLocal) {
+    io.cancel(call, 'connection refused');
+    return;
+  }
+  const from = request.isLocal ? 'localhost' : fromIp;
+  const account = authenticate(state.store, request, from);
+  if (account === undefined) {
+    const text = `Access denied for user '${request.user}'@'${from}' (using password: ${request.password ? 'YES' : 'NO'})`;
+    io.reply(call, refuse(1045, '28000', text));
+    return;
+  }
+  const session = sessionFor(state, io, request, { user: request.user, from, account, database: '' });
+  if (request.database !== session.database) {
+    const reply = runAll(state, io, session, { statements: [`USE \`${request.database}\``], isForced: false });
+    const [first] = reply.k === 'answers' ? reply.answers : [];
+    if (first?.k === 'error') {
+      io.reply(call, { k: 'refused', error: first.error });
+      return;
+    }
+  }
+  const before = state.store;
+  const reply = runAll(state, io, session, request, (statement) => replicate(run, statement));
+  replyTo(io, call, session, state.isMaria ? inMariadbWords(reply) : reply);
+  if (state.store !== before) sendChanges(run);
+}
+
+function stop(run: MysqlRun): void {
+  const { io, state } = run;
+  // Until the server runs, process 1 is the entrypoint's shell, for which Linux ignores SIGTERM.
+  if (state.stage !== 'serving') return;
+  state.stage = 'stopping';
+  io.unlisten(port(run));
+  io.removeFile(state.facts.settings.get('socket')!);
+  serverLog(
+    run,
+    `Received SHUTDOWN from user <via user signal>. Shutting down mysqld (Version: ${state.facts.version}).`,
+    'MY-013172',
+  );
+  io.setTimer('stage', SECOND, { type: 'TIMER', name: 'stopped' });
+}

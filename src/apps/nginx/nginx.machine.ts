@@ -1,0 +1,434 @@
+/** nginx: reads its real configuration, serves files, redirects and proxies requests. */
+
+import { setup } from 'xstate';
+import { checkKeyPair, newKeyId } from '../../k8s/api/certificates/certificate.ts';
+import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+import type { CallId, Io, ProcessPart, ServerTls } from '../../kernel/io.ts';
+import type { ProcessStart, Program } from '../../kernel/kernel.ts';
+import { hostsEntry, readResolver, searchNames } from '../../kernel/network/resolver.ts';
+import { writePipe } from '../../kernel/pipe.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { DnsAnswer, DnsQuestion } from '../../lib/dns.ts';
+import { matchesGlob } from '../../lib/regex/glob.ts';
+import { withinPatternLimits } from '../../lib/regex/limit.ts';
+import { hasCapability } from '../../linux/container/capabilities.ts';
+import { fileProblem, mayListen } from '../../linux/container/confinement.ts';
+import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
+import { formatDate } from '../../sh/tools/time/dates.ts';
+import { bitnamiLine, welcome } from '../bitnami/bitnami.ts';
+import { containerFiles, workerFiles, workerProblem } from '../shared/container-files.ts';
+import { type ConfigFiles, type Directive, readNginxConfig } from './config.ts';
+import { answerNginx, type NginxAnswer, type NginxServer, nginxError, serversOf, upstreamHosts } from './serve.ts';
+
+interface NginxMemory {
+  readonly args: readonly string[];
+  /** Directory of its configuration. */
+  readonly home: string;
+  readonly version: string;
+  readonly hostname: string;
+  readonly config: ContainerProcessConfig | undefined;
+  servers: readonly NginxServer[];
+  connections: number;
+  /** Runs in the background, so the container exits unless it runs another program. */
+  isDaemon: boolean;
+  /** Number of worker processes. */
+  workers: number;
+  /** The workers could not start: nginx listens, but nobody answers. */
+  lacksWorkers?: true;
+  /** Mount points of volumes. */
+  mounts: readonly string[];
+  /** Hosts in the configuration whose DNS lookup is pending. */
+  readonly lookups: Map<string, { readonly place: string; readonly server: string; readonly names: string[] }>;
+}
+
+/** A proxied request. */
+interface Passed {
+  readonly call: CallId;
+  readonly request: AppRequest;
+  readonly fromIp: string;
+  readonly upstream: string;
+}
+
+type NginxEvent =
+  | { type: 'REQUEST'; call: CallId; fromIp: string; port: number; body: AppRequest }
+  | { type: 'REPLY'; tag: Passed | { readonly lookup: string }; ok: boolean; body: unknown; error: string }
+  | { type: 'SIGHUP' }
+  | { type: 'SIGTERM' };
+type Args<E extends NginxEvent['type']> = {
+  context: Context<NginxMemory, Io>;
+  event: Extract<NginxEvent, { type: E }>;
+};
+
+export const nginxMachine = setup({
+  types: {} as { context: Context<NginxMemory, Io>; events: NginxEvent },
+}).createMachine({
+  id: 'nginx',
+  context: givenByKernel,
+  initial: 'Running',
+  states: {
+    Running: {
+      entry: ({ context: { me, io } }) => begin(me, io),
+      on: {
+        REQUEST: { actions: serve },
+        REPLY: { actions: replied },
+        SIGHUP: { actions: ({ context: { me, io } }) => reload(me, io) },
+        SIGTERM: {
+          actions: ({ context: { io } }) => {
+            notice(io, 'signal 15 (SIGTERM) received from 0, exiting');
+            io.exit(0);
+          },
+        },
+      },
+    },
+  },
+});
+
+export const nginxProgram: Program = {
+  name: 'nginx',
+  machine: nginxMachine,
+  saving: { version: 1, holdsData: false },
+  parts: (memory) => partsOf(memory as NginxMemory),
+  init: ({ args, env, host, config }: ProcessStart): NginxMemory => ({
+    args,
+    version: env['NGINX_VERSION'] ?? env['APP_VERSION'] ?? '1.29.4',
+    hostname: env['HOSTNAME'] ?? host,
+    home: env['BITNAMI_APP_NAME'] === undefined ? '/etc/nginx' : BITNAMI_HOME,
+    config: containerConfigOf(config),
+    servers: [],
+    connections: 0,
+    isDaemon: false,
+    workers: 0,
+    mounts: [],
+    lookups: new Map(),
+  }),
+};
+
+/** nginx shows its processes by titles, not by their command line. */
+function partsOf({ config, args, workers }: NginxMemory): ProcessPart[] {
+  const pid = config?.pid ?? 1;
+  const main = { pid, parent: 0, command: `nginx: master process ${['nginx', ...args].join(' ')}`, startedAt: 0 };
+  const worker = { parent: pid, command: 'nginx: worker process', startedAt: 0, uid: WORKER_USER };
+  return [main, ...Array.from({ length: workers }, (_, index) => ({ ...worker, pid: pid + FIRST_WORKER + index }))];
+}
+
+/** User `nginx` of the image. */
+const WORKER_USER = 101;
+/** Pids between the main process and the first worker: the scripts of the image's entrypoint. */
+const FIRST_WORKER = 28;
+
+function workersOf(io: Io, directives: readonly Directive[]): number {
+  const [value = '1'] = directives.find(({ name }) => name === 'worker_processes')?.args ?? [];
+  return value === 'auto' ? (io.readFile('/proc/cpuinfo')?.match(/^processor/gm)?.length ?? 1) : Number(value);
+}
+
+function begin(me: NginxMemory, io: Io): void {
+  const table = io.readFile('/proc/mounts') ?? '';
+  me.mounts = Array.from(table.matchAll(/^\S+ (\S+)/gm), ([, path = '']) => path).filter((path) => path !== '/');
+  const { args, version } = me;
+  const at = args.indexOf('-s');
+  const unknown = args.map((arg) => /^-([^?hvVtTqspcgie])/.exec(arg)?.[1]).find((letter) => letter !== undefined);
+  if (unknown !== undefined) end(me, io, 1, `nginx: invalid option: "${unknown}"`);
+  else if (args.includes('-v') || args.includes('-V')) end(me, io, 0, `nginx version: nginx/${version}`);
+  else if (args.includes('-t') || args.includes('-T')) test(me, io);
+  else if (at >= 0) signal(me, io, args[at + 1] ?? '');
+  else start(me, io);
+}
+
+function test(me: NginxMemory, io: Io): void {
+  const path = configPath(me);
+  const result = readNginxConfig(path, filesOf(me, io));
+  if (result.ok)
+    end(
+      me,
+      io,
+      0,
+      `nginx: the configuration file ${path} syntax is ok\nnginx: configuration file ${path} test is successful`,
+    );
+  else end(me, io, 1, `nginx: [emerg] ${result.error}\nnginx: configuration file ${path} test failed`);
+}
+
+/** `nginx -s reload`: signals the main process in the same container. */
+function signal(me: NginxMemory, io: Io, name: string): void {
+  if (!['reload', 'reopen', 'stop', 'quit'].includes(name)) {
+    end(me, io, 1, `nginx: invalid option: "-s ${name}"`);
+    return;
+  }
+  const result = readNginxConfig(configPath(me), filesOf(me, io));
+  if (!result.ok) {
+    end(me, io, 1, `nginx: [emerg] ${result.error}`);
+    return;
+  }
+  const main = io.self.replace(/\/exec-\d+$/, '');
+  if (name !== 'reopen') io.kill(main, name === 'reload' ? 'SIGHUP' : 'SIGTERM');
+  end(me, io, 0, `${formatDate(io.wallMs(), '%Y/%m/%d %T')} [notice] 1#1: signal process started`);
+}
+
+const BITNAMI_HOME = '/opt/bitnami/nginx/conf';
+
+/** Bitnami's entrypoint restores the default configuration if a volume hides it. */
+function restoreConfiguration(me: NginxMemory, io: Io): void {
+  const files = containerFiles({ me: { config: me.config, env: {} }, io });
+  const defaults = `${me.home}.default`;
+  if (files.read(`${me.home}/nginx.conf`) !== undefined) return;
+  for (const name of files.names(defaults)) files.write(`${me.home}/${name}`, files.read(`${defaults}/${name}`) ?? '');
+}
+
+function start(me: NginxMemory, io: Io): void {
+  if (me.home === BITNAMI_HOME) {
+    const log = (text: string) => io.log(bitnamiLine('nginx', io.wallMs(), text));
+    for (const text of [...welcome('nginx', 'NGINX'), '** NGINX setup finished! **', '', '** Starting NGINX **'])
+      log(text);
+    restoreConfiguration(me, io);
+  }
+  const result = readNginxConfig(configPath(me), filesOf(me, io));
+  if (!result.ok) {
+    emergency(me, io, result.error);
+    return;
+  }
+  me.servers = serversOf(result.directives);
+  me.workers = workersOf(io, result.directives);
+  const problem = prepareCache(me, io, result.directives);
+  if (problem !== undefined) {
+    emergency(me, io, problem);
+    return;
+  }
+  for (const port of portsOf(me)) {
+    if (!mayListen(me.config, port)) {
+      emergency(me, io, `bind() to 0.0.0.0:${port} failed (13: Permission denied)`);
+      return;
+    }
+    const tls = tlsOf(me, io, port);
+    if (typeof tls === 'string' || !io.listen(port, { tls })) {
+      const taken = `bind() to 0.0.0.0:${port} failed (98: Address already in use)`;
+      emergency(me, io, typeof tls === 'string' ? tls : taken);
+      return;
+    }
+  }
+  const keepsForeground = result.directives.some(({ name, args: [value] }) => name === 'daemon' && value === 'off');
+  me.isDaemon = me.home !== BITNAMI_HOME && !keepsForeground && !me.args.some((arg) => /\bdaemon\s+off\b/.test(arg));
+  for (const [host, place] of upstreamHosts(result.directives)) lookUp(me, io, host, place);
+  if (me.lookups.size === 0) ready(me, io);
+}
+
+/** nginx exits at startup if a host in `proxy_pass` has no address. The host itself may be down. */
+function lookUp(me: NginxMemory, io: Io, host: string, place: string): void {
+  if (hostsEntry(io.readFile, host) !== undefined) return;
+  const resolver = readResolver(io.readFile);
+  me.lookups.set(host, { place, server: resolver.nameserver, names: [...searchNames(host, resolver)] });
+  ask(me, io, host);
+}
+
+function ask(me: NginxMemory, io: Io, host: string): void {
+  const { server, names } = me.lookups.get(host)!;
+  const question: DnsQuestion = { name: names.shift() ?? host, type: 'A' };
+  io.request(`${server}:53`, question, { tag: { lookup: host }, timeoutMs: 5_000, protocol: 'udp' });
+}
+
+function lookedUp(me: NginxMemory, io: Io, host: string, answer: DnsAnswer | undefined): void {
+  const lookup = me.lookups.get(host);
+  if (lookup === undefined) return;
+  if (answer?.answers.some(({ type }) => type === 'A') === true) {
+    me.lookups.delete(host);
+    if (me.lookups.size === 0) ready(me, io);
+  } else if (lookup.names.length > 0) ask(me, io, host);
+  else emergency(me, io, `host not found in upstream "${host}" in ${lookup.place}`);
+}
+
+function ready(me: NginxMemory, io: Io): void {
+  if (me.home !== BITNAMI_HOME) io.log('/docker-entrypoint.sh: Configuration complete; ready for start up');
+  notice(io, 'using the "epoll" event method');
+  notice(io, `nginx/${me.version}`);
+  notice(io, 'start worker processes');
+  const failed = workerProblem(runOf(me, io));
+  if (failed !== undefined) {
+    me.lacksWorkers = true;
+    const at = formatDate(io.wallMs(), '%Y/%m/%d %T');
+    io.log(`${at} [emerg] 29#29: ${failed}(${WORKER.uid}) failed (1: Operation not permitted)`);
+    notice(io, 'signal 17 (SIGCHLD) received from 29');
+    io.log(`${at} [alert] 1#1: worker process 29 exited with fatal code 2 and cannot be respawned`);
+  }
+  if (me.isDaemon && io.self.split('/').length === 4) io.exit(0);
+}
+
+function reload(me: NginxMemory, io: Io): void {
+  notice(io, 'signal 1 (SIGHUP) received, reconfiguring');
+  const result = readNginxConfig(configPath(me), filesOf(me, io));
+  if (!result.ok) {
+    io.log(`${formatDate(io.wallMs(), '%Y/%m/%d %T')} [emerg] 1#1: ${result.error}`);
+    return;
+  }
+  const before = portsOf(me);
+  me.servers = serversOf(result.directives);
+  me.workers = workersOf(io, result.directives);
+  const now = portsOf(me);
+  for (const port of before) if (!now.includes(port)) io.unlisten(port);
+  for (const port of now) {
+    const tls = tlsOf(me, io, port);
+    if (!before.includes(port) && typeof tls !== 'string') io.listen(port, { tls });
+  }
+  notice(io, 'reconfiguring');
+  notice(io, 'start worker processes');
+}
+
+/** Certificate and key of a port, or an error message for invalid files. */
+function tlsOf(me: NginxMemory, io: Io, port: number): ServerTls | string | undefined {
+  const files = me.servers.find(({ securePorts }) => securePorts.includes(port))?.tls;
+  if (files === undefined) return undefined;
+  const [certificate, key] = [io.readFile(files.certificate), io.readFile(files.key)];
+  const missing = certificate === undefined ? files.certificate : files.key;
+  if (certificate === undefined || key === undefined)
+    return `cannot load certificate${certificate === undefined ? '' : ' key'} "${missing}": BIO_new_file() failed (SSL: error:80000002:system library::No such file or directory:calling fopen(${missing}, r) error:10000080:BIO routines::no such file)`;
+  const own = filesOf(me, io);
+  const forbidden = [files.certificate, files.key].find((path) => own.isForbidden(path));
+  if (forbidden !== undefined)
+    return `cannot load certificate${forbidden === files.key ? ' key' : ''} "${forbidden}": BIO_new_file() failed (SSL: error:8000000D:system library::Permission denied:calling fopen(${forbidden}, r) error:10080002:BIO routines::system lib)`;
+  const problem = checkKeyPair(certificate, key);
+  return problem === undefined
+    ? { certificate, key, clientAuth: 'none' }
+    : `SSL_CTX_use_PrivateKey("${files.key}") failed (SSL: error:05800074:x509 certificate routines::key values mismatch)`;
+}
+
+/** nginx creates directories for temporary files, which fails for users other than root, unless a volume is mounted there. */
+function prepareCache(me: NginxMemory, io: Io, directives: readonly Directive[]): string | undefined {
+  const cache = '/var/cache/nginx';
+  if (fileProblem(runOf(me, io), `${cache}/client_temp`, 'w', 'mkdir') !== undefined)
+    return `mkdir() "${cache}/client_temp" failed (13: Permission denied)`;
+  // As root, it gives these directories to the user of its workers.
+  if (isRoot(me) && !hasCapability(me.config, 'CHOWN'))
+    return `chown("${cache}/client_temp", ${WORKER.uid}) failed (1: Operation not permitted)`;
+  if (
+    isMounted(me, cache) ||
+    directives.some(({ block }) => block?.some(({ name }) => name === 'client_body_temp_path'))
+  )
+    return undefined;
+  const failed = `mkdir() "${cache}/client_temp" failed`;
+  if (io.writeFile(`${cache}/client_temp/.new`, '') === 'read-only file system')
+    return `${failed} (30: Read-only file system)`;
+  io.removeFile(`${cache}/client_temp/.new`);
+  if (isRoot(me))
+    for (const name of ['client', 'fastcgi', 'proxy', 'scgi', 'uwsgi'])
+      io.writeNode(`${cache}/${name}_temp`, {
+        kind: 'directory',
+        mode: 0o700,
+        uid: WORKER.uid,
+        gid: 0,
+        target: '',
+        modifiedMs: io.wallMs(),
+      });
+  return isRoot(me) ? undefined : `${failed} (13: Permission denied)`;
+}
+
+/** User nginx of the official images. */
+const WORKER = { uid: 101, gid: 101, groups: [101] };
+
+function isRoot({ config }: NginxMemory): boolean {
+  return (config?.user?.uid ?? 0) === 0;
+}
+
+function configPath({ args, home }: NginxMemory): string {
+  const at = args.indexOf('-c');
+  return at < 0 ? `${home}/nginx.conf` : (args[at + 1] ?? '');
+}
+
+function portsOf({ servers }: NginxMemory): number[] {
+  return [...new Set(servers.flatMap(({ ports }) => ports))];
+}
+
+function isMounted({ mounts }: NginxMemory, path: string): boolean {
+  return mounts.includes(path);
+}
+
+const runOf = ({ config }: NginxMemory, io: Io) => ({ me: { config, env: {} }, io });
+
+function filesOf(me: NginxMemory, io: Io, files = containerFiles(runOf(me, io))): ConfigFiles {
+  return {
+    read: (path) => files.read(path),
+    isForbidden: (path) => files.isForbidden(path),
+    match: (pattern) => {
+      const directory = pattern.slice(0, pattern.lastIndexOf('/'));
+      const names = files.names(directory).filter((name) => matchesGlob(pattern.slice(directory.length + 1), name));
+      return names.map((name) => `${directory}/${name}`);
+    },
+  };
+}
+
+function serve({ context: { me, io }, event: { call, body: request, port, fromIp } }: Args<'REQUEST'>): void {
+  if (typeof request.path !== 'string') {
+    io.cancel(call, 'malformed HTTP response');
+    return;
+  }
+  if (me.lacksWorkers === true) return;
+  me.connections++;
+  const from = {
+    port,
+    ip: fromIp,
+    turn: me.connections,
+    serverIp: io.ip,
+    time: formatDate(io.wallMs(), '%d/%b/%Y:%T %z'),
+    newId: () => newKeyId(() => io.random()) + newKeyId(() => io.random()),
+  };
+  const answer = withinPatternLimits<NginxAnswer>(
+    () => answerNginx(me, request, from, filesOf(me, io, workerFiles(runOf(me, io), WORKER))),
+    (problem) => ({ k: 'answers', response: { status: 501, body: `${problem}\n` }, problem, server: '' }),
+  );
+  if (answer.k === 'passes') {
+    const { address, isSecure, path, headers } = answer;
+    const tls = isSecure ? { insecureSkipVerify: true } : undefined;
+    const tag: Passed = { call, request, fromIp, upstream: `http://${address}${path}` };
+    io.request(
+      address,
+      { ...request, path, headers: { ...request.headers, ...headers } },
+      { tag, tls, timeoutMs: 60_000 },
+    );
+    return;
+  }
+  if (answer.problem !== undefined) {
+    const about = `client: ${fromIp}, server: ${answer.server}, request: "${request.method} ${request.path} HTTP/1.1", host: "${request.headers?.['Host'] ?? ''}"`;
+    io.log(`${formatDate(io.wallMs(), '%Y/%m/%d %T')} [error] 29#29: *${me.connections} ${answer.problem}, ${about}`);
+  }
+  reply(io, call, request, fromIp, answer.response);
+}
+
+function replied({ context: { me, io }, event: { tag, ok, body, error } }: Args<'REPLY'>): void {
+  if ('lookup' in tag) {
+    lookedUp(me, io, tag.lookup, ok ? (body as DnsAnswer) : undefined);
+    return;
+  }
+  const { call, request, fromIp, upstream } = tag;
+  if (ok) {
+    reply(io, call, request, fromIp, body as AppResponse);
+    return;
+  }
+  const isLate = /timeout|deadline/.test(error);
+  const why = isLate ? 'upstream timed out (110: Operation timed out)' : 'connect() failed (111: Connection refused)';
+  io.log(
+    `${formatDate(io.wallMs(), '%Y/%m/%d %T')} [error] 29#29: *${me.connections} ${why} while connecting to upstream, client: ${fromIp}, request: "${request.method} ${request.path} HTTP/1.1", upstream: "${upstream}"`,
+  );
+  reply(io, call, request, fromIp, nginxError(me.version, isLate ? 504 : 502));
+}
+
+function reply(io: Io, call: CallId, request: AppRequest, fromIp: string, response: AppResponse): void {
+  const agent = request.headers?.['User-Agent'] ?? '-';
+  // Probes of the kubelet are not logged, because they would hide other requests.
+  if (!agent.startsWith('kube-probe'))
+    io.log(
+      `${fromIp} - - [${formatDate(io.wallMs(), '%d/%b/%Y:%T %z')}] "${request.method} ${request.path} HTTP/1.1" ${response.status} ${response.body.length} "-" "${agent}" "-"`,
+    );
+  io.reply(call, response);
+}
+
+function notice(io: Io, text: string): void {
+  io.log(`${formatDate(io.wallMs(), '%Y/%m/%d %T')} [notice] 1#1: ${text}`);
+}
+
+function emergency(me: NginxMemory, io: Io, text: string): void {
+  io.log(`${formatDate(io.wallMs(), '%Y/%m/%d %T')} [emerg] 1#1: ${text}`);
+  end(me, io, 1, `nginx: [emerg] ${text}`);
+}
+
+/** nginx prints all messages to stderr. */
+function end({ config }: NginxMemory, io: Io, status: number, text: string): void {
+  if (config?.output !== undefined) writePipe(io, config.output, { stream: 'stderr', text: `${text}\n` });
+  else for (const line of text.split('\n')) io.log(line);
+  io.exit(status);
+}

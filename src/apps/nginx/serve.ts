@@ -1,0 +1,384 @@
+/** Finds the response to a request in nginx's configuration. @source https://nginx.org/en/docs/http/request_processing.html */
+
+import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+import { nginxPage } from '../../k8s/api/protocols/nginx-page.ts';
+import { deepFreeze } from '../../kernel/clone.ts';
+import { isIpv4 } from '../../kernel/network/resolver.ts';
+import { contains, parseCidr, parseIp } from '../../lib/address.ts';
+import { validSteadyRegex } from '../../lib/regex/steady-regex.ts';
+import type { ConfigFiles, Directive } from './config.ts';
+
+export interface NginxServer {
+  readonly ports: readonly number[];
+  /** Ports that use TLS. */
+  readonly securePorts: readonly number[];
+  /** Paths of its certificate and key, if it uses TLS. */
+  readonly tls: { readonly certificate: string; readonly key: string } | undefined;
+  readonly names: readonly string[];
+  /** Directives that apply to the server, from the outermost block to its own. */
+  readonly scopes: readonly (readonly Directive[])[];
+  /** Name of an `upstream` block → its servers. */
+  readonly groups: Readonly<Record<string, readonly string[]>>;
+}
+
+export type NginxAnswer =
+  | { readonly k: 'answers'; readonly response: AppResponse; readonly problem?: string; readonly server: string }
+  | {
+      readonly k: 'passes';
+      readonly address: string;
+      readonly isSecure: boolean;
+      readonly path: string;
+      readonly headers: Readonly<Record<string, string>>;
+    };
+
+const made = new Map<readonly Directive[], readonly NginxServer[]>();
+
+/** @param directives  frozen; the same object for the same configuration, because the result is cached */
+export function serversOf(directives: readonly Directive[]): readonly NginxServer[] {
+  let servers = made.get(directives);
+  if (servers === undefined) {
+    servers = deepFreeze(readServers(directives));
+    if (made.size >= 32) made.clear();
+    made.set(directives, servers);
+  }
+  return servers;
+}
+
+function readServers(directives: readonly Directive[]): NginxServer[] {
+  const http = directives.find(({ name }) => name === 'http')?.block ?? [];
+  const groups = Object.fromEntries(
+    http.flatMap(({ name, args, block = [] }) =>
+      name === 'upstream' ? [[args[0] ?? '', valuesOf(block, 'server').map((address) => withPort(address, 80))]] : [],
+    ),
+  );
+  return http.flatMap(({ name, block }) => {
+    if (name !== 'server' || block === undefined) return [];
+    const listens = block.filter((each) => each.name === 'listen' && !each.args[0]?.startsWith('unix:'));
+    const certificate = valuesOf([...http, ...block], 'ssl_certificate').at(-1);
+    const key = valuesOf([...http, ...block], 'ssl_certificate_key').at(-1);
+    const portOf = ({ args }: Directive) => Number(/(?:^|:)(\d+)$/.exec(args[0] ?? '')?.[1] ?? 80);
+    const ports = listens.map(portOf);
+    const isSecure = valuesOf(block, 'ssl')[0] === 'on';
+    const securePorts = listens.filter(({ args }) => isSecure || args.includes('ssl')).map(portOf);
+    const names = block.flatMap((each) => (each.name === 'server_name' ? each.args : []));
+    const tls =
+      securePorts.length > 0 && certificate !== undefined && key !== undefined ? { certificate, key } : undefined;
+    return [{ ports: ports.length === 0 ? [80] : ports, securePorts, tls, names, scopes: [http, block], groups }];
+  });
+}
+
+/** Hosts that nginx resolves at startup, with their place in the configuration: those in `proxy_pass`, unless they contain variables. */
+export function upstreamHosts(directives: readonly Directive[]): Map<string, string> {
+  const hosts = new Map<string, string>();
+  const groups = new Set<string>();
+  const visit = (list: readonly Directive[], context: string) => {
+    for (const { name, args, place, block } of list) {
+      const target = args[0] ?? '';
+      if (name === 'upstream') groups.add(target);
+      if (block !== undefined) visit(block, name);
+      const isUpstream = name === 'proxy_pass' || (name === 'server' && context === 'upstream');
+      const host = target.replace(/^https?:\/\//, '').replace(/[:/].*$/, '');
+      if (isUpstream && !target.includes('$') && host !== 'unix' && !isIpv4(host)) hosts.set(host, place);
+    }
+  };
+  visit(directives, 'main');
+  for (const group of groups) hosts.delete(group);
+  return hosts;
+}
+
+interface Visit {
+  readonly server: NginxServer;
+  readonly hostname: string;
+  readonly version: string;
+  readonly request: AppRequest;
+  readonly port: number;
+  readonly from: Caller;
+  /** Capture groups of the regular expression that selected the location. */
+  readonly groups: readonly string[];
+}
+
+/** The client of a request, and the time. */
+export interface Caller {
+  readonly port: number;
+  readonly ip: string;
+  /** Counts requests, for round-robin over the servers of an upstream. */
+  readonly turn: number;
+  readonly serverIp: string;
+  /** Time in the format of the access log: `01/Jan/2026:09:00:00 +0000`. */
+  readonly time: string;
+  /** Creates 32 hexadecimal digits, for `$request_id`. */
+  newId(): string;
+}
+
+export function answerNginx(
+  me: { readonly servers: readonly NginxServer[]; readonly hostname: string; readonly version: string },
+  request: AppRequest,
+  from: Caller,
+  files: ConfigFiles,
+): NginxAnswer {
+  const host = (request.headers?.['Host'] ?? '').replace(/:\d+$/, '');
+  const here = me.servers.filter(({ ports }) => ports.includes(from.port));
+  const server = here.find(({ names }) => names.some((name) => isName(name, host))) ?? here[0] ?? me.servers[0]!;
+  const uri = decode(request.path.split('?')[0]!);
+  const own = server.scopes.at(-1)!;
+  const { location, groups } = locationFor(own, uri);
+  const scopes = location?.block === undefined ? server.scopes : [...server.scopes, location.block];
+  const { hostname, version } = me;
+  const visit: Visit = { server, hostname, version, request, port: from.port, from, groups };
+  const returned = directive(own, 'return') ?? (location?.block && directive(location.block, 'return'));
+  if (returned !== undefined) return answers(visit, returnAnswer(visit, returned, scopes), scopes);
+  const block = location?.block ?? [];
+  if (directive(block, 'stub_status') !== undefined)
+    return answers(visit, page(200, 'Active connections: 1 \n', 'text/plain'), scopes);
+  if (isDenied(scopes, from.ip)) return answers(visit, nginxError(version, 403), scopes, 'access forbidden by rule');
+  const passed = directive(block, 'proxy_pass')?.args[0];
+  if (passed !== undefined) return pass(visit, passed, location, scopes, from.turn);
+  return fromFiles(visit, uri, location, scopes, files);
+}
+
+/** The first `allow` or `deny` that matches decides. Those of an inner block replace those of the outer ones. */
+function isDenied(scopes: NginxServer['scopes'], client: string): boolean {
+  const rules = scopes.map((scope) => scope.filter(({ name }) => name === 'allow' || name === 'deny'));
+  const ip = parseIp(client);
+  const matches = ({ args: [range = ''] }: Directive) => {
+    const cidr = parseCidr(range.includes('/') ? range : `${range}/32`);
+    return range === 'all' || (cidr !== undefined && ip !== undefined && contains(cidr, ip));
+  };
+  return rules.findLast(({ length }) => length > 0)?.find(matches)?.name === 'deny';
+}
+
+function isName(pattern: string, host: string): boolean {
+  if (pattern.startsWith('*.')) return host.endsWith(pattern.slice(1));
+  if (pattern.startsWith('~')) return validSteadyRegex(pattern.slice(1))?.test(host) === true;
+  return pattern === host && host !== '';
+}
+
+/** Precedence of locations: an exact match, the first matching regular expression, the longest prefix. */
+function locationFor(own: readonly Directive[], uri: string) {
+  const all = own.filter(({ name }) => name === 'location');
+  const exact = all.find(({ args }) => args[0] === '=' && args[1] === uri);
+  if (exact !== undefined) return { location: exact, groups: [] };
+  const prefixOf = ({ args }: Directive) => (args.length === 1 ? args[0]! : args[0] === '^~' ? args[1]! : undefined);
+  let longest: Directive | undefined;
+  for (const each of all) {
+    const prefix = prefixOf(each);
+    if (prefix === undefined || !uri.startsWith(prefix)) continue;
+    if (prefix.length > (longest === undefined ? -1 : prefixOf(longest)!.length)) longest = each;
+  }
+  if (longest?.args[0] !== '^~')
+    for (const location of all) {
+      const [kind = '', pattern = ''] = location.args;
+      const match =
+        kind === '~' || kind === '~*' ? validSteadyRegex(pattern, kind === '~*' ? 'i' : '')?.exec(uri) : undefined;
+      if (match) return { location, groups: match.slice(1) };
+    }
+  return { location: longest, groups: [] };
+}
+
+function returnAnswer(visit: Visit, { args }: Directive, scopes: NginxServer['scopes']): AppResponse {
+  const [first = '', second] = args;
+  const status = /^\d{3}$/.test(first) ? Number(first) : 302;
+  const text = expand(visit, /^\d{3}$/.test(first) ? (second ?? '') : first);
+  if ([301, 302, 303, 307, 308].includes(status)) {
+    const error = nginxError(visit.version, status);
+    return { ...error, headers: { ...error.headers, Location: text } };
+  }
+  if (second === undefined && status >= 300) return nginxError(visit.version, status);
+  return page(status, text, inherited(scopes, 'default_type')?.args[0] ?? 'text/plain');
+}
+
+function pass(
+  visit: Visit,
+  target: string,
+  location: Directive | undefined,
+  scopes: NginxServer['scopes'],
+  turn: number,
+): NginxAnswer {
+  const [, scheme = 'http', place = '', path] = /^(?:(https?):\/\/)?([^/]+)(\/.*)?$/.exec(expand(visit, target)) ?? [];
+  const group = Object.hasOwn(visit.server.groups, place) ? visit.server.groups[place] : undefined;
+  const isSecure = scheme === 'https';
+  const address = group?.[turn % group.length] ?? withPort(place, isSecure ? 443 : 80);
+  const prefix = location?.args.at(-1) ?? '';
+  const rest = path === undefined ? visit.request.path : path + visit.request.path.slice(prefix.length);
+  const own = scopes.toReversed().find((scope) => directive(scope, 'proxy_set_header') !== undefined) ?? [];
+  const headers: Record<string, string> = { Host: place, Connection: 'close' };
+  for (const { name, args } of own)
+    if (name === 'proxy_set_header') headers[args[0] ?? ''] = expand(visit, args[1] ?? '');
+  return { k: 'passes', address, isSecure, path: rest, headers };
+}
+
+function fromFiles(
+  visit: Visit,
+  uri: string,
+  location: Directive | undefined,
+  scopes: NginxServer['scopes'],
+  files: ConfigFiles,
+): NginxAnswer {
+  const { version } = visit;
+  const alias = location?.block && directive(location.block, 'alias')?.args[0];
+  const root = inherited(scopes, 'root')?.args[0] ?? '/etc/nginx/html';
+  const pathOf = (wanted: string) =>
+    alias === undefined ? `${root.replace(/\/$/, '')}${wanted}` : alias + wanted.slice(location!.args.at(-1)!.length);
+  const isDirectory = (path: string) => files.match(`${path.replace(/\/$/, '')}/*`).length > 0;
+  const tried = inherited(scopes, 'try_files')?.args.map((each) => expand(visit, each)) ?? [];
+  const last = tried.pop();
+  const wanted =
+    last === undefined
+      ? uri
+      : (tried.find((each) =>
+          each.endsWith('/') ? isDirectory(pathOf(each)) : files.read(pathOf(each)) !== undefined,
+        ) ?? last);
+  if (wanted.startsWith('=')) return answers(visit, nginxError(version, Number(wanted.slice(1))), scopes);
+  const path = pathOf(wanted);
+  if (wanted.endsWith('/')) {
+    const indexes = inherited(scopes, 'index')?.args ?? ['index.html'];
+    const index = indexes.map((name) => path + name).find((each) => files.read(each) !== undefined);
+    if (index !== undefined) return readable(visit, index, scopes, files);
+    if (wanted !== '/' && !isDirectory(path)) return missing(visit, path + (indexes[0] ?? ''), scopes);
+    if (inherited(scopes, 'autoindex')?.args[0] === 'on') return answers(visit, listing(uri, path, files), scopes);
+    return answers(visit, nginxError(version, 403), scopes, `directory index of "${path}" is forbidden`);
+  }
+  if (files.read(path) !== undefined) return readable(visit, path, scopes, files);
+  if (!isDirectory(path)) return missing(visit, path, scopes);
+  const moved = nginxError(version, 301);
+  const host = visit.request.headers?.['Host'] ?? visit.hostname;
+  return answers(visit, { ...moved, headers: { ...moved.headers, Location: `http://${host}${uri}/` } }, scopes);
+}
+
+/** The file, if the workers may read it. */
+function readable(visit: Visit, path: string, scopes: NginxServer['scopes'], files: ConfigFiles): NginxAnswer {
+  const { version } = visit;
+  if (files.isForbidden(path))
+    return answers(visit, nginxError(version, 403), scopes, `open() "${path}" failed (13: Permission denied)`);
+  return answers(visit, fileAnswer(path, files.read(path) ?? ''), scopes);
+}
+
+function missing(visit: Visit, path: string, scopes: NginxServer['scopes']): NginxAnswer {
+  return answers(
+    visit,
+    nginxError(visit.version, 404),
+    scopes,
+    `open() "${path}" failed (2: No such file or directory)`,
+  );
+}
+
+function listing(uri: string, path: string, files: ConfigFiles): AppResponse {
+  const links = files.match(`${path}*`).map((each) => each.slice(each.lastIndexOf('/') + 1));
+  const lines = links.map((name) => `<a href="${name}">${name}</a>\n`).join('');
+  const title = `Index of ${uri}`;
+  const head = `<html>\n<head><title>${title}</title></head>\n<body>\n<h1>${title}</h1><hr><pre><a href="../">../</a>\n`;
+  return page(200, `${head}${lines}</pre><hr></body>\n</html>\n`, 'text/html');
+}
+
+function answers(visit: Visit, response: AppResponse, scopes: NginxServer['scopes'], problem?: string): NginxAnswer {
+  const own = scopes.toReversed().find((scope) => directive(scope, 'add_header') !== undefined) ?? [];
+  const headers: Record<string, string> = { Server: `nginx/${visit.version}`, ...response.headers };
+  for (const { name, args } of own)
+    if (name === 'add_header' && (response.status < 400 || args[2] === 'always'))
+      headers[args[0] ?? ''] = expand(visit, args[1] ?? '');
+  const server = visit.server.names[0] ?? '';
+  const body =
+    response.headers?.['Content-Type'] === 'text/html' ? filtered(visit, response.body, scopes) : response.body;
+  return { k: 'answers', response: { ...response, headers, body }, server, ...(problem !== undefined && { problem }) };
+}
+
+/** `sub_filter` replaces text in responses: the first occurrence, or all of them. */
+function filtered(visit: Visit, body: string, scopes: NginxServer['scopes']): string {
+  const own = scopes.toReversed().find((scope) => directive(scope, 'sub_filter') !== undefined) ?? [];
+  const isOnce = inherited(scopes, 'sub_filter_once')?.args[0] !== 'off';
+  let text = body;
+  for (const { name, args } of own) {
+    const [wanted = '', value = ''] = args;
+    if (name !== 'sub_filter' || wanted === '' || !text.includes(wanted)) continue;
+    const other = expand(visit, value);
+    text = isOnce ? text.replace(wanted, () => other) : text.replaceAll(wanted, () => other);
+  }
+  return text;
+}
+
+function expand({ server, hostname, version, request, port, from, groups }: Visit, text: string): string {
+  if (!text.includes('$')) return text;
+  const [path = '', query = ''] = request.path.split('?');
+  const host = request.headers?.['Host'] ?? '';
+  const known: Readonly<Record<string, string>> = {
+    args: query,
+    connection: '1',
+    host: host.replace(/:\d+$/, '') || (server.names[0] ?? ''),
+    hostname,
+    http_host: host,
+    is_args: query === '' ? '' : '?',
+    nginx_version: version,
+    proxy_add_x_forwarded_for: from.ip,
+    query_string: query,
+    remote_addr: from.ip,
+    ...(text.includes('request_id') && { request_id: from.newId() }),
+    request_method: request.method,
+    request_uri: request.path,
+    scheme: server.securePorts.includes(port) ? 'https' : 'http',
+    server_addr: from.serverIp,
+    server_name: server.names[0] ?? '',
+    server_port: String(port),
+    time_local: from.time,
+    uri: decode(path),
+  };
+  const header = (name: string) =>
+    Object.entries(request.headers ?? {}).find(([key]) => key.toLowerCase().replaceAll('-', '_') === name)?.[1] ?? '';
+  return text.replace(/\$\{?(\w+)\}?/g, (_, name: string) => {
+    if (/^\d$/.test(name)) return groups[Number(name) - 1] ?? '';
+    return known[name] ?? (name.startsWith('http_') ? header(name.slice(5)) : '');
+  });
+}
+
+const TYPES: Readonly<Record<string, string>> = {
+  css: 'text/css',
+  gif: 'image/gif',
+  htm: 'text/html',
+  html: 'text/html',
+  jpg: 'image/jpeg',
+  js: 'application/javascript',
+  json: 'application/json',
+  png: 'image/png',
+  svg: 'image/svg+xml',
+  txt: 'text/plain',
+  xml: 'text/xml',
+};
+
+function fileAnswer(path: string, content: string): AppResponse {
+  return page(200, content, TYPES[path.slice(path.lastIndexOf('.') + 1)] ?? 'application/octet-stream');
+}
+
+function page(status: number, body: string, type: string): AppResponse {
+  return { status, headers: { 'Content-Type': type }, body };
+}
+
+export function nginxError(version: string, status: number): AppResponse {
+  return nginxPage(status, `nginx/${version}`);
+}
+
+function directive(scope: readonly Directive[], name: string): Directive | undefined {
+  return scope.find((each) => each.name === name);
+}
+
+function inherited(scopes: NginxServer['scopes'], name: string): Directive | undefined {
+  for (const scope of scopes.toReversed()) {
+    const found = directive(scope, name);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+function valuesOf(scope: readonly Directive[], name: string): string[] {
+  return scope.flatMap((each) => (each.name === name ? [each.args[0] ?? ''] : []));
+}
+
+function withPort(address: string, port: number): string {
+  return /:\d+$/.test(address) ? address : `${address}:${port}`;
+}
+
+function decode(path: string): string {
+  try {
+    return decodeURIComponent(path);
+  } catch {
+    return path;
+  }
+}

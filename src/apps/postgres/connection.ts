@@ -1,0 +1,132 @@
+/** Connection options and errors of PostgreSQL's clients. */
+import type { ContainerRun } from '../../linux/container/container-run.ts';
+import {
+  type ClientOptions,
+  type OptionWords,
+  optionOf,
+  readClientOptions,
+} from '../shared/databases/client-options.ts';
+import type { Asking, DatabaseRequest } from '../shared/databases/protocol.ts';
+import { type Question, type QuestionAnswer, startQuestion } from '../shared/databases/question.ts';
+
+const NAMES: Readonly<Record<string, string>> = {
+  h: 'host', host: 'host', p: 'port', port: 'port', U: 'user', username: 'user', w: 'ignored', 'no-password': 'ignored', W: 'ignored', password: 'ignored',
+  d: 'database', dbname: 'database', V: 'version', version: 'version', q: 'quiet', quiet: 'quiet',
+}; // biome-ignore format: a table
+
+export function readPostgresOptions(
+  args: readonly string[],
+  names: OptionWords['names'],
+  valued: readonly string[],
+): ClientOptions {
+  const words = {
+    names: { ...NAMES, ...names },
+    valued: new Set(['host', 'port', 'user', 'database', ...valued]),
+    attached: new Set<string>(),
+  };
+  return readClientOptions(args, words);
+}
+
+export interface Target {
+  /** A value that begins with `/` is the directory of the server's socket. */
+  readonly host: string;
+  readonly port: number;
+  readonly user: string;
+  readonly password: string | undefined;
+  readonly database: string;
+}
+
+/** Directory of the server's socket. Bitnami's images use PostgreSQL's default. */
+function socketDirectory({ task }: ContainerRun): string {
+  return task.vars.has('BITNAMI_APP_NAME') ? '/tmp' : '/var/run/postgresql';
+}
+
+/** @param named  a database or a connection string: `shop`, `postgresql://app:secret@db:5432/shop`, `host=db user=app` */
+export function targetOf(run: ContainerRun, options: ClientOptions, named: string | undefined): Target {
+  const { me, task } = run;
+  const env = (name: string) => task.vars.get(name) || undefined;
+  const [, user, password, host, port, database] =
+    /^postgres(?:ql)?:\/\/(?:([^:@/]+)(?::([^@/]*))?@)?([^:/]*)(?::(\d+))?(?:\/([^?]*))?/.exec(named ?? '') ?? [];
+  const isUrl = host !== undefined;
+  const pairs = new Map(
+    isUrl
+      ? []
+      : Array.from((named ?? '').matchAll(/(\w+)=(\S+)/g), ([, name = '', value = '']) => [name, value] as const),
+  );
+  const who =
+    optionOf(options, 'user') ?? user ?? pairs.get('user') ?? env('PGUSER') ?? accountName(me.config?.user?.uid ?? 0);
+  const plain = isUrl || pairs.size > 0 ? undefined : named;
+  return {
+    host:
+      optionOf(options, 'host') ?? (host || undefined) ?? pairs.get('host') ?? env('PGHOST') ?? socketDirectory(run),
+    port: Number(optionOf(options, 'port') ?? port ?? pairs.get('port') ?? env('PGPORT') ?? 5432),
+    user: who,
+    password: password ?? pairs.get('password') ?? env('PGPASSWORD'),
+    database:
+      (database || undefined) ??
+      pairs.get('dbname') ??
+      plain ??
+      optionOf(options, 'database') ??
+      env('PGDATABASE') ??
+      who,
+  };
+}
+
+/** Name of the Linux user: the image's own user, or root with `kubectl exec`. */
+function accountName(uid: number): string {
+  return uid === 0 ? 'root' : 'postgres';
+}
+
+export function askPostgres(
+  run: ContainerRun,
+  target: Target,
+  { connection = 0, stays = false, isForced = false, statements }: Asking,
+): Question {
+  const { io, task } = run;
+  const { host, port, user, password, database } = target;
+  const isSocket = host.startsWith('/');
+  return startQuestion(io, {
+    tag: task.pid,
+    host: isSocket ? '' : host,
+    port,
+    socket: `${isSocket ? host : socketDirectory(run)}/.s.PGSQL.${port}`,
+    timeoutMs: 130_000,
+    request: {
+      dialect: 'postgres',
+      user,
+      password,
+      database,
+      connection,
+      stays,
+      statements,
+      isForced,
+      isLocal: isSocket,
+    } satisfies DatabaseRequest,
+  });
+}
+
+/** @returns the client's error message; undefined if the connection succeeded. @source postgres src/interfaces/libpq/fe-connect.c */
+export function postgresProblem({ host, port, socket, ip }: Question, answer: QuestionAnswer): string | undefined {
+  const failure = answer.k === 'failed' ? answer.why : 'refused';
+  if (failure === 'unknown host')
+    return `could not translate host name "${host}" to address: Name or service not known`;
+  const place = host === ip ? `"${host}"` : `"${host}" (${ip})`;
+  const where =
+    host === '' ? `connection to server on socket "${socket}"` : `connection to server at ${place}, port ${port}`;
+  if (answer.k === 'reply')
+    return answer.reply.k === 'refused' ? `${where} failed: ${answer.reply.error.text}` : undefined;
+  const why = {
+    'no socket': 'No such file or directory',
+    refused: 'Connection refused',
+    timeout: 'Connection timed out',
+  }[failure];
+  const question =
+    host === ''
+      ? 'running locally and accepting connections on that socket?'
+      : 'running on that host and accepting TCP/IP connections?';
+  return `${where} failed: ${why}\n\tIs the server ${question}`;
+}
+
+export function postgresVersion({ task }: ContainerRun): string {
+  return /\d+\.\d+/.exec(task.vars.get('PG_VERSION') ?? task.vars.get('APP_VERSION') ?? '')?.[0] ?? '18.6';
+}

@@ -1,0 +1,189 @@
+/** python: runs short scripts (`-c` or a file) and `-m http.server`. */
+import { setup } from 'xstate';
+import type { AppRequest } from '../../k8s/api/http.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { ProcessStart, Program } from '../../kernel/kernel.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { SECOND } from '../../lib/units.ts';
+import {
+  type ContainerProcessConfig,
+  containerConfigOf,
+  isFirstProcess,
+  runOutOfMemory,
+} from '../../linux/container/container-process.ts';
+import { formatDate } from '../../sh/tools/time/dates.ts';
+import { containerFiles } from '../shared/container-files.ts';
+import { end, print } from '../shared/script-output.ts';
+import { parsePython } from './parse.ts';
+import { runPython, type Script } from './run.ts';
+
+interface PythonMemory {
+  readonly args: readonly string[];
+  readonly version: string;
+  readonly config: ContainerProcessConfig | undefined;
+  readonly script: Script;
+  /** The unfinished last line of output. */
+  partial: string;
+  /** Directory that the web server serves. */
+  root: string;
+}
+
+type PythonEvent =
+  | { type: 'GO_ON' }
+  | { type: 'REQUEST'; call: CallId; fromIp: string; body: AppRequest }
+  | { type: 'STDIN_EOF' }
+  | { type: 'SIGTERM' };
+type Args<E extends PythonEvent['type']> = {
+  context: Context<PythonMemory, Io>;
+  event: Extract<PythonEvent, { type: E }>;
+};
+
+export const pythonMachine = setup({
+  types: {} as { context: Context<PythonMemory, Io>; events: PythonEvent },
+}).createMachine({
+  id: 'python',
+  context: givenByKernel,
+  initial: 'Running',
+  states: {
+    Running: {
+      entry: ({ context: { me, io } }) => begin(me, io),
+      on: {
+        GO_ON: { actions: ({ context: { me, io } }) => run(me, io) },
+        REQUEST: { actions: serve },
+        STDIN_EOF: { actions: ({ context: { io } }) => io.exit(0) },
+        // Python does not handle SIGTERM, and Linux ignores it for process 1.
+        SIGTERM: {
+          actions: ({ context: { me, io } }) => {
+            if (!isFirstProcess(me.config)) io.exit(143);
+          },
+        },
+      },
+    },
+  },
+});
+
+export const pythonProgram: Program = {
+  name: 'python',
+  machine: pythonMachine,
+  saving: { version: 1, holdsData: true },
+  init: ({ args, env, host, config }: ProcessStart): PythonMemory => ({
+    args,
+    version: env['PYTHON_VERSION'] ?? '3.14.2',
+    config: containerConfigOf(config),
+    script: {
+      frames: [],
+      variables: new Map([['__name__', '__main__']]),
+      env,
+      hostname: env['HOSTNAME'] ?? host,
+      args: args.slice(args.indexOf('-c') < 0 ? 0 : args.indexOf('-c')),
+    },
+    partial: '',
+    root: '/',
+  }),
+};
+
+function begin(me: PythonMemory, io: Io): void {
+  const { args, config } = me;
+  const [first = '', ...rest] = args.filter((arg) => !/^-[uBEsSOI]+$/.test(arg));
+  if (first === '--version' || first === '-V') end(me, io, 0, `Python ${me.version}\n`, false);
+  else if (first === '-c') start(me, io, rest[0] ?? '');
+  else if (first === '-m' && rest[0] === 'http.server') listen(me, io, rest.slice(1));
+  else if (first === '-m') end(me, io, 64, `not simulated: python -m ${rest[0]}\n`);
+  else if (first !== '' && first !== '-') {
+    const text = io.readFile(first);
+    if (text !== undefined) start(me, io, text);
+    else end(me, io, 2, `python: can't open file '${first}': [Errno 2] No such file or directory\n`);
+  } else if (config?.stdin !== undefined) start(me, io, config.stdin);
+  // Without a terminal, standard input is empty, so it exits.
+  else if (config?.keepsStdin !== true) io.exit(0);
+}
+
+function start(me: PythonMemory, io: Io, text: string): void {
+  const parsed = parsePython(text);
+  if (!parsed.ok) {
+    end(me, io, 64, `not simulated: this script, from line ${parsed.line} on\n`);
+    return;
+  }
+  me.script.frames.push({ block: parsed.block, at: 0 });
+  run(me, io);
+}
+
+function run(me: PythonMemory, io: Io): void {
+  const outcome = runPython(me.script, (text, isError) => print(me, io, text, isError));
+  io.spin(outcome.k === 'goes on' ? 1 : 0);
+  switch (outcome.k) {
+    case 'sleeps':
+      io.setTimer('go on', Math.min(outcome.seconds, 1e9) * SECOND, { type: 'GO_ON' });
+      return;
+    case 'goes on':
+      // A busy loop uses a full CPU: it continues after a second.
+      io.setTimer('go on', SECOND, { type: 'GO_ON' });
+      return;
+    case 'fills memory':
+      runOutOfMemory(io, me.config);
+      return;
+    case 'ends':
+      end(me, io, outcome.status, outcome.error === '' ? '' : `${outcome.error}\n`);
+      return;
+    case 'not simulated':
+      end(me, io, 64, `not simulated: this script, from line ${outcome.line} on\n`);
+  }
+}
+
+/** Parses `http.server 8000 --directory /srv --bind 127.0.0.1`. */
+function listen(me: PythonMemory, io: Io, args: readonly string[]): void {
+  const at = args.findIndex((arg) => arg === '-d' || arg === '--directory');
+  if (at >= 0) me.root = args[at + 1] ?? '/';
+  const port = Number(args.find((arg, i) => /^\d+$/.test(arg) && (at < 0 || i !== at + 1)) ?? 8000);
+  const bind = args.findIndex((arg) => arg === '-b' || arg === '--bind');
+  const isLocal = bind >= 0 && /^(127\.0\.0\.1|localhost)$/.test(args[bind + 1] ?? '');
+  const ip = isLocal ? '127.0.0.1' : '0.0.0.0';
+  if (!io.listen(port, isLocal ? { ip } : {})) end(me, io, 1, 'OSError: [Errno 98] Address already in use\n');
+  else io.log(`Serving HTTP on ${ip} port ${port} (http://${ip}:${port}/) ...`);
+}
+
+function serve({ context: { me, io }, event: { call, fromIp, body } }: Args<'REQUEST'>): void {
+  if (typeof body.path !== 'string') {
+    io.cancel(call, 'malformed HTTP response');
+    return;
+  }
+  const path = body.path.split('?')[0]!;
+  const directory = `${me.root.replace(/\/$/, '')}${path}`;
+  const file = path.endsWith('/') ? `${directory}index.html` : directory;
+  const isForbidden = containerFiles({ me: { config: me.config, env: {} }, io }).isForbidden(file);
+  const content = isForbidden ? undefined : io.readFile(file);
+  const names = path.endsWith('/') && content === undefined && !isForbidden ? io.listFiles(directory) : [];
+  const isFound = !isForbidden && (content !== undefined || names.length > 0 || path === '/');
+  const status = isFound ? 200 : 404;
+  io.reply(call, {
+    status,
+    headers: { 'Content-Type': 'text/html' },
+    body: content ?? (isFound ? listing(path, directory, names) : NOT_FOUND),
+  });
+  if (body.headers?.['User-Agent']?.startsWith('kube-probe') !== true)
+    io.log(
+      `${fromIp} - - [${formatDate(io.wallMs(), '%d/%b/%Y %T')}] "${body.method} ${body.path} HTTP/1.1" ${status} -`,
+    );
+}
+
+function listing(path: string, directory: string, files: readonly string[]): string {
+  const names = new Set(files.map((file) => file.slice(directory.length).replace(/\/.*$/, '/')));
+  const lines = [...names].map((name) => `<li><a href="${name}">${name}</a></li>\n`).join('');
+  const title = `Directory listing for ${path}`;
+  return `<!DOCTYPE HTML>\n<html lang="en">\n<head>\n<meta charset="utf-8">\n<title>${title}</title>\n</head>\n<body>\n<h1>${title}</h1>\n<hr>\n<ul>\n${lines}</ul>\n<hr>\n</body>\n</html>\n`;
+}
+
+const NOT_FOUND = `<!DOCTYPE HTML>
+<html lang="en">
+    <head>
+        <meta charset="utf-8">
+        <title>Error response</title>
+    </head>
+    <body>
+        <h1>Error response</h1>
+        <p>Error code: 404</p>
+        <p>Message: File not found.</p>
+        <p>Error code explanation: 404 - Nothing matches the given URI.</p>
+    </body>
+</html>
+`;

@@ -1,0 +1,78 @@
+/** Replication of redis: a replica receives a copy of the data, then every command that changes it. @source redis:src/replication.c */
+import type { CallId, Io } from '../../kernel/io.ts';
+import { SECOND } from '../../lib/units.ts';
+import { dumpRedis, type RedisStore, runRedis } from './commands.ts';
+
+/** Tag of the request to the leader, which stays open. */
+const LEADER = 'leader';
+
+const WRITES: ReadonlySet<string> = new Set(
+  'append decr decrby del expire flushall flushdb hdel hset incr incrby lpop lpush rpop rpush sadd set'.split(' '),
+);
+
+export function changesData(name: string): boolean {
+  return WRITES.has(name.toLowerCase());
+}
+
+type Log = (role: 'M' | 'S', text: string) => void;
+
+/** Runs `REPLICAOF redis-leader 6379` or `REPLICAOF NO ONE`. */
+export function replicaOf({ replication, settings }: RedisStore, io: Io, log: Log, words: readonly string[]): void {
+  const [host = '', port = '6379'] = words;
+  const isOwn = `${host} ${port}`.toLowerCase() === 'no one';
+  if (replication.call !== 0) io.cancel(replication.call);
+  settings.set('replicaof', isOwn ? '' : `${host} ${port}`);
+  Object.assign(replication, { leader: isOwn ? '' : `${host}:${port}`, isUp: false, call: 0 });
+  if (isOwn) log('M', '* MASTER MODE enabled (user request)');
+  else connectToLeader({ replication, settings }, io, log);
+}
+
+export function connectToLeader(
+  { replication, settings }: Pick<RedisStore, 'replication' | 'settings'>,
+  io: Io,
+  log: Log,
+): void {
+  if (replication.leader === '') return;
+  log('S', `* Connecting to MASTER ${replication.leader}`);
+  log('S', '* MASTER <-> REPLICA sync started');
+  const password = settings.get('masterauth') ?? '';
+  const asked = { redis: ['PSYNC', '?', '-1'], password };
+  replication.call = io.request(replication.leader, asked, { tag: LEADER, timeoutMs: 0 });
+}
+
+/** Applies commands from the leader: first the copy of its data, then its changes. */
+export function heardFromLeader(store: RedisStore, io: Io, log: Log, commands: readonly (readonly string[])[]): void {
+  if (!store.replication.isUp) {
+    store.values.clear();
+    store.replication.isUp = true;
+    log('S', '* Master replied to PING, replication can continue...');
+    log('S', '* MASTER <-> REPLICA sync: Finished with success');
+  }
+  for (const command of commands) runRedis(store, command, io.wallMs());
+  tellFollowers(store, io, commands);
+}
+
+/** The connection to the leader failed or was closed. */
+export function lostLeader({ replication }: RedisStore, io: Io, log: Log, ok: boolean, error: string): void {
+  if (replication.leader === '') return;
+  if (ok) log('S', '# MASTER aborted replication with an error: NOAUTH Authentication required.');
+  else if (replication.isUp) log('S', '* Connection with master lost.');
+  else if (/no such host|lookup/.test(error)) log('S', '# Unable to connect to MASTER: Invalid argument');
+  else log('S', `# Error condition on socket for SYNC: Connection ${/refused/.test(error) ? 'refused' : 'timed out'}`);
+  Object.assign(replication, { isUp: false, call: 0 });
+  io.setTimer('leader', SECOND, { type: 'RECONNECT' });
+}
+
+export function startFollower(store: RedisStore, io: Io, log: Log, call: CallId, fromIp: string): void {
+  log('M', `* Replica ${fromIp}:6379 asks for synchronization`);
+  store.replication.followers.add(call);
+  io.push(call, dumpRedis(store, io.wallMs()));
+  log('M', `* Synchronization with replica ${fromIp}:6379 succeeded`);
+}
+
+export function tellFollowers({ replication }: RedisStore, io: Io, commands: readonly (readonly string[])[]): void {
+  for (const call of replication.followers) {
+    if (io.isOpen(call)) io.push(call, commands);
+    else replication.followers.delete(call);
+  }
+}

@@ -1,0 +1,131 @@
+/** Requests to the servers that a program depends on, and the error messages of each language's client libraries. */
+
+import type { Io } from '../../kernel/io.ts';
+import type { RawText } from '../../lib/raw-text.ts';
+import type { UsedServer } from '../catalogue/image-data.ts';
+import type { DatabaseReply, DatabaseRequest } from './databases/protocol.ts';
+
+const TIMEOUT_MS = 10_000;
+const PORTS = { mysql: 3306, postgres: 5432, redis: 6379, tcp: 80 } as const;
+
+/** A server with the variables in its data replaced. */
+export interface Wanted extends UsedServer {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** Result of a request. */
+export interface Outcome {
+  readonly ok: boolean;
+  readonly body?: unknown;
+  readonly error?: string;
+}
+
+/** @returns undefined if no host is configured, so that the program does not need the server */
+export function wantedServer(used: UsedServer, fill: (text: string) => string): Wanted | undefined {
+  const { at, user, password, database } = used;
+  const [, host = '', port = ''] = /^(?:[\w:+]+:\/\/)?(?:[^@/]*@)?([^:/]*)(?::(\d+))?/.exec(fill(at)) ?? [];
+  if (host === '') return undefined;
+  return {
+    ...used,
+    host,
+    port: Number(port || PORTS[used.protocol]),
+    ...(user !== undefined && { user: fill(user) }),
+    ...(password !== undefined && { password: fill(password) }),
+    ...(database !== undefined && { database: fill(database) }),
+  };
+}
+
+/** Contacts the server. The result arrives as a REPLY. */
+export function askServer(io: Io, wanted: Wanted, tag: unknown): void {
+  const { protocol, host, port, user = '', password, database = '' } = wanted;
+  const address = `${host}:${port}`;
+  const options = { tag, timeoutMs: TIMEOUT_MS };
+  if (protocol === 'tcp') io.request(address, { text: '' } satisfies RawText, options);
+  else if (protocol === 'redis') io.request(address, { redis: ['PING'], password: password ?? '' }, options);
+  else {
+    const request: DatabaseRequest = {
+      dialect: protocol,
+      user,
+      password: password || undefined,
+      database,
+      connection: 0,
+      stays: false,
+      isLocal: false,
+      statements: [],
+      isForced: false,
+    };
+    io.request(address, request, options);
+  }
+}
+
+/** @returns the client's error message; undefined if the server works */
+export function problemWith(wanted: Wanted, { ok, body, error = '' }: Outcome): string | undefined {
+  // The server is a stand-in, which accepts connections but does not speak its protocol.
+  if (!ok && error.includes('malformed')) return undefined;
+  if (!ok) return noConnection(wanted, error);
+  const answer = body as Partial<DatabaseReply> | { readonly k: 'error'; readonly text: string } | undefined;
+  if (answer?.k === 'error') return answer.text;
+  return answer?.k === 'refused' && answer.error !== undefined ? refusal(wanted, answer.error) : undefined;
+}
+
+function refusal(
+  { protocol, client, host, port }: Wanted,
+  { code, state, text }: { readonly code: number; readonly state: string; readonly text: string },
+): string {
+  const isMysql = protocol === 'mysql';
+  switch (client) {
+    case 'php':
+      return isMysql ? `(HY000/${code}): ${text}` : `connection to server at "${host}", port ${port} failed: ${text}`;
+    case 'go':
+      return isMysql ? `Error ${code} (${state}): ${text}` : `pq: ${text.replace(/^FATAL: +/, '')}`;
+    case 'ruby':
+      return isMysql ? text : `connection to server at "${host}", port ${port} failed: ${text}`;
+    case 'python':
+      return isMysql ? `(${code}, "${text}")` : `connection to server at "${host}", port ${port} failed: ${text}`;
+    default:
+      return text.replace(/^FATAL: +/, client === 'java' ? 'FATAL: ' : '');
+  }
+}
+
+function noConnection({ protocol, client, host, port }: Wanted, error: string): string {
+  const why = /no such host|lookup/.test(error) ? 'unknown' : /refused|reset|EOF/.test(error) ? 'refused' : 'timeout';
+  const words = {
+    unknown: 'Name or service not known',
+    refused: 'Connection refused',
+    timeout: 'Connection timed out',
+  }[why];
+  const number = { unknown: -2, refused: 111, timeout: 110 }[why];
+  switch (client) {
+    case 'go':
+      return error;
+    case 'node':
+      return why === 'unknown'
+        ? `getaddrinfo ENOTFOUND ${host}`
+        : `connect ${why === 'refused' ? 'ECONNREFUSED' : 'ETIMEDOUT'} ${host}:${port}`;
+    case 'java':
+      if (why === 'unknown') return `java.net.UnknownHostException: ${host}`;
+      if (protocol === 'mysql') return 'Communications link failure';
+      if (protocol === 'postgres' && why === 'refused')
+        return `Connection to ${host}:${port} refused. Check that the hostname and port are correct and that the postmaster is accepting TCP/IP connections.`;
+      return `java.net.ConnectException: ${words}`;
+    case 'php':
+      if (why === 'unknown') return `php_network_getaddresses: getaddrinfo for ${host} failed: ${words}`;
+      return protocol === 'mysql' ? `(HY000/2002): ${words}` : words;
+    case 'ruby':
+      if (protocol === 'mysql' && why === 'unknown') return `Unknown MySQL server host '${host}' (-2)`;
+      if (protocol === 'mysql') return `Can't connect to MySQL server on '${host}:${port}' (${number})`;
+      return why === 'unknown'
+        ? `could not translate host name "${host}" to address: ${words}`
+        : `connection to server at "${host}", port ${port} failed: ${words}`;
+    case 'python':
+      if (protocol === 'redis') return `Error ${number} connecting to ${host}:${port}. ${words}.`;
+      if (protocol === 'mysql')
+        return `(2003, "Can't connect to MySQL server on '${host}' ([Errno ${number}] ${words})")`;
+      if (protocol === 'postgres' && why === 'unknown')
+        return `could not translate host name "${host}" to address: ${words}`;
+      return protocol === 'postgres'
+        ? `connection to server at "${host}", port ${port} failed: ${words}`
+        : `[Errno ${number}] ${words}`;
+  }
+}

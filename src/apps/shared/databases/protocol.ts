@@ -1,0 +1,47 @@
+/** Messages between the clients of a SQL database and its server. */
+import type { ErrorReport } from '../../sql/error-text.ts';
+import type { Dialect } from '../../sql/parse/syntax.ts';
+import type { Result } from '../../sql/result.ts';
+
+/** A connection's login and its statements. */
+export interface DatabaseRequest {
+  readonly dialect: Dialect;
+  readonly user: string;
+  /** Undefined if none was given. */
+  readonly password: string | undefined;
+  /** Empty if none was given. */
+  readonly database: string;
+  /** An existing connection; 0: a new one. */
+  readonly connection: number;
+  /** Keep the connection open for further requests. */
+  readonly stays: boolean;
+  /** Connected through the server's socket, not over TCP. */
+  readonly isLocal: boolean;
+  readonly statements: readonly string[];
+  /** Continue after an error. */
+  readonly isForced: boolean;
+}
+
+/** The fields that clients set; the others have defaults. */
+export type Asking = Pick<DatabaseRequest, 'statements'> &
+  Partial<Pick<DatabaseRequest, 'connection' | 'stays' | 'isForced'>>;
+
+export type DatabaseReply =
+  /** Login failed. */
+  | { readonly k: 'refused'; readonly error: ErrorReport }
+  | {
+      readonly k: 'answers';
+      readonly version: string;
+      readonly connection: number;
+      readonly database: string;
+      readonly isSuperuser: boolean;
+      /** One for each statement, up to the first error; undefined for an empty statement. */
+      readonly answers: readonly (StatementAnswer | undefined)[];
+    };
+
+export type StatementAnswer =
+  | {
+      readonly k: 'result';
+      readonly result: Result & { readonly heading?: string; readonly footer?: readonly string[] };
+    }
+  | { readonly k: 'error'; readonly error: ErrorReport };

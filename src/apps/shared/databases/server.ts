@@ -1,0 +1,164 @@
+/** Connections and commits, shared by MySQL's and PostgreSQL's servers. Data is written to disk before the client gets its answer. */
+import type { CallId, Io } from '../../../kernel/io.ts';
+import { MILLISECOND } from '../../../lib/units.ts';
+import { isSuperuser } from '../../sql/access.ts';
+import { look } from '../../sql/catalogue.ts';
+import { type ErrorReport, reportOf } from '../../sql/error-text.ts';
+import { fullDisk, SqlError } from '../../sql/errors.ts';
+import { type Replicate, runStatement } from '../../sql/run.ts';
+import type { ServerFacts, Session } from '../../sql/session.ts';
+import { mergeStores, type Store } from '../../sql/store.ts';
+import { saveStore } from './data-files.ts';
+import type { Asking, DatabaseReply, DatabaseRequest, StatementAnswer } from './protocol.ts';
+
+export interface DatabaseServer {
+  readonly facts: ServerFacts;
+  directory: string;
+  store: Store;
+  nextConnection: number;
+  /** Open connections. */
+  readonly connections: Map<number, Session>;
+}
+
+export function newSession(
+  server: DatabaseServer,
+  io: Io,
+  who: Pick<Session, 'user' | 'from' | 'account' | 'database'>,
+): Session {
+  return {
+    id: server.nextConnection++,
+    facts: server.facts,
+    ...who,
+    store: server.store,
+    base: server.store,
+    before: undefined,
+    hasFailed: false,
+    variables: new Map(),
+    lastId: 0,
+    nowMs: io.wallMs(),
+    pauseMs: 0,
+    steps: 0,
+    seed: 1 + Math.floor(io.random() * 2_000_000_000),
+  };
+}
+
+/** Returns the session of an existing connection, or a new one. */
+export function sessionFor(
+  server: DatabaseServer,
+  io: Io,
+  { connection }: DatabaseRequest,
+  who: Parameters<typeof newSession>[2],
+): Session {
+  const known = server.connections.get(connection);
+  return known !== undefined && known.account === who.account ? known : newSession(server, io, who);
+}
+
+/** Runs the statements of a request in order, up to the first error. */
+export function runAll(
+  server: DatabaseServer,
+  io: Io,
+  session: Session,
+  { statements, isForced = false, stays = false }: Asking,
+  replicate: Replicate = () => {},
+): DatabaseReply {
+  const answers: (StatementAnswer | undefined)[] = [];
+  refresh(server, session);
+  for (const statement of statements) {
+    const answer = runOne(server, io, session, statement, replicate);
+    answers.push(answer);
+    if (answer?.k === 'error' && !isForced) break;
+  }
+  const { id, database } = session;
+  const isAdmin = isSuperuser(session);
+  // Closing the connection rolls back an open transaction.
+  server.connections.delete(id);
+  if (stays) keepConnection(server, session);
+  return { k: 'answers', version: server.facts.version, connection: id, database, isSuperuser: isAdmin, answers };
+}
+
+/** Outside of a transaction, a session sees the changes committed by others. */
+function refresh({ store }: DatabaseServer, session: Session): void {
+  if (session.before !== undefined) return;
+  session.store = store;
+  session.base = store;
+}
+
+const NOTHING: Store = Object.freeze({ databases: new Map(), users: new Map() });
+const MOST_CONNECTIONS = 100;
+
+/**
+ * Keeps a connection without its view of the data. Clients may disconnect without notice, so the connection idle for longest is dropped when there are
+ * too many.
+ */
+function keepConnection({ connections }: DatabaseServer, session: Session): void {
+  if (session.before === undefined) {
+    session.store = NOTHING;
+    session.base = NOTHING;
+  }
+  connections.set(session.id, session);
+  const [oldest] = connections.keys();
+  if (connections.size > MOST_CONNECTIONS && oldest !== undefined) connections.delete(oldest);
+}
+
+function runOne(
+  server: DatabaseServer,
+  io: Io,
+  session: Session,
+  statement: string,
+  replicate: Replicate,
+): StatementAnswer | undefined {
+  const { dialect } = server.facts;
+  try {
+    if (dialect === 'postgres' && statement.startsWith('\\')) {
+      const [command = '', pattern = ''] = statement.split(/\s+/);
+      const [listing] = look(session, command, pattern);
+      return listing === undefined ? undefined : { k: 'result', result: listing };
+    }
+    session.nowMs = io.wallMs();
+    refresh(server, session);
+    const result = runStatement(session, statement, replicate);
+    // Other sessions see the changes of a transaction only after its commit.
+    if (session.before === undefined) commit(server, io, session);
+    return result === undefined ? undefined : { k: 'result', result };
+  } catch (error) {
+    if (!(error instanceof SqlError)) throw error;
+    return { k: 'error', error: reportOf(error, dialect) };
+  }
+}
+
+export function commit(server: DatabaseServer, io: Io, session: Session): void {
+  if (session.store === session.base) return;
+  const { base, store } = session;
+  const merged = base === server.store ? store : mergeStores(base, store, server.store);
+  const problem = saveStore(io, server, merged);
+  if (problem !== undefined) {
+    session.store = server.store;
+    throw fullDisk(problem);
+  }
+  server.store = merged;
+}
+
+/** Replies after the time that `SLEEP` or `pg_sleep` takes. */
+export function replyTo(io: Io, call: CallId, session: Session, reply: DatabaseReply): void {
+  const { pauseMs } = session;
+  session.pauseMs = 0;
+  if (pauseMs === 0) io.reply(call, reply);
+  else io.setTimer(`reply ${call}`, pauseMs * MILLISECOND, { type: 'LATE_REPLY', call, response: reply });
+}
+
+export function refuse(code: number, state: string, text: string): DatabaseReply {
+  const error: ErrorReport = { code, state, text, detail: undefined, hint: undefined, at: undefined };
+  return { k: 'refused', error };
+}
+
+/** @returns undefined, after closing the connection, if the client speaks another protocol */
+export function requestOf(
+  io: Io,
+  call: CallId,
+  body: Partial<DatabaseRequest> | undefined,
+  dialect: string,
+): DatabaseRequest | undefined {
+  if (body?.dialect === dialect) return body as DatabaseRequest;
+  io.cancel(call, 'malformed HTTP response');
+  return undefined;
+}

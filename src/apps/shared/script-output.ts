@@ -1,0 +1,29 @@
+/** Output of scripts. The log takes whole lines, so an unfinished one is kept until its end. */
+import type { Io } from '../../kernel/io.ts';
+import { writePipe } from '../../kernel/pipe.ts';
+import type { ContainerProcessConfig } from '../../linux/container/container-process.ts';
+
+interface Printing {
+  readonly config: ContainerProcessConfig | undefined;
+  /** The unfinished last line. */
+  partial: string;
+}
+
+export function print(me: Printing, io: Io, text: string, isError: boolean): void {
+  const output = me.config?.output;
+  if (output !== undefined) {
+    writePipe(io, output, { stream: isError ? 'stderr' : 'stdout', text });
+    return;
+  }
+  const lines = (me.partial + text).split('\n');
+  me.partial = lines.pop()!;
+  for (const line of lines) io.log(line);
+}
+
+/** Prints a last message and exits. */
+export function end(me: Printing, io: Io, status: number, text: string, isError = true): void {
+  if (text !== '') print(me, io, text, isError);
+  if (me.partial !== '') io.log(me.partial);
+  me.partial = '';
+  io.exit(status);
+}

@@ -1,0 +1,111 @@
+/** Interface of the small servers in this folder: an object with a method for each kind of event. */
+import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { ProcessStart } from '../../kernel/kernel.ts';
+import { writePipe } from '../../kernel/pipe.ts';
+import type { Us } from '../../lib/units.ts';
+import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
+
+/** Memory of a server process. Plain data. */
+export interface ServerMemory {
+  /** Name in the table of servers. */
+  readonly server: string;
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly config: ContainerProcessConfig | undefined;
+  startedAt: Us;
+  /** State of the server's own program. */
+  readonly state: object;
+}
+
+/** Context of a method call, created for each event. */
+export interface Run<State extends object = object> {
+  readonly me: ServerMemory;
+  readonly state: State;
+  readonly io: Io;
+}
+
+/** An incoming request. */
+export interface Asked {
+  readonly call: CallId;
+  readonly port: number;
+  readonly fromIp: string;
+  /** An `AppRequest`, `RawText`, or a request in another protocol. */
+  readonly body: unknown;
+}
+
+/** Result of an outgoing request. */
+export interface Reply {
+  readonly tag: unknown;
+  readonly ok: boolean;
+  readonly body: unknown;
+  readonly error: string;
+}
+
+/** Methods that a server does not need are left out. */
+export interface Server<State extends object = object> {
+  /** Its memory has data of its users, or the progress of its work, which a new start would lose. */
+  readonly holdsData?: true;
+  remember(start: ProcessStart): State;
+  start(run: Run<State>): void;
+  asked?(run: Run<State>, asked: Asked): void;
+  replied?(run: Run<State>, reply: Reply): void;
+  /** Result of `io.connect`, which only opens a connection. */
+  connected?(run: Run<State>, end: { readonly tag: unknown; readonly ok: boolean; readonly error?: string }): void;
+  /** A timer that was set with the event `{ type: 'TIMER', name }`. */
+  timer?(run: Run<State>, name: string): void;
+  /** A process that it started has exited. */
+  ended?(run: Run<State>, process: string, exitCode: number): void;
+  /** SIGTERM. Default: exit status 2, as the Go runtime does as process 1. */
+  stop?(run: Run<State>): void;
+  /** SIGHUP: reload the configuration. */
+  reload?(run: Run<State>): void;
+}
+
+export function memoryOf(server: string, program: Server, start: ProcessStart): ServerMemory {
+  const { args, env, config } = start;
+  return { server, args, env, config: containerConfigOf(config), startedAt: 0, state: program.remember(start) };
+}
+
+/** Writes to the container's log, or to the client of `kubectl exec`. */
+export function print({ me, io }: Run, text: string, stream: 'stdout' | 'stderr' = 'stdout'): void {
+  if (me.config?.output !== undefined) writePipe(io, me.config.output, { stream, text });
+  else if (text !== '') for (const line of text.replace(/\n$/, '').split('\n')) io.log(line);
+}
+
+/** Prints a last line and exits. */
+export function end(run: Run, status: number, text = '', stream: 'stdout' | 'stderr' = 'stderr'): void {
+  if (text !== '') print(run, `${text}\n`, stream);
+  run.io.exit(status);
+}
+
+/** Exit status for features that are not simulated. */
+const NOT_SIMULATED = 64;
+
+/** Exits, with a message in the log and in the pod's events. */
+export function endNotSimulated(run: Run, what: string): void {
+  const { me, io } = run;
+  const message = `not simulated: ${what}`;
+  if (me.config?.isInit === true)
+    io.send(`${io.host}/containerd`, { type: 'STAND_IN', container: me.config.container, message });
+  end(run, NOT_SIMULATED, message);
+}
+
+/** Responds after a delay, unless the client has disconnected by then. */
+export function replyAfter({ io }: Run, call: CallId, response: AppResponse, delayUs: Us): void {
+  if (delayUs <= 0) io.reply(call, response);
+  else io.setTimer(`reply ${call}`, delayUs, { type: 'LATE_REPLY', call, response });
+}
+
+/** @returns undefined, after closing the connection, if the request is not HTTP */
+export function httpRequestOf({ io }: Run, { call, body }: Asked): AppRequest | undefined {
+  if (typeof body === 'object' && body !== null && 'path' in body && typeof body.path === 'string')
+    return body as AppRequest;
+  io.cancel(call, 'malformed HTTP response');
+  return undefined;
+}
+
+/** Whether a request is a probe of the kubelet. Probes are not logged, because they would hide other requests. */
+export function isProbe({ headers }: AppRequest): boolean {
+  return headers?.['User-Agent']?.startsWith('kube-probe') === true;
+}

@@ -1,0 +1,409 @@
+/** Parses a statement. */
+import { notSimulated } from '../errors.ts';
+import { parseExpression, parseItem, parseQuery, parseTableName } from './parse-expression.ts';
+import { parseAlter, parseColumns, parseIndex } from './parse-table.ts';
+import { Reader } from './reader.ts';
+import type { Account, Assignment, Dialect, GrantTarget, SelectItem, Statement } from './syntax.ts';
+
+/** @returns undefined for only blanks and comments */
+export function parseStatement(text: string, dialect: Dialect): Statement | undefined {
+  const reader = new Reader(text.replace(/;\s*$/, ''), dialect);
+  if (reader.isAtEnd()) return undefined;
+  const statement = parseAny(reader);
+  if (!reader.isAtEnd()) throw reader.error();
+  return statement;
+}
+
+type Parse = (reader: Reader) => Statement;
+
+/** First keyword → parser. */
+const STATEMENTS: Readonly<Record<string, Parse>> = {
+  ALTER: parseAlterAny,
+  BEGIN: (reader) => transaction(reader, 'begin'),
+  CHANGE: parseReplicate,
+  COMMIT: (reader) => transaction(reader, 'commit'),
+  CREATE: parseCreate,
+  DELETE: parseDelete,
+  DESC: parseDescribe,
+  DESCRIBE: parseDescribe,
+  DROP: parseDrop,
+  END: (reader) => transaction(reader, 'commit'),
+  EXPLAIN: parseDescribe,
+  FLUSH: (reader) => skip(reader, 'FLUSH'),
+  GRANT: (reader) => parseGrant(reader, false),
+  INSERT: parseInsert,
+  LOCK: (reader) => skip(reader, 'LOCK TABLE'),
+  REPLACE: parseInsert,
+  RESET: (reader) => (reader.dialect === 'mysql' ? parseReplicate(reader) : skip(reader, 'RESET')),
+  REVOKE: (reader) => parseGrant(reader, true),
+  ROLLBACK: (reader) => transaction(reader, 'rollback'),
+  SELECT: parseQuery,
+  SET: parseSet,
+  SHOW: parseShow,
+  START: (reader) =>
+    reader.ahead(1).text.toUpperCase() === 'TRANSACTION' ? transaction(reader, 'begin') : parseReplicate(reader),
+  STOP: parseReplicate,
+  TRUNCATE: parseTruncate,
+  UNLOCK: (reader) => skip(reader, 'UNLOCK TABLES'),
+  UPDATE: parseUpdate,
+  USE: parseUse,
+  WITH: parseQuery,
+};
+
+/** Statements that exist in MySQL or PostgreSQL, but are not simulated. */
+const OTHERS =
+  /^(ANALYZE|CALL|CHECK|CLUSTER|COMMENT|COPY|DEALLOCATE|DECLARE|DO|EXECUTE|HANDLER|IMPORT|INSTALL|KILL|LISTEN|LOAD|MERGE|NOTIFY|OPTIMIZE|PREPARE|PURGE|REFRESH|REINDEX|RELEASE|RENAME|REPAIR|SAVEPOINT|TABLE|VACUUM|VALUES|XA)$/;
+
+function parseAny(reader: Reader): Statement {
+  const word = reader.token.k === 'word' ? reader.token.text.toUpperCase() : '';
+  if (Object.hasOwn(STATEMENTS, word)) return STATEMENTS[word]!(reader);
+  if (OTHERS.test(word)) throw notSimulated(word);
+  throw reader.error();
+}
+
+function skipRest(reader: Reader): void {
+  while (!reader.isAtEnd()) reader.next();
+}
+
+function skip(reader: Reader, tag: string): Statement {
+  skipRest(reader);
+  return { k: 'nothing', tag };
+}
+
+function transaction(reader: Reader, k: 'begin' | 'commit' | 'rollback'): Statement {
+  if (reader.sees('ROLLBACK', 'TO')) throw notSimulated('SAVEPOINT');
+  skipRest(reader);
+  return { k };
+}
+
+function returning(reader: Reader): readonly SelectItem[] {
+  return reader.dialect === 'postgres' && reader.accept('RETURNING') ? reader.list(() => parseItem(reader)) : [];
+}
+
+function parseInsert(reader: Reader): Statement {
+  let conflict: 'fail' | 'skip' | 'replace' = reader.next().text.toUpperCase() === 'REPLACE' ? 'replace' : 'fail';
+  if (reader.accept('IGNORE')) conflict = 'skip';
+  if (!reader.accept('INTO') && reader.dialect === 'postgres') throw reader.error();
+  const table = parseTableName(reader);
+  const named = reader.sees('(') && !/^SELECT$/i.test(reader.ahead(1).text);
+  const columns = named
+    ? reader.inBrackets(() => {
+        const { at } = reader.token;
+        return { name: reader.name(), at };
+      })
+    : [];
+  reader.accept('OVERRIDING', 'SYSTEM', 'VALUE');
+  if (reader.accept('DEFAULT', 'VALUES'))
+    return { k: 'insert', table, columns, rows: [[]], conflict, updates: [], returning: returning(reader) };
+  const hasRows = reader.acceptAny('VALUES', 'VALUE') !== undefined;
+  if (!hasRows && !reader.sees('SELECT')) throw reader.error();
+  const rows = hasRows
+    ? reader.list(() => {
+        if (!reader.accept('(', ')')) return reader.inBrackets(() => parseExpression(reader));
+        return [];
+      })
+    : parseQuery(reader);
+  let updates: readonly Assignment[] = [];
+  if (reader.accept('ON', 'DUPLICATE', 'KEY', 'UPDATE')) updates = reader.list(() => parseAssignment(reader));
+  else if (reader.accept('ON', 'CONFLICT')) {
+    if (reader.sees('(')) reader.inBrackets(() => reader.name());
+    else if (reader.accept('ON', 'CONSTRAINT')) reader.name();
+    reader.expect('DO');
+    if (reader.accept('NOTHING')) conflict = 'skip';
+    else {
+      reader.expect('UPDATE', 'SET');
+      updates = reader.list(() => parseAssignment(reader));
+    }
+  }
+  return { k: 'insert', table, columns, rows, conflict, updates, returning: returning(reader) };
+}
+
+function parseAssignment(reader: Reader): Assignment {
+  const { at } = reader.token;
+  let column = reader.name();
+  while (reader.accept('.')) column = reader.anyName();
+  reader.expect('=');
+  return { column, value: parseExpression(reader), at };
+}
+
+function parseUpdate(reader: Reader): Statement {
+  reader.expect('UPDATE');
+  const table = parseTableName(reader);
+  const alias = reader.accept('AS') || reader.seesName() ? reader.name() : table.name;
+  reader.expect('SET');
+  const set = reader.list(() => parseAssignment(reader));
+  if (reader.sees('FROM')) throw notSimulated('UPDATE … FROM');
+  const where = reader.accept('WHERE') ? parseExpression(reader) : undefined;
+  const limit = reader.accept('LIMIT') ? parseExpression(reader) : undefined;
+  return { k: 'update', table, alias, set, where, limit, returning: returning(reader) };
+}
+
+function parseDelete(reader: Reader): Statement {
+  reader.expect('DELETE', 'FROM');
+  const table = parseTableName(reader);
+  const alias = reader.accept('AS') || reader.seesName() ? reader.name() : table.name;
+  if (reader.sees('USING')) throw notSimulated('DELETE … USING');
+  const where = reader.accept('WHERE') ? parseExpression(reader) : undefined;
+  const limit = reader.accept('LIMIT') ? parseExpression(reader) : undefined;
+  return { k: 'delete', table, alias, where, limit, returning: returning(reader) };
+}
+
+function parseTruncate(reader: Reader): Statement {
+  reader.expect('TRUNCATE');
+  reader.accept('TABLE');
+  const tables = reader.list(() => parseTableName(reader));
+  reader.acceptAny('RESTART IDENTITY', 'CONTINUE IDENTITY');
+  reader.acceptAny('CASCADE', 'RESTRICT');
+  return { k: 'truncate', tables };
+}
+
+function parseUse(reader: Reader): Statement {
+  reader.expect('USE');
+  return { k: 'use', database: reader.anyName() };
+}
+
+function isLenient(reader: Reader): boolean {
+  return reader.accept('IF', 'NOT', 'EXISTS') || reader.accept('IF', 'EXISTS');
+}
+
+function parseCreate(reader: Reader): Statement {
+  reader.expect('CREATE');
+  const kind = reader.acceptAny(
+    'TABLE', 'TEMPORARY TABLE', 'TEMP TABLE', 'UNLOGGED TABLE', 'DATABASE', 'SCHEMA', 'USER', 'ROLE', 'UNIQUE INDEX', 'INDEX', 'EXTENSION',
+  ); // biome-ignore format: a list of words reads best as running text
+  const isMysql = reader.dialect === 'mysql';
+  switch (kind) {
+    case 'TABLE':
+    case 'UNLOGGED TABLE': {
+      const lenient = isLenient(reader);
+      const table = parseTableName(reader);
+      const parts = reader.sees('(') ? parseColumns(reader) : { columns: [], keys: [], references: [], checks: [] };
+      // Skips table options such as ENGINE=InnoDB and TABLESPACE.
+      while (!reader.isAtEnd() && !reader.sees('AS') && !reader.sees('SELECT')) reader.next();
+      const as = reader.accept('AS') || reader.sees('SELECT') ? parseQuery(reader) : undefined;
+      if (as === undefined && parts.columns.length === 0 && isMysql) throw reader.error();
+      return { k: 'create table', table, isLenient: lenient, ...parts, as };
+    }
+    case 'SCHEMA':
+      if (!isMysql) throw notSimulated('schemas other than public');
+      return createDatabase(reader);
+    case 'DATABASE':
+      return createDatabase(reader);
+    case 'USER':
+    case 'ROLE':
+      return parseUser(reader, true, kind === 'USER');
+    case 'INDEX':
+    case 'UNIQUE INDEX':
+      return parseIndex(reader, kind === 'UNIQUE INDEX');
+    case 'EXTENSION':
+      throw notSimulated('extensions');
+    default:
+      if (/^(OR|VIEW|FUNCTION|PROCEDURE|TRIGGER|EVENT|SEQUENCE|TYPE|TEMP|MATERIALIZED|DOMAIN)/i.test(reader.token.text))
+        throw notSimulated(`CREATE ${reader.token.text.toUpperCase()}`);
+      if (kind !== undefined) throw notSimulated(`CREATE ${kind}`);
+      throw reader.error();
+  }
+}
+
+function createDatabase(reader: Reader): Statement {
+  const lenient = isLenient(reader);
+  const name = reader.name();
+  let owner: string | undefined;
+  while (!reader.isAtEnd()) {
+    if (reader.accept('OWNER')) {
+      reader.accept('=');
+      owner = reader.name();
+    } else reader.next();
+  }
+  return { k: 'create database', name, isLenient: lenient, owner };
+}
+
+/** Parses a user name: `'app'@'%'`, `app`, `"App"`. */
+function parseAccount(reader: Reader): Account {
+  const name = reader.accept('CURRENT_USER') ? '' : reader.anyName();
+  if (reader.token.k === 'variable') return { name, host: reader.next().text.slice(1) };
+  if (reader.accept('@')) return { name, host: reader.anyName() };
+  return { name, host: '%' };
+}
+
+function parseUser(reader: Reader, isNew: boolean, canLogIn: boolean): Statement {
+  const lenient = isLenient(reader);
+  const account = parseAccount(reader);
+  const attributes: string[] = canLogIn ? ['LOGIN'] : [];
+  let password: string | undefined;
+  while (!reader.isAtEnd()) {
+    if (reader.accept('IDENTIFIED')) {
+      if (reader.accept('WITH')) reader.anyName();
+      if (reader.accept('BY')) password = reader.literal();
+      else if (reader.accept('AS')) throw notSimulated('IDENTIFIED … AS');
+    } else if (reader.accept('PASSWORD') && !reader.acceptAny('EXPIRE', 'HISTORY', 'REQUIRE', 'REUSE')) {
+      password = reader.accept('NULL') ? '' : reader.literal();
+    } else if (!reader.isAtEnd()) attributes.push(reader.next().text.toUpperCase());
+  }
+  return { k: 'user', isNew, account, password, attributes, isLenient: lenient };
+}
+
+function parseDrop(reader: Reader): Statement {
+  reader.expect('DROP');
+  const kind = reader.acceptAny('TABLE', 'DATABASE', 'SCHEMA', 'USER', 'ROLE');
+  if (kind === undefined) {
+    if (
+      /^(VIEW|INDEX|FUNCTION|PROCEDURE|TRIGGER|EVENT|SEQUENCE|TYPE|EXTENSION|OWNED|TEMPORARY)$/i.test(reader.token.text)
+    )
+      throw notSimulated(`DROP ${reader.token.text.toUpperCase()}`);
+    throw reader.error();
+  }
+  const lenient = isLenient(reader);
+  if (kind === 'USER' || kind === 'ROLE')
+    return { k: 'drop user', accounts: reader.list(() => parseAccount(reader)), isLenient: lenient };
+  if (kind === 'TABLE') {
+    const tables = reader.list(() => parseTableName(reader));
+    const cascades = reader.acceptAny('CASCADE', 'RESTRICT') === 'CASCADE';
+    return { k: 'drop table', tables, isLenient: lenient, cascades };
+  }
+  if (kind === 'SCHEMA' && reader.dialect === 'postgres') throw notSimulated('DROP SCHEMA');
+  const name = reader.name();
+  if (reader.accept('WITH')) reader.inBrackets(() => reader.next());
+  return { k: 'drop database', name, isLenient: lenient };
+}
+
+function parseAlterAny(reader: Reader): Statement {
+  reader.expect('ALTER');
+  if (reader.accept('TABLE')) return parseAlter(reader);
+  const kind = reader.acceptAny('USER', 'ROLE');
+  if (kind !== undefined) return parseUser(reader, false, false);
+  throw notSimulated(`ALTER ${reader.token.text.toUpperCase()}`);
+}
+
+function parseGrant(reader: Reader, isTaken: boolean): Statement {
+  reader.next();
+  const privileges: string[] = [];
+  do {
+    let words = '';
+    while (reader.token.k === 'word' && !reader.sees('ON') && !reader.sees('TO') && !reader.sees('FROM'))
+      words += `${words === '' ? '' : ' '}${reader.next().text.toUpperCase()}`;
+    if (reader.sees('(')) throw notSimulated('privileges for columns');
+    if (words === '') throw reader.error();
+    privileges.push(words.replace(/^ALL PRIVILEGES$/, 'ALL'));
+  } while (reader.accept(','));
+  const on: GrantTarget = reader.accept('ON')
+    ? parseTarget(reader)
+    : { kind: 'role', database: '', table: '', at: reader.token.at };
+  reader.expect(isTaken ? 'FROM' : 'TO');
+  const to = reader.list(() => parseAccount(reader));
+  if (reader.sees('IDENTIFIED')) throw reader.error();
+  skipRest(reader);
+  return { k: 'grant', isTaken, privileges, on, to };
+}
+
+function parseTarget(reader: Reader): GrantTarget {
+  const { at } = reader.token;
+  const kind = reader.acceptAny(
+    'DATABASE',
+    'SCHEMA',
+    'ALL TABLES IN SCHEMA',
+    'ALL SEQUENCES IN SCHEMA',
+    'SEQUENCE',
+    'TABLE',
+  );
+  if (kind === 'DATABASE') return { kind: 'database', database: reader.name(), table: '', at };
+  if (kind === 'SCHEMA') return { kind: 'schema', database: '', table: reader.name(), at };
+  if (kind?.startsWith('ALL')) {
+    reader.name();
+    return { kind: 'everything', database: '', table: kind.startsWith('ALL TABLES') ? '*' : '', at };
+  }
+  const first = reader.accept('*') ? '*' : reader.name();
+  if (!reader.accept('.')) return { kind: 'table', database: '', table: first, at };
+  const second = reader.accept('*') ? '*' : reader.anyName();
+  if (first === '*') return { kind: 'everything', database: '*', table: '*', at };
+  return { kind: second === '*' ? 'database' : 'table', database: first.replaceAll('\\_', '_'), table: second, at };
+}
+
+function parseSet(reader: Reader): Statement {
+  reader.expect('SET');
+  const scope = reader.acceptAny('GLOBAL', 'SESSION', 'LOCAL', 'PERSIST') === undefined ? 'session' : 'global';
+  if (reader.sees('NAMES') || reader.sees('TRANSACTION') || reader.sees('CHARACTER')) return skip(reader, 'SET');
+  if (reader.sees('PASSWORD') || reader.sees('ROLE')) throw notSimulated(`SET ${reader.token.text.toUpperCase()}`);
+  const { k, text } = reader.token;
+  const isUser = k === 'variable' && !text.startsWith('@@');
+  const name = k === 'variable' ? reader.next().text.replace(/^@@?((global|session|local)\.)?/i, '') : reader.name();
+  if (!reader.accept('=') && !reader.accept(':=') && !reader.accept('TO')) throw reader.error();
+  // In `SET search_path TO public`, the unquoted word is a string.
+  const { at } = reader.token;
+  const isWord = reader.token.k === 'word' && !isUser;
+  const value = isWord ? ({ k: 'value', value: reader.next().text, at } as const) : parseExpression(reader);
+  // Dumps set several variables in one statement; only the first is applied.
+  if (reader.sees(',')) skipRest(reader);
+  return { k: 'set', name, scope: isUser ? 'user' : scope, value };
+}
+
+function parseShow(reader: Reader): Statement {
+  reader.expect('SHOW');
+  const show = { of: undefined, like: undefined, account: undefined, where: undefined };
+  if (reader.dialect === 'postgres') {
+    let what = '';
+    while (!reader.isAtEnd()) what += reader.next().text.toLowerCase();
+    return { k: 'show', what, ...show };
+  }
+  reader.acceptAny('FULL', 'GLOBAL', 'SESSION');
+  const what = reader.acceptAny(
+    'DATABASES', 'SCHEMAS', 'TABLES', 'COLUMNS', 'FIELDS', 'VARIABLES', 'STATUS', 'GRANTS', 'PROCESSLIST', 'WARNINGS', 'ERRORS', 'ENGINES',
+    'CREATE TABLE', 'CREATE DATABASE', 'INDEX', 'INDEXES', 'KEYS', 'SLAVE STATUS', 'REPLICA STATUS', 'MASTER STATUS', 'BINARY LOG STATUS',
+    'TABLE STATUS', 'SLAVE HOSTS', 'REPLICAS', 'BINARY LOGS', 'PLUGINS', 'CHARACTER SET', 'COLLATION',
+  ); // biome-ignore format: a list of words reads best as running text
+  if (what === undefined) throw reader.error();
+  if (what.startsWith('CREATE')) {
+    isLenient(reader);
+    return { k: 'show', what, ...show, of: parseTableName(reader) };
+  }
+  if (what === 'GRANTS')
+    return { k: 'show', what, ...show, account: reader.accept('FOR') ? parseAccount(reader) : undefined };
+  let of = reader.acceptAny('FROM', 'IN') ? parseTableName(reader) : undefined;
+  if (of !== undefined && reader.acceptAny('FROM', 'IN')) of = { ...of, database: reader.name() };
+  const like = reader.accept('LIKE') ? reader.literal() : undefined;
+  const where = reader.accept('WHERE') ? parseExpression(reader) : undefined;
+  return { k: 'show', what, of, like, account: undefined, where };
+}
+
+function parseDescribe(reader: Reader): Statement {
+  const word = reader.next().text.toUpperCase();
+  if (reader.dialect === 'postgres' || reader.sees('SELECT')) {
+    if (word === 'EXPLAIN' || reader.dialect === 'mysql') throw notSimulated('EXPLAIN');
+    throw reader.error();
+  }
+  return {
+    k: 'show',
+    what: 'COLUMNS',
+    of: parseTableName(reader),
+    like: undefined,
+    account: undefined,
+    where: undefined,
+  };
+}
+
+/** Parses `CHANGE MASTER TO MASTER_HOST='mysql-0'`, `START REPLICA` and similar statements. */
+function parseReplicate(reader: Reader): Statement {
+  const word = reader.next().text.toUpperCase();
+  const what = reader.acceptAny(
+    'MASTER TO',
+    'REPLICATION SOURCE TO',
+    'SLAVE',
+    'REPLICA',
+    'MASTER',
+    'BINARY LOGS AND GTIDS',
+  );
+  if (what === undefined) throw reader.error();
+  const settings: Record<string, string> = {};
+  if (word === 'CHANGE')
+    reader.list(() => {
+      const name = reader
+        .anyName()
+        .toUpperCase()
+        .replace(/^MASTER_/, 'SOURCE_');
+      reader.expect('=');
+      settings[name] = reader.next().text;
+    });
+  skipRest(reader);
+  const action = word === 'CHANGE' ? 'configure' : word === 'START' ? 'start' : word === 'STOP' ? 'stop' : 'reset';
+  return { k: 'replicate', action, settings };
+}

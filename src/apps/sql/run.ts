@@ -1,0 +1,136 @@
+/** Runs one statement in a session. */
+import { LimitError } from '../../lib/limit.ts';
+import { isStackOverflow } from '../../lib/stack-overflow.ts';
+import { demandAdmin, isSuperuser } from './access.ts';
+import { insert, remove, truncate, update } from './change.ts';
+import {
+  alterTable,
+  alterUser,
+  createDatabase,
+  createIndex,
+  createTable,
+  createUser,
+  done,
+  dropDatabase,
+  dropTable,
+  dropUser,
+  grant,
+  use,
+} from './define.ts';
+import { abortedTransaction, notSimulated, readOnlyServer, unknownVariable } from './errors.ts';
+import { evaluate } from './evaluate.ts';
+import { parseStatement } from './parse/parse.ts';
+import type { Statement } from './parse/syntax.ts';
+import type { Result } from './result.ts';
+import { scopeOf, select } from './select.ts';
+import type { Session } from './session.ts';
+import { show } from './show.ts';
+import { textOf } from './values.ts';
+
+/** Replication statements, which the server handles itself because they need the network. */
+export type Replicate = (statement: Extract<Statement, { k: 'replicate' }>) => void;
+
+/** @returns undefined for an empty statement. Throws `SqlError` after undoing the statement's changes. */
+export function runStatement(session: Session, text: string, replicate: Replicate): Result | undefined {
+  const { store } = session;
+  session.steps = 0;
+  try {
+    const statement = parseStatement(text, session.facts.dialect);
+    if (statement === undefined) return undefined;
+    demandWritable(session, statement);
+    if (session.hasFailed && statement.k !== 'rollback' && statement.k !== 'commit') throw abortedTransaction();
+    return run(session, statement, replicate);
+  } catch (error) {
+    session.store = store;
+    session.hasFailed = session.facts.dialect === 'postgres' && session.before !== undefined;
+    if (isStackOverflow(error)) throw notSimulated('so much data or nesting in one statement');
+    throw error instanceof LimitError ? notSimulated(error.what) : error;
+  }
+}
+
+const READS = /^(select|show|use|set|begin|commit|rollback|nothing|replicate)$/;
+
+/** Throws if the server is read-only, as replicas are. */
+function demandWritable(session: Session, { k }: Statement): void {
+  const { settings } = session.facts;
+  if (READS.test(k) || session.facts.dialect === 'postgres') return;
+  if (settings.get('super_read_only') === 'ON') throw readOnlyServer('--super-read-only');
+  if (settings.get('read_only') === 'ON' && !isSuperuser(session)) throw readOnlyServer('--read-only');
+}
+
+function run(session: Session, statement: Statement, replicate: Replicate): Result {
+  switch (statement.k) {
+    case 'select': {
+      const { columns, rows } = select(session, statement);
+      const { dialect } = session.facts;
+      const cells = rows.map((row) => row.map((value) => (value === null ? null : textOf(value, dialect))));
+      return { k: 'rows', columns, rows: cells, tag: '' };
+    }
+    case 'insert':
+      return insert(session, statement);
+    case 'update':
+      return update(session, statement);
+    case 'delete':
+      return remove(session, statement);
+    case 'truncate':
+      return truncate(session, statement);
+    case 'create table':
+      return createTable(session, statement);
+    case 'drop table':
+      return dropTable(session, statement);
+    case 'alter table':
+      return alterTable(session, statement);
+    case 'create index':
+      return createIndex(session, statement);
+    case 'create database':
+      return createDatabase(session, statement);
+    case 'drop database':
+      return dropDatabase(session, statement);
+    case 'use':
+      return use(session, statement);
+    case 'user':
+      return statement.isNew ? createUser(session, statement) : alterUser(session, statement);
+    case 'drop user':
+      return dropUser(session, statement);
+    case 'grant':
+      return grant(session, statement);
+    case 'begin':
+      session.before ??= session.store;
+      return done('BEGIN');
+    case 'commit':
+    case 'rollback': {
+      const isUndone = statement.k === 'rollback' || session.hasFailed;
+      if (isUndone && session.before !== undefined) session.store = session.before;
+      session.before = undefined;
+      session.hasFailed = false;
+      return done(isUndone ? 'ROLLBACK' : 'COMMIT');
+    }
+    case 'set':
+      return set(session, statement);
+    case 'show':
+      return show(session, statement);
+    case 'replicate':
+      demandAdmin(session, 'SUPER, REPLICATION_SLAVE_ADMIN', '');
+      replicate(statement);
+      return done('');
+    case 'nothing':
+      return done(statement.tag);
+  }
+}
+
+function set(session: Session, { name, scope, value }: Extract<Statement, { k: 'set' }>): Result {
+  const { facts } = session;
+  const found = value.k === 'default' ? null : evaluate(value, scopeOf(session));
+  const key = name.toLowerCase();
+  if (scope === 'user') session.variables.set(key, found);
+  else if (!facts.settings.has(key)) throw unknownVariable(name);
+  else if (scope === 'global') {
+    demandAdmin(session, 'SUPER, SYSTEM_VARIABLES_ADMIN', 'permission denied to set parameter');
+    facts.settings.set(key, settingText(textOf(found, facts.dialect)));
+  } else if (key === 'foreign_key_checks') throw notSimulated('SET foreign_key_checks');
+  return done('SET');
+}
+
+function settingText(text: string): string {
+  return /^(on|off)$/i.test(text) ? text.toUpperCase() : text;
+}

@@ -1,0 +1,71 @@
+/** Formats parts of table definitions as the servers print them. */
+import type { ForeignKeyWords } from './errors.ts';
+import type { ColumnDefinition, ColumnType, Reference } from './parse/syntax.ts';
+import type { Table } from './store.ts';
+
+const quoted = (names: readonly string[]) => names.map((name) => `\`${name}\``).join(', ');
+
+export function foreignKeyWords({ name, columns, table, targets, onDelete }: Reference): ForeignKeyWords {
+  const end = onDelete === '' ? '' : ` ON DELETE ${onDelete}`;
+  const text = `CONSTRAINT \`${name}\` FOREIGN KEY (${quoted(columns)}) REFERENCES \`${table}\` (${quoted(targets)})${end}`;
+  return { name, text, columns, table, targets };
+}
+
+/** A column's default, without quotes. */
+export function bareDefault({ default: usual }: ColumnDefinition): string | null {
+  if (usual === undefined || /^null$/i.test(usual)) return null;
+  if (/^(true|false)$/i.test(usual)) return /^true$/i.test(usual) ? '1' : '0';
+  if (isNow(usual)) return 'CURRENT_TIMESTAMP';
+  return usual.replace(/^(['"])([\s\S]*)\1$/, '$2');
+}
+
+export function isNow(usual: string): boolean {
+  return /^(now\(\)|current_timestamp(\(\))?|localtimestamp)$/i.test(usual);
+}
+
+/** Display widths of integer types, signed and unsigned, which MariaDB and older versions of MySQL print. */
+const WIDTHS: Readonly<Record<string, readonly [number, number]>> = {
+  tinyint: [4, 3],
+  smallint: [6, 5],
+  mediumint: [9, 8],
+  int: [11, 10],
+  bigint: [20, 20],
+};
+
+/** @param version  of the server */
+export function typeText(type: ColumnType, version: string): string {
+  const [, word = '', rest = ''] = /^(\w+)( unsigned)?$/.exec(type.name) ?? [];
+  const isOld = version.includes('MariaDB') || version.startsWith('5.');
+  if (!isOld || !Object.hasOwn(WIDTHS, word)) return type.name;
+  return `${word}(${WIDTHS[word]![rest === '' ? 0 : 1]})${rest}`;
+}
+
+/** Result of MySQL's `SHOW CREATE TABLE`. */
+export function createStatement({ name, columns, keys, references, checks, counter }: Table, version: string): string {
+  const charset = 'utf8mb4 COLLATE=utf8mb4_0900_ai_ci';
+  const lines = columns.map((column) => {
+    const usual = bareDefault(column);
+    const isText = column.type.kind === 'text' && !/^(varchar|char|enum|set)/.test(column.type.name);
+    const value =
+      usual === null
+        ? 'NULL'
+        : isNow(usual) || usual === 'CURRENT_TIMESTAMP'
+          ? usual
+          : `'${usual.replaceAll("'", "''")}'`;
+    const written = column.isCounted
+      ? ' AUTO_INCREMENT'
+      : usual === null && (column.isRequired || isText)
+        ? ''
+        : ` DEFAULT ${value}`;
+    return `\`${column.name}\` ${typeText(column.type, version)}${column.isRequired ? ' NOT NULL' : column.type.name === 'timestamp' ? ' NULL' : ''}${written}`;
+  });
+  for (const key of keys) {
+    const start =
+      key.kind === 'primary' ? 'PRIMARY KEY' : `${key.kind === 'unique' ? 'UNIQUE ' : ''}KEY \`${key.name}\``;
+    lines.push(`${start} (${quoted(key.columns).replaceAll(', ', ',')})`);
+  }
+  for (const reference of references) lines.push(foreignKeyWords(reference).text);
+  for (const check of checks) lines.push(`CONSTRAINT \`${check.name}\` CHECK ((${check.condition}))`);
+  const next = columns.some(({ isCounted }) => isCounted) && counter.next > 1 ? ` AUTO_INCREMENT=${counter.next}` : '';
+  return `CREATE TABLE \`${name}\` (\n  ${lines.join(',\n  ')}\n) ENGINE=InnoDB${next} DEFAULT CHARSET=${charset}`;
+}

@@ -1,0 +1,175 @@
+/** The program of an image that the user describes in the cluster file. `api/own-image.ts` explains the description. */
+import { setup } from 'xstate';
+import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+import { GRPC_HEALTH_PATH, healthResponse } from '../../k8s/api/protocols/grpc-health.ts';
+import type { OwnProgram } from '../../k8s/api/protocols/own-image.ts';
+import { quantityMilliValue } from '../../k8s/api/quantity.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { ProcessStart, Program } from '../../kernel/kernel.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { parseDuration } from '../../lib/time/time.ts';
+import { SECOND, type Us } from '../../lib/units.ts';
+import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
+import { lookUpImage } from '../../linux/containerd/images.ts';
+import { routeFor } from '../shared/go-http.ts';
+import { allowReview, contentTypeOf, exitWith, isExec, likelyPorts, NOT_SIMULATED, print } from './stand-in.ts';
+
+interface OwnMemory {
+  readonly image: string;
+  readonly command: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly config: ContainerProcessConfig | undefined;
+  isStopping: boolean;
+}
+
+type OwnEvent =
+  | { type: 'READY' }
+  | { type: 'UNHEALTHY' }
+  | { type: 'EXIT'; code: number }
+  | { type: 'REQUEST'; call: CallId; body: AppRequest | undefined }
+  | { type: 'SIGTERM' };
+
+export const ownProgramMachine = setup({
+  types: {} as { context: Context<OwnMemory, Io>; events: OwnEvent },
+}).createMachine({
+  id: 'own-program',
+  context: givenByKernel,
+  initial: 'Starting',
+  on: {
+    SIGTERM: { actions: ({ context: { me, io } }) => stop(me, io) },
+    EXIT: { actions: ({ context, event }) => context.io.exit(event.code) },
+  },
+  states: {
+    Starting: {
+      entry: ({ context: { me, io } }) => start(me, io),
+      on: { READY: { target: 'Serving', actions: ({ context: { me, io } }) => getReady(me, io) } },
+    },
+    Serving: {
+      on: {
+        REQUEST: { actions: ({ context: { me, io }, event }) => io.reply(event.call, responseTo(me, io, event.body)) },
+        UNHEALTHY: 'Unhealthy',
+      },
+    },
+    Unhealthy: {
+      on: { REQUEST: { actions: ({ context, event }) => context.io.reply(event.call, failureOf(event.body)) } },
+    },
+  },
+});
+
+export const ownProgram: Program = {
+  name: 'own-program',
+  machine: ownProgramMachine,
+  saving: { version: 1, holdsData: true },
+  init: ({ args: [image = '', ...command], env, config }: ProcessStart): OwnMemory => ({
+    image,
+    command,
+    env,
+    config: containerConfigOf(config),
+    isStopping: false,
+  }),
+};
+
+/** The description for a command line, and whether `commands` has an entry for it. */
+function describe(io: Io, image: string, command: readonly string[]): OwnProgram & { readonly isCommand: boolean } {
+  const found = lookUpImage(image, io.published());
+  const own = (found.ok && found.image.own) || {};
+  const special = Object.entries(own.commands ?? {}).find(([word]) => command.includes(word))?.[1];
+  return { ...own, ...special, isCommand: special !== undefined };
+}
+
+function durationOf(text: string | undefined): Us | undefined {
+  return text === undefined ? undefined : parseDuration(text);
+}
+
+function timesOf({ readyAfter, unhealthyAfter }: OwnProgram): { readonly readyUs: Us; readonly unhealthyUs: Us } {
+  return {
+    readyUs: durationOf(readyAfter) ?? SECOND,
+    unhealthyUs: durationOf(unhealthyAfter) ?? Number.POSITIVE_INFINITY,
+  };
+}
+
+function start(me: OwnMemory, io: Io): void {
+  const { command, config, env } = me;
+  const program = describe(io, me.image, command);
+  const missing = program.needs?.find((name) => (env[name] ?? '') === '');
+  if (config?.isProbe === true && !program.isCommand) probe(me, io, program);
+  else if (isExec(io) && !program.isCommand) exitWith(io, config, NOT_SIMULATED, `not simulated: ${command.join(' ')}`);
+  else if (missing !== undefined)
+    exitWith(io, config, 1, `${command[0]}: the environment variable ${missing} is not set`);
+  else run(me, io, program);
+}
+
+function run({ command, config }: OwnMemory, io: Io, program: OwnProgram): void {
+  const { logs = [`not simulated: ${command[0]}. What runs in its place follows \`images\` of the cluster.`], cpu } =
+    program;
+  print(io, config, 'stdout', logs.join('\n'));
+  if (cpu !== undefined) io.spin(quantityMilliValue(cpu) / 1_000);
+  const { readyUs } = timesOf(program);
+  io.setTimer('ready', readyUs, { type: 'READY' });
+  const exits = program.exits ?? (isTask(io, config) ? {} : undefined);
+  if (exits !== undefined)
+    io.setTimer('exit', durationOf(exits.after) ?? readyUs, { type: 'EXIT', code: exits.code ?? 0 });
+}
+
+/** Whether somebody waits for its end: a Job, the pod's other containers, or the caller of `kubectl exec`. */
+function isTask(io: Io, config: ContainerProcessConfig | undefined): boolean {
+  return config?.expected?.ends !== undefined || isExec(io);
+}
+
+/** The command of a probe or a hook succeeds while the container's program is healthy. */
+function probe({ command, config }: OwnMemory, io: Io, usual: OwnProgram): void {
+  const neighbours = io
+    .processes()
+    .filter((process) => containerConfigOf(process.config)?.container === config?.container);
+  const server = neighbours.find(({ program, id }) => program === ownProgram.name && id !== io.self) ?? neighbours[0];
+  const { readyUs, unhealthyUs } = timesOf(
+    server?.program === ownProgram.name ? describe(io, server.args[0] ?? '', server.args.slice(1)) : usual,
+  );
+  const ageUs = io.now - (server?.startedAt ?? io.now);
+  if (ageUs >= readyUs && ageUs < unhealthyUs) io.exit(0);
+  else exitWith(io, config, 1, `${command[0]}: the server is ${ageUs < readyUs ? 'not ready' : 'unhealthy'}`);
+}
+
+function getReady(me: OwnMemory, io: Io): void {
+  const program = describe(io, me.image, me.command);
+  const { listens, writes = {} } = program;
+  for (const [path, text] of Object.entries(writes)) {
+    const problem = io.writeFile(path, text);
+    if (problem !== undefined) {
+      exitWith(io, me.config, 1, `open ${path}: ${problem}`);
+      return;
+    }
+  }
+  // A task that shares the pod's network with a server must not take its ports.
+  const ports = isTask(io, me.config) && program.exits?.after === undefined ? [] : (listens ?? likelyPorts(me.config));
+  const [taken] = isExec(io) ? [] : ports.filter((port) => !io.listen(port));
+  // Guessed ports may belong to another container of the pod.
+  if (taken !== undefined && listens !== undefined)
+    exitWith(io, me.config, 1, `listen tcp 0.0.0.0:${taken}: bind: address already in use`);
+  const { readyUs, unhealthyUs } = timesOf(program);
+  if (Number.isFinite(unhealthyUs)) io.setTimer('unhealthy', Math.max(0, unhealthyUs - readyUs), { type: 'UNHEALTHY' });
+}
+
+/** It serves until it exits, like a server that finishes its requests. */
+function stop(me: OwnMemory, io: Io): void {
+  if (me.isStopping) return;
+  me.isStopping = true;
+  io.setTimer('stop', durationOf(describe(io, me.image, me.command).stopsAfter) ?? 0, { type: 'EXIT', code: 0 });
+}
+
+function responseTo(me: OwnMemory, io: Io, request: AppRequest | undefined): AppResponse {
+  const path = (request?.path ?? '/').replace(/[?#].*/, '');
+  if (path === GRPC_HEALTH_PATH) return healthResponse('SERVING');
+  const page = routeFor(describe(io, me.image, me.command).http ?? {}, path);
+  if (page === undefined) return allowReview(request) ?? textResponse(200, `${me.image} on ${io.hostname}\n`);
+  if (typeof page === 'number') return textResponse(page, '');
+  return typeof page === 'string' ? textResponse(200, page) : textResponse(page.status ?? 200, page.body ?? '');
+}
+
+function failureOf(request: AppRequest | undefined): AppResponse {
+  return request?.path === GRPC_HEALTH_PATH ? healthResponse('NOT_SERVING') : textResponse(500, 'unhealthy\n');
+}
+
+function textResponse(status: number, body: string): AppResponse {
+  return { status, headers: { 'Content-Type': contentTypeOf(body) }, body };
+}

@@ -1,0 +1,367 @@
+/**
+ * Replaces programs of images that are not simulated. It starts like the real one, listens on its ports, responds with a page that says so, and exits on
+ * SIGTERM. `images/image-data.ts` describes its data.
+ */
+
+import { setup } from 'xstate';
+import { newKeyId } from '../../k8s/api/certificates/certificate.ts';
+import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+import { GRPC_HEALTH_PATH, healthResponse } from '../../k8s/api/protocols/grpc-health.ts';
+import { apiRequest, createApiClient, inClusterConfig, inClusterNamespace } from '../../k8s/client/api-client.ts';
+import type { CallId, Io, ServerTls } from '../../kernel/io.ts';
+import type { ProcessStart, Program } from '../../kernel/kernel.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { encodeBase64 } from '../../lib/base64.ts';
+import { steadyRegex } from '../../lib/regex/steady-regex.ts';
+import { SECOND } from '../../lib/units.ts';
+import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
+import { lookUpImage, type RegistryImage } from '../../linux/containerd/images.ts';
+import type { Page, StandIn } from '../catalogue/image-data.ts';
+import { localhostPair } from '../catalogue/localhost-certificate.ts';
+import { askServer, type Outcome, problemWith, type Wanted, wantedServer } from '../shared/backend-requests.ts';
+import { isOwnDirectory, isWritable } from '../shared/databases/entrypoint.ts';
+import { routeFor } from '../shared/go-http.ts';
+import { allowReview, contentTypeOf, exitWith, isExec, likelyPorts, NOT_SIMULATED } from './stand-in.ts';
+
+interface StandInMemory {
+  /** Image name: `docker.io/library/mysql:8.4`. */
+  readonly image: string;
+  /** Command line: `mysqld --verbose`. */
+  readonly command: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly config: ContainerProcessConfig | undefined;
+}
+
+type StandInEvent =
+  | { type: 'STARTED' }
+  | { type: 'REQUEST'; call: CallId; port: number; fromIp: string; body: AppRequest }
+  /** A Secret was created, or a server it depends on responded. */
+  | ({ type: 'REPLY'; tag: unknown } & Outcome)
+  /** A health check has connected to the server. */
+  | ({ type: 'CONNECTED'; tag: unknown } & Outcome)
+  /** Try again to reach the servers it depends on. */
+  | { type: 'RETRY' }
+  | { type: 'READY' }
+  | { type: 'STDIN_EOF' }
+  | { type: 'SIGTERM' };
+
+type Args<E extends StandInEvent['type']> = {
+  context: Context<StandInMemory, Io>;
+  event: Extract<StandInEvent, { type: E }>;
+};
+
+export const standInMachine = setup({
+  types: {} as { context: Context<StandInMemory, Io>; events: StandInEvent },
+  actions: {
+    start: ({ context: { me, io } }) => start(me, io),
+    stop: ({ context: { me, io } }) => io.exit(imageOf(me)?.standIn.stopStatus ?? 0),
+  },
+}).createMachine({
+  id: 'stand-in',
+  context: givenByKernel,
+  initial: 'Starting',
+  on: { SIGTERM: { actions: 'stop' } },
+  states: {
+    Starting: {
+      entry: 'start',
+      on: {
+        STARTED: { actions: ({ context: { me, io } }) => askNext(me, io, 0) },
+        RETRY: { actions: ({ context: { me, io } }) => askNext(me, io, 0) },
+        READY: 'Serving',
+        CONNECTED: { actions: answered },
+        REPLY: { actions: answered },
+        STDIN_EOF: { actions: ({ context }) => context.io.exit(0) },
+      },
+    },
+    Serving: {
+      entry: ({ context: { me, io } }) => listen(me, io),
+      on: { REQUEST: { actions: answer }, CONNECTED: { actions: answered }, REPLY: { actions: answered } },
+    },
+  },
+});
+
+export const standInProgram: Program = {
+  name: 'stand-in',
+  machine: standInMachine,
+  saving: { version: 1, holdsData: false },
+  init: ({ args: [image = '', ...command], env, config }: ProcessStart): StandInMemory => ({
+    image,
+    command,
+    env,
+    config: containerConfigOf(config),
+  }),
+};
+
+function imageOf(me: StandInMemory): RegistryImage | undefined {
+  const found = lookUpImage(me.image);
+  return found.ok ? found.image : undefined;
+}
+
+/** What the program does, depending on its command line. */
+type Behaviour =
+  | { readonly k: 'ends'; readonly status: number; readonly text: string }
+  /** Health check: prints the text if the port accepts connections. */
+  | { readonly k: 'checks'; readonly port: number; readonly text: string }
+  | { readonly k: 'reads input' }
+  /** Creates a Secret, then exits. */
+  | { readonly k: 'makes a secret' }
+  /** Exits successfully without doing anything, because other containers wait for it. */
+  | { readonly k: 'does nothing' }
+  | { readonly k: 'serves'; readonly startSeconds: number };
+
+function behaviourOf(me: StandInMemory, io: Io): Behaviour {
+  const line = me.command.join(' ');
+  const notSimulated: Behaviour = { k: 'ends', status: NOT_SIMULATED, text: `not simulated: ${line}` };
+  const image = imageOf(me);
+  if (image === undefined) return notSimulated;
+  const { answers = {}, checks = {}, needs, refuses = [], keeps, startSeconds = 1 } = image.standIn;
+  const known = Object.entries(answers).find(([start]) => `${line} `.startsWith(`${start} `))?.[1];
+  if (known !== undefined) return { k: 'ends', status: 0, text: known.replaceAll('{version}', image.version) };
+  const check = Object.keys(checks).find((words) => words.split(' ').every((word) => line.includes(word)));
+  const [port] = portsOf(me, image).all;
+  if (check !== undefined && port !== undefined) return { k: 'checks', port, text: checks[check] ?? '' };
+  const probed = port ?? me.config?.expected?.ports[0];
+  if (me.config?.isProbe === true) return probed === undefined ? ALIVE : { k: 'checks', port: probed, text: '' };
+  if (isTool(me)) {
+    if (secretOf(me) !== undefined) return { k: 'makes a secret' };
+    if (me.command.length > 1 && isInitializing(me, io)) return { k: 'does nothing' };
+    if (me.command.length > 1) return notSimulated;
+    return me.config?.keepsStdin === true ? { k: 'reads input' } : { k: 'ends', status: 0, text: '' };
+  }
+  // A second server in the container would find its ports and files in use.
+  if (isExec(io)) return notSimulated;
+  const isSet = (variable: string) => (me.env[variable] || me.env[`${variable}_FILE`] || '') !== '';
+  const lacksVariable = needs?.oneOf !== undefined && !needs.oneOf.some(isSet);
+  const lacksFile = needs?.file !== undefined && io.readFile(needs.file) === undefined;
+  if (needs !== undefined && (lacksVariable || lacksFile))
+    return { k: 'ends', status: needs.status ?? 1, text: needs.message };
+  const refusal = refuses.find(
+    ({ version = '', command = '', variable: [name, value] = ['', ''], file = '', unless = '' }) =>
+      image.version.startsWith(version) &&
+      steadyRegex(command).test(line) &&
+      (name === '' || (isSet(name) && steadyRegex(value).test(me.env[name] ?? ''))) &&
+      io.readFile(file) === undefined &&
+      !unless.split(' ').some(isSet),
+  );
+  if (refusal !== undefined) return { k: 'ends', status: refusal.status, text: refusal.message };
+  if (keeps !== undefined && !isInitializing(me, io) && !canKeep(me, io, keeps))
+    return { k: 'ends', status: 1, text: keeps.without };
+  const isJob = me.config?.expected?.ends === 'job' && image.standIn.isUnlisted === true;
+  return isJob || isInitializing(me, io) ? { k: 'does nothing' } : { k: 'serves', startSeconds };
+}
+
+function canKeep(me: StandInMemory, io: Io, { at, owner }: NonNullable<StandIn['keeps']>): boolean {
+  const uid = me.config?.user?.uid ?? 0;
+  const isStranger = owner !== undefined && uid !== 0 && uid !== owner;
+  return isWritable({ io, me }, at) && !(isStranger && isOwnDirectory({ io }, at));
+}
+
+/** The result of a probe for a program that listens on no port. */
+const ALIVE: Behaviour = { k: 'ends', status: 0, text: '' };
+
+/** Whether it runs in an init container, for which the pod's other containers wait. */
+function isInitializing({ config }: StandInMemory, io: Io): boolean {
+  return config?.expected?.ends === 'init' && !isExec(io);
+}
+
+function start(me: StandInMemory, io: Io): void {
+  const behaviour = behaviourOf(me, io);
+  if (behaviour.k === 'ends') end(me, io, behaviour.status, behaviour.text);
+  else if (behaviour.k === 'does nothing') {
+    const text = `not simulated: ${me.command.join(' ')}. Nothing was done.`;
+    addPodEvent(me, io, text);
+    end(me, io, 0, text);
+  } else if (behaviour.k === 'checks') io.connect(`127.0.0.1:${behaviour.port}`, { tag: { prints: behaviour.text } });
+  else if (behaviour.k === 'serves') io.setTimer('start', behaviour.startSeconds * SECOND, { type: 'STARTED' });
+  if (behaviour.k === 'serves' || behaviour.k === 'makes a secret') makeSecret(me, io);
+}
+
+function isTool(me: StandInMemory): boolean {
+  return (imageOf(me)?.standIn.tools ?? '').split(' ').includes(me.command[0] ?? '');
+}
+
+function secretOf(me: StandInMemory) {
+  const secrets = Object.entries(imageOf(me)?.standIn.secrets ?? {});
+  return secrets.find(([word]) => me.command.includes(word))?.[1];
+}
+
+/** Creates a Secret with random data in its own namespace, unless it exists. */
+function makeSecret(me: StandInMemory, io: Io): void {
+  const secret = secretOf(me);
+  const config = inClusterConfig(io, me.env, me.command[0] ?? '');
+  if (secret === undefined || !config.ok) return;
+  const namespace = inClusterNamespace(io) ?? 'default';
+  const data = { [secret.key]: encodeBase64(newKeyId(() => io.random())) };
+  const body = { apiVersion: 'v1', kind: 'Secret', metadata: { name: secret.name, namespace }, data };
+  const path = `/api/v1/namespaces/${namespace}/secrets`;
+  apiRequest(createApiClient(config.config), io, { method: 'POST', path, body }, 'secret');
+}
+
+function listen(me: StandInMemory, io: Io): void {
+  const image = imageOf(me);
+  const { all } = portsOf(me, image);
+  const { isLocalUnless: local } = image?.standIn ?? {};
+  const given = me.command[me.command.indexOf('-c') + 1] ?? '';
+  const file = local !== undefined && given.startsWith('/') ? given : local?.file;
+  const isLocal = local !== undefined && !(io.readFile(file ?? '') ?? '').includes(local.word);
+  if (isLocal) for (const line of local.says.split('\n')) io.log(line);
+  const tlsOf = (port: number): ServerTls | undefined =>
+    port === image?.standIn.alsoHttps ? { ...localhostPair(), clientAuth: 'none', acceptsPlain: true } : undefined;
+  const open = all.filter((port) => io.listen(port, { ip: isLocal ? '127.0.0.1' : undefined, tls: tlsOf(port) }));
+  if (all.length > 0 && open.length === 0 && image?.standIn.isUnlisted !== true) {
+    end(me, io, 1, `listen tcp 0.0.0.0:${all[0]}: bind: address already in use`);
+    return;
+  }
+  const ports = open.length === 0 ? 'opens no port' : `listens on ${open.join(', ')}`;
+  for (const [path, content] of Object.entries(image?.standIn.writes ?? {}))
+    if (io.readFile(path) === undefined)
+      io.writeFile(
+        path,
+        content.replace('{random}', () => randomDigits(io)),
+      );
+  const text = `not simulated: ${me.command[0]}. What runs in its place ${ports} and ends on SIGTERM.`;
+  io.log(text);
+  addPodEvent(me, io, text);
+  const { prints } = image?.standIn ?? {};
+  if (prints !== undefined) for (const line of fill(me, io, prints).split('\n')) io.log(line);
+}
+
+function randomDigits(io: Io): string {
+  return Array.from({ length: 32 }, () => Math.floor(io.random() * 16).toString(16)).join('');
+}
+
+/** Adds an event to the pod. */
+function addPodEvent({ config }: StandInMemory, io: Io, message: string): void {
+  if (config !== undefined && !isExec(io))
+    io.send(`${io.host}/containerd`, { type: 'STAND_IN', container: config.container, message });
+}
+
+function answer({ context: { me, io }, event }: Args<'REQUEST'>): void {
+  const { call, port, body } = event;
+  const allowed = allowReview(body);
+  if (allowed !== undefined) {
+    io.reply(call, allowed);
+    return;
+  }
+  const image = imageOf(me);
+  if (typeof body?.path !== 'string' || portsOf(me, image).tcp.includes(port)) {
+    if (body?.path === GRPC_HEALTH_PATH) io.reply(call, healthResponse('SERVING'));
+    else io.cancel(call, 'malformed HTTP response');
+    return;
+  }
+  const path = body.path.replace(/[?#].*/, '');
+  const text = `not simulated: ${me.image}. This page stands for all of its answers.\n`;
+  const { pages = {} } = image?.standIn ?? {};
+  const found = routeFor(pages, `:${port}${path}`) ?? routeFor(pages, path);
+  // The front page is only returned for `/`.
+  const page = found === undefined || (path !== '/' && found === pages['/']) ? text : found;
+  askForPage(me, io, { call, response: responseOf(me, io, page), index: 0 });
+}
+
+/** Responds with a page after all servers it depends on have responded. */
+function askForPage(me: StandInMemory, io: Io, waiting: Omit<Waiting, 'wanted'>): void {
+  const wanted = serversOf(me, io).filter(({ without }) => typeof without === 'object')[waiting.index];
+  if (wanted === undefined) io.reply(waiting.call, waiting.response);
+  else askServer(io, wanted, { ...waiting, wanted } satisfies Waiting);
+}
+
+function responseOf(me: StandInMemory, io: Io, page: string | Page): AppResponse {
+  const { status, type, location, text = '' } = typeof page === 'string' ? { text: page } : page;
+  const body = fill(me, io, text);
+  const headers = { 'Content-Type': type ?? contentTypeOf(body), ...(location && { Location: location }) };
+  return { status: status ?? (location === undefined ? 200 : 302), headers, body };
+}
+
+/** Replaces placeholders in a text: `{DB_HOST:-db}`. */
+function fill(me: StandInMemory, io: Io, text: string): string {
+  const filled = text.replace(steadyRegex(/\{(\w+|\/[\w./-]+)(?::-([^}]*))?\}/g), (whole, name: string, usual = '') => {
+    if (name === 'version' || name === 'hostname') return whole;
+    if (name.startsWith('/')) return io.readFile(name)?.trimEnd() ?? usual;
+    const file = me.env[`${name}_FILE`];
+    return me.env[name] || (file && io.readFile(file)?.trimEnd()) || usual;
+  });
+  return filled.replaceAll('{version}', imageOf(me)?.version ?? '').replaceAll('{hostname}', io.hostname);
+}
+
+function serversOf(me: StandInMemory, io: Io): Wanted[] {
+  return (imageOf(me)?.standIn.uses ?? []).flatMap((used) => wantedServer(used, (text) => fill(me, io, text)) ?? []);
+}
+
+/** An incoming request that waits for a server the page depends on. */
+interface Waiting {
+  readonly call: CallId;
+  readonly response: AppResponse;
+  readonly index: number;
+  readonly wanted: Wanted;
+}
+
+/** Purpose of an outgoing request: a health check, or a server it depends on. */
+type Question = { readonly prints: string } | { readonly index: number; readonly wanted: Wanted } | Waiting;
+
+function isAsked(tag: object): tag is Question {
+  return typeof tag === 'object' && ('prints' in tag || 'wanted' in tag);
+}
+
+const RETRY_SECONDS = 5;
+
+/** Contacts the servers that it needs for its start, one after the other. */
+function askNext(me: StandInMemory, io: Io, index: number): void {
+  const wanted = serversOf(me, io).filter(({ without }) => typeof without === 'string')[index];
+  if (wanted === undefined) io.raise({ type: 'READY' });
+  else askServer(io, wanted, { index, wanted });
+}
+
+/** Handles the result of an outgoing request. */
+function answered({ context: { me, io }, event }: Args<'CONNECTED' | 'REPLY'>): void {
+  const tag = event.tag as object;
+  if (!isAsked(tag)) {
+    if (isTool(me)) io.exit(0);
+    return;
+  }
+  if ('prints' in tag) {
+    end(me, io, event.ok ? 0 : 1, event.ok ? tag.prints : `${me.command[0]}: cannot connect to the server`);
+    return;
+  }
+  const { wanted } = tag;
+  const problem = problemWith(wanted, event);
+  if (problem !== undefined)
+    for (const line of fill(
+      me,
+      io,
+      wanted.says.replace('{error}', () => problem),
+    ).split('\n'))
+      io.log(line);
+  if ('call' in tag) {
+    const { without } = wanted;
+    if (problem === undefined) askForPage(me, io, { ...tag, index: tag.index + 1 });
+    else io.reply(tag.call, typeof without === 'string' ? tag.response : responseOf(me, io, without));
+  } else if (problem === undefined) askNext(me, io, tag.index + 1);
+  else if (wanted.without === 'exits') io.exit(1);
+  else io.setTimer('retry', RETRY_SECONDS * SECOND, { type: 'RETRY' });
+}
+
+/** Ports of the image, and those in arguments (`--metrics-bind-address=:8443`) or variables (`PORT`). */
+function portsOf({ command, env, config }: StandInMemory, image: RegistryImage | undefined) {
+  const { http: usual = expectedPorts(config, image), tcp = [] } = image?.standIn ?? {};
+  // Exporters for Prometheus listen there instead.
+  const http = command.some((argument) => argument.startsWith('--web.listen-address=')) ? [] : usual;
+  const told = command
+    .join(' ')
+    .matchAll(steadyRegex(/-[\w.-]*(?:port|addr|listen|bind)[\w.-]*[= ](?:\S*:)?(\d{2,5})(?=\s|$)/g));
+  const named = Object.keys(env).filter((name) => /^((APP|GRPC|HEALTH|HTTPS?|LISTEN|SERVER|WEB)_)?PORT$/.test(name));
+  const others = [...Array.from(told, (match) => Number(match[1])), ...named.map((name) => Number(env[name]))];
+  const isPort = (port: number) => port > 0 && port < 65_536;
+  return { tcp, all: [...new Set([...tcp, ...http, ...others.filter(isPort)])] };
+}
+
+function expectedPorts(
+  config: ContainerProcessConfig | undefined,
+  image: RegistryImage | undefined,
+): readonly number[] {
+  return image?.standIn.isUnlisted === true ? likelyPorts(config) : [];
+}
+
+function end(me: StandInMemory, io: Io, status: number, text: string): void {
+  if (status === NOT_SIMULATED) addPodEvent(me, io, text);
+  exitWith(io, me.config, status, text);
+}

@@ -1,0 +1,51 @@
+/** What the stand-ins of the catalogue and the programs of the user's own images have in common. */
+import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+import type { Io } from '../../kernel/io.ts';
+import { writePipe } from '../../kernel/pipe.ts';
+import type { ContainerProcessConfig } from '../../linux/container/container-process.ts';
+
+/** Exit status for features that are not simulated. */
+export const NOT_SIMULATED = 64;
+
+const USUAL_PORTS = [80, 443, 3000, 5000, 8000, 8080, 8443, 9090];
+
+/** Ports of an unknown program: those that the pod declares or probes, else common ones. */
+export function likelyPorts(config: ContainerProcessConfig | undefined): readonly number[] {
+  const ports = config?.expected?.ports ?? [];
+  return ports.length > 0 ? ports : USUAL_PORTS;
+}
+
+/** Whether it was started by `kubectl exec` instead of the container itself. */
+export function isExec(io: Io): boolean {
+  return /\/exec-\d+(\/|$)/.test(io.self);
+}
+
+/** An admission webhook that is not simulated allows everything. Otherwise it would block the creation of objects. */
+export function allowReview(request: AppRequest | undefined): AppResponse | undefined {
+  const text = request?.method === 'POST' ? (request.body ?? '') : '';
+  const uid = /"uid":"([\w-]+)"/.exec(text)?.[1];
+  if (!text.includes('"kind":"AdmissionReview"') || uid === undefined) return undefined;
+  const review = { apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', response: { uid, allowed: true } };
+  return { status: 200, headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(review) };
+}
+
+export function contentTypeOf(body: string): string {
+  const type = body.startsWith('<') ? 'text/html' : /^[[{]/.test(body) ? 'application/json' : 'text/plain';
+  return `${type}; charset=utf-8`;
+}
+
+/** Prints lines to the pipe of whoever started the program, or else to the container's log. */
+export function print(
+  io: Io,
+  config: ContainerProcessConfig | undefined,
+  stream: 'stdout' | 'stderr',
+  text: string,
+): void {
+  if (config?.output !== undefined) writePipe(io, config.output, { stream, text: text === '' ? '' : `${text}\n` });
+  else if (text !== '') for (const line of text.split('\n')) io.log(line);
+}
+
+export function exitWith(io: Io, config: ContainerProcessConfig | undefined, status: number, text: string): void {
+  print(io, config, status === 0 ? 'stdout' : 'stderr', text);
+  io.exit(status);
+}

@@ -1,0 +1,147 @@
+/**
+ * The last phases of `kubeadm init`, once the control plane responds: creates the add-on objects one by one and labels the control plane
+ * nodes.
+ * Models the phases upload-config, bootstrap-token, mark-control-plane and addon of cmd/kubeadm.
+ */
+import { setup } from 'xstate';
+import { optionalAddons } from '../../addons/addons.ts';
+import type { HttpRequest } from '../../k8s/api/http.ts';
+import { findKind, mustKindOf, storageKey } from '../../k8s/api/kinds.ts';
+import { formatApiPath, parseApiVersion } from '../../k8s/api/path.ts';
+import type { KubeObject } from '../../k8s/api/types.ts';
+import {
+  type ApiClient,
+  apiRequest,
+  configFromKubeconfig,
+  createApiClient,
+  readReply,
+} from '../../k8s/client/api-client.ts';
+import type { Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { ClusterCopy } from '../spec/copy.ts';
+import type { ClusterSpec } from '../spec/spec.ts';
+import { addonManifests, controlPlaneMarks } from './kubeadm-objects.ts';
+
+interface Kubeadm {
+  readonly spec: ClusterSpec;
+  client: ApiClient | undefined;
+  /** Remaining requests in order; undefined until the API server responds. */
+  todo: HttpRequest[] | undefined;
+}
+
+type Ctx = Context<Kubeadm, Io>;
+
+/** super-admin.conf, because the RBAC rules for admin.conf do not exist yet. */
+const KUBECONFIG = '/etc/kubernetes/super-admin.conf';
+const RETRY_MS = 500;
+
+export const kubeadmMachine = setup({
+  types: {} as { context: Ctx; events: KernelEvent },
+  actions: {
+    configure: ({ context: { me, io } }) => {
+      const config = configFromKubeconfig(io.readFile(KUBECONFIG), KUBECONFIG, 'kubeadm');
+      if (config.ok) me.client = createApiClient(config.config);
+      else io.log(config.error);
+    },
+    askHealth: ({ context: { me, io } }) => {
+      if (me.client !== undefined) apiRequest(me.client, io, { method: 'GET', path: '/readyz' }, 'health', 2_000);
+    },
+    ask: ({ context: { me, io } }) => {
+      me.todo ??= requests(me.spec);
+      const next = me.todo[0];
+      if (next !== undefined && me.client !== undefined) apiRequest(me.client, io, next, 'apply', 5_000);
+    },
+    answered: ({ context: { me, io }, event }) => {
+      const reply = readReply(event);
+      if (!reply.ok && reply.status !== 409) io.log(`[kubeadm] ${me.todo?.[0]?.path}: ${reply.error}`);
+      if (reply.ok || reply.status === 409) me.todo?.shift();
+    },
+    finish: ({ context: { io } }) => {
+      io.note('kubeadm: the control plane has initialized successfully');
+      io.exit(0);
+    },
+  },
+  guards: {
+    healthy: ({ event }) => readReply(event).ok,
+    done: ({ context }) => context.me.todo?.length === 0,
+    accepted: ({ event }) => {
+      const reply = readReply(event);
+      return reply.ok || reply.status === 409;
+    },
+  },
+}).createMachine({
+  id: 'kubeadm',
+  context: givenByKernel,
+  initial: 'starting',
+  states: {
+    starting: { entry: 'configure', always: 'waiting' },
+    /** Waits for the API server. */
+    waiting: {
+      entry: 'askHealth',
+      on: { REPLY: [{ guard: 'healthy', target: 'applying' }, { target: 'resting' }] },
+    },
+    resting: { after: { [RETRY_MS]: 'waiting' } },
+    applying: {
+      entry: 'ask',
+      always: { guard: 'done', target: 'done' },
+      on: {
+        REPLY: [
+          { guard: 'accepted', target: 'applying', reenter: true, actions: 'answered' },
+          { target: 'retrying', actions: 'answered' },
+        ],
+      },
+    },
+    /** Retries when a node has not registered yet or the API server is briefly unavailable. */
+    retrying: { after: { [RETRY_MS]: 'applying' } },
+    done: { entry: 'finish' },
+  },
+});
+
+export const kubeadmProgram: Program = {
+  name: 'kubeadm',
+  machine: kubeadmMachine,
+  init: (start): Kubeadm => ({ spec: start.config as ClusterSpec, client: undefined, todo: undefined }),
+};
+
+function requests(spec: ClusterSpec): HttpRequest[] {
+  const optional = optionalAddons(spec);
+  const plurals = new Map(optional.flatMap(customPlural));
+  const create = (object: KubeObject): HttpRequest => ({
+    method: 'POST',
+    path: pathOf(object, plurals),
+    body: object,
+  });
+  // The nodes of a copy have their labels and taints already.
+  if (spec.copy !== undefined) return addonManifests(spec).filter(isMissingIn(spec.copy.store)).map(create);
+  const marks = controlPlaneMarks(spec).map(
+    ({ node, patch }): HttpRequest => ({
+      method: 'PATCH',
+      path: `/api/v1/nodes/${node}`,
+      body: patch,
+      contentType: 'application/strategic-merge-patch+json',
+    }),
+  );
+  return [...addonManifests(spec).map(create), ...marks, ...optional.map(create)];
+}
+
+function isMissingIn(store: ClusterCopy['store']): (object: KubeObject) => boolean {
+  return (object) =>
+    store[storageKey(mustKindOf(object), object.metadata.namespace, object.metadata.name)] === undefined;
+}
+
+/** Kind and plural of a custom resource. */
+function customPlural({ kind, spec }: KubeObject): readonly (readonly [string, string])[] {
+  if (kind !== 'CustomResourceDefinition') return [];
+  const { names } = spec as { readonly names: { readonly kind: string; readonly plural: string } };
+  return [[names.kind, names.plural]];
+}
+
+/** Path of the object's collection. @param custom  kind → plural of custom resources */
+export function pathOf(object: KubeObject, custom: ReadonlyMap<string, string> = new Map()): string {
+  const { group, version } = parseApiVersion(object.apiVersion);
+  const resource = custom.get(object.kind) ?? findKind(group === '' ? object.kind : `${object.kind}.${group}`)?.plural;
+  if (resource === undefined) throw new Error(`kubeadm creates no ${object.kind}`);
+  return formatApiPath({ group, version, resource, namespace: object.metadata.namespace });
+}

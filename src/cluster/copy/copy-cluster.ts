@@ -1,0 +1,163 @@
+/**
+ * Turns the dump of a real cluster into the specification of a copy. The objects are put into etcd before the first boot, because the API
+ * server would give them new uids and drop their status.
+ */
+import { standInKeys } from '../../k8s/api/protocols/copied-node.ts';
+import type { OwnImages } from '../../k8s/api/protocols/own-image.ts';
+import type { Container, Node, Pod } from '../../k8s/api/types.ts';
+import { text } from '../../lib/fields.ts';
+import type { ClusterCopy } from '../spec/copy.ts';
+import { SMALL } from '../spec/named-clusters.ts';
+import { KUBERNETES_VERSION, minorOf, RELEASES, versionsOf } from '../spec/releases.ts';
+import type { ClusterSpec } from '../spec/spec.ts';
+import { defineCustomResources } from './custom-resources.ts';
+import { all, containersOf, type Dump, everything, nameOf, note, put } from './dump.ts';
+import { leaveOutControlPlane } from './left-out.ts';
+import { addressesInUse, machinesOf } from './machines.ts';
+import { addMissingNodes, isApiServer } from './nodes.ts';
+import { type NoticeLanguage, noticeOf } from './notice.ts';
+import { addMissingOwners } from './owners.ts';
+import { kubeadmSetting, leaveOutIpv6, serviceRange } from './ranges.ts';
+import { createDump, type DumpFolder, readDump } from './read-dump.ts';
+import { addMissingReferences } from './references.ts';
+import { addCurrentRevisions } from './revisions.ts';
+import { leaveOutSecrets } from './secrets.ts';
+import { correctAddresses } from './services.ts';
+import { chooseStandIns, statusOf } from './stand-ins.ts';
+import { storeOf } from './store.ts';
+import { runSystemPods, systemAppOf } from './system-pods.ts';
+import { tryOut } from './trial.ts';
+import { standInVolumes } from './volumes.ts';
+import { disarmWebhooks } from './webhooks.ts';
+
+export interface CopyOptions {
+  /** Keeps the values of Secrets. */
+  readonly withSecrets?: boolean | undefined;
+  /** Of the notice. Default: English. */
+  readonly language?: NoticeLanguage | undefined;
+  /** Descriptions of images, which then need no stand-in. */
+  readonly images?: OwnImages | undefined;
+}
+
+export type CopyResult =
+  | { readonly ok: true; readonly spec: ClusterSpec; readonly notice: string }
+  | { readonly ok: false; readonly errors: readonly string[] };
+
+/** Machines that every cluster has. */
+const TAKEN_NAMES = ['laptop', 'lb'];
+/** A container that starts only after another one can fail only in a later trial. */
+const MOST_TRIALS = 3;
+
+/**
+ * Boots the copy on trial: a simulated program that worked in the original may fail here, because its data or the servers it calls are
+ * missing. Such containers get a stand-in.
+ * @param content  output of `kubectl get … -A -o yaml` or `-o json`
+ */
+export function copyCluster(content: string | DumpFolder, options: CopyOptions = {}): CopyResult {
+  const read = readDump(content);
+  if (typeof read === 'string') return { ok: false, errors: [read] };
+  const failed = new Set<string>();
+  for (let trial = 1; ; trial++) {
+    const dump = createDump(read);
+    const untold = specOf(dump, options, failed);
+    const taken = untold.copy.machines.find(({ name }) => TAKEN_NAMES.includes(name));
+    if (taken !== undefined)
+      return {
+        ok: false,
+        errors: [`the simulation has its own machine "${taken.name}"; rename that node in the dump`],
+      };
+    const copy = withNotice(untold, dump, options);
+    const failing = tryOut(copy.spec);
+    if (failing === undefined)
+      return {
+        ok: false,
+        errors: ['the control plane of the copy does not start; please report this, with the kind of your cluster'],
+      };
+    if (failing.length === 0) return copy;
+    const more = failing.flatMap(failedKeys).filter((key) => !failed.has(key) && !(key in untold.copy.standIns));
+    for (const key of more) failed.add(key);
+    if (more.length > 0 && trial < MOST_TRIALS) continue;
+    for (const pod of failing) note(dump, 'failing', nameOf(pod));
+    return withNotice(untold, dump, options);
+  }
+}
+
+/** The spec has the notice with all names, and the result the short one. */
+function withNotice(spec: CopySpec, dump: Dump, { language = 'en' }: CopyOptions) {
+  const counts = { nodes: all(dump, 'Node').length, pods: all(dump, 'Pod').length, objects: everything(dump).length };
+  const notice = (isShort: boolean) => noticeOf(counts, dump.notes, language, isShort);
+  return { ok: true, spec: { ...spec, copy: { ...spec.copy, notice: notice(false) } }, notice: notice(true) } as const;
+}
+
+type CopySpec = ClusterSpec & { readonly copy: ClusterCopy };
+
+function specOf(dump: Dump, { withSecrets = false, images = {} }: CopyOptions, failed: ReadonlySet<string>): CopySpec {
+  const dumped = new Set(dump.objects.keys());
+  const base = clusterOf(dump);
+  const mirrors = leaveOutControlPlane(dump, base.copy.machines);
+  leaveOutSecrets(dump, withSecrets);
+  defineCustomResources(dump);
+  addMissingOwners(dump);
+  const { addons, dnsIp } = runSystemPods(dump, base, failed);
+  addCurrentRevisions(dump);
+  const volumes = standInVolumes(dump);
+  addMissingReferences(dump, dumped);
+  const { standIns, images: unknown } = chooseStandIns(dump, failed, images);
+  disarmWebhooks(dump, standIns, withSecrets);
+  for (const mirror of mirrors) put(dump, mirror);
+  return {
+    ...base,
+    addons,
+    flags: { ...base.flags, kubelet: { 'cluster-dns': dnsIp } },
+    images: { ...Object.fromEntries(unknown.map((name) => [name, {}])), ...images },
+    copy: { ...base.copy, ...volumes, standIns, store: storeOf(dump, base.cidrs.services) },
+  };
+}
+
+/** The machines, networks and version of the copy, without its objects. */
+function clusterOf(dump: Dump): CopySpec {
+  leaveOutIpv6(dump);
+  addMissingNodes(dump);
+  const inUse = addressesInUse(dump);
+  const services = serviceRange(dump, inUse);
+  correctAddresses(dump, services);
+  const { machines, podRange } = machinesOf(dump, services, new Set(inUse));
+  const controlPlanes = machines.filter(({ role }) => role === 'controlPlane').length;
+  return {
+    ...SMALL,
+    name: 'copy',
+    controlPlanes,
+    workers: machines.length - controlPlanes,
+    cidrs: { ...SMALL.cidrs, pods: podRange, services },
+    domain: kubeadmSetting(dump, 'dnsDomain') ?? SMALL.domain,
+    ...versionOf(dump),
+    flags: {
+      // A control plane that is no node has no kube-proxy, and so cannot reach cluster IPs.
+      ...(machines[0]?.isHidden && { 'kube-apiserver': { 'enable-aggregator-routing': 'true' } }),
+    },
+    startMs: dump.takenMs + 1_000,
+    copy: { machines, store: {}, standIns: {}, claims: [], hostPaths: [], notice: '' },
+  };
+}
+
+/** The version of the API server, else of the kubelets, if it is simulated; else the nearest one. */
+function versionOf(dump: Dump): Pick<ClusterSpec, 'kubernetesVersion'> {
+  const server = all<Pod>(dump, 'Pod').find(isApiServer)?.spec.containers[0]?.image;
+  const kubelets = all<Node>(dump, 'Node').map((node) => text(node, 'status', 'nodeInfo', 'kubeletVersion'));
+  const [given] = /v1\.\d+\.\d+/.exec([server, ...kubelets].join()) ?? [];
+  if (given === undefined) return {};
+  const nearest = Object.values(RELEASES).find((release) => minorOf(release) >= minorOf(given)) ?? KUBERNETES_VERSION;
+  const version = versionsOf(minorOf(given)).includes(given) ? given : nearest;
+  if (version !== given) note(dump, 'version', `${given} → ${version}`);
+  return version === KUBERNETES_VERSION ? {} : { kubernetesVersion: version };
+}
+
+/** The pod's system app, or the keys of its containers that are not ready. */
+function failedKeys(pod: Pod): string[] {
+  const { namespace = '' } = pod.metadata;
+  const app = systemAppOf({ namespace, metadata: pod.metadata });
+  if (app !== undefined) return [app];
+  const unready = containersOf(pod.spec).filter(({ name }) => statusOf(pod, name)?.ready !== true);
+  const hasStarted = ({ name }: Container) => statusOf(pod, name)?.state?.waiting?.reason !== 'PodInitializing';
+  return unready.filter(hasStarted).map((container) => standInKeys(namespace, container)[0]);
+}

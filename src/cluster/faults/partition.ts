@@ -1,0 +1,21 @@
+import type { Kernel } from '../../kernel/kernel.ts';
+import { defineFault, hosts } from './define.ts';
+import { changeLink } from './link.ts';
+
+function setCut(kernel: Kernel, inside: readonly string[], cut: boolean): undefined {
+  const outside = [...kernel.state.hosts.keys()].filter((host) => !inside.includes(host));
+  for (const from of inside) for (const to of outside) changeLink(kernel, { from, to }, { cut });
+}
+
+export const partition = defineFault({
+  kind: 'partition',
+  fields: { hosts },
+  words: {
+    en: { what: 'these machines hear only each other', heals: 'everybody hears everybody' },
+    es: { what: 'estas máquinas solo se oyen entre ellas', heals: 'todas se oyen otra vez' },
+  },
+  inject: (kernel, told) => setCut(kernel, told.hosts, true),
+  heal: (kernel, told) => setCut(kernel, told.hosts, false),
+  separates: (told, one, other) => told.hosts.includes(one) !== told.hosts.includes(other),
+  random: (draw) => ({ hosts: [draw.pick(draw.nodes)] }),
+});

@@ -1,0 +1,305 @@
+/**
+ * All external inputs of the simulation. An input is plain data and is logged with the step it preceded; seed, spec and input log reproduce
+ * the whole session.
+ */
+
+import { type RestoreOptions, readSnapshot, restoredDisk } from '../k8s/etcd/start/restore.ts';
+import { hostOf, wallMs } from '../kernel/hosts.ts';
+import type { Address, CallId, ClientTls } from '../kernel/io.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import { removeReservation } from '../linux/cni/reservation-files.ts';
+import { type NetworkCommand, runNetworkCommand } from '../linux/netfilter/iptables.machine.ts';
+import type { CommandResult } from '../linux/netfilter/iptables-command.ts';
+import type { RouteOutcome } from '../linux/network/network.ts';
+import { controlUnit, enableUnit, reloadUnits, type UnitVerb } from '../linux/systemd/systemd-units.ts';
+import { applyFault, type Fault } from './faults/faults.ts';
+import { tracePacket } from './observe/routing.ts';
+import type { ClusterSpec } from './spec/spec.ts';
+import { terminal } from './terminal.ts';
+
+export type Input =
+  /** A request from a terminal of this host, or from a pod if `ip` is set. */
+  | {
+      readonly type: 'request';
+      readonly host: string;
+      readonly ip?: string | undefined;
+      readonly address: Address;
+      readonly body: unknown;
+      readonly tls?: ClientTls | undefined;
+      readonly timeoutMs?: number | undefined;
+      readonly handshakeMs?: number | undefined;
+      readonly protocol?: 'tcp' | 'udp' | undefined;
+    }
+  /** More data for an open request, such as keystrokes for `exec`. */
+  | { readonly type: 'feed'; readonly call: CallId; readonly item: unknown }
+  | { readonly type: 'cancel'; readonly call: CallId }
+  | {
+      readonly type: 'write-file';
+      readonly host: string;
+      readonly path: string;
+      readonly content: string;
+      /** Size on disk, if larger than the content. */
+      readonly size?: number;
+      /** The program that wrote the file; absent = the user did. */
+      readonly by?: 'kubeadm';
+    }
+  | { readonly type: 'remove-file'; readonly host: string; readonly path: string; readonly by?: 'kubeadm' }
+  /** `echo … >> PATH` */
+  | { readonly type: 'append-file'; readonly host: string; readonly path: string; readonly content: string }
+  /** `mv PATH TO` of a file. */
+  | { readonly type: 'rename-file'; readonly host: string; readonly path: string; readonly to: string }
+  /** `ln TARGET PATH` */
+  | { readonly type: 'hard-link'; readonly host: string; readonly path: string; readonly target: string }
+  /** `mkfifo PATH` */
+  | { readonly type: 'make-fifo'; readonly host: string; readonly path: string; readonly mode: number }
+  /** `ln -s TARGET PATH` */
+  | {
+      readonly type: 'link-file';
+      readonly host: string;
+      readonly path: string;
+      readonly target: string;
+      /** `chown -h` or `touch -h` of a link that exists. */
+      readonly status?: { readonly uid: number; readonly gid: number; readonly modifiedMs: number };
+    }
+  /** `touch PATH` of a file that exists. */
+  | { readonly type: 'touch-file'; readonly host: string; readonly path: string; readonly modifiedMs: number }
+  /** `chmod` or `chown` of a file or directory that exists. */
+  | {
+      readonly type: 'set-file-status';
+      readonly host: string;
+      readonly path: string;
+      readonly kind: 'file' | 'directory';
+      readonly mode: number;
+      readonly uid: number;
+      readonly gid: number;
+    }
+  /** `mkdir PATH` */
+  | { readonly type: 'set-directory'; readonly host: string; readonly path: string; readonly mode: number }
+  /** `rmdir PATH` of a directory that the machine came with. */
+  | { readonly type: 'remove-directory'; readonly host: string; readonly path: string }
+  /** Deletes a data directory: `rm -rf /var/lib/etcd`. */
+  | { readonly type: 'remove-disk'; readonly host: string; readonly path: string }
+  /** `mv /var/lib/etcd /var/lib/etcd.old` */
+  | { readonly type: 'move-disk'; readonly host: string; readonly path: string; readonly to: string }
+  /** `etcdutl snapshot restore FILE --data-dir PATH` */
+  | {
+      readonly type: 'restore-etcd';
+      readonly host: string;
+      readonly file: string;
+      readonly path: string;
+      readonly options: RestoreOptions;
+    }
+  /** Runs a command that shows or changes a machine's network: `iptables -A …`, `ip route del …`. */
+  | {
+      readonly type: 'run';
+      readonly host: string;
+      readonly program: NetworkCommand;
+      readonly args: readonly string[];
+      readonly stdin: string;
+    }
+  /** `systemctl` */
+  | {
+      readonly type: 'unit';
+      readonly host: string;
+      readonly verb: UnitVerb | 'enable' | 'disable' | 'daemon-reload';
+      readonly unit: string;
+    }
+  /** Starts a program that keeps running: `kubectl port-forward`. */
+  | {
+      readonly type: 'start';
+      readonly host: string;
+      readonly program: string;
+      readonly args: readonly string[];
+      readonly config: unknown;
+      /** Its working directory. */
+      readonly directory?: string;
+    }
+  /** Closes the stdin of a process. */
+  | { readonly type: 'end-input'; readonly process: string }
+  | { readonly type: 'signal'; readonly process: string; readonly signal: Signal }
+  /** Sends one packet and traces its route; used by ping, ssh and `trace packet`. */
+  | {
+      readonly type: 'packet';
+      readonly host: string;
+      readonly ip?: string | undefined;
+      readonly to: string;
+      readonly port: number;
+      readonly protocol: 'tcp' | 'udp' | 'icmp';
+    }
+  | { readonly type: 'fault'; readonly fault: Fault; readonly heal: boolean }
+  /** Suspends all machines: afterwards their clocks are `ms` ahead, and nothing else has happened. */
+  | { readonly type: 'sleep'; readonly ms: number };
+
+export type Signal = 'SIGTERM' | 'SIGKILL' | 'SIGHUP' | 'SIGINT' | 'SIGSTOP' | 'SIGCONT';
+
+export interface LoggedInput {
+  /** Number of events executed before it. */
+  readonly step: number;
+  /** Virtual time of the input, microseconds. */
+  readonly at: number;
+  readonly input: Input;
+  /** The input was rejected and had no effect. */
+  readonly refused?: true;
+}
+
+/** Immediate result of an input: the call it opened, or why it was rejected. */
+export type InputResult =
+  | {
+      readonly ok: true;
+      readonly call?: CallId;
+      /** Id of the started process. */
+      readonly process?: string;
+      readonly output?: CommandResult;
+      readonly route?: RouteOutcome;
+    }
+  | { readonly ok: false; readonly error: string };
+
+export function applyInput(kernel: Kernel, spec: ClusterSpec, input: Input): InputResult {
+  switch (input.type) {
+    case 'request': {
+      const from = terminal(kernel, input.host, input.ip);
+      if (from === undefined) return { ok: false, error: `no host ${input.host}` };
+      const { address, body, tls, timeoutMs, handshakeMs, protocol } = input;
+      return { ok: true, call: kernel.calls.request(from, address, body, { tls, timeoutMs, handshakeMs, protocol }) };
+    }
+    case 'feed': {
+      const call = kernel.state.calls.get(input.call);
+      if (call !== undefined) kernel.calls.feed(call.caller, input.call, input.item);
+      return { ok: true };
+    }
+    case 'cancel': {
+      const call = kernel.state.calls.get(input.call);
+      if (call !== undefined) kernel.calls.cancel(call.caller, input.call);
+      return { ok: true };
+    }
+    case 'write-file':
+    case 'append-file':
+    case 'remove-file':
+    case 'rename-file':
+    case 'hard-link':
+    case 'make-fifo':
+    case 'link-file':
+    case 'touch-file':
+    case 'set-file-status':
+    case 'remove-directory':
+    case 'set-directory': {
+      const error = kernel.state.hosts.has(input.host) ? changeFile(kernel, input) : `no host ${input.host}`;
+      return error === undefined ? { ok: true } : { ok: false, error };
+    }
+    case 'remove-disk':
+      kernel.state.hosts.get(input.host)?.disks.delete(input.path);
+      return { ok: true };
+    case 'move-disk': {
+      const disks = kernel.state.hosts.get(input.host)?.disks;
+      const disk = disks?.get(input.path);
+      if (disks === undefined || disk === undefined) return { ok: false, error: 'No such file or directory' };
+      disks.delete(input.path);
+      disks.set(input.to, disk);
+      return { ok: true };
+    }
+    case 'restore-etcd': {
+      const host = kernel.state.hosts.get(input.host);
+      const blob = readSnapshot(host?.files.get(input.file)?.content ?? '');
+      if (host === undefined || blob === undefined) return { ok: false, error: 'invalid database' };
+      if (host.disks.has(input.path)) return { ok: false, error: `data-dir "${input.path}" exists` };
+      host.disks.set(input.path, restoredDisk(blob, input.options));
+      return { ok: true };
+    }
+    case 'run': {
+      const from = terminal(kernel, input.host, undefined);
+      if (from === undefined) return { ok: false, error: `no host ${input.host}` };
+      return { ok: true, output: runNetworkCommand(kernel, from, input.program, input.args, input.stdin) };
+    }
+    case 'unit': {
+      const error = toUnit(kernel, input.host, input.verb, input.unit);
+      return error === undefined ? { ok: true } : { ok: false, error };
+    }
+    case 'start': {
+      const { host, program, args, config, directory } = input;
+      if (!kernel.state.hosts.has(host)) return { ok: false, error: `no host ${host}` };
+      const name = `${program}-${kernel.state.nextLife}`;
+      return kernel.processes.spawn(host, { name, program, args, config, directory, log: name });
+    }
+    case 'signal': {
+      const { processes, state } = kernel;
+      if (!state.processes.has(input.process)) return { ok: false, error: 'No such process' };
+      if (input.signal === 'SIGSTOP') processes.pause(input.process);
+      else if (input.signal === 'SIGCONT') processes.resume(input.process);
+      else processes.signal(input.process, input.signal);
+      return { ok: true };
+    }
+    case 'end-input':
+      kernel.enqueue(0, input.process, { type: 'STDIN_EOF' });
+      return { ok: true };
+    case 'packet': {
+      const { host, ip } = input;
+      if (!kernel.state.hosts.has(host)) return { ok: false, error: `no host ${host}` };
+      const from = { host, ip: ip ?? '', ownNetwork: ip !== undefined };
+      return { ok: true, route: tracePacket(kernel, from, input.to, input.port, input.protocol) };
+    }
+    case 'sleep':
+      kernel.state.startMs += input.ms;
+      return { ok: true };
+    case 'fault':
+      return applyFault(kernel, spec, input.fault, input.heal);
+  }
+}
+
+type FileInput = Exclude<Extract<Input, { path: string }>, { type: 'remove-disk' | 'move-disk' | 'restore-etcd' }>;
+
+/** @returns an error message, or undefined */
+function changeFile(kernel: Kernel, input: FileInput): string | undefined {
+  const { files, state } = kernel;
+  const { host, path } = input;
+  const user = () => terminal(kernel, host, undefined)!;
+  const node = { uid: 0, gid: 0, target: '', modifiedMs: wallMs(state, host) };
+  switch (input.type) {
+    case 'write-file':
+      return files.writeHost(host, path, input.content, input.size);
+    case 'append-file': {
+      const { content = '', size } = hostOf(state, host).files.get(path) ?? {};
+      return files.writeHost(host, path, content + input.content, size && size + input.content.length);
+    }
+    case 'remove-file':
+      files.removeHost(host, path);
+      removeReservation(hostOf(state, host), path);
+      return undefined;
+    case 'rename-file':
+      return files.rename(user(), path, input.to) ? undefined : 'no such file or directory';
+    case 'hard-link':
+      return files.link(user(), input.target, path);
+    case 'make-fifo':
+      return files.setNode(user(), path, { kind: 'fifo', mode: input.mode, ...node });
+    case 'link-file':
+      return files.setNode(user(), path, { kind: 'link', mode: 0o777, ...node, ...input.status, target: input.target });
+    case 'touch-file':
+      return files.touch(user(), path, input.modifiedMs);
+    case 'set-file-status': {
+      const { kind, mode, uid, gid } = input;
+      const modifiedMs = hostOf(state, host).nodes.get(path)?.modifiedMs ?? 0;
+      return files.setNode(user(), path, { kind, mode, uid, gid, target: '', modifiedMs });
+    }
+    case 'remove-directory':
+      return files.setNode(user(), path, { kind: 'removed', mode: 0o755, ...node });
+    case 'set-directory':
+      return files.setNode(user(), path, { kind: 'directory', mode: input.mode, ...node });
+  }
+}
+
+function toUnit(
+  kernel: Kernel,
+  host: string,
+  verb: UnitVerb | 'enable' | 'disable' | 'daemon-reload',
+  unit: string,
+): string | undefined {
+  switch (verb) {
+    case 'daemon-reload':
+      reloadUnits(kernel, host);
+      return undefined;
+    case 'enable':
+    case 'disable':
+      return enableUnit(kernel, host, unit, verb === 'enable');
+    default:
+      return controlUnit(kernel, host, verb, unit);
+  }
+}

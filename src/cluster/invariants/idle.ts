@@ -1,0 +1,202 @@
+/**
+ * Invariants of an idle cluster without active faults. For K3 … K16 see invariants.ts; L1 … L5 check liveness: expected changes have happened. Slow, because
+ * they read the whole state.
+ */
+import { podRequests } from '../../k8s/api/pods/pod-resources.ts';
+import { firstUntoleratedTaint } from '../../k8s/api/pods/tolerations.ts';
+import { resourceBaseUnits } from '../../k8s/api/quantity.ts';
+import { matchesSelector, selectorOfMap } from '../../k8s/api/selector.ts';
+import type { EndpointSlice, Node, Pod, Service } from '../../k8s/api/types.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import type { KernelState } from '../../kernel/state.ts';
+import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/containerd-state.ts';
+import { isOver, isTrue, objectsOf } from '../observe/objects.ts';
+import { checkCaches } from './caches.ts';
+import type { Violation } from './invariants.ts';
+import { checkNetfilter } from './netfilter.ts';
+import { checkWorkloads } from './workloads.ts';
+
+export function checkQuiet({ state }: Kernel): Violation[] {
+  const pods = objectsOf(state, 'pods') as Pod[];
+  const nodes = objectsOf(state, 'nodes') as Node[];
+  return [
+    ...checkNodes(nodes),
+    ...checkPods(pods, nodes),
+    ...checkStaticPods(state, pods),
+    ...checkSandboxes(state, pods),
+    ...checkLeaders(state),
+    ...checkCaches(state),
+    ...checkWorkloads(state, pods),
+    ...checkEndpoints(state, pods),
+    ...checkOwners(state),
+    ...checkNetfilter(state),
+  ];
+}
+
+/** L1: every node is Ready and has no taint that contradicts it. */
+function checkNodes(nodes: readonly Node[]): Violation[] {
+  return nodes.flatMap((node) => {
+    const { name } = node.metadata;
+    if (!isTrue(node, 'Ready')) return [{ law: 'L1', detail: `node ${name} is not Ready` }];
+    const taint = node.spec?.taints?.find(({ key }) => PROBLEM_TAINTS.has(key));
+    return taint === undefined ? [] : [{ law: 'L1', detail: `node ${name} is Ready and has the taint ${taint.key}` }];
+  });
+}
+
+const PROBLEM_TAINTS: ReadonlySet<string> = new Set(
+  ['not-ready', 'unreachable', 'disk-pressure', 'memory-pressure', 'pid-pressure', 'network-unavailable'].map(
+    (name) => `node.kubernetes.io/${name}`,
+  ),
+);
+
+/** L2: bound pods are Ready (unless their image does not exist), deleted pods are gone, and pods that fit on a node are bound. */
+function checkPods(pods: readonly Pod[], nodes: readonly Node[]): Violation[] {
+  return pods.flatMap((pod) => {
+    const { namespace, name, deletionTimestamp } = pod.metadata;
+    const wrong = (what: string) => [{ law: 'L2', detail: `pod ${namespace}/${name} ${what}` }];
+    if (deletionTimestamp !== undefined) return wrong('is still being deleted');
+    if (isOver(pod)) return [];
+    if (pod.spec.nodeName === undefined || pod.spec.nodeName === '') {
+      const node = nodes.find((candidate) => fits(pod, candidate, pods));
+      return node === undefined ? [] : wrong(`is not bound although it fits on ${node.metadata.name}`);
+    }
+    if (!nodes.some(({ metadata }) => metadata.name === pod.spec.nodeName)) return wrong('is bound to no node');
+    if (isTrue(pod, 'Ready')) return [];
+    const waits = (pod.status?.containerStatuses ?? []).map(({ ready, state }) =>
+      ready === true ? '' : (state?.waiting?.reason ?? Object.keys(state ?? {})[0] ?? 'nothing'),
+    );
+    if (waits.some((reason) => reason === 'ImagePullBackOff' || reason === 'ErrImagePull')) return [];
+    return wrong(`on ${pod.spec.nodeName} is ${pod.status?.phase} and not Ready (${waits.join(' ')})`);
+  });
+}
+
+/** Simplified scheduler filters: taints and resources. False for pods with a node selector or affinity, which it does not evaluate. */
+function fits(pod: Pod, { metadata, spec, status }: Node, pods: readonly Pod[]): boolean {
+  if (pod.spec['affinity'] !== undefined || pod.spec.nodeSelector !== undefined) return false;
+  if (spec?.unschedulable === true) return false;
+  if (firstUntoleratedTaint({ metadata, spec } as Node, pod.spec.tolerations, false) !== undefined) return false;
+  const there = pods.filter((other) => other.spec.nodeName === metadata.name && !isOver(other));
+  if (there.length >= Number(status?.allocatable?.['pods'] ?? 110)) return false;
+  return Object.entries(podRequests(pod.spec)).every(([resource, amount]) => {
+    const used = there.reduce((sum, other) => sum + (podRequests(other.spec)[resource] ?? 0), 0);
+    return used + amount <= resourceBaseUnits(resource, status?.allocatable?.[resource] ?? '0');
+  });
+}
+
+/** L3: every static pod manifest has its mirror pod in the API. */
+function checkStaticPods(state: KernelState, pods: readonly Pod[]): Violation[] {
+  const violations: Violation[] = [];
+  for (const { name: host, files } of state.hosts.values()) {
+    for (const path of files.keys()) {
+      const manifest = /^\/etc\/kubernetes\/manifests\/([^/]+)\.yaml$/.exec(path)?.[1];
+      if (manifest === undefined || pods.some(({ metadata }) => metadata.name === `${manifest}-${host}`)) continue;
+      violations.push({ law: 'L3', detail: `there is no pod ${manifest}-${host} although ${path} is there` });
+    }
+  }
+  return violations;
+}
+
+/** L4: each machine runs exactly the sandboxes and containers of its pods, and a pod's IP is that of its sandbox. */
+function checkSandboxes(state: KernelState, pods: readonly Pod[]): Violation[] {
+  const violations: Violation[] = [];
+  const known = new Map<string, Pod>();
+  for (const pod of pods) {
+    const { uid, annotations } = pod.metadata;
+    known.set(annotations?.['kubernetes.io/config.mirror'] ?? uid ?? '', pod);
+  }
+  const running = new Set<string>();
+  for (const { name: host, disks } of state.hosts.values()) {
+    const disk = disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined;
+    for (const container of disk?.containers.values() ?? [])
+      if (container.state === 'CONTAINER_RUNNING') running.add(container.process);
+    for (const { ready, config, ip } of disk?.sandboxes.values() ?? []) {
+      if (!ready) continue;
+      const pod = known.get(config.uid);
+      if (pod?.spec.nodeName !== host)
+        violations.push({ law: 'L4', detail: `${host} still runs a sandbox of ${config.namespace}/${config.name}` });
+      else if (pod.spec.hostNetwork !== true && !isOver(pod) && pod.status?.podIP !== ip)
+        violations.push({ law: 'L4', detail: `pod ${config.name} says it has ${pod.status?.podIP}, and has ${ip}` });
+    }
+  }
+  for (const { id, log, parent } of state.processes.values()) {
+    // A process that a container's program has started, such as Calico's bird, writes to the log of its parent.
+    const isChild = state.processes.get(parent)?.log === log;
+    if (log.startsWith('/var/log/pods/') && !running.has(id) && !isChild)
+      violations.push({ law: 'L4', detail: `${id} runs although its container has ended` });
+  }
+  return violations;
+}
+
+/** L5: every component with leader election has exactly one leader. */
+function checkLeaders(state: KernelState): Violation[] {
+  const leaders = new Map<string, string[]>();
+  for (const { id, memory } of state.processes.values()) {
+    const { election } = memory as { election?: { name: string; leading: boolean } | undefined };
+    if (election === undefined) continue;
+    const known = leaders.get(election.name) ?? [];
+    leaders.set(election.name, election.leading ? [...known, id] : known);
+  }
+  return [...leaders].flatMap(([name, ids]) =>
+    ids.length === 1 ? [] : [{ law: 'L5', detail: `${ids.length === 0 ? 'nobody' : ids.join(', ')} leads ${name}` }],
+  );
+}
+
+/** K14: a Service's ready endpoints are the selected pods that are Ready, have an IP and are not terminating. */
+function checkEndpoints(state: KernelState, pods: readonly Pod[]): Violation[] {
+  const slices = objectsOf(state, 'endpointslices') as EndpointSlice[];
+  return (objectsOf(state, 'services') as Service[]).flatMap((service) => {
+    const { selector, type, publishNotReadyAddresses } = service.spec;
+    const { name, namespace } = service.metadata;
+    if (selector === undefined || type === 'ExternalName' || publishNotReadyAddresses === true) return [];
+    const selected = selectorOfMap(selector);
+    const wanted = pods
+      .filter(
+        (pod) =>
+          pod.metadata.namespace === namespace &&
+          pod.metadata.deletionTimestamp === undefined &&
+          (pod.status?.podIP ?? '') !== '' &&
+          !isOver(pod) &&
+          matchesSelector(selected, pod.metadata.labels) &&
+          isTrue(pod, 'Ready'),
+      )
+      .map((pod) => pod.status?.podIP ?? '');
+    const there = slices
+      .filter(
+        ({ metadata }) => metadata.namespace === namespace && metadata.labels?.['kubernetes.io/service-name'] === name,
+      )
+      .flatMap(({ endpoints }) => (endpoints ?? []).filter(({ conditions }) => conditions?.ready === true))
+      .map(({ addresses }) => addresses[0] ?? '');
+    if (wanted.length === there.length && wanted.every((ip) => there.includes(ip))) return [];
+    const detail = `Service ${namespace}/${name} should have endpoints ${wanted.sort().join(' ')}, has ${there.sort().join(' ')}`;
+    return [{ law: 'K14', detail }];
+  });
+}
+
+const OWNED_KINDS = [
+  'pods',
+  'replicasets',
+  'deployments',
+  'daemonsets',
+  'jobs',
+  'cronjobs',
+  'statefulsets',
+  'services',
+  'endpointslices',
+  'controllerrevisions',
+  'nodes',
+] as const;
+
+/** K10: no object outlives all its owners, and no namespace stays Terminating. */
+function checkOwners(state: KernelState): Violation[] {
+  const objects = OWNED_KINDS.flatMap((kind) => objectsOf(state, kind));
+  const uids = new Set(objects.map(({ metadata }) => metadata.uid));
+  const violations = objects.flatMap(({ kind, metadata }) => {
+    const owners = metadata.ownerReferences ?? [];
+    if (owners.length === 0 || owners.some(({ uid }) => uids.has(uid))) return [];
+    return [{ law: 'K10', detail: `${kind} ${metadata.name} has lost all its owners` }];
+  });
+  for (const { kind, metadata } of [...objects, ...objectsOf(state, 'namespaces')])
+    if (kind !== 'Pod' && metadata.deletionTimestamp !== undefined)
+      violations.push({ law: 'K10', detail: `${kind} ${metadata.name} is still being deleted` });
+  return violations;
+}

@@ -1,0 +1,46 @@
+/** Invariant K15: a node's netfilter rules are those its kube-proxy generates from its caches, with no rules of deleted Services. */
+import type { RuleLines } from '../../k8s/api/protocols/netfilter.ts';
+import { isServiceChain } from '../../k8s/proxy/chain-names.ts';
+import { type KubeProxy, netfilterOf } from '../../k8s/proxy/memory.ts';
+import type { KernelState } from '../../kernel/state.ts';
+import { newNetfilter, restoreChains, type TableName } from '../../linux/netfilter/iptables.ts';
+import { printRule } from '../../linux/netfilter/iptables-print.ts';
+import { networkOf } from '../../linux/network/connection-routing.ts';
+
+/** Skips nodes whose proxy has a sync pending: the invariant holds only between syncs. */
+export function checkNetfilter(state: KernelState): { readonly law: string; readonly detail: string }[] {
+  const violations: { law: string; detail: string }[] = [];
+  for (const process of state.processes.values()) {
+    if (process.program !== 'kube-proxy' || process.state !== 'running' || process.paused) continue;
+    const tables = netfilterOf(process.memory as KubeProxy);
+    if (tables === undefined) continue;
+    const wrong =
+      firstDifference(state, process.host, 'filter', tables.filter) ??
+      firstDifference(state, process.host, 'nat', tables.nat);
+    if (wrong !== undefined) violations.push({ law: 'K15', detail: `${process.host}: ${wrong}` });
+  }
+  return violations;
+}
+
+function firstDifference(
+  state: KernelState,
+  host: string,
+  table: TableName,
+  wanted: ReadonlyMap<string, RuleLines>,
+): string | undefined {
+  const expected = newNetfilter();
+  const error = restoreChains(expected, table, { chains: wanted });
+  if (error !== undefined) return `iptables-restore would refuse the rules: ${error}`;
+  const there = networkOf(state, host).netfilter.tables.get(table)?.chains;
+  for (const [name, chain] of expected.tables.get(table)?.chains ?? []) {
+    if (!wanted.has(name)) continue;
+    const own = there?.get(name)?.rules ?? [];
+    if (own === chain.rules) continue;
+    const texts = [own.map((rule) => printRule(rule)), chain.rules.map((rule) => printRule(rule))];
+    if (texts[0]!.join('\n') !== texts[1]!.join('\n'))
+      return `chain ${name} of ${table} has ${texts[0]!.length} rules where ${texts[1]!.length} belong, or others`;
+  }
+  for (const name of there?.keys() ?? [])
+    if (isServiceChain(name) && !wanted.has(name)) return `chain ${name} of ${table} belongs to nothing any more`;
+  return undefined;
+}

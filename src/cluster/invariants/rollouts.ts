@@ -1,0 +1,123 @@
+/**
+ * Checks controllers' decisions against every state their caches may have shown: from a while ago until now.
+ * K8: a StatefulSet creates a pod only when all pods before it are Ready.
+ * K12: a Deployment's rollout respects maxSurge and maxUnavailable.
+ */
+import { scaledValue } from '../../k8s/api/int-or-percent.ts';
+import type { Deployment, KubeObject, Pod, ReplicaSet, StatefulSet } from '../../k8s/api/types.ts';
+import { DESIRED } from '../../k8s/controllers/workloads/deployment-annotations.ts';
+import { currentValue, type Mvcc, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
+import { endOfPrefix, isTrue } from '../observe/objects.ts';
+import { oldestSeenRevision, type SeenInformers } from './informers.ts';
+import type { OpenRequest } from './requests.ts';
+
+interface Finding {
+  readonly law: string;
+  readonly detail: string;
+}
+
+const WRITES: ReadonlySet<string> = new Set(['POST', 'PUT']);
+
+/** Call when a request of a controller arrives. */
+export function checkDecision(
+  seen: SeenInformers,
+  store: Mvcc,
+  controllers: string,
+  { http, path }: OpenRequest,
+): Finding | undefined {
+  if (http.method === 'POST' && path.resource === 'pods' && path.subresource === '') {
+    const detail = unreadyPredecessor(store, oldestSeenRevision(seen, controllers, 'pods'), http.body as Pod);
+    return detail === undefined ? undefined : { law: 'K8', detail };
+  }
+  if (!WRITES.has(http.method) || path.resource !== 'replicasets' || path.subresource !== '') return undefined;
+  const since = Math.min(
+    oldestSeenRevision(seen, controllers, 'replicasets'),
+    oldestSeenRevision(seen, controllers, 'deployments'),
+  );
+  const detail = wrongSize(store, since, http.body as ReplicaSet);
+  return detail === undefined ? undefined : { law: 'K12', detail };
+}
+
+/** K8: the earlier pod that was not Ready. */
+function unreadyPredecessor(store: Mvcc, since: number, { metadata }: Pod): string | undefined {
+  const owner = metadata.ownerReferences?.find(({ controller }) => controller === true);
+  if (owner?.kind !== 'StatefulSet' || since === 0) return undefined;
+  const sets = statesSince<StatefulSet>(store, `/registry/statefulsets/${metadata.namespace}/${owner.name}`, since);
+  if (sets.length === 0 || sets.some(({ spec }) => spec.podManagementPolicy === 'Parallel')) return undefined;
+  const ordinal = Number(/-(\d+)$/.exec(metadata.name)?.[1]);
+  const first = Math.max(...sets.map(({ spec }) => spec.ordinals?.start ?? 0));
+  for (let i = first; i < ordinal; i++) {
+    const name = `${owner.name}-${i}`;
+    const pods = statesSince<Pod>(store, `/registry/pods/${metadata.namespace}/${name}`, since);
+    if (!pods.some((pod) => isTrue(pod, 'Ready'))) return `${metadata.name} is made before ${name} has been ready`;
+  }
+  return undefined;
+}
+
+/** K12: why the new size of a ReplicaSet is wrong. */
+function wrongSize(store: Mvcc, since: number, set: ReplicaSet): string | undefined {
+  const owner = set.metadata.ownerReferences?.find(({ controller }) => controller === true);
+  if (owner?.kind !== 'Deployment' || since === 0) return undefined;
+  const { namespace, name } = set.metadata;
+  const now = currentValue(store, `/registry/replicasets/${namespace}/${name}`)?.value as unknown as
+    | ReplicaSet
+    | undefined;
+  const [size, before] = [set.spec.replicas ?? 1, now === undefined ? 0 : (now.spec.replicas ?? 1)];
+  const deployments = statesSince<Deployment>(store, `/registry/deployments/${namespace}/${owner.name}`, since);
+  if (size === before || deployments.length === 0) return undefined;
+  if (deployments.some(({ spec }) => spec.strategy?.type === 'Recreate')) return undefined;
+  const limits = deployments.map(limitsOf);
+  let others = 0;
+  let available = 0;
+  const prefix = `/registry/replicasets/${namespace}/`;
+  visitKeys(store, prefix, endOfPrefix(prefix), ({ key }) => {
+    const states = statesSince<ReplicaSet>(store, key, since);
+    if (states[0]?.metadata.ownerReferences?.some(({ uid }) => uid === owner.uid) !== true) return true;
+    const isThis = key === `${prefix}${name}`;
+    if (!isThis) others += Math.min(...states.map(({ spec }) => spec.replicas ?? 1));
+    const most = Math.max(
+      ...states.map(({ spec, status }) => Math.min(spec.replicas ?? 1, status?.availableReplicas ?? 0)),
+    );
+    // Like the real controller, ours trusts a status that still counts the pods of the last scale-down.
+    const leaving = Math.max(
+      0,
+      ...states.map(({ spec, status }) => (status?.availableReplicas ?? 0) - (spec.replicas ?? 1)),
+    );
+    available += leaving + (isThis ? Math.min(size, most) : most);
+    return true;
+  });
+  const most = Math.max(...limits.map((limit) => limit.most));
+  if (size > before && others + size > most)
+    return `${name} grows to ${size}, which makes ${others + size} pods of ${owner.name} where ${most} may be`;
+  // Scaling a Deployment resizes each ReplicaSet in proportion, regardless of availability.
+  const wanted = now?.metadata.annotations?.[DESIRED];
+  if (deployments.some(({ spec }) => String(spec.replicas ?? 1) !== wanted)) return undefined;
+  const least = Math.min(...limits.map((limit) => limit.least));
+  const own = statesSince<ReplicaSet>(store, `${prefix}${name}`, since);
+  // Deleting unavailable pods does not reduce availability.
+  const isHarm = own.every(({ status }) => (status?.availableReplicas ?? 0) > size);
+  if (size < before && isHarm && available < least)
+    return `${name} shrinks to ${size}, which leaves ${available} pods of ${owner.name} where ${least} must be`;
+  return undefined;
+}
+
+/** @source pkg/controller/deployment/util/deployment_util.go ResolveFenceposts */
+function limitsOf({ spec }: Deployment): { readonly most: number; readonly least: number } {
+  const { replicas = 1, strategy } = spec;
+  const wanted = replicas ?? 1;
+  const { maxSurge = '25%', maxUnavailable = '25%' } = strategy?.rollingUpdate ?? {};
+  const surge = scaledValue(maxSurge ?? '25%', wanted, true) ?? 0;
+  const unavailable = scaledValue(maxUnavailable ?? '25%', wanted, false) ?? 0;
+  const without = surge === 0 && unavailable === 0 ? 1 : unavailable;
+  return { most: wanted + surge, least: wanted - without };
+}
+
+/** The state of an object at a revision, and all later ones. */
+function statesSince<T extends KubeObject>(store: Mvcc, key: string, since: number): T[] {
+  const revisions = store.keys.get(key)?.revisions ?? [];
+  const first = revisions.findLastIndex(({ modRevision }) => modRevision <= since);
+  return revisions
+    .slice(Math.max(0, first))
+    .filter(({ version }) => version > 0)
+    .map(({ value }) => value as unknown as T);
+}

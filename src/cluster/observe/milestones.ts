@@ -1,0 +1,120 @@
+/**
+ * Interesting events: the timeline marks them, and "to the next interesting event" stops at them. All other rows of the trace only show how
+ * they came about.
+ */
+import { summarizePod } from '../../k8s/api/pods/pod-row.ts';
+import type { KubeEvent, KubeObject, Node, Pod } from '../../k8s/api/types.ts';
+import { valueAt } from '../../k8s/etcd/store/mvcc.ts';
+import type { KernelState } from '../../kernel/state.ts';
+import { isAfter, newestFirst, type Trace, type TraceRow } from '../../kernel/trace.ts';
+import { truth } from './objects.ts';
+
+export type MilestoneKind =
+  /** A new leader: an etcd member, a scheduler or a controller manager. */
+  | 'leader'
+  /** A container or a systemd unit has ended. */
+  | 'ended'
+  /** A node became Ready or NotReady, or was cordoned or uncordoned. */
+  | 'node'
+  /** The STATUS that kubectl shows for a pod has changed. */
+  | 'pod'
+  /** A new Warning event. */
+  | 'warning';
+
+export interface Milestone {
+  readonly atUs: number;
+  readonly kind: MilestoneKind;
+  /** `node-1`, `pod default/web`, `cp-1/etcd` */
+  readonly subject: string;
+  /** The message of the component that reported it. */
+  readonly what: string;
+}
+
+/** @returns an empty list for most rows */
+export function milestonesOf({ row, notes }: TraceRow, state: KernelState): readonly Milestone[] {
+  const found: Milestone[] = [];
+  const add = (kind: MilestoneKind, subject: string, what: string) => found.push({ atUs: row.at, kind, subject, what });
+  for (const note of notes) {
+    if (note.startsWith('Revision ')) {
+      const change = changeOf(note, state);
+      if (change !== undefined) add(...change);
+    } else if (note.startsWith('Became leader at term ') || note.includes(' became leader of ')) {
+      add('leader', row.to, note);
+    } else if (note.startsWith('container ')) {
+      const [, container = '', pod, how = ''] = /^container (\S+) of pod (\S+) ended: (.+)$/.exec(note) ?? [];
+      if (pod !== undefined) add('ended', `pod ${pod}`, `${container}: ${how}`);
+    }
+  }
+  if (row.event.type === 'EXITED' && row.to.endsWith('/systemd'))
+    add('ended', String(row.event['process']), String(row.event['signal'] ?? row.event['exitCode'] ?? ''));
+  return found;
+}
+
+/** Compares the object that etcd has just stored with its previous version. */
+function changeOf(note: string, state: KernelState): [MilestoneKind, string, string] | undefined {
+  const stored = /^Revision (\d+): (put|delete) \/registry\/(pods|minions|events)\/(\S+)/.exec(note);
+  const store = stored === null ? undefined : truth(state);
+  if (stored === null || store === undefined) return undefined;
+  const [, revision, verb, kind, name = ''] = stored;
+  const history = store.keys.get(`/registry/${kind}/${name}`);
+  if (history === undefined) return undefined;
+  const after = valueAt(history, Number(revision))?.value as KubeObject | undefined;
+  const before = valueAt(history, Number(revision) - 1)?.value as KubeObject | undefined;
+  if (kind === 'events') {
+    const event = after as KubeEvent | undefined;
+    if (verb === 'delete' || before !== undefined || event?.type !== 'Warning') return undefined;
+    const { kind: about = '', namespace, name: which } = event.involvedObject;
+    const subject = about === 'Node' ? String(which) : `${about.toLowerCase()} ${namespace}/${which}`;
+    return ['warning', subject, `${event.reason}: ${event.message}`];
+  }
+  const word = kind === 'pods' ? podStatusText : nodeStatusText;
+  const [was, is] = [word(before), word(after)];
+  if (was === is) return undefined;
+  return kind === 'pods' ? ['pod', `pod ${name}`, `${was} → ${is}`] : ['node', name, `${was} → ${is}`];
+}
+
+/** Shown for an object that does not exist. */
+export const GONE = '∅';
+
+/** The text of kubectl's STATUS column. */
+export function podStatusText(object: KubeObject | undefined): string {
+  if (object === undefined) return GONE;
+  const pod = object as Pod;
+  if (pod.metadata.deletionTimestamp !== undefined) return 'Terminating';
+  const { status } = summarizePod(pod);
+  // ErrImagePull and ImagePullBackOff alternate until the pull succeeds; report them as one.
+  return status === 'ErrImagePull' ? 'ImagePullBackOff' : status;
+}
+
+export function nodeStatusText(object: KubeObject | undefined): string {
+  if (object === undefined) return GONE;
+  const { status, spec } = object as Node;
+  const isReady = status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') === true;
+  return `${isReady ? 'Ready' : 'NotReady'}${spec?.unschedulable === true ? ',SchedulingDisabled' : ''}`;
+}
+
+/** Reads a trace incrementally. Rows without information drop out of the trace early. */
+export interface MilestoneReader {
+  /** New milestones since the last call, oldest first. */
+  read(trace: Trace, state: KernelState): Milestone[];
+  /** Skips to the newest row, when the earlier ones have been read or belong to another timeline. */
+  skip(trace: Trace): void;
+}
+
+export function createMilestoneReader(): MilestoneReader {
+  let last: TraceRow | undefined;
+  return {
+    read(trace, state) {
+      const fresh: TraceRow[] = [];
+      for (const row of newestFirst(trace)) {
+        if (!isAfter(row, last)) break;
+        fresh.push(row);
+      }
+      last = fresh[0] ?? last;
+      return fresh.reverse().flatMap((row) => milestonesOf(row, state));
+    },
+    skip(trace) {
+      last = newestFirst(trace).next().value ?? undefined;
+    },
+  };
+}

@@ -1,0 +1,83 @@
+/** Creates, boots and removes machines. */
+
+import { deleteFile, putFile } from '../kernel/files/disk-files.ts';
+import { SWAPS, swapsOf } from '../kernel/files/swap.ts';
+import { sysctlFiles, sysctlSettings } from '../kernel/files/sysctl-files.ts';
+import { wallMs } from '../kernel/hosts.ts';
+import type { MachineChange } from '../kernel/io.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { Host, KernelState } from '../kernel/state.ts';
+import { SUBNET_FILE } from '../linux/cni/flannel.ts';
+import { setSysctl } from '../linux/netfilter/iptables-restore.ts';
+import { networkOf } from '../linux/network/connection-routing.ts';
+import { kubeadmFiles } from './bootstrap/files.ts';
+import { wireNetwork } from './observe/routing.ts';
+import { clustersOf, firstControlPlane } from './spec/hosts.ts';
+import type { ClusterSpec } from './spec/spec.ts';
+
+const UNITS = ['kubelet.service', 'haproxy.service', 'dnsmasq.service', 'cloud-api.service'];
+
+/** Switches on the swap space that /etc/fstab lists, sets the kernel parameters of /etc/sysctl.d, and starts systemd, which starts the enabled units. */
+export function powerOn(kernel: Kernel, host: string): void {
+  const files = kernel.state.hosts.get(host)?.files;
+  const fstab = files?.get('/etc/fstab')?.content;
+  if (files !== undefined && fstab !== undefined)
+    putFile(files, SWAPS, Object.freeze({ content: swapsOf(fstab), modifiedMs: 0 }));
+  for (const path of sysctlFiles(files?.keys() ?? [])) {
+    const network = networkOf(kernel.state, host);
+    for (const [name, value] of sysctlSettings(files?.get(path)?.content ?? ''))
+      if (network.sysctls.has(name)) setSysctl(network, name, Number(value));
+  }
+  const hasUnits = UNITS.some((unit) => files?.has(`/usr/lib/systemd/system/${unit}`) === true);
+  if (hasUnits) {
+    kernel.processes.spawn(host, { name: 'systemd', program: 'systemd', args: [], log: 'systemd' });
+  }
+}
+
+/** Runs `kubeadm init` on the first control plane of each cluster. */
+export function startKubeadm(kernel: Kernel, spec: ClusterSpec): void {
+  for (const config of clustersOf(spec))
+    kernel.processes.spawn(firstControlPlane(config), {
+      name: 'kubeadm',
+      program: 'kubeadm',
+      args: ['init'],
+      log: 'kubeadm',
+      config,
+    });
+}
+
+/** Writes the files that a machine has at its first boot. */
+export function installFiles({ hosts }: KernelState, spec: ClusterSpec, name: string, modifiedMs = 0): void {
+  const host = hosts.get(name);
+  if (host === undefined) return;
+  for (const [path, content] of Object.entries(kubeadmFiles(spec).get(name) ?? {}))
+    putFile(host.files, path, Object.freeze({ content, modifiedMs }));
+}
+
+/** A machine that the cloud has not created, or has deleted, has no disk. */
+export function exists(host: Host | undefined): boolean {
+  return host !== undefined && host.files.size > 0;
+}
+
+function wipe(host: Host): void {
+  for (const path of [...host.files.keys()]) deleteFile(host.files, path);
+  for (const data of [host.nodes, host.disks, host.logs, host.smallDisks]) data.clear();
+  host.diskFull = false;
+  host.clockSkewMs = 0;
+}
+
+/** For `KernelHooks.changeMachine`. */
+export function changeMachine(kernel: Kernel, spec: ClusterSpec, name: string, change: MachineChange): void {
+  const { state, processes } = kernel;
+  const host = state.hosts.get(name);
+  if (host === undefined) return;
+  if (host.powered && change !== 'start') processes.powerOff(name);
+  if (change === 'create' || change === 'delete') wipe(host);
+  if (change === 'create') installFiles(state, spec, name, wallMs(state, name));
+  if (host.powered || change === 'delete' || change === 'stop' || !exists(host)) return;
+  // /run is in memory, so flannel's file is gone after a boot.
+  deleteFile(host.files, SUBNET_FILE);
+  processes.powerOn(name);
+  wireNetwork(kernel, spec, name);
+  powerOn(kernel, name);
+}

@@ -1,0 +1,73 @@
+/** Saves the long waits of components that start again when an image is opened. Without it, each wait would begin anew. */
+import type { ClusterAutoscaler } from '../../addons/cluster-autoscaler/memory.ts';
+import type { ControllerManager } from '../../k8s/controllers/controller-manager.machine.ts';
+import { taintEvictionController } from '../../k8s/controllers/nodes/taint-eviction.ts';
+import { horizontalPodAutoscalerController } from '../../k8s/controllers/workloads/horizontal-pod-autoscaler.ts';
+import { clonePlain } from '../../kernel/clone.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import type { KernelState, Process } from '../../kernel/state.ts';
+import type { ContainerdMemory } from '../../linux/containerd/containerd.machine.ts';
+import type { ClusterImage, CountdownsImage } from './cluster-image.ts';
+
+/** The state of each of these controllers is a map. */
+const CONTROLLERS = [
+  ['evictions', taintEvictionController.name],
+  ['autoscalers', horizontalPodAutoscalerController.name],
+] as const;
+
+export function saveCountdowns(state: KernelState): Readonly<Record<string, CountdownsImage>> {
+  const clusters: Record<string, Record<string, object>> = {};
+  for (const process of state.processes.values())
+    for (const [part, entries] of countdownsOf(process)) {
+      if (entries.length === 0) continue;
+      const cluster = clusterOf(state, process);
+      const saved = { ...clusters[cluster]?.[part], ...clonePlain(Object.fromEntries(entries)) };
+      clusters[cluster] = { ...clusters[cluster], [part]: saved };
+    }
+  return clusters;
+}
+
+type Part = readonly [name: keyof CountdownsImage, entries: readonly (readonly [string, unknown])[]];
+
+function countdownsOf({ program, memory }: Process): readonly Part[] {
+  if (program === 'containerd') return [['kills', [...(memory as ContainerdMemory).stopDeadlines]]];
+  if (program === 'cluster-autoscaler') return [['unneededNodes', [...(memory as ClusterAutoscaler).unneeded]]];
+  if (program !== 'kube-controller-manager') return [];
+  const { own } = memory as ControllerManager;
+  return CONTROLLERS.map(([part, name]) => [part, [...((own.get(name) as Map<string, unknown> | undefined) ?? [])]]);
+}
+
+/** Called before the first step of a process. */
+export function restoreCountdowns(kernel: Kernel, process: Process, image: ClusterImage): void {
+  const saved = image.countdowns?.[clusterOf(kernel.state, process)] ?? {};
+  const { program, memory } = process;
+  if (program === 'containerd') restoreKills(kernel, process, saved, image);
+  else if (program === 'cluster-autoscaler')
+    (memory as ClusterAutoscaler).unneeded = new Map(Object.entries(saved.unneededNodes ?? {}));
+  else if (program === 'kube-controller-manager')
+    for (const [part, name] of CONTROLLERS)
+      (memory as ControllerManager).own.set(name, new Map(Object.entries(clonePlain(saved[part] ?? {}))));
+}
+
+function restoreKills(
+  kernel: Kernel,
+  process: Process,
+  { kills = {} }: CountdownsImage,
+  { hosts }: ClusterImage,
+): void {
+  const { stops, stopDeadlines } = process.memory as ContainerdMemory;
+  const { runtime, processes } = hosts[process.host] ?? {};
+  for (const [id, atUs] of Object.entries(kills)) {
+    const container = runtime?.containers[id];
+    if (container?.state !== 'CONTAINER_RUNNING') continue;
+    // Only a program that starts again needs a second SIGTERM.
+    if (processes?.[container.process] !== undefined) stops.set(id, []);
+    stopDeadlines.set(id, atUs);
+    const delayUs = Math.max(0, atUs - kernel.state.now);
+    kernel.as(process, (io) => io.setTimer(`stop/${id}`, delayUs, { type: 'STOP_TIMEOUT', container: id }));
+  }
+}
+
+function clusterOf({ hosts }: KernelState, { host }: Process): string {
+  return hosts.get(host)?.cluster ?? '';
+}

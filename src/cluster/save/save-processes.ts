@@ -1,0 +1,113 @@
+/** Saves the processes whose programs continue where they were (`Program.saving`). */
+import { ownTime } from '../../kernel/cpu.ts';
+import type { SpawnOptions } from '../../kernel/io.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import { unreadPieces } from '../../kernel/pipe.ts';
+import type { QueueRow } from '../../kernel/queue.ts';
+import type { Call, KernelState, Process } from '../../kernel/state.ts';
+import { containerConfigOf } from '../../linux/container/container-process.ts';
+import { terminalOn } from '../../linux/container/terminal.ts';
+import type { ShimMemory } from '../../linux/containerd/shim.machine.ts';
+import { type Checkpoint, writeCheckpoint } from './checkpoint.ts';
+import type { ProcessImage } from './cluster-image.ts';
+
+/** What the kernel holds for a process in lists that all processes share. */
+interface Belongings {
+  readonly rows: QueueRow[];
+  readonly calls: Call[];
+  readonly serving: Call[];
+  readonly children: Process[];
+}
+
+/** @returns images of processes, by host and name */
+export function saveProcesses({ state, programs }: Kernel): ReadonlyMap<string, Record<string, ProcessImage>> {
+  const belongings = new Map<string, Belongings>();
+  // A parent comes before its children.
+  for (const process of state.processes.values()) {
+    belongings.get(process.parent)?.children.push(process);
+    const isStartedAgain = belongings.has(process.parent) || isStartedAtOpening(state, process);
+    if (programs.get(process.program)?.saving !== undefined && isStartedAgain)
+      belongings.set(process.id, { rows: [...process.inbox], calls: [], serving: [], children: [] });
+  }
+  for (const row of state.queue.heap) belongings.get(row.to)?.rows.push(row);
+  for (const call of state.calls.values()) {
+    if (!call.caller.hasEnded) belongings.get(call.caller.id)?.calls.push(call);
+    if (isBeingServed(call)) belongings.get(call.server!.id)?.serving.push(call);
+  }
+  const hosts = new Map<string, Record<string, ProcessImage>>();
+  for (const [id, own] of belongings) {
+    const process = state.processes.get(id)!;
+    const { version } = programs.get(process.program)!.saving!;
+    const image = writeCheckpoint(process.program, version, checkpointOf(state, process, own));
+    if (image === undefined) continue;
+    if (!hosts.has(process.host)) hosts.set(process.host, {});
+    hosts.get(process.host)![process.name] = image;
+  }
+  return hosts;
+}
+
+/** True for services and the main processes of containers. Commands of `kubectl exec` and of probes end with their clients. */
+function isStartedAtOpening({ processes }: KernelState, { parent, config }: Process): boolean {
+  const starter = processes.get(parent)?.program;
+  return starter === 'systemd' || (starter === 'containerd-shim' && containerConfigOf(config)?.isInit === true);
+}
+
+function isBeingServed({ server, connected, isAnswered }: Call): boolean {
+  return server !== undefined && !server.hasEnded && connected && !isAnswered;
+}
+
+function checkpointOf(state: KernelState, process: Process, own: Belongings): Checkpoint {
+  const { id, args, env, config, cpu } = process;
+  const host = state.hosts.get(process.host)!;
+  const container = containerConfigOf(config);
+  const given: Readonly<Record<string, unknown>> = { args, env, config };
+  const fields = Object.entries(process.memory as object).filter(
+    ([name, value]) => given[name] === undefined || given[name] !== value,
+  );
+  const isValid = ({ life, timer, seq, event }: QueueRow) =>
+    (life === 0 || life === process.life) &&
+    (timer === undefined || process.timers.get(timer) === seq) &&
+    // A request that has not arrived is sent again by its caller. So is a DNS query, which the process never sees.
+    event.type !== 'REQUEST' &&
+    state.calls.get(event['call'] as number)?.lookup?.call === undefined;
+  return {
+    state: process.state,
+    memory: Object.fromEntries(fields),
+    random: process.random,
+    events: own.rows
+      .filter(isValid)
+      .sort((a, b) => a.at - b.at || a.seq - b.seq)
+      .map(({ at, event, from, timer }) => ({ at, event, from, timer })),
+    calls: own.calls
+      .filter(({ lookup }) => lookup === undefined)
+      .map((call) => {
+        const { address, body, options, inputTo, heldInput } = call;
+        const server = isBeingServed(call) ? call.server?.id : undefined;
+        return { id: call.id, address, body, options, inputTo, heldInput, server };
+      }),
+    serving: own.serving.map((call) => call.id),
+    listeners: new Map(
+      [...process.ports].flatMap((key) => {
+        const listener = state.listeners.get(key);
+        return listener?.process === process ? [[key, { tls: listener.tls, forward: listener.forward }] as const] : [];
+      }),
+    ),
+    arp: [...state.network.arp].flatMap(([ip, speakers]) => (speakers.includes(process) ? [ip] : [])),
+    watches: host.fileWatches.filter((watch) => watch.process === id).map(({ path }) => path),
+    children: own.children.map((child) => optionsOf(child, process)),
+    cpu: { usedUs: Math.round(ownTime(state, process)), wants: cpu.wants, busyUntil: cpu.busyUntil },
+    memoryBytes: extraMemory(state, process),
+    unread: container?.output === undefined ? [] : unreadPieces(host, container.output.name),
+    terminal: terminalOn(host, container?.terminal),
+  };
+}
+
+function optionsOf({ name, program, args, env, log, tag, config, mounts }: Process, parent: Process): SpawnOptions {
+  return { name, program, args, env, log, tag, config, isInside: true, ...(mounts !== parent.mounts && { mounts }) };
+}
+
+function extraMemory({ processes }: KernelState, { parent, tag }: Process): number {
+  const shim = processes.get(parent);
+  const task = shim?.program === 'containerd-shim' ? (shim.memory as ShimMemory).tasks.get(String(tag)) : undefined;
+  return task === undefined ? 0 : task.memoryBytes - task.spec.memoryBytes;
+}

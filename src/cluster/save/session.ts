@@ -1,0 +1,47 @@
+/**
+ * A saved session: seed, spec and inputs, from which the same simulator replays it with its full history, and an image of the final state,
+ * from which later versions continue. Guarantees: docs/FORMATS.md.
+ */
+
+import type { Us } from '../../lib/units.ts';
+import type { LoggedInput } from '../inputs.ts';
+import type { ClusterSpec } from '../spec/spec.ts';
+import type { World } from '../world.ts';
+import type { ClusterImage } from './cluster-image.ts';
+import { SIMULATOR_ID } from './simulator-id.ts';
+import { takeImage } from './take-image.ts';
+
+export interface Session {
+  readonly format: 'k8s-descompuesto-session';
+  readonly version: 2;
+  /** Id of the simulator that recorded it. */
+  readonly simulator: string;
+  readonly seed: number;
+  readonly spec: ClusterSpec;
+  /** Image from which the inputs start; undefined = a new cluster. */
+  readonly origin?: ClusterImage | undefined;
+  readonly inputs: readonly LoggedInput[];
+  /** Position at the time of saving: executed events, virtual microseconds, hash chain. */
+  readonly step: number;
+  readonly at: Us;
+  readonly hash: string;
+  /** Final state. */
+  readonly image: ClusterImage;
+}
+
+export function sessionOf(world: World): Session {
+  const { kernel, seed, spec, origin, inputs } = world;
+  return {
+    format: 'k8s-descompuesto-session',
+    version: 2,
+    simulator: SIMULATOR_ID,
+    seed,
+    spec,
+    ...(origin && { origin }),
+    inputs: [...inputs],
+    step: kernel.state.steps,
+    at: kernel.state.now,
+    hash: world.hashChain(),
+    image: takeImage(kernel, world.broken()),
+  };
+}

@@ -1,0 +1,434 @@
+/**
+ * The public API of the simulation. A world is defined by seed, spec and input log. It can be stepped, queried, broken, rewound and forked,
+ * because any moment can be recomputed from the nearest keyframe.
+ */
+
+import { handshake } from '../k8s/api/certificates/certificate.ts';
+import { cloneState } from '../kernel/clone.ts';
+import { hashPlain, hex } from '../kernel/hash.ts';
+import type { CallId } from '../kernel/io.ts';
+import { addHost, createKernel, createKernelState, type Kernel, type KernelHooks } from '../kernel/kernel.ts';
+import { createNetwork } from '../kernel/network/network.ts';
+import type { KernelEvent } from '../kernel/queue.ts';
+import type { KernelState, Process } from '../kernel/state.ts';
+import { copyTrace, createTrace, snapshotTrace, type Trace } from '../kernel/trace.ts';
+import type { Us } from '../lib/units.ts';
+import { installCopy } from './copy/install.ts';
+import { type ActiveFault, activeFaults } from './faults/active-faults.ts';
+import { applyInput, type Input, type InputResult, type LoggedInput } from './inputs.ts';
+import { isFiltered, routeConnection, wireNetwork } from './observe/routing.ts';
+import { isWorthKeeping } from './observe/trace-words.ts';
+import { changeMachine, installFiles, powerOn, startKubeadm } from './power.ts';
+import { programs } from './programs.ts';
+import { savedInput } from './save/as-saved.ts';
+import type { Booted } from './save/boot-image.ts';
+import type { ClusterImage } from './save/cluster-image.ts';
+import { openImage } from './save/open-image.ts';
+import { type Session, sessionOf } from './save/session.ts';
+import { allHostsOf } from './spec/hosts.ts';
+import type { ClusterSpec } from './spec/spec.ts';
+
+export interface World {
+  readonly spec: ClusterSpec;
+  readonly seed: number;
+  /** The running kernel. Replaced by a rewind, so do not keep a reference. */
+  readonly kernel: Kernel;
+  readonly inputs: readonly LoggedInput[];
+  /** Image from which its history starts, saved by another version; undefined = a new cluster. */
+  readonly origin: ClusterImage | undefined;
+  /** Virtual time, microseconds since the world began. */
+  readonly now: Us;
+  /** Executes the next event; false when none is left. */
+  step(): boolean;
+  /** Advances virtual time by this much. */
+  advance(us: Us): void;
+  /** Runs until `time`, or until `until` (called after each event) returns true. */
+  runUntil(time: Us, until?: () => boolean): void;
+  /** Applies an external input now. */
+  inject(input: Input): InputResult;
+  /** Calls `listener` for every reply to a call that an input opened. Returns the unsubscribe function. */
+  onAnswer(call: CallId, listener: (event: KernelEvent) => void): () => void;
+  /** Saves a keyframe, which makes rewinding to this moment fast. */
+  keyframe(): void;
+  /** Stops saving keyframes as time passes. That saves memory and time; a rewind then runs everything again. */
+  stopKeyframes(): void;
+  /**
+   * Rewinds to `time` and discards everything later.
+   * @param inputs  how many inputs to keep; by default none at exactly `time` or later
+   */
+  rewind(time: Us, inputs?: number): void;
+  /** A copy of this world, now or at an earlier time. */
+  fork(time?: Us): World;
+  /** Like `fork`, but in steps; `time` defaults to the time of the first step. */
+  forkInPieces(time?: Us): WorldInSteps;
+  /** Replaces this world by another one, with its history; the other one must not be used afterwards. */
+  become(other: World): void;
+  /** Processes ended by an exception in the simulator itself (our bugs), oldest first. Each exception ends only its process. */
+  readonly crashes: readonly Crash[];
+  /** Hash of all executed events: the same for the same seed, spec and inputs, on every platform. */
+  hashChain(): string;
+  /** Hash of the whole current state; slow. */
+  hashState(): string;
+  /** Persistent faults that were injected and not healed, oldest first. */
+  broken(): readonly ActiveFault[];
+  /** The session as plain data. */
+  save(): Session;
+}
+
+export interface Crash {
+  /** `cp-1/kube-scheduler`, or `input packet` if the input failed before it reached a process. */
+  readonly process: string;
+  /** Virtual time, microseconds. */
+  readonly at: Us;
+  /** The error with its stack. */
+  readonly error: string;
+}
+
+interface Keyframe {
+  readonly state: KernelState;
+  /** Number of copied objects. */
+  readonly size: number;
+  readonly inputs: number;
+  readonly trace: Trace;
+}
+
+/** Minimum number of events between two keyframes. They are further apart if copying would cost more than running. */
+const KEYFRAME_STEPS = 10_000;
+/** Maximum number of keyframes, and of copied objects in all of them; large clusters keep fewer. */
+const MAX_KEYFRAMES = 40;
+const MAX_KEYFRAME_THINGS = 2_000_000;
+const TRACE_ROWS = 20_000;
+/** Limit for recorded crashes: a failing process is restarted and fails again. */
+const MOST_CRASHES = 20;
+
+export function createWorld(spec: ClusterSpec, seed = 1): World {
+  return createWorldFrom(Object.freeze(spec), seed, initialState(spec, seed), []);
+}
+
+/**
+ * Continues a copy of a world that has this spec and seed and has had no input.
+ * @param booted  becomes the first keyframe, so it must not change any more; many worlds may share it
+ */
+export function worldAfterBoot(spec: ClusterSpec, seed: number, booted: Booted): World {
+  const { state, size } = cloneState(booted.state);
+  return createWorldFrom(
+    Object.freeze(spec),
+    seed,
+    state,
+    [],
+    [{ ...booted, size, inputs: 0 }],
+    copyTrace(booted.trace),
+  );
+}
+
+/** Creates a world from an image. `lost`: programs that had to end, or to start again without their memory. */
+export function worldFromImage(
+  spec: ClusterSpec,
+  seed: number,
+  origin: ClusterImage,
+): { readonly world: World; readonly lost: readonly string[] } {
+  const { state, lost } = openImage(spec, seed, origin);
+  return { world: createWorldFrom(Object.freeze(spec), seed, state, [], [], undefined, origin), lost };
+}
+
+/** A long computation in small steps: each `next()` does one and yields the progress, 0…1; the last returns the world. */
+export type WorldInSteps = Generator<number, World, void>;
+
+/** The part of a session needed for a replay. */
+type Replay = Omit<Session, 'image'>;
+
+/** Replays a saved session, up to the point where it was saved or an earlier time. A simulator that takes other steps than the one that recorded it ends with another hash. */
+export function replaySession(session: Replay, until: Us = session.at): World {
+  return runAllSteps(replayInPieces(session, until));
+}
+
+export function* replayInPieces(session: Replay, until: Us = session.at): WorldInSteps {
+  const { spec, seed, origin } = session;
+  const world = origin === undefined ? createWorld(spec, seed) : worldFromImage(spec, seed, origin).world;
+  yield* replayInputs(world, session.inputs, until, session.step, true);
+  return world;
+}
+
+export function runAllSteps<Result>(journey: Generator<number, Result, void>): Result {
+  for (;;) {
+    const { done, value } = journey.next();
+    if (done === true) return value;
+  }
+}
+
+function initialState(spec: ClusterSpec, seed: number): KernelState {
+  const { networkUs, jitterUs, fsyncUs } = spec.latencies;
+  const state = createKernelState(seed, createNetwork(networkUs, jitterUs), spec.startMs);
+  const hosts = allHostsOf(spec);
+  for (const { name, ip, zone, cluster, isSpare } of hosts) {
+    const host = addHost(state, name, ip, zone, cluster);
+    host.fsyncUs = fsyncUs;
+    if (isSpare === true) host.powered = false;
+    else installFiles(state, spec, name);
+  }
+  if (spec.copy !== undefined) installCopy(state, spec.copy);
+  const kernel = createKernel(state, programs);
+  wireNetwork(kernel, spec);
+  for (const { name, powered } of state.hosts.values()) if (powered) powerOn(kernel, name);
+  if (spec.machines !== 'bare') startKubeadm(kernel, spec);
+  return state;
+}
+
+function textOf(error: unknown): string {
+  return error instanceof Error ? (error.stack ?? error.message) : String(error);
+}
+
+interface Replayable extends World {
+  /** Replays an input from a log. */
+  again(logged: LoggedInput): void;
+  readonly keyframes: readonly Keyframe[];
+}
+
+/** Events per step, a few milliseconds of work. */
+const PIECE_STEPS = 128;
+
+/** @param mayDiffer  another simulator may have recorded the inputs: give up at the first one whose step and time do not match */
+function* replayInputs(
+  world: World,
+  inputs: readonly LoggedInput[],
+  until: Us,
+  steps: number,
+  mayDiffer = false,
+): Generator<number, void, void> {
+  const replayable = world as Replayable;
+  const { state } = world.kernel;
+  const from = state.now;
+  const share = () => Math.min(1, (state.now - from) / Math.max(1, until - from));
+  for (const logged of inputs) {
+    if (logged.at > until || logged.step > steps) break;
+    while (state.steps < logged.step && state.now <= logged.at && world.step())
+      if (state.steps % PIECE_STEPS === 0) yield share();
+    if (mayDiffer && (state.now > logged.at || (world.kernel.nextAt() ?? logged.at) < logged.at)) return;
+    replayable.again(logged);
+  }
+  for (
+    let at = world.kernel.nextAt();
+    at !== undefined && at <= until && state.steps < steps;
+    at = world.kernel.nextAt()
+  ) {
+    world.step();
+    if (state.steps % PIECE_STEPS === 0) yield share();
+  }
+  if (state.now < until) state.now = until;
+}
+
+/** Number of inputs before `time`; those at exactly `time` are not included. */
+function inputsBefore(inputs: readonly LoggedInput[], time: Us): number {
+  let count = inputs.length;
+  while (count > 0 && inputs[count - 1]!.at >= time) count--;
+  return count;
+}
+
+/**
+ * Drops the keyframe whose removal leaves the smallest gap relative to its age, so that recent moments are close to a keyframe and old ones
+ * further away. Keeps the first and the last.
+ */
+function dropKeyframe(keyframes: Keyframe[]): void {
+  const { now } = keyframes.at(-1)!.state;
+  let least = 1;
+  let smallest = Number.POSITIVE_INFINITY;
+  for (let i = 1; i < keyframes.length - 1; i++) {
+    const [before, after] = [keyframes[i - 1]!.state.now, keyframes[i + 1]!.state.now];
+    const gap = (after - before) / (now - before);
+    if (gap >= smallest) continue;
+    smallest = gap;
+    least = i;
+  }
+  keyframes.splice(least, 1);
+}
+
+function createWorldFrom(
+  spec: ClusterSpec,
+  seed: number,
+  firstOrKept: KernelState,
+  keptInputs: LoggedInput[],
+  earlier: readonly Keyframe[] = [],
+  trace: Trace = createTrace(TRACE_ROWS, isWorthKeeping),
+  origin: ClusterImage | undefined = undefined,
+): World {
+  const listeners = new Map<CallId, (event: KernelEvent) => void>();
+  const crashes: Crash[] = [];
+  const hooks: KernelHooks = {
+    crashed: ({ id }, error) => crashed(id, error),
+    route: routeConnection,
+    isFiltered,
+    handshake,
+    published: spec.images,
+    changeMachine: (on, host, change) => changeMachine(on, spec, host, change),
+    external: (_process: Process, event) => {
+      if (event.type === 'REPLY' || event.type === 'STREAM') listeners.get(event['call'] as CallId)?.(event);
+    },
+  };
+  let kernel = createKernel(firstOrKept, programs, hooks, trace);
+  let inputs = keptInputs;
+  let keyframes: Keyframe[] = [...earlier];
+  let savesKeyframes = true;
+  if (earlier.length === 0) takeKeyframe();
+
+  function crashed(process: string, error: unknown): void {
+    const at = kernel.state.now;
+    // Replaying from an earlier moment repeats the same crash; record it once.
+    if (crashes.length === MOST_CRASHES || crashes.some((known) => known.process === process && known.at === at))
+      return;
+    crashes.push({ process, at, error: textOf(error) });
+  }
+
+  function takeKeyframe(): void {
+    const { state, size } = cloneState(kernel.state);
+    keyframes.push({ state, size, inputs: inputs.length, trace: snapshotTrace(kernel.trace) });
+    const most = Math.min(MAX_KEYFRAMES, Math.max(4, MAX_KEYFRAME_THINGS / size));
+    while (keyframes.length > most) dropKeyframe(keyframes);
+  }
+
+  function keep(): void {
+    const last = keyframes.at(-1)!;
+    const sinceThen = kernel.state.steps - last.state.steps;
+    if (savesKeyframes && sinceThen >= KEYFRAME_STEPS && sinceThen >= 4 * last.size) takeKeyframe();
+  }
+
+  /** A world that began after its boot gets the keyframe of time 0 only when it is needed. */
+  function reachBackTo(time: Us): void {
+    if (origin !== undefined || time >= keyframes[0]!.state.now || keyframes[0]!.state.now === 0) return;
+    const { state, size } = cloneState(initialState(spec, seed));
+    keyframes.unshift({ state, size, inputs: 0, trace: createTrace(TRACE_ROWS, isWorthKeeping) });
+  }
+
+  function restore(keyframe: Keyframe): void {
+    kernel = createKernel(cloneState(keyframe.state).state, programs, hooks, copyTrace(keyframe.trace));
+    inputs = inputs.slice(0, keyframe.inputs);
+  }
+
+  function record(given: Input): InputResult {
+    const input = savedInput(given);
+    const result = attempt(input);
+    const logged = { step: kernel.state.steps, at: kernel.state.now, input };
+    inputs.push(result.ok ? logged : { ...logged, refused: true });
+    return result;
+  }
+
+  function attempt(input: Input): InputResult {
+    try {
+      return applyInput(kernel, spec, input);
+    } catch (error) {
+      crashed(`input ${input.type}`, error);
+      return { ok: false, error: 'internal error: this is a bug in k8s-descompuesto' };
+    }
+  }
+
+  const world: Replayable = {
+    spec,
+    seed,
+    origin,
+    get kernel() {
+      return kernel;
+    },
+    get inputs() {
+      return inputs;
+    },
+    get now() {
+      return kernel.state.now;
+    },
+    step() {
+      const stepped = kernel.step();
+      keep();
+      return stepped;
+    },
+    advance(us) {
+      world.runUntil(kernel.state.now + us);
+    },
+    runUntil(time, until) {
+      while (kernel.state.now < time) {
+        const next = kernel.nextAt();
+        if (next === undefined || next > time) break;
+        kernel.step();
+        if (until?.() === true) return;
+        keep();
+      }
+      if (time < Number.MAX_SAFE_INTEGER) kernel.runUntil(time);
+    },
+    inject: record,
+    again(logged) {
+      if (kernel.state.now < logged.at) kernel.state.now = logged.at;
+      record(logged.input);
+    },
+    onAnswer(call, listener) {
+      listeners.set(call, listener);
+      return () => listeners.delete(call);
+    },
+    keyframe: takeKeyframe,
+    stopKeyframes() {
+      savesKeyframes = false;
+    },
+    rewind(time, count = inputsBefore(inputs, time)) {
+      const { steps } = kernel.state;
+      const lived = inputs;
+      reachBackTo(time);
+      const isAfter = ({ state, inputs: known }: Keyframe) => state.now > time || known > count;
+      while (keyframes.length > 1 && isAfter(keyframes.at(-1)!)) keyframes.pop();
+      const keyframe = keyframes.at(-1)!;
+      restore(keyframe);
+      listeners.clear();
+      runAllSteps(replayInputs(world, lived.slice(keyframe.inputs, count), Math.max(time, keyframe.state.now), steps));
+    },
+    fork: (time) => runAllSteps(world.forkInPieces(time)),
+    *forkInPieces(time = kernel.state.now) {
+      const { steps, now } = kernel.state;
+      if (time >= now) {
+        return createWorldFrom(
+          spec,
+          seed,
+          cloneState(kernel.state).state,
+          [...inputs],
+          keyframes,
+          copyTrace(kernel.trace),
+          origin,
+        );
+      }
+      reachBackTo(time);
+      const count = inputsBefore(inputs, time);
+      const earlier = keyframes.filter(({ state, inputs: known }) => state.now <= time && known <= count);
+      const last = earlier.at(-1) ?? keyframes[0]!;
+      const { state, trace: said } = last;
+      const lived = inputs.slice(0, last.inputs);
+      const copy = createWorldFrom(spec, seed, cloneState(state).state, lived, earlier, copyTrace(said), origin);
+      yield* replayInputs(copy, inputs.slice(last.inputs, count), time, steps);
+      return copy;
+    },
+    get keyframes() {
+      return keyframes;
+    },
+    become(other) {
+      const { state, trace } = other.kernel;
+      kernel = createKernel(state, programs, hooks, trace);
+      inputs = [...other.inputs];
+      keyframes = [...(other as Replayable).keyframes];
+      listeners.clear();
+    },
+    crashes,
+    hashChain: () => hex(kernel.state.hashLow, kernel.state.hashHigh),
+    hashState: () => hashPlain(kernel.state),
+    broken: () => activeFaults(inputs, origin?.faults),
+    save: () => sessionOf(world),
+  };
+  return world;
+}
+
+export { rememberKubeadmFiles } from './bootstrap/files.ts';
+export { type ActiveFault, activeFaults } from './faults/active-faults.ts';
+export type { Fault } from './faults/faults.ts';
+export { describeFault, FAULTS } from './faults/faults.ts';
+export { isChange } from './input-effect.ts';
+export type { Input, InputResult, LoggedInput } from './inputs.ts';
+export { type Booted, readBootImage, writeBootImage } from './save/boot-image.ts';
+export type { ClusterImage } from './save/cluster-image.ts';
+export type { Session } from './save/session.ts';
+export { allHostsOf } from './spec/hosts.ts';
+export { NAMED_CLUSTERS } from './spec/named-clusters.ts';
+export { parseOwnImages } from './spec/own-images.ts';
+export { parseClusterSpec } from './spec/parse.ts';
+export type { ClusterSpec } from './spec/spec.ts';

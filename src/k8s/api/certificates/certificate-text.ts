@@ -1,0 +1,244 @@
+/** Prints certificates like OpenSSL 3.5: `openssl x509` and `openssl s_client`. */
+
+import { sha1 } from '@noble/hashes/legacy.js';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { utf8Bytes } from '../../../lib/base64.ts';
+import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
+import { civilTime } from '../../../lib/time/time.ts';
+import {
+  type Certificate,
+  type DistinguishedName,
+  parseCertificates,
+  publicKeyPem,
+  type SigningRequest,
+  verify,
+} from './certificate.ts';
+
+const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
+
+/** `Jan  1 09:00:00 2027 GMT` */
+function timeText(ms: number): string {
+  const { year, month, day, hour, minute, second } = civilTime(ms);
+  const clock = [hour, minute, second].map((number) => String(number).padStart(2, '0')).join(':');
+  return `${MONTHS[month - 1]} ${String(day).padStart(2)} ${clock} ${year} GMT`;
+}
+
+export function nameText({ cn, o, text }: DistinguishedName): string {
+  return text ?? [...o.map((group) => `O=${group}`), ...(cn === '' ? [] : [`CN=${cn}`])].join(', ');
+}
+
+function sansText({ sans }: Pick<Certificate, 'sans'>): string {
+  const isIp = (text: string) => /^\d+(\.\d+){3}$/.test(text) || text.includes(':');
+  return sans.map((san) => (isIp(san) ? `IP Address:${san}` : `DNS:${san}`)).join(', ');
+}
+
+export function pemOf(text: string): string {
+  return /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----\n?/.exec(text)?.[0] ?? '';
+}
+
+function pairs(hex: string): string {
+  return (hex.match(/../g) ?? []).join(':');
+}
+
+/** Placeholder for key and signature bytes that nothing computes with: realistic length, always the same for one seed. */
+function bytesFor(seed: string, count: number): string {
+  let hex = '';
+  for (let part = 0; hex.length < count * 2; part++) hex += bytesToHex(sha256(utf8Bytes(`${seed} ${part}`)));
+  return hex.slice(0, count * 2);
+}
+
+function rows(hex: string, bytes: number, indent: number): string {
+  const lines = pairs(hex).match(steadyRegex(`.{1,${bytes * 3}}`, 'g')) ?? [];
+  return lines.map((line) => `${' '.repeat(indent)}${line}\n`).join('');
+}
+
+const USAGES = { 'client auth': 'TLS Web Client Authentication', 'server auth': 'TLS Web Server Authentication' };
+
+/** The X.509 extensions, with their names for the option `-ext`. */
+function extensions(certificate: Certificate): (readonly [name: string, title: string, text: string])[] {
+  const { isCa, usages, sans, keyId, signedBy } = certificate;
+  const found: (readonly [string, string, string])[] = [
+    ['keyUsage', 'X509v3 Key Usage: critical', isCa ? 'Digital Signature, Key Encipherment, Certificate Sign' : 'Digital Signature, Key Encipherment'],
+  ]; // biome-ignore format: a row each
+  if (usages.length > 0)
+    found.push(['extendedKeyUsage', 'X509v3 Extended Key Usage: ', usages.map((one) => USAGES[one]).join(', ')]);
+  found.push(['basicConstraints', 'X509v3 Basic Constraints: critical', isCa ? 'CA:TRUE' : 'CA:FALSE']);
+  const keyName = (id: string) => pairs(bytesToHex(sha1(utf8Bytes(id))).toUpperCase());
+  found.push(['subjectKeyIdentifier', 'X509v3 Subject Key Identifier: ', keyName(keyId)]);
+  if (signedBy !== keyId)
+    found.push(['authorityKeyIdentifier', 'X509v3 Authority Key Identifier: ', keyName(signedBy)]);
+  if (sans.length > 0) found.push(['subjectAltName', 'X509v3 Subject Alternative Name: ', sansText(certificate)]);
+  return found;
+}
+
+function wholeText(certificate: Certificate): string {
+  const { serial, issuer, subject, notBefore, notAfter, keyId, signature } = certificate;
+  const shown = extensions(certificate).map(([, title, text]) => `            ${title}\n                ${text}\n`);
+  return `Certificate:
+    Data:
+        Version: 3 (0x2)
+        Serial Number:
+            ${pairs(serial)}
+        Signature Algorithm: sha256WithRSAEncryption
+        Issuer: ${nameText(issuer)}
+        Validity
+            Not Before: ${timeText(notBefore)}
+            Not After : ${timeText(notAfter)}
+        Subject: ${nameText(subject)}
+        Subject Public Key Info:
+            Public Key Algorithm: rsaEncryption
+                Public-Key: (2048 bit)
+                Modulus:
+${rows(`00${modulusOf(keyId)}`, 15, 20)}                Exponent: 65537 (0x10001)
+        X509v3 extensions:
+${shown.join('')}    Signature Algorithm: sha256WithRSAEncryption
+    Signature Value:
+${rows(bytesFor(signature, 256), 18, 8)}`;
+}
+
+/** `openssl req -text` */
+export function requestText({ subject, sans, keyId }: SigningRequest): string {
+  const named =
+    sans.length === 0
+      ? ''
+      : `            Requested Extensions:
+                X509v3 Subject Alternative Name: 
+                    ${sansText({ sans })}
+`;
+  return `Certificate Request:
+    Data:
+        Version: 1 (0x0)
+        Subject: ${nameText(subject)}
+        Subject Public Key Info:
+            Public Key Algorithm: rsaEncryption
+                Public-Key: (2048 bit)
+                Modulus:
+${rows(`00${modulusOf(keyId)}`, 15, 20)}                Exponent: 65537 (0x10001)
+        Attributes:
+${named === '' ? '            (none)\n' : named}    Signature Algorithm: sha256WithRSAEncryption
+    Signature Value:
+${rows(bytesFor(`request ${keyId}`, 256), 18, 8)}`;
+}
+
+function modulusOf(keyId: string): string {
+  return `c${bytesFor(keyId, 256).slice(1)}`;
+}
+
+export function modulusText(keyId: string): string {
+  return `Modulus=${modulusOf(keyId).toUpperCase()}\n`;
+}
+
+/** The output of an option of `openssl x509`; undefined for other options. */
+export function certificatePart(option: string, certificate: Certificate, pem: string): string | undefined {
+  const { notBefore, notAfter, subject, issuer, serial, keyId } = certificate;
+  const der = () => utf8Bytes(pem.replace(/-----[^-]+-----|\s/g, ''));
+  switch (option) {
+    case '-dates':
+      return `notBefore=${timeText(notBefore)}\nnotAfter=${timeText(notAfter)}\n`;
+    case '-startdate':
+      return `notBefore=${timeText(notBefore)}\n`;
+    case '-enddate':
+      return `notAfter=${timeText(notAfter)}\n`;
+    case '-subject':
+      return `subject=${nameText(subject)}\n`;
+    case '-issuer':
+      return `issuer=${nameText(issuer)}\n`;
+    case '-serial':
+      return `serial=${serial.toUpperCase()}\n`;
+    case '-pubkey':
+      return publicKeyPem(keyId);
+    case '-modulus':
+      return modulusText(keyId);
+    case '-fingerprint':
+      return `SHA1 Fingerprint=${pairs(bytesToHex(sha1(der())).toUpperCase())}\n`;
+    case '-sha256':
+      return `sha256 Fingerprint=${pairs(bytesToHex(sha256(der())).toUpperCase())}\n`;
+    case '-hash':
+    case '-subject_hash':
+      return `${bytesFor(nameText(subject), 4)}\n`;
+    case '-issuer_hash':
+      return `${bytesFor(nameText(issuer), 4)}\n`;
+    case '-text':
+      return wholeText(certificate);
+  }
+  if (!option.startsWith('-ext ')) return undefined;
+  const wanted = option.slice(5).split(',');
+  const found = extensions(certificate).filter(([name]) => wanted.includes(name));
+  return found.map(([, title, text]) => `${title}\n    ${text}\n`).join('');
+}
+
+interface Verdict {
+  readonly code: number;
+  readonly text: string;
+}
+
+/** @source openssl include/openssl/x509_vfy.h */
+function verdictOf(chain: string, roots: string, nowMs: number): Verdict {
+  const certificates = parseCertificates(chain);
+  const problem = verify(chain, { roots, nowMs });
+  if (problem === undefined) return { code: 0, text: 'ok' };
+  if (problem.includes('expired or is not yet valid'))
+    return problem.includes(' is before ')
+      ? { code: 9, text: 'certificate is not yet valid' }
+      : { code: 10, text: 'certificate has expired' };
+  const isSelfSigned = ({ keyId, signedBy }: Certificate) => keyId === signedBy;
+  if (certificates.length === 1 && isSelfSigned(certificates[0]!)) return { code: 18, text: 'self-signed certificate' };
+  if (certificates.some(isSelfSigned)) return { code: 19, text: 'self-signed certificate in certificate chain' };
+  return certificates.length === 1
+    ? { code: 21, text: 'unable to verify the first certificate' }
+    : { code: 20, text: 'unable to get local issuer certificate' };
+}
+
+/** The output of `s_client` for a server with this certificate chain. */
+export function serverText(
+  chain: string,
+  { roots, nowMs, showsAll }: { readonly roots: string; readonly nowMs: number; readonly showsAll: boolean },
+): { readonly out: string; readonly err: string; readonly code: number } {
+  const certificates = parseCertificates(chain);
+  const [first] = certificates;
+  if (first === undefined) return { out: '', err: '', code: 1 };
+  const blocks = chain.match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----\n?/g) ?? [];
+  const { code, text } = verdictOf(chain, roots, nowMs);
+  const links = certificates.map(
+    (one, index) =>
+      ` ${index} s:${nameText(one.subject)}\n   i:${nameText(one.issuer)}\n   a:PKEY: RSA, 2048 (bit); sigalg: sha256WithRSAEncryption\n   v:NotBefore: ${timeText(one.notBefore)}; NotAfter: ${timeText(one.notAfter)}\n${showsAll ? blocks[index] : ''}`,
+  );
+  const subject = nameText(first.subject);
+  const early = code === 21 ? [[20, 'unable to get local issuer certificate'] as const] : [];
+  const errors = [...early, ...(code === 0 ? [] : [[code, text] as const])];
+  const told = errors.map(
+    ([number, why]) => `depth=0 ${subject}\nverify error:num=${number}:${why}\nverify return:1\n`,
+  );
+  return {
+    code,
+    err: `${told.join('')}depth=0 ${subject}\nverify return:1\n`,
+    out: `CONNECTED(00000003)
+---
+Certificate chain
+${links.join('')}---
+Server certificate
+${showsAll ? '' : blocks[0]}subject=${subject}
+issuer=${nameText(first.issuer)}
+---
+No client certificate CA names sent
+Peer signing digest: SHA256
+Peer signature type: rsa_pss_rsae_sha256
+Negotiated TLS1.3 group: X25519MLKEM768
+---
+SSL handshake has read ${1_100 + Math.round(chain.length * 0.74)} bytes and written 1628 bytes
+${code === 0 ? 'Verification: OK' : `Verification error: ${text}`}
+---
+New, TLSv1.3, Cipher is TLS_AES_256_GCM_SHA384
+Protocol: TLSv1.3
+Server public key is 2048 bit
+This TLS version forbids renegotiation.
+Compression: NONE
+Expansion: NONE
+No ALPN negotiated
+Early data was not sent
+Verify return code: ${code} (${text})
+---
+`,
+  };
+}

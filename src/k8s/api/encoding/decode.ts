@@ -1,0 +1,348 @@
+/**
+ * Decodes JSON from a client into an API object as Go does: reports unknown fields, checks types, drops nulls and empty values of
+ * `omitempty` fields, and adds the structs that Go always writes.
+ * @source staging/src/k8s.io/apimachinery/pkg/runtime/serializer/json/json.go, encoding/json
+ */
+
+import { badGoDuration, parseGoDuration, parseMicroTime } from '../../../lib/time/time.ts';
+import { parseQuantity } from '../quantity.ts';
+import {
+  type FieldSchema,
+  isNull,
+  mustTypeSchema,
+  type ScalarType,
+  type TypeRef,
+  type TypeSchema,
+  typeSchema,
+} from '../schema.ts';
+import type { KubeObject } from '../types.ts';
+
+export type DecodeResult =
+  | {
+      readonly ok: true;
+      readonly value: KubeObject;
+      /** `spec.containers[0].foo`, in the order of the object. */
+      readonly unknownFields: readonly string[];
+    }
+  /** Go's message: `json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type int32`. */
+  | { readonly ok: false; readonly error: string };
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** Decodes an object of a type (`core.Pod`). */
+export function decodeObject(typeName: string, value: unknown): DecodeResult {
+  const decoding: Decoding = { unknown: [], error: undefined, path: [], fields: [], holder: '' };
+  const schema = mustTypeSchema(typeName);
+  if (!isFields(value)) {
+    return { ok: false, error: `json: cannot unmarshal ${jsonKind(value)} into Go value of type v1.${schema.goName}` };
+  }
+  const decoded = decodeStruct(decoding, schema, value);
+  if (decoding.error !== undefined) return { ok: false, error: decoding.error };
+  return { ok: true, value: decoded as KubeObject, unknownFields: decoding.unknown };
+}
+
+export function unknownField(path: string): string {
+  return `unknown field "${path}"`;
+}
+
+/** `strict decoding error: unknown field "spec.foo", unknown field "spec.bar"` */
+export function strictDecodingError(complaints: readonly string[]): string {
+  return `strict decoding error: ${complaints.join(', ')}`;
+}
+
+/** The API server's message for an object it cannot decode. */
+export function cannotBeHandled(kind: string, version: string, error: string, wanted = kind): string {
+  return `${kind} in version "${version}" cannot be handled as a ${wanted}: ${error}`;
+}
+
+/** State of the decoder. The path is a stack that is only formatted when there is an error. */
+interface Decoding {
+  readonly unknown: string[];
+  error: string | undefined;
+  /** Names of fields and keys, and indices: `spec`, `containers`, 0. */
+  readonly path: (string | number)[];
+  /** Field names only, for Go's error messages. */
+  readonly fields: string[];
+  /** Go name of the struct that contains the current field. */
+  holder: string;
+}
+
+/** @returns the same value when decoding changes nothing */
+function decodeStruct(decoding: Decoding, schema: TypeSchema, value: Fields): Fields {
+  const isWorthRemembering = schema.fields.length >= WORTH_REMEMBERING;
+  if (isWorthRemembering && canonical.get(value) === schema) return value;
+  const unknownBefore = decoding.unknown.length;
+  /** The decoded fields; undefined as long as they equal the given ones. */
+  let given: Record<string, unknown> | undefined;
+  for (const name in value) {
+    const raw = value[name];
+    const field = raw === undefined ? undefined : schema.byName.get(name);
+    if (field === undefined) {
+      given ??= fieldsBefore(value, name);
+      if (raw !== undefined) decoding.unknown.push(placeOf(decoding, name));
+      continue;
+    }
+    const kept = decodeField(decoding, schema, field, raw);
+    if (kept !== raw) given ??= fieldsBefore(value, name);
+    if (given !== undefined) given[name] = kept;
+  }
+  const isWhole = given === undefined && schema.written.every(({ name }) => name in value);
+  const result = isWhole ? value : completed(schema, given ?? value);
+  if (isWorthRemembering && decoding.error === undefined && decoding.unknown.length === unknownBefore)
+    canonical.set(result, schema);
+  return result;
+}
+
+/** The fields in the order of the schema, including those that Go always writes. */
+function completed(schema: TypeSchema, given: Fields): Fields {
+  const decoded: Record<string, unknown> = {};
+  for (const field of schema.fields) {
+    const kept = field.name in given ? given[field.name] : emptyOf(field);
+    if (kept !== undefined) decoded[field.name] = kept;
+  }
+  return decoded;
+}
+
+/** Sets a key chosen by the client; a plain assignment would lose `__proto__`. */
+export function setKey(map: Record<string, unknown>, key: string, value: unknown): void {
+  if (key !== '__proto__') map[key] = value;
+  else Object.defineProperty(map, key, { value, enumerable: true, writable: true, configurable: true });
+}
+
+function fieldsBefore(value: Fields, end: string): Record<string, unknown> {
+  const before: Record<string, unknown> = {};
+  for (const name in value) {
+    if (name === end) break;
+    setKey(before, name, value[name]);
+  }
+  return before;
+}
+
+/**
+ * Structs that decoding left unchanged, with their schema. Most writes send back an object that was read, with one change: its other parts are
+ * not decoded again and stay shared with the previous version.
+ */
+const canonical = new WeakMap<object, TypeSchema>();
+/** Minimum number of fields to remember a struct; smaller ones are faster to decode again. */
+const WORTH_REMEMBERING = 8;
+
+function decodeField(decoding: Decoding, schema: TypeSchema, field: FieldSchema, given: unknown): unknown {
+  const { type, name } = field;
+  if (given === null) return emptyOf(field);
+  const { holder } = decoding;
+  decoding.holder = schema.goName;
+  decoding.path.push(name);
+  decoding.fields.push(field.goPath);
+  const value = decodeValue(decoding, type, given);
+  decoding.path.pop();
+  decoding.fields.pop();
+  decoding.holder = holder;
+  if (field.off) return undefined;
+  if (field.pointer || field.always || type.form === 'object') return value;
+  return isZero(value) ? undefined : value;
+}
+
+function decodeValue(decoding: Decoding, type: TypeRef, given: unknown): unknown {
+  switch (type.form) {
+    case 'scalar':
+      return decodeScalar(decoding, type.scalar, type.goName, given);
+    case 'object':
+      if (!isFields(given)) return mismatch(decoding, given, type.goName);
+      return decodeStruct(decoding, mustTypeSchema(type.typeName), given);
+    case 'list':
+      return Array.isArray(given)
+        ? decodeList(decoding, type.of, given as readonly unknown[])
+        : mismatch(decoding, given, type.goName);
+    case 'map':
+      return isFields(given) ? decodeMap(decoding, type.of, given) : mismatch(decoding, given, type.goName);
+  }
+}
+
+function decodeList(decoding: Decoding, type: TypeRef, given: readonly unknown[]): readonly unknown[] {
+  let items: unknown[] | undefined;
+  for (let i = 0; i < given.length; i++) {
+    const item = given[i];
+    let kept: unknown;
+    if (item === null) kept = type.form === 'object' ? {} : zeroOf(type);
+    else {
+      decoding.path.push(i);
+      kept = decodeValue(decoding, type, item);
+      decoding.path.pop();
+    }
+    if (kept !== item || item === null) items ??= given.slice(0, i);
+    items?.push(kept);
+  }
+  return items ?? given;
+}
+
+function decodeMap(decoding: Decoding, type: TypeRef, given: Fields): Fields {
+  let items: Record<string, unknown> | undefined;
+  for (const key in given) {
+    const item = given[key];
+    let kept: unknown;
+    if (item === null || item === undefined) kept = zeroOf(type);
+    else {
+      decoding.path.push(key);
+      kept = decodeValue(decoding, type, item);
+      decoding.path.pop();
+    }
+    if (kept !== item) items ??= fieldsBefore(given, key);
+    if (items !== undefined) setKey(items, key, kept);
+  }
+  return items ?? given;
+}
+
+/** `spec.containers[0].foo` */
+function placeOf({ path }: Decoding, name: string): string {
+  let text = '';
+  for (const step of path) text += typeof step === 'number' ? `[${step}]` : text === '' ? step : `.${step}`;
+  return text === '' ? name : `${text}.${name}`;
+}
+
+function decodeScalar(decoding: Decoding, scalar: ScalarType, goName: string, given: unknown): unknown {
+  switch (scalar) {
+    case 'string':
+      return typeof given === 'string' ? given : mismatch(decoding, given, goName);
+    case 'bool':
+      return typeof given === 'boolean' ? given : mismatch(decoding, given, goName);
+    case 'int32':
+    case 'int64': {
+      if (typeof given !== 'number') return mismatch(decoding, given, goName);
+      const limit = scalar === 'int32' ? 2_147_483_647 : Number.MAX_SAFE_INTEGER;
+      const fits = Number.isInteger(given) && given <= limit && given >= -limit - 1;
+      return fits ? given : mismatch(decoding, given, goName, `number ${given}`);
+    }
+    case 'float64':
+      return typeof given === 'number' ? given : mismatch(decoding, given, goName);
+    case 'Quantity': {
+      if (typeof given !== 'string' && typeof given !== 'number') return fail(decoding, unparsable(given));
+      const parsed = parseQuantity(given);
+      return parsed.ok ? String(given) : fail(decoding, parsed.error);
+    }
+    case 'IntOrString':
+      return typeof given === 'string' ? given : decodeScalar(decoding, 'int32', 'int32', given);
+    case 'Time':
+    case 'MicroTime':
+      return typeof given === 'string' && parseMicroTime(given) !== undefined
+        ? given
+        : fail(decoding, wrongTime(given, goName));
+    case 'Duration':
+      return typeof given === 'string' && parseGoDuration(given) !== undefined
+        ? given
+        : fail(decoding, badGoDuration(String(given)));
+    case 'bytes':
+      return decodeBytes(decoding, given, goName);
+    case 'any':
+      return given;
+  }
+}
+
+function decodeBytes(decoding: Decoding, given: unknown, goName: string): unknown {
+  if (typeof given !== 'string') return mismatch(decoding, given, goName);
+  const wrong = corruptByte(given.replace(/[\r\n]/g, ''));
+  return wrong === undefined ? given : fail(decoding, `illegal base64 data at input byte ${wrong}`);
+}
+
+/** The offset that Go's base64 decoder reports as corrupt: the start of an incomplete group of four digits. */
+function corruptByte(text: string): number | undefined {
+  const found = text.search(/[^A-Za-z0-9+/]/);
+  const end = found < 0 ? text.length : found;
+  const digits = end % 4;
+  if (found < 0) return digits === 0 ? undefined : end - digits;
+  if (text[end] !== '=' || digits < 2) return end;
+  if (digits === 2 && text[end + 1] !== '=') return end + 1 === text.length ? end + 1 : end;
+  const after = end + 4 - digits;
+  return after < text.length ? after : undefined;
+}
+
+function mismatch(decoding: Decoding, given: unknown, goName: string, what = jsonKind(given)): unknown {
+  const place = `Go struct field ${decoding.holder}.${decoding.fields.join('.')}`;
+  return fail(decoding, `json: cannot unmarshal ${what} into ${place} of type ${goName}`);
+}
+
+function fail(decoding: Decoding, error: string): undefined {
+  decoding.error ??= error;
+  return undefined;
+}
+
+function unparsable(given: unknown): string {
+  const parsed = parseQuantity(JSON.stringify(given));
+  return parsed.ok ? '' : parsed.error;
+}
+
+function wrongTime(given: unknown, goName: string): string {
+  if (typeof given !== 'string') return `json: cannot unmarshal ${jsonKind(given)} into Go value of type string`;
+  const layout = goName === 'v1.MicroTime' ? '2006-01-02T15:04:05.000000Z07:00' : '2006-01-02T15:04:05Z07:00';
+  return `parsing time ${JSON.stringify(given)} as "${layout}": cannot parse ${JSON.stringify(given)} as "2006"`;
+}
+
+/** The value of an absent field: undefined, or the zero value if Go always writes the field. */
+function emptyOf(field: FieldSchema): unknown {
+  if (field.pointer || field.omitZero) return isNull(field) ? null : undefined;
+  const { type } = field;
+  if (type.form === 'object') return emptyStruct(type.typeName);
+  if (type.form === 'scalar' && (type.scalar === 'Time' || type.scalar === 'MicroTime')) return null;
+  return field.always ? zeroOf(type) : undefined;
+}
+
+const emptyStructs = new Map<string, Fields>();
+
+/** An object with no fields set, as Go writes it. */
+export function emptyObject(typeName: string): Fields {
+  return typeSchema(typeName) === undefined ? {} : emptyStruct(typeName);
+}
+
+/** The zero value of a struct; shared, because objects are immutable. */
+function emptyStruct(typeName: string): Fields {
+  const known = emptyStructs.get(typeName);
+  if (known !== undefined) return known;
+  const empty: Record<string, unknown> = {};
+  for (const field of mustTypeSchema(typeName).fields) {
+    const value = emptyOf(field);
+    if (value !== undefined) empty[field.name] = value;
+  }
+  const frozen = Object.freeze(empty);
+  emptyStructs.set(typeName, frozen);
+  return frozen;
+}
+
+function zeroOf(type: TypeRef): unknown {
+  if (type.form === 'object') return emptyStruct(type.typeName);
+  if (type.form !== 'scalar') return null;
+  switch (type.scalar) {
+    case 'string':
+      return '';
+    case 'bool':
+      return false;
+    case 'int32':
+    case 'int64':
+    case 'float64':
+    case 'IntOrString':
+      return 0;
+    case 'Quantity':
+      return '0';
+    case 'Duration':
+      return '0s';
+    default:
+      return null;
+  }
+}
+
+function isZero(value: unknown): boolean {
+  if (value === undefined || value === null || value === '' || value === 0 || value === false) return true;
+  if (typeof value !== 'object') return false;
+  if (Array.isArray(value)) return value.length === 0;
+  for (const _key in value) return false;
+  return true;
+}
+
+function isFields(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function jsonKind(value: unknown): string {
+  if (value === null) return 'null';
+  if (Array.isArray(value)) return 'array';
+  if (typeof value === 'boolean') return 'bool';
+  return typeof value;
+}

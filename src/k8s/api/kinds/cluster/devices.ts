@@ -1,0 +1,100 @@
+import { withFields } from '../../../../lib/map-same.ts';
+import { defineKind, specChanged } from '../../kind.ts';
+import { age, columns } from '../../table.ts';
+import {
+  type DeviceClass,
+  defaultClaim,
+  type ResourceClaim,
+  type ResourceClaimTemplate,
+  type ResourceSlice,
+  validateClaim,
+  validateSlice,
+} from '../../validation/device-claim.ts';
+import { validateSelectors } from '../../validation/device-selector.ts';
+import { immutableSpec } from '../../validation/internal-form.ts';
+
+const group = 'resource.k8s.io';
+
+/** @source pkg/registry/resource/deviceclass/strategy.go */
+export const deviceclasses = defineKind<DeviceClass>({
+  group,
+  kind: 'DeviceClass',
+  plural: 'deviceclasses',
+  namespaced: false,
+  schema: 'resource.DeviceClass',
+  raisesGeneration: specChanged,
+  validate: ({ spec }) => validateSelectors(spec?.selectors, 'spec.selectors'),
+  columns: columns('Name,Age'),
+  row: (deviceClass, nowMs) => [deviceClass.metadata.name, age(deviceClass, nowMs)],
+});
+
+/** @source pkg/registry/resource/resourceclaim/strategy.go */
+export const resourceclaims = defineKind<ResourceClaim>({
+  group,
+  kind: 'ResourceClaim',
+  plural: 'resourceclaims',
+  namespaced: true,
+  subresources: ['status'],
+  schema: 'resource.ResourceClaim',
+  initialStatus: {},
+  defaults: (claim) => (claim.spec === undefined ? claim : withFields(claim, { spec: defaultClaim(claim.spec) })),
+  validate: ({ spec }) => validateClaim(spec, 'spec'),
+  validateUpdate: immutableSpec('ResourceClaimSpec'),
+  revalidateOnUpdate: false,
+  columns: columns('Name,State,Age'),
+  row: (claim, nowMs) => [claim.metadata.name, stateOf(claim), age(claim, nowMs)],
+});
+
+/** @source pkg/registry/resource/resourceclaimtemplate/strategy.go */
+export const resourceclaimtemplates = defineKind<ResourceClaimTemplate>({
+  group,
+  kind: 'ResourceClaimTemplate',
+  plural: 'resourceclaimtemplates',
+  namespaced: true,
+  schema: 'resource.ResourceClaimTemplate',
+  defaults(template) {
+    const { spec } = template;
+    if (spec?.spec === undefined) return template;
+    return withFields(template, { spec: withFields(spec, { spec: defaultClaim(spec.spec) }) });
+  },
+  validate: ({ spec }) => validateClaim(spec?.spec, 'spec.spec'),
+  validateUpdate: immutableSpec('ResourceClaimTemplateSpec'),
+  revalidateOnUpdate: false,
+  columns: columns('Name,Age'),
+  row: (template, nowMs) => [template.metadata.name, age(template, nowMs)],
+});
+
+/** @source pkg/registry/resource/resourceslice/strategy.go */
+export const resourceslices = defineKind<ResourceSlice>({
+  group,
+  kind: 'ResourceSlice',
+  plural: 'resourceslices',
+  namespaced: false,
+  schema: 'resource.ResourceSlice',
+  raisesGeneration: specChanged,
+  validate: validateSlice,
+  columns: columns('Name,Node,Driver,Pool,Age'),
+  row: (slice, nowMs) => [
+    slice.metadata.name,
+    slice.spec?.nodeName ?? '',
+    slice.spec?.driver ?? '',
+    slice.spec?.pool?.name ?? '',
+    age(slice, nowMs),
+  ],
+  fieldLabels: ['spec.nodeName', 'spec.driver'],
+  selectableFields: ({ spec }) => ({ 'spec.nodeName': spec?.nodeName ?? '', 'spec.driver': spec?.driver ?? '' }),
+});
+
+/** `pending`, `allocated,reserved`, `deleted,allocated` */
+function stateOf({ metadata, status }: ResourceClaim): string {
+  const isDeleted = metadata.deletionTimestamp !== undefined;
+  const allocated = status?.allocation !== undefined;
+  const reserved = allocated && (status.reservedFor?.length ?? 0) > 0;
+  const states = [
+    isDeleted && 'deleted',
+    !allocated && !isDeleted && 'pending',
+    allocated && 'allocated',
+    reserved && 'reserved',
+  ];
+  return states.filter((state) => state !== false).join(',');
+}

@@ -1,0 +1,126 @@
+/** Kinds served in a second version: the same stored objects in another form. */
+import type { Kind } from '../kind.ts';
+import { EVENT_FIELDS } from '../managed-fields/versions.ts';
+import type { Condition, HorizontalPodAutoscaler, KubeEvent, KubeObject, MetricSpec, MetricStatus } from '../types.ts';
+import { events } from './cluster/events.ts';
+import { horizontalpodautoscalers } from './workloads/horizontalpodautoscalers.ts';
+
+/** Events in the form of events.k8s.io. @source pkg/apis/events/v1/conversion.go */
+export const eventsV1: Kind<KubeEvent> = {
+  ...events,
+  group: 'events.k8s.io',
+  apiVersion: 'events.k8s.io/v1',
+  schema: 'events.Event',
+  storageVersion: { group: '', version: 'v1' },
+  conversion: {
+    toStored: (event) => renamed(event, 'v1', 1, 0),
+    fromStored: (event) => renamed(event, 'events.k8s.io/v1', 0, 1),
+  },
+};
+
+function renamed(event: KubeObject, apiVersion: string, from: 0 | 1, to: 0 | 1): KubeObject {
+  const converted: KubeObject = { ...event, apiVersion };
+  const fields = converted as unknown as Record<string, unknown>;
+  for (const names of EVENT_FIELDS) delete fields[names[from]];
+  for (const names of EVENT_FIELDS) {
+    // Go writes unset timestamps as null.
+    const value = event[names[from]] ?? (names[0].endsWith('Timestamp') ? null : undefined);
+    if (value !== undefined) fields[names[to]] = value;
+  }
+  return converted;
+}
+
+const METRICS = 'autoscaling.alpha.kubernetes.io/metrics';
+const CONDITIONS = 'autoscaling.alpha.kubernetes.io/conditions';
+const CURRENT = 'autoscaling.alpha.kubernetes.io/current-metrics';
+const BEHAVIOR = 'autoscaling.alpha.kubernetes.io/behavior';
+
+/** autoscaling/v1 only has a target for CPU; everything else is kept in annotations. @source pkg/apis/autoscaling/v1/conversion.go */
+export const autoscalersV1: Kind<HorizontalPodAutoscaler> = {
+  ...horizontalpodautoscalers,
+  version: 'v1',
+  apiVersion: 'autoscaling/v1',
+  schema: 'scale.HorizontalPodAutoscaler',
+  storageVersion: { group: 'autoscaling', version: 'v2' },
+  conversion: {
+    toStored: (object) => toSecond(object),
+    fromStored: (object) => toFirst(object as HorizontalPodAutoscaler),
+  },
+};
+
+function toFirst({ spec, status, metadata, ...rest }: HorizontalPodAutoscaler): KubeObject {
+  const { metrics = [], behavior, ...plain } = spec;
+  const { currentMetrics, conditions, ...observed } = status ?? {};
+  const target = metrics.find(isProcessor)?.resource?.target.averageUtilization;
+  const others = metrics.filter((metric) => !isProcessor(metric));
+  const current = (currentMetrics ?? []).find((metric: MetricStatus) => metric.resource?.name === 'cpu');
+  const used = current?.resource?.current.averageUtilization;
+  const annotations = {
+    ...metadata.annotations,
+    ...(others.length > 0 && { [METRICS]: JSON.stringify(others) }),
+    ...(behavior !== undefined && { [BEHAVIOR]: JSON.stringify(behavior) }),
+    ...((conditions?.length ?? 0) > 0 && { [CONDITIONS]: JSON.stringify(conditions) }),
+    ...((currentMetrics?.length ?? 0) > 0 && { [CURRENT]: JSON.stringify(currentMetrics) }),
+  };
+  return {
+    ...rest,
+    apiVersion: 'autoscaling/v1',
+    metadata: { ...metadata, ...(Object.keys(annotations).length > 0 && { annotations }) },
+    spec: { ...plain, ...(target !== undefined && { targetCPUUtilizationPercentage: target }) },
+    status: {
+      currentReplicas: 0,
+      desiredReplicas: 0,
+      ...observed,
+      ...(used !== undefined && { currentCPUUtilizationPercentage: used }),
+    },
+  };
+}
+
+function isProcessor({ type, resource }: MetricSpec): boolean {
+  return type === 'Resource' && resource?.name === 'cpu' && resource.target.averageUtilization !== undefined;
+}
+
+function toSecond({ metadata, ...rest }: KubeObject): KubeObject {
+  const {
+    [METRICS]: others,
+    [CONDITIONS]: conditions,
+    [CURRENT]: current,
+    [BEHAVIOR]: behavior,
+    ...annotations
+  } = metadata.annotations ?? {};
+  const { targetCPUUtilizationPercentage: target, ...spec } = rest['spec'] as Readonly<Record<string, unknown>>;
+  const { currentCPUUtilizationPercentage: _used, ...status } = (rest['status'] ?? {}) as Readonly<
+    Record<string, unknown>
+  >;
+  const processor = {
+    type: 'Resource',
+    resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: target } },
+  };
+  const metrics = [...(parsed<readonly object[]>(others) ?? []), ...(target === undefined ? [] : [processor])];
+  const { annotations: _annotations, ...own } = metadata;
+  return {
+    ...rest,
+    apiVersion: 'autoscaling/v2',
+    metadata: { ...own, ...(Object.keys(annotations).length > 0 && { annotations }) },
+    spec: {
+      ...spec,
+      ...(metrics.length > 0 && { metrics }),
+      ...(behavior !== undefined && { behavior: parsed(behavior) }),
+    },
+    status: {
+      ...status,
+      currentMetrics: parsed(current) ?? null,
+      conditions: parsed<readonly Condition[]>(conditions),
+    },
+  };
+}
+
+/** Parses an annotation; undefined when it is not valid JSON. */
+function parsed<T>(json: string | undefined): T | undefined {
+  if (json === undefined) return undefined;
+  try {
+    return JSON.parse(json) as T;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,44 @@
+import { duplicate, type FieldError, required } from '../../field-error.ts';
+import { defineKind } from '../../kind.ts';
+import { pushComplaints, validateNonNegative } from '../../metadata.ts';
+import { isQualifiedName } from '../../names.ts';
+import { age, columns } from '../../table.ts';
+import type { KubeObject } from '../../types.ts';
+import { validateDriverName } from '../../validation/pods/volume-source-validation.ts';
+
+interface CSINode extends KubeObject {
+  readonly spec?: {
+    readonly drivers?: readonly {
+      readonly name?: string;
+      readonly nodeID?: string;
+      readonly topologyKeys?: readonly string[] | null;
+      readonly allocatable?: { readonly count?: number };
+    }[];
+  };
+}
+
+/** @source pkg/registry/storage/csinode/strategy.go */
+export const csinodes = defineKind<CSINode>({
+  group: 'storage.k8s.io',
+  kind: 'CSINode',
+  plural: 'csinodes',
+  namespaced: false,
+  schema: 'storage.CSINode',
+  validate({ spec }) {
+    const errors: FieldError[] = [];
+    spec?.drivers?.forEach(({ name = '', nodeID, topologyKeys, allocatable }, i, drivers) => {
+      const field = `spec.drivers[${i}]`;
+      validateDriverName(errors, name, `${field}.name`);
+      if (!nodeID) errors.push(required(`${field}.nodeID`));
+      validateNonNegative(errors, allocatable?.count, `${field}.allocatable.count`);
+      if (drivers.findIndex((other) => (other.name ?? '') === name) < i) errors.push(duplicate(`${field}.name`, name));
+      topologyKeys?.forEach((key, j) => {
+        if (topologyKeys.indexOf(key) < j) errors.push(duplicate(field, key));
+        pushComplaints(errors, field, key, isQualifiedName(key));
+      });
+    });
+    return errors;
+  },
+  columns: columns('Name,#Drivers,Age'),
+  row: (node, nowMs) => [node.metadata.name, node.spec?.drivers?.length ?? 0, age(node, nowMs)],
+});

@@ -1,0 +1,73 @@
+import { withFields } from '../../../../lib/map-same.ts';
+import { defineKind } from '../../kind.ts';
+import { defaultResources } from '../../pods/pod-defaults.ts';
+import { canonicalQuantity } from '../../quantity.ts';
+import { age, columns } from '../../table.ts';
+import type { PersistentVolumeClaim, ResourceList } from '../../types.ts';
+import { validateClaim, validateClaimUpdate } from '../../validation/volume-validation.ts';
+import { claimWarnings } from '../../validation/warnings.ts';
+import { accessModesText, textOr } from './persistentvolumes.ts';
+
+const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class';
+
+/** @source pkg/registry/core/persistentvolumeclaim/strategy.go */
+export const persistentvolumeclaims = defineKind<PersistentVolumeClaim>({
+  kind: 'PersistentVolumeClaim',
+  plural: 'persistentvolumeclaims',
+  shortNames: ['pvc'],
+  namespaced: true,
+  subresources: ['status'],
+  schema: 'core.PersistentVolumeClaim',
+  initialStatus: { phase: 'Pending' },
+  defaults: defaultClaim,
+  prepareCreate: withSources,
+  validate: validateClaim,
+  validateUpdate: validateClaimUpdate,
+  warnings: claimWarnings,
+  columns: columns('Name,Status,Volume,Capacity,Access Modes,StorageClass,VolumeAttributesClass,Age|VolumeMode'),
+  row(claim, nowMs) {
+    const { spec, status } = claim;
+    const bound = (spec.volumeName ?? '') !== '';
+    const capacity = status?.['capacity'] as ResourceList | undefined;
+    return [
+      claim.metadata.name,
+      claim.metadata.deletionTimestamp === undefined ? (status?.phase ?? '') : 'Terminating',
+      spec.volumeName ?? '',
+      bound ? canonicalQuantity(capacity?.['storage'] ?? 0) : '',
+      bound ? accessModesText(status?.['accessModes'] as readonly string[] | undefined) : '',
+      classNameOf(claim),
+      textOr(spec['volumeAttributesClassName'], '<unset>'),
+      age(claim, nowMs),
+      spec.volumeMode ?? '<unset>',
+    ];
+  },
+});
+
+/** The StorageClass of a claim. An older annotation takes precedence over the field. */
+export function classNameOf({ metadata, spec }: PersistentVolumeClaim): string {
+  return metadata.annotations?.[CLASS_ANNOTATION] ?? spec.storageClassName ?? '';
+}
+
+const OLD_SOURCES = ['/PersistentVolumeClaim', 'snapshot.storage.k8s.io/VolumeSnapshot'];
+
+/** Copies `dataSource` to the newer `dataSourceRef` and back. `dataSource` only supports claims and volume snapshots; other sources are dropped. */
+function withSources(claim: PersistentVolumeClaim): PersistentVolumeClaim {
+  const { dataSource, dataSourceRef, ...spec } = claim.spec;
+  if ((dataSourceRef as { readonly namespace?: string } | undefined)?.namespace) return { ...claim, spec };
+  if ((dataSource === undefined) === (dataSourceRef === undefined)) return claim;
+  const { apiGroup, kind } = { ...(dataSource as { readonly apiGroup?: string; readonly kind?: string }) };
+  const source = dataSourceRef ?? (OLD_SOURCES.includes(`${apiGroup ?? ''}/${kind}`) ? dataSource : undefined);
+  return { ...claim, spec: source === undefined ? spec : { ...spec, dataSource: source, dataSourceRef: source } };
+}
+
+/** Defaults for a claim or a volumeClaimTemplate. */
+export function defaultClaim(claim: PersistentVolumeClaim): PersistentVolumeClaim {
+  const { spec, status } = claim;
+  return withFields(claim, {
+    spec: withFields(spec, {
+      volumeMode: spec.volumeMode ?? 'Filesystem',
+      resources: spec.resources && defaultResources(spec.resources),
+    }),
+    status: status?.phase === undefined ? { ...status, phase: 'Pending' } : status,
+  });
+}

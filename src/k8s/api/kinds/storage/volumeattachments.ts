@@ -1,0 +1,49 @@
+import { type FieldError, required } from '../../field-error.ts';
+import { defineKind } from '../../kind.ts';
+import { pushComplaints } from '../../metadata.ts';
+import { isDnsSubdomain } from '../../names.ts';
+import { age, columns } from '../../table.ts';
+import type { KubeObject } from '../../types.ts';
+import { immutableSpec } from '../../validation/internal-form.ts';
+import { validateDriverName } from '../../validation/pods/volume-source-validation.ts';
+
+interface VolumeAttachment extends KubeObject {
+  readonly spec: {
+    readonly attacher: string;
+    readonly nodeName: string;
+    readonly source: { readonly persistentVolumeName?: string };
+  };
+  readonly status?: { readonly attached?: boolean };
+}
+
+/** @source pkg/registry/storage/volumeattachment/strategy.go */
+export const volumeattachments = defineKind<VolumeAttachment>({
+  group: 'storage.k8s.io',
+  kind: 'VolumeAttachment',
+  plural: 'volumeattachments',
+  namespaced: false,
+  subresources: ['status'],
+  schema: 'storage.VolumeAttachment',
+  initialStatus: { attached: false },
+  validate(attachment) {
+    const errors: FieldError[] = [];
+    const volume = attachment.spec.source?.persistentVolumeName;
+    validateDriverName(errors, attachment.spec.attacher ?? '', 'spec.attacher');
+    if (!volume)
+      errors.push(required('spec.source', 'must specify exactly one of inlineVolumeSpec and persistentVolumeName'));
+    const { nodeName = '' } = attachment.spec;
+    pushComplaints(errors, 'spec.nodeName', nodeName, isDnsSubdomain(nodeName));
+    if (volume) pushComplaints(errors, 'spec.source.persistentVolumeName', volume, isDnsSubdomain(volume));
+    return errors;
+  },
+  validateUpdate: immutableSpec('VolumeAttachmentSpec'),
+  columns: columns('Name,Attacher,PV,Node,?Attached,Age'),
+  row: (attachment, nowMs) => [
+    attachment.metadata.name,
+    attachment.spec?.attacher ?? '',
+    attachment.spec?.source?.persistentVolumeName ?? '',
+    attachment.spec?.nodeName ?? '',
+    attachment.status?.attached ?? false,
+    age(attachment, nowMs),
+  ],
+});

@@ -1,0 +1,80 @@
+/** Error messages for patches whose result cannot be decoded. */
+import { inGoOrder } from '../encoding/encode.ts';
+import { mustTypeSchema, type TypeRef } from '../schema.ts';
+import type { PatchType } from './patch.ts';
+import { applyPatch } from './patch.ts';
+import { goText } from './strategic-patch.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/**
+ * What the error message quotes: for a strategic merge patch the patch, for others the patched object, in which Go has sorted the keys of all changed maps.
+ * @source staging/src/k8s.io/apiserver/pkg/endpoints/handlers/patch.go, gopkg.in/evanphx/json-patch.v4
+ */
+export function patchedText(type: PatchType, object: unknown, patch: unknown, schema: string): string {
+  if (type === 'strategic') return goText(patch);
+  const before = inGoOrder(object);
+  const untouched = new Set<unknown>();
+  remember(before, untouched);
+  if (type === 'json') remember(patch, untouched);
+  const after = applyPatch(type, before, patch, schema);
+  const text = JSON.stringify(after.ok ? sorted(after.value, untouched) : null);
+  return text.replace(/[<>&]/g, (found) => `\\u00${found.charCodeAt(0).toString(16)}`);
+}
+
+function remember(value: unknown, known: Set<unknown>): void {
+  if (typeof value !== 'object' || value === null) return;
+  known.add(value);
+  for (const item of Object.values(value)) remember(item, known);
+}
+
+function sorted(value: unknown, untouched: ReadonlySet<unknown>): unknown {
+  if (typeof value !== 'object' || value === null || untouched.has(value)) return value;
+  if (Array.isArray(value)) return value.map((item) => sorted(item, untouched));
+  const keys = Object.keys(value).sort();
+  return Object.fromEntries(keys.map((key) => [key, sorted((value as Fields)[key], untouched)]));
+}
+
+/**
+ * The first error when Go converts a map to a struct, in the order of the struct's fields.
+ * @source staging/src/k8s.io/apimachinery/pkg/runtime/converter.go
+ */
+export function unconvertible(typeName: string, value: unknown): string | undefined {
+  if (!isFields(value)) return `cannot restore struct from: ${goKind(value)}`;
+  for (const { name, type } of mustTypeSchema(typeName).fields) {
+    const problem = misfit(type, value[name]);
+    if (problem !== undefined) return problem;
+  }
+  return undefined;
+}
+
+function misfit(type: TypeRef, value: unknown): string | undefined {
+  if (value === undefined || value === null) return undefined;
+  if (type.form === 'object') return unconvertible(type.typeName, value);
+  if (type.form !== 'scalar') {
+    const fits = type.form === 'list' ? Array.isArray(value) : isFields(value);
+    if (!fits) return `cannot restore ${type.form === 'list' ? 'slice' : 'map'} from ${goKind(value)}`;
+    for (const item of Object.values(value)) {
+      const problem = misfit(type.of, item);
+      if (problem !== undefined) return problem;
+    }
+    return undefined;
+  }
+  const wanted = { string: 'string', bool: 'boolean', int32: 'number', int64: 'number', float64: 'number' }[
+    type.scalar as string
+  ];
+  if (wanted === undefined || typeof value === wanted) return undefined;
+  return wanted === 'string' && Number.isInteger(value)
+    ? `cannot convert int64 to ${type.goName}`
+    : `unrecognized type: ${type.scalar}`;
+}
+
+function goKind(value: unknown): string {
+  if (Array.isArray(value)) return 'slice';
+  if (typeof value === 'number') return Number.isInteger(value) ? 'int64' : 'float64';
+  return { boolean: 'bool', object: 'map' }[typeof value as string] ?? typeof value;
+}
+
+function isFields(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

@@ -1,0 +1,26 @@
+/** HTML pages that nginx creates itself: errors and redirects. */
+import type { AppResponse } from '../http.ts';
+
+const TITLES: Readonly<Record<number, string>> = {
+  301: 'Moved Permanently',
+  302: 'Found',
+  307: 'Temporary Redirect',
+  308: 'Permanent Redirect',
+  400: 'Bad Request',
+  401: 'Authorization Required',
+  403: 'Forbidden',
+  404: 'Not Found',
+  405: 'Not Allowed',
+  413: 'Request Entity Too Large',
+  500: 'Internal Server Error',
+  502: 'Bad Gateway',
+  503: 'Service Temporarily Unavailable',
+  504: 'Gateway Time-out',
+};
+
+/** @param server  the name at the bottom: `nginx/1.29.4`, or `nginx` with `server_tokens off` */
+export function nginxPage(status: number, server: string): AppResponse {
+  const title = `${status} ${TITLES[status] ?? ''}`.trim();
+  const body = `<html>\n<head><title>${title}</title></head>\n<body>\n<center><h1>${title}</h1></center>\n<hr><center>${server}</center>\n</body>\n</html>\n`;
+  return { status, headers: { 'Content-Type': 'text/html' }, body };
+}

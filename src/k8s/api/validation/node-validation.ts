@@ -1,0 +1,50 @@
+/**
+ * Validation of Nodes: taints, quantities and immutable fields.
+ * @source pkg/apis/core/validation/validation.go ValidateNode, ValidateNodeUpdate
+ */
+
+import { semanticEqual } from '../equal.ts';
+import { duplicate, type FieldError, forbiddenField, invalid } from '../field-error.ts';
+import type { Node } from '../types.ts';
+import { validateCidr } from './network/address-validation.ts';
+import { validateTaints } from './pods/placement-validation.ts';
+import { validateResourceQuantity } from './pods/resource-validation.ts';
+
+export function validateNode(node: Node): readonly FieldError[] {
+  const errors: FieldError[] = [];
+  if (node.spec?.taints !== undefined) validateTaints(errors, node.spec.taints, 'metadata.taints');
+  for (const list of ['capacity', 'allocatable'] as const) {
+    const amounts = node.status?.[list];
+    for (const name in amounts) validateResourceQuantity(errors, name, amounts[name] ?? 0, `status.${list}.${name}`);
+  }
+  node.spec?.podCIDRs?.forEach((cidr, i) => {
+    validateCidr(errors, cidr, `spec.podCIDRs[${i}]`);
+  });
+  const cidrs = node.spec?.podCIDRs ?? [];
+  if (cidrs.length > 2 || (cidrs.length === 2 && cidrs[0]?.includes(':') === cidrs[1]?.includes(':'))) {
+    errors.push(invalid('spec.podCIDRs', cidrs, 'may specify no more than one CIDR for each IP family'));
+  }
+  return errors;
+}
+
+export function validateNodeUpdate(node: Node, old: Node): readonly FieldError[] {
+  const errors: FieldError[] = [];
+  const seen = new Set<string>();
+  node.status?.addresses?.forEach((address, i) => {
+    const key = `${address.type}/${address.address}`;
+    if (seen.has(key)) {
+      errors.push(duplicate(`status.addresses[${i}]`, { Type: address.type, Address: address.address }));
+    }
+    seen.add(key);
+  });
+  const before = old.spec?.podCIDRs ?? [];
+  if (before.length > 0 && !semanticEqual(before, node.spec?.podCIDRs)) {
+    const detail = 'node updates may not change podCIDR except from "" to valid';
+    errors.push(forbiddenField('spec.podCIDRs', detail));
+  }
+  if (old.spec?.providerID && old.spec.providerID !== node.spec?.providerID) {
+    const detail = 'node updates may not change providerID except from "" to valid';
+    errors.push(forbiddenField('spec.providerID', detail));
+  }
+  return errors;
+}

@@ -1,0 +1,240 @@
+/**
+ * Validation of pods and pod templates, with errors in the order of the real server.
+ * @source pkg/apis/core/validation/validation.go ValidatePodSpec
+ */
+
+import { type FieldError, forbiddenField, goQuote, invalid, required, validateChoice } from '../../field-error.ts';
+import { pushComplaints, validateAnnotations, validateLabels } from '../../metadata.ts';
+import { isDnsLabel, isDnsSubdomain, isQualifiedName, isSearchPath } from '../../names.ts';
+import type { Pod, PodSpec, PodTemplateSpec, StringMap } from '../../types.ts';
+import { validateResourceClaims } from '../claim-validation.ts';
+import { validateIp } from '../network/address-validation.ts';
+import { validateContainers, validateEphemeralContainers, validateInitContainers } from './container-validation.ts';
+import { validateAffinity, validateSpreadConstraints, validateTolerations } from './placement-validation.ts';
+import { validateHostnameOverride, validateHostUsers, validateSystem } from './pod-host-validation.ts';
+import { validateVolumes } from './pod-volume-validation.ts';
+import {
+  validateContainerResources,
+  validateContainersFitPod,
+  validatePodLevelResources,
+} from './resource-validation.ts';
+import { validatePodSecurity } from './security-validation.ts';
+
+export interface PodContext {
+  readonly annotations?: StringMap | undefined;
+  /** True for a pod, false for a template. */
+  readonly isPod: boolean;
+}
+
+const RESTART_POLICIES = ['Always', 'OnFailure', 'Never'];
+const DNS_POLICIES = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'];
+const MAX_INT32 = 2_147_483_647;
+
+export function validatePodSpec(errors: FieldError[], spec: PodSpec, field: string, context: PodContext): void {
+  if (spec.terminationGracePeriodSeconds === undefined) errors.push(required(`${field}.terminationGracePeriodSeconds`));
+  const volumes = validateVolumes(errors, spec.volumes, `${field}.volumes`, context.isPod);
+  if (spec.resourceClaims !== undefined) validateResourceClaims(errors, spec.resourceClaims, `${field}.resourceClaims`);
+  validateContainers(errors, spec, volumes, `${field}.containers`);
+  validateInitContainers(errors, spec, volumes, `${field}.initContainers`);
+  if (spec.ephemeralContainers !== undefined) {
+    validateEphemeralContainers(errors, spec, volumes, `${field}.ephemeralContainers`);
+  }
+  if (spec.resources !== undefined) {
+    validatePodLevelResources(errors, spec.resources, `${field}.resources`);
+    validateContainersFitPod(errors, spec, `${field}.resources`);
+  }
+  if (spec.hostNetwork === true) validateHostNetworkPorts(errors, spec, field, context.isPod);
+  validateChoice(errors, spec.restartPolicy, RESTART_POLICIES, `${field}.restartPolicy`);
+  validateChoice(errors, spec.dnsPolicy, DNS_POLICIES, `${field}.dnsPolicy`);
+  if (spec.nodeSelector !== undefined) validateLabels(errors, spec.nodeSelector, `${field}.nodeSelector`);
+  validatePodSecurity(errors, spec, `${field}.securityContext`);
+  if (spec.affinity !== undefined) validateAffinity(errors, spec.affinity, `${field}.affinity`);
+  validateDns(errors, spec, `${field}.dnsConfig`);
+  spec.readinessGates?.forEach(({ conditionType }, i) => {
+    const path = `${field}.readinessGates[${i}].conditionType`;
+    pushComplaints(errors, path, conditionType ?? '', isQualifiedName(conditionType ?? ''));
+  });
+  if (spec.schedulingGates !== undefined) validateSchedulingGates(errors, spec, `${field}.schedulingGates`);
+  if (spec.topologySpreadConstraints !== undefined) {
+    validateSpreadConstraints(errors, spec.topologySpreadConstraints, `${field}.topologySpreadConstraints`);
+  }
+  validateHostUsers(errors, spec, field);
+  validateHostnameOverride(errors, spec, field);
+  validateNames(errors, spec, field);
+  if (spec.tolerations !== undefined) validateTolerations(errors, spec.tolerations, `${field}.tolerations`);
+  if (spec.hostAliases !== undefined) validateHostAliases(errors, spec, `${field}.hostAliases`);
+  if (spec.priorityClassName) {
+    pushComplaints(
+      errors,
+      `${field}.priorityClassName`,
+      spec.priorityClassName,
+      isDnsSubdomain(spec.priorityClassName),
+    );
+  }
+  if (spec.runtimeClassName !== undefined) {
+    pushComplaints(errors, `${field}.runtimeClassName`, spec.runtimeClassName, isDnsSubdomain(spec.runtimeClassName));
+  }
+  if (spec.preemptionPolicy !== undefined) {
+    validateChoice(errors, spec.preemptionPolicy, ['PreemptLowerPriority', 'Never'], `${field}.preemptionPolicy`);
+  }
+  if (spec.overhead !== undefined) validateContainerResources(errors, { limits: spec.overhead }, `${field}.overhead`);
+  if (spec.os !== undefined) validateSystem(errors, spec, field);
+  if (context.isPod) validateOnlyForPod(errors, spec, field);
+}
+
+/** Checks that apply to pods but not to templates. */
+function validateOnlyForPod(errors: FieldError[], spec: PodSpec, field: string): void {
+  for (const list of ['containers', 'initContainers', 'ephemeralContainers'] as const) {
+    const containers = spec[list] ?? [];
+    for (let i = 0; i < containers.length; i++) {
+      const image = containers[i]?.image;
+      if (image !== undefined && image !== image.trim()) {
+        errors.push(invalid(`${field}.${list}[${i}].image`, image, 'must not have leading or trailing whitespace'));
+      }
+    }
+  }
+}
+
+/** Validates a new or updated pod. */
+export function validatePod(pod: Pod): FieldError[] {
+  const errors: FieldError[] = [];
+  const { annotations } = pod.metadata;
+  if (annotations !== undefined) validatePodAnnotations(errors, pod);
+  validatePodSpec(errors, pod.spec, 'spec', { annotations, isPod: true });
+  return errors;
+}
+
+/** Validates annotations with a special meaning; only for pods. */
+function validatePodAnnotations(errors: FieldError[], { metadata, spec }: Pod): void {
+  const annotations = metadata.annotations ?? {};
+  const at = (key: string): string => `metadata.annotations[${key}]`;
+  for (const key in annotations) {
+    const value = annotations[key] ?? '';
+    if (key === 'kubernetes.io/config.mirror' && !spec.nodeName) {
+      errors.push(invalid(at(key), value, 'must set spec.nodeName if mirror pod annotation is set'));
+    } else if (key === 'controller.kubernetes.io/pod-deletion-cost') {
+      if (!/^(0|-?[1-9]\d*)$/.test(value) || Math.abs(Number(value)) > MAX_INT32) {
+        errors.push(invalid(at(key), value, 'must be a 32bit integer'));
+      }
+    } else if (/^(container\.)?seccomp\.security\.alpha\.kubernetes\.io\//.test(key)) {
+      if (!/^(runtime\/default|docker\/default|unconfined|localhost\/.*)$/.test(value)) {
+        errors.push(invalid(`metadata.annotations.${key}`, value, 'must be a valid seccomp profile'));
+      }
+    } else if (key.startsWith(APPARMOR)) {
+      const container = key.slice(APPARMOR.length);
+      const known = [...(spec.containers ?? []), ...(spec.initContainers ?? [])].some(({ name }) => name === container);
+      if (!known) errors.push(invalid(at(key), container, 'container not found'));
+      if (!/^(|runtime\/default|unconfined|localhost\/.*)$/.test(value)) {
+        errors.push(invalid(at(key), value, `invalid AppArmor profile name: ${goQuote(value)}`));
+      }
+    }
+  }
+}
+
+const APPARMOR = 'container.apparmor.security.beta.kubernetes.io/';
+
+/** Checks that only apply when a pod is created. */
+export function validatePodCreation(errors: FieldError[], spec: PodSpec): void {
+  if ((spec.ephemeralContainers?.length ?? 0) > 0) {
+    errors.push(forbiddenField('spec.ephemeralContainers', 'cannot be set on create'));
+  }
+  if (spec.nodeName && (spec.schedulingGates?.length ?? 0) > 0) {
+    errors.push(forbiddenField('spec.nodeName', 'cannot be set until all schedulingGates have been cleared'));
+  }
+}
+
+/** Validates a pod template of any kind. */
+export function validateTemplate(errors: FieldError[], template: PodTemplateSpec, field: string): void {
+  const { labels, annotations } = template.metadata ?? {};
+  if (labels !== undefined) validateLabels(errors, labels, `${field}.labels`);
+  if (annotations !== undefined) validateAnnotations(errors, annotations, `${field}.annotations`);
+  validatePodSpec(errors, template.spec, `${field}.spec`, { annotations, isPod: false });
+  if ((template.spec.ephemeralContainers?.length ?? 0) > 0) {
+    errors.push(
+      forbiddenField(`${field}.spec.ephemeralContainers`, 'ephemeral containers not allowed in pod template'),
+    );
+  }
+}
+
+function validateHostNetworkPorts(errors: FieldError[], spec: PodSpec, field: string, isPod: boolean): void {
+  spec.containers?.forEach(({ ports = [] }, i) => {
+    ports.forEach(({ containerPort, hostPort = 0 }, j) => {
+      if ((!isPod && hostPort === 0) || hostPort === containerPort) return;
+      const path = `${field}.containers[${i}].ports[${j}].hostPort`;
+      errors.push(invalid(path, hostPort, 'must match `containerPort` when `hostNetwork` is true'));
+    });
+  });
+}
+
+function validateNames(errors: FieldError[], spec: PodSpec, field: string): void {
+  const { serviceAccountName, nodeName, activeDeadlineSeconds, hostname, subdomain } = spec;
+  if (serviceAccountName) {
+    pushComplaints(errors, `${field}.serviceAccountName`, serviceAccountName, isDnsSubdomain(serviceAccountName));
+  }
+  if (nodeName) pushComplaints(errors, `${field}.nodeName`, nodeName, isDnsSubdomain(nodeName));
+  if (activeDeadlineSeconds !== undefined && (activeDeadlineSeconds < 1 || activeDeadlineSeconds > MAX_INT32)) {
+    const detail = `must be between 1 and ${MAX_INT32}, inclusive`;
+    errors.push(invalid(`${field}.activeDeadlineSeconds`, activeDeadlineSeconds, detail));
+  }
+  if (hostname) pushComplaints(errors, `${field}.hostname`, hostname, isDnsLabel(hostname));
+  if (subdomain) pushComplaints(errors, `${field}.subdomain`, subdomain, isDnsLabel(subdomain));
+}
+
+const MAX_NAMESERVERS = 3;
+const MAX_SEARCHES = 32;
+
+function validateDns(errors: FieldError[], { dnsConfig, dnsPolicy }: PodSpec, field: string): void {
+  const nameservers = dnsConfig?.nameservers ?? [];
+  if (dnsPolicy === 'None') {
+    if (dnsConfig === undefined) {
+      errors.push(required(field, 'must provide `dnsConfig` when `dnsPolicy` is None'));
+      return;
+    }
+    if (nameservers.length === 0) {
+      const detail = 'must provide at least one DNS nameserver when `dnsPolicy` is None';
+      errors.push(required(`${field}.nameservers`, detail));
+      return;
+    }
+  }
+  if (dnsConfig === undefined) return;
+  if (nameservers.length > MAX_NAMESERVERS) {
+    errors.push(invalid(`${field}.nameservers`, nameservers, `must not have more than ${MAX_NAMESERVERS} nameservers`));
+  }
+  nameservers.forEach((nameserver, i) => {
+    validateIp(errors, nameserver, `${field}.nameservers[${i}]`);
+  });
+  const searches = dnsConfig.searches ?? [];
+  if (searches.length > MAX_SEARCHES) {
+    errors.push(invalid(`${field}.searches`, searches, `must not have more than ${MAX_SEARCHES} search paths`));
+  }
+  searches.forEach((search, i) => {
+    const name = search.replace(/\.$/, '');
+    if (search !== '.') pushComplaints(errors, `${field}.searches[${i}]`, name, isSearchPath(name));
+  });
+  dnsConfig.options?.forEach(({ name }, i) => {
+    if (!name) errors.push(required(`${field}.options[${i}]`, 'must not be empty'));
+  });
+}
+
+function validateSchedulingGates(errors: FieldError[], spec: PodSpec, field: string): void {
+  const seen = new Set<string>();
+  spec.schedulingGates?.forEach(({ name }, i) => {
+    pushComplaints(errors, `${field}[${i}]`, name, isQualifiedName(name));
+    if (seen.has(name))
+      errors.push({
+        ...invalid(`${field}[${i}]`, name, ''),
+        type: 'FieldValueDuplicate',
+        body: `Duplicate value: "${name}"`,
+      });
+    seen.add(name);
+  });
+}
+
+function validateHostAliases(errors: FieldError[], spec: PodSpec, field: string): void {
+  spec.hostAliases?.forEach(({ ip, hostnames = [] }, i) => {
+    validateIp(errors, ip ?? '', `${field}[${i}].ip`);
+    hostnames.forEach((hostname, j) => {
+      pushComplaints(errors, `${field}[${i}].hostnames[${j}]`, hostname, isDnsSubdomain(hostname));
+    });
+  });
+}

@@ -1,0 +1,131 @@
+/**
+ * Validating admission plugins: they accept or refuse objects but do not change them.
+ * @source staging/src/k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go, plugin/pkg/admission
+ */
+
+import type { RuntimeClass } from '../../api/kinds/cluster/runtimeclasses.ts';
+import { classNameOf } from '../../api/kinds/storage/persistentvolumeclaims.ts';
+import { compareQuantities } from '../../api/quantity.ts';
+import { forbidden } from '../../api/status.ts';
+import type { KubeObject, PersistentVolumeClaim, Pod, Status } from '../../api/types.ts';
+import { authorize } from '../authorize/authorization.ts';
+import { cached, cachedIn } from '../watch/watch-cache.ts';
+import { type Admission, forbid, isNewPod, type ValidatingPlugin } from './admission-plugin.ts';
+import { limitBounds } from './limit-ranger.ts';
+import { nodeRestriction } from './node-restriction.ts';
+import { resizeWithinNode } from './pod-resize-validator.ts';
+import { podSecurity } from './pod-security.ts';
+import { validatingPolicies } from './validating-policies.ts';
+
+/** By plugin name; flags decide which run and in which order. */
+export const validatingPlugins: ReadonlyMap<string, ValidatingPlugin> = new Map<string, ValidatingPlugin>([
+  ['NamespaceLifecycle', protectSystemNamespaces],
+  ['LimitRanger', limitBounds],
+  ['NodeRestriction', nodeRestriction],
+  ['PodSecurity', podSecurity],
+  ['Priority', oneDefaultPriority],
+  ['PersistentVolumeClaimResize', validateExpansion],
+  ['PodResizeValidator', resizeWithinNode],
+  ['RuntimeClass', validateOverhead],
+  ['CertificateApproval', checkApprovalPermission],
+  ['CertificateSubjectRestriction', noMastersCertificate],
+  ['DenyServiceExternalIPs', noExternalIps],
+  ['ValidatingAdmissionPolicy', validatingPolicies],
+  ['AlwaysDeny', (admission) => forbid(admission, 'admission control is denying all modifications')],
+]);
+
+const IMMORTAL: ReadonlySet<string> = new Set(['default', 'kube-system', 'kube-public']);
+
+/** Refuses to delete the system namespaces. */
+function protectSystemNamespaces(admission: Admission): Status | undefined {
+  const { kind, operation, name } = admission;
+  if (operation === 'DELETE' && kind.plural === 'namespaces' && IMMORTAL.has(name)) {
+    return forbid(admission, 'this namespace may not be deleted');
+  }
+  return undefined;
+}
+
+function oneDefaultPriority(admission: Admission, object: KubeObject | undefined): Status | undefined {
+  if (admission.kind.plural !== 'priorityclasses' || object?.['globalDefault'] !== true) return undefined;
+  for (const other of cachedIn(admission.server.me, '/registry/priorityclasses', '')) {
+    if (other['globalDefault'] !== true || other.metadata.name === object.metadata.name) continue;
+    return forbid(
+      admission,
+      `PriorityClass ${other.metadata.name} is already marked as default. Only one default can exist`,
+    );
+  }
+  return undefined;
+}
+
+/** A PersistentVolumeClaim can only be expanded once it is bound, and only if its StorageClass sets `allowVolumeExpansion`. */
+function validateExpansion(admission: Admission, object: KubeObject | undefined): Status | undefined {
+  const { kind, subresource, old } = admission;
+  if (kind.plural !== 'persistentvolumeclaims' || subresource !== '' || !old || !object) return undefined;
+  const [claim, before] = [object as PersistentVolumeClaim, old as PersistentVolumeClaim];
+  const sizeOf = ({ spec }: PersistentVolumeClaim) => spec.resources?.requests?.['storage'] ?? 0;
+  if (compareQuantities(sizeOf(claim), sizeOf(before)) <= 0) return undefined;
+  if (before.status?.phase !== 'Bound') return forbid(admission, 'Only bound persistent volume claims can be expanded');
+  const storageClass = cached(admission.server.me, '/registry/storageclasses', classNameOf(claim));
+  if (storageClass?.['allowVolumeExpansion'] === true) return undefined;
+  const why = 'the storageclass that provisions the pvc must support resize';
+  return forbid(admission, `only dynamically provisioned pvc can be resized and ${why}`);
+}
+
+/** A pod may set `overhead` only if its RuntimeClass defines one. */
+function validateOverhead(admission: Admission, object: KubeObject | undefined): Status | undefined {
+  if (!isNewPod(admission)) return undefined;
+  const { overhead, runtimeClassName = '' } = (object as Pod).spec;
+  if (overhead === undefined) return undefined;
+  const found: RuntimeClass | undefined = cached(admission.server.me, '/registry/runtimeclasses', runtimeClassName);
+  if (found?.overhead) return undefined;
+  return forbid(admission, 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead');
+}
+
+/** Approving a CertificateSigningRequest requires the verb `approve` on its signer. */
+function checkApprovalPermission(admission: Admission, object: KubeObject | undefined): Status | undefined {
+  if (admission.kind.plural !== 'certificatesigningrequests' || admission.subresource !== 'approval') return undefined;
+  const signer = (object?.['spec'] as { readonly signerName?: string } | undefined)?.signerName ?? '';
+  const attributes = {
+    user: admission.user,
+    verb: 'approve',
+    group: 'certificates.k8s.io',
+    version: 'v1',
+    resource: 'signers',
+    subresource: '',
+    namespace: '',
+    path: '',
+    fields: [],
+  };
+  const domain = `${signer.split('/')[0]}/*`;
+  const { me } = admission.server;
+  if ([signer, domain].some((name) => authorize(me, { ...attributes, name }).allowed)) return undefined;
+  return forbid(admission, `user not permitted to approve requests with signerName "${signer}"`);
+}
+
+/** Refuses client certificates for the group `system:masters`, which bypasses authorization. */
+function noMastersCertificate(admission: Admission, object: KubeObject | undefined): Status | undefined {
+  if (admission.kind.plural !== 'certificatesigningrequests' || admission.operation !== 'CREATE') return undefined;
+  const spec = object?.['spec'] as { readonly signerName?: string; readonly request?: string } | undefined;
+  if (
+    spec?.signerName !== 'kubernetes.io/kube-apiserver-client' ||
+    spec.request?.includes('c3lzdGVtOm1hc3RlcnM') !== true
+  )
+    return undefined;
+  return forbid(
+    admission,
+    'use of kubernetes.io/kube-apiserver-client signer with system:masters group is not allowed',
+  );
+}
+
+function noExternalIps(admission: Admission, object: KubeObject | undefined): Status | undefined {
+  if (admission.kind.plural !== 'services') return undefined;
+  const now = (object?.['spec'] as { readonly externalIPs?: readonly string[] } | undefined)?.externalIPs ?? [];
+  const before =
+    (admission.old?.['spec'] as { readonly externalIPs?: readonly string[] } | undefined)?.externalIPs ?? [];
+  if (now.every((ip) => before.includes(ip))) return undefined;
+  return forbidden(
+    { group: '', resource: 'services' },
+    admission.name,
+    'Use of external IPs is denied by admission control',
+  );
+}

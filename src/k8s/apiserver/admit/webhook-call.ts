@@ -1,0 +1,70 @@
+/**
+ * Calls the webhook that a `clientConfig` names: a Service in the cluster, or a URL.
+ * @source staging/src/k8s.io/apiserver/pkg/util/webhook/client.go
+ */
+import { decodeBase64 } from '../../../lib/base64.ts';
+import { goQuote } from '../../api/field-error.ts';
+import type { AppResponse } from '../../api/http.ts';
+import type { Webhook } from '../../api/validation/webhook-validation.ts';
+import { serviceAddress } from '../aggregate/aggregation-proxy.ts';
+import type { Server } from '../memory.ts';
+
+export type Hook = Pick<Webhook, 'clientConfig' | 'timeoutSeconds'>;
+
+/** @returns why the webhook cannot be called; otherwise its answer arrives as a REPLY with the tag */
+export function callHook(server: Server, hook: Hook, review: object, tag: object): string | undefined {
+  const address = addressOf(server, hook);
+  if (typeof address !== 'string') return address.error;
+  const { service, caBundle = '', url } = hook.clientConfig;
+  server.io.request(
+    address,
+    {
+      method: 'POST',
+      path: urlOf(hook).replace(/^https:\/\/[^/]+/, ''),
+      headers: { 'Content-Type': 'application/json', 'User-Agent': 'kube-apiserver-admission' },
+      body: JSON.stringify(review),
+    },
+    {
+      tag,
+      timeoutMs: timeoutSeconds(hook) * 1_000,
+      tls: {
+        ca: decodeBase64(caBundle) ?? '',
+        serverName: service === undefined ? hostOf(url) : `${service.name}.${service.namespace}.svc`,
+      },
+    },
+  );
+  return undefined;
+}
+
+/** The webhook's URL with its timeout, as error messages show it. */
+export function urlOf(hook: Hook): string {
+  const { service, url = '' } = hook.clientConfig;
+  const where =
+    service === undefined
+      ? url
+      : `https://${service.name}.${service.namespace}.svc:${service.port ?? 443}/${(service.path ?? '').replace(/^\//, '')}`;
+  return `${where}?timeout=${timeoutSeconds(hook)}s`;
+}
+
+/** The client's error for an HTTP status other than 200. */
+export function httpProblem({ status, body }: AppResponse): string | undefined {
+  if (status === 200) return undefined;
+  return status === 404
+    ? 'the server could not find the requested resource'
+    : `an error on the server (${goQuote(body)}) has prevented the request from succeeding`;
+}
+
+function addressOf(server: Server, { clientConfig }: Hook): string | { readonly error: string } {
+  const { service, url } = clientConfig;
+  if (service !== undefined) return serviceAddress(server, { ...service, port: service.port ?? 443 });
+  const host = /^https:\/\/([^/]+)/.exec(url ?? '')?.[1] ?? '';
+  return host.includes(':') ? host : `${host}:443`;
+}
+
+function hostOf(url = ''): string {
+  return /^https:\/\/([^/:]+)/.exec(url)?.[1] ?? '';
+}
+
+function timeoutSeconds({ timeoutSeconds: seconds = 10 }: Hook): number {
+  return seconds;
+}

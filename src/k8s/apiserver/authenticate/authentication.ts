@@ -1,0 +1,203 @@
+/**
+ * Authentication: by client certificate (signed by --client-ca-file), service-account token or bootstrap token, else as anonymous.
+ * @source staging/src/k8s.io/apiserver/pkg/authentication, pkg/serviceaccount/jwt.go, pkg/serviceaccount/claims.go
+ */
+import { encodeBase64 } from '../../../lib/base64.ts';
+import { formatTime } from '../../../lib/time/time.ts';
+import { certificateFingerprint, parseCertificates, verify } from '../../api/certificates/certificate.ts';
+import {
+  isSignedBy,
+  parseToken,
+  SECRET_ISSUER,
+  type TokenClaims,
+} from '../../api/certificates/service-account-token.ts';
+import type { Secret } from '../../api/types.ts';
+import { klog } from '../../client/klog.ts';
+import type { ApiServer, Server, User } from '../memory.ts';
+import { cached } from '../watch/watch-cache.ts';
+import { isAnonymousAllowed } from './anonymous-access.ts';
+import { userOfBootstrapToken } from './bootstrap-token.ts';
+
+export type AuthenticationResult =
+  | { readonly ok: true; readonly user: User }
+  | { readonly ok: false; readonly errors: readonly string[] };
+
+export const ANONYMOUS: User = Object.freeze({
+  name: 'system:anonymous',
+  uid: '',
+  groups: ['system:unauthenticated'],
+  extra: {},
+});
+
+/** Tries client certificate, then bearer token, then anonymous, as the real server does. */
+export function authenticate(
+  server: Server,
+  certificate: string | undefined,
+  token: string | undefined,
+  path: string,
+): AuthenticationResult {
+  const { me, io } = server;
+  const errors: string[] = [];
+  if (certificate !== undefined && me.credentials.clientCa !== '') {
+    const error = verify(certificate, { roots: me.credentials.clientCa, nowMs: io.wallMs(), usage: 'client auth' });
+    if (error === undefined) return { ok: true, user: userOfCertificate(certificate) };
+    const serial = parseCertificates(certificate)[0]?.serial ?? '';
+    errors.push(`verifying certificate SN=${BigInt(`0x${serial || '0'}`)}, SKID=, AKID= failed: ${error}`);
+  }
+  if (token !== undefined && token !== '') {
+    const known = readToken(server, token);
+    if (known.ok) return { ok: true, user: known.user };
+    const joining = userOfBootstrapToken(server, token);
+    if (joining !== undefined) return { ok: true, user: joining };
+    errors.push(...known.errors);
+  }
+  if (errors.length === 0 && isAnonymousAllowed(me, path)) return { ok: true, user: ANONYMOUS };
+  return { ok: false, errors };
+}
+
+/** Logs why a request was answered 401. */
+export function logRefusal({ io }: Server, errors: readonly string[]): undefined {
+  const text = errors.length === 0 ? '' : ` err="[${errors.join(', ')}]"`;
+  klog(io, 'E', 'authentication.go:75', `"Unable to authenticate the request"${text}`);
+}
+
+const WRONG_SIGNATURE = 'go-jose/go-jose: error in cryptographic primitive';
+
+const users = new Map<string, User>();
+
+/** The certificate's CN is the user name, its O entries are the groups. */
+function userOfCertificate(pem: string): User {
+  let user = users.get(pem);
+  if (user !== undefined) return user;
+  const subject = parseCertificates(pem)[0]?.subject ?? { cn: '', o: [] };
+  user = Object.freeze({
+    name: subject.cn,
+    uid: '',
+    groups: [...subject.o, 'system:authenticated'],
+    extra: { 'authentication.kubernetes.io/credential-id': [`X509SHA256=${certificateFingerprint(pem)}`] },
+  });
+  if (users.size > 5_000) users.clear();
+  users.set(pem, user);
+  return user;
+}
+
+/** Verifies a service-account token: signature, issuer, audience, expiry, and that the objects it is bound to still exist. */
+export function readToken(
+  { me, io }: Server,
+  text: string,
+  audiences: readonly string[] = me.options.apiAudiences,
+): AuthenticationResult {
+  let claims = me.tokens.get(text);
+  if (claims === undefined) {
+    const token = parseToken(text);
+    const signed = token !== undefined && isSignedBy(token, me.credentials.serviceAccountKeys);
+    // Frozen, so that copies of the world share the claims and the user made from them.
+    claims = signed ? Object.freeze(token.claims) : null;
+    if (me.tokens.size > 10_000) me.tokens.clear();
+    me.tokens.set(text, claims);
+  }
+  if (claims === null) {
+    // The signature is only checked if the token names one of this server's issuers.
+    const issuer = parseToken(text)?.claims.iss ?? '';
+    const isChecked = issuer === SECRET_ISSUER || me.options.serviceAccountIssuers.includes(issuer);
+    return { ok: false, errors: ['invalid bearer token', ...(isChecked ? [WRONG_SIGNATURE] : [])] };
+  }
+  const error =
+    claims.iss === SECRET_ISSUER ? wrongSecretToken(me, claims, text) : wrongClaims(me, claims, io.wallMs(), audiences);
+  if (error !== undefined) return { ok: false, errors: ['invalid bearer token', error] };
+  return { ok: true, user: userOfClaims(claims) };
+}
+
+/** A token from a Secret is valid while the Secret exists; expiry and audience are not checked. */
+function wrongSecretToken(me: ApiServer, claims: TokenClaims, text: string): string | undefined {
+  const { namespace, serviceaccount, secret } = claims['kubernetes.io'];
+  const kept = cached(me, '/registry/secrets', `${namespace}/${secret?.name}`) as Secret | undefined;
+  if (kept === undefined || kept.metadata.deletionTimestamp !== undefined) return 'Token has been invalidated';
+  if (kept.data?.['token'] !== encodeBase64(text)) return "Token does not match server's copy";
+  const account = cached(me, '/registry/serviceaccounts', `${namespace}/${serviceaccount.name}`);
+  if (account === undefined) return `serviceaccounts "${serviceaccount.name}" not found`;
+  return account.metadata.uid === serviceaccount.uid
+    ? undefined
+    : `ServiceAccount UID (${account.metadata.uid}) does not match claim (${serviceaccount.uid})`;
+}
+
+function wrongClaims(
+  me: ApiServer,
+  claims: TokenClaims,
+  nowMs: number,
+  audiences: readonly string[],
+): string | undefined {
+  if (!me.options.serviceAccountIssuers.includes(claims.iss)) return 'invalid issuer';
+  const now = Math.floor(nowMs / 1_000);
+  if (now > claims.exp) {
+    const stamp = formatTime(nowMs).replace('T', ' ').replace('Z', ' +0000 UTC');
+    return `service account token has expired, current time: ${stamp}`;
+  }
+  if (now < claims.nbf) return 'service account token is not valid yet';
+  if (!claims.aud.some((audience) => audiences.includes(audience))) {
+    return `token audiences ${JSON.stringify(claims.aud)} is invalid for the target audiences ${JSON.stringify(audiences)}`;
+  }
+  if (!me.options.serviceAccountLookup) return undefined;
+  const { namespace, serviceaccount, pod, secret, node } = claims['kubernetes.io'];
+  const account = cached(me, '/registry/serviceaccounts', `${namespace}/${serviceaccount.name}`);
+  if (account === undefined) return `serviceaccounts "${serviceaccount.name}" not found`;
+  if (account.metadata.uid !== serviceaccount.uid) {
+    return `service account UID (${account.metadata.uid}) does not match claim (${serviceaccount.uid})`;
+  }
+  if (
+    secret !== undefined &&
+    cached(me, '/registry/secrets', `${namespace}/${secret.name}`)?.metadata.uid !== secret.uid
+  ) {
+    return 'service account token has been invalidated';
+  }
+  if (pod !== undefined) {
+    const bound = cached(me, '/registry/pods', `${namespace}/${pod.name}`);
+    if (bound === undefined) return 'service account token has been invalidated';
+    if (bound.metadata.uid !== pod.uid) {
+      return `pod UID (${bound.metadata.uid}) does not match service account pod ref claim (${pod.uid})`;
+    }
+  }
+  if (
+    node !== undefined &&
+    pod === undefined &&
+    cached(me, '/registry/minions', node.name)?.metadata.uid !== node.uid
+  ) {
+    return 'service account token has been invalidated';
+  }
+  return undefined;
+}
+
+const bearers = new WeakMap<TokenClaims, User>();
+
+function userOfClaims(claims: TokenClaims): User {
+  let user = bearers.get(claims);
+  if (user === undefined) {
+    user = Object.freeze(describeBearer(claims));
+    bearers.set(claims, user);
+  }
+  return user;
+}
+
+function describeBearer(claims: TokenClaims): User {
+  const { namespace, serviceaccount, pod, node } = claims['kubernetes.io'];
+  return {
+    name: serviceAccountUser(namespace, serviceaccount.name),
+    uid: serviceaccount.uid,
+    groups: ['system:serviceaccounts', `system:serviceaccounts:${namespace}`, 'system:authenticated'],
+    extra: {
+      ...(claims.jti !== '' && { 'authentication.kubernetes.io/credential-id': [`JTI=${claims.jti}`] }),
+      ...(node !== undefined && {
+        'authentication.kubernetes.io/node-name': [node.name],
+        'authentication.kubernetes.io/node-uid': [node.uid],
+      }),
+      ...(pod !== undefined && {
+        'authentication.kubernetes.io/pod-name': [pod.name],
+        'authentication.kubernetes.io/pod-uid': [pod.uid],
+      }),
+    },
+  };
+}
+
+export function serviceAccountUser(namespace: string, name: string): string {
+  return `system:serviceaccount:${namespace}:${name}`;
+}

@@ -1,0 +1,30 @@
+/** Parses requests from plain HTTP clients, such as curl in a pod, whose headers and body are still text. */
+import { jsonComplaint } from '../../lib/go-json.ts';
+import { type AppRequest, type HttpRequest, readQuery } from '../api/http.ts';
+import { badRequest } from '../api/status.ts';
+
+export function readPlainRequest(given: HttpRequest | AppRequest): HttpRequest {
+  if (!('headers' in given) || given.headers === undefined) return given as HttpRequest;
+  const headers = new Map(Object.entries(given.headers).map(([name, value]) => [name.toLowerCase(), value]));
+  const mark = given.path.indexOf('?');
+  // `kubectl proxy` adds its own credentials and impersonation.
+  const { token: added, impersonate } = given as Pick<HttpRequest, 'token' | 'impersonate'>;
+  const token = /^Bearer\s+(.+)$/i.exec(headers.get('authorization') ?? '')?.[1] ?? added;
+  const request: HttpRequest = {
+    method: (given.method === 'HEAD' ? 'GET' : given.method) as HttpRequest['method'],
+    path: mark < 0 ? given.path : given.path.slice(0, mark),
+    ...(given.method === 'HEAD' && { isHead: true }),
+    ...(mark >= 0 && { query: readQuery(given.path.slice(mark + 1)) }),
+    ...(token !== undefined && { token }),
+    ...(impersonate !== undefined && { impersonate }),
+    userAgent: headers.get('user-agent') ?? '',
+    contentType: headers.get('content-type') ?? 'application/json',
+  };
+  if (typeof given.body !== 'string' || given.body === '') return request;
+  try {
+    return { ...request, body: JSON.parse(given.body) };
+  } catch {
+    const reason = jsonComplaint(given.body, true)?.message;
+    return { ...request, problem: badRequest(`couldn't get version/kind; json parse error: ${reason}`) };
+  }
+}

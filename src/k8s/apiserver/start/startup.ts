@@ -1,0 +1,406 @@
+/** Startup of kube-apiserver: flags, files, connection to etcd, loading the watch cache. */
+
+import type { Io } from '../../../kernel/io.ts';
+import type { KernelEvent } from '../../../kernel/queue.ts';
+import { addressAt, parseCidr } from '../../../lib/address.ts';
+import { SECOND } from '../../../lib/units.ts';
+import { checkKeyPair, parseCertificates, privateKeyIdOf, publicKeyIdsOf } from '../../api/certificates/certificate.ts';
+import { selfSigned } from '../../api/certificates/self-signed.ts';
+import { goQuote } from '../../api/field-error.ts';
+import { prefixRangeEnd, type RangeResponse, type WatchResponse } from '../../api/protocols/etcd.ts';
+import { klog } from '../../client/klog.ts';
+import { isPluginSimulated } from '../admit/admission.ts';
+import { readAdmissionConfiguration } from '../admit/admission-configuration.ts';
+import { DEFAULT_ON } from '../admit/admission-plugins.ts';
+import { VALIDATING_POLICIES } from '../admit/policy-type-checks.ts';
+import { API_SERVICES } from '../aggregate/api-services.ts';
+import { openAudit } from '../audit/audit-log.ts';
+import { readAuthenticationConfiguration } from '../authenticate/anonymous-access.ts';
+import { FLOW_SCHEMAS, PRIORITY_LEVELS } from '../fairness/flow-control.ts';
+import type { CacheEvent, Credentials, ResourceCache, Server } from '../memory.ts';
+import { DEFINITIONS } from '../resources.ts';
+import { resumeWaitingRequests } from '../serving.ts';
+import { readEncryptionConfiguration } from '../store/encryption-configuration.ts';
+import { askEtcd, reachable, readEtcd, triesNextEndpoint, unreachable } from '../store/etcd-connection.ts';
+import { logUnreadable } from '../store/unreadable.ts';
+import { applyEvent, loadCache } from '../watch/watch-cache.ts';
+import { closeWatch, expireWatches, fanOut } from '../watch/watchers.ts';
+import { concernsRanges } from '../write/service-ranges.ts';
+import { type Options, parseOptions } from './options.ts';
+
+const REGISTRY = '/registry/';
+const SLICES = '/registry/endpointslices';
+/** How long the server waits for etcd before it exits, to be restarted by the kubelet. */
+export const ETCD_PATIENCE_MS = 20_000;
+const RETRY_US = SECOND;
+const ENCRYPTION_POLL_US = 60 * SECOND;
+
+/** Reads flags and files. False: they are invalid, and the process has exited with the real server's message. */
+export function configure(server: Server): boolean {
+  const { me, io } = server;
+  me.startedAt = io.now;
+  const parsed = parseOptions(me.args, me.ip);
+  if (!parsed.ok) {
+    if (parsed.kind === 'usage') io.log(`Error: ${parsed.error}`);
+    else commandFailed(io, parsed.error);
+    io.exit(1);
+    return false;
+  }
+  for (const warning of parsed.warnings) io.log(warning);
+  klog(io, 'I', 'options.go:263', `external host was not specified, using ${parsed.options.advertiseAddress}`);
+  klog(io, 'I', 'server.go:150', `"Version: ${me.version}"`);
+  me.options = parsed.options;
+  for (const [name] of parsed.set) {
+    if (NOT_SIMULATED.has(name))
+      klog(io, 'W', 'server.go:150', `not simulated: --${name} is accepted and has no effect`);
+  }
+  for (const plugin of parsed.options.admissionPlugins) {
+    if (!DEFAULT_ON.includes(plugin) && !isPluginSimulated(plugin)) {
+      klog(io, 'W', 'plugins.go:157', `not simulated: admission plugin ${plugin}`);
+    }
+  }
+  ensureServingCertificate(io, parsed.options);
+  const credentials = readCredentials(server, parsed.options);
+  if (typeof credentials === 'string') {
+    commandFailed(io, credentials);
+    io.exit(1);
+    return false;
+  }
+  const refusal = configureAuthentication(
+    server,
+    parsed.options.authenticationConfigFile,
+    parsed.set.some(([name]) => name === 'anonymous-auth'),
+  );
+  if (refusal !== undefined) {
+    commandFailed(io, refusal);
+    io.exit(1);
+    return false;
+  }
+  const audit = openAudit(server, parsed.options);
+  if (typeof audit === 'string') {
+    commandFailed(io, audit);
+    io.exit(1);
+    return false;
+  }
+  me.audit = audit;
+  const problem = configureAdmission(server, parsed.options.admissionConfigFile);
+  if (problem !== undefined) {
+    commandFailed(io, problem);
+    io.exit(1);
+    return false;
+  }
+  const wrong = configureEncryption(server, new Map(parsed.set));
+  if (wrong !== undefined) {
+    commandFailed(io, wrong);
+    io.exit(1);
+    return false;
+  }
+  const etcdTls = readEtcdTls(server, parsed.options);
+  if (typeof etcdTls === 'string') {
+    klog(io, 'F', 'instance.go:233', `Error creating leases: error creating storage factory: ${etcdTls}`);
+    io.exit(255);
+    return false;
+  }
+  me.credentials = { ...credentials, etcdTls };
+  me.etcd.endpoints = [...parsed.options.etcdServers];
+  const { clientCaFile, tlsCertFile, tlsKeyFile, etcdCertFile, etcdKeyFile, proxyCertFile } = parsed.options;
+  for (const path of [clientCaFile, tlsCertFile, tlsKeyFile, etcdCertFile, etcdKeyFile, proxyCertFile])
+    if (path !== '') io.watchFiles(path);
+  return true;
+}
+
+/** @source staging/src/k8s.io/apiserver/pkg/server/options/serving.go (MaybeDefaultWithSelfSignedCerts) */
+function ensureServingCertificate(io: Io, options: Options): void {
+  const { signsItself, tlsCertFile, tlsKeyFile, advertiseAddress, serviceClusterIpRanges } = options;
+  if (!signsItself || io.readFile(tlsCertFile) !== undefined) return;
+  const serviceIp = serviceClusterIpRanges.flatMap((range) => parseCidr(range) ?? []).map((cidr) => addressAt(cidr, 1));
+  const names = ['kubernetes.default.svc', 'kubernetes.default', 'kubernetes', 'localhost', ...serviceIp.slice(0, 1)];
+  const made = selfSigned([advertiseAddress, ...names], io.wallMs(), () => io.random());
+  io.writeFile(tlsCertFile, made.certificate + made.authority);
+  io.writeFile(tlsKeyFile, made.key);
+  klog(io, 'I', 'serving.go:380', `Generated self-signed cert (${tlsCertFile}, ${tlsKeyFile})`);
+}
+
+/** @returns an error message if the file cannot be used */
+function configureAuthentication({ me, io }: Server, path: string, isFlagSet: boolean): string | undefined {
+  if (path === '') return undefined;
+  const read = readAuthenticationConfiguration(path, io.readFile(path), isFlagSet);
+  if (typeof read === 'string') return read;
+  if (read.anonymous !== undefined) me.anonymousAccess = read.anonymous;
+  if (read.hasJwt) klog(io, 'W', 'server.go:150', 'not simulated: JWT authenticators of --authentication-config');
+  return undefined;
+}
+
+/** @returns an error message if the file cannot be used */
+function configureAdmission({ me, io }: Server, path: string): string | undefined {
+  if (path === '') return undefined;
+  const read = readAdmissionConfiguration(path, (file) => io.readFile(file));
+  if (!read.ok) return read.error;
+  me.podSecurity = read.podSecurity;
+  for (const plugin of read.others)
+    klog(io, 'W', 'plugins.go:157', `not simulated: the configuration of admission plugin ${plugin}`);
+  return undefined;
+}
+
+/** @returns an error message if the file cannot be used */
+function configureEncryption({ me, io }: Server, flags: ReadonlyMap<string, string>): string | undefined {
+  const path = flags.get('encryption-provider-config') ?? '';
+  const reloads = flags.get('encryption-provider-config-automatic-reload') === 'true';
+  if (path === '')
+    return reloads
+      ? '--encryption-provider-config-automatic-reload must be set with --encryption-provider-config'
+      : undefined;
+  const text = io.readFile(path);
+  const providers = readEncryptionConfiguration(path, text);
+  if (typeof providers === 'string') return providers;
+  me.encryption = { path, text, providers };
+  if (reloads) io.setTimer('encryption', ENCRYPTION_POLL_US, { type: 'ENCRYPTION_TICK' });
+  return undefined;
+}
+
+/** With automatic reload, a changed file takes effect within a minute. An invalid one leaves the providers as they are. */
+export function reloadEncryption(server: Server): undefined {
+  const { me, io } = server;
+  if (me.encryption === undefined) return;
+  io.setTimer('encryption', ENCRYPTION_POLL_US, { type: 'ENCRYPTION_TICK' });
+  const { path } = me.encryption;
+  const text = io.readFile(path);
+  if (text === me.encryption.text) return;
+  const providers = readEncryptionConfiguration(path, text);
+  if (typeof providers === 'string') {
+    const error = `error processing encryption config file ${path}: ${providers}`;
+    klog(io, 'E', 'controller.go:168', `"Unhandled Error" err=${goQuote(error)}`);
+    return;
+  }
+  me.encryption = { path, text, providers };
+  load(server);
+}
+
+/** Flags that have an effect in the real server but not here. FIDELITY.md lists them. */
+export const NOT_SIMULATED: ReadonlySet<string> = new Set([
+  'audit-log-compress',
+  'audit-log-truncate-enabled',
+  'audit-webhook-config-file',
+  'authentication-token-webhook-config-file',
+  'authorization-config',
+  'authorization-policy-file',
+  'authorization-webhook-config-file',
+  'cors-allowed-origins',
+  'default-not-ready-toleration-seconds',
+  'default-unreachable-toleration-seconds',
+  'egress-selector-config-file',
+  'emulated-version',
+  'etcd-prefix',
+  'etcd-servers-overrides',
+  'feature-gates',
+  'kubelet-port',
+  'kubernetes-service-node-port',
+  'oidc-issuer-url',
+  'service-account-jwks-uri',
+  'service-account-max-token-expiration',
+  'service-account-signing-endpoint',
+  'tls-sni-cert-key',
+  'token-auth-file',
+  'tracing-config-file',
+]);
+
+function commandFailed(io: Io, error: string): undefined {
+  klog(io, 'E', 'run.go:72', `"command failed" err="${error.replaceAll('"', '\\"')}"`);
+}
+
+/** Reloads certificates and keys after their files changed. False when the new ones are unusable. */
+export function rereadCertificates(server: Server): boolean {
+  const { me, io } = server;
+  const etcdTls = readEtcdTls(server, me.options);
+  const { etcdTls: known } = me.credentials;
+  // etcd's client reads its certificate at each handshake, but the CA only once.
+  if (known !== undefined && typeof etcdTls === 'object' && etcdTls.certificate !== known.certificate)
+    me.credentials = { ...me.credentials, etcdTls: { ...etcdTls, ca: known.ca } };
+  const credentials = readCredentials(server, me.options);
+  if (typeof credentials === 'string') {
+    klog(io, 'E', 'dynamic_serving_content.go:141', `key failed with : ${credentials}`);
+    return false;
+  }
+  me.credentials = { ...credentials, etcdTls: me.credentials.etcdTls };
+  return true;
+}
+
+/** Reloads certificates and serves new connections with them. */
+export function reloadCredentials(server: Server): undefined {
+  const { me, io } = server;
+  if (!rereadCertificates(server)) return;
+  klog(io, 'I', 'tlsconfig.go:203', '"Loaded serving cert"');
+  io.unlisten(me.options.securePort);
+  serve(server);
+}
+
+/** Listens on the secure port. */
+export function serve({ me, io }: Server): boolean {
+  const { securePort, bindAddress } = me.options;
+  const { servingCertificate: certificate, servingKey: key, clientCa } = me.credentials;
+  const tls = { certificate, key, clientCa, clientAuth: 'request' } as const;
+  const ip = bindAddress === '0.0.0.0' || bindAddress === '::' ? undefined : bindAddress;
+  if (io.listen(securePort, { tls, ...(ip !== undefined && { ip }) })) return true;
+  const address = `${bindAddress}:${securePort}`;
+  klog(
+    io,
+    'E',
+    'run.go:72',
+    `"command failed" err="failed to create listener: failed to listen on ${address}: listen tcp ${address}: bind: address already in use"`,
+  );
+  io.exit(1);
+  return false;
+}
+
+/** Reads everything below /registry/ from etcd. */
+export function load(server: Server): undefined {
+  const request = { method: 'Range', key: REGISTRY, rangeEnd: prefixRangeEnd(REGISTRY) } as const;
+  askEtcd(server, request, { for: 'load', what: '', tries: 0 }, ETCD_PATIENCE_MS);
+}
+
+/** Fills the watch cache with etcd's answer; after a failure, tries the next endpoint or waits a second. */
+export function receiveObjects(server: Server, event: KernelEvent): undefined {
+  const { me, io } = server;
+  const reply = readEtcd(server, event);
+  if (!reply.ok) {
+    triesNextEndpoint(server, reply, { for: 'load', what: '', tries: 0 });
+    io.setTimer('etcd', RETRY_US, { type: 'LOAD' });
+    return;
+  }
+  const { kvs, header } = reply.body as RangeResponse;
+  const again = me.cache.synced;
+  loadCache(me, kvs, header.revision, io.now);
+  me.flow.schemas = undefined;
+  if (again) expireWatches(server);
+  logUnreadable(server);
+  openEtcdWatch(server);
+  resumeWaitingRequests(server);
+  io.raise({ type: 'LOADED' });
+}
+
+/** Opens the single etcd watch that keeps the cache up to date, starting after the cache's revision. */
+export function openEtcdWatch(server: Server): undefined {
+  const { me, io } = server;
+  if (me.etcd.watchCall !== 0) io.cancel(me.etcd.watchCall);
+  const startRevision = me.cache.revision + 1;
+  const request = {
+    method: 'Watch',
+    key: REGISTRY,
+    rangeEnd: prefixRangeEnd(REGISTRY),
+    startRevision,
+    progressNotify: true,
+    requireLeader: true,
+  } as const;
+  me.etcd.watchCall = askEtcd(server, request, { for: 'watch', what: '', tries: 0 }, 0);
+}
+
+/** Applies a response of the etcd watch to the cache, and notifies watchers. */
+export function applyWatchResponse(server: Server, response: WatchResponse): undefined {
+  const { me, io } = server;
+  if (response.canceled) {
+    me.etcd.watchCall = 0;
+    if (response.compactRevision !== 0) {
+      klog(io, 'W', 'watcher.go:338', 'watch chan error: etcdserver: mvcc: required revision has been compacted');
+      load(server);
+      return;
+    }
+    etcdWatchFailed(server, response.cancelReason ?? 'etcdserver: watch canceled');
+    return;
+  }
+  if (response.created) reachable(server);
+  const changes: { resource: ResourceCache; event: CacheEvent }[] = [];
+  const mastersBefore = me.cache.masters.size;
+  const unreadableBefore = me.cache.unreadable?.size ?? 0;
+  for (const event of response.events) {
+    const change = applyEvent(me, event, io.now);
+    if (change !== undefined) changes.push(change);
+  }
+  // With events, the header's revision may be ahead of them; only the events, or a response without events, tell which revision the cache has reached.
+  const last = response.events[response.events.length - 1];
+  const revision = last === undefined ? (response.created ? 0 : response.header.revision) : last.kv.modRevision;
+  if (revision > me.cache.revision) me.cache.revision = revision;
+  if (changes.length > 0) fanOut(server, changes);
+  if ((me.cache.unreadable?.size ?? 0) > unreadableBefore) {
+    for (const { call, prefix } of [...me.watchers.values()])
+      if (me.cache.unreadable?.has(prefix) === true) closeWatch(server, call, true);
+    logUnreadable(server);
+  }
+  const changed = (prefix: string): boolean => changes.some(({ resource }) => resource.prefix === prefix);
+  if (changed(FLOW_SCHEMAS) || changed(PRIORITY_LEVELS)) me.flow.schemas = undefined;
+  if (changed(DEFINITIONS)) io.raise({ type: 'DEFINITIONS' });
+  if (changed(VALIDATING_POLICIES)) io.raise({ type: 'POLICIES' });
+  if (concernsRanges(server, changed)) io.raise({ type: 'SERVICE_RANGES' });
+  const servicesMatter = me.aggregated.size > 0 && (changed('/registry/services/specs') || changed(SLICES));
+  if (servicesMatter || changed(DEFINITIONS) || changed(API_SERVICES)) io.raise({ type: 'API_SERVICES' });
+  if (me.cache.masters.size !== mastersBefore) io.raise({ type: 'MASTERS_CHANGED' });
+  resumeWaitingRequests(server);
+}
+
+/** The etcd watch failed: reopen it in a second, at the next endpoint. */
+export function etcdWatchFailed(server: Server, error: string): undefined {
+  const { me, io } = server;
+  me.etcd.watchCall = 0;
+  if (me.etcd.error === '') klog(io, 'E', 'reflector.go:200', `"Failed to watch" err="${error}"`);
+  unreachable(server, error);
+  me.etcd.current = (me.etcd.current + 1) % me.etcd.endpoints.length;
+  io.setTimer('etcd', RETRY_US, { type: 'REWATCH' });
+}
+
+function readCredentials({ io }: Server, options: Options): Omit<Credentials, 'etcdTls'> | string {
+  const missing = (path: string) => `open ${path}: no such file or directory`;
+  const clientCa = options.clientCaFile === '' ? '' : io.readFile(options.clientCaFile);
+  if (clientCa === undefined) return `unable to load client CA file: ${missing(options.clientCaFile)}`;
+  if (clientCa !== '' && parseCertificates(clientCa).length === 0) {
+    return `unable to load client CA file: error reading ${goQuote(options.clientCaFile)}: data does not contain any valid RSA or ECDSA certificates`;
+  }
+  const serviceAccountKeys: string[] = [];
+  const keyFiles =
+    options.serviceAccountKeyFiles.length > 0 ? options.serviceAccountKeyFiles : [options.serviceAccountSigningKeyFile];
+  for (const path of keyFiles) {
+    const pem = io.readFile(path);
+    if (pem === undefined) return `error reading public key file ${path}: ${missing(path)}`;
+    const ids = publicKeyIdsOf(pem);
+    if (ids.length === 0)
+      return `error reading public key file ${path}: data does not contain any valid RSA or ECDSA public keys`;
+    serviceAccountKeys.push(...ids);
+  }
+  const signing = io.readFile(options.serviceAccountSigningKeyFile);
+  if (signing === undefined)
+    return `failed to parse service-account-issuer-key-file: ${missing(options.serviceAccountSigningKeyFile)}`;
+  const signingKey = privateKeyIdOf(signing);
+  if (signingKey === undefined) {
+    return `failed to parse service-account-issuer-key-file: error parsing private key file ${options.serviceAccountSigningKeyFile}: data does not contain a valid RSA or ECDSA private key`;
+  }
+  const [servingCertificate, servingKey] = [io.readFile(options.tlsCertFile), io.readFile(options.tlsKeyFile)];
+  if (servingCertificate === undefined) return missing(options.tlsCertFile);
+  if (servingKey === undefined) return missing(options.tlsKeyFile);
+  const mismatch = checkKeyPair(servingCertificate, servingKey);
+  if (mismatch !== undefined) return mismatch;
+  const read = (path: string) => (path === '' ? undefined : io.readFile(path));
+  const ca = read(options.kubeletCaFile);
+  const kubeletTls = {
+    ca,
+    certificate: read(options.kubeletCertFile),
+    key: read(options.kubeletKeyFile),
+    insecureSkipVerify: options.kubeletCaFile === '',
+  };
+  const proxyClient = { certificate: read(options.proxyCertFile), key: read(options.proxyKeyFile) };
+  if (options.proxyCertFile !== '' && proxyClient.certificate === undefined) return missing(options.proxyCertFile);
+  return { clientCa, servingCertificate, servingKey, serviceAccountKeys, signingKey, kubeletTls, proxyClient };
+}
+
+function readEtcdTls({ io }: Server, options: Options): Credentials['etcdTls'] | string {
+  const { etcdCaFile, etcdCertFile, etcdKeyFile } = options;
+  if (etcdCaFile === '' && etcdCertFile === '' && etcdKeyFile === '') return undefined;
+  for (const path of [etcdCertFile, etcdKeyFile, etcdCaFile]) {
+    if (path !== '' && io.readFile(path) === undefined) return `open ${path}: no such file or directory`;
+  }
+  const read = (path: string) => (path === '' ? undefined : io.readFile(path));
+  const certificate = read(etcdCertFile);
+  const key = read(etcdKeyFile);
+  if (certificate !== undefined && key !== undefined) {
+    const error = checkKeyPair(certificate, key);
+    if (error !== undefined) return error;
+  }
+  return { ca: read(etcdCaFile), certificate, key };
+}

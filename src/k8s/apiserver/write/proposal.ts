@@ -1,0 +1,301 @@
+/**
+ * Builds the object a write would store: decodes the body, sets system metadata, applies patches, and limits a subresource to
+ * its part of the object.
+ * @source staging/src/k8s.io/apiserver/pkg/endpoints/handlers/{create,update,patch}.go, pkg/registry/rest/{create,update}.go
+ */
+
+import { formatTime } from '../../../lib/time/time.ts';
+import { decodeAs } from '../../api/custom/custom-kind.ts';
+import { cannotBeHandled, type DecodeResult, strictDecodingError } from '../../api/encoding/decode.ts';
+import { wrongCustomType, wrongType } from '../../api/encoding/wrong-type.ts';
+import { goQuote, invalid } from '../../api/field-error.ts';
+import type { Kind } from '../../api/kind.ts';
+import { withManagedFields } from '../../api/managed-fields/ledger.ts';
+import { generateName } from '../../api/names.ts';
+import { patchTypeOf } from '../../api/patch/patch.ts';
+import { patchedText, unconvertible } from '../../api/patch/patch-errors.ts';
+import { badRequest, conflict, invalidObject, notFound, unknownError, unsupportedMediaType } from '../../api/status.ts';
+import type { KubeObject, ObjectMeta, Status } from '../../api/types.ts';
+import { shown } from '../convert/served-version.ts';
+import type { ApiRequest, Server } from '../memory.ts';
+import { newUid, refuse, storageKey } from '../request.ts';
+import { cached } from '../watch/watch-cache.ts';
+import { asWarnings, fieldComplaints } from './field-complaints.ts';
+import { type Application, applied, ledgerAfterWrite } from './managed-fields.ts';
+import { patchObject } from './patching.ts';
+import { isApply } from './write-options.ts';
+
+export type Decoded =
+  | { readonly ok: true; readonly object: KubeObject }
+  | { readonly ok: false; readonly status: Status };
+
+/** POST to a collection. */
+export function proposeCreate(server: Server, request: ApiRequest, kind: Kind): undefined {
+  const decoded = decodeBody(request, kind, request.http.body, kind.schema);
+  if (!decoded.ok) return refuse(request, decoded.status);
+  const { namespace } = request.attributes;
+  const given = decoded.object.metadata;
+  if (kind.namespaced && (given.namespace ?? '') !== '' && given.namespace !== namespace)
+    return refuse(request, wrongNamespace());
+  if ((given.resourceVersion ?? '') !== '' && given.resourceVersion !== '0') {
+    return refuse(request, unknownError('resourceVersion should not be set on objects to be created'));
+  }
+  const metadata = newMetadata(server, kind, namespace, given);
+  const object = kind.defaults({ ...decoded.object, metadata });
+  request.change = {
+    operation: 'CREATE',
+    prefix: kind.storagePrefix,
+    subresource: '',
+    key: storageKey(kind, namespace, metadata.name),
+    old: undefined,
+    object,
+    ledger: ledgerAfterWrite(server, request, kind, undefined, object, given.managedFields),
+    remove: false,
+    status: 201,
+  };
+}
+
+/** PUT and PATCH of an object, or of a subresource with the same type. */
+export function proposeUpdate(server: Server, request: ApiRequest, kind: Kind): undefined {
+  const { attributes, http } = request;
+  const key = storageKey(kind, attributes.namespace, attributes.name);
+  const old = existingOf(server, request, kind, key);
+  const patching = http.method === 'PATCH';
+  if (old === undefined) {
+    if (attributes.subresource === '' && (patching ? isApply(http) : kind.createOnUpdate)) {
+      return createByUpdate(server, request, kind, key);
+    }
+    return refuse(request, notFound({ group: kind.group, resource: kind.plural }, attributes.name));
+  }
+  const application = isApply(http) ? applied(server, request, kind, old) : undefined;
+  const wanted = patching
+    ? patchedObject(request, kind, old, application)
+    : decodeBody(request, kind, http.body, kind.schema);
+  if (!wanted.ok) return refuse(request, wanted.status);
+  const given = wanted.object.metadata;
+  if (refuseWrongName(request, given.name)) return;
+  if (kind.namespaced && (given.namespace ?? '') !== '' && given.namespace !== attributes.namespace) {
+    return refuse(request, wrongNamespace());
+  }
+  const version = given.resourceVersion ?? '';
+  const unset = version === '' || version === '0';
+  if (unset && !kind.unconditionalUpdate && !patching) {
+    const error = invalid('metadata.resourceVersion', 0, 'must be specified for an update');
+    return refuse(request, invalidObject({ group: kind.group, kind: kind.plural }, attributes.name, [error]));
+  }
+  if (!unset && !/^\d+$/.test(version)) {
+    return refuse(request, unknownError(`strconv.ParseUint: parsing ${goQuote(version)}: invalid syntax`));
+  }
+  if (!unset && version !== old.metadata.resourceVersion) {
+    return refuse(request, conflict({ group: kind.group, resource: kind.plural }, attributes.name));
+  }
+  // In a PUT, the uid is a precondition; in a patch, it is an attempt to change an immutable field.
+  if (!patching && (given.uid ?? '') !== '' && given.uid !== old.metadata.uid) {
+    const detail = `StorageError: invalid object, Code: 4, Key: ${kind.storagePrefix}/${key}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: ${given.uid}, UID in object meta: ${old.metadata.uid}`;
+    return refuse(request, conflict({ group: kind.group, resource: kind.plural }, attributes.name, detail));
+  }
+  const object = kind.defaults({ ...wanted.object, metadata: keptMetadata(given, old.metadata) });
+  request.change = {
+    operation: 'UPDATE',
+    prefix: kind.storagePrefix,
+    subresource: attributes.subresource,
+    key,
+    old,
+    object,
+    ledger:
+      application?.ok === true
+        ? application.ledger
+        : ledgerAfterWrite(server, request, kind, old, object, given.managedFields ?? undefined),
+    remove: false,
+    status: 200,
+  };
+}
+
+/** Refuses an object whose name differs from the one in the path. */
+export function refuseWrongName(request: ApiRequest, name = ''): boolean {
+  const wanted = request.attributes.name;
+  if (name === wanted) return false;
+  const text =
+    name === ''
+      ? `the name of the object (${wanted} based on URL) was undeterminable: name must be provided`
+      : `the name of the object (${name}) does not match the name on the URL (${wanted})`;
+  refuse(request, badRequest(text));
+  return true;
+}
+
+/** The existing object: from the watch cache, or from etcd if an attempt with the cached one failed. */
+export function existingOf(server: Server, request: ApiRequest, kind: Kind, key: string): KubeObject | undefined {
+  request.existing ??= { object: cached(server.me, kind.storagePrefix, key), fresh: false };
+  return request.existing.object;
+}
+
+/** Decodes a body as an object of a schema; `fieldValidation` decides whether unknown fields are refused, warned about or ignored. */
+export function decodeBody(
+  request: ApiRequest,
+  kind: Pick<Kind, 'kind' | 'version' | 'apiVersion' | 'custom' | 'conversion'>,
+  body: unknown,
+  schema: string,
+): Decoded {
+  const { contentType, method } = request.http;
+  if (contentType !== undefined && method !== 'PATCH' && !BODY_TYPES.has(contentType)) {
+    const text =
+      'the body of the request was in an unknown format - accepted media types include: application/json, application/yaml, application/vnd.kubernetes.protobuf';
+    return { ok: false, status: unsupportedMediaType(text) };
+  }
+  if (typeof body !== 'object' || body === null) {
+    const text = `the object provided is unrecognized (must be of type ${kind.kind}): couldn't get version/kind; json parse error: unexpected end of JSON input (<empty>)`;
+    return { ok: false, status: badRequest(text) };
+  }
+  const given = body as Readonly<Record<string, unknown>>;
+  const other = wrongCustomType(kind, given);
+  if (other !== undefined) return { ok: false, status: other };
+  const apiVersion = String(given['apiVersion'] || kind.apiVersion);
+  const name = String(given['kind'] || kind.kind);
+  const version = apiVersion.slice(apiVersion.indexOf('/') + 1);
+  const refused = (error: string): Status => badRequest(cannotBeHandled(name, version, error, kind.kind));
+  const wrong = wrongType(kind, apiVersion, name);
+  if (wrong !== undefined) return { ok: false, status: refused(wrong) };
+  if (apiVersion !== kind.apiVersion) {
+    const text = `the API version in the data (${apiVersion}) does not match the expected API version (${kind.apiVersion})`;
+    return { ok: false, status: badRequest(text) };
+  }
+  return accepted(request, kind, decodeAs(kind, schema, given, isApply(request.http)), refused);
+}
+
+/** The decoded object, or its refusal. Unknown and duplicate fields: Strict refuses, Warn (default) warns, Ignore ignores them. */
+function accepted(
+  request: ApiRequest,
+  kind: Pick<Kind, 'apiVersion' | 'conversion' | 'kind'>,
+  decoded: DecodeResult,
+  refused: (error: string) => Status,
+): Decoded {
+  if (!decoded.ok) return { ok: false, status: refused(decoded.error) };
+  const { unknownFields, value } = decoded;
+  const mode = request.http.query?.['fieldValidation'] ?? 'Warn';
+  if (mode !== 'Ignore' && (unknownFields.length > 0 || request.http.complaints !== undefined)) {
+    const complaints = fieldComplaints(request.http, unknownFields);
+    if (mode === 'Strict') return { ok: false, status: refused(strictDecodingError(complaints)) };
+    request.warnings.push(...asWarnings(complaints).filter((text) => !request.warnings.includes(text)));
+  }
+  const isNamed = value.kind === kind.kind && value.apiVersion === kind.apiVersion;
+  const object = isNamed ? value : named(kind, value);
+  return { ok: true, object: kind.conversion?.toStored(object) ?? object };
+}
+
+function named({ kind, apiVersion }: Pick<Kind, 'kind' | 'apiVersion'>, object: KubeObject): KubeObject {
+  const { kind: _kind, apiVersion: _version, ...rest } = object;
+  return { kind, apiVersion, ...rest };
+}
+
+const BODY_TYPES: ReadonlySet<string> = new Set([
+  'application/json',
+  'application/yaml',
+  'application/vnd.kubernetes.protobuf',
+]);
+
+function createByUpdate(server: Server, request: ApiRequest, kind: Kind, key: string): undefined {
+  const { attributes, http } = request;
+  const application = isApply(http) ? applied(server, request, kind, undefined) : undefined;
+  if (application?.ok === false) return refuse(request, application.status);
+  const decoded = decodeBody(request, kind, application?.object ?? http.body, kind.schema);
+  if (!decoded.ok) return refuse(request, decoded.status);
+  const { name } = decoded.object.metadata;
+  if (refuseWrongName(request, application === undefined ? name || attributes.name : name)) return;
+  const given = { ...decoded.object.metadata, name: attributes.name };
+  if ((given.uid ?? '') !== '') {
+    const detail = `uid mismatch: the provided object specified uid ${given.uid}, and no existing object was found`;
+    return refuse(request, conflict({ group: kind.group, resource: kind.plural }, attributes.name, detail));
+  }
+  if (application === undefined && (given.resourceVersion || '0') !== '0') {
+    return refuse(request, notFound({ group: kind.group, resource: kind.plural }, attributes.name));
+  }
+  const metadata = newMetadata(server, kind, attributes.namespace, given);
+  const object = kind.defaults({ ...decoded.object, metadata });
+  request.change = {
+    operation: 'CREATE',
+    prefix: kind.storagePrefix,
+    subresource: '',
+    key,
+    old: undefined,
+    object,
+    ledger:
+      application === undefined
+        ? ledgerAfterWrite(server, request, kind, undefined, object, given.managedFields ?? undefined)
+        : application.ledger,
+    remove: false,
+    status: 201,
+  };
+}
+
+type Type = Pick<Kind, 'kind' | 'version' | 'apiVersion' | 'schema' | 'custom' | 'conversion'>;
+
+/** The object after the request's patch. */
+export function patchedObject(request: ApiRequest, kind: Type, old: KubeObject, application?: Application): Decoded {
+  const { body, contentType = '' } = request.http;
+  const before = shown(kind, old);
+  const patched = application ?? patchObject(contentType, body, before, kind);
+  if (!patched.ok || patched.object === old) return patched;
+  const type = patchTypeOf(contentType);
+  if (type === undefined) return decodeBody(request, kind, patched.object, kind.schema);
+  const refused = (error: string): Status => {
+    const text = patchedText(type, withManagedFields(before), body, kind.schema);
+    return invalidObject({ group: '', kind: '' }, '', [invalid('patch', text, error)]);
+  };
+  const other = wrongCustomType(kind, patched.object);
+  if (other !== undefined) return { ok: false, status: other };
+  // A strategic merge patch is converted to the typed struct without checking apiVersion and kind.
+  const { apiVersion, kind: name } = type === 'strategic' ? kind : patched.object;
+  const wrong = wrongType(kind, String(apiVersion || kind.apiVersion), String(name || kind.kind));
+  if (wrong !== undefined) return { ok: false, status: refused(wrong) };
+  const decoded = decodeAs(kind, kind.schema, { ...patched.object, apiVersion: kind.apiVersion, kind: kind.kind });
+  const problem = type === 'strategic' && !decoded.ok ? unconvertible(kind.schema, patched.object) : undefined;
+  return accepted(request, kind, problem === undefined ? decoded : { ok: false, error: problem }, refused);
+}
+
+/** Metadata of a new object: the server sets namespace, name, uid and creation time. */
+function newMetadata(server: Server, kind: Kind, namespace: string, given: ObjectMeta): ObjectMeta {
+  const {
+    resourceVersion: _version,
+    deletionTimestamp: _at,
+    deletionGracePeriodSeconds: _grace,
+    managedFields: _managed,
+    ...rest
+  } = given ?? {};
+  let name = rest.name ?? '';
+  const prefix = rest.generateName ?? '';
+  if (name === '' && prefix !== '') name = generateName(prefix, (n) => Math.floor(server.io.random() * n));
+  const { namespace: _given, ...own } = rest;
+  return {
+    ...own,
+    name,
+    ...(kind.namespaced && { namespace }),
+    uid: newUid(server),
+    creationTimestamp: formatTime(server.io.wallMs()),
+  };
+}
+
+/** Metadata of an updated object: immutable fields keep their values. */
+function keptMetadata(given: ObjectMeta, old: ObjectMeta): ObjectMeta {
+  if (given === old) return old;
+  if (given.managedFields !== undefined) {
+    const { managedFields: _managed, ...rest } = given;
+    return keptMetadata(rest, old);
+  }
+  const kept: { -readonly [Field in keyof ObjectMeta]: ObjectMeta[Field] } = {
+    ...given,
+    name: old.name,
+    resourceVersion: old.resourceVersion,
+    uid: given.uid || old.uid,
+    creationTimestamp: old.creationTimestamp,
+  };
+  if (old.namespace !== undefined) kept.namespace = old.namespace;
+  if (old.generateName !== undefined) kept.generateName = old.generateName;
+  if (old.generation !== undefined) kept.generation = old.generation;
+  if (old.deletionTimestamp !== undefined) kept.deletionTimestamp = old.deletionTimestamp;
+  if (old.deletionGracePeriodSeconds !== undefined) kept.deletionGracePeriodSeconds = old.deletionGracePeriodSeconds;
+  return kept;
+}
+
+function wrongNamespace(): Status {
+  return badRequest('the namespace of the provided object does not match the namespace sent on the request');
+}

@@ -1,0 +1,365 @@
+/**
+ * Writes to subresources other than `status`: scale, binding, eviction, token, finalize, approval,
+ * ephemeralcontainers, resize.
+ * @source pkg/registry/core/pod/storage/{storage,eviction}.go, pkg/registry/core/serviceaccount/storage/token.go
+ */
+
+import { formatTime } from '../../../lib/time/time.ts';
+import { semanticEqual } from '../../api/equal.ts';
+import {
+  aggregateText,
+  type FieldError,
+  fieldErrorText,
+  forbiddenField,
+  invalid,
+  notSupported,
+  required,
+} from '../../api/field-error.ts';
+import type { Kind } from '../../api/kind.ts';
+import { LEDGER, type Ledger, ledgerWith, managersOf } from '../../api/managed-fields/ledger.ts';
+import { writtenOf } from '../../api/managed-fields/reset-fields.ts';
+import { managersAfterScale, managersOfScale } from '../../api/managed-fields/scale.ts';
+import {
+  badRequest,
+  conflict,
+  invalidObject,
+  methodNotAllowed,
+  notFound,
+  success,
+  unknownError,
+} from '../../api/status.ts';
+import type { Binding, Condition, KubeObject, Pod } from '../../api/types.ts';
+import { resizePod } from '../../api/validation/pods/pod-resize.ts';
+import { validatePod } from '../../api/validation/pods/pod-validation.ts';
+import type { ApiRequest, Change, Server } from '../memory.ts';
+import { scaleOf } from '../read/reads.ts';
+import { refuse, storageKey } from '../request.ts';
+import { mustKind } from '../resources.ts';
+import { type DeleteOptions, deletionOf, preconditionConflict, wrongOptions } from './deletion.ts';
+import { chargeBudget } from './eviction.ts';
+import { applied, applyTo, ledgerAfterWrite, managersBefore } from './managed-fields.ts';
+import { patchObject } from './patching.ts';
+import { type Decoded, decodeBody, existingOf, patchedObject, refuseWrongName } from './proposal.ts';
+import { answerTokenRequest } from './token-request.ts';
+import { isApply } from './write-options.ts';
+
+const PODS = '/registry/pods';
+
+export function proposeSubresource(server: Server, request: ApiRequest, kind: Kind): undefined {
+  const { verb, subresource, name } = request.attributes;
+  const changing = verb === 'update' || verb === 'patch';
+  if (kind.plural === 'bindings')
+    return verb === 'create' ? bind(server, request) : refuse(request, methodNotAllowed());
+  if (name === '') return refuse(request, methodNotAllowed());
+  switch (subresource) {
+    case 'scale':
+      return changing ? scale(server, request, kind) : refuse(request, methodNotAllowed());
+    case 'binding':
+      return verb === 'create' ? bind(server, request) : refuse(request, methodNotAllowed());
+    case 'eviction':
+      return verb === 'create' ? evict(server, request) : refuse(request, methodNotAllowed());
+    case 'token':
+      return verb === 'create' ? answerTokenRequest(server, request) : refuse(request, methodNotAllowed());
+    case 'finalize':
+      return verb === 'update' ? updatePart(server, request, kind, finalizersOf) : refuse(request, methodNotAllowed());
+    case 'approval':
+      return changing ? updatePart(server, request, kind, conditionsOf) : refuse(request, methodNotAllowed());
+    case 'ephemeralcontainers':
+      return changing ? ephemeral(server, request, kind) : refuse(request, methodNotAllowed());
+    case 'resize':
+      return changing ? resize(server, request, kind) : refuse(request, methodNotAllowed());
+    default:
+      return refuse(request, methodNotAllowed());
+  }
+}
+
+function scale(server: Server, request: ApiRequest, kind: Kind): undefined {
+  const old = found(server, request, kind);
+  if (old === undefined || kind.scale === undefined) return;
+  const before = scaleOf(kind, old);
+  const { http, attributes } = request;
+  let ledger: Ledger | undefined;
+  let decoded: Decoded;
+  if (isApply(http)) {
+    const managers = managersBefore(server, request, kind, old);
+    const result = applyTo(server, request, SCALE, before, managersOfScale(managers, kind));
+    if (!result.ok) return refuse(request, result.status);
+    decoded = decodeBody(request, SCALE, result.object, SCALE.schema);
+    ledger = ledgerWith(writtenOf(kind), managersAfterScale(managers, result.managers, kind));
+  } else if (http.method === 'PATCH') {
+    const managers = ledgerWith(SCALE, managersOfScale(managersOf(old), kind));
+    decoded = patchedObject(request, SCALE, { ...before, [LEDGER]: managers });
+  } else decoded = decodeBody(request, SCALE, http.body, SCALE.schema);
+  if (!decoded.ok) return refuse(request, decoded.status);
+  if (refuseWrongName(request, decoded.object.metadata.name)) return;
+  const version = decoded.object.metadata.resourceVersion ?? '';
+  if (version !== '' && version !== old.metadata.resourceVersion) {
+    return refuse(request, conflict({ group: kind.group, resource: kind.plural }, attributes.name));
+  }
+  const replicas = (decoded.object['spec'] as { readonly replicas?: number } | undefined)?.replicas ?? 0;
+  // For a custom resource, the validation of the whole object reports this.
+  if (replicas < 0 && kind.custom === undefined) {
+    const error = invalid('spec.replicas', replicas, 'must be greater than or equal to 0');
+    return refuse(request, invalidObject({ group: 'autoscaling', kind: 'Scale' }, attributes.name, [error]));
+  }
+  const object = kind.scale.withReplicas(old, replicas);
+  ledger ??= ledgerAfterWrite(server, request, kind, old, object);
+  request.change = { ...update(kind, request, old, object), ledger };
+}
+
+const SCALE = {
+  kind: 'Scale',
+  version: 'v1',
+  apiVersion: 'autoscaling/v1',
+  schema: 'scale.Scale',
+  plural: 'scales',
+  subresources: [],
+};
+
+/** POST of a Binding: assigns the pod to a node; this cannot be changed later. */
+function bind(server: Server, request: ApiRequest): undefined {
+  const pods = mustKind(server.me, PODS);
+  const body = request.http.body as Binding | undefined;
+  const name = request.attributes.name === '' ? (body?.metadata?.name ?? '') : request.attributes.name;
+  const { namespace } = request.attributes;
+  const target = body?.target?.name ?? '';
+  if ((body?.metadata?.name ?? '') !== name) {
+    return refuse(request, badRequest('name in URL does not match name in Binding object'));
+  }
+  const wrong: FieldError[] = [];
+  const { kind = '' } = body?.target ?? {};
+  if (kind !== '' && kind !== 'Node') wrong.push(notSupported('target.kind', kind, ['Node', '<empty>']));
+  if (target === '') wrong.push(required('target.name'));
+  if (wrong.length > 0) return refuse(request, unknownError(aggregateText(wrong.map(fieldErrorText))));
+  const pod = existingOf(server, request, pods, storageKey(pods, namespace, name)) as Pod | undefined;
+  if (pod === undefined) return refuse(request, notFound({ group: '', resource: 'pods' }, name));
+  const resource = { group: '', resource: 'pods/binding' };
+  if ((body?.metadata?.uid ?? '') !== '' && body?.metadata?.uid !== pod.metadata.uid) {
+    const detail = `Precondition failed: UID in precondition: ${body?.metadata?.uid}, UID in object meta: ${pod.metadata.uid}`;
+    return refuse(request, conflict({ group: '', resource: 'pods/binding' }, name, detail));
+  }
+  if (pod.metadata.deletionTimestamp !== undefined) {
+    return refuse(request, conflict(resource, name, `pod ${name} is being deleted, cannot be assigned to a host`));
+  }
+  if ((pod.spec.nodeName ?? '') !== '') {
+    return refuse(request, conflict(resource, name, `pod ${name} is already assigned to node "${pod.spec.nodeName}"`));
+  }
+  if ((pod.spec.schedulingGates?.length ?? 0) > 0) {
+    return refuse(request, conflict(resource, name, `pod ${name} has non-empty .spec.schedulingGates`));
+  }
+  const scheduled: Condition = {
+    type: 'PodScheduled',
+    status: 'True',
+    lastProbeTime: null,
+    lastTransitionTime: formatTime(server.io.wallMs()),
+  };
+  const annotations = body?.metadata?.annotations;
+  const metadata =
+    annotations === undefined
+      ? pod.metadata
+      : { ...pod.metadata, annotations: { ...pod.metadata.annotations, ...annotations } };
+  const object: Pod = {
+    ...pod,
+    metadata,
+    spec: { ...pod.spec, nodeName: target },
+    status: { ...pod.status, conditions: withCondition(pod.status?.conditions, scheduled) },
+  };
+  const reply = success(201);
+  request.change = {
+    ...update(pods, request, pod, object),
+    subresource: 'binding',
+    key: storageKey(pods, namespace, name),
+    status: 201,
+    reply,
+  };
+}
+
+/** Sets a condition; lastTransitionTime only changes with the status. */
+export function withCondition(
+  conditions: readonly Condition[] | undefined,
+  condition: Condition,
+): readonly Condition[] {
+  const others = conditions ?? [];
+  const at = others.findIndex(({ type }) => type === condition.type);
+  if (at < 0) return [...others, condition];
+  const old = others[at]!;
+  const same = old.status === condition.status;
+  const next =
+    same && old.lastTransitionTime !== undefined
+      ? { ...condition, lastTransitionTime: old.lastTransitionTime }
+      : condition;
+  return others.map((one, i) => (i === at ? next : one));
+}
+
+/** The eviction API: a deletion that a PodDisruptionBudget can refuse. */
+function evict(server: Server, request: ApiRequest): undefined {
+  const pods = mustKind(server.me, PODS);
+  const { namespace, name } = request.attributes;
+  const key = storageKey(pods, namespace, name);
+  const asked = (request.http.body as Partial<KubeObject> | undefined)?.metadata?.name;
+  if (asked !== name) return refuse(request, badRequest('name in URL does not match name in Eviction object'));
+  const body = request.http.body as { readonly deleteOptions?: DeleteOptions | null } | undefined;
+  const options = body?.deleteOptions ?? {};
+  const wrong = wrongOptions(options);
+  if (wrong !== undefined) return refuse(request, wrong);
+  const pod = existingOf(server, request, pods, key) as Pod | undefined;
+  if (pod === undefined) return refuse(request, notFound({ group: '', resource: 'pods' }, name));
+  if (!chargeBudget(server, request, pod)) return;
+  const broken = preconditionConflict(pods, pod, options);
+  if (broken !== undefined) return refuse(request, broken);
+  const evicted: Condition = {
+    type: 'DisruptionTarget',
+    status: 'True',
+    lastProbeTime: null,
+    lastTransitionTime: formatTime(server.io.wallMs()),
+    reason: 'EvictionByEvictionAPI',
+    message: 'Eviction API: evicting',
+  };
+  const marked: Pod = { ...pod, status: { ...pod.status, conditions: withCondition(pod.status?.conditions, evicted) } };
+  const change = deletionOf(pods, key, marked, options, server.io.wallMs());
+  const reply = success(201);
+  request.change =
+    change === undefined
+      ? { ...update(pods, request, pod, pod), status: 201, reply }
+      : { ...change, old: pod, status: 201, reply };
+}
+
+type Part = (object: KubeObject, wanted: KubeObject) => KubeObject;
+
+const finalizersOf: Part = (object, wanted) => ({
+  ...object,
+  metadata:
+    wanted.metadata.finalizers === undefined
+      ? object.metadata
+      : { ...object.metadata, finalizers: wanted.metadata.finalizers },
+  spec: {
+    ...(object['spec'] as object | undefined),
+    finalizers: (wanted['spec'] as { finalizers?: readonly string[] } | undefined)?.finalizers,
+  },
+});
+
+const conditionsOf: Part = (object, wanted) => ({
+  ...object,
+  status: {
+    ...(object['status'] as object | undefined),
+    conditions: (wanted['status'] as { conditions?: readonly Condition[] } | undefined)?.conditions ?? [],
+  },
+});
+
+/** An update that takes only one part of the client's object. */
+function updatePart(server: Server, request: ApiRequest, kind: Kind, part: Part): undefined {
+  const old = found(server, request, kind);
+  if (old === undefined) return;
+  const wanted = wantedObject(server, request, kind, old);
+  if (wanted === undefined) return;
+  request.change = written(server, request, kind, old, part(old, wanted.object), wanted);
+}
+
+function ephemeral(server: Server, request: ApiRequest, kind: Kind): undefined {
+  const old = found(server, request, kind) as Pod | undefined;
+  if (old === undefined) return;
+  const wanted = wantedObject(server, request, kind, old);
+  if (wanted === undefined) return;
+  const containers = (kind.defaults(wanted.object) as Pod).spec.ephemeralContainers ?? [];
+  if (semanticEqual(containers, old.spec.ephemeralContainers ?? [])) {
+    request.change = written(server, request, kind, old, old, wanted);
+    return;
+  }
+  const generation = (old.metadata.generation ?? 0) + 1;
+  const object: Pod = {
+    ...old,
+    metadata: { ...old.metadata, generation },
+    spec: { ...old.spec, ephemeralContainers: containers },
+  };
+  const errors = validatePod(object);
+  for (const before of old.spec.ephemeralContainers ?? []) {
+    if (!containers.some(({ name }) => name === before.name)) {
+      errors.push(
+        forbiddenField('spec.ephemeralContainers', `existing ephemeral containers "${before.name}" may not be removed`),
+      );
+    }
+  }
+  if (errors.length > 0) return refuse(request, invalidObject(kind, old.metadata.name, errors));
+  request.change = written(server, request, kind, old, object, wanted);
+}
+
+function resize(server: Server, request: ApiRequest, kind: Kind): undefined {
+  const old = found(server, request, kind) as Pod | undefined;
+  if (old === undefined) return;
+  const wanted = wantedObject(server, request, kind, old);
+  if (wanted === undefined) return;
+  const result = resizePod(old, kind.defaults(wanted.object) as Pod);
+  if (!result.ok) return refuse(request, invalidObject(kind, old.metadata.name, result.errors));
+  const generation = (old.metadata.generation ?? 0) + 1;
+  const object: Pod = { ...result.pod, metadata: { ...old.metadata, generation } };
+  const errors = validatePod(object);
+  if (errors.length > 0) return refuse(request, invalidObject(kind, old.metadata.name, errors));
+  request.change = written(server, request, kind, old, object, wanted);
+}
+
+interface Wanted {
+  readonly object: KubeObject;
+  /** The managed fields after a server-side apply. */
+  readonly application: { readonly ledger: Ledger | undefined } | undefined;
+}
+
+/** The change a client's write makes, with the managed fields after it. */
+function written(
+  server: Server,
+  request: ApiRequest,
+  kind: Kind,
+  old: KubeObject,
+  object: KubeObject,
+  { application }: Wanted,
+): Change {
+  const ledger = application === undefined ? ledgerAfterWrite(server, request, kind, old, object) : application.ledger;
+  return { ...update(kind, request, old, object), ledger };
+}
+
+function wantedObject(server: Server, request: ApiRequest, kind: Kind, old: KubeObject): Wanted | undefined {
+  const { http, attributes } = request;
+  let body: unknown = http.body;
+  let application: Wanted['application'];
+  if (http.method === 'PATCH') {
+    const result = isApply(http) ? applied(server, request, kind, old) : undefined;
+    const patched = result ?? patchObject(http.contentType ?? '', http.body, old, kind);
+    if (!patched.ok) {
+      refuse(request, patched.status);
+      return undefined;
+    }
+    body = patched.object;
+    if (result?.ok === true) application = result;
+  }
+  const decoded = decodeBody(request, kind, body, kind.schema);
+  if (!decoded.ok) {
+    refuse(request, decoded.status);
+    return undefined;
+  }
+  const version = decoded.object.metadata.resourceVersion ?? '';
+  if (version !== '' && version !== old.metadata.resourceVersion) {
+    refuse(request, conflict({ group: kind.group, resource: kind.plural }, attributes.name));
+    return undefined;
+  }
+  if (refuseWrongName(request, decoded.object.metadata.name)) return undefined;
+  return { object: decoded.object, application };
+}
+
+function found(server: Server, request: ApiRequest, kind: Kind): KubeObject | undefined {
+  const { namespace, name } = request.attributes;
+  const old = existingOf(server, request, kind, storageKey(kind, namespace, name));
+  if (old === undefined) refuse(request, notFound({ group: kind.group, resource: kind.plural }, name));
+  return old;
+}
+
+function update(kind: Kind, { attributes }: ApiRequest, old: KubeObject, object: KubeObject): Change {
+  return {
+    operation: 'UPDATE',
+    prefix: kind.storagePrefix,
+    subresource: attributes.subresource,
+    key: storageKey(kind, old.metadata.namespace ?? '', old.metadata.name),
+    old,
+    object,
+    remove: false,
+    status: 200,
+  };
+}

@@ -1,0 +1,285 @@
+/**
+ * The steps of a write before storing: build the change, run admission, validate.
+ * @source staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go
+ */
+
+import { formatTime } from '../../../lib/time/time.ts';
+import { MILLISECOND } from '../../../lib/units.ts';
+import { deepEqual } from '../../api/equal.ts';
+import type { EtcdKeyValue } from '../../api/protocols/etcd.ts';
+import { invalidObject, methodNotAllowed, resourceNotFound } from '../../api/status.ts';
+import type { KubeObject } from '../../api/types.ts';
+import { admissionOf, runMutatingPlugins, runValidatingPlugins } from '../admit/admission.ts';
+import { forbid, isRefusal, type Refusal } from '../admit/admission-plugin.ts';
+import { privilegedContainers } from '../admit/privileged-containers.ts';
+import { chargeQuotas } from '../admit/resource-quota.ts';
+import { callWebhooks } from '../admit/webhooks.ts';
+import { refuseEscalation } from '../authorize/rbac-escalation.ts';
+import { answerReview, isReview } from '../authorize/reviews.ts';
+import { convertTo } from '../convert/conversion.ts';
+import type { ApiRequest, Change, Server } from '../memory.ts';
+import { isDryRun, kindOf, kindOfChange, noSubresource, refuse, storageKey, warnOfDeprecation } from '../request.ts';
+import { askEtcd, type EtcdAnswer, etcdFailure } from '../store/etcd-connection.ts';
+import { decodeStored } from '../watch/watch-cache.ts';
+import { proposeDelete, proposeDeleteCollection } from './deletion.ts';
+import { existingOf, proposeCreate, proposeUpdate } from './proposal.ts';
+import { allocateService } from './service-allocation.ts';
+import { proposeSubresource } from './subresources.ts';
+import { wrongWriteOptions } from './write-options.ts';
+
+/** Entry of `admitting`: builds the change and runs the mutating plugins and webhooks. */
+export function admit(server: Server, request: ApiRequest): undefined {
+  request.change = undefined;
+  request.wait = undefined;
+  request.invokedPolicies = undefined;
+  if (!convertExisting(server, request)) return;
+  propose(server, request);
+  if (retryFresh(server, request) || request.answer !== undefined || request.change === undefined) return;
+  const change: Change = request.change;
+  const admission = admissionOf(server, request, change);
+  if (change.operation === 'CREATE' && admission.kind.isTerminating)
+    return refuse(request, forbid(admission, 'create not allowed while custom resource definition is terminating'));
+  if (change.operation === 'DELETE') {
+    if (callWebhooks(server, request, 'mutating', admission, undefined)) webhooksAnswered(server, request);
+    return;
+  }
+  const admitted = runMutatingPlugins(admission, change.object);
+  if (isRefusal(admitted)) {
+    if (waitAndRetry(server, request, admitted)) return;
+    noteRefusal(server, admitted);
+    refuse(request, admitted.refused);
+  } else {
+    if (admitted !== change.object) request.change = { ...change, object: admitted };
+    if (callWebhooks(server, request, 'mutating', admission, admitted)) webhooksAnswered(server, request);
+    else if (request.invokedPolicies !== undefined) mutateAgain(server, request, admitted, false);
+  }
+  retryFresh(server, request);
+}
+
+/** Converts the existing custom resource to the client's version. False while a webhook converts it. */
+function convertExisting(server: Server, request: ApiRequest): boolean {
+  const kind = kindOf(server, request);
+  const { namespace, name } = request.attributes;
+  if (kind?.custom === undefined || name === '') return true;
+  const stored = existingOf(server, request, kind, storageKey(kind, namespace, name));
+  if (stored === undefined) return true;
+  // For a deletion, ignore the cache of conversions.
+  const [object] = convertTo(server, request, kind, [stored], request.http.method === 'DELETE') ?? [];
+  if (object === undefined) {
+    request.wait = { state: 'convertingExisting' };
+    return false;
+  }
+  if (object !== stored) request.existing = { object, fresh: request.existing?.fresh === true, stored };
+  return true;
+}
+
+/** Handles a webhook's answer, or the case that all calls failed at once. After the last one, the request continues unless a webhook refused it. */
+export function webhooksAnswered(server: Server, request: ApiRequest): undefined {
+  const { hooks: round, change } = request;
+  if (round === undefined || change === undefined) return;
+  if (round.open > 0) {
+    request.wait = { state: round.phase === 'mutating' ? 'mutatingByWebhooks' : 'validatingByWebhooks' };
+    return;
+  }
+  request.wait = undefined;
+  request.hooks = undefined;
+  if (round.refused !== undefined) {
+    noteRefusal(server, { refused: round.refused });
+    return refuse(request, round.refused);
+  }
+  if (round.phase === 'validating') return chargeQuotas(server, request);
+  if (round.object === undefined) return;
+  const isChanged = round.object !== change.object;
+  if (isChanged) request.change = { ...change, object: round.object };
+  if (!round.isSecond && (isChanged || request.invokedPolicies !== undefined))
+    mutateAgain(server, request, round.object, isChanged);
+}
+
+/**
+ * After policies or webhooks have run, the mutating plugins run again: an added sidecar needs its token and its default limits too. So do
+ * webhooks with `reinvocationPolicy: IfNeeded`, if the object has changed.
+ */
+function mutateAgain(server: Server, request: ApiRequest, object: KubeObject, isChanged: boolean): undefined {
+  const { change } = request;
+  if (change === undefined) return;
+  const admission = { ...admissionOf(server, request, change), isReinvoked: true };
+  const again = runMutatingPlugins(admission, object);
+  if (isRefusal(again)) return refuse(request, again.refused);
+  request.change = { ...change, object: again };
+  if ((isChanged || !deepEqual(again, object)) && callWebhooks(server, request, 'mutating', admission, again, true))
+    webhooksAnswered(server, request);
+}
+
+/** Handles the object read from etcd. */
+export function reread(request: ApiRequest, reply: EtcdAnswer): undefined {
+  if (!reply.ok) {
+    request.answer = etcdFailure(reply);
+    return;
+  }
+  const kvs = 'kvs' in reply.body ? (reply.body.kvs as readonly EtcdKeyValue[]) : [];
+  request.existing = { object: kvs[0] === undefined ? undefined : decodeStored(kvs[0]), fresh: true };
+}
+
+/** The server sets the requesting user in a CertificateSigningRequest, so that nobody can request in another's name. */
+function requestedBy(request: ApiRequest, { plural }: { readonly plural: string }, object: KubeObject): KubeObject {
+  if (plural !== 'certificatesigningrequests') return object;
+  const { name, uid, groups, extra } = request.attributes.user;
+  const asked = object['spec'] as object | undefined;
+  const spec = { ...asked, username: name, uid: uid === '' ? undefined : uid, groups, extra };
+  return { ...object, spec };
+}
+
+/** Entry of `validating`: strategy, validation, validating plugins, quotas. */
+export function validate(server: Server, request: ApiRequest): undefined {
+  request.wait = undefined;
+  const { change } = request;
+  if (change === undefined) return;
+  const kind = kindOfChange(server, request, change);
+  const { subresource, old } = change;
+  const warn = (text: string) => {
+    if (!request.warnings.includes(text)) request.warnings.push(text);
+  };
+  let { object } = change;
+  if (change.operation === 'CREATE') {
+    object = kind.prepareCreate(requestedBy(request, kind, object));
+    const allocated = allocateService(server, kind, object, undefined, isDryRun(request));
+    if (allocated.refused !== undefined) return refuse(request, allocated.refused);
+    object = allocated.object;
+    request.change = { ...change, object, also: allocated.also };
+    const errors = [
+      ...kind.validate(object),
+      ...(server.me.options.allowPrivileged ? [] : privilegedContainers(object)),
+    ];
+    if (errors.length > 0) return refuse(request, invalidObject(kind, object.metadata.name, errors));
+  } else if (change.operation === 'UPDATE' && old !== undefined && !change.remove) {
+    const status = subresource === 'status';
+    const prepared =
+      subresource === '' || subresource === 'scale'
+        ? kind.prepareUpdate(object, old)
+        : status
+          ? kind.prepareStatusUpdate(object, old, formatTime(server.io.wallMs()))
+          : object;
+    object = prepared;
+    if (subresource === '') {
+      const allocated = allocateService(server, kind, object, old, isDryRun(request));
+      if (allocated.refused !== undefined) {
+        refuse(request, allocated.refused);
+        retryFresh(server, request);
+        return;
+      }
+      object = allocated.object;
+      request.change = { ...change, object, also: allocated.also };
+    } else request.change = { ...change, object };
+    const errors = status
+      ? kind.validateStatusUpdate(object, old, warn)
+      : subresource === '' || subresource === 'scale'
+        ? kind.validateUpdate(object, old, warn)
+        : [];
+    if (errors.length > 0) {
+      refuse(request, invalidObject(kind, old.metadata.name, errors));
+      retryFresh(server, request);
+      return;
+    }
+  }
+  if (change.operation !== 'DELETE' && (subresource === '' || subresource === 'scale')) {
+    for (const warning of kind.warnings(object, old, change.object)) warn(warning);
+  }
+  const escalated =
+    change.remove || change.operation === 'DELETE'
+      ? undefined
+      : refuseEscalation(server, request.attributes.user, kind, object);
+  if (escalated !== undefined) return refuse(request, escalated);
+  const admission = admissionOf(server, request, change);
+  const judged = change.operation === 'DELETE' ? undefined : object;
+  const refused = runValidatingPlugins(admission, judged);
+  if (refused !== undefined) {
+    if (waitAndRetry(server, request, refused)) return;
+    noteRefusal(server, refused);
+    refuse(request, refused.refused);
+    retryFresh(server, request);
+    return;
+  }
+  if (callWebhooks(server, request, 'validating', admission, judged)) webhooksAnswered(server, request);
+  else chargeQuotas(server, request);
+}
+
+/** Left out of the trace: too frequent and of no interest. */
+const QUIET: ReadonlySet<string> = new Set(['/registry/events', '/registry/leases']);
+
+/** Writes admitted creations and deletions to the trace, once nothing can refuse them any more. */
+export function noteAdmission(server: Server, request: ApiRequest): undefined {
+  const { change } = request;
+  if (change === undefined || change.operation === 'UPDATE' || QUIET.has(change.prefix)) return;
+  const verb = change.operation === 'CREATE' ? 'create' : 'delete';
+  const { plural } = kindOfChange(server, request, change);
+  server.io.note(`admitted: ${verb} ${plural} ${change.key} for ${request.attributes.user.name}`);
+}
+
+function noteRefusal({ io }: Server, { refused }: Refusal): undefined {
+  io.note(`denied by admission: ${refused.message}`);
+}
+
+function propose(server: Server, request: ApiRequest): undefined {
+  const { verb, subresource } = request.attributes;
+  const kind = kindOf(server, request);
+  if (kind === undefined || (!kind.namespaced && request.attributes.namespace !== '' && kind.plural !== 'namespaces')) {
+    return refuse(request, resourceNotFound());
+  }
+  warnOfDeprecation(request, kind);
+  const wrong = wrongWriteOptions(request);
+  if (wrong !== undefined) return refuse(request, wrong);
+  if (isReview(kind))
+    return verb === 'create' ? answerReview(server, request, kind) : refuse(request, methodNotAllowed());
+  if (subresource !== '' && !kind.subresources.includes(subresource))
+    return refuse(request, noSubresource(request, kind));
+  if (kind.plural === 'bindings' || (subresource !== '' && subresource !== 'status')) {
+    return proposeSubresource(server, request, kind);
+  }
+  if (subresource === '' && !kind.verbs.includes(verb)) return refuse(request, methodNotAllowed());
+  switch (verb) {
+    case 'create':
+      return request.attributes.name === '' && kind.namespaced === (request.attributes.namespace !== '')
+        ? proposeCreate(server, request, kind)
+        : refuse(request, methodNotAllowed());
+    case 'update':
+    case 'patch':
+      return request.attributes.name === ''
+        ? refuse(request, methodNotAllowed())
+        : proposeUpdate(server, request, kind);
+    case 'delete':
+      return subresource === '' ? proposeDelete(server, request, kind) : refuse(request, methodNotAllowed());
+    case 'deletecollection':
+      return kind.namespaced === (request.attributes.namespace !== '')
+        ? proposeDeleteCollection(server, request, kind)
+        : refuse(request, methodNotAllowed());
+    default:
+      return refuse(request, methodNotAllowed());
+  }
+}
+
+/** Retries after 100 to 200 ms, because a missing object may be created shortly: a new namespace or its default service account. */
+function waitAndRetry({ io }: Server, request: ApiRequest, refusal: Refusal): boolean {
+  if (request.retries >= (refusal.retries ?? 0)) return false;
+  request.retries++;
+  request.change = undefined;
+  request.wait = { state: 'waitingToRetry' };
+  const delayUs = Math.round((100 + io.random() * 100) * MILLISECOND);
+  io.setTimer(`request-${request.call}`, delayUs, { type: 'RETRY_REQUEST', request: request.call });
+  return true;
+}
+
+/** A refusal based on a cached object is not final, because the cache may be stale: read the object from etcd and try again. */
+function retryFresh(server: Server, request: ApiRequest): boolean {
+  const { existing } = request;
+  const failed = request.answer !== undefined && request.answer.status >= 400;
+  if (!failed || existing === undefined || existing.fresh) return false;
+  const kind = kindOf(server, request);
+  if (kind === undefined) return false;
+  request.answer = undefined;
+  request.change = undefined;
+  request.wait = { state: 'rereading' };
+  const { namespace, name } = request.attributes;
+  const call = { method: 'Range', key: `${kind.storagePrefix}/${storageKey(kind, namespace, name)}` } as const;
+  askEtcd(server, call, { for: 'request', request: request.call, call, tries: 0 });
+  return true;
+}

@@ -1,0 +1,111 @@
+/**
+ * Interfaces and routes of the host, as programs with CAP_NET_ADMIN read and change them over netlink. Everything else about the host's
+ * network is in `linux/network`.
+ */
+
+import type { Io } from '../../kernel/io.ts';
+import { isIpv6 } from '../../lib/address.ts';
+
+export interface Route {
+  /** A CIDR; `0.0.0.0/0` and `::/0` are the default routes. */
+  readonly to: string;
+  /** Address of the next hop; absent = the destination itself is on this link. */
+  readonly via?: string | undefined;
+  /** '' for a blackhole route, which discards packets. */
+  readonly dev: string;
+  /** Source address of the host's own packets on this route. */
+  readonly src?: string | undefined;
+  /** Who created the route; 17 is kube-router. */
+  readonly protocol?: 'kernel' | 'static' | 'boot' | 'bird' | '17' | undefined;
+  /** The next hop counts as reachable on this link, whatever its address. */
+  readonly isOnLink?: true | undefined;
+}
+
+/** An interface that sends each packet inside another packet of the host. */
+export type Tunnel = VxlanTunnel | { readonly kind: 'ipip' };
+
+export interface VxlanTunnel {
+  readonly kind: 'vxlan';
+  /** VXLAN network identifier. */
+  readonly id: number;
+  /** UDP port on which the other ends receive. */
+  readonly port: number;
+  /** The host's own address, from which its packets are sent. */
+  readonly local: string;
+  readonly mac: string;
+  /** ARP table: next hop → MAC address. */
+  readonly neighbours: Map<string, string>;
+  /** Forwarding database: MAC address → address of the host that has it. */
+  readonly fdb: Map<string, string>;
+}
+
+export interface HostLinks {
+  /** Replaced, never changed, when a route changes. */
+  routes: readonly Route[];
+  /** Interface name → IP address, including `lo`. */
+  readonly interfaces: Map<string, string>;
+  /** Interface name → IPv6 address. Empty where IPv6 is disabled. */
+  readonly ipv6Interfaces: Map<string, string>;
+  /** MTUs that differ from that of Ethernet, by interface. */
+  readonly mtus: Map<string, number>;
+  /** By interface. */
+  readonly tunnels: Map<string, Tunnel>;
+}
+
+/** Key of the host's network in `Io.linux`. */
+export const NETWORK = 'network';
+const ETHERNET_MTU = 1_500;
+const LOOPBACK_MTU = 65_536;
+
+/** The network of this process's host. */
+export function hostLinks(io: Io): HostLinks {
+  return io.linux<HostLinks>(NETWORK, () => {
+    throw new Error('the host has no network');
+  });
+}
+
+export function mtuOf({ mtus }: Pick<HostLinks, 'mtus'>, device: string): number {
+  return mtus.get(device) ?? (device === 'lo' ? LOOPBACK_MTU : ETHERNET_MTU);
+}
+
+/** The addresses of the host's interfaces, in the family of this address. */
+export function interfacesLike(
+  { interfaces, ipv6Interfaces }: Pick<HostLinks, 'interfaces' | 'ipv6Interfaces'>,
+  ip: string,
+): Map<string, string> {
+  return isIpv6(ip) ? ipv6Interfaces : interfaces;
+}
+
+/** `ip route replace` */
+export function setRoute(links: HostLinks, route: Route): void {
+  const old = links.routes.findIndex(({ to }) => to === route.to);
+  if (old < 0) links.routes = Object.freeze([...links.routes, Object.freeze(route)]);
+  else if (!isSameRoute(links.routes[old]!, route))
+    links.routes = Object.freeze(links.routes.with(old, Object.freeze(route)));
+}
+
+export function deleteRoutes(links: HostLinks, isUnwanted: (route: Route) => boolean): void {
+  if (links.routes.some(isUnwanted)) links.routes = Object.freeze(links.routes.filter((route) => !isUnwanted(route)));
+}
+
+export function deleteInterface(links: HostLinks, name: string): void {
+  links.interfaces.delete(name);
+  links.ipv6Interfaces.delete(name);
+  links.mtus.delete(name);
+  links.tunnels.delete(name);
+  deleteRoutes(links, ({ dev }) => dev === name);
+}
+
+/** A random address with the bit that marks locally administered ones. */
+export function randomMac(io: Io): string {
+  const bytes = Array.from({ length: 6 }, () => Math.floor(io.random() * 256));
+  bytes[0] = (bytes[0]! & 0xfe) | 0x02;
+  return bytes.map((byte) => byte.toString(16).padStart(2, '0')).join(':');
+}
+
+function isSameRoute(one: Route, other: Route): boolean {
+  return one.via === other.via && one.dev === other.dev && one.src === other.src && one.protocol === other.protocol;
+}
+
+/** The CNI configuration of machines that were created with a pod network. */
+export const BRIDGE_CONFIG = '/etc/cni/net.d/10-bridge.conflist';

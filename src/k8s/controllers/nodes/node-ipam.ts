@@ -1,0 +1,127 @@
+/**
+ * Node IPAM controller: assigns each node a podCIDR from --cluster-cidr, when --allocate-node-cidrs is set. Models pkg/controller/nodeipam
+ * (range allocator).
+ */
+import { contains, formatCidr, isIpv6, parseCidr, subnetAt } from '../../../lib/address.ts';
+import type { Node } from '../../api/types.ts';
+import { referenceTo } from '../../client/event-recorder.ts';
+import { flagBool, flagText, type ParsedFlags } from '../../client/flags.ts';
+import { type Controller, NOTHING_TO_DO, type Outcome, type View } from '../controller.ts';
+import { objectPath } from '../resources.ts';
+
+/** podCIDRs assigned by node, because the cache may not show them yet. */
+type Own = Map<string, readonly string[]>;
+
+const EXHAUSTED =
+  'failed to allocate cidr from cluster cidr at idx:0: CIDR allocation failed; there are no remaining CIDRs left to allocate in the accepted range';
+
+export const nodeIpamController: Controller = {
+  name: 'node-ipam-controller',
+  account: 'node-controller',
+  eventSource: 'node-controller',
+  watches: ['nodes'],
+  workers: 1,
+  createOwn: (): Own => new Map(),
+  flagProblem,
+  keysOf: (_resource, delta) => [delta.key],
+  reconcile,
+};
+
+/** @source cmd/kube-controller-manager/app/core.go, pkg/controller/nodeipam/node_ipam_controller.go */
+function flagProblem(flags: ParsedFlags): string | undefined {
+  if (!flagBool(flags, 'allocate-node-cidrs')) return undefined;
+  const ranges = flagText(flags, 'cluster-cidr').split(',');
+  const parsed = ranges.map((text) => parseCidr(text));
+  const bad = parsed.indexOf(undefined);
+  if (bad >= 0) return `invalid CIDR[${bad}]: <nil> (invalid CIDR address: ${ranges[bad]})`;
+  const [first, second] = parsed;
+  if (second !== undefined && parsed.every((cidr) => cidr?.family === first?.family))
+    return `len of ClusterCIDRs==${parsed.length} and they are not configured as dual stack (at least one from each IPFamily`;
+  if (parsed.length > 1 && flagText(flags, 'node-cidr-mask-size') !== '24')
+    return 'usage of --node-cidr-mask-size is not allowed with dual-stack clusters';
+  const isTooSmall = (range: string) =>
+    (parseCidr(range)?.prefix ?? 0) > maskSizeOf((name) => flagText(flags, name), range);
+  if (ranges.some(isTooSmall))
+    return 'Controller: Invalid --cluster-cidr, mask size of cluster CIDR must be less than or equal to --node-cidr-mask-size configured for CIDR family';
+  return undefined;
+}
+
+/** Size of a node's range: the flag for its family, or for a single IPv4 range the general one. */
+function maskSizeOf(flag: (name: string) => string, range: string): number {
+  if (isIpv6(range)) return Number(flag('node-cidr-mask-size-ipv6'));
+  const [general, ipv4] = [flag('node-cidr-mask-size'), flag('node-cidr-mask-size-ipv4')];
+  return Number(general === '24' ? ipv4 : general);
+}
+
+function reconcile(name: string, view: View): Outcome {
+  const own = view.own as Own;
+  const node = view.get('nodes', name) as Node | undefined;
+  if (node === undefined) {
+    own.delete(name);
+    return NOTHING_TO_DO;
+  }
+  if (view.flag('allocate-node-cidrs') !== 'true') return NOTHING_TO_DO;
+  const held = node.spec?.podCIDR;
+  if (held !== undefined && held !== '') {
+    own.set(name, node.spec?.podCIDRs ?? [held]);
+    return NOTHING_TO_DO;
+  }
+  const podCIDRs = own.get(name) ?? freeCidrs(own, view);
+  if (podCIDRs === undefined) {
+    const message = `Node ${name} status is now: CIDRNotAvailable`;
+    return {
+      writes: [],
+      events: [{ about: referenceTo(node), type: 'Normal', reason: 'CIDRNotAvailable', message }],
+      error: {
+        source: 'range_allocator.go:257',
+        text: `"Error processing node work item" err="error syncing '${name}': ${EXHAUSTED}, requeuing"`,
+      },
+      requeueAfterMs: 10_000,
+    };
+  }
+  own.set(name, podCIDRs);
+  const body = { spec: { podCIDR: podCIDRs[0], podCIDRs } };
+  return {
+    writes: [
+      {
+        request: {
+          method: 'PATCH',
+          path: objectPath('nodes', node),
+          body,
+          contentType: 'application/strategic-merge-patch+json',
+        },
+      },
+    ],
+  };
+}
+
+/** The lowest free subnet of each range in --cluster-cidr; undefined when one of them is exhausted. */
+function freeCidrs(own: Own, view: View): readonly string[] | undefined {
+  const taken = new Set([...own.values()].flat());
+  for (const object of view.list('nodes')) for (const cidr of (object as Node).spec?.podCIDRs ?? []) taken.add(cidr);
+  const found: string[] = [];
+  for (const range of view.flag('cluster-cidr').split(',')) {
+    const cidr = freeCidr(
+      range,
+      maskSizeOf((name) => view.flag(name), range),
+      taken,
+    );
+    if (cidr === undefined) return undefined;
+    found.push(cidr);
+  }
+  return found;
+}
+
+function freeCidr(range: string, maskSize: number, taken: ReadonlySet<string>): string | undefined {
+  const parsed = parseCidr(range);
+  if (parsed === undefined) return undefined;
+  const count = 2 ** (maskSize - parsed.prefix);
+  // After --node-cidr-mask-size has changed, older nodes have ranges of another size.
+  const others = [...taken].flatMap((text) => (text.endsWith(`/${maskSize}`) ? [] : (parseCidr(text) ?? [])));
+  for (let i = 0; i < count; i++) {
+    const subnet = subnetAt(parsed, maskSize, i);
+    const cidr = formatCidr(subnet);
+    if (!taken.has(cidr) && !others.some((other) => contains(other, subnet) || contains(subnet, other))) return cidr;
+  }
+  return undefined;
+}

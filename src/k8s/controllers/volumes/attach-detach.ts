@@ -1,0 +1,259 @@
+/**
+ * Attach/detach controller: has a volume attached to the nodes whose pods use it, by VolumeAttachments that the driver's attacher acts on, and detached from the
+ * others once it is unmounted there. From a node that has failed, it is detached after six minutes, or at once if the node is marked as out of service.
+ * Models pkg/controller/volume/attachdetach.
+ */
+import { sha256Hex } from '../../api/certificates/certificate.ts';
+import { allowsManyNodes, type CsiSource, csiSourceOf } from '../../api/protocols/csi.ts';
+import type { KubeObject, Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/types.ts';
+import { referenceTo } from '../../client/event-recorder.ts';
+import { type Controller, type EventSpec, NOTHING_TO_DO, type Outcome, type View, type Write } from '../controller.ts';
+import { objectPath } from '../resources.ts';
+import { claimsOf, hasEnded } from './protection.ts';
+
+interface VolumeAttachment extends KubeObject {
+  readonly spec: {
+    readonly attacher: string;
+    readonly nodeName: string;
+    readonly source: { readonly persistentVolumeName?: string };
+  };
+  readonly status?: {
+    readonly attached?: boolean;
+    readonly attachError?: { readonly message?: string; readonly time?: string };
+  };
+}
+
+/** Plain data, by `VOLUME/NODE`. */
+interface Own {
+  /** When the volume was first no longer wanted on the node, and when its attachment began. */
+  readonly unwantedSince: Map<string, number>;
+  readonly attachingSince: Map<string, number>;
+  /** The last problem reported for each pod, by `VOLUME/NODE/POD`, because each problem is reported once. */
+  readonly told: Map<string, string>;
+}
+
+const ATTACHMENTS = '/apis/storage.k8s.io/v1/volumeattachments';
+const DRIVERS = '/apis/storage.k8s.io/v1/csidrivers';
+const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
+const FORCE_AFTER_MS = 360_000;
+const ATTACH_TIMEOUT_MS = 120_000;
+
+export const attachDetachController: Controller = {
+  name: 'persistentvolume-attach-detach-controller',
+  account: 'attachdetach-controller',
+  eventSource: 'attachdetach-controller',
+  watches: ['pods', 'nodes', 'persistentvolumes', 'persistentvolumeclaims'],
+  onDemand: {
+    caches: [ATTACHMENTS, DRIVERS],
+    isNeeded: (resource, object) =>
+      resource === 'persistentvolumes' && csiSourceOf(object as PersistentVolume) !== undefined,
+  },
+  workers: 1,
+  createOwn: (): Own => ({ unwantedSince: new Map(), attachingSince: new Map(), told: new Map() }),
+  keysOf(resource, { key, object }, view) {
+    if (resource === 'persistentvolumes') return csiSourceOf(object as PersistentVolume) === undefined ? [] : [key];
+    if (resource === 'persistentvolumeclaims') return boundTo(object as PersistentVolumeClaim);
+    if (resource === 'pods') return volumesOf(object as Pod, view);
+    if (resource === ATTACHMENTS) return [(object as VolumeAttachment).spec.source.persistentVolumeName ?? ''];
+    if (resource === DRIVERS) return [];
+    const onNode = attachments(view).filter(({ spec }) => spec.nodeName === key);
+    return onNode.map(({ spec }) => spec.source.persistentVolumeName ?? '');
+  },
+  reconcile(key, view) {
+    const volume = view.get('persistentvolumes', key) as PersistentVolume | undefined;
+    const source = csiSourceOf(volume);
+    if (volume === undefined || source === undefined) return NOTHING_TO_DO;
+    const driver = view.get(DRIVERS, source.driver) as { readonly spec?: { attachRequired?: boolean } } | undefined;
+    if (driver?.spec?.attachRequired === false) return NOTHING_TO_DO;
+    return converge(volume, source, view);
+  },
+};
+
+function boundTo({ spec }: PersistentVolumeClaim): string[] {
+  return (spec.volumeName ?? '') === '' ? [] : [spec.volumeName!];
+}
+
+function volumesOf(pod: Pod, view: View): string[] {
+  if ((pod.spec.nodeName ?? '') === '') return [];
+  return claimsOf(pod).flatMap((name) => {
+    const claim = view.get('persistentvolumeclaims', `${pod.metadata.namespace}/${name}`);
+    return claim === undefined ? [] : boundTo(claim as PersistentVolumeClaim);
+  });
+}
+
+function attachments(view: View): VolumeAttachment[] {
+  return [...view.list(ATTACHMENTS)] as VolumeAttachment[];
+}
+
+interface Step {
+  readonly writes: readonly Write[];
+  readonly events?: readonly EventSpec[];
+  readonly againMs?: number;
+}
+
+function converge(volume: PersistentVolume, source: CsiSource, view: View): Outcome {
+  const { name } = volume.metadata;
+  const existing = attachments(view).filter(({ spec }) => spec.source.persistentVolumeName === name);
+  const users = usersByNode(volume, view);
+  const steps: Step[] = [];
+  for (const attachment of existing)
+    if (!users.has(attachment.spec.nodeName)) steps.push(detach(attachment, source, view));
+  for (const [node, pods] of users) steps.push(attach(volume, source, node, pods, existing, users, view));
+  const again = steps.flatMap(({ againMs }) => (againMs === undefined ? [] : [againMs]));
+  return {
+    writes: steps.flatMap(({ writes }) => writes),
+    events: steps.flatMap(({ events = [] }) => events),
+    ...(again.length > 0 && { requeueAfterMs: Math.min(...again) }),
+  };
+}
+
+/** Pods that use the volume, by their node. */
+function usersByNode({ spec }: PersistentVolume, view: View): Map<string, Pod[]> {
+  const { namespace = '', name = '' } = spec.claimRef ?? {};
+  const found = new Map<string, Pod[]>();
+  for (const pod of view.by('pods', 'byNamespace', namespace) as readonly Pod[]) {
+    const node = pod.spec.nodeName ?? '';
+    if (node === '' || hasEnded(pod) || !claimsOf(pod).includes(name)) continue;
+    found.set(node, [...(found.get(node) ?? []), pod]);
+  }
+  return found;
+}
+
+function uniqueName({ driver, volumeHandle }: CsiSource): string {
+  return `kubernetes.io/csi/${driver}^${volumeHandle}`;
+}
+
+function placeOf({ spec }: VolumeAttachment): string {
+  return `${spec.source.persistentVolumeName}/${spec.nodeName}`;
+}
+
+function detach(attachment: VolumeAttachment, source: CsiSource, view: View): Step {
+  const own = view.own as Own;
+  const { nodeName } = attachment.spec;
+  const place = placeOf(attachment);
+  for (const key of own.told.keys()) if (key.startsWith(`${place}/`)) own.told.delete(key);
+  if (attachment.metadata.deletionTimestamp !== undefined) return { writes: [] };
+  const since = own.unwantedSince.get(place) ?? view.nowMs;
+  own.unwantedSince.set(place, since);
+  const node = view.get('nodes', nodeName) as Node | undefined;
+  const isMounted = node === undefined || node.status?.volumesInUse?.includes(uniqueName(source)) === true;
+  const isOutOfService = node?.spec?.taints?.some(({ key }) => key === OUT_OF_SERVICE) === true;
+  const waitedMs = view.nowMs - since;
+  const isExpired = waitedMs > FORCE_AFTER_MS && view.flag('disable-force-detach-on-timeout') !== 'true';
+  if (isMounted && !isOutOfService && !(isExpired && !isReady(node))) {
+    const againMs = waitedMs > FORCE_AFTER_MS ? FORCE_AFTER_MS : FORCE_AFTER_MS - waitedMs + 100;
+    return { writes: [], againMs };
+  }
+  if (isMounted) {
+    const why = isOutOfService
+      ? 'node has out-of-service taint, force detaching'
+      : 'this volume is not safe to detach, but maxWaitForUnmountDuration expired, force detaching';
+    view.log(`"attacherDetacher.DetachVolume started: ${why}" node="${nodeName}" volumeName="${uniqueName(source)}"`);
+  }
+  own.unwantedSince.delete(place);
+  const path = `${ATTACHMENTS}/${attachment.metadata.name}`;
+  const tell = node === undefined ? [] : [reportAttached(node, view, attachment)];
+  return { writes: [...tell, { request: { method: 'DELETE', path }, tolerate: [404] }] };
+}
+
+function isReady(node: Node | undefined): boolean {
+  return node?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
+}
+
+/** Lists the attached volumes in the node's status, where the kubelet waits for them. @param but  about to be detached */
+function reportAttached(node: Node, view: View, but?: VolumeAttachment): Write {
+  const here = attachments(view).filter((other) => other !== but && other.spec.nodeName === node.metadata.name);
+  const volumesAttached = here.flatMap(({ status, metadata, spec }) => {
+    const volume = view.get('persistentvolumes', spec.source.persistentVolumeName ?? '') as
+      | PersistentVolume
+      | undefined;
+    const source = csiSourceOf(volume);
+    if (status?.attached !== true || metadata.deletionTimestamp !== undefined || source === undefined) return [];
+    return [{ name: uniqueName(source), devicePath: '' }];
+  });
+  const path = `${objectPath('nodes', node)}/status`;
+  const contentType = 'application/strategic-merge-patch+json';
+  return { request: { method: 'PATCH', path, body: { status: { volumesAttached } }, contentType }, tolerate: [404] };
+}
+
+function attach(
+  volume: PersistentVolume,
+  source: CsiSource,
+  nodeName: string,
+  pods: readonly Pod[],
+  existing: readonly VolumeAttachment[],
+  users: ReadonlyMap<string, readonly Pod[]>,
+  view: View,
+): Step {
+  const own = view.own as Own;
+  const { name } = volume.metadata;
+  const place = `${name}/${nodeName}`;
+  own.unwantedSince.delete(place);
+  const attachment = existing.find(({ spec }) => spec.nodeName === nodeName);
+  if (attachment !== undefined) return follow(attachment, source, pods, view);
+  const others = existing.filter(({ spec }) => spec.nodeName !== nodeName);
+  if (others.length > 0 && !allowsManyNodes(volume.spec.accessModes))
+    return { writes: [], events: tell(own, place, 'Multi-Attach', pods, () => multiAttachText(name, others, users)) };
+  own.attachingSince.set(place, view.nowMs);
+  const body = {
+    apiVersion: 'storage.k8s.io/v1',
+    kind: 'VolumeAttachment',
+    metadata: { name: `csi-${sha256Hex(source.volumeHandle + source.driver + nodeName)}` },
+    spec: { attacher: source.driver, nodeName, source: { persistentVolumeName: name } },
+  };
+  return {
+    writes: [{ request: { method: 'POST', path: ATTACHMENTS, body }, tolerate: [409] }],
+    againMs: ATTACH_TIMEOUT_MS,
+  };
+}
+
+/** Reports how an attachment goes. */
+function follow(attachment: VolumeAttachment, source: CsiSource, pods: readonly Pod[], view: View): Step {
+  const own = view.own as Own;
+  const { status = {}, metadata, spec } = attachment;
+  const place = placeOf(attachment);
+  const name = spec.source.persistentVolumeName;
+  const failed = (why: string) => `AttachVolume.Attach failed for volume "${name}" : ${why}`;
+  if (metadata.deletionTimestamp !== undefined) return { writes: [] };
+  if (status.attached === true) {
+    own.attachingSince.delete(place);
+    const node = view.get('nodes', spec.nodeName) as Node | undefined;
+    const isKnown = node?.status?.volumesAttached?.some((other) => other.name === uniqueName(source)) === true;
+    if (isKnown || node === undefined) return { writes: [] };
+    const message = `AttachVolume.Attach succeeded for volume "${name}" `;
+    return { writes: [reportAttached(node, view)], events: tell(own, place, 'attached', pods, () => message) };
+  }
+  const { message, time } = status.attachError ?? {};
+  if (message !== undefined) return { writes: [], events: tell(own, place, `${time}`, pods, () => failed(message)) };
+  const waitedMs = view.nowMs - (own.attachingSince.get(place) ?? view.nowMs);
+  if (waitedMs < ATTACH_TIMEOUT_MS) return { writes: [], againMs: ATTACH_TIMEOUT_MS - waitedMs + 100 };
+  own.attachingSince.set(place, view.nowMs);
+  const why = `timed out waiting for external-attacher of ${source.driver} CSI driver to attach volume ${source.volumeHandle}`;
+  return { writes: [], events: tell(own, place, `${view.nowMs}`, pods, () => failed(why)), againMs: ATTACH_TIMEOUT_MS };
+}
+
+/** Events for the pods that wait for the volume and do not know it yet. */
+function tell({ told }: Own, place: string, what: string, pods: readonly Pod[], text: () => string): EventSpec[] {
+  const isGood = what === 'attached';
+  const news = pods.filter(({ metadata }) => told.get(`${place}/${metadata.uid}`) !== what);
+  for (const { metadata } of news) told.set(`${place}/${metadata.uid}`, what);
+  return news.map((pod) => ({
+    about: referenceTo(pod),
+    type: isGood ? 'Normal' : 'Warning',
+    reason: isGood ? 'SuccessfulAttachVolume' : 'FailedAttachVolume',
+    message: text(),
+  }));
+}
+
+function multiAttachText(
+  volume: string,
+  others: readonly VolumeAttachment[],
+  users: ReadonlyMap<string, readonly Pod[]>,
+): string {
+  const names = others.flatMap(({ spec }) => (users.get(spec.nodeName) ?? []).map(({ metadata }) => metadata.name));
+  const why =
+    names.length === 0
+      ? "Volume is already exclusively attached to one node and can't be attached to another"
+      : `Volume is already used by pod(s) ${names.join(', ')}`;
+  return `Multi-Attach error for volume "${volume}" ${why}`;
+}

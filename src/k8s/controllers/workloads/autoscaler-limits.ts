@@ -1,0 +1,124 @@
+/**
+ * Turns the replica count that the metrics ask for into the one the HPA sets: stabilization window, scaling policies, min and max.
+ * @source pkg/controller/podautoscaler/horizontal.go normalizeDesiredReplicas…
+ */
+import type { HorizontalPodAutoscaler, ScalingRules } from '../../api/types.ts';
+
+/** Past recommendations and scaling events of one HorizontalPodAutoscaler, kept between syncs. */
+export interface AutoscalerHistory {
+  readonly wishes: { readonly replicas: number; readonly atMs: number }[];
+  /** Positive: replicas added. */
+  readonly changes: { readonly replicas: number; readonly atMs: number }[];
+}
+
+export interface NewCondition {
+  readonly type: string;
+  readonly status: 'True' | 'False';
+  readonly reason: string;
+  readonly message: string;
+}
+
+export interface Limited {
+  readonly replicas: number;
+  readonly said: readonly NewCondition[];
+}
+
+const HOUR_MS = 3_600_000;
+
+export function limitReplicas(
+  { spec }: HorizontalPodAutoscaler,
+  current: number,
+  wanted: number,
+  history: AutoscalerHistory,
+  stabilizationMs: number,
+  nowMs: number,
+): Limited {
+  const { behavior } = spec;
+  const windowOf = (rules: ScalingRules | null | undefined, fallbackMs: number) =>
+    rules?.stabilizationWindowSeconds == null ? fallbackMs : rules.stabilizationWindowSeconds * 1_000;
+  const upMs = windowOf(behavior?.scaleUp, 0);
+  const downMs = windowOf(behavior?.scaleDown, stabilizationMs);
+  const since = (ms: number) => history.wishes.filter(({ atMs }) => atMs > nowMs - ms).map(({ replicas }) => replicas);
+  const least = Math.min(wanted, ...since(upMs));
+  const most = Math.max(wanted, ...since(downMs));
+  const stable = behavior == null ? most : Math.min(Math.max(current, least), most);
+  while ((history.wishes[0]?.atMs ?? nowMs) < nowMs - Math.max(upMs, downMs)) history.wishes.shift();
+  history.wishes.push({ replicas: wanted, atMs: nowMs });
+  const { replicas, reason, message } = within(spec, current, stable, history, nowMs);
+  const limited: NewCondition = {
+    type: 'ScalingLimited',
+    status: replicas === stable ? 'False' : 'True',
+    reason,
+    message,
+  };
+  return { replicas, said: [stabilized(wanted, stable), limited] };
+}
+
+function stabilized(wanted: number, stable: number): NewCondition {
+  const said = (reason: string, message: string): NewCondition => ({
+    type: 'AbleToScale',
+    status: 'True',
+    reason,
+    message,
+  });
+  if (stable === wanted) return said('ReadyForNewScale', 'recommended size matches current size');
+  const [which, how] = wanted > stable ? ['lower', 'lowest'] : ['higher', 'highest'];
+  const message = `recent recommendations were ${which} than current one, applying the ${how} recent recommendation`;
+  return said(wanted > stable ? 'ScaleUpStabilized' : 'ScaleDownStabilized', message);
+}
+
+function within(
+  { minReplicas, maxReplicas, behavior }: HorizontalPodAutoscaler['spec'],
+  current: number,
+  wanted: number,
+  history: AutoscalerHistory,
+  nowMs: number,
+) {
+  const least = minReplicas ?? 1;
+  // Default scale-up limit: double the replicas, or grow to four.
+  const highest =
+    behavior?.scaleUp == null ? Math.max(2 * current, 4) : limitOf(behavior.scaleUp, current, history, nowMs, 1);
+  const lowest = behavior?.scaleDown == null ? 0 : limitOf(behavior.scaleDown, current, history, nowMs, -1);
+  const answer = (replicas: number, reason: string, what: string) => ({
+    replicas,
+    reason,
+    message: `the desired ${what}`,
+  });
+  if (wanted > Math.min(maxReplicas, highest)) {
+    return highest < maxReplicas
+      ? answer(highest, 'ScaleUpLimit', 'replica count is increasing faster than the maximum scale rate')
+      : answer(maxReplicas, 'TooManyReplicas', 'replica count is more than the maximum replica count');
+  }
+  if (wanted < Math.max(least, lowest)) {
+    return lowest > least
+      ? answer(lowest, 'ScaleDownLimit', 'replica count is decreasing faster than the maximum scale rate')
+      : answer(least, 'TooFewReplicas', 'replica count is less than the minimum replica count');
+  }
+  return answer(wanted, 'DesiredWithinRange', 'count is within the acceptable range');
+}
+
+/** The replica limit that the scaling policies set in one direction; never past the current count. */
+function limitOf(
+  { policies, selectPolicy }: ScalingRules,
+  current: number,
+  { changes }: AutoscalerHistory,
+  nowMs: number,
+  direction: 1 | -1,
+): number {
+  if (selectPolicy === 'Disabled') return current;
+  const limits = (policies ?? []).map(({ type, value, periodSeconds }) => {
+    const recent = changes.filter(({ atMs }) => atMs > nowMs - periodSeconds * 1_000);
+    const before = current - recent.reduce((sum, { replicas }) => sum + replicas, 0);
+    if (type === 'Pods') return before + direction * value;
+    const share = before * (1 + (direction * value) / 100);
+    return direction === 1 ? Math.ceil(share) : Math.floor(share);
+  });
+  const takesMost = (selectPolicy !== 'Min') === (direction === 1);
+  const chosen = takesMost ? Math.max(...limits) : Math.min(...limits);
+  return direction === 1 ? Math.max(current, chosen) : Math.min(current, chosen);
+}
+
+export function rememberChange({ changes }: AutoscalerHistory, replicas: number, atMs: number): void {
+  while ((changes[0]?.atMs ?? atMs) < atMs - HOUR_MS) changes.shift();
+  changes.push({ replicas, atMs });
+}

@@ -1,0 +1,328 @@
+/**
+ * Horizontal pod autoscaler: scales its target by the resource usage of its pods, between minReplicas and maxReplicas.
+ * Models pkg/controller/podautoscaler/horizontal.go.
+ */
+
+import { formatTime } from '../../../lib/time/time.ts';
+import { semanticEqual } from '../../api/equal.ts';
+import { kindOf } from '../../api/kinds.ts';
+import { formatSelector, matchesSelector, parseSelector, type Selector } from '../../api/selector.ts';
+import type { Condition, HorizontalPodAutoscaler, KubeObject, MetricSpec, MetricStatus, Pod } from '../../api/types.ts';
+import type { ApiReply } from '../../client/api-client.ts';
+import { referenceTo } from '../../client/event-recorder.ts';
+import { durationMs } from '../../client/flags.ts';
+import { keyOf } from '../../client/informer.ts';
+import { type Controller, type EventSpec, NOTHING_TO_DO, type Outcome, type View, type Write } from '../controller.ts';
+import { objectPath, type ResourceName, resourceOfKind } from '../resources.ts';
+import { type AutoscalerHistory, limitReplicas, type NewCondition, rememberChange } from './autoscaler-limits.ts';
+import { type PodMetrics, proposeReplicas } from './autoscaler-replicas.ts';
+
+const NOT_FOUND = 'the server could not find the requested resource';
+
+type Own = Map<string, AutoscalerHistory>;
+
+export const horizontalPodAutoscalerController: Controller = {
+  name: 'horizontal-pod-autoscaler-controller',
+  account: 'horizontal-pod-autoscaler',
+  eventSource: 'horizontal-pod-autoscaler',
+  watches: ['horizontalpodautoscalers', 'pods'],
+  workers: 5,
+  workersFlag: 'concurrent-horizontal-pod-autoscaler-syncs',
+  createOwn: (): Own => new Map(),
+  // New and changed HPAs also wait for the next periodic sync.
+  keysOf: (resource, { type, key }, view) => {
+    if (resource === 'horizontalpodautoscalers' && type === 'deleted') (view.own as Own).delete(key);
+    return [];
+  },
+  every: {
+    periodMs: 15_000,
+    flag: 'horizontal-pod-autoscaler-sync-period',
+    keys: (view) => [...view.list('horizontalpodautoscalers')].map(keyOf),
+  },
+  reconcile,
+};
+
+const ABLE: NewCondition = {
+  type: 'AbleToScale',
+  status: 'True',
+  reason: 'SucceededGetScale',
+  message: "the HPA controller was able to get the target's current scale",
+};
+
+function reconcile(key: string, view: View): Outcome {
+  const hpa = view.get('horizontalpodautoscalers', key) as HorizontalPodAutoscaler | undefined;
+  if (hpa === undefined) return NOTHING_TO_DO;
+  const about = referenceTo(hpa);
+  const target = targetOf(hpa, view);
+  if (typeof target === 'string') {
+    const message = `the HPA controller was unable to get the target's current scale: ${target}`;
+    const event: EventSpec = { about, type: 'Warning', reason: 'FailedGetScale', message: target };
+    const said: NewCondition = { type: 'AbleToScale', status: 'False', reason: 'FailedGetScale', message };
+    return { writes: updateStatus(hpa, {}, [said], view), events: [event] };
+  }
+  const current = (target.object['spec'] as { readonly replicas?: number } | undefined)?.replicas ?? 1;
+  const { minReplicas = 1, maxReplicas } = hpa.spec;
+  if (current === 0 && minReplicas !== 0) {
+    const message = 'scaling is disabled since the replica count of the target is zero';
+    const disabled: NewCondition = { type: 'ScalingActive', status: 'False', reason: 'ScalingDisabled', message };
+    return { writes: updateStatus(hpa, { currentReplicas: 0, desiredReplicas: 0 }, [ABLE, disabled], view) };
+  }
+  if (current > maxReplicas)
+    return rescale(hpa, target, current, maxReplicas, `${NUMBER} above Spec.MaxReplicas`, {}, [], view);
+  if (current < (minReplicas ?? 1))
+    return rescale(hpa, target, current, minReplicas ?? 1, `${NUMBER} below Spec.MinReplicas`, {}, [], view);
+  const selector = selectorOfTarget(target);
+  const asks = hpa.spec.metrics?.some(({ type }) => type === 'Resource' || type === 'ContainerResource') === true;
+  if (view.answer === undefined && asks) return { writes: [], ask: usageQuestion(hpa, selector) };
+  return byMetrics(hpa, target, current, selector, view);
+}
+
+const NUMBER = 'Current number of replicas';
+
+/** The highest proposal of all metrics wins. While a metric fails, the others may not scale down. */
+function byMetrics(
+  hpa: HorizontalPodAutoscaler,
+  target: Target,
+  current: number,
+  selector: Selector,
+  view: View,
+): Outcome {
+  const about = referenceTo(hpa);
+  const pods = (view.by('pods', 'byNamespace', hpa.metadata.namespace ?? '') as readonly Pod[]).filter(({ metadata }) =>
+    matchesSelector(selector, metadata.labels),
+  );
+  const metrics = hpa.spec.metrics ?? [];
+  const results = metrics.map((metric) => evaluateMetric(metric, pods, current, view));
+  const problems = results.flatMap((result) => ('problem' in result ? [result] : []));
+  const proposals = results.flatMap((result) => ('problem' in result ? [] : [result]));
+  const best = proposals.reduce<Judged | undefined>(
+    (most, one) => (most === undefined || one.replicas > most.replicas ? one : most),
+    undefined,
+  );
+  const events = problems.map(
+    ({ reason, problem }): EventSpec => ({ about, type: 'Warning', reason, message: problem }),
+  );
+  const currentMetrics = proposals.length === 0 ? null : proposals.map(({ status }) => status);
+  const [first] = problems;
+  if (best === undefined || (first !== undefined && best.replicas < current)) {
+    const { reason = '', problem = '', first: why = '' } = first ?? {};
+    const message = `the HPA was unable to compute the replica count: ${problem}`;
+    const inactive: NewCondition = { type: 'ScalingActive', status: 'False', reason, message };
+    const count = `${problems.length} invalid out of ${metrics.length}`;
+    const summary = `invalid metrics (${count}), first error is: ${why}`;
+    events.push({ about, type: 'Warning', reason: 'FailedComputeMetricsReplicas', message: summary });
+    return { writes: updateStatus(hpa, { currentReplicas: current, currentMetrics }, [ABLE, inactive], view), events };
+  }
+  const history = historyOf(hpa, current, view);
+  const stabilizationMs = msOf(view, 'downscale-stabilization');
+  const limited = limitReplicas(hpa, current, best.replicas, history, stabilizationMs, view.nowMs);
+  const message = `the HPA was able to successfully calculate a replica count from ${best.metric}`;
+  const active: NewCondition = { type: 'ScalingActive', status: 'True', reason: 'ValidMetricFound', message };
+  const said = [ABLE, active, ...limited.said];
+  const counts = { currentReplicas: current, desiredReplicas: current, currentMetrics };
+  if (limited.replicas === current) return { writes: updateStatus(hpa, counts, said, view), events };
+  const reason = best.replicas > current ? `${best.metric} above target` : 'All metrics below target';
+  rememberChange(history, limited.replicas - current, view.nowMs);
+  return { ...rescale(hpa, target, current, limited.replicas, reason, counts, said, view), events };
+}
+
+/** Starts with the current replicas as the first recommendation, so that a new HPA does not scale down at once. */
+function historyOf(hpa: HorizontalPodAutoscaler, current: number, view: View): AutoscalerHistory {
+  const own = view.own as Own;
+  const key = keyOf(hpa);
+  let history = own.get(key);
+  if (history === undefined) {
+    history = { wishes: [{ replicas: current, atMs: view.nowMs }], changes: [] };
+    own.set(key, history);
+  }
+  return history;
+}
+
+function msOf(view: View, flag: string): number {
+  return durationMs(view.flag(`horizontal-pod-autoscaler-${flag}`)) ?? 0;
+}
+
+function selectorOfTarget({ object }: Target): Selector {
+  const known = kindOf(object.apiVersion, object.kind);
+  const parsed = parseSelector(known?.scale?.selector(object) ?? '');
+  return parsed.ok ? parsed.selector : { requirements: [], nothing: true };
+}
+
+function usageQuestion({ metadata }: HorizontalPodAutoscaler, selector: Selector) {
+  const path = `/apis/metrics.k8s.io/v1beta1/namespaces/${metadata.namespace}/pods`;
+  return { method: 'GET', path, query: { labelSelector: formatSelector(selector) } } as const;
+}
+
+interface Judged {
+  readonly replicas: number;
+  /** `cpu resource utilization (percentage of request)` */
+  readonly metric: string;
+  readonly status: MetricStatus;
+}
+
+interface Problem {
+  readonly reason: string;
+  readonly problem: string;
+  /** The same error as the summary event quotes it. */
+  readonly first: string;
+}
+
+function evaluateMetric(
+  metric: MetricSpec,
+  pods: readonly Pod[],
+  currentReplicas: number,
+  view: View,
+): Judged | Problem {
+  const source = metric.resource ?? metric.containerResource;
+  if (source == null) return missingApiProblem(metric);
+  const { name, target } = source;
+  const container = metric.containerResource?.container ?? '';
+  const result = podMetricsIn(view.answer);
+  const isAmount = target.averageValue != null;
+  const proposal =
+    typeof result === 'string'
+      ? `unable to get metrics for resource ${name}: unable to fetch metrics from resource metrics API: ${result}`
+      : proposeReplicas({
+          resource: name,
+          container,
+          target,
+          pods,
+          metrics: result,
+          currentReplicas,
+          tolerance: Number(view.flag('horizontal-pod-autoscaler-tolerance')),
+          nowMs: view.nowMs,
+          initializationMs: msOf(view, 'cpu-initialization-period'),
+          readinessDelayMs: msOf(view, 'initial-readiness-delay'),
+        });
+  if (typeof proposal === 'string') {
+    const problem = `failed to get ${name} ${isAmount ? 'usage' : 'utilization'}: ${proposal}`;
+    const [reason, what] =
+      container === ''
+        ? ['FailedGetResourceMetric', `${name} resource`]
+        : ['FailedGetContainerResourceMetric', `${container} container`];
+    return { reason, problem, first: `failed to get ${what} metric value: ${problem}` };
+  }
+  const { replicas, current } = proposal;
+  const of = container === '' ? 'resource' : 'container resource';
+  const words = isAmount ? `${name} resource` : `${name} ${of} utilization (percentage of request)`;
+  const status: MetricStatus =
+    container === ''
+      ? { type: 'Resource', resource: { name, current } }
+      : { type: 'ContainerResource', containerResource: { name, container, current } };
+  return { replicas, metric: words, status };
+}
+
+/** The pods' metrics, or the error message. */
+function podMetricsIn(answer: ApiReply | undefined): readonly PodMetrics[] | string {
+  if (answer?.ok === true) return (answer.body as { readonly items: readonly PodMetrics[] }).items;
+  const generic: Readonly<Record<number, string>> = {
+    404: NOT_FOUND,
+    503: 'the server is currently unable to handle the request',
+  };
+  const known = answer === undefined ? NOT_FOUND : generic[answer.status];
+  return known === undefined ? (answer?.error ?? '') : `${known} (get pods.metrics.k8s.io)`;
+}
+
+interface Target {
+  readonly resource: ResourceName;
+  readonly object: KubeObject;
+}
+
+/** The scale target, or the error message. */
+function targetOf(hpa: HorizontalPodAutoscaler, view: View): Target | string {
+  const { kind, name, apiVersion = 'v1' } = hpa.spec.scaleTargetRef;
+  const known = kindOf(apiVersion, kind);
+  const resource = known === undefined ? undefined : resourceOfKind(kind);
+  if (known === undefined || resource === undefined)
+    return `no matches for kind "${kind}" in group "${apiVersion.split('/')[0]}"`;
+  const plural = known.group === '' ? known.plural : `${known.plural}.${known.group}`;
+  if (!known.subresources.includes('scale')) return NOT_FOUND;
+  const object = view.get(resource, `${hpa.metadata.namespace}/${name}`);
+  return object === undefined ? `${plural} "${name}" not found` : { resource, object };
+}
+
+function rescale(
+  hpa: HorizontalPodAutoscaler,
+  { resource, object }: Target,
+  current: number,
+  desired: number,
+  reason: string,
+  counts: object,
+  said: readonly NewCondition[],
+  view: View,
+): Outcome {
+  const message = `New size: ${desired}; reason: ${reason}`;
+  const about = referenceTo(hpa);
+  const { name, namespace, uid, resourceVersion } = object.metadata;
+  const metadata = { name, namespace, uid, resourceVersion };
+  const scale = { apiVersion: 'autoscaling/v1', kind: 'Scale', metadata, spec: { replicas: desired } };
+  const write: Write = {
+    request: { method: 'PUT', path: `${objectPath(resource, object)}/scale`, body: scale },
+    event: { about, type: 'Normal', reason: 'SuccessfulRescale', message },
+    failureEvent: { about, type: 'Warning', reason: 'FailedRescale', message: `${message}; error: {error}` },
+  };
+  const able: NewCondition = {
+    type: 'AbleToScale',
+    status: 'True',
+    reason: 'SucceededRescale',
+    message: `the HPA controller was able to update the target scale to ${desired}`,
+  };
+  const status = {
+    ...counts,
+    currentReplicas: current,
+    desiredReplicas: desired,
+    lastScaleTime: formatTime(view.nowMs),
+  };
+  return { writes: [write, ...updateStatus(hpa, status, [...said, able], view)] };
+}
+
+/** The cluster has no API server for custom and external metrics. */
+function missingApiProblem(metric: MetricSpec): Problem {
+  const nameOf = (source: unknown) =>
+    (source as { readonly metric?: { readonly name?: string } } | undefined)?.metric?.name ?? '';
+  if (metric.type === 'External') {
+    const name = nameOf(metric.external);
+    const problem = `unable to get external metric ${name}: unable to fetch metrics from external metrics API: ${NOT_FOUND} (get ${name}.external.metrics.k8s.io)`;
+    return {
+      reason: 'FailedGetExternalMetric',
+      problem,
+      first: `failed to get ${name} external metric value: ${problem}`,
+    };
+  }
+  const name = nameOf(metric.type === 'Pods' ? metric.pods : metric.object);
+  const problem = `unable to get metric ${name}: unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered`;
+  return {
+    reason: `FailedGet${metric.type}Metric`,
+    problem,
+    first: `failed to get ${metric.type.toLowerCase()} metric value: ${problem}`,
+  };
+}
+
+function updateStatus(
+  hpa: HorizontalPodAutoscaler,
+  counts: object,
+  said: readonly NewCondition[],
+  view: View,
+): Write[] {
+  const conditions = [...(hpa.status?.conditions ?? [])];
+  for (const one of said) {
+    const at = conditions.findIndex(({ type }) => type === one.type);
+    const before = conditions[at];
+    const lastTransitionTime = before?.status === one.status ? before.lastTransitionTime : formatTime(view.nowMs);
+    const next: Condition = { ...one, lastTransitionTime };
+    if (at < 0) conditions.push(next);
+    else conditions[at] = next;
+  }
+  const { generation } = hpa.metadata;
+  const status = {
+    desiredReplicas: 0,
+    currentMetrics: null,
+    ...hpa.status,
+    ...(generation === undefined ? {} : { observedGeneration: generation }),
+    ...counts,
+    conditions,
+  };
+  if (semanticEqual(status, hpa.status)) return [];
+  const path = `${objectPath('horizontalpodautoscalers', hpa)}/status`;
+  return [{ request: { method: 'PUT', path, body: { ...hpa, status } }, tolerate: [404, 409] }];
+}

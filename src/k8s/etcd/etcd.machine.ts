@@ -1,0 +1,406 @@
+/**
+ * One etcd member, with the raft roles as states. Every raft message is an event; the core in raft.ts decides, and the state follows it.
+ * The server around it writes the log, applies entries, answers requests and serves watches.
+ * Models etcd 3.6 as kubeadm runs it. @source etcd:server/etcdserver/raft.go, raft:raft.go
+ */
+
+import { setup } from 'xstate';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { HttpRequest } from '../api/http.ts';
+import { type EtcdRequest, etcdErrors } from '../api/protocols/etcd.ts';
+import { armCompaction, autoCompact } from './auto-compaction.ts';
+import { armChecks, beginCheck, type HashView, hashAnswered } from './corruption.ts';
+import { handleHttp } from './health.ts';
+import { checkpointLeases, revokeExpired } from './lease-upkeep.ts';
+import { servePeer } from './peer-requests.ts';
+import {
+  longestConnected,
+  type PeerRequest,
+  type PeerTag,
+  peerActive,
+  peerInactive,
+  REMOVED,
+  redial,
+} from './peers.ts';
+import { reportSnapshot } from './raft/leader.ts';
+import type { RaftMessage, RaftMessageType } from './raft/message.ts';
+import { electionDeadlineUs, tickElection, tickHeartbeat, transferLeader } from './raft/raft.ts';
+import type { RaftRole } from './raft/state.ts';
+import { retryReads } from './reads.ts';
+import { advance, leadershipGained, leadershipLost, receive, written } from './ready-loop.ts';
+import { handleRequest } from './requests.ts';
+import { type EtcdMemory, refuse, type Server, zap } from './server-memory.ts';
+import {
+  boot,
+  type ClusterView,
+  certificatesReadable,
+  closePorts,
+  clusterAnswered,
+  discoveryAnswered,
+  hashAnsweredAtStart,
+  openPorts,
+  retryDiscovery,
+  shortenElectionTimeout,
+} from './start/bootstrap.ts';
+import type { DiscoveryTag } from './start/discovery.ts';
+import type { SrvTag } from './start/discovery-srv.ts';
+import { ETCD_VERSION } from './start/flags.ts';
+import { etcdHelp } from './start/help.ts';
+import { removeWatcher } from './store/watch.ts';
+import { expireRequests } from './submit.ts';
+import { monitorVersions } from './version-monitor.ts';
+import { cancelLeaderless, progressRound } from './watch-stream.ts';
+
+type Event =
+  | { readonly type: RaftMessageType }
+  | { readonly type: 'BOOTED' | 'ELECTION_TIMEOUT' | 'HEARTBEAT' | 'LEASE_EXPIRY' | 'READ_RETRY' | 'TIMEOUTS' }
+  | { readonly type: 'PROGRESS' | 'NO_LEADER' | 'COMPACTION' | 'DISCOVERY_RETRY' | 'VERSIONS' | 'STOP' | 'SIGTERM' }
+  | { readonly type: 'CORRUPTION' | 'COMPACT_HASH' | 'CHECKPOINT' }
+  | { readonly type: 'FILE_CHANGED'; readonly path: string }
+  | { readonly type: 'DIAL'; readonly id: string }
+  | { readonly type: 'FSYNCED'; readonly tag: unknown }
+  | {
+      readonly type: 'REQUEST';
+      readonly call: CallId;
+      readonly from: string;
+      readonly body: unknown;
+      readonly clientCertificate: string | undefined;
+    }
+  | { readonly type: 'CANCELLED'; readonly call: CallId }
+  | { readonly type: 'STREAM'; readonly tag: PeerTag | DiscoveryTag | SrvTag; readonly item: unknown }
+  | {
+      readonly type: 'REPLY';
+      readonly tag: PeerTag | DiscoveryTag | SrvTag;
+      readonly ok: boolean;
+      readonly body?: { readonly ok: boolean; readonly body: unknown };
+      readonly error?: string;
+    };
+
+type EtcdContext = Context<EtcdMemory, Io>;
+interface Args {
+  readonly context: EtcdContext;
+  readonly event: Event;
+}
+
+/** How long a stopping leader waits for its successor. */
+const HAND_OVER_US = 500_000;
+
+function running(context: EtcdContext, action: (server: Server, io: Io) => void): void {
+  if (context.me.server !== undefined) action(context.me.server, context.io);
+}
+
+const hasRole =
+  (role: RaftRole) =>
+  ({ context }: { readonly context: EtcdContext }): boolean =>
+    context.me.server?.raft.role === role;
+
+/** Handles a raft message from a peer. Messages from removed members are rejected: they may not know of their removal. */
+function step({ context, event }: Args): void {
+  const { server } = context.me;
+  const message = event as RaftMessage;
+  if (server === undefined || message.to !== server.raft.id) return;
+  if (server.disk.store.removed.has(message.from)) {
+    zap(context.io, 'warn', 'etcdserver/server.go:718', 'rejected Raft message from removed member', {
+      'local-member-id': server.raft.id,
+      'removed-member-id': message.from,
+    });
+    return;
+  }
+  receive(server, context.io, message);
+}
+
+/** The election timer is not reset by each heartbeat. When it fires, it checks when the leader was last heard and re-arms itself. */
+function electionTimer({ context }: { readonly context: EtcdContext }): void {
+  running(context, (server, io) => {
+    tickElection(server.raft, io.now);
+    advance(server, io);
+    armElection(server, io);
+  });
+}
+
+function armElection(server: Server, io: Io): void {
+  const { raft } = server;
+  const dueUs = raft.role === 'leader' ? io.now + raft.randomizedTimeoutUs : electionDeadlineUs(raft);
+  io.setTimer('election', Math.max(1, dueUs - io.now), { type: 'ELECTION_TIMEOUT' });
+}
+
+function heartbeatTimer({ context }: { readonly context: EtcdContext }): void {
+  running(context, (server, io) => {
+    tickHeartbeat(server.raft, io.now);
+    advance(server, io);
+    if (server.raft.role === 'leader') io.setTimer('heartbeat', server.config.heartbeatUs, { type: 'HEARTBEAT' });
+  });
+}
+
+/** Handles requests from clients, peers and probes. */
+function serve({ context, event }: Args): void {
+  if (event.type !== 'REQUEST') return;
+  running(context, (server, io) => {
+    const request = event.body as EtcdRequest | PeerRequest | HttpRequest;
+    switch (request.method) {
+      case 'GET':
+      case 'POST':
+      case 'PUT':
+      case 'PATCH':
+      case 'DELETE':
+        io.reply(event.call, handleHttp(server, request, io.now));
+        return;
+      case 'PeerStream':
+      case 'PeerSnapshot':
+      case 'PeerMembers':
+      case 'PeerHash':
+      case 'PeerForward':
+        servePeer(server, io, event.call, event.from, request);
+        return;
+      default:
+        // A member that has not joined yet accepts connections but keeps requests waiting.
+        if (server.ready) handleRequest(server, io, event);
+        else server.early.push(event);
+    }
+  });
+}
+
+/** Handles a peer's reply to one of our requests. */
+function peerAnswered({ context, event }: Args): void {
+  if (event.type !== 'REPLY') return;
+  running(context, (server, io) => {
+    const { tag } = event;
+    switch (tag.kind) {
+      case 'stream':
+        if (event.error === REMOVED) {
+          zap(io, 'warn', 'etcdserver/server.go:1163', 'server error', { error: REMOVED });
+          io.exit(0);
+        } else {
+          peerInactive(server, io, tag.id, event.error ?? 'EOF');
+        }
+        return;
+      case 'snapshot':
+        reportSnapshot(server.raft, tag.id, event.ok);
+        advance(server, io);
+        return;
+      case 'hash':
+        hashAnswered(server, io, tag.id, event.ok ? (event.body?.body as HashView) : undefined);
+        return;
+      case 'forward':
+        if (event.ok) io.reply(tag.call, event.body);
+        else refuse(io, tag.call, etcdErrors.timeout);
+        return;
+      default:
+    }
+  });
+}
+
+export const etcdMachine = setup({
+  types: {} as { context: EtcdContext; events: Event },
+  guards: {
+    isFollower: hasRole('follower'),
+    isPreCandidate: hasRole('preCandidate'),
+    isCandidate: hasRole('candidate'),
+    isLeader: hasRole('leader'),
+  },
+  actions: {
+    boot: ({ context }) => boot(context.me, context.io),
+    clusterAnswered: ({ context, event }) => {
+      if (event.type !== 'REPLY') return;
+      const { me, io } = context;
+      const { tag, ok, body } = event;
+      if (tag.kind === 'hash') hashAnsweredAtStart(me, io, tag.id, ok ? (body?.body as HashView) : undefined);
+      else if (tag.kind === 'members') clusterAnswered(me, io, ok ? (body?.body as ClusterView) : undefined);
+    },
+    discoveryAnswered: ({ context, event }) => {
+      if (event.type !== 'REPLY' && event.type !== 'STREAM') return;
+      const { kind } = event.tag;
+      if (kind === 'discovery' || kind === 'dns') discoveryAnswered(context.me, context.io, event);
+    },
+    retryDiscovery: ({ context }) => retryDiscovery(context.me, context.io),
+    joined: ({ context }) =>
+      running(context, (server, io) => {
+        const { clientTls, peerTls } = server.config;
+        for (const { certFile, keyFile, trustedCaFile } of [clientTls, peerTls]) {
+          for (const path of [certFile, keyFile, trustedCaFile]) if (path !== '') io.watchFiles(path);
+        }
+        armElection(server, io);
+        armCompaction(server, io);
+        armChecks(server, io);
+      }),
+    electionTimer,
+    heartbeatTimer,
+    gainLeadership: ({ context }) =>
+      running(context, (server, io) => {
+        leadershipGained(server, io);
+        monitorVersions(server, io);
+      }),
+    monitorVersions: ({ context }) => running(context, monitorVersions),
+    loseLeadership: ({ context }) => running(context, leadershipLost),
+    step,
+    serve,
+    peerAnswered,
+    peerConnected: ({ context, event }) =>
+      running(context, (server, io) => {
+        if (event.type !== 'STREAM' || event.tag.kind !== 'stream') return;
+        peerActive(server, io, event.tag.id, String(event.item));
+        shortenElectionTimeout(server, io);
+        armElection(server, io);
+      }),
+    redial: ({ context, event }) =>
+      running(context, (server, io) => {
+        if (event.type === 'DIAL') redial(server, io, event.id);
+      }),
+    written: ({ context, event }) =>
+      running(context, (server, io) => {
+        if (event.type === 'FSYNCED') written(server, io, event.tag);
+      }),
+    hangUp: ({ context, event }) =>
+      running(context, (server) => {
+        if (event.type !== 'CANCELLED') return;
+        removeWatcher(server.hub, event.call);
+        server.inbound.delete(event.call);
+        server.early = server.early.filter(({ call }) => call !== event.call);
+      }),
+    expire: ({ context }) => running(context, expireRequests),
+    retryReads: ({ context }) =>
+      running(context, (server, io) => {
+        retryReads(server, io);
+        advance(server, io);
+      }),
+    sendProgress: ({ context }) => running(context, progressRound),
+    cancelLeaderless: ({ context }) => running(context, cancelLeaderless),
+    checkpointLeases: ({ context }) => running(context, checkpointLeases),
+    revokeExpired: ({ context }) => running(context, revokeExpired),
+    compact: ({ context }) => running(context, autoCompact),
+    compareHashes: ({ context, event }) =>
+      running(context, (server, io) => beginCheck(server, io, event.type === 'COMPACT_HASH')),
+    reloadCertificates: ({ context, event }) =>
+      running(context, (server, io) => {
+        // While a file is missing or incomplete the old certificate stays in use.
+        if (event.type !== 'FILE_CHANGED' || !certificatesReadable(server, io)) return;
+        closePorts(server, io);
+        openPorts(server, io);
+      }),
+    /** SIGTERM: a leader transfers leadership before it stops. */
+    handOver: ({ context }) =>
+      running(context, (server, io) => {
+        zap(io, 'info', 'osutil/interrupt_unix.go:65', 'received signal; shutting down', { signal: 'terminated' });
+        const successor = longestConnected(server);
+        server.stopping = true;
+        if (successor !== undefined && server.raft.role === 'leader') {
+          transferLeader(server.raft, successor, io.now);
+          advance(server, io);
+          io.setTimer('stop', HAND_OVER_US, { type: 'STOP' });
+        } else {
+          io.setTimer('stop', 1, { type: 'STOP' });
+        }
+      }),
+    stop: ({ context }) => {
+      context.io.note('Stopped');
+      context.io.exit(0);
+    },
+  },
+}).createMachine({
+  id: 'etcd',
+  context: givenByKernel,
+  initial: 'starting',
+  states: {
+    starting: {
+      entry: 'boot',
+      on: {
+        BOOTED: { target: 'follower', actions: 'joined' },
+        REPLY: { actions: ['clusterAnswered', 'discoveryAnswered'] },
+        STREAM: { actions: 'discoveryAnswered' },
+        DISCOVERY_RETRY: { actions: 'retryDiscovery' },
+        SIGTERM: 'stopped',
+      },
+    },
+    follower: {
+      always: [
+        { guard: 'isPreCandidate', target: 'preCandidate' },
+        { guard: 'isCandidate', target: 'candidate' },
+        { guard: 'isLeader', target: 'leader' },
+      ],
+      on: { ELECTION_TIMEOUT: { actions: 'electionTimer' } },
+    },
+    preCandidate: {
+      always: [
+        { guard: 'isFollower', target: 'follower' },
+        { guard: 'isCandidate', target: 'candidate' },
+        { guard: 'isLeader', target: 'leader' },
+      ],
+      on: { ELECTION_TIMEOUT: { actions: 'electionTimer' } },
+    },
+    candidate: {
+      always: [
+        { guard: 'isFollower', target: 'follower' },
+        { guard: 'isPreCandidate', target: 'preCandidate' },
+        { guard: 'isLeader', target: 'leader' },
+      ],
+      on: { ELECTION_TIMEOUT: { actions: 'electionTimer' } },
+    },
+    leader: {
+      entry: 'gainLeadership',
+      exit: 'loseLeadership',
+      always: { guard: 'isFollower', target: 'follower' },
+      on: {
+        HEARTBEAT: { actions: 'heartbeatTimer' },
+        LEASE_EXPIRY: { actions: 'revokeExpired' },
+        CHECKPOINT: { actions: 'checkpointLeases' },
+        ELECTION_TIMEOUT: { actions: 'electionTimer' },
+      },
+    },
+    stopped: { entry: 'stop' },
+  },
+  on: {
+    MsgApp: { actions: 'step' },
+    MsgAppResp: { actions: 'step' },
+    MsgHeartbeat: { actions: 'step' },
+    MsgHeartbeatResp: { actions: 'step' },
+    MsgPreVote: { actions: 'step' },
+    MsgPreVoteResp: { actions: 'step' },
+    MsgVote: { actions: 'step' },
+    MsgVoteResp: { actions: 'step' },
+    MsgProp: { actions: 'step' },
+    MsgReadIndex: { actions: 'step' },
+    MsgReadIndexResp: { actions: 'step' },
+    MsgTimeoutNow: { actions: 'step' },
+    MsgTransferLeader: { actions: 'step' },
+    REQUEST: { actions: 'serve' },
+    CANCELLED: { actions: 'hangUp' },
+    REPLY: { actions: 'peerAnswered' },
+    STREAM: { actions: 'peerConnected' },
+    DIAL: { actions: 'redial' },
+    FSYNCED: { actions: 'written' },
+    READ_RETRY: { actions: 'retryReads' },
+    TIMEOUTS: { actions: 'expire' },
+    VERSIONS: { actions: 'monitorVersions' },
+    PROGRESS: { actions: 'sendProgress' },
+    NO_LEADER: { actions: 'cancelLeaderless' },
+    COMPACTION: { actions: 'compact' },
+    CORRUPTION: { actions: 'compareHashes' },
+    COMPACT_HASH: { actions: 'compareHashes' },
+    FILE_CHANGED: { actions: 'reloadCertificates' },
+    SIGTERM: { actions: 'handOver' },
+    STOP: '.stopped',
+  },
+});
+
+export const etcdProgram: Program = {
+  name: 'etcd',
+  help: etcdHelp,
+  cpu: { idleMillis: 10, eventUs: 500 },
+  machine: etcdMachine,
+  init: ({ args, config }): EtcdMemory => ({
+    args,
+    version: versionOf(config),
+    server: undefined,
+    meeting: undefined,
+    checking: undefined,
+    joining: undefined,
+  }),
+};
+
+/** The etcd version, from the image tag: `3.5.24-0`, `v3.6.8`. */
+function versionOf(config: unknown): string {
+  const tag = typeof config === 'object' && config !== null && 'tag' in config ? String(config.tag) : '';
+  return /^v?(\d+\.\d+\.\d+)/.exec(tag)?.[1] ?? ETCD_VERSION;
+}

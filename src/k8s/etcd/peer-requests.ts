@@ -1,0 +1,42 @@
+/** Handles requests from other members. @source etcd:server/etcdserver/api/etcdhttp/peer.go, etcd:server/etcdserver/api/rafthttp */
+
+import type { CallId, Io } from '../../kernel/io.ts';
+import { type EtcdRequest, etcdErrors } from '../api/protocols/etcd.ts';
+import { answerHash } from './corruption.ts';
+import { addRemote, type PeerRequest, REMOVED } from './peers.ts';
+import { receive } from './ready-loop.ts';
+import { serveRequest } from './requests.ts';
+import { refuse, type Server } from './server-memory.ts';
+import type { ClusterView } from './start/bootstrap.ts';
+import { memberList } from './store/apply.ts';
+
+export function servePeer(server: Server, io: Io, call: CallId, from: string, request: PeerRequest): void {
+  const { disk, raft } = server;
+  switch (request.method) {
+    case 'PeerMembers': {
+      const { clusterVersion, downgradeTarget } = disk.store;
+      const members = memberList(disk.store);
+      const body: ClusterView = { clusterId: disk.clusterId, members, clusterVersion, downgradeTarget };
+      io.reply(call, { ok: true, body });
+      return;
+    }
+    case 'PeerStream':
+      if (request.clusterId !== disk.clusterId) io.cancel(call, 'cluster ID mismatch');
+      else if (disk.store.removed.has(request.id)) io.cancel(call, REMOVED);
+      else {
+        server.inbound.set(call, request.id);
+        addRemote(server, io, request.id, request.urls);
+        io.push(call, server.config.version);
+      }
+      return;
+    case 'PeerSnapshot':
+      if (receive(server, io, request.message)) io.reply(call, { ok: true, body: undefined });
+      return;
+    case 'PeerHash':
+      answerHash(server, io, call, request.revision);
+      return;
+    case 'PeerForward':
+      if (raft.role === 'leader') serveRequest(server, io, call, from, request.request as EtcdRequest);
+      else refuse(io, call, etcdErrors.notLeader);
+  }
+}

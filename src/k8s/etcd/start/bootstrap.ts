@@ -1,0 +1,382 @@
+/**
+ * Starts a member: in a new cluster, in an existing one, or from its data directory.
+ * @source etcd:server/etcdserver/bootstrap.go, etcd:server/etcdmain/etcd.go, etcd:server/embed/etcd.go
+ */
+
+import type { Io } from '../../../kernel/io.ts';
+import type { KernelEvent } from '../../../kernel/queue.ts';
+import type { EtcdId } from '../../api/protocols/etcd.ts';
+import type { EtcdMember } from '../../api/protocols/etcd-maintenance.ts';
+import { checkAtStart, collect, type HashView, membersThatDiffer } from '../corruption.ts';
+import { clientTls, dial, type PeerRequest, type PeerTag, serverTls, updatePeers } from '../peers.ts';
+import { createRaftDisk } from '../raft/disk.ts';
+import { type ConfChange, compareIds, NONE, type RaftEntry } from '../raft/message.ts';
+import { restoreRaft } from '../raft/raft.ts';
+import { createRaftMemory } from '../raft/state.ts';
+import { advance } from '../ready-loop.ts';
+import { createEtcdDisk, type EtcdDisk, type EtcdMemory, FSYNC_BUCKETS, type Server, zap } from '../server-memory.ts';
+import type { MemberChange } from '../store/mutation.ts';
+import { createWatchHub } from '../store/watch.ts';
+import { isCompatible, isTooOld, shortVersion } from '../versions.ts';
+import {
+  type ClusterDiscovery,
+  checkCluster,
+  type DiscoveryTag,
+  handleDiscoveryResponse,
+  startDiscovery,
+} from './discovery.ts';
+import { handleDnsResponse, type SrvDiscovery, type SrvTag, startSrvDiscovery } from './discovery-srv.ts';
+import {
+  addressOfUrl,
+  type EtcdConfig,
+  hostOfUrl,
+  parseEtcdFlags,
+  parseInitialCluster,
+  portOfUrl,
+  type TlsFiles,
+} from './flags.ts';
+import { clusterId, memberId } from './member-id.ts';
+import { beginAfterSnapshot, isRestored } from './restore.ts';
+
+const PEER_ANSWER_TIMEOUT_MS = 1_000;
+const MAX_MESSAGE_BYTES = 512 * 1024;
+const NO_CLUSTER =
+  'cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs';
+
+/** Response to PeerMembers. */
+export interface ClusterView {
+  readonly clusterId: EtcdId;
+  readonly members: readonly EtcdMember[];
+  readonly clusterVersion: string;
+  readonly downgradeTarget: string;
+}
+
+/** Parses the flags and opens the data directory; a new member of a multi-member cluster first asks the others. */
+export function boot(me: EtcdMemory, io: Io): void {
+  const outcome = parseEtcdFlags(me.args, me.version);
+  if (!outcome.ok) {
+    for (const line of outcome.lines) io.log(line);
+    if (outcome.failure !== undefined) {
+      zap(io, 'info', 'etcdmain/etcd.go:64', 'Running: ', { args: ['etcd', ...me.args] });
+      zap(io, 'warn', 'etcdmain/etcd.go:66', 'failed to verify flags', { error: outcome.failure });
+    }
+    io.exit(outcome.exitCode);
+    return;
+  }
+  const { config } = outcome;
+  zap(io, 'info', 'etcdmain/etcd.go:64', 'Running: ', { args: ['etcd', ...me.args] });
+  const disk = io.disk(config.dataDir, createEtcdDisk);
+  const isMember = disk.initialized || isRestored(disk);
+  const msg = isMember ? 'server has already been initialized' : 'Initialize and start etcd server';
+  zap(io, 'info', 'etcdmain/etcd.go:105', msg, {
+    'data-dir': config.dataDir,
+    'dir-type': isMember ? 'member' : 'empty',
+  });
+  if (disk.initialized) {
+    if (!checkAtStart(me, io, config, disk)) startServer(me, io, config, disk, []);
+  } else if (config.discovery === undefined) findCluster(me, io, config);
+  else me.meeting = config.discovery.kind === 'srv' ? startSrvDiscovery(config, io) : startDiscovery(config, io);
+}
+
+/** A data directory restored from a snapshot starts a new cluster, so `--initial-cluster-state=existing` is ignored for it. */
+function isJoining(io: Io, { initialClusterState, dataDir }: EtcdConfig): boolean {
+  return initialClusterState === 'existing' && !isRestored(io.disk(dataDir, createEtcdDisk));
+}
+
+/** Asks the other members in --initial-cluster whether the cluster already exists. */
+function findCluster(me: EtcdMemory, io: Io, config: EtcdConfig): void {
+  if (!config.initialCluster.some(({ name }) => name === config.name)) {
+    die(io, `couldn't find local name "${config.name}" in the initial cluster configuration`);
+    return;
+  }
+  const own = urlsOf(config, config.name);
+  // SRV records contain host names; discovery has already checked that they resolve to the same address.
+  if (config.discovery?.kind !== 'srv' && !sameUrls(own, config.advertisePeerUrls)) {
+    const missing = `--initial-cluster has ${config.name}=${own.join(',')} but missing from --initial-advertise-peer-urls=${config.advertisePeerUrls.join(',')}`;
+    zap(io, 'warn', 'etcdmain/etcd.go:146', 'failed to start', { error: missing });
+    io.exit(1);
+    return;
+  }
+  const others = config.initialCluster.filter(({ name }) => name !== config.name).map(({ url }) => addressOfUrl(url));
+  if (others.length === 0) {
+    if (isJoining(io, config)) die(io, NO_CLUSTER);
+    else startNewCluster(me, io, config);
+    return;
+  }
+  me.joining = { config, asked: others.length, addresses: others };
+  const body: PeerRequest = { method: 'PeerMembers' };
+  const tag: PeerTag = { kind: 'members' };
+  for (const address of others) {
+    io.request(address, body, { tag, timeoutMs: PEER_ANSWER_TIMEOUT_MS, tls: clientTls(io, config.peerTls) });
+  }
+}
+
+/** Handles a DNS response, or one from the discovery service. */
+export function discoveryAnswered(me: EtcdMemory, io: Io, event: KernelEvent): void {
+  const { meeting } = me;
+  const tag = event['tag'] as DiscoveryTag | SrvTag;
+  if (meeting === undefined) return;
+  const result =
+    tag.kind === 'dns'
+      ? handleDnsResponse(meeting as SrvDiscovery, io, tag, event)
+      : handleDiscoveryResponse(meeting as ClusterDiscovery, io, tag, event);
+  if (result === undefined) return;
+  me.meeting = undefined;
+  const { config } = meeting;
+  const initialCluster = 'error' in result ? result.error : parseInitialCluster(result.cluster);
+  if (typeof initialCluster !== 'string') {
+    if (tag.kind === 'dns') findCluster(me, io, { ...config, initialCluster });
+    else startNewCluster(me, io, { ...config, initialCluster });
+  } else if (tag.kind === 'dns') die(io, `error setting up initial cluster: ${initialCluster}`);
+  else {
+    const error = `failed to join discovery cluster (${initialCluster})`;
+    zap(io, 'warn', 'etcdmain/etcd.go:142', 'failed to bootstrap; discovery token was already used', {
+      'discovery-token': config.initialClusterToken,
+      'discovery-endpoints': config.discovery?.kind === 'etcd' ? config.discovery.endpoints : [],
+      error,
+    });
+    zap(io, 'warn', 'etcdmain/etcd.go:148', 'do not reuse discovery token; generate a new one to bootstrap a cluster');
+    io.note(`Cannot start: ${error}`);
+    io.exit(1);
+  }
+}
+
+export function retryDiscovery({ meeting }: EtcdMemory, io: Io): void {
+  if (meeting !== undefined && 'ownKey' in meeting) checkCluster(meeting, io);
+}
+
+/** Another member has returned its hash, or failed to. */
+export function hashAnsweredAtStart(me: EtcdMemory, io: Io, id: EtcdId, view: HashView | undefined): void {
+  const { checking } = me;
+  if (checking === undefined || !collect(checking.check, id, view)) return;
+  me.checking = undefined;
+  const { config, disk, check } = checking;
+  if (membersThatDiffer(check).length > 0) {
+    die(io, `${disk.memberId} found data inconsistency with peers`);
+    return;
+  }
+  zap(io, 'info', 'etcdserver/corrupt.go:155', 'initial corruption checking passed; no corruption', {
+    'local-member-id': disk.memberId,
+  });
+  startServer(me, io, config, disk, []);
+}
+
+/** Another member has responded, or could not be reached (`view` is undefined). The first response decides. */
+export function clusterAnswered(me: EtcdMemory, io: Io, view: ClusterView | undefined): void {
+  const { joining } = me;
+  if (joining === undefined) return;
+  const { config } = joining;
+  joining.asked--;
+  if (view === undefined && joining.asked > 0) return;
+  me.joining = undefined;
+  if (isJoining(io, config)) {
+    if (view === undefined) die(io, NO_CLUSTER);
+    else joinExistingCluster(me, io, config, view);
+    return;
+  }
+  const id = memberId(urlsOf(config, config.name), config.initialClusterToken);
+  const known = view?.members.find((member) => member.id === id);
+  // A restored data directory has a log, so etcd does not take it for a first start.
+  const isFirstStart = !isRestored(io.disk(config.dataDir, createEtcdDisk));
+  if (isFirstStart && known !== undefined && known.clientUrls.length > 0)
+    die(io, `member ${id} has already been bootstrapped`);
+  else startNewCluster(me, io, config);
+}
+
+/** Starts a member of a new cluster. Each initial member writes the same first log entries: the member list. */
+function startNewCluster(me: EtcdMemory, io: Io, config: EtcdConfig): void {
+  const names = [...new Set(config.initialCluster.map(({ name }) => name))];
+  const members = names.map((name): EtcdMember => {
+    const peerUrls = Object.freeze(urlsOf(config, name));
+    const id = memberId(peerUrls, config.initialClusterToken);
+    return Object.freeze({ id, name, peerUrls, clientUrls: Object.freeze([]), isLearner: false });
+  });
+  members.sort((left, right) => compareIds(left.id, right.id));
+  const disk = io.disk(config.dataDir, createEtcdDisk);
+  disk.clusterId = clusterId(members.map(({ id }) => id));
+  disk.memberId = members.find(({ name }) => name === config.name)?.id ?? NONE;
+  disk.wal = createRaftDisk();
+  members.forEach((member, i) => {
+    const context: MemberChange = Object.freeze({ origin: NONE, request: 0, isPromote: false, member });
+    const data: ConfChange = Object.freeze({ kind: 'AddNode', id: member.id, context });
+    const entry: RaftEntry = Object.freeze({ index: i + 1, term: 1, type: 'ConfChange', data, sizeBytes: 64 });
+    disk.wal.entries.push(entry);
+  });
+  disk.wal.term = 1;
+  disk.wal.commit = members.length;
+  if (isRestored(disk)) beginAfterSnapshot(disk, members);
+  disk.initialized = true;
+  startServer(me, io, config, disk, []);
+}
+
+function joinExistingCluster(me: EtcdMemory, io: Io, config: EtcdConfig, view: ClusterView): void {
+  const names = new Set(config.initialCluster.map(({ name }) => name));
+  const own = view.members.find((member) => sameUrls(member.peerUrls, urlsOf(config, config.name)));
+  let problem: string | undefined;
+  if (names.size !== view.members.length) problem = 'member count is unequal';
+  else if (own === undefined) problem = `unmatched member while checking PeerURLs`;
+  if (problem !== undefined || own === undefined) {
+    const ids = view.members.map(({ id, name }) => `&{ID:${id} Attributes:{Name:${name}}}`).join(' ');
+    die(io, `error validating peerURLs {ClusterID:${view.clusterId} Members:[${ids}] RemovedMemberIDs:[]}: ${problem}`);
+    return;
+  }
+  if (!isCompatible(io, config.version, view)) {
+    die(io, 'incompatible with current running cluster');
+    return;
+  }
+  const disk = io.disk(config.dataDir, createEtcdDisk);
+  disk.clusterId = view.clusterId;
+  disk.memberId = own.id;
+  disk.initialized = true;
+  startServer(me, io, config, disk, view.members);
+}
+
+function urlsOf(config: EtcdConfig, name: string): string[] {
+  return config.initialCluster.filter((member) => member.name === name).map(({ url }) => url);
+}
+
+function sameUrls(left: readonly string[], right: readonly string[]): boolean {
+  return left.length === right.length && [...left].sort().join() === [...right].sort().join();
+}
+
+function startServer(me: EtcdMemory, io: Io, config: EtcdConfig, disk: EtcdDisk, remotes: readonly EtcdMember[]): void {
+  if (isTooOld(io, config.version, disk.store)) return;
+  disk.starts++;
+  if (config.forceNewCluster) removeOtherMembers(disk);
+  const { store, wal } = disk;
+  const raft = createRaftMemory({
+    id: disk.memberId,
+    electionTimeoutUs: config.electionTimeoutUs,
+    preVote: config.preVote,
+    checkQuorum: true,
+    maxMessageBytes: MAX_MESSAGE_BYTES,
+    seed: Math.floor(io.random() * 0x100000000),
+  });
+  restoreRaft(raft, { ...wal, applied: store.appliedIndex, voters: store.voters, learners: store.learners }, io.now);
+  const server: Server = {
+    config,
+    disk,
+    raft,
+    hub: createWatchHub(),
+    peers: new Map(),
+    inbound: new Map(),
+    // Unique across restarts: entries from an earlier run must not be taken for results of this run's requests.
+    nextRequest: io.now + 1,
+    pending: new Map(),
+    reads: { waiting: [], asked: [], context: 0, confirmed: [] },
+    early: [],
+    behind: [],
+    tokens: new Map(),
+    commonNames: new Map(),
+    ready: false,
+    timeoutArmed: false,
+    progressArmed: false,
+    writing: undefined,
+    shown: undefined,
+    nextWrite: 1,
+    knownLead: NONE,
+    leadSinceUs: -1,
+    noLeadSinceUs: io.now,
+    move: undefined,
+    stopping: false,
+    hashCheck: undefined,
+    counts: { leaderChanges: 0, failedProposals: 0, fsyncUs: 0, fsyncs: new Array(FSYNC_BUCKETS + 1).fill(0) },
+    revisionNotes: [],
+  };
+  if (!openPorts(server, io)) return;
+  me.server = server;
+  zap(io, 'info', 'etcdserver/server.go:524', 'starting etcd server', {
+    'local-member-id': disk.memberId,
+    'local-server-version': config.version,
+    'cluster-id': disk.clusterId,
+    'cluster-version': store.clusterVersion === '' ? 'to_be_decided' : shortVersion(store.clusterVersion),
+  });
+  for (const member of remotes) {
+    if (member.id === disk.memberId) continue;
+    const peer = {
+      id: member.id,
+      addresses: member.peerUrls.map(addressOfUrl),
+      call: undefined,
+      activeSinceUs: -1,
+      version: '',
+    };
+    server.peers.set(member.id, peer);
+    dial(server, io, peer);
+  }
+  updatePeers(server, io);
+  advance(server, io);
+  if (raft.voters.length === 1) shortenElectionTimeout(server, io);
+  io.raise({ type: 'BOOTED' });
+}
+
+/** --force-new-cluster: keeps the data but removes all other members. */
+function removeOtherMembers(disk: EtcdDisk): void {
+  const { store, wal, memberId: id } = disk;
+  wal.entries.length = Math.max(0, wal.commit - wal.offset);
+  const own = store.members.get(id);
+  if (own === undefined) return;
+  for (const other of store.members.keys()) if (other !== id) store.removed.add(other);
+  store.members = new Map([[id, own]]);
+  store.voters = Object.freeze([id]);
+  store.learners = Object.freeze([]);
+}
+
+/** Shortens the first election timeout to one tick, because at start there is no leader to wait for. */
+export function shortenElectionTimeout(server: Server, io: Io): void {
+  const { raft, config } = server;
+  if (raft.lead !== NONE || raft.role !== 'follower') return;
+  raft.lastHeardUs = Math.min(raft.lastHeardUs, io.now - (config.electionTimeoutUs - config.heartbeatUs));
+}
+
+/** Listens for clients, peers and probes; called again after a certificate has changed. */
+export function openPorts(server: Server, io: Io): boolean {
+  const { config } = server;
+  const groups: readonly (readonly [readonly string[], TlsFiles])[] = [
+    [config.listenPeerUrls, config.peerTls],
+    [config.listenClientUrls, config.clientTls],
+    [config.listenMetricsUrls, config.clientTls],
+  ];
+  for (const [urls, files] of groups) {
+    for (const url of urls) {
+      const tls = serverTls(io, url, files);
+      if (tls !== undefined && 'error' in tls) {
+        die(io, tls.error);
+        return false;
+      }
+      const host = hostOfUrl(url) === 'localhost' ? '127.0.0.1' : hostOfUrl(url);
+      const port = portOfUrl(url);
+      const known = host === '127.0.0.1' || host === '0.0.0.0' || host === io.ip;
+      const problem = !known
+        ? 'bind: cannot assign requested address'
+        : io.listen(port, { ip: host, tls })
+          ? undefined
+          : 'bind: address already in use';
+      if (problem !== undefined) {
+        die(io, `listen tcp ${host}:${port}: ${problem}`);
+        return false;
+      }
+    }
+  }
+  return true;
+}
+
+export function certificatesReadable({ config }: Server, io: Io): boolean {
+  const { listenPeerUrls, listenClientUrls, peerTls, clientTls: files } = config;
+  const good = (url: string, tls: TlsFiles): boolean => {
+    const result = serverTls(io, url, tls);
+    return result === undefined || !('error' in result);
+  };
+  return listenPeerUrls.every((url) => good(url, peerTls)) && listenClientUrls.every((url) => good(url, files));
+}
+
+export function closePorts(server: Server, io: Io): void {
+  const { listenPeerUrls, listenClientUrls, listenMetricsUrls } = server.config;
+  for (const url of [...listenPeerUrls, ...listenClientUrls, ...listenMetricsUrls]) io.unlisten(portOfUrl(url));
+}
+
+/** etcd logs "discovery failed" for every error that prevents it from starting. */
+function die(io: Io, error: string): void {
+  zap(io, 'fatal', 'etcdmain/etcd.go:182', 'discovery failed', { error });
+  io.note(`Cannot start: ${error}`);
+  io.exit(1);
+}

@@ -1,0 +1,56 @@
+/** Validates flag values as Go parses them. @source etcd:server/embed/config.go, etcd:server/features */
+import { durationMs } from '../../client/flags.ts';
+
+export type FlagKind = 'string' | 'bool' | 'uint' | 'int' | 'duration' | 'urls' | 'state';
+
+export function complaintAbout(kind: FlagKind, value: string): string | undefined {
+  switch (kind) {
+    case 'bool':
+      return /^(1|0|t|f|T|F|true|false|TRUE|FALSE|True|False)$/.test(value) ? undefined : 'parse error';
+    case 'uint':
+      return /^\d+$/.test(value) ? undefined : 'parse error';
+    case 'int':
+      return /^[+-]?\d+$/.test(value) ? undefined : 'parse error';
+    case 'duration':
+      return durationMs(value) === undefined ? 'parse error' : undefined;
+    case 'state':
+      return value === 'new' || value === 'existing' ? undefined : `invalid value "${value}"`;
+    case 'urls':
+      for (const url of value.split(',')) {
+        const error = value === '' ? undefined : urlError(url.trim());
+        if (error !== undefined) return error;
+      }
+      return undefined;
+    case 'string':
+      return undefined;
+  }
+}
+
+function urlError(url: string): string | undefined {
+  const match = /^([a-z]+):\/\/([^/]*)(\/.*)?$/.exec(url);
+  if (match === null) return `URL scheme must be http, https, unix, or unixs: ${url}`;
+  const [, scheme, host, path] = match;
+  if (scheme !== 'http' && scheme !== 'https') return `URL scheme must be http, https, unix, or unixs: ${url}`;
+  if (!/^(\[[^\]]+\]|[^:]+):\d+$/.test(host ?? '')) {
+    return `URL address does not have the form "host:port": ${url}`;
+  }
+  return path === undefined ? undefined : `URL must not contain a path: ${url}`;
+}
+
+export function isTrue(value: string): boolean {
+  return /^(1|t|T|true|TRUE|True)$/.test(value);
+}
+
+/** Flags of etcd 3.5 that became feature gates in 3.6. */
+const EXPERIMENTAL: Readonly<Record<string, string>> = {
+  'experimental-initial-corrupt-check': 'InitialCorruptCheck',
+  'experimental-compact-hash-check-enabled': 'CompactHashCheck',
+  'experimental-enable-lease-checkpoint': 'LeaseCheckpoint',
+};
+
+export function featuresOf(text: (name: string) => string): string[] {
+  const gates = text('feature-gates').split(',');
+  const on = gates.map((gate) => gate.split('=')).filter(([, value = '']) => isTrue(value));
+  const old = Object.keys(EXPERIMENTAL).filter((flag) => isTrue(text(flag)));
+  return [...on.map(([name = '']) => name.trim()), ...old.map((flag) => EXPERIMENTAL[flag] ?? '')];
+}

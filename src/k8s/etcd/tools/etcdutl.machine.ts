@@ -1,0 +1,41 @@
+/** `etcdutl snapshot restore` in a container: restores a saved snapshot into a data directory. @source etcd:etcdutl/etcdutl/snapshot_command.go */
+import { setup } from 'xstate';
+import type { Io } from '../../../kernel/io.ts';
+import type { Program } from '../../../kernel/kernel.ts';
+import { type Context, givenByKernel } from '../../../kernel/run-machine.ts';
+import { readSnapshot, restoredDisk } from '../start/restore.ts';
+
+interface Etcdutl {
+  readonly args: readonly string[];
+}
+
+export const etcdutlMachine = setup({
+  types: {} as { context: Context<Etcdutl, Io>; events: { type: 'SIGTERM' } },
+  actions: { run: ({ context: { me, io } }) => run(me.args, io) },
+}).createMachine({ id: 'etcdutl', context: givenByKernel, initial: 'running', states: { running: { entry: 'run' } } });
+
+export const etcdutlProgram: Program = {
+  name: 'etcdutl',
+  machine: etcdutlMachine,
+  init: ({ args }): Etcdutl => ({ args }),
+};
+
+function run(args: readonly string[], io: Io): void {
+  const [path = ''] = args.slice(2).filter((arg) => !arg.startsWith('-'));
+  const directory = args.find((arg) => arg.startsWith('--data-dir='))?.slice('--data-dir='.length);
+  if (args[0] !== 'snapshot' || args[1] !== 'restore' || directory === undefined) {
+    io.log(`not simulated: etcdutl ${args.slice(0, 2).join(' ')} in a container, without --data-dir=`);
+    io.exit(64);
+    return;
+  }
+  const text = io.readFile(path);
+  const blob = text === undefined ? undefined : readSnapshot(text);
+  if (blob === undefined) {
+    io.log(`Error: ${text === undefined ? `stat ${path}: no such file or directory` : 'invalid database'}`);
+    io.exit(1);
+    return;
+  }
+  io.disk(directory, () => restoredDisk(blob, { bumpRevision: 0, markCompacted: false }));
+  io.note(`Restored a snapshot of revision ${blob.revision} to ${directory}`);
+  io.exit(0);
+}

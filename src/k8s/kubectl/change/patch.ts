@@ -1,0 +1,126 @@
+/**
+ * `kubectl patch`.
+ * @source staging/src/k8s.io/kubectl/pkg/cmd/patch/patch.go
+ */
+
+import { sameValue } from '../../../lib/fields.ts';
+import { jsonComplaint } from '../../../lib/go-json.ts';
+import { YamlComplaint } from '../../../lib/yaml/cursor.ts';
+import { parseYaml } from '../../../lib/yaml/values.ts';
+import type { JsonObject } from '../client.ts';
+import { KubectlError, StatusError, throwAll } from '../errors.ts';
+import { outputPrinter, typeAndName } from '../output/printers.ts';
+import { resolvePath } from '../paths.ts';
+import { collect, type Info, queryOf, select } from '../resources.ts';
+import type { Session } from '../session.ts';
+import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
+import type { Task } from '../task.ts';
+import { dryRunOf, type PatchKind, patchObject, recordCause, writeQuery } from './changes.ts';
+import { applyLocally } from './strategic.ts';
+
+function* patch(session: Session): Task<undefined> {
+  const { flags } = session;
+  const inline = flags.text('patch');
+  const file = flags.text('patch-file');
+  if (inline !== '' && file !== '') throw new KubectlError('cannot specify --patch and --patch-file together');
+  if (inline === '' && file === '')
+    throw new KubectlError('must specify --patch or --patch-file containing the contents of the patch');
+  const type = flags.text('type').toLowerCase();
+  if (type !== 'json' && type !== 'merge' && type !== 'strategic') {
+    throw new KubectlError(`--type must be one of [json merge strategic], not "${flags.text('type')}"`);
+  }
+  const written = file === '' ? inline : yield* readPatch(session, file);
+  const body = parsePatch(written);
+  const local = flags.is('local');
+  const client = local || dryRunOf(session) === 'client';
+  const printer = yield* outputPrinter(session);
+  const subresource = flags.text('subresource');
+  const { infos, errors } = yield* select(session, { ...queryOf(session, flags.args), subresource });
+  const failures = [...errors];
+  for (const info of infos) {
+    yield* collect(failures, function* () {
+      if (body === undefined) throw client ? badLocalPatch(type, written) : badPatch(type, written);
+      const patched = client
+        ? applyLocally(info.resource, info.object, type, body)
+        : yield* send(session, info, type, body, subresource);
+      if (!client) yield* recordCause(session, info.resource, info);
+      const said = `${typeAndName(patched, info.resource)} ${sameValue(patched, info.object) ? 'patched (no change)' : 'patched'}\n`;
+      session.out(printer?.(patched, info.resource) ?? said);
+    });
+  }
+  throwAll(failures);
+  if (infos.length === 0) throw new KubectlError('no objects passed to patch');
+  return undefined;
+}
+
+function* send(session: Session, info: Info, kind: PatchKind, body: unknown, subresource: string): Task<JsonObject> {
+  try {
+    return yield* patchObject(session, info.resource, info, { kind, body, query: writeQuery(session), subresource });
+  } catch (error) {
+    if (!(error instanceof StatusError) || error.reason !== 'UnsupportedMediaType') throw error;
+    const { group, version, kind: name } = info.resource;
+    throw new KubectlError(
+      `application/${kind}-merge-patch+json is not supported by ${group}/${version}, Kind=${name}: ${error.message}`,
+    );
+  }
+}
+
+function* readPatch(session: Session, file: string): Task<string> {
+  const path = resolvePath(session.context, file);
+  if (!(yield* session.context.fs.exists(path))) {
+    throw new KubectlError(`unable to read patch file: open ${file}: no such file or directory`);
+  }
+  return yield* session.context.fs.readFile(path);
+}
+
+/** Undefined for malformed JSON, which is sent as it is, so that the server reports the error. */
+function parsePatch(written: string): unknown {
+  const isJson = written.trimStart().startsWith('{');
+  try {
+    return isJson ? JSON.parse(written) : parseYaml(written);
+  } catch (error) {
+    if (error instanceof YamlComplaint)
+      throw new KubectlError(`unable to parse ${JSON.stringify(written)}: yaml: ${error.message}`);
+    return undefined;
+  }
+}
+
+function badPatch(kind: PatchKind, written: string): StatusError {
+  const message = `${kind === 'strategic' ? '' : 'error decoding patch: '}${jsonComplaint(written, true)?.message}`;
+  return new StatusError({
+    kind: 'Status',
+    apiVersion: 'v1',
+    status: 'Failure',
+    reason: 'BadRequest',
+    message,
+    code: 400,
+  });
+}
+
+function badLocalPatch(kind: PatchKind, written: string): KubectlError {
+  if (kind === 'json') return new KubectlError(jsonComplaint(written)?.message ?? '');
+  return new KubectlError(kind === 'merge' ? 'Invalid JSON Patch' : 'invalid JSON document');
+}
+
+export const patchCommand: Subcommand = {
+  name: 'patch',
+  short: 'Update fields of a resource',
+  usage: 'kubectl patch (-f FILENAME | TYPE NAME) [-p PATCH|--patch-file FILE] [options]',
+  examples: ['kubectl patch node node-1 -p \'{"spec":{"unschedulable":true}}\''],
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    "dry-run='none'",
+    "field-manager='kubectl-patch'",
+    'local=false',
+    "p patch=''",
+    "patch-file=''",
+    "subresource=''",
+    "type='strategic'",
+    '!record=false',
+  ],
+  flagHelp: { patch: 'The patch to be applied to the resource, as JSON or YAML.' },
+  flagValues: { type: ['json', 'merge', 'strategic'] },
+  completes: 'resource',
+  run: patch,
+};

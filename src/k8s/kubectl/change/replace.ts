@@ -1,0 +1,255 @@
+/**
+ * `kubectl replace` and `kubectl edit`.
+ * @source staging/src/k8s.io/kubectl/pkg/cmd/replace/replace.go, util/editor/editoptions.go
+ */
+
+import { nameOf, objects, sameValue, text, withField } from '../../../lib/fields.ts';
+import { toJson } from '../../../lib/json-text.ts';
+import type { JsonObject } from '../client.ts';
+import { pathOf, qualifiedName } from '../discovery.ts';
+import { asOne, KubectlError, RawExit, StatusError, throwAll, withSource } from '../errors.ts';
+import { parseManifests, validationProblem } from '../manifest.ts';
+import { withoutManagedFields } from '../output/printers.ts';
+import { toYaml } from '../output/yaml.ts';
+import { sendRaw } from '../read/raw.ts';
+import { deadlineAfter, waitDeleted } from '../read/waiting.ts';
+import { collect, type Info, queryOf, select } from '../resources.ts';
+import type { Session } from '../session.ts';
+import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
+import { settled, type Task } from '../task.ts';
+import {
+  asNew,
+  dryRunOf,
+  patchObject,
+  type ResultPrinter,
+  resultPrinter,
+  withLastApplied,
+  writeQuery,
+} from './changes.ts';
+import { requestDeletion } from './delete.ts';
+import { twoWayPatch } from './strategic.ts';
+
+function* replace(session: Session): Task<undefined> {
+  const { flags } = session;
+  if (flags.list('filename').length === 0) throw new KubectlError('must specify one of -f and -k');
+  if (flags.text('raw') !== '') return yield* sendRaw(session, 'PUT');
+  const print = yield* resultPrinter(session);
+  const { infos, errors } = yield* select(session, queryOf(session, []));
+  const failures: KubectlError[] = [];
+  for (const info of infos) {
+    yield* collect(failures, function* () {
+      const object = flags.is('save-config') ? withLastApplied(info.object) : info.object;
+      if (dryRunOf(session) === 'client') print(object, 'replaced', info.resource);
+      else if (flags.is('force')) print(yield* byForce(session, info, object), 'replaced', info.resource);
+      else print(yield* put(session, info, object), 'replaced', info.resource);
+    });
+  }
+  throwAll(failures.length === 0 ? errors : [...failures, ...asOne(errors)]);
+  if (infos.length === 0) throw new KubectlError('no objects passed to replace');
+  return undefined;
+}
+
+function* put(session: Session, info: Info, object: JsonObject): Task<JsonObject> {
+  const path = pathOf(info.resource, info.namespace, info.name, session.flags.text('subresource'));
+  let body = object;
+  if (text(object, 'metadata', 'resourceVersion') === '') {
+    // Without a resourceVersion, replace the live version, whatever it is.
+    const { status, body: live } = yield* session.raw({ method: 'GET', path });
+    if (status < 400)
+      body = withField(object, ['metadata', 'resourceVersion'], text(live, 'metadata', 'resourceVersion'));
+  }
+  try {
+    return yield* session.object({ method: 'PUT', path, query: writeQuery(session, { validate: true }), body });
+  } catch (error) {
+    throw withSource(error, 'replacing', info.source);
+  }
+}
+
+/** --force deletes the object and creates it again. */
+function* byForce(session: Session, info: Info, object: JsonObject): Task<JsonObject> {
+  const grace = session.flags.number('grace-period');
+  const options = { gracePeriod: Math.max(grace, 0), force: true, cascade: 'Background', dryRun: dryRunOf(session) };
+  try {
+    const uid = yield* requestDeletion(session, info, options);
+    const place = info.namespace === '' ? '' : ` from ${info.namespace} namespace`;
+    session.out(
+      `${info.resource.kind.toLowerCase()}${info.resource.group === '' ? '' : `.${info.resource.group}`} "${info.name}" deleted${place}\n`,
+    );
+    yield* waitDeleted(
+      session,
+      { ...info, deadlineMs: deadlineAfter(session, session.flags.durationMs('timeout')) },
+      uid,
+    );
+  } catch (error) {
+    if (!(error instanceof StatusError) || !error.isNotFound) throw error;
+  }
+  return yield* session.object({
+    method: 'POST',
+    path: pathOf(info.resource, info.namespace),
+    query: writeQuery(session, { validate: true }),
+    body: asNew(object),
+  });
+}
+
+const editHeader = `# Please edit the object below. Lines beginning with a '#' will be ignored,
+# and an empty file will abort the edit. If an error occurs while saving this file will be
+# reopened with the relevant failures.
+#
+`;
+
+function* edit(session: Session): Task<undefined> {
+  const { flags } = session;
+  const { infos, errors } = yield* select(session, {
+    ...queryOf(session, flags.args),
+    latest: true,
+    subresource: flags.text('subresource'),
+  });
+  throwAll(errors);
+  const print = yield* resultPrinter(session);
+  for (const info of infos) yield* editOne(session, info, print);
+  return undefined;
+}
+
+function* editOne(session: Session, info: Info, print: ResultPrinter): Task<void> {
+  const json = session.flags.text('output') === 'json';
+  const shown = session.flags.is('show-managed-fields') ? info.object : withoutManagedFields(info.object);
+  const name = `${qualifiedName(info.resource)} "${info.name}"`;
+  const path = `/tmp/kubectl-edit-${info.name}.${json ? 'json' : 'yaml'}`;
+  let content = json ? toJson(shown) : toYaml(shown);
+  /** Why the file is opened again. */
+  let problem = '';
+  for (;;) {
+    const written = json ? content : editHeader + problem + content;
+    const saved = (yield* settled(session.context.edit?.(written, path))) ?? written;
+    const edited = saved.replace(/^#.*\n?/gm, '').trimStart();
+    const failed = function* (message: string): Task<never> {
+      yield* session.context.fs.writeFile(path, saved);
+      session.err(`A copy of your changes has been stored to "${path}"\n`);
+      throw new KubectlError(message);
+    };
+    if (problem !== '' && edited === content) return yield* failed('Edit cancelled, no valid changes were saved.');
+    content = edited;
+    const invalid = ['false', 'ignore'].includes(session.flags.text('validate')) ? '' : validationProblem(edited);
+    if (invalid !== '') {
+      session.err(`error: ${name} is invalid\n`);
+      problem = reopened(`${name} was not valid`, [
+        `<nil>: Invalid value: "The edited file failed validation": ${invalid}`,
+      ]);
+      continue;
+    }
+    if (edited.trim() === '') {
+      session.err('Edit cancelled, saved file was empty.\n');
+      return;
+    }
+    const after = parseEdited(edited);
+    if (typeof after === 'string') {
+      problem = reopened(`The edited file had a syntax error: ${after}`);
+      continue;
+    }
+    if (sameValue(after, shown)) {
+      session.err('Edit cancelled, no changes made.\n');
+      return;
+    }
+    if (nameOf(after) !== info.name || ['apiVersion', 'kind'].some((field) => after[field] !== shown[field]))
+      return yield* failed('At least one of apiVersion, kind and name was changed');
+    const refusal = yield* send(session, info, shown, after, print);
+    if (refusal === undefined) return;
+    if (refusal.reason !== 'Invalid') {
+      yield* session.context.fs.writeFile(path, saved);
+      session.err(
+        refusal.isNotFound
+          ? `error: ${name} could not be found on the server\nThe edits you made on deleted resources have been saved to "${path}"\n`
+          : `error: ${name} could not be patched: ${refusal.message}\nYou can run \`kubectl replace -f ${path}\` to try this update again.\n`,
+      );
+      throw new RawExit('');
+    }
+    session.err(`error: ${name} is invalid\n`);
+    const causes = objects(refusal.status, 'details', 'causes');
+    problem = reopened(
+      `${name} was not valid`,
+      causes.map((cause) => `${text(cause, 'field')}: ${text(cause, 'message')}`),
+    );
+  }
+}
+
+/** The comment that tells the user why the file is opened again. */
+function reopened(reason: string, causes: readonly string[] = []): string {
+  const lines = [causes.length > 0 ? `${reason}:` : reason, ...causes.map((cause) => `* ${cause}`)];
+  return `${lines.map((line) => `# ${line.replace(/\n(?=[^#])/g, '\n# ')}\n`).join('')}#\n`;
+}
+
+/** The edited object, or what is wrong with its text. */
+function parseEdited(content: string): JsonObject | string {
+  try {
+    return parseManifests(content, 'edited-file')[0]?.object ?? 'no objects found';
+  } catch (error) {
+    if (error instanceof KubectlError) return error.message;
+    throw error;
+  }
+}
+
+function* send(
+  session: Session,
+  info: Info,
+  before: JsonObject,
+  after: JsonObject,
+  print: ResultPrinter,
+): Task<StatusError | undefined> {
+  const { kind, body } = twoWayPatch(info.resource, before, after);
+  try {
+    const subresource = session.flags.text('subresource');
+    const patched = yield* patchObject(session, info.resource, info, {
+      kind,
+      body,
+      query: writeQuery(session, { validate: true }),
+      subresource,
+    });
+    print(patched, 'edited', info.resource);
+    return undefined;
+  } catch (error) {
+    if (error instanceof StatusError) return error;
+    throw error;
+  }
+}
+
+export const editCommand: Subcommand = {
+  name: 'edit',
+  short: 'Edit a resource on the server',
+  usage: 'kubectl edit (RESOURCE/NAME | -f FILENAME) [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    "field-manager='kubectl-edit'",
+    'output-patch=false',
+    'save-config=false',
+    "subresource=''",
+    "validate='strict'",
+    'windows-line-endings=false',
+    '!record=false',
+  ],
+  completes: 'resource',
+  run: edit,
+};
+
+export const replaceCommand: Subcommand = {
+  name: 'replace',
+  short: 'Replace a resource by file name or stdin',
+  usage: 'kubectl replace -f FILENAME [options]',
+  flags: [
+    ...PRINT_FLAGS,
+    ...FILE_FLAGS,
+    "cascade='background'",
+    "dry-run='none'",
+    "field-manager='kubectl-replace'",
+    'force=false',
+    'grace-period=-1',
+    "raw=''",
+    'save-config=false',
+    "subresource=''",
+    'timeout=0s',
+    "validate='strict'",
+    'wait=false',
+    '!record=false',
+  ],
+  run: replace,
+};

@@ -1,0 +1,84 @@
+/** Input of a describer: the object, its events, a writer, and functions that read related objects from the server. */
+
+import { nameOf, namespaceOf, objects, text } from '../../../lib/fields.ts';
+import type { JsonObject } from '../client.ts';
+import { pathOf } from '../discovery.ts';
+import { KubectlError } from '../errors.ts';
+import type { Session } from '../session.ts';
+import type { Task } from '../task.ts';
+import { DescribeWriter } from './writer.ts';
+
+export class Subject {
+  readonly session: Session;
+  readonly object: JsonObject;
+  readonly w: DescribeWriter;
+  /** Undefined with --show-events=false. */
+  events: readonly JsonObject[] | undefined;
+
+  constructor(session: Session, object: JsonObject) {
+    this.session = session;
+    this.object = object;
+    this.w = new DescribeWriter(session.connection.now());
+  }
+
+  /** Items of a list; [] if the server does not have the resource or denies access. */
+  *list(type: string, namespace: string, query: Record<string, string> = {}): Task<readonly JsonObject[]> {
+    try {
+      const resource = yield* this.session.mapping(type);
+      const list = yield* this.session.object({
+        method: 'GET',
+        path: pathOf(resource, namespace),
+        query: { ...query, limit: '500' },
+      });
+      return objects(list, 'items');
+    } catch (error) {
+      if (error instanceof KubectlError) return [];
+      throw error;
+    }
+  }
+
+  *get(type: string, namespace: string, name: string): Task<JsonObject> {
+    return yield* this.session.get(yield* this.session.mapping(type), namespace, name);
+  }
+
+  /** Events about an object; an empty `kind` or `uid` matches all. */
+  *findEvents(kind: string, uid: string): Task<readonly JsonObject[]> {
+    const namespace = namespaceOf(this.object);
+    const selector = [`involvedObject.name=${nameOf(this.object)}`, `involvedObject.namespace=${namespace}`];
+    if (kind !== '') selector.push(`involvedObject.kind=${kind}`);
+    if (uid !== '') selector.push(`involvedObject.uid=${uid}`);
+    return yield* this.list('events', namespace, { fieldSelector: selector.join(',') });
+  }
+
+  *loadEvents(): Task<void> {
+    const kind = text(this.object, 'kind');
+    const uid = text(this.object, 'metadata', 'uid');
+    if (kind === 'Pod') {
+      const mirror = text(this.object, 'metadata', 'annotations', 'kubernetes.io/config.mirror');
+      this.events = yield* this.findEvents('', mirror || uid);
+      return;
+    }
+    this.events = yield* this.findEvents(kind, uid);
+    if (kind === 'Node') this.events = [...this.events, ...(yield* this.findEvents(kind, nameOf(this.object)))];
+  }
+
+  /** `2 Running / 0 Waiting / 0 Succeeded / 0 Failed`, counted over the pods that this object controls. */
+  *podsStatus(selector: string): Task<string> {
+    const uid = text(this.object, 'metadata', 'uid');
+    const pods = yield* this.list('pods', namespaceOf(this.object), { labelSelector: selector });
+    const count = (phase: string): number =>
+      pods.filter((pod) => {
+        const owner = objects(pod, 'metadata', 'ownerReferences').find((each) => each['controller'] === true);
+        return text(owner, 'uid') === uid && text(pod, 'status', 'phase') === phase;
+      }).length;
+    return `${count('Running')} Running / ${count('Pending')} Waiting / ${count('Succeeded')} Succeeded / ${count('Failed')} Failed`;
+  }
+}
+
+export type Describer = (subject: Subject) => Task<void> | void;
+
+/** Name and, for namespaced kinds, Namespace. */
+export function heading({ w, object }: Subject, withNamespace = true): void {
+  w.field('Name', nameOf(object));
+  if (withNamespace) w.field('Namespace', namespaceOf(object));
+}

@@ -1,0 +1,148 @@
+/**
+ * Entry point of kubectl: finds the command, parses its flags, runs it, and prints errors like the real kubectl.
+ * It learns about the cluster only from the API server.
+ */
+
+import type { CommandContext } from './client.ts';
+import { commandAt, flagsOf, resolveCommand, subcommandsOf } from './commands.ts';
+import { buildKustomization } from './create/kustomize.ts';
+import { didYouMean } from './did-you-mean.ts';
+import { ErrorWithHelp, errorText, Interrupted, KubectlError, notSimulated, RawExit, usageError } from './errors.ts';
+import { type Flags, globalFlags, parseFlags, parseSpecs } from './flags.ts';
+import { commandHelp, optionsHelp, rootHelp } from './help.ts';
+import { Session } from './session.ts';
+import { done, settled, type Task } from './task.ts';
+
+/**
+ * Runs one command line (without the word `kubectl`).
+ * @returns the exit status: 0, 1, 64 for "not simulated", or the status of the command run by `exec`
+ */
+export function* runKubectl(argv: readonly string[], context: CommandContext): Task<number> {
+  try {
+    return yield* dispatch(argv, context);
+  } catch (error) {
+    if (error instanceof Interrupted) return 130;
+    if (!(error instanceof KubectlError)) throw error;
+    if (error instanceof ErrorWithHelp) context.stdout(commandHelp(findCommand(argv).path));
+    // After Ctrl-C, kubectl exits without an error message.
+    if (context.signal?.aborted !== true) context.stderr(errorText(error));
+    return error.exitCode;
+  }
+}
+
+function* dispatch(argv: readonly string[], given: CommandContext): Task<number> {
+  let context = given;
+  const { path, rest, unknown } = findCommand(argv);
+  if (path === '') {
+    if (unknown !== undefined) throw unknownCommand(unknown);
+    context.stdout(rootHelp());
+    return 0;
+  }
+  if (path === 'options') {
+    context.stdout(optionsHelp());
+    return 0;
+  }
+  if (path === 'help') {
+    context.stdout(commandHelp(helpPath(rest)));
+    return 0;
+  }
+  const handler = commandAt(path)?.run;
+  let flags: Flags;
+  try {
+    flags = parseFlags([...flagsOf(path), ...parseSpecs(globalFlags)], rest);
+  } catch (error) {
+    if (!(error instanceof KubectlError)) throw error;
+    throw new KubectlError(`${error.message}\nSee 'kubectl ${path} --help' for usage.`);
+  }
+  if (flags.is('help')) {
+    context.stdout(commandHelp(path));
+    return 0;
+  }
+  const directory = flags.text('kustomize');
+  const files = flags.find('filename');
+  if (directory !== '' && files !== undefined) {
+    if (flags.changed('filename')) throw new KubectlError('only one of -f or -k can be specified');
+    // Pass the built manifests as standard input, like `-f -`.
+    const made = yield* buildKustomization(context, directory);
+    flags.set(files, '-', false);
+    context = {
+      ...context,
+      stdinIsTerminal: false,
+      readStdin: () => done(made),
+    };
+  }
+  for (const note of flags.notes) context.stderr(`${note}\n`);
+  if (handler === undefined) {
+    if (subcommandsOf(path).length === 0) throw notSimulated(path);
+    const [word] = flags.args;
+    if (word !== undefined && path !== 'certificate') throw usageError(`kubectl ${path}`, `unknown command "${word}"`);
+    // A command group without a subcommand prints its help: `certificate` succeeds, and only `certificate` and `rollout` print to stdout.
+    if (path === 'certificate') context.stdout(commandHelp(path));
+    else (path === 'rollout' ? context.stdout : context.stderr)(commandHelp(path));
+    return path === 'certificate' ? 0 : 1;
+  }
+  const session = yield* Session.open(context, flags, `kubectl ${path}`);
+  return (yield* settled(handler(session))) ?? 0;
+}
+
+/** The first word, if it is not a command of kubectl. It may be the name of a plugin. */
+export const unknownCommandIn = (argv: readonly string[]): string | undefined => findCommand(argv).unknown;
+
+interface FoundCommand {
+  readonly path: string;
+  /** Flags and arguments after the command. */
+  readonly rest: readonly string[];
+  readonly unknown: string | undefined;
+}
+
+const globals = parseSpecs(globalFlags);
+
+function findCommand(argv: readonly string[]): FoundCommand {
+  let path = '';
+  const rest: string[] = [];
+  for (let i = 0; i < argv.length; i++) {
+    const word = argv[i] ?? '';
+    if (word === '--') {
+      rest.push(...argv.slice(i));
+      break;
+    }
+    if (word.startsWith('-') && word !== '-') {
+      rest.push(word);
+      if (takesNext(word, path)) {
+        const next = argv[++i];
+        if (next !== undefined) rest.push(next);
+      }
+      continue;
+    }
+    if (path === '' && word === 'help') return { path: 'help', rest: argv.slice(i + 1), unknown: undefined };
+    const found = resolveCommand(path, word);
+    if (found === undefined) {
+      if (path === '') return { path, rest, unknown: word };
+      rest.push(...argv.slice(i));
+      break;
+    }
+    path = found;
+  }
+  if (path === '' && rest.some((word) => word === '-h' || word === '--help')) return { path, rest, unknown: undefined };
+  return { path, rest, unknown: undefined };
+}
+
+/** Whether the flag takes the next word as its value, needed to tell values from command names. */
+function takesNext(word: string, path: string): boolean {
+  if (word.includes('=')) return false;
+  const specs = [...flagsOf(path), ...globals];
+  const spec = word.startsWith('--')
+    ? specs.find((each) => each.name === word.slice(2))
+    : specs.find((each) => each.short === word.slice(1));
+  return spec !== undefined && spec.kind !== 'switch' && !['dry-run', 'cascade', 'validate'].includes(spec.name);
+}
+
+function helpPath(words: readonly string[]): string {
+  let path = '';
+  for (const word of words) path = resolveCommand(path, word) ?? path;
+  return path;
+}
+
+function unknownCommand(word: string): RawExit {
+  return new RawExit(`error: unknown command "${word}" for "kubectl"${didYouMean(word, subcommandsOf(''))}`);
+}

@@ -1,0 +1,44 @@
+/**
+ * `--raw`: requests an API path directly; `create` and `replace` send one file to it.
+ * @source staging/src/k8s.io/kubectl/pkg/rawhttp/raw.go
+ */
+
+import { isObject } from '../../../lib/fields.ts';
+import { escaped, inGoOrder } from '../../api/encoding/encode.ts';
+import { type HttpRequest, readQuery } from '../../api/http.ts';
+import { KubectlError } from '../errors.ts';
+import { readManifests } from '../manifest.ts';
+import type { Session } from '../session.ts';
+import type { Task } from '../task.ts';
+
+export function rawTarget(
+  session: Session,
+): Pick<HttpRequest, 'path'> & { readonly query: Readonly<Record<string, string>> } {
+  const [path = '', queryText = ''] = session.flags.text('raw').split('?');
+  if (!path.startsWith('/'))
+    throw new KubectlError(`--raw must be a valid URL path: parse "${path}": invalid URI for request`);
+  return { path, query: readQuery(queryText) };
+}
+
+export function* sendRaw(session: Session, method: 'POST' | 'PUT'): Task<undefined> {
+  const { flags, context } = session;
+  const files = flags.list('filename');
+  if (files.length !== 1) throw new KubectlError('--raw can only use a single local file or stdin');
+  const [manifest] = yield* readManifests(context, files, { recursive: false, validate: false });
+  if (manifest instanceof KubectlError) throw manifest;
+  printRaw(session, yield* session.request({ ...rawTarget(session), method, body: manifest?.object }));
+  return undefined;
+}
+
+export function printRaw(session: Session, body: unknown): void {
+  session.out(rawText(body));
+}
+
+/** A response body as the server sends it. Only `/version` and the list of paths are indented. */
+export function rawText(body: unknown): string {
+  if (typeof body === 'string' || body === undefined) return body ?? '';
+  if (!isObject(body)) return JSON.stringify(body);
+  const isForPeople = 'gitVersion' in body || Array.isArray(body['paths']);
+  const json = escaped(JSON.stringify(inGoOrder(body), undefined, isForPeople ? 2 : 0));
+  return !isForPeople && 'kind' in body ? `${json}\n` : json;
+}

@@ -1,0 +1,151 @@
+/**
+ * `kubectl cp`: runs `tar` in the container and uses an archive format of our own.
+ * @source staging/src/k8s.io/kubectl/pkg/cmd/cp/cp.go
+ */
+import { byteLength } from '../../../lib/bytes.ts';
+import {
+  ARCHIVE_END,
+  type Member,
+  memberHeader,
+  memberPadding,
+  newReading,
+  readArchivePiece,
+} from '../../../lib/tar.ts';
+import { isFailure } from '../client.ts';
+import { pathOf } from '../discovery.ts';
+import { KubectlError, RawExit, StatusError, UnreachableError } from '../errors.ts';
+import { resolvePath } from '../paths.ts';
+import type { Session } from '../session.ts';
+import type { Subcommand } from '../subcommand.ts';
+import { settled, type Task } from '../task.ts';
+import { containerFor } from './target-pod.ts';
+
+interface Place {
+  readonly namespace: string;
+  /** Empty for a path on this machine. */
+  readonly pod: string;
+  readonly path: string;
+}
+
+function* cp(session: Session): Task<undefined> {
+  const { args } = session.flags;
+  if (args.length !== 2) throw new KubectlError('source and destination are required');
+  const [from, to] = [placeOf(session, args[0] ?? ''), placeOf(session, args[1] ?? '')];
+  if (from.pod !== '' && to.pod !== '') throw new KubectlError('one of src or dest must be a local file specification');
+  if (from.path === '' || to.path === '') throw new KubectlError('filepath can not be empty');
+  if (from.pod !== '') yield* fromPod(session, from, to.path);
+  else if (to.pod !== '') yield* toPod(session, from.path, to);
+  else throw new KubectlError('one of src or dest must be a remote file specification');
+}
+
+function placeOf(session: Session, text: string): Place {
+  const colon = text.indexOf(':');
+  if (colon < 0) return { namespace: '', pod: '', path: text };
+  const pieces = text.slice(0, colon).split('/');
+  if (colon === 0 || pieces.length > 2)
+    throw new KubectlError('filespec must match the canonical format: [[namespace/]pod:]file/path');
+  const [pod = '', namespace = session.namespace] = pieces.reverse();
+  return { namespace, pod, path: text.slice(colon + 1) };
+}
+
+function* toPod(session: Session, local: string, to: Place): Task<void> {
+  const { context } = session;
+  const source = resolvePath(context, local).replace(/\/+$/, '');
+  if (!(yield* context.fs.exists(source))) throw new KubectlError(`${local} doesn't exist in local filesystem`);
+  const isInside = (yield* run(session, to, ['test', '-d', to.path])).exitCode === 0;
+  const target = to.path.replace(/\/+$/, '') + (isInside ? source.slice(source.lastIndexOf('/')) : '');
+  const slash = target.lastIndexOf('/');
+  const members = yield* membersBelow(session, source, target.slice(slash + 1));
+  const directory = slash < 0 ? '.' : target.slice(0, slash) || '/';
+  const { complaints, exitCode } = yield* run(
+    session,
+    to,
+    ['tar', '-xmf', '-', '-C', directory],
+    members + ARCHIVE_END,
+  );
+  session.err(complaints);
+  if (exitCode !== 0) throw new RawExit(`command terminated with exit code ${exitCode}`, exitCode);
+}
+
+function* fromPod(session: Session, from: Place, local: string): Task<void> {
+  const { fs } = session.context;
+  const { complaints, output, exitCode } = yield* run(session, from, ['tar', 'cf', '-', from.path]);
+  session.err(complaints);
+  if (exitCode !== 0) throw new RawExit(`command terminated with exit code ${exitCode}`, exitCode);
+  const prefix = from.path.replace(/^\/+|\/+$/g, '');
+  const target = resolvePath(session.context, local);
+  for (const { name, kind, content } of unpacked(output)) {
+    const path = (target + name.slice(prefix.length)).replace(/\/+$/, '');
+    if (kind === 'link' || kind === 'hard-link') session.err(`warning: skipping symlink: ${JSON.stringify(path)}\n`);
+    if (kind !== 'file') continue;
+    if (yield* fs.isDirectory(path)) throw new KubectlError(`open ${path}: is a directory`);
+    yield* fs.writeFile(path, content);
+  }
+}
+
+function unpacked(archive: string): readonly (Member & { readonly content: string })[] {
+  const members: (Member & { readonly content: string })[] = [];
+  let pieces: string[] = [];
+  let member: Member | undefined;
+  for (const found of readArchivePiece(newReading(), archive)) {
+    if (found.k === 'member') member = found.member;
+    else if (found.k === 'content') pieces.push(found.text);
+    else if (found.k === 'member-end' && member !== undefined) {
+      members.push({ ...member, content: pieces.join('') });
+      pieces = [];
+    }
+  }
+  return members;
+}
+
+/** Archive entries for a file, or for a directory and everything below it. */
+function* membersBelow(session: Session, path: string, name: string): Task<string> {
+  const { fs } = session.context;
+  const about = { uid: 0, gid: 0, modifiedMs: session.connection.now(), target: '' };
+  if (!(yield* fs.isDirectory(path))) {
+    const content = yield* fs.readContent?.(path) ?? fs.readFile(path);
+    const size = byteLength(content);
+    const mode = (yield* settled(fs.isExecutable?.(path))) === true ? 0o755 : 0o644;
+    return memberHeader({ ...about, name, kind: 'file', mode, size }) + content + memberPadding(size);
+  }
+  let members = memberHeader({ ...about, name: `${name}/`, kind: 'directory', mode: 0o755, size: 0 });
+  for (const entry of yield* fs.list(path))
+    members += yield* membersBelow(session, `${path}/${entry}`, `${name}/${entry}`);
+  return members;
+}
+
+function* run(session: Session, { namespace, pod: name }: Place, command: readonly string[], stdin?: string) {
+  const pods = yield* session.mapping('pods');
+  const pod = yield* session.get(pods, namespace, name);
+  let output = '';
+  let complaints = '';
+  const result = yield* session.connection.exec({
+    path: pathOf(pods, namespace, name, 'exec'),
+    container: session.flags.text('container') || containerFor(session, pod, command[0] === 'test'),
+    command,
+    stdin,
+    tty: false,
+    headers: session.headers,
+    stdout: (text) => {
+      output += text;
+    },
+    stderr: (text) => {
+      complaints += text;
+    },
+  });
+  if ('exitCode' in result) return { output, complaints, exitCode: result.exitCode };
+  const { server } = session.connection;
+  if (isFailure(result)) throw new UnreachableError(result.error, server, 'POST', server);
+  // If the container refuses `test -d`, `tar` may still work.
+  if (command[0] === 'test') return { output, complaints, exitCode: 1 };
+  const refused = new StatusError(result.status);
+  throw refused.reason === 'InternalError' ? new KubectlError(refused.message) : refused;
+}
+
+export const cpCommand: Subcommand = {
+  name: 'cp',
+  short: 'Copy files and directories to and from containers',
+  usage: 'kubectl cp <file-spec-src> <file-spec-dest> [options]',
+  flags: ["c container=''", 'no-preserve=false', 'retries=0'],
+  run: cp,
+};

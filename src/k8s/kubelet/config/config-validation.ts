@@ -1,0 +1,93 @@
+/**
+ * Checks the kubelet's configuration: an invalid value ends the process. Only fields that the file or a flag sets are checked.
+ * @source pkg/kubelet/apis/config/validation/validation.go
+ */
+import { aggregateText, goQuote } from '../../api/field-error.ts';
+import { durationMs, type ParsedFlags } from '../../client/flags.ts';
+
+export type Fields = Readonly<Record<string, unknown>>;
+
+export function fieldsOf(value: unknown): Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {};
+}
+
+/** Numbers with their flags, and the range that they must be in. */
+const RANGES: readonly (readonly [string, string, number, number, string])[] = [
+  ['eventBurst', 'event-burst', 0, Infinity, 'must not be a negative number'],
+  ['eventRecordQPS', 'event-qps', 0, Infinity, 'must not be a negative number'],
+  ['healthzPort', 'healthz-port', 0, 65_535, 'must be between 1 and 65535, inclusive'],
+  ['imageGCHighThresholdPercent', 'image-gc-high-threshold', 0, 100, 'must be between 0 and 100, inclusive'],
+  ['imageGCLowThresholdPercent', 'image-gc-low-threshold', 0, 100, 'must be between 0 and 100, inclusive'],
+  ['kubeAPIBurst', 'kube-api-burst', 0, Infinity, 'must not be a negative number'],
+  ['kubeAPIQPS', 'kube-api-qps', 0, Infinity, 'must not be a negative number'],
+  ['nodeStatusMaxImages', 'node-status-max-images', -1, Infinity, 'must be -1 or greater'],
+  ['maxOpenFiles', 'max-open-files', 0, Infinity, 'must not be a negative number'],
+  ['maxPods', 'max-pods', 0, Infinity, 'must not be a negative number'],
+  ['oomScoreAdj', 'oom-score-adj', -1_000, 1_000, 'must be between -1000 and 1000, inclusive'],
+  ['podsPerCore', 'pods-per-core', 0, Infinity, 'must not be a negative number'],
+  ['port', 'port', 1, 65_535, 'must be between 1 and 65535, inclusive'],
+  ['readOnlyPort', 'read-only-port', 0, 65_535, 'must be between 0 and 65535, inclusive'],
+  ['registryBurst', 'registry-burst', 0, Infinity, 'must not be a negative number'],
+  ['registryPullQPS', 'registry-qps', 0, Infinity, 'must not be a negative number'],
+];
+
+const TOPOLOGY_POLICIES = ['none', 'best-effort', 'restricted', 'single-numa-node'];
+const HAIRPIN_MODES = ['none', 'hairpin-veth', 'promiscuous-bridge'];
+
+/** @returns the text of all errors, or undefined */
+export function configProblem(file: Fields, flags: ParsedFlags): string | undefined {
+  const setting = (field: string, flag: string): unknown => flags.values.get(flag) ?? file[field];
+  const errors: string[] = [];
+  for (const [field, flag, least, most, rule] of RANGES) {
+    const value = setting(field, flag);
+    if (value !== undefined && !(Number(value) >= least && Number(value) <= most))
+      errors.push(`${field} (--${flag}) ${String(value)} ${rule}`);
+  }
+  const high = setting('imageGCHighThresholdPercent', 'image-gc-high-threshold') ?? 85;
+  const low = setting('imageGCLowThresholdPercent', 'image-gc-low-threshold') ?? 80;
+  if (Number(low) >= Number(high))
+    errors.push(
+      `imageGCLowThresholdPercent (--image-gc-low-threshold) ${String(low)} must be less than imageGCHighThresholdPercent (--image-gc-high-threshold) ${String(high)}`,
+    );
+  errors.push(...pullErrors(file['maxParallelImagePulls'], setting('serializeImagePulls', 'serialize-image-pulls')));
+  const policy = setting('topologyManagerPolicy', 'topology-manager-policy');
+  if (isWrong(policy, TOPOLOGY_POLICIES))
+    errors.push(
+      `topologyManagerPolicy (--topology-manager-policy) ${goQuote(String(policy))} must be one of: [${TOPOLOGY_POLICIES.map(goQuote).join(' ')}]`,
+    );
+  const restart = fieldsOf(file['crashLoopBackOff'])['maxContainerRestartPeriod'];
+  const restartMs = restart === undefined ? undefined : durationMs(String(restart));
+  if (restartMs !== undefined && (restartMs < 1_000 || restartMs > 300_000))
+    errors.push(
+      `CrashLoopBackOff.MaxContainerRestartPeriod (got: ${restartMs / 1_000} seconds) must be set between 1s and 300s`,
+    );
+  const hairpin = setting('hairpinMode', 'hairpin-mode');
+  if (isWrong(hairpin, HAIRPIN_MODES))
+    errors.push(
+      `option ${goQuote(String(hairpin))} specified for hairpinMode (--hairpin-mode). Valid options are "none", "hairpin-veth" or "promiscuous-bridge"`,
+    );
+  return errors.length === 0 ? undefined : aggregateText(errors.map((error) => `invalid configuration: ${error}`));
+}
+
+/** Checked only when the kubelet is created. @source cmd/kubelet/app/auth.go, pkg/kubelet/kubelet.go */
+export function startProblem(file: Fields, flags: ParsedFlags): string | undefined {
+  const mode = flags.values.get('authorization-mode') ?? fieldsOf(file['authorization'])['mode'];
+  if (isWrong(mode, ['Webhook', 'AlwaysAllow'])) return `unknown authorization mode ${String(mode)}`;
+  const provider = flags.values.get('cloud-provider');
+  if (!isWrong(provider, ['external'])) return undefined;
+  return `failed to create kubelet: cloud provider "${provider}" was specified, but built-in cloud providers are disabled. Please set --cloud-provider=external and migrate to an external cloud provider`;
+}
+
+/** An empty value selects the default. */
+function isWrong(value: unknown, allowed: readonly string[]): boolean {
+  return value !== undefined && value !== '' && !allowed.includes(String(value));
+}
+
+function pullErrors(parallel: unknown, serialize: unknown): string[] {
+  if (typeof parallel !== 'number') return [];
+  if (parallel < 1) return [`maxParallelImagePulls ${parallel} must be a positive number`];
+  if (parallel === 1 || String(serialize ?? false) === 'false') return [];
+  return [
+    'maxParallelImagePulls cannot be larger than 1 unless SerializeImagePulls (--serialize-image-pulls) is set to false',
+  ];
+}

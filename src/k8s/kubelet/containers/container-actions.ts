@@ -1,0 +1,201 @@
+/** Actions of the container statechart: pull images, create, start and kill containers, count restarts. */
+
+import type { Io } from '../../../kernel/io.ts';
+import { formatGoDuration } from '../../../lib/time/time.ts';
+import { MILLISECOND } from '../../../lib/units.ts';
+import { klog } from '../../client/klog.ts';
+import { environmentView, fetchObjects } from '../objects.ts';
+import {
+  type ContainerEvent,
+  type ContainerWorker,
+  instanceId,
+  POST_START_ERROR,
+  type PodWorker,
+  specOf,
+} from '../pods/worker.ts';
+import { recordContainerEvent } from '../record.ts';
+import { criRequest } from '../runtime.ts';
+import type { ContainerContext } from './container.machine.ts';
+import { containerConfig } from './container-config.ts';
+import { environmentObjects } from './environment.ts';
+import { runPreStop } from './hooks.ts';
+import { ensureImages } from './images.ts';
+import { beginProbes, endProbes } from './probe-timers.ts';
+
+const FIRST_BACK_OFF_MS = 10_000;
+const RESYNC_MS = 10_000;
+const SYNC_FREQUENCY_MS = 60_000;
+
+export function askForImage(context: ContainerContext): void {
+  ensureImages(context, specOf(context));
+}
+
+/** Sets the reason for waiting. A repeated reason is recorded as an event again. */
+export function setWaiting(context: ContainerContext, event: ContainerEvent): void {
+  if (!('reason' in event)) return;
+  const { me, io, pod, container } = context;
+  container.waiting = { reason: event.reason, message: event.message };
+  const isImage = event.type === 'IMAGE_FAILED';
+  recordContainerEvent(me, io, pod, container, 'Warning', 'Failed', `Error: ${isImage ? event.reason : event.message}`);
+  if (event.reason !== 'ImagePullBackOff') logSyncError(io, pod, container, event.reason, event.message);
+}
+
+export function logSyncError(io: Io, pod: PodWorker, { name }: ContainerWorker, reason: string, message: string): void {
+  const quoted = JSON.stringify(JSON.stringify(message)).slice(1, -1);
+  const error = `failed to \\"StartContainer\\" for \\"${name}\\" with ${reason}: ${quoted}`;
+  const what = `"Error syncing pod, skipping" err="${error}" pod="${pod.key}" podUID="${pod.uid}"`;
+  klog(io, 'E', 'pod_workers.go:1324', what);
+}
+
+/** Reads the ConfigMaps and Secrets of the environment again before each start. */
+export function fetchEnvironment(context: ContainerContext): void {
+  const names = environmentObjects(specOf(context));
+  if (names.length === 0) context.container.next.push({ type: 'OBJECTS_READY' });
+  else fetchObjects(context.me, context.io, context.pod, names, context.container.name);
+}
+
+export function createContainer(context: ContainerContext): void {
+  const { me, io, pod, container } = context;
+  const spec = specOf(context);
+  container.attempt =
+    container.current === undefined ? Math.max(0, container.attempt) : container.current.config.attempt + 1;
+  if (!pod.isStatic && me.client !== undefined && !me.informers.services.synced) {
+    const message = 'services have not yet been read at least once, cannot construct envs';
+    container.next.push({ type: 'CREATE_FAILED', reason: 'CreateContainerConfigError', message });
+    return;
+  }
+  const result = containerConfig(io, pod, container, spec, environmentView(me, pod));
+  if (!result.ok) {
+    container.next.push({ type: 'CREATE_FAILED', reason: 'CreateContainerConfigError', message: result.error });
+    return;
+  }
+  const request = { method: 'CreateContainer', sandboxId: pod.sandboxId, config: result.config } as const;
+  criRequest<'CreateContainer'>(io, request, { uid: pod.uid, container: container.name });
+}
+
+export function startContainer({ io, pod, container }: ContainerContext): void {
+  criRequest<'StartContainer'>(
+    io,
+    { method: 'StartContainer', id: container.createdId },
+    { uid: pod.uid, container: container.name },
+  );
+}
+
+/** The container runs, as far as the kubelet knows. */
+export function recordRunning(context: ContainerContext): void {
+  const { me, io, pod, container } = context;
+  container.waiting = undefined;
+  if (container.current?.state !== 'CONTAINER_RUNNING') return;
+  container.replaced = false;
+  beginProbes(me, io, pod, container);
+}
+
+export function adopt({ pod, container }: ContainerContext): void {
+  const before = [...(pod.pod.status?.containerStatuses ?? []), ...(pod.pod.status?.initContainerStatuses ?? [])].find(
+    ({ name }) => name === container.name,
+  );
+  container.attempt = container.current?.config.attempt ?? -1;
+  container.createdId = container.current?.id ?? '';
+  // After a restart of the kubelet, a container keeps its readiness until its first probe.
+  container.ready = (before?.ready ?? container.ready) && container.current?.state === 'CONTAINER_RUNNING';
+  container.started = before === undefined ? container.started : before.started === true;
+}
+
+export function stopProbes({ io, pod, container }: ContainerContext): void {
+  endProbes(io, pod, container);
+}
+
+export function recordExit({ io, pod, container }: ContainerContext): void {
+  container.ready = false;
+  container.started = false;
+  if (container.waiting?.reason !== POST_START_ERROR) container.waiting = undefined;
+  const ended = container.current;
+  if (ended !== undefined)
+    io.note(`container ${container.name} of pod ${pod.key} ended: ${ended.reason} (exit code ${ended.exitCode})`);
+}
+
+/** Kills the container: preStop hook, then SIGTERM, then SIGKILL after the grace period. */
+export function killContainer(context: ContainerContext, event: ContainerEvent): void {
+  if (event.type !== 'KILL') return;
+  const { me, io, pod, container } = context;
+  const message = event.message === '' ? `Stopping container ${container.name}` : event.message;
+  recordContainerEvent(me, io, pod, container, 'Normal', 'Killing', message);
+  const hook = specOf(context).lifecycle?.preStop;
+  const seconds = event.graceSeconds;
+  if (hook === undefined || seconds <= 0) {
+    stop(context, seconds);
+    return;
+  }
+  runPreStop(context, hook, seconds);
+}
+
+/** The runtime did not answer; the next sync of the pod tries again. */
+export function stopLater(io: Io, pod: PodWorker, container: ContainerWorker): void {
+  const detail = `preStop/${io.now + RESYNC_MS * MILLISECOND}`;
+  const again = { type: 'HOOK_DONE', hook: { uid: pod.uid, container: container.name, detail } };
+  io.setTimer(`hook/${pod.uid}/${container.name}`, RESYNC_MS * MILLISECOND, again);
+}
+
+export function stop({ io, pod, container }: ContainerContext, seconds: number): void {
+  const id = instanceId(container);
+  const timeoutSeconds = Math.max(2, seconds);
+  const tag = { uid: pod.uid, container: container.name };
+  criRequest<'StopContainer'>(io, { method: 'StopContainer', id, timeoutSeconds }, tag, (timeoutSeconds + 120) * 1_000);
+}
+
+/** Whether the restart back-off, counted from the container's exit, is still running. */
+export function isInBackOff({ me, io, container }: ContainerContext): boolean {
+  return remainingMs(container, io.wallMs(), capMs(me)) > 0;
+}
+
+/** Doubles the back-off for the restart after this one. */
+export function raiseBackOff({ me, io, container }: ContainerContext): void {
+  const cap = capMs(me);
+  const finishedMs = container.current?.finishedAtMs ?? 0;
+  const isFresh = container.backOffMs === 0 || finishedMs - container.backOffAtMs > 2 * cap;
+  container.backOffMs = isFresh ? Math.min(FIRST_BACK_OFF_MS, cap) : Math.min(container.backOffMs * 2, cap);
+  container.backOffAtMs = io.wallMs();
+}
+
+export function reportBackOff({ me, io, pod, container }: ContainerContext): void {
+  const { namespace, name } = pod.pod.metadata;
+  const who = `${name}_${namespace}(${pod.uid})`;
+  const message = `back-off ${formatGoDuration(container.backOffMs * 1_000)} restarting failed container=${container.name} pod=${who}`;
+  container.waiting = { reason: 'CrashLoopBackOff', message };
+  recordContainerEvent(
+    me,
+    io,
+    pod,
+    container,
+    'Warning',
+    'BackOff',
+    `Back-off restarting failed container ${container.name} in pod ${who}`,
+  );
+  logSyncError(io, pod, container, 'CrashLoopBackOff', message);
+}
+
+/** Time until the next check: the rest of the back-off, at most a minute, plus up to 50 % jitter. */
+export function backOffDelayMs({ me, io, container }: ContainerContext): number {
+  const rest = Math.min(Math.max(0, remainingMs(container, io.wallMs(), capMs(me))), SYNC_FREQUENCY_MS);
+  return rest * (1 + io.random() / 2);
+}
+
+/** @param soon  retry within one to two seconds, because another event (the sandbox becomes ready) triggers a sync */
+export function resyncMs({ io }: ContainerContext, soon = false): number {
+  return soon ? 1_000 * (1 + io.random()) : RESYNC_MS * (1 + io.random() / 2);
+}
+
+function remainingMs({ current, backOffMs, backOffAtMs }: ContainerWorker, nowMs: number, cap: number): number {
+  const finishedMs = current?.finishedAtMs ?? 0;
+  if (backOffMs === 0 || finishedMs - backOffAtMs > 2 * cap) return 0;
+  return finishedMs + backOffMs - nowMs;
+}
+
+function capMs(me: ContainerContext['me']): number {
+  return me.config?.maxContainerRestartMs ?? 300_000;
+}
+
+/** The pod's termination grace period in seconds. */
+export function graceOf({ pod, graceSeconds }: PodWorker): number {
+  return pod.metadata.deletionTimestamp === undefined ? (pod.spec.terminationGracePeriodSeconds ?? 30) : graceSeconds;
+}

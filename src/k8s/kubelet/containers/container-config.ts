@@ -1,0 +1,273 @@
+/**
+ * Builds the runtime's container configuration from the pod spec: command, environment, mounts, and the files that every pod gets.
+ * @source pkg/kubelet/kuberuntime/kuberuntime_container.go, pkg/kubelet/network/dns/dns.go, pkg/kubelet/kubelet_pods.go
+ */
+
+import type { Io } from '../../../kernel/io.ts';
+import type { ContainerConfig, ContainerLimits, CriMount, SandboxConfig } from '../../api/protocols/cri.ts';
+import { cpuMillicores, memoryBytes } from '../../api/quantity.ts';
+import type { Container, Pod } from '../../api/types.ts';
+import type { KubeletConfig } from '../config/config.ts';
+import type { ContainerWorker, PodWorker } from '../pods/worker.ts';
+import { mountSource, podDirectory, volumeGroups } from '../volumes/volumes.ts';
+import { type EnvironmentView, environmentOf, expandReferences, type VolumeReader } from './environment.ts';
+import { rootProblem, securityFields } from './security-context.ts';
+import { expectedOf } from './stand-in-behaviour.ts';
+
+export type ContainerConfigResult =
+  | { readonly ok: true; readonly config: ContainerConfig }
+  | { readonly ok: false; readonly error: string };
+
+export function sandboxConfig(worker: PodWorker, config: KubeletConfig): SandboxConfig {
+  const { pod } = worker;
+  const { name, namespace = 'default', labels = {}, annotations = {} } = pod.metadata;
+  return {
+    name,
+    namespace,
+    uid: worker.uid,
+    attempt: worker.sandboxAttempt,
+    hostname: hostnameOf(pod, config),
+    hostNetwork: pod.spec.hostNetwork === true,
+    ...runtimeOf(worker),
+    labels: {
+      ...labels,
+      'io.kubernetes.pod.name': name,
+      'io.kubernetes.pod.namespace': namespace,
+      'io.kubernetes.pod.uid': worker.uid,
+    },
+    annotations,
+    logDirectory: logDirectory(pod),
+    portMappings: pod.spec.containers.flatMap((container) =>
+      (container.ports ?? [])
+        .filter(({ hostPort }) => hostPort !== undefined && hostPort > 0)
+        .map(({ hostPort = 0, containerPort, protocol = 'TCP', hostIP = '' }) => ({
+          hostPort,
+          containerPort,
+          protocol,
+          hostIp: hostIP,
+        })),
+    ),
+  };
+}
+
+export function containerConfig(
+  io: Io,
+  worker: PodWorker,
+  container: ContainerWorker,
+  spec: Container,
+  view: EnvironmentView,
+): ContainerConfigResult {
+  const { pod } = worker;
+  const environment = environmentOf(pod, spec, view, (volume, path) => readVolume(io, worker, volume, path));
+  if (!environment.ok) return environment;
+  const problem = rootProblem(
+    pod,
+    spec,
+    view.images.find(({ id }) => id === container.imageRef),
+  );
+  if (problem !== undefined) return { ok: false, error: problem };
+  const values = new Map(environment.env.map(({ name, value }) => [name, value]));
+  const expand = (text: string) => expandReferences(text, (name) => values.get(name));
+  const mounts: CriMount[] = [];
+  for (const [index, mount] of (spec.volumeMounts ?? []).entries()) {
+    const subPath = mount.subPathExpr === undefined ? mount.subPath : expand(mount.subPathExpr);
+    const image = container.volumeImages.get(mount.name);
+    if (image !== undefined) {
+      const containerPath = mount.mountPath.replace(/(.)\/+$/, '$1');
+      mounts.push({ containerPath, hostPath: '', readOnly: true, image: { id: image, subPath: subPath ?? '' } });
+      continue;
+    }
+    const source = mountSource(io, worker, mount.name, subPath ?? '', `${spec.name}/${index}`);
+    if (source === undefined)
+      return { ok: false, error: `cannot find volume "${mount.name}" to mount into container "${spec.name}"` };
+    mounts.push({
+      containerPath: mount.mountPath.replace(/(.)\/+$/, '$1'),
+      hostPath: source.hostPath,
+      readOnly: mount.readOnly === true || source.isReadOnly,
+    });
+  }
+  const directory = podDirectory(worker.uid);
+  const ownHosts = pod.spec.hostNetwork === true ? '/etc/hosts' : `${directory}/etc-hosts`;
+  const covered = (path: string) => mounts.some(({ containerPath }) => containerPath === path);
+  if (!covered('/etc/hosts')) mounts.push({ containerPath: '/etc/hosts', hostPath: ownHosts, readOnly: false });
+  if (!covered('/etc/resolv.conf'))
+    mounts.push({ containerPath: '/etc/resolv.conf', hostPath: `${directory}/resolv.conf`, readOnly: false });
+  const log = terminationLog(worker.uid, spec.name, container.attempt);
+  io.writeFile(log, '');
+  mounts.push({ containerPath: spec.terminationMessagePath ?? '/dev/termination-log', hostPath: log, readOnly: false });
+  const { name, namespace = 'default' } = pod.metadata;
+  return {
+    ok: true,
+    config: {
+      name: spec.name,
+      attempt: container.attempt,
+      image: spec.image ?? '',
+      imageRef: container.imageRef,
+      command: (spec.command ?? []).map(expand),
+      args: (spec.args ?? []).map(expand),
+      workingDir: spec.workingDir ?? '',
+      env: environment.env,
+      mounts,
+      labels: {
+        'io.kubernetes.container.name': spec.name,
+        'io.kubernetes.pod.name': name,
+        'io.kubernetes.pod.namespace': namespace,
+        'io.kubernetes.pod.uid': worker.uid,
+      },
+      annotations: { 'io.kubernetes.container.restartCount': String(container.attempt) },
+      logPath: `${spec.name}/${container.attempt}.log`,
+      ...limitsOf(worker.granted?.get(spec.name) ?? spec.resources),
+      stdin: spec.stdin === true,
+      ...pidsOf(worker, spec),
+      ...(spec.tty === true && { tty: true }),
+      ...securityFields(pod, spec, view.seccompDefault, volumeGroups(worker)),
+      ...expectedOf(pod, spec, container.kind),
+    },
+  };
+}
+
+/** The RuntimeClass, as an object that the pod needs. */
+export function runtimeClassOf({ spec }: Pod): string[] {
+  return spec.runtimeClassName ? [`runtimeclass/${spec.runtimeClassName}`] : [];
+}
+
+function runtimeOf({ pod, objects }: PodWorker): Pick<SandboxConfig, 'runtimeHandler'> {
+  const found = runtimeClassOf(pod).map((name) => objects.get(name))[0];
+  return typeof found === 'object' ? { runtimeHandler: String(found['handler']) } : {};
+}
+
+/** Reads a file of a volume, for environment variables with a `fileKeyRef`. */
+function readVolume(io: Io, worker: PodWorker, volume: string, file: string): ReturnType<VolumeReader> {
+  const source = mountSource(io, worker, volume, '', '');
+  if (source === undefined) return undefined;
+  const path = `${source.hostPath}/${file}`;
+  return { path, text: io.readFile(path) };
+}
+
+export function limitsOf(resources: Container['resources']): ContainerLimits {
+  return {
+    memoryLimitBytes: memoryBytes(resources?.limits?.['memory']),
+    cpuLimitMillis: cpuMillicores(resources?.limits?.['cpu']),
+    cpuRequestMillis: cpuMillicores(resources?.requests?.['cpu']),
+  };
+}
+
+/** @source pkg/kubelet/util/util.go PidNamespaceForPod, kuberuntime_container.go: an ephemeral container joins its target */
+function pidsOf({ pod, containers }: PodWorker, spec: Container): Pick<ContainerConfig, 'pids'> {
+  const target = containers.find(({ name }) => name === spec['targetContainerName'])?.current?.id;
+  if (pod.spec.hostPID === true) return { pids: 'NODE' };
+  if (pod.spec['shareProcessNamespace'] === true) return { pids: 'POD' };
+  return target === undefined ? {} : { pids: { target } };
+}
+
+/** Reason and message of the event when the pod's DNS settings cannot be applied. */
+export type DnsProblem = readonly [reason: 'MissingClusterDNS' | 'DNSConfigForming', message: string];
+
+/** Writes the files that all containers of the pod share. */
+export function writePodFiles(io: Io, worker: PodWorker, config: KubeletConfig): readonly DnsProblem[] {
+  const { pod } = worker;
+  const directory = podDirectory(worker.uid);
+  const dns = resolvConf(io, pod, config);
+  io.writeFile(`${directory}/resolv.conf`, dns.text);
+  if (pod.spec.hostNetwork !== true) io.writeFile(`${directory}/etc-hosts`, hostsFile(worker, config));
+  return dns.problems;
+}
+
+export function terminationLog(uid: string, container: string, attempt: number): string {
+  return `${podDirectory(uid)}/containers/${container}/${attempt}`;
+}
+
+export function logDirectory(pod: Pod): string {
+  const { name, namespace = 'default', uid } = pod.metadata;
+  return `/var/log/pods/${namespace}_${name}_${uid}`;
+}
+
+function hostnameOf(pod: Pod, config: KubeletConfig): string {
+  if (pod.spec.hostNetwork === true) return config.hostname;
+  const { hostname = pod.metadata.name, subdomain, setHostnameAsFQDN, hostnameOverride } = pod.spec;
+  if (typeof hostnameOverride === 'string') return hostnameOverride;
+  const isLong = setHostnameAsFQDN === true && subdomain;
+  return hostname.slice(0, 63) + (isLong ? `.${subdomain}.${pod.metadata.namespace}.svc.${config.clusterDomain}` : '');
+}
+
+function hostsFile({ pod, ip, additionalIps }: PodWorker, config: KubeletConfig): string {
+  const { hostname, subdomain, hostAliases = [] } = pod.spec;
+  const own = hostname ?? pod.metadata.name;
+  const long =
+    subdomain === undefined || subdomain === ''
+      ? ''
+      : `${own}.${subdomain}.${pod.metadata.namespace}.svc.${config.clusterDomain}\t`;
+  const aliases = hostAliases.map((alias) => `${alias.ip}\t${(alias.hostnames ?? []).join('\t')}\n`).join('');
+  const lines = [ip, ...additionalIps].map((address) => `${address}\t${long}${own}\n`).join('');
+  return `# Kubernetes-managed hosts file.
+127.0.0.1\tlocalhost
+::1\tlocalhost ip6-localhost ip6-loopback
+fe00::0\tip6-localnet
+fe00::0\tip6-mcastprefix
+fe00::1\tip6-allnodes
+fe00::2\tip6-allrouters
+${lines}${aliases === '' ? '' : `\n# Entries added by HostAliases.\n${aliases}`}`;
+}
+
+function resolvConf(io: Io, pod: Pod, config: KubeletConfig): { text: string; problems: readonly DnsProblem[] } {
+  const own = io.readFile(config.resolvConf) ?? '';
+  const policy = pod.spec.dnsPolicy ?? 'ClusterFirst';
+  const wantsCluster =
+    policy === 'ClusterFirstWithHostNet' || (policy === 'ClusterFirst' && pod.spec.hostNetwork !== true);
+  const extra = pod.spec.dnsConfig;
+  let nameservers = [...own.matchAll(/^nameserver\s+(\S+)/gm)].map((match) => match[1]!);
+  let search = (/^search\s+(.*)$/m.exec(own)?.[1] ?? '')
+    .split(/\s+/)
+    .filter((domain) => domain !== '' && domain !== '.');
+  let options = (/^options\s+(.*)$/m.exec(own)?.[1] ?? '').split(/\s+/).filter((option) => option !== '');
+  const problems: DnsProblem[] = [];
+  if (policy === 'None') {
+    nameservers = [];
+    search = [];
+    options = [];
+  } else if (wantsCluster && config.clusterDns.length === 0) {
+    const { name, namespace, uid } = pod.metadata;
+    const why = `kubelet does not have ClusterDNS IP configured and cannot create Pod using "${policy}" policy. Falling back to "Default" policy.`;
+    problems.push(['MissingClusterDNS', `pod: "${name}_${namespace}(${uid})". ${why}`]);
+  } else if (wantsCluster) {
+    nameservers = [...config.clusterDns];
+    const domain = config.clusterDomain;
+    if (domain !== '') search = [`${pod.metadata.namespace}.svc.${domain}`, `svc.${domain}`, domain, ...search];
+    options = ['ndots:5'];
+  }
+  nameservers = unique([...nameservers, ...(extra?.nameservers ?? [])]);
+  search = unique([...search, ...(extra?.searches ?? [])]);
+  options = mergedOptions(options, extra?.options ?? []);
+  if (nameservers.length > MAX_NAMESERVERS) {
+    nameservers = nameservers.slice(0, MAX_NAMESERVERS);
+    const line = nameservers.join(' ');
+    const what = 'Nameserver limits were exceeded, some nameservers have been omitted, the applied nameserver line is';
+    problems.push(['DNSConfigForming', `${what}: ${line}`]);
+  }
+  const lines = [
+    ...(search.length === 0 ? [] : [`search ${search.join(' ')}`]),
+    ...nameservers.map((ip) => `nameserver ${ip}`),
+    ...(options.length === 0 ? [] : [`options ${options.join(' ')}`]),
+  ];
+  return { text: `${lines.join('\n')}\n`, problems };
+}
+
+const MAX_NAMESERVERS = 3;
+
+function unique(texts: readonly string[]): string[] {
+  return [...new Set(texts)];
+}
+
+/** Default options such as `ndots:5`, merged with the pod's `dnsConfig.options`. */
+function mergedOptions(
+  options: readonly string[],
+  own: NonNullable<NonNullable<Pod['spec']['dnsConfig']>['options']>,
+): string[] {
+  const values = new Map<string, string>();
+  for (const option of options) {
+    const [name = '', value = ''] = option.split(/:(.*)/s, 2);
+    values.set(name, value);
+  }
+  for (const { name, value } of own) values.set(name ?? '', value ?? '');
+  return [...values].map(([name, value]) => (value === '' ? name : `${name}:${value}`));
+}

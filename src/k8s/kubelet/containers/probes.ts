@@ -1,0 +1,227 @@
+/**
+ * Liveness, readiness and startup probes: one timer for each while the container runs, and thresholds of consecutive results.
+ * A probe that keeps passing costs only one request and one reply.
+ * @source pkg/kubelet/prober/worker.go, prober.go
+ */
+
+import type { Io } from '../../../kernel/io.ts';
+import type { KernelEvent } from '../../../kernel/queue.ts';
+import type { AppResponse } from '../../api/http.ts';
+import type { CriResult } from '../../api/protocols/cri.ts';
+import { healthProblem, healthRequest } from '../../api/protocols/grpc-health.ts';
+import type { Container, Probe } from '../../api/types.ts';
+import type { KubeletMemory } from '../memory.ts';
+import { progress } from '../pods/pod-actions.ts';
+import { settle, tellContainer } from '../pods/run-pod-chart.ts';
+import {
+  type ContainerWorker,
+  containerSpec,
+  type PodWorker,
+  type ProbeKind,
+  type ProbeState,
+} from '../pods/worker.ts';
+import { recordContainerEvent } from '../record.ts';
+import { criRequest } from '../runtime.ts';
+import { expandReferences } from './environment.ts';
+import { containerPort, httpGetRequest, httpGetTls } from './http-get.ts';
+import { arm, armOthers, probeOf, timerOf } from './probe-timers.ts';
+
+export interface ProbeQuestion {
+  readonly for: 'probe';
+  readonly probe: ProbeKind;
+  readonly uid: string;
+  readonly container: string;
+  readonly id: string;
+}
+
+const TITLES = { startup: 'Startup', liveness: 'Liveness', readiness: 'Readiness' };
+
+/** Runs a probe whose timer has expired, and sets the next timer. */
+export function probeDue(
+  me: KubeletMemory,
+  io: Io,
+  event: { readonly uid: string; readonly container: string; readonly probe: ProbeKind },
+): void {
+  const pod = me.pods.get(event.uid);
+  const container = pod?.containers.find(({ name }) => name === event.container);
+  const state = container?.probes.get(event.probe);
+  if (pod === undefined || container === undefined || state === undefined || container.state !== 'Running') return;
+  const spec = containerSpec(pod.pod, container.name);
+  const probe = spec === undefined ? undefined : probeOf(spec, event.probe);
+  if (spec === undefined || probe === undefined) return;
+  arm(io, pod, container, event.probe, probe, false);
+  if (state.busy) return;
+  state.busy = true;
+  ask(me, io, pod, container, spec, event.probe, probe);
+}
+
+/** Handles the reply to a network probe. */
+export function probeAnswered(me: KubeletMemory, io: Io, tag: ProbeQuestion, event: KernelEvent): void {
+  const pod = me.pods.get(tag.uid);
+  const container = pod?.containers.find(({ name }) => name === tag.container);
+  const state = container?.probes.get(tag.probe);
+  if (pod === undefined || container === undefined || state === undefined || container.current?.id !== tag.id) return;
+  state.busy = false;
+  const spec = containerSpec(pod.pod, container.name);
+  const probe = spec === undefined ? undefined : probeOf(spec, tag.probe);
+  if (spec === undefined || probe === undefined) return;
+  const problem = problemOf(event, pod, spec, probe);
+  judge(me, io, pod, container, tag.probe, probe, state, problem);
+}
+
+/** Handles the result of an exec probe. */
+export function execProbeAnswered(
+  me: KubeletMemory,
+  io: Io,
+  pod: PodWorker,
+  container: ContainerWorker,
+  kind: ProbeKind,
+  result: CriResult<'ExecSync'>,
+): void {
+  const state = container.probes.get(kind);
+  const spec = containerSpec(pod.pod, container.name);
+  const probe = spec === undefined ? undefined : probeOf(spec, kind);
+  if (state === undefined || probe === undefined) return;
+  state.busy = false;
+  judge(me, io, pod, container, kind, probe, state, commandProblem(result, probe));
+}
+
+/** A command that could not be run gives no result; one that times out is a failure. @source pkg/probe/exec/exec.go */
+function commandProblem(result: CriResult<'ExecSync'>, probe: Probe): Problem {
+  if (result.ok) return result.exitCode === 0 ? undefined : (result.stdout + result.stderr).trimEnd();
+  if (!result.error.includes('DeadlineExceeded')) return { errored: result.error };
+  const command = (probe.exec?.command ?? []).join(' ');
+  return `command timed out: "${command}" timed out after ${probe.timeoutSeconds ?? 1}s`;
+}
+
+/** A string is a failure. `errored` means that the probe could not be run, so its result is unknown. */
+type Problem = string | { readonly errored: string } | undefined;
+
+function judge(
+  me: KubeletMemory,
+  io: Io,
+  pod: PodWorker,
+  container: ContainerWorker,
+  kind: ProbeKind,
+  probe: Probe,
+  state: ProbeState,
+  problem: Problem,
+): void {
+  const passing = problem === undefined;
+  // Fast path: the probe passes, as before.
+  if (passing && state.passing === true && state.result === true) return;
+  if (typeof problem === 'string')
+    recordContainerEvent(me, io, pod, container, 'Warning', 'Unhealthy', `${TITLES[kind]} probe failed: ${problem}`);
+  else if (problem !== undefined) {
+    const message = `${TITLES[kind]} probe errored and resulted in unknown state: ${problem.errored}`;
+    recordContainerEvent(me, io, pod, container, 'Warning', 'Unhealthy', message);
+    return;
+  }
+  state.row = state.passing === passing ? state.row + 1 : 1;
+  state.passing = passing;
+  if (state.row < (passing ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3))) return;
+  const before = state.result;
+  state.result = passing;
+  if (kind === 'readiness') {
+    if (container.ready !== passing) {
+      container.ready = passing;
+      me.dirty.add(pod.uid);
+      io.note(`container ${container.name} of pod ${pod.key} is ${passing ? 'ready' : 'not ready'}`);
+    }
+  } else if (!passing) fail(me, io, pod, container, kind, probe);
+  else if (kind === 'startup' && before !== true) started(me, io, pod, container);
+}
+
+function started(me: KubeletMemory, io: Io, pod: PodWorker, container: ContainerWorker): void {
+  const spec = containerSpec(pod.pod, container.name);
+  if (spec === undefined) return;
+  container.started = true;
+  if (spec.readinessProbe === undefined) container.ready = true;
+  io.clearTimer(timerOf(pod, container, 'startup'));
+  armOthers(io, pod, container, spec);
+  me.dirty.add(pod.uid);
+  progress({ me, io, pod });
+  settle(me, io, pod);
+}
+
+function fail(
+  me: KubeletMemory,
+  io: Io,
+  pod: PodWorker,
+  container: ContainerWorker,
+  kind: ProbeKind,
+  probe: Probe,
+): void {
+  const policy = containerSpec(pod.pod, container.name)?.restartPolicy ?? pod.pod.spec.restartPolicy;
+  const again = policy === 'Never' ? '' : ', will be restarted';
+  const graceSeconds = probe.terminationGracePeriodSeconds ?? pod.pod.spec.terminationGracePeriodSeconds ?? 30;
+  const message = `Container ${container.name} failed ${kind} probe${again}`;
+  tellContainer(me, io, pod, container, { type: 'KILL', message, graceSeconds });
+}
+
+function ask(
+  me: KubeletMemory,
+  io: Io,
+  pod: PodWorker,
+  container: ContainerWorker,
+  spec: Container,
+  kind: ProbeKind,
+  probe: Probe,
+): void {
+  const tag: ProbeQuestion = {
+    for: 'probe',
+    probe: kind,
+    uid: pod.uid,
+    container: container.name,
+    id: container.current?.id ?? '',
+  };
+  const timeoutMs = (probe.timeoutSeconds ?? 1) * 1_000;
+  const ip = pod.pod.spec.hostNetwork === true ? (me.config?.nodeIp ?? me.ip) : pod.ip;
+  const { httpGet, tcpSocket, grpc } = probe;
+  const port = containerPort(spec, httpGet?.port ?? tcpSocket?.port ?? grpc?.port ?? 1);
+  if (typeof port === 'string') {
+    const state = container.probes.get(kind);
+    if (state === undefined) return;
+    state.busy = false;
+    judge(me, io, pod, container, kind, probe, state, { errored: port });
+  } else if (httpGet !== undefined) {
+    const address = `${httpGet.host ?? ip}:${port}`;
+    io.request(address, httpGetRequest(httpGet, 'probe'), { tag, timeoutMs, tls: httpGetTls(httpGet) });
+  } else if (tcpSocket !== undefined) io.connect(`${tcpSocket.host ?? ip}:${port}`, { tag, timeoutMs });
+  else if (grpc !== undefined) io.request(`${ip}:${port}`, healthRequest(grpc.service ?? ''), { tag, timeoutMs });
+  else {
+    const request = { method: 'ExecSync', id: tag.id, command: staticCommand(spec, probe) } as const;
+    const asked = { uid: pod.uid, container: container.name, detail: `probe/${kind}` };
+    criRequest<'ExecSync'>(io, request, asked, timeoutMs);
+  }
+}
+
+/** In a probe's command, references resolve only to variables with a literal `value` in the pod spec. */
+function staticCommand({ env = [] }: Container, probe: Probe): readonly string[] {
+  const command = probe.exec?.command ?? [];
+  if (!command.some((word) => word.includes('$('))) return command;
+  return command.map((word) => expandReferences(word, (name) => env.find((each) => each.name === name)?.value));
+}
+
+function problemOf(event: KernelEvent, pod: PodWorker, spec: Container, probe: Probe): Problem {
+  const error = event['ok'] === true ? undefined : String(event['error']);
+  if (probe.grpc !== undefined) {
+    const answer = error === undefined ? (event['body'] as Partial<AppResponse>) : undefined;
+    return healthProblem(answer, `${pod.ip}:${probe.grpc.port}`, probe.timeoutSeconds ?? 1);
+  }
+  if (probe.httpGet === undefined) return error;
+  if (error === undefined) {
+    const status = (event['body'] as { readonly status?: unknown } | undefined)?.status;
+    if (typeof status === 'number')
+      return status >= 200 && status < 400 ? undefined : `HTTP probe failed with statuscode: ${status}`;
+  }
+  const { host, port, path, scheme = 'HTTP' } = probe.httpGet;
+  const where = `${scheme.toLowerCase()}://${host ?? pod.ip}:${containerPort(spec, port)}${path ?? '/'}`;
+  const why =
+    error === undefined
+      ? 'malformed HTTP response'
+      : error.includes('deadline') || error.includes('timeout')
+        ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
+        : error;
+  return `Get "${where}": ${why}`;
+}

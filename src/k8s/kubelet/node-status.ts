@@ -1,0 +1,205 @@
+/**
+ * The Node object: capacity, allocatable resources and conditions. Pure, except that it reads /proc.
+ * @source pkg/kubelet/kubelet_node_status.go, pkg/kubelet/nodestatus/setters.go, pkg/kubelet/runtime.go
+ */
+
+import { cpuMillisOf } from '../../kernel/cpu.ts';
+import { installedVersion } from '../../kernel/files/packages.ts';
+import type { Io } from '../../kernel/io.ts';
+import { formatGoDuration, formatTime } from '../../lib/time/time.ts';
+import { quantityMilliValue, quantityValue } from '../api/quantity.ts';
+import type { Condition, Node, NodeStatus, ResourceList, Taint } from '../api/types.ts';
+import { isExtendedResource } from '../api/validation/pods/resource-validation.ts';
+import type { KubeletMemory, MachineInfo } from './memory.ts';
+
+const VERSION = 'v1.36.2';
+const RUNTIME_DOWN_MS = 30_000;
+const RELIST_THRESHOLD_MS = 180_000;
+const MAX_IMAGES = 50;
+
+export function readMachine(io: Io): MachineInfo {
+  const read = (path: string) => io.readFile(path) ?? '';
+  const memoryKb = Number(/^MemTotal:\s+(\d+)/m.exec(read('/proc/meminfo'))?.[1] ?? 0);
+  const diskKb = Number(/(\d+) vda$/m.exec(read('/proc/partitions'))?.[1] ?? 0);
+  return {
+    cpuMillis: cpuMillisOf(read),
+    memoryBytes: memoryKb * 1_024,
+    diskBytes: diskKb * 1_024,
+    machineId: read('/etc/machine-id').trim(),
+    systemUuid: read('/sys/class/dmi/id/product_uuid').trim(),
+    bootId: read('/proc/sys/kernel/random/boot_id').trim(),
+    kernelVersion: read('/proc/sys/kernel/osrelease').trim(),
+    osImage: /^PRETTY_NAME="(.*)"$/m.exec(read('/etc/os-release'))?.[1] ?? 'Linux',
+    kubeletVersion: installedVersion(io.readFile, 'kubelet') ?? VERSION,
+  };
+}
+
+export function nodeCapacity(me: KubeletMemory): {
+  readonly capacity: ResourceList;
+  readonly allocatable: ResourceList;
+} {
+  const { cpuMillis = 0, memoryBytes = 0, diskBytes = 0 } = me.machine ?? {};
+  const pods = String(me.config?.maxPods ?? 110);
+  const huge = { 'hugepages-1Gi': '0', 'hugepages-2Mi': '0' };
+  const extended = extendedResources(me);
+  const reserved = (resource: string) => [me.config?.systemReserved[resource], me.config?.kubeReserved[resource]];
+  const sum = (list: readonly (string | undefined)[], value: (text: string) => number) =>
+    list.reduce((total, text) => total + (text === undefined ? 0 : value(text)), 0);
+  const cpu = cpuMillis - sum(reserved('cpu'), quantityMilliValue);
+  const memory = memoryBytes - sum(reserved('memory'), quantityValue) - threshold(me, 'memory.available', memoryBytes);
+  const disk =
+    diskBytes - sum(reserved('ephemeral-storage'), quantityValue) - threshold(me, 'nodefs.available', diskBytes);
+  return {
+    capacity: {
+      cpu: cpuMillis % 1_000 === 0 ? String(cpuMillis / 1_000) : `${cpuMillis}m`,
+      'ephemeral-storage': `${Math.floor(diskBytes / 1_024)}Ki`,
+      ...huge,
+      memory: `${Math.floor(memoryBytes / 1_024)}Ki`,
+      pods,
+      ...extended,
+    },
+    allocatable: {
+      cpu: cpu % 1_000 === 0 ? String(cpu / 1_000) : `${cpu}m`,
+      'ephemeral-storage': String(Math.floor(disk)),
+      ...huge,
+      memory: `${Math.floor(memory / 1_024)}Ki`,
+      pods,
+      ...extended,
+    },
+  };
+}
+
+/** Extended resources such as `example.com/dongle`, which an administrator adds to the node's capacity. */
+export function extendedResources(
+  { node }: KubeletMemory,
+  list: 'capacity' | 'allocatable' = 'capacity',
+): ResourceList {
+  const resources = node?.status?.[list] ?? {};
+  return Object.fromEntries(Object.entries(resources).filter(([name]) => isExtendedResource(name)));
+}
+
+/** An eviction threshold, in the unit of the resource. */
+export function threshold(me: KubeletMemory, signal: string, capacity: number): number {
+  const text = me.config?.evictionHard[signal];
+  if (text === undefined) return 0;
+  return text.endsWith('%') ? (capacity * Number(text.slice(0, -1))) / 100 : quantityValue(text);
+}
+
+/** Reasons why the node is not Ready; empty if it is. */
+function readinessProblems(me: KubeletMemory, nowUs: number): string[] {
+  const problems: string[] = [];
+  const silentMs = (nowUs - me.lastRuntimeUs) / 1_000;
+  if (me.runtimeConditions.length === 0) problems.push('container runtime status check may not have completed yet');
+  else if (silentMs >= RUNTIME_DOWN_MS) {
+    problems.push('container runtime is down');
+    if (silentMs >= RELIST_THRESHOLD_MS) {
+      const seen = formatGoDuration(Math.floor(silentMs / 1_000) * 1_000_000);
+      problems.push(`PLEG is not healthy: pleg was last seen active ${seen} ago; threshold is 3m0s`);
+    }
+  }
+  for (const { type, status, reason, message } of me.runtimeConditions) {
+    if (status) continue;
+    if (type === 'RuntimeReady')
+      problems.push(`container runtime not ready: RuntimeReady=false reason:${reason} message:${message}`);
+    else problems.push(`container runtime network not ready: NetworkReady=false reason:${reason} message:${message}`);
+  }
+  return problems;
+}
+
+/** The node's four conditions. `lastTransitionTime` changes only with the condition's status. */
+export function nodeConditions(me: KubeletMemory, io: Io, diskPressure: boolean): Condition[] {
+  const problems = readinessProblems(me, io.now);
+  const text = problems.length === 1 ? problems[0]! : `[${problems.join(', ')}]`;
+  const bare: readonly (readonly [string, 'True' | 'False', string, string])[] = [
+    ['MemoryPressure', 'False', 'KubeletHasSufficientMemory', 'kubelet has sufficient memory available'],
+    diskPressure
+      ? ['DiskPressure', 'True', 'KubeletHasDiskPressure', 'kubelet has disk pressure']
+      : ['DiskPressure', 'False', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'],
+    ['PIDPressure', 'False', 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'],
+    problems.length === 0
+      ? ['Ready', 'True', 'KubeletReady', 'kubelet is posting ready status']
+      : ['Ready', 'False', 'KubeletNotReady', text],
+  ];
+  const now = formatTime(io.wallMs());
+  return bare.map(([type, status, reason, message]) => {
+    const before = me.nodeConditions.get(type);
+    const seen = me.node?.status?.conditions?.find((condition) => condition.type === type)?.status ?? status;
+    const lastTransitionTime = before?.status === status && seen === status ? before.lastTransitionTime : now;
+    return { type, status, lastHeartbeatTime: now, lastTransitionTime, reason, message };
+  });
+}
+
+export function nodeStatus(me: KubeletMemory, conditions: readonly Condition[]): NodeStatus {
+  const { machine, config } = me;
+  const hasVolumes = me.volumesInUse.size > 0 || (me.node?.status?.volumesInUse ?? []).length > 0;
+  return {
+    ...nodeCapacity(me),
+    conditions,
+    addresses: nodeAddresses(me),
+    daemonEndpoints: { kubeletEndpoint: { Port: config?.port ?? 10_250 } },
+    nodeInfo: {
+      machineID: machine?.machineId ?? '',
+      systemUUID: machine?.systemUuid ?? '',
+      bootID: machine?.bootId ?? '',
+      kernelVersion: machine?.kernelVersion ?? '',
+      osImage: machine?.osImage ?? '',
+      containerRuntimeVersion: 'containerd://2.2.1',
+      kubeletVersion: machine?.kubeletVersion ?? VERSION,
+      kubeProxyVersion: '',
+      operatingSystem: 'linux',
+      architecture: 'amd64',
+    },
+    ...(hasVolumes && { volumesInUse: [...me.volumesInUse] }),
+    images: [...me.images]
+      .sort((a, b) => b.sizeBytes - a.sizeBytes)
+      .slice(0, MAX_IMAGES)
+      .map(({ repoTags, repoDigests, sizeBytes }) => ({ names: [...repoDigests, ...repoTags], sizeBytes })),
+  };
+}
+
+/** Once the cloud has set the addresses, the kubelet leaves them as they are. So it does on a copied node. */
+function nodeAddresses({ config, copy, node, ip, host }: KubeletMemory): NonNullable<NodeStatus['addresses']> {
+  const known = node?.status?.addresses ?? [];
+  if ((config?.isInCloud === true || copy !== undefined) && known.length > 0) return known;
+  return [
+    ...(config?.nodeIps ?? [ip]).map((address) => ({ type: 'InternalIP', address })),
+    { type: 'Hostname', address: config?.hostname ?? host },
+  ];
+}
+
+/** Keeps pods away until the cloud controller manager has initialized the node. */
+export const UNINITIALIZED: Taint = {
+  key: 'node.cloudprovider.kubernetes.io/uninitialized',
+  value: 'true',
+  effect: 'NoSchedule',
+};
+
+/** The Node object that the kubelet registers. */
+export function initialNode(me: KubeletMemory, status: NodeStatus): Node {
+  const { config } = me;
+  const name = config?.nodeName ?? me.host;
+  const isInCloud = config?.isInCloud === true;
+  const taints = [...(config?.taints ?? []), ...(isInCloud ? [UNINITIALIZED] : [])];
+  const providerID = config?.providerId ?? '';
+  return {
+    apiVersion: 'v1',
+    kind: 'Node',
+    metadata: {
+      name,
+      labels: {
+        'beta.kubernetes.io/arch': 'amd64',
+        'beta.kubernetes.io/os': 'linux',
+        'kubernetes.io/arch': 'amd64',
+        'kubernetes.io/hostname': config?.hostname ?? name,
+        'kubernetes.io/os': 'linux',
+        ...config?.nodeLabels,
+      },
+      annotations: {
+        ...(isInCloud && { 'alpha.kubernetes.io/provided-node-ip': config.nodeIps.join() }),
+        'volumes.kubernetes.io/controller-managed-attach-detach': 'true',
+      },
+    },
+    spec: { ...(providerID !== '' && { providerID }), ...(taints.length > 0 && { taints }) },
+    status,
+  };
+}

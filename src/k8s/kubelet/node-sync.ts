@@ -1,0 +1,260 @@
+/**
+ * Keeps the Node object up to date: registers it once, reports its status after a change or every five minutes, and renews its Lease every ten seconds.
+ * @source pkg/kubelet/kubelet_node_status.go, staging/src/k8s.io/component-helpers/apimachinery/lease/controller.go
+ */
+
+import type { Io } from '../../kernel/io.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { formatMicroTime, formatTime } from '../../lib/time/time.ts';
+import { MILLISECOND, SECOND } from '../../lib/units.ts';
+import type { Condition, KubeObject, Node } from '../api/types.ts';
+import { apiRequest, readReply } from '../client/api-client.ts';
+import { klog } from '../client/klog.ts';
+import { hasDiskPressure } from './eviction.ts';
+import type { KubeletMemory } from './memory.ts';
+import { extendedResources, initialNode, nodeConditions, nodeStatus } from './node-status.ts';
+import { recordNodeEvent } from './record.ts';
+
+export interface NodeQuestion {
+  readonly for: 'node';
+  readonly node: 'register' | 'existing' | 'status' | 'lease-get' | 'lease-write';
+}
+
+const MAX_REGISTER_RETRY_MS = 7_000;
+const LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
+const LEASE_TIMEOUT_MS = 10_000;
+
+/** Retries until the API server accepts the node. */
+export function registerNode(me: KubeletMemory, io: Io): void {
+  if (me.client === undefined || me.registered || me.registering || me.config?.registerNode === false) return;
+  if (me.runtimeConditions.length === 0) return;
+  me.registering = true;
+  if (me.registerFailures === 0)
+    klog(io, 'I', 'kubelet_node_status.go:75', `"Attempting to register node" node="${me.config?.nodeName}"`);
+  const body = initialNode(me, nodeStatus(me, computeConditions(me, io)));
+  apiRequest(me.client, io, { method: 'POST', path: '/api/v1/nodes', body }, tagOf('register'), 10_000);
+}
+
+/** Computes the node's status, and reports it if it changed or the last report is too old. */
+export function syncNodeStatus(me: KubeletMemory, io: Io): void {
+  const conditions = computeConditions(me, io);
+  if (!me.registered) {
+    registerNode(me, io);
+    return;
+  }
+  // The only parts of a node's status that change: conditions, images and extended resources.
+  const extended = extendedResources(me);
+  let text = `${me.imagesVersion} ${JSON.stringify(extended)}`;
+  for (const { status, reason, message } of conditions) text += `|${status} ${reason} ${message}`;
+  for (const volume of me.volumesInUse) text += `|${volume}`;
+  const isOld = io.wallMs() - me.sentNodeStatusMs >= (me.config?.statusReportMs ?? 300_000);
+  const isKnown = text === me.sentNodeStatus && isSeen(me, conditions);
+  if ((isKnown && !isOld) || me.client === undefined || me.writingStatus) return;
+  const gone = Object.keys(extendedResources(me, 'allocatable')).filter((name) => extended[name] === undefined);
+  const known = nodeStatus(me, conditions);
+  const allocatable = { ...known.allocatable, ...Object.fromEntries(gone.map((name) => [name, null])) };
+  // A merge would confuse addresses of the same type. @source component-helpers/node/util/status.go fixupPatchForNodeStatusAddresses
+  const isDualStack = (me.config?.nodeIps.length ?? 0) > 1;
+  const addresses = isDualStack ? [...(known.addresses ?? []), { $patch: 'replace' }] : known.addresses;
+  const status = { ...known, addresses, allocatable };
+  me.writingStatus = true;
+  me.pendingNodeStatus = text;
+  const path = `/api/v1/nodes/${me.config?.nodeName}/status`;
+  apiRequest(
+    me.client,
+    io,
+    { method: 'PATCH', path, body: { status }, contentType: 'application/strategic-merge-patch+json' },
+    tagOf('status'),
+    10_000,
+  );
+}
+
+/** Whether the API shows the conditions that the kubelet reported. The node controller sets them to Unknown when reports stop. */
+function isSeen(me: KubeletMemory, conditions: readonly Condition[]): boolean {
+  const seen = me.node?.status?.conditions;
+  if (seen === undefined) return true;
+  return conditions.every(({ type, status }) => seen.some((other) => other.type === type && other.status === status));
+}
+
+export function renewLease(me: KubeletMemory, io: Io): void {
+  const { client, config } = me;
+  if (client === undefined || config === undefined || me.leaseBusy || !me.registered) return;
+  me.leaseBusy = true;
+  const name = config.nodeName;
+  const known = me.lease;
+  if (known === undefined && me.leaseMissing) {
+    const body = leaseOf(me, io, {
+      apiVersion: 'coordination.k8s.io/v1',
+      kind: 'Lease',
+      metadata: { name, namespace: 'kube-node-lease' },
+    });
+    apiRequest(client, io, { method: 'POST', path: LEASES, body }, tagOf('lease-write'), LEASE_TIMEOUT_MS);
+  } else if (known === undefined) {
+    apiRequest(client, io, { method: 'GET', path: `${LEASES}/${name}` }, tagOf('lease-get'), LEASE_TIMEOUT_MS);
+  } else {
+    apiRequest(
+      client,
+      io,
+      { method: 'PUT', path: `${LEASES}/${name}`, body: leaseOf(me, io, known) },
+      tagOf('lease-write'),
+      LEASE_TIMEOUT_MS,
+    );
+  }
+}
+
+/** Handles a reply about the Node or its Lease. */
+export function nodeAnswered(me: KubeletMemory, io: Io, { node }: NodeQuestion, event: KernelEvent): void {
+  if (node === 'register' || node === 'existing') registrationAnswered(me, io, node, event);
+  else if (node === 'status') statusAnswered(me, io, event);
+  else leaseAnswered(me, io, node, event);
+}
+
+function registrationAnswered(me: KubeletMemory, io: Io, step: 'register' | 'existing', event: KernelEvent): void {
+  const reply = readReply(event);
+  const name = me.config?.nodeName ?? '';
+  if (!reply.ok && reply.status === 409 && step === 'register' && me.client !== undefined) {
+    apiRequest(me.client, io, { method: 'GET', path: `/api/v1/nodes/${name}` }, tagOf('existing'), 10_000);
+    return;
+  }
+  me.registering = false;
+  if (!reply.ok) {
+    const delayMs = Math.min(MAX_REGISTER_RETRY_MS, 100 * 2 ** Math.min(me.registerFailures++, 10));
+    klog(
+      io,
+      'E',
+      'kubelet_node_status.go:107',
+      `"Unable to register node with API server" err=${JSON.stringify(reply.error)} node="${name}"`,
+    );
+    io.setTimer('register', delayMs * MILLISECOND, { type: 'REGISTER' });
+    return;
+  }
+  me.registered = true;
+  me.registerFailures = 0;
+  if (step === 'existing') {
+    const { status } = reply.body as Node;
+    for (const condition of status?.conditions ?? []) me.nodeConditions.set(condition.type, condition);
+    klog(io, 'I', 'kubelet_node_status.go:124', `"Node was previously registered" node="${name}"`);
+  }
+  klog(io, 'I', 'kubelet_node_status.go:78', `"Successfully registered node" node="${name}"`);
+  io.note(`node ${name} has registered`);
+  syncNodeStatus(me, io);
+  renewLease(me, io);
+}
+
+function statusAnswered(me: KubeletMemory, io: Io, event: KernelEvent): void {
+  me.writingStatus = false;
+  const reply = readReply(event);
+  if (reply.ok) {
+    me.sentNodeStatus = me.pendingNodeStatus;
+    me.sentNodeStatusMs = io.wallMs();
+    me.statusFailures = 0;
+    return;
+  }
+  klog(
+    io,
+    'E',
+    'kubelet_node_status.go:549',
+    `"Error updating node status, will retry" err=${JSON.stringify(`error getting node "${me.config?.nodeName}": ${reply.error}`)}`,
+  );
+  if (reply.status === 404) {
+    // The Node object was deleted. A kubelet registers its node only when it starts.
+    me.sentNodeStatus = '';
+    return;
+  }
+  if (++me.statusFailures < 5) syncNodeStatus(me, io);
+  else me.statusFailures = 0;
+}
+
+function leaseAnswered(me: KubeletMemory, io: Io, step: 'lease-get' | 'lease-write', event: KernelEvent): void {
+  me.leaseBusy = false;
+  const reply = readReply(event);
+  if (reply.ok) {
+    me.lease = reply.body as KubeObject;
+    me.leaseMissing = false;
+    me.leaseFailures = 0;
+    if (step === 'lease-get') renewLease(me, io);
+    return;
+  }
+  me.lease = undefined;
+  me.leaseMissing = reply.status === 404;
+  me.leaseFailures++;
+  if (me.leaseMissing && step === 'lease-get') {
+    renewLease(me, io);
+    return;
+  }
+  const intervalMs = Math.min(7_000, 200 * 2 ** Math.min(me.leaseFailures - 1, 6));
+  klog(
+    io,
+    'E',
+    'controller.go:145',
+    `"Failed to ensure lease exists, will retry" err=${JSON.stringify(reply.error)} interval="${intervalMs < 1_000 ? `${intervalMs}ms` : `${intervalMs / 1_000}s`}"`,
+  );
+  io.setTimer('lease', intervalMs * MILLISECOND, { type: 'RENEW_LEASE' });
+}
+
+function leaseOf(me: KubeletMemory, io: Io, known: KubeObject): KubeObject {
+  const { node, config } = me;
+  const ownerReferences =
+    node === undefined
+      ? undefined
+      : [{ apiVersion: 'v1', kind: 'Node', name: node.metadata.name, uid: node.metadata.uid ?? '' }];
+  return {
+    ...known,
+    metadata: { ...known.metadata, ...(ownerReferences === undefined ? {} : { ownerReferences }) },
+    spec: {
+      holderIdentity: config?.nodeName,
+      leaseDurationSeconds: config?.leaseSeconds ?? 40,
+      renewTime: formatMicroTime(io.wallMs() * 1_000 + (io.now % 1_000)),
+    },
+  };
+}
+
+/** Stores the conditions, and records an event when the node becomes Ready or NotReady. */
+function computeConditions(me: KubeletMemory, io: Io): Condition[] {
+  const conditions = nodeConditions(me, io, hasDiskPressure(me, io));
+  for (const condition of conditions) {
+    const before = me.nodeConditions.get(condition.type);
+    me.nodeConditions.set(condition.type, condition);
+    const seen = me.node?.status?.conditions?.find(({ type }) => type === condition.type);
+    if (before?.status === condition.status && seen?.status !== 'Unknown') continue;
+    const event = CONDITION_EVENTS[condition.type]?.[condition.status === 'True' ? 0 : 1];
+    // A kubelet that has just started is not Ready yet, which deserves no event.
+    if (event === undefined || (before === undefined && condition.type === 'Ready' && condition.status === 'False'))
+      continue;
+    klog(
+      io,
+      'I',
+      'kubelet_node_status.go:690',
+      `"Recording event message for node" node="${me.config?.nodeName}" event="${event}"`,
+    );
+    recordNodeEvent(me, io, 'Normal', event, `Node ${me.config?.nodeName} status is now: ${event}`);
+    if (condition.type === 'Ready' && condition.status === 'False')
+      klog(
+        io,
+        'I',
+        'setters.go:618',
+        `"Node became not ready" node="${me.config?.nodeName}" condition=${JSON.stringify({ ...condition, lastHeartbeatTime: formatTime(io.wallMs()) })}`,
+      );
+  }
+  return conditions;
+}
+
+const CONDITION_EVENTS: Readonly<Record<string, readonly [string, string]>> = {
+  MemoryPressure: ['NodeHasInsufficientMemory', 'NodeHasSufficientMemory'],
+  DiskPressure: ['NodeHasDiskPressure', 'NodeHasNoDiskPressure'],
+  PIDPressure: ['NodeHasInsufficientPID', 'NodeHasSufficientPID'],
+  Ready: ['NodeReady', 'NodeNotReady'],
+};
+
+/** Cached, because thousands of requests carry the same tags. */
+const TAGS = new Map<string, NodeQuestion>();
+function tagOf(node: NodeQuestion['node']): NodeQuestion {
+  let tag = TAGS.get(node);
+  if (tag === undefined) {
+    tag = Object.freeze({ for: 'node', node });
+    TAGS.set(node, tag);
+  }
+  return tag;
+}
+
+export const NODE_PERIOD_US = 10 * SECOND;

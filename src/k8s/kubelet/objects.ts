@@ -1,0 +1,138 @@
+/** Reads the ConfigMaps, Secrets, claims and tokens that pods use, and refreshes them while they are mounted. */
+
+import type { Io } from '../../kernel/io.ts';
+import { SECOND } from '../../lib/units.ts';
+import type { Service } from '../api/types.ts';
+import { apiRequest } from '../client/api-client.ts';
+import type { EnvironmentView } from './containers/environment.ts';
+import type { KubeletMemory } from './memory.ts';
+import type { PodWorker } from './pods/worker.ts';
+import { growingClaims } from './volumes/remote-growth.ts';
+import { mountRemoteVolumes } from './volumes/remote-mount.ts';
+import { refreshedObjects, tokenSource } from './volumes/volumes.ts';
+
+/** What the object was requested for: the pod's volumes (`''`), a container's environment, or a refresh. */
+export interface ObjectQuestion {
+  readonly for: 'object';
+  readonly object: string;
+  readonly uid: string;
+  readonly purpose: string;
+}
+
+export const ROOT_CA = 'configmap/kube-root-ca.crt';
+const ROOT_CA_MS = 60_000;
+const REFRESH_US = 60 * SECOND;
+export const VOLUMES = '';
+export const REFRESH = '*';
+
+export function environmentView(me: KubeletMemory, pod: PodWorker): EnvironmentView {
+  const hostIps = me.config?.nodeIps ?? [me.ip];
+  return {
+    nodeName: me.config?.nodeName ?? '',
+    hostIps,
+    podIps: pod.pod.spec.hostNetwork === true ? hostIps : [pod.ip, ...pod.additionalIps],
+    objects: pod.objects,
+    services: pod.isStatic ? [] : ([...me.informers.services.objects.values()] as Service[]),
+    nodeCpuMillis: me.machine?.cpuMillis ?? 0,
+    nodeMemoryBytes: me.machine?.memoryBytes ?? 0,
+    images: me.images,
+    seccompDefault: me.config?.seccompDefault === true,
+  };
+}
+
+/** Requests all of them. After the last reply, the volumes or the container continue. */
+export function fetchObjects(
+  me: KubeletMemory,
+  io: Io,
+  pod: PodWorker,
+  names: readonly string[],
+  container = VOLUMES,
+): void {
+  let asked = false;
+  for (const name of new Set(names)) {
+    const key = `${container}|${name}`;
+    if (pod.wanted.has(key)) {
+      asked = true;
+      continue;
+    }
+    const known = name === ROOT_CA ? me.rootCas.get(pod.pod.metadata.namespace ?? '') : undefined;
+    if (known !== undefined && io.wallMs() - known.atMs < ROOT_CA_MS) {
+      pod.objects.set(name, known.object);
+      continue;
+    }
+    asked = true;
+    pod.wanted.add(key);
+    ask(me, io, pod, name, container);
+  }
+  if (!asked && container === VOLUMES) volumesRead(me, io, pod);
+}
+
+/** All objects are there: mounts the volumes that need requests to others. */
+export function volumesRead(me: KubeletMemory, io: Io, pod: PodWorker): void {
+  const result = mountRemoteVolumes(me, io, pod);
+  if (result !== undefined) pod.next.push(result);
+}
+
+function changingObjects(pod: PodWorker): string[] {
+  return [...refreshedObjects(pod.pod), ...growingClaims(pod)];
+}
+
+/** Refreshes mounted ConfigMaps and Secrets, and claims that may grow, about once a minute. */
+export function armRefresh(io: Io, pod: PodWorker): void {
+  if (changingObjects(pod).length === 0) return;
+  const delayUs = REFRESH_US * (1 + io.random() / 2);
+  io.setTimer(`pod/${pod.uid}/refresh`, delayUs, { type: 'REFRESH_OBJECTS', uid: pod.uid });
+}
+
+export function refreshObjects(me: KubeletMemory, io: Io, pod: PodWorker): void {
+  if (pod.state === 'Terminating' || pod.state === 'Terminated') return;
+  fetchObjects(me, io, pod, changingObjects(pod), REFRESH);
+  armRefresh(io, pod);
+}
+
+export function refreshToken(me: KubeletMemory, io: Io, pod: PodWorker, object: string): void {
+  if (pod.state === 'Terminating' || pod.state === 'Terminated') return;
+  fetchObjects(me, io, pod, [object], REFRESH);
+}
+
+function ask(me: KubeletMemory, io: Io, pod: PodWorker, object: string, purpose: string): void {
+  const tag: ObjectQuestion = { for: 'object', object, uid: pod.uid, purpose };
+  if (me.client === undefined) {
+    io.setTimer(`object/${pod.uid}/${object}`, 0, {
+      type: 'REPLY',
+      tag,
+      ok: false,
+      error: 'kubernetes client is not set',
+    });
+    return;
+  }
+  const { namespace = 'default' } = pod.pod.metadata;
+  const [kind, ...rest] = object.split('/');
+  if (kind !== 'token') {
+    const place = kind === 'persistentvolume' ? '' : `/namespaces/${namespace}`;
+    const name = rest.join('/');
+    const path =
+      kind === 'runtimeclass' ? `/apis/node.k8s.io/v1/runtimeclasses/${name}` : `/api/v1${place}/${kind}s/${name}`;
+    apiRequest(me.client, io, { method: 'GET', path }, tag, 10_000);
+    return;
+  }
+  const { audience, expirationSeconds } = tokenSource(pod.pod, object);
+  const account = pod.pod.spec.serviceAccountName ?? 'default';
+  const body = {
+    apiVersion: 'authentication.k8s.io/v1',
+    kind: 'TokenRequest',
+    metadata: {},
+    spec: {
+      audiences: audience === undefined || audience === '' ? [] : [audience],
+      expirationSeconds,
+      boundObjectRef: { apiVersion: 'v1', kind: 'Pod', name: pod.pod.metadata.name, uid: pod.uid },
+    },
+  };
+  apiRequest(
+    me.client,
+    io,
+    { method: 'POST', path: `/api/v1/namespaces/${namespace}/serviceaccounts/${account}/token`, body },
+    tag,
+    10_000,
+  );
+}

@@ -1,0 +1,122 @@
+/**
+ * Pod admission on the node. The scheduler may have used outdated data, or have been bypassed with `spec.nodeName`.
+ * @source pkg/kubelet/lifecycle/predicate.go
+ */
+import { matchesRequiredNodeAffinity } from '../../api/pods/node-selector.ts';
+import { type Amounts, podRequests } from '../../api/pods/pod-resources.ts';
+import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
+import type { Container, PodSpec } from '../../api/types.ts';
+import type { KubeletMemory } from '../memory.ts';
+import { nodeCapacity } from '../node-status.ts';
+import { forbiddenSysctl } from './sysctls.ts';
+import type { PodWorker } from './worker.ts';
+
+export interface Rejection {
+  readonly reason: string;
+  readonly message: string;
+}
+
+export function admit(me: KubeletMemory, worker: PodWorker): Rejection | undefined {
+  const others = othersThan(me, worker);
+  return (
+    resources(me, worker, others) ??
+    affinity(me, worker) ??
+    ports(worker, others) ??
+    diskPressure(me, worker) ??
+    sysctls(me, worker)
+  );
+}
+
+function sysctls({ config, copy }: KubeletMemory, { pod }: PodWorker): Rejection | undefined {
+  // A dump does not say what the kubelets of the real cluster allow.
+  const message = forbiddenSysctl(pod, copy === undefined ? (config?.allowedUnsafeSysctls ?? []) : ['*']);
+  return message === undefined ? undefined : { reason: 'SysctlForbidden', message };
+}
+
+/** Why the pod's current requests do not fit on the node; undefined if they fit. */
+export function lackingResources(me: KubeletMemory, worker: PodWorker): Rejection | undefined {
+  return resources(me, worker, othersThan(me, worker));
+}
+
+function othersThan(me: KubeletMemory, worker: PodWorker): PodWorker[] {
+  return [...me.pods.values()].filter((other) => other !== worker && !other.finished && other.verdict === undefined);
+}
+
+function resources(me: KubeletMemory, worker: PodWorker, others: readonly PodWorker[]): Rejection | undefined {
+  const { allocatable } = nodeCapacity(me);
+  const maxPods = me.config?.maxPods ?? 110;
+  if (others.length + 1 > maxPods) return lacking('pods', 1, others.length, maxPods);
+  const wanted = podRequests(worker.pod.spec);
+  const used: Record<string, number> = {};
+  for (const other of others) add(used, podRequests(specInForce(other)));
+  for (const resource of Object.keys(wanted)) {
+    const amount = wanted[resource] ?? 0;
+    const quantity = allocatable[resource];
+    if (quantity === undefined && resource !== 'cpu' && resource !== 'memory') continue;
+    const capacity = resource === 'cpu' ? quantityMilliValue(quantity ?? 0) : quantityValue(quantity ?? 0);
+    if (amount > 0 && amount + (used[resource] ?? 0) > capacity) {
+      // Critical pods are admitted even if their resources do not fit.
+      if (isCritical(worker)) continue;
+      return lacking(resource, amount, used[resource] ?? 0, capacity);
+    }
+  }
+  return undefined;
+}
+
+function specInForce({ pod: { spec }, granted }: PodWorker): PodSpec {
+  if (granted === undefined) return spec;
+  const inForce = (container: Container) => ({ ...container, resources: granted.get(container.name) });
+  return { ...spec, containers: spec.containers.map(inForce), initContainers: spec.initContainers?.map(inForce) };
+}
+
+function lacking(resource: string, requested: number, used: number, capacity: number): Rejection {
+  const message = `Node didn't have enough resource: ${resource}, requested: ${requested}, used: ${used}, capacity: ${capacity}`;
+  return { reason: `OutOf${resource}`, message };
+}
+
+function affinity(me: KubeletMemory, { pod, isStatic }: PodWorker): Rejection | undefined {
+  const { node } = me;
+  return isStatic || node?.metadata.labels === undefined || matchesRequiredNodeAffinity(pod.spec, node)
+    ? undefined
+    : {
+        reason: 'NodeAffinity',
+        message: "Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector",
+      };
+}
+
+function ports(worker: PodWorker, others: readonly PodWorker[]): Rejection | undefined {
+  const wanted = hostPorts(worker);
+  if (wanted.size === 0) return undefined;
+  for (const other of others) {
+    if (other.state === 'Terminating' || other.state === 'Terminated') continue;
+    for (const port of hostPorts(other))
+      if (wanted.has(port))
+        return {
+          reason: 'NodePorts',
+          message: "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports",
+        };
+  }
+  return undefined;
+}
+
+/** @source pkg/kubelet/eviction/eviction_manager.go Admit */
+function diskPressure(me: KubeletMemory, worker: PodWorker): Rejection | undefined {
+  if (me.nodeConditions.get('DiskPressure')?.status !== 'True' || isCritical(worker)) return undefined;
+  return { reason: 'Evicted', message: 'The node had condition: [DiskPressure]. ' };
+}
+
+export function isCritical({ pod, isStatic }: PodWorker): boolean {
+  return isStatic || (pod.spec.priority ?? 0) >= 2_000_000_000;
+}
+
+function hostPorts({ pod }: PodWorker): Set<string> {
+  const used = new Set<string>();
+  for (const container of pod.spec.containers)
+    for (const { hostPort, protocol = 'TCP' } of container.ports ?? [])
+      if (hostPort !== undefined && hostPort > 0) used.add(`${protocol}:${hostPort}`);
+  return used;
+}
+
+function add(to: Record<string, number>, amounts: Amounts): void {
+  for (const resource of Object.keys(amounts)) to[resource] = (to[resource] ?? 0) + (amounts[resource] ?? 0);
+}

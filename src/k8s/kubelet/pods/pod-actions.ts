@@ -1,0 +1,317 @@
+/** Actions of the pod statechart: set up volumes, create the sandbox, start the containers in order, and stop them. */
+
+import type { Io } from '../../../kernel/io.ts';
+import { klog } from '../../client/klog.ts';
+import { graceOf } from '../containers/container-actions.ts';
+import { runtimeClassOf, sandboxConfig, writePodFiles } from '../containers/container-config.ts';
+import { runContainer } from '../containers/run-container-chart.ts';
+import type { KubeletMemory } from '../memory.ts';
+import { armRefresh, environmentView, fetchObjects, volumesRead } from '../objects.ts';
+import { recordPodEvent } from '../record.ts';
+import { criRequest } from '../runtime.ts';
+import { unmountsRemotely } from '../volumes/remote-unmount.ts';
+import { pullSecrets, setUpVolumes, type VolumeProblem, volumeObjects } from '../volumes/volumes.ts';
+import type { PodContext } from './pod.machine.ts';
+import { restartsAfter } from './pod-status.ts';
+import {
+  type ContainerEvent,
+  type ContainerWorker,
+  containerSpec,
+  instanceId,
+  isBlockedByPostStart,
+  type PodWorker,
+  wantsAllRestarted,
+} from './worker.ts';
+
+/** Reads the objects that volumes and image pulls need, then sets up the volumes. */
+export function prepareVolumes({ me, io, pod }: PodContext): void {
+  const names = [...volumeObjects(pod.pod), ...pullSecrets(pod.pod), ...runtimeClassOf(pod.pod)];
+  if (names.length === 0) volumesRead(me, io, pod);
+  else fetchObjects(me, io, pod, names);
+}
+
+export function runSandbox(context: PodContext): void {
+  const { me, io, pod } = context;
+  if (pod.sandboxId === '' && needsNoSandbox(pod)) {
+    pod.finished = true;
+    pod.next.push({ type: 'ALL_DONE' });
+    return;
+  }
+  if (!pod.mounted && !mount(context)) return;
+  if (pod.sandboxId !== '') {
+    pod.next.push({ type: 'SANDBOX_READY' });
+    return;
+  }
+  reportPullSecrets(context);
+  const network = me.runtimeConditions.find(({ type }) => type === 'NetworkReady');
+  if (pod.pod.spec.hostNetwork !== true && network?.status === false) {
+    const why = `container runtime network not ready: NetworkReady=false reason:${network.reason} message:${network.message}`;
+    recordPodEvent(me, io, pod, 'Warning', 'NetworkNotReady', `network is not ready: ${why}`);
+    pod.next.push({ type: 'NETWORK_NOT_READY' });
+    return;
+  }
+  const config = me.config;
+  if (config === undefined) return;
+  pod.sandboxAttempt++;
+  criRequest<'RunPodSandbox'>(io, { method: 'RunPodSandbox', config: sandboxConfig(pod, config) }, { uid: pod.uid });
+}
+
+/** Missing pull secrets are only a warning, because the image may be public. */
+function reportPullSecrets({ me, io, pod }: PodContext): void {
+  const missing = pullSecrets(pod.pod).filter((name) => typeof pod.objects.get(name) !== 'object');
+  if (missing.length === 0) return;
+  const names = missing.map((name) => name.slice('secret/'.length)).join(', ');
+  const message = `Unable to retrieve some image pull secrets (${names}); attempting to pull the image may not succeed.`;
+  recordPodEvent(me, io, pod, 'Warning', 'FailedToRetrieveImagePullSecret', message);
+}
+
+/** Writes the files that depend on the pod's address. */
+export function sandboxReady(me: KubeletMemory, io: Io, pod: PodWorker): void {
+  if (me.config === undefined) return;
+  for (const [reason, message] of writePodFiles(io, pod, me.config))
+    recordPodEvent(me, io, pod, 'Warning', reason, message);
+}
+
+/**
+ * Stops a sandbox, which frees its address. It keeps the logs of its containers until another sandbox is retired, and as long as it has the
+ * newest instance of a container, which holds the restart count.
+ * @source pkg/kubelet/kuberuntime/kuberuntime_gc.go evictSandboxes
+ */
+export function retireSandbox(io: Io, pod: PodWorker, id: string): void {
+  pod.oldSandboxes.push(id);
+  criRequest<'StopPodSandbox'>(io, { method: 'StopPodSandbox', id }, { detail: 'old' });
+  const unused = pod.oldSandboxes
+    .slice(0, -1)
+    .filter((old) => !pod.containers.some(({ current }) => current?.sandboxId === old));
+  for (const old of unused) {
+    pod.oldSandboxes.splice(pod.oldSandboxes.indexOf(old), 1);
+    criRequest<'RemovePodSandbox'>(io, { method: 'RemovePodSandbox', id: old });
+  }
+}
+
+/** Checks that the sandbox still exists, because an event about its end may have been missed. */
+export function checkSandbox(io: Io, { uid, sandboxId }: PodWorker): void {
+  if (sandboxId === '') return;
+  criRequest<'PodSandboxStatus'>(io, { method: 'PodSandboxStatus', id: sandboxId }, { uid, detail: sandboxId });
+}
+
+/** The sandbox died, and the pod's network and processes with it: the pod needs a new one. */
+export function forgetSandbox({ me, io, pod }: PodContext): void {
+  recordPodEvent(me, io, pod, 'Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.');
+  const old = pod.sandboxId;
+  pod.sandboxId = '';
+  pod.ip = '';
+  pod.additionalIps = [];
+  if (old !== '') {
+    retireSandbox(io, pod, old);
+  }
+  for (const container of pod.containers) tellContainerOf({ me, io, pod }, container, { type: 'RESET' });
+}
+
+/** Sends an event to a container. If its state changes, checks whether the next container can start. */
+export function tellContainerOf(context: PodContext, container: ContainerWorker, event: ContainerEvent): void {
+  if (runContainer({ ...context, container }, event)) progress(context);
+}
+
+/**
+ * Decides what to start next. Init containers run one after the other; a sidecar lets the next one begin once it has started. Then the main containers start in
+ * order, each after the one before it has started or failed to start.
+ */
+export function progress({ me, io, pod }: PodContext): void {
+  if (pod.sandboxId === '') return;
+  const isStarted = pod.state === 'PodInitializing' || pod.state === 'Running';
+  if (
+    isStarted &&
+    pod.containers.some((container) => container.state === 'Error' && wantsAllRestarted(pod, container))
+  ) {
+    pod.next.push({ type: 'RESTART_ALL' });
+    return;
+  }
+  if (pod.state === 'PodInitializing') {
+    for (const container of pod.containers) {
+      if (container.kind !== 'init' && container.kind !== 'sidecar') continue;
+      if (isInitialized(container)) continue;
+      if (container.kind === 'init' && container.state === 'Error') {
+        pod.finished = true;
+        pod.next.push({ type: 'ALL_DONE' });
+      } else if (mayStart(container)) tellContainerOf({ me, io, pod }, container, { type: 'START' });
+      return;
+    }
+    pod.next.push({ type: 'INITIALIZED' });
+    return;
+  }
+  if (pod.state !== 'Running') return;
+  for (const container of pod.containers) {
+    if (container.kind === 'init' || container.kind === 'sidecar') continue;
+    if (isBeingStarted(container)) return;
+    if (!mayStart(container)) continue;
+    tellContainerOf({ me, io, pod }, container, { type: 'START' });
+    return;
+  }
+  const mains = pod.containers.filter(({ kind }) => kind === 'main');
+  if (!pod.finished && mains.every(({ state }) => state === 'Completed' || state === 'Error')) {
+    pod.finished = true;
+    pod.next.push({ type: 'ALL_DONE' });
+  }
+}
+
+/** Stops the containers, then the sidecars in reverse order. A second call shortens the grace period of those still terminating. */
+export function stopContainers(context: PodContext): void {
+  const { io, pod } = context;
+  io.clearTimer(`pod/${pod.uid}/refresh`);
+  const graceSeconds = graceOf(pod);
+  for (const container of pod.containers)
+    if (container.state === 'Stopping') shortenGracePeriod(io, pod, container, graceSeconds);
+  continueStop(context);
+}
+
+/** Stops the next running containers, or the sandbox if there are none. */
+export function continueStop({ me, io, pod }: PodContext): void {
+  if (pod.stopped) return;
+  const graceSeconds = graceOf(pod);
+  const running = pod.containers.filter(isAlive);
+  const mains = running.filter(({ kind }) => kind !== 'sidecar');
+  const batch = mains.length > 0 ? mains : running.slice(-1);
+  if (batch.length === 0) {
+    pod.next.push({ type: 'CONTAINERS_STOPPED' });
+    return;
+  }
+  for (const container of batch) {
+    const runs = container.state === 'Running' && container.current?.state === 'CONTAINER_RUNNING';
+    if (runs || container.state === 'PostStartHook')
+      tellContainerOf({ me, io, pod }, container, { type: 'KILL', message: '', graceSeconds });
+    else if (container.state !== 'Stopping') {
+      // It was created but not seen running yet, so its state is relisted first.
+      me.relist.add(pod.uid);
+      armRelist(me, io);
+    }
+  }
+}
+
+export function stopSandbox({ io, pod }: PodContext): void {
+  criRequest<'StopPodSandbox'>(io, { method: 'StopPodSandbox', id: pod.sandboxId }, { uid: pod.uid });
+}
+
+export function lookAgain({ me, io, pod }: PodContext): void {
+  if (pod.stopped) return;
+  pod.stopped = true;
+  const look = { type: 'POD_TIMER', uid: pod.uid, name: 'SEEN_STOPPED' };
+  io.setTimer(`pod/${pod.uid}/look`, untilRelistMs(me, io) * 1_000, look);
+}
+
+export function finishStop({ me, io, pod }: PodContext): void {
+  pod.finished = true;
+  klog(
+    io,
+    'I',
+    'kubelet.go:2529',
+    `"Pod has been terminated and does not have container(s) running" pod="${pod.key}" podUID="${pod.uid}"`,
+  );
+  me.dirty.add(pod.uid);
+}
+
+/** Marks the pod for the status manager, which deletes its API object. */
+export function confirmEnd({ me, pod }: PodContext): void {
+  me.dirty.add(pod.uid);
+}
+
+/** Unmounts the volumes. The API object stays until that is done. */
+export function cleanedUp(context: PodContext): void {
+  if (!unmountsRemotely(context.me, context.io, context.pod.uid)) return;
+  context.pod.cleaned = true;
+  confirmEnd(context);
+}
+
+/** Schedules a relist: at most one per second, and only after an event. */
+export function armRelist(me: KubeletMemory, io: Io): void {
+  if (me.relistArmed) return;
+  me.relistArmed = true;
+  io.setTimer('relist', untilRelistMs(me, io) * 1_000, { type: 'RELIST' });
+}
+
+/** Time until the next relist, of which there is one per second. */
+function untilRelistMs(me: KubeletMemory, io: Io): number {
+  const sinceMs = io.wallMs() - me.startedAtMs;
+  return 1_000 - (((sinceMs % 1_000) + 1_000) % 1_000);
+}
+
+/**
+ * Whether a pod that lost its sandbox needs no new one, because it has no container left to start: with the restart policy Never, as soon as any container was
+ * created; otherwise when all have finished.
+ * @source pkg/kubelet/kuberuntime/kuberuntime_manager.go computePodActions
+ */
+function needsNoSandbox({ pod, containers }: PodWorker): boolean {
+  if (pod.spec.restartPolicy === 'Never') return containers.some(({ current }) => current !== undefined);
+  return containers
+    .filter(({ kind }) => kind === 'main')
+    .every(
+      ({ name, kind, current }) =>
+        current?.state === 'CONTAINER_EXITED' && !restartsAfter(pod, containerSpec(pod, name), kind, current.exitCode),
+    );
+}
+
+function mount({ me, io, pod }: PodContext): boolean {
+  const problems = setUpVolumes(io, pod, environmentView(me, pod));
+  for (const { volume, operation, error } of problems)
+    recordPodEvent(me, io, pod, 'Warning', 'FailedMount', `${operation} failed for volume "${volume}" : ${error}`);
+  if (problems.length > 0) {
+    if (!isBeforeRootCa(pod, problems)) logProblem(io, pod, problems[0]!);
+    pod.mountFailures++;
+    pod.next.push({ type: 'VOLUMES_FAILED' });
+    return false;
+  }
+  pod.mounted = true;
+  pod.mountFailures = 0;
+  armRefresh(io, pod);
+  return true;
+}
+
+/**
+ * The first pods of a cluster start a second before the CA ConfigMap that they mount exists. kubeadm creates them later, so a real log has no such error, and
+ * here it would look like a fault.
+ */
+function isBeforeRootCa({ mountFailures }: PodWorker, problems: readonly VolumeProblem[]): boolean {
+  return mountFailures < 2 && problems.every(({ error }) => error === 'configmap "kube-root-ca.crt" not found');
+}
+
+function logProblem(io: Io, { pod, uid }: PodWorker, { volume, operation, error }: VolumeProblem): void {
+  const what = `${operation} failed for volume "${volume}" (UniqueName: "${uid}-${volume}")`;
+  klog(
+    io,
+    'E',
+    'nestedpendingoperations.go:348',
+    `Operation for "${volume}" failed. Error: ${what} pod "${pod.metadata.name}" (UID: "${uid}") : ${error}`,
+  );
+}
+
+function isInitialized({ kind, state, started }: ContainerWorker): boolean {
+  return kind === 'sidecar' ? started && state === 'Running' : state === 'Completed';
+}
+
+function mayStart({ state }: ContainerWorker): boolean {
+  return state === '' || state === 'ContainerCreating';
+}
+
+function isBeingStarted(container: ContainerWorker): boolean {
+  const { state } = container;
+  return state === 'Pulling' || state === 'Creating' || state === 'Starting' || isBlockedByPostStart(container);
+}
+
+const STATES_OF_LIFE: ReadonlySet<string> = new Set(['Starting', 'PostStartHook', 'Running', 'Stopping']);
+
+/** The container runs, or may turn out to run. */
+export function isAlive({ state, current }: ContainerWorker): boolean {
+  return STATES_OF_LIFE.has(state) || current?.state === 'CONTAINER_RUNNING';
+}
+
+/** Stops the container again, because its grace period was shortened. */
+function shortenGracePeriod(io: Io, pod: PodWorker, container: ContainerWorker, graceSeconds: number): void {
+  const id = instanceId(container);
+  const timeoutSeconds = Math.max(2, graceSeconds);
+  criRequest<'StopContainer'>(
+    io,
+    { method: 'StopContainer', id, timeoutSeconds },
+    { uid: pod.uid, container: container.name, detail: 'again' },
+    (timeoutSeconds + 120) * 1_000,
+  );
+}

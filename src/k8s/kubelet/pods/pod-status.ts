@@ -1,0 +1,336 @@
+/**
+ * Computes a pod's status from its containers and probes. Pure.
+ * @source pkg/kubelet/kubelet_pods.go generateAPIPodStatus, pkg/kubelet/status/generate.go, status_manager.go
+ */
+
+import { formatTime } from '../../../lib/time/time.ts';
+import { podQosClass } from '../../api/pods/pod-resources.ts';
+import type { CriContainer, CriImage } from '../../api/protocols/cri.ts';
+import type { Condition, Container, ContainerState, ContainerStatus, Pod, PodStatus } from '../../api/types.ts';
+import { canRestartAll, RESTARTING_ALL, restartAction, restarts } from '../containers/restart-policy.ts';
+import { podPhase } from './pod-phase.ts';
+import { type ContainerWorker, containerSpec, isBlockedByPostStart, type PodWorker, runtimeState } from './worker.ts';
+
+export interface StatusView {
+  readonly hostIps: readonly string[];
+  readonly nowMs: number;
+  readonly images: readonly CriImage[];
+}
+
+/** Whether a container that is not running must be started (again). */
+export function shouldRestart(pod: Pod, container: Container | undefined, { kind, current }: ContainerWorker): boolean {
+  if (pod.metadata.deletionTimestamp !== undefined) return false;
+  if (current === undefined || current.state === 'CONTAINER_CREATED') return true;
+  if (current.state !== 'CONTAINER_EXITED') return false;
+  if (kind === 'ephemeral') return false;
+  return restartsAfter(pod, container, kind, current.exitCode);
+}
+
+/** Whether the restart policy demands a restart after this exit code. */
+export function restartsAfter(pod: Pod, container: Container | undefined, kind: string, exitCode: number): boolean {
+  if (kind === 'sidecar') return true;
+  // A successful init container never restarts under its restart policy; only a restart rule can demand it.
+  if (kind === 'init' && exitCode === 0) return restartAction(container, exitCode) !== undefined;
+  return restarts(pod, container, exitCode);
+}
+
+export function podStatus(worker: PodWorker, view: StatusView): PodStatus {
+  const { pod } = worker;
+  const old = worker.status ?? pod.status;
+  const generation = pod.metadata.generation;
+  if (worker.rejected) return rejectedStatus(worker, old);
+  const initContainerStatuses = statusesOf(worker, view, (kind) => kind === 'init' || kind === 'sidecar');
+  const containerStatuses = statusesOf(worker, view, (kind) => kind === 'main');
+  const ephemeral = statusesOf(worker, view, (kind) => kind === 'ephemeral');
+  const all = [...initContainerStatuses, ...containerStatuses];
+  const isTerminal = worker.finished || worker.verdict !== undefined || worker.state === 'Terminated';
+  let phase: string = podPhase(pod, all, isTerminal && !worker.isStatic);
+  // While a container is replaced to change its image, the pod stays Running.
+  if (worker.containers.some(({ replaced }) => replaced) && !isTerminal) phase = 'Running';
+  if (worker.verdict !== undefined) phase = worker.verdict.phase;
+  const before = pod.status?.phase ?? old?.phase;
+  if (before === 'Failed' || before === 'Succeeded') phase = before;
+  // The scheduler counts a pod as gone once its phase is Failed or Succeeded, so a deleted pod keeps its phase until the kubelet has freed its resources.
+  else if (before !== undefined && worker.state === 'Terminating' && !isTerminal) phase = before;
+  const conditions = conditionsOf(worker, all, phase, old?.conditions ?? [], view.nowMs, generation);
+  // A pod whose containers have finished is no longer Ready, but keeps its phase until its sidecars and its sandbox have stopped.
+  if (worker.finished && worker.verdict === undefined && worker.state !== 'Terminated') phase = old?.phase ?? phase;
+  const keeps = old?.phase === phase ? old : undefined;
+  const reason = worker.verdict?.reason ?? keeps?.reason;
+  const message = worker.verdict?.message ?? keeps?.message;
+  const toIps = (addresses: readonly string[]) => addresses.map((ip) => ({ ip }));
+  const [hostIP = ''] = view.hostIps;
+  const podIps = pod.spec.hostNetwork === true ? view.hostIps : [worker.ip, ...worker.additionalIps];
+  const [podIP = ''] = podIps;
+  const hasIp = podIP !== '' && worker.sandboxAttempt >= 0;
+  return {
+    ...(generation === undefined ? {} : { observedGeneration: generation }),
+    phase,
+    conditions,
+    ...(message === undefined || message === '' ? {} : { message }),
+    ...(reason === undefined || reason === '' ? {} : { reason }),
+    hostIP,
+    hostIPs: toIps(view.hostIps),
+    ...(hasIp ? { podIP, podIPs: toIps(podIps) } : {}),
+    startTime: old?.startTime ?? formatTime(worker.startedAtMs),
+    ...(initContainerStatuses.length === 0 ? {} : { initContainerStatuses }),
+    containerStatuses,
+    ...(ephemeral.length === 0 ? {} : { ephemeralContainerStatuses: ephemeral }),
+    qosClass: pod.status?.qosClass ?? podQosClass(pod),
+  };
+}
+
+/** The pod never started, so its status consists of the reason for the rejection. @source pkg/kubelet/kubelet.go rejectPod */
+function rejectedStatus({ pod, verdict, startedAtMs }: PodWorker, old: PodStatus | undefined): PodStatus {
+  const { generation } = pod.metadata;
+  return {
+    ...(generation === undefined ? {} : { observedGeneration: generation }),
+    phase: 'Failed',
+    conditions: (pod.status?.conditions ?? []).filter(({ type }) => !OWN_CONDITIONS.has(type)),
+    ...(verdict && { reason: verdict.reason, message: verdict.message }),
+    startTime: old?.startTime ?? formatTime(startedAtMs),
+    qosClass: pod.status?.qosClass ?? podQosClass(pod),
+  };
+}
+
+function statusesOf(worker: PodWorker, view: StatusView, wanted: (kind: string) => boolean): ContainerStatus[] {
+  const statuses = worker.containers
+    .filter((container) => wanted(container.kind))
+    .map(
+      (container) =>
+        statusBefore(worker, container) ?? lastStatus(worker, container) ?? containerStatus(worker, container, view),
+    );
+  // Init containers keep their order; the others are sorted by name.
+  if (worker.containers.some(({ kind }) => kind === 'main' && wanted('main')))
+    statuses.sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
+  return statuses;
+}
+
+/** The previous status of a container whose change is not reported yet; undefined if the current one is reported. */
+function statusBefore(worker: PodWorker, container: ContainerWorker): ContainerStatus | undefined {
+  const isKept =
+    worker.state === 'Terminating' ? endsBeforeOthers(worker, container) : worker.containers.some(isBlockedByPostStart);
+  if (!isKept) return undefined;
+  const { initContainerStatuses = [], containerStatuses = [] } = worker.status ?? {};
+  const before = [...initContainerStatuses, ...containerStatuses].find(({ name }) => name === container.name);
+  // A postStart hook delays only the report that containers run.
+  return worker.state !== 'Terminating' && before?.state?.running !== undefined ? undefined : before;
+}
+
+/** What the API knows about an exited container that the runtime has removed. @source pkg/kubelet/kubelet_pods.go convertToAPIContainerStatuses */
+function lastStatus({ pod }: PodWorker, { current, name }: ContainerWorker): ContainerStatus | undefined {
+  if (current !== undefined) return undefined;
+  const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
+  return [...initContainerStatuses, ...containerStatuses].find(
+    (status) => status.name === name && status.state?.terminated !== undefined,
+  );
+}
+
+/** While a pod terminates, exited containers are still reported as running until all have exited: `2/2 Terminating`. */
+function endsBeforeOthers({ containers }: PodWorker, { current }: ContainerWorker): boolean {
+  return (
+    current?.state === 'CONTAINER_EXITED' && containers.some((other) => other.current?.state === 'CONTAINER_RUNNING')
+  );
+}
+
+function containerStatus(
+  { pod, containers, granted }: PodWorker,
+  worker: ContainerWorker,
+  { images }: StatusView,
+): ContainerStatus {
+  const spec = containerSpec(pod, worker.name);
+  const { current, previous, waiting } = worker;
+  let state: ContainerState;
+  let lastState: ContainerState = {};
+  if (current === undefined) {
+    const hasInit = worker.kind !== 'ephemeral' && containers.some(({ kind }) => kind === 'init' || kind === 'sidecar');
+    state = {
+      waiting: waiting === undefined ? { reason: hasInit ? 'PodInitializing' : 'ContainerCreating' } : named(waiting),
+    };
+  } else if (current.reason === RESTARTING_ALL) {
+    state = { waiting: { reason: current.reason, message: current.message } };
+    lastState = endedState(current);
+  } else {
+    state = runtimeState(current, formatTime);
+    if (previous !== undefined) lastState = endedState(previous);
+    if (waiting !== undefined && current.state !== 'CONTAINER_RUNNING' && shouldRestart(pod, spec, worker)) {
+      if (state.terminated !== undefined) lastState = state;
+      state = { waiting: named(waiting) };
+    }
+  }
+  const isRunning = state.running !== undefined;
+  const isDone = worker.kind === 'init' && state.terminated?.exitCode === 0;
+  const image = current === undefined ? undefined : images.find(({ id }) => id === current.config.imageRef);
+  return {
+    name: worker.name,
+    state,
+    lastState,
+    // An init container is ready once it has succeeded, a sidecar while it runs.
+    ready: worker.kind === 'init' ? isDone : isRunning && worker.ready,
+    restartCount: Math.max(0, current?.config.attempt ?? worker.attempt),
+    image: image?.repoTags[0] ?? spec?.image ?? '',
+    imageID: current === undefined ? '' : (image?.repoDigests[0] ?? current.config.imageRef),
+    ...(current === undefined ? {} : { containerID: `containerd://${current.id}` }),
+    started: isRunning && worker.started,
+    ...resourcesOf(granted?.get(worker.name) ?? spec?.resources, current),
+    ...mountsOf(spec),
+  };
+}
+
+/** The runtime knows nothing about a removed container, so its times are missing. */
+function endedState(container: CriContainer): ContainerState {
+  const { exitCode, reason, message } = container;
+  return reason === RESTARTING_ALL
+    ? { terminated: { exitCode, reason, message } }
+    : runtimeState(container, formatTime);
+}
+
+function named({ reason, message }: { readonly reason: string; readonly message: string }) {
+  return message === '' ? { reason } : { reason, message };
+}
+
+function resourcesOf(resources: Container['resources'], current: CriContainer | undefined): object {
+  if (current === undefined) return {};
+  const requests = resources?.requests;
+  return {
+    ...(requests === undefined ? {} : { allocatedResources: requests }),
+    resources: resources ?? {},
+    ...(current.startedAtMs === 0 ? {} : { user: { linux: linuxUser(current) } }),
+  };
+}
+
+function linuxUser({ user }: CriContainer): object {
+  const { uid, gid, groups } = user ?? { uid: 0, gid: 0, groups: [0] };
+  return { gid, supplementalGroups: groups, uid };
+}
+
+function mountsOf(spec: Container | undefined): object {
+  if (spec?.volumeMounts === undefined || spec.volumeMounts.length === 0) return {};
+  return {
+    volumeMounts: spec.volumeMounts.map(({ name, mountPath, readOnly }) => ({
+      name,
+      mountPath,
+      ...(readOnly === true ? { readOnly: true, recursiveReadOnly: 'Disabled' } : {}),
+    })),
+  };
+}
+
+/** Condition types that only the kubelet writes once a pod is bound. */
+export const OWN_CONDITIONS: ReadonlySet<string> = new Set([
+  'PodReadyToStartContainers',
+  'Initialized',
+  'Ready',
+  'ContainersReady',
+  'PodScheduled',
+  'PodResizePending',
+  'AllContainersRestarting',
+]);
+
+type Bare = Pick<Condition, 'type' | 'status' | 'reason' | 'message'>;
+
+function conditionsOf(
+  worker: PodWorker,
+  statuses: readonly ContainerStatus[],
+  phase: string,
+  old: readonly Condition[],
+  nowMs: number,
+  generation: number | undefined,
+): Condition[] {
+  const { pod } = worker;
+  const foreign = (pod.status?.conditions ?? []).filter(
+    ({ type }) => !OWN_CONDITIONS.has(type) && !worker.extraConditions.some((extra) => extra.type === type),
+  );
+  const containersReady = containersReadyCondition(worker, statuses, phase);
+  const own: Bare[] = [
+    {
+      type: 'PodReadyToStartContainers',
+      status: worker.sandboxId === '' || worker.state === 'Terminated' ? 'False' : 'True',
+    },
+    initializedCondition(worker, statuses, phase),
+    readyCondition(pod, containersReady, foreign),
+    containersReady,
+    { type: 'PodScheduled', status: 'True' },
+    ...(canRestartAll(pod) ? [allRestartingCondition(worker, phase)] : []),
+  ];
+  return [
+    ...foreign,
+    ...worker.extraConditions,
+    ...own.map((condition) => {
+      const before = old.find(({ type }) => type === condition.type);
+      const isSame = before?.status === condition.status && before.lastTransitionTime !== undefined;
+      return {
+        type: condition.type,
+        ...(generation === undefined ? {} : { observedGeneration: generation }),
+        status: condition.status,
+        lastProbeTime: null,
+        lastTransitionTime: isSame ? before.lastTransitionTime : formatTime(nowMs),
+        ...(condition.reason === undefined ? {} : { reason: condition.reason }),
+        ...(condition.message === undefined ? {} : { message: condition.message }),
+      };
+    }),
+  ];
+}
+
+function containersReadyCondition(worker: PodWorker, statuses: readonly ContainerStatus[], phase: string): Bare {
+  const type = 'ContainersReady';
+  if (phase === 'Succeeded') return { type, status: 'False', reason: 'PodCompleted' };
+  if (phase === 'Failed') return { type, status: 'False', reason: 'PodFailed' };
+  const unready = worker.containers
+    .filter(({ kind }) => kind === 'sidecar' || kind === 'main')
+    .filter(({ name }) => statuses.find((status) => status.name === name)?.ready !== true)
+    .map(({ name }) => name);
+  if (unready.length === 0) return { type, status: 'True' };
+  return {
+    type,
+    status: 'False',
+    reason: 'ContainersNotReady',
+    message: `containers with unready status: [${unready.join(' ')}]`,
+  };
+}
+
+function readyCondition(pod: Pod, containersReady: Bare, conditions: readonly Condition[]): Bare {
+  if (containersReady.status !== 'True') return { ...containersReady, type: 'Ready' };
+  const messages: string[] = [];
+  for (const { conditionType } of pod.spec.readinessGates ?? []) {
+    const gate = conditions.find(({ type }) => type === conditionType);
+    if (gate === undefined)
+      messages.push(`corresponding condition of pod readiness gate "${conditionType}" does not exist.`);
+    else if (gate.status !== 'True')
+      messages.push(`the status of pod readiness gate "${conditionType}" is not "True", but ${gate.status}`);
+  }
+  if (messages.length === 0) return { type: 'Ready', status: 'True' };
+  return { type: 'Ready', status: 'False', reason: 'ReadinessGatesNotReady', message: messages.join(', ') };
+}
+
+/** @source pkg/kubelet/status/generate.go GenerateAllContainersRestartingCondition */
+function allRestartingCondition({ state }: PodWorker, phase: string): Bare {
+  const type = 'AllContainersRestarting';
+  if (phase === 'Succeeded') return { type, status: 'False', reason: 'PodCompleted' };
+  if (phase === 'Failed') return { type, status: 'False', reason: 'PodFailed' };
+  if (state !== 'RestartingContainers') return { type, status: 'False' };
+  const message = 'container exited with restart policy rule';
+  return { type, status: 'True', reason: 'RestartAllContainersStarted', message };
+}
+
+function initializedCondition(worker: PodWorker, statuses: readonly ContainerStatus[], phase: string): Bare {
+  const type = 'Initialized';
+  if (phase === 'Succeeded') return { type, status: 'True', reason: 'PodCompleted' };
+  if (
+    worker.containers.some(({ kind, current }) => kind === 'main' && current !== undefined && current.startedAtMs > 0)
+  )
+    return { type, status: 'True' };
+  const incomplete = worker.containers
+    .filter(({ kind }) => kind === 'init' || kind === 'sidecar')
+    .filter(({ name, kind }) => {
+      const status = statuses.find((candidate) => candidate.name === name);
+      return kind === 'sidecar' ? status?.started !== true : status?.ready !== true;
+    })
+    .map(({ name }) => name);
+  if (incomplete.length === 0) return { type, status: 'True' };
+  return {
+    type,
+    status: 'False',
+    reason: 'ContainersNotInitialized',
+    message: `containers with incomplete status: [${incomplete.join(' ')}]`,
+  };
+}

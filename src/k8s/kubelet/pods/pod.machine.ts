@@ -1,0 +1,146 @@
+/**
+ * Life of one pod on its node: volumes, sandbox, init containers, main containers, termination.
+ * Models pkg/kubelet/pod_workers.go and kubelet.go SyncPod, SyncTerminatingPod, SyncTerminatedPod.
+ */
+import { setup } from 'xstate';
+import type { Io } from '../../../kernel/io.ts';
+import { givenByKernel } from '../../../kernel/run-machine.ts';
+import type { KubeletMemory } from '../memory.ts';
+import {
+  cleanedUp,
+  confirmEnd,
+  finishStop,
+  forgetSandbox,
+  lookAgain,
+  prepareVolumes,
+  progress,
+  runSandbox,
+  stopContainers,
+  stopSandbox,
+} from './pod-actions.ts';
+import { resetContainers, stopForRestart } from './restart-all.ts';
+import type { PodEvent, PodWorker } from './worker.ts';
+
+export interface PodContext {
+  readonly me: KubeletMemory;
+  readonly io: Io;
+  readonly pod: PodWorker;
+}
+
+type Args = { context: PodContext; event: PodEvent };
+
+/** A failed step is retried after ten seconds plus up to 50 % jitter. */
+const RESYNC_MS = 10_000;
+const MOUNT_RETRY_MS = 500;
+const MAX_MOUNT_RETRY_MS = 122_000;
+/** Unmounting takes three loops of 100 to 300 ms: one finds the volumes unused, one unmounts them, one confirms it. */
+const UNMOUNT_MS = 600;
+
+export const podMachine = setup({
+  types: {} as { context: PodContext; events: PodEvent },
+  actions: {
+    prepareVolumes: ({ context }: Args) => prepareVolumes(context),
+    runSandbox: ({ context }: Args) => runSandbox(context),
+    forgetSandbox: ({ context }: Args) => forgetSandbox(context),
+    progress: ({ context }: Args) => progress(context),
+    stopContainers: ({ context }: Args) => stopContainers(context),
+    stopForRestart: ({ context }: Args) => stopForRestart(context),
+    resetContainers: ({ context }: Args) => resetContainers(context),
+    stopSandbox: ({ context }: Args) => stopSandbox(context),
+    lookAgain: ({ context }: Args) => lookAgain(context),
+    finishStop: ({ context }: Args) => finishStop(context),
+    confirmEnd: ({ context }: Args) => confirmEnd(context),
+    cleanedUp: ({ context }: Args) => cleanedUp(context),
+  },
+  guards: {
+    isDeleted: ({ context: { pod } }) => pod.pod.metadata.deletionTimestamp !== undefined,
+    hasSandbox: ({ context: { pod } }) => pod.sandboxId !== '',
+  },
+  delays: {
+    resync: ({ context: { io } }) => RESYNC_MS * (1 + io.random() / 2),
+    networkRetry: ({ context: { io } }) => 1_000 * (1 + io.random() / 2),
+    mountRetry: ({ context: { pod } }) =>
+      Math.min(MAX_MOUNT_RETRY_MS, MOUNT_RETRY_MS * 2 ** Math.max(0, pod.mountFailures - 1)),
+  },
+}).createMachine({
+  id: 'pod',
+  context: givenByKernel,
+  initial: 'Pending',
+  on: {
+    DELETE: '.Terminating',
+    KILL: '.Terminating',
+    REJECT: '.Terminated',
+  },
+  states: {
+    /** Sets up the volumes. */
+    Pending: {
+      entry: 'prepareVolumes',
+      on: { VOLUMES_READY: 'ContainerCreating', VOLUMES_FAILED: 'FailedMount' },
+    },
+    FailedMount: { after: { mountRetry: 'Pending' } },
+    /** Creates the sandbox. */
+    ContainerCreating: {
+      entry: 'runSandbox',
+      on: {
+        SANDBOX_READY: 'PodInitializing',
+        SANDBOX_FAILED: 'FailedCreatePodSandBox',
+        NETWORK_NOT_READY: 'NetworkNotReady',
+        VOLUMES_FAILED: 'FailedMount',
+        ALL_DONE: 'Terminating',
+      },
+    },
+    FailedCreatePodSandBox: { after: { resync: 'ContainerCreating' } },
+    NetworkNotReady: { after: { networkRetry: 'ContainerCreating' } },
+    PodInitializing: {
+      entry: 'progress',
+      on: {
+        INITIALIZED: 'Running',
+        RESTART_ALL: 'RestartingContainers',
+        SANDBOX_GONE: { target: 'ContainerCreating', actions: 'forgetSandbox' },
+        ALL_DONE: 'Terminating',
+      },
+    },
+    Running: {
+      entry: 'progress',
+      on: {
+        SANDBOX_GONE: { target: 'ContainerCreating', actions: 'forgetSandbox' },
+        RESTART_ALL: 'RestartingContainers',
+        ALL_DONE: 'Terminating',
+      },
+    },
+    /** A restart rule restarts all containers. */
+    RestartingContainers: {
+      entry: 'stopForRestart',
+      on: {
+        CONTAINERS_STOPPED: { target: 'PodInitializing', actions: 'resetContainers' },
+        SANDBOX_GONE: { target: 'ContainerCreating', actions: 'forgetSandbox' },
+      },
+    },
+    Terminating: {
+      entry: 'stopContainers',
+      on: {
+        DELETE: { target: 'Terminating', reenter: true },
+        KILL: {},
+        SANDBOX_READY: { target: 'Terminating', reenter: true },
+        CONTAINERS_STOPPED: [
+          { guard: 'hasSandbox', actions: 'stopSandbox' },
+          { target: 'Terminated', actions: 'finishStop' },
+        ],
+        // The kubelet notices only at its next relist that nothing runs any more.
+        STOPPED: [
+          { guard: 'isDeleted', actions: 'lookAgain' },
+          { target: 'Terminated', actions: 'finishStop' },
+        ],
+        SEEN_STOPPED: { target: 'Terminated', actions: 'finishStop' },
+        STOP_FAILED: 'FailedKillPod',
+      },
+    },
+    FailedKillPod: { on: { KILL: {} }, after: { resync: 'Terminating' } },
+    /** All containers have exited. The API object stays until the volumes and the cgroup are removed. */
+    Terminated: {
+      entry: 'confirmEnd',
+      on: { DELETE: { actions: 'confirmEnd' }, KILL: {}, REJECT: {}, UNMOUNTED: { actions: 'cleanedUp' } },
+      after: { [UNMOUNT_MS]: { actions: 'cleanedUp' } },
+    },
+  },
+});

@@ -1,0 +1,237 @@
+/**
+ * Adds, updates and removes the pods of this node, both those bound to it in the API and static ones.
+ * @source pkg/kubelet/kubelet.go syncLoop, HandlePodAdditions, HandlePodUpdates, HandlePodRemoves
+ */
+
+import type { Io } from '../../../kernel/io.ts';
+import { formatTime } from '../../../lib/time/time.ts';
+import type { Pod } from '../../api/types.ts';
+import type { Delta } from '../../client/informer.ts';
+import { klog } from '../../client/klog.ts';
+import type { KubeletMemory } from '../memory.ts';
+import { environmentView } from '../objects.ts';
+import { recordPodEvent } from '../record.ts';
+import { adoptInto } from '../relist.ts';
+import { criRequest } from '../runtime.ts';
+import { releasePodFiles } from '../volumes/remote-unmount.ts';
+import { setUpVolumes, showsMetadata } from '../volumes/volumes.ts';
+import { admit } from './admission.ts';
+import { makeClaimDirectories, withStandIns } from './copied-pods.ts';
+import { forgetPod } from './forget-pod.ts';
+import { mirrorChanged, mirrorGone, reconcileMirror, removeMirror } from './mirrors.ts';
+import { armRelist, checkSandbox, progress } from './pod-actions.ts';
+import { resourcesChanged } from './resize.ts';
+import { settle, tellContainer, tellPod } from './run-pod-chart.ts';
+import { observedByApi } from './status-manager.ts';
+import { newContainerWorker, newPodWorker, type PodWorker } from './worker.ts';
+
+const MIRROR = 'kubernetes.io/config.mirror';
+
+/** Handles a change from the watch on this node's pods. */
+export function podDelta(me: KubeletMemory, io: Io, delta: Delta): void {
+  const pod = delta.object as Pod;
+  const mirrorHash = pod.metadata.annotations?.[MIRROR];
+  if (mirrorHash !== undefined) {
+    if (delta.type === 'deleted') mirrorGone(me, io, pod);
+    else mirrorChanged(me, io, pod, mirrorHash);
+    return;
+  }
+  // Pods wait in the informer's cache until the runtime has listed the running containers.
+  if (me.adopted === undefined) return;
+  const worker = me.pods.get(pod.metadata.uid ?? '');
+  if (delta.type === 'deleted') {
+    if (worker !== undefined) removed(me, io, worker);
+    return;
+  }
+  const runnable = me.copy === undefined ? pod : withStandIns(me.copy, pod);
+  if (worker === undefined) addPod(me, io, runnable, false);
+  else changed(me, io, worker, runnable);
+}
+
+/** Restart counts go on from the pod's status, even if the runtime has no container left to tell them. */
+function continueCounts({ savedContainers }: KubeletMemory, { uid, pod, containers }: PodWorker): void {
+  const statuses = [...(pod.status?.containerStatuses ?? []), ...(pod.status?.initContainerStatuses ?? [])];
+  for (const container of containers) {
+    const restarts = statuses.find(({ name }) => name === container.name)?.restartCount ?? 0;
+    if (restarts > 0) container.attempt = restarts;
+    Object.assign(container, savedContainers?.[`${uid}/${container.name}`]);
+  }
+}
+
+/** Admits or rejects a pod, adopts its running containers, and starts its statechart. */
+export function addPod(me: KubeletMemory, io: Io, pod: Pod, isStatic: boolean): void {
+  const worker = newPodWorker(pod, isStatic, io.wallMs());
+  continueCounts(me, worker);
+  me.pods.set(worker.uid, worker);
+  const named = me.byName.get(worker.key);
+  if (named === undefined) me.byName.set(worker.key, [worker.uid]);
+  else named.push(worker.uid);
+  klog(io, 'I', 'kubelet.go:2678', `"SyncLoop ADD" source="${isStatic ? 'file' : 'api'}" pods=["${worker.key}"]`);
+  const adopted = me.adopted?.get(worker.uid);
+  me.adopted?.delete(worker.uid);
+  const isOver = pod.status?.phase === 'Failed' || pod.status?.phase === 'Succeeded';
+  if (me.copy !== undefined) makeClaimDirectories(io, pod);
+  // A copied pod was admitted by the original node.
+  const isAdmitted = adopted !== undefined || me.copy?.pods.includes(worker.uid) === true;
+  if (!isOver && !isAdmitted && pod.metadata.deletionTimestamp === undefined) {
+    const verdict = admit(me, worker);
+    if (verdict !== undefined) {
+      worker.verdict = { phase: 'Failed', reason: verdict.reason, message: `Pod was rejected: ${verdict.message}` };
+      worker.rejected = true;
+      recordPodEvent(me, io, worker, 'Warning', verdict.reason, verdict.message);
+      tellPod(me, io, worker, { type: 'REJECT' });
+      return;
+    }
+  }
+  if (adopted !== undefined) {
+    adoptInto(me, io, worker, adopted);
+    // The list dates from the kubelet's start, which may be long ago if the API server was unreachable.
+    me.relist.add(worker.uid);
+    armRelist(me, io);
+    checkSandbox(io, worker);
+  }
+  if (isOver && adopted === undefined) {
+    worker.finished = true;
+    worker.settled = true;
+    worker.reported = worker.status = pod.status;
+    tellPod(me, io, worker, { type: 'REJECT' });
+  } else if (isOver) {
+    // The pod had already failed or succeeded, but an earlier kubelet did not finish stopping it.
+    const { phase, reason = '', message = '' } = pod.status ?? {};
+    worker.verdict = { phase: phase === 'Failed' ? 'Failed' : 'Succeeded', reason, message };
+    tellPod(me, io, worker, { type: 'KILL' });
+  } else if (olderOfName(me, worker) === undefined) tellPod(me, io, worker, { type: 'BEGIN' });
+  if (pod.spec.activeDeadlineSeconds !== undefined) armDeadline(io, worker, pod.spec.activeDeadlineSeconds);
+  if (pod.metadata.deletionTimestamp !== undefined) deleted(me, io, worker);
+  if (isStatic) reconcileMirror(me, io, worker);
+}
+
+/** Ends a pod by the kubelet's own decision. Its API object stays and shows the reason. */
+export function failPod(
+  me: KubeletMemory,
+  io: Io,
+  worker: PodWorker,
+  reason: string,
+  message: string,
+  graceSeconds: number,
+): void {
+  if (worker.verdict !== undefined || worker.finished) return;
+  worker.verdict = { phase: 'Failed', reason, message };
+  worker.graceSeconds = graceSeconds;
+  tellPod(me, io, worker, { type: 'KILL' });
+}
+
+/** @source pkg/kubelet/active_deadline.go */
+export function deadlineExceeded(me: KubeletMemory, io: Io, worker: PodWorker): void {
+  if (worker.verdict !== undefined || worker.finished) return;
+  const message = 'Pod was active on the node longer than the specified deadline';
+  recordPodEvent(me, io, worker, 'Normal', 'DeadlineExceeded', message);
+  const graceSeconds = worker.pod.spec.terminationGracePeriodSeconds ?? 30;
+  failPod(me, io, worker, 'DeadlineExceeded', message, graceSeconds);
+}
+
+/** Removes a static pod whose manifest is gone. */
+export function removeStaticPod(me: KubeletMemory, io: Io, worker: PodWorker): void {
+  klog(io, 'I', 'kubelet.go:2694', `"SyncLoop REMOVE" source="file" pods=["${worker.key}"]`);
+  worker.graceSeconds = worker.pod.spec.terminationGracePeriodSeconds ?? 30;
+  worker.removed = true;
+  removeMirror(me, io, worker.key);
+  tellPod(me, io, worker, { type: 'KILL' });
+}
+
+/** Removes sandboxes whose pods were deleted while no kubelet was running. */
+export function cleanUpOrphans(me: KubeletMemory, io: Io): void {
+  if (me.adopted === undefined) return;
+  for (const [uid, { sandboxes }] of me.adopted) {
+    for (const { id } of sandboxes)
+      criRequest<'StopPodSandbox'>(io, { method: 'StopPodSandbox', id }, { detail: `remove/${id}` });
+    releasePodFiles(me, io, uid);
+  }
+  me.adopted.clear();
+}
+
+function changed(me: KubeletMemory, io: Io, worker: PodWorker, pod: Pod): void {
+  const before = worker.pod;
+  worker.pod = pod;
+  observedByApi(me, worker, pod);
+  if (pod.metadata.deletionTimestamp !== undefined) {
+    const isNews =
+      before.metadata.deletionTimestamp === undefined ||
+      before.metadata.deletionGracePeriodSeconds !== pod.metadata.deletionGracePeriodSeconds;
+    if (isNews) deleted(me, io, worker);
+    return;
+  }
+  const { labels, annotations } = pod.metadata;
+  const isRelabelled = before.metadata.labels !== labels || before.metadata.annotations !== annotations;
+  if (worker.mounted && isRelabelled && showsMetadata(pod)) setUpVolumes(io, worker, environmentView(me, worker));
+  if (before.metadata.generation === pod.metadata.generation) {
+    if (before.status?.conditions !== pod.status?.conditions && pod.spec.readinessGates !== undefined)
+      me.dirty.add(worker.uid);
+    return;
+  }
+  if (
+    before.spec.activeDeadlineSeconds !== pod.spec.activeDeadlineSeconds &&
+    pod.spec.activeDeadlineSeconds !== undefined
+  )
+    armDeadline(io, worker, pod.spec.activeDeadlineSeconds);
+  imagesChanged(me, io, worker, before);
+  resourcesChanged(me, io, worker, before);
+  for (const { name } of pod.spec.ephemeralContainers ?? []) {
+    if (worker.containers.some((container) => container.name === name)) continue;
+    worker.containers.push(newContainerWorker(name, 'ephemeral'));
+    progress({ me, io, pod: worker });
+    settle(me, io, worker);
+  }
+  me.dirty.add(worker.uid);
+}
+
+/** A container's image can change while the pod runs. The container is then killed and started with the new one. */
+function imagesChanged(me: KubeletMemory, io: Io, worker: PodWorker, before: Pod): void {
+  for (const spec of worker.pod.spec.containers) {
+    const old = before.spec.containers.find(({ name }) => name === spec.name);
+    const container = worker.containers.find(({ name }) => name === spec.name);
+    if (old === undefined || container === undefined || old.image === spec.image) continue;
+    container.pullBackOffMs = 0;
+    container.replaced = container.current?.state === 'CONTAINER_RUNNING';
+    const message = `Container ${spec.name} definition changed, will be restarted`;
+    const graceSeconds = worker.pod.spec.terminationGracePeriodSeconds ?? 30;
+    tellContainer(me, io, worker, container, { type: 'KILL', message, graceSeconds });
+  }
+}
+
+function deleted(me: KubeletMemory, io: Io, worker: PodWorker): void {
+  klog(io, 'I', 'kubelet.go:2688', `"SyncLoop DELETE" source="api" pods=["${worker.key}"]`);
+  worker.graceSeconds = worker.pod.metadata.deletionGracePeriodSeconds ?? 30;
+  tellPod(me, io, worker, { type: 'DELETE' });
+}
+
+/** The API object is gone, although containers may still run (forced deletion). */
+function removed(me: KubeletMemory, io: Io, worker: PodWorker): void {
+  if (worker.state === 'Terminated' || worker.state === '') {
+    forgetPod(me, io, worker);
+    return;
+  }
+  worker.graceSeconds = Math.min(worker.graceSeconds, 1);
+  const { metadata } = worker.pod;
+  // The API server has marked it as terminating, without a grace period; both changes reach the kubelet as one.
+  const deletionTimestamp = metadata.deletionTimestamp ?? formatTime(io.wallMs());
+  worker.pod = { ...worker.pod, metadata: { ...metadata, deletionTimestamp } };
+  // No status can be reported any more, so the pod is forgotten as soon as it has terminated.
+  me.removing.add(worker.uid);
+  tellPod(me, io, worker, { type: 'KILL' });
+}
+
+/** A static pod waits until the earlier one of its name has ended; other pods do not, so that a forced deletion makes room at once. */
+function olderOfName(me: KubeletMemory, worker: PodWorker): string | undefined {
+  if (!worker.isStatic) return undefined;
+  const first = me.byName.get(worker.key)?.[0];
+  return first === worker.uid ? undefined : first;
+}
+
+function armDeadline(io: Io, worker: PodWorker, seconds: number): void {
+  const restMs = worker.startedAtMs + seconds * 1_000 - io.wallMs();
+  io.setTimer(`pod/${worker.uid}/deadline`, Math.max(0, restMs) * 1_000, {
+    type: 'DEADLINE_EXCEEDED',
+    uid: worker.uid,
+  });
+}

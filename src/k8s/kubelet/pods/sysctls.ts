@@ -1,0 +1,33 @@
+/** Which kernel parameters a pod may set. @source pkg/kubelet/sysctl */
+import type { Pod } from '../../api/types.ts';
+
+/** They cannot affect other pods or the node. */
+const SAFE = [
+  'kernel.shm_rmid_forced',
+  ...'ip_local_port_range ip_local_reserved_ports ip_unprivileged_port_start ping_group_range tcp_fin_timeout tcp_keepalive_intvl tcp_keepalive_probes tcp_keepalive_time tcp_rmem tcp_syncookies tcp_wmem'
+    .split(' ')
+    .map((name) => `net.ipv4.${name}`),
+];
+
+/** The pod's parameters by their names with dots. */
+export function sysctlsOf({ spec }: Pod): Readonly<Record<string, string>> {
+  const given = (spec.securityContext?.['sysctls'] ?? []) as readonly {
+    readonly name: string;
+    readonly value: string;
+  }[];
+  return Object.fromEntries(given.map(({ name, value }) => [name.replaceAll('/', '.'), value]));
+}
+
+/** @param allowedUnsafe  names, or prefixes that end in `*` @returns undefined if all are allowed */
+export function forbiddenSysctl(pod: Pod, allowedUnsafe: readonly string[]): string | undefined {
+  for (const name of Object.keys(sysctlsOf(pod))) {
+    const fits = (pattern: string) =>
+      pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern;
+    if (!SAFE.includes(name) && !allowedUnsafe.some(fits)) return `forbidden sysctl: "${name}" not allowlisted`;
+    const [namespace, isShared] = name.startsWith('net.')
+      ? ['Net', pod.spec.hostNetwork]
+      : ['IPC', pod.spec['hostIPC']];
+    if (isShared === true) return `forbidden sysctl: "${name}" not allowed with host ${namespace} enabled`;
+  }
+  return undefined;
+}

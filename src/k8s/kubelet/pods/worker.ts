@@ -1,0 +1,331 @@
+/** The kubelet's state of each pod and container, and the events of their statecharts. Plain data. */
+
+import { limitsStorage } from '../../api/pods/pod-resources.ts';
+import type { CriContainer } from '../../api/protocols/cri.ts';
+import type {
+  Condition,
+  Container,
+  ContainerState,
+  KubeObject,
+  ObjectReference,
+  Pod,
+  PodStatus,
+} from '../../api/types.ts';
+import { RESTARTING_ALL, restartAction } from '../containers/restart-policy.ts';
+
+export type ContainerKind = 'init' | 'sidecar' | 'main' | 'ephemeral';
+export type ProbeKind = 'liveness' | 'readiness' | 'startup';
+
+export interface ProbeState {
+  /** Number of consecutive equal results. */
+  row: number;
+  /** The result that `row` counts; undefined before the first one. */
+  passing: boolean | undefined;
+  /** Result after applying the thresholds. Readiness starts as false, the others as undefined. */
+  result: boolean | undefined;
+  /** A probe is running. */
+  busy: boolean;
+}
+
+export interface ContainerWorker {
+  readonly name: string;
+  readonly kind: ContainerKind;
+  /** State of the container's statechart. */
+  state: string;
+  /** Current instance, as the runtime reports it; undefined before the first one. */
+  current: CriContainer | undefined;
+  /** Previous instance, which has exited. */
+  previous: CriContainer | undefined;
+  /** Number of instances so far, minus one. */
+  attempt: number;
+  /** Why the container is not running, for its waiting state; undefined if there is no reason yet. */
+  waiting: { readonly reason: string; readonly message: string } | undefined;
+  /** Crash back-off: current length and when it was last raised. */
+  backOffMs: number;
+  backOffAtMs: number;
+  /** Back-off after failed image pulls. */
+  pullBackOffMs: number;
+  pullBackOffAtMs: number;
+  pullError: string;
+  imageRef: string;
+  /** Image IDs of its image volumes, by volume name. */
+  readonly volumeImages: Map<string, string>;
+  /** The startup probe has passed, or there is none. */
+  started: boolean;
+  ready: boolean;
+  readonly probes: Map<ProbeKind, ProbeState>;
+  /** Killed because its image has changed, so it restarts whatever the restart policy says. */
+  replaced: boolean;
+  /** ID of the newest instance, known from the reply that created it. */
+  createdId: string;
+  /** Events queued by its own actions; empty between steps. */
+  readonly next: ContainerEvent[];
+}
+
+/** Events of the container statechart. */
+export type ContainerEvent =
+  | {
+      readonly type:
+        | 'START'
+        | 'IMAGE_READY'
+        | 'OBJECTS_READY'
+        | 'CREATED'
+        | 'STARTED'
+        | 'RUNNING'
+        | 'EXITED'
+        | 'HOOK_DONE'
+        | 'RESET'
+        | 'ADOPT';
+    }
+  | {
+      readonly type: 'IMAGE_FAILED' | 'CREATE_FAILED' | 'START_FAILED';
+      readonly reason: string;
+      readonly message: string;
+    }
+  | { readonly type: 'KILL'; readonly message: string; readonly graceSeconds: number };
+
+/** Events of the pod statechart. */
+export type PodEvent = {
+  readonly type:
+    | 'BEGIN'
+    | 'VOLUMES_READY'
+    | 'VOLUMES_FAILED'
+    | 'UNMOUNTED'
+    | 'SANDBOX_READY'
+    | 'SANDBOX_FAILED'
+    | 'NETWORK_NOT_READY'
+    | 'SANDBOX_GONE'
+    | 'INITIALIZED'
+    | 'RESTART_ALL'
+    | 'ALL_DONE'
+    | 'CONTAINERS_STOPPED'
+    | 'STOPPED'
+    | 'STOP_FAILED'
+    | 'SEEN_STOPPED'
+    | 'DELETE'
+    | 'KILL'
+    | 'REJECT';
+};
+
+export interface PodWorker {
+  readonly uid: string;
+  readonly key: string;
+  /** Newest version of the object; for a static pod, from its manifest. */
+  pod: Pod;
+  readonly isStatic: boolean;
+  state: string;
+  readonly startedAtMs: number;
+  readonly containers: ContainerWorker[];
+  sandboxId: string;
+  sandboxAttempt: number;
+  /** Earlier sandboxes. They keep the logs of earlier containers until the pod is gone. */
+  readonly oldSandboxes: string[];
+  ip: string;
+  /** Its address of the other family. */
+  additionalIps: readonly string[];
+  /** The volumes are set up. */
+  mounted: boolean;
+  /** Objects that have not been read yet: `configmap/x`, `secret/y`, `token/z`. */
+  readonly wanted: Set<string>;
+  /** Objects that the pod uses: `configmap/x` → the object, or an error message. */
+  readonly objects: Map<string, KubeObject | string>;
+  mountFailures: number;
+  graceSeconds: number;
+  /** Set when the kubelet itself ends the pod: rejection, eviction or deadline. */
+  verdict: { readonly phase: 'Failed' | 'Succeeded'; readonly reason: string; readonly message: string } | undefined;
+  /** The pod has a storage limit, so its disk usage must be measured. */
+  readonly hasStorageLimit: boolean;
+  /** Rejected by admission, so it never started. */
+  rejected: boolean;
+  /** It had finished before the kubelet started, so its status stays as it is. */
+  settled: boolean;
+  /** All containers have exited, but the kubelet has not relisted them yet. */
+  stopped: boolean;
+  /** Nothing of the pod is left on the node, so its API object can be deleted. */
+  cleaned: boolean;
+  /** Resources in force, by container, while a resize is deferred. */
+  granted: ReadonlyMap<string, Container['resources']> | undefined;
+  /** Conditions set by the kubelet itself, such as DisruptionTarget. */
+  extraConditions: Condition[];
+  /** All containers have exited and will not restart. */
+  finished: boolean;
+  /** Its containers and files were removed to free disk space. */
+  isCleanedUp: boolean;
+  /** Newest status, and the one that the API server has confirmed. */
+  status: PodStatus | undefined;
+  reported: PodStatus | undefined;
+  /** Resource version of the kubelet's last write. */
+  reportedVersion: number;
+  reporting: boolean;
+  /** The last write of its status failed, perhaps only on the way back. */
+  isUnconfirmed: boolean;
+  /** Removed from its source: the API or the manifest directory. */
+  removed: boolean;
+  deleting: boolean;
+  /** Outstanding replies while the pod is being stopped. */
+  stopping: number;
+  /** Events queued by its own actions; empty between steps. */
+  readonly next: PodEvent[];
+  /** The pod's statechart is running within this step. */
+  busy: boolean;
+}
+
+export function isEnding({ state, verdict }: PodWorker): boolean {
+  return verdict !== undefined || state === 'Terminating' || state === 'Terminated';
+}
+
+/** The container has exited, and its restart rules demand a restart of all containers of the pod. */
+export function wantsAllRestarted({ pod, verdict }: PodWorker, { name, current }: ContainerWorker): boolean {
+  if (current?.state !== 'CONTAINER_EXITED' || current.reason === RESTARTING_ALL) return false;
+  if (verdict !== undefined || pod.metadata.deletionTimestamp !== undefined) return false;
+  return restartAction(containerSpec(pod, name), current.exitCode) === 'RestartAllContainers';
+}
+
+export const POST_START_ERROR = 'PostStartHookError';
+
+/** ID of the newest instance. The runtime's list may still show the previous one, or one whose creation was never confirmed. */
+export function instanceId({ current, createdId, attempt }: ContainerWorker): string {
+  return current !== undefined && (createdId === '' || current.config.attempt === attempt) ? current.id : createdId;
+}
+
+/** Its postStart hook is running or has failed. Later containers of the pod wait, and the container is not reported as started yet. */
+export function isBlockedByPostStart({ state, waiting }: ContainerWorker): boolean {
+  return state === 'PostStartHook' || (state === 'Stopping' && waiting?.reason === POST_START_ERROR);
+}
+
+export function containerSpec(pod: Pod, name: string): Container | undefined {
+  return (
+    pod.spec.containers.find((container) => container.name === name) ??
+    pod.spec.initContainers?.find((container) => container.name === name) ??
+    pod.spec.ephemeralContainers?.find((container) => container.name === name)
+  );
+}
+
+/** The container's current spec in the pod. */
+export function specOf({
+  pod,
+  container,
+}: {
+  readonly pod: PodWorker;
+  readonly container: ContainerWorker;
+}): Container {
+  const spec = containerSpec(pod.pod, container.name);
+  if (spec === undefined) throw new Error(`pod ${pod.key} has no container ${container.name}`);
+  return spec;
+}
+
+/** Object reference for events about a container. */
+export function containerReference(worker: PodWorker, container: ContainerWorker): ObjectReference {
+  const list = {
+    init: 'initContainers',
+    sidecar: 'initContainers',
+    main: 'containers',
+    ephemeral: 'ephemeralContainers',
+  };
+  return { ...podReference(worker), fieldPath: `spec.${list[container.kind]}{${container.name}}` };
+}
+
+export function podReference({ pod }: PodWorker): ObjectReference {
+  const { namespace, name, uid, resourceVersion } = pod.metadata;
+  return { apiVersion: 'v1', kind: 'Pod', namespace, name, uid, resourceVersion };
+}
+
+export function newPodWorker(pod: Pod, isStatic: boolean, nowMs: number): PodWorker {
+  const { namespace = 'default', name, uid = '' } = pod.metadata;
+  return {
+    uid,
+    key: `${namespace}/${name}`,
+    pod,
+    isStatic,
+    state: '',
+    startedAtMs: nowMs,
+    containers: workersOf(pod),
+    sandboxId: '',
+    sandboxAttempt: -1,
+    oldSandboxes: [],
+    ip: '',
+    additionalIps: [],
+    mounted: false,
+    wanted: new Set(),
+    objects: new Map(),
+    mountFailures: 0,
+    graceSeconds: 30,
+    verdict: undefined,
+    hasStorageLimit: limitsStorage(pod.spec),
+    rejected: false,
+    settled: false,
+    stopped: false,
+    cleaned: false,
+    granted: undefined,
+    extraConditions: [],
+    finished: false,
+    isCleanedUp: false,
+    status: undefined,
+    reported: pod.status?.containerStatuses === undefined ? undefined : pod.status,
+    reportedVersion: 0,
+    reporting: false,
+    isUnconfirmed: false,
+    removed: false,
+    deleting: false,
+    stopping: 0,
+    next: [],
+    busy: false,
+  };
+}
+
+export function newContainerWorker(name: string, kind: ContainerKind): ContainerWorker {
+  return {
+    name,
+    kind,
+    state: '',
+    current: undefined,
+    previous: undefined,
+    attempt: -1,
+    waiting: undefined,
+    backOffMs: 0,
+    backOffAtMs: 0,
+    pullBackOffMs: 0,
+    pullBackOffAtMs: 0,
+    pullError: '',
+    imageRef: '',
+    volumeImages: new Map(),
+    started: false,
+    ready: false,
+    probes: new Map(),
+    replaced: false,
+    createdId: '',
+    next: [],
+  };
+}
+
+function workersOf(pod: Pod): ContainerWorker[] {
+  const { initContainers = [], containers, ephemeralContainers = [] } = pod.spec;
+  return [
+    ...initContainers.map(({ name, restartPolicy }) =>
+      newContainerWorker(name, restartPolicy === 'Always' ? 'sidecar' : 'init'),
+    ),
+    ...containers.map(({ name }) => newContainerWorker(name, 'main')),
+    ...ephemeralContainers.map(({ name }) => newContainerWorker(name, 'ephemeral')),
+  ];
+}
+
+/** The container's state for the pod status. A container without an instance is waiting. */
+export function runtimeState(container: CriContainer, time: (ms: number) => string): ContainerState {
+  switch (container.state) {
+    case 'CONTAINER_RUNNING':
+      return { running: { startedAt: time(container.startedAtMs) } };
+    case 'CONTAINER_EXITED':
+      return {
+        terminated: {
+          exitCode: container.exitCode,
+          reason: container.reason,
+          ...(container.message === '' ? {} : { message: container.message }),
+          startedAt: time(container.startedAtMs),
+          finishedAt: time(container.finishedAtMs),
+          containerID: `containerd://${container.id}`,
+        },
+      };
+    default:
+      return { waiting: {} };
+  }
+}

@@ -1,0 +1,46 @@
+/**
+ * `kubectl port-forward`: the kubelet connects from inside the pod's network namespace, so Services and the node's firewall rules do not apply.
+ * @source pkg/kubelet/server/server.go getPortForward; containerd internal/cri/server/sandbox_portforward_linux.go
+ */
+
+import type { Io } from '../../kernel/io.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import type { AppRequest } from '../api/http.ts';
+import type { KubeletMemory, ServedCall } from './memory.ts';
+import type { PodWorker } from './pods/worker.ts';
+import { finish } from './server-streams.ts';
+
+export interface Forwarded {
+  readonly port: number;
+  readonly request: AppRequest;
+}
+
+export interface ForwardQuestion {
+  readonly for: 'forward';
+  /** ID of the call that is being served. */
+  readonly served: number;
+  readonly port: number;
+  readonly sandbox: string;
+}
+
+/** The client's own TLS passes through the tunnel, and is not checked. */
+const THROUGH = Object.freeze({ insecureSkipVerify: true });
+
+export function forward(io: Io, id: number, pod: PodWorker, { port, request }: Forwarded): void {
+  const tag: ForwardQuestion = { for: 'forward', served: id, port, sandbox: pod.sandboxId };
+  const ip = pod.pod.spec.hostNetwork === true ? io.ip : (pod.status?.podIP ?? io.ip);
+  io.request(`${ip}:${port}`, request, { tag, tls: THROUGH, timeoutMs: 0 });
+}
+
+/** Handles the reply of the program in the pod. */
+export function forwardAnswered(me: KubeletMemory, io: Io, tag: ForwardQuestion, event: KernelEvent): void {
+  const served: ServedCall | undefined = me.served.get(tag.served);
+  if (served === undefined) return;
+  if (event['ok'] === true) finish(me, io, served, { status: 200, body: event['body'] });
+  else {
+    const reason = String(event['error']).replace(/^.*: connect: /, 'connect: ');
+    const place = `localhost:${tag.port} inside namespace of sandbox "${tag.sandbox}"`;
+    const body = `error forwarding port ${tag.port} to pod ${tag.sandbox}, uid : failed to execute portforward in network namespace: failed to connect to ${place}, IPv4: dial tcp4 127.0.0.1:${tag.port}: ${reason}`;
+    finish(me, io, served, { status: 500, body });
+  }
+}

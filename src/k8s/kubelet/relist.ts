@@ -1,0 +1,175 @@
+/**
+ * Reads container states from the runtime: a full list at start, then runtime events, and a relist at most once a second after a change.
+ * @source pkg/kubelet/pleg/generic.go, pkg/kubelet/pod_container_deletor.go
+ */
+
+import type { Io } from '../../kernel/io.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import type { ContainerEvent, CriContainer, CriResult } from '../api/protocols/cri.ts';
+import { terminationLog } from './containers/container-config.ts';
+import { RESTARTING_ALL } from './containers/restart-policy.ts';
+import type { Adopted, KubeletMemory } from './memory.ts';
+import { armRelist, continueStop, retireSandbox } from './pods/pod-actions.ts';
+import { stopForRestart } from './pods/restart-all.ts';
+import { settle, tellContainer, tellPod } from './pods/run-pod-chart.ts';
+import { type ContainerWorker, containerSpec, type PodWorker } from './pods/worker.ts';
+import { recordContainerEvent } from './record.ts';
+import { criRequest, criResult } from './runtime.ts';
+
+/** Handles one event of the runtime's event stream. */
+export function runtimeEvent(me: KubeletMemory, io: Io, item: ContainerEvent): void {
+  const pod = me.pods.get(item.podUid);
+  if (pod === undefined) return;
+  if (item.type === 'SANDBOX_STOPPED') {
+    if (item.id === pod.sandboxId) tellPod(me, io, pod, { type: 'SANDBOX_GONE' });
+    return;
+  }
+  if (item.type === 'CONTAINER_DELETED') return;
+  me.relist.add(item.podUid);
+  armRelist(me, io);
+}
+
+export function relist(me: KubeletMemory, io: Io): void {
+  me.relistArmed = false;
+  for (const uid of me.relist)
+    if (me.pods.has(uid)) criRequest<'ListContainers'>(io, { method: 'ListContainers', podUid: uid }, { uid });
+  me.relist.clear();
+}
+
+/** Updates a pod from the current list of its containers. */
+export function containersListed(me: KubeletMemory, io: Io, pod: PodWorker, result: CriResult<'ListContainers'>): void {
+  if (!result.ok) {
+    me.relist.add(pod.uid);
+    armRelist(me, io);
+    return;
+  }
+  for (const worker of pod.containers) {
+    const instances = instancesOf(result.containers, worker.name);
+    const newest = instances[0];
+    if (newest === undefined) continue;
+    for (const old of instances.slice(2))
+      if (old.state === 'CONTAINER_EXITED')
+        criRequest<'RemoveContainer'>(io, { method: 'RemoveContainer', id: old.id });
+    observe(me, io, pod, worker, newest, instances[1]);
+  }
+  if (pod.state === 'Terminating') {
+    continueStop({ me, io, pod });
+    settle(me, io, pod);
+  } else if (pod.state === 'RestartingContainers') {
+    stopForRestart({ me, io, pod });
+    settle(me, io, pod);
+  }
+}
+
+/** Lists all sandboxes and containers when the kubelet starts. */
+export function listRunningContainers(io: Io): void {
+  criRequest<'ListPodSandbox'>(io, { method: 'ListPodSandbox' }, { detail: 'all' });
+}
+
+export function sandboxesFound(io: Io, result: CriResult<'ListPodSandbox'>): Map<string, Adopted> | undefined {
+  if (!result.ok) return undefined;
+  const adopted = new Map<string, Adopted>();
+  for (const sandbox of result.items) {
+    const known = adopted.get(sandbox.config.uid);
+    adopted.set(sandbox.config.uid, { sandboxes: [...(known?.sandboxes ?? []), sandbox], containers: [] });
+  }
+  if (adopted.size > 0) criRequest<'ListContainers'>(io, { method: 'ListContainers' }, { detail: 'all' });
+  return adopted;
+}
+
+export function containersFound(adopted: Map<string, Adopted>, event: KernelEvent): void {
+  const result = criResult<'ListContainers'>(event);
+  if (!result.ok) return;
+  for (const container of result.containers) {
+    const known = adopted.get(container.podUid);
+    if (known !== undefined)
+      adopted.set(container.podUid, { sandboxes: known.sandboxes, containers: [...known.containers, container] });
+  }
+}
+
+/** Hands a new pod worker the containers of its pod that already exist. */
+export function adoptInto(me: KubeletMemory, io: Io, pod: PodWorker, adopted: Adopted): void {
+  const ready = adopted.sandboxes.find(({ state }) => state === 'SANDBOX_READY');
+  const newest = [...adopted.sandboxes].sort((a, b) => b.config.attempt - a.config.attempt)[0];
+  pod.sandboxAttempt = newest?.config.attempt ?? -1;
+  const byAge = [...adopted.sandboxes].sort((a, b) => a.config.attempt - b.config.attempt);
+  for (const worker of pod.containers) {
+    const [current, previous] = instancesOf(adopted.containers, worker.name);
+    if (current === undefined) continue;
+    worker.current = withMessage(io, pod, worker, current);
+    worker.previous = previous;
+  }
+  for (const { id } of byAge) if (id !== ready?.id) retireSandbox(io, pod, id);
+  if (ready !== undefined) {
+    pod.sandboxId = ready.id;
+    pod.ip = ready.ip;
+    pod.additionalIps = ready.additionalIps ?? [];
+  } else if (pod.pod.status?.phase === 'Succeeded' || pod.pod.status?.phase === 'Failed') {
+    // A pod that has ended keeps showing its last address.
+    [pod.ip = '', ...pod.additionalIps] = (pod.pod.status.podIPs ?? []).map(({ ip }) => ip);
+  }
+  for (const worker of pod.containers) {
+    const { current } = worker;
+    if (current === undefined) continue;
+    // Containers of an old sandbox start again in the new one, with their restart count kept.
+    if (ready !== undefined && current.sandboxId === ready.id) tellContainer(me, io, pod, worker, { type: 'ADOPT' });
+    else worker.attempt = current.config.attempt;
+  }
+}
+
+function observe(
+  me: KubeletMemory,
+  io: Io,
+  pod: PodWorker,
+  worker: ContainerWorker,
+  newest: CriContainer,
+  previous: CriContainer | undefined,
+): void {
+  const before = worker.current;
+  reportStandIn(me, io, pod, worker, newest);
+  if (before?.id === newest.id && before.state === newest.state) {
+    if (newest.notSimulated !== undefined) worker.current = { ...before, notSimulated: newest.notSimulated };
+    return;
+  }
+  worker.current = withMessage(io, pod, worker, newest);
+  worker.previous =
+    previous === undefined ? removedWithAll(worker, before) : before?.id === previous.id ? before : previous;
+  me.dirty.add(pod.uid);
+  if (newest.state === 'CONTAINER_RUNNING') tellContainer(me, io, pod, worker, { type: 'RUNNING' });
+  else if (newest.state === 'CONTAINER_EXITED') tellContainer(me, io, pod, worker, { type: 'EXITED' });
+}
+
+/** A container removed by `RestartAllContainers` is missing in the runtime's list, so its last state comes from the kubelet's memory. */
+function removedWithAll({ previous }: ContainerWorker, before: CriContainer | undefined): CriContainer | undefined {
+  return [before, previous].find((container) => container?.reason === RESTARTING_ALL);
+}
+
+/** Records an event about what the stand-in does not simulate, so that `kubectl describe` shows it: once per container, not per restart. */
+function reportStandIn(me: KubeletMemory, io: Io, pod: PodWorker, worker: ContainerWorker, newest: CriContainer): void {
+  const { notSimulated, config } = newest;
+  if (notSimulated === undefined || worker.current?.notSimulated !== undefined || config.attempt > 0) return;
+  recordContainerEvent(me, io, pod, worker, 'Normal', 'NotSimulated', notSimulated);
+}
+
+/** Newest first, by attempt, because the node's clock may have changed between two of them. */
+function instancesOf(containers: readonly CriContainer[], name: string): CriContainer[] {
+  return containers
+    .filter(({ config }) => config.name === name)
+    .sort((a, b) => b.config.attempt - a.config.attempt || b.createdAtMs - a.createdAtMs);
+}
+
+/** Adds the termination message: the content of the termination log, or the last lines of the container's log. */
+function withMessage(io: Io, pod: PodWorker, worker: ContainerWorker, container: CriContainer): CriContainer {
+  if (container.state !== 'CONTAINER_EXITED' || container.message !== '') return container;
+  const spec = containerSpec(pod.pod, worker.name);
+  let message = io.readFile(terminationLog(pod.uid, worker.name, container.config.attempt)) ?? '';
+  if (message === '' && spec?.terminationMessagePolicy === 'FallbackToLogsOnError' && container.exitCode !== 0) {
+    const { namespace, name } = pod.pod.metadata;
+    const lines = io.readLog(`/var/log/pods/${namespace}_${name}_${pod.uid}/${container.config.logPath}`).slice(-80);
+    message = lines
+      .map(({ text }) => `${text}\n`)
+      .join('')
+      .slice(-2_048);
+  }
+  return message === '' ? container : { ...container, message: message.slice(0, 4_096) };
+}

@@ -1,0 +1,335 @@
+/**
+ * The kubelet's server: port 10250 (TLS; logs, exec, pods) and port 10248 (health, only on localhost).
+ * Clients authenticate with a certificate or a token, and the API server authorizes them.
+ * @source pkg/kubelet/server/server.go, auth.go
+ */
+
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { checkKeyPair, parseCertificates, verify } from '../api/certificates/certificate.ts';
+import { type HttpRequest, type HttpResponse, tokenOf } from '../api/http.ts';
+import { criLogLine } from '../api/protocols/cri.ts';
+import { apiRequest, readReply } from '../client/api-client.ts';
+import { healthcheckMetrics } from '../client/component-metrics.ts';
+import { klog } from '../client/klog.ts';
+import type { KubeletConfig } from './config/config.ts';
+import type { KubeletMemory, ServedCall } from './memory.ts';
+import type { PodWorker } from './pods/worker.ts';
+import { type Forwarded, forward } from './port-forward.ts';
+import { criRequest } from './runtime.ts';
+import { finish, podNotFound, serveAttach, serveExec, serveLog, serveRun } from './server-streams.ts';
+import { kubeletMetrics } from './usage-report.ts';
+
+interface Asked {
+  readonly call: CallId;
+  readonly body: HttpRequest;
+  readonly clientCertificate?: string;
+}
+
+/** Tag of a SubjectAccessReview request. */
+export interface AccessQuestion {
+  readonly for: 'access';
+  readonly access: string;
+  readonly served: number;
+  readonly user: string;
+  readonly groups: readonly string[];
+  /** Index of the subresource that is being checked. */
+  readonly tried: number;
+}
+
+const ALLOWED_MS = 300_000;
+const DENIED_MS = 30_000;
+const TOKEN_MS = 120_000;
+
+/** Why the files of the server cannot be used; undefined if they can. */
+export function tlsProblem(io: Io, { clientCaFile, tlsFiles }: KubeletConfig): string | undefined {
+  const missing = (path: string) => `open ${path}: no such file or directory`;
+  if (clientCaFile !== '' && io.readFile(clientCaFile) === undefined)
+    return `unable to load client CA file ${clientCaFile}: ${missing(clientCaFile)}`;
+  if (tlsFiles === undefined) return undefined;
+  const [certificate, key] = [io.readFile(tlsFiles.certificate), io.readFile(tlsFiles.key)];
+  if (certificate === undefined) return missing(tlsFiles.certificate);
+  return key === undefined ? missing(tlsFiles.key) : checkKeyPair(certificate, key);
+}
+
+/** @returns false if the port is taken, which ends the process */
+export function listenAll(io: Io, config: KubeletConfig): boolean {
+  const { certDirectory, tlsFiles, port, healthzPort, healthzAddress } = config;
+  const tls = {
+    certificate: io.readFile(tlsFiles?.certificate ?? `${certDirectory}/kubelet.crt`) ?? '',
+    key: io.readFile(tlsFiles?.key ?? `${certDirectory}/kubelet.key`),
+    clientCa: io.readFile(config.clientCaFile),
+    clientAuth: 'request',
+  } as const;
+  const address = config.address || '0.0.0.0';
+  if (!io.listen(port, config.address === '' ? { tls } : { tls, ip: address })) {
+    const error = `listen tcp ${address}:${port}: bind: address already in use`;
+    klog(io, 'E', 'server.go:216', `"Failed to listen and serve" err="${error}"`);
+    io.exit(1);
+    return false;
+  }
+  io.listen(healthzPort, healthzAddress === '0.0.0.0' ? {} : { ip: healthzAddress });
+  klog(io, 'I', 'server.go:180', `"Starting to listen" address="${address}" port=${port}`);
+  return true;
+}
+
+export function served(me: KubeletMemory, io: Io, { call, body, clientCertificate }: Asked): void {
+  if (typeof body !== 'object' || body === null || typeof body.path !== 'string') {
+    io.cancel(call, 'malformed HTTP request');
+    return;
+  }
+  // The health port has no TLS and accepts only connections from this machine.
+  if (clientCertificate === undefined && body.path.startsWith('/healthz')) {
+    io.reply(call, { status: 200, body: 'ok' });
+    return;
+  }
+  const config = me.config;
+  const token = tokenOf(body);
+  if (clientCertificate === undefined && token !== undefined && config?.tokenAuth === true) {
+    servedByToken(me, io, call, body, token);
+    return;
+  }
+  const roots = config === undefined ? undefined : io.readFile(config.clientCaFile);
+  const problem =
+    clientCertificate === undefined
+      ? 'none'
+      : verify(clientCertificate, { roots: roots ?? '', nowMs: io.wallMs(), usage: 'client auth' });
+  if (config === undefined || (problem !== undefined && !config.anonymousAuth)) {
+    io.reply(call, UNAUTHORIZED);
+    return;
+  }
+  const id = me.nextServed++;
+  const waiting: ServedCall = { call, request: body, log: '', sent: 0 };
+  me.served.set(id, waiting);
+  const subject = clientCertificate === undefined ? undefined : parseCertificates(clientCertificate)[0]?.subject;
+  const user = subject?.cn ?? 'system:anonymous';
+  const groups = subject === undefined ? ['system:unauthenticated'] : [...subject.o, 'system:authenticated'];
+  if (config.authorizationMode === 'AlwaysAllow') serve(me, io, id, waiting);
+  else authorize(me, io, id, waiting, user, groups);
+}
+
+/** Authenticates a bearer token with a TokenReview. */
+function servedByToken(me: KubeletMemory, io: Io, call: CallId, body: HttpRequest, token: string): void {
+  const id = me.nextServed++;
+  const waiting: ServedCall = { call, request: body, log: '', sent: 0 };
+  me.served.set(id, waiting);
+  const owner = me.tokens.get(token);
+  if (owner !== undefined && io.wallMs() < owner.untilMs) authorize(me, io, id, waiting, owner.user, owner.groups);
+  else if (me.client === undefined) finish(me, io, waiting, UNAUTHORIZED);
+  else {
+    const review = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenReview', metadata: {}, spec: { token } };
+    const path = '/apis/authentication.k8s.io/v1/tokenreviews';
+    const question: TokenQuestion = { for: 'token', served: id };
+    apiRequest(me.client, io, { method: 'POST', path, body: review }, question, 10_000);
+  }
+}
+
+/** Tag of a TokenReview request. */
+export interface TokenQuestion {
+  readonly for: 'token';
+  readonly served: number;
+}
+
+export function tokenAnswered(me: KubeletMemory, io: Io, { served: id }: TokenQuestion, event: KernelEvent): void {
+  const waiting = me.served.get(id);
+  if (waiting === undefined) return;
+  const reply = readReply(event);
+  const { status } = (reply.ok ? reply.body : {}) as { readonly status?: TokenStatus };
+  const { authenticated, user: { username, groups = [] } = {} } = status ?? {};
+  if (authenticated !== true || username === undefined) {
+    finish(me, io, waiting, UNAUTHORIZED);
+    return;
+  }
+  const token = tokenOf(waiting.request as HttpRequest) ?? '';
+  me.tokens.set(token, { user: username, groups, untilMs: io.wallMs() + TOKEN_MS });
+  authorize(me, io, id, waiting, username, groups);
+}
+
+interface TokenStatus {
+  readonly authenticated?: boolean;
+  readonly user?: { readonly username?: string; readonly groups?: readonly string[] };
+}
+
+export function accessAnswered(me: KubeletMemory, io: Io, tag: AccessQuestion, event: KernelEvent): void {
+  const waiting = me.served.get(tag.served);
+  const reply = readReply(event);
+  const status = reply.ok ? (reply.body as { readonly status?: { readonly allowed?: boolean } }).status : undefined;
+  const allowed = status?.allowed === true;
+  if (reply.ok) me.authorized.set(tag.access, { allowed, untilMs: io.wallMs() + (allowed ? ALLOWED_MS : DENIED_MS) });
+  if (waiting === undefined) return;
+  if (!reply.ok) finish(me, io, waiting, { status: 500, body: `Authorization error (${tag.access})` });
+  else decided(me, io, waiting, tag, allowed);
+}
+
+/** The client disconnected. */
+export function clientDisconnected(me: KubeletMemory, io: Io, call: CallId): void {
+  for (const [id, waiting] of me.served) {
+    if (waiting.call !== call) continue;
+    me.served.delete(id);
+    if (waiting.runtimeCall !== undefined) io.cancel(waiting.runtimeCall);
+    if (waiting.log !== '' && ![...me.served.values()].some(({ log }) => log === waiting.log))
+      io.unwatchFiles(waiting.log);
+  }
+}
+
+/** Access to any one of the subresources for the path is enough. */
+function authorize(
+  me: KubeletMemory,
+  io: Io,
+  id: number,
+  waiting: ServedCall,
+  user: string,
+  groups: readonly string[],
+  tried = 0,
+): void {
+  const { method, path } = waiting.request as HttpRequest;
+  const verb = { GET: 'get', POST: 'create', PUT: 'update', PATCH: 'patch', DELETE: 'delete' }[method];
+  const subresources = subresourcesOf(path);
+  const subresource = subresources[tried];
+  const who = `user=${user}, verb=${verb}, resource=nodes`;
+  if (subresource === undefined) {
+    finish(me, io, waiting, { status: 403, body: `Forbidden (${who}, subresource(s)=[${subresources.join(' ')}])\n` });
+    return;
+  }
+  const access = `${who}, subresource=${subresource}`;
+  const known = me.authorized.get(access);
+  const tag: AccessQuestion = { for: 'access', access, served: id, user, groups, tried };
+  if (known !== undefined && io.wallMs() < known.untilMs) {
+    decided(me, io, waiting, tag, known.allowed);
+    return;
+  }
+  if (me.client === undefined) {
+    finish(me, io, waiting, { status: 500, body: 'no API server to ask for authorization' });
+    return;
+  }
+  const body = {
+    apiVersion: 'authorization.k8s.io/v1',
+    kind: 'SubjectAccessReview',
+    metadata: {},
+    spec: {
+      user,
+      groups,
+      resourceAttributes: { verb, version: 'v1', resource: 'nodes', subresource, name: me.config?.nodeName },
+    },
+  };
+  const review = '/apis/authorization.k8s.io/v1/subjectaccessreviews';
+  apiRequest(me.client, io, { method: 'POST', path: review, body }, tag, 10_000);
+}
+
+function decided(me: KubeletMemory, io: Io, waiting: ServedCall, tag: AccessQuestion, allowed: boolean): void {
+  if (allowed) serve(me, io, tag.served, waiting);
+  else authorize(me, io, tag.served, waiting, tag.user, tag.groups, tag.tried + 1);
+}
+
+function serve(me: KubeletMemory, io: Io, id: number, waiting: ServedCall): void {
+  const request = waiting.request as HttpRequest;
+  const [, verb = '', namespace = '', name = '', containerName = ''] = request.path.split('/');
+  const answer = (response: HttpResponse) => finish(me, io, waiting, response);
+  switch (verb) {
+    case 'healthz':
+      answer({ status: 200, body: 'ok' });
+      return;
+    case 'pods':
+    case 'runningpods': {
+      const items = [...me.pods.values()].map(({ pod, status }) => (status === undefined ? pod : { ...pod, status }));
+      answer({ status: 200, body: { apiVersion: 'v1', kind: 'PodList', metadata: {}, items } });
+      return;
+    }
+    case 'configz':
+      answer({ status: 200, body: me.config?.report ?? {} });
+      return;
+    case 'logs':
+      answer(nodeLog(io, request.path.slice('/logs'.length)));
+      return;
+    case 'metrics':
+    case 'stats':
+      if (['/metrics/resource', '/metrics/cadvisor', '/stats/summary'].includes(request.path))
+        criRequest<'ListContainerStats'>(io, { method: 'ListContainerStats' }, { detail: String(id) }, 10_000);
+      else if (request.path === '/metrics') answer({ status: 200, body: kubeletMetrics(me, io) });
+      else if (request.path === '/metrics/slis') answer({ status: 200, body: healthcheckMetrics() });
+      // Results of probes are not counted.
+      else if (request.path === '/metrics/probes') answer({ status: 200, body: '' });
+      else answer({ status: 404, body: '404 page not found\n' });
+      return;
+    case 'containerLogs':
+    case 'exec':
+    case 'run':
+    case 'attach': {
+      const pod = findPod(me, namespace, name);
+      const container = pod?.containers.find((candidate) => candidate.name === containerName);
+      if (pod === undefined) answer(podNotFound(namespace, name));
+      else if (container === undefined)
+        answer({ status: 400, body: `container ${containerName} is not valid for pod ${name}` });
+      else if (isUpgradeRequest(request) && container.current?.state === 'CONTAINER_RUNNING')
+        answer(SWITCHING_PROTOCOLS);
+      else if (verb === 'containerLogs') serveLog(me, io, waiting, pod, container, request);
+      else if (verb === 'attach') serveAttach(me, io, id, waiting, pod, container, request);
+      else if (verb === 'run') serveRun(me, io, id, waiting, container, request);
+      else serveExec(me, io, id, waiting, container, request);
+      return;
+    }
+    case 'portForward': {
+      const pod = findPod(me, namespace, name);
+      if (pod === undefined) answer(podNotFound(namespace, name));
+      else if (staysOpen(request)) io.push(waiting.call, SWITCHING_PROTOCOLS);
+      else if (isUpgradeRequest(request)) answer(SWITCHING_PROTOCOLS);
+      else forward(io, id, pod, request.body as Forwarded);
+      return;
+    }
+    default:
+      answer({ status: 501, body: `not simulated: kubelet ${request.path}` });
+  }
+}
+
+/** Serves the files in /var/log, as Go's http.FileServer does. */
+function nodeLog(io: Io, path: string): HttpResponse {
+  const place = `/var/log${path}`.replace(/\/+$/, '');
+  const lines = io.readLog(place);
+  const content = lines.length > 0 ? lines.map(criLogLine).join('') : io.readFile(place);
+  if (content !== undefined) return { status: 200, body: content };
+  const logs = io.logNames().filter((name) => name.startsWith(`${place}/`));
+  const directories = logs.flatMap((name) => /^([^/]+\/)/.exec(name.slice(place.length + 1))?.[1] ?? []);
+  const files = logs.map((name) => name.slice(place.length + 1)).filter((name) => !name.includes('/'));
+  const listed = io.listNames(place).map((name) => (io.isDirectory(`${place}/${name}`) ? `${name}/` : name));
+  const names = [...new Set([...listed, ...directories, ...files])].sort();
+  if (names.length === 0) return { status: 404, body: '404 page not found\n' };
+  const links = names.map((name) => `<a href="${name}">${name}</a>\n`);
+  const head = '<!doctype html>\n<meta name="viewport" content="width=device-width">\n';
+  return { status: 200, body: `${head}<pre>\n${links.join('')}</pre>\n` };
+}
+
+const UNAUTHORIZED: HttpResponse = { status: 401, body: 'Unauthorized' };
+const SWITCHING_PROTOCOLS: HttpResponse = { status: 101, body: '' };
+
+/** The request only upgrades the connection, which is used afterwards. */
+function isUpgradeRequest({ body }: HttpRequest): boolean {
+  return typeof body === 'object' && body !== null && 'opens' in body;
+}
+
+/** The client keeps the connection open to notice when it breaks. */
+function staysOpen({ body }: HttpRequest): boolean {
+  return typeof body === 'object' && body !== null && 'stays' in body;
+}
+
+function findPod(me: KubeletMemory, namespace: string, name: string): PodWorker | undefined {
+  return me.pods.get(me.byName.get(`${namespace}/${name}`)?.at(-1) ?? '');
+}
+
+/** @source pkg/kubelet/server/auth.go */
+function subresourcesOf(path: string): readonly string[] {
+  const first = path.split('/')[1] ?? '';
+  return SUBRESOURCES[first] ?? ['proxy'];
+}
+
+const SUBRESOURCES: Readonly<Record<string, readonly string[]>> = {
+  pods: ['pods', 'proxy'],
+  runningpods: ['pods', 'proxy'],
+  healthz: ['healthz', 'proxy'],
+  configz: ['configz', 'proxy'],
+  flagz: ['configz'],
+  statusz: ['statusz'],
+  stats: ['stats'],
+  metrics: ['metrics'],
+  logs: ['log'],
+  checkpoint: ['checkpoint'],
+};

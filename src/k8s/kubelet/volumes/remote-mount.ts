@@ -1,0 +1,132 @@
+/**
+ * Mounts the remote volumes of a pod: waits until they are attached to the node, then calls their drivers.
+ * @source pkg/volume/csi/csi_attacher.go MountDevice, pkg/volume/csi/csi_mounter.go SetUpAt, pkg/volume/nfs/nfs.go, pkg/kubelet/volumemanager
+ */
+
+import type { Io } from '../../../kernel/io.ts';
+import { parentOf } from '../../../lib/paths.ts';
+import type { CsiSource } from '../../api/protocols/csi.ts';
+import { klog } from '../../client/klog.ts';
+import { findShare, mountFailed } from '../../client/nfs.ts';
+import { api, atOnce, csi, runTask, type Steps, sleep } from '../../client/steps.ts';
+import type { KubeletMemory } from '../memory.ts';
+import type { PodEvent, PodWorker } from '../pods/worker.ts';
+import { recordPodEvent } from '../record.ts';
+import { grow } from './remote-growth.ts';
+import { IN_USE, type RemoteVolume, remoteVolumes, stagingOf, uniqueName, writeNote } from './remote-volumes.ts';
+import { fsGroupOf, giveToGroup } from './volume-ownership.ts';
+
+/** @source pkg/kubelet/volumemanager/volume_manager.go podAttachAndMountTimeout */
+const PATIENCE_MS = 123_000;
+const FIRST_RETRY_MS = 500;
+
+/** Mounts the pod's remote volumes. @returns the event for the pod's state machine; undefined while mounting is in progress */
+export function mountRemoteVolumes(me: KubeletMemory, io: Io, worker: PodWorker): PodEvent | undefined {
+  if (remoteVolumes(worker).length === 0) return { type: 'VOLUMES_READY' };
+  const { uid } = worker;
+  const steps = () => mountAll(me, io, worker);
+  const done = runTask(me.volumeTasks, `mount/${uid}`, steps, io, me.client);
+  if (done === undefined) return undefined;
+  const error = done.ok ? done.value : done.error;
+  if (error === undefined) return { type: 'VOLUMES_READY' };
+  worker.mountFailures++;
+  recordPodEvent(me, io, worker, 'Warning', 'FailedMount', error);
+  klog(
+    io,
+    'E',
+    'nestedpendingoperations.go:348',
+    `Operation for volume of pod "${worker.key}" failed. Error: ${error}`,
+  );
+  return { type: 'VOLUMES_FAILED' };
+}
+
+/** @returns the message of the Event about the first volume that failed */
+function* mountAll(me: KubeletMemory, io: Io, worker: PodWorker): Steps<string | undefined> {
+  const volumes = yield* atOnce(() => remoteVolumes(worker).filter(({ directory }) => !io.mounts().has(directory)));
+  for (const volume of volumes) {
+    const error = yield* volume.csi === undefined ? mountNfs(io, volume) : mountCsi(me, io, worker, volume, volume.csi);
+    if (error !== undefined) return error;
+  }
+  return undefined;
+}
+
+function setUpFailed({ label }: RemoteVolume, error: string): string {
+  return `MountVolume.SetUp failed for volume "${label}" : ${error}`;
+}
+
+function* mountNfs(io: Io, volume: RemoteVolume): Steps<string | undefined> {
+  const { directory, nfs } = volume;
+  if (nfs === undefined) return undefined;
+  const found = yield* findShare(nfs.server, nfs.path, directory);
+  if (!found.ok) return setUpFailed(volume, mountFailed(found.error, `${nfs.server}:${nfs.path}`, directory));
+  yield* atOnce(() => io.mount(directory, { ...found.body, ...(nfs.readOnly === true && { readOnly: true }) }));
+  return undefined;
+}
+
+function* mountCsi(
+  me: KubeletMemory,
+  io: Io,
+  worker: PodWorker,
+  volume: RemoteVolume,
+  source: CsiSource,
+): Steps<string | undefined> {
+  const { pod } = worker;
+  const isPersistent = volume.volume !== undefined;
+  const { driver, volumeHandle: volumeId, readOnly = false, volumeAttributes: attributes = {} } = source;
+  if (isPersistent && (yield* needsAttachment(driver)) && !(yield* waitForAttachment(me, io, source)))
+    return `Unable to attach or mount volumes: unmounted volumes=[${volume.name}], unattached volumes=[${volume.name}], failed to process volumes=[]: context deadline exceeded`;
+  const socket = yield* atOnce(() => me.csiDrivers.get(driver)?.endpoint);
+  const device = (error: string) => `MountVolume.MountDevice failed for volume "${volume.label}" : ${error}`;
+  if (socket === undefined) {
+    const why = `driver name ${driver} not found in the list of registered CSI drivers`;
+    return isPersistent
+      ? device(`kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: ${why}`)
+      : setUpFailed(volume, `kubernetes.io/csi: mounter.SetUpAt failed to get CSI client: ${why}`);
+  }
+  const able = yield* csi(socket, 'NodeGetCapabilities', {});
+  if (!able.ok) return device(able.error);
+  const stagingPath = isPersistent && able.body.stages ? stagingOf(source) : '';
+  if (stagingPath !== '') {
+    yield* atOnce(() => writeNote(io, parentOf(stagingPath), source, volume.label));
+    const staged = yield* csi(socket, 'NodeStageVolume', { volumeId, stagingPath, attributes });
+    if (!staged.ok) return device(staged.error);
+  }
+  const { directory: targetPath } = volume;
+  yield* atOnce(() => writeNote(io, parentOf(targetPath), source, volume.label));
+  const given = isPersistent ? attributes : { ...attributes, 'csi.storage.k8s.io/ephemeral': 'true' };
+  const published = yield* csi(socket, 'NodePublishVolume', {
+    volumeId,
+    stagingPath,
+    targetPath,
+    readOnly,
+    attributes: { ...given, 'csi.storage.k8s.io/pod.namespace': pod.metadata.namespace ?? '' },
+  });
+  if (!published.ok) return setUpFailed(volume, published.error);
+  const group = fsGroupOf(pod);
+  if (group !== undefined && !readOnly) yield* atOnce(() => giveToGroup(io, targetPath, group, false));
+  if (able.body.expands) yield* grow(me, io, worker, volume, socket);
+  return undefined;
+}
+
+function* needsAttachment(driver: string): Steps<boolean> {
+  const found = yield* api({ method: 'GET', path: `/apis/storage.k8s.io/v1/csidrivers/${driver}` });
+  return !found.ok || (found.body as { spec?: { attachRequired?: boolean } }).spec?.attachRequired !== false;
+}
+
+/** The controller manager reports attached volumes in the node's status, after the kubelet has reported that they are in use. */
+function* waitForAttachment(me: KubeletMemory, io: Io, source: CsiSource): Steps<boolean> {
+  const name = uniqueName(source);
+  yield* atOnce(() => {
+    me.volumesInUse.add(name);
+    io.setTimer(IN_USE, 0, { type: IN_USE });
+  });
+  for (let [waitedMs, delayMs] = [0, FIRST_RETRY_MS]; ; waitedMs += delayMs, delayMs *= 2) {
+    const isAttached = () => {
+      const { volumesInUse = [], volumesAttached = [] } = me.node?.status ?? {};
+      return volumesInUse.includes(name) && volumesAttached.some((volume) => volume.name === name);
+    };
+    if (yield* atOnce(isAttached)) return true;
+    if (waitedMs >= PATIENCE_MS) return false;
+    yield* sleep(Math.min(delayMs, PATIENCE_MS - waitedMs));
+  }
+}

@@ -1,0 +1,119 @@
+/**
+ * Files of volumes with data from the API: ConfigMaps, Secrets, tokens and fields of the pod.
+ * @source pkg/volume/{configmap,secret,downwardapi,projected}
+ */
+import type { KubeObject, Pod, Volume } from '../../api/types.ts';
+import { dataText, type EnvironmentView, fieldValue, resourceValue } from '../containers/environment.ts';
+import type { PodWorker } from '../pods/worker.ts';
+import type { FileProjection, Payload } from './atomic-writer.ts';
+import { fsGroupOf, fsUserOf } from './volume-ownership.ts';
+
+export type Source = Readonly<Record<string, unknown>>;
+
+interface Item {
+  readonly key: string;
+  readonly path: string;
+  readonly mode?: number;
+}
+
+const DEFAULT_MODE = 0o644;
+
+/** The sources of a volume with data from the API; undefined for other volumes. */
+export function projectedSources(volume: Volume): readonly Source[] | undefined {
+  if (volume.projected !== undefined) return volume.projected.sources ?? [];
+  if (volume.configMap !== undefined) return [{ configMap: volume.configMap }];
+  if (volume.secret !== undefined) return [{ secret: { ...volume.secret, name: volume.secret.secretName } }];
+  return volume['downwardAPI'] === undefined ? undefined : [{ downwardAPI: volume['downwardAPI'] }];
+}
+
+/** @returns the volume's files, or an error message */
+export function payloadOf(
+  worker: PodWorker,
+  volume: Volume,
+  sources: readonly Source[],
+  view: EnvironmentView,
+): Payload | string {
+  const given = fieldsOf(volume.projected ?? volume.configMap ?? volume.secret ?? volume['downwardAPI']);
+  const defaultMode = typeof given['defaultMode'] === 'number' ? given['defaultMode'] : DEFAULT_MODE;
+  const payload = new Map<string, FileProjection>();
+  for (const [index, source] of sources.entries()) {
+    const files = filesOf(worker, volume, index, source, defaultMode, view);
+    if (typeof files === 'string') return files;
+    for (const [path, file] of files) payload.set(path, file);
+  }
+  return payload;
+}
+
+type Files = readonly (readonly [path: string, file: FileProjection])[];
+
+function filesOf(
+  worker: PodWorker,
+  volume: Volume,
+  index: number,
+  source: Source,
+  defaultMode: number,
+  view: EnvironmentView,
+): Files | string {
+  const [configMap, secret] = [source['configMap'], source['secret']];
+  if (configMap !== undefined) return keyed(worker, 'configmap', fieldsOf(configMap), defaultMode);
+  if (secret !== undefined) return keyed(worker, 'secret', fieldsOf(secret), defaultMode);
+  if (source['downwardAPI'] !== undefined)
+    return downward(worker.pod, fieldsOf(source['downwardAPI'])['items'], defaultMode, view);
+  if (source['serviceAccountToken'] === undefined) {
+    const [kind] = Object.keys(source);
+    return kind === undefined ? [] : `not simulated: ${kind} in projected volumes`;
+  }
+  const token = worker.objects.get(`token/${volume.name}/${index}`);
+  if (typeof token !== 'object') return `failed to fetch token: ${token ?? 'not yet'}`;
+  const content = String(fieldsOf(token['status'])['token'] ?? '');
+  // If the pod sets one user for all containers, only that user may read the token.
+  const uid = fsUserOf(worker.pod);
+  const mode = uid === undefined && fsGroupOf(worker.pod) === undefined ? defaultMode : 0o600;
+  return [[String(fieldsOf(source['serviceAccountToken'])['path'] ?? 'token'), { content, mode, uid }]];
+}
+
+function keyed(worker: PodWorker, kind: 'configmap' | 'secret', source: Source, defaultMode: number): Files | string {
+  const name = String(source['name'] ?? '');
+  const isOptional = source['optional'] === true;
+  const object: KubeObject | string | undefined = worker.objects.get(`${kind}/${name}`);
+  if (typeof object !== 'object') return isOptional ? [] : (object ?? `${kind} "${name}" not found`);
+  const data = { ...dataText(kind, object), ...dataText(kind, object, 'binaryData') };
+  const items = source['items'] as readonly Item[] | undefined;
+  if (items === undefined || items.length === 0)
+    return Object.entries(data).map(([key, content]) => [key, { content, mode: defaultMode }]);
+  const files: (readonly [string, FileProjection])[] = [];
+  for (const { key, path, mode = defaultMode } of items) {
+    const content = data[key];
+    if (content !== undefined) files.push([path, { content, mode }]);
+    else if (!isOptional)
+      return kind === 'configmap'
+        ? `configmap references non-existent config key: ${key}`
+        : `references non-existent secret key: ${key}`;
+  }
+  return files;
+}
+
+function downward(pod: Pod, items: unknown, defaultMode: number, view: EnvironmentView): Files {
+  if (!Array.isArray(items)) return [];
+  return items.map((item) => {
+    const { path, mode, fieldRef, resourceFieldRef } = fieldsOf(item);
+    const resource = fieldsOf(resourceFieldRef);
+    const container = pod.spec.containers.find(({ name }) => name === resource['containerName']);
+    const content =
+      container === undefined
+        ? fieldValue(pod, String(fieldsOf(fieldRef)['fieldPath'] ?? ''), view)
+        : resourceValue(
+            pod,
+            container,
+            String(resource['resource']),
+            container.name,
+            resource['divisor'] as string | undefined,
+            view,
+          );
+    return [String(path ?? ''), { content: content ?? '', mode: typeof mode === 'number' ? mode : defaultMode }];
+  });
+}
+
+export function fieldsOf(value: unknown): Source {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Source) : {};
+}

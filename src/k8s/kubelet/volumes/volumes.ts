@@ -1,0 +1,254 @@
+/**
+ * Sets up a pod's volumes as directories below /var/lib/kubelet/pods, and resolves the mounts of its containers.
+ * @source pkg/volume, pkg/kubelet/volumemanager
+ */
+
+import type { Io } from '../../../kernel/io.ts';
+import { claimNameOf } from '../../api/pods/pod-claims.ts';
+import { podLimits, sizeLimitBytes } from '../../api/pods/pod-resources.ts';
+import type { KubeObject, Pod, Volume } from '../../api/types.ts';
+import { copyTree } from '../../client/copy-tree.ts';
+import type { EnvironmentView } from '../containers/environment.ts';
+import type { PodWorker } from '../pods/worker.ts';
+import { DATA, writeAtomically } from './atomic-writer.ts';
+import { hostFileKind, makeDirectory, setUpHostPath, withoutEndSlash } from './host-path.ts';
+import { belongsToGroup, fsGroupOf, giveToGroup } from './volume-ownership.ts';
+import { fieldsOf, payloadOf, projectedSources } from './volume-payload.ts';
+
+export interface VolumeProblem {
+  /** Name of the volume; for a claim, the name of its PersistentVolume. */
+  readonly volume: string;
+  /** The step that failed. */
+  readonly operation: 'MountVolume.NewMounter initialization' | 'MountVolume.SetUp';
+  readonly error: string;
+}
+
+export function podDirectory(uid: string): string {
+  return `/var/lib/kubelet/pods/${uid}`;
+}
+
+/** API objects to read before the volumes can be set up: `configmap/x`, `secret/y`, `persistentvolumeclaim/z`, `token/VOLUME/INDEX`. */
+export function volumeObjects(pod: Pod): string[] {
+  const names = new Set<string>();
+  for (const volume of pod.spec.volumes ?? []) {
+    const claim = claimNameOf(pod, volume);
+    if (claim !== undefined) names.add(`persistentvolumeclaim/${claim}`);
+    for (const [index, source] of (projectedSources(volume) ?? []).entries()) {
+      const [configMap, secret] = [fieldsOf(source['configMap']), fieldsOf(source['secret'])];
+      if (configMap['name'] !== undefined) names.add(`configmap/${String(configMap['name'])}`);
+      if (secret['name'] !== undefined) names.add(`secret/${String(secret['name'])}`);
+      if (source['serviceAccountToken'] !== undefined) names.add(`token/${volume.name}/${index}`);
+    }
+  }
+  return [...names];
+}
+
+/** The pod's image pull secrets, as `secret/x`. */
+export function pullSecrets({ spec }: Pod): string[] {
+  return (spec.imagePullSecrets ?? []).map(({ name }) => `secret/${name}`);
+}
+
+/** Objects whose changes must reach the files of a running pod. */
+export function refreshedObjects(pod: Pod): string[] {
+  return volumeObjects(pod).filter(
+    (name) => /^(configmap|secret)\//.test(name) && name !== 'configmap/kube-root-ca.crt',
+  );
+}
+
+/** The token request behind `token/VOLUME/INDEX`. */
+export function tokenSource(
+  pod: Pod,
+  name: string,
+): { readonly audience: string | undefined; readonly expirationSeconds: number } {
+  const [, volumeName, index] = name.split('/');
+  const volume = pod.spec.volumes?.find((candidate) => candidate.name === volumeName);
+  const source = fieldsOf(volume?.projected?.sources?.[Number(index)]?.['serviceAccountToken']);
+  return {
+    audience: typeof source['audience'] === 'string' ? source['audience'] : undefined,
+    expirationSeconds: Number(source['expirationSeconds'] ?? 3_600),
+  };
+}
+
+/** Key of the PersistentVolume that is bound to a claim. */
+export function boundVolume(claim: KubeObject | string | undefined): string | undefined {
+  if (typeof claim !== 'object' || fieldsOf(claim['status'])['phase'] !== 'Bound') return undefined;
+  return `persistentvolume/${String(fieldsOf(claim['spec'])['volumeName'])}`;
+}
+
+/** Sets up or updates all volumes. @returns the volumes that failed */
+export function setUpVolumes(io: Io, worker: PodWorker, view: EnvironmentView): VolumeProblem[] {
+  const problems: VolumeProblem[] = [];
+  for (const { name, ...given } of worker.pod.spec.volumes ?? []) {
+    const volume = claimed(worker, { name, ...given });
+    const missing = typeof volume === 'string' ? undefined : localPathProblem(io, volume);
+    const operation = missing === undefined ? 'MountVolume.SetUp' : 'MountVolume.NewMounter initialization';
+    const error = typeof volume === 'string' ? volume : (missing ?? setUp(io, worker, volume, view));
+    if (error !== undefined) problems.push({ volume: boundName(worker, { name, ...given }) ?? name, operation, error });
+  }
+  return problems;
+}
+
+/** The PersistentVolume behind a claim. */
+function boundName(worker: PodWorker, volume: Volume): string | undefined {
+  const claim = worker.objects.get(`persistentvolumeclaim/${claimNameOf(worker.pod, volume)}`);
+  return boundVolume(claim)?.replace(/^.*\//, '');
+}
+
+/** Groups that the pod's processes get from an annotation of its PersistentVolumes. */
+export function volumeGroups(worker: PodWorker): number[] {
+  return (worker.pod.spec.volumes ?? []).flatMap((volume) => {
+    const bound = worker.objects.get(`persistentvolume/${boundName(worker, volume)}`);
+    const group = typeof bound === 'object' ? bound.metadata.annotations?.['pv.beta.kubernetes.io/gid'] : undefined;
+    return /^\d+$/.test(group ?? '') ? Number(group) : [];
+  });
+}
+
+/** The path of a local volume must exist on the node. @source pkg/volume/local/local.go getGlobalLocalPath */
+function localPathProblem(io: Io, volume: Volume): string | undefined {
+  const { path } = fieldsOf(volume['local']);
+  if (typeof path !== 'string') return undefined;
+  const kind = hostFileKind(io, withoutEndSlash(path));
+  if (kind === undefined) return `path "${path}" does not exist`;
+  if (kind === 'block device') return 'not simulated: block devices as local volumes';
+  return kind === 'directory' ? undefined : 'only directory and block device are supported';
+}
+
+/** Replaces a claim by the volume bound to it. @source pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go */
+export function claimed(worker: PodWorker, volume: Volume): Volume | string {
+  const name = claimNameOf(worker.pod, volume);
+  if (name === undefined) return volume;
+  const claim = worker.objects.get(`persistentvolumeclaim/${name}`);
+  const bound = boundVolume(claim);
+  const found = bound === undefined ? claim : worker.objects.get(bound);
+  const problem = typeof found === 'string' ? found : bound === undefined ? 'PVC is not bound' : '';
+  if (problem !== '') return `error processing PVC ${worker.pod.metadata.namespace}/${name}: ${problem}`;
+  const { hostPath, local, csi, nfs, volumeMode } = fieldsOf(fieldsOf(found)['spec']);
+  if (volumeMode === 'Block') return 'not simulated: volumes of mode Block';
+  if (hostPath !== undefined) return { name: volume.name, hostPath: hostPath as NonNullable<Volume['hostPath']> };
+  if (local !== undefined) return { name: volume.name, local };
+  const persistentVolume = bound?.replace(/^.*\//, '');
+  if (csi !== undefined) return { name: volume.name, csi, persistentVolume };
+  if (nfs !== undefined) return { name: volume.name, nfs, persistentVolume };
+  return 'not simulated: persistent volumes but csi, hostPath, local and nfs ones';
+}
+
+function setUp(io: Io, worker: PodWorker, volume: Volume, view: EnvironmentView): string | undefined {
+  if (volume.hostPath !== undefined) return setUpHostPath(io, volume.hostPath);
+  // The runtime mounts image volumes when it creates the container; remote ones are mounted already.
+  if (volume['image'] !== undefined || volume['csi'] !== undefined || volume['nfs'] !== undefined) return undefined;
+  const { pod } = worker;
+  const directory = volumeDirectory(pod, volume);
+  const group = fsGroupOf(pod);
+  if (volume['local'] !== undefined) {
+    if (!io.isDirectory(directory)) makeDirectory(io, directory, 0o755);
+    if (group !== undefined && mayChangeOwner(io, pod, directory, group)) giveToGroup(io, directory, group, false);
+    return undefined;
+  }
+  const sources = projectedSources(volume);
+  if (sources === undefined && volume.emptyDir === undefined && Object.keys(volume).length > 1)
+    return `not simulated: volumes of type ${Object.keys(volume).find((key) => key !== 'name')}`;
+  const payload = sources && payloadOf(worker, volume, sources, view);
+  if (typeof payload === 'string') return payload;
+  const isNew = io.readNode(directory) === undefined;
+  if (isNew) makeDirectory(io, directory, isInMemory(volume) ? 0o1777 : 0o777);
+  if (volume.emptyDir?.['medium'] === 'Memory') io.mountTmpfs(directory, tmpfsRoom(pod, volume, view));
+  if (payload === undefined) {
+    if (isNew && group !== undefined) giveToGroup(io, directory, group, false);
+    return undefined;
+  }
+  return writeAtomically(io, directory, payload, () => {
+    if (group !== undefined) giveToGroup(io, directory, group, true);
+  });
+}
+
+/**
+ * Capacity of a volume in memory: the smallest of its size limit, the pod's memory limit and the node's memory. @source pkg/volume/emptydir/empty_dir.go
+ * calculateEmptyDirMemorySize
+ */
+function tmpfsRoom({ spec }: Pod, volume: Volume, { nodeMemoryBytes }: EnvironmentView): number {
+  const isLimited = spec.containers.every(({ resources }) => resources?.limits?.['memory'] !== undefined);
+  const limits = [nodeMemoryBytes, isLimited ? (podLimits(spec)['memory'] ?? 0) : 0, sizeLimitBytes(volume)];
+  return Math.min(...limits.filter((bytes) => bytes > 0));
+}
+
+function mayChangeOwner(io: Io, { spec }: Pod, directory: string, group: number): boolean {
+  return (
+    spec.securityContext?.['fsGroupChangePolicy'] !== 'OnRootMismatch' || !belongsToGroup(io, directory, group, false)
+  );
+}
+
+/** Secrets, tokens and fields of the pod are never written to disk. */
+function isInMemory(volume: Volume): boolean {
+  return volume.configMap === undefined && (volume.emptyDir === undefined || volume.emptyDir['medium'] === 'Memory');
+}
+
+export function volumeDirectory(pod: Pod, volume: Volume): string {
+  const path = volume.hostPath?.path ?? fieldsOf(volume['local'])['path'];
+  if (typeof path === 'string') return withoutEndSlash(path);
+  const kind = Object.keys(volume).find((key) => key !== 'name') ?? 'emptyDir';
+  const plugin = PLUGINS[kind] ?? kind.toLowerCase();
+  const directory = `${podDirectory(pod.metadata.uid ?? '')}/volumes/kubernetes.io~${plugin}`;
+  const name = String(volume['persistentVolume'] ?? volume.name);
+  return kind === 'csi' ? `${directory}/${name}/mount` : `${directory}/${name}`;
+}
+
+/** Names of volume plugins that differ from their field in the pod spec. */
+const PLUGINS: Readonly<Record<string, string>> = { emptyDir: 'empty-dir', downwardAPI: 'downward-api' };
+
+/** Whether a volume contains the pod's labels or annotations, which may change while it runs. */
+export function showsMetadata({ spec }: Pod): boolean {
+  return (spec.volumes ?? []).some((volume) =>
+    (projectedSources(volume) ?? []).some(({ downwardAPI }) =>
+      /"metadata\.(labels|annotations)/.test(downwardAPI === undefined ? '' : JSON.stringify(downwardAPI)),
+    ),
+  );
+}
+
+export function removePodFiles(io: Io, uid: string): void {
+  io.removeTree(podDirectory(uid));
+  io.dropDisk(podDirectory(uid));
+}
+
+/** Bytes written to a volume. */
+export function volumeBytes(io: Io, { pod }: PodWorker, volume: Volume): number {
+  const files = io.listFiles(volumeDirectory(pod, volume));
+  return files.reduce((sum, path) => sum + io.fileSize(path), 0);
+}
+
+export interface MountSource {
+  readonly hostPath: string;
+  /** True for volumes with data from the API, whatever the mount says. */
+  readonly isReadOnly: boolean;
+}
+
+/**
+ * Resolves a mount of a container; undefined if its volume does not exist.
+ * @param place  `CONTAINER/INDEX` of the mount
+ */
+export function mountSource(
+  io: Io,
+  worker: PodWorker,
+  name: string,
+  subPath: string,
+  place: string,
+): MountSource | undefined {
+  const given = worker.pod.spec.volumes?.find((volume) => volume.name === name);
+  const volume = given && claimed(worker, given);
+  if (typeof volume !== 'object') return undefined;
+  const directory = volumeDirectory(worker.pod, volume);
+  const isReadOnly = projectedSources(volume) !== undefined;
+  if (subPath === '') return { hostPath: directory, isReadOnly };
+  // Resolve the `..data` symlink now, so that a subPath mount keeps the files from the container's creation.
+  const data = io.readNode(`${directory}/${DATA}`)?.target;
+  const source = data === undefined ? `${directory}/${subPath}` : `${directory}/${data}/${subPath}`;
+  if (io.readFile(source) === undefined && !io.isDirectory(source)) {
+    const { mode = 0o755, gid = 0 } = io.readNode(directory) ?? {};
+    makeDirectory(io, source, mode);
+    if (gid !== 0) giveToGroup(io, source, gid, false);
+  }
+  if (data === undefined) return { hostPath: source, isReadOnly };
+  const target = `${podDirectory(worker.uid)}/volume-subpaths/${name}/${place}`;
+  // A mounted subPath survives when the kubelet removes it from the volume.
+  copyTree(io, source, target);
+  return { hostPath: target, isReadOnly };
+}

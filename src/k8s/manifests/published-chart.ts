@@ -1,0 +1,143 @@
+/** Charts that people install in tutorials. They are our own, smaller than the real ones, with the same names, objects and most used values. */
+
+import type { ChartFile } from '../../terminal/commands/helm/chart.ts';
+import { toYaml } from '../kubectl/output/yaml.ts';
+import { namedTemplates } from './named-templates.ts';
+import { unknownValuesNote } from './unknown-values.ts';
+
+const NOTES = 'templates/NOTES.txt';
+
+export interface PublishedChart {
+  readonly name: string;
+  readonly description: string;
+  readonly home: string;
+  readonly keywords?: readonly string[];
+  /** Version of the chart → version of its application; newest first. */
+  readonly versions: Readonly<Record<string, string>>;
+  /** Content of values.yaml. */
+  readonly values: string;
+  /** Characters of a release's full name. Default: 63. */
+  readonly longestName?: number;
+  /** Other files by path, such as `templates/service.yaml`. */
+  files(appVersion: string): Readonly<Record<string, string>>;
+}
+
+export interface PublishedRepository {
+  /** Its usual name, and its name on Artifact Hub. */
+  readonly name: string;
+  readonly urls: readonly string[];
+  readonly charts: readonly PublishedChart[];
+  /** Charts that the real repository has, but that are not built in. */
+  readonly absent?: string;
+}
+
+export function metadataOf({ name, description, home, keywords, versions }: PublishedChart, version: string) {
+  const appVersion = versions[version] ?? '';
+  return {
+    apiVersion: 'v2',
+    appVersion,
+    description,
+    home,
+    ...(keywords && { keywords: [...keywords] }),
+    name,
+    type: 'application',
+    version,
+  };
+}
+
+export function filesOfChart(chart: PublishedChart, version: string): ChartFile[] {
+  const own = chart.files(chart.versions[version] ?? '');
+  const files = {
+    'Chart.yaml': toYaml(metadataOf(chart, version)),
+    'values.yaml': chart.values,
+    'templates/_helpers.tpl': namedTemplates(chart.name, chart.longestName),
+    ...own,
+    [NOTES]: (own[NOTES] ?? '') + unknownValuesNote(chart.values),
+  };
+  return Object.entries(files).map(([name, data]) => ({ name, data }));
+}
+
+export interface Head {
+  /** Follows the release's full name: `-controller`. */
+  readonly suffix?: string;
+  /** Value of the label `app.kubernetes.io/component`. */
+  readonly component?: string;
+  readonly isClusterWide?: true;
+  readonly annotations?: string;
+}
+
+/** The first lines of a template. @param type  such as `apps/v1 Deployment` */
+export function head(
+  chart: string,
+  type: string,
+  { suffix = '', component, isClusterWide, annotations }: Head = {},
+): string {
+  const [apiVersion, kind] = type.split(' ');
+  return `apiVersion: ${apiVersion}
+kind: ${kind}
+metadata:
+  name: {{ include "${chart}.fullname" . }}${suffix}
+${isClusterWide ? '' : '  namespace: {{ .Release.Namespace }}\n'}  labels:
+    {{- include "${chart}.labels" . | nindent 4 }}
+${component === undefined ? '' : `    app.kubernetes.io/component: ${component}\n`}${annotations === undefined ? '' : `  annotations:\n${annotations}`}`;
+}
+
+/** `selector.matchLabels` and the labels of the pod template. */
+export function podLabels(chart: string, component?: string): string {
+  const labels = (indent: number) =>
+    `${' '.repeat(indent)}{{- include "${chart}.selectorLabels" . | nindent ${indent} }}\n${
+      component === undefined ? '' : `${' '.repeat(indent)}app.kubernetes.io/component: ${component}\n`
+    }`;
+  return `  selector:
+    matchLabels:
+${labels(6)}  template:
+    metadata:
+      labels:
+${labels(8)}`;
+}
+
+/** Labels of the pods that a Service selects. */
+export function selector(chart: string, component?: string): string {
+  return `  selector:
+    {{- include "${chart}.selectorLabels" . | nindent 4 }}
+${component === undefined ? '' : `    app.kubernetes.io/component: ${component}\n`}`;
+}
+
+export interface Rights {
+  readonly suffix?: string;
+  readonly component?: string;
+  /** Rules as YAML in flow style, one a line. */
+  readonly cluster?: readonly string[];
+  readonly namespaced?: readonly string[];
+  readonly annotations?: string;
+}
+
+/** A ServiceAccount with its roles and their bindings. */
+export function account(chart: string, { suffix = '', component, cluster, namespaced, annotations }: Rights): string {
+  const about = {
+    suffix,
+    ...(component !== undefined && { component }),
+    ...(annotations !== undefined && { annotations }),
+  };
+  const name = `{{ include "${chart}.fullname" . }}${suffix}`;
+  const roles = (kind: string, rules: readonly string[] | undefined) => {
+    if (rules === undefined) return [];
+    const place = kind === 'ClusterRole' ? ({ isClusterWide: true } as const) : {};
+    const type = `rbac.authorization.k8s.io/v1 ${kind}`;
+    return [
+      `${head(chart, type, { ...about, ...place })}rules:\n${rules.map((rule) => `  - {${rule}}\n`).join('')}`,
+      `${head(chart, `${type}Binding`, { ...about, ...place })}roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ${kind}
+  name: ${name}
+subjects:
+  - kind: ServiceAccount
+    name: ${name}
+    namespace: {{ .Release.Namespace }}
+`,
+    ];
+  };
+  return [head(chart, 'v1 ServiceAccount', about), ...roles('ClusterRole', cluster), ...roles('Role', namespaced)].join(
+    '---\n',
+  );
+}

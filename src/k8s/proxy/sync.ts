@@ -1,0 +1,184 @@
+/** Writes the rules: at most once per minSyncPeriod, only the changes, and everything again after an error. */
+
+import type { Io } from '../../kernel/io.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { MILLISECOND } from '../../lib/units.ts';
+import type { NetfilterChange, RuleLines } from '../api/protocols/netfilter.ts';
+import { klog } from '../client/klog.ts';
+import { sysctlsOf } from './derive-node-config.ts';
+import { endpointsByPort } from './endpoints.ts';
+import { listenForServiceHealth } from './health.ts';
+import { type KubeProxy, ruleSets } from './memory.ts';
+import { nftEnded, syncNftables } from './nft-sync.ts';
+import { JUMPS, KUBELET_JUMPS } from './restore-text.ts';
+import { type RuleSet, tablesOf, updateRules } from './rules.ts';
+import { servicePorts } from './service-port.ts';
+
+export const SYNC = 'SYNC';
+
+/** Matches the chains of services and endpoints. */
+const SERVICE_CHAINS = '^KUBE-(SVC|SVL|FW|EXT|SEP)-';
+const CANARY = 'KUBE-PROXY-CANARY';
+const NO_RULES: RuleLines = Object.freeze([]);
+
+/** Schedules a sync, as soon as minSyncPeriod has passed since the last one. @source pkg/proxy/runner/bounded_frequency_runner.go */
+export function scheduleSync(me: KubeProxy, io: Io): void {
+  me.dirty = true;
+  if (me.queuedAtUs < 0) me.queuedAtUs = io.now;
+  if (me.restoring) return;
+  const next = me.lastSyncUs + (me.configuration?.minSyncPeriodMs ?? 0) * MILLISECOND;
+  io.setTimer(SYNC, Math.max(0, next - io.now), { type: SYNC });
+}
+
+/** Passes the changes (or all rules) to iptables-restore. */
+export function sync(me: KubeProxy, io: Io): void {
+  const { rules } = me;
+  if (rules === undefined || me.restoring) return;
+  io.clearTimer(SYNC);
+  const names = [...new Set(ruleSets(me).flatMap(({ pending }) => [...pending]))];
+  const full = me.needFullSync;
+  if (full) me.lastFullSyncUs = io.now;
+  me.lastSyncUs = io.now;
+  me.dirty = false;
+  const change = me.nft !== undefined ? nftablesChange(me) : full ? fullChange(me, rules) : partialChange(me, rules);
+  const udpServices = me.udpChanged ? new Map(ruleSets(me).flatMap(udpEndpoints)) : undefined;
+  me.udpChanged = false;
+  if (full) io.note('writes all of its rules');
+  else if (names.length > 0)
+    io.note(
+      `writes the rules of ${names.slice(0, 3).join(', ')}${names.length > 3 ? ` and ${names.length - 3} more` : ''}`,
+    );
+  if (me.nft === undefined) run(me, io, Object.freeze({ ...change, udpServices }));
+  else syncNftables(me, io, Object.freeze({ ...change, udpServices }), full);
+}
+
+function partialChange({ ipv6Rules }: KubeProxy, rules: RuleSet): NetfilterChange {
+  return { tables: changesOf(rules), ipv6: ipv6Rules && { tables: changesOf(ipv6Rules) } };
+}
+
+function changesOf(rules: RuleSet): NetfilterChange['tables'] {
+  const { filter, nat, deletedNat } = updateRules(rules);
+  return { filter: { chains: filter }, nat: { chains: nat, deleted: deletedNat } };
+}
+
+/** The first sync in nftables mode removes the rules of iptables mode. */
+function nftablesChange(me: KubeProxy): NetfilterChange {
+  for (const { pending } of ruleSets(me)) pending.clear();
+  return me.lastUpdatedMs > 0 ? { tables: {} } : { ...IPTABLES_CLEANUP, sysctls: sysctlsOf(me) };
+}
+
+function fullChange(me: KubeProxy, rules: RuleSet): NetfilterChange {
+  const { ipv6Rules } = me;
+  return {
+    tables: allTables(rules),
+    ipv6: ipv6Rules && { tables: allTables(ipv6Rules), jumps: JUMPS },
+    jumps: [...JUMPS, ...KUBELET_JUMPS],
+    withoutNftables: true,
+    sysctls: sysctlsOf(me),
+  };
+}
+
+function allTables(rules: RuleSet): NetfilterChange['tables'] {
+  updateRules(rules);
+  const tables = tablesOf(rules);
+  const canary = new Map([[CANARY, NO_RULES]]);
+  return {
+    mangle: { chains: canary },
+    filter: { chains: new Map([...tables.filter, ...canary]) },
+    nat: { chains: new Map([...tables.nat, ...canary]), deletedUnlessGiven: SERVICE_CHAINS },
+  };
+}
+
+/** `--cleanup`: removes the jumps and kube-proxy's chains. Chains that the kubelet creates too are kept. @source pkg/proxy/iptables/cleanup.go */
+export function cleanup(me: KubeProxy, io: Io): void {
+  run(me, io, { ...IPTABLES_CLEANUP, withoutNftables: true });
+}
+
+const OWN_CHAINS =
+  '^KUBE-(SERVICES|EXTERNAL-SERVICES|FORWARD|NODEPORTS|PROXY-FIREWALL|POSTROUTING|MARK-MASQ|PROXY-CANARY)$';
+const CLEANUP = {
+  unlink: JUMPS,
+  tables: {
+    mangle: { chains: new Map(), deletedUnlessGiven: `^${CANARY}$` },
+    filter: { chains: new Map(), deletedUnlessGiven: OWN_CHAINS },
+    nat: { chains: new Map(), deletedUnlessGiven: `${OWN_CHAINS}|${SERVICE_CHAINS}` },
+  },
+};
+const IPTABLES_CLEANUP: NetfilterChange = { ...CLEANUP, ipv6: CLEANUP };
+
+function run(me: KubeProxy, io: Io, change: NetfilterChange): void {
+  me.restores++;
+  const started = io.spawn({
+    name: `${io.self.slice(io.host.length + 1)}/iptables-restore`,
+    program: 'iptables-restore',
+    args: ['-w', '5', '--noflush', '--counters'],
+    log: 'kube-proxy-iptables',
+    tag: 'restore',
+    config: Object.freeze({ change }),
+  });
+  me.restoring = started.ok;
+  if (!started.ok) failed(me, io, started.error);
+}
+
+/** Called when iptables-restore or nft has ended. */
+export function restored(me: KubeProxy, io: Io, event: KernelEvent): void {
+  me.restoring = false;
+  if (me.nft !== undefined) {
+    const result = nftEnded(me, io, event);
+    if (result === undefined) return;
+    if (result !== 'written') {
+      klog(io, 'E', 'proxier.go:1723', `"nftables sync failed" err=<`);
+      for (const line of result.error.split('\n')) io.log(`\t${line}`);
+      io.log(' > ipFamily="IPv4"');
+      klog(io, 'I', 'proxier.go:1099', `"Sync failed" ipFamily="IPv4" retryingTime="${syncPeriodSeconds(me)}s"`);
+      retryLater(me, io);
+      return;
+    }
+  } else if (event['exitCode'] !== 0) {
+    failed(me, io, `exit status ${String(event['exitCode'])}: ${io.readLog('kube-proxy-iptables').at(-1)?.text ?? ''}`);
+    io.removeLog('kube-proxy-iptables');
+    return;
+  }
+  me.needFullSync = false;
+  me.lastUpdatedMs = io.wallMs();
+  me.queuedAtUs = -1;
+  listenForServiceHealth(me, io);
+  if (me.dirty || ruleSets(me).some(({ pending }) => pending.size > 0)) scheduleSync(me, io);
+}
+
+function syncPeriodSeconds({ configuration }: KubeProxy): number {
+  return (configuration?.syncPeriodMs ?? 0) / 1_000;
+}
+
+function failed(me: KubeProxy, io: Io, error: string): void {
+  klog(io, 'E', 'proxier.go:1470', `"Failed to execute iptables-restore" err="${error}"`);
+  klog(io, 'I', 'proxier.go:815', `"Sync failed" retryingTime="${syncPeriodSeconds(me)}s"`);
+  retryLater(me, io);
+}
+
+/** After an error the state of the node is unknown, so the next sync writes everything. */
+function retryLater(me: KubeProxy, io: Io): void {
+  me.needFullSync = true;
+  me.dirty = true;
+  io.setTimer(SYNC, (me.configuration?.syncPeriodMs ?? 0) * MILLISECOND, { type: SYNC });
+}
+
+/** `ip:port` of UDP services → their serving endpoints, to remove stale conntrack entries. @source pkg/proxy/conntrack/cleanup.go */
+function udpEndpoints(rules: RuleSet): [string, ReadonlySet<string>][] {
+  const { ipFamily, nodeIP } = rules.config;
+  const result: [string, ReadonlySet<string>][] = [];
+  for (const [name, service] of rules.services) {
+    if (!(service.spec.ports ?? []).some(({ protocol }) => protocol === 'UDP')) continue;
+    const endpoints = endpointsByPort(name, [...(rules.slices.get(name)?.values() ?? [])], ipFamily);
+    for (const port of servicePorts(service, ipFamily)) {
+      if (port.protocol !== 'udp') continue;
+      const serving = (endpoints.get(port.key) ?? []).filter((endpoint) => endpoint.serving);
+      if (serving.length === 0) continue;
+      const names = new Set(serving.map((endpoint) => endpoint.name));
+      for (const ip of [port.clusterIP, ...port.externalIPs, ...port.loadBalancerVIPs])
+        result.push([`${ip}:${port.port}`, names]);
+      if (port.nodePort !== 0) result.push([`${nodeIP}:${port.nodePort}`, names]);
+    }
+  }
+  return result;
+}

@@ -1,0 +1,492 @@
+/** Connections between processes: requests, streamed replies, deadlines, and the error each end gets when a connection breaks. */
+
+import { MILLISECOND } from '../lib/units.ts';
+import { EXTERNAL } from './hosts.ts';
+import type { Address, CallId, ListenOptions, RequestOptions } from './io.ts';
+import type { Kernel } from './kernel.ts';
+import { certificateFor, createDialer, networkSpace, socketKey } from './network/dial.ts';
+import { createLookups } from './network/dns-lookup.ts';
+import { getsStuck, losesCertificates } from './network/large-messages.ts';
+import { CONNECTION_LOST_US, datagramDelay, hold, impair, isCut, release, streamDelay } from './network/network.ts';
+import type { KernelEvent, QueueRow } from './queue.ts';
+import type { Call, Forward, Link, Lookup, Process } from './state.ts';
+
+const DEFAULT_TIMEOUT_MS = 30_000;
+const NO_HANDSHAKE = 'net/http: TLS handshake timeout';
+
+export type SavedCall = Pick<Call, 'id' | 'address' | 'body' | 'options' | 'inputTo' | 'heldInput'>;
+
+export interface Calls {
+  send(from: Process, to: string, event: KernelEvent): void;
+  post(from: Process, address: Address, event: KernelEvent): void;
+  request(from: Process, address: Address, body: unknown, options: RequestOptions): CallId;
+  /** Sends a request of a saved process again, under its old id. */
+  resend(from: Process, call: SavedCall): void;
+  /** Restores a call of a saved process that has reached `server`, or whose reply is on its way. */
+  reconnect(from: Process, call: SavedCall, server: Process | undefined): void;
+  reply(server: Process, call: CallId, body: unknown): void;
+  push(server: Process, call: CallId, item: unknown): void;
+  feed(caller: Process, call: CallId, item: unknown): void;
+  takeInput(server: Process, call: CallId, to: 'own' | CallId): void;
+  cancel(process: Process, call: CallId, error?: string): void;
+  isOpen(process: Process, call: CallId): boolean;
+  listen(process: Process, port: number, options: ListenOptions): boolean;
+  unlisten(process: Process, port: number, ip?: string): void;
+  listenAt(process: Process, path: string): void;
+  forwardTo(process: Process, port: number, addresses: readonly Address[], ip?: string): void;
+  connect(
+    from: Process,
+    address: Address,
+    options: {
+      readonly tag?: unknown;
+      readonly timeoutMs?: number | undefined;
+      readonly serverName?: string | undefined;
+    },
+  ): void;
+  /** Updates the call of a row before its process runs. False when the process must not see the row: the call is over, or the kernel handles it. */
+  arrived(row: QueueRow): boolean;
+  /** Closes the ports and calls of a process that ends. `silently`: its host lost power, so peers notice only after a timeout. */
+  closeAll(process: Process, silently: boolean): void;
+  /** Handles rows addressed to the kernel itself: call deadlines and lost links. */
+  kernelEvent(event: KernelEvent): void;
+  /** Changes one direction of a link. Healing a cut link delivers the messages held on it. */
+  setLink(from: string, to: string, change: Partial<Link>): void;
+}
+
+export function createCalls(kernel: Kernel): Calls {
+  const { state } = kernel;
+  const { network } = state;
+  const { dial, resolve, secure } = createDialer(kernel);
+  const { lookUp, lookedUp } = createLookups(kernel, { newCall, open, fail });
+
+  function toProcess(process: string, life: number, delayUs: number, from: string, event: KernelEvent): void {
+    kernel.enqueue(delayUs, process, event, from, life);
+  }
+
+  /** Reports an error to the caller. */
+  function fail({ id, caller, tag, server }: Call, error: string, delayUs: number, broken?: true): void {
+    const reply = { type: 'REPLY', call: id, tag, ok: false, error };
+    toProcess(caller.id, caller.life, delayUs, server?.id ?? '', broken ? { ...reply, broken } : reply);
+  }
+
+  function setDeadline(call: Call, timeoutMs: number): void {
+    if (timeoutMs === 0) return;
+    let list = state.deadlines.get(timeoutMs);
+    if (list === undefined) {
+      list = [];
+      state.deadlines.set(timeoutMs, list);
+    }
+    list.push(state.now + timeoutMs * MILLISECOND, call.id);
+    if (list.length === 2) kernel.enqueue(timeoutMs * MILLISECOND, '', { type: 'DEADLINE', timeoutMs });
+  }
+
+  /** Delivers a message between the two ends of a call: in order, and held while the link is cut. */
+  function deliver(call: Call, toServer: boolean, event: KernelEvent): void {
+    const { caller, server, via } = call;
+    const to = toServer ? server : caller;
+    const from = toServer ? caller : server;
+    if (from === undefined || to === undefined || to.hasEnded || (toServer && call.isAnswered)) return;
+    if (via?.hasEnded === true || getsStuck(call, toServer, event)) return;
+    const middle = via === undefined ? to.host : via.host;
+    let delay = streamDelay(network, state.random, from.host, middle);
+    let heldFrom = from.host;
+    if (delay >= 0 && middle !== to.host) {
+      const rest = streamDelay(network, state.random, middle, to.host);
+      delay = rest < 0 ? rest : delay + rest;
+      heldFrom = middle;
+    }
+    if (delay < 0) {
+      const row = { at: 0, seq: 0, to: to.id, event, from: from.id, cause: 0, life: to.life, timer: undefined };
+      hold(network, heldFrom, heldFrom === middle ? to.host : middle, row);
+      return;
+    }
+    const earliest = toServer ? call.toServerAt : call.toCallerAt;
+    const at = Math.max(state.now + delay, earliest);
+    if (toServer) call.toServerAt = at;
+    else call.toCallerAt = at;
+    toProcess(to.id, to.life, at - state.now, from.id, event);
+  }
+
+  function newCall(
+    from: Process,
+    address: Address,
+    body: unknown,
+    options: RequestOptions,
+    lookup: Lookup | undefined,
+    id = state.nextCall++,
+  ): Call {
+    const call: Call = {
+      id,
+      caller: from,
+      server: undefined,
+      via: undefined,
+      isAnswered: false,
+      address,
+      tag: options.tag,
+      tls: options.tls,
+      body,
+      options,
+      connected: false,
+      toServerAt: state.now,
+      toCallerAt: state.now,
+      inputTo: undefined,
+      heldInput: [],
+      lookup,
+    };
+    state.calls.set(call.id, call);
+    from.hasCalls = true;
+    return call;
+  }
+
+  /** Connects and sends the request, or reports why it cannot. */
+  function open(call: Call): void {
+    const { caller: from, address, body, options } = call;
+    const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
+    const dialed = dial(from, address, options.protocol);
+    if (dialed.error !== undefined) {
+      if (dialed.unknownName !== undefined && call.lookup === undefined) {
+        setDeadline(call, timeoutMs);
+        lookUp(call, dialed.unknownName);
+      }
+      // Dropped packets: TCP retries until the caller's deadline.
+      else if (dialed.afterUs >= 0) fail(call, dialed.error, dialed.afterUs);
+      else setDeadline(call, timeoutMs || DEFAULT_TIMEOUT_MS);
+      return;
+    }
+    const { server, listener, delay } = dialed;
+    const error = secure(from, server, listener.tls, address, options.tls);
+    if (error !== undefined) {
+      fail(call, error, 3 * delay);
+      return;
+    }
+    call.server = server;
+    server.hasCalls = true;
+    if (dialed.via !== undefined) {
+      call.via = dialed.via;
+      dialed.via.hasCalls = true;
+    }
+    setDeadline(call, timeoutMs);
+    if (dialed.largest !== undefined) call.largest = dialed.largest;
+    // A frozen server's host still accepts TCP connections, so the client waits in the TLS handshake.
+    const isMute = listener.tls !== undefined && losesCertificates(call);
+    if ((server.paused || isMute) && options.tls !== undefined && options.handshakeMs !== undefined)
+      kernel.enqueue(options.handshakeMs * MILLISECOND, '', { type: 'NO_HANDSHAKE', call: call.id });
+    call.toServerAt = state.now + delay;
+    if (isMute) return;
+    const request = {
+      type: 'REQUEST',
+      call: call.id,
+      from: from.id,
+      fromHost: from.host,
+      fromIp: dialed.fromIp,
+      port: dialed.port,
+      body,
+      isSecure: options.tls !== undefined,
+      clientCertificate: options.tls?.certificate,
+    };
+    if (!getsStuck(call, true, request)) toProcess(server.id, server.life, delay, from.id, request);
+  }
+
+  function abandon(call: Call, error: string): void {
+    deliver(call, true, { type: 'CANCELLED', call: call.id });
+    state.calls.delete(call.id);
+    if (!call.caller.hasEnded) fail(call, error, 0, true);
+  }
+
+  function expireDeadlines(timeoutMs: number): void {
+    const list = state.deadlines.get(timeoutMs);
+    if (list === undefined) return;
+    let done = 0;
+    for (; done < list.length; done += 2) {
+      const call = state.calls.get(list[done + 1]!);
+      if (call === undefined) continue;
+      if (list[done]! > state.now) break;
+      // External clients such as kubectl connect anew each time, so a frozen server shows up as a TLS handshake timeout.
+      const isMute = call.server !== undefined && call.tls !== undefined && call.caller.program === EXTERNAL;
+      const late = isMute ? NO_HANDSHAKE : `dial tcp ${call.address}: i/o timeout`;
+      abandon(call, call.connected ? 'context deadline exceeded' : late);
+    }
+    list.splice(0, done);
+    if (list[0] !== undefined) kernel.enqueue(list[0] - state.now, '', { type: 'DEADLINE', timeoutMs });
+  }
+
+  function breakCall(call: Call, error = 'http2: client connection lost'): void {
+    const { id, caller, server, tag, isAnswered } = call;
+    state.calls.delete(id);
+    if (!caller.hasEnded) {
+      caller.connections.delete(call.address);
+      toProcess(caller.id, caller.life, 0, '', { type: 'REPLY', call: id, tag, ok: false, error, broken: true });
+    }
+    if (server !== undefined && !server.hasEnded && !isAnswered)
+      toProcess(server.id, server.life, 0, '', { type: 'CANCELLED', call: id });
+  }
+
+  /** Routes data that the caller sent after its request. True when the server reads it itself. */
+  function inputArrived(id: CallId, item: unknown): boolean {
+    const call = state.calls.get(id);
+    if (call === undefined || call.isAnswered) return false;
+    if (call.inputTo === 'own') return true;
+    if (call.inputTo === undefined) call.heldInput = [...call.heldInput, item];
+    else sendInput(call.inputTo, item);
+    return false;
+  }
+
+  function sendInput(id: CallId, item: unknown): void {
+    const call = state.calls.get(id);
+    if (call !== undefined) deliver(call, true, { type: 'INPUT', call: id, item });
+  }
+
+  function close(key: string): void {
+    const listener = state.listeners.get(key);
+    if (listener !== undefined) listener.isOpen = false;
+    state.listeners.delete(key);
+  }
+
+  return {
+    send(from, to, event) {
+      const target = state.processes.get(to);
+      if (target === undefined) return;
+      const delay = datagramDelay(network, state.random, from.host, target.host);
+      if (delay >= 0) toProcess(to, target.life, delay, from.id, event);
+    },
+
+    post(from, address, event) {
+      const target = resolve(from, address, 'udp');
+      if (target.error !== undefined) return;
+      const server = target.listener?.process;
+      if (server === undefined) return;
+      const delay = datagramDelay(network, state.random, from.host, target.host);
+      if (delay >= 0) toProcess(server.id, server.life, delay, from.id, event);
+    },
+
+    request(from, address, body, options) {
+      const call = newCall(from, address, body, options, undefined);
+      open(call);
+      return call.id;
+    },
+
+    resend(from, { id, address, body, options }) {
+      open(newCall(from, address, body, options, undefined, id));
+    },
+
+    reconnect(from, { id, address, body, options, inputTo, heldInput }, server) {
+      const call = newCall(from, address, body, options, undefined, id);
+      Object.assign(call, { server, connected: true, isAnswered: server === undefined, inputTo, heldInput });
+      if (server !== undefined) server.hasCalls = true;
+      setDeadline(call, options.timeoutMs ?? DEFAULT_TIMEOUT_MS);
+    },
+
+    reply(server, id, body) {
+      const call = state.calls.get(id);
+      if (call === undefined || call.server !== server) return;
+      call.isAnswered = true;
+      deliver(call, false, { type: 'REPLY', call: id, tag: call.tag, ok: true, body });
+    },
+
+    push(server, id, item) {
+      const call = state.calls.get(id);
+      if (call === undefined || call.server !== server) return;
+      deliver(call, false, { type: 'STREAM', call: id, tag: call.tag, item });
+    },
+
+    feed(caller, id, item) {
+      if (state.calls.get(id)?.caller === caller) sendInput(id, item);
+    },
+
+    takeInput(server, id, to) {
+      const call = state.calls.get(id);
+      if (call === undefined || call.server !== server) return;
+      call.inputTo = to;
+      const held = call.heldInput;
+      call.heldInput = [];
+      for (const item of held) {
+        if (to === 'own') toProcess(server.id, server.life, 0, call.caller.id, { type: 'INPUT', call: id, item });
+        else sendInput(to, item);
+      }
+    },
+
+    cancel(process, id, error) {
+      const call = state.calls.get(id);
+      if (call === undefined) return;
+      // A script and the server it started can be one process, the caller and server of the same call; only a server passes an error.
+      if (call.caller === process && (call.server !== process || error === undefined)) {
+        deliver(call, true, { type: 'CANCELLED', call: id });
+        state.calls.delete(id);
+      } else if (call.server === process) {
+        call.isAnswered = true;
+        deliver(call, false, { type: 'REPLY', call: id, tag: call.tag, ok: false, error: error ?? 'EOF' });
+      }
+    },
+
+    isOpen(process, id) {
+      const call = state.calls.get(id);
+      return call !== undefined && (call.caller === process || (call.server === process && !call.isAnswered));
+    },
+
+    listen(process, port, options) {
+      const keys = [`${networkSpace(process)}@127.0.0.1:${port}`];
+      const space = process.ownNetwork ? `${process.host}/` : '';
+      if (options.ip === undefined || options.ip === '0.0.0.0') keys.push(`${space}${process.ip}:${port}`);
+      else if (options.ip !== '127.0.0.1') keys.splice(0, 1, `${space}${options.ip}:${port}`);
+      if (keys.some((key) => state.listeners.has(key))) return false;
+      const forward: Forward | undefined =
+        options.forward === undefined
+          ? undefined
+          : { addresses: options.forward, next: 0, tellsRefusals: options.tellsRefusals === true };
+      for (const key of keys) {
+        state.listeners.set(key, { process, isOpen: true, tls: options.tls, forward });
+        process.ports.add(key);
+      }
+      return true;
+    },
+
+    unlisten(process, port, ip = '') {
+      for (const key of [...process.ports]) {
+        if (!key.endsWith(`${ip}:${port}`)) continue;
+        close(key);
+        process.ports.delete(key);
+      }
+    },
+
+    listenAt(process, path) {
+      const socket = kernel.files.hostPath(process, path);
+      const key = socketKey(process.host, socket);
+      close(key);
+      kernel.files.removeHost(process.host, socket);
+      kernel.files.writeHost(process.host, socket, '');
+      state.listeners.set(key, { process, isOpen: true, tls: undefined, forward: undefined });
+      process.ports.add(key);
+    },
+
+    forwardTo(process, port, addresses, ip = '') {
+      for (const key of process.ports) {
+        const forward = key.endsWith(`${ip}:${port}`) ? state.listeners.get(key)?.forward : undefined;
+        if (forward !== undefined) forward.addresses = addresses;
+      }
+    },
+
+    connect(from, address, options) {
+      const dialed = dial(from, address);
+      const timeoutUs = (options.timeoutMs ?? DEFAULT_TIMEOUT_MS) * MILLISECOND;
+      const event = { type: 'CONNECTED', tag: options.tag };
+      if (dialed.error === undefined) {
+        const { tls } = dialed.listener;
+        const certificate = tls && certificateFor(tls, options.serverName);
+        const shown = certificate === undefined ? {} : { certificate };
+        toProcess(from.id, from.life, 2 * dialed.delay, '', { ...event, ok: true, ...shown });
+      } else if (dialed.afterUs >= 0 && dialed.afterUs <= timeoutUs) {
+        toProcess(from.id, from.life, dialed.afterUs, '', { ...event, ok: false, error: dialed.error });
+      } else {
+        toProcess(from.id, from.life, timeoutUs, '', {
+          ...event,
+          ok: false,
+          error: `dial tcp ${address}: i/o timeout`,
+        });
+      }
+    },
+
+    arrived(row) {
+      const { event } = row;
+      switch (event.type) {
+        case 'REQUEST': {
+          const call = state.calls.get(event['call'] as CallId);
+          if (call === undefined) return false;
+          call.connected = true;
+          return true;
+        }
+        case 'INPUT':
+          return inputArrived(event['call'] as CallId, event['item']);
+        case 'STREAM': {
+          return state.calls.has(event['call'] as CallId);
+        }
+        case 'REPLY': {
+          const call = state.calls.get(event['call'] as CallId);
+          if (call === undefined) return event['broken'] === true;
+          state.calls.delete(call.id);
+          if (call.lookup === undefined) return true;
+          lookedUp(call, event);
+          return false;
+        }
+        default:
+          return true;
+      }
+    },
+
+    closeAll(process, silently) {
+      for (const key of process.ports) close(key);
+      process.ports.clear();
+      if (!process.hasCalls) return;
+      for (const call of [...state.calls.values()]) {
+        const { id, caller, server, via, tag, isAnswered } = call;
+        const isServer = server === process && !isAnswered;
+        if (caller !== process && via !== process && !isServer) continue;
+        if (silently) kernel.enqueue(CONNECTION_LOST_US, '', { type: 'LOST', call: id });
+        else if (via === process) breakCall(call, 'EOF');
+        else if (caller === process) {
+          deliver(call, true, { type: 'CANCELLED', call: id });
+          state.calls.delete(id);
+        } else {
+          const error = call.connected ? 'EOF' : 'connection reset by peer';
+          deliver(call, false, { type: 'REPLY', call: id, tag, ok: false, error });
+        }
+      }
+    },
+
+    kernelEvent(event) {
+      switch (event.type) {
+        case 'DEADLINE':
+          expireDeadlines(event['timeoutMs'] as number);
+          return;
+        case 'NO_HANDSHAKE': {
+          const call = state.calls.get(event['call'] as CallId);
+          if (call?.connected === false) abandon(call, NO_HANDSHAKE);
+          return;
+        }
+        case 'LOST': {
+          const call = state.calls.get(event['call'] as CallId);
+          if (call !== undefined) breakCall(call);
+          return;
+        }
+        case 'LINK_LOST': {
+          const [from, to] = [event['from'] as string, event['to'] as string];
+          if (!isCut(network, from, to)) return;
+          release(network, from, to);
+          for (const call of [...state.calls.values()]) {
+            if (crosses(call, from, to) || crosses(call, to, from)) breakCall(call);
+          }
+        }
+      }
+    },
+
+    setLink(from, to, change) {
+      const wasCut = isCut(network, from, to);
+      impair(network, from, to, change);
+      const cut = isCut(network, from, to);
+      if (cut && !wasCut) kernel.enqueue(CONNECTION_LOST_US, '', { type: 'LINK_LOST', from, to });
+      if (wasCut && !cut) {
+        let at = state.now;
+        for (const row of release(network, from, to)) {
+          const call = state.calls.get(row.event['call'] as CallId);
+          const toServer = call !== undefined && row.to === call.server?.id;
+          const receiver = toServer ? call.server : call?.caller;
+          // Behind a load balancer the message crosses a second link, which may be cut as well.
+          if (receiver !== undefined && call?.via?.host === to && isCut(network, to, receiver.host)) {
+            hold(network, to, receiver.host, row);
+            continue;
+          }
+          // Deliver in the order sent, and let no later message overtake them.
+          const earliest = (toServer ? call.toServerAt : call?.toCallerAt) ?? 0;
+          at = Math.max(at, earliest, state.now + Math.max(0, streamDelay(network, state.random, from, to)));
+          kernel.enqueue(at - state.now, row.to, row.event, row.from, row.life);
+          if (toServer) call.toServerAt = at;
+          else if (call !== undefined) call.toCallerAt = at;
+        }
+      }
+    },
+  };
+}
+
+function crosses({ caller, server, via }: Call, from: string, to: string): boolean {
+  if (via === undefined) return caller.host === from && server?.host === to;
+  return (caller.host === from && via.host === to) || (via.host === from && server?.host === to);
+}

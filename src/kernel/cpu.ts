@@ -1,0 +1,185 @@
+/**
+ * CPU time: how much each process has used, and how busy processes share the cores of their host by cgroup limits and weights, as the
+ * Linux scheduler does. Handling an event costs some CPU time too.
+ */
+
+import type { Us } from '../lib/units.ts';
+import { hostOf } from './hosts.ts';
+import type { Io } from './io.ts';
+import { busyAverages, setBusyTasks } from './load.ts';
+import type { Host, KernelState, Process } from './state.ts';
+
+/** CPU use of a program. */
+export interface CpuNeed {
+  /** Use while idle, in millicores. */
+  readonly idleMillis: number;
+  /** CPU time per event handled. */
+  readonly eventUs: Us;
+}
+
+/** CPU settings of a cgroup. */
+export interface CpuShare {
+  /** Millicores; 0 = no limit. */
+  readonly limitMillis: number;
+  readonly weight: number;
+  /** Id of the process whose cgroup it joins. */
+  readonly joins?: string;
+}
+
+export interface ProcessCpu extends CpuNeed, Pick<CpuShare, 'joins'> {
+  limitMillis: number;
+  weight: number;
+  /** Processes that have joined its cgroup. */
+  readonly joined: string[];
+  /** Microseconds of one core, without the use at rate `gets` since `since`. */
+  usedUs: number;
+  /** Cores it would use without limit or competition. */
+  wants: number;
+  gets: number;
+  /** When `gets` was last added to `usedUs`. */
+  since: Us;
+  /** When the work from `compute` will be finished. */
+  busyUntil: Us;
+}
+
+/** CPU time to load a program. */
+const START_US = 15_000;
+const USUAL_NEED: CpuNeed = { idleMillis: 0, eventUs: 200 };
+/** Default weight of a systemd unit, on the scale of requests in millicores. */
+const USUAL_SHARE: CpuShare = { limitMillis: 0, weight: 1_000 };
+
+export function createCpu(now: Us, need: CpuNeed = USUAL_NEED, share: CpuShare = USUAL_SHARE): ProcessCpu {
+  return { joined: [], usedUs: START_US, wants: 0, gets: 0, since: now, busyUntil: now, ...need, ...share };
+}
+
+/** The CPU functions of Io. */
+export function cpuIo(
+  state: KernelState,
+  running: () => Process,
+): Pick<Io, 'compute' | 'spin' | 'limitCpu' | 'cpuTime' | 'machineCpuTime' | 'loadAverages'> {
+  return {
+    compute: (us) => compute(state, running(), us),
+    spin: (cores) => spin(state, running(), cores),
+    limitCpu: (id, limits) => {
+      const process = state.processes.get(id);
+      if (process !== undefined) limitCpu(state, process, limits);
+    },
+    cpuTime: (id) => {
+      const process = state.processes.get(id);
+      return process === undefined ? 0 : cpuTime(state, process);
+    },
+    machineCpuTime: () => machineCpuTime(state, running().host),
+    loadAverages: () => loadAverages(state, running().host),
+  };
+}
+
+/** Keeps this many cores busy, as far as limits and other processes allow; 0 stops. */
+function spin(state: KernelState, process: Process, cores: number): void {
+  if (process.cpu.wants === cores) return;
+  process.cpu.wants = cores;
+  distributeCores(state, process.host);
+}
+
+function limitCpu(state: KernelState, { cpu, host }: Process, { limitMillis, weight }: CpuShare): void {
+  for (const each of [cpu, ...cpu.joined.flatMap((id) => state.processes.get(id)?.cpu ?? [])]) {
+    each.limitMillis = limitMillis;
+    each.weight = weight;
+  }
+  distributeCores(state, host);
+}
+
+/**
+ * Uses this much CPU time.
+ * @returns how long it takes: more than `us` when the cgroup's limit is below one core or earlier work is unfinished
+ */
+function compute({ now, hosts }: KernelState, { cpu, host }: Process, us: Us): Us {
+  const rate = withinLimit(cpu, coresOf(hosts.get(host)));
+  cpu.usedUs += us;
+  cpu.busyUntil = Math.max(now, cpu.busyUntil) + us / rate;
+  return Math.ceil(Math.max(us, cpu.busyUntil - now));
+}
+
+/** CPU time used by a process and by those that joined its cgroup, in microseconds of one core. */
+function cpuTime(state: KernelState, process: Process): number {
+  let sum = ownTime(state, process);
+  for (const id of process.cpu.joined) {
+    const joined = state.processes.get(id);
+    if (joined !== undefined) sum += ownTime(state, joined);
+  }
+  return sum;
+}
+
+/** CPU time used by a process alone. */
+export function ownTime({ now, hosts }: KernelState, { cpu, host, startedAt }: Process): number {
+  const undone = cpu.busyUntil > now ? (cpu.busyUntil - now) * withinLimit(cpu, coresOf(hosts.get(host))) : 0;
+  return cpu.usedUs - undone + (cpu.idleMillis / 1_000) * (now - startedAt) + cpu.gets * (now - cpu.since);
+}
+
+/** CPU time used by all processes of a host since it was powered on. */
+export function machineCpuTime(state: KernelState, host: string): number {
+  let sum = state.hosts.get(host)?.endedCpuUs ?? 0;
+  for (const process of state.processes.values()) if (process.host === host) sum += ownTime(state, process);
+  return sum;
+}
+
+/** Over 1, 5 and 15 minutes, as /proc/loadavg shows them. Processes that are not busy count with their use while idle. */
+export function loadAverages(state: KernelState, host: string): string[] {
+  let idle = 0;
+  for (const { cpu, host: at } of state.processes.values()) if (at === host) idle += cpu.idleMillis / 1_000;
+  return busyAverages(hostOf(state, host), state.now).map((busy) => (busy + idle).toFixed(2));
+}
+
+/** Frees the cores of a process that has ended and keeps its used time in the total of its cgroup or host. */
+export function cpuEnded(state: KernelState, process: Process): void {
+  const host = state.hosts.get(process.host);
+  const owner = state.processes.get(process.cpu.joins ?? '');
+  if (owner !== undefined) {
+    owner.cpu.usedUs += ownTime(state, process);
+    owner.cpu.joined.splice(owner.cpu.joined.indexOf(process.id), 1);
+  } else if (host !== undefined) host.endedCpuUs += ownTime(state, process);
+  if (process.cpu.wants > 0) distributeCores(state, process.host);
+}
+
+/** Divides the cores by weight. A process that needs less than its share gets what it needs; the others divide the rest. */
+function distributeCores(state: KernelState, host: string): void {
+  let open: ProcessCpu[] = [];
+  for (const { cpu, host: at } of state.processes.values()) {
+    if (at !== host || (cpu.wants === 0 && cpu.gets === 0)) continue;
+    cpu.usedUs += cpu.gets * (state.now - cpu.since);
+    cpu.since = state.now;
+    cpu.gets = 0;
+    if (cpu.wants > 0) open.push(cpu);
+  }
+  const machine = state.hosts.get(host);
+  // A task that its cgroup throttles does not wait for a core.
+  const tasks = open.reduce((sum, cpu) => sum + withinLimit(cpu, cpu.wants), 0);
+  if (machine !== undefined) setBusyTasks(machine, state.now, tasks);
+  let left = coresOf(machine);
+  while (open.length > 0) {
+    const weights = open.reduce((sum, { weight }) => sum + weight, 0);
+    const content = open.filter((cpu) => withinLimit(cpu, cpu.wants) <= (left * cpu.weight) / weights);
+    for (const cpu of content.length > 0 ? content : open) {
+      cpu.gets = content.length > 0 ? withinLimit(cpu, cpu.wants) : (left * cpu.weight) / weights;
+    }
+    left -= content.reduce((sum, { gets }) => sum + gets, 0);
+    open = content.length > 0 ? open.filter((cpu) => !content.includes(cpu)) : [];
+  }
+}
+
+function withinLimit({ limitMillis }: ProcessCpu, cores: number): number {
+  return limitMillis > 0 ? Math.min(cores, limitMillis / 1_000) : cores;
+}
+
+/** A machine with a fraction of a core has whole processors and a quota of their time, like a node that is itself a container. */
+export const CPU_QUOTA_FILE = '/sys/fs/cgroup/cpu.max';
+
+/** @param read  reads a file of the machine */
+export function cpuMillisOf(read: (path: string) => string | undefined): number {
+  const processors = read('/proc/cpuinfo')?.match(/^processor/gm)?.length ?? 1;
+  const [quotaUs = 0, periodUs = 0] = read(CPU_QUOTA_FILE)?.split(' ').map(Number) ?? [];
+  return Math.min(1_000 * processors, Math.ceil((1_000 * quotaUs) / periodUs) || Infinity);
+}
+
+function coresOf(host: Host | undefined): number {
+  return cpuMillisOf((path) => host?.files.get(path)?.content) / 1_000;
+}

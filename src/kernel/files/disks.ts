@@ -1,0 +1,55 @@
+/** Disk size and usage of a host. */
+
+import { isWithin } from '../../lib/paths.ts';
+import { linuxData } from '../hosts.ts';
+import type { Host } from '../state.ts';
+import { bytesOfAll, filesBelow, sizeOf } from './disk-files.ts';
+
+export interface DiskSpace {
+  readonly sizeBytes: number;
+  readonly usedBytes: number;
+}
+
+const KB = 1_024;
+/** Used by the operating system and installed programs. */
+const SYSTEM_BYTES = 2_400_000 * KB;
+const USUAL_BYTES = 62_914_560 * KB;
+/** Smaller files never fill the host's disk, so that a write need not add up all files. */
+const LARGE_FILE = 16 * KB * KB;
+
+/** Name of the tmpfs directories in the state of a host's Linux kernel. */
+export const TMPFS = 'tmpfs';
+
+/** Directories where a tmpfs is mounted: file systems of their own, held in memory. */
+export function memoryDirectories(host: Host): Set<string> {
+  return linuxData(host, TMPFS, () => new Set());
+}
+
+/** Size and usage of the disk that holds a path: a mounted one, or the host's. */
+export function diskSpace(host: Host, path: string): DiskSpace {
+  const mounted = [...host.smallDisks].filter(([directory]) => isWithin(path, directory));
+  const [disk, sizeBytes] = mounted.sort(([a], [b]) => b.length - a.length)[0] ?? ['/', machineDisk(host)];
+  if (disk === '/' && host.diskFull) return { sizeBytes, usedBytes: sizeBytes };
+  const above = disk === '/' ? SYSTEM_BYTES + bytesOfAll(host.files) : bytesBelow(host, disk);
+  const inside = [...host.smallDisks.keys()].filter((other) => other !== disk && isWithin(other, disk));
+  const outermost = inside.filter((other) => !inside.some((outer) => outer !== other && isWithin(other, outer)));
+  return { sizeBytes, usedBytes: outermost.reduce((bytes, other) => bytes - bytesBelow(host, other), above) };
+}
+
+function bytesBelow({ files }: Host, directory: string): number {
+  return filesBelow(files, directory).reduce((bytes, path) => bytes + sizeOf(files.get(path)!), 0);
+}
+
+function machineDisk({ files }: Host): number {
+  const blocks = /(\d+)\s+vda$/m.exec(files.get('/proc/partitions')?.content ?? '')?.[1];
+  return blocks === undefined ? USUAL_BYTES : Number(blocks) * KB;
+}
+
+/** Whether writing a file of this size would exceed the disk it is on. */
+export function isFull(host: Host, path: string, size: number): boolean {
+  const isOnMachineDisk = ![...host.smallDisks.keys()].some((directory) => isWithin(path, directory));
+  if (isOnMachineDisk && (host.diskFull || size < LARGE_FILE)) return host.diskFull;
+  const { sizeBytes, usedBytes } = diskSpace(host, path);
+  const before = host.files.get(path);
+  return usedBytes - (before === undefined ? 0 : sizeOf(before)) + size > sizeBytes;
+}

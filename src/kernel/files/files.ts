@@ -1,0 +1,445 @@
+/** The file system of a host as its processes see it through their mounts, its durable data, and its logs. */
+
+import { baseName, isWithin, normalPath, parentOf } from '../../lib/paths.ts';
+import { hostOf, wallMs } from '../hosts.ts';
+import type { Kernel } from '../kernel.ts';
+import type { FileNode, Host, HostFile, LogLine, Process } from '../state.ts';
+import { deleteFile, entriesOf, filesBelow, putFile, sizeOf } from './disk-files.ts';
+import { type DiskSpace, diskSpace, isFull, memoryDirectories } from './disks.ts';
+import { addHardLink, contentPath, removeHardLink, renameHardLink } from './hard-links.ts';
+import { type HostMount, mountsOf, setMount, throughMounts } from './mounts.ts';
+
+const LOG_LINES = 2_000;
+/** Symbolic links followed before Linux reports ELOOP. */
+const MOST_HOPS = 40;
+
+export interface Files {
+  read(process: Process, path: string): string | undefined;
+  /** @param size  bytes used on disk, when more than the content */
+  write(process: Process, path: string, content: string, size?: number): string | undefined;
+  /** Bytes used on disk; 0 when there is no such file. */
+  size(process: Process, path: string): number;
+  /** Size and usage of the disk that holds a path. */
+  space(process: Process, path: string): DiskSpace;
+  remove(process: Process, path: string): void;
+  removeTree(process: Process, directory: string): void;
+  rename(process: Process, from: string, to: string): boolean;
+  list(process: Process, directory: string): string[];
+  node(process: Process, path: string): FileNode | undefined;
+  setNode(process: Process, path: string, node: FileNode | undefined): string | undefined;
+  /** Makes a hard link. Error text or undefined. */
+  link(process: Process, path: string, name: string): string | undefined;
+  touch(process: Process, path: string, modifiedMs: number): string | undefined;
+  /** Inode number, the same for all hard links of a file. */
+  inode(process: Process, path: string): number;
+  names(process: Process, directory: string): string[];
+  isDirectory(process: Process, path: string): boolean;
+  modifiedMs(process: Process, path: string): number;
+  watch(process: Process, path: string): void;
+  /** Stops watching one path, or all paths of the process. */
+  unwatch(process: Process, path?: string): void;
+  disk<T>(host: string, path: string, fresh: () => T): T;
+  /** Translates a path of the process to the path on the host's disk. */
+  hostPath(process: Process, path: string): string;
+  mountTmpfs(host: string, directory: string, bytes: number): void;
+  tmpfsBytes(host: string, directory: string): number | undefined;
+  /** Whether files at this path are on a server that treats root as the user nobody. */
+  squashesRoot(process: Process, path: string): boolean;
+  /** Mounts a file system, or with undefined unmounts it. */
+  mount(process: Process, directory: string, mount: HostMount | undefined): void;
+  log(host: string, name: string, line: string): void;
+  /** Writes by host path, for inputs from outside the simulation: an editor, a fault. */
+  writeHost(host: string, path: string, content: string, size?: number): string | undefined;
+  removeHost(host: string, path: string): void;
+}
+
+type Place =
+  | { readonly host: Host; readonly path: string; readonly readOnly?: boolean | undefined }
+  | { readonly data: string | undefined; readonly readOnly: true; readonly problem?: string };
+
+/** /proc/mounts of a container. */
+function mountTable(host: Host, mounts: NonNullable<Process['mounts']>): string {
+  const rows = mounts.map(({ path, source = '', files, readOnly }) => {
+    // The root directory of another process is not a mount of this one.
+    if (/^\/proc\/\d+\/root/.test(path)) return '';
+    const isInMemory = files !== undefined || memoryDirectories(host).has(source);
+    const mounted = mountsOf(host).get(source);
+    const [device, type] =
+      path === '/'
+        ? ['overlay', 'overlay']
+        : isInMemory
+          ? ['tmpfs', 'tmpfs']
+          : [mounted?.device ?? '/dev/vda1', mounted?.type ?? 'ext4'];
+    const room = isInMemory ? host.smallDisks.get(source) : undefined;
+    const isReadOnly = readOnly === true || files !== undefined || mounted?.readOnly === true;
+    const options = [isReadOnly ? 'ro' : 'rw', 'relatime'];
+    if (room !== undefined) options.push(`size=${Math.ceil(room / 1_024)}k`);
+    return `${device} ${path} ${type} ${options.join()} 0 0\n`;
+  });
+  return rows.join('');
+}
+
+export function createFiles(kernel: Kernel): Files {
+  const { state } = kernel;
+
+  /** Resolves symbolic links; the last path element only with `followLast`. A path in a loop of links is returned as it is. */
+  function resolveLinks(process: Process, path: string, followLast: boolean): string {
+    const onHost = process.mounts === undefined ? undefined : (link: string) => files.hostPath(process, link);
+    return followLinks(hostOf(state, process.host), path, followLast, onHost);
+  }
+
+  /** @param followLast  follow the last path element too: the file itself, through symbolic and hard links */
+  function locate(process: Process, given: string, followLast = true): Place | undefined {
+    const found = locateName(process, given, followLast);
+    return followLast && found !== undefined && 'host' in found
+      ? { ...found, path: contentPath(found.host, found.path) }
+      : found;
+  }
+
+  function locateName(process: Process, given: string, followLast: boolean): Place | undefined {
+    const place = locateOnHost(process, given, followLast);
+    if (place === undefined || !('host' in place) || mountsOf(place.host).size === 0) return place;
+    const { host, path, readOnly, isLost } = throughMounts(state, place.host, place.path);
+    if (isLost) return { data: undefined, readOnly: true, problem: 'input/output error' };
+    return { host, path, readOnly: place.readOnly === true || readOnly };
+  }
+
+  function locateOnHost(process: Process, given: string, followLast: boolean): Place | undefined {
+    const host = hostOf(state, process.host);
+    const path = resolveLinks(process, given, followLast);
+    if (process.mounts === undefined) return { host, path };
+    let best: Place | undefined;
+    let length = -1;
+    for (const mount of process.mounts) {
+      if (mount.path.length <= length || !isWithin(path, mount.path)) continue;
+      length = mount.path.length;
+      const rest = path.slice(mount.path.length).replace(/^\//, '');
+      if (mount.files !== undefined) best = { data: mount.files[rest], readOnly: true };
+      else if (mount.source !== undefined)
+        best = { host, path: rest === '' ? mount.source : within(mount.source, rest), readOnly: mount.readOnly };
+    }
+    // Outside every mount is the container's writable layer, kept on the host under the process's name.
+    return best ?? { host, path: `/var/lib/containerd/rootfs/${process.name}${path}` };
+  }
+
+  /** The mount that holds a path. Hard links and renames only work within one. */
+  function deviceOf({ mounts = [] }: Process, path: string): string {
+    const above = mounts.filter((mount) => isWithin(path, mount.path)).sort((a, b) => b.path.length - a.path.length);
+    return above[0]?.path ?? '/';
+  }
+
+  function changed(host: Host, path: string): void {
+    for (const watch of host.fileWatches) {
+      if (isWithin(path, watch.path)) kernel.enqueue(1_000, watch.process, { type: 'FILE_CHANGED', path });
+    }
+  }
+
+  /** Replaces a symbolic link. Files read through it may now have other content, so their watchers are notified. */
+  function setLink(host: Host, path: string, link: FileNode): void {
+    const contentOf = (watched: string) => host.files.get(followLinks(host, watched, true))?.content;
+    const directory = parentOf(path);
+    const beside = host.fileWatches.filter((watch) => isWithin(watch.path, directory));
+    const before = beside.map((watch) => contentOf(watch.path));
+    deleteFile(host.files, path);
+    host.nodes.set(path, link);
+    for (const [index, watch] of beside.entries())
+      if (watch.path === directory || contentOf(watch.path) !== before[index])
+        kernel.enqueue(1_000, watch.process, { type: 'FILE_CHANGED', path: watch.path });
+  }
+
+  /** Lists the files of a mount whose content is given as data. */
+  function listData({ mounts = [] }: Process, directory: string): string[] {
+    const mount = mounts.find(({ path, files: data }) => data !== undefined && isWithin(directory, path));
+    const paths = Object.keys(mount?.files ?? {}).map((name) => within(mount?.path ?? '', name));
+    return paths.filter((path) => path !== directory && isWithin(path, directory)).sort();
+  }
+
+  const files: Files = {
+    read(process, path) {
+      if (path === '/proc/mounts' && process.mounts !== undefined) {
+        return mountTable(hostOf(state, process.host), process.mounts);
+      }
+      // Containers see these files of the host.
+      if (path === '/proc/cpuinfo' || path === '/proc/meminfo')
+        return hostOf(state, process.host).files.get(path)?.content;
+      const found = locate(process, path);
+      if (found === undefined) return undefined;
+      return 'host' in found ? found.host.files.get(found.path)?.content : found.data;
+    },
+    write(process, path, content, size) {
+      const found = locate(process, path);
+      if (found === undefined || found.readOnly === true || !('host' in found))
+        return (found !== undefined && 'problem' in found ? found.problem : undefined) ?? 'read-only file system';
+      return files.writeHost(found.host.name, found.path, content, size);
+    },
+    size(process, path) {
+      const found = locate(process, path);
+      const file = found !== undefined && 'host' in found ? found.host.files.get(found.path) : undefined;
+      return file === undefined ? 0 : sizeOf(file);
+    },
+    space(process, path) {
+      const found = locate(process, path);
+      return found !== undefined && 'host' in found
+        ? diskSpace(found.host, found.path)
+        : diskSpace(hostOf(state, process.host), '/');
+    },
+    remove(process, path) {
+      // Removes a symbolic link, not its target.
+      const found = locate(process, path, false);
+      if (found !== undefined && 'host' in found) files.removeHost(found.host.name, found.path);
+    },
+    removeTree(process, directory) {
+      const found = locate(process, directory, false);
+      if (found === undefined || !('host' in found) || found.readOnly === true) return;
+      const { host } = found;
+      for (const path of host.nodes.keys()) if (isWithin(path, found.path)) host.nodes.delete(path);
+      for (const path of host.smallDisks.keys()) if (isWithin(path, found.path)) host.smallDisks.delete(path);
+      for (const path of filesBelow(host.files, found.path)) files.removeHost(host.name, path);
+    },
+    node(process, path) {
+      const found = locate(process, path, false);
+      return found !== undefined && 'host' in found
+        ? found.host.nodes.get(contentPath(found.host, found.path))
+        : undefined;
+    },
+    setNode(process, path, node) {
+      const found = locate(process, path, false);
+      if (found === undefined || found.readOnly === true || !('host' in found)) return 'read-only file system';
+      const { host } = found;
+      if (node?.kind === 'file') {
+        const keeper = contentPath(host, found.path);
+        const { links } = host.nodes.get(keeper) ?? {};
+        host.nodes.set(keeper, Object.freeze(links === undefined ? node : { ...node, links }));
+        return undefined;
+      }
+      const isLinked = removeHardLink(host, found.path);
+      if (node === undefined) host.nodes.delete(found.path);
+      else if (node.kind === 'link') setLink(host, found.path, Object.freeze(node));
+      else host.nodes.set(found.path, Object.freeze(node));
+      if (isLinked) changed(host, found.path);
+      return undefined;
+    },
+    link(process, path, name) {
+      const [file, other] = [locate(process, path), locate(process, name, false)];
+      if (file === undefined || other === undefined || !('host' in other) || other.readOnly === true)
+        return 'read-only file system';
+      if (!('host' in file) || deviceOf(process, path) !== deviceOf(process, name)) return 'invalid cross-device link';
+      addHardLink(file.host, file.path, other.path);
+      changed(file.host, other.path);
+      return undefined;
+    },
+    inode(process, path) {
+      const found = locate(process, path);
+      return inodeAt(found !== undefined && 'host' in found ? found.path : files.hostPath(process, path));
+    },
+    touch(process, path, modifiedMs) {
+      const found = locate(process, path);
+      if (found === undefined || found.readOnly === true || !('host' in found)) return 'read-only file system';
+      const { host } = found;
+      const file = host.files.get(found.path);
+      const node = host.nodes.get(found.path);
+      if (file !== undefined) putFile(host.files, found.path, Object.freeze({ ...file, modifiedMs }));
+      if (node !== undefined) host.nodes.set(found.path, Object.freeze({ ...node, modifiedMs }));
+      return undefined;
+    },
+    names(process, directory) {
+      const names = new Set<string>();
+      const path = resolveLinks(process, directory, true);
+      const found = locate(process, path);
+      const add = (full: string, above: string) => {
+        if (full === above || !isWithin(full, above)) return;
+        const from = above === '/' ? 1 : above.length + 1;
+        const end = full.indexOf('/', from);
+        names.add(end < 0 ? full.slice(from) : full.slice(from, end));
+      };
+      if (found !== undefined && 'host' in found) {
+        for (const entry of entriesOf(found.host.files, found.path)) names.add(baseName(entry));
+        for (const [node, { kind }] of found.host.nodes) if (kind !== 'removed') add(node, found.path);
+      } else for (const file of files.list(process, path)) add(file, path);
+      for (const mount of process.mounts ?? []) add(mount.path, path);
+      return [...names].sort();
+    },
+    isDirectory(process, given) {
+      const path = resolveLinks(process, given, true);
+      const found = locate(process, path);
+      if (found === undefined) return false;
+      if ('host' in found) {
+        const { files: known, nodes } = found.host;
+        if (known.has(found.path)) return false;
+        if (nodes.get(found.path)?.kind === 'directory') return true;
+      } else if (found.data !== undefined) return false;
+      if (process.mounts?.some((mount) => isWithin(mount.path, path)) === true) return true;
+      if (!('host' in found)) return files.list(process, path).length > 0;
+      if (entriesOf(found.host.files, found.path).size > 0) return true;
+      for (const disk of found.host.disks.keys()) if (isWithin(disk, found.path)) return true;
+      return false;
+    },
+    modifiedMs(process, path) {
+      const found = locate(process, path);
+      return found !== undefined && 'host' in found ? (found.host.files.get(found.path)?.modifiedMs ?? 0) : 0;
+    },
+    rename(process, from, to) {
+      const [source, target] = [locateName(process, from, false), locateName(process, to, false)];
+      if (source === undefined || target === undefined || !('host' in source) || !('host' in target)) return false;
+      if (source.readOnly === true || deviceOf(process, from) !== deviceOf(process, to)) return false;
+      const { host } = source;
+      const keeper = contentPath(host, source.path);
+      if (!host.files.has(keeper)) return false;
+      // rename(2) does nothing when both are hard links to the same file.
+      if (keeper === contentPath(host, target.path)) return true;
+      removeHardLink(host, target.path);
+      renameHardLink(host, source.path, target.path);
+      changed(host, source.path);
+      changed(host, target.path);
+      return true;
+    },
+    list(process, directory) {
+      const found = locate(process, directory);
+      if (found === undefined || !('host' in found)) return listData(process, directory);
+      const { host, path: top } = found;
+      const names: string[] = [];
+      const add = (path: string) => names.push(within(directory, path.slice(top.length)));
+      for (const path of filesBelow(host.files, top)) if (path !== top) add(path);
+      for (const [path, { kind, target }] of host.nodes) {
+        if (path === top || !isWithin(path, top)) continue;
+        const isLink = kind === 'link' && host.files.has(contentPath(host, followLinks(host, path, true)));
+        if (isLink || (kind === 'file' && target !== '')) add(path);
+      }
+      return names.sort();
+    },
+    watch(process, path) {
+      hostOf(state, process.host).fileWatches.push({ path: files.hostPath(process, path), process: process.id });
+    },
+    unwatch(process, path) {
+      const { fileWatches } = hostOf(state, process.host);
+      const watched = path === undefined ? undefined : files.hostPath(process, path);
+      for (let i = fileWatches.length - 1; i >= 0; i--) {
+        const watch = fileWatches[i]!;
+        if (watch.process === process.id && (watched === undefined || watch.path === watched)) fileWatches.splice(i, 1);
+      }
+    },
+    hostPath: ({ mounts }, path) => sourceOf(mounts, path),
+    disk<T>(hostName: string, path: string, fresh: () => T): T {
+      const { disks } = hostOf(state, hostName);
+      let data = disks.get(path) as T | undefined;
+      if (data === undefined) {
+        data = fresh();
+        disks.set(path, data);
+      }
+      return data;
+    },
+    mountTmpfs(hostName, directory, bytes) {
+      const host = hostOf(state, hostName);
+      host.smallDisks.set(directory, bytes);
+      memoryDirectories(host).add(directory);
+    },
+    tmpfsBytes(hostName, directory) {
+      const host = hostOf(state, hostName);
+      return memoryDirectories(host).has(directory) ? diskSpace(host, directory).usedBytes : undefined;
+    },
+    squashesRoot(process, path) {
+      const host = hostOf(state, process.host);
+      return mountsOf(host).size > 0 && throughMounts(state, host, files.hostPath(process, path)).squashesRoot;
+    },
+    mount(process, directory, mount) {
+      setMount(state, hostOf(state, process.host), files.hostPath(process, directory), mount);
+    },
+    log(hostName, name, text) {
+      const host = hostOf(state, hostName);
+      const { logs } = host;
+      let lines = logs.get(name);
+      if (lines === undefined) {
+        lines = [];
+        logs.set(name, lines);
+      }
+      const line: LogLine = { at: state.now, wallMs: wallMs(state, hostName), text };
+      lines.push(line);
+      if (lines.length > LOG_LINES * 1.25) lines.splice(0, lines.length - LOG_LINES);
+      // `kubectl logs -f` and the like watch a log as a file; systemd unit logs are not files.
+      if (name.startsWith('/')) changed(host, name);
+    },
+    writeHost(hostName, path, content, size = 0) {
+      const host = hostOf(state, hostName);
+      const file: HostFile = { content, modifiedMs: wallMs(state, hostName), ...(size > content.length && { size }) };
+      if (isFull(host, path, sizeOf(file))) return 'no space left on device';
+      const before = host.files.get(path);
+      if (before?.content === content && before.size === file.size) return undefined;
+      putFile(host.files, path, Object.freeze(file));
+      changed(host, path);
+      return undefined;
+    },
+    removeHost(hostName, path) {
+      const host = hostOf(state, hostName);
+      if (removeHardLink(host, path)) {
+        changed(host, path);
+        return;
+      }
+      host.nodes.delete(path);
+      if (deleteFile(host.files, path)) changed(host, path);
+    },
+  };
+  return files;
+}
+
+/** The inode number of the file at a path of the host. */
+export function inodeAt(path: string): number {
+  let hash = 7;
+  for (let at = 0; at < path.length; at++) hash = (Math.imul(hash, 31) + path.charCodeAt(at)) >>> 0;
+  return 1_000_000 + (hash % 9_000_000);
+}
+
+/** Translates a path of a process with these mounts to the path on the host's disk. */
+export function sourceOf(mounts: Process['mounts'], path: string): string {
+  let best: string | undefined;
+  let length = -1;
+  for (const mount of mounts ?? []) {
+    if (mount.source === undefined || mount.path.length <= length || !isWithin(path, mount.path)) continue;
+    length = mount.path.length;
+    best = path === mount.path ? mount.source : within(mount.source, path.slice(mount.path.length));
+  }
+  return best ?? path;
+}
+
+/**
+ * Resolves the symbolic links in a path. A path in a loop of links is returned as it is.
+ * @param followLast  follow the last path element too
+ * @param onHost     translates a path to the host's disk, for a process that has mounts
+ */
+export function followLinks(
+  { nodes }: Pick<Host, 'nodes'>,
+  path: string,
+  followLast: boolean,
+  onHost: (path: string) => string = (same) => same,
+): string {
+  let result = path;
+  for (let hops = 0; nodes.size > 0 && hops < MOST_HOPS; hops++) {
+    const next = firstLink(nodes, result, followLast, onHost);
+    if (next === undefined) return result;
+    result = next;
+  }
+  return result;
+}
+
+/** Follows the first symbolic link in a path; undefined when there is none. */
+function firstLink(
+  nodes: ReadonlyMap<string, FileNode>,
+  path: string,
+  followLast: boolean,
+  onHost: (path: string) => string,
+): string | undefined {
+  for (let end = path.indexOf('/', 1); ; end = path.indexOf('/', end + 1)) {
+    if (end < 0 && !followLast) return undefined;
+    const link = end < 0 ? path : path.slice(0, end);
+    const node = nodes.get(onHost(link));
+    if (node?.kind === 'link') {
+      const from = node.target.startsWith('/') ? '' : link.slice(0, link.lastIndexOf('/'));
+      return normalPath(`${from}/${node.target}${end < 0 ? '' : path.slice(end)}`);
+    }
+    if (end < 0) return undefined;
+  }
+}
+
+/** Joins a directory, which may be `/`, and a relative path. */
+function within(directory: string, rest: string): string {
+  return `${directory === '/' ? '' : directory}${rest.startsWith('/') ? '' : '/'}${rest}`;
+}

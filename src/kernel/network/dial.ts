@@ -1,0 +1,295 @@
+/** Opens connections: DNS names, routes and netfilter rules, listeners, load balancers, TLS; and the errors when one of them fails. */
+
+import { MILLISECOND, SECOND } from '../../lib/units.ts';
+import { EXTERNAL, hostOf, wallMs } from '../hosts.ts';
+import { type Address, type ClientTls, ECHO_REPLY, type Protocol, type ServerTls } from '../io.ts';
+import type { Kernel } from '../kernel.ts';
+import type { Flow, LargestMessages, Listener, Process } from '../state.ts';
+import { isCut, isNodePort, streamDelay } from './network.ts';
+import { isAddress, isIpv4 } from './resolver.ts';
+
+/** The target does not answer ARP: connect fails after three tries. */
+const NO_ROUTE_US = 3 * SECOND;
+/** http.Transport's IdleConnTimeout. */
+const IDLE_CONNECTION_US = 90_000 * MILLISECOND;
+
+type Found = Flow & { readonly error?: undefined };
+export type Target = Omit<Found, 'until'>;
+
+export type Dialed =
+  | {
+      readonly error?: undefined;
+      readonly server: Process;
+      readonly listener: Listener;
+      /** Destination port after DNAT. */
+      readonly port: number;
+      readonly fromIp: string;
+      readonly delay: number;
+      readonly via: Process | undefined;
+      readonly largest?: LargestMessages | undefined;
+    }
+  | Failed;
+
+export interface Failed {
+  readonly error: string;
+  /** Time until the caller gets the error; -1 = never, the packets are dropped. */
+  readonly afterUs: number;
+  /** The name is not in the cache: resolve it and dial again. */
+  readonly unknownName?: string;
+}
+
+const UNIX = 'unix://';
+const SILENCE: Failed = { error: '', afterUs: -1 };
+
+export type Resolution = Target | Failed;
+
+export interface Dialer {
+  /** Finds the listener for an address, after routing and netfilter rules. */
+  resolve(from: Process, address: Address, protocol: Protocol): Resolution;
+  /** Opens a connection to a listener, or through a load balancer to one of its backends. */
+  dial(from: Process, address: Address, protocol?: Protocol): Dialed;
+  /** Does the TLS handshake if the connection needs one; returns its error, or undefined. */
+  secure(
+    from: Process,
+    server: Process,
+    serverTls: ServerTls | undefined,
+    address: Address,
+    clientTls: ClientTls | undefined,
+  ): string | undefined;
+}
+
+/** Key of a process's loopback: its host, or its pod. The key includes the host, because pods on two hosts may have the same IP. */
+export function networkSpace({ ownNetwork, host, ip }: Process): string {
+  return ownNetwork ? `${host}/${ip}` : host;
+}
+
+/** Key of the listener on a Unix socket. @param path  on the host's disk */
+export function socketKey(host: string, path: string): string {
+  return `${host}@unix:${path}`;
+}
+
+export function createDialer(kernel: Kernel): Dialer {
+  const { state } = kernel;
+  const { network } = state;
+  const parsed = new Map<string, Parsed>();
+
+  function parse(address: Address): Parsed {
+    let result = parsed.get(address);
+    if (result === undefined) {
+      result = parseAddress(address);
+      parsed.set(address, result);
+    }
+    return result;
+  }
+
+  /** Containers reach a Unix socket through its file, which both must have mounted. */
+  function resolveSocket(from: Process, path: string): Resolution {
+    const file = kernel.files.hostPath(from, path);
+    const listener = state.listeners.get(socketKey(from.host, file));
+    const hasFile = hostOf(state, from.host).files.has(file);
+    if (listener !== undefined && hasFile)
+      return { host: from.host, listener, ip: '', port: 0, listenerPort: 0, fromIp: '' };
+    const why = hasFile ? 'connection refused' : 'no such file or directory';
+    return { error: `dial unix ${path}: connect: ${why}`, afterUs: network.loopbackUs };
+  }
+
+  function resolve(from: Process, address: Address, protocol: Protocol): Resolution {
+    if (address.startsWith(UNIX)) return resolveSocket(from, address.slice(UNIX.length));
+    const cachedFlow = from.flows.get(address);
+    const known = cachedFlow?.listener?.isOpen === true && cachedFlow.until > state.now ? cachedFlow : undefined;
+    if (known !== undefined && isStillDirect(from, known)) return known;
+    const { name, port, problem } = parse(address);
+    if (problem !== undefined) return { error: `dial tcp: ${problem}`, afterUs: 0 };
+    // In a pod, every loopback address leads back to the pod.
+    if (
+      name === '127.0.0.1' ||
+      name === 'localhost' ||
+      name === '::1' ||
+      (from.ownNetwork && name.startsWith('127.') && isIpv4(name))
+    ) {
+      const key = `${networkSpace(from)}@127.0.0.1:${port}`;
+      // Unless a process listens on this loopback port, it may be a NodePort. A port in their range may be one in any case: packet filters come first.
+      if ((!state.listeners.has(key) || isNodePort(port)) && !from.ownNetwork && kernel.hooks.route !== undefined)
+        return routed(from, '127.0.0.1', port, protocol);
+      const listener = state.listeners.get(key);
+      const until = Number.MAX_SAFE_INTEGER;
+      const fromIp = from.ownNetwork ? '127.0.0.1' : from.ip;
+      const target = { host: from.host, listener, ip: '127.0.0.1', port, listenerPort: port, fromIp, until };
+      from.flows.set(address, target);
+      return target;
+    }
+    const named = state.hosts.get(name);
+    const ip = named?.ip ?? knownAddress(from, name, protocol) ?? name;
+    if (named === undefined && !isAddress(ip)) {
+      return { error: `dial tcp: lookup ${name}: no such host`, afterUs: MILLISECOND, unknownName: name };
+    }
+    const host = state.hostByIp.get(ip);
+    if (kernel.hooks.route !== undefined) {
+      if (host === undefined || from.ownNetwork) return routed(from, ip, port, protocol);
+      const found = routed(from, ip, port, protocol, known?.sourcePort);
+      // External clients are one process per command: none of their connections stays open.
+      const staysOpen = found.error === undefined && (found.sourcePort === undefined || from.program !== EXTERNAL);
+      if (staysOpen) from.flows.set(address, found);
+      else from.flows.delete(address);
+      return found;
+    }
+    if (host !== undefined) {
+      const listener = state.listeners.get(`${ip}:${port}`);
+      return { host, listener, ip, port, listenerPort: port, fromIp: from.ip };
+    }
+    return { error: `dial tcp ${ip}:${port}: connect: no route to host`, afterUs: NO_ROUTE_US };
+  }
+
+  /** The cached DNS address. UDP ignores its TTL, so that datagrams go to the same address as the TCP connection beside them. */
+  function knownAddress(from: Process, name: string, protocol: Protocol): string | undefined {
+    const known = from.names?.get(name);
+    return known !== undefined && (protocol === 'udp' || known.until > state.now) ? known.ip : undefined;
+  }
+
+  /** Whether a cached route can be used as it is: no packet filter examines its packets. */
+  function isStillDirect(from: Process, { host, sourcePort }: Flow): boolean {
+    return (
+      sourcePort === undefined && (host === from.host || kernel.hooks.isFiltered?.(kernel, from.host, host) !== true)
+    );
+  }
+
+  /** Asks the host's routing. @param sourcePort  of a connection that is still open, whose packets conntrack recognizes */
+  function routed(from: Process, ip: string, port: number, protocol: Protocol, sourcePort?: number): Found | Failed {
+    const route = kernel.hooks.route!(kernel, from, ip, port, protocol, sourcePort);
+    switch (route.to) {
+      case 'listener':
+        return {
+          host: route.host,
+          listener: state.listeners.get(route.key),
+          ip,
+          port,
+          listenerPort: portOf(route.key),
+          fromIp: route.fromIp,
+          sourcePort: route.sourcePort,
+          ...(route.largest !== undefined && { largest: route.largest }),
+          until: state.now + (route.sourcePort === undefined ? SECOND : IDLE_CONNECTION_US),
+        };
+      case 'refused':
+        return { error: `dial tcp ${hostPort(ip, port)}: connect: connection refused`, afterUs: 2 * network.latencyUs };
+      case 'unreachable':
+        return { error: `dial tcp ${hostPort(ip, port)}: ${route.error}`, afterUs: NO_ROUTE_US };
+      case 'dropped':
+        return SILENCE;
+    }
+  }
+
+  function dial(from: Process, address: Address, protocol: Protocol = 'tcp'): Dialed {
+    const target = resolve(from, address, protocol);
+    if (target.error !== undefined) return target;
+    if (isCut(network, from.host, target.host) || isCut(network, target.host, from.host)) return SILENCE;
+    if (state.hosts.get(target.host)?.powered === false) {
+      return { error: `dial tcp ${target.ip}:${target.port}: connect: no route to host`, afterUs: NO_ROUTE_US };
+    }
+    const delay = streamDelay(network, state.random, from.host, target.host);
+    if (protocol === 'icmp') return { error: ECHO_REPLY, afterUs: 2 * delay };
+    const { listener } = target;
+    if (listener === undefined) {
+      const where = hostPort(target.ip, target.port);
+      return { error: `dial tcp ${where}: connect: connection refused`, afterUs: 2 * delay };
+    }
+    const { process: server, forward } = listener;
+    const port = target.listenerPort;
+    if (forward === undefined) {
+      const { fromIp, largest } = target;
+      return { server, listener, port, fromIp, delay, via: undefined, largest };
+    }
+    let lostUs = 2 * delay;
+    for (let tries = forward.tellsRefusals ? forward.addresses.length : 1; tries > 0; tries--) {
+      const backend = forward.addresses[forward.next++ % Math.max(1, forward.addresses.length)];
+      if (backend === undefined) break;
+      const behind = dial(server, backend);
+      if (behind.error === undefined) return { ...behind, delay: delay + behind.delay, via: server };
+      if (behind.afterUs < 0) return behind;
+      lostUs += behind.afterUs;
+      if (!forward.tellsRefusals) break;
+      const refusal = { type: 'REFUSED', address: backend, error: behind.error };
+      kernel.enqueue(lostUs, server.id, refusal, '', server.life);
+    }
+    return { error: 'EOF', afterUs: lostUs };
+  }
+
+  /** Reuses an open connection without a new handshake, so an expired certificate is only noticed by the next new connection, as in reality. */
+  function secure(
+    from: Process,
+    server: Process,
+    serverTls: ServerTls | undefined,
+    address: Address,
+    clientTls: ClientTls | undefined,
+  ): string | undefined {
+    if (serverTls === undefined && clientTls?.isStrict === true) {
+      return 'tls: first record does not look like a TLS handshake';
+    }
+    if (serverTls === undefined || kernel.hooks.handshake === undefined) return undefined;
+    if (clientTls === undefined && serverTls.acceptsPlain === true) return undefined;
+    const open = from.connections.get(address);
+    if (
+      open !== undefined &&
+      open.serverLife === server.life &&
+      open.client === clientTls &&
+      open.server === serverTls &&
+      state.now - open.usedAt < IDLE_CONNECTION_US
+    ) {
+      open.usedAt = state.now;
+      return undefined;
+    }
+    const name = clientTls?.serverName ?? parse(address).name;
+    const [here, there] = [wallMs(state, from.host), wallMs(state, server.host)];
+    const shown = { ...serverTls, certificate: certificateFor(serverTls, name) };
+    const error = kernel.hooks.handshake(clientTls ?? {}, shown, name, here, there);
+    // External clients are one process per command: none of their connections stays open.
+    if (error === undefined && from.program !== EXTERNAL) {
+      from.connections.set(address, {
+        serverLife: server.life,
+        // Frozen objects are shared with copies of the world, so the identity check above still matches there.
+        client: Object.freeze(clientTls),
+        server: Object.freeze(serverTls),
+        usedAt: state.now,
+      });
+    } else from.connections.delete(address);
+    return error;
+  }
+
+  return { resolve, dial, secure };
+}
+
+interface Parsed {
+  readonly name: string;
+  readonly port: number;
+  /** Why this is not a valid address. */
+  readonly problem?: string;
+}
+
+/** @source go:net/ipsock.go (SplitHostPort, internetAddrList), go:net/lookup.go (LookupPort) */
+function parseAddress(address: Address): Parsed {
+  const colon = address.lastIndexOf(':');
+  const name = colon < 0 ? address : address.slice(0, colon);
+  const text = colon < 0 ? '' : address.slice(colon + 1);
+  const port = Number(text);
+  if (colon < 0) return { name, port, problem: `address ${address}: missing port in address` };
+  if (name.includes(':') && !name.startsWith('['))
+    return { name, port, problem: `address ${address}: too many colons in address` };
+  if (!/^\d*$/.test(text)) return { name, port, problem: `lookup tcp/${text}: unknown port` };
+  if (port > 65_535) return { name, port, problem: `address ${text}: invalid port` };
+  return { name: name.replace(/^\[(.*)\]$/, '$1'), port };
+}
+
+function hostPort(ip: string, port: number): string {
+  return ip.includes(':') ? `[${ip}]:${port}` : `${ip}:${port}`;
+}
+
+function portOf(key: string): number {
+  return Number(key.slice(key.lastIndexOf(':') + 1));
+}
+
+/** The certificate that a server shows to clients that ask for this name. */
+export function certificateFor({ certificate, byName }: ServerTls, name: string | undefined): string {
+  if (byName === undefined || name === undefined) return certificate;
+  const wildcard = `*${name.slice(Math.max(0, name.indexOf('.')))}`;
+  const found = [name, wildcard].find((each) => Object.hasOwn(byName, each));
+  return found === undefined ? certificate : byName[found]!.certificate;
+}

@@ -1,0 +1,57 @@
+/** Loads the tasks of the practice exam: `lessons-content/exam/<name>.yaml`. */
+import type { Files } from '../../platform/files.ts';
+import { joinPath } from '../../platform/path.ts';
+import type { LessonHead } from '../lesson.ts';
+import type { OpenedLessons } from '../open-lessons.ts';
+import type { Complaint } from '../schema/yaml-place.ts';
+import { readBuildOutput } from '../start/build-output.ts';
+import { isUsableAsTask, type TaskTemplate, templateOfLesson } from './task.ts';
+import { readTask, type TaskFile } from './yaml.ts';
+
+export const TASKS_ASSET = 'exam-tasks.json';
+
+export interface ExamLibrary {
+  readonly templates: readonly TaskTemplate[];
+  /** For the titles of the lessons to study. */
+  readonly heads: readonly LessonHead[];
+}
+
+/** @returns the built-in tasks, and the lessons of packs as further ones */
+export function openExamLibrary(
+  files: Files,
+  { heads, lessonOf }: Pick<OpenedLessons, 'heads' | 'lessonOf'>,
+): ExamLibrary {
+  const lessons = heads.flatMap(({ id, isFromPack }) => (isFromPack ? (lessonOf(id) ?? []) : []));
+  return { templates: [...loadTasks(files), ...lessons.filter(isUsableAsTask).map(templateOfLesson)], heads };
+}
+
+/** Tasks with errors are left out. */
+export function loadTasks(files: Files, complaints: Complaint[] = []): TaskTemplate[] {
+  const { lessonSources } = files;
+  const found =
+    lessonSources === undefined
+      ? (readBuildOutput(files, TASKS_ASSET) as readonly TaskFile[] | undefined)
+      : taskFiles(files, lessonSources);
+  return (found ?? []).flatMap((file) => {
+    const sample = readTask(file, 1, complaints);
+    if (sample === undefined) return [];
+    const draw = (seed: number) => {
+      const task = readTask(file, seed, []);
+      if (task === undefined) throw new Error(`${file.id} is not valid with the values of seed ${seed}`);
+      return task;
+    };
+    return [{ id: sample.id, certs: sample.certs, draw }];
+  });
+}
+
+/** @param root  the folder `lessons-content` */
+export function taskFiles(files: Files, root: string): TaskFile[] {
+  const folder = joinPath(root, 'exam');
+  return (files.list(folder) ?? [])
+    .filter((name) => name.endsWith('.yaml'))
+    .map((name) => ({
+      id: `exam-${name.replace(/\.yaml$/, '')}`,
+      path: `exam/${name}`,
+      text: files.read(joinPath(folder, name)) ?? '',
+    }));
+}

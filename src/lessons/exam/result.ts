@@ -1,0 +1,104 @@
+/** The result of a practice exam, as `exam --json` prints it. */
+
+import type { LessonLanguage } from '../lesson.ts';
+import { curricula } from './certificates.ts';
+import type { Grade } from './grade.ts';
+import type { Sitting } from './sitting.ts';
+
+/** Share of the points that the real exams ask for, in per cent. */
+const NEEDED = 66;
+
+export interface GradedTask {
+  /** Its number, from 1. */
+  readonly task: number;
+  /** As `verify` takes it. */
+  readonly id: string;
+  /** The first lesson to study. */
+  readonly lesson: string;
+  readonly study: readonly { readonly id: string; readonly title: string }[];
+  /** Its share of the exam in per cent. */
+  readonly weight: number;
+  readonly title: string;
+  readonly domain: string;
+  /** `CKA/ingress`, … */
+  readonly competences: readonly string[];
+  readonly isBegun: boolean;
+  readonly isShortCut: boolean;
+  /** 0…1 */
+  readonly credit: number;
+  /** Texts of the unmet goals, Markdown. */
+  readonly unmet: readonly string[];
+  /** The situation, and all its parts in order; Markdown. */
+  readonly situation: string;
+  readonly parts: readonly { readonly text: string; readonly isMet: boolean }[];
+  /** A solution and a remark on it, Markdown. */
+  readonly debrief: string;
+}
+
+export interface Score {
+  readonly name: string;
+  readonly percent: number;
+}
+
+export interface ExamResult {
+  readonly certificate: string;
+  readonly seed: number;
+  readonly minutes: number;
+  readonly percent: number;
+  readonly needed: number;
+  readonly domains: readonly Score[];
+  /** Those that a task practised, weakest first. A task counts for each of its competences. */
+  readonly competences: readonly (Score & { readonly id: string })[];
+  readonly tasks: readonly GradedTask[];
+}
+
+/** @param grades  by task; undefined for one that was not begun */
+export function resultOf(
+  sitting: Sitting,
+  grades: readonly (Grade | undefined)[],
+  language: LessonLanguage,
+): ExamResult {
+  const { certificate, seed, minutes } = sitting;
+  const tasks = sitting.tasks.map(({ domain, task, weight }, index): GradedTask => {
+    const found = grades[index];
+    const { title, situation, goals, note } = task.texts[language];
+    const parts = Object.entries(goals).map(([id, text]) => ({ text, isMet: found?.unmet.includes(id) === false }));
+    const study = task.study.flatMap((id) => sitting.heads.find((head) => head.id === id) ?? []);
+    return {
+      task: index + 1,
+      id: task.id,
+      lesson: task.study[0] ?? '',
+      study: study.map(({ id, texts }) => ({ id, title: texts[language].title })),
+      title,
+      domain: domain.name,
+      weight,
+      competences: task.certs.filter((cert) => cert.startsWith(`${certificate}/`)),
+      isBegun: found !== undefined,
+      isShortCut: found?.isShortCut === true,
+      credit: found?.credit ?? 0,
+      unmet: parts.filter(({ isMet }) => !isMet).map(({ text }) => text),
+      situation,
+      parts,
+      debrief: `\`\`\`sh\n${task.solutions[0]?.trimEnd()}\n\`\`\`\n\n${note}`.trim(),
+    };
+  });
+  const domains = curricula[certificate].flatMap(({ name }) => {
+    const its = tasks.filter(({ domain }) => domain === name);
+    return its.length === 0 ? [] : [{ name, percent: percentOf(its) }];
+  });
+  const competences = curricula[certificate]
+    .flatMap((domain) => Object.entries(domain.competences))
+    .flatMap(([word, name]) => {
+      const id = `${certificate}/${word}`;
+      const its = tasks.filter((task) => task.competences.includes(id));
+      return its.length === 0 ? [] : [{ id, name, percent: percentOf(its) }];
+    })
+    .sort((a, b) => a.percent - b.percent);
+  return { certificate, seed, minutes, percent: percentOf(tasks), needed: NEEDED, domains, competences, tasks };
+}
+
+function percentOf(tasks: readonly GradedTask[]): number {
+  const earned = tasks.reduce((sum, { credit, weight }) => sum + credit * weight, 0);
+  const possible = tasks.reduce((sum, { weight }) => sum + weight, 0);
+  return Math.round((100 * earned) / Math.max(1, possible));
+}

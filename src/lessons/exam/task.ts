@@ -1,0 +1,96 @@
+/** A task of the practice exam: one of `lessons-content/exam` with its drawn values, or a lesson of a pack. */
+import type { Files } from '../../platform/files.ts';
+import { InputError } from '../../platform/input-error.ts';
+import type { ShellOptions } from '../../terminal/shell.ts';
+import type { Lesson, LessonLanguage, Predicate } from '../lesson.ts';
+import { type Prepared, prepare } from '../start/prepare.ts';
+
+export interface ExamTask extends Pick<Lesson, 'id' | 'certs' | 'world' | 'goals' | 'weak' | 'forbid'> {
+  /** Its size beside the other tasks of its domain. */
+  readonly weight: number;
+  /** Ids of the lessons to study. */
+  readonly study: readonly string[];
+  /** Where to work; the namespace may be empty. */
+  readonly host: string;
+  readonly namespace: string;
+  /** Scripts that run on the laptop once `world` is staged. */
+  readonly scripts: readonly string[];
+  /** Scripts, as a learner types them line by line. The result shows the first solution. */
+  readonly solutions: readonly string[];
+  readonly decoys: readonly string[];
+  readonly texts: Readonly<Record<LessonLanguage, TaskText>>;
+}
+
+/** Markdown, except for the title. */
+export interface TaskText {
+  /** Shown only in the result. */
+  readonly title: string;
+  readonly situation: string;
+  /** What to do, by goal id. */
+  readonly goals: Readonly<Record<string, string>>;
+  readonly changes: readonly string[];
+  /** Shown in the result, after the solution; may be empty. */
+  readonly note: string;
+}
+
+/** A task before its names and values are drawn. */
+export interface TaskTemplate extends Pick<ExamTask, 'id' | 'certs'> {
+  draw(seed: number): ExamTask;
+}
+
+const LESSON_WEIGHT = 5;
+const FAILED_STATUS = 1;
+
+/** Only a repair with one task can be set without its pages. */
+export function isUsableAsTask({ goals, mode, steps }: Lesson): boolean {
+  const isRepair = mode !== 'learn' && mode !== 'worked';
+  return isRepair && Object.keys(goals).length > 0 && steps.every(({ solution }) => solution === undefined);
+}
+
+export function templateOfLesson(lesson: Lesson): TaskTemplate {
+  const { id, certs, world, goals, weak, forbid, steps, changeLog } = lesson;
+  const textIn = (language: LessonLanguage): TaskText => {
+    const words = lesson.texts[language];
+    const sentences = Object.entries(goals).map(([name, { predicate }]) => [
+      name,
+      `${words.goals[name] ?? name}${requestOf(predicate)}`,
+    ]);
+    return {
+      title: words.title,
+      situation: words.summary,
+      goals: Object.fromEntries(sentences),
+      changes: changeLog.map((entry) => entry[language]),
+      note: words.steps[steps.at(-1)?.id ?? ''] ?? '',
+    };
+  };
+  const task: ExamTask = {
+    ...{ id, certs, world, goals, weak, forbid, weight: LESSON_WEIGHT, study: [id], host: 'laptop', namespace: '' },
+    scripts: [],
+    solutions: lesson.solutions.map((commands) => commands.join('\n')),
+    decoys: [],
+    texts: { en: textIn('en'), es: textIn('es') },
+  };
+  return { id, certs, draw: () => task };
+}
+
+/** A lesson's goal speaks of its story. Without the lesson's pages, the learner needs the request that tests it. */
+function requestOf(predicate: Predicate): string {
+  const isRequest = predicate.kind === 'reach' || predicate.kind === 'share';
+  return isRequest ? ` (\`${predicate.from}\` → \`${predicate.to}\`)` : '';
+}
+
+/** @throws InputError if the task cannot be staged */
+export async function prepareTask(
+  task: ExamTask,
+  seed: number,
+  options: ShellOptions = {},
+  files?: Files,
+): Promise<Prepared> {
+  const prepared = await prepare(task, seed, options, files);
+  for (const script of task.scripts) {
+    const { exitCode, stderr } = await prepared.shell.runScript(script);
+    if (exitCode !== 0) throw new InputError(`${task.id} cannot be set up: ${stderr.trim()}`, FAILED_STATUS);
+  }
+  prepared.shell.forgetHistory();
+  return prepared;
+}

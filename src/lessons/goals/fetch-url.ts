@@ -1,0 +1,53 @@
+/** An HTTP request from a pod or machine, including name resolution, for goals such as "the client reaches the shop". */
+
+import type { AppResponse } from '../../k8s/api/http.ts';
+import { hostsEntry, isIpv4, readResolver, searchNames } from '../../kernel/network/resolver.ts';
+import type { DnsAnswer } from '../../lib/dns.ts';
+import type { Gateway } from '../../terminal/gateway.ts';
+
+export interface Place {
+  readonly host: string;
+  /** IP of the pod, if sent from one. */
+  readonly ip?: string | undefined;
+  /** Reads a file as seen from there; undefined if it does not exist. */
+  readonly read: (path: string) => string | undefined;
+}
+
+export type FetchResult =
+  | { readonly ok: true; readonly status: number; readonly text: string }
+  /** `unresolved`: the name that could not be resolved. */
+  | { readonly ok: false; readonly error: string; readonly unresolved?: string };
+
+export async function fetchUrl(gateway: Gateway, url: string, place: Place, timeoutMs: number): Promise<FetchResult> {
+  const match = /^http:\/\/([^/:]+)(?::(\d+))?(\/.*)?$/.exec(url);
+  if (match === null) return { ok: false, error: `not an http:// address: ${url}` };
+  const [, name = '', port = '80', path = '/'] = match;
+  const addresses = await addressesOf(gateway, name, place, timeoutMs);
+  const { host, ip } = place;
+  const body = { method: 'GET', path, headers: { host: name } };
+  let result: FetchResult = { ok: false, error: `${name} has no address`, unresolved: name };
+  // Clients choose any of the addresses, so each of them must answer.
+  for (const address of addresses) {
+    const answer = await gateway.call(`${address}:${port}`, body, { host, ip, timeoutMs });
+    if (!answer.ok) return { ok: false, error: answer.error };
+    const { status, body: text } = answer.body as AppResponse;
+    if (!result.ok || result.status < status) result = { ok: true, status, text };
+  }
+  return result;
+}
+
+async function addressesOf(gateway: Gateway, name: string, place: Place, timeoutMs: number): Promise<string[]> {
+  if (isIpv4(name)) return [name];
+  const known = hostsEntry(place.read, name);
+  const resolver = readResolver(place.read);
+  if (known !== undefined || resolver.nameserver === '') return known === undefined ? [] : [known];
+  const { host, ip } = place;
+  for (const candidate of searchNames(name, resolver)) {
+    const question = { name: candidate, type: 'A' };
+    const answer = await gateway.call(`${resolver.nameserver}:53`, question, { host, ip, timeoutMs, protocol: 'udp' });
+    if (!answer.ok) return [];
+    const found = (answer.body as DnsAnswer).answers.filter(({ type, data }) => type === 'A' && isIpv4(data));
+    if (found.length > 0) return found.map(({ data }) => data);
+  }
+  return [];
+}

@@ -1,0 +1,49 @@
+/** Decides whether a goal's sentence is true. The tutor, `verify`, the exam and `learn --on` all ask here. */
+
+import { isPassive, type Lesson, type Predicate, type WeakCondition } from '../lesson.ts';
+import { localized } from './findings.ts';
+import type { Finding } from './goals.ts';
+
+export interface GoalFinding extends Finding {
+  /** Key of the remark on the weak fix that keeps the goal open. */
+  readonly reason?: string | undefined;
+}
+
+/** Checks one predicate, in a simulated cluster or a real one. */
+export type Checker = (predicate: Predicate) => Promise<Finding>;
+
+type Goals = Pick<Lesson, 'goals' | 'weak'>;
+
+const noDetail = localized((words) => words.nothing);
+
+export async function checkGoal(lesson: Goals, id: string, check: Checker): Promise<GoalFinding> {
+  for (const predicate of predicatesOf(lesson, id)) {
+    const finding = await check(predicate);
+    if (!finding.met) return finding;
+  }
+  for (const { say, when, keepsOpen } of lesson.weak)
+    if (keepsOpen === id && (await allHold(when, check))) return { met: false, detail: noDetail, reason: say };
+  return { met: true, detail: noDetail };
+}
+
+/** True if checking the goal may send requests, which costs a copy of the cluster. */
+export function sendsRequests(lesson: Goals, id: string): boolean {
+  return (
+    !predicatesOf(lesson, id).every(isPassive) ||
+    lesson.weak.some(({ when, keepsOpen }) => keepsOpen === id && when.some(({ kind }) => kind === 'tried'))
+  );
+}
+
+function predicatesOf({ goals }: Goals, id: string): readonly Predicate[] {
+  const goal = goals[id];
+  return goal === undefined ? [] : [goal.predicate, ...(goal.and ?? [])];
+}
+
+/** A fix that keeps a goal open has only conditions on the cluster; the schema refuses others. */
+async function allHold(conditions: readonly WeakCondition[], check: Checker): Promise<boolean> {
+  for (const condition of conditions) {
+    if (!('predicate' in condition)) return false;
+    if ((await check(condition.predicate)).met !== (condition.kind === 'tried' || condition.met)) return false;
+  }
+  return true;
+}

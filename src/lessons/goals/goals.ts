@@ -1,0 +1,506 @@
+/**
+ * Checks whether a goal is met, by reading the cluster's state or by sending requests as a learner could. Requests go to a copy of the
+ * world, so that they never appear in the learner's history, logs or etcd.
+ */
+
+import { etcdDiskOf, objectNamed, objectsOf, truth } from '../../cluster/observe/objects.ts';
+import type { World } from '../../cluster/world.ts';
+import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
+import { matchesSelector, parseSelector } from '../../k8s/api/selector.ts';
+import type { KubeObject, Node, Pod } from '../../k8s/api/types.ts';
+import { encryptionOf } from '../../k8s/apiserver/store/encryption.ts';
+import { configFromKubeconfig } from '../../k8s/client/api-client.ts';
+import { NONE } from '../../k8s/etcd/raft/message.ts';
+import type { EtcdMemory } from '../../k8s/etcd/server-memory.ts';
+import { currentValue } from '../../k8s/etcd/store/mvcc.ts';
+import { podDirectory } from '../../k8s/kubelet/volumes/volumes.ts';
+import { isFull } from '../../kernel/files/disks.ts';
+import { checkReservations } from '../../linux/cni/reservation-files.ts';
+import { createGateway, type Gateway } from '../../terminal/gateway.ts';
+import { type Forbidden, isPassive, type PassivePredicate, type Predicate } from '../lesson.ts';
+import { type FetchResult, fetchUrl, type Place } from './fetch-url.ts';
+import { type LocalizedText, localized, type Words } from './findings.ts';
+import { isLike, isRolledOut } from './object-pattern.ts';
+
+export interface Finding {
+  readonly met: boolean;
+  /** What was found instead; empty if the goal is met, or if that would give the cause away. */
+  readonly detail: LocalizedText;
+}
+
+const ADMIN = '/root/.kube/config';
+const PROBE_TIMEOUT_MS = 3_000;
+const SCRIPT_TIMEOUT_US = 30_000_000;
+/** Requests that measure a share, and how far it may be off, because load balancers choose at random. */
+const SHARE_REQUESTS = 40;
+const SHARE_TOLERANCE = 10;
+
+const noDetail = localized((words) => words.nothing);
+const found: Finding = { met: true, detail: noDetail };
+const missing = (detail: LocalizedText): Finding => ({ met: false, detail });
+
+export async function check(world: World, predicate: Predicate): Promise<Finding> {
+  return isPassive(predicate) ? look(world, predicate) : checkByRequest(createGateway(world.fork()), predicate);
+}
+
+/** @param trial  connected to a private copy of the world */
+export async function checkByRequest(trial: Gateway, predicate: Predicate): Promise<Finding> {
+  if (isPassive(predicate)) return look(trial.world, predicate);
+  switch (predicate.kind) {
+    case 'reach':
+      return reach(trial, predicate);
+    case 'share':
+      return share(trial, predicate);
+    case 'canI': {
+      const allowed = await canI(trial, predicate);
+      if (allowed === undefined) return missing(localized((words) => words.serverSilent));
+      const lack = accessLack(allowed, predicate);
+      return lack === undefined ? found : missing(lack);
+    }
+    case 'succeeds':
+      return (await succeeds(trial, predicate.script)) ? found : missing(noDetail);
+    case 'apiWritable':
+      return apiWritable(trial);
+    case 'answers':
+      return answers(trial, predicate.path);
+  }
+}
+
+/** Checks a predicate that only reads the state. */
+export function look(world: World, predicate: PassivePredicate): Finding {
+  const detail = findMissing(world, predicate);
+  return detail === undefined ? found : missing(detail);
+}
+
+/** @returns what is missing; undefined if the predicate holds */
+function findMissing(world: World, predicate: PassivePredicate): LocalizedText | undefined {
+  const { state } = world.kernel;
+  switch (predicate.kind) {
+    case 'podsReady':
+      return podsLack(objectsOf(state, 'pods', predicate.namespace) as Pod[], predicate);
+    case 'nodesReady': {
+      const ready = (objectsOf(state, 'nodes') as Node[]).filter(isReady).length;
+      return ready >= predicate.count ? undefined : localized((words) => words.nodesReady(ready, predicate.count));
+    }
+    case 'exists':
+      return objectNamed(state, predicate.target) ? undefined : localized((words) => words.absent(predicate.target));
+    case 'object':
+      return fieldLack(objectNamed(state, predicate.target), predicate);
+    case 'like':
+      return likenessLack(objectNamed(state, predicate.target), predicate);
+    case 'answer':
+      return isAnswer(state.hosts.get(predicate.host)?.files.get(predicate.path)?.content ?? '', predicate)
+        ? undefined
+        : noDetail;
+    case 'release':
+      return releaseLack(world, predicate);
+    case 'process': {
+      const process = state.processes.get(predicate.process);
+      const isRunning = process !== undefined && !process.paused;
+      return isRunning && (predicate.state ?? process.state) === process.state ? undefined : noDetail;
+    }
+    case 'containers': {
+      const { pods, host, count } = predicate;
+      const directory = logDirectory(pods);
+      const running = [...state.processes.values()].filter(
+        (process) => process.log.startsWith(directory) && (host === undefined || process.host === host),
+      ).length;
+      if (running === count) return undefined;
+      if (count === 0) return localized((words) => words.stillRunning(running));
+      return running < count ? localized((words) => words.containers(running, count)) : noDetail;
+    }
+    case 'file': {
+      const { host, path, has } = predicate;
+      const isThere = state.hosts.get(host)?.files.get(path)?.content.includes(has) === true;
+      return isThere ? undefined : noDetail;
+    }
+    case 'log':
+      return isLogged(world, predicate) ? undefined : localized((words) => words.logLacks);
+    case 'room': {
+      const { host, path, kilobytes } = predicate;
+      const machine = state.hosts.get(host);
+      const hasRoom = machine !== undefined && !isFull(machine, `${path}/.room`, kilobytes * 1_024);
+      return hasRoom ? undefined : localized((words) => words.full);
+    }
+    case 'encrypted':
+      return encryptionLack(world, predicate);
+    case 'reservations': {
+      const machine = state.hosts.get(predicate.host);
+      if (machine === undefined) return noDetail;
+      const { leaked, unreserved } = checkReservations(machine);
+      if (unreserved.length > 0) return localized((words) => words.unreserved(unreserved.length));
+      return leaked.length > 0 ? noDetail : undefined;
+    }
+    case 'etcdHealthy':
+      return etcdLack(world, predicate.members);
+    case 'etcdLeader': {
+      const { machine, leads } = predicate;
+      const leaders = [...state.processes.values()].filter((one) => one.program === 'etcd' && one.state === 'leader');
+      if (leaders.length === 0) return localized((words) => words.noLeader);
+      if (leaders.some(({ host }) => host === machine) === leads) return undefined;
+      return localized((words) => words.leads(leaders.map(({ host }) => host).join(', ')));
+    }
+    case 'etcdUnit':
+      return unitLack(world, predicate);
+    case 'etcdKey': {
+      const { machine, key, equals } = predicate;
+      const host = state.hosts.get(machine);
+      const store = host === undefined ? undefined : etcdDiskOf(state, host)?.store.mvcc;
+      const value = store === undefined ? undefined : currentValue(store, key)?.value;
+      const seen = value === undefined ? '' : typeof value === 'string' ? value : JSON.stringify(value);
+      if (seen === equals) return undefined;
+      if (equals === '') return localized((words) => words.keyPresent);
+      return localized((words) => (seen === '' ? words.keyMissing : words.otherValue));
+    }
+  }
+}
+
+function encryptionLack({ kernel: { state } }: World, { keys, prefix }: Extract<Predicate, { kind: 'encrypted' }>) {
+  const store = truth(state);
+  if (store === undefined) return noDetail;
+  const values = [...store.keys.keys()].flatMap((key) =>
+    key.startsWith(keys) ? (currentValue(store, key) ?? []) : [],
+  );
+  const done = values.filter(({ value }) => encryptionOf(value)?.prefix.startsWith(prefix)).length;
+  return done > 0 && done === values.length ? undefined : localized((words) => words.encrypted(done, values.length));
+}
+
+function isLogged({ kernel: { state } }: World, { pods, has, withinSeconds }: Extract<Predicate, { kind: 'log' }>) {
+  const directory = logDirectory(pods);
+  if (withinSeconds === undefined)
+    return [...state.hosts.values()].some(({ logs }) =>
+      [...logs].some(([name, lines]) => name.startsWith(directory) && lines.some(({ text }) => text.includes(has))),
+    );
+  const from = state.now - withinSeconds * 1_000_000;
+  return [...state.processes.values()].some(({ host, log, startedAt }) => {
+    if (!log.startsWith(directory)) return false;
+    const lines = state.hosts.get(host)?.logs.get(log) ?? [];
+    return startedAt > from || lines.some(({ at, text }) => at > from && text.includes(has));
+  });
+}
+
+/** Where the nodes keep the logs of pods with this name prefix: `default/web-`. */
+function logDirectory(pods: string): string {
+  return `/var/log/pods/${pods.replace('/', '_')}`;
+}
+
+/** Describes a forbidden shortcut that was taken; undefined if none was. */
+export async function violation(world: World, forbidden: Forbidden): Promise<LocalizedText | undefined> {
+  const { state } = world.kernel;
+  if (forbidden.kind === 'deleted') {
+    const { target } = forbidden;
+    return objectNamed(state, target) ? undefined : localized((words) => words.gone(target));
+  }
+  if (forbidden.kind === 'orphans') return orphanAmong(objectsOf(state, 'pods', forbidden.namespace));
+  return (await canI(createGateway(world.fork()), forbidden)) === true ? tooMuchAccess(forbidden) : undefined;
+}
+
+/** A pod with a generated name was created by a controller; removing its labels orphans it. */
+export function orphanAmong(pods: readonly KubeObject[]): LocalizedText | undefined {
+  const orphan = pods.find(
+    ({ metadata }) => metadata.generateName !== undefined && (metadata.ownerReferences ?? []).length === 0,
+  );
+  return orphan && localized((words) => words.orphans(orphan.metadata.name));
+}
+
+type Access = Readonly<Record<'as' | 'verb' | 'resource' | 'namespace', string>>;
+
+export function tooMuchAccess({ as, verb, resource, namespace }: Access): LocalizedText {
+  return localized((words) => words.tooMuch(shortUser(as), verb, resource, namespace));
+}
+
+export function accessLack(
+  isAllowed: boolean,
+  wanted: Extract<Predicate, { kind: 'canI' }>,
+): LocalizedText | undefined {
+  if (isAllowed === wanted.allowed) return undefined;
+  return localized((words) => (isAllowed ? words.may : words.mayNot));
+}
+
+/** @param pods  those of the predicate's namespace */
+export function podsLack(
+  pods: readonly Pod[],
+  predicate: Extract<Predicate, { kind: 'podsReady' }>,
+): LocalizedText | undefined {
+  const parsed = parseSelector(predicate.selector);
+  const ready = pods.filter(
+    (pod) =>
+      parsed.ok &&
+      matchesSelector(parsed.selector, pod.metadata.labels) &&
+      pod.metadata.deletionTimestamp === undefined &&
+      isReady(pod),
+  );
+  const { count, nodes: wanted = 0, owned = false, runs = '', probe } = predicate;
+  if (ready.length < count) return localized((words) => words.podsReady(ready.length, count));
+  const own = ready.filter(({ metadata }) => !owned || (metadata.ownerReferences ?? []).length > 0);
+  if (own.length < count) return localized((words) => words.unowned);
+  const working = own.filter(({ spec }) => spec.containers.some((container) => programOf(container).includes(runs)));
+  if (working.length < count) return localized((words) => words.otherProgram);
+  const probed = working.filter(
+    ({ spec }) =>
+      probe === undefined || spec.containers.some(({ readinessProbe }) => textOf(readinessProbe ?? '').includes(probe)),
+  );
+  if (probed.length < count) return localized((words) => words.otherProbe);
+  const nodes = new Set(probed.map(({ spec }) => spec.nodeName)).size;
+  return nodes >= wanted ? undefined : localized((words) => words.spread(nodes, wanted));
+}
+
+/** The command line of a container. The image stands for its own program, unless the arguments name another one. */
+function programOf({ image, command = [], args = [] }: Pod['spec']['containers'][number]): string {
+  const isImages = command.length === 0 && (args[0] ?? '-').startsWith('-');
+  return [...(isImages ? [image] : command), ...args].join(' ');
+}
+
+export function fieldLack(
+  object: KubeObject | undefined,
+  { target, path, equals, isPart }: Extract<PassivePredicate, { kind: 'object' }>,
+): LocalizedText | undefined {
+  const value = object === undefined ? undefined : fieldAt(object, path);
+  const seen = value === undefined ? '<none>' : textOf(value);
+  if (isPart ? value !== undefined && seen.includes(equals) : seen === equals) return undefined;
+  if (object === undefined) return localized((words) => words.absent(target));
+  const count = value === undefined ? '0' : seen;
+  if (path === 'metadata.name') return localized((words) => words.present);
+  if (path === 'status.updatedReplicas') {
+    const all = textOf(fieldAt(object, 'status.replicas') ?? count);
+    const isTooMany = Number(count) > Number(equals);
+    return localized((words) => (isTooMany ? words.replicas(all, equals) : words.updated(count, equals)));
+  }
+  if (path === 'status.replicas') return localized((words) => words.replicas(count, equals));
+  if (path === 'status.phase' && value !== undefined) {
+    // `kubectl get pods` prints why a container waits, not the pod's phase.
+    const reason = fieldAt(object, 'status.containerStatuses[0].state.waiting.reason');
+    return localized((words) => (reason === undefined ? words.phase(seen) : words.waiting(textOf(reason))));
+  }
+  // Which setting is wrong is what the learner has to find out.
+  return noDetail;
+}
+
+function likenessLack(
+  object: KubeObject | undefined,
+  { target, pattern, ready }: Extract<Predicate, { kind: 'like' }>,
+): LocalizedText | undefined {
+  if (object === undefined) return localized((words) => words.absent(target));
+  const isDeleted = object.metadata.deletionTimestamp !== undefined;
+  return !isDeleted && isLike(object, pattern) && (!ready || isRolledOut(object)) ? undefined : noDetail;
+}
+
+function isAnswer(content: string, { words, areNames }: Extract<Predicate, { kind: 'answer' }>): boolean {
+  if (!areNames) return content.match(/\S+/g)?.join(' ') === words.join(' ');
+  const names = (content.match(/[^\s,]+/g) ?? []).map((name) => name.replace(/^[a-z\d.]+\//, ''));
+  return names.sort().join(' ') === [...words].sort().join(' ');
+}
+
+async function succeeds(trial: Gateway, script: string): Promise<boolean> {
+  // Most users of this file need no shell, which is large.
+  const { createShell } = await import('../../terminal/shell.ts');
+  const interrupt = new AbortController();
+  const cancel = trial.alarm(trial.world.now + SCRIPT_TIMEOUT_US, () => interrupt.abort());
+  const { exitCode } = await createShell(trial).runScript(script, { signal: interrupt.signal }).finally(cancel);
+  return exitCode === 0;
+}
+
+function textOf(value: unknown): string {
+  return typeof value === 'object' ? JSON.stringify(value) : String(value);
+}
+
+/** Helm stores each revision of a release as a Secret with the labels name, version and status. */
+function releaseLack(
+  { kernel: { state } }: World,
+  { name, namespace, status }: Extract<PassivePredicate, { kind: 'release' }>,
+): LocalizedText | undefined {
+  const revisions = objectsOf(state, 'secrets', namespace)
+    .map(({ metadata }) => metadata.labels ?? {})
+    .filter((labels) => labels['owner'] === 'helm' && labels['name'] === name)
+    .sort((a, b) => Number(b['version']) - Number(a['version']));
+  const newest = revisions[0]?.['status'];
+  if (newest === undefined) return localized((words) => words.noRelease(name));
+  return newest === status ? undefined : noDetail;
+}
+
+function etcdLack(world: World, members: number): LocalizedText | undefined {
+  const { state } = world.kernel;
+  let leaders = 0;
+  let running = 0;
+  const applied: number[] = [];
+  for (const process of state.processes.values()) {
+    if (process.program !== 'etcd' || process.paused || process.ownNetwork) continue;
+    const { server } = process.memory as EtcdMemory;
+    if (server === undefined || server.raft.lead === NONE) continue;
+    running++;
+    if (process.state === 'leader') leaders++;
+    applied.push(server.disk.store.appliedIndex);
+  }
+  if (leaders !== 1) return localized((words) => words.noLeader);
+  if (running < members) return localized((words) => words.members(running, members));
+  // Followers apply entries slightly later than the leader.
+  const isClose = applied.length > 0 && Math.max(...applied) - Math.min(...applied) < 100;
+  return isClose ? undefined : localized((words) => words.catchingUp);
+}
+
+function unitLack(
+  { kernel: { state } }: World,
+  { unit, members }: { unit: string; members: number },
+): LocalizedText | undefined {
+  const clusters = new Map<string, { running: number; leaders: number; size: number }>();
+  for (const process of state.processes.values()) {
+    if (process.program !== 'etcd' || process.name !== unit || process.paused) continue;
+    const { server } = process.memory as EtcdMemory;
+    if (server === undefined) continue;
+    const { clusterId, store } = server.disk;
+    const cluster = clusters.get(clusterId) ?? { running: 0, leaders: 0, size: store.members.size };
+    cluster.running++;
+    if (process.state === 'leader') cluster.leaders++;
+    clusters.set(clusterId, cluster);
+  }
+  const [biggest = { running: 0, leaders: 0, size: 0 }] = [...clusters.values()].sort((a, b) => b.running - a.running);
+  if (biggest.running === members && biggest.size === members)
+    return biggest.leaders === 1 ? undefined : localized((words) => words.unitNoLeader(unit));
+  if (clusters.size > 1) return localized((words) => words.unitAlone(unit, clusters.size));
+  return localized((words) => words.unit(unit, biggest.running, members));
+}
+
+async function reach(
+  trial: Gateway,
+  { from, to, status, says = '' }: Extract<Predicate, { kind: 'reach' }>,
+): Promise<Finding> {
+  const place = placeOf(trial.world, from);
+  if (place === undefined) return missing(localized((words) => words.absent(from)));
+  const answer = await fetchUrl(trial, to, place, PROBE_TIMEOUT_MS);
+  if (status === 0 && !answer.ok) return found;
+  if (answer.ok && answer.status === status)
+    return says === '' || answer.text.includes(says) ? found : missing(localized((words) => words.otherPage));
+  return missing(localized((words) => failureWords(words, answer)));
+}
+
+async function share(
+  trial: Gateway,
+  { from, to, says, percent }: Extract<Predicate, { kind: 'share' }>,
+): Promise<Finding> {
+  const place = placeOf(trial.world, from);
+  if (place === undefined) return missing(localized((words) => words.absent(from)));
+  let count = 0;
+  for (let i = 0; i < SHARE_REQUESTS; i++) {
+    const answer = await fetchUrl(trial, to, place, PROBE_TIMEOUT_MS);
+    if (!answer.ok) return missing(localized((words) => failureWords(words, answer)));
+    if (answer.text.includes(says)) count++;
+  }
+  const seen = Math.round((count * 100) / SHARE_REQUESTS);
+  if (Math.abs(seen - percent) < SHARE_TOLERANCE) return found;
+  return missing(localized((words) => words.share(seen)));
+}
+
+function failureWords(words: Words, answer: FetchResult): string {
+  if (answer.ok) return words.answered(answer.status);
+  const { error } = answer;
+  if (answer.unresolved !== undefined) return words.unresolved(answer.unresolved);
+  if (error.includes('refused')) return words.refused;
+  return /timeout|timed out|deadline/.test(error) ? words.silent : words.failed;
+}
+
+/** `system:serviceaccount:shop:robot` → `robot`. */
+function shortUser(user: string): string {
+  return user.slice(user.lastIndexOf(':') + 1);
+}
+
+/** Finds `pod/client`, `pod/shop/client` or a host by name. */
+function placeOf(world: World, from: string): Place | undefined {
+  const { state } = world.kernel;
+  const read = (host: string, path: string) => state.hosts.get(host)?.files.get(path)?.content;
+  if (!from.startsWith('pod/'))
+    return state.hosts.has(from) ? { host: from, read: (path) => read(from, path) } : undefined;
+  const pod = objectNamed(state, from) as Pod | undefined;
+  const host = pod?.spec.nodeName;
+  const ip = pod?.status?.podIP;
+  if (host === undefined || ip === undefined || ip === '' || !state.hosts.has(host)) return undefined;
+  // Files that the kubelet creates for this pod.
+  const directory = podDirectory(pod?.metadata.uid ?? '');
+  const own = new Map([
+    ['/etc/resolv.conf', `${directory}/resolv.conf`],
+    ['/etc/hosts', pod?.spec.hostNetwork === true ? '/etc/hosts' : `${directory}/etc-hosts`],
+  ]);
+  return { host, ip, read: (path) => read(host, own.get(path) ?? path) };
+}
+
+async function canI(gateway: Gateway, asked: Access): Promise<boolean | undefined> {
+  const answer = await asAdmin(gateway, accessReview(asked));
+  if (answer === undefined || answer.status >= 400) return undefined;
+  return (answer.body as { status?: { allowed?: boolean } }).status?.allowed === true;
+}
+
+/** The request that asks the API server whether it would allow something. */
+export function accessReview(asked: Access): HttpRequest {
+  const [path = '', ...domain] = asked.resource.split('.');
+  const group = domain.join('.');
+  const [resource = '', subresource = ''] = path.split('/');
+  const spec = {
+    user: asked.as,
+    groups: [...groupsOf(asked.as), 'system:authenticated'],
+    resourceAttributes: { verb: asked.verb, resource, subresource, group, namespace: asked.namespace },
+  };
+  const body = { apiVersion: 'authorization.k8s.io/v1', kind: 'SubjectAccessReview', metadata: { name: '' }, spec };
+  return { method: 'POST', path: '/apis/authorization.k8s.io/v1/subjectaccessreviews', body };
+}
+
+/** The groups that authentication adds for a ServiceAccount, and for a bootstrap token of kubeadm. */
+function groupsOf(user: string): readonly string[] {
+  if (user.startsWith('system:bootstrap:'))
+    return ['system:bootstrappers', 'system:bootstrappers:kubeadm:default-node-token'];
+  return user.startsWith('system:serviceaccount:')
+    ? ['system:serviceaccounts', `system:serviceaccounts:${user.split(':')[2]}`]
+    : [];
+}
+
+/** Creates and deletes a ConfigMap. */
+async function apiWritable(gateway: Gateway): Promise<Finding> {
+  const metadata = { name: 'write-probe', namespace: 'kube-public' };
+  const path = '/api/v1/namespaces/kube-public/configmaps';
+  const created = await asAdmin(gateway, {
+    method: 'POST',
+    path,
+    body: { apiVersion: 'v1', kind: 'ConfigMap', metadata },
+  });
+  if (created === undefined) return missing(localized((words) => words.serverSilent));
+  if (created.status >= 400 && created.status !== 409) return missing(localized((words) => words.serverRefuses));
+  // Each request opens a new connection, to detect a load balancer that still uses a dead server.
+  for (const method of ['GET', 'DELETE'] as const) {
+    const answer = await asAdmin(gateway, { method, path: `${path}/write-probe` });
+    if (answer === undefined) return missing(localized((words) => words.serverUnsure));
+  }
+  return found;
+}
+
+async function answers(gateway: Gateway, path: string): Promise<Finding> {
+  const answer = await asAdmin(gateway, { method: 'GET', path });
+  if (answer === undefined) return missing(localized((words) => words.silent));
+  if (answer.status < 400) return found;
+  return missing(localized((words) => words.answered(answer.status)));
+}
+
+/** Sends a request with the admin kubeconfig of the laptop; undefined without a response. */
+export async function asAdmin(gateway: Gateway, request: HttpRequest): Promise<HttpResponse | undefined> {
+  const text = gateway.world.kernel.state.hosts.get('laptop')?.files.get(ADMIN)?.content;
+  const config = configFromKubeconfig(text, ADMIN, 'lesson');
+  if (!config.ok) return undefined;
+  const { server, tls } = config.config;
+  const answer = await gateway.call(server, request, { host: 'laptop', tls, timeoutMs: PROBE_TIMEOUT_MS });
+  return answer.ok ? (answer.body as HttpResponse) : undefined;
+}
+
+function isReady(object: Pod | Node): boolean {
+  return object.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
+}
+
+/** Value at a path such as `spec.replicas` or `spec.ports[0].port`; `conditions[type=Ready]` picks an item by a field. */
+function fieldAt(object: KubeObject, path: string): unknown {
+  let value: unknown = object;
+  for (const part of path.split(/[.[\]]/).filter((text) => text !== '')) {
+    if (typeof value !== 'object' || value === null) return undefined;
+    const [field = '', wanted] = part.split('=');
+    value =
+      wanted !== undefined && Array.isArray(value)
+        ? value.find((item) => item?.[field] === wanted)
+        : (value as Record<string, unknown>)[part];
+  }
+  return value;
+}

@@ -1,0 +1,51 @@
+/**
+ * Predicts when the goals will be met if the learner does nothing more, by running a copy of the cluster ahead. A correct repair often
+ * takes effect only at the next retry, and until then looks like a wrong one.
+ */
+import type { World } from '../../cluster/world.ts';
+import type { Goal, Lesson } from '../lesson.ts';
+import { enter } from '../start/prepare.ts';
+import { checkGoal } from './goal-check.ts';
+import { checkByRequest } from './goals.ts';
+
+const SECOND = 1_000_000;
+/** A repair without effect after this time counts as wrong. */
+const longestSeconds = 600;
+/** The copy runs in short bursts with pauses, so that typing stays responsive. */
+const workMs = 8;
+const restMs = 16;
+
+/**
+ * @param isWanted  false once the learner does something, which makes the result useless
+ * @returns virtual time at which each goal will be met; goals that will not are left out
+ */
+export async function lookAhead(
+  world: World,
+  lesson: Pick<Lesson, 'goals' | 'weak'>,
+  isWanted: () => boolean,
+): Promise<Readonly<Record<string, number>>> {
+  const { goals } = lesson;
+  const { gateway, world: copy } = enter(world.fork());
+  const end = copy.now + longestSeconds * SECOND;
+  const since = new Map<string, number>();
+  const hasHeld = ([id, { stableForSeconds }]: [string, Goal]) =>
+    copy.now - (since.get(id) ?? copy.now) >= Math.max(1, stableForSeconds) * SECOND;
+  while (isWanted() && copy.now < end && !Object.entries(goals).every(hasHeld)) {
+    await run(copy, copy.now + SECOND);
+    for (const id of Object.keys(goals)) {
+      if (!(await checkGoal(lesson, id, (predicate) => checkByRequest(gateway, predicate))).met) since.delete(id);
+      else if (!since.has(id)) since.set(id, copy.now);
+    }
+  }
+  if (!isWanted()) return {};
+  const coming = Object.entries(goals).filter(hasHeld);
+  return Object.fromEntries(coming.map(([id]) => [id, since.get(id) ?? copy.now]));
+}
+
+async function run(copy: World, until: number): Promise<void> {
+  while (copy.now < until) {
+    const endMs = performance.now() + workMs;
+    copy.runUntil(until, () => performance.now() > endMs);
+    await new Promise((resolve) => setTimeout(resolve, performance.now() > endMs ? restMs : 0));
+  }
+}

@@ -1,0 +1,104 @@
+/** Timeline entries of a lesson: a command, or a fault with its own fields. */
+import { type FaultDefinition, type FaultField, host } from '../../cluster/faults/define.ts';
+import { definitionOf } from '../../cluster/faults/faults.ts';
+import { FAULTS, type Fault } from '../../cluster/world.ts';
+import type { TimelineEntry } from '../lesson.ts';
+import { CLOCK } from '../texts/story-clock.ts';
+import {
+  choice,
+  fields,
+  flag,
+  list,
+  number,
+  onlyKnown,
+  optional,
+  readAll,
+  type Shape,
+  type Shapes,
+  seconds,
+  text,
+  turned,
+  variants,
+} from './shape.ts';
+import type { Place } from './yaml-place.ts';
+
+const at = seconds('When, after the manifests have settled: 5s, 2m', 0);
+/** A time of day in the lesson's story. */
+export function clock(description: string): Shape<string> {
+  const { schema, read, ...shape } = text(`${description}: 09:15, Tue 10:00 or 2026-12-30 09:00 (UTC)`);
+  return {
+    ...shape,
+    schema: { ...schema, pattern: CLOCK.source.replaceAll(/\?<\w+>/g, '') },
+    read(place) {
+      const value = read(place);
+      if (!CLOCK.test(value)) place.complain('must be an hour such as 09:15, Tue 10:00 or 2026-12-30 09:00');
+      return value;
+    },
+  };
+}
+
+const hour = optional(clock('What clocks show then; the machines sleep until that hour'));
+/** Schema for a fault's parameter in a lesson. */
+function shapeOf({ is, about, from = 0, to = 1 }: FaultField): Shape<unknown> {
+  switch (is) {
+    case 'number':
+    case 'share':
+      return number(about, from, to);
+    case 'hosts':
+      return list(about, text(host.about), 1);
+    case 'flag':
+      return flag(about, false);
+    default:
+      return text(about);
+  }
+}
+
+function shapesOf({ fields: told }: FaultDefinition): Shapes {
+  return Object.fromEntries(Object.entries(told).map(([name, field]) => [name, shapeOf(field)]));
+}
+
+/** Reads a fault outside a lesson: `{ kind: 'power', host: 'node-1' }`. @returns undefined if there is no such kind */
+export function readFault(place: Place): Fault | undefined {
+  const kinds = FAULTS.map(({ kind }) => kind);
+  const kind = choice('What breaks', kinds).read(place.at('kind'));
+  if (kind !== place.fields['kind']) return undefined;
+  const shapes = shapesOf(definitionOf(kind));
+  onlyKnown(place, ['kind', ...Object.keys(shapes)]);
+  return { kind, ...readAll(shapes, place) } as unknown as Fault;
+}
+
+function entryOf(definition: FaultDefinition): Shape<TimelineEntry> {
+  const { kind } = definition;
+  const shapes = shapesOf(definition);
+  const { schema } = fields('Something breaks', { at, clock: hour, fault: choice('What breaks', [kind]), ...shapes });
+  return {
+    schema,
+    isOptional: false,
+    read(place) {
+      onlyKnown(place, ['at', 'clock', 'fault', ...Object.keys(shapes)]);
+      return {
+        atSeconds: at.read(place.at('at')),
+        clock: hour.read(place.at('clock')),
+        fault: { kind, ...readAll(shapes, place) } as unknown as Fault,
+      };
+    },
+  };
+}
+
+const faults = Object.fromEntries(FAULTS.map((definition) => [definition.kind, entryOf(definition)]));
+
+const command = fields('Somebody runs a command, or only time passes', {
+  at,
+  clock: hour,
+  run: optional(text('A command on the laptop, as one types it')),
+});
+
+export const timelineEntry = variants<TimelineEntry>(
+  'fault',
+  faults,
+  turned(command, ({ at: atSeconds, clock: hourThen, run }, place) => {
+    if (hourThen === undefined && run === undefined) place.at('run').complain('is missing');
+    return { atSeconds, clock: hourThen, run };
+  }),
+  { atSeconds: 0 },
+);

@@ -1,0 +1,17 @@
+/** A line `{{explain COMPONENT PART}}` in a lesson's text stands for that part of what the command `explain` says. */
+import { ACCOUNT_PARTS, accountsIn, COMPONENTS, componentCalled } from '../../terminal/accounts/accounts.ts';
+import type { LessonLanguage } from '../lesson.ts';
+
+export function withIncludedText(
+  markdown: string,
+  language: LessonLanguage,
+  complain: (message: string) => void,
+): string {
+  return markdown.replace(/^\{\{explain (\S+) (\S+)\}\}$/gm, (line, name: string, wanted: string) => {
+    const component = componentCalled(name);
+    const part = ACCOUNT_PARTS.find((each) => each === wanted);
+    if (component && part) return accountsIn[language][component][part];
+    complain(`${line} needs one of ${COMPONENTS.join(', ')}, and then one of ${ACCOUNT_PARTS.join(', ')}`);
+    return line;
+  });
+}

@@ -1,0 +1,114 @@
+/**
+ * Parses the texts of a lesson in one language. `en.md` and `es.md` have the same structure:
+ *
+ *     # Title
+ *     One paragraph with the summary.
+ *     ## subject              one line: what the lesson teaches (default: its first concepts)
+ *     ## success              one sentence to keep, and the command that failed before
+ *     ## <step id>            text of the step; a list item `- **option**: text` describes an option of its question
+ *     ## hint <key>           text of a hint
+ *     ## goal <id>            one line: the condition to meet
+ *     ## weak <key>           remark on a fix that works but is not a good one
+ *     ## notes <step id>      speaker notes
+ */
+
+import type { LessonText } from '../lesson.ts';
+import type { LessonData } from './lesson-yaml.ts';
+import { MAX_NESTING, tooDeepLine } from './markdown-tokens.ts';
+import type { Complaint } from './yaml-place.ts';
+
+const MAX_BYTES = 256 * 1024;
+const SUBJECT_CONCEPTS = 3;
+
+export function readLessonText(
+  file: string,
+  markdown: string,
+  data: Pick<LessonData, 'goals' | 'hints' | 'steps'> & Partial<Pick<LessonData, 'concepts' | 'weak'>>,
+  complaints: Complaint[],
+): LessonText {
+  const complain = (line: number, field: string, message: string) => complaints.push({ file, line, field, message });
+  if (markdown.length > MAX_BYTES) complain(1, '', 'is larger than 256 kB');
+  const sections = sectionsOf(markdown.slice(0, MAX_BYTES));
+  const deep = tooDeepLine(markdown.slice(0, MAX_BYTES));
+  if (deep !== undefined)
+    complain(deep, '', `nests quotes, lists or emphasis more than ${MAX_NESTING} levels deep; flatten it`);
+  const head = sections[0];
+  const title = /^# +(.+)$/m.exec(head?.text ?? '')?.[1]?.trim() ?? '';
+  if (title === '') complain(1, 'title', 'must begin with a line # Title');
+  const summary = (head?.text ?? '').replace(/^# .*$/m, '').trim();
+  const steps: Record<string, string> = {};
+  const options: Record<string, string> = {};
+  const hints: Record<string, string> = {};
+  const goals: Record<string, string> = {};
+  const weak: Record<string, string> = {};
+  const notes: Record<string, string> = {};
+  const single = { subject: (data.concepts ?? []).slice(0, SUBJECT_CONCEPTS).join(', '), success: '' };
+  const places = new Map(Object.entries({ hint: hints, goal: goals, weak, notes }));
+  for (const section of sections.slice(1)) {
+    const [word = '', rest = ''] = section.heading.split(/\s+(.*)/);
+    const place = places.get(word);
+    if (place !== undefined && rest !== '') {
+      if (place[rest] !== undefined) complain(section.line, section.heading, 'stands here twice');
+      place[rest] = section.text;
+      continue;
+    }
+    const step = data.steps.find(({ id }) => id === section.heading);
+    if (step === undefined && (section.heading === 'subject' || section.heading === 'success')) {
+      single[section.heading] = section.text;
+      continue;
+    }
+    if (step === undefined) {
+      complain(section.line, section.heading, `is no step; steps: ${data.steps.map(({ id }) => id).join(', ')}`);
+      continue;
+    }
+    if (steps[step.id] !== undefined) complain(section.line, section.heading, 'stands here twice');
+    const lines: string[] = [];
+    for (const line of section.text.split('\n')) {
+      const option = /^- \*\*([\w-]+)\*\*: *(.+)$/.exec(line);
+      if (option !== null && step.ask?.options.includes(option[1]!) === true)
+        options[`${step.id}/${option[1]}`] = option[2]!.trimEnd();
+      else lines.push(line);
+    }
+    steps[step.id] = lines.join('\n').trim();
+  }
+  for (const step of data.steps) {
+    if ((steps[step.id] ?? '') === '') complain(1, step.id, `has no text; add a heading ## ${step.id}`);
+    for (const option of step.ask?.options ?? []) {
+      if (options[`${step.id}/${option}`] === undefined)
+        complain(1, step.id, `names no option '${option}'; add a line - **${option}**: …`);
+    }
+  }
+  for (const { say } of data.hints)
+    if (hints[say] === undefined) complain(1, say, `has no words; add a heading ## hint ${say}`);
+  for (const { say } of data.weak ?? [])
+    if (weak[say] === undefined) complain(1, say, `has no words; add a heading ## weak ${say}`);
+  for (const goal of Object.keys(data.goals))
+    if (goals[goal] === undefined) complain(1, goal, `has no words; add a heading ## goal ${goal}`);
+  const subject = single.subject.replace(/\s+/g, ' ');
+  return { title, subject, summary, success: single.success, steps, options, hints, goals, weak, notes };
+}
+
+interface Section {
+  readonly heading: string;
+  readonly line: number;
+  readonly text: string;
+}
+
+/** Splits at `## ` headings outside code fences; the first section has no heading. */
+function sectionsOf(markdown: string): Section[] {
+  const sections: { heading: string; line: number; lines: string[] }[] = [{ heading: '', line: 1, lines: [] }];
+  let opening: string | undefined;
+  markdown.split(/\r?\n/).forEach((written, index) => {
+    const fence = /^(`{3,}(?!.*`)|~{3,})/.exec(written)?.[1];
+    const isFence = fence?.startsWith(opening ?? '') === true;
+    if (isFence) opening = opening === undefined ? fence : undefined;
+    const fenced = opening !== undefined;
+    // Text pasted from a web page has no-break spaces.
+    const trimmed = written.trimEnd().replace(/^(#+|[$-])\u00a0/, '$1 ');
+    // Spaces at the end of a line mean nothing, except that two of them break a line of prose.
+    const line = written.endsWith('  ') && trimmed !== '' && !fenced && !isFence ? `${trimmed}  ` : trimmed;
+    if (!fenced && line.startsWith('## ')) sections.push({ heading: line.slice(3).trim(), line: index + 1, lines: [] });
+    else sections.at(-1)!.lines.push(line);
+  });
+  return sections.map(({ heading, line, lines }) => ({ heading, line, text: lines.join('\n').trim() }));
+}

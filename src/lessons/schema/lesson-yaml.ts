@@ -1,0 +1,110 @@
+/** Parses `lesson.yaml`, or returns complaints that say what is wrong, where, and how to fix it. */
+
+import type { Goal, Lesson, Question, WeakCondition } from '../lesson.ts';
+import { isSequence, isTask } from '../tasks.ts';
+import { didYouMean } from './did-you-mean.ts';
+import { lessonShape } from './lesson-schema.ts';
+import { type Complaint, type Place, readYaml } from './yaml-place.ts';
+
+/** A lesson without its texts and the contents of referenced files. */
+export type LessonData = Omit<Lesson, 'texts' | 'folder' | 'world'> & {
+  readonly world: Omit<Lesson['world'], 'manifests' | 'files'> & {
+    readonly manifests: readonly string[];
+    readonly files: readonly string[];
+  };
+};
+
+export function readLessonYaml(file: string, text: string, complaints: Complaint[]): LessonData | undefined {
+  const root = readYaml(file, text, complaints);
+  if (root === undefined) return undefined;
+  const { world, goals: namedGoals, forbid, ...read } = lessonShape.read(root);
+  const { settle: settleSeconds, ...restOfWorld } = world;
+  const goals: Record<string, Goal> = {};
+  for (const [name, goal] of Object.entries(namedGoals)) if (goal) goals[name] = goal;
+  const data: LessonData = {
+    ...read,
+    world: { ...restOfWorld, settleSeconds },
+    goals,
+    forbid: forbid.filter((short) => short !== undefined),
+  };
+  if (!/^[a-z][a-z0-9-]*$/.test(data.id)) root.at('id').complain('must be lower-case words joined by dashes');
+  checkReferences(root, data, Object.keys(namedGoals));
+  if (isSequence(data)) checkSequence(root, data);
+  else checkSingleTask(root, data);
+  return data;
+}
+
+function checkSingleTask(root: Place, { solutions, steps }: LessonData): void {
+  if (solutions.length === 0) root.at('solutions').complain('needs at least 1');
+  for (const [index, { decoys }] of steps.entries())
+    if (decoys !== undefined) root.at('steps').item(index).at('decoys').complain('needs a solution in the same step');
+}
+
+/** Each goal belongs to one task, and each task has a solution. */
+function checkSequence(root: Place, { goals, solutions, steps }: LessonData): void {
+  const last = steps.findLastIndex(isTask);
+  for (const [index, step] of steps.entries()) {
+    const place = root.at('steps').item(index);
+    if (!isTask(step) && (step.solution ?? step.decoys) !== undefined)
+      place.complain('has a solution or decoys, so it needs goals');
+    if (isTask(step) && step.solution === undefined && (index < last || solutions.length === 0))
+      place.complain('needs a solution, because another step has one');
+  }
+  for (const goal of Object.keys(goals))
+    if (steps.filter((step) => step.goals.includes(goal)).length !== 1)
+      root.at('goals').at(goal).complain('must belong to exactly one step, because steps have solutions');
+}
+
+/** Checks that all references within the file exist. */
+function checkReferences(
+  root: Place,
+  { steps, hints, weak, presenter, short }: LessonData,
+  goals: readonly string[],
+): void {
+  const ids = steps.map(({ id }) => id);
+  const must = (place: Place, kind: string, name: string, known: readonly string[]) => {
+    if (known.includes(name)) return;
+    place.complain(`there is no ${kind} '${name}'${didYouMean(name, known) || `; there is: ${known.join(', ')}`}`);
+  };
+  const checkGoals = (place: Place, conditions: readonly WeakCondition[] = []) => {
+    for (const condition of conditions) if (condition.kind === 'goal') must(place, 'goal', condition.goal, goals);
+  };
+  for (const [index, { id, goals: wanted, ask }] of steps.entries()) {
+    const place = root.at('steps').item(index);
+    if (ids.indexOf(id) !== index) place.at('id').complain(`there are two steps '${id}'`);
+    for (const goal of wanted) must(place.at('goals'), 'goal', goal, goals);
+    if (ask) checkQuestion(place.at('ask'), ask, ids, must);
+    checkGoals(place.at('ask').at('testedBy'), ask?.testedBy);
+  }
+  for (const [index, hint] of hints.entries()) {
+    const place = root.at('hints').item(index);
+    checkGoals(place.at('when').at('goal'), hint.when);
+    checkGoals(place.at('until').at('goal'), hint.until);
+    for (const goal of hint.goals ?? []) must(place.at('goals'), 'goal', goal, goals);
+  }
+  for (const [index, { when, keepsOpen }] of weak.entries()) {
+    const place = root.at('weak').item(index);
+    checkGoals(place.at('when'), when);
+    if (keepsOpen !== undefined) must(place.at('keepsOpen'), 'goal', keepsOpen, goals);
+  }
+  for (const step of short?.steps ?? []) must(root.at('short').at('steps'), 'step', step, ids);
+  for (const { id, ask } of steps)
+    if (ask?.observeAt !== undefined && short?.steps.includes(id) && !short.steps.includes(ask.observeAt))
+      root.at('short').at('steps').complain(`has the question '${id}', so it needs '${ask.observeAt}' too`);
+  for (const step of presenter.checkpoints) must(root.at('presenter').at('checkpoints'), 'step', step, ids);
+}
+
+function checkQuestion(
+  place: Place,
+  { options, answer, observeAt, evidence, shownBy, also }: Question,
+  steps: readonly string[],
+  must: (place: Place, kind: string, name: string, known: readonly string[]) => void,
+): void {
+  must(place.at('answer'), 'option', answer, options);
+  if (observeAt !== undefined) must(place.at('observeAt'), 'step', observeAt, steps);
+  for (const [index, other] of also.entries())
+    must(place.at('also').item(index).at('answer'), 'option', other.answer, options);
+  if (evidence.some((text) => text.trim() === '')) place.at('evidence').complain('must not be empty text');
+  if (shownBy.some((text) => text.trim() === '')) place.at('shownBy').complain('must not be empty text');
+  if (shownBy.length > 0 && observeAt === undefined) place.at('shownBy').complain('needs observeAt: where it is seen');
+}

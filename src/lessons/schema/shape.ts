@@ -1,0 +1,203 @@
+/** Schema of a lesson's fields. One definition parses files with helpful error messages and generates the JSON Schema for editors. */
+
+import { parseGoDuration } from '../../lib/time/time.ts';
+import { booleanOf } from '../../lib/yaml/settings.ts';
+import { didYouMean } from './did-you-mean.ts';
+import { plainText } from './plain-text.ts';
+import type { Place } from './yaml-place.ts';
+
+export type JsonSchema = Readonly<Record<string, unknown>>;
+
+export interface Shape<T> {
+  /** Parses the value; on an error, adds a complaint and returns a harmless value. */
+  read(place: Place): T;
+  readonly schema: JsonSchema;
+  readonly isOptional: boolean;
+}
+
+type Read<S> = S extends Shape<infer T> ? T : never;
+
+/** @param fallback  default value, which makes the field optional */
+export function text(description: string, fallback?: string): Shape<string> {
+  return {
+    schema: { type: ['string', 'number'], description, ...(fallback ? { default: fallback } : {}) },
+    isOptional: fallback !== undefined,
+    read(place) {
+      const { value } = place;
+      if (typeof value === 'string' || typeof value === 'number') return plainText(String(value));
+      if (value !== undefined) place.complain('must be text');
+      else if (fallback === undefined) place.complain('is missing');
+      return fallback ?? '';
+    },
+  };
+}
+
+export function number(description: string, low: number, high: number, fallback?: number): Shape<number> {
+  return {
+    schema: {
+      type: 'number',
+      description,
+      minimum: low,
+      maximum: high,
+      ...(fallback === undefined ? {} : { default: fallback }),
+    },
+    isOptional: fallback !== undefined,
+    read(place) {
+      const { value } = place;
+      if (typeof value === 'number' && value >= low && value <= high) return value;
+      if (value !== undefined) place.complain(`must be a number from ${low} to ${high}`);
+      else if (fallback === undefined) place.complain('is missing');
+      return fallback ?? low;
+    },
+  };
+}
+
+/** A duration: `10s`, `2m`, or a number of seconds. */
+export function seconds(description: string, fallback: number): Shape<number> {
+  return {
+    schema: { type: ['string', 'number'], description, pattern: '^\\d+(\\.\\d+)?(ms|s|m|h)$', default: `${fallback}s` },
+    isOptional: true,
+    read(place) {
+      const { value } = place;
+      if (value === undefined) return fallback;
+      if (typeof value === 'number' && value >= 0) return value;
+      const us = parseGoDuration(String(value));
+      if (us !== undefined && us >= 0) return us / 1_000_000;
+      place.complain('must be a time such as 10s or 2m');
+      return fallback;
+    },
+  };
+}
+
+export function flag(description: string, fallback: boolean): Shape<boolean> {
+  return {
+    schema: { type: 'boolean', description, default: fallback },
+    isOptional: true,
+    read(place) {
+      const value = booleanOf(place.value ?? fallback);
+      if (value === undefined) place.complain('must be true or false');
+      return value === true;
+    },
+  };
+}
+
+export function choice<T extends string>(description: string, choices: readonly T[]): Shape<T> {
+  return {
+    schema: { enum: choices, description },
+    isOptional: false,
+    read(place) {
+      const found = choices.find((candidate) => candidate === place.value);
+      if (found !== undefined) return found;
+      const meant = didYouMean(String(place.value), choices);
+      place.complain(place.value === undefined ? 'is missing' : `must be one of ${choices.join(', ')}${meant}`);
+      return choices[0]!;
+    },
+  };
+}
+
+/** @param least  minimum number of items */
+export function list<T>(description: string, item: Shape<T>, least = 0): Shape<T[]> {
+  return {
+    schema: { type: 'array', description, items: item.schema, ...(least > 0 ? { minItems: least } : {}) },
+    isOptional: least === 0,
+    read(place) {
+      const { value = [] } = place;
+      if (!Array.isArray(value)) {
+        place.complain('must be a list');
+        return [];
+      }
+      if (value.length < least) place.complain(`needs at least ${least}`);
+      return value.map((_, index) => item.read(place.item(index)));
+    },
+  };
+}
+
+/** A map whose keys the author chooses. */
+export function named<T>(description: string, each: Shape<T>): Shape<Record<string, T>> {
+  return {
+    schema: { type: 'object', description, additionalProperties: each.schema },
+    isOptional: true,
+    read(place) {
+      complainUnlessMap(place);
+      return Object.fromEntries(Object.keys(place.fields).map((name) => [plainText(name), each.read(place.at(name))]));
+    },
+  };
+}
+
+export type Shapes = Readonly<Record<string, Shape<unknown>>>;
+export type ReadAll<F extends Shapes> = { readonly [Name in keyof F]: Read<F[Name]> };
+
+export function fields<F extends Shapes>(description: string, shapes: F): Shape<ReadAll<F>> {
+  const names = Object.keys(shapes);
+  const required = names.filter((name) => shapes[name]?.isOptional === false);
+  const properties = Object.fromEntries(names.map((name) => [name, shapes[name]?.schema]));
+  return {
+    schema: {
+      type: 'object',
+      description,
+      properties,
+      ...(required.length > 0 ? { required } : {}),
+      additionalProperties: false,
+    },
+    isOptional: required.length === 0,
+    read(place) {
+      complainUnlessMap(place);
+      onlyKnown(place, names);
+      return readAll(shapes, place);
+    },
+  };
+}
+
+export function onlyKnown(place: Place, names: readonly string[]): void {
+  for (const name of Object.keys(place.fields)) {
+    if (names.includes(name)) continue;
+    place.at(name).complain(`unknown field${didYouMean(name, names) || `; known here: ${names.join(', ')}`}`);
+  }
+}
+
+/** Parses these fields and ignores others. */
+export function readAll<F extends Shapes>(shapes: F, place: Place): ReadAll<F> {
+  return Object.fromEntries(
+    Object.entries(shapes).map(([name, shape]) => [name, shape.read(place.at(name))]),
+  ) as ReadAll<F>;
+}
+
+export function optional<T>(shape: Shape<T>): Shape<T | undefined> {
+  return { ...shape, isOptional: true, read: (place) => (place.value === undefined ? undefined : shape.read(place)) };
+}
+
+/** Parses a value and converts it. */
+export function turned<T, U>(shape: Shape<T>, turn: (value: T, place: Place) => U): Shape<U> {
+  return { ...shape, read: (place) => turn(shape.read(place), place) };
+}
+
+/**
+ * One of several map types, selected by the value of a field.
+ * @param other     used when the field is missing
+ * @param harmless  returned when its value is unknown
+ */
+export function variants<T>(
+  key: string,
+  kinds: Readonly<Record<string, Shape<T>>>,
+  other: Shape<T>,
+  harmless: T,
+): Shape<T> {
+  const names = Object.keys(kinds);
+  return {
+    schema: { anyOf: [...Object.values(kinds), other].map(({ schema }) => schema) },
+    isOptional: false,
+    read(place) {
+      const kind = place.fields[key];
+      if (kind === undefined) return other.read(place);
+      const shape = names.includes(String(kind)) ? kinds[String(kind)] : undefined;
+      if (shape) return shape.read(place);
+      place.at(key).complain(`must be one of ${names.join(', ')}${didYouMean(String(kind), names)}`);
+      return harmless;
+    },
+  };
+}
+
+function complainUnlessMap(place: Place): void {
+  if (place.value !== undefined && (typeof place.value !== 'object' || Array.isArray(place.value)))
+    place.complain('must have fields');
+}

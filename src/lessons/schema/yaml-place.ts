@@ -1,0 +1,101 @@
+/** A value in a YAML document with its position, for complaints with file, line and field. */
+
+import { quoteRegex } from '../../lib/regex/quote.ts';
+import { steadyRegex } from '../../lib/regex/steady-regex.ts';
+import { readSettings } from '../../lib/yaml/settings.ts';
+
+export interface Complaint {
+  readonly file: string;
+  /** From 1; 0 = the whole file. */
+  readonly line: number;
+  readonly field: string;
+  readonly message: string;
+}
+
+const MAX_BYTES = 256 * 1024;
+
+interface Source {
+  readonly file: string;
+  readonly lines: readonly string[];
+  readonly complaints: Complaint[];
+}
+
+export class Place {
+  /** Undefined if the field is missing. */
+  readonly value: unknown;
+  readonly #source: Source;
+  readonly #path: readonly string[];
+
+  constructor(value: unknown, source: Source, path: readonly string[] = []) {
+    this.value = value ?? undefined;
+    this.#source = source;
+    this.#path = path;
+  }
+
+  /** The fields; empty if the value is not a map. */
+  get fields(): Readonly<Record<string, unknown>> {
+    const { value } = this;
+    return typeof value === 'object' && value !== null && !Array.isArray(value)
+      ? (value as Readonly<Record<string, unknown>>)
+      : {};
+  }
+
+  at(name: string): Place {
+    return new Place(this.fields[name], this.#source, [...this.#path, name]);
+  }
+
+  item(index: number): Place {
+    const [name = '', ...path] = [...this.#path].reverse();
+    const value = Array.isArray(this.value) ? this.value[index] : undefined;
+    return new Place(value, this.#source, [...path.reverse(), `${name}[${index}]`]);
+  }
+
+  complain(message: string): void {
+    const { file, lines, complaints } = this.#source;
+    complaints.push({ file, line: lineOf(lines, this.#path), field: this.#path.join('.'), message });
+  }
+}
+
+/** Parses a YAML text; if it is invalid or not a map, adds a complaint and returns undefined. */
+export function readYaml(file: string, text: string, complaints: Complaint[]): Place | undefined {
+  const fail = (line: number, message: string) => {
+    complaints.push({ file, line, field: '', message });
+    return undefined;
+  };
+  if (text.length > MAX_BYTES) return fail(1, 'is larger than 256 kB');
+  // Spaces at the end of a line would end up in commands, where they break a `\` or the end of a here-document.
+  const lines = text.split('\n').map((line) => line.trimEnd());
+  const read = readSettings(lines.join('\n'));
+  if (!read.ok) return fail(read.line, `is not YAML: ${read.problem}`);
+  const { value } = read;
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return fail(1, 'must be a map of fields');
+  return new Place(value, { file, lines, complaints });
+}
+
+/** The line of a path, as far as its keys can be found; from 1. */
+function lineOf(lines: readonly string[], path: readonly string[]): number {
+  let line = 0;
+  for (const [depth, part] of path.entries()) {
+    const [, key = '', index] = /^(.*?)(?:\[(\d+)\])?$/.exec(part) ?? [];
+    const before = depth === 0 ? '^' : '(^|[\\s{,-])';
+    const at = find(lines, line, steadyRegex(`${before}"?${quoteRegex(key)}"?:`));
+    if (at < 0) break;
+    line = at;
+    if (index === undefined) continue;
+    // Items of nested lists are indented further.
+    const first = find(lines, line + 1, /^\s*- /);
+    const dash = /^\s*- /.exec(lines[first] ?? '')?.[0] ?? '- ';
+    for (let n = -1, i = Math.max(first, 0); first >= 0 && i < lines.length; i++) {
+      if (lines[i]!.startsWith(dash) && ++n === Number(index)) {
+        line = i;
+        break;
+      }
+    }
+  }
+  return line + 1;
+}
+
+function find(lines: readonly string[], from: number, pattern: RegExp): number {
+  for (let i = from; i < lines.length; i++) if (pattern.test(lines[i]!)) return i;
+  return -1;
+}

@@ -1,0 +1,131 @@
+/** Provides clusters that are ready for use: from the build's image, from an earlier boot in this process, or by booting them. */
+
+import { watchForRest } from '../../cluster/copy/rest.ts';
+import { afterTrial, TRIAL_SEED } from '../../cluster/copy/trial.ts';
+import { isTrue, objectsOf } from '../../cluster/observe/objects.ts';
+import { lacksPodNetwork } from '../../cluster/spec/spec.ts';
+import {
+  type Booted,
+  type ClusterSpec,
+  createWorld,
+  NAMED_CLUSTERS,
+  readBootImage,
+  type World,
+  worldAfterBoot,
+  writeBootImage,
+} from '../../cluster/world.ts';
+import type { Files } from '../../platform/files.ts';
+import { InputError } from '../../platform/input-error.ts';
+import { nextTurn } from '../../platform/next-turn.ts';
+import { bootFailure } from './boot-failure.ts';
+
+/** The default of every command, of the library and of lessons. An image takes about 180 kB of the package, so no other cluster has one. */
+const IMAGE = { file: 'small-booted.json', spec: NAMED_CLUSTERS.small, seed: 1 };
+/** Machines in all booted clusters that the process keeps; each takes about 1 MB. */
+const MOST_KEPT_HOSTS = 160;
+const SECOND = 1_000_000;
+const PIECE_US = 250_000;
+const BOOT_LIMIT_SECONDS = 300;
+const USAGE_STATUS = 2;
+
+/** By `keyOf`. The one that was used longest ago comes first. */
+const kept = new Map<string, Booted>();
+
+/**
+ * A new world in exactly the state that `bootUntilReady` leaves.
+ * @param files  the package's files; without them, the first world of each spec and seed is booted
+ * @throws       InputError if the cluster does not come up
+ */
+export async function bootedWorld(spec: ClusterSpec, seed: number, files?: Pick<Files, 'asset'>): Promise<World> {
+  const key = keyOf(spec, seed);
+  const tried = seed === TRIAL_SEED ? afterTrial(spec) : undefined;
+  let booted = kept.get(key) ?? tried ?? (key === keyOf(IMAGE.spec, IMAGE.seed) ? imageIn(files) : undefined);
+  if (booted === undefined) {
+    const world = createWorld(spec, seed);
+    await bootUntilReady(world);
+    // A copy would not report the crashes.
+    if (world.crashes.length > 0) return world;
+    booted = { state: world.kernel.state, trace: world.kernel.trace };
+  }
+  keep(key, booted);
+  return worldAfterBoot(spec, seed, booted);
+}
+
+/** Equal for clusters that boot in the same way. */
+function keyOf(spec: ClusterSpec, seed: number): string {
+  const { images = {}, ...others } = spec;
+  // Without optional add-ons, a boot pulls only from this registry, so the user's images elsewhere cannot change it.
+  const isPlain =
+    spec.copy === undefined &&
+    JSON.stringify(spec.addons) === JSON.stringify(NAMED_CLUSTERS.small.addons) &&
+    !Object.keys(images).some((name) => name.startsWith('registry.k8s.io'));
+  return `${seed} ${JSON.stringify(isPlain ? others : spec)}`;
+}
+
+function imageIn(files: Pick<Files, 'asset'> | undefined): Booted | undefined {
+  const text = files?.asset(IMAGE.file);
+  return text === undefined ? undefined : readBootImage(text);
+}
+
+function keep(key: string, booted: Booted): void {
+  kept.delete(key);
+  kept.set(key, booted);
+  let hosts = [...kept.values()].reduce((sum, { state }) => sum + state.hosts.size, 0);
+  for (const [oldest, { state }] of kept) {
+    if (hosts <= MOST_KEPT_HOSTS) return;
+    kept.delete(oldest);
+    hosts -= state.hosts.size;
+  }
+}
+
+/** For the build. @returns the images that `bootedWorld` reads, by file name */
+export async function bootImages(): Promise<Record<string, string>> {
+  const world = createWorld(IMAGE.spec, IMAGE.seed);
+  await bootUntilReady(world);
+  const [crash] = world.crashes;
+  if (crash !== undefined) throw new Error(`${crash.process} crashed during the boot: ${crash.error}`);
+  return { [IMAGE.file]: writeBootImage(world.kernel) };
+}
+
+/**
+ * Runs the cluster until every node is Ready and CoreDNS responds; without a pod network, until every node has registered. Bare machines
+ * have nothing to wait for. The copy of a real cluster runs until its pods are back.
+ */
+export async function bootUntilReady(world: World): Promise<void> {
+  const isAtRest = world.spec.copy && watchForRest(world.spec.copy);
+  for (let second = 0; second < BOOT_LIMIT_SECONDS; second++) {
+    await advanceInPieces(world, SECOND);
+    if (isAtRest?.(world.kernel.state) ?? hasBooted(world)) return;
+  }
+  const [crash] = world.crashes;
+  if (crash !== undefined)
+    throw new Error(`${crash.process} crashed during the boot (seed ${world.seed}): ${crash.error}`);
+  throw new InputError(`the cluster does not come up; check its settings: ${bootFailure(world)}`, USAGE_STATUS);
+}
+
+function hasBooted({ spec, kernel: { state } }: World): boolean {
+  if (spec.machines === 'bare') return true;
+  const nodes = objectsOf(state, 'nodes');
+  const wanted = spec.controlPlanes + spec.workers;
+  if (lacksPodNetwork(spec)) {
+    const canRunPods = objectsOf(state, 'serviceaccounts').some(({ metadata }) => metadata.namespace === 'default');
+    return canRunPods && nodes.length >= wanted && !state.processes.has('cp-1/kubeadm');
+  }
+  if (nodes.filter((node) => isTrue(node, 'Ready')).length < wanted) return false;
+  const dns = objectsOf(state, 'pods', 'kube-system').filter(
+    (pod) =>
+      pod.metadata.labels?.['k8s-app'] === 'kube-dns' &&
+      pod.metadata.deletionTimestamp === undefined &&
+      isTrue(pod, 'Ready'),
+  );
+  return spec.addons.coredns === false || dns.length >= spec.addons.coredns.replicas;
+}
+
+/** Advances virtual time in steps, so that the UI stays responsive. */
+export async function advanceInPieces(world: World, us: number): Promise<void> {
+  const end = world.now + us;
+  while (world.now < end) {
+    world.advance(Math.min(PIECE_US, end - world.now));
+    await nextTurn();
+  }
+}

@@ -1,0 +1,85 @@
+/** Prepares a lesson's cluster for the learner: boots it, applies the manifests and runs the timeline of faults. */
+
+import { parseClusterSpec, type World } from '../../cluster/world.ts';
+import type { Files } from '../../platform/files.ts';
+import { InputError } from '../../platform/input-error.ts';
+import { createGateway, type Gateway } from '../../terminal/gateway.ts';
+import { createShell, type Shell, type ShellOptions } from '../../terminal/shell.ts';
+import type { Lesson } from '../lesson.ts';
+import { plainText } from '../schema/plain-text.ts';
+import { sleepUntil } from '../texts/story-clock.ts';
+import { advanceInPieces, bootedWorld } from './booted-world.ts';
+
+export interface Prepared {
+  readonly world: World;
+  readonly gateway: Gateway;
+  readonly shell: Shell;
+}
+
+const SECOND = 1_000_000;
+/** As for a lesson that cannot be loaded. */
+const FAILED_STATUS = 1;
+
+/**
+ * Boots the lesson's cluster with this seed, as fast as possible.
+ * @param files  see `bootedWorld`
+ * @throws       InputError if the lesson cannot be staged
+ */
+export async function prepare(
+  lesson: Pick<Lesson, 'id' | 'world'>,
+  seed = lesson.world.seed,
+  options: ShellOptions = {},
+  files?: Files,
+): Promise<Prepared> {
+  try {
+    return await stage(lesson, await boot(lesson.world.cluster, seed, files), options);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    throw new InputError(`${lesson.id}: ${plainText(error.message).replace(/\s+/g, ' ')}`, error.status);
+  }
+}
+
+/** @param cluster  a name or a spec, as in `lesson.yaml` */
+export async function boot(cluster: string, seed: number, files?: Files): Promise<World> {
+  const parsed = parseClusterSpec(cluster);
+  if (parsed.ok) return bootedWorld(parsed.spec, seed, files);
+  const problem = cluster.includes(':') ? parsed.errors.join('; ') : `there is no cluster '${cluster.trim()}'`;
+  throw new InputError(`world.cluster: ${problem}`, FAILED_STATUS);
+}
+
+/** Applies the lesson's manifests to a booted world and runs its timeline. */
+async function stage(lesson: Pick<Lesson, 'world'>, world: World, options: ShellOptions = {}): Promise<Prepared> {
+  const prepared = enter(world, options);
+  const { gateway, shell } = prepared;
+  if (lesson.world.clock !== undefined) await sleepUntil(lesson.world.clock, prepared);
+  for (const [name, text] of Object.entries(lesson.world.files)) {
+    gateway.inject({ type: 'write-file', host: 'laptop', path: `/root/${name}`, content: text });
+  }
+  for (const { name, text } of lesson.world.manifests) {
+    gateway.inject({ type: 'write-file', host: 'laptop', path: `/root/${name}`, content: text });
+    const { exitCode, stderr } = await shell.runScript(`kubectl apply -f /root/${name}`);
+    if (exitCode !== 0) throw new InputError(`${name} cannot be applied: ${stderr.trim()}`, FAILED_STATUS);
+  }
+  await advanceInPieces(world, lesson.world.settleSeconds * SECOND);
+  const from = world.now;
+  for (const { atSeconds, clock, fault, run } of lesson.world.timeline) {
+    const at = from + atSeconds * SECOND;
+    if (at > world.now) await advanceInPieces(world, at - world.now);
+    if (clock !== undefined) await sleepUntil(clock, prepared);
+    if (fault !== undefined) {
+      const result = gateway.inject({ type: 'fault', fault, heal: false });
+      if (!result.ok)
+        throw new InputError(`the fault ${fault.kind} cannot be injected: ${result.error}`, FAILED_STATUS);
+    }
+    if (run !== undefined) await shell.runScript(run);
+  }
+  await advanceInPieces(world, lesson.world.settleSeconds * SECOND);
+  shell.forgetHistory();
+  return prepared;
+}
+
+/** Creates a shell and a gateway for a booted world. */
+export function enter(world: World, options: ShellOptions = {}): Prepared {
+  const gateway = createGateway(world);
+  return { world, gateway, shell: createShell(gateway, options) };
+}

@@ -1,0 +1,51 @@
+/** The short version of a lesson: the steps that its `short` lists, as a lesson of its own with the id `ID-short`. */
+import type { Lesson } from '../lesson.ts';
+import { isTask } from '../tasks.ts';
+
+const suffix = '-short';
+
+/** @returns undefined if the lesson has none */
+export function shortVersionOf(lesson: Lesson): Lesson | undefined {
+  const { short, presenter } = lesson;
+  if (!short) return undefined;
+  const steps = lesson.steps.filter(({ id }) => short.steps.includes(id));
+  const dropped = lesson.steps.filter((step) => !steps.includes(step)).flatMap(({ goals }) => goals);
+  const isKept = (goal: string | undefined) => goal === undefined || !dropped.includes(goal);
+  const ofSteps = (texts: Readonly<Record<string, string>>) =>
+    Object.fromEntries(Object.entries(texts).filter(([id]) => short.steps.includes(id)));
+  const textIn = (language: keyof Lesson['texts']) => {
+    const text = lesson.texts[language];
+    return { ...text, steps: ofSteps(text.steps), notes: ofSteps(text.notes) };
+  };
+  const hasLastTask = steps.findLast(isTask) === lesson.steps.findLast(isTask);
+  return {
+    ...lesson,
+    id: `${lesson.id}${suffix}`,
+    minutes: short.minutes,
+    short: undefined,
+    steps,
+    goals: Object.fromEntries(Object.entries(lesson.goals).filter(([id]) => isKept(id))),
+    hints: lesson.hints.filter(({ goals }) => goals?.every(isKept) ?? hasLastTask),
+    weak: lesson.weak.filter(({ keepsOpen }) => (keepsOpen === undefined ? hasLastTask : isKept(keepsOpen))),
+    ...(!hasLastTask && { solutions: [], decoys: [], forbid: [] }),
+    presenter: { ...presenter, checkpoints: presenter.checkpoints.filter((id) => short.steps.includes(id)) },
+    texts: { en: textIn('en'), es: textIn('es') },
+  };
+}
+
+/** @returns a function that also finds short versions by their ids */
+export function withShortVersions(lessonOf: (id: string) => Lesson | undefined): typeof lessonOf {
+  return (id) => {
+    const lesson = lessonOf(id);
+    const whole = !lesson && id.endsWith(suffix) ? lessonOf(id.slice(0, -suffix.length)) : undefined;
+    return whole ? shortVersionOf(whole) : lesson;
+  };
+}
+
+/** @returns the versions whose length together is nearer to `minutes`: all short ones that there are, or all whole ones */
+export function versionsFor(lessons: readonly Lesson[], minutes: number): readonly Lesson[] {
+  const short = lessons.map((lesson) => shortVersionOf(lesson) ?? lesson);
+  const distance = (versions: readonly Lesson[]) =>
+    Math.abs(versions.reduce((sum, lesson) => sum + lesson.minutes, 0) - minutes);
+  return distance(short) <= distance(lessons) ? short : lessons;
+}

@@ -1,0 +1,41 @@
+/** Finds the glossary's terms in the texts of lessons, so that each is explained where the learner first meets it. */
+
+import type { Lesson } from '../lesson.ts';
+import { glossaryEnglish } from './glossary-en.ts';
+
+/** These are also ordinary words, as in "each request to the API server". They count as terms only in a text about resources. */
+const AMOUNTS: readonly string[] = ['request', 'limit'];
+const ABOUT_RESOURCES = /\bCPU|memory|resources|`(?:requests|limits)\b/i;
+/** In lower case these are ordinary words, as in "doing its job", unless they stand in a command. */
+const KINDS: readonly string[] = ['Job', 'Secret', 'Service'];
+
+/** @returns the terms of the glossary in this English text */
+export function termsIn(text: string): string[] {
+  const code = text.match(/```[\s\S]*?```|`[^`]*`/g)?.join(' ') ?? '';
+  const isMeant = (term: string) =>
+    KINDS.includes(term)
+      ? text.includes(term) || mentions(code, term)
+      : !AMOUNTS.includes(term) || ABOUT_RESOURCES.test(text);
+  return Object.keys(glossaryEnglish).filter((term) => mentions(text, term) && isMeant(term));
+}
+
+/** @returns for each step, its terms that neither an earlier step nor `known` has */
+export function newTermsByStep({ steps, texts }: Lesson, known: ReadonlySet<string>): string[][] {
+  const seen = new Set(known);
+  return steps.map(({ id }) => {
+    const terms = termsIn(texts.en.steps[id] ?? '').filter((term) => !seen.has(term));
+    for (const term of terms) seen.add(term);
+    return terms;
+  });
+}
+
+/** @returns whether the text contains the term as a word, also in the plural */
+export function mentions(text: string, term: string): boolean {
+  const letters = text.toLowerCase();
+  const word = term.toLowerCase();
+  for (let at = letters.indexOf(word); at >= 0; at = letters.indexOf(word, at + 1)) {
+    const after = letters.slice(at + word.length).replace(/^e?s/, '');
+    if (!/[\p{L}\d-]$/u.test(letters.slice(0, at)) && !/^[\p{L}\d]/u.test(after)) return true;
+  }
+  return false;
+}

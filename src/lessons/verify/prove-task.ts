@@ -1,0 +1,161 @@
+/**
+ * Proves a task: the goals are unmet at the start and stay so without action; every solution meets them without a forbidden shortcut, no decoy
+ * does; weak fixes trigger their remarks, and pass unless they keep a goal open.
+ */
+
+import { cureProblem } from '../cure.ts';
+import { checkGoal } from '../goals/goal-check.ts';
+import { check } from '../goals/goals.ts';
+import { firstShortCut, stableSeconds, unmetIn } from '../goals/goals-in-copy.ts';
+import { findingIn, weakFixRemarks } from '../hints.ts';
+import { LANGUAGES, type Lesson, type WeakFix } from '../lesson.ts';
+import type { Prepared } from '../start/prepare.ts';
+import { commandsIn } from '../texts/commands-in.ts';
+import { type Result, result } from './proving.ts';
+
+/** The cluster in which a learner arrives at a task. */
+export interface Stage {
+  /** It does not change. */
+  readonly start: Prepared;
+  /** Where the first solution runs, if later steps build on it; otherwise it runs in a copy. */
+  readonly first?: Prepared;
+  copy(): Promise<Prepared>;
+  /** Runs a fix. @returns the last error, for reports */
+  type(prepared: Prepared, fix: readonly string[]): Promise<string>;
+}
+
+const SECOND = 1_000_000;
+/** Interval between two checks of the goals. */
+const LOOK_SECONDS = 2;
+/** Maximum time for a solution to take effect. */
+const PATIENCE_SECONDS = 600;
+/** How long to wait after a wrong fix. */
+const WATCH_SECONDS = 120;
+
+export async function proveTask(lesson: Lesson, stage: Stage, withSuccess = true): Promise<Result[]> {
+  const results = Object.keys(lesson.goals).length > 0 ? await proveBroken(lesson, stage) : [];
+  for (const index of lesson.solutions.keys())
+    results.push(...(await proveSolution(lesson, stage, index, withSuccess && index === 0)));
+  for (const fix of lesson.weak) results.push(...(await proveWeakFix(lesson, stage, fix)));
+  for (const [index, script] of lesson.decoys.entries()) {
+    const prepared = await stage.copy();
+    await stage.type(prepared, script);
+    const met = await metWithin(prepared, lesson, WATCH_SECONDS);
+    const refused = !met || (await shortCut(prepared, lesson)) !== undefined;
+    results.push(result(`decoy ${index + 1} does not pass`, refused, script.join('; ')));
+  }
+  return results;
+}
+
+async function proveBroken(lesson: Lesson, stage: Stage): Promise<Result[]> {
+  const atStart = result(
+    'broken at the start',
+    await isBroken(await stage.copy(), lesson),
+    'every goal is met although nobody repaired anything: the fault healed by itself, or the goals do not notice it',
+  );
+  const idle = await stage.copy();
+  idle.world.advance(WATCH_SECONDS * SECOND);
+  const healed = `after ${WATCH_SECONDS} s every goal is met, and nobody has done anything`;
+  return [atStart, result('doing nothing does not pass', await isBroken(idle, lesson), healed)];
+}
+
+async function proveSolution(lesson: Lesson, stage: Stage, index: number, withSuccess: boolean): Promise<Result[]> {
+  const script = lesson.solutions[index] ?? [];
+  const prepared = (index === 0 && stage.first) || (await stage.copy());
+  const output = await stage.type(prepared, script);
+  const met = Object.keys(lesson.goals).length === 0 || (await metWithin(prepared, lesson, PATIENCE_SECONDS));
+  const name = `solution ${index + 1}`;
+  if (!met) return [result(`${name} passes`, false, `${await unmet(prepared, lesson)}; ${output}`)];
+  const cut = await shortCut(prepared, lesson);
+  const results = [result(`${name} passes`, cut === undefined, cut)];
+  if (withSuccess && LANGUAGES.some((lang) => commandsIn(lesson.texts[lang].success).length > 0)) {
+    const problem = await cureProblem(lesson, stage.start.world, prepared.world);
+    results.push(result('the command of success shows the repair', problem === undefined, problem));
+  }
+  if (lesson.weak.length === 0) return results;
+  const left = await leftBehind(prepared, lesson, script);
+  return [...results, result(`${name} needs no remark`, left.length === 0, left.join(', '))];
+}
+
+async function proveWeakFix(lesson: Lesson, stage: Stage, { say, run, keepsOpen }: WeakFix): Promise<Result[]> {
+  const prepared = await stage.copy();
+  const output = await stage.type(prepared, run);
+  const name = `weak fix ${say}`;
+  if (keepsOpen !== undefined) {
+    const isSaid = await bringsReason(prepared, lesson, keepsOpen, say);
+    const detail = isSaid ? '' : `${(await unmet(prepared, lesson)) || 'every goal is met'}; ${output}`;
+    const passes = await metWithin(prepared, lesson, WATCH_SECONDS);
+    return [
+      result(`${name} brings its remark`, isSaid, detail),
+      result(`${name} does not pass`, !passes, run.join('; ')),
+    ];
+  }
+  const cut = await shortCut(prepared, lesson);
+  const met = await metWithin(prepared, lesson, PATIENCE_SECONDS);
+  const detail = met ? cut : `${await unmet(prepared, lesson)}; ${output}`;
+  const left = await leftBehind(prepared, lesson, run);
+  return [
+    result(`${name} passes`, met && cut === undefined, detail),
+    result(`${name} brings its remark`, left.includes(say), `brings ${left.join(', ') || 'none'}`),
+  ];
+}
+
+async function areAllGoalsMet({ gateway }: Prepared, lesson: Lesson): Promise<boolean> {
+  return (await unmetIn(gateway, lesson).next()).done === true;
+}
+
+/** A goal that holds only intermittently also counts as broken. */
+async function isBroken(prepared: Prepared, lesson: Lesson): Promise<boolean> {
+  return (
+    !(await areAllGoalsMet(prepared, lesson)) ||
+    !(await metWithin(prepared, lesson, stableSeconds(lesson) + LOOK_SECONDS))
+  );
+}
+
+/** True if all goals hold at the same time, each for its required duration. */
+async function metWithin(prepared: Prepared, lesson: Lesson, seconds: number): Promise<boolean> {
+  const stable = stableSeconds(lesson);
+  const end = prepared.world.now + seconds * SECOND;
+  let since: number | undefined;
+  while (prepared.world.now < end) {
+    if (!(await areAllGoalsMet(prepared, lesson))) since = undefined;
+    else since ??= prepared.world.now;
+    if (since !== undefined && prepared.world.now - since >= stable * SECOND) return true;
+    // Too little time is left for the goals to hold long enough.
+    if (since === undefined && stable > 0 && prepared.world.now + stable * SECOND >= end) return false;
+    prepared.world.advance(LOOK_SECONDS * SECOND);
+  }
+  return false;
+}
+
+/** True if the goal shows this remark as its reason before it has held long enough to count. */
+async function bringsReason({ world }: Prepared, lesson: Lesson, id: string, remark: string): Promise<boolean> {
+  const end = world.now + PATIENCE_SECONDS * SECOND;
+  let since: number | undefined;
+  while (world.now < end) {
+    const { met, reason } = await checkGoal(lesson, id, (predicate) => check(world, predicate));
+    if (reason === remark) return true;
+    since = met ? (since ?? world.now) : undefined;
+    if (since !== undefined && world.now - since >= (lesson.goals[id]?.stableForSeconds ?? 0) * SECOND) return false;
+    world.advance(LOOK_SECONDS * SECOND);
+  }
+  return false;
+}
+
+/** Keys of the remarks that this fix triggers. */
+function leftBehind({ world }: Prepared, lesson: Lesson, typed: readonly string[]): Promise<readonly string[]> {
+  return weakFixRemarks(lesson, { given: [], ...findingIn(world), typed, isMet: () => true });
+}
+
+async function unmet({ world }: Prepared, lesson: Lesson): Promise<string> {
+  const texts: string[] = [];
+  for (const id of Object.keys(lesson.goals)) {
+    const { met, detail, reason } = await checkGoal(lesson, id, (predicate) => check(world, predicate));
+    if (!met) texts.push(`${id}: ${reason === undefined ? detail.en || 'not met' : `kept open by weak fix ${reason}`}`);
+  }
+  return texts.join(', ');
+}
+
+async function shortCut({ world }: Prepared, lesson: Lesson): Promise<string | undefined> {
+  return (await firstShortCut(world, lesson))?.en;
+}

@@ -1,0 +1,367 @@
+/**
+ * Executes templates like Go's text/template, with its error messages.
+ * @source text/template/exec.go
+ */
+
+import { byteLength } from '../bytes.ts';
+import { compareText } from '../fields.ts';
+import { goQuote } from '../json-text.ts';
+import { LimitError } from '../limit.ts';
+import { isStackOverflow } from '../stack-overflow.ts';
+import { type Budget, checkedItems } from './budget.ts';
+import { builtins, type Functions } from './builtins.ts';
+import { printed } from './format.ts';
+import {
+  type Branch,
+  type Command,
+  type Node,
+  type Operand,
+  type Pipe,
+  type Template,
+  type TemplateNode,
+  written,
+} from './nodes.ts';
+import {
+  entriesOf,
+  GoFunction,
+  GoList,
+  GoStruct,
+  Int64,
+  kindOf,
+  nothing,
+  plain,
+  truth,
+  typeNamed,
+  typeOf,
+} from './values.ts';
+
+/** An error during execution; `cause` is the error of the function that failed. */
+export class TemplateError extends Error {}
+
+export interface TemplateSet {
+  readonly templates: ReadonlyMap<string, Template>;
+  readonly functions: Functions;
+  /** Value of a missing map key: `nothing` (the default), null (`missingkey=zero`) or an error. */
+  readonly missing: 'nothing' | 'null' | 'error';
+  readonly budget: Budget;
+}
+
+/** A value, and whether Go holds it in an `interface {}`, whose name then appears in error messages. */
+interface Slot {
+  readonly value: unknown;
+  readonly boxed: boolean;
+}
+
+const bare = (value: unknown): Slot => ({ value, boxed: false });
+const boxed = (value: unknown): Slot => ({ value, boxed: true });
+const none = bare(nothing);
+
+/** Go's limit is 100,000 levels, but the JavaScript stack is smaller. */
+const MAX_DEPTH = 1_000;
+
+/** @param output  receives the output piece by piece, also that of a template that fails */
+export function executeTemplate(set: TemplateSet, name: string, data: unknown, output: string[] = []): string {
+  const template = set.templates.get(name);
+  if (template === undefined)
+    throw new TemplateError(`template: no template ${goQuote(name)} associated with template "gotpl"`);
+  new Execution(set, template, bare(data ?? nothing), output, 0).run();
+  return output.join('');
+}
+
+type Signal = 'break' | 'continue' | undefined;
+type Place = Operand | Command | TemplateNode;
+
+class Execution {
+  private readonly set: TemplateSet;
+  private readonly template: Template;
+  private readonly dot: Slot;
+  private readonly depth: number;
+  private readonly variables: { readonly name: string; slot: Slot }[];
+  private readonly output: string[];
+  /** Current position, for error messages. */
+  private place: Place | undefined;
+
+  constructor(set: TemplateSet, template: Template, dot: Slot, output: string[], depth: number) {
+    this.set = set;
+    this.template = template;
+    this.dot = dot;
+    this.output = output;
+    this.depth = depth;
+    this.variables = [{ name: '$', slot: dot }];
+  }
+
+  run(): void {
+    this.walk(this.template.nodes, this.dot);
+  }
+
+  private walk(nodes: readonly Node[], dot: Slot): Signal {
+    this.set.budget.spend(1 + nodes.length);
+    for (const node of nodes) {
+      const signal = this.one(node, dot);
+      if (signal !== undefined) return signal;
+    }
+    return undefined;
+  }
+
+  private one(node: Node, dot: Slot): Signal {
+    switch (node.kind) {
+      case 'text':
+        this.set.budget.spendOnResult(node.text);
+        this.output.push(node.text);
+        return undefined;
+      case 'action': {
+        const { value } = this.pipe(node.pipe, dot);
+        if (node.pipe.names.length > 0) return undefined;
+        this.set.budget.spendOnVisit([value]);
+        this.output.push(printed(value));
+        return undefined;
+      }
+      case 'template':
+        this.place = node;
+        this.include(node, dot);
+        return undefined;
+      case 'break':
+      case 'continue':
+        return node.kind;
+    }
+    const known = this.variables.length;
+    const signal = node.kind === 'range' ? this.range(node, dot) : this.choose(node, dot);
+    this.variables.length = known;
+    return signal;
+  }
+
+  private choose({ kind, pipe, body, otherwise = [] }: Branch, dot: Slot): Signal {
+    const slot = this.pipe(pipe, dot);
+    return truth(slot.value) ? this.walk(body, kind === 'with' ? slot : dot) : this.walk(otherwise, dot);
+  }
+
+  private range({ pipe, body, otherwise = [] }: Branch, dot: Slot): Signal {
+    const { value } = this.pipe(pipe, dot);
+    const items = this.itemsOf(value);
+    this.set.budget.spend(items.length);
+    if (items.length === 0) return this.walk(otherwise, dot);
+    const known = this.variables.length;
+    for (const [key, item] of items) {
+      const [index, element] = [this.variables[known - 2], this.variables[known - 1]];
+      if (pipe.names.length > 0 && element !== undefined) element.slot = item;
+      if (pipe.names.length > 1 && index !== undefined) index.slot = bare(key);
+      const signal = this.walk(body, item);
+      this.variables.length = known;
+      if (signal === 'break') break;
+    }
+    return undefined;
+  }
+
+  private itemsOf(value: unknown): readonly (readonly [unknown, Slot])[] {
+    if (Array.isArray(value)) return value.map((item, i) => [BigInt(i), boxed(item)]);
+    const kind = kindOf(value);
+    if (kind === 'invalid') return [];
+    if (kind === 'map') {
+      return Object.entries(entriesOf(value))
+        .sort(([a], [b]) => compareText(a, b))
+        .map(([key, item]) => [key, boxed(item)]);
+    }
+    if (kind !== 'int') return this.fail(`range can't iterate over ${printed(value)}`);
+    return Array.from({ length: checkedItems(BigInt(String(plain(value)))) }, (_, i) => [BigInt(i), bare(BigInt(i))]);
+  }
+
+  private include(node: TemplateNode, dot: Slot): void {
+    const template = this.set.templates.get(node.name);
+    if (template === undefined) this.fail(`template ${goQuote(node.name)} not defined`);
+    if (this.depth === MAX_DEPTH) this.fail(`exceeded maximum template depth (${MAX_DEPTH})`);
+    const data = node.pipe === undefined ? none : this.pipe(node.pipe, dot);
+    new Execution(this.set, template, data, this.output, this.depth + 1).run();
+  }
+
+  private pipe(pipe: Pipe, dot: Slot): Slot {
+    this.place = pipe;
+    let slot: Slot | undefined;
+    for (const command of pipe.commands) {
+      const { value } = this.command(command, dot, slot);
+      slot = bare(value ?? nothing);
+    }
+    for (const name of pipe.names) {
+      if (!pipe.assigns) this.variables.push({ name, slot: slot ?? none });
+      else {
+        const variable = this.variables.findLast((each) => each.name === name);
+        if (variable !== undefined) variable.slot = slot ?? none;
+      }
+    }
+    return slot ?? none;
+  }
+
+  /** @param piped  value from the pipeline, passed as the last argument */
+  private command(command: Command, dot: Slot, piped: Slot | undefined): Slot {
+    const [first, ...args] = command.args;
+    if (first === undefined) return none;
+    if (first.kind === 'function') {
+      this.place = first;
+      return this.call(first.name, this.functionNamed(first.name), command, args, dot, piped);
+    }
+    if (first.kind === 'field' || first.kind === 'chain' || (first.kind === 'variable' && first.fields.length > 0))
+      return this.fields(first, dot, args, piped);
+    this.place = first;
+    if (args.length > 0 || piped !== undefined)
+      return this.fail(`can't give argument to non-function ${written(first)}`);
+    if (first.kind === 'nil') return this.fail('nil is not a command');
+    return this.operand(first, dot);
+  }
+
+  private operand(operand: Operand, dot: Slot): Slot {
+    this.place = operand;
+    switch (operand.kind) {
+      case 'pipe':
+        return this.pipe(operand, dot);
+      case 'dot':
+        return dot;
+      case 'literal':
+        return bare(operand.value);
+      case 'nil':
+        return bare(null);
+      case 'function':
+        return this.call(operand.name, this.functionNamed(operand.name), operand, [], dot, undefined);
+      case 'variable':
+        if (operand.fields.length === 0) return this.variable(operand.name);
+    }
+    return this.fields(operand, dot, [], undefined);
+  }
+
+  private variable(name: string): Slot {
+    return this.variables.findLast((each) => each.name === name)?.slot ?? none;
+  }
+
+  private functionNamed(name: string): GoFunction {
+    const found = this.set.functions[name] ?? builtins[name];
+    return found ?? this.fail(`${goQuote(name)} is not a defined function`);
+  }
+
+  private fields(
+    node: Extract<Operand, { fields: readonly string[] }>,
+    dot: Slot,
+    args: readonly Operand[],
+    piped: Slot | undefined,
+  ): Slot {
+    this.place = node;
+    let slot =
+      node.kind === 'field' ? dot : node.kind === 'variable' ? this.variable(node.name) : this.operand(node.inner, dot);
+    node.fields.forEach((field, i) => {
+      const isLast = i === node.fields.length - 1;
+      slot = this.field(slot, field, node, dot, isLast ? args : [], isLast ? piped : undefined);
+    });
+    return slot;
+  }
+
+  private field(
+    { value, boxed: isBoxed }: Slot,
+    name: string,
+    node: Operand,
+    dot: Slot,
+    args: readonly Operand[],
+    piped: Slot | undefined,
+  ): Slot {
+    if (value === nothing || value === undefined)
+      return this.set.missing === 'error' ? this.fail(`nil data; no entry for key ${goQuote(name)}`) : none;
+    if (value === null) return this.fail(`nil pointer evaluating interface {}.${name}`);
+    const hasArguments = args.length > 0 || piped !== undefined;
+    if ((value instanceof GoStruct || value instanceof GoList) && Object.hasOwn(value.members, name)) {
+      const member = value.members[name];
+      if (member instanceof GoFunction) return this.call(name, member, node, args, dot, piped);
+      if (hasArguments) return this.fail(`${name} has arguments but cannot be invoked as function`);
+      return bare(member);
+    }
+    if (kindOf(value) !== 'map')
+      return this.fail(`can't evaluate field ${name} in type ${isBoxed ? typeNamed('a') : typeOf(value)}`);
+    if (hasArguments) return this.fail(`${name} is not a method but has arguments`);
+    const entries = value instanceof GoStruct ? entriesOf(value) : (value as Record<string, unknown>);
+    if (Object.hasOwn(entries, name)) return boxed(entries[name]);
+    if (this.set.missing === 'error') return this.fail(`map has no entry for key ${goQuote(name)}`);
+    return this.set.missing === 'null' ? boxed(null) : none;
+  }
+
+  private call(
+    name: string,
+    { takes, run }: GoFunction,
+    node: Place,
+    args: readonly Operand[],
+    dot: Slot,
+    piped: Slot | undefined,
+  ): Slot {
+    const isVariadic = takes.endsWith('*');
+    const types = takes.replace('*', '');
+    const count = args.length + (piped === undefined ? 0 : 1);
+    const fixed = types.length - (isVariadic ? 1 : 0);
+    if (isVariadic && count < fixed)
+      return this.fail(`wrong number of args for ${name}: want at least ${fixed} got ${args.length}`);
+    if (!isVariadic && count !== fixed)
+      return this.fail(`wrong number of args for ${name}: want ${fixed} got ${count}`);
+    const typeAt = (i: number) => types[Math.min(i, types.length - 1)] ?? 'a';
+    const values: unknown[] = [];
+    const stopsAt = name === 'or' ? true : name === 'and' ? false : undefined;
+    for (const [i, arg] of args.entries()) {
+      const value = this.argument(arg, typeAt(i), dot);
+      if (stopsAt !== undefined && truth(value) === stopsAt) return bare(value);
+      values.push(value);
+    }
+    if (piped !== undefined) values.push(this.checked(piped, typeAt(args.length)));
+    try {
+      this.set.budget.spendOnCall(name, values);
+      const result = run(...(values as never[]));
+      this.set.budget.spendOnResult(result);
+      return boxed(result);
+    } catch (error) {
+      if (!(error instanceof Error) || error instanceof Interruption || error instanceof LimitError) throw error;
+      this.place = node;
+      const message = isStackOverflow(error) ? 'stack overflow' : error.message;
+      return this.fail(`error calling ${name}: ${message}`, error);
+    }
+  }
+
+  private argument(arg: Operand, type: string, dot: Slot): unknown {
+    this.place = arg;
+    if (arg.kind === 'nil' && type === 'v') return nothing;
+    if (arg.kind === 'nil') return 'aml'.includes(type) ? null : this.fail(`cannot assign nil to ${typeNamed(type)}`);
+    if (arg.kind !== 'literal') return this.checked(this.operand(arg, dot), type);
+    const { value } = arg;
+    if ('av'.includes(type)) return value;
+    if (type === 'f' && typeof value === 'bigint') return Number(value);
+    if (type === 'i' && typeof value === 'number' && Number.isInteger(value)) return BigInt(value);
+    const wanted = { s: 'string', i: 'integer', b: 'bool', f: 'float' }[type];
+    if (wanted === undefined) return this.fail(`can't handle ${arg.text} for arg of type ${typeNamed(type)}`);
+    const isRight = { s: 'string', i: 'bigint', b: 'boolean', f: 'number' }[type] === typeof value;
+    return isRight ? value : this.fail(`expected ${wanted}; found ${arg.text}`);
+  }
+
+  /** Checks that a value has the type of a function's parameter. */
+  private checked({ value }: Slot, type: string): unknown {
+    if (value === nothing || value === undefined) {
+      if (type === 'v') return nothing;
+      return 'aml'.includes(type) ? null : this.fail(`invalid value; expected ${typeNamed(type)}`);
+    }
+    if ('av'.includes(type)) return value;
+    const kinds: Readonly<Record<string, string>> = {
+      s: 'string',
+      i: 'int',
+      f: 'float64',
+      b: 'bool',
+      m: 'map',
+      l: 'slice',
+    };
+    if (kindOf(value) === kinds[type] && !(value instanceof Int64)) return value;
+    const actual = value === null ? typeNamed('a') : typeOf(value);
+    return this.fail(`wrong type for value; expected ${typeNamed(type)}; got ${actual}`);
+  }
+
+  private fail(message: string, cause?: Error): never {
+    const { source, name } = this.template;
+    if (this.place === undefined) throw new TemplateError(`template: ${name}: ${message}`, { cause });
+    const before = source.text.slice(0, this.place.at).split('\n');
+    const column = byteLength(before.at(-1) ?? '');
+    const where = `${source.name}:${before.length}:${column}`;
+    throw new TemplateError(`template: ${where}: executing ${goQuote(name)} at <${written(this.place)}>: ${message}`, {
+      cause,
+    });
+  }
+}
+
+/** Passes through the template engine unchanged: a template function needs data that must be requested first. */
+export class Interruption extends Error {}

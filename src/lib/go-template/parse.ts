@@ -1,0 +1,353 @@
+/**
+ * Parser for Go templates: from tokens to a syntax tree.
+ * @source text/template/parse
+ */
+import { goQuote } from '../json-text.ts';
+import {
+  type Branch,
+  type Command,
+  isEmpty,
+  type Node,
+  type Operand,
+  type Pipe,
+  type Source,
+  type Template,
+  type TemplateNode,
+  written,
+} from './nodes.ts';
+import { type Token, type TokenType, tokenName, tokensOf } from './tokens.ts';
+
+export class TemplateSyntaxError extends Error {}
+
+/**
+ * All templates that a text defines: itself under its own name, and its `define`s and `block`s.
+ * @throws TemplateSyntaxError with Go's message
+ */
+export function parseTemplate(source: Source, isFunction: (name: string) => boolean): Map<string, Template> {
+  return new Parser(source, isFunction).parse();
+}
+
+type End = 'end' | 'else';
+
+class Parser {
+  private readonly source: Source;
+  private readonly isFunction: (name: string) => boolean;
+  private readonly tokens: readonly Token[];
+  private readonly found = new Map<string, Template>();
+  private next = 0;
+  /** Line of the last token read, for error messages. */
+  private line = 1;
+  private actionLine = 0;
+  private variables = ['$'];
+  private rangeDepth = 0;
+
+  constructor(source: Source, isFunction: (name: string) => boolean) {
+    this.source = source;
+    this.isFunction = isFunction;
+    this.tokens = tokensOf(source.text);
+  }
+
+  parse(): Map<string, Template> {
+    const nodes: Node[] = [];
+    while (this.peek().type !== 'end') {
+      if (this.peek().type === 'open' && this.isKeyword(this.tokenAfterOpen(), 'define')) {
+        this.definition();
+        continue;
+      }
+      const node = this.textOrAction();
+      if (typeof node === 'string') this.fail(`unexpected {{${node}}}`);
+      nodes.push(node);
+    }
+    this.define(this.source.name, nodes);
+    return this.found;
+  }
+
+  private definition(): void {
+    this.take();
+    this.take();
+    const name = this.name(this.take(), 'define clause');
+    this.expect('close', 'define clause');
+    this.define(name, this.inner('define clause'));
+  }
+
+  /** Parses the body of a definition, where variables from outside are undefined. */
+  private inner(context: string): Node[] {
+    const { variables, rangeDepth } = this;
+    this.variables = ['$'];
+    this.rangeDepth = 0;
+    const [nodes, end] = this.list();
+    if (end !== 'end') this.fail(`unexpected {{${end}}} in ${context}`);
+    this.variables = variables;
+    this.rangeDepth = rangeDepth;
+    return nodes;
+  }
+
+  private define(name: string, nodes: readonly Node[]): void {
+    const template = { name, source: this.source, nodes };
+    const known = this.found.get(name);
+    if (known === undefined || isEmpty(known)) this.found.set(name, template);
+    else if (!isEmpty(template)) this.fail(`template: multiple definition of template ${goQuote(name)}`);
+  }
+
+  private list(): [Node[], End] {
+    const nodes: Node[] = [];
+    while (this.peek().type !== 'end') {
+      const node = this.textOrAction();
+      if (typeof node === 'string') return [nodes, node];
+      nodes.push(node);
+    }
+    return this.fail('unexpected EOF');
+  }
+
+  private textOrAction(): Node | End {
+    const token = this.take();
+    if (token.type === 'text') return { kind: 'text', text: token.text };
+    if (token.type !== 'open') return this.unexpected(token, 'input');
+    this.actionLine = token.line;
+    const node = this.action();
+    this.actionLine = 0;
+    return node;
+  }
+
+  private action(): Node | End {
+    const token = this.peek();
+    if (token.type !== 'keyword' || token.text === 'nil')
+      return { kind: 'action', pipe: this.pipe('command', 'close') };
+    this.take();
+    switch (token.text) {
+      case 'if':
+      case 'with':
+      case 'range':
+        return this.branch(token.text);
+      case 'break':
+      case 'continue':
+        this.expect('close', `{{${token.text}}}`);
+        if (this.rangeDepth === 0) this.fail(`{{${token.text}}} outside {{range}}`);
+        return { kind: token.text };
+      case 'end':
+        this.expect('close', 'end');
+        return 'end';
+      case 'else':
+        // For `else if` and `else with`, the caller parses the rest.
+        if (!this.isKeyword(this.peek(), 'if') && !this.isKeyword(this.peek(), 'with')) this.expect('close', 'else');
+        return 'else';
+      case 'template':
+      case 'block':
+        return this.template(token.text);
+    }
+    return this.unexpected(token, 'command');
+  }
+
+  private branch(kind: Branch['kind']): Branch {
+    const known = this.variables.length;
+    const pipe = this.pipe(kind, 'close');
+    if (kind === 'range') this.rangeDepth++;
+    const [body, end] = this.list();
+    if (kind === 'range') this.rangeDepth--;
+    let otherwise: Node[] | undefined;
+    if (end === 'else') {
+      const chained = this.peek();
+      if (chained.type === 'keyword' && chained.text === kind && kind !== 'range') {
+        this.take();
+        otherwise = [this.branch(kind)];
+      } else {
+        const [nodes, last] = this.list();
+        if (last !== 'end') this.fail(`expected end; found {{${last}}}`);
+        otherwise = nodes;
+      }
+    }
+    this.variables.length = known;
+    return { kind, pipe, body, otherwise };
+  }
+
+  private template(word: 'template' | 'block'): TemplateNode {
+    const token = this.take();
+    const name = this.name(token, `${word} clause`);
+    const isBare = word === 'template' && this.peek().type === 'close';
+    if (isBare) this.take();
+    const pipe = isBare ? undefined : this.pipe(`${word} clause`, 'close');
+    if (word === 'block') this.define(name, this.inner('block clause'));
+    return { kind: 'template', at: token.at, name, pipe };
+  }
+
+  private name(token: Token, context: string): string {
+    return token.type === 'string' ? unquote(token.text) : this.unexpected(token, context);
+  }
+
+  private pipe(context: string, end: 'close' | ')'): Pipe {
+    const { at } = this.peek();
+    const names: string[] = [];
+    const assigns = this.declarations(names, context);
+    const commands: Command[] = [];
+    for (;;) {
+      const token = this.peek();
+      if (token.type === end || token.text === end) {
+        this.take();
+        break;
+      }
+      if (!this.startsOperand(token)) this.unexpected(this.take(), context);
+      commands.push(this.command());
+    }
+    if (commands.length === 0) this.fail(`missing value for ${context}`);
+    commands.slice(1).forEach(({ args: [first] }, i) => {
+      if (first !== undefined && ['literal', 'dot', 'nil'].includes(first.kind))
+        this.fail(`non executable command in pipeline stage ${i + 2}`);
+    });
+    return { kind: 'pipe', at, names, assigns, commands };
+  }
+
+  /** Parses `$x :=`, `$x =`, and in a range `$i, $x :=`. @returns whether it assigns existing variables */
+  private declarations(names: string[], context: string): boolean {
+    while (this.peek().type === 'variable') {
+      const start = this.next;
+      const { text } = this.take();
+      const sign = this.peek();
+      if (sign.type !== 'sign' || ![':=', '=', ','].includes(sign.text)) {
+        this.next = start;
+        return false;
+      }
+      this.take();
+      names.push(text);
+      this.variables.push(text);
+      if (sign.text !== ',') return sign.text === '=';
+      if (context !== 'range' || names.length > 1) this.fail(`too many declarations in ${context}`);
+      if (this.peek().type !== 'variable') this.fail('range can only initialize variables');
+    }
+    return false;
+  }
+
+  private startsOperand({ type, text }: Token): boolean {
+    return (
+      !['sign', 'keyword', 'close', 'end', 'error', 'text', 'open'].includes(type) || text === '(' || text === 'nil'
+    );
+  }
+
+  private command(): Command {
+    const { at } = this.peek();
+    const args: Operand[] = [];
+    for (;;) {
+      if (this.startsOperand(this.peek())) args.push(this.operand());
+      const token = this.tokens[this.next];
+      if (token?.type === 'space') {
+        this.next++;
+        continue;
+      }
+      const next = this.peek();
+      if (next.text === '|') this.take();
+      else if (next.type !== 'close' && next.text !== ')') this.unexpected(this.take(), 'operand');
+      break;
+    }
+    if (args.length === 0) this.fail('empty command');
+    return { kind: 'command', at, args };
+  }
+
+  private operand(): Operand {
+    const term = this.term();
+    const { at } = this.tokens[this.next] ?? { at: 0 };
+    const fields: string[] = [];
+    for (let token = this.tokens[this.next]; token?.type === 'field'; token = this.tokens[this.next]) {
+      fields.push(this.take().text.slice(1));
+    }
+    if (fields.length === 0) return term;
+    if (term.kind === 'field' || term.kind === 'variable') return { ...term, at, fields: [...term.fields, ...fields] };
+    if (term.kind === 'pipe' || term.kind === 'function') return { kind: 'chain', at, inner: term, fields };
+    return this.fail(`unexpected . after term ${goQuote(written(term))}`);
+  }
+
+  private term(): Operand {
+    const { type, text, at } = this.take();
+    switch (type) {
+      case 'word':
+        if (text === 'true' || text === 'false') return { kind: 'literal', at, text, value: text === 'true' };
+        if (!this.isFunction(text)) this.fail(`function ${goQuote(text)} not defined`);
+        return { kind: 'function', at, name: text };
+      case 'dot':
+        return { kind: 'dot', at };
+      case 'keyword':
+        return { kind: 'nil', at };
+      case 'variable':
+        if (!this.variables.includes(text)) this.fail(`undefined variable ${goQuote(text)}`);
+        return { kind: 'variable', at, name: text, fields: [] };
+      case 'field':
+        return { kind: 'field', at, fields: [text.slice(1)] };
+      case 'string':
+        return { kind: 'literal', at, text, value: unquote(text) };
+      case 'number': {
+        const value = numberOf(text);
+        if (value === undefined) this.fail(`illegal number syntax: ${goQuote(text)}`);
+        return { kind: 'literal', at, text, value };
+      }
+    }
+    return this.pipe('parenthesized pipeline', ')');
+  }
+
+  /** The next token that is not whitespace, without consuming it. */
+  private peek(): Token {
+    while (this.tokens[this.next]?.type === 'space') this.next++;
+    const token = this.tokens[this.next] ?? this.tokens.at(-1) ?? { type: 'end', text: '', at: 0, line: 1 };
+    this.line = token.line;
+    return token;
+  }
+
+  private take(): Token {
+    const token = this.peek();
+    this.next++;
+    return token;
+  }
+
+  private tokenAfterOpen(): Token | undefined {
+    const rest = this.tokens.slice(this.next + 1, this.next + 3);
+    return rest.find(({ type }) => type !== 'space');
+  }
+
+  private isKeyword(token: Token | undefined, text: string): boolean {
+    return token?.type === 'keyword' && token.text === text;
+  }
+
+  private expect(type: TokenType, context: string): void {
+    const token = this.take();
+    if (token.type !== type) this.unexpected(token, context);
+  }
+
+  private unexpected(token: Token, context: string): never {
+    if (token.type !== 'error') return this.fail(`unexpected ${tokenName(token)} in ${context}`);
+    const started = ` in action started at ${this.source.name}:${this.actionLine}`;
+    const isElsewhere = this.actionLine !== 0 && this.actionLine !== token.line;
+    const extra = token.text.endsWith(' action') ? started.slice(' in action'.length) : started;
+    return this.fail(`${token.text}${isElsewhere ? extra : ''}`);
+  }
+
+  private fail(message: string): never {
+    throw new TemplateSyntaxError(`template: ${this.source.name}:${this.line}: ${message}`);
+  }
+}
+
+/** Parses a number like Go: `010` is 8, `0x1p4` is 16. Undefined if it is invalid. */
+function numberOf(text: string): number | bigint | undefined {
+  if (text.startsWith("'")) return BigInt(unquote(`"${text.slice(1, -1)}"`).codePointAt(0) ?? 0);
+  const isNegative = text.startsWith('-');
+  const plain = text.replace(/^[-+]/, '').replaceAll('_', '');
+  const [, whole = '', part = '', power] = /^0x([\da-f]*)\.?([\da-f]*)p(.+)$/i.exec(plain) ?? [];
+  if (power !== undefined)
+    return (isNegative ? -1 : 1) * Number(`0x${whole}${part}`) * 2 ** (Number(power) - 4 * part.length);
+  if (/^(\d+|0[xob][\da-f]+)$/i.test(plain)) {
+    if (/^0\d*[89]/.test(plain)) return undefined;
+    const value = BigInt(plain.replace(/^0+(?=\d)/, '0o'));
+    return isNegative ? -value : value;
+  }
+  const value = Number(plain);
+  return Number.isNaN(value) ? undefined : isNegative ? -value : value;
+}
+
+const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', a: '\x07', b: '\b', f: '\f', v: '\v' };
+
+export function unquote(text: string): string {
+  if (text.startsWith('`')) return text.slice(1, -1);
+  return text
+    .slice(1, -1)
+    .replace(/\\(?:x([\da-f]{2})|u([\da-f]{4})|U([\da-f]{8})|([0-7]{3})|(.))/gi, (_, x, u, long, octal, letter) =>
+      letter === undefined
+        ? String.fromCodePoint(octal === undefined ? Number.parseInt(x ?? u ?? long, 16) : Number.parseInt(octal, 8))
+        : (ESCAPES[letter] ?? letter),
+    );
+}

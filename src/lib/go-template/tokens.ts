@@ -1,0 +1,152 @@
+/** Lexer for Go templates. */
+import { goQuote } from '../json-text.ts';
+
+export type TokenType =
+  | 'text'
+  | 'open'
+  | 'close'
+  | 'space'
+  | 'string'
+  | 'variable'
+  | 'field'
+  | 'dot'
+  | 'number'
+  | 'word'
+  | 'keyword'
+  | 'sign'
+  | 'end'
+  | 'error';
+
+export interface Token {
+  readonly type: TokenType;
+  readonly text: string;
+  readonly at: number;
+  readonly line: number;
+}
+
+const CLOSE = /[ \t\r\n]+-\}\}|\}\}/y;
+const SPACES = /[ \t\r\n]+/y;
+const KEYWORDS = ['block', 'break', 'continue', 'define', 'else', 'end', 'if', 'range', 'nil', 'template', 'with'];
+
+/** Tokens inside an action, tried in this order. */
+const PATTERNS: readonly (readonly [TokenType, RegExp])[] = [
+  ['space', SPACES],
+  ['string', /"(?:[^"\\\n]|\\[^\n])*"|`[^`]*`/y],
+  ['variable', /\$[\p{L}\p{Nd}_]*/uy],
+  [
+    'number',
+    /[+-]?(?:0[xX][\da-fA-F_]+\.?[\da-fA-F_]*(?:[pP][+-]?\d+)?|0[oO][0-7_]+|0[bB][01_]+|(?:\d[\d_]*\.?\d*|\.\d+)(?:[eE][+-]?\d+)?)|'(?:[^'\\\n]|\\.)+'/y,
+  ],
+  ['field', /\.[\p{L}\p{Nd}_]+/uy],
+  ['dot', /\./y],
+  ['word', /[\p{L}\p{Nd}_]+/uy],
+  ['sign', /:=|[=|(),]/y],
+];
+
+/** The tokens of a text. After a syntax error, the last one is an `error` token. */
+export function tokensOf(text: string): Token[] {
+  const tokens: Token[] = [];
+  let at = 0;
+  let line = 1;
+  const add = (type: TokenType, content: string) => {
+    if (content !== '' || type === 'end') tokens.push({ type, text: content, at, line });
+  };
+  const skip = (length: number) => {
+    for (let i = text.indexOf('\n', at); i !== -1 && i < at + length; i = text.indexOf('\n', i + 1)) line++;
+    at += length;
+  };
+  const fail = (message: string) => {
+    tokens.push({ type: 'error', text: message, at, line });
+    return tokens;
+  };
+  while (at < text.length) {
+    const open = text.indexOf('{{', at);
+    const plain = text.slice(at, open === -1 ? undefined : open);
+    const isTrimmed = open !== -1 && /^-[ \t\r\n]/.test(text.slice(open + 2, open + 4));
+    add('text', isTrimmed ? trimEnd(plain) : plain);
+    skip(plain.length);
+    if (open === -1) break;
+    const marker = isTrimmed ? 2 : 0;
+    if (text.startsWith('/*', at + 2 + marker)) {
+      const end = text.indexOf('*/', at + 4 + marker);
+      if (end === -1) return fail('unclosed comment');
+      const close = /^(?:[ \t\r\n]-\}\}[ \t\r\n]*|\}\})/.exec(text.slice(end + 2));
+      if (close === null) return fail('comment ends before closing delimiter');
+      skip(end + 2 + close[0].length - at);
+      continue;
+    }
+    add('open', '{{');
+    skip(2 + marker);
+    const problem = action();
+    if (problem !== undefined) return fail(problem);
+  }
+  add('end', '');
+  return tokens;
+
+  /** Reads everything up to `}}`. */
+  function action(): string | undefined {
+    for (let depth = 0; ; ) {
+      const close = matchAt(CLOSE, text, at);
+      if (close !== undefined) {
+        if (depth > 0) return 'unclosed left paren';
+        add('close', '}}');
+        skip(close.length);
+        if (close !== '}}') skip(matchAt(SPACES, text, at)?.length ?? 0);
+        return undefined;
+      }
+      const [type, content] = nextToken(text, at) ?? [];
+      if (type === undefined || content === undefined) return complaintAt(text, at);
+      if (content === '(') depth++;
+      if (content === ')' && --depth < 0) return 'unexpected right paren';
+      add(type, content);
+      skip(content.length);
+      const next = text[at] ?? '';
+      if (type === 'number' && /[\p{L}\p{Nd}_]/u.test(next)) return `bad number syntax: ${goQuote(content + next)}`;
+      if (NAMES.includes(type) && !/^[ \t\r\n.,|:)(]?$/.test(next) && !text.startsWith('}}', at))
+        return `bad character ${codePoint(text, at)}`;
+    }
+  }
+}
+
+const NAMES: readonly TokenType[] = ['variable', 'field', 'dot', 'word', 'keyword'];
+
+function matchAt(pattern: RegExp, text: string, at: number): string | undefined {
+  pattern.lastIndex = at;
+  return pattern.exec(text)?.[0];
+}
+
+function nextToken(text: string, at: number): [TokenType, string] | undefined {
+  for (const [type, pattern] of PATTERNS) {
+    const content = matchAt(pattern, text, at);
+    if (content !== undefined) return [type === 'word' && KEYWORDS.includes(content) ? 'keyword' : type, content];
+  }
+  return undefined;
+}
+
+function complaintAt(text: string, at: number): string {
+  const character = text[at];
+  if (character === undefined) return 'unclosed action';
+  if (character === '"') return 'unterminated quoted string';
+  if (character === '`') return 'unterminated raw quoted string';
+  if (character === "'") return 'unterminated character constant';
+  if (character === ':') return 'expected :=';
+  if (/[+-]/.test(character)) return `bad number syntax: ${goQuote(text.slice(at, at + 2))}`;
+  return character < '\x7f'
+    ? `unexpected ${goQuote(character)} in operand`
+    : `unrecognized character in action: ${codePoint(text, at)}`;
+}
+
+/** Formats a character like Go's %#U. */
+function codePoint(text: string, at: number): string {
+  const code = text.codePointAt(at) ?? 0;
+  return `U+${code.toString(16).toUpperCase().padStart(4, '0')} '${String.fromCodePoint(code)}'`;
+}
+
+const trimEnd = (text: string): string => text.replace(/(?<![ \t\r\n])[ \t\r\n]+$/, '');
+
+/** Name of a token in error messages. */
+export function tokenName({ type, text }: Token): string {
+  if (type === 'end') return 'EOF';
+  if (type === 'keyword' || type === 'dot') return `<${text}>`;
+  return text.length > 10 ? `${goQuote(text.slice(0, 10))}...` : goQuote(text);
+}

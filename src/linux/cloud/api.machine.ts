@@ -1,0 +1,128 @@
+/** The cloud's API server: keeps what the cloud knows in a file, and creates, stops and deletes machines. */
+import { setup } from 'xstate';
+import type { AppRequest } from '../../k8s/api/http.ts';
+import {
+  CLOUD_DISKS,
+  CLOUD_FILE,
+  CLOUD_PORT,
+  type CloudData,
+  HEALTH_CHECKS_FILE,
+} from '../../k8s/api/protocols/cloud.ts';
+import { deleteRoutes, hostLinks, setRoute } from '../../k8s/client/netlink.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { SECOND } from '../../lib/units.ts';
+import { UPLINK } from '../network/host.ts';
+import { type Addresses, answerCloudRequest } from './requests.ts';
+
+interface CloudApi {
+  data: CloudData | undefined;
+  addresses: Addresses;
+}
+
+type Ctx = Context<CloudApi, Io>;
+type Args = { context: Ctx; event: KernelEvent };
+
+/** The machines that the cloud can create, with their addresses. */
+export const ADDRESSES_FILE = '/etc/cloud/addresses.json';
+/** Time from the request for a machine until it boots. */
+const CREATION_US = 20 * SECOND;
+
+export const cloudApiMachine = setup({
+  types: {} as { context: Ctx; events: KernelEvent },
+  actions: { start, answer, created },
+}).createMachine({
+  id: 'cloud-api',
+  context: givenByKernel,
+  initial: 'serving',
+  states: { serving: { entry: 'start', on: { REQUEST: { actions: 'answer' }, CREATED: { actions: 'created' } } } },
+});
+
+export const cloudApiProgram: Program = {
+  name: 'cloud-api',
+  machine: cloudApiMachine,
+  init: (): CloudApi => ({ data: undefined, addresses: [] }),
+};
+
+function start({ context: { me, io } }: Args): void {
+  const text = io.readFile(CLOUD_FILE);
+  if (text === undefined) {
+    io.log(`cannot read ${CLOUD_FILE}`);
+    io.exit(1);
+    return;
+  }
+  me.data = JSON.parse(text) as CloudData;
+  forwardByTable(me.data, io);
+  me.addresses = JSON.parse(io.readFile(ADDRESSES_FILE) ?? '[]') as Addresses;
+  // The other addresses of this machine are those of load balancers.
+  io.listen(CLOUD_PORT, { ip: io.ip });
+  for (const { name, state } of me.data.machines) if (state === 'creating') create(name, io);
+}
+
+/** The machines send packets to this one if they have no better route. It forwards those to pods by the route table. */
+function forwardByTable({ routes, machines }: CloudData, io: Io): void {
+  const links = hostLinks(io);
+  deleteRoutes(links, ({ to, protocol }) => protocol === 'static' && !routes.some(({ cidr }) => cidr === to));
+  for (const { cidr, machine } of routes) {
+    const via = machines.find(({ name }) => name === machine)?.ip;
+    if (via !== undefined) setRoute(links, { to: cidr, via, dev: UPLINK, protocol: 'static' });
+  }
+}
+
+function create(name: string, io: Io): void {
+  io.setTimer(`create:${name}`, CREATION_US, { type: 'CREATED', machine: name });
+}
+
+function save(me: CloudApi, io: Io, data: CloudData): void {
+  const names = (some: CloudData | undefined) => new Set(some?.disks.map(({ name }) => name));
+  const [before, now] = [names(me.data), names(data)];
+  for (const name of before) if (!now.has(name)) io.removeTree(`${CLOUD_DISKS}/${name}`);
+  for (const name of now)
+    if (!before.has(name))
+      io.writeNode(`${CLOUD_DISKS}/${name}`, {
+        kind: 'directory',
+        mode: 0o777,
+        uid: 0,
+        gid: 0,
+        target: '',
+        modifiedMs: io.wallMs(),
+      });
+  if (me.data?.routes !== data.routes) forwardByTable(data, io);
+  if (me.data?.records !== data.records) {
+    const checked = data.records.filter(({ healthCheck }) => healthCheck !== undefined);
+    if (checked.length > 0 || io.readFile(HEALTH_CHECKS_FILE) !== undefined)
+      io.writeFile(HEALTH_CHECKS_FILE, `${JSON.stringify(checked, null, 2)}\n`);
+  }
+  me.data = data;
+  io.writeFile(CLOUD_FILE, `${JSON.stringify(data, null, 2)}\n`);
+}
+
+function created({ context: { me, io }, event }: Args): void {
+  const name = event['machine'] as string;
+  const machine = me.data?.machines.find((each) => each.name === name);
+  if (me.data === undefined || machine?.state !== 'creating') return;
+  const machines = me.data.machines.map((each) => (each === machine ? { ...each, state: 'running' as const } : each));
+  save(me, io, { ...me.data, machines });
+  io.changeMachine(name, 'create');
+  io.log(`machine ${name} is running`);
+  io.note(`the cloud has created ${name}`);
+}
+
+function answer({ context: { me, io }, event }: Args): void {
+  if (me.data === undefined) return;
+  const request = event['body'] as AppRequest;
+  const { status, body, data, machine } = answerCloudRequest(me.data, me.addresses, request);
+  if (request.method !== 'GET' || status >= 400)
+    io.log(`${event['fromIp']} ${request.method} ${decodeURIComponent(request.path)} ${status}`);
+  const before = me.data.machines;
+  if (data !== undefined) save(me, io, data);
+  for (const each of me.data.machines) if (each.state === 'creating' && !before.includes(each)) create(each.name, io);
+  if (machine !== undefined) {
+    io.changeMachine(machine.name, machine.change);
+    io.note(`the cloud has changed ${machine.name}: ${machine.change}`);
+  }
+  const headers = { 'Content-Type': 'application/json' };
+  io.reply(event['call'] as CallId, { status, headers, body: `${JSON.stringify(body)}\n` });
+}

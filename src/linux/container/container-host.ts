@@ -1,0 +1,151 @@
+/** A container as the host of a shell. */
+import { ipv6OfPod } from '../../k8s/client/pod-interfaces.ts';
+import type { Io } from '../../kernel/io.ts';
+import { isPipeFull, writePipe } from '../../kernel/pipe.ts';
+import type { FileNode } from '../../kernel/state.ts';
+import { SECOND } from '../../lib/units.ts';
+import { complain } from '../../sh/complain.ts';
+import { readText } from '../../sh/files.ts';
+import type { Host } from '../../sh/host.ts';
+import { exitShell } from '../../sh/interpreter/processes.ts';
+import { mustRest, runTasks } from '../../sh/interpreter/scheduler.ts';
+import type { ShellMemory } from '../../sh/task.ts';
+import type { Commands } from '../../sh/tool.ts';
+import { callProblem, fileProblem } from './confinement.ts';
+import { runOutOfMemory } from './container-process.ts';
+import { otherProcesses, signalOther } from './container-processes.ts';
+import { findProgram, whereIs } from './container-programs.ts';
+import type { ContainerContext, ContainerHost, ContainerRun } from './container-run.ts';
+import { containerSystem } from './container-system.ts';
+import { terminalOf } from './terminal.ts';
+import { imageOf } from './tools/container-image.ts';
+import { imageFile, imageNames, isImageDirectory } from './tools/image-files.ts';
+
+/** A pause of this length restores the full number of steps. */
+const PAUSE_US = 1_000;
+const READER_US = 100;
+
+/** There is one Io for each kernel. */
+const hosts = new WeakMap<Io, ContainerHost>();
+
+export function containerHost(io: Io): ContainerHost {
+  let host = hosts.get(io);
+  if (host === undefined) {
+    host = Object.setPrototypeOf(portOn(io), io) as ContainerHost;
+    hosts.set(io, host);
+  }
+  return host;
+}
+
+function portOn(io: Io): Omit<Host, keyof Io> {
+  return {
+    ...containerSystem(io),
+    appendFile(path, text) {
+      const before = io.readFile(path) ?? '';
+      return io.writeFile(path, before + text, Math.max(before.length, io.fileSize(path)) + text.length);
+    },
+    remove,
+    listedSize: io.fileSize,
+    baseFile: imageFile,
+    baseNames: imageNames,
+    isBaseDirectory: isImageDirectory,
+    callProblem: (run: ContainerContext, call) => callProblem(run, call),
+    fileProblem: (run: ContainerContext, path, access, operation) => fileProblem(run, path, access, operation),
+    isGnu: (run) => /^ID(_LIKE)?="?(debian|ubuntu|rhel|fedora)/m.test(readText(run, '/etc/os-release') ?? ''),
+    findProgram,
+    whereIs,
+    programNames: (run: ContainerRun) => Object.keys(imageOf(run).binaries),
+    print: (me, text, to) => print(me, io, text, to),
+    isOutputFull: ({ config }) => config?.output !== undefined && isPipeFull(io, config.output),
+    hasTerminal: ({ config }) => config?.terminal !== undefined,
+    terminal: ({ config }) => terminalOf(io, config?.terminal),
+    hasIpv6: () => ipv6OfPod(io) !== undefined,
+    otherProcesses: ({ me }) => otherProcesses(io, me),
+    signalOther: ({ me }, process, signal) => signalOther(io, process, signal, me),
+    outOfMemory({ me, task }) {
+      runOutOfMemory(io, me.config);
+      task.wait = { k: 'forever' };
+      return undefined;
+    },
+    tooManyTasks(run) {
+      complain(run, "can't fork: Resource temporarily unavailable");
+      exitShell(run, 2);
+    },
+    exitShell(me, status) {
+      for (const text of [me.partial.stdout, me.partial.stderr]) if (text !== '') io.log(text);
+      io.exit(status);
+    },
+  };
+}
+
+/** Runs the tasks within the container's share of the CPU, and sets the timers that wake them. */
+export function runShell(me: ShellMemory, io: Io, commands: Commands): void {
+  if (me.restsUntil > io.now) return;
+  if (me.restsUntil !== io.now && io.now - me.pausedAt >= PAUSE_US) {
+    me.burst = 0;
+    me.rests = 0;
+  }
+  me.pausedAt = io.now;
+  const hasEnded = () => !me.tasks.has(me.first);
+  if (runTasks(me, containerHost(io), commands, () => hasEnded() || mustRest(me))) setTimers(me, io);
+  else if (!hasEnded()) rest(me, io);
+}
+
+function rest(me: ShellMemory, io: Io): void {
+  me.burst = 0;
+  me.rests++;
+  me.restsUntil = io.now + SECOND;
+  io.spin(1);
+  io.setTimer('cpu', SECOND, { type: 'WOKEN' });
+}
+
+function setTimers(me: ShellMemory, io: Io): void {
+  let cores = 0;
+  let wakesAt = Number.POSITIVE_INFINITY;
+  let isBlocked = false;
+  for (const { wait } of me.tasks.values()) {
+    if (wait?.k === 'forever' && wait.spins === true) cores++;
+    if (wait?.k === 'sleep' || wait?.k === 'input' || wait?.k === 'children')
+      wakesAt = Math.min(wakesAt, wait.until ?? wakesAt);
+    isBlocked ||= wait?.k === 'turn';
+  }
+  // A full output pipe blocks a task: try again once the reader has had time to read.
+  if (isBlocked) io.setTimer('output', READER_US, { type: 'WOKEN' });
+  io.spin(cores);
+  if (wakesAt === me.wakesAt || wakesAt === Number.POSITIVE_INFINITY) return;
+  me.wakesAt = wakesAt;
+  io.setTimer('wait', wakesAt - io.now, { type: 'WOKEN' });
+}
+
+const REMOVED: FileNode = Object.freeze({ kind: 'removed', mode: 0, uid: 0, gid: 0, target: '', modifiedMs: 0 });
+
+/** A file of the image is hidden by a whiteout, as in overlayfs. */
+function remove(run: ContainerContext, path: string): string | undefined {
+  const { io } = run;
+  const isBrought = isImageDirectory(run, path) || imageFile(run, path) !== undefined;
+  const isLink = io.readNode(path)?.kind === 'link';
+  // Marking the path as removed fails if it is not writable.
+  const problem = io.writeNode(path, REMOVED);
+  if (problem !== undefined) return problem;
+  if (path !== '/' && !isLink) io.removeFile(path);
+  io.writeNode(path, isBrought ? REMOVED : undefined);
+  return undefined;
+}
+
+function print(me: ShellMemory, io: Io, text: string, stream: 'stdout' | 'stderr'): void {
+  const output = me.config?.output;
+  if (output !== undefined) {
+    writePipe(io, output, { stream, text });
+    return;
+  }
+  if (me.config?.screen !== undefined) writePipe(io, me.config.screen, { stream, text });
+  // Each line of the log is work for the simulator, so a process that floods it must rest.
+  if (text.length > 1_024) me.burst += text.length >> 3;
+  let from = 0;
+  for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', from)) {
+    io.log(me.partial[stream] + text.slice(from, end));
+    me.partial[stream] = '';
+    from = end + 1;
+  }
+  me.partial[stream] += text.slice(from);
+}

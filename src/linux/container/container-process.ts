@@ -1,0 +1,59 @@
+/** Configuration that a shim passes to a program in a container, beside its arguments. */
+import type { ContainerUser, Expected } from '../../k8s/api/protocols/cri.ts';
+import type { Io } from '../../kernel/io.ts';
+import type { Pipe } from '../../kernel/pipe.ts';
+import type { Confinement } from './confinement.ts';
+
+export interface ContainerProcessConfig {
+  /** The shim process that accounts for the container's memory. */
+  readonly shim: string;
+  readonly container: string;
+  /** Tag of the image, from which programs take their version. */
+  readonly tag: string;
+  /** Whether this is the container's main process. */
+  readonly isInit: boolean;
+  /** Pid in its PID namespace; default 1. */
+  readonly pid?: number;
+  /** Name of a PID namespace that it shares with other containers, or with the node; by default, each container has its own. */
+  readonly pidNamespace?: string;
+  /** The image whose programs it finds, if it is not that of the container: after chroot. */
+  readonly image?: string;
+  /** Standard input stays open: more input may follow. */
+  readonly keepsStdin: boolean;
+  /** Input piped into `kubectl exec`. */
+  readonly stdin?: string;
+  readonly user?: ContainerUser;
+  readonly confinement?: Confinement;
+  /** Ports that the pod declares, and whether the program is expected to finish. */
+  readonly expected?: Expected;
+  /** Started by a probe or a lifecycle hook. */
+  readonly isProbe?: true;
+  /** Pipe for its output; without one, output goes to the log. */
+  readonly output?: Pipe;
+  /** Name of its terminal in the node's kernel. */
+  readonly terminal?: string;
+  /** Copy of the terminal's output for clients of `kubectl attach`; the log has it too. */
+  readonly screen?: Pipe;
+}
+
+/** @returns undefined for a process outside of containers */
+export function containerConfigOf(config: unknown): ContainerProcessConfig | undefined {
+  return typeof config === 'object' && config !== null && 'shim' in config && 'container' in config
+    ? (config as ContainerProcessConfig)
+    : undefined;
+}
+
+/** Whether this is process 1 of its PID namespace, for which Linux ignores signals without a handler. */
+export function isFirstProcess(config: ContainerProcessConfig | undefined): boolean {
+  return config?.isInit === true && (config.pid ?? 1) === 1;
+}
+
+/** Reports memory used beyond the image's idle usage. The shim kills the container if that exceeds its limit. */
+export function takeMemory(io: Io, config: ContainerProcessConfig | undefined, bytes: number): void {
+  if (config !== undefined) io.send(config.shim, { type: 'MEMORY', container: config.container, bytes });
+}
+
+/** For a process that allocates without end: it is killed at its limit, or by the node's kernel if it has none. */
+export function runOutOfMemory(io: Io, config: ContainerProcessConfig | undefined): void {
+  if (config !== undefined) io.send(config.shim, { type: 'OUT_OF_MEMORY', container: config.container });
+}

@@ -1,0 +1,19 @@
+/** Tools that exist only in containers use the whole kernel, not just the shell's port. */
+import type { Io } from '../../kernel/io.ts';
+import type { Host } from '../../sh/host.ts';
+import type { Run, TaskContext, ToolState, Wait } from '../../sh/task.ts';
+
+export type ContainerHost = Host & Io;
+
+export interface ContainerContext extends TaskContext {
+  readonly io: ContainerHost;
+}
+
+export interface ContainerRun extends Run {
+  readonly io: ContainerHost;
+}
+
+export interface ContainerTool<State extends ToolState = ToolState> {
+  start(run: ContainerRun, args: readonly string[], name: string): number | State;
+  go?(run: ContainerRun, state: State): number | Wait;
+}

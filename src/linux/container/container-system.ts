@@ -1,0 +1,60 @@
+/** The user, kernel and ports that a container's tools see. */
+
+import { SYSTEM_BYTES } from '../../k8s/api/protocols/cri.ts';
+import type { Io } from '../../kernel/io.ts';
+import type { ListeningPort, System } from '../../sh/host.ts';
+import { CONTAINERD_DISK, type ContainerdDisk } from '../containerd/containerd-state.ts';
+import { hasCapability } from './capabilities.ts';
+import type { ContainerContext } from './container-run.ts';
+import { containerOf } from './tools/container-image.ts';
+import { CONTAINER_PACKAGES } from './tools/package-managers.ts';
+import { sysctlValue, USUAL_SYSCTLS } from './tools/sysctl-values.ts';
+
+export function containerSystem(io: Io): System {
+  const disk = () => io.machineDisk<ContainerdDisk>(CONTAINERD_DISK);
+  return {
+    account: ({ me }) => me.config?.user ?? { uid: 0, gid: 0 },
+    bootedAt: () => 0,
+    usedMemoryBytes: () => usedMemoryBytes(disk()),
+    kernelMessages(run: ContainerContext) {
+      // gVisor has a kernel of its own, whose messages everybody may read.
+      if (disk()?.sandboxes.get(containerOf(run)?.sandboxId ?? '')?.config.runtimeHandler === 'runsc')
+        return [
+          { at: 0, wallMs: io.wallMs(), text: 'Starting gVisor...' },
+          { at: 581_270, wallMs: io.wallMs(), text: 'Ready!' },
+        ];
+      return hasCapability(run.me.config, 'SYSLOG') ? io.readLog('dmesg') : undefined;
+    },
+    sysctlNames: () => Object.keys(USUAL_SYSCTLS),
+    sysctl: (run: ContainerContext, name) =>
+      sysctlValue(run, name) ?? (/^(fs|kernel|net|vm)\.\w/.test(name) ? '0' : undefined),
+    // There is no real kernel, so a new value is accepted without effect.
+    setSysctl(run: ContainerContext) {
+      if (containerOf(run)?.config.security?.privileged !== true) return 'Read-only file system';
+      return (run.me.config?.user?.uid ?? 0) === 0 ? undefined : 'Permission denied';
+    },
+    listeningPorts: () => listeningPorts(io),
+    packages: CONTAINER_PACKAGES,
+  };
+}
+
+/** The ports of all processes that share the pod's network. */
+function listeningPorts(io: Io): ListeningPort[] {
+  return [...io.processes()]
+    .filter(({ ip }) => ip === io.ip)
+    .flatMap(({ id, ports }) => {
+      const numbers = [...ports].map((key) => Number(key.slice(key.lastIndexOf(':') + 1)));
+      return [...new Set(numbers)]
+        .sort((a, b) => a - b)
+        .map((port) => {
+          const isLocal = [...ports].every((key) => !key.endsWith(`:${port}`) || key.endsWith(`@127.0.0.1:${port}`));
+          return { address: isLocal ? '127.0.0.1' : '0.0.0.0', port, process: id === io.self ? undefined : id };
+        });
+    });
+}
+
+/** The memory that a machine's system and its running containers use. */
+export function usedMemoryBytes(disk: ContainerdDisk | undefined): number {
+  const running = [...(disk?.containers.values() ?? [])].filter(({ state }) => state === 'CONTAINER_RUNNING');
+  return running.reduce((sum, { memoryBytes }) => sum + memoryBytes, SYSTEM_BYTES);
+}

@@ -1,0 +1,97 @@
+/** Files of a container's image, below those written since. */
+
+import { type ImageConfig, lookUpImage } from '../../containerd/images.ts';
+import type { ContainerContext } from '../container-run.ts';
+import { imageNameAt, imageOf } from './container-image.ts';
+import { isKernelDirectory, kernelFile, kernelNames } from './kernel-files.ts';
+
+const DIRECTORIES: ReadonlySet<string> = new Set([
+  '/', '/bin', '/dev', '/dev/pts', '/dev/shm', '/etc', '/home', '/lib', '/mnt', '/opt', '/proc', '/proc/self', '/proc/sys', '/root', '/run', '/sbin',
+  '/srv', '/sys', '/sys/fs', '/tmp', '/usr', '/usr/bin', '/usr/sbin', '/usr/share', '/usr/local', '/usr/local/bin', '/var', '/var/log', '/var/run',
+  '/var/lib', '/var/spool', '/var/tmp', '/var/www', '/var/cache',
+]); // biome-ignore format: a list of names reads best as running text
+
+/** Directories that distributions have, but busybox's own image lacks. */
+const DISTRIBUTION = ['/mnt', '/opt', '/run', '/sbin', '/srv'];
+
+/** Directories of each image (a cache). */
+const above = new WeakMap<object, ReadonlySet<string>>();
+
+function directoriesOf({ files }: ImageConfig): ReadonlySet<string> {
+  let directories = above.get(files);
+  if (directories === undefined) {
+    const found = new Set(DIRECTORIES);
+    if (files['/etc/os-release'] === undefined) for (const path of DISTRIBUTION) found.delete(path);
+    for (const path of Object.keys(files))
+      for (let end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1))
+        found.add(path.slice(0, end));
+    directories = found;
+    above.set(files, directories);
+  }
+  return directories;
+}
+
+/** The root directory that holds a path: the container's own, or that of another process, below `/proc/PID/root`. */
+interface Place {
+  /** Empty for the container's own. */
+  readonly root: string;
+  /** The path below the root directory. */
+  readonly path: string;
+  /** Undefined for the files of the node. */
+  readonly image: ImageConfig | undefined;
+}
+
+function placeOf(run: ContainerContext, path: string): Place {
+  const [root] = /^\/proc\/\d+\/root(?=\/|$)/.exec(path) ?? [];
+  if (root === undefined) return { root: '', path, image: imageOf(run) };
+  const found = lookUpImage(imageNameAt(run, run.io.sourceOf(root)) ?? '', run.io.published());
+  return { root, path: path.slice(root.length) || '/', image: found.ok ? found.image : undefined };
+}
+
+export function isImageDirectory(run: ContainerContext, path: string): boolean {
+  const place = placeOf(run, path);
+  if (place.root === '' && isKernelDirectory(run, path)) return true;
+  return place.image !== undefined && directoriesOf(place.image).has(place.path) && !isCovered(run, place);
+}
+
+/** A volume hides the image's files below its mount point. */
+function isCovered({ io }: ContainerContext, { root, path }: Place): boolean {
+  return !io.sourceOf(root + path).startsWith(io.sourceOf(root || '/').replace(/\/$/, ''));
+}
+
+export function imageFile(
+  run: ContainerContext,
+  path: string,
+): { readonly text: string; readonly mode: number } | undefined {
+  const place = placeOf(run, path);
+  if (place.root === '') {
+    const own = kernelFile(run, path);
+    if (own !== undefined) return { text: own, mode: 0o444 };
+    if (path === '/etc/hostname') return { text: `${run.task.vars.get('HOSTNAME') ?? run.io.host}\n`, mode: 0o644 };
+  }
+  const { files = {}, binaries = {} } = place.image ?? {};
+  if (Object.hasOwn(files, place.path) && !isCovered(run, place)) {
+    const file = files[place.path]!;
+    return typeof file === 'string' ? { text: file, mode: 0o644 } : file;
+  }
+  const isBinary = place.path.startsWith('/bin/') && Object.hasOwn(binaries, place.path.slice(5));
+  return isBinary ? { text: '', mode: 0o755 } : undefined;
+}
+
+export function imageNames(run: ContainerContext, directory: string): string[] {
+  const place = placeOf(run, directory);
+  const { image, path: at } = place;
+  if (image === undefined) return [];
+  const names = new Set(at === '/bin' ? Object.keys(image.binaries) : []);
+  const below = at === '/' ? '/' : `${at}/`;
+  const brought = isCovered(run, place) ? [] : [...directoriesOf(image), ...Object.keys(image.files)];
+  for (const path of [...brought, '/etc/hostname', ...DEVICES])
+    if (path.length > below.length && path.startsWith(below) && !path.includes('/', below.length))
+      names.add(path.slice(below.length));
+  if (place.root === '') for (const name of kernelNames(run, at)) names.add(name);
+  return [...names].sort();
+}
+
+const DEVICES = ['full', 'null', 'random', 'stderr', 'stdin', 'stdout', 'tty', 'urandom', 'zero'].map(
+  (name) => `/dev/${name}`,
+);

@@ -1,0 +1,219 @@
+/**
+ * containerd with its CRI plugin: images, sandboxes and containers for the kubelet and crictl.
+ * Containers run under shims, one per pod, so they survive a restart of containerd, which then reads its disk and asks the shims for their state.
+ * Models containerd 2.x internal/cri/server.
+ */
+import { setup } from 'xstate';
+import { CRI_PORT, type CriRequest, type StreamInput } from '../../k8s/api/protocols/cri.ts';
+import type { CallId, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { Piece } from '../../kernel/pipe.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { CNI_DIRECTORY, type CniConfig, readCniConfig } from '../cni/configuration.ts';
+import { log } from './containerd-log.ts';
+import { containerdDisk } from './containerd-state.ts';
+import {
+  cancelStart,
+  recoverContainers,
+  reportStandIn,
+  shimReported,
+  stopTimedOut,
+  taskEnded,
+  taskFailed,
+  taskStarted,
+} from './containers.ts';
+import { answerCri, forgetCall } from './cri-server.ts';
+import { type Attached, attachedOutput, type ExecCall, execDone, execOutput, hangUp, typeInto } from './exec.ts';
+import { pulled } from './pulls.ts';
+import { sandboxStarted, shimDied } from './sandboxes.ts';
+
+export interface ContainerdMemory {
+  /** Shims that have answered since containerd started. */
+  readonly shims: Set<string>;
+  cni: CniConfig;
+  registryBytesPerSecond: number;
+  /** Set by `disabled_plugins = ["cri"]`, the default of the containerd package from Docker. The kubelet needs the plugin. */
+  criDisabled: boolean;
+  /** Names of the runtimes in its configuration, for RuntimeClasses. */
+  runtimes: readonly string[];
+  /** Container → StartContainer call that waits for it. */
+  readonly starts: Map<string, CallId>;
+  /** Container → StopContainer calls that wait for its exit. */
+  readonly stops: Map<string, CallId[]>;
+  /** Container → end of its grace period, in virtual microseconds. */
+  readonly stopDeadlines: Map<string, number>;
+  /** Sandbox → RunPodSandbox call that waits for its network. */
+  readonly sandboxStarts: Map<string, CallId>;
+  /** Sandbox → StopPodSandbox calls that wait until its containers have exited. */
+  readonly sandboxStops: Map<string, CallId[]>;
+  /** Image → PullImage calls that wait for it. */
+  readonly pulls: Map<string, CallId[]>;
+  readonly execs: Map<number, ExecCall>;
+  /** Attach calls with their container. */
+  readonly attached: Map<CallId, Attached>;
+  readonly watchers: CallId[];
+  nextExec: number;
+}
+
+export type ShimTask = {
+  readonly container: string;
+  readonly process: string;
+  readonly running: boolean;
+  readonly exitCode: number;
+  readonly oomKilled: boolean;
+  readonly finishedAtMs: number;
+};
+
+type ContainerdEvent =
+  | { type: 'REQUEST'; call: CallId; body: CriRequest }
+  | { type: 'CANCELLED'; call: CallId }
+  | { type: 'INPUT'; call: CallId; item: StreamInput }
+  | { type: 'SHIM_TASKS'; sandbox: string; tasks: readonly ShimTask[] }
+  | { type: 'TASK_STARTED'; container: string; process: string }
+  | { type: 'TASK_FAILED'; container: string; error: string }
+  | { type: 'TASK_EXIT'; container: string; exitCode: number; oomKilled: boolean; finishedAtMs: number }
+  | { type: 'EXEC_OUTPUT'; id: number; pieces: readonly Piece[] }
+  | { type: 'TERMINAL_OUTPUT'; container: string; pieces: readonly Piece[] }
+  | { type: 'EXEC_DONE'; id: number; exitCode: number }
+  | { type: 'SANDBOX_NETWORK'; sandbox: string }
+  | { type: 'PULLED'; image: string }
+  | { type: 'STAND_IN'; container: string; message: string }
+  | { type: 'STOP_TIMEOUT'; container: string }
+  | { type: 'TASK_MEMORY'; container: string; bytes: number }
+  | { type: 'EXITED'; process: string }
+  | { type: 'FILE_CHANGED'; path: string }
+  | { type: 'SIGTERM' };
+
+export const containerdMachine = setup({
+  types: {} as { context: Context<ContainerdMemory, Io>; events: ContainerdEvent },
+  actions: {
+    load: ({ context: { me, io } }) => load(me, io),
+    recover: ({ context: { me, io } }) => recoverContainers(me, io),
+    serve: ({ context: { io } }) => {
+      io.listen(CRI_PORT, { ip: '127.0.0.1' });
+      log(io, 'info', 'containerd successfully booted in 0.300000s');
+    },
+  },
+}).createMachine({
+  id: 'containerd',
+  context: givenByKernel,
+  initial: 'starting',
+  on: {
+    SHIM_TASKS: { actions: ({ context, event }) => shimReported(context.me, context.io, event.sandbox, event.tasks) },
+    TASK_EXIT: { actions: ({ context, event }) => taskEnded(context.me, context.io, event) },
+    TASK_MEMORY: {
+      actions: ({ context, event }) => {
+        const container = containerdDisk(context.io).containers.get(event.container);
+        if (container !== undefined) container.memoryBytes = event.bytes;
+      },
+    },
+    STOP_TIMEOUT: { actions: ({ context, event }) => stopTimedOut(context.io, event.container) },
+    EXITED: { actions: ({ context, event }) => shimDied(context.me, context.io, event.process) },
+  },
+  states: {
+    starting: { entry: 'load', after: { 300: 'serving' } },
+    serving: {
+      entry: ['recover', 'serve'],
+      on: {
+        REQUEST: { actions: ({ context, event }) => answerCri(context.me, context.io, event.call, event.body) },
+        CANCELLED: {
+          actions: ({ context: { me, io }, event: { call } }) => {
+            forgetCall(me, call);
+            cancelStart(me, io, call);
+            hangUp(me, io, call);
+          },
+        },
+        INPUT: { actions: ({ context, event }) => typeInto(context.me, context.io, event.call, event.item) },
+        TASK_STARTED: {
+          actions: ({ context, event }) => taskStarted(context.me, context.io, event.container, event.process),
+        },
+        TASK_FAILED: {
+          actions: ({ context, event }) => taskFailed(context.me, context.io, event.container, event.error),
+        },
+        EXEC_OUTPUT: { actions: ({ context, event }) => execOutput(context.me, context.io, event.id, event.pieces) },
+        TERMINAL_OUTPUT: {
+          actions: ({ context, event }) => attachedOutput(context.me, context.io, event.container, event.pieces),
+        },
+        EXEC_DONE: { actions: ({ context, event }) => execDone(context.me, context.io, event.id, event.exitCode) },
+        SANDBOX_NETWORK: { actions: ({ context, event }) => sandboxStarted(context.me, context.io, event.sandbox) },
+        PULLED: { actions: ({ context, event }) => pulled(context.me, context.io, event.image) },
+        STAND_IN: {
+          actions: ({ context, event }) => reportStandIn(context.me, context.io, event.container, event.message),
+        },
+        FILE_CHANGED: {
+          actions: ({ context, event }) => reloadCni(context.me, context.io, event.path),
+        },
+      },
+    },
+  },
+});
+
+export const containerdProgram: Program = {
+  name: 'containerd',
+  cpu: { idleMillis: 10, eventUs: 1_000 },
+  machine: containerdMachine,
+  init: (): ContainerdMemory => ({
+    shims: new Set(),
+    cni: { ok: false, error: 'cni plugin not initialized' },
+    registryBytesPerSecond: 50_000_000,
+    criDisabled: false,
+    starts: new Map(),
+    stops: new Map(),
+    stopDeadlines: new Map(),
+    sandboxStarts: new Map(),
+    sandboxStops: new Map(),
+    pulls: new Map(),
+    execs: new Map(),
+    runtimes: [],
+    attached: new Map(),
+    watchers: [],
+    nextExec: 1,
+  }),
+};
+
+function load(me: ContainerdMemory, io: Io): void {
+  log(io, 'info', 'starting containerd version=v2.2.1');
+  const config = io.readFile('/etc/containerd/config.toml') ?? '';
+  const problem = tomlProblem(config);
+  if (problem !== undefined) {
+    io.log(`containerd: failed to load TOML: /etc/containerd/config.toml: ${problem}`);
+    io.exit(1);
+    return;
+  }
+  me.registryBytesPerSecond = Number(/registry_megabytes_per_second\s*=\s*(\d+)/.exec(config)?.[1] ?? 50) * 1_000_000;
+  me.criDisabled =
+    /^\s*disabled_plugins\s*=\s*\[[^\]]*["'](cri|io\.containerd\.(grpc\.v1\.cri|cri\.v1\.runtime))["']/m.test(config);
+  me.runtimes = Array.from(config.matchAll(/runtimes\.["']?([\w-]+)["']?\]/g), ([, name = '']) => name);
+  me.cni = readCniConfig(io);
+  io.watchFiles(CNI_DIRECTORY);
+  for (const sandbox of containerdDisk(io).sandboxes.values())
+    if (sandbox.ready) io.send(sandbox.shim, { type: 'CONNECT' });
+  if (!me.cni.ok)
+    log(
+      io,
+      'error',
+      `failed to load cni during init, please check CRI plugin status before setting up network for pods: ${me.cni.error}`,
+    );
+}
+
+/** @source internal/cri/server/cni_conf_syncer.go */
+function reloadCni(me: ContainerdMemory, io: Io, path: string): void {
+  me.cni = readCniConfig(io);
+  if (me.cni.ok) return;
+  const change = io.readFile(path) === undefined ? 'REMOVE' : 'WRITE';
+  const what = `failed to reload cni configuration after receiving fs change event(${change} "${path}")`;
+  log(io, 'error', `${what}: cni config load failed: ${me.cni.error}`);
+}
+
+/** Finds the first line of TOML that is neither a comment, a table nor a setting. */
+function tomlProblem(text: string): string | undefined {
+  const lines = text.split('\n');
+  for (const [index, line] of lines.entries()) {
+    const trimmed = line.replace(/#.*$/, '').trim();
+    if (trimmed === '' || /^\[\[?[^\]]+\]\]?$/.test(trimmed) || /^("[^"]*"|'[^']*'|[\w.-]+)\s*=\s*\S/.test(trimmed))
+      continue;
+    if (/^[\]"'}]/.test(trimmed)) continue;
+    return `toml: line ${index + 1}: expected newline but got U+${(trimmed.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`;
+  }
+  return undefined;
+}

@@ -1,0 +1,163 @@
+/**
+ * `kubectl port-forward`, after it has found its pod: listens on local ports and forwards each connection to the pod through the API server and
+ * the kubelet. Its output is kept in memory until the shell prints it.
+ * @source staging/src/k8s.io/client-go/tools/portforward/portforward.go
+ */
+import { setup } from 'xstate';
+import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
+import { klogLine } from '../../k8s/client/klog.ts';
+import type { Address, CallId, ClientTls, Io } from '../../kernel/io.ts';
+import type { Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import { giveUp, listenAnywhere, listenOn, say, type TerminalProgram } from './local-listener.ts';
+
+export interface ForwardedPort {
+  /** 0 = any free port. */
+  readonly local: number;
+  readonly remote: number;
+}
+
+export interface ForwardConfig {
+  readonly server: Address;
+  readonly tls?: ClientTls | undefined;
+  /** The request without its body; its path ends in `/portforward`. */
+  readonly request: HttpRequest;
+  readonly addresses: readonly string[];
+  readonly ports: readonly ForwardedPort[];
+  readonly isLogged?: boolean;
+}
+
+interface PortForward extends TerminalProgram {
+  readonly config: ForwardConfig;
+  /** Local port → pod port. */
+  readonly open: Map<number, number>;
+  /** The local client's call → our call to the pod. */
+  readonly connections: Map<CallId, CallId>;
+}
+
+type Ctx = Context<PortForward, Io>;
+
+interface Tag {
+  readonly connection: CallId;
+  readonly local: number;
+}
+
+function ask({ me: { config }, io }: Ctx, body: unknown, tag?: Tag): CallId {
+  const { server, tls, request } = config;
+  return io.request(server, { ...request, body }, { tls, tag, timeoutMs: 0 });
+}
+
+function listen({ me, io }: Ctx): void {
+  const { addresses, ports } = me.config;
+  // IPv6 is not simulated: ::1 follows 127.0.0.1.
+  const own = addresses.filter((address) => !address.includes(':'));
+  for (const { local, remote } of ports) {
+    const port = local === 0 ? listenAnywhere(io, own) : local;
+    if (local !== 0 && !listenOn(io, port, own)) {
+      const errors = addresses.map((address) => {
+        const [protocol, place] = address.includes(':') ? ['tcp6', `[${address}]`] : ['tcp4', address];
+        return `unable to create listener: Error listen ${protocol} ${place}:${port}: bind: address already in use`;
+      });
+      const why = `Listeners failed to create with the following errors: [${errors.join(' ')}]`;
+      say(me, io, `Unable to listen on port ${port}: ${why}`, true);
+      continue;
+    }
+    me.open.set(port, remote);
+    for (const address of addresses)
+      say(me, io, `Forwarding from ${address.includes(':') ? `[${address}]` : address}:${port} -> ${remote}`);
+  }
+  if (me.open.size > 0) return;
+  const wanted = ports.map(({ local, remote }) => `{${local} ${remote}}`).join(' ');
+  me.problem = `unable to listen on any of the requested ports: [${wanted}]`;
+}
+
+function connected(context: Ctx, event: KernelEvent): void {
+  const { me, io } = context;
+  const local = Number(event['port']);
+  const connection = event['call'] as CallId;
+  say(me, io, `Handling connection for ${local}`);
+  const body = { port: me.open.get(local), request: event['body'], isOpen: true };
+  me.connections.set(connection, ask(context, body, { connection, local }));
+}
+
+function answered({ me, io }: Ctx, event: KernelEvent): void {
+  const answer = event['body'] as HttpResponse | undefined;
+  const tag = event['tag'] as Tag | undefined;
+  const isGood = event['ok'] === true && answer?.status === 200;
+  if (tag === undefined) {
+    me.problem = me.open.size > 0 ? 'lost connection to pod' : `error upgrading connection: ${reasonOf(event, answer)}`;
+    return;
+  }
+  const { connection, local } = tag;
+  if (!me.connections.delete(connection)) return;
+  if (isGood) {
+    io.reply(connection, answer.body);
+    return;
+  }
+  io.cancel(connection);
+  const why = `an error occurred forwarding ${local} -> ${me.open.get(local)}: ${reasonOf(event, answer)}`;
+  say(me, io, klogLine(io, 'E', 'portforward.go:522', `"Unhandled Error" err=${JSON.stringify(why)}`), true);
+  me.problem = 'lost connection to pod';
+}
+
+function reasonOf(event: KernelEvent, answer: HttpResponse | undefined): string {
+  if (event['ok'] !== true) return String(event['error']);
+  const body = answer?.body;
+  return typeof body === 'object' && body !== null && 'message' in body ? String(body.message) : String(body);
+}
+
+export const portForwardMachine = setup({
+  types: {} as { context: Ctx; events: KernelEvent },
+  guards: { isOver: ({ context: { me } }) => me.problem !== undefined },
+  actions: {
+    open: ({ context }) => void ask(context, { opens: true, stays: true }),
+    listen: ({ context }) => listen(context),
+    connected: ({ context, event }) => connected(context, event),
+    answered: ({ context, event }) => answered(context, event),
+    hungUp: ({ context: { me, io }, event }) => {
+      const call = me.connections.get(event['call'] as CallId);
+      me.connections.delete(event['call'] as CallId);
+      if (call !== undefined) io.cancel(call);
+    },
+    close: ({ context: { me, io } }) => {
+      for (const port of me.open.keys()) io.unlisten(port);
+      for (const [connection, call] of me.connections) {
+        io.cancel(connection);
+        io.cancel(call);
+      }
+      me.connections.clear();
+      giveUp(me, io);
+    },
+  },
+}).createMachine({
+  id: 'kubectl port-forward',
+  context: givenByKernel,
+  initial: 'opening',
+  states: {
+    opening: {
+      entry: 'open',
+      always: { guard: 'isOver', target: 'over' },
+      on: { STREAM: 'forwarding', REPLY: { actions: 'answered' } },
+    },
+    forwarding: {
+      entry: 'listen',
+      always: { guard: 'isOver', target: 'over' },
+      on: { REQUEST: { actions: 'connected' }, REPLY: { actions: 'answered' }, CANCELLED: { actions: 'hungUp' } },
+    },
+    /** Stays until the shell has printed its output. */
+    over: { entry: 'close' },
+  },
+});
+
+export const portForwardProgram: Program = {
+  name: 'kubectl port-forward',
+  machine: portForwardMachine,
+  init: ({ config }): PortForward => ({
+    config: config as ForwardConfig,
+    said: [],
+    open: new Map(),
+    connections: new Map(),
+    problem: undefined,
+  }),
+};

@@ -1,0 +1,159 @@
+/**
+ * Commands that show and change a host's network: `iptables`, `ip6tables`, `iptables-save`, `iptables-restore`, `nft`, `conntrack`, `ip`, `bridge`, `sysctl`.
+ * Each runs once, prints its output and exits. kube-proxy runs iptables-restore too, with data instead of text as input.
+ */
+import { setup } from 'xstate';
+import type { NetfilterChange } from '../../k8s/api/protocols/netfilter.ts';
+import type { Io } from '../../kernel/io.ts';
+import type { Kernel, Program } from '../../kernel/kernel.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
+import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Process } from '../../kernel/state.ts';
+import { civilTime } from '../../lib/time/time.ts';
+import { networkOfProcess } from '../network/connection-routing.ts';
+import type { HostNetwork } from '../network/host.ts';
+import { bridgeCommand, ipCommand } from '../network/ip-command.ts';
+import { conntrackCommand } from './conntrack-command.ts';
+import type { Netfilter } from './iptables.ts';
+import { type CommandResult, iptables, iptablesSave } from './iptables-command.ts';
+import { applyChange, iptablesRestore, setSysctl } from './iptables-restore.ts';
+import { nft } from './nft/command.ts';
+import { iptablesTables } from './nft/iptables-tables.ts';
+
+interface OneShot {
+  readonly args: readonly string[];
+  readonly stdin: string;
+  readonly change: NetfilterChange | undefined;
+}
+
+type Ctx = Context<OneShot, Io>;
+type Command = (network: HostNetwork, me: OneShot, io: Io) => CommandResult;
+
+/** What ip6tables prints, from the output of the same code for IPv4. */
+function asIp6tables({ stdout, stderr, exitCode }: CommandResult): CommandResult {
+  const convert = (text: string) =>
+    text
+      .replace(/\biptables\b/g, 'ip6tables')
+      .replace(/\bicmp-port-unreachable\b/g, 'icmp6-port-unreachable')
+      .replace(/^(\S+ +\S+ +)-- /gm, '$1   ')
+      .replaceAll('0.0.0.0/0', '::/0     ');
+  return { stdout: convert(stdout), stderr: convert(stderr), exitCode };
+}
+
+/** Run time of `iptables-restore` with few rules. Thousands of rules would take tens of milliseconds. */
+const RESTORE_MS = 8;
+
+function oneShot(name: string, delayMs: number, command: Command): Program {
+  const run = ({ context: { me, io } }: { context: Ctx }) => {
+    const { stdout, stderr, exitCode } = command(networkOfProcess(io), me, io);
+    for (const text of [stdout, stderr])
+      if (text !== '') for (const line of text.replace(/\n$/, '').split('\n')) io.log(line);
+    io.exit(exitCode);
+  };
+  const machine = setup({ types: {} as { context: Ctx; events: KernelEvent }, actions: { run } }).createMachine({
+    id: name,
+    context: givenByKernel,
+    initial: delayMs === 0 ? 'running' : 'starting',
+    states: { starting: { after: { [delayMs]: 'running' } }, running: { entry: 'run' } },
+  });
+  return {
+    name,
+    machine,
+    init: ({ args, config }): OneShot => ({ args, stdin: textOf(config, 'stdin'), change: changeOf(config) }),
+  };
+}
+
+const commands = {
+  iptables: ({ netfilter }: HostNetwork, { args }: OneShot) => iptables(netfilter, args),
+  'iptables-save': ({ netfilter }: HostNetwork, { args }: OneShot, io: Io) =>
+    iptablesSave(netfilter, args, dateText(io.wallMs())),
+  'iptables-restore': (network: HostNetwork, { args, stdin, change }: OneShot) => {
+    if (change === undefined) return iptablesRestore(network.netfilter, args, stdin);
+    const refusal = applyChange(network, change);
+    return {
+      stdout: '',
+      stderr: refusal === undefined ? '' : `iptables-restore: ${refusal}\n`,
+      exitCode: refusal === undefined ? 0 : 1,
+    };
+  },
+  ip6tables: ({ ipv6Netfilter }: HostNetwork, { args }: OneShot) => asIp6tables(iptables(ipv6Netfilter, args, 6)),
+  'ip6tables-save': ({ ipv6Netfilter }: HostNetwork, { args }: OneShot, io: Io) =>
+    asIp6tables(iptablesSave(ipv6Netfilter, args, dateText(io.wallMs()))),
+  'ip6tables-restore': ({ ipv6Netfilter }: HostNetwork, { args, stdin }: OneShot) =>
+    asIp6tables(iptablesRestore(ipv6Netfilter, args, stdin, 6)),
+  conntrack: ({ conntrack }: HostNetwork, { args }: OneShot, io: Io) => conntrackCommand(conntrack, args, io.now),
+  ip: (network: HostNetwork, { args }: OneShot, io: Io) => ipCommand(network, args, io),
+  bridge: (network: HostNetwork, { args }: OneShot) => bridgeCommand(network, args),
+  nft: (network: HostNetwork, { args, stdin, change }: OneShot, io: Io) => {
+    const result = runNft(network.netfilter, args, stdin, io.now);
+    if (change !== undefined) applyChange(network, change);
+    return result;
+  },
+  sysctl: (network: HostNetwork, { args }: OneShot) => sysctl(network, args),
+} satisfies Record<string, Command>;
+
+export type NetworkCommand = keyof typeof commands;
+
+export const networkPrograms: readonly Program[] = Object.entries(commands).map(([name, command]) =>
+  oneShot(name, name === 'iptables-restore' ? RESTORE_MS : 0, command),
+);
+
+/** Runs a command for a user at a terminal, without a process of its own, and returns its output at once. */
+export function runNetworkCommand(
+  kernel: Kernel,
+  terminal: Process,
+  name: NetworkCommand,
+  args: readonly string[],
+  stdin: string,
+): CommandResult {
+  let result: CommandResult = { stdout: '', stderr: '', exitCode: 0 };
+  kernel.as(terminal, (io) => {
+    result = commands[name](networkOfProcess(io), { args, stdin, change: undefined }, io);
+  });
+  return result;
+}
+
+function runNft(netfilter: Netfilter, args: readonly string[], stdin: string, nowUs: number): CommandResult {
+  const host = { ruleset: netfilter.nftables, iptables: iptablesTables(netfilter), nowUs };
+  const { ruleset, foreign, ...result } = nft(host, args, stdin);
+  if (ruleset !== undefined) {
+    for (const name of netfilter.tables.keys()) if (foreign?.has(`ip ${name}`) === false) netfilter.tables.delete(name);
+    netfilter.nftables = ruleset.tables.size === 0 ? undefined : ruleset;
+    netfilter.isPlain = undefined;
+  }
+  return result;
+}
+
+/** Applies the `name=value` arguments. The shell's `sysctl` reads the values itself. */
+function sysctl(network: HostNetwork, args: readonly string[]): CommandResult {
+  for (const word of args.filter((arg) => !arg.startsWith('-'))) {
+    const [name = '', value] = word.split('=').map((part) => part.trim());
+    const key = name.replaceAll('/', '.');
+    if (!network.sysctls.has(key)) return { stdout: '', stderr: `sysctl: unknown key ${key}\n`, exitCode: 1 };
+    if (value !== undefined) setSysctl(network, key, Number(value));
+  }
+  return { stdout: '', stderr: '', exitCode: 0 };
+}
+
+const DAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
+const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
+
+/** In the format of `date`: `Thu Jan  1 09:00:00 2026`. */
+function dateText(wallMs: number): string {
+  const t = civilTime(wallMs);
+  const two = (n: number) => String(n).padStart(2, '0');
+  const day = DAYS[Math.floor(wallMs / 86_400_000) % 7];
+  return `${day} ${MONTHS[t.month - 1]} ${String(t.day).padStart(2)} ${two(t.hour)}:${two(t.minute)}:${two(t.second)} ${t.year}`;
+}
+
+function changeOf(config: unknown): NetfilterChange | undefined {
+  return typeof config === 'object' && config !== null && 'change' in config
+    ? (config as { readonly change: NetfilterChange }).change
+    : undefined;
+}
+
+function textOf(config: unknown, name: string): string {
+  const value =
+    typeof config === 'object' && config !== null ? (config as Readonly<Record<string, unknown>>)[name] : undefined;
+  return typeof value === 'string' ? value : '';
+}

@@ -1,0 +1,182 @@
+/** Implements `KernelHooks.route`: finds the listener of a connection by sending a packet through the simulated network. */
+
+import { NETWORK } from '../../k8s/client/netlink.ts';
+import { NETNS_DISK, type NetworkNamespaces, type PodInterface } from '../../k8s/client/pod-interfaces.ts';
+import type { Io, Protocol } from '../../kernel/io.ts';
+import { hostOf, type Kernel, linuxData, type RouteResult, wallMs } from '../../kernel/kernel.ts';
+import { isCut, isNodePort } from '../../kernel/network/network.ts';
+import { nextFloat } from '../../kernel/random.ts';
+import type { KernelState, Process } from '../../kernel/state.ts';
+import { isIpv6 } from '../../lib/address.ts';
+import type { Netfilter } from '../netfilter/iptables.ts';
+import type { Rule } from '../netfilter/iptables-rule.ts';
+import { onlyJumps } from '../netfilter/nft/ruleset.ts';
+import { freshPort, type HostNetwork, isOwn, newHostNetwork } from './host.ts';
+import { largestMessage, type RouteOutcome, route } from './network.ts';
+import type { NetView } from './packet-path.ts';
+
+/** The network of a host, for code that runs outside of a process. */
+export function networkOf(state: KernelState, name: string): HostNetwork {
+  const host = hostOf(state, name);
+  return linuxData(host, NETWORK, () => newHostNetwork(name, host.ip));
+}
+
+export function networkOfProcess(io: Io): HostNetwork {
+  return io.linux(NETWORK, () => newHostNetwork(io.host, io.ip));
+}
+
+/** The current state of the network as `route` sees it. */
+export function viewOf(state: KernelState): NetView {
+  return {
+    host: (name) => (state.hosts.has(name) ? networkOf(state, name) : undefined),
+    hostByIp: state.hostByIp,
+    arp: (ip) => state.network.arp.get(ip)?.findLast(({ hasEnded, paused }) => !hasEnded && !paused)?.host,
+    nowUs: state.now,
+    random: () => nextFloat(state.random),
+    pod(host, ip) {
+      const found = podsOf(state, host)?.get(ip);
+      return found?.isDetached === true ? undefined : found;
+    },
+    link: (from, to) => {
+      if (state.hosts.get(to)?.powered === false) return 'off';
+      return isCut(state.network, from, to) ? 'cut' : 'up';
+    },
+    listens: (host, ip, port, toPod) => state.listeners.has(listenerKey(state, host, ip, port, toPod)),
+    kernelLog: (host, line) => kernelLog(state, host, line),
+  };
+}
+
+/** For `KernelHooks.route`. */
+export function routeConnection(
+  kernel: Kernel,
+  from: Process,
+  ip: string,
+  port: number,
+  protocol: Protocol = 'tcp',
+  openPort?: number,
+): RouteResult {
+  const { state } = kernel;
+  const direct = directRoute(state, from, ip, port);
+  if (direct !== undefined) return direct;
+  const sourcePort = openPort ?? freshPort(networkOf(state, from.host));
+  const end = simulateConnection(state, from, ip, port, protocol, false, sourcePort);
+  // Pings are answered by the host or pod itself, without a listener.
+  if (protocol === 'icmp' && end.outcome === 'refused')
+    return { to: 'listener', host: end.host, key: '', fromIp: from.ip };
+  const result = resultOf(state, end);
+  return result.to === 'listener' ? { ...result, sourcePort } : result;
+}
+
+/** For `KernelHooks.isFiltered`. */
+export function isFiltered({ state }: Kernel, from: string, to: string): boolean {
+  return !isPlain(networkOf(state, from).netfilter) || !isPlain(networkOf(state, to).netfilter);
+}
+
+/** Opens and closes one connection. @param trace  records every hop, for the packet walk on screen */
+export function simulateConnection(
+  state: KernelState,
+  from: Pick<Process, 'host' | 'ip' | 'ownNetwork'>,
+  ip: string,
+  port: number,
+  protocol: Protocol,
+  trace: boolean,
+  sourcePort?: number,
+): RouteOutcome {
+  const podIp = from.ownNetwork ? from.ip : undefined;
+  const departure = { host: from.host, podIp, protocol, sourcePort, destination: { ip, port } };
+  return route(viewOf(state), departure, { close: true, trace });
+}
+
+/**
+ * Fast path between hosts when netfilter has only the rules of kube-proxy and flannel, which do not affect connections to a host's own address, except
+ * to node ports. Most control-plane traffic takes it.
+ */
+function directRoute(state: KernelState, from: Process, ip: string, port: number): RouteResult | undefined {
+  if (from.ownNetwork || isNodePort(port)) return undefined;
+  const host = state.hostByIp.get(ip);
+  if (host === undefined || isIpv6(ip)) return undefined;
+  const key = `${ip}:${port}`;
+  if (!state.listeners.has(key)) return undefined;
+  if (!isPlain(networkOf(state, from.host).netfilter)) return undefined;
+  if (host !== from.host && !isPlain(networkOf(state, host).netfilter)) return undefined;
+  return { to: 'listener', host, key, fromIp: from.ip };
+}
+
+const HOOKS = ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING'] as const;
+
+function isPlain(netfilter: Netfilter): boolean {
+  netfilter.isPlain ??=
+    (netfilter.nftables === undefined || onlyJumps(netfilter.nftables)) &&
+    [...netfilter.tables.values()].every(({ chains }) =>
+      HOOKS.every((hook) => {
+        const chain = chains.get(hook);
+        return chain === undefined || (chain.policy !== 'DROP' && chain.rules.every(jumpsToKubernetes));
+      }),
+    );
+  return netfilter.isPlain;
+}
+
+function jumpsToKubernetes({ target }: Rule): boolean {
+  return target?.target === 'jump' && /^(FLANNEL|KUBE)-/.test(target.chain);
+}
+
+function resultOf(state: KernelState, end: RouteOutcome): RouteResult {
+  switch (end.outcome) {
+    case 'delivered':
+      return {
+        to: 'listener',
+        host: end.host,
+        key: listenerKey(state, end.host, end.ip, end.port, end.toPod),
+        fromIp: end.source.ip,
+        ...largestMessages(end.sizes),
+      };
+    case 'refused':
+    case 'rejected':
+      return { to: 'refused' };
+    case 'dropped':
+      return { to: 'dropped' };
+    case 'noRoute':
+      return { to: 'unreachable', error: end.why.startsWith('connect: ') ? end.why : 'connect: no route to host' };
+  }
+}
+
+function largestMessages({ there, back }: Extract<RouteOutcome, { outcome: 'delivered' }>['sizes']) {
+  const [request, reply] = [largestMessage(there, back), largestMessage(back, there)];
+  return request === undefined && reply === undefined ? {} : { largest: { request, reply } };
+}
+
+/** A listener on all addresses also accepts connections to the loopback address and those of bridges and tunnels. */
+export function listenerKey(state: KernelState, host: string, ip: string, port: number, toPod: boolean): string {
+  if (toPod) return `${host}/${podsOf(state, host)?.get(ip)?.addresses?.[0] ?? ip}:${port}`;
+  if (isIpv6(ip)) return ipv6ListenerKey(state, host, ip, port);
+  if (ip.startsWith('127.')) return `${host}@127.0.0.1:${port}`;
+  const exact = `${ip}:${port}`;
+  if (state.hostByIp.has(ip) || state.listeners.has(exact) || !isOwn(networkOf(state, host), ip)) return exact;
+  return state.listeners.has(`${host}@127.0.0.1:${port}`) ? `${state.hosts.get(host)?.ip ?? ip}:${port}` : exact;
+}
+
+/** A listener on all addresses is registered with those of IPv4. */
+function ipv6ListenerKey(state: KernelState, host: string, ip: string, port: number): string {
+  const loopback = `${host}@127.0.0.1:${port}`;
+  if (ip === '::1') return loopback;
+  const all = `${state.hosts.get(host)?.ip}:${port}`;
+  return state.listeners.has(all) && state.listeners.has(loopback) ? all : `${ip}:${port}`;
+}
+
+function podsOf(state: KernelState, host: string): ReadonlyMap<string, PodInterface> | undefined {
+  return (state.hosts.get(host)?.disks.get(NETNS_DISK) as NetworkNamespaces | undefined)?.pods;
+}
+
+/** Writes to the kernel log (`dmesg`). Repeated lines are written once. */
+function kernelLog(state: KernelState, host: string, text: string): void {
+  const logs = state.hosts.get(host)?.logs;
+  if (logs === undefined) return;
+  let lines = logs.get('dmesg');
+  if (lines === undefined) {
+    lines = [];
+    logs.set('dmesg', lines);
+  }
+  if (lines.at(-1)?.text === text) return;
+  lines.push({ at: state.now, wallMs: wallMs(state, host), text });
+  if (lines.length > 500) lines.splice(0, lines.length - 400);
+}

@@ -1,0 +1,78 @@
+/** The routing table of a host. The longest matching prefix wins. */
+
+import type { Route } from '../../k8s/client/netlink.ts';
+import { type Ip, isIpv6, networkOf, parseCidr } from '../../lib/address.ts';
+import { ipOf } from './packet.ts';
+
+interface Lookup {
+  /** Longest prefix first. */
+  readonly prefixes: readonly {
+    readonly family: 4 | 6;
+    readonly prefix: number;
+    readonly routes: ReadonlyMap<string, Route>;
+  }[];
+}
+
+const lookups = new WeakMap<readonly Route[], Lookup>();
+
+/** Finds the route to an address. @param routes  must never be changed in place, because its index is cached */
+export function findRoute(routes: readonly Route[], destination: string): Route | undefined {
+  const ip = ipOf(destination);
+  for (const { family, prefix, routes: byNetwork } of lookupOf(routes).prefixes) {
+    if (family !== ip.family) continue;
+    const route = byNetwork.get(networkKey(ip, prefix));
+    if (route !== undefined) return route;
+  }
+  return undefined;
+}
+
+/** Output of `ip route`, or of `ip -6 route`. */
+export function printRoutes(routes: readonly Route[], family: 4 | 6): string {
+  const own = routes.filter(({ to }) => isIpv6(to) === (family === 6));
+  return own.map((route) => `${family === 6 ? printIpv6Route(route) : printRoute(route)}\n`).join('');
+}
+
+function printIpv6Route({ to, via, dev, protocol, isOnLink }: Route): string {
+  const target = to === '::/0' ? 'default' : to.replace(/\/128$/, '');
+  const way = dev === '' ? 'dev lo' : `${via === undefined ? '' : `via ${via} `}dev ${dev}`;
+  const origin = protocol === undefined || protocol === 'boot' ? '' : ` proto ${protocol}`;
+  const metric = protocol === 'kernel' ? 256 : 1024;
+  const onLink = isOnLink === true ? ' onlink' : '';
+  return `${dev === '' ? 'blackhole ' : ''}${target} ${way}${origin} metric ${metric}${onLink} pref medium`;
+}
+
+function printRoute({ to, via, dev, src, protocol, isOnLink }: Route): string {
+  let text = to === '0.0.0.0/0' ? 'default' : to.replace(/\/32$/, '');
+  if (dev === '') text = `blackhole ${text}`;
+  if (via !== undefined) text += ` via ${via}`;
+  if (dev !== '') text += ` dev ${dev}`;
+  if (protocol !== undefined && protocol !== 'boot') text += ` proto ${protocol}`;
+  if (via === undefined && dev !== '') text += ' scope link';
+  if (src !== undefined) text += ` src ${src}`;
+  if (isOnLink === true) text += ' onlink';
+  return `${text} `;
+}
+
+function networkKey(ip: Ip, prefix: number): string {
+  return ip.family === 4
+    ? String(prefix === 0 ? 0 : (ip.words[0]! & (0xffffffff << (32 - prefix))) >>> 0)
+    : networkOf(ip, prefix).join();
+}
+
+function lookupOf(routes: readonly Route[]): Lookup {
+  let lookup = lookups.get(routes);
+  if (lookup !== undefined) return lookup;
+  const byPrefix = new Map<string, { family: 4 | 6; prefix: number; routes: Map<string, Route> }>();
+  for (const route of routes) {
+    const cidr = parseCidr(route.to);
+    if (cidr === undefined) continue;
+    const key = `${cidr.family} ${cidr.prefix}`;
+    const entry = byPrefix.get(key) ?? { family: cidr.family, prefix: cidr.prefix, routes: new Map<string, Route>() };
+    const network = networkKey(cidr, cidr.prefix);
+    if (!entry.routes.has(network)) entry.routes.set(network, route);
+    byPrefix.set(key, entry);
+  }
+  lookup = { prefixes: [...byPrefix.values()].sort((a, b) => b.prefix - a.prefix) };
+  lookups.set(routes, lookup);
+  return lookup;
+}

@@ -1,0 +1,106 @@
+/** Builtins that change variables and parameters: `export`, `readonly`, `unset`, `shift`. */
+
+import { complain } from '../complain.ts';
+import { NO_ITEMS, putItem, setItems } from '../expansion/arrays.ts';
+import { listed } from '../expansion/quoting.ts';
+import { placeOf } from '../expansion/values.ts';
+import {
+  exportVariable,
+  isAssignable,
+  isDeclared,
+  isIdentifier,
+  isReadonly,
+  referred,
+  unsetVariable,
+} from '../expansion/variables.ts';
+import { write } from '../streams.ts';
+import { type Run, ShellError, withName, withoutEntry, withoutName } from '../task.ts';
+import type { Simple } from '../tool.ts';
+import { assignOperand, type Operand, readDeclaration, refuseName, showDeclarations } from './declare.ts';
+
+/** `export` and `readonly` */
+export const exportNames: Simple = (run, args, command) => {
+  const { task } = run;
+  const given = readDeclaration(run, args, command, task.isBash ? 'aAfnp' : 'np');
+  if (given === undefined) return 2;
+  const { on, operands } = given;
+  const isExport = command === 'export';
+  if (operands.length === 0 && task.isBash && !on.includes('f'))
+    showDeclarations(run, isExport ? 'x' : 'r', on.replace(/[^aA]/g, ''));
+  else if (operands.length === 0 && !task.isBash)
+    for (const name of [...(isExport ? task.exported : task.readonlys)].sort())
+      write(run, `${command} ${name}${task.vars.has(name) ? `=${listed(task, task.vars.get(name)!)}` : ''}\n`);
+  const mark = on.includes('f') ? markFunction : markVariable;
+  return operands.map((operand) => mark(run, operand, on, command)).includes(false) ? 1 : 0;
+};
+
+function markVariable(run: Run, operand: Operand, on: string, command: string): boolean {
+  const { task } = run;
+  if (!isIdentifier(operand.name)) return refuseName(run, operand, command);
+  const name = referred(task, operand.name);
+  if (operand.value !== undefined && !assignOperand(run, name, operand, on)) return false;
+  if (command !== 'export') task.readonlys = withName(task.readonlys, name);
+  else if (on.includes('n')) task.exported = withoutName(task.exported, name);
+  else exportVariable(run, name);
+  return true;
+}
+
+function markFunction(run: Run, { text }: Operand, on: string, command: string): boolean {
+  const { task } = run;
+  if (!task.functions.has(text)) complain(run, `${text}: not a function`);
+  else if (command === 'export')
+    task.exported = (on.includes('n') ? withoutName : withName)(task.exported, `${text}()`);
+  return task.functions.has(text);
+}
+
+export const unset: Simple = (run, args, command) => {
+  const given = readDeclaration(run, args, command, 'fnv');
+  if (given === undefined) return 2;
+  const { on, operands } = given;
+  if (run.task.isBash && on.includes('f') && on.includes('v')) {
+    complain(run, 'cannot simultaneously unset a function and a variable');
+    return 1;
+  }
+  return operands.map((operand) => unsetOne(run, operand, on)).includes(false) ? 1 : 0;
+};
+
+function unsetOne(run: Run, operand: Operand, on: string): boolean {
+  const { task } = run;
+  const { text } = operand;
+  const isVariable = !task.isBash || on !== '' || isDeclared(task, text.replace(/\[.*/s, ''));
+  if (on.includes('f') || !isVariable) {
+    task.functions = withoutEntry(task.functions, text);
+    task.exported = withoutName(task.exported, `${text}()`);
+    return true;
+  }
+  if (task.isBash && !isAssignable(text)) return refuseName(run, operand, 'unset');
+  const target = on.includes('n') ? text : referred(task, text) || text;
+  const place = task.isBash && target.endsWith(']') ? placeOf(run, target) : undefined;
+  const name = place?.name ?? target;
+  if (!task.isBash && isReadonly(task, name)) throw new ShellError(`${name}: is read only`, 2, 'unset');
+  let problem: string | undefined;
+  if (isReadonly(task, name)) problem = `${name}: cannot unset: readonly variable`;
+  else if (place === undefined) unsetVariable(run, name);
+  else if (place.key === '') problem = `${target.slice(target.indexOf('['))}: bad array subscript`;
+  else if (task.arrays.get(name)?.isNamed === false && place.all !== undefined) setItems(run, name, NO_ITEMS);
+  else if (task.arrays.has(name)) putItem(run, name, place.key, undefined);
+  else if (place.key === '0') unsetVariable(run, name);
+  else if (isDeclared(task, name)) problem = `${name}: not an array variable`;
+  if (problem !== undefined) complain(run, problem);
+  return problem === undefined;
+}
+
+export const shift: Simple = (run, args, command) => {
+  const { task } = run;
+  const [given = '1', more] = args[0] === '--' ? args.slice(1) : args;
+  if (task.isBash && more !== undefined) throw new ShellError('too many arguments');
+  if (!/^\s*\+?\d+\s*$/.test(given)) {
+    if (!task.isBash) throw new ShellError(`Illegal number: ${given}`, 2, command);
+    complain(run, /^-\d+$/.test(given) ? `${given}: shift count out of range` : `Illegal number: ${given}`);
+    return 1;
+  }
+  const count = Number(given);
+  if (count > task.args.length) return 1;
+  task.args = task.args.slice(count);
+  return 0;
+};

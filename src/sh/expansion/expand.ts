@@ -1,0 +1,59 @@
+/** Expands words to fields, texts and patterns. */
+
+import { MOST_ITEMS, OutOfMemory } from '../memory.ts';
+import type { WordNode } from '../parse/tree.ts';
+import type { Run, Words } from '../task.ts';
+import { Expansion } from './expansion.ts';
+
+/** Expands a word to any number of fields and adds them to `words.fields`. */
+export function expandFields(run: Run, words: Words, word: WordNode): void {
+  const { parts } = word;
+  const first = parts[0];
+  if (parts.length === 1 && first !== undefined) {
+    if (first.type === 'Literal' || first.type === 'SingleQuoted') {
+      words.fields.push(first.value);
+      return;
+    }
+    if (first.type === 'Glob' && first.pattern === '[') {
+      words.fields.push('[');
+      return;
+    }
+  }
+  const expansion = new Expansion(run, words, 'fields');
+  expansion.addWord(word);
+  const { fields } = expansion;
+  for (const field of fields) words.fields.push(field);
+  if (words.fields.length > MOST_ITEMS) throw new OutOfMemory();
+  run.me.burst += fields.length >> 4;
+}
+
+/** Expands a word to one text, without field splitting, as in an assignment. */
+export function expandText(run: Run, words: Words, word: WordNode): string {
+  const first = word.parts[0];
+  if (word.parts.length === 1 && first?.type === 'Literal') return first.value;
+  return expanded(run, words, word, 'text');
+}
+
+export function expandPattern(run: Run, words: Words, word: WordNode): string {
+  return expanded(run, words, word, 'pattern');
+}
+
+/** For `=~`: quoted parts are escaped, so that they match literally. */
+export function expandRegex(run: Run, words: Words, word: WordNode): string {
+  return expanded(run, words, word, 'regex');
+}
+
+function expanded(run: Run, words: Words, word: WordNode, mode: 'text' | 'pattern' | 'regex'): string {
+  const expansion = new Expansion(run, words, mode);
+  for (const part of word.parts) expansion.add(part, false);
+  return expansion.text;
+}
+
+/** Expands several words. Those before a command substitution are not expanded again. */
+export function expandAll(run: Run, words: Words, all: readonly WordNode[]): void {
+  while (words.at < all.length) {
+    expandFields(run, words, all[words.at]!);
+    words.at++;
+    if (words.memo.length > 0) words.memo = [];
+  }
+}

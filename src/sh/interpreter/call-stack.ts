@@ -1,0 +1,21 @@
+/** The running functions and sourced files, as `FUNCNAME`, `BASH_SOURCE` and `BASH_LINENO` show them. */
+import type { Call, Origin, Task } from '../task.ts';
+
+/** The innermost call comes first. */
+export function callStack(task: Task): readonly Call[] {
+  const { frames } = task;
+  const calls: Call[] = [];
+  let { origin } = task;
+  for (let at = frames.length - 1; at >= 0; at--) {
+    const frame = frames[at]!;
+    const inside = origin;
+    if ('origin' in frame) origin = frame.origin ?? origin;
+    if (frame.k !== 'call' && frame.k !== 'source') continue;
+    calls.push({ name: frame.k === 'call' ? frame.name : 'source', file: fileOf(task, inside), line: frame.line ?? 0 });
+  }
+  return [...calls, ...(task.outerCalls ?? (task.isScript ? [{ name: 'main', file: task.name, line: 0 }] : []))];
+}
+
+function fileOf({ isScript, isInteractive, name }: Task, origin: Origin): string {
+  return origin.name || (isScript ? name : isInteractive ? 'main' : 'environment');
+}

@@ -1,0 +1,35 @@
+/** bash's `/dev/tcp/HOST/PORT`: a redirection that connects to a server, used to test ports or to talk to them without other tools. */
+
+import type { Run, Stream, Words } from '../task.ts';
+import { reap, spawn } from './processes.ts';
+
+/** The tool that connects, whether or not the image has `nc`. */
+export const CONNECT = '/dev/tcp';
+
+const PATH = /^\/dev\/tcp\/([^/]+)\/(\d+)$/;
+
+export function isConnection({ task }: Run, path: string): boolean {
+  return task.isBash && PATH.test(path);
+}
+
+/** @returns the connection, an error message, or undefined while it is being opened */
+export function openConnection(run: Run, words: Words, path: string): Stream | string | undefined {
+  const [, host = '', port = ''] = PATH.exec(path) ?? [];
+  const nothing: Stream = { k: 'device', name: 'null' };
+  if (words.connecting === undefined) {
+    const heard: Stream = { k: 'capture', text: '' };
+    const pid = spawn(run, [CONNECT, '-zv', host, port], { files: [nothing, nothing, heard] });
+    words.connecting = { pid, heard };
+    run.task.wait = { k: 'children', pids: [pid] };
+    return undefined;
+  }
+  const { pid, heard } = words.connecting;
+  words.connecting = undefined;
+  if (reap(run, pid) !== 0) return /: ([^:\n]+)\n*$/.exec(heard.text)?.[1] ?? 'Connection refused';
+  const outgoing = { text: '' };
+  const incoming = { text: '' };
+  spawn(run, [CONNECT, host, port], {
+    files: [{ k: 'pipe', pipe: outgoing, end: 'read' }, { k: 'pipe', pipe: incoming, end: 'write' }, nothing],
+  });
+  return { k: 'socket', incoming, outgoing };
+}

@@ -1,0 +1,70 @@
+/** Finds the command that a name stands for: a builtin, or a program of the host. */
+
+import { baseName } from '../../lib/paths.ts';
+import { complain } from '../complain.ts';
+import { readText, stat } from '../files.ts';
+import type { Run } from '../task.ts';
+import type { Tool } from '../tool.ts';
+import { notSimulated } from '../tools/options.ts';
+import { CONNECT } from './connection-file.ts';
+import { spawn } from './processes.ts';
+
+/** Tools that the shells also have as builtins. */
+export const SHELL_TOOLS: ReadonlySet<string> = new Set(['echo', 'printf', 'test', '[', '[[', 'true', 'false', 'kill']);
+
+/** @returns undefined, after the shell's error message, if there is no such command */
+export function findCommand(run: Run, name: string): Tool | undefined {
+  const { builtins, bashBuiltins, tools } = run.commands;
+  const builtin = builtins.get(name) ?? (run.task.isBash ? bashBuiltins.get(name) : undefined);
+  if (builtin !== undefined) return builtin;
+  if (name === 'sh-inside' || name === CONNECT || SHELL_TOOLS.has(name)) return tools.get(name);
+  const program = run.io.findProgram(run, name);
+  if (program === undefined) complain(run, `${name}: not found`);
+  return program;
+}
+
+export function isExecutable(run: Run, path: string): boolean {
+  const info = stat(run, path);
+  return info?.kind === 'file' && (info.mode & 0o111) !== 0;
+}
+
+export function scriptAt(run: Run, path: string): Tool {
+  if (!isExecutable(run, path))
+    return {
+      start(own) {
+        const isDirectory = own.task.isBash && stat(own, path)?.kind === 'directory';
+        complain(own, `${path}: ${isDirectory ? 'Is a directory' : 'Permission denied'}`);
+        return 126;
+      },
+    };
+  const [program = run.task.isBash ? 'bash' : 'sh', ...options] = interpreterOf(readText(run, path) ?? '');
+  const shell = run.commands.tools.get('sh')!;
+  if (/^(sh|ash|bash|dash)$/.test(program))
+    return { start: (own, args) => shell.start(own, [...options, path, ...args], program), go: shell.go! };
+  if (!/^(g?awk|sed|jq)$/.test(program))
+    return { start: (own) => notSimulated(own, `${program}, which ${path} asks for`) };
+  return { start: (own, args) => ({ pid: spawn(own, [program, ...options, path, ...args]) }), go: shell.go! };
+}
+
+/** The program in a script's `#!` line, and its options. Empty if there is no such line. */
+function interpreterOf(script: string): string[] {
+  const [, line = ''] = /^#!(.*)/.exec(script) ?? [];
+  const words = line.split(/\s+/).filter((word) => word !== '');
+  const start = baseName(words[0] ?? '') !== 'env' ? 0 : words[1] === '-S' ? 2 : 1;
+  return words.slice(start).map((word, at) => (at === 0 ? baseName(word) : word));
+}
+
+/** All commands that can be called without a path. */
+export function commandNames(run: Run): string[] {
+  const { task } = run;
+  return [
+    ...run.commands.builtins.keys(),
+    ...run.io.programNames(run),
+    ...task.functions.keys(),
+    ...task.aliases.keys(),
+  ];
+}
+
+export function whereIs(run: Run, name: string): string | undefined {
+  return run.io.whereIs(run, name);
+}

@@ -1,0 +1,85 @@
+/** Handles the signals of a task: a trap runs, or the task ends. */
+import { isFirstProcess } from '../../linux/container/container-process.ts';
+import { runTrap } from '../builtins/traps.ts';
+import { returnToPrompt } from '../session.ts';
+import { write } from '../streams.ts';
+import type { Run, ShellMemory, Task } from '../task.ts';
+import { isReplaced, popFrame } from './frames.ts';
+import { endTask } from './processes.ts';
+import { finishCommand } from './run-command.ts';
+import { signalNumber } from './signals.ts';
+
+/** A shell runs a trap after the current command; only `wait` and `read` are interrupted for it. */
+export function canHandle(task: Task, signal: string): boolean {
+  if (task.wait?.k === 'host') return false;
+  if (signal === 'KILL' || task.wait === undefined) return true;
+  const trap = task.traps.get(signal);
+  if (trap === undefined) return true;
+  const frame = task.frames.at(-1);
+  return frame?.k === 'command' && (frame.tool === 'wait' || frame.tool === 'read');
+}
+
+function isProtected({ first, config }: ShellMemory, { pid }: Task): boolean {
+  return pid === first && isFirstProcess(config);
+}
+
+const HARMLESS: ReadonlySet<string> = new Set(['CHLD', 'CONT', 'WINCH', 'URG']);
+
+/** Whether a signal is waiting that ends the task. */
+export function isDoomed({ signals, traps }: Task): boolean {
+  return signals.some((signal) => signal === 'KILL' || !(traps.has(signal) || HARMLESS.has(signal)));
+}
+
+function interruptTool(run: Run): void {
+  const frame = run.task.frames.at(-1);
+  if (frame?.k === 'command' && frame.state !== undefined)
+    run.commands.tools.get(frame.tool)?.interrupt?.(run, frame.state);
+}
+
+/** @returns whether a signal has ended the task */
+export function handleSignals(run: Run): boolean {
+  const { me, task } = run;
+  for (const signal of task.signals.splice(0)) {
+    if (!canHandle(task, signal)) {
+      task.signals.push(signal);
+      continue;
+    }
+    const trap = task.traps.get(signal);
+    if (signal === 'INT' && trap === undefined) interruptTool(run);
+    if (task.isInteractive && signal === 'INT') {
+      returnToPrompt(run, 130);
+      write(run, '\n', 2);
+      if (trap !== undefined && trap !== '') runTrap(run, trap);
+      continue;
+    }
+    if (task.isInteractive && (signal === 'TERM' || signal === 'QUIT')) continue;
+    if (trap !== undefined && signal !== 'KILL') {
+      if (trap === '') continue;
+      const frame = task.frames.at(-1);
+      if (task.wait !== undefined && frame?.k === 'command') {
+        task.status = 128 + signalNumber(signal);
+        popFrame(run);
+      }
+      task.wait = undefined;
+      runTrap(run, trap);
+      continue;
+    }
+    if (task.wait?.k === 'process' && isReplaced(task)) {
+      run.io.kill(task.wait.process, signal === 'KILL' ? 'SIGKILL' : signal === 'HUP' ? 'SIGHUP' : 'SIGTERM');
+      continue;
+    }
+    const inner = task.frames.at(-1);
+    if (signal === 'INT' && inner?.k === 'command' && inner.node !== undefined && task.wait !== undefined) {
+      // Ctrl-C ends the foreground command and the shell, unless the shell is the first process of the container.
+      task.wait = undefined;
+      finishCommand(run, inner, 130);
+      if (isProtected(me, task)) continue;
+    }
+    // The kernel protects the first process of a container: signals without a handler have no effect.
+    if (HARMLESS.has(signal) || isProtected(me, task)) continue;
+    endTask(run, 128 + signalNumber(signal));
+    if (me.ended.has(task.pid)) me.killed.set(task.pid, signal);
+    return true;
+  }
+  return false;
+}

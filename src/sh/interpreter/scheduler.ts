@@ -1,0 +1,237 @@
+/** Runs the tasks of a shell in turns until all of them wait, so that pipes stream and loops can be interrupted. No real time passes. */
+
+import { checkLimit, LimitError } from '../../lib/limit.ts';
+import { PatternLimitError } from '../../lib/regex/limit.ts';
+import { isStackOverflow } from '../../lib/stack-overflow.ts';
+import { runTrap } from '../builtins/traps.ts';
+import { isBuiltin } from '../command-names.ts';
+import { complain } from '../complain.ts';
+import { CalculationError } from '../expansion/arithmetic.ts';
+import { expandText } from '../expansion/expand.ts';
+import { Substitution } from '../expansion/expansion.ts';
+import type { Host } from '../host.ts';
+import { OutOfMemory } from '../memory.ts';
+import { returnToPrompt } from '../session.ts';
+import { breakPipe, hasInput, isFull } from '../streams.ts';
+import {
+  type CommandFrame,
+  type Frame,
+  type Run,
+  ShellError,
+  type ShellMemory,
+  type Stream,
+  type Task,
+  Unfinished,
+  withoutEntry,
+} from '../task.ts';
+import type { Commands } from '../tool.ts';
+import { hasPieces } from '../tools/network/http-client.ts';
+import { popFrame } from './frames.ts';
+import { canHandle, handleSignals } from './handle-signals.ts';
+import { runStep } from './interpreter.ts';
+import { hasEnd } from './pipes.ts';
+import { endTask, exitShell, fork } from './processes.ts';
+import { finishCommand } from './run-command.ts';
+
+/** Steps that take no virtual time, so that short commands finish instantly. */
+const FREE_STEPS = 100_000;
+
+/** A process that runs without a pause gets fewer steps in each further second, but at least this many. */
+const FEWEST_STEPS = 1_000;
+
+const SLICE = 500;
+
+const MOST_FRAMES = 5_000;
+
+/**
+ * Runs the tasks until each of them waits.
+ * @param isOver  whether to stop early
+ * @returns       false if it has stopped early
+ */
+export function runTasks(me: ShellMemory, io: Host, commands: Commands, isOver: () => boolean): boolean {
+  for (let hasMoved = true; hasMoved; ) {
+    hasMoved = false;
+    for (const task of me.tasks.values()) {
+      if (!isReady(me, io, task)) continue;
+      hasMoved = true;
+      runTask({ me, io, task, commands, expandText });
+      if (isOver()) return false;
+    }
+    hasMoved ||= endFollowers(me, io);
+  }
+  return true;
+}
+
+/** A command that follows something, and the filters after it, end with their reader: `tail -f log | grep x | head -1`. @returns whether one does */
+function endFollowers(me: ShellMemory, io: Host): boolean {
+  let isReadyAgain = false;
+  for (const task of me.tasks.values()) {
+    const { wait, files } = task;
+    const output = files[1];
+    if (output?.k !== 'pipe') continue;
+    const input = wait?.k === 'input' ? files[wait.fd] : undefined;
+    if (wait?.k === 'file' || (wait?.k === 'sleep' && wait.isEndless) || (input?.k === 'pipe' && input.pipe.isFollowed))
+      output.pipe.isFollowed = true;
+    if (output.pipe.isFollowed !== true || task.traps.has('PIPE') || hasEnd(me, output.pipe, 'read')) continue;
+    if (task.pid === me.first || wait?.k === 'children') continue;
+    breakPipe(task);
+    isReadyAgain ||= isReady(me, io, task);
+  }
+  return isReadyAgain;
+}
+
+/** Whether the process has used up its CPU share of this second. */
+export function mustRest({ burst, rests }: ShellMemory): boolean {
+  return burst > Math.max(FEWEST_STEPS, FREE_STEPS / (rests + 1));
+}
+
+function isReady(me: ShellMemory, io: Host, task: Task): boolean {
+  return task.signals.some((signal) => canHandle(task, signal)) || hasHappened(me, io, task);
+}
+
+function hasHappened(me: ShellMemory, io: Host, { wait, files }: Task): boolean {
+  switch (wait?.k) {
+    case undefined:
+      return true;
+    case 'sleep':
+      return wait.until <= io.now;
+    case 'input':
+      return hasInput(me, files[wait.fd]) || (wait.until ?? Number.POSITIVE_INFINITY) <= io.now;
+    case 'turn':
+      return !isFull({ me, io }, files[1]);
+    case 'children': {
+      const hasEnded = (pid: number) => !me.tasks.has(pid);
+      const isOver = wait.isForAny === true ? wait.pids.some(hasEnded) : wait.pids.every(hasEnded);
+      return isOver || (wait.until ?? Number.POSITIVE_INFINITY) <= io.now;
+    }
+    case 'whole':
+      return !hasEnd(me, wait.pipe, 'write');
+    case 'partner': {
+      const other = wait.end === 'read' ? 'write' : 'read';
+      return hasEnd(me, wait.pipe, other) || (wait.pipe.opened?.[other] ?? 0) > wait.seen;
+    }
+    case 'connection':
+      return me.asked.some(({ port }) => port === wait.port);
+    case 'process':
+      return me.exited.has(wait.process);
+    case 'fetch':
+      return wait.fetch.result !== undefined || (hasPieces(wait.fetch) && !isFull({ me, io }, files[1]));
+    case 'question':
+      return wait.question.answer !== undefined;
+    default:
+      return false;
+  }
+}
+
+function runTask(run: Run): void {
+  const { me, io, task } = run;
+  if (task.signals.length > 0 && handleSignals(run)) return;
+  if (!hasHappened(me, io, task)) return;
+  task.wait = undefined;
+  for (let step = 0; step < SLICE; step++) {
+    const frame = task.frames.at(-1);
+    if (frame === undefined) {
+      if (endOrRunTrap(run)) return;
+      continue;
+    }
+    if (isFull(run, task.files[1])) {
+      task.wait = { k: 'turn' };
+      return;
+    }
+    me.burst++;
+    try {
+      checkLimit(task.frames.length, MOST_FRAMES, 'levels of commands inside each other');
+      runStep(run, frame);
+    } catch (error) {
+      failed(run, frame, error);
+    }
+    if (task.wait !== undefined || !me.tasks.has(task.pid) || me.burst > 2 * FREE_STEPS) return;
+    if (task.signals.length > 0 && handleSignals(run)) return;
+  }
+}
+
+/** Handles what a step threw: a command substitution that has to run first, a pipe that is not complete yet, or an error that ends the script. */
+function failed(run: Run, frame: Frame, error: unknown): void {
+  const { task } = run;
+  if (error instanceof Substitution && 'words' in frame) {
+    const capture: Stream = { k: 'capture', text: '' };
+    const child = fork(run, error.script.statements);
+    if (child === undefined) return;
+    child.files = [task.files[0], capture, ...task.files.slice(2)];
+    child.isTested &&= task.isBash;
+    child.depth++;
+    if (!task.shopt.has('inherit_errexit')) child.options = child.options.replace('e', '');
+    frame.words.capture = capture;
+    frame.words.child = child.pid;
+    task.wait = { k: 'children', pids: [child.pid] };
+    return;
+  }
+  if (error instanceof Unfinished) {
+    if (frame.k === 'command' && frame.stage === 'called') frame.stage = 'run';
+    task.wait = { k: 'whole', pipe: error.pipe };
+    return;
+  }
+  // The engine refuses a huge text or a deep recursion that no check has caught.
+  const problem =
+    error instanceof OutOfMemory || isStackOverflow(error) ? run.io.outOfMemory(run) : asShellError(error);
+  if (problem === undefined) return;
+  if (!(problem instanceof ShellError)) throw error;
+  const outer = run.me.tasks.get(task.parent)?.frames.at(-1);
+  if (error instanceof PatternLimitError && outer?.k === 'pipeline' && outer.pids?.includes(task.pid))
+    outer.isRefused = true;
+  const { status, command, message } = problem;
+  complain(run, message, command);
+  if (status === 64 && !(error instanceof PatternLimitError) && isToolOnMachine(run, frame)) {
+    finishCommand(run, frame, status);
+    return;
+  }
+  // `set -e` does not apply to an error in arithmetic.
+  const isStrict = task.options.includes('e');
+  const isMild = task.isBash && status !== 64 && status !== 127 && (!isStrict || error instanceof CalculationError);
+  if (isMild && giveUpLine(run)) return;
+  if (task.isInteractive) returnToPrompt(run, task.isBash && status !== 64 ? 1 : status);
+  else if (!task.isBash || status === 64) exitShell(run, status);
+  else exitShell(run, status === 127 && !task.isScript && !isStrict && task.pid === task.shellPid ? 127 : 1);
+}
+
+/** Such a tool fails alone at a limit, as it does in `notSimulated`. */
+function isToolOnMachine(run: Run, frame: Frame): frame is CommandFrame {
+  const hasStarted = frame.k === 'command' && (frame.stage === 'called' || frame.stage === 'tool');
+  const [name = ''] = hasStarted ? frame.words.fields : [];
+  return hasStarted && run.me.config === undefined && !isBuiltin(run, name) && !run.task.functions.has(name);
+}
+
+function asShellError(error: unknown): unknown {
+  if (error instanceof LimitError) return new ShellError(error.message, 64);
+  return error instanceof CalculationError ? new ShellError(error.message) : error;
+}
+
+/**
+ * After an error other than an unset variable, bash continues with the next line of its script, of the sourced file or of `eval`.
+ * @returns false if there is nothing to continue
+ */
+function giveUpLine(run: Run): boolean {
+  const { task } = run;
+  const base = task.frames.findLastIndex(({ k }) => k === 'eval' || k === 'source') + 1;
+  const frame = task.frames[base];
+  const script = frame?.k === 'list' && (base === 0 || frame.lines !== undefined) ? frame : undefined;
+  if (base === 0 && (script === undefined || task.pid !== task.shellPid)) return false;
+  while (task.frames.length > base + (script === undefined ? 0 : 1)) popFrame(run);
+  task.status = 1;
+  const isPast = (line = 0) => line + task.origin.linesBefore <= task.line;
+  while (script !== undefined && script.at < script.items.length && isPast(script.items[script.at]!.line)) script.at++;
+  return true;
+}
+
+/** Ends the task, or runs its EXIT trap first. @returns whether the task has ended */
+function endOrRunTrap(run: Run): boolean {
+  const { task } = run;
+  const trap = task.traps.get('EXIT');
+  if (trap !== undefined && trap !== '') {
+    task.traps = withoutEntry(task.traps, 'EXIT');
+    runTrap(run, trap, 'EXIT');
+    return false;
+  }
+  endTask(run, task.status);
+  return true;
+}

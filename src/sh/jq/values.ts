@@ -1,0 +1,109 @@
+/** The values of jq, their order, and its errors. */
+
+import { LimitError, moreThan } from '../../lib/limit.ts';
+
+/** A number that is printed as it was read, such as `1.0` or the 64-bit ID of an etcd member. */
+interface NumberLiteral {
+  readonly text: string;
+}
+
+/** Objects are maps, because JavaScript's objects move keys such as "80" to the front. */
+export type JsonObject = Map<string, Value>;
+
+export type Value = null | boolean | number | NumberLiteral | string | Value[] | JsonObject;
+
+/** An error that `try` catches. */
+export class QueryError {
+  readonly value: Value;
+  constructor(value: Value) {
+    this.value = value;
+  }
+}
+
+/** Ends jq with a message and an exit status; `try` does not catch it. */
+export class Halt {
+  readonly message: string;
+  readonly status: number;
+  constructor(message: string, status: number) {
+    this.message = message;
+    this.status = status;
+  }
+}
+
+export function fail(value: Value): never {
+  throw new QueryError(value);
+}
+
+const MOST_ELEMENTS = 5_000_000;
+export const MOST_CHARACTERS = 64 * 1024 * 1024;
+
+/** jq shares its memory with the host, so a value cannot grow without limit. */
+export function checkSize(size: number, most = MOST_ELEMENTS): void {
+  if (size <= most) return;
+  throw most === MOST_CHARACTERS ? new LimitError('more than 64 MiB in jq') : moreThan(most, 'elements in jq');
+}
+
+export function isLiteral(value: Value): value is NumberLiteral {
+  return typeof value === 'object' && value !== null && 'text' in value;
+}
+
+/** Turns a literal into a number, and leaves other values as they are. */
+export function plain(value: Value): Exclude<Value, NumberLiteral> {
+  return isLiteral(value) ? Number(value.text) : value;
+}
+
+export function typeOf(value: Value): string {
+  if (value === null) return 'null';
+  if (Array.isArray(value)) return 'array';
+  return isLiteral(value) ? 'number' : typeof value;
+}
+
+export function isTruthy(value: Value): boolean {
+  return value !== false && value !== null;
+}
+
+export function objectOf(fields: Record<string, Value>): JsonObject {
+  return new Map(Object.entries(fields));
+}
+
+export function sortedKeys(object: JsonObject): string[] {
+  return [...object.keys()].sort(compareText);
+}
+
+/** By code point: a surrogate pair comes after every other character. */
+function compareText(a: string, b: string): number {
+  let at = 0;
+  while (at < a.length && a.charCodeAt(at) === b.charCodeAt(at)) at++;
+  return (a.codePointAt(at) ?? -1) - (b.codePointAt(at) ?? -1);
+}
+
+function compareArrays(left: Value[], right: Value[]): number {
+  let order = 0;
+  for (let at = 0; order === 0 && at < left.length && at < right.length; at++) order = compare(left[at]!, right[at]!);
+  return order || left.length - right.length;
+}
+
+const TYPES = ['null', 'boolean', 'number', 'string', 'array', 'object'];
+
+/** The order of `sort` and `<`: by type first, then by content. */
+export function compare(left: Value, right: Value): number {
+  if (left === right) return 0;
+  const a = plain(left);
+  const b = plain(right);
+  if (typeof a === 'string' && typeof b === 'string') return compareText(a, b);
+  if (typeof a === 'number' && typeof b === 'number') {
+    if (a !== b) return Number.isNaN(a) || a < b ? -1 : 1;
+    // Long integers can differ although they round to the same number
+    return isLiteral(left) && isLiteral(right) && /^[-\d]+$/.test(left.text + right.text)
+      ? Number(BigInt(left.text) - BigInt(right.text))
+      : 0;
+  }
+  if (typeof a === 'boolean' && typeof b === 'boolean') return a ? 1 : -1;
+  if (Array.isArray(a) && Array.isArray(b)) return compareArrays(a, b);
+  if (a instanceof Map && b instanceof Map) {
+    const keys = sortedKeys(a);
+    const valuesOf = (object: JsonObject) => keys.map((key) => object.get(key) ?? null);
+    return compare(keys, sortedKeys(b)) || compare(valuesOf(a), valuesOf(b));
+  }
+  return TYPES.indexOf(typeOf(a)) - TYPES.indexOf(typeOf(b));
+}

@@ -1,0 +1,140 @@
+/** `awk`, as busybox's or as GNU's. */
+import { LimitError } from '../../../lib/limit.ts';
+import { PatternLimitError } from '../../../lib/regex/limit.ts';
+import { environmentOf, hasUtf8Locale } from '../../expansion/variables.ts';
+import { readText } from '../../files.ts';
+import { write } from '../../streams.ts';
+import type { Run } from '../../task.ts';
+import type { Tool } from '../../tool.ts';
+import { hasCoreutils } from '../coreutils.ts';
+import { whyUnreadable } from '../input-file.ts';
+import { type Known, notSimulated, type Options, readOptions, usage } from '../options.ts';
+import { codeOf } from './code.ts';
+import { runAwk } from './machine.ts';
+import { AwkError } from './syntax.ts';
+import { unescapeText } from './tokens.ts';
+import {
+  type Awk,
+  assign,
+  getGlobal,
+  isAssignment,
+  numberOf,
+  type Scope,
+  seen,
+  textOf,
+  type Value,
+  type Values,
+} from './values.ts';
+
+const BUSYBOX: Known = { letters: 'F:v:f:e:', stops: true };
+const GNU: Known = {
+  ...BUSYBOX,
+  long: { assign: 'v', 'field-separator': 'F', file: 'f', source: 'e', 're-interval': '', version: '' },
+};
+
+export const awk: Tool<Awk> = {
+  start(run, args) {
+    const isGnu = hasCoreutils(run);
+    const options = readOptions(run, 'awk', args, isGnu ? GNU : BUSYBOX);
+    if (typeof options === 'number') return options;
+    if (options.has('version')) {
+      write(run, 'GNU Awk 5.2.1, API 3.2\n');
+      return 0;
+    }
+    const wrong = options.all('v').find((pair) => !isAssignment(pair));
+    if (wrong !== undefined)
+      return usage(run, 'awk', isGnu ? `\`${wrong}' argument to \`-v' not in \`var=value' form` : '');
+    const operands = [...options.rest];
+    const text = programOf(run, options, operands, isGnu);
+    if (typeof text === 'number') return text;
+    const state = newAwk(run, text, operands, isGnu);
+    const separator = options.get('F');
+    if (separator !== undefined) state.globals.set('FS', separator === 't' && !isGnu ? '\t' : unescapeText(separator));
+    for (const pair of options.all('v')) assign(state, pair);
+    try {
+      codeOf(state);
+      return state;
+    } catch (error) {
+      if (!(error instanceof AwkError)) return atLimit(run, error);
+      write(run, isGnu ? gnuSyntaxError(error, text, options.get('f')) : `awk: ${error.inBusybox}\n`, 2);
+      return 1;
+    }
+  },
+  go(run, state) {
+    try {
+      return runAwk(run, state);
+    } catch (error) {
+      if (!(error instanceof AwkError)) return atLimit(run, error);
+      write(run, `awk: ${state.isGnu ? `${gnuPlace(state)}fatal: ${error.message}` : error.inBusybox}\n`, 2);
+      return state.isGnu ? 2 : 1;
+    }
+  },
+};
+
+/** The caller's script goes on after awk, unless a pattern was too costly: that must not be mistaken for "no match". */
+function atLimit(run: Run, error: unknown): number {
+  if (error instanceof LimitError && !(error instanceof PatternLimitError)) return notSimulated(run, error.what);
+  throw error;
+}
+
+/** Without `-f` and `-e`, the program is taken from `operands`. @returns the exit status if there is none */
+function programOf(run: Run, options: Options, operands: string[], isGnu: boolean): string | number {
+  const parts: string[] = [];
+  for (const file of options.all('f')) {
+    const why = file === '-' ? undefined : whyUnreadable(run, file);
+    if (why !== undefined) {
+      write(
+        run,
+        `awk: ${isGnu ? `fatal: cannot open source file \`${file}' for reading` : `can't open '${file}'`}: ${why}\n`,
+        2,
+      );
+      return isGnu ? 2 : 1;
+    }
+    parts.push(readText(run, file === '-' ? '/dev/stdin' : file) ?? '');
+  }
+  parts.push(...options.all('e'));
+  return parts.length > 0 ? parts.join('\n') : (operands.shift() ?? usage(run, 'awk'));
+}
+
+function newAwk(run: Run, text: string, operands: readonly string[], isGnu: boolean): Awk {
+  const globals: Scope = new Map<string, Value | Values>([
+    ['FS', ' '], ['OFS', ' '], ['ORS', '\n'], ['RS', '\n'], ['SUBSEP', '\x1c'], ['OFMT', '%.6g'], ['CONVFMT', '%.6g'], ['NR', 0], ['FNR', 0],
+  ]); // biome-ignore format: a table reads best as running text
+  globals.set('ARGC', operands.length + 1);
+  globals.set('ARGV', new Map(['awk', ...operands].map((arg, index) => [String(index), seen(arg)])));
+  globals.set('ENVIRON', new Map([...environmentOf(run.task)].map(([name, value]) => [name, seen(value)])));
+  return {
+    text,
+    isGnu,
+    hasCharacters: isGnu && hasUtf8Locale(run.task),
+    globals,
+    record: '',
+    fields: [],
+    files: [],
+    needsFiles: true,
+    input: undefined,
+    stage: 'BEGIN',
+    at: -1,
+    stack: [],
+    calls: [],
+    loops: [],
+    ranges: [],
+    channels: new Map(),
+    child: 0,
+    status: 0,
+    seed: 1,
+  };
+}
+
+function gnuSyntaxError({ message, line = 1, column }: AwkError, text: string, file = 'cmd. line'): string {
+  const start = `awk: ${file}:${line}: `;
+  if (column === undefined) return `${start}error: ${message}\n`;
+  return `${start}${text.split('\n')[line - 1]}\n${start}${' '.repeat(column)}^ ${message}\n`;
+}
+
+function gnuPlace(state: Awk): string {
+  const line = codeOf(state).lines[state.at - 1];
+  const number = numberOf(getGlobal(state, 'FNR'));
+  const input = number > 0 ? `(FILENAME=${textOf(state, getGlobal(state, 'FILENAME'))} FNR=${number}) ` : '';
+  return line === undefined ? '' : `cmd. line:${line}: ${input}`;
+}

@@ -1,0 +1,192 @@
+/** The network client of all tools: resolves a name with /etc/resolv.conf, sends one request, and records how that ended. It prints nothing. */
+
+import type { AppRequest, AppResponse } from '../../../k8s/api/http.ts';
+import { type ClientTls, ECHO_REPLY } from '../../../kernel/io.ts';
+import { hostsEntry, isAddress, isIpv4, readResolver, searchNames } from '../../../kernel/network/resolver.ts';
+import type { KernelEvent } from '../../../kernel/queue.ts';
+import { joinHostPort } from '../../../lib/address.ts';
+import type { DnsAnswer, DnsType } from '../../../lib/dns.ts';
+import { isRawText, type RawText } from '../../../lib/raw-text.ts';
+import type { Host } from '../../host.ts';
+import { answerOf, type Failure, failureOf, type HttpAnswer, pieceText, urlOf } from './http-messages.ts';
+
+/** A network request in progress. Plain data, saved in session files. */
+export interface Fetch {
+  /** `nslookup` only asks the name server, `getent` only finds the address, and `openssl` only connects. */
+  readonly tool: 'wget' | 'curl' | 'nslookup' | 'getent' | 'nc' | 'ping' | 'openssl';
+  /** The pid of the task that sent the request; the reply contains it too. */
+  readonly tag: number;
+  readonly host: string;
+  /** The host as written in the URL, with its port if there is one. */
+  readonly written: string;
+  readonly port: number;
+  readonly secure: boolean;
+  /** The client's certificate, and which server certificates it accepts. */
+  readonly tls: ClientTls;
+  readonly request: AppRequest | RawText;
+  /** nc: sends nothing, but opens the connection for this tool. */
+  readonly opensFor?: 'nc' | 'telnet';
+  readonly timeoutMs: number;
+  /** The limits that the user has given. Only a host with `web` tells them apart; the others use `timeoutMs`. */
+  readonly limits?: Limits;
+  /** Number of redirects that led here. */
+  readonly redirects: number;
+  /** The type of record to ask for. */
+  question: DnsType;
+  /** Names still to try. */
+  readonly names: string[];
+  nameserver: string;
+  readonly dns?: DnsSettings;
+  /** Number of consecutive DNS queries without an answer. */
+  unanswered?: number;
+  ip: string;
+  /** Further addresses of the name, to try if the connection fails. */
+  others?: readonly string[];
+  readonly startedAt: number;
+  /** When the name was resolved, or the last ping was sent. */
+  sentAt: number;
+  /** The open call. Replies to others are late ones, for a command that was interrupted. */
+  call?: number | undefined;
+  /** The data of a streamed response so far. A tool that `takesPieces` is woken for it, and empties it. */
+  pieces?: string;
+  readonly takesPieces?: boolean;
+  result: Outcome | undefined;
+}
+
+/** 0 for none. */
+export interface Limits {
+  readonly maxTimeMs: number;
+  readonly connectTimeoutMs: number;
+}
+
+export interface DnsSettings {
+  readonly tries: number;
+  readonly port?: number;
+  readonly timeoutMs?: number;
+  /** Asks only for the given type, and accepts any record, such as a CNAME. */
+  readonly isExact?: true;
+}
+
+export type Outcome =
+  /** The answer for the first name that has records, or else for the last name. */
+  | { readonly k: 'lookedUp'; readonly name: string; readonly answer: DnsAnswer }
+  /** No name server has answered. */
+  | { readonly k: 'unanswered'; readonly why: 'timed out' | 'connection refused' | 'unknown server' }
+  | { readonly k: 'found'; readonly name: string }
+  | { readonly k: 'connected'; readonly certificate: string | undefined }
+  | { readonly k: 'echoed'; readonly tripUs: number }
+  | { readonly k: 'answered'; readonly answer: HttpAnswer }
+  /** nc: the reply as it came. */
+  | { readonly k: 'heard'; readonly reply: AppResponse | RawText }
+  | ({ readonly k: 'failed' } & Failure);
+
+/** Address of the Internet's servers, from a range for documentation. */
+const PUBLISHER = '203.0.113.10';
+
+/** Starts a request. `result` is set at once, or later by `continueFetch`. */
+export function startFetch(fetch: Fetch, io: Host): void {
+  const isDownload = isWeb(fetch) && 'method' in fetch.request && fetch.request.method === 'GET';
+  const published = isDownload ? io.web?.published(urlOf({ ...fetch, written: fetch.host })) : undefined;
+  if (published !== undefined) {
+    fetch.ip = PUBLISHER;
+    fetch.result = { k: 'answered', answer: published };
+    return;
+  }
+  const known = fetch.ip || (isAddress(fetch.host) ? fetch.host : hostsEntry(io.readFile, fetch.host));
+  if (known !== undefined && fetch.tool !== 'nslookup') {
+    send(fetch, io, [known], fetch.host);
+    return;
+  }
+  const resolver = readResolver(io.readFile);
+  fetch.nameserver ||= resolver.nameserver;
+  fetch.names.splice(0, fetch.names.length, ...searchNames(fetch.host, resolver));
+  if (fetch.nameserver === '') fetch.result = { k: 'unanswered', why: 'timed out' };
+  else ask(fetch, io);
+}
+
+/** Handles a REPLY, STREAM or CONNECTED event. */
+export function continueFetch(fetch: Fetch, io: Host, event: KernelEvent): void {
+  if (fetch.call !== undefined && event['call'] !== fetch.call) return;
+  if (event.type === 'STREAM') fetch.pieces = (fetch.pieces ?? '') + pieceText(event['item']);
+  else if (fetch.ip === '' && event['ok'] === true) takeAnswer(fetch, io, event['body'] as DnsAnswer);
+  else if (fetch.ip === '') askAgain(fetch, io, String(event['error']));
+  else {
+    const outcome = outcomeOfEvent(fetch, io, event);
+    const isRejected = outcome.k === 'failed' && (outcome.kind === 'refused' || outcome.kind === 'unreachable');
+    if (isRejected && fetch.tool !== 'ping' && fetch.others?.length) send(fetch, io, fetch.others, fetch.host);
+    else fetch.result = outcome;
+  }
+}
+
+export function hasPieces({ pieces = '', takesPieces }: Fetch): boolean {
+  return takesPieces === true && pieces !== '';
+}
+
+export function recordsOf({ answers }: DnsAnswer, wanted: DnsType): string[] {
+  return answers.filter(({ type, data }) => type === wanted && (type !== 'A' || isIpv4(data))).map(({ data }) => data);
+}
+
+const isWeb = ({ tool }: Fetch) => tool === 'curl' || tool === 'wget';
+
+function ask(fetch: Fetch, io: Host): void {
+  const { port = 53, timeoutMs = 5_000 } = fetch.dns ?? {};
+  const question = { name: fetch.names[0] ?? '', type: fetch.question };
+  const options = { tag: fetch.tag, timeoutMs, protocol: 'udp' } as const;
+  fetch.call = io.request(joinHostPort(fetch.nameserver, port), question, options);
+}
+
+function askAgain(fetch: Fetch, io: Host, error: string): void {
+  fetch.unanswered = (fetch.unanswered ?? 0) + 1;
+  if (error.includes('lookup ')) fetch.result = { k: 'unanswered', why: 'unknown server' };
+  else if (error.includes('refused')) fetch.result = { k: 'unanswered', why: 'connection refused' };
+  else if (fetch.unanswered < (fetch.dns?.tries ?? 1)) ask(fetch, io);
+  else fetch.result = { k: 'unanswered', why: 'timed out' };
+}
+
+function takeAnswer(fetch: Fetch, io: Host, answer: DnsAnswer): void {
+  const isExact = fetch.dns?.isExact === true;
+  const records = recordsOf(answer, fetch.question);
+  const isEmpty = isExact ? answer.answers.length === 0 : records.length === 0;
+  const [name = ''] = fetch.names;
+  fetch.unanswered = 0;
+  // A name may have only an IPv6 address.
+  if (isEmpty && !isExact && fetch.question === 'A' && answer.code === 'NOERROR' && io.hasIpv6()) {
+    fetch.question = 'AAAA';
+    ask(fetch, io);
+  } else if (isEmpty && fetch.names.length > 1) {
+    fetch.names.shift();
+    if (fetch.tool !== 'nslookup') fetch.question = 'A';
+    ask(fetch, io);
+  } else if (isEmpty || fetch.tool === 'nslookup') fetch.result = { k: 'lookedUp', name, answer };
+  else send(fetch, io, records, name);
+}
+
+function send(fetch: Fetch, io: Host, [ip = '', ...others]: readonly string[], name: string): void {
+  const { tool, tag, timeoutMs, request, limits } = fetch;
+  const address = joinHostPort(ip, fetch.port);
+  const tls = fetch.secure ? { ...fetch.tls, serverName: fetch.host } : undefined;
+  fetch.ip = ip;
+  fetch.others = others;
+  fetch.sentAt = io.now;
+  fetch.call = undefined;
+  if (tool === 'getent') fetch.result = { k: 'found', name };
+  else if (tool === 'openssl' || fetch.opensFor !== undefined)
+    io.connect(address, { tag, timeoutMs, serverName: fetch.tls.serverName ?? fetch.host });
+  else if (tool === 'ping') fetch.call = io.request(address, undefined, { tag, timeoutMs, protocol: 'icmp' });
+  else if (io.web !== undefined && isWeb(fetch) && 'method' in request)
+    fetch.call = io.web.send(ip, fetch.port, request, { tag, tls, limits });
+  else fetch.call = io.request(address, request, { tag, timeoutMs, ...(tls && { tls }) });
+}
+
+function outcomeOfEvent(fetch: Fetch, io: Host, event: KernelEvent): Outcome {
+  const { error, certificate, tripUs, body } = event;
+  if (error === ECHO_REPLY) return { k: 'echoed', tripUs: typeof tripUs === 'number' ? tripUs : io.now - fetch.sentAt };
+  if (event['ok'] !== true) return { k: 'failed', ...failureOf(String(error)) };
+  if (event.type === 'CONNECTED')
+    return { k: 'connected', certificate: typeof certificate === 'string' ? certificate : undefined };
+  if (!isWeb(fetch)) return { k: 'heard', reply: isRawText(body) ? body : (body as AppResponse) };
+  const answer = io.web === undefined ? answerOf(body) : (body as HttpAnswer);
+  const pieces = fetch.pieces ?? '';
+  fetch.pieces = '';
+  return { k: 'answered', answer: { ...answer, body: pieces + answer.body } };
+}

@@ -1,0 +1,197 @@
+/** `nc`, `telnet` and bash's `/dev/tcp` as clients: they test a port, or send their input to a server and print its answers. */
+
+import type { AppRequest, AppResponse } from '../../../k8s/api/http.ts';
+import { statusText } from '../../../lib/http-status.ts';
+import { isRawText, type RawText } from '../../../lib/raw-text.ts';
+import { read, write } from '../../streams.ts';
+import type { Run, Wait } from '../../task.ts';
+import { INPUT, type Tool } from '../../tool.ts';
+import { hasCoreutils } from '../coreutils.ts';
+import { notSimulated, readOptions, usage } from '../options.ts';
+import { begin, millisecondsOf, outcomeOf } from './fetching.ts';
+import type { Fetch, Outcome } from './http-client.ts';
+import { TCP_CONNECT_TIMEOUT_MS } from './http-messages.ts';
+
+/** The program whose messages are printed. Debian has OpenBSD's nc. */
+type Dialect = 'busybox' | 'openbsd' | 'bash' | 'telnet';
+
+interface Target {
+  readonly host: string;
+  readonly port: number;
+  readonly timeoutMs: number;
+  /** Number of `-v` options. */
+  readonly verbosity: number;
+}
+
+type Probe = Fetch & Target;
+
+interface Conversation extends Target {
+  readonly isTelnet: boolean;
+  readonly connection: number;
+  /** Input that has not been sent yet. */
+  input: string;
+  hasEnded: boolean;
+  isOpen: boolean;
+  fetch: Fetch | undefined;
+}
+
+/** With input, it exchanges data with a server; otherwise it only tests the port. */
+function netcat(dialectOf: (run: Run) => Dialect): Tool<Probe | Conversation> {
+  return {
+    start(run, args) {
+      const options = readOptions(run, 'nc', args, { letters: 'w:znvuq:i:p:ke:s:N4', others: 'lofb6CdUx' });
+      if (typeof options === 'number') return options;
+      if (options.has('e')) return notSimulated(run, 'nc -e without -l');
+      const isBusybox = dialectOf(run) === 'busybox';
+      if (options.has('u') && !isBusybox) return notSimulated(run, 'nc -u');
+      const timeoutMs = options.has('w') ? millisecondsOf(run, 'nc', options.get('w')) : TCP_CONNECT_TIMEOUT_MS;
+      if (timeoutMs === undefined) return 1;
+      const [host, port] = options.rest;
+      if (/^\d+-\d+$/.test(port ?? '') && !isBusybox) return notSimulated(run, 'nc with a range of ports');
+      if (host === undefined || port === undefined || !isPort(port))
+        return usage(run, 'nc', port === undefined ? '' : `bad port '${port}'`);
+      const target = {
+        host,
+        port: Number(port),
+        timeoutMs: timeoutMs || TCP_CONNECT_TIMEOUT_MS,
+        verbosity: options.all('v').length,
+      };
+      const [input] = run.task.files;
+      if (input !== undefined && input.k !== 'device' && !options.has('z'))
+        return startConversation(run, target, false);
+      return begin(run, 'nc', target, { ...target, ...(!isBusybox && { opensFor: 'nc' as const }) });
+    },
+    go(run, state) {
+      if ('isTelnet' in state) return converse(run, state, dialectOf(run));
+      const outcome = outcomeOf(run, state);
+      return outcome === undefined
+        ? { k: 'fetch', fetch: state }
+        : reportOpening(run, dialectOf(run), state, state.ip, outcome);
+    },
+  };
+}
+
+export const ncClient = netcat((run) => (hasCoreutils(run) ? 'openbsd' : 'busybox'));
+export const bashConnection = netcat(() => 'bash');
+
+export const telnet: Tool<Conversation> = {
+  start(run, [host, port = '23']) {
+    if (host === undefined || !isPort(port)) return usage(run, 'telnet');
+    return startConversation(run, { host, port: Number(port), timeoutMs: TCP_CONNECT_TIMEOUT_MS, verbosity: 0 }, true);
+  },
+  go: (run, talk) => converse(run, talk, 'telnet'),
+};
+
+const isPort = (text: string) => /^\d{1,5}$/.test(text) && Number(text) < 65_536;
+
+function startConversation(run: Run, to: Target, isTelnet: boolean): Conversation {
+  return { ...to, isTelnet, connection: run.io.now, input: '', hasEnded: false, isOpen: false, fetch: undefined };
+}
+
+/** A reset connection shows that the port is open. */
+function isAccepted(outcome: Outcome): boolean {
+  if (outcome.k === 'failed') return ['reset', 'closed', 'malformed', 'tls'].includes(outcome.kind);
+  return outcome.k === 'connected' || outcome.k === 'heard';
+}
+
+/** Says whether the connection was opened. @returns the exit status */
+function reportOpening(
+  run: Run,
+  dialect: Dialect,
+  { host, port, verbosity }: Target,
+  ip: string,
+  outcome: Outcome,
+): number {
+  const say = (level: number, text: string, status: number) => {
+    if (verbosity >= level) write(run, `${text}\n`, 2);
+    return status;
+  };
+  const failure = outcome.k === 'failed' ? outcome : undefined;
+  const isLate = failure?.kind === 'timeout' || failure?.kind === 'unconnected';
+  const unknown = 'Name or service not known';
+  if (dialect === 'bash') return isAccepted(outcome) ? 0 : say(0, `connect: ${failure?.text ?? unknown}`, 1);
+  if (dialect === 'openbsd') {
+    const where = host === ip ? host : `${host} (${ip})`;
+    if (isAccepted(outcome)) return say(1, `Connection to ${where} ${port} port [tcp/*] succeeded!`, 0);
+    if (failure === undefined) return say(0, `nc: getaddrinfo for host "${host}" port ${port}: ${unknown}`, 1);
+    const end = isLate ? 'timed out: Operation now in progress' : `failed: ${failure.text}`;
+    return say(1, `nc: connect to ${where} port ${port} (tcp) ${end}`, 1);
+  }
+  if (isAccepted(outcome)) return say(1, `${host} (${ip}:${port}) open`, 0);
+  if (failure === undefined) return say(0, `${dialect === 'telnet' ? dialect : 'nc'}: bad address '${host}'`, 1);
+  const why = isLate ? 'Operation timed out' : failure.text;
+  if (dialect === 'telnet') return say(0, `telnet: can't connect to remote host (${ip}): ${why}`, 1);
+  return say(failure.kind === 'refused' ? 2 : 1, `nc: ${host} (${ip}:${port}): ${why}`, 1);
+}
+
+/** Connects, sends the available input, prints the answer, and continues until the input or the server ends. */
+function converse(run: Run, talk: Conversation, dialect: Dialect): number | Wait {
+  const { timeoutMs } = talk;
+  if (!talk.isOpen) talk.fetch ??= begin(run, 'nc', talk, { timeoutMs, opensFor: talk.isTelnet ? 'telnet' : 'nc' });
+  const { fetch } = talk;
+  if (fetch !== undefined) {
+    const outcome = outcomeOf(run, fetch);
+    if (outcome === undefined) return { k: 'fetch', fetch };
+    talk.fetch = undefined;
+    if (!talk.isOpen || !isAccepted(outcome)) {
+      if (reportOpening(run, dialect, talk, fetch.ip, outcome) !== 0) return 1;
+      if (talk.isTelnet) write(run, `Connected to ${talk.host}\n`);
+      talk.isOpen = true;
+    } else {
+      if (outcome.k !== 'heard') return 0;
+      write(run, answerText(outcome.reply));
+      // A web server closes the connection after its answer, other servers only if told to.
+      if (!isRawText(outcome.reply) || outcome.reply.closes === true) return 0;
+    }
+  }
+  for (let text = talk.hasEnded ? undefined : read(run); text !== null; text = read(run)) {
+    if (text === undefined) {
+      talk.hasEnded = true;
+      break;
+    }
+    talk.input += talk.isTelnet ? text.replace(/\r?\n/g, '\r\n') : text;
+  }
+  const request = nextRequest(talk);
+  if (request === undefined) return talk.hasEnded ? 0 : INPUT;
+  talk.fetch = begin(run, 'nc', talk, { timeoutMs, request });
+  return { k: 'fetch', fetch: talk.fetch };
+}
+
+/** HTTP requests are sent once they are complete; any other input is sent at once as raw text. */
+function nextRequest(talk: Conversation): AppRequest | RawText | undefined {
+  const { input, hasEnded, connection } = talk;
+  if (input === '') return undefined;
+  if (!/^[A-Z]+ \S+ HTTP\/\d/.test(input)) {
+    talk.input = '';
+    return { text: input, connection: hasEnded ? undefined : connection };
+  }
+  const [head = ''] = /^[\s\S]*?\r?\n\r?\n/.exec(input) ?? [];
+  if (head === '') {
+    if (hasEnded) talk.input = '';
+    return undefined;
+  }
+  const [, method = '', path = ''] = /^(\S+) (\S+)/.exec(head) ?? [];
+  const headers = Object.fromEntries(
+    Array.from(head.matchAll(/^([\w-]+):[ \t]*(.*?)\r?$/gm), ([, name, value]) => [name, value]),
+  );
+  const length = Number(Object.entries(headers).find(([name]) => name.toLowerCase() === 'content-length')?.[1] ?? 0);
+  if (input.length < head.length + length && !hasEnded) return undefined;
+  talk.input = input.slice(head.length + length);
+  const written = input.slice(0, head.length + length);
+  return {
+    method,
+    path,
+    headers,
+    ...(length > 0 && { body: input.slice(head.length, head.length + length) }),
+    written,
+  };
+}
+
+/** The answer as it is sent over the network. */
+function answerText(answer: AppResponse | RawText): string {
+  if (isRawText(answer)) return answer.text;
+  if (answer.written !== undefined) return answer.written;
+  const body = typeof answer.body === 'string' ? answer.body : JSON.stringify(answer.body ?? '');
+  const headers = Object.entries({ ...answer.headers, 'Content-Length': String(body.length), Connection: 'close' });
+  return `HTTP/1.1 ${answer.status} ${statusText(answer.status)}\r\n${headers.map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n${body}`;
+}

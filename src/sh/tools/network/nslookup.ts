@@ -1,0 +1,94 @@
+/** busybox's two versions of `nslookup`. */
+
+import { isIpv4 } from '../../../kernel/network/resolver.ts';
+import { reverseName } from '../../../lib/address.ts';
+import type { DnsType } from '../../../lib/dns.ts';
+import { write } from '../../streams.ts';
+import type { Run } from '../../task.ts';
+import type { Tool } from '../../tool.ts';
+import { busyboxVersion, fail, notSimulated, usage } from '../options.ts';
+import { lookupLine } from './dig.ts';
+import { begin, outcomeOf } from './fetching.ts';
+import { type Fetch, type Outcome, recordsOf } from './http-client.ts';
+
+const ask = (run: Run, host: string, question: DnsType, nameserver: string) =>
+  begin(run, 'nslookup', { host }, { question, nameserver });
+
+const recordsIn = (outcome: Outcome, { question }: Fetch) =>
+  outcome.k === 'lookedUp' ? recordsOf(outcome.answer, question) : [];
+
+export const busyboxNslookup: Tool<Fetch> = {
+  start(run, args) {
+    const option = /^-(?:type|query|querytype)=(.*)$/i;
+    const type = args.map((arg) => option.exec(arg)?.[1]?.toUpperCase()).find((one) => one !== undefined) ?? 'A';
+    const unknown = args.find((arg) => arg.startsWith('-') && !option.test(arg));
+    const [host, server] = args.filter((arg) => !arg.startsWith('-'));
+    if (unknown !== undefined) return notSimulated(run, `nslookup ${unknown}`);
+    if (type !== 'A' && type !== 'AAAA' && type !== 'SRV' && type !== 'PTR' && type !== 'CNAME')
+      return notSimulated(run, `nslookup -type=${type.toLowerCase()}`);
+    return host === undefined ? usage(run, 'nslookup') : ask(run, host, type, server ?? '');
+  },
+  go(run, fetch) {
+    const outcome = outcomeOf(run, fetch);
+    if (outcome === undefined) return { k: 'fetch', fetch };
+    if (outcome.k !== 'lookedUp') {
+      write(run, ';; connection timed out; no servers could be reached\n\n');
+      return 1;
+    }
+    const { name, answer } = outcome;
+    const lines = recordsIn(outcome, fetch).map((data) => lookupLine(fetch.question, name, data));
+    const unknown = `** server can't find ${name}: ${answer.code === 'NOERROR' ? 'No answer' : answer.code}\n`;
+    write(run, `Server:\t\t${fetch.nameserver}\nAddress:\t${fetch.nameserver}:53\n\n${lines.join('') || unknown}\n`);
+    return lines.length > 0 ? 0 : 1;
+  },
+};
+
+interface Lookup {
+  readonly host: string;
+  readonly server: string;
+  fetch: Fetch;
+  /** Undefined until the host is resolved. */
+  addresses: readonly string[] | undefined;
+  /** Names of the server, then of each address. */
+  readonly names: string[];
+}
+
+export function hasOldNslookup(run: Run): boolean {
+  return Number(busyboxVersion(run).split('.')[1]) < 29;
+}
+
+/**
+ * That of busybox before 1.29, for scripts and tutorials that use `busybox:1.28`: it also looks up the names of the addresses.
+ * @source busybox 1.28 networking/nslookup.c
+ */
+export const oldNslookup: Tool<Lookup> = {
+  start(run, [host, server = '']) {
+    if (host === undefined) return usage(run, 'nslookup');
+    const fetch = ask(run, host, 'A', server);
+    return { host, server, fetch, addresses: isIpv4(host) ? [host] : undefined, names: [] };
+  },
+  go(run, lookup) {
+    for (;;) {
+      const { host, fetch, names } = lookup;
+      const outcome = outcomeOf(run, fetch);
+      if (outcome === undefined) return { k: 'fetch', fetch };
+      const answers = recordsIn(outcome, fetch);
+      if (lookup.addresses === undefined) lookup.addresses = answers;
+      else names.push((answers[0] ?? '').replace(/\.$/, ''));
+      const next = [fetch.nameserver, ...lookup.addresses][names.length];
+      if (next !== undefined) {
+        lookup.fetch = ask(run, `${reverseName(next)}.`, 'PTR', lookup.server);
+        continue;
+      }
+      write(run, `${hostText('Server:', fetch.nameserver, [fetch.nameserver], names)}\n`);
+      if (lookup.addresses.length === 0) return fail(run, `nslookup: can't resolve '${host}'`);
+      write(run, hostText('Name:', host, lookup.addresses, names.slice(1)));
+      return 0;
+    }
+  },
+};
+
+function hostText(title: string, host: string, addresses: readonly string[], names: readonly string[]): string {
+  const lines = addresses.map((address, i) => `Address ${i + 1}: ${address}${names[i] ? ` ${names[i]}` : ''}\n`);
+  return `${title.padEnd(10)} ${host}\n${lines.join('')}`;
+}

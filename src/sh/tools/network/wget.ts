@@ -1,0 +1,122 @@
+/** busybox's `wget`. */
+import { statusText } from '../../../lib/http-status.ts';
+import { stat } from '../../files.ts';
+import { write, writeText } from '../../streams.ts';
+import type { Run } from '../../task.ts';
+import type { Tool } from '../../tool.ts';
+import { fail, readOptions, usage } from '../options.ts';
+import { ALPINE_WGET_PROBLEM } from '../tls-problems.ts';
+import { begin, millisecondsOf, outcomeOf, rootsOf, withHeaders } from './fetching.ts';
+import type { Fetch } from './http-client.ts';
+import {
+  type Failure,
+  fileNameOf,
+  type HttpAnswer,
+  headOf,
+  parseUrl,
+  redirectOf,
+  TCP_CONNECT_TIMEOUT_MS,
+} from './http-messages.ts';
+
+interface Download extends Fetch {
+  /** Alpine's has a TLS helper, which checks certificates. */
+  readonly wget: 'busybox' | 'alpine';
+  readonly quiet: boolean;
+  /** `-` is standard output. */
+  readonly output: string;
+  /** The output file exists already, which wget only notices when the answer arrives. */
+  readonly existing: boolean;
+  readonly headersToo: boolean;
+  readonly bodyToo: boolean;
+}
+
+const MOST_REDIRECTS = 20;
+
+export const busyboxWget: Tool<Download> = {
+  start(run, args) {
+    const options = readOptions(run, 'wget', args, {
+      letters: 'qcSO:T:t:U:P:Y:n:vp:h:kC:',
+      long: {
+        quiet: 'q', 'output-document': 'O', timeout: 'T', tries: 't', 'user-agent': 'U', spider: 's', 'post-data': 'p', header: 'h', 'no-check-certificate': 'k', 'ca-certificate': 'C',
+        'no-verbose': 'q', 'server-response': 'S', 'directory-prefix': 'P',
+      },
+    }); // biome-ignore format: a table reads best as running text
+    if (typeof options === 'number') return options;
+    const [target] = options.rest;
+    if (target === undefined) return usage(run, 'wget');
+    const timeoutMs = options.has('T') ? millisecondsOf(run, 'wget', options.get('T')) : TCP_CONNECT_TIMEOUT_MS;
+    if (timeoutMs === undefined) return 1;
+    const url = parseUrl(target);
+    if (url === undefined)
+      return fail(run, /:[^/\d]*$/.test(target) ? "wget: bad port ''" : `wget: bad address '${target}'`);
+    const directory = options.has('P') ? `${options.get('P')}/` : '';
+    const output = options.get('O') ?? directory + (fileNameOf(url) || 'index.html');
+    const body = options.get('p');
+    const headers = withHeaders({ Host: url.host, 'User-Agent': options.get('U') ?? 'Wget' }, options.all('h'));
+    const wget = stat(run, '/etc/alpine-release') === undefined ? 'busybox' : 'alpine';
+    const ca = options.has('k') ? undefined : rootsOf(run, options.get('C'));
+    return begin(run, 'wget', url, {
+      wget,
+      tls: { ca, insecureSkipVerify: ca === undefined || wget === 'busybox' },
+      quiet: options.has('q'),
+      output,
+      existing: !options.has('O') && !options.has('s') && stat(run, output) !== undefined,
+      headersToo: options.has('S'),
+      bodyToo: !options.has('s'),
+      timeoutMs,
+      request: { method: body === undefined ? 'GET' : 'POST', path: url.path, headers, body },
+    } as const);
+  },
+  go(run, download) {
+    for (;;) {
+      const outcome = outcomeOf(run, download);
+      if (outcome === undefined) return { k: 'fetch', fetch: download };
+      if (outcome.k === 'failed') return fail(run, problemOf(download, outcome));
+      if (outcome.k !== 'answered') return fail(run, `wget: bad address '${download.written}'`);
+      const next = download.redirects < MOST_REDIRECTS ? redirectOf(download, outcome.answer) : undefined;
+      if (next === undefined) return save(run, download, outcome.answer);
+      const { tls, timeoutMs, redirects } = download;
+      Object.assign(
+        download,
+        begin(run, 'wget', next.url, { tls, timeoutMs, request: next.request, redirects: redirects + 1 }),
+      );
+    }
+  },
+};
+
+function connecting({ wget, secure, tls, quiet, written, ip, port }: Download): string {
+  const isUnchecked = wget === 'busybox' && secure && tls.ca !== undefined;
+  const note = isUnchecked ? 'wget: note: TLS certificate validation not implemented\n' : '';
+  return `${quiet ? '' : `Connecting to ${written} (${ip}:${port})\n`}${note}`;
+}
+
+function problemOf(download: Download, { kind, text }: Failure): string {
+  const isLate = kind === 'timeout' || kind === 'unconnected';
+  if (isLate && download.timeoutMs < 30_000) return 'wget: download timed out';
+  if (kind === 'tls') return connecting(download) + ALPINE_WGET_PROBLEM;
+  if (kind === 'closed' || kind === 'malformed' || kind === 'reset')
+    return `${connecting(download)}wget: error getting response${kind === 'reset' ? `: ${text}` : ''}`;
+  const why = isLate ? 'Operation timed out' : text;
+  return `${connecting(download)}wget: can't connect to remote host (${download.ip}): ${why}`;
+}
+
+function save(run: Run, download: Download, answer: HttpAnswer): number {
+  const { output, quiet, headersToo, bodyToo, existing } = download;
+  const { status, body } = answer;
+  const say = (text: string) => write(run, quiet ? '' : text, 2);
+  write(run, connecting(download) + (headersToo ? headOf(answer).replace(/.*\n/g, '  $&') : ''), 2);
+  if (status >= 400) return fail(run, `wget: server returned error: HTTP/1.1 ${status} ${statusText(status)}`);
+  if (!bodyToo) {
+    say('remote file exists\n');
+    return 0;
+  }
+  if (existing) return fail(run, `wget: can't open '${output}': File exists`);
+  say(output === '-' ? 'writing to stdout\n' : `saving to '${output}'\n`);
+  if (output === '-') write(run, body);
+  const problem = output === '-' ? undefined : writeText(run, output, body);
+  if (problem !== undefined) return fail(run, `wget: can't open '${output}': ${problem}`);
+  const name = output.slice(output.lastIndexOf('/') + 1).slice(0, 20);
+  say(`${name.padEnd(20)} 100% |${'*'.repeat(32)}| ${String(body.length).padStart(5)}  0:00:00 ETA\n`);
+  say(output === '-' ? 'written to stdout\n' : `'${output}' saved\n`);
+  return 0;
+}

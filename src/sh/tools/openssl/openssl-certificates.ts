@@ -1,0 +1,280 @@
+/** The `openssl` commands for keys, signing requests and certificates. All components of the cluster accept their signatures. */
+import {
+  issue,
+  keyIdOf,
+  newKeyId,
+  parseCertificates,
+  parseSigningRequest,
+  privateKeyIdOf,
+  privateKeyPem,
+  publicKeyDer,
+  publicKeyIdsOf,
+  publicKeyPem,
+  type SigningRequest,
+  signingRequestPem,
+  verify,
+} from '../../../k8s/api/certificates/certificate.ts';
+import {
+  certificatePart,
+  modulusText,
+  nameText,
+  pemOf,
+  requestText,
+} from '../../../k8s/api/certificates/certificate-text.ts';
+import { fnv32a } from '../../../k8s/api/hash.ts';
+import { readText } from '../../files.ts';
+import { write } from '../../streams.ts';
+import type { Run } from '../../task.ts';
+import { rootsOf } from '../network/fetching.ts';
+import { fail, notSimulated, type Options } from '../options.ts';
+import { emit, load, type OpensslCall, type OpensslCommand, usageError, withoutIn } from './openssl-call.ts';
+import {
+  extensionsOf,
+  type OpensslConfig,
+  partsOfSubject,
+  readOpensslConfig,
+  settingOf,
+  subjectOf,
+} from './openssl-config.ts';
+
+const DAY_MS = 24 * 3_600_000;
+
+/** Keys and signatures are only names here, so their algorithms, encodings and passwords change nothing. */
+const CRYPTOGRAPHY =
+  'inform: outform: keyform: passin: passout: pkeyopt: sha1 sha256 sha384 sha512 aes128 aes256 des3 traditional quiet verbose';
+const PARTS =
+  'dates startdate enddate subject issuer serial pubkey modulus fingerprint hash subject_hash issuer_hash text ext:';
+
+const makeKey: OpensslCommand = {
+  options: `out: algorithm: pass: name: genkey noout f4 ${CRYPTOGRAPHY}`,
+  act: (call) =>
+    call.command === 'ecparam' && !call.options.has('genkey')
+      ? notSimulated(call.run, 'openssl ecparam without -genkey')
+      : emit(call, privateKeyPem(newKey(call.run))),
+};
+
+const convertKey: OpensslCommand = {
+  options: `in: out: pubin pubout noout modulus check ${CRYPTOGRAPHY}`,
+  readsInput: withoutIn,
+  act(call) {
+    const { run, command, options } = call;
+    const isPublic = options.has('pubin');
+    const what = `${isPublic ? 'public' : 'private'} key`;
+    const text = load(call, what, options.get('in'));
+    if (typeof text === 'number') return text;
+    const key = isPublic ? publicKeyIdsOf(text)[0] : privateKeyIdOf(text);
+    if (key === undefined) return fail(run, `Could not find ${what} from ${options.get('in') ?? '<stdin>'}`);
+    const verdict = command === 'rsa' ? 'RSA key ok\n' : 'Key is valid\n';
+    const shown = (options.has('modulus') ? modulusText(key) : '') + (options.has('check') ? verdict : '');
+    if (options.has('noout')) return emit(call, shown);
+    if (!isPublic && !options.has('pubout')) return emit(call, shown + privateKeyPem(key));
+    return emit(call, shown + (/^der$/i.test(options.get('outform') ?? '') ? publicKeyDer(key) : publicKeyPem(key)));
+  },
+};
+
+const req: OpensslCommand = {
+  options: `in: out: new x509 CA: CAkey: key: newkey: keyout: subj: addext: days: config: section: extensions: reqexts: set_serial: nodes noenc batch utf8 noout text subject modulus verify nameopt: ${CRYPTOGRAPHY}`,
+  readsInput: (options) => !['in', 'new', 'newkey', 'x509', 'key', 'CA'].some(options.has),
+  act: (call) =>
+    call.options.has('in') || !['new', 'newkey', 'x509', 'key', 'CA'].some(call.options.has)
+      ? showRequest(call)
+      : makeRequest(call),
+};
+
+const x509: OpensslCommand = {
+  options: `in: out: noout checkend: nameopt: certopt: ${PARTS} req new subj: force_pubkey: CA: CAkey: CAcreateserial CAserial: set_serial: signkey: key: days: extfile: extensions: copy_extensions: ${CRYPTOGRAPHY}`,
+  readsInput: (options) => withoutIn(options) && !options.has('new'),
+  act(call) {
+    if (!call.options.has('new') && !call.options.has('req')) return showCertificate(call);
+    const request = call.options.has('new') ? newRequest(call) : readRequest(call);
+    return typeof request === 'number' ? request : signRequest(call, request);
+  },
+};
+
+export const CERTIFICATE_COMMANDS: Readonly<Record<string, OpensslCommand>> = {
+  ec: convertKey,
+  ecparam: makeKey,
+  genpkey: makeKey,
+  genrsa: makeKey,
+  pkey: convertKey,
+  req,
+  rsa: convertKey,
+  verify: { options: 'CAfile: untrusted: verbose', readsInput: ({ rest }) => rest.length === 0, act: verifyFiles },
+  x509,
+};
+
+const makesCertificate = (options: Options) => options.has('x509') || options.has('CA');
+
+/** `req -new` creates a signing request, `req -x509` a certificate, which is self-signed without `-CA`. */
+function makeRequest(call: OpensslCall): number {
+  const { run, options } = call;
+  const config = configOf(run, options.get('config'));
+  if (typeof config === 'number') return config;
+  const times = validity(call);
+  if (typeof times === 'number') return times;
+  const settings = config.get(options.get('section') ?? 'req');
+  const named = config.get(settingOf(settings, 'distinguished_name') ?? '');
+  const given = options.get('subj');
+  const subject = given === undefined ? named && subjectOf(named) : subjectOf(partsOfSubject(given));
+  if (subject === undefined)
+    return notSimulated(run, 'questions about the subject; say it with -subj "/O=group/CN=name"');
+  const keyId = options.has('key') ? loadKey(call, 'private key', options.get('key')) : newKey(run);
+  if (typeof keyId === 'number') return keyId;
+  if (!options.has('key') && emit(call, privateKeyPem(keyId), options.get('keyout') ?? 'privkey.pem') !== 0) return 1;
+  const usual = settingOf(settings, makesCertificate(options) ? 'x509_extensions' : 'req_extensions');
+  const section = config.get(options.get('extensions') ?? options.get('reqexts') ?? usual ?? '') ?? [];
+  const added = readOpensslConfig(options.all('addext').join('\n')).get('') ?? [];
+  // A CA certificate by default, as in openssl's own configuration.
+  const { sans, usages, isCa = true } = extensionsOf([...section, ...added], config);
+  const authority = options.has('CA') ? authorityOf(call) : 'self';
+  if (typeof authority === 'number') return authority;
+  const pem = makesCertificate(options)
+    ? issue(authority, { subject, keyId, sans, usages, isCa, ...times })
+    : signingRequestPem({ subject, sans, keyId, ...(usages.length > 0 && { usages }) });
+  return options.has('noout') ? 0 : emit(call, pem);
+}
+
+function showRequest(call: OpensslCall): number {
+  const { run, options } = call;
+  const text = load(call, 'X509 request', options.get('in'));
+  if (typeof text === 'number') return text;
+  const request = parseSigningRequest(text);
+  if (request === undefined) return fail(run, 'Unable to load X509 request');
+  if (options.has('verify')) write(run, 'Certificate request self-signature verify OK\n', 2);
+  const parts = [
+    options.has('text') ? requestText(request) : '',
+    options.has('subject') ? `subject=${nameText(request.subject)}\n` : '',
+    options.has('modulus') ? modulusText(request.keyId) : '',
+    options.has('noout') ? '' : text,
+  ];
+  return emit(call, parts.join(''));
+}
+
+/** `x509 -new` takes the subject and the key from its options. */
+function newRequest(call: OpensslCall): SigningRequest | number {
+  const { run, options } = call;
+  const path = options.get('force_pubkey') ?? options.get('key') ?? options.get('signkey');
+  if (!options.has('subj')) return fail(run, 'The -new option requires a subject to be set using -subj');
+  if (path === undefined) return fail(run, 'The -new option requires using the -key or -force_pubkey option');
+  const text = load(call, 'key', path);
+  if (typeof text === 'number') return text;
+  const keyId = keyIdOf(text);
+  return keyId === undefined
+    ? fail(run, `Could not find key from ${path}`)
+    : { subject: subjectOf([]), sans: [], keyId };
+}
+
+function readRequest(call: OpensslCall): SigningRequest | number {
+  const { run, options } = call;
+  const text = load(call, 'certificate request', options.get('in'));
+  if (typeof text === 'number') return text;
+  return (
+    parseSigningRequest(text) ?? fail(run, `Could not read certificate request from ${options.get('in') ?? '<stdin>'}`)
+  );
+}
+
+/** Signs with a CA, or with the certificate's own key. */
+function signRequest(call: OpensslCall, request: SigningRequest): number {
+  const { run, options } = call;
+  const config = configOf(run, options.get('extfile'));
+  if (typeof config === 'number') return config;
+  const times = validity(call);
+  if (typeof times === 'number') return times;
+  const authority = authorityOf(call);
+  if (typeof authority === 'number') return authority;
+  const section = options.get('extensions') ?? settingOf(config.get(''), 'extensions') ?? '';
+  const { sans, usages, isCa } = extensionsOf(config.get(section) ?? [], config);
+  const copied = options.get('copy_extensions')?.startsWith('copy') === true ? request : undefined;
+  const given = options.get('subj');
+  const certificate = issue(authority, {
+    subject: given === undefined ? request.subject : subjectOf(partsOfSubject(given)),
+    keyId: request.keyId,
+    sans: sans.length > 0 ? sans : (copied?.sans ?? []),
+    usages: usages.length > 0 ? usages : (copied?.usages ?? []),
+    // Without extensions it is a certificate of version 1, which Go accepts as a CA.
+    isCa: isCa ?? (authority === 'self' && options.has('new') && !options.has('extfile')),
+    ...times,
+  });
+  if (options.has('req'))
+    write(run, `Certificate request self-signature ok\nsubject=${nameText(request.subject)}\n`, 2);
+  return printCertificate(call, certificate);
+}
+
+function authorityOf(call: OpensslCall): Parameters<typeof issue>[0] | number {
+  const { run, options } = call;
+  const own = options.has('CA') ? undefined : (options.get('signkey') ?? options.get('key'));
+  if (own !== undefined) return typeof loadKey(call, 'private key', own) === 'number' ? 1 : 'self';
+  if (!options.has('CA')) return fail(run, 'We need a private key to sign with');
+  const certificate = load(call, 'CA certificate', options.get('CA'));
+  if (typeof certificate === 'number') return certificate;
+  const keyId = loadKey(call, 'CA private key', options.get('CAkey') ?? options.get('CA'));
+  if (typeof keyId === 'number') return keyId;
+  if (keyIdOf(certificate) !== keyId) return fail(run, 'CA certificate and CA private key do not match');
+  return { certificate, key: privateKeyPem(keyId) };
+}
+
+function showCertificate(call: OpensslCall): number {
+  const text = load(call, 'certificate', call.options.get('in'));
+  return typeof text === 'number' ? fail(call.run, 'Unable to load certificate') : printCertificate(call, pemOf(text));
+}
+
+function printCertificate(call: OpensslCall, pem: string): number {
+  const { run, options } = call;
+  const [certificate] = parseCertificates(pem);
+  if (certificate === undefined)
+    return fail(run, `Could not read certificate from ${options.get('in') ?? '<stdin>'}\nUnable to load certificate`);
+  const parts = options.inOrder.map(([name, value]) => {
+    if (name === 'sha1' || name === 'sha256') return '';
+    const option = name === 'fingerprint' && options.has('sha256') ? '-sha256' : `-${name}`;
+    return certificatePart(name === 'ext' ? `-ext ${value}` : option, certificate, pem) ?? '';
+  });
+  if (!options.has('checkend')) return emit(call, parts.join('') + (options.has('noout') ? '' : pem));
+  const expires = certificate.notAfter < run.io.wallMs() + Number(options.get('checkend')) * 1_000;
+  return emit(call, `${parts.join('')}Certificate will ${expires ? '' : 'not '}expire\n`) || Number(expires);
+}
+
+function verifyFiles(call: OpensslCall): number {
+  const { run, options } = call;
+  const roots = rootsOf(run, options.get('CAfile'));
+  const intermediates = options.all('untrusted').map((path) => readText(run, path) ?? '');
+  let status = 0;
+  for (const path of options.rest.length === 0 ? [undefined] : options.rest) {
+    const text = load(call, 'certificate file', path);
+    const [certificate] = typeof text === 'number' ? [] : parseCertificates(text);
+    const problem = verify([text, ...intermediates].join('\n'), { roots, nowMs: run.io.wallMs() });
+    if (certificate === undefined) status = fail(run, 'Unable to load certificate file', 2);
+    else if (problem === undefined) write(run, `${path ?? 'stdin'}: OK\n`);
+    else {
+      const [code, why] = problem.includes('expired')
+        ? [10, 'certificate has expired']
+        : [20, 'unable to get local issuer certificate'];
+      write(run, `${nameText(certificate.subject)}\nerror ${code} at 0 depth lookup: ${why}\n`, 2);
+      status = fail(run, `error ${path ?? 'stdin'}: verification failed`, 2);
+    }
+  }
+  return status;
+}
+
+function loadKey(call: OpensslCall, what: string, path: string | undefined): string | number {
+  const text = load(call, what, path);
+  if (typeof text === 'number') return text;
+  return privateKeyIdOf(text) ?? fail(call.run, `Could not find ${what} from ${path}`);
+}
+
+function configOf(run: Run, path: string | undefined): OpensslConfig | number {
+  const text = path === undefined ? '' : readText(run, path);
+  if (text === undefined) return fail(run, `Can't open "${path}" for reading, No such file or directory`);
+  return readOpensslConfig(text);
+}
+
+/** Also depends on the time, because the shell of a machine may start with the same random numbers each time. */
+function newKey({ io }: Run): string {
+  return newKeyId(() => fnv32a(`${io.now}/${io.random()}`) / 2 ** 32);
+}
+
+function validity({ run, command, options }: OpensslCall): { notBefore: number; notAfter: number } | number {
+  const days = options.get('days') ?? '30';
+  if (!/^-?\d{1,6}$/.test(days)) return usageError(run, command, `Can't parse "${days}" as a number`);
+  const notBefore = Math.floor(run.io.wallMs() / 1_000) * 1_000;
+  return { notBefore, notAfter: notBefore + Number(days) * DAY_MS };
+}

@@ -1,0 +1,154 @@
+/** `pgrep`, `pkill`, `pidof` and `killall`: find processes by name, and signal them. */
+import { kill } from '../../builtins/jobs.ts';
+import { nameOfProcess, type ProcessRow, processes, programOf } from '../../interpreter/process-list.ts';
+import { signalName } from '../../interpreter/signals.ts';
+import { write } from '../../streams.ts';
+import type { Run } from '../../task.ts';
+import type { Simple } from '../../tool.ts';
+import { hasCoreutils } from '../coreutils.ts';
+import { fail, type Options, readOptions, usage } from '../options.ts';
+import { RegexError, regexOf } from '../search/regex.ts';
+import { userId } from './accounts.ts';
+
+/** All processes but the caller and the tools that wait for it, such as `sudo`, whose command lines contain the pattern too. */
+function candidates(run: Run): ProcessRow[] {
+  const { me, task } = run;
+  const callers = new Set<number>();
+  for (let one = me.tasks.get(task.pid); one !== undefined && !callers.has(one.pid); one = me.tasks.get(one.parent))
+    callers.add(one.pid);
+  return processes(run).filter(
+    ({ pid, owner, isTool, process }) =>
+      process !== undefined || (pid !== task.pid && (isTool === '' || !callers.has(owner))),
+  );
+}
+
+/** Takes `-9` or `-HUP` out of the arguments. */
+function splitSignal(args: readonly string[]): { readonly signal: string; readonly rest: readonly string[] } {
+  const at = args.findIndex((arg) => /^-(\d+|\w{2,})$/.test(arg) && signalName(arg.slice(1)) !== undefined);
+  return { signal: args[at]?.slice(1) ?? 'TERM', rest: args.filter((_, index) => index !== at) };
+}
+
+function send(run: Run, signal: string, rows: readonly ProcessRow[]): number {
+  return kill(run, ['-s', signal, ...new Set(rows.map(({ owner }) => String(owner)))], 'kill');
+}
+
+const LONG = {
+  full: 'f', exact: 'x', newest: 'n', oldest: 'o', parent: 'P', euid: 'u', uid: 'U', count: 'c', 'ignore-case': 'i', inverse: 'v',
+}; // biome-ignore format: a table reads best as running text
+
+export const pgrep: Simple = (run, args) => {
+  const options = readOptions(run, 'pgrep', args, {
+    letters: 'fxnovlaP:u:U:cid:',
+    long: { ...LONG, 'list-name': 'l', 'list-full': 'a', delimiter: 'd' },
+    status: 2,
+  });
+  if (typeof options === 'number') return options;
+  const found = matching(run, 'pgrep', options);
+  if (typeof found === 'number') return found;
+  const lines = found.map(
+    (row) => `${row.pid}${options.has('a') ? ` ${row.command}` : options.has('l') ? ` ${nameOfProcess(row)}` : ''}`,
+  );
+  if (options.has('c')) write(run, `${found.length}\n`);
+  else if (found.length > 0) write(run, `${lines.join(options.get('d') ?? '\n')}\n`);
+  return found.length > 0 ? 0 : 1;
+};
+
+export const pkill: Simple = (run, args) => {
+  const { signal, rest } = splitSignal(args);
+  const options = readOptions(run, 'pkill', rest, {
+    letters: 'fxnovP:u:U:cie',
+    long: { ...LONG, echo: 'e', signal: '=' },
+    status: 2,
+  });
+  if (typeof options === 'number') return options;
+  const found = matching(run, 'pkill', options);
+  if (typeof found === 'number') return found;
+  if (options.has('e')) for (const row of found) write(run, `${nameOfProcess(row)} killed (pid ${row.pid})\n`);
+  if (options.has('c')) write(run, `${found.length}\n`);
+  return found.length === 0 ? 1 : send(run, options.get('signal') ?? signal, found);
+};
+
+/** @returns the exit status, after an error message, if the criteria are invalid */
+function matching(run: Run, tool: string, options: Options): ProcessRow[] | number {
+  const [pattern, extra] = options.rest;
+  const parents = options.get('P')?.split(',');
+  const user = options.get('u') ?? options.get('U');
+  const users = user?.split(',').map((name) => userId(run, name));
+  if (extra !== undefined && hasCoreutils(run)) return usageError(run, tool, 'only one pattern can be provided');
+  if ((pattern ?? parents ?? users) === undefined) return usageError(run, tool, 'no matching criteria specified');
+  if (users?.includes(undefined)) return fail(run, `${tool}: invalid user name: ${user}`, 2);
+  let regex: RegExp;
+  try {
+    regex = regexOf(options.has('x') ? `^(${pattern ?? '.*'})$` : (pattern ?? ''), true, options.has('i') ? 'i' : '');
+  } catch (error) {
+    if (!(error instanceof RegexError)) throw error;
+    return fail(run, `${tool}: regex error: ${error.problem}`, 2);
+  }
+  const isFull = options.has('f');
+  // busybox also tries the program in the command line, which is not cut to 15 characters.
+  const name = (row: ProcessRow) => (hasCoreutils(run) ? nameOfProcess(row) : programOf(row.command));
+  const fits = (row: ProcessRow) =>
+    regex.test(isFull ? row.command : name(row)) &&
+    parents?.includes(String(row.parent)) !== false &&
+    users?.includes(row.uid) !== false;
+  const found = candidates(run).filter((row) => fits(row) !== options.has('v'));
+  if (found.length === 0 && !isFull && hasCoreutils(run) && /^[^[|]{16}/.test(pattern ?? ''))
+    write(
+      run,
+      `${tool}: pattern that searches for process name longer than 15 characters will result in zero matches\nTry \`${tool} -f' option to match against the complete command line.\n`,
+      2,
+    );
+  return options.has('n') ? found.slice(-1) : options.has('o') ? found.slice(0, 1) : found;
+}
+
+function usageError(run: Run, tool: string, problem: string): number {
+  return hasCoreutils(run)
+    ? fail(run, `${tool}: ${problem}\nTry \`${tool} --help' for more information.`, 2)
+    : usage(run, tool);
+}
+
+function named(run: Run, names: readonly string[]): ProcessRow[] {
+  const wanted = names.map(programOf);
+  return candidates(run).filter(
+    (row) => wanted.includes(programOf(row.command)) || wanted.includes(nameOfProcess(row)),
+  );
+}
+
+export const pidof: Simple = (run, args) => {
+  const options = readOptions(run, 'pidof', args, { letters: 'sqxo:' });
+  if (typeof options === 'number') return options;
+  const omitted = options.all('o').flatMap((list) => list.replace('%PPID', String(run.task.pid)).split(','));
+  const pids = named(run, options.rest)
+    .map(({ pid }) => String(pid))
+    .filter((pid) => !omitted.includes(pid))
+    .reverse();
+  if (pids.length > 0 && !options.has('q')) write(run, `${options.has('s') ? pids[0] : pids.join(' ')}\n`);
+  return pids.length > 0 ? 0 : 1;
+};
+
+export const killall: Simple = (run, args) => {
+  const { signal: given, rest } = splitSignal(args);
+  const unknown = rest.find((arg) => /^-[A-Z]{2}/.test(arg))?.slice(1);
+  if (unknown !== undefined)
+    return fail(
+      run,
+      hasCoreutils(run)
+        ? `${unknown}: unknown signal; killall -l lists signals.`
+        : `killall: bad signal name '${unknown}'`,
+    );
+  const options = readOptions(run, 'killall', rest, {
+    letters: 'qes:',
+    others: 'gIilnoruvwy',
+    long: { quiet: 'q', exact: 'e', signal: 's' },
+  });
+  if (typeof options === 'number') return options;
+  if (options.rest.length === 0) return usage(run, 'killall');
+  let status = 0;
+  for (const name of options.rest) {
+    const found = named(run, [name]);
+    if (found.length === 0 && !options.has('q'))
+      write(run, hasCoreutils(run) ? `${name}: no process found\n` : `killall: ${name}: no process killed\n`, 2);
+    if (found.length === 0 || send(run, options.get('s') ?? given, found) !== 0) status = 1;
+  }
+  return status;
+};

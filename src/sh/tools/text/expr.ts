@@ -1,0 +1,111 @@
+/** `expr` */
+import { write } from '../../streams.ts';
+import { ShellError } from '../../task.ts';
+import type { Simple } from '../../tool.ts';
+import { hasCoreutils } from '../coreutils.ts';
+import { fail, usage } from '../options.ts';
+import { regexOf } from '../search/regex.ts';
+
+const LEVELS: readonly (readonly string[])[] = [
+  ['|'],
+  ['&'],
+  ['=', '==', '!=', '<', '<=', '>', '>='],
+  ['+', '-'],
+  ['*', '/', '%'],
+  [':'],
+];
+
+/** @throws ShellError if the expression is invalid */
+function evaluateWords(args: readonly string[], isGnu: boolean): string {
+  let at = 0;
+  const syntaxError = (detail: string) => new ShellError(isGnu ? `syntax error: ${detail}` : 'syntax error');
+  const level = (depth: number): string => {
+    if (depth === LEVELS.length) return primary();
+    let left = level(depth + 1);
+    while (LEVELS[depth]!.includes(args[at] ?? '')) {
+      const operator = args[at++]!;
+      left = combine(operator, left, level(depth + 1));
+    }
+    return left;
+  };
+  const primary = (): string => {
+    const word = args[at++];
+    if (word === undefined) throw syntaxError(`missing argument after '${args.at(-1)}'`);
+    if (isGnu && word === '+' && at < args.length) return args[at++]!;
+    const next = () => level(LEVELS.length);
+    switch (word) {
+      case '(': {
+        const value = level(0);
+        if (args[at++] !== ')') throw syntaxError(`expecting ')' after '${args[at - 2]}'`);
+        return value;
+      }
+      case 'length':
+        return at < args.length ? String(next().length) : word;
+      case 'match':
+        return combine(':', next(), next());
+      case 'index': {
+        const [text, chars] = [next(), next()];
+        return String([...text].findIndex((char) => chars.includes(char)) + 1);
+      }
+      case 'substr': {
+        const [text, from, length] = [next(), Number(next()), Number(next())];
+        return from >= 1 && length >= 1 ? text.slice(from - 1, from - 1 + length) : '';
+      }
+      case 'quote':
+        return args[at++] ?? '';
+      default:
+        return word;
+    }
+  };
+  const result = level(0);
+  if (at < args.length) throw syntaxError(`unexpected argument '${args[at]}'`);
+  return result;
+}
+
+function combine(operator: string, left: string, right: string): string {
+  const isNumber = (text: string) => /^-?\d+$/.test(text);
+  const isNothing = (text: string) => text === '' || /^-?0+$/.test(text);
+  switch (operator) {
+    case '|':
+      return isNothing(left) ? (right === '' ? '0' : right) : left;
+    case '&':
+      return isNothing(left) || isNothing(right) ? '0' : left;
+    case ':': {
+      const match = regexOf(`^${right.replace(/^\^/, '')}`, false).exec(left);
+      return right.includes('\\(') ? (match?.[1] ?? '') : String(match?.[0].length ?? 0);
+    }
+  }
+  if ('+-*/%'.includes(operator)) {
+    if (!isNumber(left) || !isNumber(right)) throw new ShellError('non-numeric argument');
+    const [a, b] = [BigInt(left), BigInt(right)];
+    if (b === 0n && '/%'.includes(operator)) throw new ShellError('division by zero');
+    return String(
+      operator === '+' ? a + b : operator === '-' ? a - b : operator === '*' ? a * b : operator === '/' ? a / b : a % b,
+    );
+  }
+  const order =
+    isNumber(left) && isNumber(right) ? Number(left) - Number(right) : left < right ? -1 : left > right ? 1 : 0;
+  const holds = {
+    '=': order === 0,
+    '==': order === 0,
+    '!=': order !== 0,
+    '<': order < 0,
+    '<=': order <= 0,
+    '>': order > 0,
+    '>=': order >= 0,
+  };
+  return holds[operator as '='] ? '1' : '0';
+}
+
+export const expr: Simple = (run, args) => {
+  const isGnu = hasCoreutils(run);
+  if (isGnu && args.length === 0) return usage(run, 'expr', '', 2);
+  try {
+    const value = evaluateWords(args[0] === '--' && isGnu ? args.slice(1) : args, isGnu);
+    write(run, `${value}\n`);
+    return value === '' || /^-?0+$/.test(value) ? 1 : 0;
+  } catch (error) {
+    if (!(error instanceof ShellError)) throw error;
+    return fail(run, `expr: ${isGnu ? error.message.replace('non-numeric', 'non-integer') : error.message}`, 2);
+  }
+};

@@ -1,0 +1,172 @@
+/**
+ * `etcdctl` 3.6 and `etcdutl`: finds the command, reads its flags and ETCDCTL_* variables, runs it and returns etcdctl's exit status.
+ * @source etcd:etcdctl/ctlv3/ctl.go, etcd:pkg/cobrautl/error.go
+ */
+import { type CommandIo, INTERRUPTED, notSimulated, type ShellCommand } from '../../command.ts';
+import { CANCELED, openClient } from './client.ts';
+import { commands, type EtcdCommand, GROUPS } from './commands.ts';
+import { EtcdctlError } from './errors.ts';
+import { RESTORE_FLAGS, snapshotRestore, snapshotStatus } from './members.ts';
+import { GLOBAL_FLAGS, type Options, parseOptions } from './options.ts';
+import { hexFields } from './print.ts';
+import { commandUsage, groupUsage } from './usage.ts';
+
+const NOT_SIMULATED = ['completion'];
+const VERSION = 'etcdctl version: 3.6.8\nAPI version: 3.6\n';
+
+export const etcdctl: ShellCommand = {
+  name: 'etcdctl',
+  readsStdin(args) {
+    const { name, rest } = findCommand(args);
+    const isPut = name === 'put' && rest.filter((word) => !word.startsWith('-')).length < 2;
+    return isPut || /^(txn|user)/.test(name) || args.some((word) => /^--(user|interactive)|^-i$/.test(word));
+  },
+  async run(args, io) {
+    const { name, rest } = findCommand(args);
+    const found = commands[name];
+    try {
+      if (found === undefined) return noCommand(name, rest, io);
+      const options = parseOptions(found.flags, rest, io);
+      if (options.is('help')) {
+        io.stdout(commandUsage(found));
+        return 0;
+      }
+      if (name === 'version') {
+        io.stdout(VERSION);
+        return 0;
+      }
+      const isHex = options.is('hex') && options.text('write-out') === 'fields';
+      const shown = isHex ? { ...io, stdout: (text: string) => io.stdout(hexFields(text)) } : io;
+      return (await found.run?.(await openClient(io, options), options, shown)) ?? 0;
+    } catch (error) {
+      if (!(error instanceof EtcdctlError)) throw error;
+      // After Ctrl-C only `lock` and `elect` print an error.
+      if (io.signal.aborted && !(error.message === CANCELED && (name === 'lock' || name === 'elect')))
+        return INTERRUPTED;
+      return failed(error, found, io);
+    }
+  },
+  complete(words) {
+    const word = words.at(-1) ?? '';
+    const before = words.slice(1, -1).filter((each) => !each.startsWith('-'));
+    const names = word.startsWith('--')
+      ? GLOBAL_FLAGS.concat(commands[before.join(' ')]?.flags ?? []).map(({ name }) => `--${name}`)
+      : nextWords(before);
+    return names.filter((each) => each.startsWith(word));
+  },
+};
+
+const utilities: Readonly<Record<string, EtcdCommand & { work(options: Options, io: CommandIo): Promise<number> }>> = {
+  'snapshot status': {
+    usage: 'snapshot status <filename>',
+    about: 'Gets backend snapshot status of a given file',
+    flags: [],
+    work: snapshotStatus,
+  },
+  'snapshot restore': {
+    usage: 'snapshot restore <filename> --data-dir {output dir} [options]',
+    about: 'Restores an etcd member snapshot to an etcd directory',
+    flags: RESTORE_FLAGS,
+    work: snapshotRestore,
+  },
+};
+
+export const etcdutl: ShellCommand = {
+  name: 'etcdutl',
+  on: 'controlPlanes',
+  async run(args, io) {
+    const { name, rest } = splitWords(args);
+    try {
+      if (name === 'version') {
+        io.stdout('etcdutl version: 3.6.8\nAPI version: 3.6\n');
+        return 0;
+      }
+      const found = utilities[name];
+      if (found === undefined) return notSimulated(io, `etcdutl ${name || args.join(' ')}`.trim());
+      const options = parseOptions(found.flags, rest, io);
+      if (!options.is('help')) return await found.work(options, io);
+      io.stdout(commandUsage(found, 'etcdutl'));
+      return 0;
+    } catch (error) {
+      if (!(error instanceof EtcdctlError)) throw error;
+      return failed(error, undefined, io);
+    }
+  },
+};
+
+/** Kubernetes' documentation puts flags before the command; cobra then takes the next word as the flag's value. */
+function splitWords(args: readonly string[]): { readonly name: string; readonly rest: readonly string[] } {
+  const names: string[] = [];
+  const rest: string[] = [];
+  for (let i = 0; i < args.length; i++) {
+    const word = args[i] ?? '';
+    if (names.length === 2) rest.push(word);
+    else if (!word.startsWith('-')) names.push(word);
+    else rest.push(...(word.includes('=') || word === '--help' ? [word] : [word, args[++i] ?? '']));
+  }
+  return { name: names.join(' '), rest };
+}
+
+function failed(error: EtcdctlError, found: EtcdCommand | undefined, io: CommandIo): number {
+  if (error.exitCode === 64 || error.message.startsWith('panic: ')) {
+    io.stderr(`${error.message}\n`);
+    return error.exitCode;
+  }
+  io.stderr(`Error: ${error.message}\n`);
+  if (error.withUsage && found !== undefined) {
+    io.stdout(commandUsage(found));
+    io.stderr(`\nError: ${error.message}\n`);
+  }
+  return error.exitCode;
+}
+
+/** Finds the command; flags may stand before it and between its words. */
+function findCommand(args: readonly string[]): { readonly name: string; readonly rest: readonly string[] } {
+  const names: string[] = [];
+  const rest: string[] = [];
+  for (let i = 0; i < args.length; i++) {
+    const word = args[i] ?? '';
+    if (word === '--' || commands[names.join(' ')] !== undefined) {
+      rest.push(...args.slice(i));
+      break;
+    }
+    if (word.startsWith('-')) {
+      rest.push(word);
+      const spec = GLOBAL_FLAGS.find(({ name, short }) => word === `--${name}` || word === `-${short}`);
+      if (spec !== undefined && spec.kind !== 'switch' && args[i + 1] !== undefined) rest.push(args[++i] ?? '');
+    } else names.push(fullWord(names, word));
+  }
+  return { name: names.join(' '), rest };
+}
+
+/** Expands an abbreviated command, as cobra does: etcd's documentation says `compact` for `compaction`. */
+function fullWord(before: readonly string[], word: string): string {
+  const words = nextWords(before);
+  const matches = words.filter((candidate) => candidate.startsWith(word));
+  return words.includes(word) || matches.length !== 1 ? word : (matches[0] ?? word);
+}
+
+function noCommand(name: string, rest: readonly string[], io: CommandIo): number {
+  const [first = '', second] = name.split(' ');
+  if (NOT_SIMULATED.includes(first)) return notSimulated(io, `etcdctl ${name}`);
+  if (first === '' || first === 'help' || (GROUPS[first] !== undefined && second === undefined)) {
+    void rest;
+    io.stdout(groupUsage(first === 'help' ? '' : first));
+    return 0;
+  }
+  const path = GROUPS[first] !== undefined ? `etcdctl ${first}` : 'etcdctl';
+  const unknown = GROUPS[first] !== undefined ? (second ?? '') : first;
+  const text = `unknown command "${unknown}" for "${path}"`;
+  io.stderr(`Error: ${text}\nRun '${path} --help' for usage.\nError: ${text}\n`);
+  return 1;
+}
+
+function nextWords(before: readonly string[]): string[] {
+  const names = [...Object.keys(commands), ...NOT_SIMULATED];
+  const prefix = before.length === 0 ? '' : `${before.join(' ')} `;
+  return [
+    ...new Set(
+      names.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length).split(' ')[0] ?? ''),
+    ),
+  ].filter((name) => name !== '');
+}

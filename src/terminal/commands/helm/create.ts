@@ -1,0 +1,19 @@
+/** `helm create`: writes the starter chart. */
+
+import { resolvePath } from '../../../k8s/kubectl/paths.ts';
+import { goQuote } from '../../../lib/json-text.ts';
+import { baseName } from '../../../lib/paths.ts';
+import { perform } from '../../perform.ts';
+import { HelmError } from './errors.ts';
+import type { Run } from './run.ts';
+import { starterChart } from './starter-chart.ts';
+
+export async function create(run: Run): Promise<void> {
+  const [path = ''] = run.flags.args;
+  run.out(`Creating ${path}\n`);
+  const name = baseName(path);
+  if (!/^[a-zA-Z0-9._-]+$/.test(name) || name.length > 250)
+    throw new HelmError(`chart name must match the regular expression ${goQuote('^[a-zA-Z0-9._-]+$')}`);
+  for (const [file, content] of starterChart(name))
+    await perform(run.context.fs.writeFile(resolvePath(run.context, `${path}/${file}`), content));
+}

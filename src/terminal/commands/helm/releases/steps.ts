@@ -1,0 +1,63 @@
+/** Steps that install, upgrade, rollback and uninstall share. */
+
+import { HelmError, messageOf } from '../errors.ts';
+import type { Run } from '../run.ts';
+import type { Cluster, Item } from './cluster.ts';
+import { type HookEvent, runHooks } from './hooks.ts';
+import { waitUntil } from './readiness.ts';
+import type { Release } from './release.ts';
+import { Storage, SYSTEM_LABELS } from './storage.ts';
+
+/** `--labels a=b,c=d` */
+export function labelsOf({ flags }: Run): Record<string, string> {
+  const labels = Object.fromEntries(
+    flags.list('labels').map((pair) => [pair.split('=')[0] ?? '', pair.split('=').slice(1).join('=')]),
+  );
+  if (Object.keys(labels).some((name) => SYSTEM_LABELS.includes(name)))
+    throw new HelmError(
+      `user supplied labels contains system reserved label name. System labels: [${SYSTEM_LABELS.join(' ')}]`,
+    );
+  return labels;
+}
+
+/** Whether to wait for objects: `--wait`, or a flag that implies it. */
+export function waitsOf({ flags }: Run): boolean {
+  return flags.text('wait') !== 'hookOnly' || flags.is('rollback-on-failure') || flags.is('atomic');
+}
+
+/** @param prefix  of the error message if a hook fails */
+export async function hooksAt(
+  run: Run,
+  cluster: Cluster,
+  release: Release,
+  event: HookEvent,
+  prefix = '',
+  onServer = release.apply_method === 'ssa',
+): Promise<void> {
+  if (run.flags.is('no-hooks')) return;
+  const storage = new Storage(cluster.session, run.namespace);
+  const options = { timeoutMs: run.timeoutMs, onServer, waits: waitsOf(run), timestamp: () => run.timestamp() };
+  await runHooks(cluster, storage, release, event, options).catch((error: unknown) => {
+    throw new HelmError(prefix + messageOf(error));
+  });
+}
+
+/** Waits for the applied objects if the flags request it. */
+export async function settle(run: Run, cluster: Cluster, items: readonly Item[]): Promise<void> {
+  if (waitsOf(run)) await waitUntil(cluster, items, run.timeoutMs, run.flags.is('wait-for-jobs') ? 'jobs' : 'objects');
+}
+
+/** @throws HelmError if some of the objects exist and do not belong to the release */
+export async function adoptable(run: Run, cluster: Cluster, items: readonly Item[], release: Release, deed: string) {
+  const owner = run.flags.is('take-ownership') ? undefined : release;
+  return cluster.adoptable(items, owner).catch((error: unknown) => {
+    throw new HelmError(`unable to continue with ${deed}: ${messageOf(error)}`);
+  });
+}
+
+export async function succeed(run: Run, storage: Storage, release: Release, description: string): Promise<Release> {
+  release.info.status = 'deployed';
+  release.info.description = run.flags.text('description') || description;
+  await storage.update(release);
+  return release;
+}

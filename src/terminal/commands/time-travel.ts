@@ -1,0 +1,64 @@
+/** `rewind`, `fork` and `share`: go back in time, try something in a copy, and export the session. */
+
+import { quote } from '../bash-text.ts';
+import { fail, type ShellCommand } from '../command.ts';
+import { createGateway } from '../gateway.ts';
+import { ownWords } from '../own-messages.ts';
+import { sessionToText } from '../sessions/session-text.ts';
+import { durationMs } from './clock.ts';
+
+const rewind: ShellCommand = {
+  name: 'rewind',
+  run(args, io) {
+    const ms = durationMs(args.join(''));
+    if (ms === undefined || ms <= 0) return fail(io, 'rewind: expected a duration, for example: rewind 30s', 2);
+    const { world } = io.gateway;
+    const from = world.now;
+    const to = Math.max(0, from - ms * 1_000);
+    world.rewind(to);
+    const seconds = Math.round((from - world.now) / 1_000) / 1_000;
+    io.stdout(`${ownWords(io.memory.language()).wentBack(seconds, elapsed(world.now))}\n`);
+    return 0;
+  },
+};
+
+/** @returns `2:45`, or `1:02:45` from one hour on */
+function elapsed(us: number): string {
+  const seconds = Math.floor(us / 1e6);
+  const parts = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
+  return parts
+    .slice(seconds < 3600 ? 1 : 0)
+    .map((part, index) => String(part).padStart(index === 0 ? 1 : 2, '0'))
+    .join(':');
+}
+
+const fork: ShellCommand = {
+  name: 'fork',
+  async run(args, io) {
+    if (args.length === 0)
+      return fail(
+        io,
+        "usage: fork COMMAND…\nRuns the command in a temporary copy of the cluster, for example: fork 'kubectl delete node node-1; sleep 60; kubectl get pods'",
+        2,
+      );
+    const copy = createGateway(io.gateway.world.fork());
+    const machine = io.memory.open(io.host, io.user, copy);
+    const line = args.length === 1 ? (args[0] ?? '') : args.map(quote).join(' ');
+    const { unattended } = io.memory;
+    const before = unattended.length;
+    const screen = { out: io.stdout, err: io.stderr };
+    const { exitCode } = await machine.runScript(`cd ${quote(io.cwd)}; ${line}`, screen, io.signal);
+    for (const each of unattended.splice(before)) each.hangUp();
+    return exitCode;
+  },
+};
+
+const share: ShellCommand = {
+  name: 'share',
+  async run(_args, io) {
+    io.stdout(`${await sessionToText(io.gateway.world.save(), io.memory.brotli)}\n`);
+    return 0;
+  },
+};
+
+export const timeTravel: readonly ShellCommand[] = [rewind, fork, share];

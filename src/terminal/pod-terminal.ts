@@ -1,0 +1,150 @@
+/** Line-based terminal in a pod, for the simulated laptop: `kubectl exec -it POD -- sh`, `kubectl run -it`. */
+
+import { terminalReader } from '../apps/busybox/busybox.machine.ts';
+import type { Kubectl } from '../apps/kubectl/kubectl.machine.ts';
+import type { World } from '../cluster/world.ts';
+import type { ExecOutput, StreamInput } from '../k8s/api/protocols/cri.ts';
+import type { ApiServer } from '../k8s/apiserver/memory.ts';
+import { passedOnBy } from '../k8s/apiserver/wait.ts';
+import type { KubeletMemory } from '../k8s/kubelet/memory.ts';
+import type { CallId } from '../kernel/io.ts';
+import type { KernelEvent } from '../kernel/queue.ts';
+import type { Process } from '../kernel/state.ts';
+import type { ContainerProcessConfig } from '../linux/container/container-process.ts';
+import type { Terminal } from '../linux/container/terminal.ts';
+import type { ContainerdMemory } from '../linux/containerd/containerd.machine.ts';
+import { CONTAINERD_DISK, type ContainerdDisk } from '../linux/containerd/containerd-state.ts';
+import type { ShellMemory } from '../sh/task.ts';
+import type { Gateway } from './gateway.ts';
+
+export interface PodTerminal {
+  /** Text before the cursor: a shell's prompt or a program's question. */
+  prompt(): string;
+  /** Ctrl-C while only the reading program runs. */
+  interrupt(): Promise<void>;
+  /** Types a line and waits until a program reads input again. @returns the last event if the command has exited */
+  run(line: string, write: (text: string) => void, signal: AbortSignal): Promise<KernelEvent | undefined>;
+}
+
+/** Time that output needs to arrive. */
+const TRAVEL_MS = 10;
+/** Longest wait for the echo of typed text. There is none while a password is typed. */
+const ECHO_US = 100_000;
+const INTERRUPT_US = 1_000_000;
+
+/** @returns `end` if the command exited without reading input */
+export async function openPodTerminal(
+  gateway: Gateway,
+  call: CallId,
+  write: (text: string) => void,
+  signal: AbortSignal,
+): Promise<{ readonly terminal: PodTerminal } | { readonly end: KernelEvent }> {
+  const { world } = gateway;
+  let heard = '';
+  let end: KernelEvent | undefined;
+  world.onAnswer(call, (event) => {
+    if (event.type !== 'STREAM') end = event;
+    else {
+      const item = event['item'] as ExecOutput | string;
+      heard += typeof item === 'string' ? item : 'stdout' in item ? item.stdout : item.stderr;
+    }
+  });
+  const feed = (input: StreamInput) => gateway.inject({ type: 'feed', call, item: input });
+
+  /** Prints complete lines as they arrive; the rest after the last newline is the prompt. */
+  async function follow(echo: string, show: (text: string) => void, given: AbortSignal): Promise<void> {
+    let expected = echo;
+    const began = world.now;
+    const pass = (isAll: boolean) => {
+      if (expected !== '' && heard.length < expected.length && expected.startsWith(heard) && !isAll) return;
+      if (expected !== '' && heard.startsWith(expected)) heard = heard.slice(expected.length);
+      // A password is not echoed; only the newline after it is.
+      else if (expected !== '') heard = heard.replace(/^\n/, '');
+      expected = '';
+      const length = isAll ? heard.length : heard.lastIndexOf('\n') + 1;
+      if (length > 0) show(plain(heard.slice(0, length)));
+      heard = heard.slice(length);
+    };
+    const isOver = () => {
+      if (heard.includes('\n')) pass(false);
+      if (end !== undefined || !world.kernel.state.calls.has(call)) return true;
+      // The typed line has arrived when its echo returns, or after ECHO_US without one.
+      const hasArrived = expected !== echo || heard !== '' || world.now > began + ECHO_US;
+      return hasArrived && readerOf(world, call) !== undefined;
+    };
+    if (!(await gateway.wait(isOver, given))) {
+      feed({ stdin: '\x03' });
+      // Who pressed Ctrl-C has seen it already.
+      expected ||= '^C\n';
+      const until = world.now + INTERRUPT_US;
+      await gateway.wait(() => isOver() || world.now > until);
+    }
+    await gateway.skip(TRAVEL_MS);
+    pass(end !== undefined);
+    if (end === undefined && !world.kernel.state.calls.has(call)) end = GONE;
+  }
+
+  feed({ rows: 24, columns: 80 });
+  await follow('', write, signal);
+  if (end !== undefined) return { end };
+  const terminal: PodTerminal = {
+    prompt: () => plain(heard),
+    async interrupt() {
+      feed({ stdin: '\x03' });
+      await follow('^C\n', () => undefined, new AbortController().signal);
+    },
+    async run(line, show, given) {
+      const typed = line.replace(/[\x00-\x1f]/g, ' ');
+      heard = '';
+      // The tutor sends `exit` for Ctrl-D, but only shells understand it; other programs get the end of input.
+      const endsInput = typed.trim() === 'exit' && readerOf(world, call) === 'program';
+      feed({ stdin: endsInput ? '\x04' : `${typed}\r` });
+      await follow(endsInput ? '' : `${typed}\n`, show, given);
+      return end;
+    },
+  };
+  return { terminal };
+}
+
+/** Removes colours and cursor movements. */
+function plain(text: string): string {
+  return text.replace(/\x1b\[[\d;]*[A-Za-z]|\r/g, '');
+}
+
+/** The call no longer exists, because the world was rewound to a time before it. */
+const GONE: KernelEvent = { type: 'REPLY', ok: false, error: 'http2: client connection lost' };
+
+/** What reads the terminal's input at the other end. */
+function readerOf(world: World, call: CallId): 'shell' | 'program' | undefined {
+  const { calls, processes, hosts } = world.kernel.state;
+  const memoryOf = (id: CallId) => calls.get(id)?.server?.memory;
+  const backend = passedOnBy(memoryOf(call) as Partial<ApiServer> | undefined, call);
+  const kubelet = memoryOf(backend) as Partial<KubeletMemory> | undefined;
+  const served = [...(kubelet?.served?.values() ?? [])].find((one) => one.call === backend);
+  const runtimeCall = served?.runtimeCall ?? 0;
+  const containerd = memoryOf(runtimeCall) as Partial<ContainerdMemory> | undefined;
+  const exec = [...(containerd?.execs ?? [])].find(([, one]) => one.call === runtimeCall);
+  const container = exec?.[1].container ?? containerd?.attached?.get(runtimeCall)?.container ?? '';
+  const host = hosts.get(calls.get(runtimeCall)?.server?.host ?? '');
+  const disk = host?.disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined;
+  const first = disk?.containers.get(container)?.process ?? '';
+  const process = processes.get(exec === undefined ? first : `${first}/exec-${exec[0]}`);
+  return readerIn(world, process);
+}
+
+function readerIn(world: World, process: Process | undefined): 'shell' | 'program' | undefined {
+  if (process === undefined) return undefined;
+  const { hosts, processes } = world.kernel.state;
+  const memory = process.memory as { readonly config?: ContainerProcessConfig };
+  const terminals = hosts.get(process.host)?.linux.get('terminals') as ReadonlyMap<string, Terminal> | undefined;
+  if (terminals?.get(memory.config?.terminal ?? '')?.hasPrompt === true) return 'program';
+  if (process.program === 'kubectl') {
+    // `kubectl exec -it` in the container: its other end reads the input.
+    const { session } = memory as Kubectl;
+    return session === undefined ? undefined : readerOf(world, session);
+  }
+  if (process.program !== 'busybox') return undefined;
+  const shell = memory as ShellMemory;
+  const inner = [...shell.tasks.values()].find(({ wait }) => wait?.k === 'process')?.wait;
+  return terminalReader(shell) ?? (inner?.k === 'process' ? readerIn(world, processes.get(inner.process)) : undefined);
+}

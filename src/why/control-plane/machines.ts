@@ -1,0 +1,139 @@
+/** Finds what is wrong with machines and the network between them, whether or not anybody has suffered from it yet. */
+
+import { checkKeyPair, parseCertificates } from '../../k8s/api/certificates/certificate.ts';
+import { NFT_TABLE } from '../../k8s/api/protocols/netfilter.ts';
+import { configFromKubeconfig } from '../../k8s/client/api-client.ts';
+import type { KubeProxy } from '../../k8s/proxy/memory.ts';
+import { diskSpace } from '../../kernel/files/disks.ts';
+import { wallMs } from '../../kernel/kernel.ts';
+import type { Host } from '../../kernel/state.ts';
+import type { Haproxy } from '../../linux/haproxy/haproxy.machine.ts';
+import { networkOf } from '../../linux/network/connection-routing.ts';
+import { type Case, type Finding, finding, processOf } from '../finding.ts';
+import { whyRoutes, whyTunnels } from '../network/pod-network.ts';
+import { inputOnClock, inputOnFile, inputOnHost, inputOnLink, inputOnNetwork } from '../past-inputs.ts';
+import { whyFirewalls } from '../workloads/probes.ts';
+import { whyIgnoredManifest } from './static-pods.ts';
+
+/** etcd asks for disks that sync in less than 10 ms. */
+const SLOW_SYNC_US = 10_000;
+
+const ALMOST_FULL = 0.99;
+
+export function whyMachines(the: Case): readonly Finding[] {
+  const hosts = [...the.state.hosts.values()].filter(({ powered }) => powered);
+  return [
+    ...hosts.flatMap((host) => {
+      const { name, clockSkewMs, diskFull, fsyncUs } = host;
+      const input = () => inputOnHost(the, name);
+      return [
+        ...(clockSkewMs === 0 ? [] : [finding((words) => words.clockWrong(name, clockSkewMs / 1_000), input())]),
+        ...(diskFull ? [finding((words) => words.diskFull(name), input())] : []),
+        ...(fsyncUs > SLOW_SYNC_US ? [finding((words) => words.diskSlow(name, fsyncUs / 1_000), input())] : []),
+        ...whyFullMounts(the, host),
+        ...whyFullConntrack(the, name),
+        ...[whyNoTable(the, name), whyIgnoredManifest(the, name)].filter((each) => each !== undefined),
+        ...whyRoutes(the, name),
+        ...whyExpired(the, name),
+        ...whyWrongKeys(the, host),
+      ];
+    }),
+    ...whyFirewalls(the),
+    ...whyTunnels(the),
+    ...whyLinks(the),
+    ...whyBalancers(the),
+  ];
+}
+
+function whyFullConntrack(the: Case, host: string): readonly Finding[] {
+  const { count, max } = networkOf(the.state, host).conntrack;
+  return count < max ? [] : [finding((words) => words.conntrackFull(host, max), inputOnNetwork(the, host, 'sysctl'))];
+}
+
+/** In nftables mode nobody notices when the table of kube-proxy is deleted, until a Service changes. */
+export function whyNoTable(the: Case, host: string): Finding | undefined {
+  const proxy = processOf(the, host, 'kube-proxy');
+  const { nft, lastUpdatedMs = 0 } = (proxy?.memory ?? {}) as Partial<KubeProxy>;
+  const { nftables } = networkOf(the.state, host).netfilter;
+  if (nft === undefined || lastUpdatedMs === 0 || nftables?.tables.has(NFT_TABLE) === true) return undefined;
+  return finding((words) => words.noTable(host), inputOnNetwork(the, host));
+}
+
+function whyFullMounts(the: Case, host: Host): readonly Finding[] {
+  const full = [...host.smallDisks.keys()].filter((directory) => {
+    const { sizeBytes, usedBytes } = diskSpace(host, directory);
+    return usedBytes > ALMOST_FULL * sizeBytes;
+  });
+  return full.map((directory) =>
+    finding(
+      (words) => words.mountFull(host.name, directory),
+      inputOnFile(the, host.name, (path) => path.startsWith(`${directory}/`)) ?? inputOnHost(the, host.name),
+    ),
+  );
+}
+
+/** The certificates and kubeconfigs of a machine that are no longer valid by its own clock. */
+function whyExpired(the: Case, host: string): readonly Finding[] {
+  const nowMs = wallMs(the.state, host);
+  const expired = [...(the.state.hosts.get(host)?.files ?? [])].filter(([path, { content }]) => {
+    if (!/^\/(etc\/kubernetes|var\/lib\/kubelet)\/.*\.(crt|pem|conf)$/.test(path)) return false;
+    const pem = path.endsWith('.conf') ? certificateIn(content, path) : content;
+    return parseCertificates(pem).some(({ notAfter }) => notAfter < nowMs);
+  });
+  return expired.map(([path]) =>
+    finding(
+      (words) => words.certificateExpired(host, path),
+      inputOnFile(the, host, (changed) => changed === path) ?? inputOnClock(the, host),
+    ),
+  );
+}
+
+/** A running server keeps its old certificate if the new one does not fit the key. */
+function whyWrongKeys(the: Case, { name, files }: Host): readonly Finding[] {
+  return [...files].flatMap(([path, { content }]) => {
+    const keyPath = /^\/etc\/kubernetes\/pki\/.*\.crt$/.test(path) ? path.replace(/crt$/, 'key') : '';
+    const key = files.get(keyPath)?.content;
+    const input =
+      key === undefined ? undefined : inputOnFile(the, name, (changed) => changed === path || changed === keyPath);
+    if (input === undefined || checkKeyPair(content, key ?? '') === undefined) return [];
+    return finding((words) => words.wrongKey(name, path, keyPath), input);
+  });
+}
+
+function certificateIn(kubeconfig: string, path: string): string {
+  const read = configFromKubeconfig(kubeconfig, path, '');
+  return read.ok ? (read.config.tls.certificate ?? '') : '';
+}
+
+/** A load balancer without health checks does not notice that a server is gone; one that only checks the port misses a frozen server. */
+function whyBalancers(the: Case): readonly Finding[] {
+  return [...the.state.processes.values()].flatMap(({ program, host, memory }) => {
+    if (program !== 'haproxy') return [];
+    const { backends } = memory as Haproxy;
+    const isSilent = (address: string, isChecked: boolean) =>
+      the.state.listeners.get(address)?.process.paused ?? !isChecked;
+    const dead = backends.filter(({ up, isChecked, address }) => up && isSilent(address, isChecked));
+    if (dead.length === 0) return [];
+    const names = dead.map(({ name }) => name).join(', ');
+    return finding(
+      (words) => words.deadBackend(host, names),
+      inputOnFile(the, host, (path) => path.endsWith('/haproxy.cfg')),
+    );
+  });
+}
+
+function whyLinks(the: Case): readonly Finding[] {
+  return [...the.state.network.links].flatMap(([pair, { cut, loss, extraUs }]) => {
+    if (!cut && loss === 0 && extraUs === 0) return [];
+    const [from = '', to = ''] = pair.split('>');
+    return finding(
+      (words) =>
+        cut
+          ? words.cutOff(from, to)
+          : loss > 0
+            ? words.packetsLost(from, to, Math.round(loss * 100))
+            : words.packetsLate(from, to, extraUs / 1_000),
+      inputOnLink(the, from, to),
+    );
+  });
+}

@@ -1,0 +1,71 @@
+/** Finds running containers that have not seen a change of their ConfigMap or Secret. */
+
+import { objectNamed } from '../../cluster/observe/objects.ts';
+import type { ConfigMap, Container, Pod } from '../../k8s/api/types.ts';
+import type { Process } from '../../kernel/state.ts';
+import { decodeBase64 } from '../../lib/base64.ts';
+import { type Case, type Finding, finding, nameOf, processOfContainer } from '../finding.ts';
+import { inputOnObject } from '../past-inputs.ts';
+
+interface Source {
+  readonly resource: 'configmaps' | 'secrets';
+  readonly name: string;
+  /** Keys of the object, each with the variable that gets its value; undefined for a file. */
+  readonly variableOf?: (key: string) => string | undefined;
+}
+
+export function whyOldSettings(the: Case, pod: Pod): Finding | undefined {
+  const { namespace = '' } = pod.metadata;
+  for (const container of pod.spec.containers)
+    for (const source of sourcesOf(pod, container)) {
+      const { resource, name, variableOf } = source;
+      const input = inputOnObject(the, {
+        resource,
+        namespace,
+        name,
+        ...(variableOf === undefined && { field: 'data' }),
+      });
+      const status = pod.status?.containerStatuses?.find((each) => each.name === container.name);
+      const process = input && status && processOfContainer(the, status);
+      if (process === undefined || (input?.atUs ?? 0) <= process.startedAt) continue;
+      if (variableOf === undefined || hasOldValue(the, namespace, source, process))
+        return finding((words) => words.oldSettings(nameOf(pod), `${resource}/${name}`), input);
+    }
+  return undefined;
+}
+
+/** Variables and files with a subPath are read once, when the container starts. */
+function sourcesOf({ spec }: Pod, { env = [], envFrom = [], volumeMounts = [] }: Container): readonly Source[] {
+  const of = (
+    configMap: string | undefined,
+    secret: string | undefined,
+    rest: Pick<Source, 'variableOf'>,
+  ): Source[] => {
+    const name = configMap ?? secret;
+    return name === undefined ? [] : [{ resource: configMap === undefined ? 'secrets' : 'configmaps', name, ...rest }];
+  };
+  const mounted = volumeMounts.filter(({ subPath }) => subPath).map(({ name }) => name);
+  return [
+    ...env.flatMap(({ name, valueFrom: { configMapKeyRef, secretKeyRef } = {} }) =>
+      of(configMapKeyRef?.name, secretKeyRef?.name, {
+        variableOf: (key) => (key === (configMapKeyRef ?? secretKeyRef)?.key ? name : undefined),
+      }),
+    ),
+    ...envFrom.flatMap(({ prefix = '', configMapRef, secretRef }) =>
+      of(configMapRef?.name, secretRef?.name, {
+        variableOf: (key) => (env.some(({ name }) => name === prefix + key) ? undefined : prefix + key),
+      }),
+    ),
+    ...(spec.volumes ?? []).flatMap(({ name, configMap, secret }) =>
+      mounted.includes(name) ? of(configMap?.name, secret?.secretName, {}) : [],
+    ),
+  ];
+}
+
+function hasOldValue(the: Case, namespace: string, { resource, name, variableOf }: Source, { env }: Process): boolean {
+  const object = objectNamed(the.state, `${resource}/${namespace}/${name}`) as ConfigMap | undefined;
+  return Object.entries(object?.data ?? {}).some(([key, value]) => {
+    const variable = variableOf?.(key);
+    return variable !== undefined && env[variable] !== (resource === 'secrets' ? decodeBase64(value) : value);
+  });
+}

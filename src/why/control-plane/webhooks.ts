@@ -1,0 +1,29 @@
+/** Explains admission webhooks that refuse every request, because their server is gone. */
+
+import { objectsOf } from '../../cluster/observe/objects.ts';
+import type { KubeObject } from '../../k8s/api/types.ts';
+import { type Case, type Finding, finding } from '../finding.ts';
+import { whyBackend } from '../workloads/workloads.ts';
+
+interface Webhook {
+  readonly name: string;
+  readonly failurePolicy?: string;
+  readonly clientConfig: { readonly service?: { readonly namespace: string; readonly name: string } };
+  readonly rules?: readonly { readonly resources?: readonly string[] }[];
+}
+
+export function whyWebhooks(the: Case): readonly (Finding | undefined)[] {
+  return ['validatingwebhookconfigurations', 'mutatingwebhookconfigurations']
+    .flatMap((kind) => objectsOf(the.state, kind))
+    .map((configuration) => whyWebhook(the, configuration));
+}
+
+export function whyWebhook(the: Case, configuration: KubeObject): Finding | undefined {
+  for (const { name, failurePolicy, clientConfig, rules = [] } of (configuration['webhooks'] ?? []) as Webhook[]) {
+    if (failurePolicy === 'Ignore' || clientConfig.service === undefined || rules.length === 0) continue;
+    const cause = whyBackend(the, configuration, clientConfig.service);
+    const resources = rules.flatMap((rule) => rule.resources ?? []).join(', ');
+    if (cause !== undefined) return finding((words) => words.webhookBlocks(name, resources), cause);
+  }
+  return undefined;
+}

@@ -1,0 +1,189 @@
+/** Explains traffic that NetworkPolicies forbid: a Service that no pod may reach, and pods that may not ask the cluster's DNS. */
+import { directionsOf } from '../../addons/network-policy/policy-chains.ts';
+import { customObjects, objectNamed, objectsOf } from '../../cluster/observe/objects.ts';
+import { formatSelector, matchesSelector, selectorOf } from '../../k8s/api/selector.ts';
+import type { KubeObject, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, Pod } from '../../k8s/api/types.ts';
+import { contains, parseCidr, parseIp } from '../../lib/address.ts';
+import { type Case, type Finding, finding, remark } from '../finding.ts';
+import { latest } from '../past-inputs.ts';
+import { inputOnOwner } from '../workloads/owners.ts';
+import { enforcingNodes, whyNotEnforced } from './pod-network.ts';
+
+type Direction = 'ingress' | 'egress';
+
+/** A port of a pod. */
+export interface Destination {
+  readonly pod: Pod;
+  readonly port: number;
+  readonly protocol: string;
+}
+
+const DNS_PORT = 53;
+
+function hasOwnAddress({ spec, status }: Pod): boolean {
+  return status?.phase === 'Running' && spec.hostNetwork !== true;
+}
+
+function selects({ spec }: NetworkPolicy, pod: Pod): boolean {
+  return matchesSelector(selectorOf(spec.podSelector ?? {}), pod.metadata.labels);
+}
+
+/** The policies that limit a pod's traffic in one direction; none if its node does not enforce them. */
+function policiesOf(the: Case, pod: Pod, direction: Direction): readonly NetworkPolicy[] {
+  const policies = (objectsOf(the.state, 'networkpolicies', pod.metadata.namespace) as NetworkPolicy[]).filter(
+    (policy) => directionsOf(policy).includes(direction) && selects(policy, pod),
+  );
+  return policies.length > 0 && hasOwnAddress(pod) && enforcingNodes(the).has(pod.spec.nodeName ?? '') ? policies : [];
+}
+
+function isPeer(the: Case, peer: NetworkPolicyPeer, home: string | undefined, { metadata, status }: Pod): boolean {
+  if (peer.ipBlock) {
+    const ip = parseIp(status?.podIP ?? '');
+    const isIn = (text: string) => {
+      const range = parseCidr(text);
+      return ip !== undefined && range !== undefined && contains(range, ip);
+    };
+    return isIn(peer.ipBlock.cidr) && peer.ipBlock.except?.some(isIn) !== true;
+  }
+  const namespace = objectNamed(the.state, `namespace/${metadata.namespace}`);
+  const isThere = peer.namespaceSelector
+    ? matchesSelector(selectorOf(peer.namespaceSelector), namespace?.metadata.labels)
+    : metadata.namespace === home;
+  return isThere && matchesSelector(selectorOf(peer.podSelector ?? {}), metadata.labels);
+}
+
+function isPort({ port, endPort, protocol }: NetworkPolicyPort, to: Destination): boolean {
+  if ((protocol ?? 'TCP') !== to.protocol) return false;
+  if (typeof port === 'number') return port <= to.port && to.port <= (endPort ?? port);
+  const declared = to.pod.spec.containers.flatMap(({ ports }) => ports ?? []);
+  return !port || declared.some(({ name, containerPort }) => name === port && containerPort === to.port);
+}
+
+/** The peers of each rule that covers the port; an empty list allows everybody. */
+function peersFor({ spec }: NetworkPolicy, direction: Direction, to: Destination): (readonly NetworkPolicyPeer[])[] {
+  const rules =
+    direction === 'ingress'
+      ? (spec.ingress ?? []).map(({ from, ports }) => ({ peers: from ?? [], ports: ports ?? [] }))
+      : (spec.egress ?? []).map(({ to, ports }) => ({ peers: to ?? [], ports: ports ?? [] }));
+  return rules
+    .filter(({ ports }) => ports.length === 0 || ports.some((port) => isPort(port, to)))
+    .map(({ peers }) => peers);
+}
+
+/** The policies of the sender or of the receiver, if none of them allows the connection. */
+function refusing(the: Case, from: Pod, to: Destination): readonly NetworkPolicy[] {
+  const of = (own: Pod, direction: Direction, other: Pod) => {
+    const policies = policiesOf(the, own, direction);
+    const isAllowed = policies
+      .flatMap((policy) => peersFor(policy, direction, to))
+      .some((peers) => peers.length === 0 || peers.some((peer) => isPeer(the, peer, own.metadata.namespace, other)));
+    return isAllowed ? [] : policies;
+  };
+  return [...of(from, 'egress', to.pod), ...of(to.pod, 'ingress', from)];
+}
+
+function namesOf(objects: readonly KubeObject[], kind: string): string {
+  const names = [...new Set(objects.map(({ metadata }) => `${kind}/${metadata.name}`))];
+  return names.slice(0, 3).join(', ') + (names.length > 3 ? ', …' : '');
+}
+
+function inputOn(the: Case, policies: readonly NetworkPolicy[]): Finding | undefined {
+  return latest(...policies.map((policy) => inputOnOwner(the, policy)));
+}
+
+/** @returns undefined if the pod may reach at least one of the destinations */
+export function whyForbidden(
+  the: Case,
+  from: Pod,
+  subject: string,
+  destinations: readonly Destination[],
+): Finding | undefined {
+  const refused = destinations.map((to) => refusing(the, from, to));
+  const [[policies], [to]] = [refused, destinations];
+  if (policies === undefined || to === undefined || refused.some(({ length }) => length === 0)) return undefined;
+  const [pod, port] = [`pod/${from.metadata.name}`, `${to.port}/${to.protocol}`];
+  return finding(
+    (words) => words.forbidden(pod, subject, port, namesOf(policies, 'networkpolicy')),
+    inputOn(the, policies),
+  );
+}
+
+/** A policy for egress also forbids DNS, unless it names it. */
+export function whyNoLookups(the: Case, pod: Pod): Finding | undefined {
+  if (policiesOf(the, pod, 'egress').length === 0 || pod.spec.dnsPolicy === 'Default') return undefined;
+  const servers = (objectsOf(the.state, 'pods', 'kube-system') as Pod[])
+    .filter((each) => each.metadata.labels?.['k8s-app'] === 'kube-dns' && hasOwnAddress(each))
+    .map((each) => ({ pod: each, port: DNS_PORT, protocol: 'UDP' }));
+  const cause = whyForbidden(the, pod, 'service/kube-dns', servers);
+  return cause && finding((words) => words.noLookups(`pod/${pod.metadata.name}`), cause);
+}
+
+/** A policy for egress also forbids the API server, unless it allows its address. @param error  that the pod has logged */
+export function whyNoApi(the: Case, pod: Pod, error: string): Finding | undefined {
+  const policies = policiesOf(the, pod, 'egress');
+  if (policies.length === 0 || !/:443.*(timeout|refused)|deadline exceeded/.test(error)) return undefined;
+  return finding((words) => words.limitedBy(namesOf(policies, 'networkpolicy')), inputOn(the, policies));
+}
+
+/** Pods other than the destinations. */
+function clientsOf(the: Case, destinations: readonly Destination[]): readonly Pod[] {
+  const own = new Set(destinations.map(({ pod }) => pod.metadata.uid));
+  return (objectsOf(the.state, 'pods') as Pod[]).filter((pod) => hasOwnAddress(pod) && !own.has(pod.metadata.uid));
+}
+
+/** @param destinations  the ports of a Service's ready pods */
+export function whyShutOut(the: Case, subject: string, destinations: readonly Destination[]): Finding | undefined {
+  const [first] = destinations;
+  const policies = first === undefined ? [] : policiesOf(the, first.pod, 'ingress');
+  if (policies.length === 0) return undefined;
+  const isForOutside = (to: Destination) =>
+    policies.some((policy) =>
+      peersFor(policy, 'ingress', to).some((peers) => peers.length === 0 || peers.some(({ ipBlock }) => ipBlock)),
+    );
+  const isRefused = (client: Pod) => destinations.every((to) => refusing(the, client, to).length > 0);
+  if (destinations.some(isForOutside) || !clientsOf(the, destinations).every(isRefused)) return undefined;
+  return finding((words) => words.shutOut(subject, namesOf(policies, 'networkpolicy')), inputOn(the, policies));
+}
+
+/** It is the job of a policy to refuse some pods, so these are remarks. */
+export function refusedClients(the: Case, subject: string, destinations: readonly Destination[]): readonly Finding[] {
+  if (objectsOf(the.state, 'networkpolicies').length === 0) return [];
+  const namespace = destinations[0]?.pod.metadata.namespace;
+  return clientsOf(the, destinations)
+    .filter(({ metadata }) => metadata.namespace === namespace)
+    .flatMap((client) => whyForbidden(the, client, subject, destinations) ?? [])
+    .slice(0, 3)
+    .map(({ says }) => remark(says));
+}
+
+/** A remark on the policies that select a pod. */
+export function limitsOf(the: Case, pod: Pod): readonly Finding[] {
+  const policies = [...policiesOf(the, pod, 'ingress'), ...policiesOf(the, pod, 'egress')];
+  return policies.length === 0 ? [] : [remark((words) => words.limitedBy(namesOf(policies, 'networkpolicy')))];
+}
+
+export function whyPolicy(the: Case, policy: NetworkPolicy): Finding | undefined {
+  const subject = `${policy.kind?.toLowerCase()}/${policy.metadata.name}`;
+  if (policy.apiVersion?.includes('projectcalico.org') === true) return finding((words) => words.ofCalico(subject));
+  const idle = whyNotEnforced(the, subject);
+  if (idle !== undefined) return idle;
+  const pods = (objectsOf(the.state, 'pods', policy.metadata.namespace) as Pod[]).filter((pod) => selects(policy, pod));
+  const selector = formatSelector(selectorOf(policy.spec.podSelector ?? {}));
+  if (pods.length === 0 && selector !== '')
+    return finding((words) => words.selectsNobody(subject, selector), inputOnOwner(the, policy));
+  return pods.map((pod) => whyNoLookups(the, pod)).find(Boolean);
+}
+
+/** Policies that have no effect, and pods that cannot look up names. */
+export function whyPolicies(the: Case): readonly (Finding | undefined)[] {
+  const ofCalico = ['globalnetworkpolicies', 'networkpolicies.crd.projectcalico.org']
+    .flatMap((kind) => customObjects(the.state, kind))
+    .map(({ kind = '', metadata }) => finding((words) => words.ofCalico(`${kind.toLowerCase()}/${metadata.name}`)));
+  const [first] = objectsOf(the.state, 'networkpolicies');
+  if (first === undefined) return ofCalico;
+  return [
+    ...ofCalico,
+    whyNotEnforced(the, `networkpolicy/${first.metadata.name}`),
+    ...(objectsOf(the.state, 'pods') as Pod[]).map((pod) => whyNoLookups(the, pod)),
+  ];
+}

@@ -1,0 +1,71 @@
+/** Explains Ingresses, HTTPRoutes and IngressRoutes that lead nowhere: no controller serves them, or what they name does not exist or work. */
+
+import { customObjects, objectsOf } from '../../cluster/observe/objects.ts';
+import type { Ingress, KubeObject, Service } from '../../k8s/api/types.ts';
+import { type Case, type Finding, finding } from '../finding.ts';
+import { inputOnObject, latest } from '../past-inputs.ts';
+import { inputOnOwner } from '../workloads/owners.ts';
+import { whyService } from '../workloads/workloads.ts';
+import { whyForbidden } from './policies.ts';
+import { proxyOf, whyIngress, whyNotAttached } from './route-controllers.ts';
+import { destinationsOf } from './services.ts';
+
+export const routes = /^(Ingress|IngressRoute|HTTPRoute)$/;
+
+interface Reference {
+  readonly name: string;
+  readonly namespace?: string;
+  readonly kind?: string;
+  readonly port?: number | string | { readonly name?: string; readonly number?: number };
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** References in fields of these names, at any depth. */
+function referencesIn(value: unknown, fields: readonly string[]): readonly Reference[] {
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value as Fields).flatMap(([key, inner]) =>
+    fields.includes(key) ? ([inner].flat() as Reference[]) : referencesIn(inner, fields),
+  );
+}
+
+export function whyRoute(the: Case, object: KubeObject): Finding | undefined {
+  const cause = whyReferences(the, object);
+  if (object.kind === 'Ingress') return cause ?? whyIngress(the, object as Ingress);
+  return object.kind === 'HTTPRoute' ? (cause ?? whyNotAttached(the, object)) : cause;
+}
+
+function whyReferences(the: Case, object: KubeObject): Finding | undefined {
+  const proxy = proxyOf(the, object);
+  const subject = `${(object.kind ?? '').toLowerCase()}/${object.metadata.name}`;
+  const place = ({ namespace = object.metadata.namespace ?? '', name }: Reference) => ({ namespace, name });
+  for (const reference of referencesIn(object['spec'], ['service', 'services', 'backendRefs'])) {
+    if ((reference.kind ?? 'Service') !== 'Service') continue;
+    const { namespace, name } = place(reference);
+    const service = (objectsOf(the.state, 'services', namespace) as Service[]).find(
+      ({ metadata }) => metadata.name === name,
+    );
+    const { port } = reference;
+    const wanted = typeof port === 'object' ? (port.name ?? port.number) : port;
+    const hasPort = service?.spec.ports?.some((each) => each.port === wanted || each.name === wanted) === true;
+    if (service === undefined || (wanted !== undefined && !hasPort))
+      return finding(
+        (words) => words.routeToNowhere(subject, `service/${name}`, service && String(wanted)),
+        latest(inputOnObject(the, { resource: 'services', namespace, name }), inputOnOwner(the, object)),
+      );
+    const cause =
+      (proxy && whyForbidden(the, proxy, `service/${name}`, destinationsOf(the, service))) ?? whyService(the, service);
+    if (cause !== undefined) return cause;
+  }
+  for (const { namespace, name } of referencesIn(object['spec'], ['middlewares']).map(place)) {
+    const isThere = customObjects(the.state, 'middlewares.traefik.io').some(
+      ({ metadata }) => metadata.name === name && metadata.namespace === namespace,
+    );
+    if (!isThere)
+      return finding(
+        (words) => words.routeToNowhere(subject, `middleware/${name}`, undefined),
+        inputOnObject(the, { resource: 'middlewares', namespace, name }) ?? inputOnOwner(the, object),
+      );
+  }
+  return undefined;
+}

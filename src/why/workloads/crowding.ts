@@ -1,0 +1,63 @@
+/** Tells who uses the resources that a pending pod lacks. */
+
+import { isOver, objectsOf } from '../../cluster/observe/objects.ts';
+import { podRequests } from '../../k8s/api/pods/pod-resources.ts';
+import type { KubeObject, Pod } from '../../k8s/api/types.ts';
+import { type Case, type Finding, finding, nameOf, remark } from '../finding.ts';
+import { inputOnOwner, topOwnerOf } from './owners.ts';
+
+/**
+ * Another workload that requests more than a quarter of what all pods request. If it also has a higher priority, it is a cause.
+ * @param message  of the scheduler
+ */
+export function whoCrowds(the: Case, pod: Pod, message: string): Finding | undefined {
+  const [, resource] = /Insufficient (cpu|memory)/.exec(message) ?? [];
+  if (resource === undefined) return undefined;
+  const { users, total } = usageOf(the, resource);
+  const own = topOwnerOf(the, pod).metadata.uid;
+  const most = users.find(({ owner }) => owner.metadata.uid !== own);
+  if (most === undefined) return undefined;
+  const [name, percent] = [nameOf(most.owner), Math.round((100 * most.amount) / total)];
+  if (most.priority > (pod.spec.priority ?? 0))
+    return finding((words) => words.outranks(name, most.priority), inputOnOwner(the, most.owner));
+  return percent > 25 ? remark((words) => words.requestsMost(name, most.pods, percent, resource)) : undefined;
+}
+
+interface User {
+  readonly owner: KubeObject;
+  readonly priority: number;
+  pods: number;
+  amount: number;
+}
+
+interface Usage {
+  /** Workloads outside of kube-system, the largest first. */
+  readonly users: readonly User[];
+  readonly total: number;
+}
+
+/** Many pods may wait, so the sums are computed once for each investigation. */
+const usages = new WeakMap<Case, Map<string, Usage>>();
+
+function usageOf(the: Case, resource: string): Usage {
+  const known = usages.get(the) ?? new Map<string, Usage>();
+  const usage = known.get(resource) ?? addUp(the, resource);
+  usages.set(the, known.set(resource, usage));
+  return usage;
+}
+
+function addUp(the: Case, resource: string): Usage {
+  const users = new Map<string | undefined, User>();
+  let total = 0;
+  for (const pod of objectsOf(the.state, 'pods') as Pod[]) {
+    const amount = pod.spec.nodeName && !isOver(pod) ? (podRequests(pod.spec)[resource] ?? 0) : 0;
+    total += amount;
+    if (amount === 0 || pod.metadata.namespace === 'kube-system') continue;
+    const owner = topOwnerOf(the, pod);
+    const user = users.get(owner.metadata.uid) ?? { owner, priority: pod.spec.priority ?? 0, pods: 0, amount: 0 };
+    user.pods++;
+    user.amount += amount;
+    users.set(owner.metadata.uid, user);
+  }
+  return { users: [...users.values()].sort((a, b) => b.amount - a.amount), total };
+}

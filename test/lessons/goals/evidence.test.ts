@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import { createEvidenceRecorder } from '../../../src/lessons/goals/evidence.ts';
+import type { Question, Step } from '../../../src/lessons/lesson.ts';
+
+function lessonAsking(...evidence: string[]): { steps: readonly Step[] } {
+  const ask: Question = { options: ['a', 'b'], answer: 'a', observeAt: undefined, evidence, shownBy: [], also: [] };
+  return { steps: [{ id: 'suspect', show: [], goals: [], creates: [], ask }] };
+}
+
+test('evidence is found in a printed line regardless of chunks and padding', () => {
+  const witness = createEvidenceRecorder(lessonAsking('Endpoints: <none>'));
+  witness.hear('Name:        web\nEndp');
+  expect(witness.seen(['Endpoints: <none>'])).toBeUndefined();
+  witness.hear('oints:   <none>\nEvents:  <none>\n');
+  expect(witness.seen(['Endpoints: <none>'])).toBe('Endpoints: <none>');
+});
+
+test('the first listed text takes precedence; an unfinished line counts', () => {
+  const witness = createEvidenceRecorder(lessonAsking('no leader', 'timed out'));
+  witness.hear('etcdserver: request timed out');
+  expect(witness.seen(['no leader', 'timed out'])).toBe('etcdserver: request timed out');
+  witness.hear('\netcdserver: no leader\n');
+  expect(witness.seen(['no leader', 'timed out'])).toBe('etcdserver: no leader');
+});
+
+test('a very long line is shortened around the text', () => {
+  const witness = createEvidenceRecorder(lessonAsking('Insufficient cpu'));
+  const words = 'one two three four five six seven eight nine ten eleven twelve ';
+  witness.hear(`${words}0/4 nodes are available: 3 Insufficient cpu. ${words}\n`);
+  const seen = witness.seen(['Insufficient cpu']) ?? '';
+  expect(seen).toBe('… 3 Insufficient cpu. …');
+  expect(seen.length).toBeLessThan(110);
+});
+
+test('a message is not cut before its last word', () => {
+  const witness = createEvidenceRecorder(lessonAsking('KubeletNotReady'));
+  const time = 'Thu, 01 Jan 2026 18:50:21 +0000';
+  witness.hear(`Ready False ${time} ${time} KubeletNotReady container runtime is down\n`);
+  expect(witness.seen(['KubeletNotReady'])).toMatch(/KubeletNotReady container runtime is down$/);
+});
+
+test('a command that ran before a prediction must run again to show its outcome', () => {
+  const witness = createEvidenceRecorder(lessonAsking());
+  witness.ran('curl http://web/');
+  witness.ran('kubectl get pods');
+  witness.predicted([], 'curl  http://web/');
+  expect(witness.hasRun('curl http://web/')).toBe(false);
+  expect(witness.hasRun('kubectl get pods')).toBe(true);
+  witness.ran('curl http://web/');
+  expect(witness.hasRun('curl http://web/')).toBe(true);
+});
+
+test('a very long line is also shortened if no space follows the text, as in compact JSON', () => {
+  const witness = createEvidenceRecorder(lessonAsking('/var/log/tickets.log'));
+  const fields = '"name":"tickets",'.repeat(20);
+  witness.hear(`{"command":"mkdir -p logs",${fields}"value":"/var/log/tickets.log",${fields}}\n`);
+  expect(witness.seen(['/var/log/tickets.log'])).toBe('… /var/log/tickets.log …');
+});

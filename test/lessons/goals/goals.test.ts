@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { NAMED_CLUSTERS } from '../../../src/cluster/world.ts';
+import { check } from '../../../src/lessons/goals/goals.ts';
+import { bootedWorld } from '../../../src/lessons/start/booted-world.ts';
+import { enter } from '../../../src/lessons/start/prepare.ts';
+
+const pods = `kubectl create deployment web --image=nginx:1.27 && kubectl expose deployment web --port=80
+kubectl run near --image=busybox:1.36 -- sleep 1000
+kubectl run astray --image=busybox:1.36 --overrides='{"spec":{"dnsPolicy":"None","dnsConfig":{"nameservers":["10.32.0.10"]}}}' -- sleep 1000
+kubectl run told --image=busybox:1.36 --overrides='{"spec":{"hostAliases":[{"ip":"'$(kubectl get svc web -o jsonpath='{.spec.clusterIP}')'","hostnames":["shop"]}]}}' -- sleep 1000
+kubectl wait --for=condition=Ready pod --all --timeout=60s`;
+
+test('a pod reaches a name only if its resolv.conf and hosts file resolve it', async () => {
+  const world = await bootedWorld(NAMED_CLUSTERS.single, 1);
+  const { shell } = enter(world);
+  expect((await shell.runScript(pods)).exitCode).toBe(0);
+  const reach = (from: string, to = 'http://web/') => check(world, { kind: 'reach', from, to, status: 200 });
+  expect(await reach('pod/near')).toEqual({ met: true, detail: { en: '', es: '' } });
+  expect(await reach('pod/astray')).toEqual({
+    met: false,
+    detail: { en: 'The name web does not resolve.', es: 'El nombre web no se resuelve.' },
+  });
+  expect(await reach('pod/told', 'http://shop/')).toEqual({ met: true, detail: { en: '', es: '' } });
+  expect(await reach('pod/near', 'http://shop/')).toEqual({
+    met: false,
+    detail: { en: 'The name shop does not resolve.', es: 'El nombre shop no se resuelve.' },
+  });
+});
+
+test('a path of the API server that leads to a kubelet is answered only if its port is open', async () => {
+  const world = await bootedWorld(NAMED_CLUSTERS.single, 1);
+  const path = '/api/v1/nodes/node-1/proxy/healthz';
+  expect((await check(world, { kind: 'answers', path })).met).toBe(true);
+  await enter(world).shell.runScript('ssh node-1 iptables -A INPUT -p tcp --dport 10250 -j DROP');
+  expect(await check(world, { kind: 'answers', path })).toEqual({
+    met: false,
+    detail: { en: 'Nobody answers.', es: 'No contesta nadie.' },
+  });
+});
+
+test('an unmet goal names no field, file or value that the learner has to find', async () => {
+  const world = await bootedWorld(NAMED_CLUSTERS.single, 1);
+  await enter(world).shell.runScript('kubectl create configmap press --from-literal=paper=A4');
+  const silent = { met: false, detail: { en: '', es: '' } };
+  for (const path of ['data.paper', 'data.ink'])
+    expect(await check(world, { kind: 'object', target: 'configmap/press', path, equals: 'A3' })).toEqual(silent);
+  expect(await check(world, { kind: 'file', host: 'node-1', path: '/etc/hosts', has: 'printer' })).toEqual(silent);
+});

@@ -1,0 +1,32 @@
+/** Deleting a static pod with kubectl does not restart it, and the tutor says so in every lesson. */
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { loadLessons } from '../../../src/lessons/load.ts';
+import { createRun } from '../../../src/lessons/run.ts';
+import { prepare } from '../../../src/lessons/start/prepare.ts';
+import { nodeFiles } from '../../../src/node/files.ts';
+import { viewOf } from '../../../src/tutor/lessons/lesson-view.ts';
+
+test('the remark appears after the deletion and disappears when the container has restarted', async () => {
+  const { lessons } = loadLessons(nodeFiles, [
+    fileURLToPath(new URL('../../../lessons-content/kubelet', import.meta.url)),
+  ]);
+  const lesson = lessons.find(({ id }) => id === 'config-error')!;
+  const run = createRun(lesson, await prepare(lesson));
+  const remarksAfter = async (line: string) => {
+    await run.prepared.shell.run(`${line}; sleep 5`, () => {}, new AbortController().signal);
+    await run.observe();
+    return viewOf(run, 0, 'en').remarks;
+  };
+  expect(await remarksAfter('kubectl delete pod -n kube-system -l component=kube-scheduler --dry-run=server')).toEqual(
+    [],
+  );
+  expect(await remarksAfter('kubectl delete pod -n kube-system -l k8s-app=kube-dns')).toEqual([]);
+  const [remark] = await remarksAfter('kubectl delete pod -n kube-system -l component=kube-scheduler');
+  expect(remark).toMatch(/only the mirror pod/);
+  expect(viewOf(run, 0, 'es').remarks[0]).toMatch(/solo borró el mirror pod/);
+  const asked = lesson.steps.findIndex(({ ask }) => ask !== undefined && ask.evidence.length > 0);
+  while (run.state.stepIndex < asked) run.next();
+  expect(viewOf(run, asked, 'en').remarks).toEqual([]);
+  expect(await remarksAfter("ssh cp-1 'crictl stop $(crictl ps -q --name kube-scheduler)'; sleep 30")).toEqual([]);
+}, 60_000);

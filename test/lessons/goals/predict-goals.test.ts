@@ -1,0 +1,53 @@
+/** Predicts when a correct repair takes effect, if it does so only later. */
+import { fileURLToPath } from 'node:url';
+import { describe, expect, test } from 'vitest';
+import { loadLessons } from '../../../src/lessons/load.ts';
+import { createRun, type Run } from '../../../src/lessons/run.ts';
+import { prepare } from '../../../src/lessons/start/prepare.ts';
+import { nodeFiles } from '../../../src/node/files.ts';
+import { viewOf } from '../../../src/tutor/lessons/lesson-view.ts';
+
+const second = 1_000_000;
+
+async function begin(track: string, id: string): Promise<Run> {
+  const { lessons } = loadLessons(nodeFiles, [
+    fileURLToPath(new URL(`../../../lessons-content/${track}`, import.meta.url)),
+  ]);
+  const lesson = lessons.find((candidate) => candidate.id === id)!;
+  const run = createRun(lesson, await prepare(lesson));
+  while (viewOf(run, 0, 'en').kind !== 'do') run.next();
+  return run;
+}
+
+async function type(run: Run, lines: readonly string[] = []): Promise<void> {
+  for (const line of lines) await run.prepared.shell.run(line, () => {}, new AbortController().signal);
+  await run.observe();
+}
+
+const comesIn = (run: Run) => viewOf(run, 0, 'en').goals.map(({ comesInSeconds }) => comesInSeconds);
+
+describe.each([
+  ['apiserver', 'expired-certificates', 0],
+  ['controllers', 'frozen-manager', 1],
+])('%s/%s', (track, id, solution) => {
+  test('predicts when a correct repair takes effect', async () => {
+    const run = await begin(track, id);
+    await type(run, run.lesson.solutions[solution]);
+    if (viewOf(run, 0, 'en').goals.every(({ state }) => state !== 'open')) run.next();
+    await run.lookAhead(() => true);
+    const longest = Math.max(...comesIn(run).map((seconds) => seconds ?? 0));
+    expect(longest).toBeGreaterThan(10);
+    for (let passed = 0; passed < longest + 2; passed++) {
+      run.prepared.world.advance(second);
+      await run.observe();
+    }
+    expect(viewOf(run, 0, 'en').goals.map(({ state }) => state)).not.toContain('open');
+  });
+
+  test('predicts nothing after a wrong repair', async () => {
+    const run = await begin(track, id);
+    await type(run, run.lesson.decoys[0]);
+    await run.lookAhead(() => true);
+    expect(comesIn(run)).toContain(undefined);
+  });
+});
