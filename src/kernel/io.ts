@@ -1,18 +1,6 @@
 /**
  * Everything a component can do to the world, like system calls. There is one Io per kernel; it acts for the process whose event is running.
- * Nothing here blocks: results arrive as events in the statechart.
- *
- * Events that the kernel sends:
- * - `REQUEST`   {call, from, fromHost, fromIp, port, body, isSecure?, clientCertificate?}: a request on a port this process listens on
- * - `CANCELLED` {call}: the client of that request disconnected or gave up
- * - `INPUT`     {call, item}: more data from the client of a request, after `takeInput`
- * - `REPLY`     {call, tag, ok: true, body} | {call, tag, ok: false, error}: the response to our request, or its error; ends the call
- * - `STREAM`    {call, tag, item}: one item of a streaming response to our request
- * - `EXITED`    {process, tag, exitCode, signal?}: a child process has ended
- * - `SIGTERM`, `SIGHUP`: a signal; without a transition for SIGTERM the process exits with 143
- * - `CONNECTED` {tag, ok, error?, certificate?}: the result of `connect`, with the certificate of a TLS server
- * - `FILE_CHANGED` {path}: a file at or below a watched path was written or removed
- * - `FSYNCED`   {tag}: everything written before the fsync is on disk
+ * Nothing here blocks: results arrive as events in the statechart; `events.ts` lists them.
  */
 
 import type { Us } from '../lib/units.ts';

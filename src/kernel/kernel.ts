@@ -25,6 +25,8 @@ import { createTrace, NO_NOTES, record, type Trace } from './trace.ts';
 export interface Program {
   readonly name: string;
   readonly machine: AnyStateMachine;
+  /** Statecharts that it runs for each thing that it manages, such as the kubelet's for a pod. */
+  readonly innerMachines?: readonly AnyStateMachine[];
   /** Default: very little CPU. */
   readonly cpu?: CpuNeed;
   /** Initial memory of a process; the initial state's entry actions run right after. */

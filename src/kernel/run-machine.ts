@@ -35,7 +35,7 @@ type Args = { context: unknown; event: KernelEvent };
 type Action = (args: Args, params?: unknown) => void;
 type Guard = (args: Args, params?: unknown) => boolean;
 
-interface Arrow {
+interface Transition {
   readonly guard: Guard | undefined;
   readonly target: string | undefined;
   readonly reenter: boolean;
@@ -43,8 +43,8 @@ interface Arrow {
 }
 
 interface StateRow {
-  readonly on: ReadonlyMap<string, readonly Arrow[]>;
-  readonly always: readonly Arrow[];
+  readonly on: ReadonlyMap<string, readonly Transition[]>;
+  readonly always: readonly Transition[];
   readonly entry: readonly Action[];
   readonly exit: readonly Action[];
   readonly after: readonly { readonly key: string; readonly delayUs: (args: Args) => Us }[];
@@ -55,12 +55,7 @@ export interface Chart {
   readonly id: string;
   readonly initial: string;
   readonly states: ReadonlyMap<string, StateRow>;
-  readonly root: ReadonlyMap<string, readonly Arrow[]>;
-}
-
-/** Placeholder for XState's initial context: the kernel supplies the context with each event. */
-export function givenByKernel(): never {
-  throw new Error('a machine is run by the kernel, not by an actor');
+  readonly root: ReadonlyMap<string, readonly Transition[]>;
 }
 
 /** Compiled charts. Never evicted, because machines are constants. */
@@ -100,27 +95,27 @@ export function dispatch(
   const row = chart.states.get(before);
   if (row === undefined) return false;
   const args: Args = { context, event };
-  const arrow = choose(row.on, args) ?? choose(chart.root, args);
-  if (arrow !== undefined) follow(chart, instance, arrow, args, timers);
+  const transition = choose(row.on, args) ?? choose(chart.root, args);
+  if (transition !== undefined) follow(chart, instance, transition, args, timers);
   if (row.always.length > 0 || instance.state !== before) settle(chart, instance, args, timers);
-  return arrow !== undefined;
+  return transition !== undefined;
 }
 
-function choose(on: ReadonlyMap<string, readonly Arrow[]>, args: Args): Arrow | undefined {
+function choose(on: ReadonlyMap<string, readonly Transition[]>, args: Args): Transition | undefined {
   return pick(on.get(args.event.type) ?? on.get('*'), args);
 }
 
-function pick(arrows: readonly Arrow[] | undefined, args: Args): Arrow | undefined {
-  if (arrows === undefined) return undefined;
-  for (const arrow of arrows) if (arrow.guard === undefined || arrow.guard(args)) return arrow;
+function pick(transitions: readonly Transition[] | undefined, args: Args): Transition | undefined {
+  if (transitions === undefined) return undefined;
+  for (const transition of transitions) if (transition.guard === undefined || transition.guard(args)) return transition;
   return undefined;
 }
 
-function follow(chart: Chart, instance: Instance, arrow: Arrow, args: Args, timers: Timers): void {
-  const leaves = arrow.target !== undefined && (arrow.reenter || arrow.target !== instance.state);
+function follow(chart: Chart, instance: Instance, transition: Transition, args: Args, timers: Timers): void {
+  const leaves = transition.target !== undefined && (transition.reenter || transition.target !== instance.state);
   if (leaves) leave(chart, instance, args, timers);
-  for (const action of arrow.actions) action(args);
-  if (leaves) enter(chart, instance, arrow.target!, args, timers);
+  for (const action of transition.actions) action(args);
+  if (leaves) enter(chart, instance, transition.target!, args, timers);
 }
 
 function leave(chart: Chart, instance: Instance, args: Args, timers: Timers): void {
@@ -138,9 +133,9 @@ function enter(chart: Chart, instance: Instance, state: string, args: Args, time
 
 function settle(chart: Chart, instance: Instance, args: Args, timers: Timers): void {
   for (let i = 0; i < LIMIT; i++) {
-    const arrow = pick(chart.states.get(instance.state)!.always, args);
-    if (arrow === undefined) return;
-    follow(chart, instance, arrow, args, timers);
+    const transition = pick(chart.states.get(instance.state)!.always, args);
+    if (transition === undefined) return;
+    follow(chart, instance, transition, args, timers);
   }
   throw new Error(`machine ${chart.id}: 'always' transitions never settle in state ${instance.state}`);
 }
@@ -153,8 +148,8 @@ function compile(machine: AnyStateMachine): Chart {
   for (const [name, node] of Object.entries(root.states) as [string, Resolved][]) {
     if (Object.keys(node.states).length > 0) throw new Error(`machine ${machine.id}: state ${name} is not flat`);
     states.set(name, {
-      on: arrowsOf(machine, node),
-      always: (node.always ?? []).map((t) => arrowOf(machine, t)),
+      on: transitionsOf(machine, node),
+      always: (node.always ?? []).map((t) => transitionOf(machine, t)),
       entry: actionsOf(machine, node.entry),
       exit: actionsOf(machine, node.exit),
       after: node.after.map((t) => ({ key: t.eventType, delayUs: delayOf(machine, t.delay) })),
@@ -162,35 +157,35 @@ function compile(machine: AnyStateMachine): Chart {
   }
   const initial = root.initial.target[0]?.key;
   if (initial === undefined) throw new Error(`machine ${machine.id} has no initial state`);
-  return { id: machine.id, initial, states, root: rootArrows(machine) };
+  return { id: machine.id, initial, states, root: rootTransitions(machine) };
 }
 
 /** Transitions on the root always exit and re-enter, even when the target is the current state. */
-function rootArrows(machine: AnyStateMachine): Map<string, Arrow[]> {
-  const on = arrowsOf(machine, machine.root);
-  for (const [type, arrows] of on)
+function rootTransitions(machine: AnyStateMachine): Map<string, Transition[]> {
+  const on = transitionsOf(machine, machine.root);
+  for (const [type, transitions] of on)
     on.set(
       type,
-      arrows.map((arrow) => ({ ...arrow, reenter: true })),
+      transitions.map((transition) => ({ ...transition, reenter: true })),
     );
   return on;
 }
 
-function arrowsOf(machine: AnyStateMachine, node: Resolved): Map<string, Arrow[]> {
-  const on = new Map<string, Arrow[]>();
+function transitionsOf(machine: AnyStateMachine, node: Resolved): Map<string, Transition[]> {
+  const on = new Map<string, Transition[]>();
   for (const [type, transitions] of node.transitions)
     on.set(
       type,
-      transitions.map((t) => arrowOf(machine, t)),
+      transitions.map((t) => transitionOf(machine, t)),
     );
   const others = on.get('*');
-  if (others !== undefined) for (const [type, arrows] of on) if (type !== '*') arrows.push(...others);
+  if (others !== undefined) for (const [type, transitions] of on) if (type !== '*') transitions.push(...others);
   return on;
 }
 
 type ResolvedTransition = Resolved['after'][number] | NonNullable<Resolved['always']>[number];
 
-function arrowOf(machine: AnyStateMachine, t: ResolvedTransition): Arrow {
+function transitionOf(machine: AnyStateMachine, t: ResolvedTransition): Transition {
   return {
     guard: guardOf(machine, t.guard),
     target: t.target?.[0]?.key,

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { setup } from 'xstate';
 import { clonePlain } from '../../src/kernel/clone.ts';
 import { hashPlain, hex } from '../../src/kernel/hash.ts';
 import type { CallId, Io } from '../../src/kernel/io.ts';
@@ -12,7 +11,8 @@ import {
   type KernelHooks,
   type Program,
 } from '../../src/kernel/kernel.ts';
-import { type Context, givenByKernel } from '../../src/kernel/run-machine.ts';
+import type { Context } from '../../src/kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../src/kernel/statechart.ts';
 import { SECOND } from '../../src/lib/units.ts';
 
 interface ServerMemory {

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { type AnyStateMachine, setup, transition } from 'xstate';
+import { type AnyStateMachine, transition } from 'xstate';
 import { programs } from '../../src/cluster/programs.ts';
-import { chartOf, dispatch, givenByKernel, start, type Timers } from '../../src/kernel/run-machine.ts';
+import { chartOf, dispatch, start, type Timers } from '../../src/kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../src/kernel/statechart.ts';
 
 const NO_TIMERS: Timers = { arm: () => undefined, disarm: () => undefined };
 

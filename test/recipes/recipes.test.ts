@@ -127,7 +127,7 @@ const recipes: readonly Recipe[] = [
     after: '  birdProgram,',
     text: `
       import { createMachine } from 'xstate';
-      import { givenByKernel } from '../kernel/run-machine.ts';
+      import { givenByKernel, setup } from '../kernel/statechart.ts';
       const machine = createMachine({
         id: 'beacon', context: givenByKernel, initial: 'Running',
         states: { Running: { entry: 'shine' } },

@@ -1,14 +1,14 @@
 /**
  * Alertmanager: groups the alerts of Prometheus, leaves out silenced ones, and tells the receivers. Models prometheus/alertmanager v0.
  */
-import { setup } from 'xstate';
 import { uuidOf } from '../../k8s/api/hash.ts';
 import { type AppRequest, type AppResponse, readQuery } from '../../k8s/api/http.ts';
 import { hashText } from '../../kernel/hash.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { formatMilliTime, parseTime } from '../../lib/time/time.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { type Labels, labelsKey, pick } from '../prometheus/promql/values.ts';

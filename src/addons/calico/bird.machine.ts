@@ -4,7 +4,6 @@
  * @source projectcalico/calico node/pkg/lifecycle/startup, node/pkg/allocateip, confd/etc/calico/confd/templates
  */
 import { load } from 'js-yaml';
-import { setup } from 'xstate';
 import { networkCondition } from '../../k8s/api/pods/network-condition.ts';
 import type { NetfilterChange } from '../../k8s/api/protocols/netfilter.ts';
 import type { ConfigMap, KubeObject, Node } from '../../k8s/api/types.ts';
@@ -22,7 +21,8 @@ import { NETNS_DISK, type NetworkNamespaces } from '../../k8s/client/pod-interfa
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { contains, formatCidr, ofFamily, parseCidr, parseIp } from '../../lib/address.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import {

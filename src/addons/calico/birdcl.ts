@@ -1,9 +1,9 @@
 /** `birdcl show protocols`: lists BIRD's sessions. @source BIRD 1.6 nest/proto.c (proto_cmd_show) */
-import { setup } from 'xstate';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { readPeers } from './peer-states.ts';
 
 interface Birdcl {

@@ -2,11 +2,11 @@
  * `install` of Calico's image cni: copies the CNI plugins to the node and writes their configuration.
  * @source projectcalico/calico cni-plugin/pkg/install/install.go
  */
-import { setup } from 'xstate';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
 import { jsonComplaint } from '../../lib/go-json.ts';
 import { calicoLog } from './log.ts';

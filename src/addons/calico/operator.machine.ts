@@ -2,7 +2,6 @@
  * Tigera's operator: installs Calico as the object Installation asks, and reports in TigeraStatus objects. Models tigera/operator v1.40.
  */
 import { load } from 'js-yaml';
-import { setup } from 'xstate';
 import { semanticEqual } from '../../k8s/api/equal.ts';
 import { findKind } from '../../k8s/api/kinds.ts';
 import { formatApiPath } from '../../k8s/api/path.ts';
@@ -19,7 +18,8 @@ import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts'
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { ofFamily } from '../../lib/address.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';

@@ -3,7 +3,6 @@
  * Ingresses. Issuers that need servers outside of the cluster stay unready.
  * @source cert-manager/cert-manager pkg/controller
  */
-import { setup } from 'xstate';
 import type { KubeObject } from '../../k8s/api/types.ts';
 import {
   type ApiClient,
@@ -24,7 +23,8 @@ import { add, addAfter, createWorkQueue, done, take, WORK_DUE, type WorkQueue } 
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { type Caches, nextSteps, type Step } from './steps.ts';
 

@@ -2,7 +2,6 @@
  * The cloud controller manager: one leader runs the controllers that need the cloud's API, for nodes, load balancers and routes.
  * @source k8s.io/cloud-provider/app/controllermanager.go
  */
-import { setup } from 'xstate';
 import { uuidOf } from '../../k8s/api/hash.ts';
 import type { Node, Service } from '../../k8s/api/types.ts';
 import {
@@ -22,7 +21,8 @@ import { add, createWorkQueue, WORK_DUE } from '../../k8s/client/work-queue.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { managerFlags } from './flags.ts';
 import { lifecycleWork, nodesInNeed, nodeWork } from './nodes.ts';
 import { ALL_ROUTES, routeWork } from './routes.ts';

@@ -3,7 +3,6 @@
  * contains the scheduler's code, to try out where pods would run.
  * @source autoscaler:cluster-autoscaler/main.go
  */
-import { setup } from 'xstate';
 import { uuidOf } from '../../k8s/api/hash.ts';
 import type { CloudGroup, CloudMachine } from '../../k8s/api/protocols/cloud.ts';
 import type { ConfigMap } from '../../k8s/api/types.ts';
@@ -22,7 +21,8 @@ import { createElection, electionEvent, startElection } from '../../k8s/client/l
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { grown, runOnce, writeStatus } from './loop.ts';
 import { type Asked, askCloud, type ClusterAutoscaler, informers, log, type Running } from './memory.ts';
 import { autoscalerFlags, type Limits, readLimits } from './options.ts';

@@ -2,7 +2,6 @@
  * CoreDNS: watches Services, EndpointSlices and namespaces, resolves their names, and forwards other queries. Models coredns v1.14 with the
  * plugins of kubeadm's Corefile.
  */
-import { setup } from 'xstate';
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import type { EndpointSlice, Service } from '../../k8s/api/types.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
@@ -11,7 +10,8 @@ import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { isIpv4 } from '../../kernel/network/resolver.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { type DnsAnswer, type DnsQuestion, type DnsRecord, isDnsQuestion } from '../../lib/dns.ts';
 import { SECOND } from '../../lib/units.ts';
 import { answerKubernetes, answerReverse, type DnsView, type KubernetesZone } from './answer.ts';

@@ -2,7 +2,6 @@
  * node-driver-registrar: asks the driver for its name, then creates a socket in the kubelet's plugin directory, by which the kubelet finds it.
  * @source kubernetes-csi/node-driver-registrar:cmd/csi-node-driver-registrar
  */
-import { setup } from 'xstate';
 import type { CsiMethod, CsiReply, CsiRequest, PluginInfo } from '../../k8s/api/protocols/csi.ts';
 import { type FlagTable, flagText, type ParsedFlags } from '../../k8s/client/flags.ts';
 import { klog } from '../../k8s/client/klog.ts';
@@ -10,7 +9,8 @@ import { csi, runTask, type Steps, sleep, type Tasks, taskAnswered } from '../..
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { readGoFlags } from './go-flags.ts';
 
 interface Registrar {

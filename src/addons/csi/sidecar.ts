@@ -3,7 +3,6 @@
  * on one task per changed object. Each sidecar is a list of informers and a function with the steps of a task.
  * @source kubernetes-csi/csi-lib-utils:connection, leaderelection; sig-storage-lib-external-provisioner:controller
  */
-import { setup } from 'xstate';
 import { uuidOf } from '../../k8s/api/hash.ts';
 import type { KubeObject, StringMap } from '../../k8s/api/types.ts';
 import {
@@ -44,7 +43,8 @@ import {
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { readGoFlags } from './go-flags.ts';
 

@@ -3,7 +3,6 @@
  * their own instead, and then everybody who reaches them has the rights of their ServiceAccount.
  */
 import { loadAll } from 'js-yaml';
-import { setup } from 'xstate';
 import {
   type AppRequest,
   type AppResponse,
@@ -19,7 +18,8 @@ import { type ApiConfig, inClusterConfig, inClusterNamespace, readReply } from '
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { selfSigned } from '../shared/self-signed.ts';
 import { loginPage, type Table, tableText } from './overview.ts';

@@ -3,7 +3,6 @@
  * leader.
  * Models CoreOS' etcd-operator v0.9.4, but with a Lease as leader lock. @source etcd-operator:cmd/, pkg/controller/
  */
-import { setup } from 'xstate';
 import type { AppRequest } from '../../k8s/api/http.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { createEventRecorder, type EventRecorder, eventRecorderEvent } from '../../k8s/client/event-recorder.ts';
@@ -12,7 +11,8 @@ import { createElection, type Election, electionEvent, startElection } from '../
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { BACKUP, type Backup, backupAnswered, type EtcdBackup, makeBackup, manageBackup } from './backup.ts';
 import { answered, manage, RECONCILE, reconcile, uidOf } from './cluster.ts';
 import type { ManagedCluster } from './cluster-status.ts';

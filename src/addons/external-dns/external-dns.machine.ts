@@ -2,7 +2,6 @@
  * ExternalDNS: keeps the records of a DNS zone as Services and Ingresses ask for them. A webhook beside it talks to the DNS provider.
  * @source external-dns:controller/{execute,controller}.go, provider/webhook/webhook.go
  */
-import { setup } from 'xstate';
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import type { Ingress, Service } from '../../k8s/api/types.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
@@ -11,7 +10,8 @@ import { logrus } from '../../k8s/client/logrus.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { type Endpoint, ingressEndpoints, serviceEndpoints } from './endpoints.ts';
 import { type Options, readOptions, type Source } from './options.ts';
 import { type Changes, isBelow, planChanges } from './plan.ts';

@@ -2,7 +2,6 @@
  * The webhook between ExternalDNS and the cloud's DNS zone, as small providers have one: it runs in the same pod.
  * @source external-dns:provider/webhook/api/httpapi.go, docs/tutorials/webhook-provider.md
  */
-import { setup } from 'xstate';
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import type { CloudRecord } from '../../k8s/api/protocols/cloud.ts';
 import { type CloudRequest, cloudRequest, readCloudReply } from '../../k8s/client/cloud-client.ts';
@@ -10,7 +9,8 @@ import { logrus } from '../../k8s/client/logrus.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import type { Endpoint } from './endpoints.ts';
 import { MEDIA_TYPE } from './external-dns.machine.ts';
 import type { Changes } from './plan.ts';

@@ -2,7 +2,6 @@
  * flanneld: connects the pods of all nodes. It reads the node's range from the Node, tells it to the CNI plugin in a file, and keeps routes to
  * the other nodes, by VXLAN or directly. Models flannel-io/flannel v0.28.
  */
-import { setup } from 'xstate';
 import type { AppRequest } from '../../k8s/api/http.ts';
 import { networkCondition } from '../../k8s/api/pods/network-condition.ts';
 import type { Node, Pod } from '../../k8s/api/types.ts';
@@ -21,7 +20,8 @@ import { hostLinks, randomMac } from '../../k8s/client/netlink.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { addressAt, ofFamily, parseCidr } from '../../lib/address.ts';
 import { SECOND } from '../../lib/units.ts';
 import { annotationsOf, type Lease, leaseOf, subnetProblem } from './leases.ts';

@@ -1,9 +1,9 @@
 /** `install-conf SOURCE DESTINATION` of flannel's image: copies the CNI configuration to the node. @source cmd/install_conf/main.go */
-import { setup } from 'xstate';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 
 interface InstallConf {
   readonly args: readonly string[];

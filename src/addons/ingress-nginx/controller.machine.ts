@@ -2,7 +2,6 @@
  * The controller of ingress-nginx: watches Ingresses and serves them itself, where the real one configures an nginx in the same container.
  * Models kubernetes/ingress-nginx v1.15, the last release: the project was retired in March 2026.
  */
-import { setup } from 'xstate';
 import type { ConfigMap, Ingress, KubeList, KubeObject, Pod, Service, StringMap } from '../../k8s/api/types.ts';
 import {
   type ApiClient,
@@ -25,7 +24,8 @@ import { createElection, type Election, electionEvent, startElection } from '../
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { MILLISECOND, SECOND, type Us } from '../../lib/units.ts';
 import {
   type Addresses,

@@ -2,11 +2,11 @@
  * `/wait-shutdown`, the controller's preStop hook: stops the controller and waits until it serves no more requests.
  * @source kubernetes/ingress-nginx cmd/waitshutdown
  */
-import { setup } from 'xstate';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 
 type Ctx = Context<object, Io>;
 type Args = { context: Ctx; event: KernelEvent };

@@ -2,7 +2,6 @@
  * kube-rbac-proxy: a proxy for a server without authentication. It forwards a request if the API server authorizes it.
  * @source brancz/kube-rbac-proxy:cmd/kube-rbac-proxy/app/kube-rbac-proxy.go, pkg/filters/auth.go
  */
-import { setup } from 'xstate';
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { type FlagTable, flagList, flagTable, flagText, parseFlags } from '../../k8s/client/flags.ts';
@@ -11,7 +10,8 @@ import { askAccess, reviewEvent } from '../../k8s/client/metrics-access.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { selfSigned } from '../shared/self-signed.ts';
 
 interface RbacProxy {

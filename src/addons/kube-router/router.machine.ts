@@ -2,7 +2,6 @@
  * kube-router's network routing controller: writes the node's range into the configuration of the CNI plugin, and keeps the routes to the other
  * nodes. @source pkg/controllers/routing/network_routes_controller.go of cloudnativelabs/kube-router
  */
-import { setup } from 'xstate';
 import type { Node } from '../../k8s/api/types.ts';
 import { type ApiClient, apiClientEvent, createApiClient } from '../../k8s/client/api-client.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
@@ -11,7 +10,8 @@ import { deleteRoutes, hostLinks, setRoute } from '../../k8s/client/netlink.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { parseCidr } from '../../lib/address.ts';
 import {
   BGP_PORT,

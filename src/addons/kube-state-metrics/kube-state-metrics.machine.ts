@@ -1,5 +1,4 @@
 /** kube-state-metrics: watches the objects of the cluster and describes them as metrics. Models kubernetes/kube-state-metrics v2. */
-import { setup } from 'xstate';
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { metricsText } from '../../k8s/api/protocols/prometheus.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
@@ -9,7 +8,8 @@ import { klog } from '../../k8s/client/klog.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { STORES } from './object-metrics.ts';
 
 interface KubeStateMetrics {

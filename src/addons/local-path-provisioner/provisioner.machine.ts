@@ -2,7 +2,6 @@
  * local-path-provisioner: gives each claim of its storage class a directory on the node chosen for the claim's pod. Helper pods create the
  * directory, and delete it when the claim is gone. Models Rancher's local-path-provisioner v0.0.37.
  */
-import { setup } from 'xstate';
 import { uuidOf } from '../../k8s/api/hash.ts';
 import type { AppRequest } from '../../k8s/api/http.ts';
 import type { ConfigMap, Pod } from '../../k8s/api/types.ts';
@@ -22,7 +21,8 @@ import { add, createWorkQueue, forget, WORK_DUE, type WorkQueue } from '../../k8
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { SECOND } from '../../lib/units.ts';
 import { type Config, readConfig } from './config.ts';
 import { answerHealth, type ReadyTag, readyAnswered } from './health.ts';

@@ -4,7 +4,6 @@
  * @source longhorn/longhorn-manager:app/daemon.go, app/driver.go, app/csi.go
  */
 import { load } from 'js-yaml';
-import { setup } from 'xstate';
 import { uuidOf } from '../../k8s/api/hash.ts';
 import type { ConfigMap, KubeObject } from '../../k8s/api/types.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
@@ -24,7 +23,8 @@ import {
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { type DriverMemory, driverEvent, newDriver } from '../csi/driver.ts';
 import { selfSigned } from '../shared/self-signed.ts';
 import { longhornDriver } from './csi-driver.ts';

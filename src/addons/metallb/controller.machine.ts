@@ -2,7 +2,6 @@
  * MetalLB's controller: gives each Service of type LoadBalancer an address from an IPAddressPool. The speakers bring its packets to a node.
  * Models metallb/metallb v0.15.
  */
-import { setup } from 'xstate';
 import { newKeyId } from '../../k8s/api/certificates/certificate.ts';
 import type { AppRequest } from '../../k8s/api/http.ts';
 import type { KubeObject, Service } from '../../k8s/api/types.ts';
@@ -28,7 +27,8 @@ import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts'
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
 import { selfSigned } from '../shared/self-signed.ts';
 import { type Assignment, assign, keyOf, overlapOf, type Pool, readPool } from './pools.ts';

@@ -2,7 +2,6 @@
  * MetalLB's speaker, one on each node: for every load balancer address, the speakers agree on one node, which answers ARP requests for it.
  * They notice by pings when another speaker is gone. Models metallb/metallb v0.15 in layer 2 mode.
  */
-import { setup } from 'xstate';
 import { sha256Hex } from '../../k8s/api/certificates/certificate.ts';
 import { deepEqual } from '../../k8s/api/equal.ts';
 import { matchesSelector, selectorOf } from '../../k8s/api/selector.ts';
@@ -27,7 +26,8 @@ import { defineInformers, type InformerSet, indexed } from '../../k8s/client/inf
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { SECOND } from '../../lib/units.ts';
 import { serviceOfSlice } from '../shared/service-endpoints.ts';
 import { namespaceOf } from './controller.machine.ts';

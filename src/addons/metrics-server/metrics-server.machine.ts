@@ -2,7 +2,6 @@
  * metrics-server: scrapes the resource usage from every kubelet periodically, and serves metrics.k8s.io. Models
  * kubernetes-sigs/metrics-server v0.8.
  */
-import { setup } from 'xstate';
 import type { AppRequest, AppResponse, HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
 import { forbidden } from '../../k8s/api/status.ts';
 import type { KubeObject, Node } from '../../k8s/api/types.ts';
@@ -20,7 +19,8 @@ import { klog } from '../../k8s/client/klog.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import {
   accessReview,

@@ -2,7 +2,6 @@
  * A program that watches pods, namespaces and NetworkPolicies, and writes the rules of its node with iptables-restore. The rules stay when
  * it ends. kube-router and Calico are defined with it.
  */
-import { setup } from 'xstate';
 import type { AppRequest } from '../../k8s/api/http.ts';
 import type { Jump, NetfilterChange } from '../../k8s/api/protocols/netfilter.ts';
 import type { NetworkPolicy, Pod } from '../../k8s/api/types.ts';
@@ -11,7 +10,8 @@ import { type Delta, defineInformers, type InformerSet } from '../../k8s/client/
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { HOOKS, ownChains, type PolicyStyle, policyChains } from './policy-chains.ts';
 

@@ -2,13 +2,13 @@
  * NFS servers: one in a container, which exports one directory as its root, as the images nfs-server-alpine and volume-nfs do; and that of a machine,
  * which exports the directories in /etc/exports.
  */
-import { setup } from 'xstate';
 import { NFS_PORT, type NfsReply, type NfsRequest } from '../../k8s/client/nfs.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { hostsEntry } from '../../kernel/network/resolver.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { clientOf, EXPORTS, type Export, exportOf, parseExports } from './exports.ts';
 
 export interface NfsServer {

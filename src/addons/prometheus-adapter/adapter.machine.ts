@@ -1,5 +1,4 @@
 /** prometheus-adapter: serves metrics.k8s.io from the metrics in Prometheus. Models kubernetes-sigs/prometheus-adapter v0.12. */
-import { setup } from 'xstate';
 import { type AppRequest, type AppResponse, tokenOf } from '../../k8s/api/http.ts';
 import { parseApiPath } from '../../k8s/api/path.ts';
 import { metricsText } from '../../k8s/api/protocols/prometheus.ts';
@@ -22,7 +21,8 @@ import {
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { answerMetrics, json } from '../metrics-server/answer.ts';
 import type { Points } from '../metrics-server/points.ts';
 import { accessReview, type Caller, callerOf, type FrontProxy, frontProxyOf, isAlwaysAllowed } from '../shared/delegated-access.ts'; // biome-ignore format: one import

@@ -2,7 +2,6 @@
  * prometheus-operator: creates a StatefulSet with its configuration for each Prometheus and Alertmanager, and again whenever a monitor or rule changes.
  * Models prometheus-operator/prometheus-operator v0.93.
  */
-import { setup } from 'xstate';
 import type { AppRequest } from '../../k8s/api/http.ts';
 import type { KubeList, KubeObject, Pod, StatefulSet } from '../../k8s/api/types.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
@@ -30,7 +29,8 @@ import {
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { reviewRule } from './admission.ts';
 import { syncKubelets } from './kubelets.ts';

@@ -1,12 +1,12 @@
 /**
  * Prometheus: finds targets, asks them for their metrics, evaluates rules and answers queries. Models prometheus/prometheus v3.
  */
-import { setup } from 'xstate';
 import { apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import { notify } from './alerting.ts';
 import { answerWeb } from './api.ts';

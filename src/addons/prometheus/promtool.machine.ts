@@ -1,11 +1,11 @@
 /** `promtool` in a container: `kubectl exec prometheus -- promtool check config FILE`. */
-import { setup } from 'xstate';
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { type Pipe, writePipe } from '../../kernel/pipe.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { promtool, queryAnswer, type Said, withFiles } from './promtool.ts';
 
 interface Promtool {

@@ -2,7 +2,6 @@
  * cluster-proportional-autoscaler: scales a Deployment, usually CoreDNS, with the number of nodes and cores of the cluster. Models v1.8.
  * @source cluster-proportional-autoscaler:pkg/autoscaler/autoscaler_server.go, pkg/autoscaler/k8sclient/k8sclient.go
  */
-import { setup } from 'xstate';
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { cpuMillicores } from '../../k8s/api/quantity.ts';
 import type { ConfigMap, KubeObject, Node } from '../../k8s/api/types.ts';
@@ -19,7 +18,8 @@ import { klog } from '../../k8s/client/klog.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { SECOND } from '../../lib/units.ts';
 import { type Options, readOptions } from './options.ts';
 import { type ClusterSize, readScalingRule, type ScalingRule } from './scaling-rule.ts';

@@ -1,5 +1,4 @@
 /** Traefik: serves Ingresses, IngressRoutes and the Gateway API. Models traefik/traefik v3. */
-import { setup } from 'xstate';
 import { parseCertificates } from '../../k8s/api/certificates/certificate.ts';
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import type { Ingress, Service, StringMap } from '../../k8s/api/types.ts';
@@ -14,7 +13,8 @@ import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts'
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { givenAddresses, serviceAddresses, statusUpdates } from '../shared/ingress-status.ts';

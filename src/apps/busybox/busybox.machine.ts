@@ -1,10 +1,10 @@
 /** busybox: `sh -c …`, `sleep 3600` and other commands, all in one binary. */
-import { setup } from 'xstate';
 import type { AppRequest } from '../../k8s/api/http.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { isRawText } from '../../lib/raw-text.ts';
 import { COMMANDS } from '../../linux/container/container-commands.ts';
 import { containerHost, runShell } from '../../linux/container/container-host.ts';

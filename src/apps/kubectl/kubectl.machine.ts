@@ -1,5 +1,4 @@
 /** `kubectl` in a container: the same code as on the laptop, with the permissions of the pod's service account. */
-import { setup } from 'xstate';
 import type { ApiConnection, CommandContext, ConnectionTarget, ForwarderOutput } from '../../k8s/kubectl/client.ts';
 import { addressOf, type Caller, connectionTo, type Piece, tlsOf, toWire } from '../../k8s/kubectl/connection.ts';
 import { KubectlError, RawExit } from '../../k8s/kubectl/errors.ts';
@@ -9,7 +8,8 @@ import type { Task } from '../../k8s/kubectl/task.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import {
   type ContainerProcessConfig,

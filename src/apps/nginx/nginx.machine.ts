@@ -1,13 +1,13 @@
 /** nginx: reads its real configuration, serves files, redirects and proxies requests. */
 
-import { setup } from 'xstate';
 import { checkKeyPair, newKeyId } from '../../k8s/api/certificates/certificate.ts';
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import type { CallId, Io, ProcessPart, ServerTls } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import { hostsEntry, readResolver, searchNames } from '../../kernel/network/resolver.ts';
 import { writePipe } from '../../kernel/pipe.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import type { DnsAnswer, DnsQuestion } from '../../lib/dns.ts';
 import { matchesGlob } from '../../lib/regex/glob.ts';
 import { withinPatternLimits } from '../../lib/regex/limit.ts';

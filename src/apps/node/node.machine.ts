@@ -1,9 +1,9 @@
 /** node: runs short scripts (`-e`, `-p`, a file, or standard input) with timers and HTTP servers. */
-import { setup } from 'xstate';
 import type { AppRequest } from '../../k8s/api/http.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import {
   type ContainerProcessConfig,
   containerConfigOf,

@@ -1,8 +1,8 @@
 /** perl: only the Job in Kubernetes' documentation that prints π to 2,000 digits. */
-import { setup } from 'xstate';
 import type { Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 
 interface PerlMemory {

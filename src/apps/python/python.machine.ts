@@ -1,9 +1,9 @@
 /** python: runs short scripts (`-c` or a file) and `-m http.server`. */
-import { setup } from 'xstate';
 import type { AppRequest } from '../../k8s/api/http.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { SECOND } from '../../lib/units.ts';
 import {
   type ContainerProcessConfig,

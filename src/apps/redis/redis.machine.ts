@@ -1,9 +1,9 @@
 /** redis-server, which keeps its data in /data, and redis-cli. */
-import { setup } from 'xstate';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import { writePipe } from '../../kernel/pipe.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { isRawText, type RawText } from '../../lib/raw-text.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
 import { uidOf } from '../../linux/container/server-user.ts';

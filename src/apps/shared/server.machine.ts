@@ -1,9 +1,9 @@
 /** The statechart of all small servers. It passes each event to the server's method. */
-import { setup } from 'xstate';
 import type { AppResponse } from '../../k8s/api/http.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { AGNHOST, agnhostCommand } from '../agnhost/agnhost.ts';
 import { configReloader } from '../config-reloader/config-reloader.ts';
 import { bookinfo } from '../demos/bookinfo.ts';

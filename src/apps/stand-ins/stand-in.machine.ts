@@ -3,14 +3,14 @@
  * SIGTERM. `images/image-data.ts` describes its data.
  */
 
-import { setup } from 'xstate';
 import { newKeyId } from '../../k8s/api/certificates/certificate.ts';
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { GRPC_HEALTH_PATH, healthResponse } from '../../k8s/api/protocols/grpc-health.ts';
 import { apiRequest, createApiClient, inClusterConfig, inClusterNamespace } from '../../k8s/client/api-client.ts';
 import type { CallId, Io, ServerTls } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import { SECOND } from '../../lib/units.ts';

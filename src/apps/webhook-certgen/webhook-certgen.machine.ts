@@ -3,7 +3,6 @@
  * the CA into webhook configurations.
  * @source kubernetes/ingress-nginx images/kube-webhook-certgen
  */
-import { setup } from 'xstate';
 import { issue, newKeyId, privateKeyPem } from '../../k8s/api/certificates/certificate.ts';
 import type { HttpRequest } from '../../k8s/api/http.ts';
 import type { Secret } from '../../k8s/api/types.ts';
@@ -18,7 +17,8 @@ import {
 import type { Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
 
 interface CertgenMemory {

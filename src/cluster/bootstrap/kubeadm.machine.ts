@@ -3,7 +3,6 @@
  * nodes.
  * Models the phases upload-config, bootstrap-token, mark-control-plane and addon of cmd/kubeadm.
  */
-import { setup } from 'xstate';
 import { optionalAddons } from '../../addons/addons.ts';
 import type { HttpRequest } from '../../k8s/api/http.ts';
 import { findKind, mustKindOf, storageKey } from '../../k8s/api/kinds.ts';
@@ -19,7 +18,8 @@ import {
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import type { ClusterCopy } from '../spec/copy.ts';
 import type { ClusterSpec } from '../spec/spec.ts';
 import { addonManifests, controlPlaneMarks } from './kubeadm-objects.ts';

@@ -3,10 +3,10 @@
  * While etcd is unreachable it is not ready and writes fail; it keeps reconnecting. Models cmd/kube-apiserver and pkg/controlplane of Kubernetes v1.36.
  */
 
-import { setup } from 'xstate';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import type { WatchResponse } from '../api/protocols/etcd.ts';
 import { klog } from '../client/klog.ts';
 import { typeCheckPolicies } from './admit/policy-type-checks.ts';

@@ -2,8 +2,7 @@
  * The processing of one API request: authentication, authorization, admission, validation, storage.
  * Models the handler chain of staging/src/k8s.io/apiserver (pkg/server/config.go DefaultBuildHandlerChain, pkg/endpoints/handlers).
  */
-import { setup } from 'xstate';
-import { givenByKernel } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { internalError, unauthorized } from '../api/status.ts';
 import type { Status } from '../api/types.ts';
 import { admissionOf } from './admit/admission.ts';

@@ -3,11 +3,11 @@
  * Models cmd/kube-controller-manager and the controller loops of pkg/controller. Losing the Lease ends the process, as in the real one.
  */
 
-import { setup } from 'xstate';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { uuidOf } from '../api/hash.ts';
 import type { AppRequest } from '../api/http.ts';

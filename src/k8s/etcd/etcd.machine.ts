@@ -4,10 +4,10 @@
  * Models etcd 3.6 as kubeadm runs it. @source etcd:server/etcdserver/raft.go, raft:raft.go
  */
 
-import { setup } from 'xstate';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import type { HttpRequest } from '../api/http.ts';
 import { type EtcdRequest, etcdErrors } from '../api/protocols/etcd.ts';
 import { armCompaction, autoCompact } from './auto-compaction.ts';

@@ -5,12 +5,12 @@
  * Models cmd/kubelet and pkg/kubelet.
  */
 
-import { setup } from 'xstate';
 import { isSwapOn, SWAPS } from '../../kernel/files/swap.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import type { HttpRequest } from '../api/http.ts';
 import type { Node } from '../api/types.ts';
 import { type ApiClient, apiClientEvent } from '../client/api-client.ts';

@@ -3,11 +3,11 @@
  * iptables-restore or nft. When it stops, the rules stay. Models cmd/kube-proxy/app and pkg/proxy/{iptables,nftables}.
  */
 
-import { setup } from 'xstate';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import type { EndpointSlice, Service } from '../api/types.ts';
 import {

@@ -3,11 +3,11 @@
  * (*priorities*), assumes and binds the pod; if no node is feasible, preempts or reports why. Models cmd/kube-scheduler and pkg/scheduler.
  */
 
-import { setup } from 'xstate';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { SECOND } from '../../lib/units.ts';
 import { apiClientEvent, readReply } from '../client/api-client.ts';
 import { referenceTo } from '../client/event-recorder.ts';

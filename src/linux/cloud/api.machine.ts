@@ -1,5 +1,4 @@
 /** The cloud's API server: keeps what the cloud knows in a file, and creates, stops and deletes machines. */
-import { setup } from 'xstate';
 import type { AppRequest } from '../../k8s/api/http.ts';
 import {
   CLOUD_DISKS,
@@ -12,7 +11,8 @@ import { deleteRoutes, hostLinks, setRoute } from '../../k8s/client/netlink.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { SECOND } from '../../lib/units.ts';
 import { UPLINK } from '../network/host.ts';
 import { type Addresses, answerCloudRequest } from './requests.ts';

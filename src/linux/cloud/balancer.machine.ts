@@ -2,12 +2,12 @@
  * The cloud's load balancers: each has an address of its own and sends connections to the node ports of its healthy machines. All machines
  * are checked every five seconds.
  */
-import { setup } from 'xstate';
 import { CLOUD_FILE, type CloudData, type CloudLoadBalancer, readCloud } from '../../k8s/api/protocols/cloud.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { SECOND } from '../../lib/units.ts';
 import { networkOfProcess } from '../network/connection-routing.ts';
 

@@ -1,5 +1,4 @@
 /** The cloud's name server: answers for its zone with the records of the cloud's API, and leaves out targets that fail their health check. */
-import { setup } from 'xstate';
 import {
   CLOUD_FILE,
   type CloudData,
@@ -10,7 +9,8 @@ import {
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import type { DnsAnswer, DnsQuestion, DnsRecord, DnsType } from '../../lib/dns.ts';
 import { SECOND } from '../../lib/units.ts';
 

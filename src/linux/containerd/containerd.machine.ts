@@ -3,12 +3,12 @@
  * Containers run under shims, one per pod, so they survive a restart of containerd, which then reads its disk and asks the shims for their state.
  * Models containerd 2.x internal/cri/server.
  */
-import { setup } from 'xstate';
 import { CRI_PORT, type CriRequest, type StreamInput } from '../../k8s/api/protocols/cri.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { Piece } from '../../kernel/pipe.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { CNI_DIRECTORY, type CniConfig, readCniConfig } from '../cni/configuration.ts';
 import { log } from './containerd-log.ts';
 import { containerdDisk } from './containerd-state.ts';

@@ -3,14 +3,14 @@
  * It holds the pod's network and cgroups, replaces the pause container, keeps the exit status of tasks, and applies memory limits as the kernel's OOM
  * killer does.
  */
-import { setup } from 'xstate';
 import type { ContainerUser, Expected, StreamInput } from '../../k8s/api/protocols/cri.ts';
 import type { CpuShare } from '../../kernel/cpu.ts';
 import type { Io, Mount } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import { drainPipe, type Piece } from '../../kernel/pipe.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { isWithin } from '../../lib/paths.ts';
 import type { Confinement } from '../container/confinement.ts';
 import type { ContainerProcessConfig } from '../container/container-process.ts';

@@ -3,13 +3,13 @@
  * @source staging/src/k8s.io/kubectl/pkg/proxy/proxy_server.go
  */
 
-import { setup } from 'xstate';
 import type { HttpRequest } from '../../k8s/api/http.ts';
 import { klogLine } from '../../k8s/client/klog.ts';
 import type { Address, CallId, ClientTls, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { matchesGoRegex } from '../../lib/regex/go-regex.ts';
 import { giveUp, listenAnywhere, listenOn, say, type TerminalProgram } from './local-listener.ts';
 

@@ -3,13 +3,13 @@
  * the kubelet. Its output is kept in memory until the shell prints it.
  * @source staging/src/k8s.io/client-go/tools/portforward/portforward.go
  */
-import { setup } from 'xstate';
 import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
 import { klogLine } from '../../k8s/client/klog.ts';
 import type { Address, CallId, ClientTls, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { giveUp, listenAnywhere, listenOn, say, type TerminalProgram } from './local-listener.ts';
 
 export interface ForwardedPort {

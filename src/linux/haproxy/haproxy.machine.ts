@@ -2,11 +2,11 @@
  * HAProxy as load balancer for the API servers: TCP mode, round robin over the servers that are up. Servers with `check` are checked every
  * two seconds (fall 3, rise 2): by a TCP connection, or with `option httpchk` by an HTTP request. The others always count as up.
  */
-import { setup } from 'xstate';
 import type { ClientTls, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { haproxyProblems } from './haproxy-config.ts';
 
 interface Backend {

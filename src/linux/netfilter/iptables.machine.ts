@@ -2,13 +2,13 @@
  * Commands that show and change a host's network: `iptables`, `ip6tables`, `iptables-save`, `iptables-restore`, `nft`, `conntrack`, `ip`, `bridge`, `sysctl`.
  * Each runs once, prints its output and exits. kube-proxy runs iptables-restore too, with data instead of text as input.
  */
-import { setup } from 'xstate';
 import type { NetfilterChange } from '../../k8s/api/protocols/netfilter.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Kernel, Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
 import type { Process } from '../../kernel/state.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { civilTime } from '../../lib/time/time.ts';
 import { networkOfProcess } from '../network/connection-routing.ts';
 import type { HostNetwork } from '../network/host.ts';

@@ -2,12 +2,12 @@
  * dnsmasq, the DNS server of the hosts' network: serves /etc/hosts and the records in /etc/dnsmasq.conf.
  * @source dnsmasq(8), dnsmasq.conf.example
  */
-import { setup } from 'xstate';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { isIpv4 } from '../../kernel/network/resolver.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../kernel/run-machine.ts';
+import type { Context } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { type DnsAnswer, type DnsQuestion, type DnsRecord, isDnsQuestion } from '../../lib/dns.ts';
 
 interface Dnsmasq {

@@ -3,11 +3,11 @@
  * Only services are simulated. Each unit has a statechart of its own, with the states that `systemctl status` shows.
  */
 
-import { setup } from 'xstate';
 import { ON_NODES } from '../../kernel/files/base-directories.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import { type Context, chartOf, dispatch, givenByKernel, start, type Timers } from '../../kernel/run-machine.ts';
+import { type Context, chartOf, dispatch, start, type Timers } from '../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { isWithin } from '../../lib/paths.ts';
 import { commandLine, lastModifiedMs, readService, type ServiceDefinition } from './unit-file.ts';
 

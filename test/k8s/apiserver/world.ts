@@ -1,5 +1,4 @@
 /** A simulated cluster of one etcd member and one API server (or several), with a client that records the answers. */
-import { setup } from 'xstate';
 import { handshake, issue, privateKeyPem, publicKeyPem } from '../../../src/k8s/api/certificates/certificate.ts';
 import type { AppRequest, HttpRequest, HttpResponse } from '../../../src/k8s/api/http.ts';
 import type { KubeObject, WatchEvent } from '../../../src/k8s/api/types.ts';
@@ -7,7 +6,8 @@ import { apiserverProgram } from '../../../src/k8s/apiserver/program.ts';
 import { etcdProgram } from '../../../src/k8s/etcd/etcd.machine.ts';
 import type { Io } from '../../../src/kernel/io.ts';
 import { addHost, createKernel, createKernelState, type Kernel, type Program } from '../../../src/kernel/kernel.ts';
-import { type Context, givenByKernel } from '../../../src/kernel/run-machine.ts';
+import type { Context } from '../../../src/kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../../src/kernel/statechart.ts';
 import { EPOCH_MS, SECOND } from '../../../src/lib/units.ts';
 
 export interface Client {

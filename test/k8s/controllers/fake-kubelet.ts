@@ -2,7 +2,6 @@
  * A process that simulates the kubelets of all nodes: heartbeats, and pods that start, become ready, exit and stop as their image names say
  * (`never-ready`, `stuck`, `exit-1`, `exit-0-after-20s`; all others run and are ready). There are no containers.
  */
-import { setup } from 'xstate';
 import type { Condition, Pod } from '../../../src/k8s/api/types.ts';
 import {
   type ApiClient,
@@ -14,7 +13,8 @@ import { defineInformers, type InformerSet, keyOf } from '../../../src/k8s/clien
 import type { Io } from '../../../src/kernel/io.ts';
 import type { Program } from '../../../src/kernel/kernel.ts';
 import type { KernelEvent } from '../../../src/kernel/queue.ts';
-import { type Context, givenByKernel } from '../../../src/kernel/run-machine.ts';
+import type { Context } from '../../../src/kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../../src/kernel/statechart.ts';
 import { formatMicroTime, formatTime } from '../../../src/lib/time/time.ts';
 import { SECOND } from '../../../src/lib/units.ts';
 

@@ -1,5 +1,4 @@
 /** A test cluster: two nodes with kube-proxy (and optionally CoreDNS), a minimal API server in memory, and clients. */
-import { setup } from 'xstate';
 import { corednsProgram } from '../../../src/addons/coredns/coredns.machine.ts';
 import type { HttpRequest } from '../../../src/k8s/api/http.ts';
 import type { EndpointSlice, KubeObject, Service } from '../../../src/k8s/api/types.ts';
@@ -9,7 +8,8 @@ import { proxyProgram } from '../../../src/k8s/proxy/proxy.machine.ts';
 import type { CallId, Io } from '../../../src/kernel/io.ts';
 import { addHost, createKernel, createKernelState, type Kernel, type Program } from '../../../src/kernel/kernel.ts';
 import type { KernelEvent } from '../../../src/kernel/queue.ts';
-import { type Context, givenByKernel } from '../../../src/kernel/run-machine.ts';
+import type { Context } from '../../../src/kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../../src/kernel/statechart.ts';
 import { networkPrograms } from '../../../src/linux/netfilter/iptables.machine.ts';
 import { iptablesSave } from '../../../src/linux/netfilter/iptables-command.ts';
 import { networkOf, routeConnection } from '../../../src/linux/network/connection-routing.ts';

@@ -1,5 +1,4 @@
 /** A minimal API server for the scheduler: in-memory collections, watches, bindings, status patches, Leases. */
-import { setup } from 'xstate';
 import type { HttpRequest } from '../../../src/k8s/api/http.ts';
 import type { KubeObject, Pod } from '../../../src/k8s/api/types.ts';
 import type { Scheduler } from '../../../src/k8s/scheduler/memory.ts';
@@ -7,7 +6,8 @@ import { schedulerProgram } from '../../../src/k8s/scheduler/scheduler.machine.t
 import type { CallId, Io } from '../../../src/kernel/io.ts';
 import { addHost, createKernel, createKernelState, type Kernel, type Program } from '../../../src/kernel/kernel.ts';
 import type { KernelEvent } from '../../../src/kernel/queue.ts';
-import { type Context, givenByKernel } from '../../../src/kernel/run-machine.ts';
+import type { Context } from '../../../src/kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../../src/kernel/statechart.ts';
 
 export interface SmallApiServer {
   revision: number;

@@ -1,8 +1,8 @@
 /** `etcdutl snapshot restore` in a container: restores a saved snapshot into a data directory. @source etcd:etcdutl/etcdutl/snapshot_command.go */
-import { setup } from 'xstate';
 import type { Io } from '../../../kernel/io.ts';
 import type { Program } from '../../../kernel/kernel.ts';
-import { type Context, givenByKernel } from '../../../kernel/run-machine.ts';
+import type { Context } from '../../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../../kernel/statechart.ts';
 import { readSnapshot, restoredDisk } from '../start/restore.ts';
 
 interface Etcdutl {

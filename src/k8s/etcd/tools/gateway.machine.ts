@@ -2,11 +2,11 @@
  * `etcd gateway start`: a TCP load balancer for the etcd members that are up. It does not look into TLS or requests.
  * @source etcd:server/etcdmain/gateway.go, etcd:server/proxy/tcpproxy/userspace.go
  */
-import { setup } from 'xstate';
 import type { Io } from '../../../kernel/io.ts';
 import type { Program } from '../../../kernel/kernel.ts';
 import type { KernelEvent } from '../../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../../kernel/run-machine.ts';
+import type { Context } from '../../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../../kernel/statechart.ts';
 import { MILLISECOND } from '../../../lib/units.ts';
 import { type FlagTable, flagList, flagMs, flagText, parseFlags } from '../../client/flags.ts';
 import { zap } from '../server-memory.ts';

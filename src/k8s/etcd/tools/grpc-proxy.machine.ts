@@ -3,11 +3,11 @@
  * same keys share one watch of the server. etcd sees only the proxy as its client.
  * @source etcd:server/etcdmain/grpc_proxy.go, etcd:server/proxy/grpcproxy
  */
-import { setup } from 'xstate';
 import type { CallId, Io } from '../../../kernel/io.ts';
 import type { Program } from '../../../kernel/kernel.ts';
 import type { KernelEvent } from '../../../kernel/queue.ts';
-import { type Context, givenByKernel } from '../../../kernel/run-machine.ts';
+import type { Context } from '../../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../../kernel/statechart.ts';
 import type { EtcdEvent, EtcdRequest, RangeRequest, WatchRequest, WatchResponse } from '../../api/protocols/etcd.ts';
 import { type FlagTable, flagList, flagText, parseFlags } from '../../client/flags.ts';
 import { clientTls, serverTls } from '../peers.ts';

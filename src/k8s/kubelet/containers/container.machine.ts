@@ -3,9 +3,8 @@
  * State names are the words that `kubectl get pods` shows. Models pkg/kubelet/kuberuntime.
  * Delays: the crash back-off doubles from 10 s to 300 s and resets after running for twice its cap; the image back-off is the same.
  */
-import { setup } from 'xstate';
 import type { Io } from '../../../kernel/io.ts';
-import { givenByKernel } from '../../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../../kernel/statechart.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { restartsAfter } from '../pods/pod-status.ts';
 import {

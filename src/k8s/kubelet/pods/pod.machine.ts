@@ -2,9 +2,8 @@
  * Life of one pod on its node: volumes, sandbox, init containers, main containers, termination.
  * Models pkg/kubelet/pod_workers.go and kubelet.go SyncPod, SyncTerminatingPod, SyncTerminatedPod.
  */
-import { setup } from 'xstate';
 import type { Io } from '../../../kernel/io.ts';
-import { givenByKernel } from '../../../kernel/run-machine.ts';
+import { givenByKernel, setup } from '../../../kernel/statechart.ts';
 import type { KubeletMemory } from '../memory.ts';
 import {
   cleanedUp,
