@@ -2,17 +2,12 @@
 
 import type { World } from '../cluster/world.ts';
 import { asNew } from '../k8s/kubectl/change/changes.ts';
-import {
-  type CommandContext,
-  type HttpRequest,
-  type HttpResponse,
-  isFailure,
-  type JsonObject,
-} from '../k8s/kubectl/client.ts';
+import { type CommandContext, type HttpRequest, type HttpResponse, isFailure } from '../k8s/kubectl/client.ts';
 import { pathOf, type Resource } from '../k8s/kubectl/discovery.ts';
 import { Flags } from '../k8s/kubectl/flags.ts';
 import { refusal, Session } from '../k8s/kubectl/session.ts';
-import { isObject, nameOf, namespaceOf, record, text } from '../lib/fields.ts';
+import { nameOf, namespaceOf, record, text } from '../lib/fields.ts';
+import { isRecord, type JsonObject } from '../lib/is-record.ts';
 import { connectToApi } from '../terminal/api-connection.ts';
 import { createGateway } from '../terminal/gateway.ts';
 import { asTask, perform } from '../terminal/perform.ts';
@@ -104,7 +99,7 @@ export async function connect(world: World): Promise<Api> {
 
 function appliedOf(answer: HttpResponse): Applied {
   const { status: code, body, warnings } = answer;
-  if (code < 400) return { stored: isObject(body) ? body : {}, warnings };
+  if (code < 400) return { stored: isRecord(body) ? body : {}, warnings };
   const { reason, message, status } = refusal(answer);
   const lacksNamespace = reason === 'NotFound' && text(status, 'details', 'kind') === 'namespaces';
   const [missing] = MISSING_KINDS.find(([, words]) => message.includes(words)) ?? [];

@@ -2,8 +2,8 @@
 
 import { objectsOf } from '../cluster/observe/objects.ts';
 import type { World } from '../cluster/world.ts';
-import type { JsonObject } from '../k8s/kubectl/client.ts';
 import { nameOf, namespaceOf, record, text, withField } from '../lib/fields.ts';
+import type { JsonObject } from '../lib/is-record.ts';
 import { type Api, type Applied, connect } from './api.ts';
 import { checkDependents } from './dependents.ts';
 import type { Found } from './documents.ts';

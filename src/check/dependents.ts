@@ -9,9 +9,9 @@ import type { CronJob, Deployment, KubeObject, StatefulSet } from '../k8s/api/ty
 import { jobOf } from '../k8s/controllers/jobs/cronjob.ts';
 import { newSetOf } from '../k8s/controllers/workloads/deployment-revision.ts';
 import { claimOf, podOf } from '../k8s/controllers/workloads/statefulset-pods.ts';
-import type { JsonObject } from '../k8s/kubectl/client.ts';
 import { wallMs } from '../kernel/kernel.ts';
 import { at, integer, namespaceOf, sameValue, text, withField } from '../lib/fields.ts';
+import type { JsonObject } from '../lib/is-record.ts';
 import type { Api } from './api.ts';
 import type { Answer, Refusal } from './verdict.ts';
 import { createdFor } from './workload-pods.ts';

@@ -2,7 +2,8 @@
 
 import { KubectlError } from '../k8s/kubectl/errors.ts';
 import { parseManifests } from '../k8s/kubectl/manifest.ts';
-import { has, isObject, list, text } from '../lib/fields.ts';
+import { has, list, text } from '../lib/fields.ts';
+import { isRecord } from '../lib/is-record.ts';
 import { baseName } from '../lib/paths.ts';
 import { steadyRegex } from '../lib/regex/steady-regex.ts';
 import { YamlComplaint } from '../lib/yaml/cursor.ts';
@@ -124,7 +125,7 @@ function notAManifest(file: string, content: string): string | undefined {
   const items = [value].flat();
   const isChart = baseName(file) === 'Chart.yaml' && text(value, 'kind') === '';
   const looksLikeOne = items.some(
-    (item) => isObject(item) && ['apiVersion', 'kind', 'metadata'].some((name) => has(item, name)),
+    (item) => isRecord(item) && ['apiVersion', 'kind', 'metadata'].some((name) => has(item, name)),
   );
   return looksLikeOne && !isChart ? undefined : NO_KIND;
 }

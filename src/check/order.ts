@@ -1,6 +1,7 @@
 /** The order in which `check` sends objects, so that the result does not depend on the order of the files. */
-import type { JsonObject } from '../k8s/kubectl/client.ts';
-import { at, isObject, nameOf, namespaceOf, record, text } from '../lib/fields.ts';
+
+import { at, nameOf, namespaceOf, record, text } from '../lib/fields.ts';
+import { isRecord, type JsonObject } from '../lib/is-record.ts';
 import type { Given } from './verdict.ts';
 import { WEBHOOK_KINDS } from './webhooks.ts';
 
@@ -54,7 +55,7 @@ export function parametersAmong(all: readonly JsonObject[]): JsonObject[] {
     const { name, namespace, selector } = record(binding, 'spec', 'paramRef');
     const labels = Object.entries(record(selector, 'matchLabels'));
     const isSelected = (object: JsonObject) =>
-      isObject(selector) && labels.every(([key, value]) => at(object, 'metadata', 'labels', key) === value);
+      isRecord(selector) && labels.every(([key, value]) => at(object, 'metadata', 'labels', key) === value);
     return all.filter(
       (object) =>
         object['kind'] === text(policy, 'spec', 'paramKind', 'kind') &&

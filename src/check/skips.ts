@@ -7,8 +7,8 @@ import type { World } from '../cluster/world.ts';
 import { allKinds } from '../k8s/api/kinds.ts';
 import { parseApiVersion } from '../k8s/api/path.ts';
 import type { PodSpec } from '../k8s/api/types.ts';
-import type { JsonObject } from '../k8s/kubectl/client.ts';
 import { namespaceOf, record, text } from '../lib/fields.ts';
+import type { JsonObject } from '../lib/is-record.ts';
 import { matchesGlob } from '../lib/regex/glob.ts';
 import { RETIRED_APIS } from '../why/retired/objects.ts';
 

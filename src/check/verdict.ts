@@ -1,5 +1,5 @@
 /** The results of `check`. `-o json` prints them as they are, so fields may be added but not changed (docs/FORMATS.md). */
-import type { JsonObject } from '../k8s/kubectl/client.ts';
+import type { JsonObject } from '../lib/is-record.ts';
 
 export interface Place {
   readonly file: string;

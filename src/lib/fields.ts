@@ -1,15 +1,11 @@
 /** Reads untyped API objects safely: a missing or wrongly typed field gives an empty value instead of an exception. */
-import type { JsonObject } from '../k8s/kubectl/client.ts';
-
-export function isObject(value: unknown): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
+import { isRecord, type JsonObject } from './is-record.ts';
 
 /** The value at a path of field names; undefined if it is missing. */
 export function at(value: unknown, ...path: readonly string[]): unknown {
   let current = value;
   for (const field of path) {
-    if (!isObject(current)) return undefined;
+    if (!isRecord(current)) return undefined;
     current = current[field];
   }
   return current;
@@ -38,7 +34,7 @@ export function list(value: unknown, ...path: readonly string[]): readonly unkno
 }
 
 export function objects(value: unknown, ...path: readonly string[]): readonly JsonObject[] {
-  return list(value, ...path).filter(isObject);
+  return list(value, ...path).filter(isRecord);
 }
 
 export function texts(value: unknown, ...path: readonly string[]): string[] {
@@ -47,7 +43,7 @@ export function texts(value: unknown, ...path: readonly string[]): string[] {
 
 export function record(value: unknown, ...path: readonly string[]): JsonObject {
   const found = at(value, ...path);
-  return isObject(found) ? found : {};
+  return isRecord(found) ? found : {};
 }
 
 /** Entries of a map sorted by key in byte order, as in Go. */
@@ -85,7 +81,7 @@ export function sameValue(a: unknown, b: unknown): boolean {
   if (Array.isArray(a) && Array.isArray(b)) {
     return a.length === b.length && a.every((item, i) => sameValue(item, b[i]));
   }
-  if (isObject(a) && isObject(b)) {
+  if (isRecord(a) && isRecord(b)) {
     const keys = Object.keys(a).filter((key) => a[key] !== undefined);
     const others = Object.keys(b).filter((key) => b[key] !== undefined);
     return keys.length === others.length && keys.every((key) => key in b && sameValue(a[key], b[key]));

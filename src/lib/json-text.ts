@@ -1,5 +1,7 @@
 /** JSON output identical to Go's encoding/json. */
-import { compareText, isObject } from './fields.ts';
+
+import { compareText } from './fields.ts';
+import { isRecord } from './is-record.ts';
 
 /** `-o json`: indented by four spaces, with sorted keys; `<`, `>` and `&` are escaped as in Go. */
 export function toJson(value: unknown, indent = 4): string {
@@ -17,7 +19,7 @@ function written(value: unknown, indent: number, margin: string): string {
   const inner = margin + ' '.repeat(indent);
   const isList = Array.isArray(value);
   if (isList) for (const item of value) parts.push(written(item, indent, inner));
-  else if (isObject(value)) {
+  else if (isRecord(value)) {
     for (const key of Object.keys(value).sort(compareText)) {
       if (value[key] === undefined) continue;
       parts.push(`${JSON.stringify(key)}:${indent > 0 ? ' ' : ''}${written(value[key], indent, inner)}`);

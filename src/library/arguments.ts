@@ -16,7 +16,7 @@ export function durationUs(method: string, duration: unknown): Us {
 
 /** Refuses anything but an object with some of these fields. @param example  options as a caller would write them */
 export function checkOptions(method: string, options: unknown, names: readonly string[], example: string): void {
-  if (!isRecord(options)) throw new Error(`${method} takes options such as ${example}, not ${shown(options)}.`);
+  if (!isPlainObject(options)) throw new Error(`${method} takes options such as ${example}, not ${shown(options)}.`);
   const unknown = Object.keys(options).find((name) => !names.includes(name));
   if (unknown === undefined) return;
   const hint = didYouMean(unknown, names) || `; it has ${names.join(', ')}.`;
@@ -35,7 +35,7 @@ export function checkNamespace(method: string, namespace: unknown): void {
 }
 
 /** Whether JSON shows what it holds, unlike a URL, Map, Buffer or promise. It may be of a client's class, or from Jest's sandbox. */
-export function isRecord(value: unknown): value is object {
+export function isPlainObject(value: unknown): value is object {
   return Object.prototype.toString.call(value) === '[object Object]';
 }
 

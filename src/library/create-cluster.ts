@@ -5,7 +5,7 @@ import { describeWith, descriptionSource } from '../k8s/api/encoding/description
 import { bootedWorld } from '../lessons/start/booted-world.ts';
 import { nodeFiles } from '../node/files.ts';
 import type { Cluster, ClusterOptions } from './api.ts';
-import { checkOptions, checkSwitch, isRecord, shown } from './arguments.ts';
+import { checkOptions, checkSwitch, isPlainObject, shown } from './arguments.ts';
 import { clusterOf } from './cluster.ts';
 import { clusterFor, type DumpOptions } from './cluster-for.ts';
 import { fakeClockOf } from './fake-clock.ts';
@@ -21,7 +21,7 @@ export async function createCluster(options: ClusterOptions = {}): Promise<Clust
   if (!Number.isSafeInteger(seed) || seed < 0)
     throw new Error(`createCluster: seed must be a whole number, not ${shown(seed)}.`);
   checkSwitch('createCluster', 'withSecrets', withSecrets);
-  if (images !== undefined && !isRecord(images))
+  if (images !== undefined && !isPlainObject(images))
     throw new Error(`createCluster: images must be an object such as { 'shop:1.2': {} }, not ${shown(images)}.`);
   const fakeClock = timers === undefined ? undefined : fakeClockOf(timers);
   const own = images === undefined ? undefined : parsed({ images }).images;
@@ -30,7 +30,7 @@ export async function createCluster(options: ClusterOptions = {}): Promise<Clust
 }
 
 function specOf(cluster: unknown, options: DumpOptions): ClusterSpec {
-  if (isRecord(cluster)) return parsed(cluster);
+  if (isPlainObject(cluster)) return parsed(cluster);
   if (typeof cluster !== 'string')
     throw new Error(`createCluster: cluster must be a name, the path of a file or an object, not ${shown(cluster)}.`);
   const spec = clusterFor(cluster, { ...options, onWarning: warn });

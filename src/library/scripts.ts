@@ -9,7 +9,7 @@ import { normalizeText } from '../platform/decode-text.ts';
 import { quote } from '../terminal/bash-text.ts';
 import type { Shell } from '../terminal/shell.ts';
 import type { Applied, ApplyOptions, RunResult } from './api.ts';
-import { isRecord, shown } from './arguments.ts';
+import { isPlainObject, shown } from './arguments.ts';
 import { type Clock, ECHO_US } from './clock.ts';
 import { durationText } from './until.ts';
 
@@ -116,7 +116,7 @@ function textOf(manifests: unknown): string {
     throw new Error(`apply takes YAML text or objects, not a path; read ${shown(manifests)} with readFileSync first.`);
   if (typeof manifests === 'string') return userText('apply', manifests);
   const objects: readonly unknown[] = Array.isArray(manifests) ? manifests : [manifests];
-  const wrong = objects.findIndex((object) => !isRecord(object));
+  const wrong = objects.findIndex((object) => !isPlainObject(object));
   if (wrong >= 0) throw new Error(`apply takes YAML text or objects, not ${shown(objects[wrong])}.`);
   return objects.map((object) => `---\n${JSON.stringify(object)}\n`).join('');
 }

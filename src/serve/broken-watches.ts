@@ -5,7 +5,7 @@
 import { type HttpRequest, type HttpResponse, isOn } from '../k8s/api/http.ts';
 import type { CallId } from '../kernel/io.ts';
 import type { KernelEvent } from '../kernel/queue.ts';
-import { isObject } from '../lib/fields.ts';
+import { isRecord } from '../lib/is-record.ts';
 import { lastEventsOf } from './last-events.ts';
 import type { Asking, LiveWorld } from './live-world.ts';
 
@@ -88,6 +88,6 @@ function requestOf({ body }: Asking): HttpRequest {
 }
 
 function versionOf(object: unknown): string | undefined {
-  const version = isObject(object) && isObject(object['metadata']) ? object['metadata']['resourceVersion'] : undefined;
+  const version = isRecord(object) && isRecord(object['metadata']) ? object['metadata']['resourceVersion'] : undefined;
   return typeof version === 'string' ? version : undefined;
 }

@@ -4,6 +4,7 @@
  */
 
 import { COLLECTION_STYLE, EVENT_ID, type Event, getScalarValue, load, parseEvents } from 'js-yaml';
+import { isRecord } from '../lib/is-record.ts';
 import { steadyRegex } from '../lib/regex/steady-regex.ts';
 
 /** Entries with the same name in `clusters`, `users` and `contexts`, and the current context. */
@@ -58,10 +59,6 @@ export function isBlank(text: string): boolean {
 }
 
 const listNames = Object.keys(LISTS) as ListName[];
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
 
 function itemsOf(list: unknown): Record<string, unknown>[] {
   return Array.isArray(list) ? list.filter(isRecord) : [];

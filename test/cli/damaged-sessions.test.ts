@@ -6,9 +6,9 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { runWords } from '../../src/cli/main.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../src/cluster/world.ts';
 import { boot, enter } from '../../src/lessons/start/prepare.ts';
+import { isRecord } from '../../src/lib/is-record.ts';
 import { createNodePlatform } from '../../src/node/platform.ts';
 import { damageIn } from '../../src/terminal/sessions/check/damage.ts';
-import { isRecord } from '../../src/terminal/sessions/json-shape.ts';
 import { sessionFromJson, sessionToText } from '../../src/terminal/sessions/session-text.ts';
 import { trySession, tryToOpen } from '../../src/terminal/sessions/try-session.ts';
 

@@ -1,9 +1,11 @@
 /** Reads the output of `kubectl get … -o yaml` or `-o json`, or of `kubectl cluster-info dump`: Lists and single objects, in a file or a folder. */
+
 import { decodeObject } from '../../k8s/api/encoding/decode.ts';
 import { fieldErrorText } from '../../k8s/api/field-error.ts';
 import { kindOf } from '../../k8s/api/kinds.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
-import { at, has, isObject, list, objects, record, text } from '../../lib/fields.ts';
+import { at, has, list, objects, record, text } from '../../lib/fields.ts';
+import { isRecord } from '../../lib/is-record.ts';
 import { parseTime } from '../../lib/time/time.ts';
 import { EPOCH_MS } from '../../lib/units.ts';
 import { documentsIn } from './documents.ts';
@@ -76,10 +78,10 @@ function isCutOff(document: unknown): boolean {
 /** Items of a typed list, such as the PodList of `kubectl get --raw`, have no kind of their own. */
 function itemsOf(document: unknown): readonly unknown[] {
   if (Array.isArray(document)) return document.flatMap(itemsOf);
-  if (!isObject(document) || !('items' in document) || has(document, 'metadata', 'name')) return [document];
+  if (!isRecord(document) || !('items' in document) || has(document, 'metadata', 'name')) return [document];
   const kind = text(document, 'kind').replace(/List$/, '');
   const type = kind === '' ? {} : { apiVersion: document['apiVersion'], kind };
-  return list(document, 'items').flatMap((item) => itemsOf(isObject(item) ? { ...type, ...item } : item));
+  return list(document, 'items').flatMap((item) => itemsOf(isRecord(item) ? { ...type, ...item } : item));
 }
 
 /** Decodes the objects as the API server does. Those that it could not have stored are left out, with a note. */

@@ -1,10 +1,12 @@
 /** Changes an object through the API as administrator, and restores it when healed. */
+
 import type { HttpRequest } from '../../k8s/api/http.ts';
 import { allKinds, findKind } from '../../k8s/api/kinds.ts';
 import { formatApiPath } from '../../k8s/api/path.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { configFromKubeconfig } from '../../k8s/client/api-client.ts';
 import { hostOf, type Kernel, linuxData } from '../../kernel/kernel.ts';
+import { isRecord } from '../../lib/is-record.ts';
 import { objectNamed } from '../observe/objects.ts';
 import { terminal } from '../terminal.ts';
 import { defineFault, text } from './define.ts';
@@ -52,7 +54,7 @@ function editsOf(kernel: Kernel): Map<string, unknown> {
 function readPatch(text: string): Readonly<Record<string, unknown>> | undefined {
   try {
     const value: unknown = JSON.parse(text);
-    return isMap(value) ? value : undefined;
+    return isRecord(value) ? value : undefined;
   } catch {
     return undefined;
   }
@@ -60,11 +62,11 @@ function readPatch(text: string): Readonly<Record<string, unknown>> | undefined 
 
 /** The merge patch that reverts another: the previous values, or null for fields that did not exist. */
 function inverseOf(patch: Readonly<Record<string, unknown>>, object: unknown): Record<string, unknown> {
-  const fields = isMap(object) ? object : {};
+  const fields = isRecord(object) ? object : {};
   const inverse: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(patch)) {
     const before = fields[key];
-    inverse[key] = isMap(value) && isMap(before) ? inverseOf(value, before) : (before ?? null);
+    inverse[key] = isRecord(value) && isRecord(before) ? inverseOf(value, before) : (before ?? null);
   }
   return inverse;
 }
@@ -86,8 +88,4 @@ function pathOf(target: string, { metadata }: KubeObject): string | undefined {
   if (kind === undefined) return undefined;
   const { group, version, plural: resource } = kind;
   return formatApiPath({ group, version, resource, namespace: metadata.namespace, name: metadata.name });
-}
-
-function isMap(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

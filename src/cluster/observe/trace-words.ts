@@ -2,9 +2,11 @@
  * Describes the kernel's trace for the user: requests, stored objects, who reacted and how, and errors. Omits heartbeats, probes, leases
  * and reads by components, which repeat forever.
  */
+
 import type { EtcdRequest, TxnRequest } from '../../k8s/api/protocols/etcd.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { type TraceRow as KernelRow, newestFirst, type Trace } from '../../kernel/trace.ts';
+import { isRecord } from '../../lib/is-record.ts';
 
 /** One message between two components. */
 export interface TraceRow {
@@ -256,8 +258,4 @@ function isChange(event: unknown, isOnNode: boolean): boolean {
 function isSame(later: TraceRow, row: TraceRow, repeats: number): boolean {
   const what = repeats === 1 ? later.what : later.what.slice(0, later.what.lastIndexOf(' ×'));
   return later.from === row.from && later.to === row.to && what === row.what && later.kind === row.kind;
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null;
 }

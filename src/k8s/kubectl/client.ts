@@ -2,9 +2,8 @@
  * What kubectl needs from its environment: a connection to an API server, files, and standard streams.
  * The shell implements it over the simulated world, tests over recorded objects.
  */
+import type { JsonObject } from '../../lib/is-record.ts';
 import type { Stream, Task } from './task.ts';
-
-export type JsonObject = { [field: string]: unknown };
 
 export interface HttpRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';

@@ -1,6 +1,7 @@
 /** kubectl's connection to an API server over the simulated network: encodes requests and decodes replies. */
 
 import type { Address, ClientTls } from '../../kernel/io.ts';
+import type { JsonObject } from '../../lib/is-record.ts';
 import type { HttpRequest as WireRequest, HttpResponse as WireResponse } from '../api/http.ts';
 import { wantedUser } from '../api/protocols/wanted-user.ts';
 import type {
@@ -11,7 +12,6 @@ import type {
   ExecResult,
   HttpRequest,
   HttpResponse,
-  JsonObject,
   WatchEvent,
 } from './client.ts';
 import { follow, type Stream } from './task.ts';

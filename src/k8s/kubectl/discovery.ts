@@ -4,8 +4,8 @@
  * @source staging/src/k8s.io/client-go/discovery, restmapper
  */
 
-import { has, isObject, objects, text, texts } from '../../lib/fields.ts';
-import type { JsonObject } from './client.ts';
+import { has, objects, text, texts } from '../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../lib/is-record.ts';
 
 export interface Resource {
   readonly group: string;
@@ -142,7 +142,7 @@ export function groupVersionsOf(groups: unknown): string[] {
 }
 
 export function isDiscovery(value: unknown): value is JsonObject {
-  return isObject(value) && text(value, 'kind').endsWith('List');
+  return isRecord(value) && text(value, 'kind').endsWith('List');
 }
 
 /** The resource of a built-in kind, known without asking the server. */

@@ -5,7 +5,7 @@
  */
 
 import { objects, text } from '../../lib/fields.ts';
-import type { JsonObject } from './client.ts';
+import type { JsonObject } from '../../lib/is-record.ts';
 
 /** An error of the client, printed as `error: …`. */
 export class KubectlError extends Error {

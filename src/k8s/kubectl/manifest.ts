@@ -4,8 +4,9 @@
  * @source staging/src/k8s.io/cli-runtime/pkg/resource/visitor.go, builder.go
  */
 
-import { isObject, list, objects, text } from '../../lib/fields.ts';
+import { list, objects, text } from '../../lib/fields.ts';
 import { jsonComplaint } from '../../lib/go-json.ts';
+import { isRecord, type JsonObject } from '../../lib/is-record.ts';
 import { compactJson } from '../../lib/json-text.ts';
 import { baseName } from '../../lib/paths.ts';
 import { matchesGlob } from '../../lib/regex/glob.ts';
@@ -13,7 +14,7 @@ import { YamlComplaint } from '../../lib/yaml/cursor.ts';
 import { MAX_DEPTH, MOST_YAML_BYTES, TOO_MUCH_YAML } from '../../lib/yaml/nodes.ts';
 import { parseYaml } from '../../lib/yaml/values.ts';
 import { decodeObject } from '../api/encoding/decode.ts';
-import type { CommandContext, JsonObject } from './client.ts';
+import type { CommandContext } from './client.ts';
 import { KubectlError, RawExit, throwAll } from './errors.ts';
 import { resolvePath } from './paths.ts';
 import { rescue, type Task } from './task.ts';
@@ -197,7 +198,7 @@ export function validationProblem(document: string): string {
 
 /** @source staging/src/k8s.io/kubectl/pkg/validation/schema.go */
 function problemsOf(value: unknown): string {
-  if (!isObject(value)) return 'invalid object to validate';
+  if (!isRecord(value)) return 'invalid object to validate';
   const found = ['apiVersion', 'kind'].flatMap((name) => {
     const given = value[name];
     if (given === undefined || given === null) return [`${name} not set`];
@@ -228,7 +229,7 @@ function jsonDocuments(content: string): unknown[] | undefined {
 }
 
 function accept(value: unknown, source: string): Manifest[] {
-  if (!isObject(value)) {
+  if (!isRecord(value)) {
     const type = Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value;
     throw new KubectlError(
       `unable to decode "${source}": json: cannot unmarshal ${type} into Go value of type unstructured.detector`,
@@ -246,7 +247,7 @@ function accept(value: unknown, source: string): Manifest[] {
   const { metadata = {} } = value;
   const decoded = decodeObject('meta.ObjectMeta', metadata ?? {});
   if (!decoded.ok) {
-    const field = isObject(metadata) ? 'ObjectMeta.metadata' : 'metadataOnlyObject.metadata';
+    const field = isRecord(metadata) ? 'ObjectMeta.metadata' : 'metadataOnlyObject.metadata';
     const error = decoded.error.replace('Go struct field ObjectMeta', `Go struct field ${field}`);
     throw new KubectlError(
       `unable to decode "${source}": ${error.replace('Go value of type', `Go struct field ${field} of type`)}`,

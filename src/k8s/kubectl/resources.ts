@@ -4,9 +4,9 @@
  */
 
 import { list, nameOf, namespaceOf, objects, record, text, withField } from '../../lib/fields.ts';
+import type { JsonObject } from '../../lib/is-record.ts';
 import { matchesSelector, parseSelector } from '../api/selector.ts';
 import { validationOf } from './change/changes.ts';
-import type { JsonObject } from './client.ts';
 import { apiVersionOf, pathOf, type Resource } from './discovery.ts';
 import { KubectlError, RawExit, StatusError, UnreachableError } from './errors.ts';
 import { checkPaths, readManifests } from './manifest.ts';

@@ -3,12 +3,13 @@
  * exceptions.
  */
 
-import { isObject, text } from '../../lib/fields.ts';
+import { text } from '../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../lib/is-record.ts';
 import { durationMs } from '../client/flags.ts';
 import { withPluginCredentials } from './access/credentials.ts';
 import { type Kubeconfig, loadKubeconfig } from './access/kubeconfig.ts';
 import { type Choice, choose } from './access/kubeconfig-choice.ts';
-import type { ApiConnection, CommandContext, HttpRequest, HttpResponse, JsonObject } from './client.ts';
+import type { ApiConnection, CommandContext, HttpRequest, HttpResponse } from './client.ts';
 import { isFailure } from './client.ts';
 import {
   builtinResource,
@@ -130,7 +131,7 @@ export class Session {
 
   *object(request: HttpRequest): Task<JsonObject> {
     const body = yield* this.request(request);
-    return isObject(body) ? body : {};
+    return isRecord(body) ? body : {};
   }
 
   /** From --request-timeout; undefined if requests have no limit. */
@@ -236,7 +237,7 @@ export class Session {
     if (!(yield* this.context.fs.exists(path))) return undefined;
     try {
       const saved: unknown = JSON.parse(yield* this.context.fs.readFile(path));
-      if (!isObject(saved) || !Array.isArray(saved['resources'])) return undefined;
+      if (!isRecord(saved) || !Array.isArray(saved['resources'])) return undefined;
       const age = this.connection.now() - Number(saved['savedAtMs']);
       return age >= 0 && age < sixHoursMs ? new Discovery(saved['resources']) : undefined;
     } catch {
@@ -261,7 +262,7 @@ function isTooBusy({ status, body }: HttpResponse): boolean {
 
 /** The error for a status code above 399. For plain-text responses, it has client-go's generic message. */
 export function refusal(answer: HttpResponse): StatusError {
-  if (isObject(answer.body) && text(answer.body, 'kind') === 'Status') return new StatusError(answer.body);
+  if (isRecord(answer.body) && text(answer.body, 'kind') === 'Status') return new StatusError(answer.body);
   const body = typeof answer.body === 'string' ? answer.body : '';
   const generic: Readonly<Record<number, readonly [string, string]>> = {
     401: ['Unauthorized', 'the server has asked for the client to provide credentials'],

@@ -1,5 +1,5 @@
 /** What a command of kubectl declares about itself. Flag parsing, `--help` and completion all read this. */
-import type { JsonObject } from './client.ts';
+import type { JsonObject } from '../../lib/is-record.ts';
 import type { Session } from './session.ts';
 import type { Task } from './task.ts';
 

@@ -1,6 +1,6 @@
 /** Turns the objects of a manifest into a template, so that a chart and a manifest share their objects. */
 
-import { isObject } from '../../lib/fields.ts';
+import { isRecord } from '../../lib/is-record.ts';
 import { yamlOf } from '../../lib/yaml/sorted-yaml.ts';
 import type { KubeObject } from '../api/types.ts';
 import type { Place } from './monitoring-objects.ts';
@@ -61,7 +61,7 @@ export function changed(objects: readonly KubeObject[], changes: Readonly<Record
 }
 
 function setField(parent: unknown, [name = '', ...rest]: readonly string[], value: unknown): void {
-  if (!isObject(parent) && !Array.isArray(parent)) throw new Error(`the manifest has no place for ${name}`);
+  if (!isRecord(parent) && !Array.isArray(parent)) throw new Error(`the manifest has no place for ${name}`);
   if (rest.length === 0) Reflect.set(parent, name, value);
   else setField(Reflect.get(parent, name), rest, value);
 }

@@ -1,5 +1,5 @@
 /** A built-in chart has fewer values than the real one. Its notes list the given values that it does not have, because helm ignores them silently. */
-import { isObject } from '../../lib/fields.ts';
+import { isRecord } from '../../lib/is-record.ts';
 import { readValues } from '../../terminal/commands/helm/chart.ts';
 
 /** Maps that are passed on as a whole, so any key is valid. */
@@ -7,7 +7,7 @@ const OPEN = /^(config|extraArgs|global|installation|nodeSelector|ports|resource
 
 /** The tree of valid keys; an empty map accepts everything below it. */
 function keysOf(values: unknown): object {
-  const entries = isObject(values) ? Object.entries(values) : [];
+  const entries = isRecord(values) ? Object.entries(values) : [];
   return Object.fromEntries(entries.map(([key, value]) => [key, OPEN.test(key) ? {} : keysOf(value)]));
 }
 

@@ -3,7 +3,8 @@
 import { isTrue } from '../../cluster/observe/objects.ts';
 import { compareQuantities, parseQuantity } from '../../k8s/api/quantity.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
-import { integer, isObject } from '../../lib/fields.ts';
+import { integer } from '../../lib/fields.ts';
+import { isRecord } from '../../lib/is-record.ts';
 
 export const OPERATORS = ['$any', '$not', '$only', '$has'];
 
@@ -20,13 +21,13 @@ export function isLike(value: unknown, pattern: unknown, path: readonly string[]
   if (pattern === null) return ['""', '[]', '{}'].includes(JSON.stringify(value ?? ''));
   if (Array.isArray(pattern))
     return Array.isArray(value) && pattern.every((wanted) => value.some((item) => isLike(item, wanted, path)));
-  if (!isObject(pattern)) return isSameScalar(value, String(pattern), path);
+  if (!isRecord(pattern)) return isSameScalar(value, String(pattern), path);
   const fields = Object.entries(pattern);
-  if (fields.length === 0) return isObject(value);
+  if (fields.length === 0) return isRecord(value);
   return fields.every(([name, wanted]) =>
     OPERATORS.includes(name)
       ? satisfies(value, name, wanted, path)
-      : isLike(isObject(value) ? value[name] : undefined, wanted, [...path, name]),
+      : isLike(isRecord(value) ? value[name] : undefined, wanted, [...path, name]),
   );
 }
 

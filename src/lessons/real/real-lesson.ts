@@ -2,13 +2,15 @@
  * Derives from a lesson's data whether it can run on a real cluster, and what has to be done there. It can if its fault, its solution and its
  * goals lie in API objects of one namespace.
  */
+
 import { dump } from 'js-yaml';
 import { partsOfTarget } from '../../cluster/observe/objects.ts';
 import { SMALL } from '../../cluster/spec/named-clusters.ts';
 import { parseClusterSpec } from '../../cluster/spec/parse.ts';
 import { kindOf } from '../../k8s/api/kinds.ts';
 import { parseManifests } from '../../k8s/kubectl/manifest.ts';
-import { at, isObject, record, text } from '../../lib/fields.ts';
+import { at, record, text } from '../../lib/fields.ts';
+import { isRecord } from '../../lib/is-record.ts';
 import type { Forbidden, Lesson, Predicate } from '../lesson.ts';
 import { isSequence } from '../tasks.ts';
 import { commandsIn } from '../texts/commands-in.ts';
@@ -127,7 +129,7 @@ function withoutNamespace(content: string): string {
 function isContained(object: unknown, namespace: string): boolean {
   const kind = kindOf(text(object, 'apiVersion'), text(object, 'kind'));
   return (
-    isObject(object) &&
+    isRecord(object) &&
     !('items' in object) &&
     kind !== undefined &&
     isContainedKind(kind.plural) &&

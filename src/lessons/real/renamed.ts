@@ -1,6 +1,6 @@
 /** Moves a lesson into another namespace: its files, commands, goals and texts. */
 
-import { isObject } from '../../lib/fields.ts';
+import { isRecord } from '../../lib/is-record.ts';
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import type { Lesson } from '../lesson.ts';
 
@@ -40,6 +40,6 @@ function withOwnUsers(lesson: Lesson, namespace: string): Lesson {
 function mapStrings(value: unknown, field: string, change: (field: string, value: string) => string): unknown {
   if (typeof value === 'string') return change(field, value);
   if (Array.isArray(value)) return value.map((item) => mapStrings(item, field, change));
-  if (!isObject(value)) return value;
+  if (!isRecord(value)) return value;
   return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, mapStrings(each, name, change)]));
 }

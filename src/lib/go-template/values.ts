@@ -3,7 +3,7 @@
  * are `[]interface {}` and `map[string]interface {}`.
  */
 import { byteLength } from '../bytes.ts';
-import { isObject } from '../fields.ts';
+import { isRecord } from '../is-record.ts';
 
 export const nothing = Symbol('no value');
 
@@ -101,7 +101,7 @@ export function typeOf(value: unknown): string {
 /** The entries of a map, with or without methods. */
 export function entriesOf(value: unknown): Record<string, unknown> {
   if (value instanceof GoStruct) return { ...value.entries };
-  return isObject(value) ? value : {};
+  return isRecord(value) ? value : {};
 }
 
 export function sizeOf(value: unknown): number {

@@ -1,11 +1,8 @@
 /** Checks that parsed JSON has a shape. Fields that a shape does not name are allowed, because later versions add some. */
+import { isRecord } from '../../lib/is-record.ts';
 
 /** @returns the path from the value to its first wrong part, empty for the value itself; undefined if all is right */
 export type Shape = (value: unknown) => readonly (string | number)[] | undefined;
-
-export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
 
 export function holds(isRight: (value: unknown) => boolean): Shape {
   return (value) => (isRight(value) ? undefined : []);

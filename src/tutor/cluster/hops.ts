@@ -2,9 +2,11 @@
  * Selects the messages that the map shows, with sender, receiver, action and object. Probes and routine writes of controllers are left out, because they
  * never stop and carry no news. Heartbeats and lease renewals have the action `pulse` and are shown only when nothing else happens.
  */
+
 import { findKind } from '../../k8s/api/kinds.ts';
 import { parseApiPath } from '../../k8s/api/path.ts';
 import type { KernelState } from '../../kernel/state.ts';
+import { isRecord } from '../../lib/is-record.ts';
 import type { Hop, HopAct } from './traffic-view.ts';
 
 /** The common fields of queued and processed kernel events. */
@@ -183,8 +185,4 @@ function nameIn(object: unknown): string {
 function targetOf(binding: unknown): string {
   const target = isRecord(binding) ? binding['target'] : undefined;
   return isRecord(target) ? String(target['name']) : '';
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null;
 }

@@ -1,11 +1,12 @@
 /** Saves a presentation between beats, so that it can continue after a crash with its clock and cluster. */
+
 import { stepAfterEdit, stepIdsOf } from '../../lessons/step-after-edit.ts';
+import { isRecord } from '../../lib/is-record.ts';
 import type { Files } from '../../platform/files.ts';
 import { joinPath } from '../../platform/path.ts';
 import {
   count,
   fields,
-  isRecord,
   listOf,
   mapOf,
   number,

@@ -1,7 +1,9 @@
 /**
  * The learner's progress: one JSON file, replaced atomically after every step. A damaged file, or one from a newer version, is renamed, never deleted.
  */
+
 import type { Success } from '../../lessons/review.ts';
+import { isRecord } from '../../lib/is-record.ts';
 import type { Files } from '../../platform/files.ts';
 import { fileNameOf, joinPath } from '../../platform/path.ts';
 import type { SaveProblem } from '../../platform/save-problem.ts';
@@ -78,8 +80,4 @@ function isLessonProgress(value: unknown): value is LessonProgress {
     Array.isArray(value['unaided']) &&
     value['unaided'].every((seed) => typeof seed === 'number')
   );
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

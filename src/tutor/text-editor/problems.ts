@@ -1,7 +1,9 @@
 /** Reads the errors that `kubectl edit` writes as a comment above a refused object, and finds the line that each is about. */
+
 import { kindOf } from '../../k8s/api/kinds.ts';
 import { unconvertible } from '../../k8s/api/patch/patch-errors.ts';
-import { isObject, text as textAt } from '../../lib/fields.ts';
+import { text as textAt } from '../../lib/fields.ts';
+import { isRecord } from '../../lib/is-record.ts';
 import { YamlComplaint } from '../../lib/yaml/cursor.ts';
 import { parseYaml } from '../../lib/yaml/values.ts';
 import { type YamlField, yamlFields } from './yaml-lines.ts';
@@ -85,6 +87,6 @@ function mistyped(fields: readonly YamlField[], body: string): YamlField | undef
 /** @returns `value` with nothing but the field at `path`, which is emptied if it is a list or a map */
 function only(value: unknown, [step, ...rest]: YamlField['path']): unknown {
   if (Array.isArray(value)) return step === undefined ? [] : [only(value[Number(step)], rest)];
-  if (isObject(value)) return step === undefined ? {} : { [step]: only(value[step], rest) };
+  if (isRecord(value)) return step === undefined ? {} : { [step]: only(value[step], rest) };
   return value;
 }

@@ -2,9 +2,10 @@
 
 import { allKinds } from '../../../src/k8s/api/kinds.ts';
 import { matchesSelector, parseSelector } from '../../../src/k8s/api/selector.ts';
-import type { ApiConnection, HttpRequest, HttpResponse, JsonObject } from '../../../src/k8s/kubectl/client.ts';
+import type { ApiConnection, HttpRequest, HttpResponse } from '../../../src/k8s/kubectl/client.ts';
 import { done } from '../../../src/k8s/kubectl/task.ts';
 import { at, nameOf, namespaceOf, record, text } from '../../../src/lib/fields.ts';
+import type { JsonObject } from '../../../src/lib/is-record.ts';
 import { streamOf } from '../../../src/terminal/perform.ts';
 
 export function replay(objects: readonly JsonObject[], nowMs: number): ApiConnection {

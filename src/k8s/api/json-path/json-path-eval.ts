@@ -2,6 +2,7 @@
  * client-go's JSONPath: evaluation and printing.
  * @source staging/src/k8s.io/client-go/util/jsonpath/jsonpath.go
  */
+import { isRecord } from '../../../lib/is-record.ts';
 import { JsonPathError, type PathNode, parseJsonPath } from './json-path.ts';
 
 /** The values found by each part of the template, in order; literal text is one value. */
@@ -18,7 +19,7 @@ function evaluate(nodes: readonly PathNode[], data: unknown, allowMissingKeys: b
 export function sprint(value: unknown): string {
   if (value === null || value === undefined) return '<nil>';
   if (Array.isArray(value)) return `[${value.map(sprint).join(' ')}]`;
-  if (isObject(value)) {
+  if (isRecord(value)) {
     const entries = Object.entries(value).filter(([, each]) => each !== undefined);
     entries.sort(([a], [b]) => compareText(a, b));
     return `map[${entries.map(([key, each]) => `${key}:${sprint(each)}`).join(' ')}]`;
@@ -109,14 +110,14 @@ function walk(input: unknown[], node: PathNode, options: Options): unknown[] {
 function fields(input: readonly unknown[], name: string, options: Options): unknown[] {
   if (input.length === 0) return [];
   const found: unknown[] = [];
-  for (const value of input) if (isObject(value) && value[name] !== undefined) found.push(value[name]);
+  for (const value of input) if (isRecord(value) && value[name] !== undefined) found.push(value[name]);
   if (found.length === 0 && !options.allowMissingKeys) throw new JsonPathError(`${name} is not found`);
   return found;
 }
 
 function childrenOf(value: unknown): unknown[] {
   if (Array.isArray(value)) return value;
-  if (!isObject(value)) return [];
+  if (!isRecord(value)) return [];
   return Object.keys(value)
     .sort(compareText)
     .map((key) => value[key]);
@@ -185,7 +186,7 @@ function compare(left: unknown, right: unknown, operator: string): boolean {
 }
 
 function goType(value: unknown): string {
-  if (isObject(value)) return 'map[string]interface {}';
+  if (isRecord(value)) return 'map[string]interface {}';
   if (typeof value === 'number') return Number.isInteger(value) ? 'int64' : 'float64';
   return typeof value === 'boolean' ? 'bool' : 'string';
 }
@@ -194,16 +195,12 @@ function goType(value: unknown): string {
 export function goSyntax(value: unknown): string {
   if (value === null || value === undefined) return 'interface {}(nil)';
   if (Array.isArray(value)) return `[]interface {}{${value.map(goSyntax).join(', ')}}`;
-  if (isObject(value)) {
+  if (isRecord(value)) {
     const entries = Object.entries(value).sort(([a], [b]) => compareText(a, b));
     const body = entries.map(([key, each]) => `${JSON.stringify(key)}:${goSyntax(each)}`);
     return `map[string]interface {}{${body.join(', ')}}`;
   }
   return typeof value === 'string' ? JSON.stringify(value) : String(value);
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function compareText(left: string, right: string): number {

@@ -2,6 +2,7 @@
  * Patches of the API server: JSON patch (RFC 6902), merge patch (RFC 7386) and strategic merge patch.
  * @source staging/src/k8s.io/apiserver/pkg/endpoints/handlers/patch.go, gopkg.in/evanphx/json-patch.v4
  */
+import { isRecord } from '../../../lib/is-record.ts';
 import { deepEqual } from '../equal.ts';
 import { badRequest, requestEntityTooLarge, unknownError, unprocessable } from '../status.ts';
 import type { Status } from '../types.ts';
@@ -32,7 +33,7 @@ export function applyPatch(type: PatchType, object: unknown, patch: unknown, sch
   if (patch === null)
     return type === 'merge' ? { ok: false, status: badRequest('Invalid JSON Patch') } : { ok: true, value: object };
   if (type === 'json') return applyJsonPatch(object, patch);
-  if (!isMap(patch)) {
+  if (!isRecord(patch)) {
     const error = `json: cannot unmarshal ${jsonKind(patch)} into Go value of type map[string]interface {}`;
     return { ok: false, status: badRequest(type === 'merge' ? `error decoding patch: ${error}` : error) };
   }
@@ -43,8 +44,8 @@ export function applyPatch(type: PatchType, object: unknown, patch: unknown, sch
 
 /** RFC 7386: null deletes a key, maps are merged, other values replaced. */
 export function applyMergePatch(target: unknown, patch: unknown): unknown {
-  if (!isMap(patch)) return patch;
-  const merged: Record<string, unknown> = isMap(target) ? { ...target } : {};
+  if (!isRecord(patch)) return patch;
+  const merged: Record<string, unknown> = isRecord(target) ? { ...target } : {};
   for (const key of Object.keys(patch)) {
     const value = patch[key];
     if (value === null) delete merged[key];
@@ -55,7 +56,7 @@ export function applyMergePatch(target: unknown, patch: unknown): unknown {
 
 /** The merge patch from one document to another; undefined when they are equal. */
 export function createMergePatch(from: unknown, to: unknown): unknown {
-  if (!isMap(from) || !isMap(to)) return deepEqual(from, to) ? undefined : to;
+  if (!isRecord(from) || !isRecord(to)) return deepEqual(from, to) ? undefined : to;
   const patch: Record<string, unknown> = {};
   for (const key of Object.keys(to)) {
     if (to[key] === undefined) continue;
@@ -93,7 +94,7 @@ export function applyJsonPatch(object: unknown, patch: unknown): PatchResult {
   let document: unknown = object;
   let copied = 0;
   for (const operation of patch as readonly unknown[]) {
-    if (!isMap(operation)) {
+    if (!isRecord(operation)) {
       const error = `json: cannot unmarshal ${jsonKind(operation)} into Go value of type handlers.jsonPatchOp`;
       return { ok: false, status: badRequest(`error decoding patch: ${error}`) };
     }
@@ -145,7 +146,7 @@ function sizeAt(document: unknown, pointer = ''): number {
 
 /** Like the server's library, treats a missing key of a map as null, so it can be copied or replaced. */
 function missingIn(container: unknown): { readonly value: unknown } | undefined {
-  return isMap(container) ? { value: null } : undefined;
+  return isRecord(container) ? { value: null } : undefined;
 }
 
 /** `/a/b~1c` → `['a', 'b/c']`. Text before the first slash is ignored, but there must be a slash. */
@@ -165,7 +166,7 @@ function lookUp(document: unknown, path: readonly string[]): { readonly value: u
       const index = indexOf(value, key);
       if (index === undefined || index >= value.length) return undefined;
       value = value[index];
-    } else if (isMap(value) && Object.hasOwn(value, key)) {
+    } else if (isRecord(value) && Object.hasOwn(value, key)) {
       value = value[key];
     } else {
       return undefined;
@@ -179,7 +180,7 @@ function change(document: unknown, path: readonly string[], edit: (at: unknown, 
   const [key, ...rest] = path;
   if (key === undefined) {
     const whole = edit({ '': document }, '');
-    return whole && isMap(whole.value) ? { value: whole.value[''] } : undefined;
+    return whole && isRecord(whole.value) ? { value: whole.value[''] } : undefined;
   }
   if (rest.length === 0) return edit(document, key);
   const child = lookUp(document, [key]);
@@ -187,25 +188,25 @@ function change(document: unknown, path: readonly string[], edit: (at: unknown, 
   const changed = change(child.value, rest, edit);
   if (changed === undefined) return undefined;
   if (Array.isArray(document)) return { value: document.with(indexOf(document, key) ?? 0, changed.value) };
-  return isMap(document) ? { value: { ...document, [key]: changed.value } } : undefined;
+  return isRecord(document) ? { value: { ...document, [key]: changed.value } } : undefined;
 }
 
 function insert(at: unknown, key: string, value: unknown): Changed {
-  if (isMap(at)) return { value: { ...at, [key]: value } };
+  if (isRecord(at)) return { value: { ...at, [key]: value } };
   if (!Array.isArray(at)) return undefined;
   const index = key === '-' ? at.length : indexOf(at, key);
   return index === undefined || index > at.length ? undefined : { value: at.toSpliced(index, 0, value) };
 }
 
 function replace(at: unknown, key: string, value: unknown): Changed {
-  if (isMap(at)) return { value: { ...at, [key]: value } };
+  if (isRecord(at)) return { value: { ...at, [key]: value } };
   return Array.isArray(at) && lookUp(at, [key]) ? { value: at.with(indexOf(at, key) ?? 0, value) } : undefined;
 }
 
 function remove(at: unknown, key: string): Changed {
   if (lookUp(at, [key]) === undefined) return undefined;
   if (Array.isArray(at)) return { value: at.toSpliced(indexOf(at, key) ?? 0, 1) };
-  if (!isMap(at)) return undefined;
+  if (!isRecord(at)) return undefined;
   const { [key]: _removed, ...rest } = at;
   return { value: rest };
 }
@@ -219,11 +220,7 @@ function indexOf(list: readonly unknown[], key: string): number | undefined {
 }
 
 function isOperation(value: unknown): value is Operation {
-  return isMap(value) && typeof value['op'] === 'string' && typeof value['path'] === 'string';
-}
-
-function isMap(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
+  return isRecord(value) && typeof value['op'] === 'string' && typeof value['path'] === 'string';
 }
 
 function jsonKind(value: unknown): string {

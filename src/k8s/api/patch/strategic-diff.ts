@@ -2,6 +2,7 @@
  * Creates strategic merge patches, which `kubectl apply`, `kubectl edit` and others send.
  * @source staging/src/k8s.io/apimachinery/pkg/util/strategicpatch/patch.go CreateTwoWayMergePatch, CreateThreeWayMergePatch
  */
+import { isRecord } from '../../../lib/is-record.ts';
 import { deepEqual } from '../equal.ts';
 import { type FieldSchema, objectTypeOf } from '../schema.ts';
 import {
@@ -54,7 +55,7 @@ function mergePatches(first: Fields, second: Fields): Fields {
   for (const key of Object.keys(second)) {
     const a = merged[key];
     const b = second[key];
-    if (isMap(a) && isMap(b)) merged[key] = mergePatches(a, b);
+    if (isRecord(a) && isRecord(b)) merged[key] = mergePatches(a, b);
     else if (Array.isArray(a) && Array.isArray(b) && !key.startsWith('$')) {
       const order = second[SET_ELEMENT_ORDER + key] ?? first[SET_ELEMENT_ORDER + key];
       merged[key] = inOrder(mergeItems(a, b), Array.isArray(order) ? order : []);
@@ -67,7 +68,9 @@ function mergePatches(first: Fields, second: Fields): Fields {
 function inOrder(items: readonly unknown[], order: readonly unknown[]): readonly unknown[] {
   const place = (item: unknown): number => {
     const index = order.findIndex((wanted) =>
-      isMap(wanted) && isMap(item) ? Object.keys(wanted).every((key) => wanted[key] === item[key]) : wanted === item,
+      isRecord(wanted) && isRecord(item)
+        ? Object.keys(wanted).every((key) => wanted[key] === item[key])
+        : wanted === item,
     );
     return index < 0 ? order.length : index;
   };
@@ -78,20 +81,20 @@ function inOrder(items: readonly unknown[], order: readonly unknown[]): readonly
 function mergeItems(deletions: readonly unknown[], changes: readonly unknown[]): readonly unknown[] {
   const merged = [...changes];
   for (const item of deletions) {
-    if (!isMap(item)) {
+    if (!isRecord(item)) {
       if (!merged.includes(item)) merged.push(item);
       continue;
     }
     const mergeKey = Object.keys(item).find(
       (key) =>
         key !== PATCH_DIRECTIVE &&
-        merged.some((other) => isMap(other) && other[key] === item[key] && isScalar(item[key])),
+        merged.some((other) => isRecord(other) && other[key] === item[key] && isScalar(item[key])),
     );
     const index = merged.findIndex(
-      (other) => mergeKey !== undefined && isMap(other) && other[mergeKey] === item[mergeKey],
+      (other) => mergeKey !== undefined && isRecord(other) && other[mergeKey] === item[mergeKey],
     );
     const found = merged[index];
-    if (isMap(found) && item[PATCH_DIRECTIVE] === undefined) merged[index] = mergePatches(item, found);
+    if (isRecord(found) && item[PATCH_DIRECTIVE] === undefined) merged[index] = mergePatches(item, found);
     else if (index < 0) merged.push(item);
   }
   return merged;
@@ -108,10 +111,10 @@ function diffMaps(original: Fields, modified: Fields, typeName: string | undefin
       continue;
     }
     const rule = mergeRuleOf(typeName, key);
-    if (isMap(before) && isMap(after) && rule?.replaced === true) {
+    if (isRecord(before) && isRecord(after) && rule?.replaced === true) {
       // Even when equal: this is why `kubectl apply` always reports a PodDisruptionBudget as configured.
       if (!options.ignoreChanges) patch[key] = after;
-    } else if (isMap(before) && isMap(after)) {
+    } else if (isRecord(before) && isRecord(after)) {
       const inner = diffMaps(before, after, rule && objectTypeOf(rule.type), {
         ...options,
         retainKeys: rule?.retainKeys ?? false,
@@ -149,7 +152,7 @@ function diffLists(
     return;
   }
   const mergeKey = rule.mergeKey ?? '';
-  if (isMap(before[0] ?? after[0])) {
+  if (isRecord(before[0] ?? after[0])) {
     diffItems(patch, key, before as readonly Fields[], after as readonly Fields[], mergeKey, rule, options);
     return;
   }
@@ -201,10 +204,6 @@ export function isNoChange(typeName: string, live: Fields, patch: Fields): boole
   if (Object.keys(patch).length === 0) return true;
   const result = applyStrategicPatch(typeName, live, patch);
   return result.ok && deepEqual(result.value, live);
-}
-
-function isMap(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function isScalar(value: unknown): boolean {

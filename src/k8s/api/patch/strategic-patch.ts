@@ -3,6 +3,7 @@
  * Directives: `$patch: replace|delete`, `$retainKeys`, `$deleteFromPrimitiveList/x`, `$setElementOrder/x`.
  * @source staging/src/k8s.io/apimachinery/pkg/util/strategicpatch/patch.go
  */
+import { isRecord } from '../../../lib/is-record.ts';
 import { type FieldSchema, objectTypeOf, typeSchema } from '../schema.ts';
 
 export type StrategicResult =
@@ -22,7 +23,7 @@ class BadPatch extends Error {}
 /** Applies a strategic merge patch to an object of a type (`core.Pod`); the given object is not modified. */
 export function applyStrategicPatch(typeName: string, object: unknown, patch: Fields): StrategicResult {
   try {
-    return { ok: true, value: mergeMap(isMap(object) ? object : {}, patch, typeName) };
+    return { ok: true, value: mergeMap(isRecord(object) ? object : {}, patch, typeName) };
   } catch (error) {
     if (error instanceof BadPatch) return { ok: false, error: error.message };
     throw error;
@@ -71,7 +72,7 @@ function mergeField(
   const inner = rule && objectTypeOf(rule.type);
   if (deleting) {
     if (Array.isArray(before) && Array.isArray(change)) merged[field] = before.filter((item) => !change.includes(item));
-  } else if (isMap(before) && isMap(change) && rule?.replaced !== true) {
+  } else if (isRecord(before) && isRecord(change) && rule?.replaced !== true) {
     merged[field] = mergeMap(before, change, inner);
   } else if (Array.isArray(before) && Array.isArray(change)) {
     merged[field] = rule?.mergeKey === undefined ? change : mergeList(before, change, rule.mergeKey, inner);
@@ -131,7 +132,7 @@ function checkOrder(change: readonly unknown[], order: readonly unknown[], merge
   if (change.length === 0 || order.length === 0) return;
   let at = 0;
   for (const item of change) {
-    if (isMap(item) && item[PATCH_DIRECTIVE] !== undefined) continue;
+    if (isRecord(item) && item[PATCH_DIRECTIVE] !== undefined) continue;
     const wanted = keyOf(item, mergeKey);
     while (at < order.length && keyOf(order[at], mergeKey) !== wanted) at++;
     if (at++ >= order.length) {
@@ -149,18 +150,18 @@ function mergeList(
 ): readonly unknown[] {
   if (before.length === 0 && change.length === 0) return before;
   const sample = before[0] ?? change[0];
-  if (!isMap(sample)) return normalizeOrder([...new Set([...before, ...change])], change, before, '');
+  if (!isRecord(sample)) return normalizeOrder([...new Set([...before, ...change])], change, before, '');
   if (mergeKey === '') throw new BadPatch(`cannot merge lists without merge key for ${typeName ?? ''}`);
   let original = [...before];
   let additions: unknown[] = [];
   let replacing = false;
   for (const item of change) {
-    const directive = isMap(item) ? item[PATCH_DIRECTIVE] : undefined;
+    const directive = isRecord(item) ? item[PATCH_DIRECTIVE] : undefined;
     if (directive === undefined) additions.push(item);
     else if (directive === 'replace') replacing = true;
     else if (directive === 'delete') {
       const gone = keyOf(item, mergeKey);
-      original = original.filter((candidate) => !isMap(candidate) || candidate[mergeKey] !== gone);
+      original = original.filter((candidate) => !isRecord(candidate) || candidate[mergeKey] !== gone);
     } else if (directive === 'merge') throw new BadPatch('merging lists cannot yet be specified in the patch');
     else throw new BadPatch(`unknown patch type: ${String(directive)} in map: ${goText(item)}`);
   }
@@ -170,9 +171,9 @@ function mergeList(
   }
   for (const item of additions) {
     const key = keyOf(item, mergeKey);
-    const index = original.findIndex((candidate) => isMap(candidate) && candidate[mergeKey] === key);
+    const index = original.findIndex((candidate) => isRecord(candidate) && candidate[mergeKey] === key);
     const found = original[index];
-    if (isMap(found) && isMap(item)) original[index] = mergeMap(found, item, typeName);
+    if (isRecord(found) && isRecord(item)) original[index] = mergeMap(found, item, typeName);
     else original.push(withoutDirectives(item));
   }
   const ordered = replacing ? original : additions;
@@ -210,7 +211,7 @@ function normalizeOrder(
 
 /** The value that identifies an item: its merge key, or for scalars the item itself. */
 function keyOf(item: unknown, mergeKey: string): unknown {
-  if (mergeKey === '' || !isMap(item)) return item;
+  if (mergeKey === '' || !isRecord(item)) return item;
   if (item[mergeKey] === undefined) {
     throw new BadPatch(`map: ${goMapText(item)} does not contain declared merge key: ${mergeKey}`);
   }
@@ -220,7 +221,7 @@ function keyOf(item: unknown, mergeKey: string): unknown {
 /** The value without patch directives and nulls; undefined when all of it is a directive. */
 function withoutDirectives(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutDirectives).filter((item) => item !== undefined);
-  if (!isMap(value)) return value;
+  if (!isRecord(value)) return value;
   if (value[PATCH_DIRECTIVE] !== undefined) return undefined;
   const plain: Record<string, unknown> = {};
   for (const key of Object.keys(value)) {
@@ -232,12 +233,8 @@ function withoutDirectives(value: unknown): unknown {
 
 function asList(value: unknown): readonly unknown[] {
   if (Array.isArray(value)) return value;
-  const actual = isMap(value) ? 'map[string]interface {}' : typeof value === 'string' ? 'string' : typeof value;
+  const actual = isRecord(value) ? 'map[string]interface {}' : typeof value === 'string' ? 'string' : typeof value;
   throw new BadPatch(`expected a []interface {}, but received a ${actual}`);
-}
-
-function isMap(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Formats a map like Go's `%v`: `map[a:1 b:[x y]]`. */
@@ -251,5 +248,5 @@ export function goMapText(map: Fields): string {
 export function goText(value: unknown): string {
   if (value === null || value === undefined) return '<nil>';
   if (Array.isArray(value)) return `[${value.map(goText).join(' ')}]`;
-  return isMap(value) ? goMapText(value) : String(value);
+  return isRecord(value) ? goMapText(value) : String(value);
 }

@@ -4,9 +4,9 @@
  */
 
 import { objects, record, text } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { resultPrinter } from '../change/changes.ts';
-import type { JsonObject } from '../client.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError, throwAll } from '../errors.ts';
 import { collect, queryOf, select } from '../resources.ts';

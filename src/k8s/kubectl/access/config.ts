@@ -3,9 +3,9 @@
  * @source staging/src/k8s.io/kubectl/pkg/cmd/config
  */
 import { encodeBase64 } from '../../../lib/base64.ts';
-import { compareText, isObject, objects, record, text, withField } from '../../../lib/fields.ts';
+import { compareText, objects, record, text, withField } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { alignTabs } from '../../../lib/tabwriter.ts';
-import type { JsonObject } from '../client.ts';
 import { ErrorWithHelp, KubectlError, throwAll, usageError } from '../errors.ts';
 import { outputPrinter } from '../output/printers.ts';
 import { toYaml } from '../output/yaml.ts';
@@ -219,7 +219,7 @@ function execPlugin(session: Session, known: unknown): JsonObject | undefined {
     throw new KubectlError(`invalid interactive mode type, can be only ${interactiveModes.join(', ')}`);
   const command = flags.text('exec-command') || text(known, 'command');
   if (command === '') return undefined;
-  const exec = isObject(known) ? known : {};
+  const exec = isRecord(known) ? known : {};
   const args = flags.changed('exec-command') ? null : (exec['args'] ?? null);
   const kept = objects(exec, 'env').filter(({ name }) => !removed.includes(String(name)) && !(String(name) in set));
   const env = [...kept, ...Object.entries(set).map(([name, value]) => ({ name, value }))];
@@ -408,8 +408,8 @@ function redacted(value: JsonObject): JsonObject {
     if (key === 'certificate-authority-data' || key === 'client-certificate-data' || key === 'client-key-data')
       hidden[key] = 'DATA+OMITTED';
     else if (key === 'token' || key === 'password') hidden[key] = 'REDACTED';
-    else if (Array.isArray(each)) hidden[key] = each.map((item) => (isObject(item) ? redacted(item) : item));
-    else hidden[key] = isObject(each) ? redacted(each) : each;
+    else if (Array.isArray(each)) hidden[key] = each.map((item) => (isRecord(item) ? redacted(item) : item));
+    else hidden[key] = isRecord(each) ? redacted(each) : each;
   }
   return hidden;
 }

@@ -3,9 +3,10 @@
  * @source staging/src/k8s.io/client-go/tools/clientcmd/validation.go, staging/src/k8s.io/client-go/plugin/pkg/client/auth
  */
 
-import { at, isObject, objects, record, text, texts } from '../../../lib/fields.ts';
+import { at, objects, record, text, texts } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { parseYaml } from '../../../lib/yaml/values.ts';
-import type { CommandContext, ConnectionTarget, JsonObject } from '../client.ts';
+import type { CommandContext, ConnectionTarget } from '../client.ts';
 import { KubectlError, RawExit } from '../errors.ts';
 import { resolvePath } from '../paths.ts';
 import type { Task } from '../task.ts';
@@ -98,7 +99,7 @@ function credentialsIn(output: string, apiVersion: string): Partial<ConnectionTa
   } catch (error) {
     throw failure(`decoding stdout: yaml: ${(error as Error).message}`);
   }
-  if (!isObject(printed)) throw failure("decoding stdout: couldn't get version/kind; json parse error");
+  if (!isRecord(printed)) throw failure("decoding stdout: couldn't get version/kind; json parse error");
   const version = text(printed, 'apiVersion') || apiVersion;
   if (version !== apiVersion)
     throw failure(`exec plugin is configured to use API version ${apiVersion}, plugin returned version ${version}`);

@@ -2,9 +2,11 @@
  * Selects server, user and namespace from the kubeconfig and the flags, and reports configuration errors.
  * @source staging/src/k8s.io/client-go/tools/clientcmd/client_config.go, validation.go
  */
+
 import { decodeBase64 } from '../../../lib/base64.ts';
 import { at, record, text, texts } from '../../../lib/fields.ts';
-import type { CommandContext, ConnectionTarget, JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
+import type { CommandContext, ConnectionTarget } from '../client.ts';
 import { KubectlError, RawExit } from '../errors.ts';
 import type { Flags } from '../flags.ts';
 import { resolvePath } from '../paths.ts';

@@ -2,8 +2,10 @@
  * Types of the kubeconfig fields, and the errors of Go's JSON decoder for wrong ones.
  * @source staging/src/k8s.io/client-go/tools/clientcmd/api/v1/types.go
  */
+
 import { base64ToBytes } from '../../../lib/base64.ts';
-import { compareText, isObject } from '../../../lib/fields.ts';
+import { compareText } from '../../../lib/fields.ts';
+import { isRecord } from '../../../lib/is-record.ts';
 
 type Shape = 'string' | 'bool' | 'bytes' | Struct | { readonly list: Struct };
 
@@ -50,7 +52,7 @@ const config: Struct = {
 
 /** @returns the first error in a parsed kubeconfig; undefined if there is none */
 export function decodingProblem(parsed: unknown): string | undefined {
-  if (parsed !== null && !isObject(parsed)) {
+  if (parsed !== null && !isRecord(parsed)) {
     const target =
       'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }';
     return `couldn't get version/kind; json parse error: json: cannot unmarshal ${typeName(parsed)} into Go value of type ${target}`;
@@ -87,14 +89,14 @@ function wrong(value: unknown, shape: Shape, struct: Struct, path: string): stri
   if ('list' in shape) {
     if (!Array.isArray(value)) return mismatch(`[]v1.${shape.list.name}`);
     for (const item of value) {
-      if (!isObject(item))
+      if (!isRecord(item))
         return `json: cannot unmarshal ${typeName(item)} into Go struct field ${struct.name}.${path} of type v1.${shape.list.name}`;
       const problem = problemIn(item, shape.list, `${path}.`);
       if (problem !== undefined) return problem;
     }
     return undefined;
   }
-  return isObject(value) ? problemIn(value, shape, `${path}.`) : mismatch(`v1.${shape.name}`);
+  return isRecord(value) ? problemIn(value, shape, `${path}.`) : mismatch(`v1.${shape.name}`);
 }
 
 function typeName(value: unknown): string {

@@ -3,10 +3,11 @@
  * @source staging/src/k8s.io/client-go/tools/clientcmd
  */
 
-import { compareText, isObject, objects, text } from '../../../lib/fields.ts';
+import { compareText, objects, text } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { YamlComplaint } from '../../../lib/yaml/cursor.ts';
 import { parseYaml } from '../../../lib/yaml/values.ts';
-import type { CommandContext, JsonObject } from '../client.ts';
+import type { CommandContext } from '../client.ts';
 import { KubectlError } from '../errors.ts';
 import type { Flags } from '../flags.ts';
 import { toYaml } from '../output/yaml.ts';
@@ -67,7 +68,7 @@ function* read(context: CommandContext, path: string): Task<JsonObject> {
   }
   const problem = decodingProblem(parsed);
   if (problem !== undefined) throw fail(problem);
-  return isObject(parsed) ? parsed : {};
+  return isRecord(parsed) ? parsed : {};
 }
 
 const lists = ['clusters', 'contexts', 'users'] as const;
@@ -112,7 +113,7 @@ export function* saveKubeconfig(context: CommandContext, { path, config, files }
 export function named(config: JsonObject, listName: string, name: string, field: string): JsonObject | undefined {
   const found = objects(config, listName).find((entry) => text(entry, 'name') === name);
   const value = found?.[field];
-  return isObject(value) ? value : undefined;
+  return isRecord(value) ? value : undefined;
 }
 
 const FILE_FIELDS = ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile'];

@@ -3,9 +3,9 @@
  * @source staging/src/k8s.io/kubectl/pkg/cmd/apply
  */
 
-import { at, isObject, record, text, withField } from '../../../lib/fields.ts';
+import { at, record, text, withField } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { compactJson, toJson } from '../../../lib/json-text.ts';
-import type { JsonObject } from '../client.ts';
 import { pathOf } from '../discovery.ts';
 import { asOne, KubectlError, RawExit, StatusError, throwAll, usageError, withSource } from '../errors.ts';
 import { toYaml } from '../output/yaml.ts';
@@ -139,10 +139,10 @@ function withoutNulls(object: JsonObject): JsonObject {
   const kept: JsonObject = {};
   for (const [key, value] of Object.entries(object)) {
     if (value === null) continue;
-    kept[key] = isObject(value)
+    kept[key] = isRecord(value)
       ? withoutNulls(value)
       : Array.isArray(value)
-        ? value.map((item) => (isObject(item) ? withoutNulls(item) : item))
+        ? value.map((item) => (isRecord(item) ? withoutNulls(item) : item))
         : value;
   }
   return kept;
@@ -215,7 +215,7 @@ export function originalOf(live: JsonObject): JsonObject {
   if (written === '') return {};
   try {
     const parsed: unknown = JSON.parse(written);
-    return isObject(parsed) ? parsed : {};
+    return isRecord(parsed) ? parsed : {};
   } catch {
     return {};
   }

@@ -4,8 +4,9 @@
  */
 
 import { record, withField } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { compactJson } from '../../../lib/json-text.ts';
-import type { HttpRequest, JsonObject } from '../client.ts';
+import type { HttpRequest } from '../client.ts';
 import { pathOf, type Resource } from '../discovery.ts';
 import { KubectlError } from '../errors.ts';
 import { outputPrinter, typeAndName } from '../output/printers.ts';

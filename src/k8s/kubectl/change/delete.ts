@@ -4,7 +4,7 @@
  */
 
 import { text } from '../../../lib/fields.ts';
-import type { JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { kindName, pathOf } from '../discovery.ts';
 import { KubectlError, StatusError, throwAll, withSource } from '../errors.ts';
 import { printRaw, rawTarget } from '../read/raw.ts';

@@ -4,9 +4,9 @@
  */
 
 import { compareText, record } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { formatMicroTime } from '../../../lib/time/time.ts';
 import { unifiedDiff } from '../../../lib/unified-diff.ts';
-import type { JsonObject } from '../client.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError, StatusError, throwAll } from '../errors.ts';
 import { withoutManagedFields } from '../output/printers.ts';

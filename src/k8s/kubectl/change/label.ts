@@ -4,8 +4,8 @@
  */
 
 import { record, text, withField } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { createMergePatch } from '../../api/patch/patch.ts';
-import type { JsonObject } from '../client.ts';
 import { KubectlError, throwAll } from '../errors.ts';
 import { collect, type Info, queryOf, select } from '../resources.ts';
 import type { Session } from '../session.ts';

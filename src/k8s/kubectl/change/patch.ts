@@ -5,9 +5,9 @@
 
 import { sameValue } from '../../../lib/fields.ts';
 import { jsonComplaint } from '../../../lib/go-json.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { YamlComplaint } from '../../../lib/yaml/cursor.ts';
 import { parseYaml } from '../../../lib/yaml/values.ts';
-import type { JsonObject } from '../client.ts';
 import { KubectlError, StatusError, throwAll } from '../errors.ts';
 import { outputPrinter, typeAndName } from '../output/printers.ts';
 import { resolvePath } from '../paths.ts';

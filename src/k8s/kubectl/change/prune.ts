@@ -4,7 +4,7 @@
  */
 
 import { at, nameOf, namespaceOf, objects } from '../../../lib/fields.ts';
-import type { JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { pathOf, type Resource } from '../discovery.ts';
 import { KubectlError } from '../errors.ts';
 import { logPrefix } from '../request-log.ts';

@@ -3,9 +3,9 @@
  * @source staging/src/k8s.io/kubectl/pkg/cmd/auth/reconcile.go, component-helpers/auth/rbac/reconciliation
  */
 
-import { at, isObject, objects, record, sameValue, text } from '../../../lib/fields.ts';
+import { at, objects, record, sameValue, text } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { inGoOrder } from '../../api/encoding/encode.ts';
-import type { JsonObject } from '../client.ts';
 import { ruleOf, ruleText, uncoveredRules } from '../create/rbac-rules.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError, StatusError, throwAll } from '../errors.ts';
@@ -43,7 +43,7 @@ function* reconcile(session: Session): Task<undefined> {
     const object = isDone ? plan.object : yield* carryOut(session, info, plan);
     const ordered = inGoOrder(object);
     session.out(
-      print?.(isObject(ordered) ? ordered : object, info.resource) ??
+      print?.(isRecord(ordered) ? ordered : object, info.resource) ??
         `${typeAndName(object, info.resource)} reconciled${dryRunSuffix(dryRunOf(session))}\n`,
     );
     explain(session, info, plan, isProtected);

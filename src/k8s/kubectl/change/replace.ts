@@ -4,8 +4,8 @@
  */
 
 import { nameOf, objects, sameValue, text, withField } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { toJson } from '../../../lib/json-text.ts';
-import type { JsonObject } from '../client.ts';
 import { pathOf, qualifiedName } from '../discovery.ts';
 import { asOne, KubectlError, RawExit, StatusError, throwAll, withSource } from '../errors.ts';
 import { parseManifests, validationProblem } from '../manifest.ts';

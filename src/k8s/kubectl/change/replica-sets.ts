@@ -3,7 +3,6 @@
 import {
   at,
   compareText,
-  isObject,
   nameOf,
   namespaceOf,
   objects,
@@ -12,7 +11,7 @@ import {
   text,
   withField,
 } from '../../../lib/fields.ts';
-import type { JsonObject } from '../client.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { selectorText } from '../describe/writer.ts';
 import { pathOf } from '../discovery.ts';
 import type { Session } from '../session.ts';
@@ -55,6 +54,6 @@ export function withoutHash(template: JsonObject): JsonObject {
 }
 
 export function revisionOf(object: unknown): number {
-  const annotations = isObject(object) ? record(object, 'metadata', 'annotations') : {};
+  const annotations = isRecord(object) ? record(object, 'metadata', 'annotations') : {};
   return Number(text(annotations, revisionAnnotation) || '0');
 }

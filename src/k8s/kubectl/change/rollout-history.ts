@@ -4,8 +4,8 @@
  */
 
 import { at, integer, objects, record, sameValue, text, withField } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { alignTabs, describeOptions } from '../../../lib/tabwriter.ts';
-import type { JsonObject } from '../client.ts';
 import { describePodTemplate } from '../describe/containers.ts';
 import { DescribeWriter, selectorText } from '../describe/writer.ts';
 import { pathOf, type Resource } from '../discovery.ts';

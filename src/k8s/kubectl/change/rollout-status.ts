@@ -4,7 +4,7 @@
  */
 
 import { has, integer, nameOf, objects, text } from '../../../lib/fields.ts';
-import type { JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { KubectlError } from '../errors.ts';
 import { revisionOf } from './replica-sets.ts';
 

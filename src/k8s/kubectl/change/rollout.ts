@@ -4,8 +4,8 @@
  */
 
 import { at, text } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { formatTime } from '../../../lib/time/time.ts';
-import type { JsonObject } from '../client.ts';
 import { qualifiedName } from '../discovery.ts';
 import { KubectlError, throwAll } from '../errors.ts';
 import { outputPrinter, typeAndName } from '../output/printers.ts';

@@ -4,8 +4,8 @@
  */
 
 import { integer, text } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { parseQuantity } from '../../api/quantity.ts';
-import type { JsonObject } from '../client.ts';
 import { apiVersionOf, builtinResource, pathOf } from '../discovery.ts';
 import { KubectlError, throwAll } from '../errors.ts';
 import { deadlineAfter, waitFor } from '../read/waiting.ts';

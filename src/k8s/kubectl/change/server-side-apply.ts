@@ -4,8 +4,8 @@
  */
 
 import { objects, text } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { fromFieldsV1, hasPath, toFieldsV1, union } from '../../api/managed-fields/field-set.ts';
-import type { JsonObject } from '../client.ts';
 import { KubectlError, StatusError } from '../errors.ts';
 import type { Info } from '../resources.ts';
 import type { Session } from '../session.ts';

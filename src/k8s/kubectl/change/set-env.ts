@@ -4,8 +4,8 @@
  */
 import { decodeBase64 } from '../../../lib/base64.ts';
 import { at, has, objects, record, sortedEntries, text, withField } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { matchesGlob } from '../../../lib/regex/glob.ts';
-import type { JsonObject } from '../client.ts';
 import { checkVariable } from '../create/create-data.ts';
 import { KubectlError } from '../errors.ts';
 import { type Info, queryOf, selectAll } from '../resources.ts';

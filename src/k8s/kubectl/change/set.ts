@@ -4,8 +4,8 @@
  */
 
 import { at, objects, record, sameValue, text, withField } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { matchesGlob } from '../../../lib/regex/glob.ts';
-import type { JsonObject } from '../client.ts';
 import { expressionsText, labelSelectorOf, resourceList } from '../create/create-generators.ts';
 import { serviceAccount } from '../create/create-rbac.ts';
 import { KubectlError, throwAll } from '../errors.ts';

@@ -1,10 +1,9 @@
 /** Creates and applies patches: strategic merge patches for built-in types, JSON merge patches for custom resources. */
 
-import { isObject } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { applyMergePatch, applyPatch, createMergePatch } from '../../api/patch/patch.ts';
 import { createThreeWayPatch, createTwoWayPatch } from '../../api/patch/strategic-diff.ts';
 import { typeSchema } from '../../api/schema.ts';
-import type { JsonObject } from '../client.ts';
 import type { Resource } from '../discovery.ts';
 import { KubectlError, StatusError } from '../errors.ts';
 import type { PatchKind } from './changes.ts';
@@ -42,7 +41,7 @@ export function twoWayPatch(resource: Resource, before: JsonObject, after: JsonO
   const type = schemaTypeOf(resource);
   if (type !== undefined) return { kind: 'strategic', body: { ...createTwoWayPatch(type, before, after) } };
   const patch = createMergePatch(before, after);
-  return { kind: 'merge', body: isObject(patch) ? patch : {} };
+  return { kind: 'merge', body: isRecord(patch) ? patch : {} };
 }
 
 /** Applies a patch on the client. */
@@ -55,11 +54,11 @@ export function applyLocally(
   const type = schemaTypeOf(resource);
   if (kind === 'merge' || (kind === 'strategic' && type === undefined)) {
     const merged = applyMergePatch(object, patch);
-    return isObject(merged) ? merged : object;
+    return isRecord(merged) ? merged : object;
   }
   const result = applyPatch(kind === 'json' ? 'json' : 'strategic', object, patch, type ?? '');
-  if (!result.ok) throw isObject(result.status) ? new StatusError(result.status) : new KubectlError('patch failed');
-  return isObject(result.value) ? result.value : object;
+  if (!result.ok) throw isRecord(result.status) ? new StatusError(result.status) : new KubectlError('patch failed');
+  return isRecord(result.value) ? result.value : object;
 }
 
 /** Keeps only the nulls of a merge patch, which delete fields. */
@@ -72,10 +71,10 @@ function keepAdditions(patch: unknown): JsonObject {
 }
 
 function filterPatch(patch: unknown, deletions: boolean): JsonObject {
-  if (!isObject(patch)) return {};
+  if (!isRecord(patch)) return {};
   const kept: JsonObject = {};
   for (const [key, value] of Object.entries(patch)) {
-    if (isObject(value)) {
+    if (isRecord(value)) {
       const inner = filterPatch(value, deletions);
       if (Object.keys(inner).length > 0 || (!deletions && Object.keys(value).length === 0)) kept[key] = inner;
     } else if ((value === null) === deletions) kept[key] = value;
@@ -88,7 +87,7 @@ function applyNulls(first: JsonObject, second: JsonObject): JsonObject {
   const merged: JsonObject = { ...first };
   for (const [key, value] of Object.entries(second)) {
     const mine = merged[key];
-    merged[key] = isObject(value) && isObject(mine) ? applyNulls(mine, value) : value;
+    merged[key] = isRecord(value) && isRecord(mine) ? applyNulls(mine, value) : value;
   }
   return merged;
 }

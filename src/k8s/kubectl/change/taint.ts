@@ -4,7 +4,7 @@
  */
 
 import { objects, text, withField } from '../../../lib/fields.ts';
-import type { JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { KubectlError, throwAll, usageError } from '../errors.ts';
 import { outputPrinter, typeAndName } from '../output/printers.ts';
 import { collect, select } from '../resources.ts';

@@ -1,13 +1,15 @@
 /** ConfigMaps and Secrets from literals, files and env files. */
+
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { bytesToBase64, encodeBase64, textOfUtf8 } from '../../../lib/base64.ts';
 import { bytesOf } from '../../../lib/bytes.ts';
 import { compareText, nameOf } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { baseName } from '../../../lib/paths.ts';
 import { goJson } from '../../api/field-error.ts';
 import { keyPairProblem } from '../../api/validation/warnings.ts';
-import type { CommandContext, JsonObject } from '../client.ts';
+import type { CommandContext } from '../client.ts';
 import { KubectlError } from '../errors.ts';
 import { resolvePath } from '../paths.ts';
 import type { Session } from '../session.ts';

@@ -4,10 +4,10 @@
  */
 
 import { objects, text, texts } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { isDnsSubdomain, isPortName, isPortNumber } from '../../api/names.ts';
 import { parseQuantity } from '../../api/quantity.ts';
 import { parseSelector } from '../../api/selector.ts';
-import type { JsonObject } from '../client.ts';
 import { KubectlError } from '../errors.ts';
 import type { Session } from '../session.ts';
 import { CREATE_FLAGS, type ObjectGenerator, PRINT_FLAGS } from '../subcommand.ts';

@@ -1,5 +1,5 @@
 /** Ingresses from `host/path=service:port[,tls[=secret]]` rules. */
-import type { JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { KubectlError } from '../errors.ts';
 import type { Session } from '../session.ts';
 import { CREATE_FLAGS, type ObjectGenerator, PRINT_FLAGS } from '../subcommand.ts';

@@ -1,5 +1,5 @@
 /** Generates Roles, ClusterRoles and their bindings for `kubectl create`. */
-import type { JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { KubectlError, RawExit } from '../errors.ts';
 import type { Session } from '../session.ts';
 import { CREATE_FLAGS, type ObjectGenerator, PRINT_FLAGS } from '../subcommand.ts';

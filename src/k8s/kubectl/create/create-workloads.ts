@@ -1,7 +1,7 @@
 /** Generates Deployments, Jobs and CronJobs for `kubectl create`. */
 
 import { nameOf, record, text } from '../../../lib/fields.ts';
-import type { JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { KubectlError } from '../errors.ts';
 import type { Session } from '../session.ts';
 import { CREATE_FLAGS, type ObjectGenerator, PRINT_FLAGS } from '../subcommand.ts';

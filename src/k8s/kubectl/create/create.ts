@@ -4,6 +4,7 @@
  */
 
 import { namespaceOf, text, withField } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import {
   asNew,
   dryRunOf,
@@ -14,7 +15,6 @@ import {
   withLastMade,
   writeQuery,
 } from '../change/changes.ts';
-import type { JsonObject } from '../client.ts';
 import { builtinResource, pathOf } from '../discovery.ts';
 import { asOne, KubectlError, throwAll, usageError, withSource } from '../errors.ts';
 import { parseManifests } from '../manifest.ts';

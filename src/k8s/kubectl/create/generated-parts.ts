@@ -1,5 +1,5 @@
 /** Shared by several generators of `create`, `run` and `expose`. */
-import type { JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { KubectlError } from '../errors.ts';
 import type { Flags } from '../flags.ts';
 

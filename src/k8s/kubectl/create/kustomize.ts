@@ -3,7 +3,8 @@
  * @source sigs.k8s.io/kustomize/api/internal/target/kusttarget.go, api/internal/plugins/builtinconfig
  */
 
-import { compareText, isObject, nameOf, objects, record, text, texts, withField } from '../../../lib/fields.ts';
+import { compareText, nameOf, objects, record, text, texts, withField } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { isWithin } from '../../../lib/paths.ts';
 import { type GoRegex, goRegex } from '../../../lib/regex/go-regex.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
@@ -11,7 +12,7 @@ import { parseYaml } from '../../../lib/yaml/values.ts';
 import { kindOf } from '../../api/kinds.ts';
 import { matchesSelector, parseSelector } from '../../api/selector.ts';
 import { applyLocally } from '../change/strategic.ts';
-import type { CommandContext, JsonObject } from '../client.ts';
+import type { CommandContext } from '../client.ts';
 import { KubectlError, notSimulated, RawExit } from '../errors.ts';
 import { Flags, parseSpecs } from '../flags.ts';
 import { parseManifests } from '../manifest.ts';
@@ -118,7 +119,7 @@ function downloaded(context: CommandContext, url: string): Item[] {
   if (repository === undefined) throw notSimulated('kustomizations from the Internet');
   const directory = `https://raw.githubusercontent.com/${repository}/${ref}/${path}`;
   const spec = parseYaml(read(`${directory}/kustomization.yaml`));
-  return (isObject(spec) ? texts(spec, 'resources') : []).flatMap((file) =>
+  return (isRecord(spec) ? texts(spec, 'resources') : []).flatMap((file) =>
     downloaded(context, `${directory}/${file}`),
   );
 }
@@ -144,7 +145,7 @@ function* build(context: CommandContext, directory: string, above: readonly stri
     return yield* context.fs.readFile(full);
   };
   const spec = parseYaml(yield* read(file));
-  if (!isObject(spec)) throw new KubectlError('kustomization.yaml is empty');
+  if (!isRecord(spec)) throw new KubectlError('kustomization.yaml is empty');
   for (const field of Object.keys(spec)) {
     if (NOT_SIMULATED.includes(field)) throw notSimulated(`kustomize: ${field}`);
     if (!FIELDS.includes(field)) throw new KubectlError(`invalid Kustomization: json: unknown field "${field}"`);
@@ -340,11 +341,11 @@ function patched(items: readonly Item[], patch: unknown, target: JsonObject): It
   }
   return items.flatMap((item) => {
     if (!fits(item)) return [item];
-    if (isObject(patch) && patch['$patch'] === 'delete') return [];
+    if (isRecord(patch) && patch['$patch'] === 'delete') return [];
     const { object } = item;
     const resource = { group: text(object, 'apiVersion').split('/').slice(0, -1).join(''), kind: text(object, 'kind') };
-    const body = isObject(patch) ? withField(patch, ['metadata', 'name'], nameOf(object)) : patch;
-    return [{ ...item, object: applyLocally(resource, object, isObject(patch) ? 'strategic' : 'json', body) }];
+    const body = isRecord(patch) ? withField(patch, ['metadata', 'name'], nameOf(object)) : patch;
+    return [{ ...item, object: applyLocally(resource, object, isRecord(patch) ? 'strategic' : 'json', body) }];
   });
 }
 
@@ -366,7 +367,7 @@ function transformed({ object: given, names }: Item, spec: JsonObject): JsonObje
       for (const path of templates) object = merged(object, [...path, 'metadata', 'labels'], pairs);
     if (selects && kind === 'Service') object = merged(object, ['spec', 'selector'], pairs);
     for (const field of ['selector', 'podSelector'])
-      if (selects && isObject(record(object, 'spec', field)['matchLabels']) && kind !== 'Job')
+      if (selects && isRecord(record(object, 'spec', field)['matchLabels']) && kind !== 'Job')
         object = merged(object, ['spec', field, 'matchLabels'], pairs);
   }
   for (const path of [[], ...templates])
@@ -384,13 +385,13 @@ function merged(object: JsonObject, path: readonly string[], more: JsonObject): 
 
 function withImages(value: unknown, images: readonly JsonObject[]): unknown {
   if (Array.isArray(value)) return value.map((each) => withImages(each, images));
-  if (!isObject(value)) return value;
+  if (!isRecord(value)) return value;
   return Object.fromEntries(
     Object.entries(value).map(([key, inner]) => {
       if (!/^(initC|c)ontainers$/.test(key) || !Array.isArray(inner)) return [key, withImages(inner, images)];
       return [
         key,
-        inner.map((each) => (isObject(each) ? { ...each, image: imageOf(text(each, 'image'), images) } : each)),
+        inner.map((each) => (isRecord(each) ? { ...each, image: imageOf(text(each, 'image'), images) } : each)),
       ];
     }),
   );
@@ -432,7 +433,7 @@ function renamed(items: readonly Item[], spec: JsonObject): Item[] {
   });
   const refer = (value: unknown, above: string): unknown => {
     if (Array.isArray(value)) return value.map((each) => refer(each, above));
-    if (!isObject(value)) return value;
+    if (!isRecord(value)) return value;
     const entries = Object.entries(value).map(([key, inner]) => {
       if (typeof inner !== 'string') return [key, refer(inner, key)];
       const kind =

@@ -4,7 +4,7 @@
  */
 
 import { compareText, texts } from '../../../lib/fields.ts';
-import type { JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 
 export interface Rule {
   readonly verbs: readonly string[];

@@ -3,14 +3,14 @@
  * @source staging/src/k8s.io/kubectl/pkg/cmd/run/run.go, pkg/generate/versioned/run.go
  */
 
-import { isObject, nameOf, objects, record, text, withField } from '../../../lib/fields.ts';
+import { nameOf, objects, record, text, withField } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
 import { parseYaml } from '../../../lib/yaml/values.ts';
 import { applyMergePatch } from '../../api/patch/patch.ts';
 import { dryRunOf, type ResultPrinter, resultPrinter, withCause, withLastMade, writeQuery } from '../change/changes.ts';
 import { requestDeletion } from '../change/delete.ts';
 import { applyLocally } from '../change/strategic.ts';
-import type { JsonObject } from '../client.ts';
 import { builtinResource, pathOf } from '../discovery.ts';
 import { KubectlError, RawExit, usageError } from '../errors.ts';
 import { deadlineAfter, waitDeleted, waitFor } from '../read/waiting.ts';
@@ -129,7 +129,7 @@ export function overridden(session: Session, object: JsonObject): JsonObject {
   }
   if (type === 'merge') {
     const merged = applyMergePatch(object, patch);
-    return isObject(merged) ? merged : object;
+    return isRecord(merged) ? merged : object;
   }
   if (type === 'strategic' || type === 'json') return applyLocally(builtinResource(object), object, type, patch);
   throw new KubectlError(`invalid override type: ${type}, expected one of: merge, strategic, json`);

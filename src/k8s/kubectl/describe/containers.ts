@@ -1,19 +1,8 @@
 /** Containers and pod templates inside descriptions. */
 
-import {
-  at,
-  compareText,
-  has,
-  integer,
-  isObject,
-  objects,
-  record,
-  sortedEntries,
-  text,
-  texts,
-} from '../../../lib/fields.ts';
+import { at, compareText, has, integer, objects, record, sortedEntries, text, texts } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
-import type { JsonObject } from '../client.ts';
 import { describeVolumes } from './volumes.ts';
 import { type DescribeWriter, selectorText } from './writer.ts';
 
@@ -39,7 +28,7 @@ export function describeContainers(
     }
     if (status !== undefined) {
       describeState(w, 'State', record(status, 'state'));
-      if (isObject(at(status, 'lastState', 'terminated'))) describeState(w, 'Last State', record(status, 'lastState'));
+      if (isRecord(at(status, 'lastState', 'terminated'))) describeState(w, 'Last State', record(status, 'lastState'));
       w.field('Ready', status['ready'] === true ? 'True' : 'False', 2);
       w.field('Restart Count', integer(status, 'restartCount'), 2);
     }
@@ -82,13 +71,13 @@ function portsText(container: JsonObject, field: string): string {
 }
 
 function describeState(w: DescribeWriter, name: string, state: JsonObject): void {
-  if (isObject(state['running'])) {
+  if (isRecord(state['running'])) {
     w.field(name, 'Running', 2);
     w.field('Started', w.time(at(state, 'running', 'startedAt')), 3);
     return;
   }
   const ended = state['terminated'];
-  if (!isObject(ended)) {
+  if (!isRecord(ended)) {
     w.field(name, 'Waiting', 2);
     const reason = text(state, 'waiting', 'reason');
     if (reason !== '') w.field('Reason', reason, 3);
@@ -155,7 +144,7 @@ function environment(w: DescribeWriter, container: JsonObject, pod: JsonObject |
 function variableLines(variable: JsonObject, container: JsonObject, pod: JsonObject | undefined): string {
   const name = text(variable, 'name');
   const from = variable['valueFrom'];
-  if (!isObject(from)) {
+  if (!isRecord(from)) {
     const [first = '', ...rest] = text(variable, 'value').split('\n');
     return `      ${name}:\t${first}\n${rest.map((line) => `      \t${line}\n`).join('')}`;
   }

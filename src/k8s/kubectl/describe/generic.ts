@@ -3,9 +3,9 @@
  * @source staging/src/k8s.io/kubectl/pkg/describe/describe.go (printUnstructuredContent, smartLabelFor)
  */
 
-import { isObject, sortedEntries } from '../../../lib/fields.ts';
+import { sortedEntries } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { sprint } from '../../api/json-path/json-path-eval.ts';
-import type { JsonObject } from '../client.ts';
 import { heading, type Subject } from './source.ts';
 import type { DescribeWriter } from './writer.ts';
 
@@ -28,13 +28,13 @@ function content(w: DescribeWriter, level: number, object: JsonObject, prefix: s
   for (const [field, value] of sortedEntries(object)) {
     const path = `${prefix}.${field}`;
     if (skipped.includes(path) || value === undefined) continue;
-    if (isObject(value)) {
+    if (isRecord(value)) {
       w.write(level, `${labelFor(field)}:\n`);
       content(w, level + 1, value, path);
     } else if (Array.isArray(value)) {
       w.write(level, `${labelFor(field)}:\n`);
       for (const item of value) {
-        if (isObject(item)) content(w, level + 1, item, path);
+        if (isRecord(item)) content(w, level + 1, item, path);
         else w.write(level + 1, `${sprint(item)}\n`);
       }
     } else w.field(labelFor(field), value === null ? '<nil>' : value, level);

@@ -12,8 +12,8 @@ import {
   text,
   texts,
 } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { civilTime } from '../../../lib/time/time.ts';
-import type { JsonObject } from '../client.ts';
 import { KubectlError } from '../errors.ts';
 import type { Task } from '../task.ts';
 import { heading, type Subject } from './source.ts';

@@ -12,8 +12,8 @@ import {
   text,
   texts,
 } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
-import type { JsonObject } from '../client.ts';
 import { StatusError } from '../errors.ts';
 import type { Task } from '../task.ts';
 import { add, podTotals, type Totals } from '../troubleshoot/pod-resources.ts';

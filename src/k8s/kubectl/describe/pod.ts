@@ -1,7 +1,7 @@
 /** `kubectl describe pod`. */
 
 import { has, integer, objects, record, text } from '../../../lib/fields.ts';
-import type { JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { describeContainers, describeResources, describeSpread } from './containers.ts';
 import { heading, type Subject } from './source.ts';
 import { describeVolumes } from './volumes.ts';

@@ -1,7 +1,7 @@
 /** Input of a describer: the object, its events, a writer, and functions that read related objects from the server. */
 
 import { nameOf, namespaceOf, objects, text } from '../../../lib/fields.ts';
-import type { JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError } from '../errors.ts';
 import type { Session } from '../session.ts';

@@ -1,7 +1,7 @@
 /** `kubectl describe` of PersistentVolumes, PersistentVolumeClaims and StorageClasses. */
 
 import { at, compareText, has, nameOf, namespaceOf, objects, record, text, texts } from '../../../lib/fields.ts';
-import type { JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { formatLabels } from '../output/table.ts';
 import type { Task } from '../task.ts';
 import { heading, type Subject } from './source.ts';

@@ -1,8 +1,8 @@
 /** Volumes of pods and of PersistentVolumes inside descriptions. */
 
-import { at, has, integer, isObject, objects, record, sortedEntries, text } from '../../../lib/fields.ts';
+import { at, has, integer, objects, record, sortedEntries, text } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { sprint } from '../../api/json-path/json-path-eval.ts';
-import type { JsonObject } from '../client.ts';
 import type { DescribeWriter } from './writer.ts';
 
 export function describeVolumes(w: DescribeWriter, volumes: readonly JsonObject[], space: string): void {
@@ -59,7 +59,7 @@ const absent: Readonly<Record<string, string>> = {
 export function describeSource(w: DescribeWriter, holder: JsonObject): void {
   for (const [name = '', type, lines = ''] of sources) {
     const source = holder[name];
-    if (!isObject(source)) continue;
+    if (!isRecord(source)) continue;
     w.field('Type', type, 2);
     for (const line of lines.split(',')) {
       if (line.startsWith('+') && !has(holder, 'capacity')) continue;

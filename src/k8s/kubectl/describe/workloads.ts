@@ -1,9 +1,9 @@
 /** `kubectl describe` of Deployments, ReplicaSets, StatefulSets, DaemonSets, Jobs, CronJobs and ReplicationControllers. */
 
 import { at, has, integer, nameOf, objects, record, text, texts } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { humanDuration } from '../../../lib/time/time.ts';
 import { findNewReplicaSet, ownedReplicaSets } from '../change/replica-sets.ts';
-import type { JsonObject } from '../client.ts';
 import type { Task } from '../task.ts';
 import { describePodTemplate } from './containers.ts';
 import { heading, type Subject } from './source.ts';

@@ -3,10 +3,10 @@
  * @source staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { at, compareText, has, integer, isObject, objects, record, sortedEntries, text } from '../../../lib/fields.ts';
+import { at, compareText, has, integer, objects, record, sortedEntries, text } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { alignTabs, describeOptions, terminalSafe } from '../../../lib/tabwriter.ts';
 import { civilTime, humanDuration, parseMicroTime, parseTime } from '../../../lib/time/time.ts';
-import type { JsonObject } from '../client.ts';
 
 export class DescribeWriter {
   /** Virtual wall clock, for ages. */
@@ -207,7 +207,7 @@ export function controllerOf(object: JsonObject): string {
 
 /** `a=b,c in (d,e)`, `<none>` for the empty selector: metav1.FormatLabelSelector. */
 export function selectorText(selector: unknown): string {
-  if (!isObject(selector)) return '<none>';
+  if (!isRecord(selector)) return '<none>';
   const parts: [string, string][] = sortedEntries(record(selector, 'matchLabels')).map(([key, value]) => [
     key,
     `${key}=${String(value)}`,

@@ -1,12 +1,12 @@
 /** `-o go-template`: runs Go templates on an API object, with kubectl's additional functions. */
 
 import { decodeBase64 } from '../../../lib/base64.ts';
-import { isObject } from '../../../lib/fields.ts';
 import { Budget } from '../../../lib/go-template/budget.ts';
 import { builtins } from '../../../lib/go-template/builtins.ts';
 import { executeTemplate } from '../../../lib/go-template/execute.ts';
 import { parseTemplate, TemplateSyntaxError } from '../../../lib/go-template/parse.ts';
 import { GoFunction, Int64 } from '../../../lib/go-template/values.ts';
+import { isRecord } from '../../../lib/is-record.ts';
 import { LimitError } from '../../../lib/limit.ts';
 import { KubectlError, RawExit } from '../errors.ts';
 
@@ -15,7 +15,7 @@ const functions = {
     let inner = value;
     for (const key of keys) {
       if (Array.isArray(inner)) inner = inner[Number(key)];
-      else inner = isObject(inner) && Object.hasOwn(inner, String(key)) ? inner[String(key)] : undefined;
+      else inner = isRecord(inner) && Object.hasOwn(inner, String(key)) ? inner[String(key)] : undefined;
       if (inner === undefined) return false;
     }
     return true;
@@ -59,6 +59,6 @@ export function fillGoTemplate(text: string, object: unknown, missingKeys: boole
 export function integersIn(value: unknown): unknown {
   if (typeof value === 'number') return Number.isInteger(value) ? new Int64(value) : value;
   if (Array.isArray(value)) return value.map(integersIn);
-  if (!isObject(value)) return value;
+  if (!isRecord(value)) return value;
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, integersIn(item)]));
 }

@@ -1,7 +1,7 @@
 /** `-o kyaml`: YAML in flow style with quoted strings and trailing commas. */
 
-import { isObject, sortedEntries } from '../../../lib/fields.ts';
-import type { JsonObject } from '../client.ts';
+import { sortedEntries } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 
 /** @param entriesOf  entries of a map, in output order */
 export function toKyaml(value: unknown, entriesOf: (map: JsonObject) => [string, unknown][] = sortedEntries): string {
@@ -13,10 +13,10 @@ function render(value: unknown, indent: number, entriesOf: (map: JsonObject) => 
   const outer = ' '.repeat(indent);
   if (Array.isArray(value)) {
     if (value.length === 0) return '[]';
-    if (value.every(isObject)) return `[${value.map((item) => render(item, indent, entriesOf)).join(', ')}]`;
+    if (value.every(isRecord)) return `[${value.map((item) => render(item, indent, entriesOf)).join(', ')}]`;
     return `[\n${value.map((item) => `${inner}${render(item, indent + 2, entriesOf)},\n`).join('')}${outer}]`;
   }
-  if (isObject(value)) {
+  if (isRecord(value)) {
     const entries = entriesOf(value).filter(([, each]) => each !== undefined);
     if (entries.length === 0) return '{}';
     return `{\n${entries.map(([key, each]) => `${inner}${keyText(key)}: ${render(each, indent + 2, entriesOf)},\n`).join('')}${outer}}`;

@@ -3,12 +3,12 @@
  * @source staging/src/k8s.io/cli-runtime/pkg/genericclioptions/print_flags.go
  */
 
-import { at, isObject, nameOf, objects, text, withField } from '../../../lib/fields.ts';
+import { at, nameOf, objects, text, withField } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { compactJson, goEscape, toJson } from '../../../lib/json-text.ts';
 import { alignTabs, terminalSafe } from '../../../lib/tabwriter.ts';
 import { JsonPathError, parseJsonPath, relaxedPath } from '../../api/json-path/json-path.ts';
 import { findResults, goSyntax, sprint } from '../../api/json-path/json-path-eval.ts';
-import type { JsonObject } from '../client.ts';
 import { kindName, type Resource } from '../discovery.ts';
 import { KubectlError } from '../errors.ts';
 import { resolvePath } from '../paths.ts';
@@ -99,7 +99,7 @@ function* templateOf(session: Session, format: string, argument: string, flag: s
 /** Removes managedFields, also from the items of a List. */
 export function withoutManagedFields(object: JsonObject): JsonObject {
   if (Array.isArray(object['items'])) {
-    return { ...object, items: object['items'].map((item) => (isObject(item) ? withoutManagedFields(item) : item)) };
+    return { ...object, items: object['items'].map((item) => (isRecord(item) ? withoutManagedFields(item) : item)) };
   }
   return at(object, 'metadata', 'managedFields') === undefined
     ? object

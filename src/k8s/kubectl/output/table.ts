@@ -3,9 +3,9 @@
  * @source staging/src/k8s.io/cli-runtime/pkg/printers/tableprinter.go
  */
 
-import { isObject, list, objects, record, sameValue, sortedEntries, text } from '../../../lib/fields.ts';
+import { list, objects, record, sameValue, sortedEntries, text } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { alignTabs, terminalSafe } from '../../../lib/tabwriter.ts';
-import type { JsonObject } from '../client.ts';
 
 export interface TableOptions {
   readonly wide: boolean;
@@ -101,7 +101,7 @@ export class TablePrinter {
 /** Text of a cell: the first line, with control characters made visible. */
 export function cellText(cell: unknown): string {
   if (cell === null || cell === undefined) return '';
-  const written = typeof cell === 'string' ? cell : isObject(cell) ? JSON.stringify(cell) : String(cell);
+  const written = typeof cell === 'string' ? cell : isRecord(cell) ? JSON.stringify(cell) : String(cell);
   const end = written.search(/[\f\n\r]/);
   const first = terminalSafe(end === -1 ? written : written.slice(0, end)).replaceAll('\t', ' ');
   return end === -1 ? first : `${first}...`;

@@ -4,13 +4,13 @@
  * @source vendor/go.yaml.in/yaml/v2 (encode.go, emitterc.go, sorter.go, resolve.go)
  */
 import { byteLength } from '../../../lib/bytes.ts';
-import { isObject } from '../../../lib/fields.ts';
+import { isRecord } from '../../../lib/is-record.ts';
 
 const foldColumn = 80;
 
 export function toYaml(value: unknown): string {
   const out = new Emitter();
-  if (isObject(value) && keysOf(value).length > 0) out.mapping(value, 0);
+  if (isRecord(value) && keysOf(value).length > 0) out.mapping(value, 0);
   else if (Array.isArray(value) && value.length > 0) out.sequence(value, 0);
   else out.scalar(value, 2, true);
   return out.finish();
@@ -52,7 +52,7 @@ class Emitter {
   }
 
   private child(value: unknown, indent: number, inSequence: boolean): void {
-    if (isObject(value) && keysOf(value).length > 0) {
+    if (isRecord(value) && keysOf(value).length > 0) {
       if (inSequence) this.put(' ');
       else this.newLine(indent + 2);
       this.mapping(value, indent + 2);

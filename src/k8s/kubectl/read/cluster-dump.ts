@@ -3,9 +3,9 @@
  * @source staging/src/k8s.io/kubectl/pkg/cmd/clusterinfo/clusterinfo_dump.go
  */
 
-import { isObject, nameOf, objects, text } from '../../../lib/fields.ts';
+import { nameOf, objects, text } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { inGoOrder } from '../../api/encoding/encode.ts';
-import type { JsonObject } from '../client.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError } from '../errors.ts';
 import { outputPrinter } from '../output/printers.ts';
@@ -41,7 +41,7 @@ function* clusterInfoDump(session: Session): Task<undefined> {
     if (output === 'name')
       throw new KubectlError(`list types are not supported by name printing: *v1.${text(list, 'kind')}`);
     const ordered = inGoOrder(list);
-    yield* write(`${name}.${extension}`, print?.(isObject(ordered) ? ordered : list) ?? '');
+    yield* write(`${name}.${extension}`, print?.(isRecord(ordered) ? ordered : list) ?? '');
     return objects(list, 'items');
   };
   yield* dump('nodes', '', 'nodes');

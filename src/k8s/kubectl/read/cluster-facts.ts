@@ -1,8 +1,8 @@
 /** `kubectl version`, `cluster-info`, `api-resources`, `api-versions`. */
 
 import { compareText, list, nameOf, namespaceOf, objects, text } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { alignTabs } from '../../../lib/tabwriter.ts';
-import type { JsonObject } from '../client.ts';
 import { apiVersionOf, groupVersionsOf, pathOf, type Resource } from '../discovery.ts';
 import { KubectlError, UnreachableError, usageError } from '../errors.ts';
 import { outputPrinter } from '../output/printers.ts';

@@ -4,8 +4,9 @@
  */
 
 import { objects, text } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { alignTabs, terminalSafe } from '../../../lib/tabwriter.ts';
-import { isFailure, type JsonObject } from '../client.ts';
+import { isFailure } from '../client.ts';
 import { DescribeWriter, timeMs } from '../describe/writer.ts';
 import { apiVersionOf, pathOf } from '../discovery.ts';
 import { KubectlError } from '../errors.ts';

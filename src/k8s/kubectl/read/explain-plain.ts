@@ -4,7 +4,7 @@
  */
 
 import { text, texts } from '../../../lib/fields.ts';
-import type { JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import type { Resource } from '../discovery.ts';
 import { dereferenced, properties, structOf, typeText, within } from './explain-schema.ts';
 

@@ -1,7 +1,7 @@
 /** Navigates the schemas of an OpenAPI document: references, parts, lists and maps. */
 
-import { at as anyAt, compareText, isObject, objects, text } from '../../../lib/fields.ts';
-import type { JsonObject } from '../client.ts';
+import { at as anyAt, compareText, objects, text } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 
 /** Type of a field, in Go syntax: `string`, `[]Container`, `map[string]string`, `Object`. */
 export function typeText(document: JsonObject, schema: JsonObject): string {
@@ -29,7 +29,7 @@ export function structOf(document: JsonObject, schema: JsonObject): JsonObject |
 
 /** Schemas nested in a schema: `allOf` parts, list items, map values. */
 export function within(schema: JsonObject): JsonObject[] {
-  return [...objects(schema, 'allOf'), at(schema, 'items'), at(schema, 'additionalProperties')].filter(isObject);
+  return [...objects(schema, 'allOf'), at(schema, 'items'), at(schema, 'additionalProperties')].filter(isRecord);
 }
 
 export function properties(schema: JsonObject | undefined): [string, JsonObject][] {
@@ -38,7 +38,7 @@ export function properties(schema: JsonObject | undefined): [string, JsonObject]
 
 export function entries(value: JsonObject | undefined): [string, JsonObject][] {
   return Object.entries(value ?? {}).flatMap(([name, each]): [string, JsonObject][] =>
-    isObject(each) ? [[name, each]] : [],
+    isRecord(each) ? [[name, each]] : [],
   );
 }
 
@@ -49,5 +49,5 @@ export function dereferenced(document: JsonObject, schema: JsonObject): JsonObje
 
 export function at(value: JsonObject, ...path: readonly string[]): JsonObject | undefined {
   const found = anyAt(value, ...path);
-  return isObject(found) ? found : undefined;
+  return isRecord(found) ? found : undefined;
 }

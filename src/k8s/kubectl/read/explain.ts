@@ -4,7 +4,7 @@
  */
 
 import { objects, text, texts } from '../../../lib/fields.ts';
-import type { JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { pathOf, type Resource } from '../discovery.ts';
 import { KubectlError, RawExit } from '../errors.ts';
 import type { Session } from '../session.ts';

@@ -3,11 +3,12 @@
  * @source staging/src/k8s.io/kubectl/pkg/cmd/get/get.go
  */
 
-import { isObject, list, nameOf, objects, text } from '../../../lib/fields.ts';
+import { list, nameOf, objects, text } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { ageOf } from '../../../lib/time/time.ts';
 import { JsonPathError, relaxedPath } from '../../api/json-path/json-path.ts';
 import { findResults } from '../../api/json-path/json-path-eval.ts';
-import { isFailure, type JsonObject } from '../client.ts';
+import { isFailure } from '../client.ts';
 import { apiVersionOf, kindName, pathOf, type Resource } from '../discovery.ts';
 import { KubectlError, throwAll, usageError } from '../errors.ts';
 import { outputPrinter } from '../output/printers.ts';
@@ -155,7 +156,7 @@ function asTable(info: Info, nowMs: number): JsonObject {
 function sorted(table: JsonObject, sortBy: string, tables: number): JsonObject {
   if (sortBy === '') return table;
   if (tables > 1) sortByPath([table], sortBy, (each) => each);
-  const rows = list(table, 'rows').filter(isObject);
+  const rows = list(table, 'rows').filter(isRecord);
   try {
     return { ...table, rows: sortByPath(rows, sortBy, (row) => row['object']) };
   } catch (error) {

@@ -4,8 +4,9 @@
  */
 
 import { nameOf, namespaceOf } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { parseMicroTime } from '../../../lib/time/time.ts';
-import { isFailure, type JsonObject } from '../client.ts';
+import { isFailure } from '../client.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError, StatusError, throwAll, UnreachableError, usageError } from '../errors.ts';
 import { select } from '../resources.ts';

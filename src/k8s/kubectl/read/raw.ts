@@ -3,7 +3,7 @@
  * @source staging/src/k8s.io/kubectl/pkg/rawhttp/raw.go
  */
 
-import { isObject } from '../../../lib/fields.ts';
+import { isRecord } from '../../../lib/is-record.ts';
 import { escaped, inGoOrder } from '../../api/encoding/encode.ts';
 import { type HttpRequest, readQuery } from '../../api/http.ts';
 import { KubectlError } from '../errors.ts';
@@ -37,7 +37,7 @@ export function printRaw(session: Session, body: unknown): void {
 /** A response body as the server sends it. Only `/version` and the list of paths are indented. */
 export function rawText(body: unknown): string {
   if (typeof body === 'string' || body === undefined) return body ?? '';
-  if (!isObject(body)) return JSON.stringify(body);
+  if (!isRecord(body)) return JSON.stringify(body);
   const isForPeople = 'gitVersion' in body || Array.isArray(body['paths']);
   const json = escaped(JSON.stringify(inGoOrder(body), undefined, isForPeople ? 2 : 0));
   return !isForPeople && 'kind' in body ? `${json}\n` : json;

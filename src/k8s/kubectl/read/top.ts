@@ -4,9 +4,9 @@
  */
 
 import { compareText, nameOf, namespaceOf, objects, record, text } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { alignTabs } from '../../../lib/tabwriter.ts';
 import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
-import type { JsonObject } from '../client.ts';
 import { KubectlError } from '../errors.ts';
 import type { Session } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';

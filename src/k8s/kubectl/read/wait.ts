@@ -3,11 +3,11 @@
  * @source staging/src/k8s.io/kubectl/pkg/cmd/wait
  */
 
-import { at, integer, isObject, objects, text } from '../../../lib/fields.ts';
+import { at, integer, objects, text } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { JsonPathError, parseJsonPath, relaxedPath } from '../../api/json-path/json-path.ts';
 import { findResults, sprint } from '../../api/json-path/json-path-eval.ts';
 import { resultPrinter } from '../change/changes.ts';
-import type { JsonObject } from '../client.ts';
 import { KubectlError, StatusError, throwAll } from '../errors.ts';
 import { collect, type Info, type Query, queryOf, select } from '../resources.ts';
 import type { Session } from '../session.ts';
@@ -136,7 +136,7 @@ function pathHolds(object: JsonObject, path: string, wanted: string | undefined)
   if (found.length === 0) return false;
   if (wanted === undefined) return true;
   if (found.length > 1) throw new KubectlError('given jsonpath expression matches more than one value');
-  if (isObject(only) || Array.isArray(only)) {
+  if (isRecord(only) || Array.isArray(only)) {
     throw new KubectlError('jsonpath leads to a nested object or list which is not supported');
   }
   return sprint(only) === wanted;

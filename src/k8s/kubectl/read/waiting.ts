@@ -4,7 +4,8 @@
  */
 
 import { text } from '../../../lib/fields.ts';
-import { isFailure, type JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
+import { isFailure } from '../client.ts';
 import { apiVersionOf, pathOf, type Resource } from '../discovery.ts';
 import { KubectlError, StatusError } from '../errors.ts';
 import type { Session } from '../session.ts';

@@ -4,7 +4,7 @@
  */
 
 import { list, objects, record, withField } from '../../../lib/fields.ts';
-import type { JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import type { Flags } from '../flags.ts';
 
 export const debugProfiles = ['legacy', 'general', 'baseline', 'restricted', 'netadmin', 'sysadmin'];

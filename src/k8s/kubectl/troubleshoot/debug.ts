@@ -4,9 +4,9 @@
  */
 
 import { nameOf, namespaceOf, objects, record, text, withField } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { patchObject, writeQuery } from '../change/changes.ts';
 import { twoWayPatch } from '../change/strategic.ts';
-import type { JsonObject } from '../client.ts';
 import { generatedSuffix } from '../create/generated-suffix.ts';
 import { isImageName } from '../create/run.ts';
 import { pathOf } from '../discovery.ts';

@@ -4,8 +4,8 @@
  */
 
 import { has, nameOf, namespaceOf, objects, text } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { parseTime } from '../../../lib/time/time.ts';
-import type { JsonObject } from '../client.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError, StatusError } from '../errors.ts';
 import type { Session } from '../session.ts';

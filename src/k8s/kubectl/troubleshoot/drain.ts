@@ -4,10 +4,10 @@
  */
 
 import { at, has, nameOf, namespaceOf, objects, text } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { parseTime } from '../../../lib/time/time.ts';
 import { parseSelector } from '../../api/selector.ts';
 import { dryRunOf, patchObject, resultPrinter, writeQuery } from '../change/changes.ts';
-import type { JsonObject } from '../client.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError, lineFor, ManyErrors, RawExit, StatusError, usageError } from '../errors.ts';
 import { goDuration } from '../output/time-text.ts';

@@ -4,7 +4,8 @@
  */
 
 import { nameOf, namespaceOf, objects, record, text } from '../../../lib/fields.ts';
-import { isFailure, type JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
+import { isFailure } from '../client.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError, RawExit, StatusError, UnreachableError, usageError } from '../errors.ts';
 import type { Session } from '../session.ts';

@@ -4,8 +4,8 @@
  */
 
 import { objects, record, text } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { addQuantities, compareQuantities } from '../../api/quantity.ts';
-import type { JsonObject } from '../client.ts';
 
 export type Totals = Map<string, string>;
 

@@ -4,7 +4,7 @@
  */
 
 import { nameOf, namespaceOf, objects, text } from '../../../lib/fields.ts';
-import type { JsonObject } from '../client.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError, notSimulated, usageError } from '../errors.ts';
 import type { Session } from '../session.ts';

@@ -4,8 +4,8 @@
  */
 
 import { compareText, nameOf, objects, record, text } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { goType } from '../change/set.ts';
-import type { JsonObject } from '../client.ts';
 import { selectorText } from '../describe/writer.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError, throwAll } from '../errors.ts';

@@ -3,10 +3,11 @@
  * @source helm pkg/chart/v2/chart.go, metadata.go, loader/load.go, loader/directory.go, pkg/ignore/rules.go
  */
 
-import type { CommandContext, JsonObject } from '../../../k8s/kubectl/client.ts';
+import type { CommandContext } from '../../../k8s/kubectl/client.ts';
 import { resolvePath } from '../../../k8s/kubectl/paths.ts';
-import { isObject, objects, text } from '../../../lib/fields.ts';
+import { objects, text } from '../../../lib/fields.ts';
 import { truth } from '../../../lib/go-template/values.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { goQuote } from '../../../lib/json-text.ts';
 import { matchesGlob } from '../../../lib/regex/glob.ts';
 import { perform } from '../../perform.ts';
@@ -185,7 +186,7 @@ function attempt<T>(what: string, make: () => T): T {
 function readMetadata(data: string): JsonObject {
   const read = attempt('cannot load Chart.yaml', () => readYamlMap(data));
   const metadata = known(FIELDS, { ...read, apiVersion: text(read, 'apiVersion') || 'v1' });
-  if (isObject(metadata['annotations'])) {
+  if (isRecord(metadata['annotations'])) {
     const annotations = Object.entries(metadata['annotations']).map(([key, value]) => [key, String(value)]);
     metadata['annotations'] = plainData(Object.fromEntries(annotations));
   }

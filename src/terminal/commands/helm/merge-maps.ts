@@ -1,5 +1,5 @@
 /** Merges maps of values. */
-import { isObject } from '../../../lib/fields.ts';
+import { isRecord } from '../../../lib/is-record.ts';
 
 export type Values = Record<string, unknown>;
 
@@ -15,4 +15,4 @@ export function mergeMaps(first: Values, second: Values): Values {
 
 /** Whether a value is a map. Go's lists and integers are also objects here, but with their own prototype. */
 export const isTable = (value: unknown): value is Values =>
-  isObject(value) && Object.getPrototypeOf(value) === Object.prototype;
+  isRecord(value) && Object.getPrototypeOf(value) === Object.prototype;

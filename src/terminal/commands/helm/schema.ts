@@ -3,8 +3,8 @@
  * @source github.com/santhosh-tekuri/jsonschema/v6, helm pkg/chart/common/util/jsonschema.go
  */
 
-import type { JsonObject } from '../../../k8s/kubectl/client.ts';
-import { isObject, sameValue, text, texts } from '../../../lib/fields.ts';
+import { sameValue, text, texts } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { compileGoRegex } from '../../../lib/regex/go-regex.ts';
 import { type Chart, chartName } from './chart.ts';
 import { HelmError } from './errors.ts';
@@ -68,9 +68,9 @@ const LIMITS: Readonly<Record<string, (value: unknown, limit: number) => number 
   minItems: (value, limit) => (Array.isArray(value) && value.length < limit ? value.length : undefined),
   maxItems: (value, limit) => (Array.isArray(value) && value.length > limit ? value.length : undefined),
   minProperties: (value, limit) =>
-    isObject(value) && Object.keys(value).length < limit ? Object.keys(value).length : undefined,
+    isRecord(value) && Object.keys(value).length < limit ? Object.keys(value).length : undefined,
   maxProperties: (value, limit) =>
-    isObject(value) && Object.keys(value).length > limit ? Object.keys(value).length : undefined,
+    isRecord(value) && Object.keys(value).length > limit ? Object.keys(value).length : undefined,
 };
 
 class Checker {
@@ -82,7 +82,7 @@ class Checker {
 
   check(schema: unknown, value: unknown, at: string): Problem[] {
     if (schema === false) return [single(at, 'false schema')];
-    if (!isObject(schema)) return [];
+    if (!isRecord(schema)) return [];
     const types = typeof schema['type'] === 'string' ? [schema['type']] : texts(schema, 'type');
     const type = typeOf(value);
     const isFitting = types.some((each) => each === type || (each === 'integer' && Number.isInteger(value)));
@@ -90,7 +90,7 @@ class Checker {
     return [
       ...this.referred(schema, value, at),
       ...this.scalar(schema, value, at),
-      ...(isObject(value) ? this.object(schema, value, at) : []),
+      ...(isRecord(value) ? this.object(schema, value, at) : []),
       ...(Array.isArray(value) ? this.array(schema, value, at) : []),
       ...this.combined(schema, value, at),
     ];
@@ -110,7 +110,7 @@ class Checker {
       .slice(1)
       .split('/')
       .filter((part) => part !== '')) {
-      target = isObject(target) ? target[name.replaceAll('~1', '/').replaceAll('~0', '~')] : undefined;
+      target = isRecord(target) ? target[name.replaceAll('~1', '/').replaceAll('~0', '~')] : undefined;
     }
     return this.check(target, value, at);
   }
@@ -137,15 +137,15 @@ class Checker {
     const missing = texts(schema, 'required').filter((name) => !Object.hasOwn(value, name));
     if (missing.length > 0)
       problems.push(single(at, `missing ${missing.length > 1 ? 'properties' : 'property'} ${listed(missing)}`));
-    const properties = isObject(schema['properties']) ? schema['properties'] : {};
-    const patterns = Object.entries(isObject(schema['patternProperties']) ? schema['patternProperties'] : {});
+    const properties = isRecord(schema['properties']) ? schema['properties'] : {};
+    const patterns = Object.entries(isRecord(schema['patternProperties']) ? schema['patternProperties'] : {});
     const others: string[] = [];
     for (const [name, item] of Object.entries(value)) {
       const path = `${at}/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`;
       const fitting = patterns.filter(([pattern]) => matches(pattern, name)).map(([, each]) => each);
       if (Object.hasOwn(properties, name)) fitting.push(properties[name]);
       if (fitting.length === 0) others.push(name);
-      if (fitting.length === 0 && isObject(schema['additionalProperties']))
+      if (fitting.length === 0 && isRecord(schema['additionalProperties']))
         fitting.push(schema['additionalProperties']);
       for (const each of fitting) problems.push(...this.inner(each, item, path));
     }

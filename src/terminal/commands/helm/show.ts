@@ -5,7 +5,8 @@
 
 import { toYaml } from '../../../k8s/kubectl/output/yaml.ts';
 import { resolvePath } from '../../../k8s/kubectl/paths.ts';
-import { isObject, objects, text } from '../../../lib/fields.ts';
+import { objects, text } from '../../../lib/fields.ts';
+import { isRecord } from '../../../lib/is-record.ts';
 import { goQuote } from '../../../lib/json-text.ts';
 import { perform } from '../../perform.ts';
 import { type Chart, chartName, definitionsOf, isVersion, loadChart } from './chart.ts';
@@ -176,7 +177,7 @@ async function lintTemplates(
         const object = readYaml(document);
         const kind = text(object, 'kind');
         const selects = /matchLabels|matchExpressions/.test(content);
-        if (isObject(object) && ['Deployment', 'ReplicaSet', 'DaemonSet', 'StatefulSet'].includes(kind) && !selects)
+        if (isRecord(object) && ['Deployment', 'ReplicaSet', 'DaemonSet', 'StatefulSet'].includes(kind) && !selects)
           say(
             'ERROR',
             name,

@@ -6,10 +6,10 @@
 import { corednsObjects } from '../../../addons/coredns/manifest.ts';
 import type { ClusterConfiguration } from '../../../cluster/bootstrap/configuration.ts';
 import type { KubeObject } from '../../../k8s/api/types.ts';
-import type { JsonObject } from '../../../k8s/kubectl/client.ts';
 import { StatusError } from '../../../k8s/kubectl/errors.ts';
 import { toYaml } from '../../../k8s/kubectl/output/yaml.ts';
 import { integer, objects, text } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { yamlOf } from '../../../lib/yaml/sorted-yaml.ts';
 import type { CommandIo } from '../../command.ts';
 import { type ClusterClient, createOrUpdate } from './cluster-client.ts';

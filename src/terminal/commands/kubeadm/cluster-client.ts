@@ -3,11 +3,12 @@
 import { pathOf } from '../../../cluster/bootstrap/kubeadm.machine.ts';
 import { KUBERNETES_VERSION } from '../../../cluster/spec/releases.ts';
 import type { KubeObject } from '../../../k8s/api/types.ts';
-import type { ConnectionTarget, HttpRequest, JsonObject } from '../../../k8s/kubectl/client.ts';
+import type { ConnectionTarget, HttpRequest } from '../../../k8s/kubectl/client.ts';
 import { KubectlError, StatusError } from '../../../k8s/kubectl/errors.ts';
 import { urlOf } from '../../../k8s/kubectl/request-log.ts';
 import { decodeBase64 } from '../../../lib/base64.ts';
-import { isObject, list, record, text } from '../../../lib/fields.ts';
+import { list, record, text } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
 import type { CommandIo } from '../../command.ts';
 import { perform } from '../../perform.ts';
@@ -30,9 +31,9 @@ export function clientTo(io: CommandIo, target: ConnectionTarget): ClusterClient
         const verb = request.method.charAt(0) + request.method.slice(1).toLowerCase();
         throw new KubectlError(`${verb} "${url}": ${answer.error}`);
       }
-      const body = isObject(answer.body) ? answer.body : {};
+      const body = isRecord(answer.body) ? answer.body : {};
       if (answer.status >= 400)
-        throw isObject(answer.body) ? new StatusError(body) : new KubectlError(String(answer.body));
+        throw isRecord(answer.body) ? new StatusError(body) : new KubectlError(String(answer.body));
       return body;
     },
   };
@@ -136,7 +137,7 @@ export async function markControlPlane(
   const tookMs = await until(io, PATIENCE_MS, RETRY_MS, async () => {
     try {
       const node = await client.request({ method: 'GET', path });
-      const existing = list(node, 'spec', 'taints').filter(isObject);
+      const existing = list(node, 'spec', 'taints').filter(isRecord);
       const added = taints.filter((taint) => !existing.some((other) => taintText(other) === taintText(taint)));
       await client.request({
         method: 'PATCH',

@@ -7,10 +7,10 @@ import { configurationText, imagesOf } from '../../../cluster/bootstrap/configur
 import { kubeProxyConfiguration } from '../../../cluster/bootstrap/kube-proxy.ts';
 import { kubeletConfiguration } from '../../../cluster/bootstrap/node-files.ts';
 import { minorOf } from '../../../cluster/spec/releases.ts';
-import type { JsonObject } from '../../../k8s/kubectl/client.ts';
 import { KubectlError } from '../../../k8s/kubectl/errors.ts';
 import { type Flags, parseFlags, parseSpecs } from '../../../k8s/kubectl/flags.ts';
 import { objects, record, text } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { resolvePath } from '../../../lib/paths.ts';
 import { sorted, yamlOf } from '../../../lib/yaml/sorted-yaml.ts';
 import type { CommandIo } from '../../command.ts';

@@ -4,11 +4,10 @@
  */
 
 import { parseApiPath } from '../../../k8s/api/path.ts';
-import type { JsonObject } from '../../../k8s/kubectl/client.ts';
 import { KubectlError } from '../../../k8s/kubectl/errors.ts';
 import { toYaml } from '../../../k8s/kubectl/output/yaml.ts';
 import { logPrefix } from '../../../k8s/kubectl/request-log.ts';
-import { isObject } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { resolvePath } from '../../../lib/paths.ts';
 import type { CommandIo } from '../../command.ts';
 import type { ClusterClient } from './cluster-client.ts';
@@ -49,7 +48,7 @@ export function dryRunClient(io: CommandIo, real?: ClusterClient): ClusterClient
       io.stdout(
         `[dryrun] Would perform action ${verb} on resource "${resource}" in API group "${group || 'core'}/${version}"\n`,
       );
-      if (verb === 'CREATE' || verb === 'UPDATE') return attach(isObject(request.body) ? request.body : {});
+      if (verb === 'CREATE' || verb === 'UPDATE') return attach(isRecord(request.body) ? request.body : {});
       if (name !== '') io.stdout(`[dryrun] Resource name "${name}", namespace "${namespace}"\n`);
       // kubeadm waits for the Job that it has not created, and marks the Node that has not registered.
       if (resource === 'jobs') return attach(completeJob(name, namespace));

@@ -23,9 +23,9 @@ import { CONTROL_PLANE, MANIFESTS, staticPodManifests } from '../../../cluster/b
 import { parseCertificates, publicKeyHash } from '../../../k8s/api/certificates/certificate.ts';
 import { applyMergePatch } from '../../../k8s/api/patch/patch.ts';
 import type { KubeObject } from '../../../k8s/api/types.ts';
-import type { JsonObject } from '../../../k8s/kubectl/client.ts';
 import { KubectlError, StatusError } from '../../../k8s/kubectl/errors.ts';
 import { parseFlags, parseSpecs } from '../../../k8s/kubectl/flags.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { resolvePath } from '../../../lib/paths.ts';
 import { sorted, yamlOf } from '../../../lib/yaml/sorted-yaml.ts';
 import type { CommandIo } from '../../command.ts';

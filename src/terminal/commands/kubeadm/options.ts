@@ -13,12 +13,12 @@ import type {
 import { PKI } from '../../../cluster/bootstrap/pki.ts';
 import { KUBERNETES_VERSION, minorOf, versionsOf } from '../../../cluster/spec/releases.ts';
 import { aggregateText, type FieldError, fieldErrorText, invalid } from '../../../k8s/api/field-error.ts';
-import type { JsonObject } from '../../../k8s/kubectl/client.ts';
 import { KubectlError, RawExit } from '../../../k8s/kubectl/errors.ts';
 import type { Flags } from '../../../k8s/kubectl/flags.ts';
 import { logPrefix } from '../../../k8s/kubectl/request-log.ts';
 import { type Cidr, formatCidr, parseCidr, sizeOf } from '../../../lib/address.ts';
-import { at, has, isObject, objects, record, text, texts } from '../../../lib/fields.ts';
+import { at, has, objects, record, text, texts } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { resolvePath } from '../../../lib/paths.ts';
 import { badGoDuration, parseGoDuration } from '../../../lib/time/time.ts';
 import type { CommandIo } from '../../command.ts';
@@ -219,8 +219,8 @@ function durationIn(section: JsonObject, field: string): number | undefined {
 /** Extra arguments: a list of names and values, or a map in versions before v1beta4. */
 export function argsOf(value: unknown): Record<string, string> {
   if (Array.isArray(value))
-    return Object.fromEntries(value.filter(isObject).map((arg) => [text(arg, 'name'), text(arg, 'value')]));
-  return isObject(value) ? Object.fromEntries(Object.entries(value).map(([name, each]) => [name, String(each)])) : {};
+    return Object.fromEntries(value.filter(isRecord).map((arg) => [text(arg, 'name'), text(arg, 'value')]));
+  return isRecord(value) ? Object.fromEntries(Object.entries(value).map(([name, each]) => [name, String(each)])) : {};
 }
 
 export async function readDocuments(path: string, flags: Flags, io: CommandIo): Promise<JsonObject[]> {
@@ -258,7 +258,7 @@ export function parseDocuments(content: string): JsonObject[] {
     const reason = error instanceof Error ? error.message.split('\n')[0] : String(error);
     throw new KubectlError(`error converting YAML to JSON: yaml: ${reason}`);
   }
-  const found = documents.filter(isObject);
+  const found = documents.filter(isRecord);
   for (const document of found) {
     const [apiVersion, kind] = [text(document, 'apiVersion'), text(document, 'kind')];
     if (kind === '' || apiVersion === '')
@@ -316,7 +316,7 @@ export function documentOf(documents: readonly JsonObject[], kind: string): Json
 
 export function parseDocument(content: string): JsonObject {
   const document = load(content, { maxDepth: 30 });
-  return isObject(document) ? document : {};
+  return isRecord(document) ? document : {};
 }
 
 /** The newest version that this kubeadm can install, which it learns from the Internet. */

@@ -5,13 +5,13 @@
 import { patchObject } from '../../../../k8s/kubectl/change/changes.ts';
 import { handedOver } from '../../../../k8s/kubectl/change/server-side-apply.ts';
 import { threeWayPatch } from '../../../../k8s/kubectl/change/strategic.ts';
-import type { JsonObject } from '../../../../k8s/kubectl/client.ts';
 import { apiVersionOf, pathOf, type Resource, splitApiVersion } from '../../../../k8s/kubectl/discovery.ts';
 import { StatusError } from '../../../../k8s/kubectl/errors.ts';
 import { parseManifests } from '../../../../k8s/kubectl/manifest.ts';
 import { integersIn } from '../../../../k8s/kubectl/output/go-template.ts';
 import type { Session } from '../../../../k8s/kubectl/session.ts';
 import { nameOf, namespaceOf, objects, record, text, withField } from '../../../../lib/fields.ts';
+import type { JsonObject } from '../../../../lib/is-record.ts';
 import { goQuote } from '../../../../lib/json-text.ts';
 import { perform } from '../../../perform.ts';
 import { HelmError, messageOf } from '../errors.ts';

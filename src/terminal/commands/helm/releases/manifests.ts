@@ -2,7 +2,9 @@
  * Splits rendered files into manifests and hooks, and sorts them in installation order.
  * @source helm pkg/release/v1/util/manifest.go, manifest_sorter.go, kind_sorter.go
  */
-import { at, compareText, isObject, text } from '../../../../lib/fields.ts';
+
+import { at, compareText, text } from '../../../../lib/fields.ts';
+import { isRecord } from '../../../../lib/is-record.ts';
 import { HelmError, messageOf } from '../errors.ts';
 import { readYamlMap } from '../templates/format-functions.ts';
 import type { Warn } from '../values.ts';
@@ -65,13 +67,13 @@ export function readManifest(path: string, content: string): Manifest {
   const head = attempt();
   const refuse = (value: unknown, wanted: string) => {
     const field = `Go struct field .metadata.annotations of type ${wanted}`;
-    const problem = `json: cannot unmarshal ${isObject(value) ? 'object' : 'array'} into ${field}`;
+    const problem = `json: cannot unmarshal ${isRecord(value) ? 'object' : 'array'} into ${field}`;
     return new HelmError(`YAML parse error on ${path}: error unmarshaling JSON: while decoding JSON: ${problem}`);
   };
   const given = at(head, 'metadata', 'annotations');
   if (Array.isArray(given)) throw refuse(given, 'map[string]string');
-  const annotations = Object.entries(isObject(given) ? given : {}).map(([key, value]) => {
-    if (isObject(value) || Array.isArray(value)) throw refuse(value, 'string');
+  const annotations = Object.entries(isRecord(given) ? given : {}).map(([key, value]) => {
+    if (isRecord(value) || Array.isArray(value)) throw refuse(value, 'string');
     return [key, String(value ?? '')] as const;
   });
   return {

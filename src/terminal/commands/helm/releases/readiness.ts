@@ -2,9 +2,10 @@
  * Decides by kind whether an object is ready, with the messages of kstatus; `helm --wait` uses it.
  * @source fluxcd/cli-utils pkg/kstatus/status, helm internal/statusreaders, pkg/kube/statuswait.go
  */
-import type { JsonObject } from '../../../../k8s/kubectl/client.ts';
+
 import { type Verdict, waitFor } from '../../../../k8s/kubectl/read/waiting.ts';
 import { at, has, integer, objects, text } from '../../../../lib/fields.ts';
+import type { JsonObject } from '../../../../lib/is-record.ts';
 import { perform } from '../../../perform.ts';
 import { HelmError } from '../errors.ts';
 import type { Cluster, Item } from './cluster.ts';

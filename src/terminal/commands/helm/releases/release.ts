@@ -3,9 +3,8 @@
  * @source helm pkg/release/v1, pkg/storage/driver/util.go
  */
 import { gzip, ungzip } from 'pako';
-import type { JsonObject } from '../../../../k8s/kubectl/client.ts';
 import { base64ToBytes, bytesToBase64, decodeBase64, encodeBase64, textOfUtf8 } from '../../../../lib/base64.ts';
-import { isObject } from '../../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../../lib/is-record.ts';
 import type { Chart, ChartFile } from '../chart.ts';
 import type { Values } from '../merge-maps.ts';
 import { plainData } from '../templates/format-functions.ts';
@@ -106,7 +105,7 @@ export function unpackRelease(packed: string, labels: Readonly<Record<string, st
   try {
     const bytes = base64ToBytes(packed) ?? new Uint8Array();
     const found = JSON.parse(textOfUtf8(bytes[0] === 0x1f ? ungzip(bytes) : bytes) ?? '');
-    const chart = isObject(found.chart) ? found.chart : {};
+    const chart = isRecord(found.chart) ? found.chart : {};
     return {
       ...found,
       labels,

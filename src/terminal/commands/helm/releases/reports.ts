@@ -4,12 +4,12 @@
  */
 
 import { matchesSelector, parseSelector } from '../../../../k8s/api/selector.ts';
-import type { JsonObject } from '../../../../k8s/kubectl/client.ts';
 import { pathOf } from '../../../../k8s/kubectl/discovery.ts';
 import { TablePrinter } from '../../../../k8s/kubectl/output/table.ts';
 import { toYaml } from '../../../../k8s/kubectl/output/yaml.ts';
-import { compareText, isObject, objects, record, text } from '../../../../lib/fields.ts';
+import { compareText, objects, record, text } from '../../../../lib/fields.ts';
 import { sprintf } from '../../../../lib/go-template/format.ts';
+import { isRecord, type JsonObject } from '../../../../lib/is-record.ts';
 import { goEscape } from '../../../../lib/json-text.ts';
 import { goRegex } from '../../../../lib/regex/go-regex.ts';
 import { perform } from '../../../perform.ts';
@@ -287,7 +287,7 @@ export async function get(run: Run): Promise<void> {
     }
   }
   const dependencies = objects(chart.metadata, 'dependencies');
-  const annotations = isObject(chart.metadata['annotations']) ? chart.metadata['annotations'] : {};
+  const annotations = isRecord(chart.metadata['annotations']) ? chart.metadata['annotations'] : {};
   const about = {
     name: release.name,
     chart: text(chart.metadata, 'name'),

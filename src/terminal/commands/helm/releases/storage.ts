@@ -3,11 +3,11 @@
  * @source helm pkg/storage/storage.go, driver/secrets.go
  */
 
-import type { JsonObject } from '../../../../k8s/kubectl/client.ts';
 import { StatusError } from '../../../../k8s/kubectl/errors.ts';
 import type { Session } from '../../../../k8s/kubectl/session.ts';
 import { decodeBase64, encodeBase64 } from '../../../../lib/base64.ts';
 import { objects, record, text } from '../../../../lib/fields.ts';
+import type { JsonObject } from '../../../../lib/is-record.ts';
 import { perform } from '../../../perform.ts';
 import { HelmError, messageOf } from '../errors.ts';
 import { packRelease, type Release, unpackRelease } from './release.ts';

@@ -3,10 +3,10 @@
  * @source helm pkg/repo/v1/index.go
  */
 import { sha256 } from '@noble/hashes/sha2.js';
-import type { JsonObject } from '../../../../k8s/kubectl/client.ts';
 import { toYaml } from '../../../../k8s/kubectl/output/yaml.ts';
 import { bytesOf } from '../../../../lib/bytes.ts';
 import { objects, record, text } from '../../../../lib/fields.ts';
+import type { JsonObject } from '../../../../lib/is-record.ts';
 import { isVersion } from '../chart.ts';
 import { HelmError, messageOf } from '../errors.ts';
 import { readYamlMap } from '../templates/format-functions.ts';

@@ -4,7 +4,8 @@
  */
 
 import { resolvePath } from '../../../../k8s/kubectl/paths.ts';
-import { isObject, text } from '../../../../lib/fields.ts';
+import { text } from '../../../../lib/fields.ts';
+import { isRecord } from '../../../../lib/is-record.ts';
 import { perform } from '../../../perform.ts';
 import { type Chart, loadChart, packedChart, readValues } from '../chart.ts';
 import { HelmError, messageOf } from '../errors.ts';
@@ -68,7 +69,7 @@ export async function givenValues({ context, flags }: Run): Promise<Values> {
       if (reading === 'file') for (const [, path = ''] of line.matchAll(/=([^,]*)/g)) files.set(path, await read(path));
       try {
         const whole: unknown = reading === 'json' && line.trim().startsWith('{') ? JSON.parse(line) : undefined;
-        if (isObject(whole)) values = mergeMaps(values, whole);
+        if (isRecord(whole)) values = mergeMaps(values, whole);
         else setValues(line, values, reading, (path) => files.get(path) ?? '');
       } catch (error) {
         const isWhole = line.trim().startsWith('{');

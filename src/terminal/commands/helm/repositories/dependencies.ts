@@ -2,8 +2,9 @@
  * Dependencies of a chart: which subcharts are enabled, their aliases, and `import-values`.
  * @source helm pkg/chart/v2/util/dependencies.go
  */
-import type { JsonObject } from '../../../../k8s/kubectl/client.ts';
-import { isObject, list, objects, text, texts } from '../../../../lib/fields.ts';
+
+import { list, objects, text, texts } from '../../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../../lib/is-record.ts';
 import { type Chart, chartName, isInRange } from '../chart.ts';
 import { HelmError } from '../errors.ts';
 import { isTable, type Values } from '../merge-maps.ts';
@@ -74,8 +75,8 @@ function importValues(chart: Chart, warn: Warn): void {
   for (const dependency of objects(chart.metadata, 'dependencies')) {
     const name = text(dependency, 'name');
     const taken = list(dependency, 'import-values').map((each) => ({
-      child: isObject(each) ? text(each, 'child') : `exports.${String(each)}`,
-      parent: isObject(each) ? text(each, 'parent') : '.',
+      child: isRecord(each) ? text(each, 'child') : `exports.${String(each)}`,
+      parent: isRecord(each) ? text(each, 'parent') : '.',
     }));
     if (taken.length > 0) dependency['import-values'] = taken;
     for (const { child, parent } of taken) {

@@ -9,11 +9,12 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { issue, newKeyId, privateKeyPem } from '../../../../k8s/api/certificates/certificate.ts';
 import { durationMs } from '../../../../k8s/client/flags.ts';
 import { toYaml } from '../../../../k8s/kubectl/output/yaml.ts';
-import { compareText, isObject } from '../../../../lib/fields.ts';
+import { compareText } from '../../../../lib/fields.ts';
 import { jsonComplaint } from '../../../../lib/go-json.ts';
 import { checkedItems } from '../../../../lib/go-template/budget.ts';
 import type { Functions } from '../../../../lib/go-template/builtins.ts';
 import { entriesOf, GoFunction, GoStruct, Int64, kindOf, plain } from '../../../../lib/go-template/values.ts';
+import { isRecord } from '../../../../lib/is-record.ts';
 import { compactJson, toJson } from '../../../../lib/json-text.ts';
 import { formatGoDuration } from '../../../../lib/time/time.ts';
 import { YamlComplaint } from '../../../../lib/yaml/cursor.ts';
@@ -57,7 +58,7 @@ export function readYaml(text: string): unknown {
 export function readYamlMap(text: string): Record<string, unknown> {
   const value = readYaml(text);
   if (value === null) return {};
-  if (isObject(value)) return value;
+  if (isRecord(value)) return value;
   throw new Error(`error unmarshaling JSON: while decoding JSON: ${notA('map[string]interface {}', value)}`);
 }
 
@@ -66,7 +67,7 @@ function notA(type: string, value: unknown): string {
     ? 'array'
     : typeof value === 'boolean'
       ? 'bool'
-      : isObject(value)
+      : isRecord(value)
         ? 'object'
         : typeof value;
   return `json: cannot unmarshal ${kind} into Go value of type ${type}`;
@@ -124,7 +125,7 @@ const formats: Functions = functionsOf({
   ],
   fromJson: [
     's',
-    (text: string) => orError(() => only(isObject, 'map[string]interface {}', readJson(text) ?? {}), asMap),
+    (text: string) => orError(() => only(isRecord, 'map[string]interface {}', readJson(text) ?? {}), asMap),
   ],
   fromJsonArray: [
     's',

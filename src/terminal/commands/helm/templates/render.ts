@@ -3,13 +3,13 @@
  * @source helm pkg/engine/engine.go
  */
 
-import type { JsonObject } from '../../../../k8s/kubectl/client.ts';
 import { compareText } from '../../../../lib/fields.ts';
 import { Budget } from '../../../../lib/go-template/budget.ts';
 import { builtins, type Functions } from '../../../../lib/go-template/builtins.ts';
 import { executeTemplate, Interruption, TemplateError, type TemplateSet } from '../../../../lib/go-template/execute.ts';
 import { isEmpty, type Source, type Template } from '../../../../lib/go-template/nodes.ts';
 import { parseTemplate, TemplateSyntaxError } from '../../../../lib/go-template/parse.ts';
+import type { JsonObject } from '../../../../lib/is-record.ts';
 import { goQuote } from '../../../../lib/json-text.ts';
 import { LimitError } from '../../../../lib/limit.ts';
 import { steadyRegex } from '../../../../lib/regex/steady-regex.ts';

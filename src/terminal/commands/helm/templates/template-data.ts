@@ -5,8 +5,9 @@
 
 import { toYaml } from '../../../../k8s/kubectl/output/yaml.ts';
 import { encodeBase64 } from '../../../../lib/base64.ts';
-import { isObject, objects, text } from '../../../../lib/fields.ts';
+import { objects, text } from '../../../../lib/fields.ts';
 import { GoFunction, GoList, GoStruct, ValuesMap } from '../../../../lib/go-template/values.ts';
+import { isRecord } from '../../../../lib/is-record.ts';
 import { globSource } from '../../../../lib/regex/glob.ts';
 import { matchesGoRegex } from '../../../../lib/regex/go-regex.ts';
 import { type Chart, chartName } from '../chart.ts';
@@ -95,7 +96,7 @@ function chartData({ metadata }: Chart, isRoot: boolean): Values {
     Keywords: metadata['keywords'] ?? [],
     Maintainers: objects(metadata, 'maintainers').map((each) => ({ Email: '', Name: '', URL: '', ...named(each) })),
     Dependencies: objects(metadata, 'dependencies').map(named),
-    Annotations: isObject(metadata['annotations']) ? metadata['annotations'] : {},
+    Annotations: isRecord(metadata['annotations']) ? metadata['annotations'] : {},
     Deprecated: metadata['deprecated'] === true,
     IsRoot: isRoot,
   };

@@ -1,6 +1,7 @@
 /** The file for `kubeadm join --config`: a JoinConfiguration says the same as the flags. */
-import type { JsonObject } from '../../../../k8s/kubectl/client.ts';
+
 import { has, objects, record, text, texts } from '../../../../lib/fields.ts';
+import type { JsonObject } from '../../../../lib/is-record.ts';
 import { absentError, argsOf } from '../options.ts';
 
 /** @returns the arguments of `kubeadm join` that stand for the file */

@@ -6,11 +6,11 @@
 import { parseCertificates, publicKeyHash } from '../../../../k8s/api/certificates/certificate.ts';
 import { fieldErrorText, goQuote, invalid } from '../../../../k8s/api/field-error.ts';
 import { detachedSignature } from '../../../../k8s/controllers/access/bootstrap-tokens.ts';
-import type { JsonObject } from '../../../../k8s/kubectl/client.ts';
 import { KubectlError, RawExit } from '../../../../k8s/kubectl/errors.ts';
 import type { Flags } from '../../../../k8s/kubectl/flags.ts';
 import { decodeBase64 } from '../../../../lib/base64.ts';
 import { text } from '../../../../lib/fields.ts';
+import type { JsonObject } from '../../../../lib/is-record.ts';
 import type { CommandIo } from '../../../command.ts';
 import { clientTo, readConfigMap } from '../cluster-client.ts';
 

@@ -3,9 +3,9 @@
  * @source cmd/kubeadm/app/cmd/upgrade/plan.go, app/phases/upgrade/compute.go
  */
 import { minorOf, releaseOf, versionsOf } from '../../../../cluster/spec/releases.ts';
-import type { JsonObject } from '../../../../k8s/kubectl/client.ts';
 import type { Flags } from '../../../../k8s/kubectl/flags.ts';
 import { nameOf, objects, text } from '../../../../lib/fields.ts';
+import type { JsonObject } from '../../../../lib/is-record.ts';
 import { alignTabs } from '../../../../lib/tabwriter.ts';
 import type { CommandIo } from '../../../command.ts';
 import { type ClusterClient, clientOf, readConfigMap } from '../cluster-client.ts';

@@ -18,11 +18,11 @@ import {
 } from '../../../../cluster/bootstrap/kubeadm-objects.ts';
 import { CONTROL_PLANE, MANIFESTS, staticPodManifests } from '../../../../cluster/bootstrap/static-pods.ts';
 import type { KubeObject } from '../../../../k8s/api/types.ts';
-import type { JsonObject } from '../../../../k8s/kubectl/client.ts';
 import { KubectlError } from '../../../../k8s/kubectl/errors.ts';
 import { type Flags, parseFlags, parseSpecs } from '../../../../k8s/kubectl/flags.ts';
 import { logPrefix } from '../../../../k8s/kubectl/request-log.ts';
 import { nameOf, objects, text } from '../../../../lib/fields.ts';
+import type { JsonObject } from '../../../../lib/is-record.ts';
 import { steadyRegex } from '../../../../lib/regex/steady-regex.ts';
 import { unifiedDiff } from '../../../../lib/unified-diff.ts';
 import { formatDate } from '../../../../sh/tools/time/dates.ts';
