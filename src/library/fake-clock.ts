@@ -1,6 +1,6 @@
 /** One interface to the fake timers of Vitest, Jest and node:test. */
 
-import { isObject } from '../lib/fields.ts';
+import { isRecord } from '../lib/is-record.ts';
 import type { FakeTimers } from './api.ts';
 
 export interface FakeClock {
@@ -23,7 +23,7 @@ interface Driver extends Omit<FakeClock, 'resumeAt'> {
 const dates = new WeakMap<FakeTimers, number>();
 
 export function fakeClockOf(timers: FakeTimers): FakeClock {
-  if (!isObject(timers) || !('advanceTimersByTimeAsync' in timers || 'tick' in timers))
+  if (!isRecord(timers) || !('advanceTimersByTimeAsync' in timers || 'tick' in timers))
     throw new Error('createCluster: timers must be vi, jest (29.5 or newer) or mock.timers of node:test.');
   const driver = driverOf(timers);
   if (!driver.isEnabled()) throw new Error(`createCluster: the timers are not fake; call ${driver.enable} first.`);
@@ -73,7 +73,7 @@ function acceptsTicks(timers: { tick(ms: number): unknown }): boolean {
     timers.tick(0);
     return true;
   } catch (error) {
-    if (isObject(error) && error['code'] === 'ERR_INVALID_STATE') return false;
+    if (isRecord(error) && error['code'] === 'ERR_INVALID_STATE') return false;
     throw error;
   }
 }

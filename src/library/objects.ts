@@ -9,7 +9,7 @@ import { matchesSelector, parseSelector } from '../k8s/api/selector.ts';
 import { currentValue, type Mvcc, visitKeys } from '../k8s/etcd/store/mvcc.ts';
 import { deepFreeze } from '../kernel/clone.ts';
 import { didYouMean } from '../lessons/schema/did-you-mean.ts';
-import { isObject } from '../lib/fields.ts';
+import { isRecord } from '../lib/is-record.ts';
 import type { KubernetesObject } from './api.ts';
 import { checkNamespace, shown } from './arguments.ts';
 
@@ -64,7 +64,7 @@ function objectAt(store: Mvcc, { apiVersion, kind }: StoredKind, key: string): K
   const known = converted.get(entry);
   if (known !== undefined) return known;
   const value: unknown = entry.value;
-  if (!isObject(value) || !isObject(value['metadata']))
+  if (!isRecord(value) || !isRecord(value['metadata']))
     throw new Error(`etcd's value of ${key} is encrypted or damaged; read it with run('kubectl get …').`);
   const metadata = { ...value['metadata'], managedFields: undefined, resourceVersion: String(entry.modRevision) };
   const object: KubernetesObject = deepFreeze(JSON.parse(JSON.stringify({ apiVersion, kind, ...value, metadata })));

@@ -1,5 +1,5 @@
-import type { Traced } from '../sim/trace-words.ts';
-import type { ClusterImage, ClusterSpec, LoggedInput } from '../sim/world.ts';
+import type { Traced } from '../cluster/observe/trace-words.ts';
+import type { ClusterImage, ClusterSpec, LoggedInput } from '../cluster/world.ts';
 
 /** A session as version 0.1.0 saved it. */
 export interface FirstSession {
