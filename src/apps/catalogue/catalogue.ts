@@ -1,4 +1,5 @@
 /** All images by full name, such as `docker.io/library/nginx`. Add an image to the file that fits its subject. */
+import { addonImages } from '../../addons/images.ts';
 import { editDistance } from '../../lib/edit-distance.ts';
 import { bitnamiImages } from '../bitnami/images.ts';
 import { databaseTools } from './data/database-tools.ts';
@@ -36,6 +37,7 @@ import { publishedImage } from './publishers.ts';
 /** Searched in this order. The data of a file is created at the first search in it, so what every cluster needs comes first. */
 const FILES: readonly (() => Images)[] = [
   kubernetes,
+  ...addonImages,
   webServers,
   systems,
   languages,

@@ -1,41 +1,8 @@
 /** Volumes, CSI drivers, object stores and backups. */
-import type { ImageData, Images } from '../image-data.ts';
+import type { Images } from '../image-data.ts';
 import { frontPage } from '../pages.ts';
 
-/** Sidecars of storage drivers: size and memory in megabytes. */
-const SIDECARS: Readonly<Record<string, readonly [megabytes: number, memoryMegabytes: number]>> = {
-  'csi-attacher': [26, 22],
-  'csi-node-driver-registrar': [11, 10],
-  'csi-provisioner': [28, 25],
-  'csi-resizer': [26, 22],
-  'csi-snapshotter': [26, 22],
-  livenessprobe: [12, 10],
-  'snapshot-controller': [26, 22],
-};
-
-/** The sidecars as Kubernetes' own registry, or another one, publishes them. */
-function sidecars(registry: string): Images {
-  const images = Object.entries(SIDECARS).map(([name, [megabytes, memoryMegabytes]]) => [
-    `${registry}/${name}`,
-    { tags: '*', megabytes, memoryMegabytes, base: 'distroless', entrypoint: [`/${name}`], programs: { [name]: name } },
-  ]);
-  return Object.fromEntries(images) as Images;
-}
-
-const nfsPlugin: ImageData = {
-  tags: '*',
-  megabytes: 80,
-  memoryMegabytes: 20,
-  base: 'debian',
-  entrypoint: ['/nfsplugin'],
-  programs: { nfsplugin: 'nfsplugin' },
-};
-
 export const storage = (): Images => ({
-  // Named by the manifests of the development branch.
-  'gcr.io/k8s-staging-sig-storage/nfsplugin': nfsPlugin,
-  ...sidecars('docker.io/longhornio'),
-  ...sidecars('registry.k8s.io/sig-storage'),
   'docker.io/chrislusf/seaweedfs': {
     tags: '*',
     megabytes: 35,
@@ -50,52 +17,6 @@ export const storage = (): Images => ({
     memoryMegabytes: 40,
     base: 'redhat',
     cmd: ['/usr/local/bin/gluster-setup.sh'],
-  },
-  'docker.io/itsthenetwork/nfs-server-alpine': {
-    tags: 'latest 9 10 11 12',
-    megabytes: 20,
-    memoryMegabytes: 6,
-    base: 'alpine',
-    entrypoint: ['/usr/bin/nfsd.sh'],
-    programs: { 'nfsd.sh': 'nfs-server' },
-  },
-  'docker.io/longhornio/longhorn-engine': {
-    tags: '*',
-    megabytes: 160,
-    memoryMegabytes: 40,
-    base: 'redhat',
-    cmd: ['longhorn'],
-  },
-  'docker.io/longhornio/longhorn-instance-manager': {
-    tags: '*',
-    megabytes: 250,
-    memoryMegabytes: 40,
-    base: 'redhat',
-    cmd: ['longhorn-instance-manager'],
-    standIn: { tcp: [8500] },
-  },
-  'docker.io/longhornio/longhorn-manager': {
-    tags: '*',
-    megabytes: 110,
-    memoryMegabytes: 110,
-    base: 'redhat',
-    cmd: ['longhorn-manager'],
-    programs: { 'longhorn-manager': 'longhorn-manager', curl: 'busybox' },
-  },
-  'docker.io/longhornio/longhorn-share-manager': {
-    tags: '*',
-    megabytes: 90,
-    memoryMegabytes: 10,
-    base: 'redhat',
-    cmd: ['longhorn-share-manager'],
-  },
-  'docker.io/longhornio/longhorn-ui': {
-    tags: '*',
-    megabytes: 75,
-    memoryMegabytes: 6,
-    base: 'redhat',
-    cmd: ['longhorn-ui'],
-    standIn: { http: [8000] },
   },
   'docker.io/minio/mc': {
     tags: 'latest RELEASE.*',
@@ -148,14 +69,6 @@ export const storage = (): Images => ({
     memoryMegabytes: 25,
     base: 'alpine',
     entrypoint: ['/usr/local/bin/provisioner-localpv'],
-  },
-  'docker.io/rancher/local-path-provisioner': {
-    tags: '*',
-    megabytes: 18,
-    memoryMegabytes: 20,
-    base: 'alpine',
-    cmd: ['local-path-provisioner'],
-    programs: { 'local-path-provisioner': 'local-path-provisioner' },
   },
   'docker.io/rook/ceph': {
     tags: '*',
@@ -230,15 +143,6 @@ export const storage = (): Images => ({
     entrypoint: ['/bin/aws-ebs-csi-driver'],
     standIn: { http: [9808] },
   },
-  'registry.k8s.io/sig-storage/hostpathplugin': {
-    tags: '*',
-    megabytes: 30,
-    memoryMegabytes: 15,
-    base: 'alpine',
-    entrypoint: ['/hostpathplugin'],
-    programs: { hostpathplugin: 'hostpathplugin', socat: 'stand-in' },
-    standIn: { tcp: [10_000] },
-  },
   'registry.k8s.io/sig-storage/local-volume-provisioner': {
     tags: '*',
     megabytes: 40,
@@ -255,15 +159,6 @@ export const storage = (): Images => ({
     entrypoint: ['/nfs-provisioner'],
     standIn: { tcp: [2049] },
   },
-  'registry.k8s.io/sig-storage/nfs-subdir-external-provisioner': {
-    tags: '*',
-    megabytes: 18,
-    memoryMegabytes: 20,
-    base: 'distroless',
-    entrypoint: ['/nfs-subdir-external-provisioner'],
-    programs: { 'nfs-subdir-external-provisioner': 'nfs-subdir-external-provisioner' },
-  },
-  'registry.k8s.io/sig-storage/nfsplugin': nfsPlugin,
   'registry.k8s.io/sig-storage/smbplugin': {
     tags: '*',
     megabytes: 85,

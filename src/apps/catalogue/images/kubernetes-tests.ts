@@ -138,14 +138,6 @@ export const kubernetesTests = (): Images => ({
     entrypoint: ['/sample-apiserver'],
     standIn: { http: [443] },
   },
-  'registry.k8s.io/e2e-test-images/volume/nfs': {
-    tags: '1.2..5',
-    megabytes: 100,
-    memoryMegabytes: 10,
-    base: 'redhat',
-    entrypoint: ['/usr/local/bin/run_nfs.sh', '/exports', '/'],
-    programs: { 'run_nfs.sh': 'nfs-server' },
-  },
   'registry.k8s.io/serve_hostname': {
     tags: '1.1 v1.3 v1.4 latest',
     megabytes: 3,

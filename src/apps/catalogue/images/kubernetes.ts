@@ -1,6 +1,5 @@
 /** Images of Kubernetes and its subprojects. */
 import type { Images } from '../image-data.ts';
-import { frontPage } from '../pages.ts';
 
 export const kubernetes = (): Images => ({
   'docker.io/karmada/karmada-aggregated-apiserver': {
@@ -42,54 +41,6 @@ export const kubernetes = (): Images => ({
     base: 'debian',
     entrypoint: ['/usr/local/bin/entrypoint', '/sbin/init'],
   },
-  'docker.io/kubernetesui/dashboard': {
-    tags: '*',
-    megabytes: 75,
-    memoryMegabytes: 40,
-    entrypoint: ['/dashboard', '--insecure-bind-address=0.0.0.0', '--bind-address=0.0.0.0'],
-    user: 'nonroot',
-    programs: { dashboard: 'kubernetes-dashboard' },
-  },
-  'docker.io/kubernetesui/dashboard-api': {
-    tags: '*',
-    megabytes: 17,
-    memoryMegabytes: 25,
-    entrypoint: ['/dashboard-api'],
-    user: 'nonroot',
-    standIn: { http: [8000] },
-  },
-  'docker.io/kubernetesui/dashboard-auth': {
-    tags: '*',
-    megabytes: 15,
-    memoryMegabytes: 15,
-    entrypoint: ['/dashboard-auth'],
-    user: 'nonroot',
-    standIn: { http: [8000] },
-  },
-  'docker.io/kubernetesui/dashboard-metrics-scraper': {
-    tags: '*',
-    megabytes: 13,
-    memoryMegabytes: 15,
-    entrypoint: ['/dashboard-metrics-scraper'],
-    user: 'nonroot',
-    standIn: { http: [8000] },
-  },
-  'docker.io/kubernetesui/dashboard-web': {
-    tags: '*',
-    megabytes: 65,
-    memoryMegabytes: 20,
-    entrypoint: ['/dashboard-web'],
-    user: 'nonroot',
-    standIn: { pages: { '/': frontPage('Kubernetes Dashboard') }, http: [8000] },
-  },
-  'docker.io/kubernetesui/metrics-scraper': {
-    tags: '*',
-    megabytes: 19,
-    memoryMegabytes: 15,
-    entrypoint: ['/metrics-sidecar'],
-    user: 'nonroot',
-    standIn: { http: [8000] },
-  },
   'docker.io/kubevirt/virt-operator': {
     tags: '*',
     megabytes: 90,
@@ -127,20 +78,6 @@ export const kubernetes = (): Images => ({
     base: 'alpine',
     entrypoint: ['/usr/bin/kured'],
     standIn: { http: [8080] },
-  },
-  'ghcr.io/headlamp-k8s/headlamp': {
-    tags: '*',
-    megabytes: 60,
-    memoryMegabytes: 30,
-    base: 'alpine',
-    entrypoint: [
-      '/headlamp/headlamp-server',
-      '-html-static-dir',
-      '/headlamp/frontend',
-      '-plugins-dir=/headlamp/plugins',
-    ],
-    user: 'headlamp',
-    programs: { 'headlamp-server': 'headlamp' },
   },
   'ghcr.io/kedacore/keda': {
     tags: '*',
@@ -193,16 +130,6 @@ export const kubernetes = (): Images => ({
     entrypoint: ['/usr/local/bin/etcd'],
     programs: { etcd: 'etcd', etcdctl: 'etcdctl', etcdutl: 'etcdutl' },
   },
-  'quay.io/coreos/etcd-operator': {
-    tags: 'v0.9.4',
-    megabytes: 48,
-    memoryMegabytes: 20,
-    programs: {
-      'etcd-operator': 'etcd-operator',
-      'etcd-backup-operator': 'etcd-backup-operator',
-      'etcd-restore-operator': 'etcd-restore-operator',
-    },
-  },
   'registry.k8s.io/addon-manager/kube-addon-manager': {
     tags: '*',
     megabytes: 30,
@@ -216,14 +143,6 @@ export const kubernetes = (): Images => ({
     memoryMegabytes: 15,
     base: 'distroless',
     entrypoint: ['/pod_nanny'],
-  },
-  'registry.k8s.io/autoscaling/cluster-autoscaler': {
-    tags: '*',
-    megabytes: 25,
-    memoryMegabytes: 120,
-    base: 'distroless',
-    entrypoint: ['/cluster-autoscaler'],
-    programs: { 'cluster-autoscaler': 'cluster-autoscaler' },
   },
   'registry.k8s.io/autoscaling/vpa-admission-controller': {
     tags: '*',
@@ -261,13 +180,6 @@ export const kubernetes = (): Images => ({
     memoryMegabytes: 1,
     base: 'distroless',
   },
-  'registry.k8s.io/cloud-controller-manager': {
-    tags: '*',
-    megabytes: 46,
-    memoryMegabytes: 40,
-    entrypoint: ['/cloud-controller-manager'],
-    programs: { 'cloud-controller-manager': 'cloud-controller-manager' },
-  },
   'registry.k8s.io/cluster-api/cluster-api-controller': {
     tags: '*',
     megabytes: 25,
@@ -301,21 +213,6 @@ export const kubernetes = (): Images => ({
     memoryMegabytes: 20,
     base: 'debian',
     entrypoint: ['/gorunner'],
-  },
-  'registry.k8s.io/coredns/coredns': {
-    tags: 'v1.8.0..6 v1.9.3..4 v1.10.0..1 v1.11.0..4 v1.12.0..4 v1.13.0..2 v1.14.0..2',
-    megabytes: 22,
-    memoryMegabytes: 20,
-    entrypoint: ['/coredns'],
-    programs: { coredns: 'coredns' },
-  },
-  'registry.k8s.io/cpa/cluster-proportional-autoscaler': {
-    tags: '*',
-    megabytes: 16,
-    memoryMegabytes: 20,
-    base: 'distroless',
-    entrypoint: ['/cluster-proportional-autoscaler'],
-    programs: { 'cluster-proportional-autoscaler': 'cluster-proportional-autoscaler' },
   },
   'registry.k8s.io/descheduler/descheduler': {
     tags: '*',
@@ -485,14 +382,6 @@ export const kubernetes = (): Images => ({
     entrypoint: ['/manager'],
     user: '65532:65532',
     standIn: { http: [8080, 8081], tcp: [9443] },
-  },
-  'registry.k8s.io/metrics-server/metrics-server': {
-    tags: 'v0.5.0..2 v0.6.0..4 v0.7.0..2 v0.8.0..1 v0.9.0',
-    megabytes: 22,
-    memoryMegabytes: 18,
-    entrypoint: ['/metrics-server'],
-    user: '65534',
-    programs: { 'metrics-server': 'metrics-server' },
   },
   'registry.k8s.io/networking/ip-masq-agent-amd64': {
     tags: '*',

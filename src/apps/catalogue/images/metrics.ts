@@ -1,5 +1,3 @@
-/** Collecting and storing metrics, with their exporters and alerts. */
-import { IMAGE_CONFIG } from '../../../k8s/api/protocols/prometheus.ts';
 import type { Images } from '../image-data.ts';
 import { frontPage } from '../pages.ts';
 
@@ -116,17 +114,6 @@ export const metrics = (): Images => ({
     user: '59000:59000',
     standIn: { http: [9121] },
   },
-  'docker.io/prom/alertmanager': {
-    tags: '*',
-    megabytes: 32,
-    memoryMegabytes: 20,
-    base: 'busybox',
-    entrypoint: ['/bin/alertmanager'],
-    cmd: ['--config.file=/etc/alertmanager/alertmanager.yml', '--storage.path=/alertmanager'],
-    user: 'nobody',
-    workingDir: '/alertmanager',
-    programs: { alertmanager: 'alertmanager' },
-  },
   'docker.io/prom/blackbox-exporter': {
     tags: '*',
     megabytes: 12,
@@ -153,19 +140,6 @@ export const metrics = (): Images => ({
     entrypoint: ['/bin/node_exporter'],
     user: 'nobody',
     programs: { node_exporter: 'node-exporter' },
-  },
-  'docker.io/prom/prometheus': {
-    tags: '*',
-    megabytes: 110,
-    memoryMegabytes: 120,
-    volumes: ['/prometheus'],
-    base: 'busybox',
-    entrypoint: ['/bin/prometheus'],
-    cmd: ['--config.file=/etc/prometheus/prometheus.yml', '--storage.tsdb.path=/prometheus'],
-    files: { [IMAGE_CONFIG.path]: IMAGE_CONFIG.text },
-    user: 'nobody',
-    workingDir: '/prometheus',
-    programs: { prometheus: 'prometheus', promtool: 'promtool' },
   },
   'docker.io/prom/pushgateway': {
     tags: '*',
@@ -256,15 +230,6 @@ export const metrics = (): Images => ({
     user: 'nobody',
     programs: { 'prometheus-config-reloader': 'prometheus-config-reloader' },
   },
-  'quay.io/prometheus-operator/prometheus-operator': {
-    tags: '*',
-    megabytes: 18,
-    memoryMegabytes: 35,
-    base: 'busybox',
-    entrypoint: ['/bin/operator'],
-    user: '65534',
-    programs: { operator: 'prometheus-operator' },
-  },
   'quay.io/prometheuscommunity/elasticsearch-exporter': {
     tags: '*',
     megabytes: 10,
@@ -297,23 +262,5 @@ export const metrics = (): Images => ({
     memoryMegabytes: 30,
     entrypoint: ['/heapster'],
     standIn: { http: [8082] },
-  },
-  'registry.k8s.io/kube-state-metrics/kube-state-metrics': {
-    tags: 'v1.* v2.0..30',
-    megabytes: 14,
-    memoryMegabytes: 30,
-    base: 'distroless',
-    entrypoint: ['/kube-state-metrics', '--port=8080', '--telemetry-port=8081'],
-    user: 'nobody',
-    programs: { 'kube-state-metrics': 'kube-state-metrics' },
-  },
-  'registry.k8s.io/prometheus-adapter/prometheus-adapter': {
-    tags: '*',
-    megabytes: 30,
-    memoryMegabytes: 40,
-    base: 'distroless',
-    entrypoint: ['/adapter'],
-    user: '65534',
-    programs: { adapter: 'prometheus-adapter' },
   },
 });

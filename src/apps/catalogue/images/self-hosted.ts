@@ -160,5 +160,4 @@ export const selfHosted = (): Images => ({
   'ghcr.io/zitadel/zitadel': app([8080], { base: 'none', user: '1000', entrypoint: ['/app/zitadel'], cmd: [], standIn: { startSeconds: 5, pages: { '/debug/healthz': 'ok', '/debug/ready': 'ok' } } }),
   'mcr.microsoft.com/azure-storage/azurite': app([10000, 10001, 10002], { base: 'alpine', entrypoint: ['docker-entrypoint.sh'], cmd: ['azurite', '-l', '/data', '--blobHost', '0.0.0.0'], workingDir: '/opt/azurite' }),
   'mcr.microsoft.com/azuredocs/aks-helloworld': app([80], { title: 'Welcome to Azure Kubernetes Service (AKS)', memoryMegabytes: 40, cmd: ['/start.sh'] }),
-  'quay.io/brancz/kube-rbac-proxy': { tags: '*', base: 'distroless', user: '65532', megabytes: 20, memoryMegabytes: 15, entrypoint: ['/usr/local/bin/kube-rbac-proxy'], programs: { 'kube-rbac-proxy': 'kube-rbac-proxy' } },
 }); // biome-ignore format: an image a line

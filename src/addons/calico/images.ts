@@ -1,0 +1,65 @@
+import type { Images } from '../../apps/catalogue/image-data.ts';
+
+export const calicoImages = (): Images => ({
+  'quay.io/calico/apiserver': {
+    tags: '*',
+    megabytes: 40,
+    memoryMegabytes: 50,
+    entrypoint: ['/code/apiserver'],
+    standIn: { http: [5443] },
+  },
+  'quay.io/calico/cni': {
+    tags: '*',
+    megabytes: 70,
+    memoryMegabytes: 1,
+    entrypoint: ['/opt/cni/bin/install'],
+    programs: { install: 'calico-install' },
+    standIn: { tools: 'install-cni.sh upgrade-ipam calico-ipam' },
+  },
+  'quay.io/calico/csi': { tags: '*', megabytes: 9, memoryMegabytes: 10, entrypoint: ['/usr/bin/csi-driver'] },
+  'quay.io/calico/kube-controllers': {
+    tags: 'v3.8..31',
+    megabytes: 32,
+    memoryMegabytes: 40,
+    entrypoint: ['/usr/bin/kube-controllers'],
+    user: '999',
+    standIn: { http: [9094] },
+  },
+  'quay.io/calico/node': {
+    tags: '*',
+    megabytes: 120,
+    memoryMegabytes: 140,
+    base: 'redhat',
+    cmd: ['start_runit'],
+    programs: { birdcl: 'birdcl', 'calico-node': 'calico-node', start_runit: 'calico-node' },
+  },
+  'quay.io/calico/node-driver-registrar': {
+    tags: '*',
+    megabytes: 11,
+    memoryMegabytes: 10,
+    entrypoint: ['/usr/bin/node-driver-registrar'],
+  },
+  'quay.io/calico/pod2daemon-flexvol': {
+    tags: '*',
+    megabytes: 7,
+    memoryMegabytes: 1,
+    entrypoint: ['/usr/local/bin/flexvol.sh', '-s', '/usr/local/bin/flexvol', '-i', 'flexvoldriver'],
+    standIn: { tools: 'flexvol.sh' },
+  },
+  'quay.io/calico/typha': {
+    tags: '*',
+    megabytes: 30,
+    memoryMegabytes: 45,
+    entrypoint: ['/sbin/tini', '--'],
+    cmd: ['/code/calico-typha'],
+    user: '999',
+    standIn: { http: [9098], tcp: [5473], checks: { 'calico-typha check': '' } },
+  },
+  'quay.io/tigera/operator': {
+    tags: '*',
+    megabytes: 25,
+    memoryMegabytes: 60,
+    cmd: ['operator'],
+    programs: { operator: 'tigera-operator' },
+  },
+});

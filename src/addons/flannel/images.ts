@@ -1,0 +1,60 @@
+import type { Images } from '../../apps/catalogue/image-data.ts';
+
+export const flannelImages = (): Images => ({
+  'docker.io/flannel/flannel': {
+    tags: '*',
+    megabytes: 33,
+    memoryMegabytes: 20,
+    base: 'alpine',
+    entrypoint: ['/opt/bin/flanneld'],
+    programs: { bash: 'busybox', flanneld: 'flanneld', 'install-conf': 'install-conf' },
+  },
+  'docker.io/flannel/flannel-cni-plugin': {
+    tags: '*',
+    megabytes: 5,
+    memoryMegabytes: 1,
+    base: 'alpine',
+    files: { '/flannel': { text: '', mode: 0o755 } },
+    standIn: { tools: 'flannel' },
+  },
+  'docker.io/rancher/mirrored-flannelcni-flannel': {
+    tags: '*',
+    megabytes: 22,
+    memoryMegabytes: 20,
+    base: 'alpine',
+    entrypoint: ['/opt/bin/flanneld'],
+    programs: { flanneld: 'flanneld' },
+  },
+  'docker.io/rancher/mirrored-flannelcni-flannel-cni-plugin': {
+    tags: '*',
+    megabytes: 4,
+    memoryMegabytes: 1,
+    base: 'alpine',
+    files: { '/flannel': { text: '', mode: 0o755 } },
+    standIn: { tools: 'flannel' },
+  },
+  'ghcr.io/flannel-io/flannel': {
+    tags: '*',
+    megabytes: 33,
+    memoryMegabytes: 20,
+    base: 'alpine',
+    entrypoint: ['/opt/bin/flanneld'],
+    programs: { bash: 'busybox', flanneld: 'flanneld', 'install-conf': 'install-conf' },
+  },
+  'ghcr.io/flannel-io/flannel-cni-plugin': {
+    tags: '*',
+    megabytes: 5,
+    memoryMegabytes: 1,
+    base: 'alpine',
+    files: { '/flannel': { text: '', mode: 0o755 } },
+    standIn: { tools: 'flannel' },
+  },
+  'quay.io/coreos/flannel': {
+    tags: '*',
+    megabytes: 18,
+    memoryMegabytes: 15,
+    base: 'alpine',
+    entrypoint: ['/opt/bin/flanneld'],
+    programs: { flanneld: 'flanneld' },
+  },
+});
