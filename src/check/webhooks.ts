@@ -1,13 +1,13 @@
 /** Admission webhooks are programs. Those that are simulated run and are called; for all others, `check` says which objects they would have seen. */
 
 import { isTrue, objectNamed, objectsOf } from '../cluster/observe/objects.ts';
+import { registryOf } from '../cluster/programs.ts';
 import type { World } from '../cluster/world.ts';
 import type { KubeObject } from '../k8s/api/types.ts';
 import type { Webhook, WebhookConfiguration } from '../k8s/api/validation/webhook-validation.ts';
 import { at, nameOf, namespaceOf, objects, record, text, texts } from '../lib/fields.ts';
 import type { JsonObject } from '../lib/is-record.ts';
 import { commandOf, isSimulatedProgram, resolveCommand } from '../linux/containerd/command.ts';
-import { lookUpImage } from '../linux/containerd/images.ts';
 import type { Api } from './api.ts';
 
 export const WEBHOOK_KINDS = ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'];
@@ -62,7 +62,7 @@ function selects(service: unknown, pod: unknown): boolean {
 /** Whether a container of the pod, which may be invalid, runs more than a stand-in. */
 function isSimulated(pod: unknown, { spec }: World): boolean {
   return objects(pod, 'spec', 'containers').some((container) => {
-    const found = lookUpImage(text(container, 'image'), spec.images);
+    const found = registryOf(spec.images).lookUp(text(container, 'image'));
     const line = { command: texts(container, 'command'), args: texts(container, 'args') };
     const command = found.ok ? resolveCommand(found.image, commandOf(line, found.image)) : found;
     return command.ok && isSimulatedProgram(command.program);

@@ -25,6 +25,7 @@ import { externalDnsProgram } from '../addons/external-dns/external-dns.machine.
 import { externalDnsWebhookProgram } from '../addons/external-dns/webhook.machine.ts';
 import { flanneldProgram } from '../addons/flannel/flanneld.machine.ts';
 import { installConfProgram } from '../addons/flannel/install-conf.ts';
+import { addonImages } from '../addons/images.ts';
 import { ingressNginxProgram } from '../addons/ingress-nginx/controller.machine.ts';
 import { waitShutdownProgram } from '../addons/ingress-nginx/wait-shutdown.machine.ts';
 import { kubeRbacProxyProgram } from '../addons/kube-rbac-proxy/kube-rbac-proxy.machine.ts';
@@ -45,6 +46,8 @@ import { prometheusOperatorProgram } from '../addons/prometheus-operator/operato
 import { proportionalAutoscalerProgram } from '../addons/proportional-autoscaler/autoscaler.machine.ts';
 import { snapshotControllerProgram } from '../addons/snapshot-controller/controller.ts';
 import { traefikProgram } from '../addons/traefik/traefik.machine.ts';
+import { createCatalogue } from '../apps/catalogue/catalogue.ts';
+import { createRegistries } from '../apps/catalogue/registry.ts';
 import { runtimePrograms } from '../apps/programs.ts';
 import { apiserverProgram } from '../k8s/apiserver/program.ts';
 import { controllerManagerProgram } from '../k8s/controllers/controller-manager.machine.ts';
@@ -138,3 +141,7 @@ const all: readonly Program[] = [
 ];
 
 export const programs: ReadonlyMap<string, Program> = new Map(all.map((program) => [program.name, program]));
+
+export const catalogue = createCatalogue(addonImages.map((images) => ({ images })));
+/** The image registries as a cluster sees them, given the images that its cluster file describes. */
+export const registryOf = createRegistries(catalogue);

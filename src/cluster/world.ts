@@ -19,7 +19,7 @@ import { applyInput, type Input, type InputResult, type LoggedInput } from './in
 import { isFiltered, routeConnection, wireNetwork } from './observe/routing.ts';
 import { isWorthKeeping } from './observe/trace-words.ts';
 import { changeMachine, installFiles, powerOn, startKubeadm } from './power.ts';
-import { programs } from './programs.ts';
+import { programs, registryOf } from './programs.ts';
 import { savedInput } from './save/as-saved.ts';
 import type { Booted } from './save/boot-image.ts';
 import type { ClusterImage } from './save/cluster-image.ts';
@@ -167,7 +167,7 @@ function initialState(spec: ClusterSpec, seed: number): KernelState {
     else installFiles(state, spec, name);
   }
   if (spec.copy !== undefined) installCopy(state, spec.copy);
-  const kernel = createKernel(state, programs);
+  const kernel = createKernel(state, programs, { published: registryOf(spec.images) });
   wireNetwork(kernel, spec);
   for (const { name, powered } of state.hosts.values()) if (powered) powerOn(kernel, name);
   if (spec.machines !== 'bare') startKubeadm(kernel, spec);
@@ -258,7 +258,7 @@ function createWorldFrom(
     route: routeConnection,
     isFiltered,
     handshake,
-    published: spec.images,
+    published: registryOf(spec.images),
     changeMachine: (on, host, change) => changeMachine(on, spec, host, change),
     external: (_process: Process, event) => {
       if (event.type === 'REPLY' || event.type === 'STREAM') listeners.get(event['call'] as CallId)?.(event);

@@ -287,7 +287,7 @@ export interface Io {
   cpuTime(process: string): number;
   /** Changes another machine from outside, as the hypervisor of a cloud does. */
   changeMachine(host: string, change: MachineChange): void;
-  /** What the user has pushed to registries outside the cluster: constant data, the same for all hosts. */
+  /** The image registries outside the cluster: constant, and the same for all hosts. */
   published<T>(): T | undefined;
   /** All processes of this host, in the order of their start. */
   processes(): readonly ProcessInfo[];

@@ -1,9 +1,8 @@
 /** Lookup of images and tags. */
 import { describe, expect, it } from 'vitest';
-import { findImageData, imageNames } from '../../src/apps/catalogue/catalogue.ts';
 import { hasTag, namedTags, versionOf } from '../../src/apps/catalogue/tags.ts';
+import { catalogue, registryOf } from '../../src/cluster/programs.ts';
 import { commandOf, resolveCommand } from '../../src/linux/containerd/command.ts';
-import { lookUpImage } from '../../src/linux/containerd/images.ts';
 
 /** Images in the examples of Kubernetes' documentation, without placeholders such as `gcr.io/myproject/job-wq-2`. */
 const WEBSITE = `
@@ -26,7 +25,7 @@ us-docker.pkg.dev/google-samples/containers/gke/hello-app:2.0 us.gcr.io/k8s-arti
 wordpress:6.2.1-apache`;
 
 const errorOf = (image: string) => {
-  const found = lookUpImage(image);
+  const found = registryOf().lookUp(image);
   return found.ok ? undefined : found.error;
 };
 
@@ -40,13 +39,13 @@ describe('the registries', () => {
   });
 
   it('have more than 400 repositories, each with a command that exists in the image', () => {
-    const names = imageNames();
+    const names = catalogue.names();
     expect(names.length).toBeGreaterThan(400);
     expect(new Set(names).size).toBe(names.length);
     const wrong = names.flatMap((name) => {
-      const data = findImageData(name)!;
+      const data = catalogue.find(name)!;
       if (data.os === 'windows') return [];
-      const found = lookUpImage(`${name}:${namedTags(data)[0] ?? `${data.tags.split('*')[0]}1`}`);
+      const found = registryOf().lookUp(`${name}:${namedTags(data)[0] ?? `${data.tags.split('*')[0]}1`}`);
       if (!found.ok) return [found.error];
       const argv = commandOf({ command: [], args: [] }, found.image);
       const command = resolveCommand(found.image, argv);
@@ -77,11 +76,11 @@ describe('the registries', () => {
 
   it('accept any digest, because those of real registries are unknown', () => {
     const digest = `sha256:${'0123456789abcdef'.repeat(4)}`;
-    const found = lookUpImage(`registry.k8s.io/ingress-nginx/controller:v9.9.9@${digest}`);
+    const found = registryOf().lookUp(`registry.k8s.io/ingress-nginx/controller:v9.9.9@${digest}`);
     expect(found).toMatchObject({ ok: true, image: { digest } });
-    expect(found.ok && lookUpImage(found.image.name)).toEqual(found);
-    const bare = lookUpImage(`registry.k8s.io/redis@${digest}`);
-    expect(bare.ok && lookUpImage(bare.image.name)).toEqual(bare);
+    expect(found.ok && registryOf().lookUp(found.image.name)).toEqual(found);
+    const bare = registryOf().lookUp(`registry.k8s.io/redis@${digest}`);
+    expect(bare.ok && registryOf().lookUp(bare.image.name)).toEqual(bare);
   });
 });
 

@@ -3,6 +3,7 @@
 import { runtimePrograms } from '../../src/apps/programs.ts';
 import { kubeadmFiles } from '../../src/cluster/bootstrap/files.ts';
 import { wireNetwork } from '../../src/cluster/observe/routing.ts';
+import { registryOf } from '../../src/cluster/programs.ts';
 import { hostsOf } from '../../src/cluster/spec/hosts.ts';
 import { NAMED_CLUSTERS } from '../../src/cluster/spec/named-clusters.ts';
 import type { ClusterSpec } from '../../src/cluster/spec/spec.ts';
@@ -65,6 +66,7 @@ export function testNode({
   const hooks: KernelHooks = {
     route: routeConnection,
     handshake,
+    published: registryOf(),
     external: (_process, event) => {
       if (event.type === 'REPLY')
         answers.set(

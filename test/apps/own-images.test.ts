@@ -1,7 +1,7 @@
 /** Images that the cluster file describes. */
 import { beforeAll, describe, expect, it } from 'vitest';
+import { registryOf } from '../../src/cluster/programs.ts';
 import { parseClusterSpec, parseOwnImages, type World } from '../../src/cluster/world.ts';
-import { lookUpImage } from '../../src/linux/containerd/images.ts';
 import { createGateway } from '../../src/terminal/gateway.ts';
 import { openSession } from '../../src/terminal/sessions/open-session.ts';
 import { sessionFromText, sessionToText } from '../../src/terminal/sessions/session-text.ts';
@@ -141,8 +141,8 @@ describe('an own image', () => {
 
 describe('the names of own images', () => {
   const [tag, any, below, all] = [{ cpu: '1' }, { cpu: '2' }, { cpu: '3' }, { cpu: '4' }];
-  const found = (name: string, images: Parameters<typeof lookUpImage>[1]) => {
-    const result = lookUpImage(name, images);
+  const found = (name: string, images: Parameters<typeof registryOf>[0]) => {
+    const result = registryOf(images).lookUp(name);
     return result.ok ? (result.image.own ?? 'catalogue') : result.error.replace(/.*: /, '');
   };
 

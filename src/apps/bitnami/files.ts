@@ -1,5 +1,6 @@
 /** Files of Bitnami's images that charts and users read. */
-import type { ImageFile } from '../catalogue/image-data.ts';
+
+import type { ImageFile } from '../../linux/containerd/images.ts';
 import { NGINX_FILES } from '../nginx/files.ts';
 
 type Files = Readonly<Record<string, ImageFile>>;

@@ -1,6 +1,7 @@
 /** Tools and files that images inherit from their base system. */
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
-import type { Base, ImageFile } from './image-data.ts';
+import type { ImageFile } from '../../linux/containerd/images.ts';
+import type { Base } from './image-data.ts';
 
 /** Commands that are links to busybox in /bin. */
 const BUSYBOX_NAMES = [

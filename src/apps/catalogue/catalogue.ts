@@ -1,6 +1,6 @@
-/** All images by full name, such as `docker.io/library/nginx`. Add an image to the file that fits its subject. */
-import { addonImages } from '../../addons/images.ts';
+/** All images by full name, such as `docker.io/library/nginx`. An application or an add-on lists its own; add any other to the file here that fits its subject. */
 import { editDistance } from '../../lib/edit-distance.ts';
+import type { Software } from '../app.ts';
 import { bitnamiImages } from '../bitnami/images.ts';
 import { databaseTools } from './data/database-tools.ts';
 import { documentDatabases } from './data/document-databases.ts';
@@ -34,10 +34,7 @@ import { webServers } from './images/web-servers.ts';
 import { websites } from './images/websites.ts';
 import { publishedImage } from './publishers.ts';
 
-/** Searched in this order. The data of a file is created at the first search in it, so what every cluster needs comes first. */
-const FILES: readonly (() => Images)[] = [
-  kubernetes,
-  ...addonImages,
+const OTHER_IMAGES: readonly (() => Images)[] = [
   webServers,
   systems,
   languages,
@@ -68,13 +65,6 @@ const FILES: readonly (() => Images)[] = [
   security,
   storage,
 ];
-const made: Images[] = [];
-
-function imagesIn(file: number): Images {
-  made[file] ??= FILES[file]!();
-  return made[file];
-}
-
 /** Registries that mirror others, as pairs of prefixes: mirror, original. */
 const MIRRORS: readonly (readonly [string, string])[] = [
   ['k8s.gcr.io/', 'registry.k8s.io/'],
@@ -116,41 +106,58 @@ const MIRRORS: readonly (readonly [string, string])[] = [
   ['ghcr.io/open-telemetry/opentelemetry-collector-releases/', 'docker.io/otel/'],
 ];
 
-/** @param repository  such as `docker.io/library/nginx` */
-export function findImageData(repository: string): ImageData | undefined {
-  const copies = MIRRORS.filter(([from]) => repository.startsWith(from)).map(
-    ([from, to]) => to + repository.slice(from.length),
-  );
-  const names = [repository, ...copies];
-  for (const name of names) {
-    const listed = listedImage(name);
-    if (listed !== undefined) return listed;
-  }
-  if (names.some(isNearlyKnown)) return undefined;
-  for (const name of names) {
-    const published = publishedImage(name);
-    if (published !== undefined) return published;
-  }
-  return undefined;
+export interface Catalogue {
+  /** @param repository  such as `docker.io/library/nginx` */
+  find(repository: string): ImageData | undefined;
+  /** All listed repositories, sorted. */
+  names(): string[];
+  /** Whether a name differs by one edit from a listed one. A different number does not count: `reviews-v2`, `reviews-v3`. */
+  isTypo(repository: string): boolean;
 }
 
-function listedImage(repository: string): ImageData | undefined {
-  for (let file = 0; file < FILES.length; file++) {
-    const images = imagesIn(file);
-    if (Object.hasOwn(images, repository)) return images[repository];
+export function createCatalogue(software: readonly Software[]): Catalogue {
+  // A list is built at the first search in it, so what every cluster needs comes first.
+  const lists = [kubernetes, ...software.flatMap(({ images }) => images ?? []), ...OTHER_IMAGES];
+  const built: Images[] = [];
+
+  function imagesIn(list: number): Images {
+    built[list] ??= lists[list]!();
+    return built[list];
   }
-  return undefined;
-}
 
-export function imageNames(): string[] {
-  return FILES.flatMap((_, file) => Object.keys(imagesIn(file))).sort();
-}
+  function listed(repository: string): ImageData | undefined {
+    for (let list = 0; list < lists.length; list++) {
+      const images = imagesIn(list);
+      if (Object.hasOwn(images, repository)) return images[repository];
+    }
+    return undefined;
+  }
 
-/** Whether a name is probably a typo: it differs by one edit from a listed one. A different number does not count: `reviews-v2`, `reviews-v3`. */
-export function isNearlyKnown(repository: string): boolean {
-  const isTypo = (known: string) =>
-    Math.abs(known.length - repository.length) <= 1 &&
-    editDistance(repository, known) <= 1 &&
-    known.replace(/\d+/g, '') !== repository.replace(/\d+/g, '');
-  return imageNames().some(isTypo);
+  function names(): string[] {
+    return lists.flatMap((_, list) => Object.keys(imagesIn(list))).sort();
+  }
+
+  function isTypo(repository: string): boolean {
+    return names().some(
+      (known) =>
+        Math.abs(known.length - repository.length) <= 1 &&
+        editDistance(repository, known) <= 1 &&
+        known.replace(/\d+/g, '') !== repository.replace(/\d+/g, ''),
+    );
+  }
+
+  function find(repository: string): ImageData | undefined {
+    const originals = MIRRORS.filter(([from]) => repository.startsWith(from)).map(
+      ([from, to]) => to + repository.slice(from.length),
+    );
+    const candidates = [repository, ...originals];
+    for (const name of candidates) {
+      const image = listed(name);
+      if (image !== undefined) return image;
+    }
+    if (candidates.some(isTypo)) return undefined;
+    return candidates.map(publishedImage).find((image) => image !== undefined);
+  }
+
+  return { find, names, isTypo };
 }

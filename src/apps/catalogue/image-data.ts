@@ -1,4 +1,5 @@
 /** Data of one image, from its Dockerfile and its registry. Only tags and sizes are required. */
+import type { ImageFile } from '../../linux/containerd/images.ts';
 
 export interface ImageData {
   /**
@@ -39,9 +40,6 @@ export interface ImageData {
 }
 
 export type Images = Readonly<Record<string, ImageData>>;
-
-/** Content, or content with a file mode for executables and secrets. */
-export type ImageFile = string | { readonly text: string; readonly mode: number };
 
 export type Base = 'alpine' | 'busybox' | 'debian' | 'distroless' | 'none' | 'redhat' | 'ubuntu';
 

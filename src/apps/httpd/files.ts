@@ -1,5 +1,5 @@
 /** Files of `httpd` images: the default configuration and the start page. */
-import type { ImageFile } from '../catalogue/image-data.ts';
+import type { ImageFile } from '../../linux/containerd/images.ts';
 
 const MODULES =
   'mpm_event authn_file authn_core authz_host authz_groupfile authz_user authz_core access_compat auth_basic reqtimeout filter mime log_config env headers setenvif version unixd status autoindex dir alias'.split(

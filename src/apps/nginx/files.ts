@@ -1,5 +1,5 @@
 /** Files of nginx images: configuration and pages. */
-import type { ImageFile } from '../catalogue/image-data.ts';
+import type { ImageFile } from '../../linux/containerd/images.ts';
 
 export const NGINX_FILES: Readonly<Record<string, ImageFile>> = {
   '/etc/nginx/nginx.conf': `

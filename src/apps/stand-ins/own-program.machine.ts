@@ -10,7 +10,7 @@ import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { parseDuration } from '../../lib/time/time.ts';
 import { SECOND, type Us } from '../../lib/units.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
-import { lookUpImage } from '../../linux/containerd/images.ts';
+import { imageRegistry } from '../../linux/containerd/images.ts';
 import { routeFor } from '../shared/go-http.ts';
 import { allowReview, contentTypeOf, exitWith, isExec, likelyPorts, NOT_SIMULATED, print } from './stand-in.ts';
 
@@ -71,7 +71,7 @@ export const ownProgram: Program = {
 
 /** The description for a command line, and whether `commands` has an entry for it. */
 function describe(io: Io, image: string, command: readonly string[]): OwnProgram & { readonly isCommand: boolean } {
-  const found = lookUpImage(image, io.published());
+  const found = imageRegistry(io).lookUp(image);
   const own = (found.ok && found.image.own) || {};
   const special = Object.entries(own.commands ?? {}).find(([word]) => command.includes(word))?.[1];
   return { ...own, ...special, isCommand: special !== undefined };

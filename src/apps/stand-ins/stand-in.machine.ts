@@ -15,9 +15,10 @@ import { encodeBase64 } from '../../lib/base64.ts';
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import { SECOND } from '../../lib/units.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
-import { lookUpImage, type RegistryImage } from '../../linux/containerd/images.ts';
+import { imageRegistry } from '../../linux/containerd/images.ts';
 import type { Page, StandIn } from '../catalogue/image-data.ts';
 import { localhostPair } from '../catalogue/localhost-certificate.ts';
+import type { CatalogueImage } from '../catalogue/registry.ts';
 import { askServer, type Outcome, problemWith, type Wanted, wantedServer } from '../shared/backend-requests.ts';
 import { isOwnDirectory, isWritable } from '../shared/databases/entrypoint.ts';
 import { routeFor } from '../shared/go-http.ts';
@@ -54,7 +55,7 @@ export const standInMachine = setup({
   types: {} as { context: Context<StandInMemory, Io>; events: StandInEvent },
   actions: {
     start: ({ context: { me, io } }) => start(me, io),
-    stop: ({ context: { me, io } }) => io.exit(imageOf(me)?.standIn.stopStatus ?? 0),
+    stop: ({ context: { me, io } }) => io.exit(imageOf(me, io)?.standIn.stopStatus ?? 0),
   },
 }).createMachine({
   id: 'stand-in',
@@ -92,8 +93,8 @@ export const standInProgram: Program = {
   }),
 };
 
-function imageOf(me: StandInMemory): RegistryImage | undefined {
-  const found = lookUpImage(me.image);
+function imageOf(me: StandInMemory, io: Io): CatalogueImage | undefined {
+  const found = imageRegistry<CatalogueImage>(io).lookUpPublic(me.image);
   return found.ok ? found.image : undefined;
 }
 
@@ -112,7 +113,7 @@ type Behaviour =
 function behaviourOf(me: StandInMemory, io: Io): Behaviour {
   const line = me.command.join(' ');
   const notSimulated: Behaviour = { k: 'ends', status: NOT_SIMULATED, text: `not simulated: ${line}` };
-  const image = imageOf(me);
+  const image = imageOf(me, io);
   if (image === undefined) return notSimulated;
   const { answers = {}, checks = {}, needs, refuses = [], keeps, startSeconds = 1 } = image.standIn;
   const known = Object.entries(answers).find(([start]) => `${line} `.startsWith(`${start} `))?.[1];
@@ -122,8 +123,8 @@ function behaviourOf(me: StandInMemory, io: Io): Behaviour {
   if (check !== undefined && port !== undefined) return { k: 'checks', port, text: checks[check] ?? '' };
   const probed = port ?? me.config?.expected?.ports[0];
   if (me.config?.isProbe === true) return probed === undefined ? ALIVE : { k: 'checks', port: probed, text: '' };
-  if (isTool(me)) {
-    if (secretOf(me) !== undefined) return { k: 'makes a secret' };
+  if (isTool(me, io)) {
+    if (secretOf(me, io) !== undefined) return { k: 'makes a secret' };
     if (me.command.length > 1 && isInitializing(me, io)) return { k: 'does nothing' };
     if (me.command.length > 1) return notSimulated;
     return me.config?.keepsStdin === true ? { k: 'reads input' } : { k: 'ends', status: 0, text: '' };
@@ -176,18 +177,18 @@ function start(me: StandInMemory, io: Io): void {
   if (behaviour.k === 'serves' || behaviour.k === 'makes a secret') makeSecret(me, io);
 }
 
-function isTool(me: StandInMemory): boolean {
-  return (imageOf(me)?.standIn.tools ?? '').split(' ').includes(me.command[0] ?? '');
+function isTool(me: StandInMemory, io: Io): boolean {
+  return (imageOf(me, io)?.standIn.tools ?? '').split(' ').includes(me.command[0] ?? '');
 }
 
-function secretOf(me: StandInMemory) {
-  const secrets = Object.entries(imageOf(me)?.standIn.secrets ?? {});
+function secretOf(me: StandInMemory, io: Io) {
+  const secrets = Object.entries(imageOf(me, io)?.standIn.secrets ?? {});
   return secrets.find(([word]) => me.command.includes(word))?.[1];
 }
 
 /** Creates a Secret with random data in its own namespace, unless it exists. */
 function makeSecret(me: StandInMemory, io: Io): void {
-  const secret = secretOf(me);
+  const secret = secretOf(me, io);
   const config = inClusterConfig(io, me.env, me.command[0] ?? '');
   if (secret === undefined || !config.ok) return;
   const namespace = inClusterNamespace(io) ?? 'default';
@@ -198,7 +199,7 @@ function makeSecret(me: StandInMemory, io: Io): void {
 }
 
 function listen(me: StandInMemory, io: Io): void {
-  const image = imageOf(me);
+  const image = imageOf(me, io);
   const { all } = portsOf(me, image);
   const { isLocalUnless: local } = image?.standIn ?? {};
   const given = me.command[me.command.indexOf('-c') + 1] ?? '';
@@ -243,7 +244,7 @@ function answer({ context: { me, io }, event }: Args<'REQUEST'>): void {
     io.reply(call, allowed);
     return;
   }
-  const image = imageOf(me);
+  const image = imageOf(me, io);
   if (typeof body?.path !== 'string' || portsOf(me, image).tcp.includes(port)) {
     if (body?.path === GRPC_HEALTH_PATH) io.reply(call, healthResponse('SERVING'));
     else io.cancel(call, 'malformed HTTP response');
@@ -280,11 +281,13 @@ function fill(me: StandInMemory, io: Io, text: string): string {
     const file = me.env[`${name}_FILE`];
     return me.env[name] || (file && io.readFile(file)?.trimEnd()) || usual;
   });
-  return filled.replaceAll('{version}', imageOf(me)?.version ?? '').replaceAll('{hostname}', io.hostname);
+  return filled.replaceAll('{version}', imageOf(me, io)?.version ?? '').replaceAll('{hostname}', io.hostname);
 }
 
 function serversOf(me: StandInMemory, io: Io): Wanted[] {
-  return (imageOf(me)?.standIn.uses ?? []).flatMap((used) => wantedServer(used, (text) => fill(me, io, text)) ?? []);
+  return (imageOf(me, io)?.standIn.uses ?? []).flatMap(
+    (used) => wantedServer(used, (text) => fill(me, io, text)) ?? [],
+  );
 }
 
 /** An incoming request that waits for a server the page depends on. */
@@ -315,7 +318,7 @@ function askNext(me: StandInMemory, io: Io, index: number): void {
 function answered({ context: { me, io }, event }: Args<'CONNECTED' | 'REPLY'>): void {
   const tag = event.tag as object;
   if (!isAsked(tag)) {
-    if (isTool(me)) io.exit(0);
+    if (isTool(me, io)) io.exit(0);
     return;
   }
   if ('prints' in tag) {
@@ -341,7 +344,7 @@ function answered({ context: { me, io }, event }: Args<'CONNECTED' | 'REPLY'>): 
 }
 
 /** Ports of the image, and those in arguments (`--metrics-bind-address=:8443`) or variables (`PORT`). */
-function portsOf({ command, env, config }: StandInMemory, image: RegistryImage | undefined) {
+function portsOf({ command, env, config }: StandInMemory, image: CatalogueImage | undefined) {
   const { http: usual = expectedPorts(config, image), tcp = [] } = image?.standIn ?? {};
   // Exporters for Prometheus listen there instead.
   const http = command.some((argument) => argument.startsWith('--web.listen-address=')) ? [] : usual;
@@ -356,7 +359,7 @@ function portsOf({ command, env, config }: StandInMemory, image: RegistryImage |
 
 function expectedPorts(
   config: ContainerProcessConfig | undefined,
-  image: RegistryImage | undefined,
+  image: CatalogueImage | undefined,
 ): readonly number[] {
   return image?.standIn.isUnlisted === true ? likelyPorts(config) : [];
 }

@@ -1,5 +1,5 @@
 /** Files of `kubernetes-zookeeper`, used in a tutorial of Kubernetes' documentation. @source kubernetes-retired/contrib statefulsets/zookeeper */
-import type { ImageFile } from '../catalogue/image-data.ts';
+import type { ImageFile } from '../../linux/containerd/images.ts';
 
 const READY = `#!/usr/bin/env bash
 # Asks the server whether it runs.

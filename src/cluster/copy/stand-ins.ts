@@ -1,12 +1,11 @@
 /** Decides which containers run a stand-in, and what the stand-in does: it repeats what the container did in the original cluster. */
 
-import { findImageData } from '../../apps/catalogue/catalogue.ts';
 import { parseImageReference } from '../../k8s/api/pods/image-reference.ts';
 import { type ContainerStandIn, repositoryOf, revisionKey, standInKeys } from '../../k8s/api/protocols/copied-node.ts';
 import type { OwnImages } from '../../k8s/api/protocols/own-image.ts';
 import { matchesSelector, selectorOfMap } from '../../k8s/api/selector.ts';
 import type { Container, ContainerStatus, Pod, Service } from '../../k8s/api/types.ts';
-import { lookUpImage } from '../../linux/containerd/images.ts';
+import { catalogue, registryOf } from '../programs.ts';
 import { all, containersOf, type Dump, note, type PodSource, podSources } from './dump.ts';
 import { systemAppOf } from './system-pods.ts';
 
@@ -34,9 +33,9 @@ export function chooseStandIns(dump: Dump, failed: ReadonlySet<string>, describe
   const images = new Set<string>();
   for (const [key, same] of groupBy(uses, ({ keys }) => keys[0])) {
     const [{ image, keys, source, container }] = same;
-    const found = lookUpImage(image);
+    const found = registryOf().lookUp(image);
     const isUnknown = !found.ok || found.image.standIn.isUnlisted === true;
-    const own = lookUpImage(image, described);
+    const own = registryOf(described).lookUp(image);
     const isDescribed = own.ok && own.image.own !== undefined;
     if (missing.has(image) || isDescribed || !(isUnknown || failed.has(key) || NETWORK_PLUGINS.test(image))) continue;
     const ports = portsOf(source, container, services);
@@ -85,7 +84,7 @@ function missingImages(uses: readonly Use[]): ReadonlySet<string> {
 
 function isInCatalogue(repository: string): boolean {
   const parsed = parseImageReference(repository);
-  const data = parsed.ok ? findImageData(`${parsed.reference.registry}/${parsed.reference.repository}`) : undefined;
+  const data = parsed.ok ? catalogue.find(`${parsed.reference.registry}/${parsed.reference.repository}`) : undefined;
   return data !== undefined && data.standIn?.isUnlisted !== true;
 }
 

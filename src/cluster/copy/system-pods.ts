@@ -11,9 +11,9 @@ import { amountTexts, podRequests } from '../../k8s/api/pods/pod-resources.ts';
 import type { Deployment, KubeObject, PodSpec, Service, StringMap } from '../../k8s/api/types.ts';
 import { withTokenVolume } from '../../k8s/apiserver/admit/service-account-admission.ts';
 import { at, withField } from '../../lib/fields.ts';
-import { lookUpImage } from '../../linux/containerd/images.ts';
 import { configurationOf } from '../bootstrap/configuration.ts';
 import { kubeProxyObjects } from '../bootstrap/kube-proxy.ts';
+import { registryOf } from '../programs.ts';
 import { controlPlaneEndpoint } from '../spec/hosts.ts';
 import type { ClusterSpec } from '../spec/spec.ts';
 import {
@@ -117,7 +117,7 @@ function takeOver(dump: Dump, app: SystemApp, manifests: readonly KubeObject[], 
   const service = serviceIn(manifests);
   const ours = workload.spec.template.spec;
   const isKubeadms = ({ spec }: PodSource) =>
-    spec.containers.every(({ image = '' }) => image.startsWith('registry.k8s.io/') && lookUpImage(image).ok) &&
+    spec.containers.every(({ image = '' }) => image.startsWith('registry.k8s.io/') && registryOf().lookUp(image).ok) &&
     spec.serviceAccountName === ours.serviceAccountName;
   const isReplaced = mustReplace || !sources.every(isKubeadms);
   for (const object of manifests) {

@@ -3,7 +3,7 @@ import { standInKeys } from '../../k8s/api/protocols/copied-node.ts';
 import type { Container, Service } from '../../k8s/api/types.ts';
 import { objects, record, text } from '../../lib/fields.ts';
 import { commandOf, isSimulatedProgram, resolveCommand } from '../../linux/containerd/command.ts';
-import { lookUpImage } from '../../linux/containerd/images.ts';
+import { registryOf } from '../programs.ts';
 import type { ClusterCopy } from '../spec/copy.ts';
 import { all, type Dump, find, nameOf, note, podSources, put, remove } from './dump.ts';
 import { selects } from './system-services.ts';
@@ -35,7 +35,7 @@ function hasProgram(dump: Dump, reference: unknown, standIns: ClusterCopy['stand
   const service = find<Service>(dump, 'Service', `${namespace}/${text(reference, 'name')}`);
   if (service === undefined) return false;
   const isSimulated = (container: Container) => {
-    const found = lookUpImage(container.image ?? '');
+    const found = registryOf().lookUp(container.image ?? '');
     if (!found.ok || standInKeys(namespace, container)[0] in standIns) return false;
     const { command = [], args = [] } = container;
     const resolved = resolveCommand(found.image, commandOf({ command, args }, found.image));

@@ -7,7 +7,7 @@ import type { OwnImages } from '../../k8s/api/protocols/own-image.ts';
 import type { KubeObject, ManagedFieldsEntry, Service } from '../../k8s/api/types.ts';
 import { shimName } from '../../linux/containerd/sandboxes.ts';
 import { containerUser } from '../../linux/containerd/task-spec.ts';
-import { programs } from '../programs.ts';
+import { programs, registryOf } from '../programs.ts';
 import { processImage } from './checkpoint.ts';
 import type {
   ClusterImage,
@@ -79,7 +79,7 @@ export function withUsers(
     const containers = mapValues(runtime.containers, (container, id) => {
       if (origin?.hosts[name]?.runtime?.containers[id] !== undefined) return container;
       const { imageRef, user } = container.config;
-      return { ...container, user: containerUser(runtime.images[imageRef]?.name, user, own) };
+      return { ...container, user: containerUser(runtime.images[imageRef]?.name, user, registryOf(own)) };
     });
     return { ...host, runtime: { ...runtime, containers } };
   });

@@ -15,7 +15,7 @@ import { UPLINK } from '../../linux/network/host.ts';
 import { EDITED_OBJECTS } from '../faults/edit-object.ts';
 import { isFiltered, routeConnection } from '../observe/routing.ts';
 import { changeMachine, startKubeadm } from '../power.ts';
-import { programs } from '../programs.ts';
+import { programs, registryOf } from '../programs.ts';
 import { allHostsOf } from '../spec/hosts.ts';
 import type { ClusterSpec } from '../spec/spec.ts';
 import type { ClusterImage, HostImage } from './cluster-image.ts';
@@ -60,7 +60,7 @@ export function openImage(spec: ClusterSpec, seed: number, saved: ClusterImage):
     route: routeConnection,
     isFiltered,
     handshake,
-    published: spec.images,
+    published: registryOf(spec.images),
     changeMachine: (on, host, change) => changeMachine(on, spec, host, change),
     resume(process) {
       if (process.program === 'kubelet') restoreKubelet(process, image);

@@ -7,6 +7,7 @@ import { hostDevice } from '../../linux/cni/bridge.ts';
 import { IPAM_DISK, type IpamState, ipamDisk } from '../../linux/cni/host-local.ts';
 import type { Disk } from '../../linux/container/scripts.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/containerd-state.ts';
+import { imageRegistry } from '../../linux/containerd/images.ts';
 import { shimName } from '../../linux/containerd/sandboxes.ts';
 import { taskSpec } from '../../linux/containerd/task-spec.ts';
 import type { ContainerImage, PulledImage, RuntimeImage, SandboxImage } from './cluster-image.ts';
@@ -136,7 +137,7 @@ export function startContainers(kernel: Kernel, host: Host, wanted: (process: st
         readFile: (path) => host.files.get(path)?.content,
         readNode: (path) => host.nodes.get(path),
       };
-      const spec = taskSpec(files, disk, container, sandbox, kernel.io.published());
+      const spec = taskSpec(files, disk, container, sandbox, imageRegistry(kernel.io));
       if (typeof spec !== 'string') {
         container.memoryBytes = spec.memoryBytes;
         return [Object.freeze({ ...spec, names: [container.process.slice(host.name.length + 1)] })];

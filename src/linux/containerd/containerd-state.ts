@@ -8,7 +8,7 @@ import type {
   SandboxConfig,
 } from '../../k8s/api/protocols/cri.ts';
 import type { Io } from '../../kernel/io.ts';
-import { type ImageConfig, lookUpImage, PREPULLED, type RegistryImage } from './images.ts';
+import { type ImageConfig, imageRegistry, PREPULLED, type RegistryImage } from './images.ts';
 
 export const CONTAINERD_DISK = '/var/lib/containerd';
 
@@ -78,7 +78,7 @@ export function containerdDisk(io: Io): ContainerdDisk {
     // A machine that belongs to no cluster has no images yet.
     const isBare = io.readFile('/var/lib/kubelet/config.yaml') === undefined;
     for (const name of isBare ? [] : [...PREPULLED, ...staticPodImages(io)]) {
-      const found = lookUpImage(name);
+      const found = imageRegistry(io).lookUpPublic(name);
       if (found.ok) storeImage(disk, found.image);
     }
     return disk;
@@ -162,7 +162,7 @@ function userNameOf({ user, standIn }: ImageConfig): string {
 }
 
 export function imageOf(io: Io, image: StoredImage): CriImage {
-  const found = lookUpImage(image.name, io.published());
+  const found = imageRegistry(io).lookUp(image.name);
   return {
     id: image.id,
     repoTags: [...image.tags],

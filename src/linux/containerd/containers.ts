@@ -8,7 +8,7 @@ import type { ContainerdMemory, ShimTask } from './containerd.machine.ts';
 import { containerdDisk, findImage, newId, rootfs, type StoredContainer } from './containerd-state.ts';
 import { failed, notify, ok } from './cri-answer.ts';
 import { detach } from './exec.ts';
-import { lookUpImage } from './images.ts';
+import { imageRegistry } from './images.ts';
 import { mountProblem } from './mount-problem.ts';
 import { stopSandboxIfEmpty } from './sandbox-end.ts';
 import { containerUser, cpuOf, taskSpec } from './task-spec.ts';
@@ -65,7 +65,7 @@ export function createContainer(io: Io, call: CallId, sandboxId: string, config:
     message: '',
     process: '',
     memoryBytes: 0,
-    user: containerUser(findImage(disk, config.imageRef)?.name, config.user, io.published()),
+    user: containerUser(findImage(disk, config.imageRef)?.name, config.user, imageRegistry(io)),
   };
   disk.containers.set(container.id, container);
   let siblings = disk.bySandbox.get(sandboxId);
@@ -93,9 +93,9 @@ export function startContainer(me: ContainerdMemory, io: Io, call: CallId, id: s
     failed(io, call, 'Unknown', `sandbox container "${sandbox.id}" is not running`);
     return;
   }
-  const image = lookUpImage(findImage(disk, container.config.imageRef)?.name ?? '', io.published());
+  const image = imageRegistry(io).lookUp(findImage(disk, container.config.imageRef)?.name ?? '');
   const problem = image.ok ? mountProblem(io, container, image.image) : undefined;
-  const spec = problem ?? taskSpec(io, disk, container, sandbox, io.published());
+  const spec = problem ?? taskSpec(io, disk, container, sandbox, imageRegistry(io));
   if (typeof spec !== 'string') container.memoryBytes = spec.memoryBytes;
   if (typeof spec === 'string') {
     startFailed(me, io, container, call, `${RUNC}: ${spec}: unknown`);

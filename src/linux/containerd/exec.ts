@@ -8,7 +8,7 @@ import { resolveIn } from '../container/scripts.ts';
 import type { ContainerdMemory } from './containerd.machine.ts';
 import { containerdDisk, findImage } from './containerd-state.ts';
 import { failed, ok } from './cri-answer.ts';
-import { lookUpImage } from './images.ts';
+import { imageRegistry } from './images.ts';
 
 /** A pending Exec or ExecSync call. */
 export interface ExecCall {
@@ -43,7 +43,7 @@ export function exec(
     return;
   }
   const stored = findImage(disk, container.config.imageRef);
-  const found = stored === undefined ? undefined : lookUpImage(stored.name, io.published());
+  const found = stored === undefined ? undefined : imageRegistry(io).lookUp(stored.name);
   const [name = ''] = command;
   const resolved =
     found?.ok !== true

@@ -1,15 +1,10 @@
-/** Simulated registries: which images exist, their size, and the programs and files in them. */
-import { sha256 } from '@noble/hashes/sha2.js';
-import { filesOf, PROCESS_TOOLS, toolsOf } from '../../apps/catalogue/base-systems.ts';
-import { findImageData, isNearlyKnown } from '../../apps/catalogue/catalogue.ts';
-import type { Base, ImageData, ImageFile, StandIn } from '../../apps/catalogue/image-data.ts';
-import { describedBy, hasOwnImagesIn, ownImageData } from '../../apps/catalogue/own-images.ts';
-import { forTag, hasTag, namedTags, versionOf } from '../../apps/catalogue/tags.ts';
-import { formatImageReference, type ImageReference, parseImageReference } from '../../k8s/api/pods/image-reference.ts';
-import type { OwnImage, OwnImages } from '../../k8s/api/protocols/own-image.ts';
-import { utf8Bytes } from '../../lib/base64.ts';
+/** What containerd knows of images, and how it asks the registries for them. `apps/catalogue/registry.ts` answers. */
+import type { OwnImage } from '../../k8s/api/protocols/own-image.ts';
+import type { Io } from '../../kernel/io.ts';
 import { isWithin } from '../../lib/paths.ts';
-import { passwdRow } from '../container/image-user.ts';
+
+/** Content, or content with a file mode for executables and secrets. */
+export type ImageFile = string | { readonly text: string; readonly mode: number };
 
 export interface ImageConfig {
   /** `docker.io/library/nginx:1.27` */
@@ -28,8 +23,8 @@ export interface ImageConfig {
   readonly volumes: readonly string[];
   /** Memory that its main program uses when idle. */
   readonly memoryBytes: number;
-  /** Behaviour of its programs that are not simulated. */
-  readonly standIn: StandIn;
+  /** `isUnlisted`: only the name of the image is known, so a stand-in runs for any command. */
+  readonly standIn: { readonly isUnlisted?: true };
   /** Full version of its tag: `1.24` is 1.24.0. */
   readonly version: string;
   /** Its description in the cluster file, if it is the user's own. */
@@ -43,13 +38,25 @@ export interface RegistryImage extends ImageConfig {
   readonly sizeBytes: number;
 }
 
-export type LookupResult =
-  | { readonly ok: true; readonly image: RegistryImage }
+export type LookupResult<Image = RegistryImage> =
+  | { readonly ok: true; readonly image: Image }
   /** The text of containerd after `rpc error: `. */
   | { readonly ok: false; readonly error: string };
 
-const MEGABYTE = 1_000_000;
-const PATH = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+/** All registries that a cluster can reach. Their content never changes. */
+export interface ImageRegistry<Image = RegistryImage> {
+  /** Looks up an image by tag or digest. */
+  lookUp(image: string): LookupResult<Image>;
+  /** The same, without the user's own images. */
+  lookUpPublic(image: string): LookupResult<Image>;
+}
+
+/** The registries, which the cluster gives to the kernel as `published`. */
+export function imageRegistry<Image = RegistryImage>(io: Pick<Io, 'published'>): ImageRegistry<Image> {
+  const registry = io.published<ImageRegistry<Image>>();
+  if (registry === undefined) throw new Error('this kernel has no image registry');
+  return registry;
+}
 
 /** Images that every node has from the start, besides those of its static pods, so that a cluster boots without pulling. */
 export const PREPULLED = [
@@ -58,106 +65,14 @@ export const PREPULLED = [
   'registry.k8s.io/coredns/coredns:v1.14.2',
 ];
 
-/** Public registries, with their subdomains. Any other host name does not resolve. */
-const REGISTRIES = [
-  'docker.io', 'registry.k8s.io', 'quay.io', 'ghcr.io', 'gcr.io', 'pkg.dev', 'k8s.gcr.io', 'mcr.microsoft.com', 'public.ecr.aws',
-  'docker.elastic.co', 'nvcr.io', 'registry.gitlab.com', 'registry.access.redhat.com', 'registry.redhat.io', 'lscr.io', 'cr.l5d.io',
-  'cr.fluentbit.io', 'cgr.dev', 'container-registry.oracle.com', 'registry.opensource.zalan.do', 'docker.redpanda.com', 'cr.weaviate.io',
-  'crossplane.io', 'cr.jaegertracing.io', 'cr.kgateway.dev', 'docker.dragonflydb.io', 'docker.getoutline.com', 'docker.gitea.com', 'docker.l5d.io', 'docker.n8n.io',
-  'registry.istio.io', 'codeberg.org', 'registry.rocket.chat', 'upbound.io', 'registry.example.org',
-]; // biome-ignore format: a list of names reads best as running text
-
-const NO_IMAGES: OwnImages = {};
-/** Results of `lookUpImage`, for each cluster's own images. */
-const caches = new WeakMap<OwnImages, Map<string, LookupResult>>();
-
-/** Looks up an image by tag or digest. */
-export function lookUpImage(image: string, own: OwnImages = NO_IMAGES): LookupResult {
-  let found = caches.get(own);
-  if (found === undefined) {
-    found = new Map();
-    caches.set(own, found);
-  }
-  let result = found.get(image);
-  if (result === undefined) {
-    result = own === NO_IMAGES ? lookUp(image) : lookUpWithOwn(image, own);
-    if (found.size > 2_000) found.clear();
-    found.set(image, result);
-  }
-  return result;
-}
-
-function lookUpWithOwn(image: string, images: OwnImages): LookupResult {
-  const published = lookUpImage(image);
-  const parsed = parseImageReference(image);
-  if (!parsed.ok) return published;
-  const { reference } = parsed;
-  const { named, wildcard } = describedBy(images, reference);
-  const own = named ?? (published.ok ? undefined : wildcard);
-  if (own !== undefined) {
-    const repository = `${reference.registry}/${reference.repository}`;
-    const { tag, digest } = reference;
-    return { ok: true, image: { ...imageOf(repository, ownImageData(repository, own), tag, tag, digest), own } };
-  }
-  return published.ok || !isOwnPlace(images, reference) ? published : notFound(formatImageReference(reference));
-}
-
-/** Whether the user's images show that this repository exists, or this private registry. */
-function isOwnPlace(images: OwnImages, { registry, repository }: ImageReference): boolean {
-  return hasOwnImagesIn(images, registry, isPublic(registry) ? repository : undefined);
-}
-
-function isPublic(registry: string): boolean {
-  return REGISTRIES.some((known) => registry === known || registry.endsWith(`.${known}`));
-}
-
-function pullFailed(name: string): string {
-  return `failed to pull and unpack image "${name}": failed to resolve reference "${name}"`;
-}
-
-function notFound(name: string): LookupResult {
-  return { ok: false, error: `code = NotFound desc = ${pullFailed(name)}: ${name}: not found` };
-}
-
-function lookUp(image: string): LookupResult {
-  const parsed = parseImageReference(image);
-  if (!parsed.ok)
-    return {
-      ok: false,
-      error: `code = InvalidArgument desc = failed to parse image reference "${image}": ${parsed.error}`,
-    };
-  const { reference } = parsed;
-  const name = formatImageReference(reference);
-  const failed = pullFailed(name);
-  const { registry } = reference;
-  if (!isPublic(registry)) {
-    const host = registry.split(':')[0]!;
-    const url = `https://${registry}/v2/${reference.repository}/manifests/${reference.digest || reference.tag}`;
-    return {
-      ok: false,
-      error: `code = Unknown desc = ${failed}: failed to do request: Head "${url}": dial tcp: lookup ${host}: no such host`,
-    };
-  }
-  const repository = `${registry}/${reference.repository}`;
-  const data = findImageData(repository);
-  if (data === undefined) return { ok: false, error: unknownRepository(repository, name, failed) };
-  const described = describe(repository, data, reference);
-  if (described === undefined) return notFound(name);
-  if (data.os === 'windows') {
-    const error = `failed to pull and unpack image "${name}": no match for platform in manifest: not found`;
-    return { ok: false, error: `code = NotFound desc = ${error}` };
-  }
-  return { ok: true, image: described };
-}
-
 type MountedFiles = Readonly<Record<string, string>>;
 
 /** Cache of `imageFiles`: files of an image → subPath → result. */
 const mountedFiles = new WeakMap<ImageConfig['files'], Map<string, MountedFiles>>();
 
 /** Files of an image volume, by path below the mount; or the reason why it cannot be mounted. */
-export function imageFiles(image: string, subPath: string, own: OwnImages | undefined): MountedFiles | string {
-  const result = lookUpImage(image, own);
+export function imageFiles(registry: ImageRegistry, image: string, subPath: string): MountedFiles | string {
+  const result = registry.lookUp(image);
   if (!result.ok) return `image "${image}": not found`;
   const { files } = result.image;
   let known = mountedFiles.get(files);
@@ -176,158 +91,4 @@ export function imageFiles(image: string, subPath: string, own: OwnImages | unde
   }
   if (subPath !== '' && Object.keys(shown).length === 0) return `lstat ${subPath}: no such file or directory`;
   return shown;
-}
-
-/**
- * Error for an unknown repository. All official images of Docker Hub are listed, and a name that differs by one edit from a listed one is taken for a
- * typo: both get the registry's error. Whether any other name exists is unknown, so the error says that it is not simulated.
- */
-function unknownRepository(repository: string, name: string, failed: string): string {
-  if (!repository.startsWith('docker.io/library/') && !isNearlyKnown(repository))
-    return `code = Unknown desc = not simulated: image ${name}. \`k8s-descompuesto images\` lists those that can be pulled; describe your own under \`images\` in the cluster file`;
-  switch (repository.split('/')[0]) {
-    case 'docker.io':
-      return `code = Unknown desc = ${failed}: pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed`;
-    case 'ghcr.io':
-      return `code = Unknown desc = ${failed}: failed to authorize: failed to fetch anonymous token: unexpected status from GET request to https://ghcr.io/token: 403 Forbidden`;
-    case 'quay.io':
-      return `code = Unknown desc = ${failed}: unexpected status from HEAD request to https://quay.io/v2/${name.slice(8).split(':')[0]}/manifests/${name.split(':')[1]}: 401 UNAUTHORIZED`;
-    default:
-      return `code = NotFound desc = ${failed}: ${name}: not found`;
-  }
-}
-
-function describe(repository: string, data: ImageData, { tag, digest }: ImageReference): RegistryImage | undefined {
-  if (digest === '') return hasTag(data, tag) ? imageOf(repository, data, tag, tag, '') : undefined;
-  const named = namedTags(data);
-  const known = named.find((candidate) => hexDigest(`manifest ${repository}:${candidate}`) === digest);
-  // Digests in real registries are unknown, so any digest is accepted.
-  return imageOf(repository, data, tag, known ?? (tag || named[0] || ''), known === undefined ? digest : '');
-}
-
-/**
- * @param named  tag that was requested
- * @param tag  tag whose content the image has
- * @param foreignDigest  digest of a real registry, which the simulation cannot compute
- */
-function imageOf(
-  repository: string,
-  general: ImageData,
-  named: string,
-  tag: string,
-  foreignDigest: string,
-): RegistryImage {
-  const content = foreignDigest === '' ? `${repository}:${tag}` : `${repository}@${foreignDigest}`;
-  const digest = foreignDigest || hexDigest(`manifest ${content}`);
-  const data = forTag(general, tag);
-  const version = versionOf(data, tag);
-  const base = tag.includes('alpine') ? 'alpine' : (data.base ?? 'none');
-  // In `1.27-alpine3.20`, the release of the base system follows the version of the program.
-  const release = repository.endsWith(`/${base}`) ? tag : tag.replace(/^v?\d[\d.]*-?/, '');
-  return {
-    // Later lookups by this name must find the image again, so it keeps the digest if the tag is unknown.
-    name: `${repository}${named === '' ? '' : `:${named}`}${named === '' || foreignDigest !== '' ? `@${digest}` : ''}`,
-    id: hexDigest(`config ${content}`),
-    digest,
-    sizeBytes: Math.round(data.megabytes * MEGABYTE) + (Number.parseInt(digest.slice(7, 11), 16) % 90_000),
-    entrypoint: data.entrypoint ?? [],
-    cmd: data.cmd ?? [],
-    env: [PATH, ...(data.env ?? []).map((pair) => pair.replaceAll('{version}', version))],
-    workingDir: data.workingDir ?? '/',
-    user: data.user ?? '',
-    binaries: {
-      ...standIns(data),
-      ...(hasOwnTools(data, base) && CLIENTS),
-      ...toolsOf[base],
-      ...(data.standIn?.tools?.split(' ').includes('dig') === true && { dig: 'busybox' }),
-      ...(data.standIn?.tools?.split(' ').includes('jq') === true && { jq: 'busybox' }),
-      ...opensslOf(base, data),
-      ...data.programs,
-    },
-    files: withUser({ ...filesOf(base, release), ...executables(data), ...data.files }, data.user ?? serverUser(data)),
-    volumes: data.volumes ?? [],
-    memoryBytes: Math.round(data.memoryMegabytes * MEGABYTE),
-    standIn: data.standIn ?? {},
-    version,
-  };
-}
-
-/** Most images that are not simulated contain bash and curl, which probes and scripts use. */
-const CLIENTS = { bash: 'busybox', curl: 'busybox', ...PROCESS_TOOLS };
-
-function hasOwnTools({ standIn, programs }: ImageData, base: Base): boolean {
-  return standIn !== undefined && programs === undefined && base !== 'none' && base !== 'distroless';
-}
-
-/** Images of Debian and Ubuntu have openssl if they have curl, and images of Red Hat always. */
-function opensslOf(base: string, { programs = {} }: ImageData): Readonly<Record<string, string>> {
-  const hasCertificates = Object.hasOwn(programs, 'curl') && (base === 'debian' || base === 'ubuntu');
-  return hasCertificates || base === 'redhat' ? { openssl: 'busybox' } : {};
-}
-
-/** Program of a server that starts as root → the user to which it switches. */
-const SERVER_USERS: Readonly<Record<string, string>> = {
-  httpd: 'www-data',
-  mongod: 'mongodb',
-  mysqld: 'mysql',
-  nginx: 'nginx',
-  postgres: 'postgres',
-  'redis-server': 'redis',
-};
-
-function serverUser({ programs = {} }: ImageData): string {
-  return Object.entries(SERVER_USERS).find(([program]) => Object.values(programs).includes(program))?.[1] ?? '';
-}
-
-/** Adds the image's user to /etc/passwd and its group to /etc/group, unless they are there. */
-function withUser(files: Readonly<Record<string, ImageFile>>, user: string): Readonly<Record<string, ImageFile>> {
-  const [known, groups] = [files['/etc/passwd'], files['/etc/group']];
-  const row = passwdRow(user);
-  const [name, , , gid] = row.split(':');
-  const isListed = typeof known !== 'string' || row === '' || known.includes(`\n${name}:`);
-  if (isListed) return files;
-  const isGrouped = typeof groups !== 'string' || groups.includes(`\n${name}:`);
-  return {
-    ...files,
-    '/etc/passwd': known + row,
-    ...(!isGrouped && { '/etc/group': `${groups}${name}:x:${gid}:\n` }),
-  };
-}
-
-const CONFIG_FILE = /\.(ya?ml|conf|cfg|json)$/;
-
-/** Programs of the image that are not simulated, known from its data. */
-function standIns({ entrypoint = [], cmd = [], standIn = {} }: ImageData): Record<string, string> {
-  const commands = [...Object.keys(standIn.checks ?? {}), ...Object.keys(standIn.answers ?? {})];
-  const names = [
-    entrypoint[0],
-    entrypoint.length === 0 ? cmd[0] : undefined,
-    ...entrypoint.slice(1),
-    ...cmd,
-    ...(standIn.tools ?? '').split(' '),
-    ...commands.map((command) => command.split(' ')[0]),
-  ];
-  const isProgram = (name: string | undefined) =>
-    name !== undefined && /^[\w./][\w./+-]*$/.test(name) && !CONFIG_FILE.test(name);
-  return Object.fromEntries(
-    names.filter(isProgram).map((name) => [name!.slice(name!.lastIndexOf('/') + 1), 'stand-in']),
-  );
-}
-
-/** Executables that the Dockerfile names by path, so that `cp` finds them: init containers copy them to a volume. */
-function executables({ entrypoint = [], cmd = [] }: ImageData): Record<string, ImageFile> {
-  const paths = [...entrypoint, ...cmd].filter((word) => /^\/[\w./+-]*\w$/.test(word) && !CONFIG_FILE.test(word));
-  return Object.fromEntries(paths.map((path) => [path, { text: '', mode: 0o755 }]));
-}
-
-const digests = new Map<string, string>();
-
-function hexDigest(text: string): string {
-  let digest = digests.get(text);
-  if (digest === undefined) {
-    digest = 'sha256:';
-    for (const byte of sha256(utf8Bytes(text))) digest += byte.toString(16).padStart(2, '0');
-    digests.set(text, digest);
-  }
-  return digest;
 }

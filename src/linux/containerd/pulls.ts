@@ -5,7 +5,7 @@ import type { ContainerdMemory } from './containerd.machine.ts';
 import { log } from './containerd-log.ts';
 import { containerdDisk, imageOf, storeImage } from './containerd-state.ts';
 import { ok } from './cri-answer.ts';
-import { lookUpImage } from './images.ts';
+import { imageRegistry } from './images.ts';
 
 /** Time to get a token and the manifest from a public registry. */
 const RESOLVE_US = 900 * MILLISECOND;
@@ -17,7 +17,7 @@ export function pullImage(me: ContainerdMemory, io: Io, call: CallId, image: str
     return;
   }
   me.pulls.set(image, [call]);
-  const found = lookUpImage(image, io.published());
+  const found = imageRegistry(io).lookUp(image);
   let delayUs = RESOLVE_US;
   if (found.ok && !containerdDisk(io).images.has(found.image.id))
     delayUs += Math.round((found.image.sizeBytes / me.registryBytesPerSecond) * SECOND);
@@ -27,7 +27,7 @@ export function pullImage(me: ContainerdMemory, io: Io, call: CallId, image: str
 export function pulled(me: ContainerdMemory, io: Io, image: string): void {
   const calls = me.pulls.get(image) ?? [];
   me.pulls.delete(image);
-  const found = lookUpImage(image, io.published());
+  const found = imageRegistry(io).lookUp(image);
   if (!found.ok) {
     log(io, 'error', `PullImage "${image}" failed: ${found.error.replace(/^.*? desc = /, '')}`);
     for (const call of calls) io.reply(call, { ok: false, error: `rpc error: ${found.error}` });

@@ -1,6 +1,5 @@
 /** Builds the specification of a container's main process from its configuration and image. */
 import type { ContainerConfig, ContainerLimits, ContainerUser } from '../../k8s/api/protocols/cri.ts';
-import type { OwnImages } from '../../k8s/api/protocols/own-image.ts';
 import type { CpuShare } from '../../kernel/cpu.ts';
 import type { Mount } from '../../kernel/io.ts';
 import { confinementOf, mayStart } from '../container/confinement.ts';
@@ -15,12 +14,12 @@ import {
   type StoredContainer,
   type StoredSandbox,
 } from './containerd-state.ts';
-import { type ImageConfig, imageFiles, lookUpImage } from './images.ts';
+import { type ImageConfig, type ImageRegistry, imageFiles } from './images.ts';
 import { type TaskSpec, TERMINAL } from './shim.machine.ts';
 
 /** The user that the pod asks for, or else the one of the image with this name. */
-export function containerUser(image = '', asked: ContainerConfig['user'], own: OwnImages | undefined): ContainerUser {
-  const found = lookUpImage(image, own);
+export function containerUser(image = '', asked: ContainerConfig['user'], registry: ImageRegistry): ContainerUser {
+  const found = registry.lookUp(image);
   if (!found.ok) return userOf('', asked, () => undefined);
   const { files, user } = found.image;
   return userOf(user, asked, (path) => {
@@ -39,11 +38,11 @@ export function taskSpec(
   disk: ContainerdDisk,
   container: StoredContainer,
   sandbox: StoredSandbox,
-  own: OwnImages | undefined,
+  registry: ImageRegistry,
 ): TaskSpec | string {
   const { config } = container;
   const stored = findImage(disk, config.imageRef);
-  const found = stored === undefined ? undefined : lookUpImage(stored.name, own);
+  const found = stored === undefined ? undefined : registry.lookUp(stored.name);
   if (found === undefined || !found.ok) return `image "${config.imageRef}": not found`;
   const { image } = found;
   const line = commandOf(config, image);
@@ -55,7 +54,7 @@ export function taskSpec(
   if (config.readOnlyRoot === true)
     for (const path of image.volumes) mounts.push({ path, source: `${rootfs(container.id)}${path}` });
   for (const { containerPath, hostPath, readOnly, image: shown } of config.mounts) {
-    const files = shown && imageFiles(findImage(disk, shown.id)?.name ?? '', shown.subPath, own);
+    const files = shown && imageFiles(registry, findImage(disk, shown.id)?.name ?? '', shown.subPath);
     if (typeof files === 'string') return files;
     if (files === undefined) mounts.push({ path: containerPath, source: hostPath, ...(readOnly ? { readOnly } : {}) });
     else mounts.push({ path: containerPath, files, readOnly: true });

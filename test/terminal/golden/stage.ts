@@ -1,6 +1,7 @@
 /** Creates a cluster like the recorded one and runs the recorded commands on its laptop. */
 import { readFileSync } from 'node:fs';
 import { clusterPki, keyPair } from '../../../src/cluster/bootstrap/pki.ts';
+import { registryOf } from '../../../src/cluster/programs.ts';
 import { type ClusterSpec, createWorld, NAMED_CLUSTERS, type World } from '../../../src/cluster/world.ts';
 import {
   CONTAINERD_DISK,
@@ -8,7 +9,6 @@ import {
   findImage,
   storeImage,
 } from '../../../src/linux/containerd/containerd-state.ts';
-import { lookUpImage } from '../../../src/linux/containerd/images.ts';
 import { createGateway } from '../../../src/terminal/gateway.ts';
 import { createShell, type Shell } from '../../../src/terminal/shell.ts';
 import { mask } from './masks.ts';
@@ -39,7 +39,7 @@ export async function openStage(): Promise<Shell> {
 function giveImages(world: World, node: string): void {
   const disk = world.kernel.state.hosts.get(node)?.disks.get(CONTAINERD_DISK) as ContainerdDisk;
   for (const name of ['busybox', 'busybox:1.36', 'nginx:1.27', 'nginx:1.28', 'nginx:1.29', 'nginx']) {
-    const found = lookUpImage(name);
+    const found = registryOf().lookUp(name);
     if (found.ok) storeImage(disk, found.image);
   }
   const tags = [1, 2, 3, 7, 9].map((version) => `docker.io/library/nginx:${version}`);

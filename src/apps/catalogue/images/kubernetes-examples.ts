@@ -1,8 +1,9 @@
 /** Images used in the examples of Kubernetes' documentation, and Google's samples. */
 
+import type { ImageFile } from '../../../linux/containerd/images.ts';
 import { NGINX_FILES } from '../../nginx/files.ts';
 import { ZOOKEEPER_FILES } from '../../zookeeper/files.ts';
-import type { ImageFile, Images } from '../image-data.ts';
+import type { Images } from '../image-data.ts';
 
 /** Script that starts a redis replica in the guestbook's images. @source kubernetes/examples web/guestbook/redis-slave/run.sh */
 function followerScript(leader: string, variable: string, option: string): ImageFile {

@@ -7,7 +7,7 @@ import {
   rootfs,
   type StoredContainer,
 } from '../../containerd/containerd-state.ts';
-import { type ImageConfig, lookUpImage } from '../../containerd/images.ts';
+import { type ImageConfig, imageRegistry } from '../../containerd/images.ts';
 import type { ContainerRun } from '../container-run.ts';
 
 export function containerOf({ me, io }: Pick<ContainerRun, 'me' | 'io'>): StoredContainer | undefined {
@@ -33,9 +33,8 @@ export function imageOf(run: Pick<ContainerRun, 'me' | 'io'>): ImageConfig {
   const disk = run.io.machineDisk<ContainerdDisk>(CONTAINERD_DISK);
   const container = containerOf(run);
   const stored = disk === undefined || container === undefined ? undefined : findImage(disk, container.config.imageRef);
-  const found = lookUpImage(
+  const found = imageRegistry(run.io).lookUp(
     run.me.config?.image ?? stored?.name ?? 'docker.io/library/busybox:latest',
-    run.io.published(),
   );
   if (!found.ok) throw new Error(found.error);
   return found.image;

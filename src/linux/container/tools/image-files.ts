@@ -1,6 +1,6 @@
 /** Files of a container's image, below those written since. */
 
-import { type ImageConfig, lookUpImage } from '../../containerd/images.ts';
+import { type ImageConfig, imageRegistry } from '../../containerd/images.ts';
 import type { ContainerContext } from '../container-run.ts';
 import { imageNameAt, imageOf } from './container-image.ts';
 import { isKernelDirectory, kernelFile, kernelNames } from './kernel-files.ts';
@@ -44,7 +44,7 @@ interface Place {
 function placeOf(run: ContainerContext, path: string): Place {
   const [root] = /^\/proc\/\d+\/root(?=\/|$)/.exec(path) ?? [];
   if (root === undefined) return { root: '', path, image: imageOf(run) };
-  const found = lookUpImage(imageNameAt(run, run.io.sourceOf(root)) ?? '', run.io.published());
+  const found = imageRegistry(run.io).lookUp(imageNameAt(run, run.io.sourceOf(root)) ?? '');
   return { root, path: path.slice(root.length) || '/', image: found.ok ? found.image : undefined };
 }
 
