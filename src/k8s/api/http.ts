@@ -47,10 +47,10 @@ export interface WantedUser {
  * The response. A watch (`query.watch`) first streams batches of WatchEvent (`STREAM {item: readonly WatchEvent[]}`) and ends with an HttpResponse;
  * a followed log streams strings.
  */
-export interface HttpResponse {
+export interface HttpResponse<Body = unknown> {
   readonly status: number;
   /** An object, List, Table, Status, or text. */
-  readonly body: unknown;
+  readonly body: Body;
   /** `Warning: 299` headers. */
   readonly warnings?: readonly string[] | undefined;
   /** Other headers, in lower case. */

@@ -1,8 +1,11 @@
 /** The API client of a component: server address, credentials and rate limit. Models client-go's rest.Config and rate limiter. */
+
 import { load } from 'js-yaml';
+import { isOwnEvent, type ReplyEvent } from '../../kernel/events.ts';
 import type { Address, ClientTls, Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { decodeBase64 } from '../../lib/base64.ts';
+import { isRecord, type JsonObject } from '../../lib/is-record.ts';
 import { memoByText } from '../../lib/memo.ts';
 import { SECOND } from '../../lib/units.ts';
 import type { HttpRequest, HttpResponse } from '../api/http.ts';
@@ -40,8 +43,8 @@ export type ConfigResult =
   | { readonly ok: false; readonly error: string };
 
 /** The response to a request of this client. */
-export type ApiReply =
-  | { readonly ok: true; readonly status: number; readonly body: unknown }
+export type ApiReply<Body = unknown> =
+  | { readonly ok: true; readonly status: number; readonly body: Body }
   /** `status` 0: there was no HTTP response, and `error` is the connection error. */
   | {
       readonly ok: false;
@@ -50,6 +53,9 @@ export type ApiReply =
       readonly error: string;
       readonly body: unknown;
     };
+
+/** The timer of the rate limiter. */
+export type ApiClientEvent = { readonly type: typeof TOKENS_EVENT; readonly client: string };
 
 export const TOKENS_EVENT = 'API_TOKENS';
 const TOKENS_TIMER = 'api-tokens';
@@ -79,7 +85,7 @@ export function apiRequest(client: ApiClient, io: Io, request: HttpRequest, tag:
 
 /** Pass every event here first. True when it was the rate limiter's timer and is done. */
 export function apiClientEvent(client: ApiClient, io: Io, event: KernelEvent): boolean {
-  if (event.type !== TOKENS_EVENT || event['client'] !== client.name) return false;
+  if (!isOwnEvent<ApiClientEvent>(event, TOKENS_EVENT) || event.client !== client.name) return false;
   refill(client, io);
   let sent = 0;
   while (client.tokens >= 1 && sent < client.waiting.length) {
@@ -92,13 +98,18 @@ export function apiClientEvent(client: ApiClient, io: Io, event: KernelEvent): b
   return true;
 }
 
-/** Interprets a REPLY event. */
-export function readReply(event: KernelEvent): ApiReply {
-  if (event['ok'] !== true) return { ok: false, status: 0, reason: '', error: String(event['error']), body: undefined };
-  const { status, body } = event['body'] as HttpResponse;
+/** Interprets the REPLY event of an API request. @typeParam Body  what the API server returns for that request when it succeeds */
+export function readReply<Body = unknown>(event: KernelEvent): ApiReply<Body> {
+  if (!isOwnEvent<ReplyEvent<unknown, HttpResponse<Body>>>(event, 'REPLY')) return connectionFailure('no response');
+  if (!event.ok) return connectionFailure(event.error);
+  const { status, body } = event.body;
   if (status < 400) return { ok: true, status, body };
   if (isFailure(body)) return { ok: false, status, reason: body.reason ?? '', error: body.message ?? '', body };
   return { ok: false, status, reason: '', error: String(body), body };
+}
+
+export function connectionFailure(error: string): ApiReply<never> {
+  return { ok: false, status: 0, reason: '', error, body: undefined };
 }
 
 const FILE_TITLES = [
@@ -225,19 +236,17 @@ function refill(client: ApiClient, io: Io): void {
 
 function waitForToken(client: ApiClient, io: Io): void {
   const missing = Math.max(0, 1 - client.tokens);
-  const event = { type: TOKENS_EVENT, client: client.name };
+  const event: ApiClientEvent = { type: TOKENS_EVENT, client: client.name };
   io.setTimer(`${TOKENS_TIMER}:${client.name}`, Math.ceil((missing * SECOND) / client.qps) + 1, event);
 }
 
-function named(list: unknown, name: unknown): Record<string, unknown> | undefined {
+function named(list: unknown, name: unknown): JsonObject | undefined {
   if (!Array.isArray(list)) return undefined;
   return list.map(record).find((item) => item?.['name'] === name);
 }
 
-function record(value: unknown): Record<string, unknown> | undefined {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-    ? (value as Record<string, unknown>)
-    : undefined;
+function record(value: unknown): JsonObject | undefined {
+  return isRecord(value) ? value : undefined;
 }
 
 function textOf(value: unknown): string | undefined {

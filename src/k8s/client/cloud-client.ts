@@ -1,10 +1,11 @@
 /** How programs in the cluster ask the cloud's API: with a token, and errors in the words of the cloud. */
 
+import { isOwnEvent, type ReplyEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { AppRequest, AppResponse } from '../api/http.ts';
 import { CLOUD_PORT, type CloudCollection } from '../api/protocols/cloud.ts';
-import { call, type Steps } from './steps.ts';
+import { type Answered, call, type Steps } from './steps.ts';
 
 export interface CloudRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
@@ -13,8 +14,8 @@ export interface CloudRequest {
   readonly body?: object;
 }
 
-export type CloudReply =
-  | { readonly ok: true; readonly body: unknown }
+export type CloudReply<Body = unknown> =
+  | { readonly ok: true; readonly body: Body }
   /** `status` 0: the API did not answer. */
   | { readonly ok: false; readonly status: number; readonly error: string };
 
@@ -27,9 +28,8 @@ export function cloudRequest(io: Io, token: string, request: CloudRequest, tag: 
 }
 
 /** Asks the cloud as a step of a task. */
-export function* askCloud(token: string, request: CloudRequest): Steps<CloudReply> {
-  const answer = yield* call(CLOUD_ADDRESS, cloudMessage(token, request), TIMEOUT_MS);
-  return replyOf(answer.ok ? answer.body : undefined, answer.ok ? '' : answer.error);
+export function* askCloud<Body = unknown>(token: string, request: CloudRequest): Steps<CloudReply<Body>> {
+  return replyOf(yield* call<AppResponse>(CLOUD_ADDRESS, cloudMessage(token, request), TIMEOUT_MS));
 }
 
 function cloudMessage(token: string, { method, collection, name, body }: CloudRequest): AppRequest {
@@ -38,15 +38,19 @@ function cloudMessage(token: string, { method, collection, name, body }: CloudRe
   return { method, path, headers, ...(body && { body: JSON.stringify(body) }) };
 }
 
-export function readCloudReply(event: KernelEvent): CloudReply {
-  return replyOf(event['ok'] === true ? event['body'] : undefined, String(event['error']));
+export function readCloudReply<Body = unknown>(event: KernelEvent): CloudReply<Body> {
+  const isReply = isOwnEvent<ReplyEvent<unknown, AppResponse>>(event, 'REPLY');
+  return replyOf(isReply ? event : { ok: false, error: 'no response' });
 }
 
-function replyOf(response: unknown, failure: string): CloudReply {
-  if (response === undefined) return { ok: false, status: 0, error: `cannot reach the API of the cloud: ${failure}` };
-  const { status, body } = response as AppResponse;
-  const parsed: unknown = JSON.parse(body);
-  if (status < 400) return { ok: true, body: parsed };
-  const { code, message } = (parsed as { readonly error: { readonly code: string; readonly message: string } }).error;
-  return { ok: false, status, error: `${message} (${code})` };
+interface CloudError {
+  readonly error: { readonly code: string; readonly message: string };
+}
+
+function replyOf<Body>(answer: Answered<AppResponse>): CloudReply<Body> {
+  if (!answer.ok) return { ok: false, status: 0, error: `cannot reach the API of the cloud: ${answer.error}` };
+  const { status, body } = answer.body;
+  if (status < 400) return { ok: true, body: JSON.parse(body) };
+  const { error }: CloudError = JSON.parse(body);
+  return { ok: false, status, error: `${error.message} (${error.code})` };
 }

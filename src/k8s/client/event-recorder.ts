@@ -3,6 +3,7 @@
  * object, reason and message; per source and object a burst of 25, then one every five minutes).
  */
 
+import { hasTag } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { formatTime } from '../../lib/time/time.ts';
@@ -27,6 +28,9 @@ interface SeenEvent {
   readonly namespace: string;
   count: number;
 }
+
+/** Carries the key in `seen`. */
+type RecorderTag = { readonly event: string };
 
 const CACHE = 4_096;
 const BURST = 25;
@@ -60,28 +64,28 @@ export function recordEvent(
   about: ObjectReference,
   type: 'Normal' | 'Warning',
   reason: string,
-  said: string,
+  text: string,
 ): void {
   const source = `${about.namespace}/${about.kind}/${about.name}/${about.uid}`;
   const kind = `${source}|${type}|${reason}`;
-  io.note(said);
-  const isOneOfMany = isCommon(recorder, kind, said, io.now);
-  const message = isOneOfMany ? `(combined from similar events): ${said}` : said;
-  const key = isOneOfMany ? kind : `${kind}|${about.fieldPath ?? ''}|${said}`;
+  io.note(text);
+  const isAggregated = shouldAggregate(recorder, kind, text, io.now);
+  const message = isAggregated ? `(combined from similar events): ${text}` : text;
+  const key = isAggregated ? kind : `${kind}|${about.fieldPath ?? ''}|${text}`;
   if (!allow(recorder, source, io.now)) return;
   const now = formatTime(io.wallMs());
+  const tag: RecorderTag = { event: key };
   const known = recorder.seen.get(key);
   if (known !== undefined) {
     known.count++;
     recorder.seen.delete(key);
     recorder.seen.set(key, known);
     const path = `/api/v1/namespaces/${known.namespace}/events/${known.name}`;
-    const body = { count: known.count, lastTimestamp: now, ...(isOneOfMany && { message }) };
-    const tag = { event: key };
+    const body = { count: known.count, lastTimestamp: now, ...(isAggregated && { message }) };
     apiRequest(client, io, { method: 'PATCH', path, body, contentType: 'application/strategic-merge-patch+json' }, tag);
     return;
   }
-  const { namespace, name } = newEventPlace(recorder, io, about);
+  const { namespace, name } = newEventName(recorder, io, about);
   recorder.seen.set(key, { name, namespace, count: 1 });
   if (recorder.seen.size > CACHE) recorder.seen.delete(recorder.seen.keys().next().value!);
   const event: KubeEvent = {
@@ -101,16 +105,11 @@ export function recordEvent(
     reportingComponent: recorder.component,
     reportingInstance: recorder.host,
   };
-  apiRequest(
-    client,
-    io,
-    { method: 'POST', path: `/api/v1/namespaces/${namespace}/events`, body: event },
-    { event: key },
-  );
+  apiRequest(client, io, { method: 'POST', path: `/api/v1/namespaces/${namespace}/events`, body: event }, tag);
 }
 
 /** Namespace and name for a new Event: the object's name and the time in nanoseconds. */
-export function newEventPlace(
+export function newEventName(
   recorder: { nextId: number },
   io: Io,
   about: ObjectReference,
@@ -121,16 +120,14 @@ export function newEventPlace(
 
 /** Pass every event here; true when it was the response to a write of the recorder. */
 export function eventRecorderEvent(recorder: EventRecorder, event: KernelEvent): boolean {
-  if (event.type !== 'REPLY') return false;
-  const tag = event['tag'] as { event?: string } | undefined;
-  if (typeof tag?.event !== 'string') return false;
+  if (event.type !== 'REPLY' || !hasTag<RecorderTag>(event, 'event')) return false;
   // The Event to patch may have expired. The next repetition creates a new one.
-  if (!readReply(event).ok) recorder.seen.delete(tag.event);
+  if (!readReply(event).ok) recorder.seen.delete(event.tag.event);
   return true;
 }
 
 /** @source client-go/tools/record/events_cache.go EventAggregate */
-function isCommon({ similar }: EventRecorder, kind: string, message: string, now: number): boolean {
+function shouldAggregate({ similar }: EventRecorder, kind: string, message: string, now: number): boolean {
   const known = similar.get(kind);
   const record = known === undefined || now - known.at > SIMILAR_US ? { messages: new Set<string>(), at: now } : known;
   record.at = now;

@@ -3,6 +3,7 @@
  * Models client-go's Reflector and shared informer. Definitions are code; the memory is plain data.
  */
 
+import { hasTag, isOwnEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { MILLISECOND } from '../../lib/units.ts';
@@ -11,15 +12,15 @@ import type { KubeList, KubeObject } from '../api/types.ts';
 import { type ApiClient, apiRequest, readReply } from './api-client.ts';
 import { goTypeOf, type LogWatchFailure, logWatchFailure } from './watch-failure.ts';
 
-export interface InformerDefinition {
+export interface InformerDefinition<T extends KubeObject = KubeObject> {
   /** Path of the collection in all namespaces: `/api/v1/pods`. */
   readonly path: string;
   readonly query?: Readonly<Record<string, string>> | undefined;
   /** Index name → function that returns an object's index values. */
-  readonly indexes?: Readonly<Record<string, (object: KubeObject) => readonly string[]>> | undefined;
+  readonly indexes?: Readonly<Record<string, (object: T) => readonly string[]>> | undefined;
 }
 
-export interface Informer {
+export interface Informer<T extends KubeObject = KubeObject> {
   /** From the definition; with a namespace if only its objects are wanted. */
   path: string;
   readonly query: Readonly<Record<string, string>>;
@@ -27,7 +28,7 @@ export interface Informer {
   /** Incremented for each list or watch request, to ignore responses to earlier ones. */
   generation: number;
   /** `namespace/name`, or `name` for cluster-scoped objects → latest version seen. */
-  readonly objects: Map<string, KubeObject>;
+  readonly objects: Map<string, T>;
   readonly indexes: Readonly<Record<string, Map<string, Set<string>>>>;
   resourceVersion: string;
   /** Whether the first list is complete. */
@@ -40,13 +41,24 @@ export interface Informer {
 
 export type InformerSet<Name extends string = string> = Readonly<Record<Name, Informer>>;
 
-export interface Delta {
+/** Informer name → type of its objects, such as `{ pods: Pod; nodes: Node }`. */
+export type ObjectTypes = Readonly<Record<string, KubeObject>>;
+
+/** An `InformerSet` that knows the type of each informer's objects. */
+export type Caches<Types extends ObjectTypes> = { readonly [Name in keyof Types]: Informer<Types[Name]> };
+
+/** The arguments of a change handler: a test of the name narrows the delta. */
+export type Change<Types extends ObjectTypes> = {
+  [Name in keyof Types]: [name: Name, delta: Delta<Types[Name]>];
+}[keyof Types];
+
+export interface Delta<T extends KubeObject = KubeObject> {
   readonly type: 'added' | 'updated' | 'deleted';
   readonly key: string;
   /** The new version; for a deletion the last one seen. */
-  readonly object: KubeObject;
+  readonly object: T;
   /** The previous version, for updates and deletions. */
-  readonly old?: KubeObject | undefined;
+  readonly old?: T | undefined;
 }
 
 interface Tag {
@@ -55,37 +67,51 @@ interface Tag {
 }
 
 export const INFORMER_RETRY = 'INFORMER_RETRY';
+
+/** The back-off after a failed list or watch is over. */
+export type InformerEvent = { readonly type: typeof INFORMER_RETRY; readonly informer: string };
+
 const FIRST_BACKOFF_MS = 800;
 const MAX_BACKOFF_MS = 30_000;
 
-export interface Informers<Name extends string> {
+export interface Informers<
+  Name extends string,
+  Memory = InformerSet<Name>,
+  Args extends unknown[] = [name: Name, delta: Delta],
+> {
   /** Creates the memory of all informers. */
-  create(): InformerSet<Name>;
+  create(): Memory;
   /** Starts the informers, or only some of them. */
-  start(set: InformerSet<Name>, client: ApiClient, io: Io, only?: readonly Name[]): void;
+  start(set: Memory, client: ApiClient, io: Io, only?: readonly Name[]): void;
   /** Starts informers for the objects of one namespace. */
-  startIn(namespace: string, set: InformerSet<Name>, client: ApiClient, io: Io, only: readonly Name[]): void;
+  startIn(namespace: string, set: Memory, client: ApiClient, io: Io, only: readonly Name[]): void;
   /**
    * Pass every event here. True when it belonged to an informer; `handle` has then been called for each change, in order.
    * After a relist it is called for the differences to the cache.
    */
-  event(
-    set: InformerSet<Name>,
-    client: ApiClient,
-    io: Io,
-    event: KernelEvent,
-    handle: (name: Name, delta: Delta) => void,
-  ): boolean;
-  synced(set: InformerSet<Name>): boolean;
+  event(set: Memory, client: ApiClient, io: Io, event: KernelEvent, handle: (...change: Args) => void): boolean;
+  synced(set: Memory): boolean;
   /** Starts an informer for a collection known only at run time; its path serves as its name. */
-  follow(set: InformerSet<Name>, name: Name, client: ApiClient, io: Io): void;
+  follow(set: Memory, name: Name, client: ApiClient, io: Io): void;
   /** Stops such an informer, without `deleted` events for its objects. */
-  forget(set: InformerSet<Name>, name: Name, io: Io): void;
+  forget(set: Memory, name: Name, io: Io): void;
 }
 
+/** Informers whose objects are of any kind. */
 export function defineInformers<Name extends string>(
   definitions: Readonly<Record<Name, InformerDefinition>>,
-  tellFailure: LogWatchFailure = logWatchFailure,
+  logFailure?: LogWatchFailure,
+  indexesAtRunTime?: InformerDefinition['indexes'],
+): Informers<Name>;
+/** `defineInformers<{ pods: Pod }>({ pods: { path: '/api/v1/pods' } })`: the caches and the deltas hold Pods. */
+export function defineInformers<Types extends ObjectTypes>(
+  definitions: { readonly [Name in keyof Types]: InformerDefinition<Types[Name]> },
+  logFailure?: LogWatchFailure,
+  indexesAtRunTime?: InformerDefinition['indexes'],
+): Informers<keyof Types & string, Caches<Types>, Change<Types>>;
+export function defineInformers<Name extends string>(
+  definitions: Readonly<Record<Name, InformerDefinition>>,
+  logFailure: LogWatchFailure = logWatchFailure,
   indexesAtRunTime: InformerDefinition['indexes'] = {},
 ): Informers<Name> {
   const names = Object.keys(definitions) as Name[];
@@ -123,12 +149,12 @@ export function defineInformers<Name extends string>(
 
   function retry(informer: Informer, name: Name, io: Io, error: string): void {
     const type = goTypeOf(informer.path);
-    tellFailure(io, informer.state === 'listing' ? `failed to list ${type}: ${error}` : error, type);
+    logFailure(io, informer.state === 'listing' ? `failed to list ${type}: ${error}` : error, type);
     informer.state = 'waiting';
     informer.lastError = error;
     const backoffMs = Math.min(MAX_BACKOFF_MS, FIRST_BACKOFF_MS * 2 ** informer.failures++);
     const delayUs = Math.round(backoffMs * (1 + io.random()) * MILLISECOND);
-    io.setTimer(`informer:${name}`, delayUs, { type: INFORMER_RETRY, informer: name });
+    io.setTimer(`informer:${name}`, delayUs, { type: INFORMER_RETRY, informer: name } satisfies InformerEvent);
   }
 
   function replace(
@@ -242,35 +268,34 @@ export function defineInformers<Name extends string>(
     },
 
     event(set, client, io, event, handle) {
-      if (event.type === INFORMER_RETRY) {
-        const name = event['informer'] as string;
+      if (isOwnEvent<InformerEvent>(event, INFORMER_RETRY)) {
+        const name = event.informer;
         if (!isName(name)) return false;
         if (!Object.hasOwn(set, name)) return true;
         if (set[name].resourceVersion === '') list(set, name, client, io);
         else watch(set, name, client, io);
         return true;
       }
-      if (event.type !== 'REPLY' && event.type !== 'STREAM') return false;
-      const tag = event['tag'] as Tag | undefined;
-      const name = tag?.informer;
-      if (tag === undefined || typeof name !== 'string' || !isName(name)) return false;
-      if (!Object.hasOwn(set, name) || tag.generation !== set[name].generation) {
+      if (!hasTag<Tag, unknown, WatchBatch>(event, 'informer')) return false;
+      const { informer: name, generation } = event.tag;
+      if (!isName(name)) return false;
+      if (!Object.hasOwn(set, name) || generation !== set[name].generation) {
         // A response to an earlier request, or for an informer that was stopped.
-        if (event.type === 'STREAM') io.cancel(event['call'] as number);
+        if (event.type === 'STREAM') io.cancel(event.call);
         return true;
       }
       const informer = set[name];
       if (event.type === 'STREAM') {
-        streamed(set, name, event['item'] as WatchBatch, client, io, handle);
+        streamed(set, name, event.item, client, io, handle);
         return true;
       }
-      const reply = readReply(event);
+      const reply = readReply<KubeList>(event);
       if (informer.state === 'listing') {
         if (!reply.ok) {
           retry(informer, name, io, reply.error);
           return true;
         }
-        const body = reply.body as KubeList;
+        const { body } = reply;
         informer.resourceVersion = body.metadata.resourceVersion ?? '';
         informer.failures = 0;
         informer.lastError = '';
@@ -304,10 +329,10 @@ export function keyOf(object: KubeObject): string {
 }
 
 /** Objects with this index value, in the order in which they were added to the index. */
-export function indexed(informer: Informer, indexName: string, value: string): KubeObject[] {
+export function indexed<T extends KubeObject>(informer: Informer<T>, indexName: string, value: string): T[] {
   const keys = informer.indexes[indexName]?.get(value);
   if (keys === undefined) return [];
-  const objects: KubeObject[] = [];
+  const objects: T[] = [];
   for (const key of keys) objects.push(informer.objects.get(key)!);
   return objects;
 }

@@ -3,6 +3,7 @@
  * seconds without a renewal. Models client-go/tools/leaderelection. The owner's machine gets LEADER_ELECTED and LEADER_LOST.
  */
 
+import { hasTag, isOwnEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { formatMicroTime } from '../../lib/time/time.ts';
@@ -27,6 +28,11 @@ export interface Election {
 }
 
 const TICK = 'ELECTION_TICK';
+
+type TickEvent = { readonly type: typeof TICK; readonly lease: string };
+/** The election's timer, and the two events that it raises for its owner. */
+export type ElectionEvent = TickEvent | { readonly type: 'LEADER_ELECTED' } | { readonly type: 'LEADER_LOST' };
+type ElectionTag = { readonly election: string; readonly step: 'get' | 'write' };
 
 export function createElection(
   name: string,
@@ -57,8 +63,8 @@ export function startElection(election: Election, client: ApiClient, io: Io): vo
 
 /** Pass every event here. True when it belonged to the election; it may have raised LEADER_ELECTED or LEADER_LOST. */
 export function electionEvent(election: Election, client: ApiClient, io: Io, event: KernelEvent): boolean {
-  if (event.type === TICK) {
-    if (event['lease'] !== election.name) return false;
+  if (isOwnEvent<TickEvent>(event, TICK)) {
+    if (event.lease !== election.name) return false;
     if (election.leading && io.now - election.renewedAt > election.renewDeadlineMs * MILLISECOND) lose(election, io);
     else {
       if (!election.asking) ask(election, client, io);
@@ -66,12 +72,11 @@ export function electionEvent(election: Election, client: ApiClient, io: Io, eve
     }
     return true;
   }
-  if (event.type !== 'REPLY') return false;
-  const tag = event['tag'] as { election?: string; step?: string } | undefined;
-  if (tag?.election !== election.name) return false;
-  const reply = readReply(event);
-  if (tag.step === 'get') {
-    if (reply.ok) decide(election, client, io, reply.body as Lease);
+  if (event.type !== 'REPLY' || !hasTag<ElectionTag>(event, 'election')) return false;
+  if (event.tag.election !== election.name) return false;
+  const reply = readReply<Lease>(event);
+  if (event.tag.step === 'get') {
+    if (reply.ok) decide(election, client, io, reply.body);
     else if (reply.status === 404) write(election, client, io, undefined);
     else {
       election.asking = false;
@@ -91,7 +96,7 @@ export function electionEvent(election: Election, client: ApiClient, io: Io, eve
     if (reply.status === 409) election.seen = undefined;
     return true;
   }
-  election.seen = reply.body as Lease;
+  election.seen = reply.body;
   election.seenAt = io.now;
   election.renewedAt = io.now;
   if (!election.leading) {
@@ -118,7 +123,7 @@ function ask(election: Election, client: ApiClient, io: Io): void {
     client,
     io,
     { method: 'GET', path: pathOf(election) },
-    { election: election.name, step: 'get' },
+    { election: election.name, step: 'get' } satisfies ElectionTag,
     timeoutMs(election),
   );
 }
@@ -150,7 +155,7 @@ function write(election: Election, client: ApiClient, io: Io, lease: Lease | und
     renewTime: now,
     leaseTransitions: lease === undefined || mine || holder === '' ? transitions : transitions + 1,
   };
-  const tag = { election: election.name, step: 'write' };
+  const tag: ElectionTag = { election: election.name, step: 'write' };
   if (lease === undefined) {
     const body = {
       apiVersion: 'coordination.k8s.io/v1',
@@ -180,7 +185,7 @@ function lose(election: Election, io: Io): void {
 function tick(election: Election, io: Io): void {
   const period = election.retryPeriodMs * MILLISECOND;
   const delay = election.leading ? period : Math.round(period * (1 + io.random() * 1.2));
-  io.setTimer(`election:${election.name}`, delay, { type: TICK, lease: election.name });
+  io.setTimer(`election:${election.name}`, delay, { type: TICK, lease: election.name } satisfies TickEvent);
 }
 
 function timeoutMs(election: Election): number {

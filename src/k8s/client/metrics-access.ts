@@ -3,6 +3,7 @@
  * @source staging/src/k8s.io/apiserver/pkg/server/options/{authentication,authorization}.go
  */
 
+import { hasTag } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { type AppRequest, type HttpRequest, tokenOf } from '../api/http.ts';
@@ -19,6 +20,11 @@ interface Tag {
 interface ReviewedUser {
   readonly username?: string;
   readonly groups?: readonly string[];
+}
+
+/** A TokenReview or a SubjectAccessReview. */
+interface Review {
+  readonly status?: { readonly authenticated?: boolean; readonly allowed?: boolean; readonly user?: ReviewedUser };
 }
 
 const TIMEOUT_MS = 10_000;
@@ -54,13 +60,11 @@ export function accessEvent(client: ApiClient, io: Io, event: KernelEvent, metri
 
 /** As `accessEvent`, for servers that answer allowed requests later. */
 export function reviewEvent(client: ApiClient, io: Io, event: KernelEvent, allow: (call: CallId) => void): boolean {
-  const tag = event.type === 'REPLY' ? (event['tag'] as Partial<Tag> | undefined) : undefined;
-  if (tag?.metricsFor === undefined) return false;
-  const { metricsFor: call, path = '' } = tag;
-  const reply = readReply(event);
-  const { status } = (reply.ok ? reply.body : {}) as {
-    readonly status?: { readonly authenticated?: boolean; readonly allowed?: boolean; readonly user?: ReviewedUser };
-  };
+  if (event.type !== 'REPLY' || !hasTag<Tag>(event, 'metricsFor')) return false;
+  const { tag } = event;
+  const { metricsFor: call, path } = tag;
+  const reply = readReply<Review>(event);
+  const status = reply.ok ? reply.body.status : undefined;
   if (!reply.ok) io.reply(call, { status: 500, body: `Internal Server Error: "${path}": ${reply.error}\n` });
   else if (tag.user !== undefined) {
     if (status?.allowed === true) allow(call);
@@ -75,11 +79,11 @@ function review(
   io: Io,
   call: CallId,
   { username = '', groups = [] }: ReviewedUser,
-  asked: string,
+  requestPath: string,
 ): void {
-  const spec = { user: username, groups, nonResourceAttributes: { path: asked, verb: 'get' } };
+  const spec = { user: username, groups, nonResourceAttributes: { path: requestPath, verb: 'get' } };
   const body = { apiVersion: 'authorization.k8s.io/v1', kind: 'SubjectAccessReview', metadata: {}, spec };
-  const tag: Tag = { metricsFor: call, path: asked, user: username };
+  const tag: Tag = { metricsFor: call, path: requestPath, user: username };
   const path = '/apis/authorization.k8s.io/v1/subjectaccessreviews';
   apiRequest(client, io, { method: 'POST', path, body }, tag, TIMEOUT_MS);
 }

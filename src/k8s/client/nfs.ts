@@ -15,19 +15,19 @@ export type NfsReply =
 
 /** @returns the mount, or what mount.nfs prints */
 export function* findShare(server: string, path: string, target: string): Steps<Answered<HostMount>> {
-  const place = `${server}:${path}`;
-  const answer = yield* call(`${server}:${NFS_PORT}`, { export: path } satisfies NfsRequest, 30_000);
+  const source = `${server}:${path}`;
+  const answer = yield* call<NfsReply>(`${server}:${NFS_PORT}`, { export: path } satisfies NfsRequest, 30_000);
   if (!answer.ok)
     return {
       ok: false,
-      error: `mount.nfs: ${reasonOf(answer.error, server)}${answer.error.includes(UNKNOWN) ? '' : ` for ${place} on ${target}`}`,
+      error: `mount.nfs: ${reasonOf(answer.error, server)}${answer.error.includes(UNKNOWN) ? '' : ` for ${source} on ${target}`}`,
     };
-  const reply = answer.body as NfsReply;
-  if (!('refusal' in reply)) return { ok: true, body: { ...reply, device: place, type: 'nfs4' } };
+  const reply = answer.body;
+  if (!('refusal' in reply)) return { ok: true, body: { ...reply, device: source, type: 'nfs4' } };
   const isDenied = reply.refusal === 'access denied by server';
   const why = isDenied
-    ? `${reply.refusal} while mounting ${place}`
-    : `mounting ${place} failed, reason given by server: ${reply.refusal}`;
+    ? `${reply.refusal} while mounting ${source}`
+    : `mounting ${source} failed, reason given by server: ${reply.refusal}`;
   return { ok: false, error: `mount.nfs: ${why}` };
 }
 
@@ -40,7 +40,7 @@ function reasonOf(error: string, server: string): string {
 }
 
 /** The error of a failed `mount` command. @source k8s.io/mount-utils:mount_linux.go doMount */
-export function mountFailed(output: string, place: string, target: string, options: readonly string[] = []): string {
+export function mountFailed(output: string, source: string, target: string, options: readonly string[] = []): string {
   const given = options.length === 0 ? '' : `-o ${options.join()} `;
-  return `mount failed: exit status 32\nMounting command: mount\nMounting arguments: -t nfs ${given}${place} ${target}\nOutput: ${output}\n`;
+  return `mount failed: exit status 32\nMounting command: mount\nMounting arguments: -t nfs ${given}${source} ${target}\nOutput: ${output}\n`;
 }

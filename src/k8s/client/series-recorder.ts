@@ -3,13 +3,14 @@
  * client-go/tools/events.
  */
 
+import { hasTag } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { formatMicroTime } from '../../lib/time/time.ts';
 import { MINUTE } from '../../lib/units.ts';
 import type { KubeEvent, ObjectReference } from '../api/types.ts';
 import { type ApiClient, apiRequest, readReply } from './api-client.ts';
-import { newEventPlace } from './event-recorder.ts';
+import { newEventName } from './event-recorder.ts';
 
 export interface SeriesRecorder {
   readonly controller: string;
@@ -26,6 +27,9 @@ export interface SeriesEvent {
   readonly action: string;
   readonly note: string;
 }
+
+/** Carries the key in `seen`. Saved sessions contain the field's name. */
+type SeriesTag = { readonly happening: string };
 
 const CACHE = 4_096;
 /** A series ends after this time without an Event. While it lasts, its count is written at this interval. */
@@ -46,6 +50,7 @@ export function recordSeriesEvent(
   io.note(note);
   const key = [about.kind, about.uid, about.resourceVersion, type, reason, action].join('|');
   const time = formatMicroTime(io.wallMs() * 1_000);
+  const tag: SeriesTag = { happening: key };
   const known = recorder.seen.get(key);
   if (known !== undefined && io.now - known.writtenAt < SERIES_US && known.count > 1) {
     known.count++;
@@ -57,10 +62,10 @@ export function recordSeriesEvent(
     known.writtenAt = io.now;
     const body = { series: { count: known.count, lastObservedTime: time } };
     const contentType = 'application/strategic-merge-patch+json';
-    apiRequest(client, io, { method: 'PATCH', path: known.path, body, contentType }, { happening: key });
+    apiRequest(client, io, { method: 'PATCH', path: known.path, body, contentType }, tag);
     return;
   }
-  const { namespace, name } = newEventPlace(recorder, io, about);
+  const { namespace, name } = newEventName(recorder, io, about);
   const path = `/api/v1/namespaces/${namespace}/events`;
   recorder.seen.delete(key);
   recorder.seen.set(key, { path: `${path}/${name}`, count: 1, writtenAt: io.now });
@@ -81,14 +86,12 @@ export function recordSeriesEvent(
     reportingComponent: recorder.controller,
     reportingInstance: recorder.instance,
   };
-  apiRequest(client, io, { method: 'POST', path, body: event }, { happening: key });
+  apiRequest(client, io, { method: 'POST', path, body: event }, tag);
 }
 
 /** Pass every event here; true when it was the response to a write of the recorder. */
 export function seriesRecorderEvent(recorder: SeriesRecorder, event: KernelEvent): boolean {
-  if (event.type !== 'REPLY') return false;
-  const tag = event['tag'] as { happening?: string } | undefined;
-  if (typeof tag?.happening !== 'string') return false;
-  if (!readReply(event).ok) recorder.seen.delete(tag.happening);
+  if (event.type !== 'REPLY' || !hasTag<SeriesTag>(event, 'happening')) return false;
+  if (!readReply(event).ok) recorder.seen.delete(event.tag.happening);
   return true;
 }

@@ -4,13 +4,14 @@
  * therefore read nothing but its arguments and the answers: everything else is a step.
  */
 
+import { hasTag, isOwnEvent, type ReplyEvent } from '../../kernel/events.ts';
 import type { Address, Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import type { HttpRequest } from '../api/http.ts';
 import type { CsiArguments, CsiMethod, CsiReply, CsiRequest, CsiResult } from '../api/protocols/csi.ts';
 import { csiErrorText } from '../api/protocols/csi.ts';
-import { type ApiClient, type ApiReply, apiRequest, readReply } from './api-client.ts';
+import { type ApiClient, type ApiReply, apiRequest, connectionFailure, readReply } from './api-client.ts';
 
 type Step =
   | { readonly api: HttpRequest }
@@ -26,34 +27,34 @@ export class StepsFailed extends Error {}
 
 export type Answered<T> = { readonly ok: true; readonly body: T } | { readonly ok: false; readonly error: string };
 
-export function* api(request: HttpRequest): Steps<ApiReply> {
-  return (yield { api: request }) as ApiReply;
+export function* api<Body = unknown>(request: HttpRequest): Steps<ApiReply<Body>> {
+  return (yield { api: request }) as ApiReply<Body>;
 }
 
 /** @returns the object in the response; any error ends the task */
 export function* apiObject<T>(request: HttpRequest): Steps<T> {
-  const reply = yield* api(request);
+  const reply = yield* api<T>(request);
   if (!reply.ok) throw new StepsFailed(reply.error);
-  return reply.body as T;
+  return reply.body;
 }
 
-export function* call(address: Address, body: unknown, timeoutMs = 10_000): Steps<Answered<unknown>> {
-  return (yield { address, body, timeoutMs }) as Answered<unknown>;
+export function* call<Body = unknown>(address: Address, body: unknown, timeoutMs = 10_000): Steps<Answered<Body>> {
+  return (yield { address, body, timeoutMs }) as Answered<Body>;
 }
 
 /** Calls a storage driver. */
 export function* csi<M extends CsiMethod>(
   socket: string,
   method: M,
-  given: CsiArguments<M>,
+  args: CsiArguments<M>,
 ): Steps<Answered<CsiResult<M>>> {
-  const request: CsiRequest<M> = { method, arguments: given };
-  const answer = yield* call(`unix://${socket}`, request, 120_000);
+  const request: CsiRequest<M> = { method, arguments: args };
+  const answer = yield* call<CsiReply<M>>(`unix://${socket}`, request, 120_000);
   if (!answer.ok) {
     const why = `connection error: desc = ${JSON.stringify(`transport: Error while dialing: ${answer.error}`)}`;
     return { ok: false, error: csiErrorText({ code: 'Unavailable', message: why }) };
   }
-  const reply = answer.body as CsiReply<M>;
+  const reply = answer.body;
   return 'error' in reply ? { ok: false, error: csiErrorText(reply.error) } : { ok: true, body: reply.result };
 }
 
@@ -83,6 +84,9 @@ interface TaskTag {
 }
 
 const SLEPT = 'TASK_SLEPT';
+
+/** A task's sleep is over, or its request could not be sent. */
+export type TaskEvent = { readonly type: typeof SLEPT; readonly tag: TaskTag; readonly error?: string };
 
 export type Outcome<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string };
 
@@ -119,25 +123,31 @@ export function runTask<T>(
 }
 
 function begin(step: Exclude<Step, { act: unknown }>, tag: TaskTag, io: Io, client: ApiClient | undefined): void {
-  if ('sleepMs' in step) io.setTimer(`task:${tag.task}`, step.sleepMs * MILLISECOND, { type: SLEPT, tag });
+  if ('sleepMs' in step)
+    io.setTimer(`task:${tag.task}`, step.sleepMs * MILLISECOND, { type: SLEPT, tag } satisfies TaskEvent);
   else if ('address' in step) io.request(step.address, step.body, { tag, timeoutMs: step.timeoutMs });
   else if (client !== undefined) apiRequest(client, io, step.api, tag);
-  else io.setTimer(`task:${tag.task}`, 0, { type: SLEPT, tag, error: 'kubernetes client is not set' });
+  else
+    io.setTimer(`task:${tag.task}`, 0, { type: SLEPT, tag, error: 'kubernetes client is not set' } satisfies TaskEvent);
 }
 
 /** Stores the answer that an event brings. @returns the name of the task that must run again; undefined for other events */
 export function taskAnswered(tasks: Tasks, event: KernelEvent): string | undefined {
-  if (event.type !== 'REPLY' && event.type !== SLEPT) return undefined;
-  const tag = event['tag'] as Partial<TaskTag> | undefined;
-  if (tag?.task === undefined) return undefined;
+  if (!isOwnEvent<TaskEvent>(event, SLEPT) && !isTaskReply(event)) return undefined;
+  const { tag } = event;
   const answers = tasks.get(tag.task);
   if (answers === undefined || answers.length !== tag.turn) return '';
-  answers.push(answerOf(event, tag.isApi));
+  answers.push(answerOf(event));
   return tag.task;
 }
 
-function answerOf(event: KernelEvent, isApi: boolean | undefined): unknown {
-  if (isApi !== true && event['ok'] === true) return { ok: true, body: event['body'] };
+function isTaskReply(event: KernelEvent): event is ReplyEvent<TaskTag> {
+  return event.type === 'REPLY' && hasTag<TaskTag>(event, 'task');
+}
+
+function answerOf(event: TaskEvent | ReplyEvent<TaskTag>): unknown {
+  if (event.type === SLEPT) return event.error === undefined ? undefined : connectionFailure(event.error);
+  if (!event.tag.isApi && event.ok) return { ok: true, body: event.body };
   const reply = readReply(event);
   // The API server answers requests for unknown resources in plain text.
   const isUnknown = !reply.ok && reply.status === 404 && typeof reply.body === 'string';

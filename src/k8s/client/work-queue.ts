@@ -20,6 +20,9 @@ const FIRST_BACKOFF_MS = 5;
 const MAX_BACKOFF_MS = 1_000_000;
 export const WORK_DUE = 'WORK_DUE';
 
+/** The delay of a key is over: the owner passes it to `add`. */
+export type WorkDueEvent = { readonly type: typeof WORK_DUE; readonly queue: string; readonly key: string };
+
 export function createWorkQueue(name: string): WorkQueue {
   return { name, ready: [], dirty: new Set(), processing: new Set(), failures: new Map(), adds: 0, retries: 0 };
 }
@@ -49,7 +52,7 @@ export function done(queue: WorkQueue, key: string): void {
 /** Adds a key after a delay: the owner's timer sends `WORK_DUE {queue, key}`. Replaces an earlier delay of the same key. */
 export function addAfter(queue: WorkQueue, io: Io, key: string, delayUs: number): void {
   if (delayUs <= 0) add(queue, key);
-  else io.setTimer(`${queue.name}:${key}`, delayUs, { type: WORK_DUE, queue: queue.name, key });
+  else io.setTimer(`${queue.name}:${key}`, delayUs, { type: WORK_DUE, queue: queue.name, key } satisfies WorkDueEvent);
 }
 
 export function addRateLimited(queue: WorkQueue, io: Io, key: string): void {

@@ -8,7 +8,7 @@ import { formatTime } from '../../../lib/time/time.ts';
 import { deepEqual } from '../../api/equal.ts';
 import type { ServiceCIDR } from '../../api/kinds/network/servicecidrs.ts';
 import type { KubeEvent } from '../../api/types.ts';
-import { newEventPlace, referenceTo } from '../../client/event-recorder.ts';
+import { newEventName, referenceTo } from '../../client/event-recorder.ts';
 import { klog } from '../../client/klog.ts';
 import type { Server } from '../memory.ts';
 import { requestSelf, SELF } from '../serving.ts';
@@ -44,7 +44,7 @@ function reportOtherRange(server: Server, range: ServiceCIDR): undefined {
   const values = `serviceCIDR="${NAME}" controllerCIDRs=${JSON.stringify(flag)} serviceCIDRs=${JSON.stringify(stored)}`;
   klog(io, 'I', 'default_servicecidr_controller.go:205', `"Inconsistent ServiceCIDR status" ${values}`);
   const involvedObject = referenceTo(range);
-  const metadata = newEventPlace({ nextId: 0 }, io, involvedObject);
+  const metadata = newEventName({ nextId: 0 }, io, involvedObject);
   const now = formatTime(io.wallMs());
   const body: KubeEvent = {
     apiVersion: 'v1',
