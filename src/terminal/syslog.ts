@@ -1,8 +1,8 @@
 /** `/var/log/syslog`: rsyslog writes the messages of all services and of the kernel into it. */
 
 import type { World } from '../cluster/world.ts';
+import { formatDate } from '../lib/time/strftime.ts';
 import { journal } from '../linux/systemd/systemd-units.ts';
-import { formatDate } from '../sh/tools/time/dates.ts';
 
 export const SYSLOG = '/var/log/syslog';
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { flagTable } from '../../src/k8s/apiserver/start/flag-table.ts';
-import type { FlagTable } from '../../src/k8s/client/flags.ts';
 import { controllerManagerFlags } from '../../src/k8s/controllers/flags.ts';
 import { parseEtcdFlags } from '../../src/k8s/etcd/start/flags.ts';
 import { kubeletFlags } from '../../src/k8s/kubelet/config/flags.ts';
 import { proxyFlags } from '../../src/k8s/proxy/flags.ts';
 import { schedulerFlags } from '../../src/k8s/scheduler/flags.ts';
+import type { FlagTable } from '../../src/lib/flags/flag-table.ts';
 import { type ProgramName, RETIRED_FLAGS } from '../../src/why/retired/flags.ts';
 import type { Fate } from '../../src/why/retired/row.ts';
 import { allRetired, retiredCalled, retiredFlags, retiredIn, storyOf } from '../../src/why/then-and-now.ts';

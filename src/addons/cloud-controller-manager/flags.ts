@@ -1,5 +1,5 @@
 /** The flags of a cloud controller manager. @source k8s.io/cloud-provider/options */
-import { flagTable } from '../../k8s/client/flags.ts';
+import { flagTable } from '../../lib/flags/flag-table.ts';
 
 export const managerFlags = flagTable({
   string:

@@ -13,7 +13,6 @@ import {
   inClusterConfig,
 } from '../../k8s/client/api-client.ts';
 import { createEventRecorder, eventRecorderEvent } from '../../k8s/client/event-recorder.ts';
-import { flagBool, flagInt, flagMs, flagText, type ParsedFlags, parseFlags } from '../../k8s/client/flags.ts';
 import { type Delta, defineInformers } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { createElection, type Election, electionEvent, startElection } from '../../k8s/client/leader-election.ts';
@@ -23,6 +22,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { flagBool, flagInt, flagMs, flagText, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
 import { managerFlags } from './flags.ts';
 import { lifecycleWork, nodesInNeed, nodeWork } from './nodes.ts';
 import { ALL_ROUTES, routeWork } from './routes.ts';

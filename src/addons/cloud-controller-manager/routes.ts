@@ -6,9 +6,9 @@
 import { networkCondition } from '../../k8s/api/pods/network-condition.ts';
 import type { CloudRoute } from '../../k8s/api/protocols/cloud.ts';
 import type { Node } from '../../k8s/api/types.ts';
-import { flagText } from '../../k8s/client/flags.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { contains, parseCidr, parseIp } from '../../lib/address.ts';
+import { flagText } from '../../lib/flags/flag-table.ts';
 import { type Manager, type Next, tell, type Work } from './work.ts';
 
 export const ALL_ROUTES = 'routes';

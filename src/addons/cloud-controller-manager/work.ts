@@ -7,11 +7,11 @@ import type { KubeObject, Node, Service } from '../../k8s/api/types.ts';
 import { type ApiClient, apiRequest, readReply } from '../../k8s/client/api-client.ts';
 import { type CloudRequest, cloudRequest, readCloudReply } from '../../k8s/client/cloud-client.ts';
 import { type EventRecorder, recordEvent, referenceTo } from '../../k8s/client/event-recorder.ts';
-import type { ParsedFlags } from '../../k8s/client/flags.ts';
 import type { InformerSet } from '../../k8s/client/informer.ts';
 import { addAfter, done, forget, take, type WorkQueue } from '../../k8s/client/work-queue.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
+import type { ParsedFlags } from '../../lib/flags/flag-table.ts';
 import { SECOND } from '../../lib/units.ts';
 
 export interface Manager {

@@ -15,7 +15,6 @@ import {
 } from '../../k8s/client/api-client.ts';
 import { readCloudReply } from '../../k8s/client/cloud-client.ts';
 import { createEventRecorder, eventRecorderEvent } from '../../k8s/client/event-recorder.ts';
-import { flagBool, flagInt, flagList, flagMs, flagText, type ParsedFlags, parseFlags } from '../../k8s/client/flags.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { createElection, electionEvent, startElection } from '../../k8s/client/leader-election.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
@@ -23,6 +22,15 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import {
+  flagBool,
+  flagInt,
+  flagList,
+  flagMs,
+  flagText,
+  type ParsedFlags,
+  parseFlags,
+} from '../../lib/flags/flag-table.ts';
 import { grown, runOnce, writeStatus } from './loop.ts';
 import { type Asked, askCloud, type ClusterAutoscaler, informers, log, type Running } from './memory.ts';
 import { autoscalerFlags, type Limits, readLimits } from './options.ts';

@@ -5,8 +5,8 @@
  */
 
 import type { DaemonSet, KubeObject, Node, Pod, PodDisruptionBudget } from '../../k8s/api/types.ts';
-import { flagBool, flagInt, flagMs } from '../../k8s/client/flags.ts';
 import { keyOf } from '../../k8s/client/informer.ts';
+import { flagBool, flagInt, flagMs } from '../../lib/flags/flag-table.ts';
 import { formatGoDuration, parseTime } from '../../lib/time/time.ts';
 import { askApi, askCloud, log, type Running, tell } from './memory.ts';
 import { markCandidates, startRemoval } from './removal.ts';

@@ -6,11 +6,11 @@ import type { ConfigMap, KubeObject } from '../../k8s/api/types.ts';
 import { type ApiClient, apiRequest } from '../../k8s/client/api-client.ts';
 import { type CloudRequest, cloudRequest } from '../../k8s/client/cloud-client.ts';
 import { type EventRecorder, recordEvent, referenceTo } from '../../k8s/client/event-recorder.ts';
-import { flagInt, type ParsedFlags } from '../../k8s/client/flags.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import type { Election } from '../../k8s/client/leader-election.ts';
 import type { Io } from '../../kernel/io.ts';
+import { flagInt, type ParsedFlags } from '../../lib/flags/flag-table.ts';
 import type { Limits } from './options.ts';
 import type { Backoff, Transitions } from './status.ts';
 

@@ -1,5 +1,5 @@
 /** The command line of cluster-autoscaler. @source autoscaler:cluster-autoscaler/config/flags/flags.go, config/dynamic/node_group_spec.go */
-import { flagTable } from '../../k8s/client/flags.ts';
+import { flagTable } from '../../lib/flags/flag-table.ts';
 
 export const autoscalerFlags = flagTable({
   string:

@@ -3,7 +3,7 @@
  * @source autoscaler:cluster-autoscaler/core/scaledown/actuation/{actuator,drain,delete_in_batch}.go, utils/taints/taints.go
  */
 import type { Node, Pod, Taint } from '../../k8s/api/types.ts';
-import { flagBool, flagMs } from '../../k8s/client/flags.ts';
+import { flagBool, flagMs } from '../../lib/flags/flag-table.ts';
 import { SECOND } from '../../lib/units.ts';
 import { type Asked, askApi, askCloud, log, type Running, tell } from './memory.ts';
 import type { Unneeded } from './scale-down.ts';

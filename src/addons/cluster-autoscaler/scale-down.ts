@@ -4,10 +4,10 @@
  */
 import { matchesSelector, selectorOf } from '../../k8s/api/selector.ts';
 import type { Node, Pod, PodDisruptionBudget } from '../../k8s/api/types.ts';
-import { flagBool, type ParsedFlags } from '../../k8s/client/flags.ts';
 import type { ClusterCache } from '../../k8s/scheduler/cache/cluster-cache.ts';
 import { removePod } from '../../k8s/scheduler/cache/cluster-cache.ts';
 import type { NodeInfo } from '../../k8s/scheduler/cache/node-info.ts';
+import { flagBool, type ParsedFlags } from '../../lib/flags/flag-table.ts';
 import type { Say } from './scale-up.ts';
 import { place } from './simulation.ts';
 

@@ -1,12 +1,12 @@
 /** A storage driver whose command line has only an endpoint and a node, as most do. */
 import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
-import { type FlagTable, flagText, type ParsedFlags } from '../../k8s/client/flags.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type FlagTable, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
 import { type DriverMemory, driverEvent, type Handlers, newDriver } from './driver.ts';
 import { readGoFlags } from './go-flags.ts';
 

@@ -1,5 +1,5 @@
 /** Command lines of programs that use Go's package `flag`: one dash is as good as two, and errors have their own words. @source go:flag/flag.go */
-import { type FlagResult, type FlagTable, parseFlags } from '../../k8s/client/flags.ts';
+import { type FlagResult, type FlagTable, parseFlags } from '../../lib/flags/flag-table.ts';
 
 export function readGoFlags(table: FlagTable, args: readonly string[]): FlagResult {
   const read = parseFlags(

@@ -1,11 +1,12 @@
 /** livenessprobe: answers the kubelet's HTTP probes with the state of a storage driver. @source kubernetes-csi/livenessprobe:cmd/livenessprobe/main.go */
-import { type FlagTable, flagInt, flagText, type ParsedFlags } from '../../k8s/client/flags.ts';
+
 import { klog } from '../../k8s/client/klog.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type FlagTable, flagInt, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
 import { readGoFlags } from './go-flags.ts';
 
 interface LivenessProbe {

@@ -3,7 +3,6 @@
  * @source kubernetes-csi/node-driver-registrar:cmd/csi-node-driver-registrar
  */
 import type { CsiMethod, CsiReply, CsiRequest, PluginInfo } from '../../k8s/api/protocols/csi.ts';
-import { type FlagTable, flagText, type ParsedFlags } from '../../k8s/client/flags.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { csi, runTask, type Steps, sleep, type Tasks, taskAnswered } from '../../k8s/client/steps.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
@@ -11,6 +10,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type FlagTable, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
 import { readGoFlags } from './go-flags.ts';
 
 interface Registrar {

@@ -19,7 +19,6 @@ import {
   recordEvent,
   referenceTo,
 } from '../../k8s/client/event-recorder.ts';
-import { type FlagTable, flagBool, flagMs, flagText, type ParsedFlags } from '../../k8s/client/flags.ts';
 import type { Delta, InformerSet, Informers } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import {
@@ -45,6 +44,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type FlagTable, flagBool, flagMs, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { readGoFlags } from './go-flags.ts';
 

@@ -1,5 +1,5 @@
 /** The command line of ExternalDNS v0.20. @source external-dns:pkg/apis/externaldns/types.go */
-import { flagBool, flagList, flagMs, flagTable, flagText, parseFlags } from '../../k8s/client/flags.ts';
+import { flagBool, flagList, flagMs, flagTable, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
 
 const SOURCES = ['service', 'ingress'] as const;
 export type Source = (typeof SOURCES)[number];

@@ -1,5 +1,5 @@
 /** Flags of flanneld. Those for etcd and IPv6 are accepted but ignored. @source main.go of flannel-io/flannel */
-import { type FlagTable, flagBool, flagInt, flagList, flagText, parseFlags } from '../../k8s/client/flags.ts';
+import { type FlagTable, flagBool, flagInt, flagList, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
 
 export interface Options {
   /** Names or addresses of interfaces to use; the first that exists is taken. */

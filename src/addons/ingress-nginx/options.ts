@@ -1,5 +1,12 @@
 /** Flags of ingress-nginx's controller. */
-import { type FlagTable, flagBool, flagInt, flagText, type ParsedFlags, parseFlags } from '../../k8s/client/flags.ts';
+import {
+  type FlagTable,
+  flagBool,
+  flagInt,
+  flagText,
+  type ParsedFlags,
+  parseFlags,
+} from '../../lib/flags/flag-table.ts';
 
 export interface Options {
   readonly controllerClass: string;

@@ -4,7 +4,6 @@
  */
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
-import { type FlagTable, flagList, flagTable, flagText, parseFlags } from '../../k8s/client/flags.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { askAccess, reviewEvent } from '../../k8s/client/metrics-access.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
@@ -12,6 +11,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type FlagTable, flagList, flagTable, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
 import { selfSigned } from '../shared/self-signed.ts';
 
 interface RbacProxy {

@@ -1,5 +1,5 @@
 /** Flags of kube-router. Those for BGP, tunnels and load balancing are accepted but ignored, because published manifests set them. */
-import { type FlagTable, flagBool, flagMs, flagText, parseFlags } from '../../k8s/client/flags.ts';
+import { type FlagTable, flagBool, flagMs, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
 
 export interface Options {
   readonly runsFirewall: boolean;

@@ -2,7 +2,6 @@
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { metricsText } from '../../k8s/api/protocols/prometheus.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
-import { type FlagTable, flagInt, flagList, parseFlags } from '../../k8s/client/flags.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
@@ -10,6 +9,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type FlagTable, flagInt, flagList, parseFlags } from '../../lib/flags/flag-table.ts';
 import { STORES } from './object-metrics.ts';
 
 interface KubeStateMetrics {

@@ -1,5 +1,5 @@
 /** The command line of local-path-provisioner. @source local-path-provisioner:main.go */
-import { type FlagTable, flagBool, flagInt, flagText, parseFlags } from '../../k8s/client/flags.ts';
+import { type FlagTable, flagBool, flagInt, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
 import type { HelperSettings } from './helper-pod.ts';
 import type { Limits } from './jobs.ts';
 

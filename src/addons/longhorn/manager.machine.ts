@@ -7,7 +7,6 @@ import { load } from 'js-yaml';
 import { uuidOf } from '../../k8s/api/hash.ts';
 import type { ConfigMap, KubeObject } from '../../k8s/api/types.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
-import { type FlagTable, flagText, type ParsedFlags, parseFlags } from '../../k8s/client/flags.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
 import { logrus } from '../../k8s/client/logrus.ts';
 import {
@@ -25,6 +24,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type FlagTable, flagText, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
 import { type DriverMemory, driverEvent, newDriver } from '../csi/driver.ts';
 import { selfSigned } from '../shared/self-signed.ts';
 import { longhornDriver } from './csi-driver.ts';

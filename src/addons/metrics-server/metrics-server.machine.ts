@@ -13,7 +13,6 @@ import {
   inClusterConfig,
   readReply,
 } from '../../k8s/client/api-client.ts';
-import { type FlagTable, flagBool, flagInt, flagList, flagMs, parseFlags } from '../../k8s/client/flags.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
@@ -21,6 +20,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type FlagTable, flagBool, flagInt, flagList, flagMs, parseFlags } from '../../lib/flags/flag-table.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import {
   accessReview,

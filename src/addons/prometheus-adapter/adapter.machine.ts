@@ -6,7 +6,6 @@ import { forbidden } from '../../k8s/api/status.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { componentMetrics } from '../../k8s/client/component-metrics.ts';
-import { type FlagTable, flagInt, flagTable, flagText, parseFlags } from '../../k8s/client/flags.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import {
@@ -23,6 +22,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type FlagTable, flagInt, flagTable, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
 import { answerMetrics, json } from '../metrics-server/answer.ts';
 import type { Points } from '../metrics-server/points.ts';
 import { accessReview, type Caller, callerOf, type FrontProxy, frontProxyOf, isAlwaysAllowed } from '../shared/delegated-access.ts'; // biome-ignore format: one import

@@ -1,5 +1,5 @@
 /** Command line of the operator. @source cmd/operator/main.go of prometheus-operator/prometheus-operator */
-import { type FlagTable, flagBool, flagMs, flagTable, flagText } from '../../k8s/client/flags.ts';
+import { type FlagTable, flagBool, flagMs, flagTable, flagText } from '../../lib/flags/flag-table.ts';
 import { readGoFlags } from '../csi/go-flags.ts';
 import type { KubeletOptions } from './kubelets.ts';
 import type { Settings } from './plan.ts';

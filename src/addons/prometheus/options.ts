@@ -1,5 +1,5 @@
 /** Command line of Prometheus. @source cmd/prometheus/main.go of prometheus/prometheus */
-import { type FlagTable, flagBool, flagText, parseFlags } from '../../k8s/client/flags.ts';
+import { type FlagTable, flagBool, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
 
 export interface Options {
   readonly configFile: string;

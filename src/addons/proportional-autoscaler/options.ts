@@ -1,5 +1,5 @@
 /** The command line of cluster-proportional-autoscaler. @source cluster-proportional-autoscaler:cmd/cluster-proportional-autoscaler/options */
-import { type FlagTable, flagInt, flagText, parseFlags } from '../../k8s/client/flags.ts';
+import { type FlagTable, flagInt, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
 
 export interface Options {
   readonly namespace: string;

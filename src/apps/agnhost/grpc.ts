@@ -3,7 +3,7 @@
  * @source test/images/agnhost/grpc-health-checking/grpc-health-checking.go
  */
 import { GRPC_HEALTH_PATH, healthResponse } from '../../k8s/api/protocols/grpc-health.ts';
-import { type FlagTable, flagInt, flagText } from '../../k8s/client/flags.ts';
+import { type FlagTable, flagInt, flagText } from '../../lib/flags/flag-table.ts';
 import { formatGoDuration } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
 import { cobraFlags } from '../shared/cobra.ts';

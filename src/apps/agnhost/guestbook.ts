@@ -2,8 +2,9 @@
  * `agnhost guestbook`: a front end that forwards writes to a primary and reads to replicas.
  * @source test/images/agnhost/guestbook/guestbook.go
  */
-import { type FlagTable, flagText } from '../../k8s/client/flags.ts';
+
 import type { CallId } from '../../kernel/io.ts';
+import { type FlagTable, flagText } from '../../lib/flags/flag-table.ts';
 import { SECOND } from '../../lib/units.ts';
 import { cobraFlags } from '../shared/cobra.ts';
 import { getResult, httpGet, lookupProblem } from '../shared/go-client.ts';

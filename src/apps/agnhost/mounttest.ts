@@ -1,5 +1,5 @@
 /** `agnhost mounttest`: writes files to volumes, and prints modes, owners and contents. @source test/images/agnhost/mounttest/mt.go */
-import { type FlagTable, flagBool, flagInt, flagText, type ParsedFlags } from '../../k8s/client/flags.ts';
+import { type FlagTable, flagBool, flagInt, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
 import { SECOND } from '../../lib/units.ts';
 import { cobraFlags } from '../shared/cobra.ts';
 import { containerFiles } from '../shared/container-files.ts';

@@ -5,14 +5,14 @@
 
 import { checkKeyPair } from '../../k8s/api/certificates/certificate.ts';
 import type { AppRequest } from '../../k8s/api/http.ts';
-import { type FlagTable, flagInt, flagText, type ParsedFlags } from '../../k8s/client/flags.ts';
 import type { CallId, ServerTls } from '../../kernel/io.ts';
 import { drainPipe } from '../../kernel/pipe.ts';
+import { type FlagTable, flagInt, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
 import { isRawText } from '../../lib/raw-text.ts';
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { formatGoDuration, parseGoDuration } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
 import { cobraFlags } from '../shared/cobra.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { datagramResult, getResult, httpGet, lookupProblem, sendDatagram } from '../shared/go-client.ts';

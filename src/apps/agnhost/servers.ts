@@ -1,8 +1,8 @@
 /** Small servers among agnhost's subcommands. @source test/images/agnhost, a folder each */
 
-import { type FlagTable, flagBool, flagInt, flagText } from '../../k8s/client/flags.ts';
 import type { CallId } from '../../kernel/io.ts';
 import { isIpv4 } from '../../kernel/network/resolver.ts';
+import { type FlagTable, flagBool, flagInt, flagText } from '../../lib/flags/flag-table.ts';
 import { isRawText } from '../../lib/raw-text.ts';
 import { formatGoDuration } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';

@@ -1,9 +1,9 @@
 /** Subcommands of agnhost that do not listen on a port. @source test/images/agnhost, a folder each */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { apiRequest, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
-import { type FlagTable, flagInt, flagMs, flagText } from '../../k8s/client/flags.ts';
 import { klogLine } from '../../k8s/client/klog.ts';
 import { bytesToBase64Url, utf8Bytes } from '../../lib/base64.ts';
+import { type FlagTable, flagInt, flagMs, flagText } from '../../lib/flags/flag-table.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import { cobraFlags, splitArguments } from '../shared/cobra.ts';
 import { containerFiles } from '../shared/container-files.ts';

@@ -5,8 +5,8 @@
 
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import type { KubeObject, Pod } from '../../k8s/api/types.ts';
-import { type FlagTable, flagInt } from '../../k8s/client/flags.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
+import { type FlagTable, flagInt } from '../../lib/flags/flag-table.ts';
 import { SECOND } from '../../lib/units.ts';
 import { cobraFlags } from '../shared/cobra.ts';
 import { end, httpRequestOf, type Run, replyAfter, type Server } from '../shared/server.ts';

@@ -3,7 +3,7 @@
  * @source bitnami/containers: rootfs/opt/bitnami/scripts
  */
 
-import { formatDate } from '../../sh/tools/time/dates.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { variableOf } from '../shared/databases/entrypoint.ts';
 import { print, type Run } from '../shared/server.ts';

@@ -1,7 +1,7 @@
 /** A Cassandra node that finds the others of its ring by gossip, and `nodetool`. CQL is not simulated. */
 import { isRawText } from '../../lib/raw-text.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { SECOND } from '../../lib/units.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { makeDirectory, writeData } from '../shared/databases/data-files.ts';
 import { isWritable } from '../shared/databases/entrypoint.ts';

@@ -1,8 +1,8 @@
 /** Servers that respond with the request they received. */
 import type { AppRequest } from '../../k8s/api/http.ts';
 import { readQuery } from '../../k8s/api/http.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { MILLISECOND } from '../../lib/units.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import {
   type Answer,

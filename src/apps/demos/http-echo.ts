@@ -1,8 +1,8 @@
 /** `hashicorp/http-echo`: responds to every request with the same text. @source github.com/hashicorp/http-echo */
 
-import { type FlagTable, flagBool, flagInt, flagText } from '../../k8s/client/flags.ts';
+import { type FlagTable, flagBool, flagInt, flagText } from '../../lib/flags/flag-table.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { formatGoDuration } from '../../lib/time/time.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
 import {
   type Answer,
   goFatal,

@@ -5,8 +5,8 @@
 
 import { readQuery } from '../../k8s/api/http.ts';
 import { decodeBase64 } from '../../lib/base64.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { SECOND } from '../../lib/units.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
 import {
   type Answer,
   headerOf,

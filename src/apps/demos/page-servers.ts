@@ -4,9 +4,9 @@
  */
 
 import type { AppRequest } from '../../k8s/api/http.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { isFirstProcess } from '../../linux/container/container-process.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
 import { type Answer, httpError, responseOf, routeFor, visitOf } from '../shared/go-http.ts';
 import { end, endNotSimulated, httpRequestOf, isProbe, print, type Run, type Server } from '../shared/server.ts';
 

@@ -3,8 +3,8 @@
  * @source https://github.com/dockersamples/example-voting-app
  */
 import type { RawText } from '../../lib/raw-text.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { SECOND } from '../../lib/units.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
 import type { RedisReply } from '../redis/commands.ts';
 import { problemWith } from '../shared/backend-requests.ts';
 import type { DatabaseRequest } from '../shared/databases/protocol.ts';

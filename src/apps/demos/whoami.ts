@@ -1,9 +1,9 @@
 /** `traefik/whoami`: responds with its host name, the client's address and the request. @source github.com/traefik/whoami */
 
-import { type FlagTable, flagBool, flagText } from '../../k8s/client/flags.ts';
 import type { ServerTls } from '../../kernel/io.ts';
+import { type FlagTable, flagBool, flagText } from '../../lib/flags/flag-table.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { parseGoDuration } from '../../lib/time/time.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import {
   type Answer,

@@ -1,6 +1,6 @@
 /** BSON types that JavaScript lacks, and the sort order of all types. */
 
-import { formatDate } from '../../sh/tools/time/dates.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { inspect } from '../shared/javascript/inspect.ts';
 import { type Fields, isFields, type Value } from '../shared/javascript/values.ts';
 

@@ -1,4 +1,6 @@
 /** `mongosh`, and its predecessor `mongo` in images up to version 5. @source mongodb-js/mongosh packages/cli-repl/src/cli-repl.ts */
+
+import { formatDate } from '../../lib/time/strftime.ts';
 import type { ContainerRun, ContainerTool } from '../../linux/container/container-run.ts';
 import { environmentOf } from '../../sh/expansion/variables.ts';
 import { readText } from '../../sh/files.ts';
@@ -6,7 +8,6 @@ import { hasTerminal, read, write } from '../../sh/streams.ts';
 import type { Wait } from '../../sh/task.ts';
 import { INPUT } from '../../sh/tool.ts';
 import { fail, notSimulated } from '../../sh/tools/options.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
 import {
   allOf,
   type ClientOptions,

@@ -1,6 +1,7 @@
 /** `mysqld` and `mariadbd` in a container, started by the image's entrypoint. */
+
+import { formatDate } from '../../lib/time/strftime.ts';
 import { SECOND } from '../../lib/units.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
 import {
   allowsEmptyPassword, beginSetup, bitnamiLog, emptyPassword, endSetup, isBitnami, reportProblems, say,
 } from '../bitnami/bitnami.ts'; // biome-ignore format: a list of names reads best as running text

@@ -2,9 +2,9 @@
 
 import type { AppResponse } from '../../k8s/api/http.ts';
 import { healthProblem, healthRequest } from '../../k8s/api/protocols/grpc-health.ts';
-import { type FlagTable, flagInt, flagMs, flagText } from '../../k8s/client/flags.ts';
+import { type FlagTable, flagInt, flagMs, flagText } from '../../lib/flags/flag-table.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { MILLISECOND } from '../../lib/units.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
 import { cobraFlags, splitArguments } from '../shared/cobra.ts';
 import { end, endNotSimulated, print, type Reply, type Run, type Server } from '../shared/server.ts';
 import { podinfoVersion } from './podinfo.ts';

@@ -2,11 +2,11 @@
 import { load } from 'js-yaml';
 import { GRPC_HEALTH_PATH, healthResponse } from '../../k8s/api/protocols/grpc-health.ts';
 import { metricsText } from '../../k8s/api/protocols/prometheus.ts';
-import { type FlagTable, parseFlags } from '../../k8s/client/flags.ts';
 import type { CallId } from '../../kernel/io.ts';
+import { type FlagTable, parseFlags } from '../../lib/flags/flag-table.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { SECOND } from '../../lib/units.ts';
 import { takeMemory } from '../../linux/container/container-process.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { type Answer, headerOf, headersOf, httpError, responseOf, type Visit, visitOf } from '../shared/go-http.ts';
 import { type Asked, end, httpRequestOf, type Reply, type Run, replyAfter, type Server } from '../shared/server.ts';

@@ -1,7 +1,8 @@
 /** `postgres` in a container, started by the image's entrypoint. */
+
+import { formatDate } from '../../lib/time/strftime.ts';
 import { SECOND } from '../../lib/units.ts';
 import { containerConfigOf } from '../../linux/container/container-process.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
 import { beginSetup, bitnamiLog, endSetup, isBitnami, reportProblems, say } from '../bitnami/bitnami.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { dictionaryPath, loadStore, makeDirectory, saveStore, writeData } from '../shared/databases/data-files.ts';

@@ -4,6 +4,7 @@ import type { CallId, Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { SECOND } from '../../lib/units.ts';
 import {
   type ContainerProcessConfig,
@@ -11,7 +12,6 @@ import {
   isFirstProcess,
   runOutOfMemory,
 } from '../../linux/container/container-process.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { end, print } from '../shared/script-output.ts';
 import { parsePython } from './parse.ts';

@@ -5,10 +5,10 @@ import { writePipe } from '../../kernel/pipe.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { isRawText, type RawText } from '../../lib/raw-text.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
 import { uidOf } from '../../linux/container/server-user.ts';
 import { terminalOf } from '../../linux/container/terminal.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
 import { bitnamiRedis } from '../bitnami/redis.ts';
 import { makeDirectory, writeData } from '../shared/databases/data-files.ts';
 import {

@@ -1,5 +1,5 @@
 /** Parses arguments like programs built with cobra. */
-import { type FlagTable, type ParsedFlags, parseFlags } from '../../k8s/client/flags.ts';
+import { type FlagTable, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
 import { end, type Run } from './server.ts';
 
 /** @returns undefined after printing an error and exiting */

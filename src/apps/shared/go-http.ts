@@ -1,10 +1,10 @@
 /** Behaviour of Go's packages net/http, log and flag, which many small servers share. */
 
 import { type AppRequest, type AppResponse, readQuery } from '../../k8s/api/http.ts';
-import { type FlagResult, type FlagTable, parseFlags } from '../../k8s/client/flags.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
+import { type FlagResult, type FlagTable, parseFlags } from '../../lib/flags/flag-table.ts';
 import { statusText } from '../../lib/http-status.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { type Asked, end, httpRequestOf, isProbe, print, type Run, replyAfter, type Server } from './server.ts';
 
 /** A request, with the parts that handlers need. */

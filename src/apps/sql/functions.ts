@@ -3,7 +3,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { utf8Bytes } from '../../lib/base64.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { readTimestamp } from '../../sh/tools/time/parse-date.ts';
 import { calculate, rescale } from './decimal.ts';
 import { notSimulated } from './errors.ts';

@@ -1,7 +1,7 @@
 /** Allocates CPU and memory step by step: `vish/stress`, used in Kubernetes' documentation, and `agnhost stress`. @source github.com/vishh/stress */
 import { canonicalQuantity, parseQuantity, quantityValue } from '../../k8s/api/quantity.ts';
-import { type FlagTable, flagInt, flagMs, flagText } from '../../k8s/client/flags.ts';
 import { klogLine } from '../../k8s/client/klog.ts';
+import { type FlagTable, flagInt, flagMs, flagText } from '../../lib/flags/flag-table.ts';
 import { formatGoDuration } from '../../lib/time/time.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { takeMemory } from '../../linux/container/container-process.ts';

@@ -1,6 +1,6 @@
 /** A ZooKeeper server, started by `zkServer.sh`. */
 import { isRawText } from '../../lib/raw-text.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { makeDirectory } from '../shared/databases/data-files.ts';
 import { isWritable } from '../shared/databases/entrypoint.ts';

@@ -1,10 +1,10 @@
 /** `zkCli.sh`. @source https://zookeeper.apache.org/doc/current/zookeeperCLI.html */
 
+import { formatDate } from '../../lib/time/strftime.ts';
 import type { ContainerRun, ContainerTool } from '../../linux/container/container-run.ts';
 import { hasTerminal, read, write } from '../../sh/streams.ts';
 import type { Wait } from '../../sh/task.ts';
 import { INPUT } from '../../sh/tool.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
 import { type Question, startQuestion } from '../shared/databases/question.ts';
 import { newPrompt, type Prompt, typedLine } from '../shared/databases/typed-lines.ts';
 import type { ZooReply, ZooRequest } from './server.ts';

@@ -8,12 +8,20 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import {
+  flagBool,
+  flagInt,
+  flagList,
+  flagMs,
+  flagText,
+  type ParsedFlags,
+  parseFlags,
+} from '../../lib/flags/flag-table.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { uuidOf } from '../api/hash.ts';
 import type { AppRequest } from '../api/http.ts';
 import { type ApiClient, apiClientEvent, createApiClient, loadKubeconfig } from '../client/api-client.ts';
 import { createEventRecorder, type EventRecorder, eventRecorderEvent } from '../client/event-recorder.ts';
-import { flagBool, flagInt, flagList, flagMs, flagText, type ParsedFlags, parseFlags } from '../client/flags.ts';
 import type { Delta, InformerSet } from '../client/informer.ts';
 import { klog } from '../client/klog.ts';
 import { createElection, type Election, electionEvent, startElection } from '../client/leader-election.ts';

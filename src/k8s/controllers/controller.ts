@@ -3,10 +3,11 @@
  * writes.
  * One machine (`controller-manager.machine.ts`) runs all controllers: leader election, caches, work queues, back-off, read-your-writes.
  */
+
+import type { ParsedFlags } from '../../lib/flags/flag-table.ts';
 import type { HttpRequest } from '../api/http.ts';
 import type { KubeObject, ObjectReference } from '../api/types.ts';
 import type { ApiReply } from '../client/api-client.ts';
-import type { ParsedFlags } from '../client/flags.ts';
 import type { Delta } from '../client/informer.ts';
 import type { CustomName, ResourceName } from './resources.ts';
 

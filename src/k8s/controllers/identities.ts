@@ -5,10 +5,10 @@
 
 import type { Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
+import { flagBool, flagInt } from '../../lib/flags/flag-table.ts';
 import { parseTime } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
 import { type ApiClient, apiClientEvent, apiRequest, createApiClient, readReply } from '../client/api-client.ts';
-import { flagBool, flagInt } from '../client/flags.ts';
 import type { Controller } from './controller.ts';
 import type { ControllerManager } from './controller-manager.machine.ts';
 import { controllers, isAwake } from './controllers.ts';

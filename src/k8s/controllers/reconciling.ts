@@ -5,12 +5,12 @@
 
 import type { Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
+import { flagInt, flagText } from '../../lib/flags/flag-table.ts';
 import { MILLISECOND, SECOND, type Us } from '../../lib/units.ts';
 import { isFailure } from '../api/status.ts';
 import type { KubeList, KubeObject } from '../api/types.ts';
 import { type ApiClient, type ApiReply, apiRequest, readReply } from '../client/api-client.ts';
 import { recordEvent } from '../client/event-recorder.ts';
-import { flagInt, flagText } from '../client/flags.ts';
 import { type Delta, indexed, keyOf } from '../client/informer.ts';
 import { klog } from '../client/klog.ts';
 import { add, addAfter, addRateLimited, done, forget, take } from '../client/work-queue.ts';

@@ -2,8 +2,9 @@
  * Parses flags like pflag and cobra: long and short, with `=` or a space, repeated, and none after `--`.
  * The flags come from each `Subcommand`; the error messages are those of pflag.
  */
-import { badGoDuration } from '../../lib/time/time.ts';
-import { durationMs } from '../client/flags.ts';
+import { invalidFlagValue, parseGoBool } from '../../lib/flags/go-values.ts';
+import { flagErrorText, scanFlags } from '../../lib/flags/scan.ts';
+import { durationMs } from '../../lib/time/time.ts';
 import { KubectlError } from './errors.ts';
 
 export interface FlagSpec {
@@ -14,6 +15,8 @@ export interface FlagSpec {
   readonly initial: string;
   readonly hidden: boolean;
 }
+
+const VALUE_TYPES = { switch: 'bool', text: 'string', list: 'strings', number: 'int', duration: 'duration' } as const;
 
 /** List flags whose values are not split at commas. */
 const unsplit = new Set([
@@ -111,7 +114,7 @@ export class Flags {
   }
 
   is(name: string): boolean {
-    return /^(1|t|T|true|TRUE|True)$/.test(this.text(name));
+    return parseGoBool(this.text(name)) === true;
   }
 
   number(name: string): number {
@@ -129,13 +132,9 @@ export class Flags {
     return durationMs(this.text(name)) ?? 0;
   }
 
-  set(spec: FlagSpec, value: string, asShort: boolean): void {
-    const problem = problemWith(spec, value);
-    if (problem !== undefined) {
-      const shown =
-        spec.short === '' || (!asShort && spec.short === '') ? `--${spec.name}` : `-${spec.short}, --${spec.name}`;
-      throw new KubectlError(`invalid argument ${JSON.stringify(value)} for "${shown}" flag: ${problem}`);
-    }
+  set(spec: FlagSpec, value: string): void {
+    const error = invalidFlagValue({ ...spec, type: VALUE_TYPES[spec.kind] }, value);
+    if (error !== undefined) throw new KubectlError(error);
     const note = deprecated[spec.name];
     if (note !== undefined) this.notes.push(`Flag --${spec.name} has been deprecated, ${note}`);
     this.written.push(`--${spec.name}=${value}`);
@@ -159,73 +158,24 @@ export function parseFlags(
   noOptionDefaults = kubectlNoOptionDefaults,
 ): Flags {
   const flags = new Flags(specs);
-  for (let i = 0; i < argv.length; i++) {
-    const word = argv[i] ?? '';
-    if (word === '--') {
-      flags.argsBeforeDash = flags.args.length;
-      flags.args.push(...argv.slice(i + 1));
-      break;
+  const find = (name: string, isShort: boolean) =>
+    isShort ? flags.findShort(name) : flags.find(name.replaceAll('_', '-'));
+  const tokens = scanFlags('pflag', argv, (name, isShort) => {
+    const spec = find(name, isShort);
+    if (spec === undefined) return undefined;
+    if (spec.kind === 'switch') return 'none';
+    return !isShort && noOptionDefaults[spec.name] !== undefined ? 'optional' : 'required';
+  });
+  for (const token of tokens) {
+    if (token.kind === 'error') throw new KubectlError(flagErrorText('pflag', token));
+    if (token.kind === 'terminator') flags.argsBeforeDash = flags.args.length;
+    else if (token.kind === 'operand') flags.args.push(token.value);
+    else {
+      const spec = find(token.name, token.isShort)!;
+      flags.set(spec, token.value ?? (spec.kind === 'switch' ? 'true' : (noOptionDefaults[spec.name] ?? '')));
     }
-    if (word.startsWith('--')) i += long(flags, word.slice(2), argv[i + 1], noOptionDefaults);
-    else if (word.startsWith('-') && word !== '-') i += shorts(flags, word.slice(1), argv[i + 1]);
-    else flags.args.push(word);
   }
   return flags;
-}
-
-function long(flags: Flags, word: string, next: string | undefined, noOptionDefaults: NoOptionDefaults): number {
-  const equals = word.indexOf('=');
-  const name = equals === -1 ? word : word.slice(0, equals);
-  if (name === '' || name.startsWith('-')) throw new KubectlError(`bad flag syntax: --${word}`);
-  const spec = flags.find(name.replaceAll('_', '-'));
-  if (spec === undefined) throw new KubectlError(`unknown flag: --${name}`);
-  if (equals !== -1) {
-    flags.set(spec, word.slice(equals + 1), false);
-    return 0;
-  }
-  const implied = spec.kind === 'switch' ? 'true' : noOptionDefaults[spec.name];
-  if (implied !== undefined) {
-    flags.set(spec, implied, false);
-    return 0;
-  }
-  if (next === undefined) throw new KubectlError(`flag needs an argument: --${name}`);
-  flags.set(spec, next, false);
-  return 1;
-}
-
-function shorts(flags: Flags, letters: string, next: string | undefined): number {
-  for (let i = 0; i < letters.length; i++) {
-    const letter = letters[i] ?? '';
-    const spec = flags.findShort(letter);
-    if (spec === undefined) throw new KubectlError(`unknown shorthand flag: '${letter}' in -${letters}`);
-    const rest = letters.slice(i + 1);
-    if (rest.startsWith('=')) {
-      flags.set(spec, rest.slice(1), true);
-      return 0;
-    }
-    if (spec.kind === 'switch') {
-      flags.set(spec, 'true', true);
-      continue;
-    }
-    if (rest !== '') {
-      flags.set(spec, rest, true);
-      return 0;
-    }
-    if (next === undefined) throw new KubectlError(`flag needs an argument: '${letter}' in -${letters}`);
-    flags.set(spec, next, true);
-    return 1;
-  }
-  return 0;
-}
-
-function problemWith(spec: FlagSpec, value: string): string | undefined {
-  const quoted = JSON.stringify(value);
-  if (spec.kind === 'switch' && !/^(1|0|t|f|T|F|true|false|TRUE|FALSE|True|False)$/.test(value)) {
-    return `strconv.ParseBool: parsing ${quoted}: invalid syntax`;
-  }
-  if (spec.kind === 'number' && !/^[-+]?\d+$/.test(value)) return `strconv.ParseInt: parsing ${quoted}: invalid syntax`;
-  if (spec.kind === 'duration' && durationMs(value) === undefined) return badGoDuration(value);
-  return undefined;
 }
 
 /** Splits a value like pflag's string slices: CSV, where commas inside double quotes do not split. */

@@ -64,7 +64,7 @@ function* dispatch(argv: readonly string[], given: CommandContext): Task<number>
     if (flags.changed('filename')) throw new KubectlError('only one of -f or -k can be specified');
     // Pass the built manifests as standard input, like `-f -`.
     const made = yield* buildKustomization(context, directory);
-    flags.set(files, '-', false);
+    flags.set(files, '-');
     context = {
       ...context,
       stdinIsTerminal: false,

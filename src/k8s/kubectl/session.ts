@@ -5,7 +5,7 @@
 
 import { text } from '../../lib/fields.ts';
 import { isRecord, type JsonObject } from '../../lib/is-record.ts';
-import { durationMs } from '../client/flags.ts';
+import { durationMs } from '../../lib/time/time.ts';
 import { withPluginCredentials } from './access/credentials.ts';
 import { type Kubeconfig, loadKubeconfig } from './access/kubeconfig.ts';
 import { type Choice, choose } from './access/kubeconfig-choice.ts';

@@ -5,7 +5,8 @@
  */
 import { load } from 'js-yaml';
 import { parseCidr, parseIp, splitHostPort } from '../../lib/address.ts';
-import { durationMs, flagBool, flagInt, flagList, flagMs, flagText, type ParsedFlags } from '../client/flags.ts';
+import { flagBool, flagInt, flagList, flagMs, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
+import { durationMs } from '../../lib/time/time.ts';
 
 export interface ProxyConfiguration {
   readonly kubeconfig: string;

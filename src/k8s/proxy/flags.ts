@@ -1,5 +1,5 @@
 /** kube-proxy's flags. @source cmd/kube-proxy/app/options.go */
-import type { FlagTable } from '../client/flags.ts';
+import type { FlagTable } from '../../lib/flags/flag-table.ts';
 
 const LATER = 'This flag is deprecated and will be removed in a future release.';
 

@@ -8,6 +8,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { flagBool, parseFlags } from '../../lib/flags/flag-table.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import type { EndpointSlice, Service } from '../api/types.ts';
 import {
@@ -17,7 +18,6 @@ import {
   inClusterConfig,
   loadKubeconfig,
 } from '../client/api-client.ts';
-import { flagBool, parseFlags } from '../client/flags.ts';
 import type { Delta } from '../client/informer.ts';
 import { klog } from '../client/klog.ts';
 import { hostLinks } from '../client/netlink.ts';

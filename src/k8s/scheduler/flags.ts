@@ -2,7 +2,7 @@
  * Flags of kube-scheduler v1.36. An unknown flag, such as one removed since older versions, ends the process, as in the real one.
  * @source cmd/kube-scheduler/app/options
  */
-import type { FlagTable } from '../client/flags.ts';
+import type { FlagTable } from '../../lib/flags/flag-table.ts';
 
 export const schedulerFlags: FlagTable = {
   'allow-metric-labels': { type: 'strings' },

@@ -1,11 +1,11 @@
 /** The state of the scheduler. Plain data. */
 
 import type { Io } from '../../kernel/io.ts';
+import type { ParsedFlags } from '../../lib/flags/flag-table.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import type { Us } from '../../lib/units.ts';
 import type { ObjectReference } from '../api/types.ts';
 import type { ApiClient } from '../client/api-client.ts';
-import type { ParsedFlags } from '../client/flags.ts';
 import type { InformerSet } from '../client/informer.ts';
 import type { Election } from '../client/leader-election.ts';
 import type { SeriesRecorder } from '../client/series-recorder.ts';

@@ -5,11 +5,12 @@
 
 import { boolYaml11Tag, CORE_SCHEMA } from 'js-yaml';
 import type { Io } from '../../kernel/io.ts';
+import { flagBool, flagInt, flagMs, flagText, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
+import { durationMs } from '../../lib/time/time.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import { readSettings } from '../../lib/yaml/settings.ts';
 import { uuidOf } from '../api/hash.ts';
 import { createApiClient, inClusterConfig, loadKubeconfig } from '../client/api-client.ts';
-import { durationMs, flagBool, flagInt, flagMs, flagText, type ParsedFlags, parseFlags } from '../client/flags.ts';
 import { klog } from '../client/klog.ts';
 import { createElection } from '../client/leader-election.ts';
 import { gateProblem } from '../client/removed-gates.ts';

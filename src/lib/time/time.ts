@@ -122,8 +122,8 @@ export function daysInMonth(year: number, month: number): number {
  * The AGE column: `119s`, `5m30s`, `179m`, `7h5m`, `47h`, `7d4h`, `600d`, `2y30d`.
  * @source staging/src/k8s.io/apimachinery/pkg/util/duration/duration.go HumanDuration
  */
-export function humanDuration(durationMs: number): string {
-  const seconds = Math.trunc(durationMs / 1000);
+export function humanDuration(ms: number): string {
+  const seconds = Math.trunc(ms / 1000);
   if (seconds < -1) return '<invalid>';
   if (seconds < 0) return '0s';
   if (seconds < 60 * 2) return `${seconds}s`;
@@ -146,14 +146,14 @@ export function humanDuration(durationMs: number): string {
  * A duration in one unit: `3s`, `4m`, `5h`, `6d`, `7y`.
  * @source staging/src/k8s.io/apimachinery/pkg/util/duration/duration.go ShortHumanDuration
  */
-export function shortHumanDuration(durationMs: number): string {
-  const seconds = Math.trunc(durationMs / 1000);
+export function shortHumanDuration(ms: number): string {
+  const seconds = Math.trunc(ms / 1000);
   if (seconds < -1) return '<invalid>';
   if (seconds < 0) return '0s';
   if (seconds < 60) return `${seconds}s`;
-  const minutes = Math.trunc(durationMs / 60_000);
+  const minutes = Math.trunc(ms / 60_000);
   if (minutes < 60) return `${minutes}m`;
-  const hours = Math.trunc(durationMs / 3_600_000);
+  const hours = Math.trunc(ms / 3_600_000);
   if (hours < 24) return `${hours}h`;
   if (hours < 24 * 365) return `${Math.floor(hours / 24)}d`;
   return `${Math.floor(hours / 24 / 365)}y`;
@@ -185,6 +185,12 @@ export function parseGoDuration(text: string): number | undefined {
     us += Number(part[1]) * (GO_UNITS_US[part[2] ?? ''] ?? 0);
   }
   return (match[1] === '-' ? -1 : 1) * Math.round(us);
+}
+
+/** Like `parseGoDuration`, in milliseconds. */
+export function durationMs(text: string): number | undefined {
+  const us = parseGoDuration(text);
+  return us === undefined ? undefined : us / 1_000;
 }
 
 /** Parses a duration as users write it (`90s`, `1m30s`, `1.5d`; a plain number is seconds) to microseconds; undefined when invalid. */

@@ -1,10 +1,10 @@
 /** The prompt of a shell. @source busybox:libbb/lineedit.c parse_and_put_prompt */
 
+import { formatDate } from '../../lib/time/strftime.ts';
 import { getVariable } from '../expansion/variables.ts';
 import { stat } from '../files.ts';
 import type { Run } from '../task.ts';
 import { homeDirectory, nameOf } from '../tools/system/accounts.ts';
-import { formatDate } from '../tools/time/dates.ts';
 
 export function promptText(run: Run, name: 'PS1' | 'PS2'): string {
   const given = run.task.vars.get(name) ?? (name === 'PS2' ? '> ' : usualPrompt(run));

@@ -1,8 +1,8 @@
 /** Dates, always in UTC. A broken-down time is [year, month from 0, day, hour, minute, second, weekday, day of the year from 0]. */
 
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
+import { DAY_MS, formatDate, SHORTHANDS } from '../../lib/time/strftime.ts';
 import { civilTime, epochMsOf } from '../../lib/time/time.ts';
-import { DAY_MS, formatDate, SHORTHANDS } from '../tools/time/dates.ts';
 import { asString, type ValueBuiltin } from './value-builtins.ts';
 import { fail, plain, type Value } from './values.ts';
 

@@ -1,5 +1,6 @@
 /** Parses the options of tools and prints usage errors, in the words of busybox or GNU. */
 
+import { type Arity, type FlagError, flagErrorText, scanFlags } from '../../lib/flags/scan.ts';
 import { hasUtf8Locale } from '../expansion/variables.ts';
 import { exitShell } from '../interpreter/processes.ts';
 import { write } from '../streams.ts';
@@ -38,49 +39,19 @@ export interface Known {
 
 /** @returns the exit status, after an error message, if the options are invalid */
 export function readOptions(run: Run, tool: string, args: readonly string[], known: Known): Options | number {
-  const { letters, others = '', status = 1, stops = false, refuse } = known;
   const found: (readonly [string, string])[] = [];
   const rest: string[] = [];
-  for (let at = 0; at < args.length; at++) {
-    const arg = args[at]!;
-    if (arg === '--') {
-      rest.push(...args.slice(at + 1));
-      break;
-    }
-    if (arg === '-' || !arg.startsWith('-')) {
-      if (stops) {
-        rest.push(...args.slice(at));
-        break;
-      }
-      rest.push(arg);
-      continue;
-    }
-    if (arg.startsWith('--')) {
-      const option = readLong(run, tool, arg, args[at + 1], known);
-      if (typeof option === 'number') return option;
-      found.push([option.key, option.value]);
-      if (option.takesNext) at++;
-      continue;
-    }
-    for (let i = 1; i < arg.length; i++) {
-      const letter = arg[i]!;
-      const place = letter === ':' ? -1 : letters.indexOf(letter);
-      if (place < 0) {
-        if ((others + realOptions(tool, hasCoreutils(run)).letters).includes(letter))
-          return notSimulated(run, `${tool} -${letter}`);
-        return refuse?.(run, `-${letter}`, false) ?? usage(run, tool, `invalid option -- '${letter}'`, status);
-      }
-      if (letters[place + 1] !== ':') {
-        found.push([letter, '']);
-        continue;
-      }
-      const value = i + 1 < arg.length || letters[place + 2] === ':' ? arg.slice(i + 1) : args[++at];
-      if (value === undefined)
-        return (
-          refuse?.(run, `-${letter}`, true) ?? usage(run, tool, `option requires an argument -- '${letter}'`, status)
-        );
-      found.push([letter, value]);
-      break;
+  const tokens = scanFlags('getopt', args, (name, isShort) =>
+    isShort ? arityOfLetter(known, name) : longOption(run, tool, known, name)?.arity,
+  );
+  for (const token of tokens) {
+    if (token.kind === 'error') return reportOptionError(run, tool, known, token);
+    if (token.kind === 'flag') {
+      const key = token.isShort ? token.name : longOption(run, tool, known, token.name)!.key;
+      found.push([key, token.value ?? '']);
+    } else if (token.kind === 'operand') {
+      if (known.stops) return optionsOf(found, args.slice(token.index));
+      rest.push(token.value);
     }
   }
   return optionsOf(found, rest);
@@ -96,37 +67,53 @@ export function optionsOf(found: Options['inOrder'], rest: readonly string[]): O
   };
 }
 
-/** Reads `--name`, `--name=value` or `--name value`. A name may be shortened while it stays unique. @returns the exit status if the tool has to end */
-function readLong(
-  run: Run,
-  tool: string,
-  arg: string,
-  next: string | undefined,
-  known: Known,
-): { readonly key: string; readonly value: string; readonly takesNext: boolean } | number {
-  const { letters, long = {}, status = 1, refuse } = known;
-  const equals = arg.indexOf('=');
-  const given = arg.slice(2, equals < 0 ? undefined : equals);
-  const isGnu = hasCoreutils(run);
-  const names = [...new Set([...Object.keys(long), ...realOptions(tool, isGnu).long])];
-  const fitting = names.includes(given) ? [given] : names.filter((name) => name.startsWith(given));
-  if (isGnu && !names.includes(given) && (given === 'help' || given === 'version')) {
-    write(run, given === 'help' ? helpOf(tool, known) : `${tool} (${packageOf(tool)}\n`);
+function arityOfLetter({ letters }: Known, letter: string): Arity | undefined {
+  const at = letter === ':' ? -1 : letters.indexOf(letter);
+  if (at < 0) return undefined;
+  if (letters[at + 1] !== ':') return 'none';
+  return letters[at + 2] === ':' ? 'optional' : 'required';
+}
+
+/** The long options of the real tool that a name may stand for, since it may be abbreviated. */
+function longNames(run: Run, tool: string, { long = {} }: Known, given: string): string[] {
+  const names = [...new Set([...Object.keys(long), ...realOptions(tool, hasCoreutils(run)).long])];
+  if (names.includes(given)) return [given];
+  return asksForHelp(run, given) ? [] : names.filter((name) => name.startsWith(given));
+}
+
+function asksForHelp(run: Run, name: string): boolean {
+  return (name === 'help' || name === 'version') && hasCoreutils(run);
+}
+
+/** @returns undefined unless the name stands for exactly one option, and that one is simulated */
+function longOption(run: Run, tool: string, known: Known, given: string): { key: string; arity: Arity } | undefined {
+  const { long = {} } = known;
+  const [name, other] = longNames(run, tool, known, given);
+  if (name === undefined || other !== undefined || !Object.hasOwn(long, name)) return undefined;
+  const letter = long[name]!;
+  if (/^[=?]?$/.test(letter)) return { key: name, arity: letter === '=' ? 'required' : 'optional' };
+  const needsValue = letter !== name && known.letters.includes(`${letter}:`) && !known.letters.includes(`${letter}::`);
+  return { key: letter, arity: needsValue ? 'required' : 'optional' };
+}
+
+/** Also answers GNU's `--help` and `--version`, which no table lists. @returns the exit status */
+function reportOptionError(run: Run, tool: string, known: Known, error: FlagError): number {
+  const { name, isShort, arg } = error;
+  const lacksValue = error.problem === 'no-value';
+  const reject = (message: string) =>
+    known.refuse?.(run, isShort ? `-${name}` : arg, lacksValue) ?? usage(run, tool, message, known.status);
+  if (isShort) {
+    const isReal = ((known.others ?? '') + realOptions(tool, hasCoreutils(run)).letters).includes(name);
+    return isReal && !lacksValue ? notSimulated(run, `${tool} -${name}`) : reject(flagErrorText('getopt', error));
+  }
+  const [fullName, other] = longNames(run, tool, known, name);
+  if (fullName === undefined && asksForHelp(run, name)) {
+    write(run, name === 'help' ? helpOf(tool, known) : `${tool} (${packageOf(tool)}\n`);
     return 0;
   }
-  const [name] = fitting;
-  if (name === undefined || fitting.length > 1) {
-    const problem = name === undefined ? `unrecognized option '${arg}'` : `option '${arg}' is ambiguous`;
-    return refuse?.(run, arg, false) ?? usage(run, tool, problem, status);
-  }
-  const letter = Object.hasOwn(long, name) ? long[name] : undefined;
-  if (letter === undefined) return notSimulated(run, `${tool} --${name}`);
-  const key = /^[=?]?$/.test(letter) ? name : letter;
-  if (equals >= 0) return { key, value: arg.slice(equals + 1), takesNext: false };
-  const needsValue = key !== name && letters.includes(`${letter}:`) && !letters.includes(`${letter}::`);
-  if (letter !== '=' && !needsValue) return { key, value: '', takesNext: false };
-  if (next !== undefined) return { key, value: next, takesNext: true };
-  return refuse?.(run, arg, true) ?? usage(run, tool, `option '--${name}' requires an argument`, status);
+  if (other !== undefined) return reject(`option '${arg}' is ambiguous`);
+  if (fullName !== undefined && !lacksValue) return notSimulated(run, `${tool} --${fullName}`);
+  return reject(flagErrorText('getopt', { ...error, name: fullName ?? name }));
 }
 
 function helpOf(tool: string, { letters, long = {} }: Known): string {

@@ -1,7 +1,7 @@
 /** Commands about virtual time, which passes only while a command waits. */
 
+import { formatDate } from '../../lib/time/strftime.ts';
 import { parseDuration } from '../../lib/time/time.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
 import { fail, INTERRUPTED, type ShellCommand } from '../command.ts';
 
 /** Converts `30`, `30s`, `1.5m`, `2h` or `1m30s` to milliseconds. @returns undefined if it is not a duration */

@@ -3,9 +3,9 @@
 import type { AppRequest } from '../../k8s/api/http.ts';
 import type { ClientTls } from '../../kernel/io.ts';
 import { joinHostPort } from '../../lib/address.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import type { Limits } from '../../sh/tools/network/http-client.ts';
 import { answerOf, type HttpAnswer, headerOf, TCP_CONNECT_TIMEOUT_MS } from '../../sh/tools/network/http-messages.ts';
-import { formatDate } from '../../sh/tools/time/dates.ts';
 import { isGatewayPath } from '../etcd-messages/json-gateway.ts';
 import type { Gateway } from '../gateway.ts';
 import { type ListenerResult, listenerAt } from '../listener.ts';

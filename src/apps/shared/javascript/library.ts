@@ -1,8 +1,8 @@
 /** The simulated part of Node's standard library: functions by the names that `native` gives them. */
 import type { AppRequest } from '../../../k8s/api/http.ts';
 import type { CallId, Io } from '../../../kernel/io.ts';
+import { formatDate } from '../../../lib/time/strftime.ts';
 import { MILLISECOND } from '../../../lib/units.ts';
-import { formatDate } from '../../../sh/tools/time/dates.ts';
 import type { ContainerFiles } from '../container-files.ts';
 import { Exit, NotSimulated, Thrown } from './evaluate.ts';
 import { inspect } from './inspect.ts';

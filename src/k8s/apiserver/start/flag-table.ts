@@ -1,5 +1,5 @@
 /** The flags of kube-apiserver v1.36 with type and default. Any other flag is unknown. */
-import type { FlagRow, FlagTable } from '../../client/flags.ts';
+import type { FlagRow, FlagTable } from '../../../lib/flags/flag-table.ts';
 
 const string = (fallback = '') => ({ type: 'string', default: fallback }) as const;
 const strings = (fallback = '') => ({ type: 'strings', default: fallback }) as const;

@@ -1,9 +1,17 @@
 /** Parses and validates the flags of kube-apiserver. */
 
 import { type Cidr, contains, parseCidr, parseIp } from '../../../lib/address.ts';
+import {
+  flagBool,
+  flagInt,
+  flagList,
+  flagMs,
+  flagText,
+  type ParsedFlags,
+  parseFlags,
+} from '../../../lib/flags/flag-table.ts';
 import { goQuote } from '../../api/field-error.ts';
 import { allKinds } from '../../api/kinds.ts';
-import { flagBool, flagInt, flagList, flagMs, flagText, type ParsedFlags, parseFlags } from '../../client/flags.ts';
 import { gateProblem } from '../../client/removed-gates.ts';
 import { ALL_PLUGINS, DEFAULT_ON } from '../admit/admission-plugins.ts';
 import { flagTable } from './flag-table.ts';

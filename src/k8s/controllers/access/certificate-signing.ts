@@ -3,7 +3,7 @@
  * ones. Models pkg/controller/certificates (approver, signer, cleaner).
  */
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
-import { formatTime, parseTime } from '../../../lib/time/time.ts';
+import { durationMs, formatTime, parseTime } from '../../../lib/time/time.ts';
 import {
   issue,
   type KeyUsage,
@@ -12,7 +12,6 @@ import {
   type SigningRequest,
 } from '../../api/certificates/certificate.ts';
 import type { CertificateSigningRequest, Condition } from '../../api/types.ts';
-import { durationMs } from '../../client/flags.ts';
 import { type Controller, NOTHING_TO_DO, type Outcome, type View, type Write } from '../controller.ts';
 import { objectPath } from '../resources.ts';
 import { apiClientProblem, isKubeletClient, kubeletClientProblem, kubeletServingProblem } from './signing-rules.ts';

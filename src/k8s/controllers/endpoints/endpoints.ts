@@ -1,7 +1,8 @@
 /** Endpoints controller: the older API with one object per Service, still maintained by Kubernetes v1.36. Models pkg/controller/endpoint. */
+
+import { durationMs } from '../../../lib/time/time.ts';
 import { deepEqual, semanticEqual } from '../../api/equal.ts';
 import type { EndpointAddress, Endpoints, Pod, Service } from '../../api/types.ts';
-import { durationMs } from '../../client/flags.ts';
 import { type Controller, NOTHING_TO_DO, type Outcome, type View } from '../controller.ts';
 import { collectionPath, objectPath } from '../resources.ts';
 import { isReady } from '../workloads/pods.ts';

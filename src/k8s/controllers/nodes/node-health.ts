@@ -2,10 +2,9 @@
  * Node heartbeats: renewals of the node's Lease and updates of its status, timed by the controller manager's clock.
  * Models pkg/controller/nodelifecycle/node_lifecycle_controller.go tryUpdateNodeHealth and MarkPodsNotReady.
  */
-import { formatTime, parseTime } from '../../../lib/time/time.ts';
+import { durationMs, formatTime, parseTime } from '../../../lib/time/time.ts';
 import type { Condition, Lease, Node, Pod } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
-import { durationMs } from '../../client/flags.ts';
 import type { View, Write } from '../controller.ts';
 import { objectPath } from '../resources.ts';
 

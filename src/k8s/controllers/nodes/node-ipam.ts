@@ -3,9 +3,9 @@
  * (range allocator).
  */
 import { contains, formatCidr, isIpv6, parseCidr, subnetAt } from '../../../lib/address.ts';
+import { flagBool, flagText, type ParsedFlags } from '../../../lib/flags/flag-table.ts';
 import type { Node } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
-import { flagBool, flagText, type ParsedFlags } from '../../client/flags.ts';
 import { type Controller, NOTHING_TO_DO, type Outcome, type View } from '../controller.ts';
 import { objectPath } from '../resources.ts';
 

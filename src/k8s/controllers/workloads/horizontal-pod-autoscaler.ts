@@ -3,14 +3,13 @@
  * Models pkg/controller/podautoscaler/horizontal.go.
  */
 
-import { formatTime } from '../../../lib/time/time.ts';
+import { durationMs, formatTime } from '../../../lib/time/time.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import { kindOf } from '../../api/kinds.ts';
 import { formatSelector, matchesSelector, parseSelector, type Selector } from '../../api/selector.ts';
 import type { Condition, HorizontalPodAutoscaler, KubeObject, MetricSpec, MetricStatus, Pod } from '../../api/types.ts';
 import type { ApiReply } from '../../client/api-client.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
-import { durationMs } from '../../client/flags.ts';
 import { keyOf } from '../../client/informer.ts';
 import { type Controller, type EventSpec, NOTHING_TO_DO, type Outcome, type View, type Write } from '../controller.ts';
 import { objectPath, type ResourceName, resourceOfKind } from '../resources.ts';

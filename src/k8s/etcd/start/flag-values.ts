@@ -1,5 +1,5 @@
 /** Validates flag values as Go parses them. @source etcd:server/embed/config.go, etcd:server/features */
-import { durationMs } from '../../client/flags.ts';
+import { durationMs } from '../../../lib/time/time.ts';
 
 export type FlagKind = 'string' | 'bool' | 'uint' | 'int' | 'duration' | 'urls' | 'state';
 

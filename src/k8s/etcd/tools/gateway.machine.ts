@@ -7,8 +7,8 @@ import type { Program } from '../../../kernel/kernel.ts';
 import type { KernelEvent } from '../../../kernel/queue.ts';
 import type { Context } from '../../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../../kernel/statechart.ts';
+import { type FlagTable, flagList, flagMs, flagText, parseFlags } from '../../../lib/flags/flag-table.ts';
 import { MILLISECOND } from '../../../lib/units.ts';
-import { type FlagTable, flagList, flagMs, flagText, parseFlags } from '../../client/flags.ts';
 import { zap } from '../server-memory.ts';
 import { addressOfUrl, portOfUrl } from '../start/flags.ts';
 

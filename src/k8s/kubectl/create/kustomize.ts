@@ -268,7 +268,7 @@ function* generated(context: CommandContext, spec: JsonObject): Task<Item[]> {
         const flags = new Flags(parseSpecs("from-literal=[] from-file=[] from-env-file=[] type='Opaque'"));
         const type = text(entry, 'type');
         for (const [name, values] of Object.entries({ ...sources, type: type === '' ? [] : [type] }))
-          for (const value of values) flags.set(flags.find(name)!, value, false);
+          for (const value of values) flags.set(flags.find(name)!, value);
         return yield* make({ context, flags, command: '' }, text(entry, 'name'));
       };
       // kubectl create refuses environment files together with other sources, a generator does not.

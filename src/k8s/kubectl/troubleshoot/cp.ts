@@ -2,7 +2,7 @@
  * `kubectl cp`: runs `tar` in the container and uses an archive format of our own.
  * @source staging/src/k8s.io/kubectl/pkg/cmd/cp/cp.go
  */
-import { byteLength } from '../../../lib/bytes.ts';
+
 import {
   ARCHIVE_END,
   type Member,
@@ -10,7 +10,8 @@ import {
   memberPadding,
   newReading,
   readArchivePiece,
-} from '../../../lib/tar.ts';
+} from '../../../lib/archive/tar.ts';
+import { byteLength } from '../../../lib/bytes.ts';
 import { isFailure } from '../client.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError, RawExit, StatusError, UnreachableError } from '../errors.ts';

@@ -1,5 +1,5 @@
 /** `/configz`: the configuration with which the kubelet runs: file, flags and defaults. @source pkg/kubelet/apis/config/v1beta1/defaults.go */
-import type { ParsedFlags } from '../../client/flags.ts';
+import type { ParsedFlags } from '../../../lib/flags/flag-table.ts';
 import { type Fields, fieldsOf } from './config-validation.ts';
 
 export const DEFAULTS: Fields = {

@@ -2,8 +2,10 @@
  * Checks the kubelet's configuration: an invalid value ends the process. Only fields that the file or a flag sets are checked.
  * @source pkg/kubelet/apis/config/validation/validation.go
  */
+
+import type { ParsedFlags } from '../../../lib/flags/flag-table.ts';
+import { durationMs } from '../../../lib/time/time.ts';
 import { aggregateText, goQuote } from '../../api/field-error.ts';
-import { durationMs, type ParsedFlags } from '../../client/flags.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 

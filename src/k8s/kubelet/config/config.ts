@@ -5,10 +5,11 @@
 
 import { load, YAMLException } from 'js-yaml';
 import type { Io } from '../../../kernel/io.ts';
+import { type ParsedFlags, parseFlags } from '../../../lib/flags/flag-table.ts';
 import { parentOf, resolvePath } from '../../../lib/paths.ts';
+import { durationMs } from '../../../lib/time/time.ts';
 import { goYamlProblem } from '../../../lib/yaml/problem.ts';
 import type { Taint } from '../../api/types.ts';
-import { durationMs, type ParsedFlags, parseFlags } from '../../client/flags.ts';
 import { gateProblem } from '../../client/removed-gates.ts';
 import { configReport } from './config-report.ts';
 import { configProblem, type Fields, fieldsOf, startProblem } from './config-validation.ts';

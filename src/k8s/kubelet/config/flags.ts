@@ -1,7 +1,7 @@
 /**
  * Every flag of kubelet v1.36. Removed ones (`--network-plugin`, `--allow-privileged`, …) are rejected as unknown. @source cmd/kubelet/app/options/options.go
  */
-import { flagTable } from '../../client/flags.ts';
+import { flagTable } from '../../../lib/flags/flag-table.ts';
 
 export const kubeletFlags = flagTable({
   string:

@@ -1,5 +1,5 @@
 /** Finds the flags and fields that the kubelet accepts but does not act on, so that its log can say so. */
-import type { ParsedFlags } from '../../client/flags.ts';
+import type { ParsedFlags } from '../../../lib/flags/flag-table.ts';
 import { DEFAULTS, fieldOfFlag } from './config-report.ts';
 import { type Fields, fieldsOf } from './config-validation.ts';
 import { KUBELET_HELP } from './help.ts';

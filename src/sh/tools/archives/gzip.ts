@@ -1,8 +1,7 @@
 /** `gzip`, `gunzip` and `zcat` */
 
-import { gzip } from 'pako';
+import { gunzip, gzip } from '../../../lib/archive/gzip.ts';
 import { byteLength, bytesOf, sliceBytes, textOf } from '../../../lib/bytes.ts';
-import { gunzip } from '../../../lib/gunzip.ts';
 import { baseName } from '../../../lib/paths.ts';
 import { changeNode, changeTime, remove, stat } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';
@@ -160,7 +159,10 @@ function replace(
 
 /** GNU's gzip stores the name and the time of a file in the header. */
 function compressed(run: Run, flags: string, text: string, file: string): string {
-  const bytes = gzip(bytesOf(text), { level: LEVELS.findLast((level) => flags.includes(String(level))) ?? 6 });
+  const bytes = gzip(
+    text,
+    LEVELS.findLast((level) => flags.includes(String(level))),
+  );
   if (file === '-' || flags.includes('n') || !hasCoreutils(run)) return textOf(bytes);
   const seconds = Math.floor((stat(run, file)?.modifiedMs ?? 0) / 1_000);
   bytes.set([HAS_NAME, seconds, seconds >> 8, seconds >> 16, seconds >> 24], 3);

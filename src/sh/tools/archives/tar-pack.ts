@@ -1,7 +1,6 @@
 /** `tar -c`, `-r` and `-u` */
 
-import { gzip } from 'pako';
-import { byteLength, bytesOf, pieceOf, sliceBytes, textOf } from '../../../lib/bytes.ts';
+import { gzip } from '../../../lib/archive/gzip.ts';
 import {
   ARCHIVE_END,
   type Member,
@@ -9,7 +8,8 @@ import {
   memberPadding,
   newReading,
   readArchivePiece,
-} from '../../../lib/tar.ts';
+} from '../../../lib/archive/tar.ts';
+import { byteLength, pieceOf, sliceBytes, textOf } from '../../../lib/bytes.ts';
 import { absolute, allows, listNames, readText, remove, stat } from '../../files.ts';
 import { isFull, MOST_KEPT, write, writeText } from '../../streams.ts';
 import type { Run, Wait } from '../../task.ts';
@@ -162,7 +162,7 @@ export function pack(run: Run, state: Packing): number | Wait {
     if (file !== undefined) continue;
     state.isWhole = true;
     if (hasCoreutils(run)) state.text += '\0'.repeat((RECORD_BYTES - (state.bytes % RECORD_BYTES)) % RECORD_BYTES);
-    if (state.isCompressed) state.text = textOf(gzip(bytesOf(state.text)));
+    if (state.isCompressed) state.text = textOf(gzip(state.text));
   }
   const why = archive === '-' ? undefined : writeText(run, archive, state.text);
   if (why !== undefined) return fatal(run, `${archive}: Cannot open: ${why}`, `can't open '${archive}': ${why}`);

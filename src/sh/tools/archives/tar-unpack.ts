@@ -1,7 +1,7 @@
 /** `tar -x` and `-t` */
 
-import { gunzip } from '../../../lib/gunzip.ts';
-import { type ArchiveReading, type Member, newReading, readArchivePiece } from '../../../lib/tar.ts';
+import { gunzip } from '../../../lib/archive/gzip.ts';
+import { type ArchiveReading, type Member, newReading, readArchivePiece } from '../../../lib/archive/tar.ts';
 import { matches } from '../../expansion/pattern.ts';
 import {
   absolute,

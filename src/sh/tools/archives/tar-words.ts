@@ -1,13 +1,13 @@
 /** What packing and unpacking share: the choice of members, their listing, and the errors. */
 
-import type { Member } from '../../../lib/tar.ts';
+import type { Member } from '../../../lib/archive/tar.ts';
+import { formatDate } from '../../../lib/time/strftime.ts';
 import { matches } from '../../expansion/pattern.ts';
 import type { Run } from '../../task.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { report } from '../files/file-words.ts';
 import { modeText } from '../files/listing.ts';
 import { nameOf } from '../system/accounts.ts';
-import { formatDate } from '../time/dates.ts';
 
 export interface Selection {
   /** From `-C`. */

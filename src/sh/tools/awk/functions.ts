@@ -1,9 +1,9 @@
 /** Built-in functions of awk that never wait. */
 import { byteLength, sliceBytes } from '../../../lib/bytes.ts';
+import { formatDate } from '../../../lib/time/strftime.ts';
 import { epochMsOf } from '../../../lib/time/time.ts';
 import { allocated } from '../../memory.ts';
 import type { Run } from '../../task.ts';
-import { formatDate } from '../time/dates.ts';
 import { fill, sortedKeys } from './arrays.ts';
 import {
   type Awk,

@@ -1,6 +1,7 @@
 /** `stat`, and the facts about a file that `find -printf` prints too. */
 
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
+import { formatDate } from '../../../lib/time/strftime.ts';
 import { absolute, type FileInfo, fileSize, linksOf } from '../../files.ts';
 import { write } from '../../streams.ts';
 import type { Run } from '../../task.ts';
@@ -10,7 +11,6 @@ import { forEach, statOperand, whyMissing } from '../operands.ts';
 import { inDialect, readOptions, usage } from '../options.ts';
 import { nameOf } from '../system/accounts.ts';
 import { unescaped } from '../text/escapes.ts';
-import { formatDate } from '../time/dates.ts';
 import { fileSystemOf, spaceOf } from './file-systems.ts';
 import { kindText, report } from './file-words.ts';
 import { modeText } from './listing.ts';

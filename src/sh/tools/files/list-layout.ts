@@ -1,12 +1,12 @@
 /** How `ls` prints its entries: as names in lines or columns, or as a table. */
 
+import { formatDate } from '../../../lib/time/strftime.ts';
 import { absolute, type FileInfo, fileSize, linksOf, stat } from '../../files.ts';
 import { hasTerminal } from '../../streams.ts';
 import type { Run } from '../../task.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { type Options, usage } from '../options.ts';
 import { type AccountFile, nameOf } from '../system/accounts.ts';
-import { formatDate } from '../time/dates.ts';
 import { localeQuoted, report, shellQuoted } from './file-words.ts';
 import { modeText, typeMark } from './listing.ts';
 import { inColumns, inFittedColumns, type ShownName } from './name-columns.ts';

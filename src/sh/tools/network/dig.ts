@@ -3,11 +3,11 @@
 import { hostsEntry, isAddress } from '../../../kernel/network/resolver.ts';
 import { reverseName } from '../../../lib/address.ts';
 import type { DnsAnswer, DnsQuestion, DnsRecord, DnsType } from '../../../lib/dns.ts';
+import { formatDate } from '../../../lib/time/strftime.ts';
 import { write } from '../../streams.ts';
 import type { Run } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { fail, notSimulated } from '../options.ts';
-import { formatDate } from '../time/dates.ts';
 import { begin, outcomeOf } from './fetching.ts';
 import type { DnsSettings, Fetch, Outcome } from './http-client.ts';
 

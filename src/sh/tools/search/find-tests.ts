@@ -1,6 +1,7 @@
 /** The tests of `find`, and the formats of `-printf` and `-ls`. */
 
 import { baseName } from '../../../lib/paths.ts';
+import { formatDate } from '../../../lib/time/strftime.ts';
 import { matches } from '../../expansion/pattern.ts';
 import { absolute, allows, type FileInfo, fileSize, isSameFile, linksOf, listNames, stat } from '../../files.ts';
 import type { Run } from '../../task.ts';
@@ -12,7 +13,6 @@ import { allocatedBytes } from '../files/sizes.ts';
 import { directoryOf } from '../operands.ts';
 import { nameOf } from '../system/accounts.ts';
 import { unescaped } from '../text/escapes.ts';
-import { formatDate } from '../time/dates.ts';
 import type { Test } from './find-expression.ts';
 import { regexOf } from './regex.ts';
 

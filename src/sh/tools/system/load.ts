@@ -1,4 +1,6 @@
 /** The load of a machine: `free`, `uptime` and `top`. */
+
+import { formatDate } from '../../../lib/time/strftime.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { readText } from '../../files.ts';
 import { nameOfProcess, processes } from '../../interpreter/process-list.ts';
@@ -7,7 +9,6 @@ import type { Run } from '../../task.ts';
 import type { Simple, Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { fail, readOptions } from '../options.ts';
-import { formatDate } from '../time/dates.ts';
 import { userName } from './accounts.ts';
 import { stateOf } from './ps.ts';
 

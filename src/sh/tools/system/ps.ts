@@ -1,4 +1,6 @@
 /** `ps` of procps and of busybox. */
+
+import { formatDate } from '../../../lib/time/strftime.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { nameOfProcess, type ProcessRow, processes } from '../../interpreter/process-list.ts';
 import { write } from '../../streams.ts';
@@ -6,7 +8,6 @@ import type { Run } from '../../task.ts';
 import type { Simple } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { fail, notSimulated, type Options, readOptions, usage } from '../options.ts';
-import { formatDate } from '../time/dates.ts';
 import { userId, userName } from './accounts.ts';
 
 type Cell = (row: ProcessRow, run: Run) => string | number;

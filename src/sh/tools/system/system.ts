@@ -1,3 +1,4 @@
+import { formatDate } from '../../../lib/time/strftime.ts';
 import { hasCapability } from '../../../linux/container/capabilities.ts';
 import { readText } from '../../files.ts';
 import { hasTerminal, write } from '../../streams.ts';
@@ -7,7 +8,6 @@ import { hasCoreutils } from '../coreutils.ts';
 import { fail, notSimulated, readOptions } from '../options.ts';
 import { cat } from '../text/head-tail.ts';
 import { date } from '../time/date.ts';
-import { formatDate } from '../time/dates.ts';
 import { apt } from './apt.ts';
 import { aptCache, aptMark, dpkg } from './apt-queries.ts';
 import { killall, pgrep, pidof, pkill } from './find-processes.ts';

@@ -1,6 +1,7 @@
 /** `diff` and `cmp`. */
 import { bytesOf } from '../../../lib/bytes.ts';
 import { checkLimit } from '../../../lib/limit.ts';
+import { formatDate } from '../../../lib/time/strftime.ts';
 import { matches } from '../../expansion/pattern.ts';
 import { traced } from '../../expansion/quoting.ts';
 import { allows, listNames, readText, stat } from '../../files.ts';
@@ -12,7 +13,6 @@ import { countOf } from '../counts.ts';
 import { textOfLines } from '../filter.ts';
 import { fail, notSimulated, type Options, readOptions, usage } from '../options.ts';
 import { regexOf } from '../search/regex.ts';
-import { formatDate } from '../time/dates.ts';
 import { together } from '../whole-input.ts';
 import {
   type Both,

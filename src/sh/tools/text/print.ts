@@ -1,6 +1,7 @@
 /** `echo` and `printf` */
 
 import { bytesOf, joinedBytes } from '../../../lib/bytes.ts';
+import { formatDate } from '../../../lib/time/strftime.ts';
 import { complain, complainAsTool } from '../../complain.ts';
 import { escaped } from '../../expansion/quoting.ts';
 import { setVariable } from '../../expansion/values.ts';
@@ -9,7 +10,6 @@ import { write } from '../../streams.ts';
 import type { Run, Task } from '../../task.ts';
 import type { Simple, Tool } from '../../tool.ts';
 import { zoneOf } from '../time/date.ts';
-import { formatDate } from '../time/dates.ts';
 import { beforeEnd, type EscapeRules, unescaped } from './escapes.ts';
 import { expr } from './expr.ts';
 import { formatted } from './printf-format.ts';

@@ -1,5 +1,7 @@
 /** `date` */
 
+import { localZone, type ZoneAt } from '../../../lib/time/local-time.ts';
+import { formatDate } from '../../../lib/time/strftime.ts';
 import { hasCapability } from '../../../linux/container/capabilities.ts';
 import { stat } from '../../files.ts';
 import { write } from '../../streams.ts';
@@ -7,8 +9,6 @@ import type { Run } from '../../task.ts';
 import type { Simple } from '../../tool.ts';
 import { hasCoreutils, isOnMachine } from '../coreutils.ts';
 import { fail, notSimulated, type Options, readOptions, usage } from '../options.ts';
-import { formatDate } from './dates.ts';
-import { localZone, type ZoneAt } from './local-time.ts';
 import { readDate, readDateBy } from './parse-date.ts';
 import { readGnuDate } from './parse-gnu-date.ts';
 

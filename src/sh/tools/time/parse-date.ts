@@ -1,7 +1,7 @@
 /** Parses dates in fixed formats: those of strptime, of busybox and of databases. */
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
+import { MONTHS, SHORTHANDS } from '../../../lib/time/strftime.ts';
 import { civilTime, epochMsOf } from '../../../lib/time/time.ts';
-import { MONTHS, SHORTHANDS } from './dates.ts';
 
 /** Parses dates as databases write them: `2024-02-29 12:00:00.123`, `2024-02-29T12:00:00Z`, `12:30`. @returns undefined if it is not a date */
 export function readTimestamp(text: string, nowMs: number): number | undefined {

@@ -1,8 +1,8 @@
 /** Parses the free-form dates of GNU's `date -d`, such as `yesterday`, `2 days ago`, `2024-01-31 +1 month` or `next monday`. */
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
+import { HOUR_MS, UTC, type ZoneAt } from '../../../lib/time/local-time.ts';
+import { DAY_MS, DAYS, MONTHS } from '../../../lib/time/strftime.ts';
 import { civilTime, daysInMonth, epochMsOf } from '../../../lib/time/time.ts';
-import { DAY_MS, DAYS, MONTHS } from './dates.ts';
-import { HOUR_MS, UTC, type ZoneAt } from './local-time.ts';
 
 /** The parts of a date that have been parsed so far. */
 interface DateParts {

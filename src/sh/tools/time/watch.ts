@@ -1,4 +1,6 @@
 /** `watch`. In a container it draws on the screen. The terminal of the machines cannot be cleared, so there it prints one result after the other. */
+
+import { formatDate } from '../../../lib/time/strftime.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { reap, spawn } from '../../interpreter/processes.ts';
 import { write } from '../../streams.ts';
@@ -6,7 +8,6 @@ import type { Run, Stream, Wait } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { hasCoreutils, isOnMachine } from '../coreutils.ts';
 import { fail, readOptions, usage } from '../options.ts';
-import { formatDate } from './dates.ts';
 
 interface Watching {
   readonly seconds: number;

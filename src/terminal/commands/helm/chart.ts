@@ -10,11 +10,11 @@ import { truth } from '../../../lib/go-template/values.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { goQuote } from '../../../lib/json-text.ts';
 import { matchesGlob } from '../../../lib/regex/glob.ts';
+import { parseRange, parseVersion } from '../../../lib/semver.ts';
 import { perform } from '../../perform.ts';
 import { HelmError } from './errors.ts';
 import { mergeMaps } from './merge-maps.ts';
 import { unpackChart } from './repositories/archive.ts';
-import { parseRange, parseVersion } from './repositories/versions.ts';
 import { plainData, readYamlMap } from './templates/format-functions.ts';
 
 export interface ChartFile {

@@ -12,7 +12,7 @@ import { parseFlags, parseSpecs } from '../../../k8s/kubectl/flags.ts';
 import { nextFloat, randomStream } from '../../../kernel/random.ts';
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import { columns } from '../../../lib/text-columns.ts';
-import { formatDate } from '../../../sh/tools/time/dates.ts';
+import { formatDate } from '../../../lib/time/strftime.ts';
 import { type CommandIo, fail, notSimulated } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
 import { certsHelp, renewHelp } from './help.ts';

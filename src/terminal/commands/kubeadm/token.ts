@@ -281,7 +281,7 @@ async function open(flags: Flags, io: CommandIo): Promise<Session> {
   if (!(await exists(path)))
     throw new KubectlError(`failed to load admin kubeconfig: open ${path}: no such file or directory`);
   const spec = flags.find('kubeconfig');
-  if (spec !== undefined) flags.set(spec, path, false);
+  if (spec !== undefined) flags.set(spec, path);
   return perform(Session.open(context, flags, 'kubeadm')).catch(
     because('failed to create API client configuration from kubeconfig'),
   );

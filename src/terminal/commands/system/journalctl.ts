@@ -1,8 +1,8 @@
 /** `journalctl`: the log of a machine's services. */
 
 import { validSteadyRegex } from '../../../lib/regex/steady-regex.ts';
+import { formatDate } from '../../../lib/time/strftime.ts';
 import { type JournalLine, journal, loadedUnits } from '../../../linux/systemd/systemd-units.ts';
-import { formatDate } from '../../../sh/tools/time/dates.ts';
 import { type CommandIo, fail, type ShellCommand } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
 import { syslogTime } from '../../syslog.ts';

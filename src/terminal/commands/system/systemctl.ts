@@ -1,8 +1,8 @@
 /** `systemctl`: queries and controls the machine's systemd. */
 import { columns } from '../../../lib/text-columns.ts';
+import { formatDate } from '../../../lib/time/strftime.ts';
 import { exitText } from '../../../linux/systemd/systemd.machine.ts';
 import { loadedUnits, type UnitStatus, type UnitVerb, unitStatus } from '../../../linux/systemd/systemd-units.ts';
-import { formatDate } from '../../../sh/tools/time/dates.ts';
 import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../command.ts';
 import { machineOf, stateOf, systemdAge, systemdOf } from '../../machine-state.ts';
 import { syslogTime } from '../../syslog.ts';

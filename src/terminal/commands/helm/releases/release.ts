@@ -2,8 +2,10 @@
  * Releases in helm's storage format: JSON, compressed with gzip, in base64.
  * @source helm pkg/release/v1, pkg/storage/driver/util.go
  */
-import { gzip, ungzip } from 'pako';
+
+import { gunzip, gzip } from '../../../../lib/archive/gzip.ts';
 import { base64ToBytes, bytesToBase64, decodeBase64, encodeBase64, textOfUtf8 } from '../../../../lib/base64.ts';
+import { textOf } from '../../../../lib/bytes.ts';
 import { isRecord, type JsonObject } from '../../../../lib/is-record.ts';
 import type { Chart, ChartFile } from '../chart.ts';
 import type { Values } from '../merge-maps.ts';
@@ -88,7 +90,7 @@ export function releaseJson(release: Release): JsonObject {
 
 /** Encodes a release for the Secret's field `release`; the API encodes it in base64 a second time. */
 export function packRelease(release: Release): string {
-  const packed = gzip(JSON.stringify(releaseJson(release)), { level: 9 });
+  const packed = gzip(JSON.stringify(releaseJson(release)), 9);
   // Go's gzip header has the operating system "unknown".
   packed[9] = 255;
   return bytesToBase64(packed);
@@ -104,7 +106,7 @@ const filesIn = (value: unknown): ChartFile[] =>
 export function unpackRelease(packed: string, labels: Readonly<Record<string, string>>): Release | undefined {
   try {
     const bytes = base64ToBytes(packed) ?? new Uint8Array();
-    const found = JSON.parse(textOfUtf8(bytes[0] === 0x1f ? ungzip(bytes) : bytes) ?? '');
+    const found = JSON.parse((bytes[0] === 0x1f ? gunzip(textOf(bytes)) : textOfUtf8(bytes)) ?? '');
     const chart = isRecord(found.chart) ? found.chart : {};
     return {
       ...found,

@@ -1,9 +1,8 @@
 /** Charts packed into an archive (`shop-0.1.0.tgz`): all files below a directory with the chart's name. */
 
-import { gzip } from 'pako';
-import { byteLength, bytesOf, textOf } from '../../../../lib/bytes.ts';
-import { gunzip } from '../../../../lib/gunzip.ts';
-import { ARCHIVE_END, memberHeader, memberPadding, newReading, readArchivePiece } from '../../../../lib/tar.ts';
+import { gunzip, gzip } from '../../../../lib/archive/gzip.ts';
+import { ARCHIVE_END, memberHeader, memberPadding, newReading, readArchivePiece } from '../../../../lib/archive/tar.ts';
+import { byteLength, textOf } from '../../../../lib/bytes.ts';
 import type { ChartFile } from '../chart.ts';
 
 export function packChart(name: string, files: readonly ChartFile[], modifiedMs: number): string {
@@ -12,7 +11,7 @@ export function packChart(name: string, files: readonly ChartFile[], modifiedMs:
     const about = { kind: 'file', mode: 0o644, uid: 0, gid: 0, size, modifiedMs, target: '' } as const;
     return memberHeader({ ...about, name: `${name}/${path}` }) + data + memberPadding(size);
   });
-  return textOf(gzip(bytesOf(members.join('') + ARCHIVE_END)));
+  return textOf(gzip(members.join('') + ARCHIVE_END));
 }
 
 /** @returns undefined if it is not a compressed archive */

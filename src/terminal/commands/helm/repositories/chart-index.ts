@@ -7,11 +7,11 @@ import { toYaml } from '../../../../k8s/kubectl/output/yaml.ts';
 import { bytesOf } from '../../../../lib/bytes.ts';
 import { objects, record, text } from '../../../../lib/fields.ts';
 import type { JsonObject } from '../../../../lib/is-record.ts';
+import { compareVersions, parseRange, parseVersion } from '../../../../lib/semver.ts';
 import { isVersion } from '../chart.ts';
 import { HelmError, messageOf } from '../errors.ts';
 import { readYamlMap } from '../templates/format-functions.ts';
 import type { Warn } from '../values.ts';
-import { compareVersions, parseRange, parseVersion } from './versions.ts';
 
 /** An entry of the index: Chart.yaml with `urls`, `created` and `digest`. */
 export type IndexEntry = JsonObject;

@@ -5,6 +5,7 @@
 
 import { resolvePath } from '../../../../k8s/kubectl/paths.ts';
 import { texts } from '../../../../lib/fields.ts';
+import { parseRange, parseVersion } from '../../../../lib/semver.ts';
 import { perform } from '../../../perform.ts';
 import { isVersion } from '../chart.ts';
 import { HelmError, messageOf, NotSimulated } from '../errors.ts';
@@ -12,7 +13,6 @@ import type { Run } from '../run.ts';
 import { type ChartIndex, digestOf, findVersion, type IndexEntry, readIndex } from './chart-index.ts';
 import { isAbsentChart, publishedVersions } from './internet.ts';
 import { cachedIndexPath, readRepositories } from './repository-files.ts';
-import { parseRange, parseVersion } from './versions.ts';
 
 export interface Downloaded {
   /** `shop-0.1.0.tgz` */

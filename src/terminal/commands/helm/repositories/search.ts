@@ -5,6 +5,7 @@
 
 import { compareText, text, texts } from '../../../../lib/fields.ts';
 import { goRegex } from '../../../../lib/regex/go-regex.ts';
+import { parseRange, parseVersion } from '../../../../lib/semver.ts';
 import { HelmError, messageOf } from '../errors.ts';
 import { columns, printAs } from '../releases/reports.ts';
 import type { Run } from '../run.ts';
@@ -12,7 +13,6 @@ import { type IndexEntry, versionOf } from './chart-index.ts';
 import { cachedIndex } from './download.ts';
 import { publishedCharts } from './internet.ts';
 import { readRepositories } from './repository-files.ts';
-import { parseRange, parseVersion } from './versions.ts';
 
 interface Found {
   readonly name: string;

@@ -7,7 +7,6 @@ import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { issue, newKeyId, privateKeyPem } from '../../../../k8s/api/certificates/certificate.ts';
-import { durationMs } from '../../../../k8s/client/flags.ts';
 import { toYaml } from '../../../../k8s/kubectl/output/yaml.ts';
 import { compareText } from '../../../../lib/fields.ts';
 import { jsonComplaint } from '../../../../lib/go-json.ts';
@@ -16,11 +15,11 @@ import type { Functions } from '../../../../lib/go-template/builtins.ts';
 import { entriesOf, GoFunction, GoStruct, Int64, kindOf, plain } from '../../../../lib/go-template/values.ts';
 import { isRecord } from '../../../../lib/is-record.ts';
 import { compactJson, toJson } from '../../../../lib/json-text.ts';
-import { formatGoDuration } from '../../../../lib/time/time.ts';
+import { compareVersions, parseRange, parseVersion, type Version, versionText } from '../../../../lib/semver.ts';
+import { formatDate } from '../../../../lib/time/strftime.ts';
+import { durationMs, formatGoDuration } from '../../../../lib/time/time.ts';
 import { YamlComplaint } from '../../../../lib/yaml/cursor.ts';
 import { parseYaml } from '../../../../lib/yaml/values.ts';
-import { formatDate } from '../../../../sh/tools/time/dates.ts';
-import { compareVersions, parseRange, parseVersion, type Version, versionText } from '../repositories/versions.ts';
 import { functionsOf, type Row } from './function-table.ts';
 import { textOf } from './text-functions.ts';
 
@@ -159,9 +158,7 @@ function versionStruct(version: Version): GoStruct {
       Prerelease: version.prerelease,
       Metadata: version.metadata,
       Original: version.text,
-      Compare: new GoFunction('a', (other: unknown) =>
-        BigInt(Math.sign(compareVersions(version, parseVersion(textOf(other))))),
-      ),
+      Compare: new GoFunction('a', (other: unknown) => BigInt(compareVersions(version, parseVersion(textOf(other))))),
     },
     { text: versionText(version) },
   );

@@ -5,7 +5,7 @@
 import { MANIFESTS, staticPodManifests } from '../../../../cluster/bootstrap/static-pods.ts';
 import { KubectlError } from '../../../../k8s/kubectl/errors.ts';
 import { objects, record, text } from '../../../../lib/fields.ts';
-import { formatDate } from '../../../../sh/tools/time/dates.ts';
+import { formatDate } from '../../../../lib/time/strftime.ts';
 import type { CommandIo } from '../../../command.ts';
 import { machineOf, processesOf } from '../../../machine-state.ts';
 import { renewCertificate } from '../certs.ts';

@@ -1,7 +1,7 @@
 /** Reads and writes tar archives (POSIX ustar with GNU long names), as strings that stand for bytes. */
 
-import { byteLength, bytesOf, openBytes, textOf } from './bytes.ts';
-import { steadyRegex } from './regex/steady-regex.ts';
+import { byteLength, bytesOf, openBytes, textOf } from '../bytes.ts';
+import { steadyRegex } from '../regex/steady-regex.ts';
 
 export interface Member {
   readonly name: string;

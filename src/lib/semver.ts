@@ -1,10 +1,9 @@
 /**
- * Semantic versions and ranges, as charts use them: `>=1.25.0-0`, `^1.2`, `~1.2.3`, `1.2.x || 2 - 3`.
+ * Semantic versions, and ranges as charts use them: `>=1.25.0-0`, `^1.2`, `~1.2.3`, `1.2.x || 2 - 3`.
  * @source github.com/Masterminds/semver/v3 version.go, constraints.go
  */
 
-import { compareText } from '../../../../lib/fields.ts';
-import { steadyRegex } from '../../../../lib/regex/steady-regex.ts';
+import { steadyRegex } from './regex/steady-regex.ts';
 
 export interface Version {
   readonly numbers: readonly [major: number, minor: number, patch: number];
@@ -27,20 +26,35 @@ export function versionText({ numbers, prerelease, metadata }: Version): string 
   return numbers.join('.') + (prerelease && `-${prerelease}`) + (metadata && `+${metadata}`);
 }
 
-export function compareVersions(a: Version, b: Version): number {
-  for (const i of [0, 1, 2] as const) if (a.numbers[i] !== b.numbers[i]) return a.numbers[i] - b.numbers[i];
-  if (a.prerelease === b.prerelease) return 0;
+/** What decides the order of versions. */
+interface VersionOrder {
+  readonly numbers: readonly (number | bigint)[];
+  /** Empty for a release. */
+  readonly prerelease: string;
+}
+
+/** @returns -1, 0 or 1 */
+export function compareVersions(a: VersionOrder, b: VersionOrder): number {
+  const order = compareIdentifiers(a.numbers, b.numbers);
+  if (order !== 0 || a.prerelease === b.prerelease) return order;
+  // A release comes after its prereleases.
   if (a.prerelease === '' || b.prerelease === '') return a.prerelease === '' ? 1 : -1;
-  const [left, right] = [a.prerelease.split('.'), b.prerelease.split('.')];
-  for (let i = 0; i < left.length && i < right.length; i++) {
-    const [one = '', other = ''] = [left[i], right[i]];
-    if (one === other) continue;
-    const [isNumber, isOtherNumber] = [/^\d+$/.test(one), /^\d+$/.test(other)];
-    if (isNumber && isOtherNumber) return Number(one) - Number(other);
-    if (isNumber !== isOtherNumber) return isNumber ? -1 : 1;
-    return compareText(one, other);
-  }
-  return left.length - right.length;
+  return compareIdentifiers(identifiersOf(a.prerelease), identifiersOf(b.prerelease));
+}
+
+type Identifier = number | bigint | string;
+
+function identifiersOf(prerelease: string): Identifier[] {
+  return prerelease.split('.').map((part) => (/^\d+$/.test(part) ? BigInt(part) : part));
+}
+
+/** Numbers come before words. */
+function compareIdentifiers(left: readonly Identifier[], right: readonly Identifier[]): number {
+  const at = left.findIndex((part, i) => part !== right[i]);
+  const [a, b] = [left[at], right[at]];
+  if (a === undefined || b === undefined) return Math.sign(left.length - right.length);
+  if (typeof a !== typeof b) return typeof a === 'string' ? 1 : -1;
+  return a < b ? -1 : 1;
 }
 
 type Check = (version: Version) => boolean;

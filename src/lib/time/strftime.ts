@@ -1,5 +1,7 @@
-import { type CivilTime, civilTime, epochMsOf } from '../../../lib/time/time.ts';
+/** C's strftime, for `date`, awk, jq and the logs of simulated programs. */
+
 import { HOUR_MS, offsetText, UTC, type Zone } from './local-time.ts';
+import { type CivilTime, civilTime, epochMsOf } from './time.ts';
 
 export const DAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
 export const MONTHS = [

@@ -1,5 +1,5 @@
 /** The time zone that `$TZ` names. */
-import { zoneOffsetMs } from '../../../lib/time/time-zones.ts';
+import { zoneOffsetMs } from './time-zones.ts';
 
 export interface Zone {
   /** Offset from UTC, positive in the east. */

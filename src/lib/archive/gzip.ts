@@ -1,11 +1,16 @@
-/** Decompression with a limit, because a few kilobytes can expand to gigabytes. */
-import { Inflate } from 'pako';
-import { bytesOf, textOf } from './bytes.ts';
-import { LimitError } from './limit.ts';
+/** Compresses and decompresses texts that stand for bytes. */
+import { gzip as gzipBytes, Inflate } from 'pako';
+import { bytesOf, textOf } from '../bytes.ts';
+import { LimitError } from '../limit.ts';
 
+/** A few kilobytes can expand to gigabytes. */
 const MOST_BYTES = 128 * 2 ** 20;
 
-/** Both texts stand for bytes. @returns undefined if the data is damaged @throws LimitError */
+export function gzip(text: string, level: 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 = 6): Uint8Array {
+  return gzipBytes(bytesOf(text), { level });
+}
+
+/** @returns undefined if the data is damaged @throws LimitError */
 export function gunzip(packed: string): string | undefined {
   const inflate = new Inflate();
   let size = 0;
