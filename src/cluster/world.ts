@@ -418,12 +418,16 @@ function createWorldFrom(
   return world;
 }
 
+export type { CallId } from '../kernel/io.ts';
+export type { Kernel } from '../kernel/kernel.ts';
+export type { KernelEvent } from '../kernel/queue.ts';
+export type { Host, KernelState, Process } from '../kernel/state.ts';
 export { rememberKubeadmFiles } from './bootstrap/files.ts';
 export { type ActiveFault, activeFaults } from './faults/active-faults.ts';
 export type { Fault } from './faults/faults.ts';
 export { describeFault, FAULTS } from './faults/faults.ts';
 export { isChange } from './input-effect.ts';
-export type { Input, InputResult, LoggedInput } from './inputs.ts';
+export type { Input, InputResult, LoggedInput, Signal } from './inputs.ts';
 export { type Booted, readBootImage, writeBootImage } from './save/boot-image.ts';
 export type { ClusterImage } from './save/cluster-image.ts';
 export type { Session } from './save/session.ts';

@@ -1,153 +1,181 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, normalize, relative } from 'node:path';
+/** Enforces the table in `folders.ts`. `UPDATE_GOLDEN=1` writes it into docs/ARCHITECTURE.md. */
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, posix, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { DOCUMENTED, type Folder, GROUPS, HOSTED, PORTABLE, SIMULATION } from './folders.ts';
 
-const root = fileURLToPath(new URL('../../', import.meta.url));
-const sources = filesBelow(join(root, 'src'));
+const MOST_LOOSE_FILES = 25;
+const FOLDERS = [...SIMULATION, ...PORTABLE, ...HOSTED];
 
-interface Import {
-  readonly from: string;
-  readonly to: string;
-}
+const root = fileURLToPath(new URL('../../src/', import.meta.url));
+/** Source texts by path below `src`. */
+const sources = new Map(
+  readdirSync(root, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile() && /\.tsx?$/.test(entry.name))
+    .map((entry) => join(entry.parentPath, entry.name))
+    .sort()
+    .map((file) => [relative(root, file).replaceAll(sep, '/'), readFileSync(file, 'utf8')]),
+);
+const files = [...sources.keys()];
+const imports = [...sources].flatMap(([from, text]) =>
+  [...text.matchAll(/(?:from|import)\s*\(?\s*'(\.[^']+)'/g)]
+    .map(([, target = '']) => ({ from, to: posix.join(posix.dirname(from), target) }))
+    .filter(({ to }) => !to.startsWith('..')),
+);
 
-/** The part of `src` that a file belongs to: `sim/etcd`, `sim/world` (files directly in src/sim), `shell`, `ui`, … */
-function partOf(file: string): string {
-  const parts = file.split('/');
-  if (parts[1] !== 'sim') return parts[1] ?? '';
-  if (file === 'src/cluster/spec/spec.ts') return 'sim/spec';
-  return parts.length === 3 ? 'sim/world' : `sim/${parts[2]}`;
-}
-
-const COMPONENTS = ['etcd', 'apiserver', 'scheduler', 'controllers', 'host', 'kubelet', 'runtime', 'proxy', 'addons'];
-
-/** Source of a file without comments and strings, except names of Node modules. */
-function codeOf(file: string): string {
-  return readFileSync(join(root, file), 'utf8')
-    .replace(/\/\*[\s\S]*?\*\/|\/\/.*$/gm, '')
-    .replace(/'(?!node:)[^'\n]*'/g, "''");
-}
-
-/** The other parts that each part may import. */
-const ALLOWED: Readonly<Record<string, readonly string[]>> = {
-  'sim/kernel': [],
-  'sim/api': [],
-  'sim/client': ['sim/api', 'sim/kernel'],
-  ...Object.fromEntries(COMPONENTS.map((name) => [`sim/${name}`, ['sim/api', 'sim/kernel', 'sim/client']])),
-  // It contains the scheduler's code, like the real one.
-  'sim/cluster-autoscaler': ['sim/api', 'sim/kernel', 'sim/client', 'sim/kubectl', 'sim/scheduler'],
-  // kubectl runs on the laptop and in containers.
-  'sim/kubectl': ['sim/api', 'sim/kernel', 'sim/client'],
-  'sim/runtime': ['sim/api', 'sim/kernel', 'sim/client', 'sim/kubectl'],
-  // kubeadm's files are derived from the cluster specification, which names one of kubeadm's releases.
-  'sim/kubeadm': ['sim/api', 'sim/kernel', 'sim/client', 'sim/spec'],
-  'sim/spec': ['sim/api', 'sim/kubeadm'],
-  // Faults act on a cluster from outside, as an administrator does.
-  'sim/faults': ['sim/api', 'sim/kernel', 'sim/client', 'sim/spec', 'sim/world'],
-  'sim/world': [
-    'sim/api',
-    'sim/faults',
-    'sim/kernel',
-    'sim/client',
-    'sim/kubeadm',
-    'sim/kubectl',
-    'sim/image',
-    'sim/copy',
-    'sim/spec',
-    'sim/cluster-autoscaler',
-    ...COMPONENTS.map((name) => `sim/${name}`),
-  ],
-  // Saves and restores a whole cluster.
-  'sim/image': [
-    'sim/api',
-    'sim/cluster-autoscaler',
-    'sim/faults',
-    'sim/kernel',
-    'sim/client',
-    'sim/spec',
-    'sim/world',
-    ...COMPONENTS.map((name) => `sim/${name}`),
-  ],
-  // Turns the dump of a real cluster into a specification.
-  'sim/copy': [
-    'sim/api',
-    'sim/kernel',
-    'sim/kubeadm',
-    'sim/kubectl',
-    'sim/spec',
-    'sim/world',
-    ...COMPONENTS.map((name) => `sim/${name}`),
-  ],
-  // The following parts may also import all of sim.
-  platform: [],
-  node: ['platform'],
-  why: [],
-  released: [],
-  shell: ['platform', 'released', 'why'],
-  lessons: ['platform', 'released', 'shell'],
-  check: ['shell', 'why'],
-  fuzz: ['lessons', 'shell'],
-  serve: ['lessons', 'node', 'platform', 'shell', 'tutor', 'ui'],
-  tutor: ['lessons', 'platform', 'shell', 'why'],
-  ui: ['lessons', 'platform', 'tutor', 'shell', 'why'],
-  web: ['lessons', 'platform', 'shell', 'tutor', 'ui'],
-  library: ['lessons', 'node', 'platform', 'serve', 'shell'],
-  bench: ['fuzz', 'lessons', 'library', 'node', 'platform', 'serve', 'shell', 'tutor', 'ui'],
-  cli: [
-    'bench',
-    'check',
-    'fuzz',
-    'lessons',
-    'library',
-    'node',
-    'platform',
-    'released',
-    'serve',
-    'shell',
-    'tutor',
-    'ui',
-  ],
-};
-
-function importsOf(file: string): Import[] {
-  const text = readFileSync(join(root, file), 'utf8');
-  return [...text.matchAll(/(?:from|import)\s*\(?\s*'(\.[^']+)'/g)].map(([, target]) => ({
-    from: file,
-    to: normalize(join(dirname(file), target ?? '')),
-  }));
-}
-
-describe('imports', () => {
-  it('follow the allowed directions', () => {
-    const wrong = sources
-      .flatMap(importsOf)
-      .filter(({ from, to }) => {
-        const [part, other] = [partOf(from), partOf(to)];
-        if (part === other || to.startsWith('..') || !to.startsWith('src/')) return false;
-        if (ALLOWED[part]?.includes(other) === true) return false;
-        // Code outside the simulation may read any part of it: types, pure functions, a machine's memory.
-        return part.startsWith('sim/') || !other.startsWith('sim/');
-      })
-      .map(({ from, to }) => `${from} imports ${to}`);
-    expect(wrong).toEqual([]);
+describe('folders', () => {
+  it('are all in the table', () => {
+    expect(files.filter((file) => folderOf(file) === undefined)).toEqual([]);
   });
 
-  it('form no cycles', () => {
-    expect(importCycles(sources)).toEqual([]);
+  it(`have at most ${MOST_LOOSE_FILES} loose files`, () => {
+    const counts = new Map<string, number>();
+    for (const folder of files.map(posix.dirname)) counts.set(folder, (counts.get(folder) ?? 0) + 1);
+    expect([...counts].filter(([, count]) => count > MOST_LOOSE_FILES)).toEqual([]);
   });
 
-  it('never connect two components', () => {
-    const wrong = sources
-      .filter((file) => COMPONENTS.includes(partOf(file).slice(4)))
-      .flatMap(importsOf)
-      .filter(({ from, to }) => COMPONENTS.includes(partOf(to).slice(4)) && partOf(from) !== partOf(to));
-    expect(wrong).toEqual([]);
+  it('of components have a README.md', () => {
+    expect(DOCUMENTED.filter((folder) => !existsSync(join(root, folder, 'README.md')))).toEqual([]);
+  });
+
+  it('are listed in ARCHITECTURE.md', () => {
+    const file = new URL('../../docs/ARCHITECTURE.md', import.meta.url);
+    const page = readFileSync(file, 'utf8');
+    const generated =
+      /(?<=<!-- Generated from test\/rules\/folders\.ts\. -->\n)[\s\S]*(?=<!-- End of the generated part\. -->)/;
+    expect(page).toMatch(generated);
+    const expected = page.replace(generated, foldersInMarkdown);
+    if (process.env['UPDATE_GOLDEN']) writeFileSync(file, expected);
+    else expect(page).toBe(expected);
   });
 });
 
+describe('imports', () => {
+  const listed = (wrong: typeof imports) => wrong.map(({ from, to }) => `${from} imports ${to}`);
+
+  it('follow the table', () => {
+    expect(listed(imports.filter(({ from, to }) => !mayImport(from, to)))).toEqual([]);
+  });
+
+  it("never reach another add-on's or application's machine", () => {
+    const softwareOf = (file: string) => /^(addons|apps)\/[^/]+\//.exec(file)?.[0];
+    const shared = /^(addons|apps)\/(shared|csi|network-policy)\//;
+    const wrong = imports.filter(
+      ({ from, to }) =>
+        to.endsWith('.machine.ts') &&
+        !shared.test(to) &&
+        softwareOf(from) !== undefined &&
+        softwareOf(to) !== undefined &&
+        softwareOf(from) !== softwareOf(to),
+    );
+    expect(listed(wrong)).toEqual([]);
+  });
+
+  it('form no cycles', () => {
+    expect(importCycles()).toEqual([]);
+  });
+});
+
+describe('the simulation', () => {
+  const forbidden = {
+    'a clock': /\b(new Date\b|Date\.(now|UTC|parse)|performance\.now)/,
+    'a timer': /\b(setTimeout|setInterval|setImmediate|queueMicrotask)\b/,
+    'unseeded random numbers': /\b(Math\.random|crypto\.)/,
+    'a promise': /\b(new Promise|Promise\.|async function|async \(|await )/,
+    'the locale': /\b(localeCompare|toLocale[A-Z]\w*|Intl\.)/,
+    'a deep copy': /\bstructuredClone\b/,
+    'a weak reference': /\b(WeakRef|FinalizationRegistry)\b/,
+    'the console': /\bconsole\./,
+  };
+
+  it('uses neither the real clock, nor unseeded random numbers, nor promises', () => {
+    // It reads the database of time zones with a fixed locale.
+    expect(uses(filesOf(SIMULATION), forbidden)).toEqual(['lib/time/time-zones.ts uses the locale']);
+  });
+
+  it("is the only code that asserts the type of a process's memory", () => {
+    // Others call `memoryOf` in cluster/observe/processes.ts.
+    const cast = /(?<!\bio\.)\bmemory(Of\(\w+\))?( \?\? \{\}\))? as\b/;
+    expect(uses(filesOf([...PORTABLE, ...HOSTED]), { 'a cast': cast })).toEqual([]);
+  });
+});
+
+describe('code that also runs in a browser', () => {
+  const portable = filesOf([...SIMULATION, ...PORTABLE]);
+
+  it('uses Node only through the Platform interface', () => {
+    const forbidden = {
+      'a module of Node': /(from|import|import\(|getBuiltinModule\(|require\()\s*['"]node:/,
+      process: /\bprocess\.(arch|argv|cwd|env|exit|kill|nextTick|off|on|once|pid|platform|std\w+|versions?)\b/,
+      'a global of Node': /\b(setImmediate|__dirname|__filename)\b|\bimport\.meta\b/,
+    };
+    // It uses setImmediate where that exists.
+    expect(uses(portable, forbidden)).toEqual(['platform/next-turn.ts uses a global of Node']);
+  });
+
+  it('uses Buffer only in the terminal, for which the Web Worker provides it', () => {
+    const others = portable.filter((file) => !isBelow(file, 'terminal'));
+    expect(uses(others, { Buffer: /\bBuffer\b/ })).toEqual([]);
+  });
+});
+
+function isBelow(file: string, path: string): boolean {
+  return file === path || file.startsWith(`${path}/`);
+}
+
+function folderOf(file: string): Folder | undefined {
+  return FOLDERS.findLast(({ path }) => isBelow(file, path));
+}
+
+function filesOf(folders: readonly Folder[]): string[] {
+  return files.filter((file) => folders.some(({ path }) => isBelow(file, path)));
+}
+
+function mayImport(from: string, to: string): boolean {
+  const [importer, imported] = [folderOf(from), folderOf(to)];
+  if (importer === undefined || imported === undefined) return false;
+  if (isBelow(to, importer.path) || imported.path === 'lib') return true;
+  if (FOLDERS.indexOf(imported) > FOLDERS.indexOf(importer)) return false;
+  if (!SIMULATION.includes(imported) || importer.imports === undefined) return true;
+  return importer.imports.flatMap((name) => GROUPS[name] ?? name).some((path) => isBelow(to, path));
+}
+
+/** Searches the files' code, without comments and without strings other than names of Node's modules. */
+function uses(among: readonly string[], patterns: Readonly<Record<string, RegExp>>): string[] {
+  return among.flatMap((file) => {
+    const code = (sources.get(file) ?? '')
+      .replace(/\/\*[\s\S]*?\*\/|\/\/.*$/gm, '')
+      .replace(/'(?!node:)[^'\n]*'/g, "''");
+    return Object.entries(patterns).flatMap(([what, pattern]) => (pattern.test(code) ? `${file} uses ${what}` : []));
+  });
+}
+
+function foldersInMarkdown(): string {
+  const names = (paths: readonly string[]) => paths.map((name) => (name in GROUPS ? name : `\`${name}\``)).join(', ');
+  const table = (title: string, folders: readonly Folder[]) => [
+    `| ${title} | content | may import of the simulation, besides \`lib\` |`,
+    '|---|---|---|',
+    ...folders.map(
+      ({ path, content, imports: allowed }) =>
+        `| \`src/${path}\` | ${content} | ${allowed === undefined ? 'all above it' : names(allowed) || 'nothing'} |`,
+    ),
+    '',
+  ];
+  return [
+    '',
+    ...table('the simulation', SIMULATION),
+    ...table('on Node and in a browser', PORTABLE),
+    ...table('on one platform', HOSTED),
+    ...Object.entries(GROUPS).map(([name, paths]) => `- ${name}: ${names(paths)}`),
+    '',
+    '',
+  ].join('\n');
+}
+
 /** Files that are loaded together with a file: no type imports and no dynamic ones. */
 function loadedBy(file: string): string[] {
-  const text = readFileSync(join(root, file), 'utf8');
+  const text = sources.get(file) ?? '';
   return [...text.matchAll(/^(?:import|export)\s([^;]*?)from\s'(\.[^']+)'/gm)]
     .filter(([, names = '']) => {
       const listed =
@@ -157,11 +185,11 @@ function loadedBy(file: string): string[] {
           .filter((name) => name.trim() !== '') ?? [];
       return !names.startsWith('type ') && !(listed.length > 0 && listed.every((name) => /^\s*type\s/.test(name)));
     })
-    .map(([, , target = '']) => normalize(join(dirname(file), target)));
+    .map(([, , target = '']) => posix.join(posix.dirname(file), target));
 }
 
 /** Import cycles, found with Tarjan's algorithm. */
-function importCycles(files: readonly string[]): string[][] {
+function importCycles(): string[][] {
   const graph = new Map(files.map((file) => [file, loadedBy(file)]));
   const order = new Map<string, number>();
   const open: string[] = [];
@@ -182,59 +210,4 @@ function importCycles(files: readonly string[]): string[][] {
   };
   for (const file of files) if (!order.has(file)) visit(file);
   return found;
-}
-
-describe('the simulation', () => {
-  const simulation = sources.filter((file) => file.startsWith('src/sim/'));
-  const forbidden: readonly [string, RegExp][] = [
-    ['a clock', /\b(new Date\b|Date\.(now|UTC|parse)|performance\.now)/],
-    ['a timer', /\b(setTimeout|setInterval|setImmediate|queueMicrotask)\b/],
-    ['unseeded random numbers', /\b(Math\.random|crypto\.)/],
-    ['a promise', /\b(new Promise|Promise\.|async function|async \(|await )/],
-    ['the locale', /\b(localeCompare|toLocale[A-Z]\w*|Intl\.)/],
-    ['a deep copy', /\bstructuredClone\b/],
-    ['a weak reference', /\b(WeakRef|FinalizationRegistry)\b/],
-    ['the platform', /from 'node:|\bprocess\.(env|argv|cwd|platform)\b|\bconsole\./],
-  ];
-
-  /** Reads the database of time zones with a fixed locale. */
-  const timeZones = 'src/lib/time/time-zones.ts uses the locale';
-
-  it('uses neither the real clock, nor unseeded random numbers, nor the platform', () => {
-    const found = simulation.flatMap((file) => {
-      const text = codeOf(file);
-      return forbidden.filter(([, pattern]) => pattern.test(text)).map(([what]) => `${file} uses ${what}`);
-    });
-    expect(found).toEqual([timeZones]);
-  });
-});
-
-describe('code that also runs in a browser', () => {
-  const parts = ['fuzz', 'lessons', 'platform', 'shell', 'sim', 'tutor', 'ui', 'why'];
-  const portable = sources.filter((file) => parts.includes(file.split('/')[1] ?? ''));
-  const modules = /(from|import|import\(|getBuiltinModule\(|require\()\s*['"]node:/;
-  const globals = /\bprocess\.(arch|argv|cwd|env|exit|kill|nextTick|off|on|once|pid|platform|std\w+|versions?)\b/;
-  const others = /\b(setImmediate|__dirname|__filename)\b|\bimport\.meta\b/;
-  /** Allowed in the shell, which encodes bytes for real clients; a browser bundle can include a polyfill. */
-  const buffer = /\bBuffer\b/;
-  /** Uses setImmediate where it exists. */
-  const exception = 'src/platform/next-turn.ts';
-
-  it('uses Node only through the Platform interface', () => {
-    const found = portable
-      .filter((file) => file !== exception)
-      .filter((file) => {
-        const text = codeOf(file);
-        const patterns = [modules, globals, others, ...(file.startsWith('src/shell/') ? [] : [buffer])];
-        return patterns.some((pattern) => pattern.test(text));
-      });
-    expect(found).toEqual([]);
-  });
-});
-
-function filesBelow(directory: string): string[] {
-  return readdirSync(directory, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && /\.tsx?$/.test(entry.name))
-    .map((entry) => relative(root, join(entry.parentPath, entry.name)))
-    .sort();
 }

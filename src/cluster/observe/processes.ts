@@ -1,0 +1,103 @@
+/** The processes of all machines, with their memory typed by their program. */
+
+import type { AnyStateMachine } from 'xstate';
+import type { Pod } from '../../k8s/api/types.ts';
+import type { ApiServer } from '../../k8s/apiserver/memory.ts';
+import type { ControllerManager } from '../../k8s/controllers/controller-manager.machine.ts';
+import type { EtcdMemory } from '../../k8s/etcd/server-memory.ts';
+import { containerMachine } from '../../k8s/kubelet/containers/container.machine.ts';
+import type { KubeletMemory } from '../../k8s/kubelet/memory.ts';
+import { podMachine } from '../../k8s/kubelet/pods/pod.machine.ts';
+import type { KubeProxy } from '../../k8s/proxy/memory.ts';
+import type { Scheduler } from '../../k8s/scheduler/memory.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import type { KernelState, Process } from '../../kernel/state.ts';
+import type { ContainerdMemory } from '../../linux/containerd/containerd.machine.ts';
+import type { ShimMemory } from '../../linux/containerd/shim.machine.ts';
+import type { Haproxy } from '../../linux/haproxy/haproxy.machine.ts';
+import type { SystemdMemory } from '../../linux/systemd/systemd.machine.ts';
+
+/** The type of each program's memory, by the program's name. */
+export interface Memories {
+  readonly containerd: ContainerdMemory;
+  readonly 'containerd-shim': ShimMemory;
+  readonly etcd: EtcdMemory;
+  readonly haproxy: Haproxy;
+  readonly 'kube-apiserver': ApiServer;
+  readonly 'kube-controller-manager': ControllerManager;
+  readonly 'kube-proxy': KubeProxy;
+  readonly 'kube-scheduler': Scheduler;
+  readonly kubelet: KubeletMemory;
+  readonly systemd: SystemdMemory;
+}
+
+export type ProcessOf<Program extends keyof Memories> = Process & { readonly memory: Memories[Program] };
+
+/** Narrows a process by its program. This is the only link from a program's name to the type of its memory. */
+export function runs<Program extends keyof Memories>(
+  process: Process | undefined,
+  program: Program,
+): process is ProcessOf<Program> {
+  return process?.program === program;
+}
+
+/** @returns undefined if there is no process, or if it runs another program */
+export function memoryOf<Program extends keyof Memories>(
+  process: Process | undefined,
+  program: Program,
+): Memories[Program] | undefined {
+  return runs(process, program) ? process.memory : undefined;
+}
+
+/** The processes of a program on all machines, including paused ones and those in pods. */
+export function processesRunning<Program extends keyof Memories>(
+  state: KernelState,
+  program: Program,
+): ProcessOf<Program>[] {
+  const found: ProcessOf<Program>[] = [];
+  for (const process of state.processes.values()) if (runs(process, program)) found.push(process);
+  return found;
+}
+
+/** @returns the process behind `cp-1/etcd`, whichever container runs it now */
+export function processOf(state: KernelState, partId: string): Process | undefined {
+  const slash = partId.indexOf('/');
+  const host = partId.slice(0, slash);
+  const program = partId.slice(slash + 1);
+  for (const process of state.processes.values()) {
+    if (process.host === host && process.program === program && process.exitCode === undefined) return process;
+  }
+  return undefined;
+}
+
+/** @returns the processes in a pod's containers; none for a static pod */
+export function processesOfPod(state: KernelState, { metadata, spec }: Pod): Process[] {
+  const prefix = `${spec.nodeName}/${metadata.namespace}/${metadata.name}/`;
+  return [...state.processes.values()].filter(({ id }) => id.startsWith(prefix));
+}
+
+/** A statechart and the state that it is in. */
+export interface RunningChart {
+  readonly title: string;
+  readonly machine: AnyStateMachine;
+  readonly state: string;
+}
+
+/**
+ * The kubelet's statecharts for a pod's containers and for the pod, then those of the programs in it.
+ * @returns undefined if no kubelet runs the pod
+ */
+export function chartsOfPod({ state, programs }: Kernel, pod: Pod): RunningChart[] | undefined {
+  const { annotations, uid } = pod.metadata;
+  const kubelet = memoryOf(processOf(state, `${pod.spec.nodeName}/kubelet`), 'kubelet');
+  const worker = kubelet?.pods.get(annotations?.['kubernetes.io/config.mirror'] ?? uid ?? '');
+  if (!worker) return undefined;
+  return [
+    ...worker.containers.map((one) => ({ title: one.name, machine: containerMachine, state: one.state })),
+    { title: 'pod', machine: podMachine, state: worker.state },
+    ...processesOfPod(state, pod).flatMap((process) => {
+      const machine = programs.get(process.program)?.machine;
+      return machine ? [{ title: process.program, machine, state: process.state }] : [];
+    }),
+  ];
+}

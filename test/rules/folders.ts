@@ -1,0 +1,127 @@
+/** The folders of `src` and what each may import. `imports.test.ts` enforces this table, and writes it into docs/ARCHITECTURE.md. */
+
+export interface Folder {
+  /** Below `src`. A file belongs to the longest path that matches it. */
+  readonly path: string;
+  readonly content: string;
+  /**
+   * What it may import of the simulation, besides `lib` and itself: paths, and names from `GROUPS`. Default: all folders above it.
+   * Folders that are not part of the simulation may also import each other, upwards.
+   */
+  readonly imports?: readonly string[];
+}
+
+/** Paths that several folders may import. */
+export const GROUPS: Readonly<Record<string, readonly string[]>> = {
+  "a component's basis": ['kernel', 'k8s/api', 'k8s/client'],
+  "a reader's API": [
+    'k8s/api',
+    'cluster/world.ts',
+    'cluster/observe',
+    'cluster/spec',
+    'cluster/faults',
+    'kernel/random.ts',
+    'kernel/hash.ts',
+  ],
+};
+
+const COMPONENT = ["a component's basis"];
+const READER = ["a reader's API"];
+const SOFTWARE = [...COMPONENT, 'sh', 'k8s/kubectl', 'k8s/manifests', 'linux'];
+
+/** Deterministic code. A folder imports only those above it. */
+export const SIMULATION: readonly Folder[] = [
+  { path: 'lib', content: 'bytes, time, addresses, YAML, Go templates, options, regular expressions: one of each' },
+  { path: 'kernel', content: 'clock, event queue, network, processes, files, statechart runner, trace' },
+  { path: 'sh', content: 'one shell for the laptop, the nodes and containers: parser, interpreter, tools, jq' },
+  { path: 'k8s/api', content: 'objects: types, defaults, validation, patches, CEL; protocols', imports: [] },
+  { path: 'k8s/client', content: 'client-go: requests, informers, leader election, work queues', imports: COMPONENT },
+  { path: 'k8s/kubectl', content: "kubectl, for the laptop's shell and for containers", imports: [...COMPONENT, 'sh'] },
+  {
+    path: 'k8s/manifests',
+    content: 'building blocks for manifests and charts',
+    imports: [...COMPONENT, 'k8s/kubectl'],
+  },
+  { path: 'k8s/etcd', content: 'etcd: raft, the multi-version store, watches, leases', imports: COMPONENT },
+  { path: 'k8s/apiserver', content: 'kube-apiserver', imports: COMPONENT },
+  { path: 'k8s/scheduler', content: 'kube-scheduler', imports: COMPONENT },
+  { path: 'k8s/controllers', content: 'kube-controller-manager', imports: COMPONENT },
+  { path: 'k8s/kubelet', content: 'the kubelet', imports: COMPONENT },
+  { path: 'k8s/proxy', content: 'kube-proxy', imports: COMPONENT },
+  { path: 'linux', content: 'systemd, netfilter, routes, containerd, CNI, a cloud', imports: [...COMPONENT, 'sh'] },
+  { path: 'apps', content: 'what images run, a folder each; the catalogue of images', imports: SOFTWARE },
+  { path: 'addons', content: 'add-ons, a folder each', imports: [...SOFTWARE, 'apps'] },
+  {
+    path: 'addons/cluster-autoscaler',
+    content: "tries out pods with the scheduler's code, like the real one",
+    imports: [...SOFTWARE, 'apps', 'addons', 'k8s/scheduler'],
+  },
+  { path: 'cluster', content: 'puts it all together: `world.ts`, spec, bootstrap, faults, invariants, saving' },
+];
+
+/** Code that also runs in a browser. */
+export const PORTABLE: readonly Folder[] = [
+  { path: 'platform', content: 'the interface to the host: files, terminal, exit, compression', imports: [] },
+  { path: 'released', content: 'what released versions saved, and the simulator of 0.1.0; frozen', imports: READER },
+  {
+    path: 'why',
+    content: 'traces a symptom to its root cause; it examines machines and sends test requests in a copy of the world',
+    imports: [...READER, ...COMPONENT, 'linux', 'addons/addon.ts', 'addons/addons.ts', 'cluster/bootstrap'],
+  },
+  {
+    path: 'terminal',
+    content:
+      'the laptop and the nodes as hosts of `sh`, with their Linux; helm, kubeadm, etcdctl; opens saved sessions',
+    imports: [
+      ...READER,
+      ...SOFTWARE,
+      'apps/apps.ts',
+      'addons/addon.ts',
+      'addons/addons.ts',
+      'cluster/bootstrap',
+      'cluster/save',
+    ],
+  },
+  { path: 'lessons', content: 'schema, goals, hints, `verify`, the exam', imports: [...READER, 'k8s/kubectl'] },
+  {
+    path: 'tutor',
+    content: 'the tutor without a screen: statechart, texts, pictures',
+    imports: [...READER, 'k8s/kubectl'],
+  },
+  { path: 'ui', content: 'Ink on a full screen, and plain lines for screen readers', imports: [] },
+];
+
+/** Code for one platform. */
+export const HOSTED: readonly Folder[] = [
+  { path: 'web', content: 'the web page, and the platform in a Web Worker', imports: ['k8s/api'] },
+  { path: 'node', content: 'the platform on Node', imports: [] },
+  { path: 'check', content: 'sends manifests to a simulated API server', imports: [...READER, 'k8s/kubectl'] },
+  {
+    path: 'serve',
+    content: 'turns HTTPS and gRPC of real clients into simulated requests',
+    imports: [...READER, 'kernel/events.ts', 'kernel/io.ts', 'kernel/queue.ts', 'k8s/client'],
+  },
+  { path: 'library', content: "`createCluster`, the package's entry point for tests", imports: READER },
+  {
+    path: 'dev',
+    content: 'benchmarks and fuzzers; some run etcd alone on a kernel',
+    imports: [...READER, ...COMPONENT, 'k8s/etcd', 'cluster/invariants'],
+  },
+  { path: 'cli', content: 'one file for each command, loaded when it runs', imports: [...READER, 'k8s/kubectl'] },
+];
+
+/** Folders that begin with a README.md on their design and invariants. */
+export const DOCUMENTED = [
+  'kernel',
+  'sh',
+  ...['etcd', 'apiserver', 'scheduler', 'controllers', 'kubelet', 'proxy', 'kubectl'].map((name) => `k8s/${name}`),
+  'linux',
+  'apps',
+  'addons',
+  'cluster',
+  'why',
+  'terminal',
+  'lessons',
+  'tutor',
+  'ui',
+];
