@@ -1,9 +1,7 @@
-import { spawnSync } from 'node:child_process';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { bundledSource } from './test/bundled-source.ts';
-import { isInSample, isWhole } from './test/sample.ts';
-import { ALTERNATING_FILES, SAMPLING_FILES, SLOW_FILES } from './test/slow-files.ts';
+import { BROAD_FILES, SLOW_FILES } from './test/slow-files.ts';
 
 /** Replaces modules of `src`, so it must load them one by one. */
 const alone = ['test/dev/fuzz/etcd-fuzzer.test.ts'];
@@ -14,18 +12,20 @@ const common = {
   hookTimeout: 180_000,
 } as const;
 
-/** `npm test` runs a sample of the slow cases that changes with every commit; see test/sample.ts. */
-function turnOf(mode: string): string | undefined {
-  if (mode !== 'sample') return undefined;
-  const { stdout } = spawnSync('git', ['rev-list', '--count', 'HEAD'], { encoding: 'utf8' });
-  return String(Number(stdout ?? 0));
-}
+/** They compare a list or a table with the code that it follows from. `npm run generate` lets them rewrite it. */
+const generators = [
+  'test/rules/generated.test.ts',
+  'test/rules/imports.test.ts',
+  'test/lessons/content.test.ts',
+  'test/lessons/reference.test.ts',
+  'test/ui/input/keymap.test.ts',
+];
 
 /** Without the times of an earlier run, Vitest starts with the largest files, but the slowest ones are small. */
 class SlowFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     // A worker keeps its modules only within one project, so the files of a project stay together.
-    const first = [...alone, ...SAMPLING_FILES, ...SLOW_FILES];
+    const first = [...alone, ...SLOW_FILES.slice(0, 4), ...BROAD_FILES, ...SLOW_FILES];
     const rankOf = ({ moduleId }: TestSpecification) => {
       const index = first.findIndex((path) => moduleId.endsWith(`/${path}`));
       return index < 0 ? first.length : index;
@@ -35,10 +35,8 @@ class SlowFirst extends BaseSequencer {
 }
 
 export default defineConfig(({ mode }) => {
-  const turn = turnOf(mode);
-  const leftOut = isWhole(turn)
-    ? ALTERNATING_FILES.filter((_, index) => turn !== undefined && (index + Number(turn)) % 2 === 1)
-    : SLOW_FILES.filter((_, index) => !isInSample(index, turn));
+  const leftOut = mode === 'quick' ? SLOW_FILES : [];
+  const isGenerating = mode === 'generate';
   return {
     test: {
       maxWorkers: 2,
@@ -50,15 +48,15 @@ export default defineConfig(({ mode }) => {
           plugins: [bundledSource()],
           test: {
             ...common,
-            env: turn === undefined ? {} : { K8SD_TURN: turn },
+            env: isGenerating ? { UPDATE_GOLDEN: '1' } : {},
             name: 'together',
             isolate: false,
             setupFiles: 'test/descriptions.ts',
-            include: ['test/**/*.test.{ts,tsx}'],
+            include: isGenerating ? generators : ['test/**/*.test.{ts,tsx}'],
             exclude: [...alone, ...leftOut],
           },
         },
-        { test: { ...common, name: 'alone', include: alone, exclude: leftOut } },
+        { test: { ...common, name: 'alone', include: isGenerating ? [] : alone, exclude: leftOut } },
       ],
     },
   };

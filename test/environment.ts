@@ -3,9 +3,15 @@ import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { hasKubernetesCases, WITHOUT_CASES } from './kubernetes-cases.ts';
+import { missingTools } from './tools.ts';
 
 export function setup(): () => void {
   if (!hasKubernetesCases) console.warn(WITHOUT_CASES);
+  if (process.env['K8SD_REQUIRE_TOOLS']) {
+    const missing = missingTools();
+    if (missing.length > 0)
+      throw new Error(`Tests would be skipped without ${missing.join(', ')}. .ci/install-tools installs them.`);
+  }
   const folder = mkdtempSync(join(tmpdir(), 'k8sd-'));
   // Some tests run programs as another user.
   chmodSync(folder, 0o755);

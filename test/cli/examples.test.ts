@@ -1,21 +1,16 @@
 /** Runs `examples/` with the built program. An example is skipped where its language is not installed. */
-import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { quote } from '../../src/terminal/bash-text.ts';
 import { removeTemporaryFolder, run } from '../released/run-line.ts';
+import { findPython, hasJava } from '../tools.ts';
 
 const root = join(import.meta.dirname, '../..');
 const manual = readFileSync(join(root, 'docs/TESTING-WITH-IT.md'), 'utf8');
 const inFolder = (folder: string, line: string) => run(`cd ${quote(join(root, 'examples', folder))} && ${line}`);
-const works = (program: string, ...words: string[]) => spawnSync(program, words).status === 0;
 
-// Debian's packages are for its own Python, which may not be the first in PATH.
-const python = ['/usr/bin/python3', 'python3'].find((program) => works(program, '-c', 'import kubernetes, pytest'));
-const javaVersion = Number(
-  /^javac (\d+)/.exec(spawnSync('javac', ['--version'], { encoding: 'utf8' }).stdout ?? '')?.[1],
-);
+const python = findPython();
 
 afterAll(removeTemporaryFolder);
 
@@ -56,7 +51,7 @@ describe('the examples', () => {
     expect(ended).toMatchObject({ status: 0, out: expect.stringContaining('3 passed') });
   });
 
-  it.runIf(javaVersion >= 17)("Java passes with the JDK's HTTP client", async () => {
+  it.runIf(hasJava())("Java passes with the JDK's HTTP client", async () => {
     expect(await inFolder('java', 'java DeadNodeTest.java')).toMatchObject({ status: 0, out: 'passed\n' });
   });
 });

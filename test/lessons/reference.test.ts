@@ -30,7 +30,7 @@ test('AUTHORING.md lists every kind of goal, short cut and fault', () => {
     `\`${kind}\``,
     words.en.what,
     Object.entries(fields)
-      .map(([name, { about, is }]) => `${is === 'flag' ? `[\`${name}\`]` : `\`${name}\``} ${cell(about)}`)
+      .map(([name, { about, kind }]) => `${kind === 'flag' ? `[\`${name}\`]` : `\`${name}\``} ${cell(about)}`)
       .join('<br>'),
   ]);
   const reference = [

@@ -9,9 +9,10 @@ import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
 import { expect, test } from 'vitest';
 import { saveFile } from '../../src/node/save-file.ts';
+import { canMount, unshare } from '../tools.ts';
 import { isWhole } from './numbered-content.ts';
 
-const kills = Number(process.env['K8SD_KILLS'] ?? 20);
+const kills = 50;
 const newFolder = () => mkdtempSync(join(tmpdir(), 'k8sd-'));
 const program = buildSync({
   entryPoints: [fileURLToPath(new URL('saving-process.ts', import.meta.url))],
@@ -53,10 +54,7 @@ const problemOf = ({ stdout, stderr }: SpawnSyncReturns<string>): unknown => {
   return JSON.parse(stdout);
 };
 
-const unshare = ['--user', '--map-root-user', '--mount'];
-const canMount = spawnSync('unshare', [...unshare, 'mount', '-t', 'tmpfs', 'tmpfs', '/mnt']).status === 0;
-
-test.skipIf(!canMount)('a full disk leaves the old file intact and no temporary file', () => {
+test.skipIf(!canMount())('a full disk leaves the old file intact and no temporary file', () => {
   const folder = newFolder();
   const result = spawnSync(
     'unshare',

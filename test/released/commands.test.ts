@@ -1,6 +1,5 @@
 /** Runs every command line of the releases with the current build. */
 import { afterAll, describe, expect, test } from 'vitest';
-import { isInSample } from '../sample.ts';
 import { RELEASED } from './commands.ts';
 import { removeTemporaryFolder, run } from './run-line.ts';
 import { SECOND_RELEASE } from './second-commands.ts';
@@ -9,7 +8,7 @@ import { misfits } from './shape.ts';
 afterAll(removeTemporaryFolder);
 
 describe.concurrent('released command lines', () => {
-  test.each([...RELEASED, ...SECOND_RELEASE].filter((_, index) => isInSample(index)))(
+  test.each([...RELEASED, ...SECOND_RELEASE])(
     '$line',
     async ({ line, status, prints = status === 0 ? 'text' : 'nothing' }) => {
       const { out, errors, ...ended } = await run(line);

@@ -3,10 +3,10 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { debianTool } from './real-tools.ts';
+import { findProgram } from '../../src/dev/bench/real-servers.ts';
 import { serveCluster } from './served-cluster.ts';
 
-const [etcd = '', etcdctl = ''] = [debianTool('etcd'), debianTool('etcdctl')];
+const [etcd = '', etcdctl = ''] = [findProgram('etcd'), findProgram('etcdctl')];
 
 function run(words: string, env: Readonly<Record<string, string>>, cwd: string): Promise<string> {
   return new Promise((resolve, reject) => {

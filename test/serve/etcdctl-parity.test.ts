@@ -1,12 +1,13 @@
 import { execFile } from 'node:child_process';
 import { dirname } from 'node:path';
 import { expect, it } from 'vitest';
+import { findProgram } from '../../src/dev/bench/real-servers.ts';
 import { enter } from '../../src/lessons/start/prepare.ts';
 import { COMMANDS, EXPLAINED } from './etcdctl-commands.ts';
-import { debianTool, type Ran } from './real-tools.ts';
+import type { Ran } from './real-tools.ts';
 import { serveCluster } from './served-cluster.ts';
 
-const etcdctl = debianTool('etcdctl');
+const etcdctl = findProgram('etcdctl');
 
 /** Runs a bash command line that uses the real etcdctl. */
 function runBash(line: string, env: Readonly<Record<string, string>>): Promise<Ran> {

@@ -3,9 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { replaySession } from '../../src/cluster/world.ts';
+import { findProgram } from '../../src/dev/bench/real-servers.ts';
 import type { HttpRequest } from '../../src/k8s/api/http.ts';
 import { ask } from './https-client.ts';
-import { debianTool, runReal } from './real-tools.ts';
+import { runReal } from './real-tools.ts';
 import { type ServedCluster, serveCluster, wordsOf } from './served-cluster.ts';
 
 let cluster: ServedCluster;
@@ -40,7 +41,7 @@ it('lets the real kubectl deploy an application and delete it', async () => {
   expect((await cluster.kubectl('wait --for=delete pod -l app=web --timeout=60s')).exitCode).toBe(0);
 });
 
-const old = debianTool('old-kubectl') as `/${string}` | undefined;
+const old = findProgram('old-kubectl') as `/${string}` | undefined;
 it.skipIf(old === undefined)(
   'lets kubectl 1.20 explain, validate and dry-run with OpenAPI v2 (skipped if .ci/run has not installed it)',
   async () => {

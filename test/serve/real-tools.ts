@@ -61,12 +61,6 @@ export function unpacked(tool: string): string {
   return file;
 }
 
-/** Finds a Debian tool in PATH, where .ci/run puts them: etcdctl, etcd, or an old kubectl. */
-export function debianTool(name: 'etcdctl' | 'etcd' | 'old-kubectl'): string | undefined {
-  const folders = (process.env['PATH'] ?? '').split(':');
-  return folders.map((folder) => join(folder, name)).find(existsSync);
-}
-
 /** Extracts one file from a zip, found through the central directory at its end. */
 function entryOf(zip: Buffer, name: string): Buffer {
   const end = zip.lastIndexOf(Buffer.from('PK\x05\x06'));

@@ -6,7 +6,6 @@ import { mountApp } from '../../src/ui/mount.tsx';
 import { welcomeLines } from '../../src/ui/parts/home.ts';
 import type { Scene } from '../../src/ui/scene.ts';
 import { asciiLine, createTheme } from '../../src/ui/theme.ts';
-import { isInSample } from '../sample.ts';
 import { fakeLesson, fakeProvider, fakeQuestion, fakeScene } from './fake-cluster.ts';
 import { expectGolden, onTerminal } from './golden.ts';
 import { frameOfScene, openFake, openStep } from './open-fake.ts';
@@ -39,11 +38,8 @@ const screens: Readonly<Record<string, readonly [Partial<TutorState>, Partial<Sc
   help: [{}, { ...inLesson, window: 'help' }],
 };
 
-/** Ink needs a tenth of a second to draw a frame from scratch, so the screens take turns. */
-const sampled = Object.entries(screens).filter((_, index) => isInSample(index));
-
 // The help changes with every new key; docs/KEYS.md already tests its content. The X-ray has its own golden files.
-test.each(sampled.filter(([name]) => name !== 'help' && name !== 'xray'))(
+test.each(Object.entries(screens).filter(([name]) => name !== 'help' && name !== 'xray'))(
   '%s matches its golden file: wide in English, and at the usual and the smallest size in Spanish, which is longer',
   async (name, [state, scene]) => {
     let all = '';
@@ -56,7 +52,7 @@ test.each(sampled.filter(([name]) => name !== 'help' && name !== 'xray'))(
 );
 
 test('every frame has as many rows as the terminal, and none is wider', () => {
-  for (const [, [state, scene]] of sampled) {
+  for (const [state, scene] of Object.values(screens)) {
     for (let width = 1; width <= 200; width += 13) {
       const height = 1 + ((width * 7) % 60);
       const lines = frameOfScene(fakeScene({ ...state, width, height }, scene));
@@ -98,7 +94,7 @@ test('below 40×10 the screen shows the required size', () => {
 
 test('no information depends on colours alone', () => {
   const coloured = createTheme({ hasColour: true, isAscii: false });
-  for (const [, [state, scene]] of sampled) {
+  for (const [, [state, scene]] of Object.entries(screens)) {
     const strip = (lines: readonly string[]) => lines.map((line) => line.replace(/\x1b\[[0-9;]*m/g, ''));
     const plain = frameOfScene(fakeScene({ ...state, width: 100, height: 30 }, scene));
     const painted = frameOfScene(fakeScene({ ...state, width: 100, height: 30 }, { ...scene, theme: coloured }));

@@ -5,7 +5,6 @@ import { type Browser, type BrowserContextOptions, chromium, type Frame, type Pa
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { findChromium, quietFlags } from '../../src/dev/bench/chromium.ts';
 import { bin } from '../e2e/terminal.ts';
-import { isWhole } from '../sample.ts';
 
 export const phone: BrowserContextOptions = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
@@ -23,8 +22,7 @@ export interface Visitor {
   chooses(item: string): Promise<void>;
 }
 
-/** A browser takes most of a core, so `npm test` leaves these tests to CI and to `npx vitest run test/web`. */
-export const inBrowser = test.runIf(findChromium() !== undefined && isWhole());
+export const inBrowser = test.runIf(findChromium() !== undefined);
 
 /** @returns a function that opens an address in a new profile. The test fails on any error in the page and any request to another host */
 export function sharedBrowser(): (address: string, options?: BrowserContextOptions) => Promise<Visitor> {

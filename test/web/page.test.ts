@@ -262,12 +262,8 @@ const played = [
   ['service-selector', 'es'],
   ['quiet-crash', 'en'],
 ] as const;
-/** CI plays one of them, and the next commit another. */
-const turn = process.env['K8SD_TURN'];
 
-for (const [lesson, language] of played.filter(
-  (_, index) => turn === undefined || index === Number(turn) % played.length,
-))
+for (const [lesson, language] of played)
   inBrowser(
     `${lesson} can be finished in the page with only what the screen shows`,
     async () => {

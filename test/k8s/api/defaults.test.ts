@@ -12,8 +12,8 @@ describe('defaults of created objects match those of a real API server', () => {
     const [manifest = '', json = ''] = entry.split('\n----\n');
     const object = load(manifest) as KubeObject;
     const kind = kindOf(object.apiVersion, object.kind);
-    test.skipIf(kind === undefined)(manifest.slice(0, 160), () => {
-      if (kind === undefined) return;
+    test(manifest.slice(0, 160), () => {
+      if (kind === undefined) throw new Error(`${object.kind} is not served`);
       const decoded = decodeObject(kind.schema, object);
       if (!decoded.ok) throw new Error(decoded.error);
       const made = kind.prepareCreate(

@@ -6,12 +6,11 @@ import { componentOf, pictureOf } from '../../../src/tutor/pictures/lesson-pictu
 import { hasTrouble } from '../../../src/tutor/pictures/picture.ts';
 import { inspect } from '../../../src/tutor/xray/inspect.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
-import { isInSample } from '../../sample.ts';
 import { goalsNow } from './scene.ts';
 
 const SECOND = 1_000_000;
 
-const repairs = lessons.filter((lesson, index) => isInSample(index) && !isSequence(lesson));
+const repairs = lessons.filter((lesson) => !isSequence(lesson));
 
 test.each(repairs)('$id', { timeout: 300_000 }, async (lesson) => {
   const { world, shell } = await prepare(lesson);

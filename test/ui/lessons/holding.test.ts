@@ -1,25 +1,21 @@
 /**
  * Fixes a lesson and presses random keys while its goal still has to hold: the lesson must be solved all the same. K8SD_MONKEY_SEED sets the random seed.
- * K8SD_PLAY=all tests a sixteenth of the lessons, because each takes ten seconds. The next commit tests others.
+ * This tests the tutor, not the lessons, and takes ten seconds of real time for each. So it plays a few with different kinds of goals.
  */
 import { afterAll, expect, test } from 'vitest';
 import { openLessons } from '../../../src/lessons/open-lessons.ts';
-import { isSequence } from '../../../src/lessons/tasks.ts';
 import { nodeFiles } from '../../../src/node/files.ts';
 import { bytesOf, createWanderer } from '../monkey.ts';
 import { openTutor } from '../open-tutor.ts';
 
 const seed = Number(process.env['K8SD_MONKEY_SEED'] ?? 1);
-const wish = process.env['K8SD_PLAY'];
-const turn = Number(process.env['K8SD_TURN'] ?? 0);
-/** The goal of the first sends requests, that of the second only reads objects. */
-const usual = ['service-selector', 'first-look'];
+/** Their goals send requests, read objects, and need pods that stay ready. */
+const played = ['service-selector', 'first-look', 'quiet-crash'];
 /** Slow enough to press keys while a goal has to hold. */
 const speed = 5;
 const keysPressed = 20;
 
-/** A sequence has no solution that works from its start. */
-const lessons = (await openLessons(nodeFiles, [])).lessons().filter((lesson) => !isSequence(lesson));
+const lessons = (await openLessons(nodeFiles, [])).lessons();
 const tutor = await openTutor(speed);
 afterAll(tutor.close);
 tutor.resize(200, 60);
@@ -27,26 +23,21 @@ tutor.resize(200, 60);
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const step = () => tutor.session.state.lesson?.stepIndex ?? 0;
 
-for (const [index, lesson] of lessons.entries()) {
-  const isInTurn = (index + turn) % 16 === 0;
-  const isPlayed = wish === undefined ? usual.includes(lesson.id) : lesson.id === wish || (wish === 'all' && isInTurn);
-  test.runIf(isPlayed)(
-    `${lesson.id}: is solved, whatever keys are pressed while the goal has to hold`,
-    async () => {
-      tutor.session.begin(lesson.id);
-      await tutor.settled();
-      const task = lesson.steps.findIndex(({ goals }) => goals.length > 0);
-      while (step() < task) tutor.press('f6');
-      for (const line of lesson.solutions[0] ?? []) await tutor.run(line);
-      const wander = createWanderer(seed);
-      for (let press = 0; press < keysPressed && !tutor.session.state.lesson?.isFinished; press++) {
-        for (const key of wander()) tutor.type(bytesOf(key));
-        await pause(50);
-      }
-      while (step() < lesson.steps.length - 1) tutor.press('f6');
-      await tutor.sees('✓ Lesson complete');
-      expect(tutor.bug()).toBeUndefined();
-    },
-    400_000,
-  );
+for (const id of played) {
+  const lesson = lessons.find((each) => each.id === id)!;
+  test(`${lesson.id}: is solved, whatever keys are pressed while the goal has to hold`, async () => {
+    tutor.session.begin(lesson.id);
+    await tutor.settled();
+    const task = lesson.steps.findIndex(({ goals }) => goals.length > 0);
+    while (step() < task) tutor.press('f6');
+    for (const line of lesson.solutions[0] ?? []) await tutor.run(line);
+    const wander = createWanderer(seed);
+    for (let press = 0; press < keysPressed && !tutor.session.state.lesson?.isFinished; press++) {
+      for (const key of wander()) tutor.type(bytesOf(key));
+      await pause(50);
+    }
+    while (step() < lesson.steps.length - 1) tutor.press('f6');
+    await tutor.sees('✓ Lesson complete');
+    expect(tutor.bug()).toBeUndefined();
+  }, 400_000);
 }

@@ -12,7 +12,6 @@ import type { Scene } from '../../../src/ui/scene.ts';
 import { splitQuestion } from '../../../src/ui/work/pages.ts';
 import { workPanes } from '../../../src/ui/work/panes.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
-import { isInSample } from '../../sample.ts';
 import { type OpenTutor, openTutor } from '../open-tutor.ts';
 
 const sizes = [
@@ -91,45 +90,41 @@ function look(played: OpenTutor, isNewStep: boolean): void {
 }
 
 for (const [index, { id, steps }] of lessons.entries())
-  test.runIf(isInSample(index))(
-    `${id}: what to do now is whole on screen at every step`,
-    async () => {
-      const played = await openTutor(1, index % 2 === 0 ? 'en' : 'es', { lessonId: id });
-      onTestFinished(played.close);
-      const { session, tutor } = played;
-      await played.settled();
-      const seen = new Set<number>();
-      for (let moves = 0, waits = 0; ; moves++) {
-        if (moves > mostMoves) throw new Error(`is stuck:\n${played.screen()}`);
-        await session.run?.observe();
-        session.refresh();
-        const { lesson, step } = tutor.scene();
-        const isWaiting = step === 'waiting' || (step === 'task' && lesson?.solution.length !== 0);
-        if (!isWaiting || moves % 10 === 0) look(played, !seen.has(lesson?.stepIndex ?? 0));
-        seen.add(lesson?.stepIndex ?? 0);
-        if (step === 'finished') break;
-        waits = isWaiting ? waits + 1 : 0;
-        // After a slow check the tutor rests in real time, which `sleep` does not shorten.
-        if (waits > mostWaits) await setTimeout(1000);
-        if (isWaiting) await played.run('sleep 10');
-        else if (step === 'question') await played.run('1');
-        else if (step === 'task') await played.run('solution');
-        else if (step === 'command') {
-          played.press('enter');
-          const opensEditor = /^(ssh -t \S+ )?(kubectl edit|systemctl edit|nano) /.test(
-            tutor.scene().terminal?.editor.line ?? '',
-          );
-          played.press('enter');
-          if (opensEditor) {
-            await played.sees('Ctrl-X');
-            played.press('ctrl+x');
-          }
-          await played.settled();
-          await played.run('sleep 3');
-        } else await played.run('');
-      }
-      expect(seen.has(steps.length - 1)).toBe(true);
-      expect(played.bug()).toBeUndefined();
-    },
-    300_000,
-  );
+  test(`${id}: what to do now is whole on screen at every step`, async () => {
+    const played = await openTutor(1, index % 2 === 0 ? 'en' : 'es', { lessonId: id });
+    onTestFinished(played.close);
+    const { session, tutor } = played;
+    await played.settled();
+    const seen = new Set<number>();
+    for (let moves = 0, waits = 0; ; moves++) {
+      if (moves > mostMoves) throw new Error(`is stuck:\n${played.screen()}`);
+      await session.run?.observe();
+      session.refresh();
+      const { lesson, step } = tutor.scene();
+      const isWaiting = step === 'waiting' || (step === 'task' && lesson?.solution.length !== 0);
+      if (!isWaiting || moves % 10 === 0) look(played, !seen.has(lesson?.stepIndex ?? 0));
+      seen.add(lesson?.stepIndex ?? 0);
+      if (step === 'finished') break;
+      waits = isWaiting ? waits + 1 : 0;
+      // After a slow check the tutor rests in real time, which `sleep` does not shorten.
+      if (waits > mostWaits) await setTimeout(1000);
+      if (isWaiting) await played.run('sleep 10');
+      else if (step === 'question') await played.run('1');
+      else if (step === 'task') await played.run('solution');
+      else if (step === 'command') {
+        played.press('enter');
+        const opensEditor = /^(ssh -t \S+ )?(kubectl edit|systemctl edit|nano) /.test(
+          tutor.scene().terminal?.editor.line ?? '',
+        );
+        played.press('enter');
+        if (opensEditor) {
+          await played.sees('Ctrl-X');
+          played.press('ctrl+x');
+        }
+        await played.settled();
+        await played.run('sleep 3');
+      } else await played.run('');
+    }
+    expect(seen.has(steps.length - 1)).toBe(true);
+    expect(played.bug()).toBeUndefined();
+  }, 300_000);
