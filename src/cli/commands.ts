@@ -346,6 +346,18 @@ export const commands: readonly Command[] = [
     load: async () => (await import('./commands/images.ts')).runImages,
   },
   {
+    name: 'machines',
+    about: "list the components' statecharts, or print one",
+    operands: '[NAME]',
+    flags: [
+      { name: 'mermaid', about: 'print a Mermaid diagram; without a name, Markdown with all of them' },
+      { ...json, about: "print XState's JSON, which `createMachine` and Stately's editor accept" },
+    ],
+    operandLimit: 1,
+    example: 'k8s-descompuesto machines kube-scheduler --mermaid',
+    load: async () => (await import('./commands/machines.ts')).runMachines,
+  },
+  {
     name: 'bench',
     about: 'run the benchmarks',
     operands: '[NAME…]',
