@@ -1,6 +1,7 @@
 /** Connections between processes: requests, streamed replies, deadlines, and the error each end gets when a connection breaks. */
 
 import { MILLISECOND } from '../lib/units.ts';
+import { callOf, type InternalEvent, isEvent } from './events.ts';
 import { EXTERNAL } from './hosts.ts';
 import type { Address, CallId, ListenOptions, RequestOptions } from './io.ts';
 import type { Kernel } from './kernel.ts';
@@ -48,7 +49,7 @@ export interface Calls {
   /** Closes the ports and calls of a process that ends. `silently`: its host lost power, so peers notice only after a timeout. */
   closeAll(process: Process, silently: boolean): void;
   /** Handles rows addressed to the kernel itself: call deadlines and lost links. */
-  kernelEvent(event: KernelEvent): void;
+  kernelEvent(event: InternalEvent): void;
   /** Changes one direction of a link. Healing a cut link delivers the messages held on it. */
   setLink(from: string, to: string, change: Partial<Link>): void;
 }
@@ -385,31 +386,21 @@ export function createCalls(kernel: Kernel): Calls {
       }
     },
 
-    arrived(row) {
-      const { event } = row;
-      switch (event.type) {
-        case 'REQUEST': {
-          const call = state.calls.get(event['call'] as CallId);
-          if (call === undefined) return false;
-          call.connected = true;
-          return true;
-        }
-        case 'INPUT':
-          return inputArrived(event['call'] as CallId, event['item']);
-        case 'STREAM': {
-          return state.calls.has(event['call'] as CallId);
-        }
-        case 'REPLY': {
-          const call = state.calls.get(event['call'] as CallId);
-          if (call === undefined) return event['broken'] === true;
-          state.calls.delete(call.id);
-          if (call.lookup === undefined) return true;
-          lookedUp(call, event);
-          return false;
-        }
-        default:
-          return true;
+    arrived({ event }) {
+      if (isEvent(event, 'STREAM')) return state.calls.has(event.call);
+      if (isEvent(event, 'INPUT')) return inputArrived(event.call, event.item);
+      if (isEvent(event, 'REQUEST')) {
+        const call = state.calls.get(event.call);
+        if (call !== undefined) call.connected = true;
+        return call !== undefined;
       }
+      if (!isEvent(event, 'REPLY')) return true;
+      const call = state.calls.get(event.call);
+      if (call === undefined) return !event.ok && event.broken === true;
+      state.calls.delete(call.id);
+      if (call.lookup === undefined) return true;
+      lookedUp(call, event);
+      return false;
     },
 
     closeAll(process, silently) {
@@ -435,20 +426,20 @@ export function createCalls(kernel: Kernel): Calls {
     kernelEvent(event) {
       switch (event.type) {
         case 'DEADLINE':
-          expireDeadlines(event['timeoutMs'] as number);
+          expireDeadlines(event.timeoutMs);
           return;
         case 'NO_HANDSHAKE': {
-          const call = state.calls.get(event['call'] as CallId);
+          const call = state.calls.get(event.call);
           if (call?.connected === false) abandon(call, NO_HANDSHAKE);
           return;
         }
         case 'LOST': {
-          const call = state.calls.get(event['call'] as CallId);
+          const call = state.calls.get(event.call);
           if (call !== undefined) breakCall(call);
           return;
         }
         case 'LINK_LOST': {
-          const [from, to] = [event['from'] as string, event['to'] as string];
+          const { from, to } = event;
           if (!isCut(network, from, to)) return;
           release(network, from, to);
           for (const call of [...state.calls.values()]) {
@@ -466,7 +457,7 @@ export function createCalls(kernel: Kernel): Calls {
       if (wasCut && !cut) {
         let at = state.now;
         for (const row of release(network, from, to)) {
-          const call = state.calls.get(row.event['call'] as CallId);
+          const call = state.calls.get(callOf(row.event) ?? 0);
           const toServer = call !== undefined && row.to === call.server?.id;
           const receiver = toServer ? call.server : call?.caller;
           // Behind a load balancer the message crosses a second link, which may be cut as well.

@@ -111,6 +111,18 @@ export type SystemEvent<Tag = unknown, Request = unknown, Response = unknown> =
   | OutputEvent
   | SignalEvent;
 
+/** What the kernel schedules for itself. */
+export type InternalEvent =
+  | { readonly type: 'SPAWNED'; readonly process: string; readonly life: number }
+  | { readonly type: 'DEADLINE'; readonly timeoutMs: number }
+  | { readonly type: 'NO_HANDSHAKE' | 'LOST'; readonly call: CallId }
+  | { readonly type: 'LINK_LOST'; readonly from: string; readonly to: string };
+
+/** The call that an event belongs to, if any. */
+export function callOf({ call }: KernelEvent): CallId | undefined {
+  return typeof call === 'number' ? call : undefined;
+}
+
 /** The members of a union of events that have this type. */
 export type EventOf<Event extends KernelEvent, Type extends Event['type']> = Extract<Event, { readonly type: Type }>;
 

@@ -8,6 +8,7 @@ import { isWithin, resolvePath } from '../lib/paths.ts';
 import { EPOCH_MS, type Us } from '../lib/units.ts';
 import { type Calls, createCalls } from './calls.ts';
 import { type CpuNeed, cpuIo } from './cpu.ts';
+import type { InternalEvent } from './events.ts';
 import { createFiles, type Files } from './files/files.ts';
 import { mountsOf } from './files/mounts.ts';
 import { hashText, mix } from './hash.ts';
@@ -283,12 +284,14 @@ export function createKernel(
   }
 
   function kernelRow(row: QueueRow): void {
-    if (row.event.type !== 'SPAWNED') {
-      kernel.calls.kernelEvent(row.event);
+    // Only the kernel sends rows to itself.
+    const event = row.event as InternalEvent;
+    if (event.type !== 'SPAWNED') {
+      kernel.calls.kernelEvent(event);
       return;
     }
-    const process = state.processes.get(row.event['process'] as string);
-    if (process === undefined || process.life !== row.event['life']) return;
+    const process = state.processes.get(event.process);
+    if (process === undefined || process.life !== event.life) return;
     try {
       if (hooks.resume?.(process) !== true) begin(kernel, process);
     } catch (error) {

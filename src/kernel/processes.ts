@@ -1,5 +1,7 @@
 /** Processes: spawn, signal, pause, end; and hosts that are powered off and on. */
+
 import { type CpuShare, cpuEnded, createCpu } from './cpu.ts';
+import { callOf } from './events.ts';
 import { sourceOf } from './files/files.ts';
 import { EXTERNAL, hostOf } from './hosts.ts';
 import type { ProcessInfo, SpawnOptions } from './io.ts';
@@ -214,7 +216,7 @@ function parentShare({ id, cpu: { limitMillis, weight, joins = id } }: Process):
 
 /** Whether an event is a stream item, or the reply of a call whose items are still in the inbox. */
 export function belongsToStream({ inbox }: Process, { type, call }: KernelEvent): boolean {
-  return type === 'STREAM' || (type === 'REPLY' && inbox.some(({ event }) => event['call'] === call));
+  return type === 'STREAM' || (type === 'REPLY' && inbox.some(({ event }) => callOf(event) === call));
 }
 
 /** What a program prints instead of starting; undefined if the arguments do not ask for its help. */

@@ -1,9 +1,9 @@
 /** Resolves the host name of a call: from /etc/hosts, or by a DNS query to the name server in /etc/resolv.conf. */
 
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
+import type { ReplyEvent } from '../events.ts';
 import type { Address, RequestOptions } from '../io.ts';
 import type { Kernel } from '../kernel.ts';
-import type { KernelEvent } from '../queue.ts';
 import type { Call, Lookup, Process } from '../state.ts';
 import { hostsEntry, isIpv4, readResolver, searchNames } from './resolver.ts';
 
@@ -29,7 +29,7 @@ export interface Lookups {
   /** Opens the call once its address is known, or fails it. */
   lookUp(call: Call, name: string): void;
   /** Handles the reply to a DNS query, or its failure. */
-  lookedUp(question: Call, event: KernelEvent): void;
+  lookedUp(question: Call, event: ReplyEvent): void;
 }
 
 export function createLookups(kernel: Kernel, { newCall, open, fail }: Wire): Lookups {
@@ -65,8 +65,8 @@ export function createLookups(kernel: Kernel, { newCall, open, fail }: Wire): Lo
       const waiting = lookup === undefined ? undefined : state.calls.get(lookup.call);
       if (lookup === undefined || waiting === undefined) return;
       const { name, server, names } = lookup;
-      const ok = event['ok'] === true;
-      const answers = ok ? (event['body'] as { readonly answers: readonly DnsRecord[] }).answers : [];
+      const { ok, body, error = '' } = event;
+      const answers = ok ? (body as { readonly answers: readonly DnsRecord[] }).answers : [];
       const address = answers.find(({ type, data }) => type === 'A' && isIpv4(data));
       if (address !== undefined) {
         cacheAddress(caller, name, address.data, address.ttlSeconds);
@@ -74,7 +74,7 @@ export function createLookups(kernel: Kernel, { newCall, open, fail }: Wire): Lo
       } else if (ok && names.length > 1) {
         query(caller, { ...lookup, names: names.slice(1) });
       } else {
-        const why = /refused/.test(String(event['error'])) ? 'read: connection refused' : 'i/o timeout';
+        const why = /refused/.test(error) ? 'read: connection refused' : 'i/o timeout';
         const socket = `${caller.ip}:${FIRST_LOCAL_PORT + (lookup.call % LOCAL_PORTS)}->${server}:53`;
         const problem = ok ? 'no such host' : `read udp ${socket}: ${why}`;
         fail(waiting, `dial tcp: lookup ${name} on ${server}:53: ${problem}`, 0);

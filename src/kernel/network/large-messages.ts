@@ -7,11 +7,11 @@ const CERTIFICATES_BYTES = 2_000;
 const CONTENT: ReadonlySet<string> = new Set(['REQUEST', 'REPLY', 'STREAM', 'INPUT']);
 
 /** Whether a message gets stuck. Everything after it in this direction waits for it. */
-export function getsStuck(call: Call, toServer: boolean, event: KernelEvent): boolean {
+export function getsStuck(call: Call, toServer: boolean, { type, body, item }: KernelEvent): boolean {
   const { largest } = call;
   const limit = toServer ? largest?.request : largest?.reply;
-  if (largest === undefined || limit === undefined || !CONTENT.has(event.type)) return false;
-  const content = event['body'] ?? event['item'];
+  if (largest === undefined || limit === undefined || !CONTENT.has(type)) return false;
+  const content = body ?? item;
   if (limit >= 0 && (content === undefined || JSON.stringify(content).length <= limit)) return false;
   call.largest = toServer ? { ...largest, request: -1 } : { ...largest, reply: -1 };
   return true;
