@@ -42,7 +42,7 @@ export function latest(...findings: readonly (Finding | undefined)[]): Finding |
 export function inputOnHost(the: Case, host: string): Finding | undefined {
   return newest(
     the,
-    faultThat((fault) => definitionOf(fault.kind).isOfMachine === true && 'host' in fault && fault.host === host),
+    faultThat((fault) => definitionOf(fault.kind).affectsMachine === true && 'host' in fault && fault.host === host),
   );
 }
 
@@ -210,7 +210,13 @@ export function inputOnFile(the: Case, host: string, isIt: (path: string) => boo
   const byKubeadm = the.inputs.findLast(({ input }) => isWrite(input) && 'by' in input);
   const contentOf = (path: string) => the.state.hosts.get(host)?.files.get(path)?.content;
   const isChanged = (path: string) => isIt(path) && (contentOf(path) ?? null) !== firstContent(the, host, path);
-  const byFault = faultThat((fault) => 'path' in fault && fault.host === host && isChanged(fault.path));
+  const byFault = faultThat((fault) => {
+    if (!('host' in fault) || fault.host !== host) return false;
+    if ('path' in fault) return isChanged(fault.path);
+    // A fault that names no file is suspected of the files that the machine came with.
+    const files = () => Object.keys(kubeadmFiles(the.spec).get(host) ?? {});
+    return definitionOf(fault.kind).affectsMachine !== true && files().some(isChanged);
+  });
   const found = newest(the, (given) => {
     const input = given.type === 'rename-file' ? renameAs(given, isChanged) : given;
     if (!('path' in input) || input.host !== host || 'by' in input || !isChanged(input.path)) return byFault(input);

@@ -27,15 +27,15 @@ export function nextFaultWord(state: KernelState, words: readonly string[]): Fau
   const [name, ...given] = words;
   const definition = FAULTS.find(({ kind }) => kind === name);
   if (definition === undefined) return { asks: 'KIND', words: FAULTS.map(({ kind }) => kind) };
-  const next = Object.values(definition.fields).filter(({ is }) => is !== 'flag')[given.length];
+  const next = Object.values(definition.fields).filter(({ kind }) => kind !== 'flag')[given.length];
   return next === undefined
     ? { asks: '', words: [] }
     : { asks: next.word.replace('…', ''), words: choicesFor(state, next, given) };
 }
 
-function choicesFor(state: KernelState, { is, word, like }: FaultField, given: readonly string[]): readonly string[] {
+function choicesFor(state: KernelState, { kind, word, like }: FaultField, given: readonly string[]): readonly string[] {
   const isCluster = (host: string) => host !== 'laptop';
-  switch (is) {
+  switch (kind) {
     case 'host':
     case 'hosts':
       return [...state.hosts.keys()].filter((host) => isCluster(host) && !given.includes(host));

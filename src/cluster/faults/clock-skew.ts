@@ -8,13 +8,13 @@ export const clockSkew = defineFault({
     en: { what: 'a clock is wrong', heals: 'it is right' },
     es: { what: 'un reloj tiene mal la hora', heals: 'tiene la hora correcta' },
   },
-  isOfMachine: true,
-  inject({ state }, told) {
-    hostOf(state, told.host).clockSkewMs = Math.round(told.seconds * 1_000);
+  affectsMachine: true,
+  inject({ state }, args) {
+    hostOf(state, args.host).clockSkewMs = Math.round(args.seconds * 1_000);
     return undefined;
   },
-  heal({ state }, told) {
-    hostOf(state, told.host).clockSkewMs = 0;
+  heal({ state }, args) {
+    hostOf(state, args.host).clockSkewMs = 0;
     return undefined;
   },
   random: (draw) => ({ host: draw.pick(draw.nodes), seconds: draw.int(-600, 600) }),

@@ -20,8 +20,8 @@ export const cut = defineFault({
     en: { what: 'no packet passes between two machines', heals: 'packets pass' },
     es: { what: 'entre dos máquinas no pasa ni un paquete', heals: 'pasan otra vez' },
   },
-  inject: (kernel, told) => setCut(kernel, told, true),
-  heal: (kernel, told) => setCut(kernel, told, false),
+  inject: (kernel, args) => setCut(kernel, args, true),
+  heal: (kernel, args) => setCut(kernel, args, false),
   separates: ({ from, to }, one, other) => [from, to].includes(one) && [from, to].includes(other),
   random: (draw) => ({ ...draw.link(), oneWay: draw.float() < 0.3 }),
 });

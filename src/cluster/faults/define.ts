@@ -7,7 +7,7 @@ import type { ClusterSpec } from '../spec/spec.ts';
 
 /** A parameter of a fault: a word in the shell, a field in a lesson. */
 export interface FaultField {
-  readonly is: 'process' | 'host' | 'hosts' | 'file' | 'directory' | 'number' | 'share' | 'text' | 'flag';
+  readonly kind: 'process' | 'host' | 'hosts' | 'file' | 'directory' | 'number' | 'share' | 'text' | 'flag';
   /** Placeholder in usage lines: `HOST`, `MS`. */
   readonly word: string;
   /** Description for lesson authors. */
@@ -22,37 +22,37 @@ export interface FaultField {
 const field = <T extends FaultField>(of: T): T => of;
 
 export const process = field({
-  is: 'process',
+  kind: 'process',
   word: 'PROCESS',
   about: 'Machine and program: cp-1/kube-scheduler',
 } as const);
-export const host = field({ is: 'host', word: 'HOST', about: 'A machine: cp-1, node-2' } as const);
-export const hosts = field({ is: 'hosts', word: 'HOST…', about: 'Machines that hear only each other' } as const);
+export const host = field({ kind: 'host', word: 'HOST', about: 'A machine: cp-1, node-2' } as const);
+export const hosts = field({ kind: 'hosts', word: 'HOST…', about: 'Machines that hear only each other' } as const);
 export const link = { from: { ...host, about: 'A machine' }, to: { ...host, about: 'Another machine' } } as const;
-export const directory = field({ is: 'directory', word: 'DIRECTORY', about: 'A file on that machine' } as const);
-export const share = field({ is: 'share', word: 'SHARE', about: 'Share of packets lost' } as const);
+export const directory = field({ kind: 'directory', word: 'DIRECTORY', about: 'A file on that machine' } as const);
+export const share = field({ kind: 'share', word: 'SHARE', about: 'Share of packets lost' } as const);
 
 export const file = (like?: RegExp) =>
-  field({ is: 'file', word: 'FILE', about: 'A file on that machine', ...(like && { like }) } as const);
-export const text = (word: string, about: string) => field({ is: 'text', word, about } as const);
+  field({ kind: 'file', word: 'FILE', about: 'A file on that machine', ...(like && { like }) } as const);
+export const text = (word: string, about: string) => field({ kind: 'text', word, about } as const);
 /** `--one-way` in the shell */
-export const flag = (word: string, about: string) => field({ is: 'flag', word, about } as const);
+export const flag = (word: string, about: string) => field({ kind: 'flag', word, about } as const);
 export const amount = (word: 'MS' | 'SECONDS' | 'KB', about: string, from: number, to: number) =>
-  field({ is: 'number', word, about, from, to } as const);
+  field({ kind: 'number', word, about, from, to } as const);
 
 type Fields = Readonly<Record<string, FaultField>>;
 
-type ValueOf<F extends FaultField> = F['is'] extends 'number' | 'share'
+type ValueOf<F extends FaultField> = F['kind'] extends 'number' | 'share'
   ? number
-  : F['is'] extends 'hosts'
+  : F['kind'] extends 'hosts'
     ? readonly string[]
     : string;
 
 /** Flags are optional. */
 type Values<F extends Fields> = {
-  readonly [Name in keyof F as F[Name]['is'] extends 'flag' ? never : Name]: ValueOf<F[Name]>;
+  readonly [Name in keyof F as F[Name]['kind'] extends 'flag' ? never : Name]: ValueOf<F[Name]>;
 } & {
-  readonly [Name in keyof F as F[Name]['is'] extends 'flag' ? Name : never]?: boolean | undefined;
+  readonly [Name in keyof F as F[Name]['kind'] extends 'flag' ? Name : never]?: boolean | undefined;
 };
 
 export interface FaultWords {
@@ -75,7 +75,7 @@ export interface Draw {
   float(): number;
   link(): { readonly from: string; readonly to: string };
   file(like: RegExp): { readonly host: string; readonly path: string } | undefined;
-  process(isIt: (process: { readonly host: string; readonly program: string }) => boolean): string | undefined;
+  process(matches: (process: { readonly host: string; readonly program: string }) => boolean): string | undefined;
 }
 
 /** Picks any process on a node. */
@@ -86,20 +86,20 @@ export function anyProcess(draw: Draw): { readonly process: string } | undefined
   return found === undefined ? undefined : { process: found };
 }
 
-export interface FaultDefinition<Kind extends string = string, Told = never> {
+export interface FaultDefinition<Kind extends string = string, Args = never> {
   readonly kind: Kind;
   readonly fields: Fields;
   readonly words: { readonly en: FaultWords; readonly es: FaultWords };
   /** @returns the error, in which case nothing has changed */
-  inject(kernel: Kernel, told: Told, spec: ClusterSpec): string | undefined;
+  inject(kernel: Kernel, args: Args, spec: ClusterSpec): string | undefined;
   /** Undefined for faults that are over at once and need no healing. */
-  heal?(kernel: Kernel, told: Told, spec: ClusterSpec): string | undefined;
+  heal?(kernel: Kernel, args: Args, spec: ClusterSpec): string | undefined;
   /** Random arguments that are valid in the current cluster. Undefined: the fuzzer does not use this fault. */
   random?(draw: Draw): object | undefined;
   /** True if it affects the whole machine `host`: its power, disk or clock. */
-  readonly isOfMachine?: boolean;
+  readonly affectsMachine?: boolean;
   /** True if it blocks all packets between two machines. */
-  separates?(told: Told, one: string, other: string): boolean;
+  separates?(args: Args, one: string, other: string): boolean;
 }
 
 export function defineFault<const Kind extends string, F extends Fields>(

@@ -8,13 +8,13 @@ export const diskFull = defineFault({
     en: { what: 'a disk is full', heals: 'there is room' },
     es: { what: 'un disco está lleno', heals: 'hay sitio' },
   },
-  isOfMachine: true,
-  inject({ state }, told) {
-    hostOf(state, told.host).diskFull = true;
+  affectsMachine: true,
+  inject({ state }, args) {
+    hostOf(state, args.host).diskFull = true;
     return undefined;
   },
-  heal({ state }, told) {
-    hostOf(state, told.host).diskFull = false;
+  heal({ state }, args) {
+    hostOf(state, args.host).diskFull = false;
     return undefined;
   },
   random: (draw) => ({ host: draw.pick(draw.nodes) }),

@@ -21,10 +21,10 @@ export const editFile = defineFault({
     en: { what: 'text in a file is another', heals: 'the file as it was' },
     es: { what: 'un archivo dice otra cosa', heals: 'el archivo como estaba' },
   },
-  inject(kernel, told) {
-    const { content = '' } = kernel.state.hosts.get(told.host)?.files.get(told.path) ?? {};
-    if (content !== '' && !content.includes(told.find)) return `the text to replace is not in ${told.path}`;
-    return changeFile(kernel, told, (before) => before.replace(told.find, () => told.replace));
+  inject(kernel, args) {
+    const { content = '' } = kernel.state.hosts.get(args.host)?.files.get(args.path) ?? {};
+    if (content !== '' && !content.includes(args.find)) return `the text to replace is not in ${args.path}`;
+    return changeFile(kernel, args, (before) => before.replace(args.find, () => args.replace));
   },
   heal: restoreFile,
   random(draw) {

@@ -10,7 +10,7 @@ export const expireCertificate = defineFault({
     en: { what: 'a certificate has expired', heals: 'the one before is back' },
     es: { what: 'un certificado caducó ayer', heals: 'vuelve el de antes' },
   },
-  inject: (kernel, told) => changeFile(kernel, told, (content) => forgeCertificate(kernel, told.host, content)),
+  inject: (kernel, args) => changeFile(kernel, args, (content) => forgeCertificate(kernel, args.host, content)),
   heal: restoreFile,
   random: (draw) => draw.file(/\/pki\/.*\.(crt|pem)$|\/etc\/kubernetes\/.*\.conf$/),
 });

@@ -42,7 +42,7 @@ const definitions = [
 ] as const;
 
 type FaultOf<Definition> =
-  Definition extends FaultDefinition<infer Kind, infer Told> ? { readonly kind: Kind } & Told : never;
+  Definition extends FaultDefinition<infer Kind, infer Args> ? { readonly kind: Kind } & Args : never;
 
 export type Fault = FaultOf<(typeof definitions)[number]>;
 export type FaultKind = Fault['kind'];
@@ -51,8 +51,8 @@ export const FAULTS: readonly FaultDefinition<FaultKind>[] = definitions;
 
 /** Arguments of a fault in a usage line: `HOST HOST MS`. */
 export function usageOf({ fields }: FaultDefinition): string {
-  const told = Object.values(fields).filter(({ is }) => is !== 'flag');
-  return told.map(({ word }) => word).join(' ');
+  const args = Object.values(fields).filter(({ kind }) => kind !== 'flag');
+  return args.map(({ word }) => word).join(' ');
 }
 
 export function definitionOf(kind: FaultKind): FaultDefinition {
@@ -72,10 +72,11 @@ export function applyFault(kernel: Kernel, spec: ClusterSpec, fault: Fault, heal
 
 /** Error if the fault names a machine or process that does not exist. */
 function missingTarget({ state }: Kernel, { fields }: FaultDefinition, fault: Fault): string | undefined {
-  for (const [name, { is }] of Object.entries(fields)) {
+  for (const [name, { kind }] of Object.entries(fields)) {
     const value = (fault as unknown as Readonly<Record<string, string | readonly string[]>>)[name] ?? '';
-    if (is === 'process' && !state.processes.has(String(value))) return `no process ${String(value)} is running`;
-    const unknown = is === 'host' || is === 'hosts' ? [value].flat().find((host) => !state.hosts.has(host)) : undefined;
+    if (kind === 'process' && !state.processes.has(String(value))) return `no process ${String(value)} is running`;
+    const unknown =
+      kind === 'host' || kind === 'hosts' ? [value].flat().find((host) => !state.hosts.has(host)) : undefined;
     if (unknown !== undefined) return `no machine is called ${unknown}`;
   }
   return undefined;

@@ -8,8 +8,8 @@ export const kill = defineFault({
     en: { what: 'a process dies at once', heals: 'its supervisor starts it again' },
     es: { what: 'un proceso muere al instante', heals: 'quien lo supervisa lo arranca otra vez' },
   },
-  inject(kernel, told) {
-    kernel.processes.signal(told.process, 'SIGKILL');
+  inject(kernel, args) {
+    kernel.processes.signal(args.process, 'SIGKILL');
     return undefined;
   },
   random: anyProcess,

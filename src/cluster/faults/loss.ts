@@ -8,7 +8,7 @@ export const loss = defineFault({
     en: { what: 'packets between two machines get lost', heals: 'none gets lost' },
     es: { what: 'se pierden paquetes entre dos máquinas', heals: 'no se pierde ninguno' },
   },
-  inject: (kernel, told) => changeLink(kernel, told, { loss: Math.min(1, Math.max(0, told.share)) }),
-  heal: (kernel, told) => changeLink(kernel, told, { loss: 0 }),
+  inject: (kernel, args) => changeLink(kernel, args, { loss: Math.min(1, Math.max(0, args.share)) }),
+  heal: (kernel, args) => changeLink(kernel, args, { loss: 0 }),
   random: (draw) => ({ ...draw.link(), share: draw.float() * 0.6 }),
 });

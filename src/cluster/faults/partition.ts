@@ -14,8 +14,8 @@ export const partition = defineFault({
     en: { what: 'these machines hear only each other', heals: 'everybody hears everybody' },
     es: { what: 'estas máquinas solo se oyen entre ellas', heals: 'todas se oyen otra vez' },
   },
-  inject: (kernel, told) => setCut(kernel, told.hosts, true),
-  heal: (kernel, told) => setCut(kernel, told.hosts, false),
-  separates: (told, one, other) => told.hosts.includes(one) !== told.hosts.includes(other),
+  inject: (kernel, args) => setCut(kernel, args.hosts, true),
+  heal: (kernel, args) => setCut(kernel, args.hosts, false),
+  separates: (args, one, other) => args.hosts.includes(one) !== args.hosts.includes(other),
   random: (draw) => ({ hosts: [draw.pick(draw.nodes)] }),
 });

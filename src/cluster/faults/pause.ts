@@ -8,12 +8,12 @@ export const pause = defineFault({
     en: { what: 'a process freezes', heals: 'it goes on' },
     es: { what: 'un proceso se congela: sigue ahí, pero no contesta', heals: 'sigue donde estaba' },
   },
-  inject(kernel, told) {
-    kernel.processes.pause(told.process);
+  inject(kernel, args) {
+    kernel.processes.pause(args.process);
     return undefined;
   },
-  heal(kernel, told) {
-    kernel.processes.resume(told.process);
+  heal(kernel, args) {
+    kernel.processes.resume(args.process);
     return undefined;
   },
   random: anyProcess,

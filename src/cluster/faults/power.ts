@@ -8,14 +8,14 @@ export const power = defineFault({
     en: { what: 'a machine loses power', heals: 'it boots' },
     es: { what: 'una máquina se queda sin corriente', heals: 'arranca' },
   },
-  isOfMachine: true,
-  inject(kernel, told) {
-    if (!exists(kernel.state.hosts.get(told.host))) return `the cloud has not created ${told.host}`;
-    kernel.processes.powerOff(told.host);
+  affectsMachine: true,
+  inject(kernel, args) {
+    if (!exists(kernel.state.hosts.get(args.host))) return `the cloud has not created ${args.host}`;
+    kernel.processes.powerOff(args.host);
     return undefined;
   },
-  heal(kernel, told, spec) {
-    changeMachine(kernel, spec, told.host, 'start');
+  heal(kernel, args, spec) {
+    changeMachine(kernel, spec, args.host, 'start');
     return undefined;
   },
   random: (draw) => ({ host: draw.pick(draw.machines) }),

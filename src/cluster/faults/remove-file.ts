@@ -8,7 +8,7 @@ export const removeFile = defineFault({
     en: { what: 'a file is gone', heals: 'it is back' },
     es: { what: 'un archivo ya no está', heals: 'vuelve a estar' },
   },
-  inject: (kernel, told) => changeFile(kernel, told, () => undefined),
+  inject: (kernel, args) => changeFile(kernel, args, () => undefined),
   heal: restoreFile,
   random: (draw) => draw.file(/\/manifests\/.*\.yaml$|\/cni\/net\.d\/|\/etc\/kubernetes\/(.*\.conf|pki\/.*)$/),
 });

@@ -10,13 +10,13 @@ export const slowDisk = defineFault({
     en: { what: 'writes to a disk take long', heals: 'as fast as before' },
     es: { what: 'escribir en un disco tarda mucho', heals: 'tan rápido como antes' },
   },
-  isOfMachine: true,
-  inject({ state }, told) {
-    hostOf(state, told.host).fsyncUs = Math.max(0, told.fsyncMs) * 1_000;
+  affectsMachine: true,
+  inject({ state }, args) {
+    hostOf(state, args.host).fsyncUs = Math.max(0, args.fsyncMs) * 1_000;
     return undefined;
   },
-  heal({ state }, told) {
-    hostOf(state, told.host).fsyncUs = DEFAULT_FSYNC_US;
+  heal({ state }, args) {
+    hostOf(state, args.host).fsyncUs = DEFAULT_FSYNC_US;
     return undefined;
   },
   random: (draw) => ({ host: draw.pick(draw.nodes), fsyncMs: draw.int(5, 900) }),

@@ -8,7 +8,7 @@ export const slow = defineFault({
     en: { what: 'packets between two machines take longer', heals: 'as fast as before' },
     es: { what: 'los paquetes entre dos máquinas tardan más', heals: 'tan rápidos como antes' },
   },
-  inject: (kernel, told) => changeLink(kernel, told, { extraUs: Math.max(0, told.extraMs) * 1_000 }),
-  heal: (kernel, told) => changeLink(kernel, told, { extraUs: 0 }),
+  inject: (kernel, args) => changeLink(kernel, args, { extraUs: Math.max(0, args.extraMs) * 1_000 }),
+  heal: (kernel, args) => changeLink(kernel, args, { extraUs: 0 }),
   random: (draw) => ({ ...draw.link(), extraMs: draw.int(5, 1_500) }),
 });

@@ -9,7 +9,7 @@ export const smallDisk = defineFault({
     en: { what: 'a directory has a small disk of its own', heals: 'it lies on the big one' },
     es: { what: 'un directorio está en un disco propio y pequeño', heals: 'está en el grande' },
   },
-  isOfMachine: true,
+  affectsMachine: true,
   inject({ state }, { host: name, path, kilobytes }) {
     hostOf(state, name).smallDisks.set(path, kilobytes * 1_024);
     return undefined;

@@ -8,15 +8,15 @@ export const stalledWatch = defineFault({
   kind: 'stalled-watch',
   fields: { process },
   words: {
-    en: { what: 'the watches of a process tell it nothing', heals: 'it is told all that it has missed' },
+    en: { what: 'the watches of a process tell it nothing', heals: 'it is args all that it has missed' },
     es: { what: 'los watches de un proceso no le cuentan nada', heals: 'le cuentan todo lo que se ha perdido' },
   },
-  inject(kernel, told) {
-    kernel.processes.stall(told.process, true);
+  inject(kernel, args) {
+    kernel.processes.stall(args.process, true);
     return undefined;
   },
-  heal(kernel, told) {
-    kernel.processes.stall(told.process, false);
+  heal(kernel, args) {
+    kernel.processes.stall(args.process, false);
     return undefined;
   },
   random(draw) {

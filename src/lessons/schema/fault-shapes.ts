@@ -39,8 +39,8 @@ export function clock(description: string): Shape<string> {
 
 const hour = optional(clock('What clocks show then; the machines sleep until that hour'));
 /** Schema for a fault's parameter in a lesson. */
-function shapeOf({ is, about, from = 0, to = 1 }: FaultField): Shape<unknown> {
-  switch (is) {
+function shapeOf({ kind, about, from = 0, to = 1 }: FaultField): Shape<unknown> {
+  switch (kind) {
     case 'number':
     case 'share':
       return number(about, from, to);
@@ -53,8 +53,8 @@ function shapeOf({ is, about, from = 0, to = 1 }: FaultField): Shape<unknown> {
   }
 }
 
-function shapesOf({ fields: told }: FaultDefinition): Shapes {
-  return Object.fromEntries(Object.entries(told).map(([name, field]) => [name, shapeOf(field)]));
+function shapesOf({ fields: args }: FaultDefinition): Shapes {
+  return Object.fromEntries(Object.entries(args).map(([name, field]) => [name, shapeOf(field)]));
 }
 
 /** Reads a fault outside a lesson: `{ kind: 'power', host: 'node-1' }`. @returns undefined if there is no such kind */

@@ -85,18 +85,18 @@ export function readFault(args: readonly string[], io: CommandIo): Fault | strin
   }
   const told: Record<string, unknown> = {};
   const fields = Object.entries(known.fields);
-  const isFlag = (word: string) => fields.some(([, field]) => field.is === 'flag' && field.word === word);
+  const isFlag = (word: string) => fields.some(([, field]) => field.kind === 'flag' && field.word === word);
   const words = rest.filter((word) => !isFlag(word));
-  const wanted = fields.filter(([, { is }]) => is !== 'flag');
-  const isOpen = wanted.at(-1)?.[1].is === 'hosts';
+  const wanted = fields.filter(([, { kind }]) => kind !== 'flag');
+  const isOpen = wanted.at(-1)?.[1].kind === 'hosts';
   if (words.length < wanted.length || (!isOpen && words.length > wanted.length))
     return `${kind} takes ${usageOf(known)}`;
   for (const [name, field] of fields) {
-    if (field.is === 'flag') {
+    if (field.kind === 'flag') {
       if (rest.includes(field.word)) told[name] = true;
       continue;
     }
-    const value = field.is === 'hosts' ? words : readWord(field, words.shift()!, io);
+    const value = field.kind === 'hosts' ? words : readWord(field, words.shift()!, io);
     if (value instanceof Error) return value.message;
     told[name] = value;
   }
@@ -109,14 +109,14 @@ const units: Readonly<Record<string, readonly [suffix: RegExp, name: string]>> =
   KB: [/KB?$/i, 'kilobytes'],
 };
 
-function readWord({ is, word }: FaultField, text: string, io: CommandIo): string | number | Error {
+function readWord({ kind, word }: FaultField, text: string, io: CommandIo): string | number | Error {
   const number = (digits: string) => (/^[+-]?\d+(\.\d+)?$/.test(digits) ? Number(digits) : undefined);
-  if (is === 'process') return processNamed(text, io) ?? new Error(`no process ${text} is running`);
-  if (is === 'number') {
+  if (kind === 'process') return processNamed(text, io) ?? new Error(`no process ${text} is running`);
+  if (kind === 'number') {
     const [suffix, unit] = units[word]!;
     return number(text.replace(suffix, '')) ?? new Error(`${text} is no number of ${unit}`);
   }
-  if (is === 'share') {
+  if (kind === 'share') {
     const value = number(text.replace(/%$/, ''));
     if (value === undefined) return new Error(`${text} is no share: 0.3 or 30%`);
     return text.endsWith('%') ? value / 100 : value;

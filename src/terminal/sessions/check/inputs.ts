@@ -30,7 +30,7 @@ export const fault = variants(
   Object.fromEntries(
     FAULTS.map(({ kind, fields: given }) => [
       kind,
-      fields(Object.fromEntries(Object.entries(given).map(([name, { is }]) => [name, FAULT_FIELDS[is] ?? text]))),
+      fields(Object.fromEntries(Object.entries(given).map(([name, { kind }]) => [name, FAULT_FIELDS[kind] ?? text]))),
     ]),
   ),
 );
