@@ -18,7 +18,7 @@ import {
 /** Users type these numbers, and JSON has null for those that are not finite. */
 const typedNumber = either(oneOf(null), number);
 
-const FAULT_FIELDS: Partial<Record<FaultField['is'], Shape>> = {
+const FAULT_FIELDS: Partial<Record<FaultField['kind'], Shape>> = {
   hosts: texts,
   number,
   share: number,
