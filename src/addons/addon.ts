@@ -1,26 +1,55 @@
-/** What the manifest of an add-on declares: where its makers publish it, and how a cluster file installs it. */
+/** What the `index.ts` of an add-on declares. */
 
-import type { ClusterSpec } from '../cluster/spec/spec.ts';
+import type { Software } from '../apps/app.ts';
 import type { KubeObject } from '../k8s/api/types.ts';
+import type { PublishedRepository } from '../k8s/manifests/published-chart.ts';
 
-export interface Addon<Name extends string = never> {
+export interface Addon<Key extends string = never> extends Software {
+  /** The name of its folder. */
+  readonly name: string;
   /** Absent if a cluster file cannot install it. */
-  readonly option?: {
-    /** Its key below `addons` in a cluster file. */
-    readonly name: Name;
-    /** The key of another add-on that installs this one too. */
-    readonly neededBy?: string;
-    /** The objects that its makers publish, with the settings that this cluster needs. */
-    objects(spec: ClusterSpec): readonly KubeObject[];
-  };
+  readonly install?: Installation<Key>;
   /** Files for `kubectl apply -f URL`. */
-  readonly published?: readonly Published[];
+  readonly manifests?: readonly PublishedManifest[];
+  /** Files for `curl URL | sh`. */
+  readonly scripts?: readonly { readonly url: RegExp; readonly text: string }[];
+  /** The Helm repository with its charts. Add-ons that name the same repository share it. */
+  readonly repository?: PublishedRepository;
+  /** Files that every laptop has, by path. */
+  readonly examples?: Readonly<Record<string, string>>;
 }
 
-export interface Published {
+/** How a cluster file installs an add-on. */
+export interface Installation<Key extends string> {
+  /** Its key below `addons`. */
+  readonly key: Key;
+  /** The key of another add-on that installs this one too. */
+  readonly neededBy?: string;
+  readonly provides?: Capability;
+  /** It does not start without the field `cloud`. */
+  readonly needsCloud?: true;
+  /** The second of two clusters does not get it. */
+  readonly isFirstClusterOnly?: true;
+  /** The objects that its makers publish, with the settings that this cluster needs. */
+  objects(cluster: TargetCluster): readonly KubeObject[];
+}
+
+export type Capability = 'podNetwork' | 'loadBalancers';
+
+/** The cluster into which an add-on is installed. */
+export interface TargetCluster {
+  readonly name: string;
+  /** A cluster file describes one cluster, or two in the same network. */
+  readonly position: 'only' | 'first' | 'second';
+  readonly podCidr: string;
+  /** Whether one of its add-ons provides this. */
+  has(capability: Capability): boolean;
+}
+
+export interface PublishedManifest {
   /** `VERSION` and `VARIANT` stand for any release and any kind of installation. */
   readonly urls: readonly string[];
-  /** For URLs without a version, and for development branches. */
+  /** The version for URLs without one, and for development branches. */
   readonly newest: string;
   objects(version: string, variant: string): readonly KubeObject[];
 }

@@ -1,73 +1,73 @@
-/** All add-ons besides kubeadm's own. A cluster file installs them when the cluster is created, and the shell finds them by URL. */
+/** The list of add-ons. Programs, images, URLs, Helm repositories, the keys of a cluster file and the rules of `why` follow from it. */
 
-import { cloudObjects } from '../cluster/bootstrap/cloud-objects.ts';
-import type { ClusterSpec } from '../cluster/spec/spec.ts';
-import type { KubeObject } from '../k8s/api/types.ts';
-import { argoCdAddon } from './argo-cd/manifest.ts';
-import { calicoAddon } from './calico/manifest.ts';
-import { tigeraOperatorAddon } from './calico/operator-manifest.ts';
-import { cloudControllerAddon } from './cloud-controller-manager/manifest.ts';
-import { cloudDisksAddon } from './cloud-disks/manifest.ts';
-import { clusterAutoscalerAddon } from './cluster-autoscaler/manifest.ts';
-import { csiNfsAddon } from './csi-driver-nfs/manifest.ts';
-import { csiHostPathAddon } from './csi-host-path/manifest.ts';
-import { dashboardsAddon } from './dashboards/manifest.ts';
-import { externalDnsAddon } from './external-dns/manifest.ts';
-import { flannelAddon } from './flannel/manifest.ts';
-import { gatewayApiAddon } from './gateway-api/manifest.ts';
-import { ingressNginxAddon } from './ingress-nginx/manifest.ts';
-import { kubeRouterAddon } from './kube-router/manifest.ts';
-import { stateMetricsAddon } from './kube-state-metrics/manifest.ts';
-import { localPathAddon } from './local-path-provisioner/manifest.ts';
-import { longhornAddon } from './longhorn/manifest.ts';
-import { metallbAddon } from './metallb/manifest.ts';
-import { metricsServerAddon } from './metrics-server/manifest.ts';
-import { nfsSubdirAddon } from './nfs-subdir-provisioner/manifest.ts';
-import { prometheusAddon } from './prometheus/manifest.ts';
-import { prometheusOperatorAddon } from './prometheus-operator/manifest.ts';
-import { snapshotsAddon } from './snapshot-controller/manifest.ts';
-import { traefikAddon } from './traefik/manifest.ts';
-import { traefikResourcesAddon } from './traefik/resources.ts';
+import { alertmanager } from './alertmanager/index.ts';
+import { argoCd } from './argo-cd/index.ts';
+import { calico } from './calico/index.ts';
+import { certManager } from './cert-manager/index.ts';
+import { cloudControllerManager } from './cloud-controller-manager/index.ts';
+import { cloudDisks } from './cloud-disks/index.ts';
+import { clusterAutoscaler } from './cluster-autoscaler/index.ts';
+import { coredns } from './coredns/index.ts';
+import { csi } from './csi/index.ts';
+import { csiDriverNfs } from './csi-driver-nfs/index.ts';
+import { csiHostPath } from './csi-host-path/index.ts';
+import { dashboards } from './dashboards/index.ts';
+import { etcdOperator } from './etcd-operator/index.ts';
+import { externalDns } from './external-dns/index.ts';
+import { flannel } from './flannel/index.ts';
+import { gatewayApi } from './gateway-api/index.ts';
+import { ingressNginx } from './ingress-nginx/index.ts';
+import { kubePrometheusStack } from './kube-prometheus-stack/index.ts';
+import { kubeRbacProxy } from './kube-rbac-proxy/index.ts';
+import { kubeRouter } from './kube-router/index.ts';
+import { kubeStateMetrics } from './kube-state-metrics/index.ts';
+import { localPathProvisioner } from './local-path-provisioner/index.ts';
+import { longhorn } from './longhorn/index.ts';
+import { metallb } from './metallb/index.ts';
+import { metricsServer } from './metrics-server/index.ts';
+import { nfsServer } from './nfs-server/index.ts';
+import { nfsSubdirProvisioner } from './nfs-subdir-provisioner/index.ts';
+import { prometheus } from './prometheus/index.ts';
+import { prometheusAdapter } from './prometheus-adapter/index.ts';
+import { prometheusOperator } from './prometheus-operator/index.ts';
+import { proportionalAutoscaler } from './proportional-autoscaler/index.ts';
+import { snapshotController } from './snapshot-controller/index.ts';
+import { traefik } from './traefik/index.ts';
 
-/** In the order of installation. */
+/** In the order of installation, on which the hash chain depends. */
 export const ADDONS = [
-  cloudControllerAddon,
-  cloudDisksAddon,
-  clusterAutoscalerAddon,
-  externalDnsAddon,
-  metricsServerAddon,
-  calicoAddon,
-  flannelAddon,
-  kubeRouterAddon,
-  localPathAddon,
-  snapshotsAddon,
-  longhornAddon,
-  csiNfsAddon,
-  nfsSubdirAddon,
-  csiHostPathAddon,
-  traefikAddon,
-  ingressNginxAddon,
-  prometheusAddon,
-  tigeraOperatorAddon,
-  gatewayApiAddon,
-  traefikResourcesAddon,
-  prometheusOperatorAddon,
-  stateMetricsAddon,
-  dashboardsAddon,
-  argoCdAddon,
+  cloudControllerManager,
+  cloudDisks,
+  clusterAutoscaler,
+  externalDns,
+  metricsServer,
+  calico,
+  flannel,
+  kubeRouter,
+  localPathProvisioner,
+  snapshotController,
+  longhorn,
+  csiDriverNfs,
+  nfsSubdirProvisioner,
+  csiHostPath,
+  traefik,
+  ingressNginx,
+  prometheus,
+  alertmanager,
+  argoCd,
+  certManager,
+  coredns,
+  csi,
+  dashboards,
+  etcdOperator,
+  gatewayApi,
+  kubePrometheusStack,
+  kubeRbacProxy,
+  kubeStateMetrics,
+  nfsServer,
+  prometheusAdapter,
+  prometheusOperator,
+  proportionalAutoscaler,
   // The last one, because its settings are accepted only once its webhook runs.
-  metallbAddon,
+  metallb,
 ] as const;
-
-/** A key below `addons` in a cluster file. */
-export type OptionalAddon = NonNullable<(typeof ADDONS)[number]['option']>['name'];
-
-const options = ADDONS.map(({ option }) => option).filter((option) => option !== undefined);
-
-export const OPTIONAL_ADDONS: readonly OptionalAddon[] = options.map(({ name }) => name).sort();
-
-export function optionalAddons(spec: ClusterSpec): KubeObject[] {
-  const asked: readonly string[] = OPTIONAL_ADDONS.filter((name) => spec.addons[name] === true);
-  const chosen = options.filter(({ name, neededBy = '' }) => asked.includes(name) || asked.includes(neededBy));
-  return [...cloudObjects(spec), ...chosen.flatMap(({ objects }) => objects(spec))];
-}

@@ -1,6 +1,5 @@
 /** Programs of containerd and of container images. */
 
-import { certManagerProgram } from '../addons/cert-manager/cert-manager.machine.ts';
 import type { Program } from '../kernel/kernel.ts';
 import { containerdProgram } from '../linux/containerd/containerd.machine.ts';
 import { shimProgram } from '../linux/containerd/shim.machine.ts';
@@ -32,5 +31,4 @@ export const runtimePrograms: readonly Program[] = [
   redisServerProgram,
   standInProgram,
   certgenProgram,
-  certManagerProgram,
 ];

@@ -5,7 +5,6 @@
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { account, CLOSED, type Place, probe, rule, service, workload } from '../../k8s/manifests/monitoring-objects.ts';
 import { binding } from '../../k8s/manifests/objects.ts';
-import { type Addon, RAW_GITHUB } from '../addon.ts';
 
 const GROUP = 'argoproj.io';
 const CONFIG_MAPS = [
@@ -35,7 +34,7 @@ function placeOf(name: string, component = name): Place {
   return { name: `argocd-${name}`, selector, labels: { ...selector, 'app.kubernetes.io/part-of': 'argocd' } };
 }
 
-function argoObjects(version: string): KubeObject[] {
+export function argoObjects(version: string): KubeObject[] {
   const pods = Object.entries(podsOf(`quay.io/argoproj/argocd:${version}`));
   const empty = (kind: string, name: string): KubeObject => {
     const { name: full, labels } = placeOf(name);
@@ -118,13 +117,3 @@ function definition(kind: string, short: string, columns: Readonly<Record<string
     spec: { group: GROUP, names, scope: 'Namespaced', versions: [version] },
   };
 }
-
-export const argoCdAddon: Addon = {
-  published: [
-    {
-      urls: ['stable', 'VERSION'].map((version) => `${RAW_GITHUB}/argoproj/argo-cd/${version}/manifests/install.yaml`),
-      newest: 'v3.5.1',
-      objects: argoObjects,
-    },
-  ],
-};

@@ -53,7 +53,7 @@ function operator(version: string): string {
   return template(objects, { 'namespace: tigera-operator': `namespace: ${NAMESPACE}` });
 }
 
-export const tigeraOperator: PublishedChart = {
+export const tigeraOperatorChart: PublishedChart = {
   name: 'tigera-operator',
   description: 'Installs the operator that installs Calico',
   home: HOME,
@@ -66,7 +66,7 @@ export const tigeraOperator: PublishedChart = {
   }),
 };
 
-export const calicoDefinitions: PublishedChart = {
+export const calicoDefinitionsChart: PublishedChart = {
   name: 'crd.projectcalico.org.v1',
   description: 'The custom resource definitions of Calico and its operator',
   home: HOME,

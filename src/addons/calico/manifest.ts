@@ -4,7 +4,6 @@
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { accountSubject, binding, configMap, serviceAccount } from '../../k8s/manifests/objects.ts';
-import { type Addon, RAW_GITHUB } from '../addon.ts';
 
 const NODE = 'calico-node';
 const CONTROLLERS = 'calico-kube-controllers';
@@ -242,14 +241,3 @@ function controllers(version: string): KubeObject {
     },
   };
 }
-
-export const calicoAddon: Addon<'calico'> = {
-  option: { name: 'calico', objects: () => calicoObjects('v3.31.3') },
-  published: [
-    {
-      urls: [`${RAW_GITHUB}/projectcalico/calico/VERSION/manifests/calico.yaml`],
-      newest: 'v3.31.3',
-      objects: calicoObjects,
-    },
-  ],
-};

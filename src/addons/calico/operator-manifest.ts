@@ -4,7 +4,7 @@
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { binding } from '../../k8s/manifests/objects.ts';
-import { type Addon, RAW_GITHUB } from '../addon.ts';
+import { type PublishedManifest, RAW_GITHUB } from '../addon.ts';
 import { calicoDefinitions, calicoObjects } from './manifest.ts';
 
 const NAME = 'tigera-operator';
@@ -145,22 +145,20 @@ function deployment(): KubeObject {
   };
 }
 
-export const tigeraOperatorAddon: Addon = {
-  published: [
-    {
-      urls: [`${RAW_GITHUB}/projectcalico/calico/VERSION/manifests/operator-crds.yaml`],
-      newest: 'v3.31.3',
-      objects: operatorDefinitions,
-    },
-    {
-      urls: [`${RAW_GITHUB}/projectcalico/calico/VERSION/manifests/tigera-operator.yaml`],
-      newest: 'v3.31.3',
-      objects: operatorObjects,
-    },
-    {
-      urls: [`${RAW_GITHUB}/projectcalico/calico/VERSION/manifests/custom-resources.yaml`],
-      newest: 'v3.31.3',
-      objects: operatorSettings,
-    },
-  ],
-};
+export const operatorManifests: readonly PublishedManifest[] = [
+  {
+    urls: [`${RAW_GITHUB}/projectcalico/calico/VERSION/manifests/operator-crds.yaml`],
+    newest: 'v3.31.3',
+    objects: operatorDefinitions,
+  },
+  {
+    urls: [`${RAW_GITHUB}/projectcalico/calico/VERSION/manifests/tigera-operator.yaml`],
+    newest: 'v3.31.3',
+    objects: operatorObjects,
+  },
+  {
+    urls: [`${RAW_GITHUB}/projectcalico/calico/VERSION/manifests/custom-resources.yaml`],
+    newest: 'v3.31.3',
+    objects: operatorSettings,
+  },
+];

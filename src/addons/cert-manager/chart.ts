@@ -123,7 +123,7 @@ const image = (name: string) => `quay.io/jetstack/cert-manager-${name}:{{ .Chart
 
 const ALL = "verbs: ['*']";
 
-export const certManager: PublishedChart = {
+export const certManagerChart: PublishedChart = {
   name: NAME,
   description: 'A Helm chart for cert-manager',
   home: 'https://cert-manager.io',

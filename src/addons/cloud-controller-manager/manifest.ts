@@ -4,7 +4,6 @@
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { binding } from '../../k8s/manifests/objects.ts';
-import type { Addon } from '../addon.ts';
 
 const NAME = 'cloud-controller-manager';
 const NAMESPACE = 'kube-system';
@@ -79,10 +78,3 @@ function daemonSet(podCidr: string): KubeObject {
     },
   };
 }
-
-export const cloudControllerAddon: Addon<'cloudController'> = {
-  option: { name: 'cloudController', objects: ({ cidrs }) => cloudControllerObjects(cidrs.pods) },
-  published: [
-    { urls: ['http://cloud/cloud-controller-manager.yaml'], newest: '', objects: () => cloudControllerObjects() },
-  ],
-};

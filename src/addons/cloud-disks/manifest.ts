@@ -4,7 +4,6 @@
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { accountSubject, binding, serviceAccount } from '../../k8s/manifests/objects.ts';
-import type { Addon } from '../addon.ts';
 import { sidecarRules } from '../csi-host-path/manifest.ts';
 
 const DRIVER = 'disk.csi.example.org';
@@ -118,8 +117,3 @@ function node(): KubeObject {
   };
   return workload('DaemonSet', NODE, {}, spec);
 }
-
-export const cloudDisksAddon: Addon<'cloudDisks'> = {
-  option: { name: 'cloudDisks', objects: () => cloudDiskObjects() },
-  published: [{ urls: ['http://cloud/cloud-disks.yaml'], newest: '', objects: () => cloudDiskObjects() }],
-};

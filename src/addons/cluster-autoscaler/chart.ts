@@ -90,7 +90,7 @@ extraEnvSecrets: {CLOUD_TOKEN: {name: cloud, key: token}}
 {{- end }}
 `;
 
-export const clusterAutoscaler: PublishedChart = {
+export const clusterAutoscalerChart: PublishedChart = {
   name: NAME,
   description: 'Adds and removes the nodes of a cluster in a cloud.',
   home: 'https://github.com/kubernetes/autoscaler',

@@ -4,7 +4,6 @@
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { accountSubject, binding } from '../../k8s/manifests/objects.ts';
-import type { Addon } from '../addon.ts';
 
 const NAME = 'cluster-autoscaler';
 const NAMESPACE = 'kube-system';
@@ -89,10 +88,3 @@ function deployment(): KubeObject {
     },
   };
 }
-
-export const clusterAutoscalerAddon: Addon<'clusterAutoscaler'> = {
-  option: { name: 'clusterAutoscaler', objects: () => clusterAutoscalerObjects() },
-  published: [
-    { urls: ['http://cloud/cluster-autoscaler.yaml'], newest: '', objects: () => clusterAutoscalerObjects() },
-  ],
-};

@@ -3,25 +3,29 @@
  * @source cmd/kubeadm/app/phases/addons/dns
  */
 
-import { type ClusterConfiguration, imagesOf } from '../../cluster/bootstrap/configuration.ts';
-import { serviceIp } from '../../cluster/spec/hosts.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { accountSubject, binding, configMap, serviceAccount } from '../../k8s/manifests/objects.ts';
 
 const LABELS = { 'k8s-app': 'kube-dns' };
 
+export interface ClusterDns {
+  readonly domain: string;
+  readonly image: string;
+  readonly serviceIp: string;
+}
+
 export function corednsObjects(
-  cluster: ClusterConfiguration,
+  { domain, image, serviceIp }: ClusterDns,
   replicas: number,
-  Corefile = corefile(cluster.dnsDomain),
+  Corefile = corefile(domain),
 ): KubeObject[] {
   return [
     configMap('coredns', { Corefile }),
     clusterRole(),
     binding('ClusterRole', 'system:coredns', 'system:coredns', [accountSubject('coredns')]),
     serviceAccount('coredns'),
-    deployment(replicas, imagesOf(cluster).coredns),
-    service(serviceIp(cluster.serviceSubnet, 10)),
+    deployment(replicas, image),
+    service(serviceIp),
   ];
 }
 

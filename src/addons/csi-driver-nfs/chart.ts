@@ -69,7 +69,7 @@ function storageClass(): string {
   return when('.Values.storageClass.create', template(objects));
 }
 
-export const csiDriverNfs: PublishedChart = {
+export const csiDriverNfsChart: PublishedChart = {
   name: NAME,
   description: 'A CSI driver that gives each claim a directory on an NFS server',
   home: 'https://github.com/kubernetes-csi/csi-driver-nfs',

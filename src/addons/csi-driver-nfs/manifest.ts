@@ -4,7 +4,7 @@
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { accountSubject, binding, serviceAccount } from '../../k8s/manifests/objects.ts';
-import { type Addon, RAW_GITHUB } from '../addon.ts';
+import { type PublishedManifest, RAW_GITHUB } from '../addon.ts';
 
 const DRIVER = 'nfs.csi.k8s.io';
 const REGISTRY = 'registry.k8s.io/sig-storage';
@@ -249,7 +249,7 @@ export function nfsClass(): KubeObject[] {
 }
 
 /** The driver, and a server for it. */
-function nfsObjects(version: string): KubeObject[] {
+export function nfsObjects(version: string): KubeObject[] {
   const driver = [...nfsRights(), ...nfsDriverInfo(), ...nfsController(version), ...nfsNode(version)];
   return [...driver, ...nfsServer(), ...nfsClass()];
 }
@@ -257,14 +257,23 @@ function nfsObjects(version: string): KubeObject[] {
 /** Releases have a directory of their own, which repeats the version. */
 const NFS = `${RAW_GITHUB}/kubernetes-csi/csi-driver-nfs/VERSION/deploy/(?:v[^/]+/)?`;
 
-export const csiNfsAddon: Addon<'csiNfs'> = {
-  option: { name: 'csiNfs', objects: () => nfsObjects('v4.13.4') },
-  published: [
-    { urls: [`${NFS}rbac-csi-nfs.yaml`], newest: 'v4.13.4', objects: nfsRights },
-    { urls: [`${NFS}csi-nfs-driverinfo.yaml`], newest: 'v4.13.4', objects: nfsDriverInfo },
-    { urls: [`${NFS}csi-nfs-controller.yaml`], newest: 'v4.13.4', objects: nfsController },
-    { urls: [`${NFS}csi-nfs-node.yaml`], newest: 'v4.13.4', objects: nfsNode },
-    { urls: [`${NFS}example/nfs-provisioner/nfs-server.yaml`], newest: 'v4.13.4', objects: nfsServer },
-    { urls: [`${NFS}storageclass.yaml`], newest: 'v4.13.4', objects: nfsClass },
-  ],
+export const nfsManifests: readonly PublishedManifest[] = [
+  { urls: [`${NFS}rbac-csi-nfs.yaml`], newest: 'v4.13.4', objects: nfsRights },
+  { urls: [`${NFS}csi-nfs-driverinfo.yaml`], newest: 'v4.13.4', objects: nfsDriverInfo },
+  { urls: [`${NFS}csi-nfs-controller.yaml`], newest: 'v4.13.4', objects: nfsController },
+  { urls: [`${NFS}csi-nfs-node.yaml`], newest: 'v4.13.4', objects: nfsNode },
+  { urls: [`${NFS}example/nfs-provisioner/nfs-server.yaml`], newest: 'v4.13.4', objects: nfsServer },
+  { urls: [`${NFS}storageclass.yaml`], newest: 'v4.13.4', objects: nfsClass },
+];
+
+/** Applies the four manifests of a version of csi-driver-nfs. */
+export const NFS_INSTALLER = {
+  url: new RegExp(`^${RAW_GITHUB}/kubernetes-csi/csi-driver-nfs/[^/]+/deploy/install-driver\\.sh$`),
+  text: `ver="\${1:-master}"
+repo="${RAW_GITHUB}/kubernetes-csi/csi-driver-nfs/$ver/deploy"
+if [ "$ver" != master ]; then repo="$repo/$ver"; fi
+echo "Installing NFS CSI driver, version: $ver ..."
+for file in rbac-csi-nfs csi-nfs-driverinfo csi-nfs-controller csi-nfs-node; do kubectl apply -f "$repo/$file.yaml"; done
+echo 'NFS CSI driver installed successfully.'
+`,
 };

@@ -5,7 +5,7 @@
  */
 import type { KubeObject, StringMap } from '../../k8s/api/types.ts';
 import { binding } from '../../k8s/manifests/objects.ts';
-import { type Addon, type Published, RAW_GITHUB } from '../addon.ts';
+import { type PublishedManifest, RAW_GITHUB } from '../addon.ts';
 
 const DRIVER = 'hostpath.csi.k8s.io';
 const PLUGIN = 'csi-hostpathplugin';
@@ -270,7 +270,7 @@ function plugin(version: string): KubeObject {
 
 const REGISTRAR = 'node-driver-registrar';
 
-function hostPathObjects(version: string): KubeObject[] {
+export function hostPathObjects(version: string): KubeObject[] {
   const rights = (['provisioner', 'attacher', 'resizer', 'snapshotter'] as const).flatMap(sidecarRights);
   const driver = ['driverinfo', 'plugin', 'snapshotclass'].flatMap((file) => hostPathDriver(version, file));
   return [...rights, ...driver, ...hostPathClass()];
@@ -279,21 +279,18 @@ function hostPathObjects(version: string): KubeObject[] {
 const HOST_PATH = `${RAW_GITHUB}/kubernetes-csi/csi-driver-host-path/VERSION`;
 
 /** The sidecars of storage drivers publish their rights separately. */
-function rightsOf(sidecar: Sidecar, file: string): Published {
+function rightsOf(sidecar: Sidecar, file: string): PublishedManifest {
   const urls = [`${RAW_GITHUB}/kubernetes-csi/external-${sidecar}/VERSION/deploy/kubernetes/${file}.yaml`];
   return { urls, newest: 'main', objects: () => sidecarRights(sidecar) };
 }
 
-export const csiHostPathAddon: Addon<'csiHostPath'> = {
-  option: { name: 'csiHostPath', objects: () => hostPathObjects('v1.17.1') },
-  published: [
-    {
-      urls: [`${HOST_PATH}/deploy/kubernetes-(?:latest|[\\d.]+)/hostpath/csi-hostpath-VARIANT.yaml`],
-      newest: 'v1.17.1',
-      objects: hostPathDriver,
-    },
-    { urls: [`${HOST_PATH}/examples/csi-VARIANT.yaml`], newest: 'v1.17.1', objects: (_version, file) => example(file) },
-    ...(['provisioner', 'attacher', 'resizer'] as const).map((sidecar) => rightsOf(sidecar, 'rbac')),
-    rightsOf('snapshotter', 'csi-snapshotter/rbac-csi-snapshotter'),
-  ],
-};
+export const hostPathManifests: readonly PublishedManifest[] = [
+  {
+    urls: [`${HOST_PATH}/deploy/kubernetes-(?:latest|[\\d.]+)/hostpath/csi-hostpath-VARIANT.yaml`],
+    newest: 'v1.17.1',
+    objects: hostPathDriver,
+  },
+  { urls: [`${HOST_PATH}/examples/csi-VARIANT.yaml`], newest: 'v1.17.1', objects: (_version, file) => example(file) },
+  ...(['provisioner', 'attacher', 'resizer'] as const).map((sidecar) => rightsOf(sidecar, 'rbac')),
+  rightsOf('snapshotter', 'csi-snapshotter/rbac-csi-snapshotter'),
+];

@@ -71,7 +71,7 @@ const NOTES = `1. Reach it at http://127.0.0.1:8080:
   kubectl create token ${FULL} --namespace {{ .Release.Namespace }}
 `;
 
-export const headlamp: PublishedChart = {
+export const headlampChart: PublishedChart = {
   name: NAME,
   description: 'Headlamp is an easy-to-use and extensible Kubernetes web UI.',
   home: 'https://headlamp.dev/',

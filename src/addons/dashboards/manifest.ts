@@ -5,7 +5,6 @@
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { type Place, placed, probe, service, workload } from '../../k8s/manifests/monitoring-objects.ts';
 import { binding } from '../../k8s/manifests/objects.ts';
-import { type Addon, RAW_GITHUB } from '../addon.ts';
 
 const NAME = 'kubernetes-dashboard';
 
@@ -109,20 +108,3 @@ export function headlampObjects(): KubeObject[] {
   };
   return [service(place, [{ port: 80, targetPort: 4_466 }]), workload('Deployment', place, pod)];
 }
-
-export const dashboardsAddon: Addon = {
-  published: [
-    {
-      urls: [`${RAW_GITHUB}/kubernetes/dashboard/VERSION/aio/deploy/recommended.yaml`],
-      newest: 'v2.7.0',
-      objects: dashboardObjects,
-    },
-    {
-      urls: ['kubernetes-sigs', 'kinvolk', 'headlamp-k8s'].map(
-        (owner) => `${RAW_GITHUB}/${owner}/headlamp/VERSION/kubernetes-headlamp.yaml`,
-      ),
-      newest: 'v0.45.0',
-      objects: headlampObjects,
-    },
-  ],
-};

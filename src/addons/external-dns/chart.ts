@@ -91,7 +91,7 @@ provider:
 {{- end }}
 `;
 
-export const externalDns: PublishedChart = {
+export const externalDnsChart: PublishedChart = {
   name: NAME,
   description: 'Keeps DNS records for Services and Ingresses at a DNS provider.',
   home: 'https://github.com/kubernetes-sigs/external-dns/',

@@ -4,7 +4,6 @@
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { accountSubject, binding, serviceAccount } from '../../k8s/manifests/objects.ts';
-import type { Addon } from '../addon.ts';
 
 const NAME = 'external-dns';
 const READ = ['get', 'watch', 'list'];
@@ -64,14 +63,3 @@ function deployment(owner: string): KubeObject {
     },
   };
 }
-
-export const externalDnsAddon: Addon<'externalDns'> = {
-  option: {
-    name: 'externalDns',
-    objects: ({ name, hostPrefix, secondCluster }) => {
-      const isOneOfTwo = hostPrefix !== undefined || secondCluster !== undefined;
-      return externalDnsObjects(isOneOfTwo ? name : undefined);
-    },
-  },
-  published: [{ urls: ['http://cloud/external-dns.yaml'], newest: '', objects: () => externalDnsObjects() }],
-};

@@ -56,7 +56,7 @@ function objects(version: string): string {
   return template(all, { 'namespace: kube-flannel': `namespace: ${NAMESPACE}` });
 }
 
-export const flannel: PublishedChart = {
+export const flannelChart: PublishedChart = {
   name: 'flannel',
   description: 'A pod network with VXLAN or plain routes between the nodes.',
   home: 'https://github.com/flannel-io/flannel',

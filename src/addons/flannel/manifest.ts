@@ -4,7 +4,6 @@
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { binding, configMap } from '../../k8s/manifests/objects.ts';
-import { type Addon, RAW_GITHUB } from '../addon.ts';
 
 const NAME = 'flannel';
 const NAMESPACE = 'kube-flannel';
@@ -140,19 +139,3 @@ function daemonSet(version: string): KubeObject {
     },
   };
 }
-
-export const flannelAddon: Addon<'flannel'> = {
-  option: { name: 'flannel', objects: ({ cidrs }) => flannelObjects('v0.28.9', cidrs.pods) },
-  published: [
-    {
-      urls: [
-        'https://github.com/flannel-io/flannel/releases/download/VERSION/kube-flannel.yml',
-        'https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml',
-        `${RAW_GITHUB}/flannel-io/flannel/VERSION/Documentation/kube-flannel.yml`,
-        `${RAW_GITHUB}/coreos/flannel/VERSION/Documentation/kube-flannel.yml`,
-      ],
-      newest: 'v0.28.9',
-      objects: (version) => flannelObjects(version),
-    },
-  ],
-};

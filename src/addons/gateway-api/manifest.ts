@@ -3,7 +3,6 @@
  * @source kubernetes-sigs/gateway-api config/crd/standard
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
-import { type Addon, KUBERNETES_SIGS } from '../addon.ts';
 
 const GROUP = 'gateway.networking.k8s.io';
 const text = { type: 'string' };
@@ -290,16 +289,3 @@ function resource(
     },
   };
 }
-
-export const gatewayApiAddon: Addon = {
-  published: [
-    {
-      urls: [
-        `${KUBERNETES_SIGS}/gateway-api/releases/download/VERSION/standard-install.yaml`,
-        `${KUBERNETES_SIGS}/gateway-api/releases/latest/download/standard-install.yaml`,
-      ],
-      newest: 'v1.6.1',
-      objects: gatewayApiObjects,
-    },
-  ],
-};

@@ -250,7 +250,7 @@ An example Ingress that makes use of the controller:
                     number: 80
 `;
 
-export const ingressNginx: PublishedChart = {
+export const ingressNginxChart: PublishedChart = {
   name: NAME,
   description: 'Ingress controller for Kubernetes using NGINX as a reverse proxy and load balancer',
   home: 'https://github.com/kubernetes/ingress-nginx',

@@ -4,7 +4,6 @@
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { binding } from '../../k8s/manifests/objects.ts';
-import { type Addon, RAW_GITHUB } from '../addon.ts';
 
 export type Provider = 'cloud' | 'baremetal' | 'kind';
 
@@ -278,23 +277,6 @@ function webhookConfiguration(): KubeObject {
   };
 }
 
-function isProvider(variant: string): variant is Provider {
+export function isProvider(variant: string): variant is Provider {
   return variant === 'cloud' || variant === 'baremetal' || variant === 'kind';
 }
-
-export const ingressNginxAddon: Addon<'ingressNginx'> = {
-  option: {
-    name: 'ingressNginx',
-    objects: ({ addons }) => ingressNginxObjects(addons.metallb === true ? 'cloud' : 'baremetal', 'v1.15.1'),
-  },
-  published: [
-    {
-      urls: [
-        `${RAW_GITHUB}/kubernetes/ingress-nginx/controller-VERSION/deploy/static/provider/VARIANT/deploy.yaml`,
-        `${RAW_GITHUB}/kubernetes/ingress-nginx/VERSION/deploy/static/provider/VARIANT/deploy.yaml`,
-      ],
-      newest: 'v1.15.1',
-      objects: (version, variant) => (isProvider(variant) ? ingressNginxObjects(variant, version) : []),
-    },
-  ],
-};

@@ -174,7 +174,7 @@ not simulated: Grafana's dashboards. It only starts.
 {{- end }}
 `;
 
-export const kubePrometheusStack: PublishedChart = {
+export const kubePrometheusStackChart: PublishedChart = {
   name: NAME,
   description: 'Monitors a cluster with Prometheus, its operator, Alertmanager, exporters, alerts and Grafana.',
   home: 'https://github.com/prometheus-operator/kube-prometheus',

@@ -4,7 +4,6 @@
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { accountSubject, binding, configMap, serviceAccount } from '../../k8s/manifests/objects.ts';
-import { type Addon, RAW_GITHUB } from '../addon.ts';
 
 const NAME = 'kube-router';
 const IMAGE = 'docker.io/cloudnativelabs/kube-router';
@@ -104,14 +103,3 @@ function clusterRole(): KubeObject {
     ],
   };
 }
-
-export const kubeRouterAddon: Addon<'kubeRouter'> = {
-  option: { name: 'kubeRouter', objects: () => kubeRouterObjects() },
-  published: [
-    {
-      urls: [`${RAW_GITHUB}/cloudnativelabs/kube-router/VERSION/daemonset/kubeadm-kuberouter.yaml`],
-      newest: 'v2.6.3',
-      objects: kubeRouterObjects,
-    },
-  ],
-};

@@ -13,7 +13,6 @@ import {
   service,
   workload,
 } from '../../k8s/manifests/monitoring-objects.ts';
-import { type Addon, RAW_GITHUB } from '../addon.ts';
 
 const SCRAPED = { 'prometheus.io/scrape': 'true' };
 
@@ -106,13 +105,3 @@ export function nodeExporterObjects(place: Place, version: string): KubeObject[]
     workload('DaemonSet', place, pod),
   ];
 }
-
-export const stateMetricsAddon: Addon = {
-  published: [
-    {
-      urls: [`${RAW_GITHUB}/kubernetes/kube-state-metrics/VERSION/examples/standard/VARIANT.yaml`],
-      newest: 'v2.20.0',
-      objects: stateMetricsFile,
-    },
-  ],
-};

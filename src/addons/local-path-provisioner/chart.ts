@@ -88,7 +88,7 @@ data:
 ${scripts.join('')}`;
 }
 
-export const localPathProvisioner: PublishedChart = {
+export const localPathProvisionerChart: PublishedChart = {
   name: NAME,
   description: 'Use HostPath for persistent local storage with Kubernetes',
   home: 'https://github.com/rancher/local-path-provisioner',

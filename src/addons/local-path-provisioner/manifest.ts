@@ -5,7 +5,6 @@
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { binding, configMap } from '../../k8s/manifests/objects.ts';
-import { type Addon, RAW_GITHUB } from '../addon.ts';
 
 const NAMESPACE = 'local-path-storage';
 const NAME = 'local-path-provisioner';
@@ -122,7 +121,7 @@ spec:
   };
 }
 
-function standardClass(): KubeObject {
+export function standardClass(): KubeObject {
   return {
     apiVersion: 'storage.k8s.io/v1',
     kind: 'StorageClass',
@@ -132,14 +131,3 @@ function standardClass(): KubeObject {
     reclaimPolicy: 'Delete',
   };
 }
-
-export const localPathAddon: Addon<'localPath'> = {
-  option: { name: 'localPath', objects: () => [...localPathObjects('v0.0.37'), standardClass()] },
-  published: [
-    {
-      urls: [`${RAW_GITHUB}/rancher/local-path-provisioner/VERSION/deploy/local-path-storage.yaml`],
-      newest: 'v0.0.37',
-      objects: localPathObjects,
-    },
-  ],
-};

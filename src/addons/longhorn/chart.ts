@@ -88,7 +88,7 @@ spec:
             - {name: LONGHORN_NAMESPACE, value: ${NAMESPACE}}
 `;
 
-export const longhorn: PublishedChart = {
+export const longhornChart: PublishedChart = {
   name: 'longhorn',
   description: 'Block storage that replicates volumes between the nodes.',
   home: 'https://github.com/longhorn/longhorn',

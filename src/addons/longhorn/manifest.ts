@@ -4,7 +4,6 @@
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { binding, configMap } from '../../k8s/manifests/objects.ts';
-import { type Addon, RAW_GITHUB } from '../addon.ts';
 
 const NAMESPACE = 'longhorn-system';
 const ACCOUNT = 'longhorn-service-account';
@@ -340,14 +339,3 @@ function userInterface(version: string): KubeObject {
   const spec = { serviceAccountName: 'longhorn-ui-service-account', containers: [container] };
   return workload('Deployment', 'longhorn-ui', spec, { replicas: 2 });
 }
-
-export const longhornAddon: Addon<'longhorn'> = {
-  option: { name: 'longhorn', objects: () => longhornObjects('v1.12.1') },
-  published: [
-    {
-      urls: [`${RAW_GITHUB}/longhorn/longhorn/VERSION/deploy/longhorn.yaml`],
-      newest: 'v1.12.1',
-      objects: longhornObjects,
-    },
-  ],
-};

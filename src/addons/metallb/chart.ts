@@ -140,7 +140,7 @@ spec:
 const settings =
   'ipaddresspools, l2advertisements, bgppeers, bgpadvertisements, bfdprofiles, communities, servicel2statuses, servicebgpstatuses';
 
-export const metallb: PublishedChart = {
+export const metallbChart: PublishedChart = {
   name: NAME,
   description: 'A network load-balancer implementation for Kubernetes using standard routing protocols',
   home: 'https://metallb.universe.tf',

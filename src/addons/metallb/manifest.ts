@@ -4,7 +4,6 @@
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { binding, configMap } from '../../k8s/manifests/objects.ts';
-import { type Addon, RAW_GITHUB } from '../addon.ts';
 
 const NAMESPACE = 'metallb-system';
 const LABELS = { app: 'metallb' };
@@ -338,10 +337,10 @@ function webhooks(): KubeObject {
 }
 
 /** Addresses for load balancers, in the machines' network. */
-const ADDRESSES = '192.168.56.240-192.168.56.250';
-const SECOND_ADDRESSES = '192.168.56.251-192.168.56.254';
+export const ADDRESSES = '192.168.56.240-192.168.56.250';
+export const SECOND_ADDRESSES = '192.168.56.251-192.168.56.254';
 
-function addressPool(addresses: string): KubeObject[] {
+export function addressPool(addresses: string): KubeObject[] {
   const made = (kind: string, spec: object): KubeObject => ({
     apiVersion: 'metallb.io/v1beta1',
     kind,
@@ -350,20 +349,3 @@ function addressPool(addresses: string): KubeObject[] {
   });
   return [made('IPAddressPool', { addresses: [addresses] }), made('L2Advertisement', {})];
 }
-
-export const metallbAddon: Addon<'metallb'> = {
-  option: {
-    name: 'metallb',
-    objects: ({ hostPrefix }) => [
-      ...metallbObjects('v0.15.3'),
-      ...addressPool(hostPrefix === undefined ? ADDRESSES : SECOND_ADDRESSES),
-    ],
-  },
-  published: [
-    {
-      urls: [`${RAW_GITHUB}/metallb/metallb/VERSION/config/manifests/metallb-native.yaml`],
-      newest: 'v0.15.3',
-      objects: metallbObjects,
-    },
-  ],
-};

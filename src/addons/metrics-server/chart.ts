@@ -142,7 +142,7 @@ const NOTES = `*****************************************************************
 ***********************************************************************
 `;
 
-export const metricsServer: PublishedChart = {
+export const metricsServerChart: PublishedChart = {
   name: NAME,
   description:
     'Metrics Server is a scalable, efficient source of container resource metrics for Kubernetes built-in autoscaling pipelines.',

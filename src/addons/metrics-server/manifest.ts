@@ -5,7 +5,6 @@
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { accountSubject, binding, serviceAccount } from '../../k8s/manifests/objects.ts';
-import { type Addon, KUBERNETES_SIGS } from '../addon.ts';
 
 const NAME = 'metrics-server';
 const LABELS = { 'k8s-app': NAME };
@@ -134,17 +133,3 @@ function podSpec(insecureKubelets: boolean): object {
     volumes: [{ emptyDir: {}, name: 'tmp-dir' }],
   };
 }
-
-export const metricsServerAddon: Addon<'metricsServer'> = {
-  option: { name: 'metricsServer', objects: () => metricsServerObjects(true) },
-  published: [
-    {
-      urls: [
-        `${KUBERNETES_SIGS}/metrics-server/releases/download/VERSION/components.yaml`,
-        `${KUBERNETES_SIGS}/metrics-server/releases/latest/download/components.yaml`,
-      ],
-      newest: 'v0.8.1',
-      objects: () => metricsServerObjects(false),
-    },
-  ],
-};

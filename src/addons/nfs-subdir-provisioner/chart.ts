@@ -85,7 +85,7 @@ function storageClass(): string {
   return when(`${CLASS}.create`, template(objects));
 }
 
-export const nfsSubdirProvisioner: PublishedChart = {
+export const nfsSubdirProvisionerChart: PublishedChart = {
   name: NAME,
   description: 'Creates a directory on an existing NFS server for each claim.',
   home: `https://github.com/kubernetes-sigs/${NAME}`,

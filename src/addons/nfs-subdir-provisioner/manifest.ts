@@ -5,7 +5,7 @@
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { account, type Place, rule, workload } from '../../k8s/manifests/monitoring-objects.ts';
 import { binding } from '../../k8s/manifests/objects.ts';
-import { type Addon, RAW_GITHUB } from '../addon.ts';
+import { type PublishedManifest, RAW_GITHUB } from '../addon.ts';
 
 const NAME = 'nfs-subdir-external-provisioner';
 const RBAC = 'rbac.authorization.k8s.io/v1';
@@ -82,10 +82,8 @@ const FILES: Readonly<Record<string, () => KubeObject[]>> = {
   'test-pod': testPod,
 };
 
-export const nfsSubdirAddon: Addon = {
-  published: Object.entries(FILES).map(([file, objects]) => ({
-    urls: [`${RAW_GITHUB}/kubernetes-sigs/${NAME}/VERSION/deploy/${file}.yaml`],
-    newest: 'v4.0.2',
-    objects,
-  })),
-};
+export const nfsSubdirManifests: readonly PublishedManifest[] = Object.entries(FILES).map(([file, objects]) => ({
+  urls: [`${RAW_GITHUB}/kubernetes-sigs/${NAME}/VERSION/deploy/${file}.yaml`],
+  newest: 'v4.0.2',
+  objects,
+}));

@@ -4,7 +4,6 @@
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { account, CLOSED, type Place, rule, service, workload } from '../../k8s/manifests/monitoring-objects.ts';
-import { type Addon, RAW_GITHUB } from '../addon.ts';
 
 const GROUP = 'monitoring.coreos.com';
 const PLACE: Place = {
@@ -164,17 +163,3 @@ function columns(replicas: string): readonly object[] {
     { name: 'Paused', type: 'boolean', jsonPath: '.status.paused', priority: 1 },
   ];
 }
-
-export const prometheusOperatorAddon: Addon = {
-  published: [
-    {
-      urls: [
-        'https://github.com/prometheus-operator/prometheus-operator/releases/download/VERSION/bundle.yaml',
-        'https://github.com/prometheus-operator/prometheus-operator/releases/latest/download/bundle.yaml',
-        `${RAW_GITHUB}/prometheus-operator/prometheus-operator/VERSION/bundle.yaml`,
-      ],
-      newest: 'v0.93.1',
-      objects: prometheusOperatorObjects,
-    },
-  ],
-};

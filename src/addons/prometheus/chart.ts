@@ -148,7 +148,7 @@ WARNING: Persistence is disabled. You will lose your data when the Server pod is
 {{- end }}
 `;
 
-export const prometheus: PublishedChart = {
+export const prometheusChart: PublishedChart = {
   name: 'prometheus',
   description: 'Prometheus is a monitoring system and time series database.',
   home: 'https://prometheus.io/',
@@ -216,13 +216,13 @@ const exporter = (
   }),
 });
 
-export const kubeStateMetrics = exporter(
+export const kubeStateMetricsChart = exporter(
   'kube-state-metrics',
   'Install kube-state-metrics to generate and expose cluster-level metrics',
   { '8.4.0': '2.20.0' },
   stateMetricsObjects,
 );
-export const nodeExporter = exporter(
+export const nodeExporterChart = exporter(
   'prometheus-node-exporter',
   'A Helm chart for prometheus node-exporter',
   { '4.56.0': '1.12.1' },

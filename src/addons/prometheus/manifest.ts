@@ -15,7 +15,6 @@ import {
 } from '../../k8s/manifests/monitoring-objects.ts';
 import { configMap } from '../../k8s/manifests/objects.ts';
 import { yamlOf } from '../../lib/yaml/sorted-yaml.ts';
-import type { Addon } from '../addon.ts';
 import { nodeExporterObjects, stateMetricsObjects } from '../kube-state-metrics/manifest.ts';
 import { SCRAPE_CONFIGS } from './scrape-configs.ts';
 
@@ -187,7 +186,3 @@ export function prometheusObjects(): KubeObject[] {
     ...alertmanagerObjects(place('prometheus-alertmanager', 'alertmanager')),
   ];
 }
-
-export const prometheusAddon: Addon<'prometheus'> = {
-  option: { name: 'prometheus', objects: () => prometheusObjects() },
-};

@@ -4,7 +4,7 @@
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { accountSubject, binding, serviceAccount } from '../../k8s/manifests/objects.ts';
-import { type Addon, RAW_GITHUB } from '../addon.ts';
+import { type PublishedManifest, RAW_GITHUB } from '../addon.ts';
 
 const GROUP = 'snapshot.storage.k8s.io';
 const NAME = 'snapshot-controller';
@@ -244,33 +244,30 @@ function kustomization(resources: readonly string[]): KubeObject[] {
   ];
 }
 
-export const snapshotsAddon: Addon<'snapshots'> = {
-  option: { name: 'snapshots', neededBy: 'csiHostPath', objects: snapshotObjects },
-  published: [
-    {
-      urls: [`${SNAPSHOTTER}/client/config/crd/kustomization.yaml`],
-      newest: 'v8.6.0',
-      objects: () => kustomization(Object.keys(DEFINITIONS).map((plural) => `snapshot.storage.k8s.io_${plural}.yaml`)),
-    },
-    {
-      urls: [`${SNAPSHOTTER}/deploy/kubernetes/snapshot-controller/kustomization.yaml`],
-      newest: 'v8.6.0',
-      objects: () => kustomization(['rbac-snapshot-controller.yaml', 'setup-snapshot-controller.yaml']),
-    },
-    {
-      urls: [`${SNAPSHOTTER}/client/config/crd/snapshot.storage.k8s.io_VARIANT.yaml`],
-      newest: 'v8.6.0',
-      objects: (_version, plural) => snapshotDefinition(plural),
-    },
-    {
-      urls: [`${SNAPSHOTTER}/deploy/kubernetes/snapshot-controller/rbac-snapshot-controller.yaml`],
-      newest: 'v8.6.0',
-      objects: snapshotRights,
-    },
-    {
-      urls: [`${SNAPSHOTTER}/deploy/kubernetes/snapshot-controller/setup-snapshot-controller.yaml`],
-      newest: 'v8.6.0',
-      objects: snapshotController,
-    },
-  ],
-};
+export const snapshotManifests: readonly PublishedManifest[] = [
+  {
+    urls: [`${SNAPSHOTTER}/client/config/crd/kustomization.yaml`],
+    newest: 'v8.6.0',
+    objects: () => kustomization(Object.keys(DEFINITIONS).map((plural) => `snapshot.storage.k8s.io_${plural}.yaml`)),
+  },
+  {
+    urls: [`${SNAPSHOTTER}/deploy/kubernetes/snapshot-controller/kustomization.yaml`],
+    newest: 'v8.6.0',
+    objects: () => kustomization(['rbac-snapshot-controller.yaml', 'setup-snapshot-controller.yaml']),
+  },
+  {
+    urls: [`${SNAPSHOTTER}/client/config/crd/snapshot.storage.k8s.io_VARIANT.yaml`],
+    newest: 'v8.6.0',
+    objects: (_version, plural) => snapshotDefinition(plural),
+  },
+  {
+    urls: [`${SNAPSHOTTER}/deploy/kubernetes/snapshot-controller/rbac-snapshot-controller.yaml`],
+    newest: 'v8.6.0',
+    objects: snapshotRights,
+  },
+  {
+    urls: [`${SNAPSHOTTER}/deploy/kubernetes/snapshot-controller/setup-snapshot-controller.yaml`],
+    newest: 'v8.6.0',
+    objects: snapshotController,
+  },
+];

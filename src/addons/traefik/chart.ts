@@ -237,7 +237,7 @@ ${head(NAME, 'traefik.io/v1alpha1 IngressRoute', { suffix: '-dashboard' })}spec:
 {{- end }}
 `;
 
-export const traefik: PublishedChart = {
+export const traefikChart: PublishedChart = {
   name: NAME,
   description: 'A Traefik based Kubernetes ingress controller',
   home: 'https://traefik.io/',

@@ -1,8 +1,6 @@
 /** Traefik for Ingresses, its own resources and the Gateway API, with the objects of its chart. */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { binding } from '../../k8s/manifests/objects.ts';
-import type { Addon } from '../addon.ts';
-import { gatewayApiObjects } from '../gateway-api/manifest.ts';
 import { OWN_RESOURCES, traefikResources } from './resources.ts';
 
 const NAME = 'traefik';
@@ -96,7 +94,3 @@ function deployment(): KubeObject {
     },
   };
 }
-
-export const traefikAddon: Addon<'traefik'> = {
-  option: { name: 'traefik', objects: () => [...gatewayApiObjects('v1.5.1'), ...traefikObjects()] },
-};

@@ -4,7 +4,7 @@
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { binding } from '../../k8s/manifests/objects.ts';
-import { type Addon, RAW_GITHUB } from '../addon.ts';
+import { type PublishedManifest, RAW_GITHUB } from '../addon.ts';
 
 const GROUP = 'traefik.io';
 const text = { type: 'string' };
@@ -186,17 +186,15 @@ export function traefikRights(): KubeObject[] {
 
 const TRAEFIK = `${RAW_GITHUB}/traefik/traefik/VERSION/docs/content/reference/dynamic-configuration`;
 
-export const traefikResourcesAddon: Addon = {
-  published: [
-    {
-      urls: [`${TRAEFIK}/kubernetes-crd-definition-v1.yml`],
-      newest: 'v3.7',
-      objects: traefikResources,
-    },
-    {
-      urls: [`${TRAEFIK}/kubernetes-crd-rbac.yml`],
-      newest: 'v3.7',
-      objects: traefikRights,
-    },
-  ],
-};
+export const traefikManifests: readonly PublishedManifest[] = [
+  {
+    urls: [`${TRAEFIK}/kubernetes-crd-definition-v1.yml`],
+    newest: 'v3.7',
+    objects: traefikResources,
+  },
+  {
+    urls: [`${TRAEFIK}/kubernetes-crd-rbac.yml`],
+    newest: 'v3.7',
+    objects: traefikRights,
+  },
+];

@@ -3,9 +3,10 @@
  * @source cmd/kubeadm/app/apis/kubeadm/v1beta4/types.go
  */
 
+import type { ClusterDns } from '../../addons/coredns/manifest.ts';
 import { formatGoDuration } from '../../lib/time/time.ts';
 import { sorted, yamlOf } from '../../lib/yaml/sorted-yaml.ts';
-import { API_PORT, controlPlaneEndpoint } from '../spec/hosts.ts';
+import { API_PORT, controlPlaneEndpoint, serviceIp } from '../spec/hosts.ts';
 import { KUBERNETES_VERSION, releaseOf } from '../spec/releases.ts';
 import type { ClusterSpec, FlaggedComponent, HostSpec } from '../spec/spec.ts';
 
@@ -153,4 +154,12 @@ export function configurationText(configuration: ClusterConfiguration): string {
       scheduler: extras('kube-scheduler'),
     }),
   );
+}
+
+export function dnsOf(cluster: ClusterConfiguration): ClusterDns {
+  return {
+    domain: cluster.dnsDomain,
+    image: imagesOf(cluster).coredns,
+    serviceIp: serviceIp(cluster.serviceSubnet, 10),
+  };
 }

@@ -8,7 +8,7 @@ import type { KubeObject } from '../../k8s/api/types.ts';
 import { binding, configMap, readRole } from '../../k8s/manifests/objects.ts';
 import { controlPlaneEndpoint, hostsOf } from '../spec/hosts.ts';
 import type { ClusterSpec } from '../spec/spec.ts';
-import { type ClusterConfiguration, configurationOf, configurationText } from './configuration.ts';
+import { type ClusterConfiguration, configurationOf, configurationText, dnsOf } from './configuration.ts';
 import { kubeProxyObjects } from './kube-proxy.ts';
 import { clusterInfoKubeconfig } from './kubeconfigs.ts';
 import { kubeletConfiguration } from './node-files.ts';
@@ -26,7 +26,7 @@ export function addonManifests(spec: ClusterSpec): KubeObject[] {
     ...uploadedConfiguration(cluster),
     ...bootstrapRights(),
     ...clusterInfo(clusterPki(spec).ca.certificate, server),
-    ...(spec.addons.coredns === false ? [] : corednsObjects(cluster, spec.addons.coredns.replicas)),
+    ...(spec.addons.coredns === false ? [] : corednsObjects(dnsOf(cluster), spec.addons.coredns.replicas)),
     ...(spec.addons.kubeProxy ? kubeProxyObjects(cluster, server) : []),
   ];
 }

@@ -3,7 +3,7 @@
  * nodes.
  * Models the phases upload-config, bootstrap-token, mark-control-plane and addon of cmd/kubeadm.
  */
-import { optionalAddons } from '../../addons/addons.ts';
+
 import type { HttpRequest } from '../../k8s/api/http.ts';
 import { findKind, mustKindOf, storageKey } from '../../k8s/api/kinds.ts';
 import { formatApiPath, parseApiVersion } from '../../k8s/api/path.ts';
@@ -22,6 +22,7 @@ import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import type { ClusterCopy } from '../spec/copy.ts';
 import type { ClusterSpec } from '../spec/spec.ts';
+import { addonObjects } from './addon-objects.ts';
 import { addonManifests, controlPlaneMarks } from './kubeadm-objects.ts';
 
 interface Kubeadm {
@@ -106,7 +107,7 @@ export const kubeadmProgram: Program = {
 };
 
 function requests(spec: ClusterSpec): HttpRequest[] {
-  const optional = optionalAddons(spec);
+  const optional = addonObjects(spec);
   const plurals = new Map(optional.flatMap(customPlural));
   const create = (object: KubeObject): HttpRequest => ({
     method: 'POST',

@@ -11,7 +11,7 @@ import { amountTexts, podRequests } from '../../k8s/api/pods/pod-resources.ts';
 import type { Deployment, KubeObject, PodSpec, Service, StringMap } from '../../k8s/api/types.ts';
 import { withTokenVolume } from '../../k8s/apiserver/admit/service-account-admission.ts';
 import { at, withField } from '../../lib/fields.ts';
-import { configurationOf } from '../bootstrap/configuration.ts';
+import { configurationOf, dnsOf } from '../bootstrap/configuration.ts';
 import { kubeProxyObjects } from '../bootstrap/kube-proxy.ts';
 import { registryOf } from '../programs.ts';
 import { controlPlaneEndpoint } from '../spec/hosts.ts';
@@ -67,7 +67,7 @@ export function runSystemPods(
   failed: ReadonlySet<string>,
 ): { readonly addons: ClusterSpec['addons']; readonly dnsIp: string } {
   const cluster = configurationOf(spec);
-  const coredns = corednsObjects(cluster, 2);
+  const coredns = corednsObjects(dnsOf(cluster), 2);
   const dnsIp = dnsAddress(dump, serviceIn(coredns)!, spec.cidrs.services);
   const hasDns = takeOver(dump, 'kube-dns', coredns, failed.has('kube-dns'));
   const proxy = kubeProxyObjects(cluster, controlPlaneEndpoint(spec));

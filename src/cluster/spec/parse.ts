@@ -1,10 +1,10 @@
 /** Reads and validates the YAML file that specifies a cluster. */
 
 import { FAILSAFE_SCHEMA } from 'js-yaml';
-import { OPTIONAL_ADDONS } from '../../addons/addons.ts';
 import { parseQuantity, quantityMilliValue, quantityValue } from '../../k8s/api/quantity.ts';
 import { formatCidr, isIpv6, parseCidr } from '../../lib/address.ts';
 import { booleanOf, readSettings } from '../../lib/yaml/settings.ts';
+import { OPTIONAL_ADDONS } from './addons.ts';
 import { type Fields, fields, givenFields, wholeNumber } from './fields.ts';
 import { allHostsOf, IPV6_NODE_MASK, MOST_WORKERS_OF_TWO } from './hosts.ts';
 import { CONTROL_PLANE, NAMED_CLUSTERS, SMALL, WORKER } from './named-clusters.ts';

@@ -3,8 +3,8 @@
  * Some clusters have names (spec/named-clusters.ts); any other is a YAML file of the same shape (spec/parse.ts).
  */
 
-import type { OptionalAddon } from '../../addons/addons.ts';
 import type { OwnImages } from '../../k8s/api/protocols/own-image.ts';
+import { type ChosenAddons, isProvided } from './addons.ts';
 import type { ClusterCopy } from './copy.ts';
 
 /** Amounts are Kubernetes quantities. */
@@ -62,7 +62,7 @@ export interface ClusterSpec {
   readonly cidrs: { readonly pods: string; readonly services: string; readonly nodeMask: number };
   /**
    * Pod network of new machines. `none`: they have no bridge, no routes to other nodes' pods and no /etc/cni/net.d, so nodes stay NotReady
-   * until a network plugin such as flannel or Calico is installed. Default: `bridge`.
+   * until a network plugin is installed. Default: `bridge`.
    */
   readonly network?: 'bridge' | 'none' | undefined;
   /** `bare`: the machines have a container runtime, kubelet and kubeadm, but nobody has run `kubeadm init`. Default: a running cluster. */
@@ -83,7 +83,7 @@ export interface ClusterSpec {
   readonly addons: {
     readonly coredns: { readonly replicas: number } | false;
     readonly kubeProxy: boolean;
-  } & Readonly<Partial<Record<OptionalAddon, boolean>>>;
+  } & ChosenAddons;
   /** Wall-clock time at which the cluster is created, epoch milliseconds; by default a fixed date, so that lessons are reproducible. */
   readonly startMs?: number | undefined;
   /** The cluster's machines belong to a cloud, whose API is served by the machine `cloud`. */
@@ -122,9 +122,6 @@ export interface HostSpec {
   readonly isSpare?: boolean;
 }
 
-/** Add-ons that connect pods. */
-const NETWORK_ADDONS = ['calico', 'flannel', 'kubeRouter'] as const;
-
 /** Whether pods and Services have addresses of both families. */
 export function isDualStack({ cidrs }: Pick<ClusterSpec, 'cidrs'>): boolean {
   return cidrs.pods.includes(',');
@@ -132,5 +129,5 @@ export function isDualStack({ cidrs }: Pick<ClusterSpec, 'cidrs'>): boolean {
 
 /** Whether nodes stay NotReady after boot, until somebody installs a network plugin. */
 export function lacksPodNetwork({ network, addons }: ClusterSpec): boolean {
-  return network === 'none' && !NETWORK_ADDONS.some((name) => addons[name] === true);
+  return network === 'none' && !isProvided(addons, 'podNetwork');
 }

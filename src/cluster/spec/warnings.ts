@@ -2,11 +2,11 @@
 
 import { compareQuantities, formatMilli, quantityMilliValue, quantityValue } from '../../k8s/api/quantity.ts';
 import { canonicalIp } from '../../lib/address.ts';
+import { installationsOf } from './addons.ts';
 import { type Fields, fields } from './fields.ts';
 import { allHostsOf } from './hosts.ts';
 import type { ClusterSpec, HostCapacity } from './spec.ts';
 
-const CLOUD_ADDONS = ['cloudController', 'cloudDisks', 'clusterAutoscaler', 'externalDns'] as const;
 const LEAST_DISK_BYTES = 2 ** 20;
 
 /** @param file  the fields from which `spec` was read */
@@ -14,9 +14,9 @@ export function warningsOf(file: Fields, spec: ClusterSpec): string[] {
   const warnings = [...ofCapacity(spec), ...ofRanges(file, spec), ...(spec.machines === 'bare' ? ofBare(file) : [])];
   if (file['domain'] !== undefined && file['domain'] !== spec.domain)
     warnings.push(`domain: ${JSON.stringify(file['domain'])} is not a name, so ${spec.domain} is used`);
-  for (const name of CLOUD_ADDONS)
-    if (spec.addons[name] === true && spec.cloud === undefined)
-      warnings.push(`addons.${name}: does not start without a cloud; add the field cloud`);
+  for (const { key, needsCloud } of installationsOf(spec.addons))
+    if (needsCloud && spec.cloud === undefined)
+      warnings.push(`addons.${key}: does not start without a cloud; add the field cloud`);
   if (spec.cloud !== undefined && spec.addons.cloudController !== true && spec.machines !== 'bare')
     warnings.push('cloud: its nodes stay tainted until a cloud controller runs; add addons.cloudController: true');
   return warnings;

@@ -1,12 +1,5 @@
 /** Charts that people install in tutorials. They are our own, smaller than the real ones, with the same names, objects and most used values. */
 
-import type { ChartFile } from '../../terminal/commands/helm/chart.ts';
-import { toYaml } from '../kubectl/output/yaml.ts';
-import { namedTemplates } from './named-templates.ts';
-import { unknownValuesNote } from './unknown-values.ts';
-
-const NOTES = 'templates/NOTES.txt';
-
 export interface PublishedChart {
   readonly name: string;
   readonly description: string;
@@ -29,32 +22,6 @@ export interface PublishedRepository {
   readonly charts: readonly PublishedChart[];
   /** Charts that the real repository has, but that are not built in. */
   readonly absent?: string;
-}
-
-export function metadataOf({ name, description, home, keywords, versions }: PublishedChart, version: string) {
-  const appVersion = versions[version] ?? '';
-  return {
-    apiVersion: 'v2',
-    appVersion,
-    description,
-    home,
-    ...(keywords && { keywords: [...keywords] }),
-    name,
-    type: 'application',
-    version,
-  };
-}
-
-export function filesOfChart(chart: PublishedChart, version: string): ChartFile[] {
-  const own = chart.files(chart.versions[version] ?? '');
-  const files = {
-    'Chart.yaml': toYaml(metadataOf(chart, version)),
-    'values.yaml': chart.values,
-    'templates/_helpers.tpl': namedTemplates(chart.name, chart.longestName),
-    ...own,
-    [NOTES]: (own[NOTES] ?? '') + unknownValuesNote(chart.values),
-  };
-  return Object.entries(files).map(([name, data]) => ({ name, data }));
 }
 
 export interface Head {

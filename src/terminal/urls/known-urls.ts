@@ -1,28 +1,17 @@
 /** Manifests and other files that people get from well-known URLs; they are built in, because the simulation has no Internet access. */
 
-import { RAW_GITHUB } from '../../addons/addon.ts';
 import { ADDONS } from '../../addons/addons.ts';
 import { RELEASE_KEY } from '../../cluster/bootstrap/package-repository.ts';
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import { yamlOf } from '../../lib/yaml/sorted-yaml.ts';
 import { tutorialExample } from './tutorial-examples.ts';
 
-const NFS_INSTALLER = new RegExp(`^${RAW_GITHUB}/kubernetes-csi/csi-driver-nfs/[^/]+/deploy/install-driver\\.sh$`);
-
-/** Applies the four manifests of a version of csi-driver-nfs. */
-const INSTALL_NFS = `ver="\${1:-master}"
-repo="${RAW_GITHUB}/kubernetes-csi/csi-driver-nfs/$ver/deploy"
-if [ "$ver" != master ]; then repo="$repo/$ver"; fi
-echo "Installing NFS CSI driver, version: $ver ..."
-for file in rbac-csi-nfs csi-nfs-driverinfo csi-nfs-controller csi-nfs-node; do kubectl apply -f "$repo/$file.yaml"; done
-echo 'NFS CSI driver installed successfully.'
-`;
-
 /** The file at a URL: a manifest, an installer, or the key of the packages of Kubernetes. Undefined if the URL is unknown. */
 export function knownUrl(url: string): string | undefined {
-  if (NFS_INSTALLER.test(url)) return INSTALL_NFS;
+  const script = ADDONS.flatMap(({ scripts = [] }) => scripts).find((each) => each.url.test(url));
+  if (script !== undefined) return script.text;
   if (/^https:\/\/pkgs\.k8s\.io\/core:\/stable:\/v1\.\d+\/deb\/Release\.key$/.test(url)) return RELEASE_KEY;
-  for (const { urls, newest, objects } of ADDONS.flatMap(({ published = [] }) => published))
+  for (const { urls, newest, objects } of ADDONS.flatMap(({ manifests = [] }) => manifests))
     for (const known of urls) {
       const pattern = known
         .replace(/[.]/g, '\\.')

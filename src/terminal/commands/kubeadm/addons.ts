@@ -5,6 +5,7 @@
 
 import { corednsObjects } from '../../../addons/coredns/manifest.ts';
 import type { ClusterConfiguration } from '../../../cluster/bootstrap/configuration.ts';
+import { dnsOf } from '../../../cluster/bootstrap/configuration.ts';
 import type { KubeObject } from '../../../k8s/api/types.ts';
 import { StatusError } from '../../../k8s/kubectl/errors.ts';
 import { toYaml } from '../../../k8s/kubectl/output/yaml.ts';
@@ -32,7 +33,7 @@ export async function corednsFor(
   const [deployed] = objects(deployments, 'items');
   const corefile = client === undefined ? undefined : await configured(client, 'coredns', 'Corefile');
   const replicas = deployed === undefined ? REPLICAS : integer(deployed, 'spec', 'replicas');
-  return corednsObjects(cluster, replicas, corefile).map((object) =>
+  return corednsObjects(dnsOf(cluster), replicas, corefile).map((object) =>
     object.kind === 'Deployment' ? { ...object, ...parseDocument(patch('corednsdeployment', yamlOf(object))) } : object,
   );
 }

@@ -1,8 +1,9 @@
 /** The chart repositories and registries of the Internet, to which the simulation has no access. */
 
-import { filesOfChart, metadataOf, type PublishedChart } from '../../../../k8s/manifests/published-chart.ts';
+import type { PublishedChart } from '../../../../k8s/manifests/published-chart.ts';
 import { HelmError, NotSimulated } from '../errors.ts';
 import { packChart } from './archive.ts';
+import { filesOfChart, metadataOf } from './chart-files.ts';
 import { indexText } from './chart-index.ts';
 import { ABSENT, repositories } from './published.ts';
 
