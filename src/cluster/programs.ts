@@ -1,9 +1,10 @@
 /** All programs that a simulated process can run. */
 
 import { ADDONS } from '../addons/addons.ts';
+import { APPS } from '../apps/apps.ts';
 import { createCatalogue } from '../apps/catalogue/catalogue.ts';
 import { createRegistries } from '../apps/catalogue/registry.ts';
-import { runtimePrograms } from '../apps/programs.ts';
+import { programsOf } from '../apps/programs.ts';
 import { apiserverProgram } from '../k8s/apiserver/program.ts';
 import { controllerManagerProgram } from '../k8s/controllers/controller-manager.machine.ts';
 import { etcdProgram } from '../k8s/etcd/etcd.machine.ts';
@@ -17,6 +18,8 @@ import type { Program } from '../kernel/kernel.ts';
 import { cloudApiProgram } from '../linux/cloud/api.machine.ts';
 import { cloudBalancerProgram } from '../linux/cloud/balancer.machine.ts';
 import { cloudDnsProgram } from '../linux/cloud/dns.machine.ts';
+import { containerdProgram } from '../linux/containerd/containerd.machine.ts';
+import { shimProgram } from '../linux/containerd/shim.machine.ts';
 import { apiProxyProgram } from '../linux/forwarding/api-proxy.machine.ts';
 import { portForwardProgram } from '../linux/forwarding/port-forward.machine.ts';
 import { haproxyProgram } from '../linux/haproxy/haproxy.machine.ts';
@@ -45,12 +48,14 @@ const all: readonly Program[] = [
   schedulerProgram,
   systemdProgram,
   ...networkPrograms,
-  ...runtimePrograms,
+  containerdProgram,
+  shimProgram,
+  ...programsOf(APPS),
   ...ADDONS.flatMap(({ programs = [] }) => programs),
 ];
 
 export const programs: ReadonlyMap<string, Program> = new Map(all.map((program) => [program.name, program]));
 
-export const catalogue = createCatalogue(ADDONS);
+export const catalogue = createCatalogue([...ADDONS, ...APPS]);
 /** The image registries as a cluster sees them, given the images that its cluster file describes. */
 export const registryOf = createRegistries(catalogue);

@@ -1,7 +1,6 @@
 /** Runs commands in a container's shell, without a cluster. */
 
-import { busyboxProgram } from '../../src/apps/busybox/busybox.machine.ts';
-import { registryOf } from '../../src/cluster/programs.ts';
+import { programs, registryOf } from '../../src/cluster/programs.ts';
 import type { ContainerUser } from '../../src/k8s/api/protocols/cri.ts';
 import { putFile } from '../../src/kernel/files/disk-files.ts';
 import { addHost, createKernel, createKernelState, type Program } from '../../src/kernel/kernel.ts';
@@ -108,7 +107,7 @@ function startBusybox(
       containers: new Map([['c', { config: { imageRef: 'i', workingDir: '' } }]]),
     });
   let status: number | undefined;
-  const kernel = createKernel(state, new Map<string, Program>([['busybox', busyboxProgram]]), {
+  const kernel = createKernel(state, new Map<string, Program>([['busybox', programs.get('busybox')!]]), {
     published: registryOf(),
     external: (_process, event) => {
       if (event.type === 'EXITED') status = event['exitCode'] as number;

@@ -1,6 +1,7 @@
 /** A single node with containerd, and a client on it for tests. */
 
-import { runtimePrograms } from '../../src/apps/programs.ts';
+import { APPS } from '../../src/apps/apps.ts';
+import { programsOf } from '../../src/apps/programs.ts';
 import { kubeadmFiles } from '../../src/cluster/bootstrap/files.ts';
 import { wireNetwork } from '../../src/cluster/observe/routing.ts';
 import { registryOf } from '../../src/cluster/programs.ts';
@@ -20,6 +21,8 @@ import {
   type Program,
 } from '../../src/kernel/kernel.ts';
 import { SECOND } from '../../src/lib/units.ts';
+import { containerdProgram } from '../../src/linux/containerd/containerd.machine.ts';
+import { shimProgram } from '../../src/linux/containerd/shim.machine.ts';
 import { routeConnection } from '../../src/linux/network/connection-routing.ts';
 import { systemdProgram } from '../../src/linux/systemd/systemd.machine.ts';
 
@@ -59,9 +62,8 @@ export function testNode({
     if (text === undefined) deleteFile(known, path);
     else putFile(known, path, { content: text, modifiedMs: 0 });
   }
-  const programs = new Map<string, Program>(
-    [...runtimePrograms, systemdProgram, ...more].map((program) => [program.name, program]),
-  );
+  const all = [containerdProgram, shimProgram, systemdProgram, ...programsOf(APPS), ...more];
+  const programs = new Map(all.map((program) => [program.name, program]));
   const answers = new Map<number, unknown>();
   const hooks: KernelHooks = {
     route: routeConnection,

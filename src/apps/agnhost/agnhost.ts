@@ -3,7 +3,7 @@
  * @source test/images/agnhost/agnhost.go
  */
 
-import { end, endNotSimulated, print, type Server } from '../shared/server.ts';
+import { end, endNotSimulated, print, type Run, type Server } from '../shared/server.ts';
 import { vishStress } from '../stress/vish-stress.ts';
 import { crdConversionWebhook } from './conversion.ts';
 import { grpcHealthChecking } from './grpc.ts';
@@ -41,18 +41,12 @@ const NOT_SIMULATED = [
 
 /** Name such as `agnhost netexec` → program. */
 export const AGNHOST: Readonly<Record<string, Server>> = {
-  agnhost: { remember: () => ({}), start: (run) => explain(run) },
+  agnhost: { holdsData: true, remember: () => ({}), start: (run) => explain(run) },
   ...Object.fromEntries(Object.entries(COMMANDS).map(([name, server]) => [`agnhost ${name}`, server])),
 };
 
-/** @returns the key in the table above, and the remaining arguments */
-export function agnhostCommand(args: readonly string[]): { server: string; args: readonly string[] } {
-  const server = `agnhost ${args[0]}`;
-  return Object.hasOwn(AGNHOST, server) ? { server, args: args.slice(1) } : { server: 'agnhost', args };
-}
-
 /** Prints the usage, or an error for an unknown command. */
-function explain(run: Parameters<Server['start']>[0]): void {
+function explain(run: Run): void {
   const [command = '--help'] = run.me.args;
   if (NOT_SIMULATED.includes(command)) endNotSimulated(run, `agnhost ${command}`);
   else if (command === '--version') end(run, 0, `app version ${run.me.config?.tag ?? ''}`, 'stdout');

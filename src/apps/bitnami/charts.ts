@@ -1,5 +1,11 @@
 /** @source bitnami/charts bitnami/{nginx,redis,mysql,postgresql} */
-import { head, type PublishedChart, podLabels, selector } from '../../k8s/manifests/published-chart.ts';
+import {
+  head,
+  type PublishedChart,
+  type PublishedRepository,
+  podLabels,
+  selector,
+} from '../../k8s/manifests/published-chart.ts';
 
 const HOME = 'https://bitnami.com';
 
@@ -495,4 +501,10 @@ To connect to your database run the following command:
   }),
 };
 
-export const bitnamiCharts: readonly PublishedChart[] = [mysql, nginx, postgresql, redis];
+export const bitnamiRepository: PublishedRepository = {
+  name: 'bitnami',
+  urls: ['https://charts.bitnami.com/bitnami', 'oci://registry-1.docker.io/bitnamicharts'],
+  charts: [mysql, nginx, postgresql, redis],
+  absent:
+    'airflow apache apisix appsmith argo-cd argo-workflows aspnet-core authentik cadvisor cassandra ceph-csi-operator cert-manager chainloop cilium clickhouse-operator clickhouse cloudnative-pg common concourse consul contour couchdb crossplane dagger deepspeed discourse dremio drupal ejbca elastic-cloud-on-k8s elasticsearch envoy-gateway etcd external-dns external-secrets flink fluent-bit fluentd flux ghost gitea gitlab-runner grafana-alloy grafana-k6-operator grafana-loki grafana-mimir grafana-operator grafana-pyroscope grafana-tempo grafana haproxy harbor influxdb jaeger janusgraph jenkins jupyterhub kafka keycloak keydb kibana kong kube-arangodb kube-prometheus kube-state-metrics kuberay kubernetes-event-exporter kyverno local-path-provisioner logstash mariadb-galera mariadb-min mariadb mastodon matomo memcached metallb metrics-server milvus minio-operator minio mlflow mongodb-sharded mongodb moodle multus-cni nats neo4j nessie nginx-ingress-controller nifi node-exporter oauth2-proxy odoo opensearch-k8s-operator opensearch otel-operator parse phpmyadmin pinniped postgresql-ha prometheus proxysql pytorch rabbitmq-cluster-operator rabbitmq redis-cluster redmine rook-ceph schema-registry scylladb sealed-secrets seaweedfs solr sonarqube spark strimzi-kafka-operator superset telegraf temporal tensorflow-resnet thanos tomcat valkey-cluster valkey vault velero versitygw victoriametrics whereabouts wildfly wiremock wordpress zipkin zookeeper',
+};

@@ -1,12 +1,11 @@
 /** busybox: `sh -c …`, `sleep 3600` and other commands, all in one binary. */
-import type { AppRequest } from '../../k8s/api/http.ts';
+
+import type { EventOf, SignalEvent, SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { plainServer } from '../../kernel/statechart.ts';
 import { isRawText } from '../../lib/raw-text.ts';
-import { COMMANDS } from '../../linux/container/container-commands.ts';
 import { containerHost, runShell } from '../../linux/container/container-host.ts';
 import { containerConfigOf } from '../../linux/container/container-process.ts';
 import { workingDirectory } from '../../linux/container/tools/container-image.ts';
@@ -16,142 +15,137 @@ import { pushArgv } from '../../sh/interpreter/frames.ts';
 import { taskRows } from '../../sh/interpreter/process-list.ts';
 import { END } from '../../sh/streams.ts';
 import { newShellMemory, newTask, type ShellMemory, type Stream, withName } from '../../sh/task.ts';
+import type { Commands } from '../../sh/tool.ts';
 import { continueFetch } from '../../sh/tools/network/http-client.ts';
 import { homeDirectory } from '../../sh/tools/system/accounts.ts';
 import { continueQuestion } from '../shared/databases/question.ts';
+import { isHttpRequest } from '../shared/server.ts';
 
 type BusyboxEvent =
-  | { type: 'WOKEN' }
-  | { type: 'REPLY'; call: number; tag: unknown; ok: boolean }
-  | { type: 'STREAM'; call: number; tag: unknown }
-  | { type: 'CONNECTED'; tag: unknown; ok: boolean }
-  | { type: 'FILE_CHANGED'; path: string }
-  | { type: 'OUTPUT'; pipe: string }
-  | { type: 'REQUEST'; call: number; port: number; body: AppRequest }
-  | { type: 'EXITED'; process: string; exitCode: number }
-  | { type: 'SIGTERM' }
-  | { type: 'SIGINT' }
-  | { type: 'SIGHUP' }
-  | { type: 'SIGQUIT' }
-  | { type: 'SIGWINCH' }
+  /** The tag of a request is the pid of the task that waits for it. */
+  | SystemEvent<number>
+  | SignalEvent<'SIGWINCH'>
+  | { readonly type: 'WOKEN' }
   /** A signal to one of its tasks, sent by another process of the container. */
-  | { type: 'SIGNAL'; pid: number; signal: string }
+  | { readonly type: 'SIGNAL'; readonly pid: number; readonly signal: string }
   /** Input from a client, and its end. */
-  | { type: 'STDIN'; text: string }
-  | { type: 'STDIN_EOF' };
+  | { readonly type: 'STDIN'; readonly text: string }
+  | { readonly type: 'STDIN_EOF' };
 
-type Args = { context: Context<ShellMemory, Io>; event: BusyboxEvent };
+type ShellContext = Context<ShellMemory, Io>;
+type Args<Type extends BusyboxEvent['type']> = {
+  readonly context: ShellContext;
+  readonly event: EventOf<BusyboxEvent, Type>;
+};
 
-export const busyboxMachine = setup({
-  types: {} as { context: Context<ShellMemory, Io>; events: BusyboxEvent },
-  actions: {
-    begin: ({ context: { me, io } }) => {
-      const task = me.tasks.get(me.first)!;
-      const run = { me, io: containerHost(io), task };
-      task.cwd = workingDirectory(run);
-      if (!task.vars.has('HOME')) {
-        task.vars.set('HOME', homeDirectory(run));
-        task.exported = withName(task.exported, 'HOME');
-      }
-      // containerd creates a missing working directory.
-      if (task.cwd !== '/' && stat(run, task.cwd) === undefined) makeDirectory(run, task.cwd);
-      runShell(me, io, COMMANDS);
-    },
-    run: ({ context: { me, io } }) => runShell(me, io, COMMANDS),
-    answer: ({ context: { me, io }, event }: Args) => {
-      if (event.type !== 'REPLY' && event.type !== 'CONNECTED' && event.type !== 'STREAM') return;
-      const wait = me.tasks.get(Number(event.tag))?.wait;
-      if (wait?.k === 'fetch') continueFetch(wait.fetch, containerHost(io), event as unknown as KernelEvent);
-      if (wait?.k === 'question' && event.type !== 'STREAM')
-        continueQuestion(wait.question, io, event as unknown as KernelEvent);
-      runShell(me, io, COMMANDS);
-    },
-    accept: ({ context: { me, io }, event }: Args) => {
-      if (event.type !== 'REQUEST') return;
-      const { call, port, body } = event;
-      if (typeof body?.path === 'string') me.asked.push({ call, port, request: body });
-      else if (isRawText(body)) me.asked.push({ call, port, request: { method: '', path: '', body: body.text } });
-      else io.cancel(call, 'connection reset by peer');
-      runShell(me, io, COMMANDS);
-    },
-    childEnded: ({ context: { me, io }, event }: Args) => {
-      if (event.type === 'EXITED') me.exited.set(event.process, event.exitCode);
-      runShell(me, io, COMMANDS);
-    },
-    follow: ({ context: { me, io } }) => {
-      for (const task of me.tasks.values())
-        if (task.wait?.k === 'file' || task.wait?.k === 'process') task.wait = undefined;
-      runShell(me, io, COMMANDS);
-    },
-    input: ({ context: { me, io }, event }: Args) => {
-      const stream = inputOf(me);
-      if (stream?.k !== 'terminal') return;
-      // Programs outside of busybox read the input themselves.
-      const reader = [...me.tasks.values()].find(({ wait, files }) => wait?.k === 'process' && files[0] === stream);
-      if (reader?.wait?.k === 'process' && me.config?.terminal !== undefined) {
-        io.send(reader.wait.process, event);
-        return;
-      }
-      if (event.type === 'STDIN') stream.text += event.text;
-      else if (me.config?.terminal === undefined) stream.hasEnded = true;
-      else stream.text += END;
-      runShell(me, io, COMMANDS);
-    },
-    signal: ({ context: { me, io }, event }: Args) => {
-      me.tasks.get(me.first)?.signals.push(event.type.slice(3));
-      runShell(me, io, COMMANDS);
-    },
-    signalTask: ({ context: { me, io }, event }: Args) => {
-      if (event.type === 'SIGNAL') me.tasks.get(event.pid)?.signals.push(event.signal);
-      runShell(me, io, COMMANDS);
-    },
-    /** Ctrl-C interrupts all foreground processes. */
-    interrupt: ({ context: { me, io }, event }: Args) => {
-      const jobs = backgroundTasks(me);
-      // A shell in another root directory reads from the same terminal and handles the key itself.
-      const inner = [...me.tasks.values()].find(
-        ({ pid, wait }) => wait?.k === 'process' && wait.isShell && !jobs.has(pid),
-      );
-      if (inner?.wait?.k === 'process') {
-        io.send(inner.wait.process, event);
-        return;
-      }
-      for (const task of me.tasks.values()) if (!jobs.has(task.pid)) task.signals.push(event.type.slice(3));
-      runShell(me, io, COMMANDS);
-    },
-    showAgain: ({ context: { me, io }, event }) => {
-      for (const { wait } of me.tasks.values()) if (wait?.k === 'process') io.send(wait.process, event);
-      for (const task of me.tasks.values()) redrawPrompt({ me, io: containerHost(io), task });
-    },
-  },
-}).createMachine({
-  id: 'busybox',
-  context: givenByKernel,
-  initial: 'Running',
-  states: {
-    Running: {
-      entry: 'begin',
-      on: {
-        WOKEN: { actions: 'run' },
-        REPLY: { actions: 'answer' },
-        STREAM: { actions: 'answer' },
-        CONNECTED: { actions: 'answer' },
-        FILE_CHANGED: { actions: 'follow' },
-        OUTPUT: { actions: 'follow' },
-        REQUEST: { actions: 'accept' },
-        EXITED: { actions: 'childEnded' },
-        SIGTERM: { actions: 'signal' },
-        SIGHUP: { actions: 'signal' },
-        SIGINT: { actions: 'interrupt' },
-        SIGQUIT: { actions: 'interrupt' },
-        SIGWINCH: { actions: 'showAgain' },
-        SIGNAL: { actions: 'signalTask' },
-        STDIN: { actions: 'input' },
-        STDIN_EOF: { actions: 'input' },
+function defineMachine(commands: Commands) {
+  /** Runs the tasks until all of them wait again. */
+  const resume = ({ me, io }: ShellContext) => runShell(me, io, commands);
+
+  function begin({ context }: { readonly context: ShellContext }): void {
+    const { me, io } = context;
+    const task = me.tasks.get(me.first)!;
+    const run = { me, io: containerHost(io), task };
+    task.cwd = workingDirectory(run);
+    if (!task.vars.has('HOME')) {
+      task.vars.set('HOME', homeDirectory(run));
+      task.exported = withName(task.exported, 'HOME');
+    }
+    // containerd creates a missing working directory.
+    if (task.cwd !== '/' && stat(run, task.cwd) === undefined) makeDirectory(run, task.cwd);
+    resume(context);
+  }
+
+  function takeResponse({ context, event }: Args<'REPLY' | 'STREAM' | 'CONNECTED'>): void {
+    const wait = context.me.tasks.get(Number(event.tag))?.wait;
+    if (wait?.k === 'fetch') continueFetch(wait.fetch, containerHost(context.io), event);
+    if (wait?.k === 'question' && event.type !== 'STREAM') continueQuestion(wait.question, context.io, event);
+    resume(context);
+  }
+
+  function accept({ context, event: { call, port, body } }: Args<'REQUEST'>): void {
+    const { me, io } = context;
+    if (isHttpRequest(body)) me.asked.push({ call, port, request: body });
+    else if (isRawText(body)) me.asked.push({ call, port, request: { method: '', path: '', body: body.text } });
+    else io.cancel(call, 'connection reset by peer');
+    resume(context);
+  }
+
+  function wakeReaders({ context }: Args<'FILE_CHANGED' | 'OUTPUT'>): void {
+    for (const task of context.me.tasks.values())
+      if (task.wait?.k === 'file' || task.wait?.k === 'process') task.wait = undefined;
+    resume(context);
+  }
+
+  function takeInput({ context, event }: Args<'STDIN' | 'STDIN_EOF'>): void {
+    const { me, io } = context;
+    const stream = inputOf(me);
+    if (stream?.k !== 'terminal') return;
+    // Programs outside of busybox read the input themselves.
+    const reader = [...me.tasks.values()].find(({ wait, files }) => wait?.k === 'process' && files[0] === stream);
+    if (reader?.wait?.k === 'process' && me.config?.terminal !== undefined) {
+      io.send(reader.wait.process, event);
+      return;
+    }
+    if (event.type === 'STDIN') stream.text += event.text;
+    else if (me.config?.terminal === undefined) stream.hasEnded = true;
+    else stream.text += END;
+    resume(context);
+  }
+
+  function signalTask(context: ShellContext, pid: number, signal: string): void {
+    context.me.tasks.get(pid)?.signals.push(signal);
+    resume(context);
+  }
+
+  /** Ctrl-C interrupts all foreground processes. */
+  function interrupt({ context, event }: Args<'SIGINT' | 'SIGQUIT'>): void {
+    const { me, io } = context;
+    const jobs = backgroundTasks(me);
+    // A shell in another root directory reads from the same terminal and handles the key itself.
+    const inner = [...me.tasks.values()].find(
+      ({ pid, wait }) => wait?.k === 'process' && wait.isShell && !jobs.has(pid),
+    );
+    if (inner?.wait?.k === 'process') {
+      io.send(inner.wait.process, event);
+      return;
+    }
+    for (const task of me.tasks.values()) if (!jobs.has(task.pid)) task.signals.push(event.type.slice(3));
+    resume(context);
+  }
+
+  return plainServer<ShellMemory, BusyboxEvent>({
+    id: 'busybox',
+    description: 'A shell or one of its tools runs in a container, with all the jobs and pipelines that it starts.',
+    start: begin,
+    on: {
+      WOKEN: ({ context }) => resume(context),
+      REPLY: takeResponse,
+      STREAM: takeResponse,
+      CONNECTED: takeResponse,
+      FILE_CHANGED: wakeReaders,
+      OUTPUT: wakeReaders,
+      REQUEST: accept,
+      EXITED: ({ context, event }) => {
+        context.me.exited.set(event.process, event.exitCode);
+        resume(context);
       },
+      SIGTERM: ({ context }) => signalTask(context, context.me.first, 'TERM'),
+      SIGHUP: ({ context }) => signalTask(context, context.me.first, 'HUP'),
+      SIGINT: interrupt,
+      SIGQUIT: interrupt,
+      SIGWINCH: redraw,
+      SIGNAL: ({ context, event }) => signalTask(context, event.pid, event.signal),
+      STDIN: takeInput,
+      STDIN_EOF: takeInput,
     },
-  },
-});
+  });
+}
+
+function redraw({ context: { me, io }, event }: Args<'SIGWINCH'>): void {
+  for (const { wait } of me.tasks.values()) if (wait?.k === 'process') io.send(wait.process, event);
+  for (const task of me.tasks.values()) redrawPrompt({ me, io: containerHost(io), task });
+}
 
 function inputOf(me: ShellMemory): Stream | undefined {
   return me.tasks.get(me.first)?.files[0];
@@ -177,32 +171,37 @@ export function terminalReader(me: ShellMemory): 'shell' | 'program' | undefined
   return frame?.k === 'command' && frame.tool === 'sh-inside' ? 'shell' : 'program';
 }
 
-export const busyboxProgram: Program = {
-  name: 'busybox',
-  machine: busyboxMachine,
-  saving: { version: 1, holdsData: true },
-  parts: (memory) => taskRows(memory as ShellMemory, 0),
-  init: ({ args, env, config: given }: ProcessStart): ShellMemory => {
-    const config = containerConfigOf(given);
-    const first = config?.pid ?? 1;
-    const input: Stream =
-      config?.keepsStdin === true
-        ? { k: 'terminal', text: config.stdin ?? '', hasEnded: false }
-        : config?.stdin === undefined
-          ? { k: 'device', name: 'null' }
-          : { k: 'text', text: config.stdin, at: 0 };
-    const vars = new Map(Object.entries(env));
-    const task = newTask(first, 0, 0, {
-      files: [input, { k: 'console', to: 'stdout' }, { k: 'console', to: 'stderr' }],
-      cwd: '/',
-      vars,
-      exported: new Set(vars.keys()),
-      umask: 0o022,
-    });
-    const name = args[0] ?? '';
-    task.isBash = name === 'bash';
-    task.title = args.join(' ');
-    pushArgv(task, /^(sh|ash|bash)$/.test(name) ? ['sh-inside', ...args.slice(1)] : args);
-    return newShellMemory(config, task);
-  },
-};
+/** @param commands  everything that the shell can run */
+export function defineBusybox(commands: Commands): Program {
+  return {
+    name: 'busybox',
+    machine: defineMachine(commands),
+    saving: { version: 1, holdsData: true },
+    parts: (memory: ShellMemory) => taskRows(memory, 0),
+    init: initialMemory,
+  };
+}
+
+function initialMemory({ args, env, config: given }: ProcessStart): ShellMemory {
+  const config = containerConfigOf(given);
+  const first = config?.pid ?? 1;
+  const input: Stream =
+    config?.keepsStdin === true
+      ? { k: 'terminal', text: config.stdin ?? '', hasEnded: false }
+      : config?.stdin === undefined
+        ? { k: 'device', name: 'null' }
+        : { k: 'text', text: config.stdin, at: 0 };
+  const vars = new Map(Object.entries(env));
+  const task = newTask(first, 0, 0, {
+    files: [input, { k: 'console', to: 'stdout' }, { k: 'console', to: 'stderr' }],
+    cwd: '/',
+    vars,
+    exported: new Set(vars.keys()),
+    umask: 0o022,
+  });
+  const name = args[0] ?? '';
+  task.isBash = name === 'bash';
+  task.title = args.join(' ');
+  pushArgv(task, /^(sh|ash|bash)$/.test(name) ? ['sh-inside', ...args.slice(1)] : args);
+  return newShellMemory(config, task);
+}

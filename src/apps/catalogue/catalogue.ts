@@ -1,7 +1,6 @@
 /** All images by full name, such as `docker.io/library/nginx`. An application or an add-on lists its own; add any other to the file here that fits its subject. */
 import { editDistance } from '../../lib/edit-distance.ts';
 import type { Software } from '../app.ts';
-import { bitnamiImages } from '../bitnami/images.ts';
 import { databaseTools } from './data/database-tools.ts';
 import { documentDatabases } from './data/document-databases.ts';
 import { keyValueStores } from './data/key-value-stores.ts';
@@ -43,7 +42,6 @@ const OTHER_IMAGES: readonly (() => Images)[] = [
   keyValueStores,
   searchEngines,
   databaseTools,
-  bitnamiImages,
   kubernetesExamples,
   kubernetesTests,
   microserviceDemos,

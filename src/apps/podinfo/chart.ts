@@ -1,5 +1,11 @@
 /** @source stefanprodan/podinfo charts/podinfo */
-import { head, type PublishedChart, podLabels, selector } from '../../k8s/manifests/published-chart.ts';
+import {
+  head,
+  type PublishedChart,
+  type PublishedRepository,
+  podLabels,
+  selector,
+} from '../../k8s/manifests/published-chart.ts';
 
 const NAME = 'podinfo';
 
@@ -150,7 +156,7 @@ It also answers on port {{ .Values.service.nodePort }} of every node. To list th
 {{- end }}
 `;
 
-export const podinfo: PublishedChart = {
+const podinfo: PublishedChart = {
   name: NAME,
   description: 'Podinfo Helm chart for Kubernetes',
   home: 'https://github.com/stefanprodan/podinfo',
@@ -163,4 +169,10 @@ export const podinfo: PublishedChart = {
     'templates/service.yaml': SERVICE,
     'templates/NOTES.txt': NOTES,
   }),
+};
+
+export const podinfoRepository: PublishedRepository = {
+  name: 'podinfo',
+  urls: ['https://stefanprodan.github.io/podinfo', 'oci://ghcr.io/stefanprodan/charts'],
+  charts: [podinfo],
 };

@@ -18,7 +18,7 @@ export interface Wanted extends UsedServer {
 export interface Outcome {
   readonly ok: boolean;
   readonly body?: unknown;
-  readonly error?: string;
+  readonly error?: string | undefined;
 }
 
 /** @returns undefined if no host is configured, so that the program does not need the server */

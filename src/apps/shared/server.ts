@@ -1,5 +1,6 @@
 /** Interface of the small servers in this folder: an object with a method for each kind of event. */
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+import type { ConnectedEvent, ReplyEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { ProcessStart } from '../../kernel/kernel.ts';
 import { writePipe } from '../../kernel/pipe.ts';
@@ -34,13 +35,7 @@ export interface Asked {
   readonly body: unknown;
 }
 
-/** Result of an outgoing request. */
-export interface Reply {
-  readonly tag: unknown;
-  readonly ok: boolean;
-  readonly body: unknown;
-  readonly error: string;
-}
+export type Reply = ReplyEvent;
 
 /** Methods that a server does not need are left out. */
 export interface Server<State extends object = object> {
@@ -51,7 +46,7 @@ export interface Server<State extends object = object> {
   asked?(run: Run<State>, asked: Asked): void;
   replied?(run: Run<State>, reply: Reply): void;
   /** Result of `io.connect`, which only opens a connection. */
-  connected?(run: Run<State>, end: { readonly tag: unknown; readonly ok: boolean; readonly error?: string }): void;
+  connected?(run: Run<State>, result: ConnectedEvent): void;
   /** A timer that was set with the event `{ type: 'TIMER', name }`. */
   timer?(run: Run<State>, name: string): void;
   /** A process that it started has exited. */
@@ -97,10 +92,13 @@ export function replyAfter({ io }: Run, call: CallId, response: AppResponse, del
   else io.setTimer(`reply ${call}`, delayUs, { type: 'LATE_REPLY', call, response });
 }
 
+export function isHttpRequest(body: unknown): body is AppRequest {
+  return typeof body === 'object' && body !== null && 'path' in body && typeof body.path === 'string';
+}
+
 /** @returns undefined, after closing the connection, if the request is not HTTP */
 export function httpRequestOf({ io }: Run, { call, body }: Asked): AppRequest | undefined {
-  if (typeof body === 'object' && body !== null && 'path' in body && typeof body.path === 'string')
-    return body as AppRequest;
+  if (isHttpRequest(body)) return body;
   io.cancel(call, 'malformed HTTP response');
   return undefined;
 }

@@ -1,9 +1,4 @@
 /** All commands of the shells in containers. */
-import { MONGO_TOOLS } from '../../apps/mongo/mongosh.ts';
-import { MYSQL_TOOLS } from '../../apps/mysql/tools.ts';
-import { BACKUP_TOOLS } from '../../apps/mysql/xtrabackup.ts';
-import { POSTGRES_TOOLS } from '../../apps/postgres/tools.ts';
-import { zkCli } from '../../apps/zookeeper/zk-cli.ts';
 import type { Commands, Tool } from '../../sh/tool.ts';
 import { SHARED_COMMANDS } from '../../sh/tools/tools.ts';
 import { ROOT_TOOLS } from './tools/enter-root.ts';
@@ -16,14 +11,9 @@ const OWN_TOOLS: Readonly<Record<string, Tool>> = {
   apk,
   ...ROOT_TOOLS,
   ...PRIVILEGE_TOOLS,
-  ...BACKUP_TOOLS,
-  'zkCli.sh': zkCli,
-  ...MONGO_TOOLS,
-  ...MYSQL_TOOLS,
-  ...POSTGRES_TOOLS,
 };
 
-export const COMMANDS: Commands = {
-  ...SHARED_COMMANDS,
-  tools: new Map([...SHARED_COMMANDS.tools, ...Object.entries(OWN_TOOLS)]),
-};
+/** @param clients  the commands that applications add, such as `psql` */
+export function containerCommands(clients: ReadonlyMap<string, Tool>): Commands {
+  return { ...SHARED_COMMANDS, tools: new Map([...SHARED_COMMANDS.tools, ...Object.entries(OWN_TOOLS), ...clients]) };
+}

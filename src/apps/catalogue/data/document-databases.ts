@@ -1,8 +1,6 @@
 /** Document and graph databases. */
 import type { Images } from '../image-data.ts';
 
-const MONGO_PROGRAMS = { mongod: 'mongod', 'docker-entrypoint.sh': 'mongod' };
-
 export const documentDatabases = (): Images => ({
   'docker.io/dgraph/dgraph': {
     tags: '*',
@@ -64,25 +62,6 @@ export const documentDatabases = (): Images => ({
           '*************************************************************\nERROR: CouchDB 3.0+ will no longer run in "Admin Party"\n       mode. You *MUST* specify an admin user and\n       password, either via your own .ini file mapped\n       into the container at /opt/couchdb/etc/local.ini\n       or inside /opt/couchdb/etc/local.d, or with\n       "-e COUCHDB_USER=admin -e COUCHDB_PASSWORD=password"\n       to set it via "docker run".\n*************************************************************',
       },
     },
-  },
-  'docker.io/library/mongo': {
-    tags: 'latest unstable 2.2..8 3.0..7 4.0..9 5.0..0 6.0..0 7.0..0 8.0..3',
-    variants: 'xenial bionic',
-    versions:
-      '8.3.8 8.2.7 8.0.29 7.0.40 6.0.29 5.0.34 4.4.30 4.2.25 4.0.28 3.6.23 3.5.13 3.4.9 3.3.15 3.2.16 3.1.9 3.0.15 2.8.0 2.7.8 2.6.12 2.4.14 2.2.7',
-    megabytes: 280,
-    memoryMegabytes: 140,
-    base: 'ubuntu',
-    entrypoint: ['docker-entrypoint.sh'],
-    cmd: ['mongod'],
-    env: ['MONGO_VERSION={version}'],
-    volumes: ['/data/db', '/data/configdb'],
-    programs: { ...MONGO_PROGRAMS, mongo: 'busybox' },
-    since: {
-      5: { programs: { ...MONGO_PROGRAMS, mongo: 'busybox', mongosh: 'busybox' } },
-      6: { programs: { ...MONGO_PROGRAMS, mongosh: 'busybox' } },
-    },
-    standIn: { tcp: [27017], tools: 'mongodump mongorestore mongoexport mongoimport mongos' },
   },
   'docker.io/library/neo4j': {
     tags: 'latest 2.3..3 3.0..5 4.0..4 5.1..26 2025.1..12 2026.1..7',

@@ -1,11 +1,5 @@
 /** Images of Kubernetes' end-to-end tests. */
-import { APACHE_FILES } from '../../httpd/files.ts';
-import { NGINX_FILES } from '../../nginx/files.ts';
 import type { Images } from '../image-data.ts';
-import { localhostFiles } from '../localhost-certificate.ts';
-
-/** A user for tests of groups, which is in a second group. */
-const IMAGE_USER = 'user-defined-in-image';
 
 export const kubernetesTests = (): Images => ({
   'quay.io/crio/artifact': {
@@ -14,45 +8,12 @@ export const kubernetesTests = (): Images => ({
     memoryMegabytes: 0,
     files: { '/dir/file': '1\n', '/file': '2\n' },
   },
-  'registry.k8s.io/e2e-test-images/agnhost': {
-    tags: '2.10..59',
-    megabytes: 56,
-    memoryMegabytes: 12,
-    base: 'alpine',
-    entrypoint: ['/agnhost'],
-    cmd: ['pause'],
-    programs: { agnhost: 'agnhost', 'agnhost-2': 'agnhost', bash: 'busybox', curl: 'busybox' },
-    files: {
-      ...localhostFiles(),
-      '/uploads/.keep': '',
-      '/etc/passwd': `root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/:/sbin/nologin\n${IMAGE_USER}:x:1000:1000::/home/${IMAGE_USER}:/bin/sh\n`,
-      '/etc/group': `root:x:0:root\nnogroup:x:65533:\n${IMAGE_USER}:x:1000:\ngroup-defined-in-image:x:50000:${IMAGE_USER}\n`,
-    },
-    standIn: { tools: 'dig iperf' },
-  },
   'registry.k8s.io/e2e-test-images/busybox': {
     tags: '1.29-1..4 1.36.1-1 1.37.0-1',
     megabytes: 1,
     memoryMegabytes: 0.5,
     base: 'busybox',
     cmd: ['sh'],
-  },
-  'registry.k8s.io/e2e-test-images/echoserver': {
-    tags: '2.3..7',
-    megabytes: 50,
-    memoryMegabytes: 8,
-    base: 'alpine',
-    entrypoint: ['/usr/local/bin/run.sh'],
-    programs: { 'run.sh': 'kubernetes-echoserver' },
-  },
-  'registry.k8s.io/e2e-test-images/httpd': {
-    tags: '2.4.38-1..4 2.4.39-1..4',
-    megabytes: 40,
-    memoryMegabytes: 8,
-    base: 'alpine',
-    cmd: ['httpd-foreground'],
-    programs: { httpd: 'httpd', 'httpd-foreground': 'httpd' },
-    files: APACHE_FILES,
   },
   'registry.k8s.io/e2e-test-images/jessie-dnsutils': {
     tags: '1.3..7',
@@ -79,16 +40,6 @@ export const kubernetesTests = (): Images => ({
     cmd: ['/start.sh'],
     standIn: { http: [80] },
   },
-  'registry.k8s.io/e2e-test-images/nginx': {
-    tags: '1.14-1..4 1.15-1..4 1.27-0',
-    megabytes: 45,
-    memoryMegabytes: 5,
-    base: 'alpine',
-    cmd: ['nginx', '-g', 'daemon off;'],
-    programs: { nginx: 'nginx' },
-    files: NGINX_FILES,
-    standIn: { http: [80] },
-  },
   'registry.k8s.io/e2e-test-images/nonewprivs': {
     tags: '1.3',
     megabytes: 3,
@@ -113,16 +64,6 @@ export const kubernetesTests = (): Images => ({
     cmd: ['perl5'],
     standIn: { tools: 'perl perl5' },
   },
-  'registry.k8s.io/e2e-test-images/redis': {
-    tags: '5.0.5-alpine 5.0.5-3',
-    megabytes: 15,
-    memoryMegabytes: 6,
-    base: 'alpine',
-    entrypoint: ['docker-entrypoint.sh'],
-    cmd: ['redis-server'],
-    programs: { 'redis-server': 'redis-server', 'redis-cli': 'redis-cli' },
-    standIn: { tcp: [6379] },
-  },
   'registry.k8s.io/e2e-test-images/resource-consumer': {
     tags: '1.9..13',
     megabytes: 25,
@@ -137,15 +78,6 @@ export const kubernetesTests = (): Images => ({
     memoryMegabytes: 30,
     entrypoint: ['/sample-apiserver'],
     standIn: { http: [443] },
-  },
-  'registry.k8s.io/serve_hostname': {
-    tags: '1.1 v1.3 v1.4 latest',
-    megabytes: 3,
-    memoryMegabytes: 4,
-    base: 'busybox',
-    // This program became a command of agnhost, unchanged.
-    entrypoint: ['/agnhost', 'serve-hostname'],
-    programs: { agnhost: 'agnhost' },
   },
   'registry.k8s.io/test-webserver': {
     tags: 'latest e2e',

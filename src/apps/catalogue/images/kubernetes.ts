@@ -55,13 +55,6 @@ export const kubernetes = (): Images => ({
     entrypoint: ['/bin/k3s'],
     standIn: { tools: 'k3s kubectl' },
   },
-  'docker.io/rancher/kubectl': {
-    tags: '*',
-    megabytes: 20,
-    memoryMegabytes: 12,
-    entrypoint: ['/bin/kubectl'],
-    programs: { kubectl: 'kubectl' },
-  },
   'docker.io/stakater/reloader': {
     tags: '*',
     megabytes: 25,
@@ -343,13 +336,6 @@ export const kubernetes = (): Images => ({
     memoryMegabytes: 30,
     programs: { 'kube-scheduler': 'kube-scheduler' },
   },
-  'registry.k8s.io/kubectl': {
-    tags: '*',
-    megabytes: 20,
-    memoryMegabytes: 12,
-    entrypoint: ['/bin/kubectl'],
-    programs: { kubectl: 'kubectl' },
-  },
   'registry.k8s.io/kueue/kueue': {
     tags: '*',
     megabytes: 22,
@@ -413,13 +399,6 @@ export const kubernetes = (): Images => ({
     base: 'debian',
     entrypoint: ['/node-problem-detector'],
     standIn: { http: [20256, 20257] },
-  },
-  'registry.k8s.io/pause': {
-    tags: 'latest 3.0..10',
-    megabytes: 0.3,
-    memoryMegabytes: 0.3,
-    entrypoint: ['/pause'],
-    programs: { pause: 'pause' },
   },
   'registry.k8s.io/scheduler-plugins/controller': {
     tags: '*',

@@ -132,15 +132,6 @@ export const metrics = (): Images => ({
     user: 'nobody',
     standIn: { http: [9104] },
   },
-  'docker.io/prom/node-exporter': {
-    tags: '*',
-    megabytes: 12,
-    memoryMegabytes: 12,
-    base: 'busybox',
-    entrypoint: ['/bin/node_exporter'],
-    user: 'nobody',
-    programs: { node_exporter: 'node-exporter' },
-  },
   'docker.io/prom/pushgateway': {
     tags: '*',
     megabytes: 11,
@@ -220,15 +211,6 @@ export const metrics = (): Images => ({
     base: 'alpine',
     entrypoint: ['/go/bin/app'],
     standIn: { http: [9003] },
-  },
-  'quay.io/prometheus-operator/prometheus-config-reloader': {
-    tags: '*',
-    megabytes: 14,
-    memoryMegabytes: 15,
-    base: 'busybox',
-    entrypoint: ['/bin/prometheus-config-reloader'],
-    user: 'nobody',
-    programs: { 'prometheus-config-reloader': 'prometheus-config-reloader' },
   },
   'quay.io/prometheuscommunity/elasticsearch-exporter': {
     tags: '*',

@@ -1,16 +1,6 @@
 /** CNI plugins, ingress controllers, load balancers, service meshes and DNS. */
-import type { ImageData, Images } from '../image-data.ts';
+import type { Images } from '../image-data.ts';
 import { frontPage } from '../pages.ts';
-
-const webhookCertgen: ImageData = {
-  tags: '*',
-  megabytes: 18,
-  memoryMegabytes: 10,
-  base: 'distroless',
-  entrypoint: ['/kube-webhook-certgen'],
-  user: '65532',
-  programs: { 'kube-webhook-certgen': 'kube-webhook-certgen' },
-};
 
 export const networking = (): Images => ({
   'cr.l5d.io/linkerd/controller': {
@@ -237,7 +227,6 @@ export const networking = (): Images => ({
     entrypoint: ['/usr/bin/launch.sh'],
     standIn: { http: [6781] },
   },
-  'ghcr.io/jkroepke/kube-webhook-certgen': webhookCertgen,
   'ghcr.io/k8snetworkplumbingwg/multus-cni': {
     tags: '*',
     megabytes: 60,
@@ -333,5 +322,4 @@ export const networking = (): Images => ({
     cmd: ['/usr/lib/frr/docker-start'],
     standIn: { tcp: [179, 2601] },
   },
-  'registry.k8s.io/ingress-nginx/kube-webhook-certgen': webhookCertgen,
 });

@@ -1,28 +1,9 @@
 /** Small images for trying something out: clients, echo servers, stress tests. */
 
-import { NGINX_FILES } from '../../nginx/files.ts';
-import type { ImageData, Images } from '../image-data.ts';
+import type { Images } from '../image-data.ts';
 import { frontPage } from '../pages.ts';
 
-const PODINFO: ImageData = {
-  tags: '*',
-  megabytes: 25,
-  memoryMegabytes: 15,
-  base: 'alpine',
-  cmd: ['./podinfo'],
-  user: 'app',
-  workingDir: '/home/app',
-  programs: { podinfo: 'podinfo', podcli: 'podcli', curl: 'busybox' },
-};
-
 export const tools = (): Images => ({
-  'docker.io/alexeiled/stress-ng': {
-    tags: '*',
-    megabytes: 2,
-    memoryMegabytes: 1,
-    entrypoint: ['/stress-ng'],
-    programs: { 'stress-ng': 'stress-ng' },
-  },
   'docker.io/alpine/curl': {
     tags: '*',
     megabytes: 5,
@@ -50,15 +31,6 @@ export const tools = (): Images => ({
     entrypoint: ['helm'],
     cmd: ['--help'],
     standIn: { tools: 'helm' },
-  },
-  'docker.io/alpine/k8s': {
-    tags: '*',
-    megabytes: 290,
-    memoryMegabytes: 5,
-    base: 'alpine',
-    cmd: ['bash'],
-    programs: { bash: 'busybox', curl: 'busybox', kubectl: 'kubectl' },
-    standIn: { tools: 'helm kustomize jq yq' },
   },
   'docker.io/alpine/socat': {
     tags: '*',
@@ -101,29 +73,6 @@ export const tools = (): Images => ({
     entrypoint: ['/usr/bin/curl'],
     programs: { curl: 'busybox' },
   },
-  'docker.io/citizenstig/httpbin': {
-    tags: 'latest',
-    megabytes: 60,
-    memoryMegabytes: 40,
-    base: 'alpine',
-    cmd: ['gunicorn', '--bind=0.0.0.0:8000', 'httpbin:app'],
-    programs: { gunicorn: 'httpbin' },
-  },
-  'docker.io/containerstack/cpustress': {
-    tags: 'latest',
-    megabytes: 60,
-    memoryMegabytes: 1,
-    base: 'debian',
-    entrypoint: ['stress-ng'],
-    programs: { 'stress-ng': 'stress-ng' },
-  },
-  'docker.io/containous/whoami': {
-    tags: '*',
-    megabytes: 3,
-    memoryMegabytes: 4,
-    entrypoint: ['/whoami'],
-    programs: { whoami: 'whoami' },
-  },
   'docker.io/curlimages/curl': {
     tags: '*',
     megabytes: 9,
@@ -134,14 +83,6 @@ export const tools = (): Images => ({
     user: 'curl_user',
     programs: { curl: 'busybox', 'entrypoint.sh': 'busybox' },
   },
-  'docker.io/ealen/echo-server': {
-    tags: '*',
-    megabytes: 25,
-    memoryMegabytes: 30,
-    base: 'alpine',
-    cmd: ['node', 'webserver'],
-    programs: { node: 'ealen-echo-server' },
-  },
   'docker.io/fortio/fortio': {
     tags: '*',
     megabytes: 6,
@@ -149,15 +90,6 @@ export const tools = (): Images => ({
     entrypoint: ['/usr/bin/fortio'],
     cmd: ['server'],
     standIn: { http: [8080], tcp: [8078, 8079] },
-  },
-  'docker.io/google/cloud-sdk': {
-    tags: '*',
-    megabytes: 900,
-    memoryMegabytes: 5,
-    base: 'debian',
-    cmd: ['bash'],
-    programs: { kubectl: 'kubectl' },
-    standIn: { tools: 'gcloud gsutil' },
   },
   'docker.io/grafana/k6': {
     tags: '*',
@@ -167,14 +99,6 @@ export const tools = (): Images => ({
     entrypoint: ['k6'],
     user: '12345',
     standIn: { tools: 'k6' },
-  },
-  'docker.io/hashicorp/http-echo': {
-    tags: 'latest 0.2.1..4 0.2 1.0..0',
-    megabytes: 3.1,
-    memoryMegabytes: 4,
-    entrypoint: ['/http-echo'],
-    env: ['ECHO_TEXT=hello-world'],
-    programs: { 'http-echo': 'http-echo' },
   },
   'docker.io/hashicorp/terraform': {
     tags: '*',
@@ -192,38 +116,6 @@ export const tools = (): Images => ({
     cmd: ['/bin/sh'],
     programs: { curl: 'busybox' },
     standIn: { tools: 'dig host' },
-  },
-  'docker.io/jmalloc/echo-server': {
-    tags: '*',
-    megabytes: 6,
-    memoryMegabytes: 5,
-    entrypoint: ['/bin/echo-server'],
-    programs: { 'echo-server': 'jmalloc-echo-server' },
-  },
-  'docker.io/jwilder/whoami': {
-    tags: 'latest',
-    megabytes: 3,
-    memoryMegabytes: 4,
-    base: 'alpine',
-    cmd: ['/app/http'],
-    programs: { http: 'jwilder-whoami' },
-  },
-  'docker.io/kennethreitz/httpbin': {
-    tags: 'latest',
-    megabytes: 165,
-    memoryMegabytes: 45,
-    base: 'ubuntu',
-    cmd: ['gunicorn', '-b', '0.0.0.0:80', 'httpbin:app', '-k', 'gevent'],
-    programs: { gunicorn: 'httpbin' },
-  },
-  'docker.io/lachlanevenson/k8s-kubectl': {
-    tags: '*',
-    megabytes: 20,
-    memoryMegabytes: 12,
-    base: 'alpine',
-    entrypoint: ['kubectl'],
-    cmd: ['--help'],
-    programs: { kubectl: 'kubectl' },
   },
   'docker.io/library/docker': {
     tags: 'latest edge test stable 1.0..13 17.3..12 18.1..9 19.3..3 20.10..10 22.6..6 23.0..0 24.0..0 25.0..0 26.0..1 27.0..5 28.0..5 29.0..7',
@@ -311,14 +203,6 @@ export const tools = (): Images => ({
     user: 'mailhog',
     standIn: { pages: { '/': frontPage('MailHog') }, http: [8025], tcp: [1025] },
   },
-  'docker.io/mccutchen/go-httpbin': {
-    tags: '*',
-    megabytes: 12,
-    memoryMegabytes: 8,
-    cmd: ['/bin/go-httpbin'],
-    user: 'nonroot',
-    programs: { 'go-httpbin': 'go-httpbin' },
-  },
   'docker.io/mendhak/http-https-echo': {
     tags: '*',
     megabytes: 55,
@@ -354,41 +238,6 @@ export const tools = (): Images => ({
     programs: { bash: 'busybox', zsh: 'busybox', curl: 'busybox', openssl: 'busybox' },
     standIn: { tools: 'dig jq tcpdump iperf3 nmap mtr socat tshark' },
   },
-  'docker.io/polinux/stress': {
-    tags: '*',
-    megabytes: 4,
-    memoryMegabytes: 1,
-    base: 'alpine',
-    cmd: ['stress'],
-    programs: { stress: 'stress' },
-  },
-  'docker.io/portainer/kubectl-shell': {
-    tags: 'latest',
-    megabytes: 65,
-    memoryMegabytes: 12,
-    base: 'alpine',
-    cmd: ['bash'],
-    programs: { bash: 'busybox', kubectl: 'kubectl' },
-  },
-  'docker.io/praqma/network-multitool': {
-    tags: 'latest minimal extra fedora',
-    megabytes: 45,
-    memoryMegabytes: 6,
-    base: 'alpine',
-    entrypoint: ['/docker-entrypoint.sh'],
-    cmd: ['nginx', '-g', 'daemon off;'],
-    programs: { nginx: 'nginx', bash: 'busybox', curl: 'busybox' },
-    files: NGINX_FILES,
-    standIn: { http: [80], tcp: [443], tools: 'dig tcpdump' },
-  },
-  'docker.io/progrium/stress': {
-    tags: 'latest',
-    megabytes: 70,
-    memoryMegabytes: 1,
-    base: 'ubuntu',
-    entrypoint: ['/usr/bin/stress', '--verbose'],
-    programs: { stress: 'stress' },
-  },
   'docker.io/radial/busyboxplus': {
     tags: 'latest base curl git',
     megabytes: 4,
@@ -396,14 +245,6 @@ export const tools = (): Images => ({
     base: 'busybox',
     cmd: ['/bin/sh'],
     programs: { curl: 'busybox' },
-  },
-  'docker.io/stefanprodan/podinfo': PODINFO,
-  'docker.io/traefik/whoami': {
-    tags: '*',
-    megabytes: 3,
-    memoryMegabytes: 4,
-    entrypoint: ['/whoami'],
-    programs: { whoami: 'whoami' },
   },
   'docker.io/tutum/curl': {
     tags: 'latest trusty alpine',
@@ -421,24 +262,6 @@ export const tools = (): Images => ({
     cmd: ['bash'],
     programs: { nslookup: 'busybox' },
     standIn: { tools: 'dig host' },
-  },
-  'docker.io/vish/stress': {
-    tags: 'latest',
-    megabytes: 1,
-    memoryMegabytes: 1,
-    entrypoint: ['/stress'],
-    programs: { stress: 'vish-stress' },
-  },
-  'docker.io/wbitt/network-multitool': {
-    tags: 'latest minimal extra fedora alpine-extra alpine-minimal openshift',
-    megabytes: 45,
-    memoryMegabytes: 6,
-    base: 'alpine',
-    cmd: ['nginx', '-g', 'daemon off;'],
-    programs: { nginx: 'nginx', bash: 'busybox', curl: 'busybox' },
-    files: NGINX_FILES,
-    entrypoint: ['/docker-entrypoint.sh'],
-    standIn: { http: [80], tcp: [443], tools: 'dig tcpdump' },
   },
   'docker.io/williamyeh/hey': {
     tags: 'latest',
@@ -462,15 +285,5 @@ export const tools = (): Images => ({
     memoryMegabytes: 1,
     entrypoint: ['/jq'],
     standIn: { tools: 'jq' },
-  },
-  'ghcr.io/stefanprodan/podinfo': PODINFO,
-  'mcr.microsoft.com/azure-cli': {
-    tags: '*',
-    megabytes: 400,
-    memoryMegabytes: 5,
-    base: 'redhat',
-    cmd: ['bash'],
-    programs: { kubectl: 'kubectl' },
-    standIn: { tools: 'az' },
   },
 });

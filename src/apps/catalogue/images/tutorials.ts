@@ -1,6 +1,5 @@
 /** Example images of courses, books and vendors. */
 
-import { helloFiles, NGINX_FILES } from '../../nginx/files.ts';
 import type { Images } from '../image-data.ts';
 
 export const tutorials = (): Images => ({
@@ -10,26 +9,6 @@ export const tutorials = (): Images => ({
     memoryMegabytes: 4,
     cmd: ['/app'],
     standIn: { http: [8000, 5000] },
-  },
-  'docker.io/bprashanth/nginxhttps': {
-    tags: '1.0',
-    megabytes: 50,
-    memoryMegabytes: 5,
-    base: 'debian',
-    cmd: ['/home/auto-reload-nginx.sh'],
-    programs: { nginx: 'nginx' },
-    files: {
-      ...NGINX_FILES,
-      '/home/auto-reload-nginx.sh': { text: "#!/bin/sh\nexec nginx -g 'daemon off;'\n", mode: 0o755 },
-    },
-  },
-  'docker.io/dgkanatsios/simpleapp': {
-    tags: 'latest',
-    megabytes: 25,
-    memoryMegabytes: 30,
-    base: 'alpine',
-    cmd: ['npm', 'start'],
-    programs: { npm: 'simpleapp' },
   },
   'docker.io/kodekloud/event-simulator': {
     tags: 'latest',
@@ -60,37 +39,6 @@ export const tutorials = (): Images => ({
     base: 'alpine',
     entrypoint: ['node', 'app.js'],
     standIn: { http: [8080], tools: '' },
-  },
-  'docker.io/luksa/kubia': {
-    tags: 'latest v1 v2 v3 v4 1.0 unhealthy',
-    megabytes: 250,
-    memoryMegabytes: 25,
-    base: 'debian',
-    entrypoint: ['node', 'app.js'],
-    programs: { node: 'kubia' },
-  },
-  'docker.io/nginxdemos/hello': {
-    tags: '*',
-    megabytes: 17,
-    memoryMegabytes: 4,
-    base: 'alpine',
-    entrypoint: ['/docker-entrypoint.sh'],
-    cmd: ['nginx', '-g', 'daemon off;'],
-    programs: { nginx: 'nginx', 'docker-entrypoint.sh': 'nginx' },
-    files: helloFiles(80, false),
-    whereTag: { text: { files: helloFiles(80, true) } },
-  },
-  'docker.io/nginxdemos/nginx-hello': {
-    tags: 'latest plain-text',
-    megabytes: 17,
-    memoryMegabytes: 4,
-    base: 'alpine',
-    entrypoint: ['/docker-entrypoint.sh'],
-    cmd: ['nginx', '-g', 'daemon off;'],
-    user: 'nginx',
-    programs: { nginx: 'nginx', 'docker-entrypoint.sh': 'nginx' },
-    files: helloFiles(8080, false),
-    whereTag: { text: { files: helloFiles(8080, true) } },
   },
   'mcr.microsoft.com/azuredocs/aci-helloworld': {
     tags: 'latest',

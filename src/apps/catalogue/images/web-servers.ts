@@ -1,6 +1,4 @@
 /** Web and application servers. */
-import { APACHE_FILES } from '../../httpd/files.ts';
-import { NGINX_FILES, UNPRIVILEGED_NGINX_FILES } from '../../nginx/files.ts';
 import type { Images } from '../image-data.ts';
 import { frontPage } from '../pages.ts';
 
@@ -68,19 +66,6 @@ export const webServers = (): Images => ({
     entrypoint: ['docker-hitch-entrypoint'],
     standIn: { tcp: [443] },
   },
-  'docker.io/library/httpd': {
-    tags: 'latest 2.2..4',
-    variants: '',
-    versions: '2.4.68 2.2.34',
-    megabytes: 59,
-    memoryMegabytes: 10,
-    base: 'debian',
-    cmd: ['httpd-foreground'],
-    workingDir: '/usr/local/apache2',
-    env: ['HTTPD_PREFIX=/usr/local/apache2', 'HTTPD_VERSION={version}'],
-    programs: { httpd: 'httpd', 'httpd-foreground': 'httpd' },
-    files: APACHE_FILES,
-  },
   'docker.io/library/jetty': {
     tags: 'latest 9.3.0.M2 7.6..6 8.1..1 9.2..4 10.0..0 11.0..0 12.0..1',
     variants: 'jdk jre eclipse temurin amazoncorretto openjdk al azul zulu',
@@ -122,20 +107,6 @@ export const webServers = (): Images => ({
     cmd: ['run', '-c', '/etc/krakend/krakend.json'],
     user: '1000',
     standIn: { http: [8080], tcp: [8090] },
-  },
-  'docker.io/library/nginx': {
-    tags: 'latest stable mainline 1.7..31',
-    variants: 'perl otel',
-    versions:
-      '1.29.4 1.31.4 1.30.4 1.28.3 1.27.5 1.26.3 1.25.5 1.24.0 1.23.4 1.22.1 1.21.6 1.20.2 1.19.10 1.18.0 1.17.10 1.16.1 1.15.12 1.14.2 1.13.12 1.12.2 1.11.13 1.10.3 1.9.15 1.8.1 1.7.12',
-    megabytes: 72,
-    memoryMegabytes: 6,
-    base: 'debian',
-    entrypoint: ['/docker-entrypoint.sh'],
-    cmd: ['nginx', '-g', 'daemon off;'],
-    env: ['NGINX_VERSION={version}'],
-    programs: { nginx: 'nginx', 'docker-entrypoint.sh': 'nginx', curl: 'busybox', envsubst: 'busybox' },
-    files: NGINX_FILES,
   },
   'docker.io/library/open-liberty': {
     tags: 'latest springBoot1 springBoot2 webProfile7 webProfile8 microProfile1 microProfile2 microProfile3 18.0..0 19.0..0 20.0..0 21.0..0 22.0..0 23.0..0 24.0..0 25.0..0 26.0..0',
@@ -211,17 +182,5 @@ export const webServers = (): Images => ({
     cmd: ['/opt/ibm/wlp/bin/server', 'run', 'defaultServer'],
     user: '1001',
     standIn: { http: [9080], tcp: [9443], startSeconds: 8 },
-  },
-  'docker.io/nginxinc/nginx-unprivileged': {
-    tags: '*',
-    megabytes: 72,
-    memoryMegabytes: 6,
-    base: 'debian',
-    entrypoint: ['/docker-entrypoint.sh'],
-    cmd: ['nginx', '-g', 'daemon off;'],
-    user: '101',
-    env: ['NGINX_VERSION={version}'],
-    programs: { nginx: 'nginx', 'docker-entrypoint.sh': 'nginx' },
-    files: UNPRIVILEGED_NGINX_FILES,
   },
 });

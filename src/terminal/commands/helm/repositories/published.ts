@@ -1,25 +1,10 @@
 /** Chart repositories that are built in, and the addresses of others that exist. */
 
 import { ADDONS } from '../../../../addons/addons.ts';
-import { bitnamiCharts } from '../../../../apps/bitnami/charts.ts';
-import { podinfo } from '../../../../apps/podinfo/chart.ts';
+import { APPS } from '../../../../apps/apps.ts';
 import type { PublishedRepository } from '../../../../k8s/manifests/published-chart.ts';
 
-const declared: readonly PublishedRepository[] = [
-  ...ADDONS.flatMap(({ repository }) => repository ?? []),
-  {
-    name: 'bitnami',
-    urls: ['https://charts.bitnami.com/bitnami', 'oci://registry-1.docker.io/bitnamicharts'],
-    charts: bitnamiCharts,
-    absent:
-      'airflow apache apisix appsmith argo-cd argo-workflows aspnet-core authentik cadvisor cassandra ceph-csi-operator cert-manager chainloop cilium clickhouse-operator clickhouse cloudnative-pg common concourse consul contour couchdb crossplane dagger deepspeed discourse dremio drupal ejbca elastic-cloud-on-k8s elasticsearch envoy-gateway etcd external-dns external-secrets flink fluent-bit fluentd flux ghost gitea gitlab-runner grafana-alloy grafana-k6-operator grafana-loki grafana-mimir grafana-operator grafana-pyroscope grafana-tempo grafana haproxy harbor influxdb jaeger janusgraph jenkins jupyterhub kafka keycloak keydb kibana kong kube-arangodb kube-prometheus kube-state-metrics kuberay kubernetes-event-exporter kyverno local-path-provisioner logstash mariadb-galera mariadb-min mariadb mastodon matomo memcached metallb metrics-server milvus minio-operator minio mlflow mongodb-sharded mongodb moodle multus-cni nats neo4j nessie nginx-ingress-controller nifi node-exporter oauth2-proxy odoo opensearch-k8s-operator opensearch otel-operator parse phpmyadmin pinniped postgresql-ha prometheus proxysql pytorch rabbitmq-cluster-operator rabbitmq redis-cluster redmine rook-ceph schema-registry scylladb sealed-secrets seaweedfs solr sonarqube spark strimzi-kafka-operator superset telegraf temporal tensorflow-resnet thanos tomcat valkey-cluster valkey vault velero versitygw victoriametrics whereabouts wildfly wiremock wordpress zipkin zookeeper',
-  },
-  {
-    name: 'podinfo',
-    urls: ['https://stefanprodan.github.io/podinfo', 'oci://ghcr.io/stefanprodan/charts'],
-    charts: [podinfo],
-  },
-];
+const declared = [...ADDONS, ...APPS].flatMap(({ repository }) => repository ?? []);
 
 const byName = (a: { readonly name: string }, b: { readonly name: string }) => (a.name < b.name ? -1 : 1);
 

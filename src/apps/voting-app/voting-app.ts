@@ -138,7 +138,7 @@ export const voteWorker: Server<Asking> = {
   replied(run, reply) {
     const { question } = run.state;
     if (question === undefined) return;
-    continueQuestion(question, run.io, { type: 'REPLY', ...reply });
+    continueQuestion(question, run.io, reply);
     if (question.answer !== undefined) workerAnswered(run, question, question.answer);
   },
   stop: ({ io }) => io.exit(143),
@@ -233,7 +233,7 @@ export const voteResult: Server<Asking> = {
   replied(run, reply) {
     const { question } = run.state;
     if (question === undefined) return;
-    continueQuestion(question, run.io, { type: 'REPLY', ...reply });
+    continueQuestion(question, run.io, reply);
     const { answer } = question;
     if (answer === undefined) return;
     const isLetIn = answer.k === 'reply' && answer.reply.k === 'answers';
