@@ -97,6 +97,6 @@ describe('ingress-nginx', () => {
       random: () => 0,
     };
     const outcome = answerIngress(servers, visit);
-    expect(outcome.k === 'answers' && outcome.response.status).toBe(status);
+    expect(outcome.kind === 'answers' && outcome.response.status).toBe(status);
   });
 });

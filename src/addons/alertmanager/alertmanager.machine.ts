@@ -1,18 +1,24 @@
 /**
- * Alertmanager: groups the alerts of Prometheus, leaves out silenced ones, and tells the receivers. Models prometheus/alertmanager v0.
+ * Alertmanager: groups the alerts of Prometheus, drops silenced ones, and notifies the receivers. Models prometheus/alertmanager v0.
+ *
+ * Each alert joins one group for each route that it matches. A timer per group decides when to notify: first after `group_wait`, then every
+ * `group_interval`. A receiver gets a notification only if the group has changed or `repeat_interval` has passed, and never a silenced alert. Only
+ * webhooks are sent.
  */
+
 import { uuidOf } from '../../k8s/api/hash.ts';
 import { type AppRequest, type AppResponse, readQuery } from '../../k8s/api/http.ts';
+import type { ReplyEvent } from '../../kernel/events.ts';
 import { hashText } from '../../kernel/hash.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { plainServer } from '../../kernel/statechart.ts';
 import { formatMilliTime, parseTime } from '../../lib/time/time.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { type Labels, labelsKey, pick } from '../prometheus/promql/values.ts';
 import { slog } from '../prometheus/slog.ts';
+import { jsonLine, NOT_FOUND } from '../shared/http.ts';
+import { type ContextArgs, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { type AlertConfig, isMatching, type Matcher, type Route, readAlertConfig, routesFor } from './config.ts';
 
 interface Alert {
@@ -23,7 +29,7 @@ interface Alert {
   readonly generatorURL?: string;
 }
 
-/** Alerts that one notification names. */
+/** Alerts that are sent in one notification. */
 interface Group {
   readonly labels: Labels;
   readonly route: Route;
@@ -47,8 +53,8 @@ interface Alertmanager {
   silences: readonly Silence[];
 }
 
-type Ctx = Context<Alertmanager, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type AlertmanagerEvent = HttpEvent<Tag> | { readonly type: 'FLUSH'; readonly group: string };
+type Args = ContextArgs<Alertmanager>;
 
 interface Tag {
   readonly receiver: string;
@@ -56,23 +62,19 @@ interface Tag {
   readonly count: number;
 }
 
-const machine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: {
-    start,
-    work,
-    load: ({ context: { me, io } }) => void load(me, io),
-    end: ({ context: { io } }) => io.exit(0),
-  },
-}).createMachine({
+const machine = plainServer<Alertmanager, AlertmanagerEvent>({
   id: 'alertmanager',
-  context: givenByKernel,
-  initial: 'serving',
-  states: {
-    serving: {
-      entry: 'start',
-      on: { SIGTERM: { actions: 'end' }, SIGHUP: { actions: 'load' }, '*': { actions: 'work' } },
-    },
+  description: 'Groups the alerts that Prometheus sends, and notifies the receivers of those that are not silenced.',
+  state: 'serving',
+  start,
+  on: {
+    REQUEST: ({ context: { me, io }, event }) => io.reply(event.call, answer(me, io, event.body)),
+    REPLY: ({ context: { io }, event }) => logFailedNotification(io, event),
+    FLUSH: ({ context: { me, io }, event }) => flush(me, io, event.group),
+    SIGHUP: ({ context: { me, io } }) => load(me, io),
+    SIGTERM: exitCleanly,
+    // Other signals do not end it.
+    '*': () => {},
   },
 });
 
@@ -110,18 +112,8 @@ function load(me: Alertmanager, io: Io): boolean {
   return true;
 }
 
-function work({ context: { me, io }, event }: Args): void {
-  if (event.type === 'REQUEST') io.reply(event['call'] as CallId, answer(me, io, event['body'] as AppRequest));
-  if (event.type === 'FLUSH') flush(me, io, String(event['group']));
-  if (event.type === 'REPLY') told(io, event);
-}
-
-function json(status: number, body: unknown): AppResponse {
-  return { status, headers: { 'Content-Type': 'application/json' }, body: `${JSON.stringify(body)}\n` };
-}
-
-function answer(me: Alertmanager, io: Io, { method, path: whole = '/', body = '' }: AppRequest): AppResponse {
-  const [path = '', query = ''] = whole.split('?');
+function answer(me: Alertmanager, io: Io, { method, path: target = '/', body = '' }: AppRequest): AppResponse {
+  const [path = '', query = ''] = target.split('?');
   switch (`${method} ${path}`) {
     case 'GET /':
       return { status: 200, headers: { 'Content-Type': 'text/plain' }, body: page(me, io) };
@@ -133,22 +125,21 @@ function answer(me: Alertmanager, io: Io, { method, path: whole = '/', body = ''
     case 'GET /metrics':
       return { status: 200, body: `alertmanager_alerts{state="active"} ${alertsOf(me, io).length}\n` };
     case 'GET /api/v2/alerts':
-      return json(
+      return jsonLine(
         200,
         alertsOf(me, io)
-          .map((alert) => shown(me, io, alert))
-          .filter(({ labels }) => isAsked(labels, query)),
+          .map((alert) => describeAlert(me, io, alert))
+          .filter(({ labels }) => matchesFilter(labels, query)),
       );
     case 'GET /api/v2/silences':
-      return json(200, me.silences);
+      return jsonLine(200, me.silences);
   }
-  if (method !== 'POST' || !/^\/api\/v2\/(alerts|silences)$/.test(path))
-    return { status: 404, body: '404 page not found\n' };
+  if (method !== 'POST' || !/^\/api\/v2\/(alerts|silences)$/.test(path)) return NOT_FOUND;
   let sent: unknown;
   try {
     sent = JSON.parse(body);
   } catch {
-    return json(400, { code: 400, message: 'parsing body failed: invalid JSON' });
+    return jsonLine(400, { code: 400, message: 'parsing body failed: invalid JSON' });
   }
   if (path.endsWith('/alerts')) {
     for (const alert of sent as readonly Partial<Alert>[]) receive(me, io, alert);
@@ -156,10 +147,10 @@ function answer(me: Alertmanager, io: Io, { method, path: whole = '/', body = ''
   }
   const silence = { ...(sent as Silence), id: uuidOf(`silence ${me.silences.length} ${io.wallMs()}`) };
   me.silences = [...me.silences, silence];
-  return json(200, { silenceID: silence.id });
+  return jsonLine(200, { silenceID: silence.id });
 }
 
-function isAsked(labels: Labels, query: string): boolean {
+function matchesFilter(labels: Labels, query: string): boolean {
   const { filter } = readQuery(query);
   if (filter === undefined) return true;
   const [, name = '', value = ''] = /^(\w+)="?([^"]*)"?$/.exec(filter) ?? [];
@@ -169,17 +160,17 @@ function isAsked(labels: Labels, query: string): boolean {
 /** An alert without an end time is resolved if it is not sent again within this time. */
 const RESOLVE_MS = 300_000;
 
-/** Adds an alert to the groups of its routes. A new group waits a little for others like it. */
+/** Adds an alert to the groups of its routes. A new group waits `group_wait` for more alerts. */
 function receive({ config, groups }: Alertmanager, io: Io, sent: Partial<Alert>): void {
   if (config === undefined) return;
-  const [startsAt, endsAt] = [io.wallMs(), io.wallMs() + RESOLVE_MS].map(formatMilliTime) as [string, string];
+  const [startsAt, endsAt] = [formatMilliTime(io.wallMs()), formatMilliTime(io.wallMs() + RESOLVE_MS)];
   const alert: Alert = { labels: {}, annotations: {}, startsAt, endsAt, ...sent };
   for (const route of routesFor(config.route, alert.labels)) {
     const labels = route.groupBy.includes('...') ? alert.labels : pick(alert.labels, route.groupBy);
     const key = `${route.receiver} ${labelsKey(labels)}`;
     let group = groups.get(key);
     if (group === undefined) {
-      if (isOver(io, alert)) continue;
+      if (isResolved(io, alert)) continue;
       group = { labels, route, alerts: new Map(), sent: '', sentMs: 0 };
       groups.set(key, group);
       io.setTimer(`flush:${key}`, route.groupWaitMs * MILLISECOND, { type: 'FLUSH', group: key });
@@ -188,7 +179,7 @@ function receive({ config, groups }: Alertmanager, io: Io, sent: Partial<Alert>)
   }
 }
 
-function isOver(io: Io, { endsAt }: Alert): boolean {
+function isResolved(io: Io, { endsAt }: Alert): boolean {
   return (parseTime(endsAt) ?? Number.POSITIVE_INFINITY) <= io.wallMs();
 }
 
@@ -198,17 +189,17 @@ function silenceOf({ silences }: Alertmanager, io: Io, { labels }: Alert): Silen
   );
 }
 
-/** Tells the receiver what has changed, or the same again after `repeat_interval`. */
+/** Notifies the receiver if the group has changed, or again after `repeat_interval`. */
 function flush(me: Alertmanager, io: Io, key: string): void {
   const group = me.groups.get(key);
   if (group === undefined) return;
   const { route, alerts } = group;
-  const heard = [...alerts.values()].filter((alert) => silenceOf(me, io, alert) === undefined);
-  const state = heard.map((alert) => `${labelsKey(alert.labels)} ${isOver(io, alert)}`).join('\n');
+  const unsilenced = [...alerts.values()].filter((alert) => silenceOf(me, io, alert) === undefined);
+  const state = unsilenced.map((alert) => `${labelsKey(alert.labels)} ${isResolved(io, alert)}`).join('\n');
   const isRepeated = io.wallMs() - group.sentMs >= route.repeatIntervalMs;
-  if (heard.length > 0 && (state !== group.sent || isRepeated)) notify(me, io, group, heard);
+  if (unsilenced.length > 0 && (state !== group.sent || isRepeated)) notify(me, io, group, unsilenced);
   group.sent = state;
-  for (const [name, alert] of alerts) if (isOver(io, alert)) alerts.delete(name);
+  for (const [name, alert] of alerts) if (isResolved(io, alert)) alerts.delete(name);
   if (alerts.size === 0) me.groups.delete(key);
   else io.setTimer(`flush:${key}`, route.groupIntervalMs * MILLISECOND, { type: 'FLUSH', group: key });
 }
@@ -218,7 +209,7 @@ function notify({ config }: Alertmanager, io: Io, group: Group, alerts: readonly
   const receiver = config?.receivers.find(({ name }) => name === group.route.receiver);
   if (receiver === undefined) return;
   for (const other of receiver.others) io.log(`not simulated: ${other} of the receiver ${receiver.name}`);
-  const status = (alert: Alert) => (isOver(io, alert) ? 'resolved' : 'firing');
+  const status = (alert: Alert) => (isResolved(io, alert) ? 'resolved' : 'firing');
   const body = {
     receiver: receiver.name,
     status: alerts.some((alert) => status(alert) === 'firing') ? 'firing' : 'resolved',
@@ -235,22 +226,21 @@ function notify({ config }: Alertmanager, io: Io, group: Group, alerts: readonly
   }
 }
 
-function told(io: Io, event: KernelEvent): void {
-  const { receiver, url, count } = event['tag'] as Tag;
-  const { status = 0 } = (event['body'] ?? {}) as Partial<AppResponse>;
-  if (event['ok'] === true && status >= 200 && status < 300) return;
-  const why =
-    event['ok'] === true ? `unexpected status code ${status}: ${url}` : `Post "${url}": ${String(event['error'])}`;
+function logFailedNotification(io: Io, event: ReplyEvent<Tag, AppResponse>): void {
+  const { receiver, url, count } = event.tag;
+  const status = event.body?.status ?? 0;
+  if (event.ok && status >= 200 && status < 300) return;
+  const why = event.ok ? `unexpected status code ${status}: ${url}` : `Post "${url}": ${event.error}`;
   const err = `${receiver}/webhook[0]: notify retry canceled due to unrecoverable error after 1 attempts: ${why}`;
   slog(io, 'ERROR', 'dispatch.go:360', 'Notify for alerts failed', { component: 'dispatcher', num_alerts: count, err });
 }
 
 function alertsOf({ groups }: Alertmanager, io: Io): readonly Alert[] {
   const all = [...groups.values()].flatMap(({ alerts }) => [...alerts]);
-  return [...new Map(all).values()].filter((alert) => !isOver(io, alert));
+  return [...new Map(all).values()].filter((alert) => !isResolved(io, alert));
 }
 
-function shown(me: Alertmanager, io: Io, alert: Alert) {
+function describeAlert(me: Alertmanager, io: Io, alert: Alert) {
   const silence = silenceOf(me, io, alert);
   const receivers = me.config === undefined ? [] : routesFor(me.config.route, alert.labels);
   return {
@@ -269,7 +259,7 @@ function shown(me: Alertmanager, io: Io, alert: Alert) {
 /** What the web interface shows, as text. */
 function page(me: Alertmanager, io: Io): string {
   const lines = alertsOf(me, io).map((alert) => {
-    const { labels, receivers, status } = shown(me, io, alert);
+    const { labels, receivers, status } = describeAlert(me, io, alert);
     const { alertname = '', ...others } = labels;
     const pairs = Object.entries(others).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
     return `  ${status.state.padEnd(10)}  ${alertname}  ${pairs.join(' ')}  → ${receivers.map(({ name }) => name).join(', ')}\n`;

@@ -1,15 +1,17 @@
 /**
  * The network half of calico-node: takes addresses for the node's pods from the IP pools, and keeps the routes to the other nodes. In the real
  * one these are several programs: node startup, confd, BIRD and parts of Felix.
+ *
+ * After each change of a node, pool, block or BGP session, `converge` derives the node's routes, NAT rules and state files again. Routes that are
+ * learned by BGP exist only while the session with that peer is established. At most one pool or block is being created at a time.
  * @source projectcalico/calico node/pkg/lifecycle/startup, node/pkg/allocateip, confd/etc/calico/confd/templates
  */
-import { load } from 'js-yaml';
+
 import { networkCondition } from '../../k8s/api/pods/network-condition.ts';
 import type { NetfilterChange } from '../../k8s/api/protocols/netfilter.ts';
-import type { ConfigMap, KubeObject, Node } from '../../k8s/api/types.ts';
+import type { KubeObject, Node } from '../../k8s/api/types.ts';
 import {
   type ApiClient,
-  apiClientEvent,
   apiRequest,
   createApiClient,
   inClusterConfig,
@@ -18,24 +20,28 @@ import {
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
 import { type HostLinks, hostLinks } from '../../k8s/client/netlink.ts';
 import { NETNS_DISK, type NetworkNamespaces } from '../../k8s/client/pod-interfaces.ts';
+import type { SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
-import { contains, formatCidr, ofFamily, parseCidr, parseIp } from '../../lib/address.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
+import { contains, formatCidr, parseCidr, parseIp } from '../../lib/address.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import {
   BGP_PORT,
   GREETING_DUE,
+  type GreetingDueEvent,
   greetPeers,
   isEstablished,
   peerAnswered,
   peersOf,
   type Sessions,
 } from '../shared/bgp-sessions.ts';
+import { spawnIptablesRestore } from '../shared/iptables-restore.ts';
+import { type ContextArgs, clientEvent } from '../shared/program.ts';
 import { calicoLog } from './log.ts';
 import { writePeers } from './peer-states.ts';
+import { GET_KUBEADM_CONFIG, podSubnetIn } from './pod-subnet.ts';
 import {
   type Block,
   blockObject,
@@ -59,12 +65,13 @@ interface Bird {
   /** A pool or a block is being created. */
   isCreating: boolean;
   isAnnounced: boolean;
-  /** Its rules in iptables. */
+  /** The NAT rules that it has last written. */
   rules: string;
 }
 
 type Ctx = Context<Bird, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type BirdEvent = SystemEvent<string> | GreetingDueEvent;
+type Args = ContextArgs<Bird>;
 
 const informers = defineInformers({
   nodes: { path: '/api/v1/nodes' },
@@ -79,21 +86,27 @@ const ANNOUNCED = 'announced';
 const DEFAULT_RANGES = ['192.168.0.0/16', '172.16.0.0/16'] as const;
 const STATE = '/var/lib/calico';
 
-export const birdMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { start, readRange, follow, work, check },
+const birdMachine = setup({
+  types: {} as { context: Ctx; events: BirdEvent },
+  actions: { start, watch, work, checkPeers },
   guards: { knowsRange: ({ context: { me } }) => me.range !== '' },
 }).createMachine({
   id: 'calico-bird',
+  description: "Reserves address blocks for the node's pods, and keeps the routes to the other nodes.",
   context: givenByKernel,
   initial: 'Starting',
   states: {
     Starting: {
+      description: "Finds the pod subnet, in its environment or in kubeadm's ConfigMap.",
       entry: 'start',
-      on: { REPLY: { actions: 'readRange' } },
+      on: { REPLY: { actions: readRange } },
       always: { guard: 'knowsRange', target: 'Running' },
     },
-    Running: { entry: 'follow', on: { [GREETING_DUE]: { actions: 'check' }, '*': { actions: 'work' } } },
+    Running: {
+      description: 'Watches nodes, IP pools and blocks, keeps BGP sessions, and writes routes and NAT rules.',
+      entry: 'watch',
+      on: { [GREETING_DUE]: { actions: 'checkPeers' }, '*': { actions: 'work' } },
+    },
   },
 });
 
@@ -125,8 +138,7 @@ function start({ context: { me, io } }: Args): void {
   }
   me.client = createApiClient(found.config);
   const wanted = me.env['CALICO_IPV4POOL_CIDR'];
-  if (wanted === undefined || wanted === '')
-    apiRequest(me.client, io, { method: 'GET', path: '/api/v1/namespaces/kube-system/configmaps/kubeadm-config' }, '');
+  if (wanted === undefined || wanted === '') apiRequest(me.client, io, GET_KUBEADM_CONFIG, '');
   else if (parseCidr(wanted)?.family === 4) me.range = wanted;
   else {
     const problem = `Invalid CIDR specified in CALICO_IPV4POOL_CIDR '${wanted}'`;
@@ -135,23 +147,21 @@ function start({ context: { me, io } }: Args): void {
   }
 }
 
-function readRange({ context: { me, io }, event }: Args): void {
+function readRange({ context: { me, io }, event }: ActionArgs<Bird, BirdEvent, 'REPLY'>): void {
   const reply = readReply(event);
   if (!reply.ok && !/not found|forbidden/.test(reply.error)) {
     calicoLog(io, 'ERROR', 'startup/startup.go 181', `failed to query kubeadm's config map error=${reply.error}`);
     io.exit(1);
     return;
   }
-  const text = reply.ok ? (reply.body as ConfigMap).data?.['ClusterConfiguration'] : undefined;
-  const { networking } = load(text ?? '{}') as { networking?: { podSubnet?: string } };
-  const found = ofFamily(networking?.podSubnet ?? '', 4);
+  const found = podSubnetIn(reply);
   if (found !== undefined)
     calicoLog(io, 'INFO', 'startup/startup.go 941', `found v4=${found} in the kubeadm config map`);
   me.range =
     found ?? DEFAULT_RANGES.find((range) => !contains(parseCidr(range)!, parseIp(io.ip)!)) ?? DEFAULT_RANGES[0];
 }
 
-function follow({ context: { me, io } }: Args): void {
+function watch({ context: { me, io } }: Args): void {
   calicoLog(io, 'INFO', 'startup/startup.go 240', `Using node name: ${me.node}`);
   io.writeFile(`${STATE}/nodename`, me.node);
   io.listen(BGP_PORT);
@@ -159,13 +169,13 @@ function follow({ context: { me, io } }: Args): void {
   greetPeers(me.sessions, io, []);
 }
 
-function check({ context: { me, io } }: Args): void {
+function checkPeers({ context: { me, io } }: Args): void {
   greetPeers(me.sessions, io, [...addressesOf(me).values()]);
   converge(me, io);
 }
 
-function work({ context: { me, io }, event }: Args): void {
-  if (me.client === undefined || apiClientEvent(me.client, io, event)) return;
+function work({ context, event }: ActionArgs<Bird, BirdEvent>): void {
+  const { me, io } = context;
   if (event.type === 'CONNECTED') {
     const ip = peerAnswered(me.sessions, io, event);
     if (ip === undefined) return;
@@ -174,13 +184,12 @@ function work({ context: { me, io }, event }: Args): void {
     return;
   }
   if (event.type === 'EXITED') io.removeLog(NAT_CHAIN);
-  if (event.type === 'REPLY' && event['tag'] === CREATED) me.isCreating = false;
-  if (event.type === 'REPLY' && event['tag'] === ANNOUNCED) me.isAnnounced = readReply(event).ok;
+  if (event.type === 'REPLY' && event.tag === CREATED) me.isCreating = false;
+  if (event.type === 'REPLY' && event.tag === ANNOUNCED) me.isAnnounced = readReply(event).ok;
   let isChanged = false;
-  const take = () => {
+  clientEvent(informers, context, event, () => {
     isChanged = true;
-  };
-  informers.event(me.caches, me.client, io, event, take);
+  });
   if (isChanged) converge(me, io);
 }
 
@@ -199,18 +208,18 @@ function converge(me: Bird, io: Io): void {
   const addresses = addressesOf(me);
   const peers = new Map([...addresses].filter(([, ip]) => isEstablished(me.sessions, io, ip)));
   const mtu = Number(env['FELIX_IPINIPMTU'] ?? 0);
-  const around = { node, pools, blocks, peers, addresses, mtu };
-  connectBlocks(links, around);
+  const topology = { node, pools, blocks, peers, addresses, mtu };
+  connectBlocks(links, topology);
   masquerade(me, io, pools);
   const own = blocks.filter((block) => block.node === node && isInPool(block, pools));
-  write(io, `${STATE}/mtu`, String(podMtu(links, around)));
+  write(io, `${STATE}/mtu`, String(podMtu(links, topology)));
   write(io, `${STATE}/blocks`, own.map(({ cidr }) => `${cidr}\n`).join(''));
   const states = [...addresses.values()].map((ip) => ({ ip, isEstablished: isEstablished(me.sessions, io, ip) }));
   writePeers(io, states, formatTime(io.wallMs()).slice(11, 19));
   if (own[0] !== undefined && !me.isAnnounced) announce(me, io, links, own[0]);
 }
 
-/** Pods leave the pools with the address of their node. @source felix/rules/nat.go */
+/** Traffic from pods to addresses outside the pools gets the node's address. @source felix/rules/nat.go */
 function masquerade(me: Bird, io: Io, pools: readonly Pool[]): void {
   const inside = pools.map(({ cidr }) => `-d ${formatCidr(cidr)} -j RETURN`);
   const leaving = pools.flatMap(({ cidr, masquerades }) =>
@@ -223,15 +232,8 @@ function masquerade(me: Bird, io: Io, pools: readonly Pool[]): void {
     tables: { nat: { chains: new Map([[NAT_CHAIN, rules]]) } },
     jumps: [{ table: 'nat', from: 'POSTROUTING', to: NAT_CHAIN, rule }],
   };
-  const started = io.spawn({
-    name: `${io.self.slice(io.host.length + 1)}/iptables-restore`,
-    program: 'iptables-restore',
-    args: ['--wait', '--noflush'],
-    log: NAT_CHAIN,
-    config: Object.freeze({ change }),
-  });
-  // Otherwise an earlier run has not ended; the next check of the peers tries again.
-  if (started.ok) me.rules = rules.join();
+  // If an earlier run has not ended, the next check of the peers tries again.
+  if (spawnIptablesRestore(io, NAT_CHAIN, change)) me.rules = rules.join();
 }
 
 function isInPool({ cidr }: Block, pools: readonly Pool[]): boolean {

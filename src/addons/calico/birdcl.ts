@@ -1,27 +1,20 @@
 /** `birdcl show protocols`: lists BIRD's sessions. @source BIRD 1.6 nest/proto.c (proto_cmd_show) */
+import type { SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { plainServer } from '../../kernel/statechart.ts';
 import { readPeers } from './peer-states.ts';
 
 interface Birdcl {
   readonly args: readonly string[];
 }
 
-type Ctx = Context<Birdcl, Io>;
-
 const OTHERS = ['static1  Static', 'kernel1  Kernel', 'device1  Device', 'direct1  Direct'];
 
-const machine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { run: ({ context: { me, io } }) => run(me.args, io) },
-}).createMachine({
+const machine = plainServer<Birdcl, SystemEvent>({
   id: 'birdcl',
-  context: givenByKernel,
-  initial: 'Running',
-  states: { Running: { entry: 'run' } },
+  description: "Prints BIRD's BGP sessions and exits.",
+  start: ({ context: { me, io } }) => run(me.args, io),
 });
 
 export const birdclProgram: Program = { name: 'birdcl', machine, init: ({ args }): Birdcl => ({ args }) };

@@ -2,12 +2,14 @@
  * calico-node: Felix, which enforces network policies, and its health checks. Packets that no policy allows are dropped, so clients time out.
  * The network is in `bird.machine.ts`. Models projectcalico/calico v3.
  */
+
 import { createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { hostLinks } from '../../k8s/client/netlink.ts';
 import type { Io } from '../../kernel/io.ts';
 import { defineEnforcer } from '../network-policy/enforcer.machine.ts';
 import { BGP_PORT } from '../shared/bgp-sessions.ts';
 import { usedCniConfig } from '../shared/cni-directory.ts';
+import { childName } from '../shared/program.ts';
 import { calicoLog } from './log.ts';
 import { readPeers } from './peer-states.ts';
 
@@ -59,7 +61,7 @@ function connectsPods(env: Readonly<Record<string, string>>, io: Io): boolean {
 }
 
 function startBird(env: Readonly<Record<string, string>>, io: Io): void {
-  const name = `${io.self.slice(io.host.length + 1)}/bird`;
+  const name = childName(io, 'bird');
   io.spawn({ name, program: 'calico-bird', args: [], env, log: '', isInside: true });
 }
 

@@ -2,11 +2,10 @@
  * `install` of Calico's image cni: copies the CNI plugins to the node and writes their configuration.
  * @source projectcalico/calico cni-plugin/pkg/install/install.go
  */
+import type { SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { plainServer } from '../../kernel/statechart.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
 import { jsonComplaint } from '../../lib/go-json.ts';
 import { calicoLog } from './log.ts';
@@ -15,28 +14,20 @@ interface Install {
   readonly env: Readonly<Record<string, string>>;
 }
 
-type Ctx = Context<Install, Io>;
-
 const BINARIES = '/host/opt/cni/bin';
 const CONFIGURATION = '/host/etc/cni/net.d';
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
 const PLUGINS = ['bandwidth', 'calico', 'calico-ipam', 'flannel', 'host-local', 'loopback', 'portmap', 'tuning'];
 const SOURCE = 'cni-installer/<nil> <nil>';
 
-const machine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: {
-    install: ({ context: { me, io } }) => {
-      const problem = install(me.env, io);
-      if (problem !== undefined) calicoLog(io, 'FATAL', SOURCE, problem);
-      io.exit(problem === undefined ? 0 : 1);
-    },
-  },
-}).createMachine({
+const machine = plainServer<Install, SystemEvent>({
   id: 'calico-install',
-  context: givenByKernel,
-  initial: 'Running',
-  states: { Running: { entry: 'install' } },
+  description: 'Copies the CNI plugins to the node, writes their configuration and exits.',
+  start: ({ context: { me, io } }) => {
+    const problem = install(me.env, io);
+    if (problem !== undefined) calicoLog(io, 'FATAL', SOURCE, problem);
+    io.exit(problem === undefined ? 0 : 1);
+  },
 });
 
 export const calicoInstallProgram: Program = {
@@ -46,15 +37,15 @@ export const calicoInstallProgram: Program = {
 };
 
 function install(env: Install['env'], io: Io): string | undefined {
-  const say = (message: string) => calicoLog(io, 'INFO', SOURCE, message);
-  say('Running as a Kubernetes pod');
+  const info = (message: string) => calicoLog(io, 'INFO', SOURCE, message);
+  info('Running as a Kubernetes pod');
   for (const name of PLUGINS) {
     const path = `${BINARIES}/${name}`;
     const problem = io.writeFile(path, '\u007fELF\n');
     if (problem !== undefined) return `Failed to install ${path}: ${problem}`;
-    say(`Installed ${path}`);
+    info(`Installed ${path}`);
   }
-  say(`Wrote Calico CNI binaries to ${BINARIES}`);
+  info(`Wrote Calico CNI binaries to ${BINARIES}`);
   const name = env['CNI_CONF_NAME'] ?? '10-calico.conflist';
   const text = (env['CNI_NETWORK_CONFIG'] ?? '')
     .replaceAll('__KUBERNETES_NODE_NAME__', env['KUBERNETES_NODE_NAME'] ?? io.host)
@@ -66,8 +57,8 @@ function install(env: Install['env'], io: Io): string | undefined {
     io.writeFile(`${CONFIGURATION}/calico-kubeconfig`, kubeconfig(env, io)) ??
     io.writeFile(`${CONFIGURATION}/${name}`, text);
   if (problem !== undefined) return `open ${CONFIGURATION}/${name}: ${problem}`;
-  say(`Created ${CONFIGURATION}/${name}`);
-  say('Done configuring CNI.  Sleep= false');
+  info(`Created ${CONFIGURATION}/${name}`);
+  info('Done configuring CNI.  Sleep= false');
   return undefined;
 }
 

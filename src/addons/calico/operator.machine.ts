@@ -1,29 +1,32 @@
 /**
  * Tigera's operator: installs Calico as the object Installation asks, and reports in TigeraStatus objects. Models tigera/operator v1.40.
+ *
+ * It creates the objects of Calico's manifest one after the other, and starts again from the first after an error. Nothing is installed while the IP
+ * pools are invalid. The Installation owns everything except the pools.
  */
-import { load } from 'js-yaml';
+
 import { semanticEqual } from '../../k8s/api/equal.ts';
 import { findKind } from '../../k8s/api/kinds.ts';
 import { formatApiPath } from '../../k8s/api/path.ts';
-import type { ConfigMap, DaemonSet, KubeObject } from '../../k8s/api/types.ts';
+import type { DaemonSet, KubeObject } from '../../k8s/api/types.ts';
 import {
   type ApiClient,
-  apiClientEvent,
   apiRequest,
   createApiClient,
   inClusterConfig,
   readReply,
 } from '../../k8s/client/api-client.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import type { ReplyEvent, SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
-import { ofFamily } from '../../lib/address.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
+import { type ContextArgs, clientEvent, exitCleanly } from '../shared/program.ts';
 import { poolsOfInstallation } from './installation.ts';
+import { GET_KUBEADM_CONFIG, podSubnetIn } from './pod-subnet.ts';
 import { GROUP } from './pools.ts';
 
 export interface Manifests {
@@ -49,7 +52,8 @@ interface Operator {
 }
 
 type Ctx = Context<Operator, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type OperatorEvent = SystemEvent<typeof RANGE | typeof CREATED | typeof WRITTEN> | { readonly type: typeof RETRY };
+type Args = ContextArgs<Operator>;
 
 const OPERATOR = '/apis/operator.tigera.io/v1';
 const informers = defineInformers({
@@ -67,26 +71,31 @@ const RETRY_US = 5 * SECOND;
 
 export function defineTigeraOperator(manifests: Manifests): Program {
   const machine = setup({
-    types: {} as { context: Ctx; events: KernelEvent },
+    types: {} as { context: Ctx; events: OperatorEvent },
     actions: {
       start: (args) => start(args, manifests),
       install: ({ context: { me, io } }) => converge(me, io, manifests),
       work: (args) => work(args, manifests),
       retry: ({ context: { me, io } }) => createNext(me, io),
-      end: ({ context }) => context.io.exit(0),
+      exitCleanly,
     },
-    guards: { isInformed: ({ context: { me } }) => me.range !== undefined && informers.synced(me.caches) },
+    guards: { isSynced: ({ context: { me } }) => me.range !== undefined && informers.synced(me.caches) },
   }).createMachine({
     id: 'tigera-operator',
+    description: 'Installs Calico as the Installation object specifies.',
     context: givenByKernel,
     initial: 'Starting',
-    on: { SIGTERM: { actions: 'end' }, [RETRY]: { actions: 'retry' }, '*': { actions: 'work' } },
+    on: { SIGTERM: { actions: 'exitCleanly' }, [RETRY]: { actions: 'retry' }, '*': { actions: 'work' } },
     states: {
       Starting: {
+        description: "Reads kubeadm's pod subnet and waits for its caches.",
         entry: 'start',
-        always: { guard: 'isInformed', target: 'Running' },
+        always: { guard: 'isSynced', target: 'Running' },
       },
-      Running: { entry: 'install' },
+      Running: {
+        description: "Creates Calico's IP pools and workloads, and reports their state in TigeraStatus objects.",
+        entry: 'install',
+      },
     },
   });
   return {
@@ -107,38 +116,33 @@ export function defineTigeraOperator(manifests: Manifests): Program {
   };
 }
 
-function say(io: Io, level: 'info' | 'error', logger: string, msg: string): void {
+function log(io: Io, level: 'info' | 'error', logger: string, msg: string): void {
   io.log(JSON.stringify({ level, ts: formatTime(io.wallMs()), logger, msg }));
 }
 
 function start({ context: { me, io } }: Args, manifests: Manifests): void {
-  say(io, 'info', 'setup', 'Version: v1.40.3');
+  log(io, 'info', 'setup', 'Version: v1.40.3');
   const found = inClusterConfig(io, me.env, 'operator');
   if (!found.ok) {
-    say(io, 'error', 'setup', found.error);
+    log(io, 'error', 'setup', found.error);
     io.exit(1);
     return;
   }
   me.client = createApiClient(found.config, 20, 30);
-  apiRequest(me.client, io, { method: 'GET', path: '/api/v1/namespaces/kube-system/configmaps/kubeadm-config' }, RANGE);
+  apiRequest(me.client, io, GET_KUBEADM_CONFIG, RANGE);
   if (me.args.some((arg) => /^--?manage-crds(=true)?$/.test(arg))) create(me, io, manifests.definitions());
   informers.start(me.caches, me.client, io);
 }
 
-function work({ context: { me, io }, event }: Args, manifests: Manifests): void {
-  if (me.client === undefined || apiClientEvent(me.client, io, event)) return;
-  if (event.type === 'REPLY' && event['tag'] === CREATED) {
-    created(me, io, event);
+function work({ context, event }: ActionArgs<Operator, OperatorEvent>, manifests: Manifests): void {
+  const { me, io } = context;
+  if (event.type === 'REPLY' && event.tag === CREATED) {
+    onCreated(me, io, event);
     return;
   }
+  if (event.type === 'REPLY' && event.tag === RANGE) me.range = podSubnetIn(readReply(event)) ?? '';
   let isChanged = false;
-  if (event.type === 'REPLY' && event['tag'] === RANGE) {
-    const reply = readReply(event);
-    const text = reply.ok ? (reply.body as ConfigMap).data?.['ClusterConfiguration'] : undefined;
-    const { networking } = load(text ?? '{}') as { networking?: { podSubnet?: string } };
-    me.range = ofFamily(networking?.podSubnet ?? '', 4) ?? '';
-  }
-  informers.event(me.caches, me.client, io, event, (name, { type, object }) => {
+  clientEvent(informers, context, event, (name, { type, object }) => {
     isChanged = true;
     // The operator recreates calico-node when it is deleted.
     if (name === 'daemonsets' && type === 'deleted' && object.metadata.name === 'calico-node') me.hasStarted = false;
@@ -153,7 +157,7 @@ function converge(me: Operator, io: Io, manifests: Manifests): void {
   if (range === undefined || !informers.synced(caches) || installation === undefined) return;
   const pools = poolsOfInstallation(installation, range);
   const problem = typeof pools === 'string' ? pools : '';
-  if (problem !== me.problem && problem !== '') say(io, 'error', 'controller_ippool', problem);
+  if (problem !== me.problem && problem !== '') log(io, 'error', 'controller_ippool', problem);
   me.problem = problem;
   report(me, io, 'ippools', problem, '');
   if (typeof pools === 'string') {
@@ -168,8 +172,8 @@ function converge(me: Operator, io: Io, manifests: Manifests): void {
   const { desiredNumberScheduled = 0, numberReady = 0 } =
     (caches.daemonsets.objects.get('calico-system/calico-node') as DaemonSet | undefined)?.status ?? {};
   const awaited = desiredNumberScheduled - numberReady;
-  const waits = `DaemonSet "calico-system/calico-node" is not available (awaiting ${awaited} nodes)`;
-  report(me, io, 'calico', '', desiredNumberScheduled > 0 && awaited === 0 ? '' : waits);
+  const progress = `DaemonSet "calico-system/calico-node" is not available (awaiting ${awaited} nodes)`;
+  report(me, io, 'calico', '', desiredNumberScheduled > 0 && awaited === 0 ? '' : progress);
 }
 
 /** The garbage collector removes Calico when its Installation is deleted. The IP pools stay. */
@@ -204,7 +208,7 @@ function createNext({ client, missing: [body] }: Operator, io: Io): void {
   apiRequest(client, io, { method: 'POST', path, body }, CREATED);
 }
 
-function created(me: Operator, io: Io, event: KernelEvent): void {
+function onCreated(me: Operator, io: Io, event: ReplyEvent): void {
   const reply = readReply(event);
   if (reply.ok || /already exists/.test(reply.error)) {
     me.found = me.missing.length === 1 ? [] : [...me.found, ...me.missing.slice(0, 1)];
@@ -212,15 +216,15 @@ function created(me: Operator, io: Io, event: KernelEvent): void {
     createNext(me, io);
     return;
   }
-  say(io, 'error', 'controller_installation', reply.error);
+  log(io, 'error', 'controller_installation', reply.error);
   // It starts again, because what it has found may have been the terminating namespace of a previous Installation.
   me.missing = [...me.found, ...me.missing];
   me.found = [];
   io.setTimer(RETRY, RETRY_US, { type: RETRY });
 }
 
-/** Writes a TigeraStatus if it has changed. @param problem  it is degraded  @param waits  it is progressing */
-function report({ client, caches }: Operator, io: Io, name: string, problem: string, waits: string): void {
+/** Writes a TigeraStatus if it has changed. @param problem  it is degraded  @param progress  it is progressing */
+function report({ client, caches }: Operator, io: Io, name: string, problem: string, progress: string): void {
   const installation = caches.installations.objects.get('default');
   if (client === undefined || installation === undefined) return;
   const known = caches.statuses.objects.get(name);
@@ -235,10 +239,10 @@ function report({ client, caches }: Operator, io: Io, name: string, problem: str
     return;
   }
   const before = (known['status'] as { readonly conditions?: readonly Condition[] } | undefined)?.conditions ?? [];
-  const isDone = problem === '' && waits === '';
+  const isDone = problem === '' && progress === '';
   const conditions = [
     conditionOf('Available', isDone, isDone ? 'All objects available' : ''),
-    conditionOf('Progressing', waits !== '', waits),
+    conditionOf('Progressing', progress !== '', progress),
     conditionOf('Degraded', problem !== '', problem),
   ].map((condition) => {
     const old = before.find(({ type }) => type === condition.type);

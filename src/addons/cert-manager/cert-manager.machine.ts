@@ -1,8 +1,12 @@
 /**
  * cert-manager's controller: issues and renews the Secret of each Certificate, with a self-signed or CA issuer, and creates Certificates for annotated
  * Ingresses. Issuers that need servers outside of the cluster stay unready.
+ *
+ * Changed objects go through a work queue; `nextSteps` decides, as a pure function of the caches, what to write. An object is not reconciled again until
+ * the caches have had time to see its last write.
  * @source cert-manager/cert-manager pkg/controller
  */
+
 import type { KubeObject } from '../../k8s/api/types.ts';
 import {
   type ApiClient,
@@ -19,13 +23,21 @@ import {
   referenceTo,
 } from '../../k8s/client/event-recorder.ts';
 import { defineInformers } from '../../k8s/client/informer.ts';
-import { add, addAfter, createWorkQueue, done, take, WORK_DUE, type WorkQueue } from '../../k8s/client/work-queue.ts';
+import {
+  add,
+  addAfter,
+  createWorkQueue,
+  done,
+  take,
+  WORK_DUE,
+  type WorkDueEvent,
+  type WorkQueue,
+} from '../../k8s/client/work-queue.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { MILLISECOND } from '../../lib/units.ts';
+import { type ContextArgs, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { type Caches, nextSteps, type Step } from './steps.ts';
 
 interface CertManager {
@@ -41,7 +53,8 @@ interface CertManager {
   readonly keys: Map<string, string>;
 }
 
-type Args = { context: Context<CertManager, Io>; event: KernelEvent };
+type CertManagerEvent = HttpEvent | WorkDueEvent;
+type Args = ContextArgs<CertManager>;
 
 const GROUP = '/apis/cert-manager.io/v1';
 
@@ -57,14 +70,16 @@ const informers = defineInformers({
 /** Time until the informer caches contain its own changes. */
 const SETTLE_US = 300 * MILLISECOND;
 
-export const certManagerMachine = setup({
-  types: {} as { context: Context<CertManager, Io>; events: KernelEvent },
-  actions: { start, work, stop: ({ context: { io } }) => io.exit(0) },
-}).createMachine({
+const certManagerMachine = plainServer<CertManager, CertManagerEvent>({
   id: 'cert-manager-controller',
-  context: givenByKernel,
-  initial: 'Running',
-  states: { Running: { entry: 'start', on: { SIGTERM: { actions: 'stop' }, '*': { actions: 'work' } } } },
+  description: 'Issues and renews the Secret of each Certificate.',
+  start,
+  on: {
+    REQUEST: ({ context: { io }, event }) =>
+      io.reply(event.call, { status: 200, headers: { 'Content-Type': 'text/plain' }, body: 'ok' }),
+    SIGTERM: exitCleanly,
+    '*': work,
+  },
 });
 
 export const certManagerProgram: Program = {
@@ -93,15 +108,12 @@ function start({ context: { me, io } }: Args): void {
   informers.start(me.caches, me.client, io);
 }
 
-function work({ context: { me, io }, event }: Args): void {
+function work({ context: { me, io }, event }: ActionArgs<CertManager, CertManagerEvent>): void {
   const { client, caches, queue } = me;
   if (client === undefined || apiClientEvent(client, io, event)) return;
-  if (event.type === 'REQUEST') {
-    io.reply(event['call'] as number, { status: 200, headers: { 'Content-Type': 'text/plain' }, body: 'ok' });
-    return;
-  }
+
   for (const recorder of me.recorders.values()) if (eventRecorderEvent(recorder, event)) return;
-  if (event.type === WORK_DUE) add(queue, String(event['key']));
+  if (event.type === WORK_DUE) add(queue, event.key);
   else
     informers.event(caches, client, io, event, (name, { type, object }) => {
       if (type !== 'deleted' && name !== 'secrets') add(queue, keyFor(name, object));
@@ -114,10 +126,10 @@ function work({ context: { me, io }, event }: Args): void {
 const keyFor = (name: string, { metadata }: KubeObject) => `${name} ${metadata.namespace ?? ''}/${metadata.name}`;
 
 function addDependents({ caches, queue }: CertManager, name: string, { metadata }: KubeObject): void {
-  const isNear = (other: KubeObject) => name === 'clusterissuers' || other.metadata.namespace === metadata.namespace;
+  const isInScope = (other: KubeObject) => name === 'clusterissuers' || other.metadata.namespace === metadata.namespace;
   for (const kind of ['issuers', 'clusterissuers', 'requests', 'certificates'] as const)
     for (const object of caches[kind].objects.values())
-      if (kind === 'clusterissuers' || isNear(object)) add(queue, keyFor(kind, object));
+      if (kind === 'clusterissuers' || isInScope(object)) add(queue, keyFor(kind, object));
 }
 
 function reconcileQueue(me: CertManager, io: Io, client: ApiClient): void {
@@ -132,22 +144,22 @@ function reconcileQueue(me: CertManager, io: Io, client: ApiClient): void {
       continue;
     }
     settling.delete(key);
-    const [name = '', place = ''] = key.split(' ');
-    const object = caches[name as keyof Caches].objects.get(place.replace(/^\//, ''));
+    const [name = '', objectKey = ''] = key.split(' ');
+    const object = caches[name as keyof Caches].objects.get(objectKey.replace(/^\//, ''));
     const steps = object === undefined ? [] : nextSteps(name, object, known);
     for (const step of steps)
-      if (step.k === 'later') addAfter(queue, io, key, step.delayMs * MILLISECOND);
+      if (step.kind === 'later') addAfter(queue, io, key, step.delayMs * MILLISECOND);
       else runStep(me, io, client, step);
     done(queue, key);
-    if (steps.every(({ k }) => k !== 'write')) continue;
+    if (steps.every(({ kind }) => kind !== 'write')) continue;
     // Its change may allow the next step, so reconcile again.
     settling.set(key, io.now + SETTLE_US);
     addAfter(queue, io, key, SETTLE_US);
   }
 }
 
-function runStep(me: CertManager, io: Io, client: ApiClient, step: Exclude<Step, { k: 'later' }>): void {
-  if (step.k === 'write') {
+function runStep(me: CertManager, io: Io, client: ApiClient, step: Exclude<Step, { kind: 'later' }>): void {
+  if (step.kind === 'write') {
     apiRequest(client, io, step.request, 'written');
     return;
   }

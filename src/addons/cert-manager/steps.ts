@@ -27,11 +27,11 @@ export interface Known {
 }
 
 export type Step =
-  | { readonly k: 'write'; readonly request: HttpRequest }
+  | { readonly kind: 'write'; readonly request: HttpRequest }
   /** Reconcile again after a delay. */
-  | { readonly k: 'later'; readonly delayMs: number }
+  | { readonly kind: 'later'; readonly delayMs: number }
   | {
-      readonly k: 'event';
+      readonly kind: 'event';
       readonly component: string;
       readonly about: KubeObject;
       readonly type: 'Normal' | 'Warning';
@@ -99,7 +99,7 @@ function event(
   message: string,
   type: 'Normal' | 'Warning' = 'Normal',
 ): Step {
-  return { k: 'event', component, about, type, reason, message };
+  return { kind: 'event', component, about, type, reason, message };
 }
 
 /** Updates the status if conditions or other fields have changed. */
@@ -127,7 +127,7 @@ function statusSteps(
   const place = namespace === undefined ? '' : `/namespaces/${namespace}`;
   const body = { status: { conditions: [...others, ...changed], ...more } };
   const path = `${GROUP}${place}/${resource}/${name}/status`;
-  return [{ k: 'write', request: { method: 'PATCH', path, body, contentType: 'application/merge-patch+json' } }];
+  return [{ kind: 'write', request: { method: 'PATCH', path, body, contentType: 'application/merge-patch+json' } }];
 }
 
 function issuerSteps(issuer: KubeObject, known: Known): Step[] {
@@ -204,7 +204,7 @@ function certificateSteps(certificate: KubeObject, known: Known): Step[] {
         `Created new CertificateRequest resource "${name}-${nextRevision(certificate)}"`,
       ),
       ...statusSteps('certificates', certificate, conditions, known),
-      { k: 'write', request: newRequest(certificate, known) },
+      { kind: 'write', request: newRequest(certificate, known) },
     ];
   }
   return isTrue(request, 'Ready') ? storeCertificate(certificate, request, secret, known) : [];
@@ -215,7 +215,7 @@ function readySteps(certificate: KubeObject, secret: KubeObject | undefined, kno
   const [issued] = parseCertificates(decoded(secret, 'tls.crt'));
   if (issued === undefined) return [];
   const renewal = renewalMs(issued);
-  const later: Step = { k: 'later', delayMs: renewal - known.nowMs };
+  const later: Step = { kind: 'later', delayMs: renewal - known.nowMs };
   const isIssuing = isTrue(certificate, 'Issuing');
   if (isTrue(certificate, 'Ready') && !isIssuing) return [later];
   const ready: Condition = { type: 'Ready', status: 'True', reason: 'Ready', message: 'Certificate is up to date and has not expired' }; // biome-ignore format: one object
@@ -296,7 +296,7 @@ function storeCertificate(
   const { certificate: pem = '', ca = '' } = statusOf(request);
   const keyId = keys.get(placeOf(certificate));
   // The private key is only in memory, so a request whose key was lost in a restart is deleted.
-  if (keyId === undefined) return [{ k: 'write', request: { method: 'DELETE', path: `${GROUP}/namespaces/${namespace}/certificaterequests/${request.metadata.name}` } }]; // biome-ignore format: one list
+  if (keyId === undefined) return [{ kind: 'write', request: { method: 'DELETE', path: `${GROUP}/namespaces/${namespace}/certificaterequests/${request.metadata.name}` } }]; // biome-ignore format: one list
   const annotations = {
     'cert-manager.io/alt-names': dnsNames.join(','),
     'cert-manager.io/certificate-name': name,
@@ -312,7 +312,7 @@ function storeCertificate(
       ? { method: 'POST', path, body }
       : { method: 'PATCH', path: `${path}/${secretName}`, body: { metadata: { annotations, labels }, data }, contentType: 'application/merge-patch+json' }; // biome-ignore format: one object
   return [
-    { k: 'write', request: write },
+    { kind: 'write', request: write },
     event('certificates-issuing', certificate, 'Issuing', 'The certificate has been successfully issued'),
   ];
 }
@@ -392,7 +392,7 @@ function ingressSteps(ingress: KubeObject, { caches }: Known): Step[] {
       spec: { secretName, dnsNames: hosts, issuerRef, usages: ['digital signature', 'key encipherment'] },
     };
     return [
-      { k: 'write', request: { method: 'POST', path: `${GROUP}/namespaces/${namespace}/certificates`, body } },
+      { kind: 'write', request: { method: 'POST', path: `${GROUP}/namespaces/${namespace}/certificates`, body } },
       event('ingress-shim', ingress, 'CreateCertificate', `Successfully created Certificate "${secretName}"`),
     ];
   });

@@ -1,28 +1,24 @@
 /**
  * The cloud controller manager: one leader runs the controllers that need the cloud's API, for nodes, load balancers and routes.
+ *
+ * Each controller has a work queue, and each key of a queue goes through the steps of `work.ts`, one request at a time. Only the leader watches objects
+ * or calls the cloud, and it exits when it loses its Lease.
  * @source k8s.io/cloud-provider/app/controllermanager.go
  */
-import { uuidOf } from '../../k8s/api/hash.ts';
+
 import type { Node, Service } from '../../k8s/api/types.ts';
-import {
-  type ApiClient,
-  apiClientEvent,
-  type ConfigResult,
-  configFromKubeconfig,
-  createApiClient,
-  inClusterConfig,
-} from '../../k8s/client/api-client.ts';
+import { type ApiClient, apiClientEvent, createApiClient } from '../../k8s/client/api-client.ts';
 import { createEventRecorder, eventRecorderEvent } from '../../k8s/client/event-recorder.ts';
 import { type Delta, defineInformers } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { createElection, type Election, electionEvent, startElection } from '../../k8s/client/leader-election.ts';
-import { add, createWorkQueue, WORK_DUE } from '../../k8s/client/work-queue.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import { add, createWorkQueue, WORK_DUE, type WorkDueEvent } from '../../k8s/client/work-queue.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { flagBool, flagInt, flagMs, flagText, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
+import { type ContextArgs, clientConfig, type HttpEvent, leaderIdentity } from '../shared/program.ts';
 import { managerFlags } from './flags.ts';
 import { lifecycleWork, nodesInNeed, nodeWork } from './nodes.ts';
 import { ALL_ROUTES, routeWork } from './routes.ts';
@@ -38,7 +34,14 @@ interface CloudControllerManager extends Omit<Manager, 'io' | 'client' | 'flags'
 }
 
 type Ctx = Context<CloudControllerManager, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type ManagerEvent =
+  | HttpEvent
+  | (WorkDueEvent & { readonly queue: QueueName })
+  | { readonly type: 'LEADER_ELECTED' }
+  | { readonly type: 'LEADER_LOST' }
+  | { readonly type: 'MONITOR' }
+  | { readonly type: 'CHECK_ROUTES' };
+type Args = ContextArgs<CloudControllerManager>;
 
 const informers = defineInformers({
   nodes: { path: '/api/v1/nodes' },
@@ -53,21 +56,28 @@ const allWork: AllWork = {
   routes: routeWork,
 };
 
-export const cloudControllerManagerMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { start, begin, work, monitor, checkRoutes, lose },
+const cloudControllerManagerMachine = setup({
+  types: {} as { context: Ctx; events: ManagerEvent },
+  actions: { start, startControllers, work, monitor, checkRoutes, onLeaderLost },
 }).createMachine({
   id: 'cloud-controller-manager',
+  description: "Runs the controllers for nodes, load balancers and routes that need the cloud's API.",
   context: givenByKernel,
   initial: 'electing',
   states: {
-    electing: { entry: 'start', on: { LEADER_ELECTED: 'leading', '*': { actions: 'work' } } },
+    electing: {
+      description: "Checks its flags and waits until it holds the leader's Lease.",
+      entry: 'start',
+      on: { LEADER_ELECTED: 'leading', '*': { actions: 'work' } },
+    },
     leading: {
-      entry: 'begin',
+      description:
+        'Initializes nodes, deletes those whose machine is gone, and keeps load balancers and routes up to date.',
+      entry: 'startControllers',
       on: {
         MONITOR: { actions: 'monitor' },
         CHECK_ROUTES: { actions: 'checkRoutes' },
-        LEADER_LOST: { actions: 'lose' },
+        LEADER_LOST: { actions: 'onLeaderLost' },
         '*': { actions: 'work' },
       },
     },
@@ -121,7 +131,7 @@ function start({ context: { me, io } }: Args): void {
         ? me.token === '' &&
           'Cloud provider could not be initialized: could not init cloud provider "cloud": environment variable CLOUD_TOKEN is required'
         : `Cloud provider could not be initialized: unknown cloud provider "${provider}"`;
-  const found = clientConfig(me, flags, io);
+  const found = clientConfig(io, flagText(flags, 'kubeconfig'), me.env, 'cloud-controller-manager');
   if (problem !== false || !found.ok) {
     klog(io, 'F', 'main.go:74', problem || (found.ok ? '' : found.error));
     io.exit(255);
@@ -134,19 +144,12 @@ function start({ context: { me, io } }: Args): void {
     io.raise({ type: 'LEADER_ELECTED' });
     return;
   }
-  const identity = `${io.hostname}_${uuidOf(`${io.self} ${io.random()}`)}`;
+  const identity = leaderIdentity(io);
   me.election = createElection(flagText(flags, 'leader-elect-resource-name'), identity);
   startElection(me.election, me.client, io);
 }
 
-function clientConfig({ env }: CloudControllerManager, flags: ParsedFlags, io: Io): ConfigResult {
-  const path = flagText(flags, 'kubeconfig');
-  return path === ''
-    ? inClusterConfig(io, env, 'cloud-controller-manager')
-    : configFromKubeconfig(io.readFile(path), path, 'cloud-controller-manager');
-}
-
-function begin({ context: { me, io } }: Args): void {
+function startControllers({ context: { me, io } }: Args): void {
   if (me.client === undefined || me.flags === undefined) return;
   for (const name of ['cloud-node', 'cloud-node-lifecycle', 'service', 'route'])
     klog(io, 'I', 'controllermanager.go:354', `Started "${name}-controller"`);
@@ -169,7 +172,7 @@ function setsRoutes({ flags }: Manager): boolean {
   return flagBool(flags, 'configure-cloud-routes') && flagBool(flags, 'allocate-node-cidrs');
 }
 
-function lose({ context: { io } }: Args): void {
+function onLeaderLost({ context: { io } }: Args): void {
   klog(io, 'F', 'controllermanager.go:297', 'leaderelection lost');
   io.exit(255);
 }
@@ -188,26 +191,26 @@ function monitor({ context }: Args): void {
   startWork(allWork, manager);
 }
 
-function work({ context, event }: Args): void {
+function work({ context, event }: ActionArgs<CloudControllerManager, ManagerEvent>): void {
   const { me, io } = context;
   const manager = managerOf(context);
   if (event.type === 'SIGTERM') io.exit(0);
   if (manager === undefined || apiClientEvent(manager.client, io, event)) return;
   if (event.type === 'REQUEST') {
-    io.reply(event['call'] as CallId, { status: 200, body: 'ok' });
+    io.reply(event.call, { status: 200, body: 'ok' });
     return;
   }
   if (me.election !== undefined && electionEvent(me.election, manager.client, io, event)) return;
   if (Object.values(me.recorders).some((recorder) => eventRecorderEvent(recorder, event))) return;
-  if (event.type === WORK_DUE) add(me.queues[event['queue'] as QueueName], event['key'] as string);
+  if (event.type === WORK_DUE) add(me.queues[event.queue], event.key);
   else if (!workAnswered(allWork, manager, event))
-    informers.event(me.caches, manager.client, io, event, (name, delta) => changed(manager, name, delta));
+    informers.event(me.caches, manager.client, io, event, (name, delta) => onChange(manager, name, delta));
   if (!informers.synced(me.caches)) return;
   for (const key of servicesBehind(manager)) add(me.queues.hosts, key);
   startWork(allWork, manager);
 }
 
-function changed(manager: Manager, name: 'nodes' | 'services', { type, key, object, old }: Delta): void {
+function onChange(manager: Manager, name: 'nodes' | 'services', { type, key, object, old }: Delta): void {
   const { queues, backends } = manager;
   if (name === 'services') {
     if (type === 'deleted') backends.delete(key);

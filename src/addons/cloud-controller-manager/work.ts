@@ -2,6 +2,7 @@
  * The controllers' work: each key of a queue goes through steps. A step decides on one request to the cloud or to the API server and names
  * the step that reads the reply.
  */
+
 import type { HttpRequest } from '../../k8s/api/http.ts';
 import type { KubeObject, Node, Service } from '../../k8s/api/types.ts';
 import { type ApiClient, apiRequest, readReply } from '../../k8s/client/api-client.ts';
@@ -9,10 +10,10 @@ import { type CloudRequest, cloudRequest, readCloudReply } from '../../k8s/clien
 import { type EventRecorder, recordEvent, referenceTo } from '../../k8s/client/event-recorder.ts';
 import type { InformerSet } from '../../k8s/client/informer.ts';
 import { addAfter, done, forget, take, type WorkQueue } from '../../k8s/client/work-queue.ts';
+import { hasTag } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { ParsedFlags } from '../../lib/flags/flag-table.ts';
-import { SECOND } from '../../lib/units.ts';
 
 export interface Manager {
   readonly io: Io;
@@ -63,6 +64,8 @@ interface Tag {
   readonly step: string;
 }
 
+type SentTag = Tag & { readonly server: 'cloud' | 'api' };
+
 const NO_REPLY: Reply = { ok: true, status: 0, body: undefined, error: '' };
 
 /** Starts the work on all keys that are ready. */
@@ -74,10 +77,9 @@ export function startWork(all: AllWork, manager: Manager): void {
 
 /** @returns whether the event was a reply for one of the steps */
 export function workAnswered(all: AllWork, manager: Manager, event: KernelEvent): boolean {
-  const tag =
-    event.type === 'REPLY' ? (event['tag'] as (Tag & { readonly of?: 'cloud' | 'api' }) | undefined) : undefined;
-  if (tag?.of === undefined) return false;
-  const { ok, ...reply } = tag.of === 'cloud' ? readCloudReply(event) : readReply(event);
+  if (!hasTag<SentTag>(event, 'server') || event.type !== 'REPLY') return false;
+  const { tag } = event;
+  const { ok, ...reply } = tag.server === 'cloud' ? readCloudReply(event) : readReply(event);
   continueWork(all, manager, tag, { ...NO_REPLY, ...reply, ok });
   return true;
 }
@@ -96,8 +98,15 @@ function continueWork(all: AllWork, manager: Manager, { queue: name, key, step }
     done(queue, key);
     addAfter(queue, io, key, Math.min(work.lastRetryMs, work.firstRetryMs * 2 ** failures) * 1_000);
   } else if ('cloud' in outcome)
-    cloudRequest(io, token, outcome.cloud, { of: 'cloud', queue: name, key, step: outcome.next });
-  else apiRequest(client, io, outcome.api, { of: 'api', queue: name, key, step: outcome.next }, 10 * (SECOND / 1_000));
+    cloudRequest(io, token, outcome.cloud, { server: 'cloud', queue: name, key, step: outcome.next } satisfies SentTag);
+  else
+    apiRequest(
+      client,
+      io,
+      outcome.api,
+      { server: 'api', queue: name, key, step: outcome.next } satisfies SentTag,
+      10_000,
+    );
 }
 
 export function tell(

@@ -1,27 +1,24 @@
 /**
  * The cluster autoscaler: asks the cloud for more machines when pods fit no node, and removes nodes that are not needed. Like the real one, it
  * contains the scheduler's code, to try out where pods would run.
+ *
+ * Every `--scan-interval` the leader reads the cloud's groups and machines, and `loop.ts` decides on scaling up and down. No scan runs while machines
+ * are being requested. A node is tainted, then drained, and only then is its machine deleted.
  * @source autoscaler:cluster-autoscaler/main.go
  */
-import { uuidOf } from '../../k8s/api/hash.ts';
+
 import type { CloudGroup, CloudMachine } from '../../k8s/api/protocols/cloud.ts';
 import type { ConfigMap } from '../../k8s/api/types.ts';
-import {
-  apiClientEvent,
-  configFromKubeconfig,
-  createApiClient,
-  inClusterConfig,
-  readReply,
-} from '../../k8s/client/api-client.ts';
+import { createApiClient, readReply } from '../../k8s/client/api-client.ts';
 import { readCloudReply } from '../../k8s/client/cloud-client.ts';
-import { createEventRecorder, eventRecorderEvent } from '../../k8s/client/event-recorder.ts';
+import { createEventRecorder } from '../../k8s/client/event-recorder.ts';
 import { klog } from '../../k8s/client/klog.ts';
-import { createElection, electionEvent, startElection } from '../../k8s/client/leader-election.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import { createElection, startElection } from '../../k8s/client/leader-election.ts';
+import type { ReplyEvent } from '../../kernel/events.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import {
   flagBool,
   flagInt,
@@ -31,29 +28,42 @@ import {
   type ParsedFlags,
   parseFlags,
 } from '../../lib/flags/flag-table.ts';
+import { type ContextArgs, clientConfig, clientEvent, type HttpEvent, leaderIdentity } from '../shared/program.ts';
 import { grown, runOnce, writeStatus } from './loop.ts';
-import { type Asked, askCloud, type ClusterAutoscaler, informers, log, type Running } from './memory.ts';
+import { askCloud, type ClusterAutoscaler, informers, log, type Running, type SentTag } from './memory.ts';
 import { autoscalerFlags, type Limits, readLimits } from './options.ts';
-import { deleted, drain, marked } from './removal.ts';
+import { type DrainEvent, deleted, drain, marked } from './removal.ts';
 
 type Ctx = Context<ClusterAutoscaler, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type AutoscalerEvent =
+  | HttpEvent<SentTag>
+  | { readonly type: 'LEADER_ELECTED' }
+  | { readonly type: 'LEADER_LOST' }
+  | { readonly type: 'SCAN' }
+  | DrainEvent;
+type Args = ContextArgs<ClusterAutoscaler>;
 
 const NAME = 'cluster-autoscaler';
 const PORT = 8085;
 
-export const clusterAutoscalerMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { start, begin, scan, work, lose },
+const clusterAutoscalerMachine = setup({
+  types: {} as { context: Ctx; events: AutoscalerEvent },
+  actions: { start, startScanning, scan, work, onLeaderLost },
 }).createMachine({
   id: NAME,
+  description: 'Adds machines when pods fit on no node, and removes nodes that are not needed.',
   context: givenByKernel,
   initial: 'electing',
   states: {
-    electing: { entry: 'start', on: { LEADER_ELECTED: 'scaling', '*': { actions: 'work' } } },
+    electing: {
+      description: "Checks its flags and waits until it holds the leader's Lease.",
+      entry: 'start',
+      on: { LEADER_ELECTED: 'scaling', '*': { actions: 'work' } },
+    },
     scaling: {
-      entry: 'begin',
-      on: { SCAN: { actions: 'scan' }, LEADER_LOST: { actions: 'lose' }, '*': { actions: 'work' } },
+      description: 'Scans the cluster periodically, and grows or shrinks the node groups.',
+      entry: 'startScanning',
+      on: { SCAN: { actions: 'scan' }, LEADER_LOST: { actions: 'onLeaderLost' }, '*': { actions: 'work' } },
     },
   },
 });
@@ -96,8 +106,7 @@ function start({ context: { me, io } }: Args): void {
   klog(io, 'I', 'main.go:274', 'Cluster Autoscaler 1.36.0');
   const limits = flagList(flags, 'nodes').map(readLimits);
   const problem = problemOf(me, flags, limits);
-  const path = flagText(flags, 'kubeconfig');
-  const found = path === '' ? inClusterConfig(io, me.env, NAME) : configFromKubeconfig(io.readFile(path), path, NAME);
+  const found = clientConfig(io, flagText(flags, 'kubeconfig'), me.env, NAME);
   if (problem !== undefined || !found.ok) {
     klog(io, 'F', 'cloud_provider_builder.go:67', problem ?? (found.ok ? '' : found.error));
     io.exit(255);
@@ -114,7 +123,7 @@ function start({ context: { me, io } }: Args): void {
     io.raise({ type: 'LEADER_ELECTED' });
     return;
   }
-  const identity = `${io.hostname}_${uuidOf(`${io.self} ${io.random()}`)}`;
+  const identity = leaderIdentity(io);
   me.election = createElection(flagText(flags, 'leader-elect-resource-name'), identity);
   startElection(me.election, me.client, io);
 }
@@ -137,7 +146,7 @@ function runningOf({ me, io }: Ctx): Running | undefined {
   return client === undefined || flags === undefined ? undefined : { me, io, client, flags };
 }
 
-function begin({ context }: Args): void {
+function startScanning({ context }: Args): void {
   const running = runningOf(context);
   if (running === undefined) return;
   informers.start(context.me.caches, running.client, context.io);
@@ -145,70 +154,61 @@ function begin({ context }: Args): void {
 }
 
 /** Asks the cloud for its groups and machines, then decides. */
-function scan({ context }: Pick<Args, 'context'>): void {
+function scan({ context }: Args): void {
   const running = runningOf(context);
   if (running === undefined) return;
   context.io.setTimer('scan', flagMs(running.flags, 'scan-interval') * 1_000, { type: 'SCAN' });
   if (!informers.synced(context.me.caches) || context.me.growing !== undefined) return;
   log(running, 4, 'static_autoscaler.go:290', 'Starting main loop');
-  askCloud(running, { method: 'GET', collection: 'groups' }, { of: 'groups' });
+  askCloud(running, { method: 'GET', collection: 'groups' }, { kind: 'groups' });
 }
 
-function lose({ context: { io } }: Args): void {
+function onLeaderLost({ context: { io } }: Args): void {
   klog(io, 'F', 'main.go:362', 'lost master');
   io.exit(255);
 }
 
-function work({ context, event }: Args): void {
-  const { me, io } = context;
+function work({ context, event }: ActionArgs<ClusterAutoscaler, AutoscalerEvent>): void {
   const running = runningOf(context);
-  if (event.type === 'SIGTERM') io.exit(0);
-  if (running === undefined || apiClientEvent(running.client, io, event)) return;
-  if (event.type === 'REQUEST') {
-    io.reply(event['call'] as CallId, { status: 200, headers: {}, body: 'OK' });
-    return;
-  }
-  if (me.election !== undefined && electionEvent(me.election, running.client, io, event)) return;
-  if (eventRecorderEvent(me.recorder, event)) return;
-  if (event.type === 'DRAIN') drain(running, event['node'] as string);
-  else if (!answered(running, event)) informers.event(me.caches, running.client, io, event, () => undefined);
+  if (event.type === 'SIGTERM') context.io.exit(0);
+  if (running === undefined || clientEvent(informers, context, event)) return;
+  if (event.type === 'REQUEST') context.io.reply(event.call, { status: 200, headers: {}, body: 'OK' });
+  else if (event.type === 'DRAIN') drain(running, event.node);
+  else if (event.type === 'REPLY') onReply(running, event);
 }
 
-/** @returns whether the event was a reply to a request of the loop */
-function answered(running: Running, event: KernelEvent): boolean {
-  const tag = event['tag'] as (Asked & { readonly at?: 'cloud' | 'api' }) | undefined;
-  if (event.type !== 'REPLY' || tag?.at === undefined) return false;
+function onReply(running: Running, event: ReplyEvent<SentTag>): void {
+  const { tag } = event;
   const { me } = running;
-  const reply = tag.at === 'cloud' ? readCloudReply(event) : readReply(event);
+  const reply = tag.server === 'cloud' ? readCloudReply(event) : readReply(event);
   const error = reply.ok ? undefined : reply.error;
-  if (tag.of === 'groups' || tag.of === 'machines') {
+  if (tag.kind === 'groups' || tag.kind === 'machines') {
     if (!reply.ok) {
       log(running, 0, 'static_autoscaler.go:345', `Failed to refresh cloud provider config: ${error}`, 'E');
-    } else if (tag.of === 'groups') {
+    } else if (tag.kind === 'groups') {
       me.groups = reply.body as CloudGroup[];
-      askCloud(running, { method: 'GET', collection: 'machines' }, { of: 'machines' });
+      askCloud(running, { method: 'GET', collection: 'machines' }, { kind: 'machines' });
     } else {
       me.machines = reply.body as CloudMachine[];
       runOnce(running);
     }
-  } else if (tag.of === 'growth') grown(running, error);
-  else if (tag.of === 'marked') marked(running, tag.node, error);
-  else if (tag.of === 'deleted') deleted(running, tag.node, error);
-  else if (tag.of === 'status' || tag.of === 'statusWritten') statusRead(running, tag.of, reply);
-  return true;
+  } else if (tag.kind === 'growth') grown(running, error);
+  else if (tag.kind === 'marked') marked(running, tag.node, error);
+  else if (tag.kind === 'deleted') deleted(running, tag.node, error);
+  else if (tag.kind === 'status' || tag.kind === 'statusWritten') onStatusReply(running, tag.kind, reply);
 }
 
-function statusRead(
+function onStatusReply(
   running: Running,
-  of: 'status' | 'statusWritten',
+  kind: 'status' | 'statusWritten',
   reply: { readonly ok: boolean; readonly status?: number; readonly body?: unknown; readonly error?: string },
 ): void {
   const { me } = running;
-  if (reply.ok || (of === 'status' && reply.status === 404)) {
+  if (reply.ok || (kind === 'status' && reply.status === 404)) {
     me.statusMap = reply.ok ? (reply.body as ConfigMap) : undefined;
-    if (of === 'status') writeStatus(running);
+    if (kind === 'status') writeStatus(running);
     return;
   }
-  const what = of === 'status' ? 'retrieve status configmap for update' : 'write status configmap';
+  const what = kind === 'status' ? 'retrieve status configmap for update' : 'write status configmap';
   log(running, 0, 'status.go:135', `Failed to ${what}: ${reply.error}`, 'E');
 }

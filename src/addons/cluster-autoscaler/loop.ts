@@ -37,7 +37,7 @@ export function runOnce(running: Running): void {
     );
   if (!isGrowing && flagBool(flags, 'scale-down-enabled')) shrink(running, picture, pods.length > 0 && areNew, say);
   if (flagBool(flags, 'write-status-configmap'))
-    askApi(running, { method: 'GET', path: statusPath(running) }, { of: 'status' });
+    askApi(running, { method: 'GET', path: statusPath(running) }, { kind: 'status' });
 }
 
 function isReady({ status }: Node): boolean {
@@ -87,7 +87,7 @@ function removeUnregistered(running: Running, { groups }: Picture, say: Say): vo
     const text = `Nodes added to group ${group} failed to register within ${formatGoDuration(patience * 1_000)}`;
     tell(running, me.statusMap, 'Warning', 'ScaleUpTimedOut', text);
     say(0, 'static_autoscaler.go:790', `Marking unregistered node ${id} for removal`);
-    askCloud(running, { method: 'DELETE', collection: 'machines', name }, { of: 'other' });
+    askCloud(running, { method: 'DELETE', collection: 'machines', name }, { kind: 'other' });
     tell(running, me.statusMap, 'Normal', 'DeleteUnregistered', `Removed unregistered node ${id}`);
     backOff(running, group, text);
   }
@@ -138,7 +138,7 @@ function grow(running: Running, plan: Growth | readonly Refused[]): boolean {
 }
 
 function askForMachine(running: Running, group: string): void {
-  askCloud(running, { method: 'POST', collection: 'machines', body: { group } }, { of: 'growth' });
+  askCloud(running, { method: 'POST', collection: 'machines', body: { group } }, { kind: 'growth' });
 }
 
 /** The cloud has created one machine, or refused it. */
@@ -286,5 +286,9 @@ export function writeStatus(running: Running): void {
   const metadata = { ...(known?.metadata ?? { name, namespace: flags.values.get('namespace') }), annotations };
   const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { status } };
   const isNew = known === undefined;
-  askApi(running, { method: isNew ? 'POST' : 'PUT', path: statusPath(running, isNew), body }, { of: 'statusWritten' });
+  askApi(
+    running,
+    { method: isNew ? 'POST' : 'PUT', path: statusPath(running, isNew), body },
+    { kind: 'statusWritten' },
+  );
 }

@@ -80,17 +80,19 @@ export interface Running {
   readonly flags: ParsedFlags;
 }
 
-/** What a reply answers. */
+/** Says which request a reply belongs to. */
 export type Asked =
-  | { readonly of: 'groups' | 'machines' | 'growth' | 'status' | 'statusWritten' | 'other' }
-  | { readonly of: 'marked' | 'deleted' | 'unmarked'; readonly node: string };
+  | { readonly kind: 'groups' | 'machines' | 'growth' | 'status' | 'statusWritten' | 'other' }
+  | { readonly kind: 'marked' | 'deleted' | 'unmarked'; readonly node: string };
+
+export type SentTag = Asked & { readonly server: 'cloud' | 'api' };
 
 export function askCloud({ me, io }: Running, request: CloudRequest, tag: Asked): void {
-  cloudRequest(io, me.env['CLOUD_TOKEN'] ?? '', request, { ...tag, at: 'cloud' });
+  cloudRequest(io, me.env['CLOUD_TOKEN'] ?? '', request, { ...tag, server: 'cloud' } satisfies SentTag);
 }
 
 export function askApi({ client, io }: Running, request: HttpRequest, tag: Asked): void {
-  apiRequest(client, io, request, { ...tag, at: 'api' });
+  apiRequest(client, io, request, { ...tag, server: 'api' } satisfies SentTag);
 }
 
 export function log(

@@ -8,6 +8,8 @@ import { SECOND } from '../../lib/units.ts';
 import { type Asked, askApi, askCloud, log, type Running, tell } from './memory.ts';
 import type { Unneeded } from './scale-down.ts';
 
+export type DrainEvent = { readonly type: 'DRAIN'; readonly node: string };
+
 const TO_BE_DELETED = 'ToBeDeletedByClusterAutoscaler';
 const CANDIDATE = 'DeletionCandidateOfClusterAutoscaler';
 const EVICTION_RETRY_US = 10 * SECOND;
@@ -25,7 +27,10 @@ export function startRemoval(running: Running, { node, pods }: Unneeded, group: 
   me.removals.set(name, { machine, group, isEmpty, startedMs: io.wallMs() });
   const taint = { key: TO_BE_DELETED, value: String(Math.floor(io.wallMs() / 1_000)), effect: 'NoSchedule' };
   const isCordoned = flagBool(flags, 'cordon-node-before-terminating');
-  writeTaints(running, node, [...taintsWithout(node, TO_BE_DELETED), taint], isCordoned, { of: 'marked', node: name });
+  writeTaints(running, node, [...taintsWithout(node, TO_BE_DELETED), taint], isCordoned, {
+    kind: 'marked',
+    node: name,
+  });
 }
 
 export function marked(running: Running, name: string, error: string | undefined): void {
@@ -43,7 +48,7 @@ export function marked(running: Running, name: string, error: string | undefined
 }
 
 function drainAfter({ io }: Running, node: string, delayUs: number): void {
-  io.setTimer(`drain:${node}`, delayUs, { type: 'DRAIN', node });
+  io.setTimer(`drain:${node}`, delayUs, { type: 'DRAIN', node } satisfies DrainEvent);
 }
 
 /** Evicts the pods that are left, or deletes the machine if there are none. */
@@ -62,7 +67,7 @@ export function drain(running: Running, name: string): void {
     askCloud(
       running,
       { method: 'DELETE', collection: 'machines', name: removal.machine },
-      { of: 'deleted', node: name },
+      { kind: 'deleted', node: name },
     );
   else if (staying.length > 0 && io.wallMs() - removal.startedMs > flagMs(flags, 'max-pod-eviction-time'))
     failed(
@@ -75,7 +80,7 @@ export function drain(running: Running, name: string): void {
       const { namespace, name: pod } = metadata;
       const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { namespace, name: pod } };
       const path = `/api/v1/namespaces/${namespace}/pods/${pod}/eviction`;
-      askApi(running, { method: 'POST', path, body }, { of: 'other' });
+      askApi(running, { method: 'POST', path, body }, { kind: 'other' });
     }
     drainAfter(running, name, EVICTION_RETRY_US);
   }
@@ -108,7 +113,7 @@ function failed(running: Running, name: string, error: string): void {
   me.removals.delete(name);
   me.lastRemovalFailureMs = io.wallMs();
   if (node !== undefined)
-    writeTaints(running, node, taintsWithout(node, TO_BE_DELETED), false, { of: 'unmarked', node: name });
+    writeTaints(running, node, taintsWithout(node, TO_BE_DELETED), false, { kind: 'unmarked', node: name });
 }
 
 /** Nodes that are not needed get a taint that keeps pods away if others have room. */
@@ -121,7 +126,7 @@ export function markCandidates(running: Running, unneeded: ReadonlyMap<string, n
     const value = String(Math.floor(running.io.wallMs() / 1_000));
     const taint = { key: CANDIDATE, value, effect: 'PreferNoSchedule' };
     const taints = [...taintsWithout(node, CANDIDATE), ...(isMarked ? [] : [taint])];
-    writeTaints(running, node, taints, node.spec?.unschedulable === true, { of: 'other' });
+    writeTaints(running, node, taints, node.spec?.unschedulable === true, { kind: 'other' });
   }
 }
 

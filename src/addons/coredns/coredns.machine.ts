@@ -1,19 +1,26 @@
 /**
  * CoreDNS: watches Services, EndpointSlices and namespaces, resolves their names, and forwards other queries. Models coredns v1.14 with the
  * plugins of kubeadm's Corefile.
+ *
+ * A query goes to the server block with the longest matching zone, and there through `rewrite`, `hosts`, `kubernetes` and `forward`. Before its caches
+ * are synced it never says that a Service does not exist. An invalid Corefile stops it at the start, but not at a reload.
  */
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+
+import type { AppResponse } from '../../k8s/api/http.ts';
 import type { EndpointSlice, Service } from '../../k8s/api/types.ts';
-import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
+import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { defineInformers, type InformerSet, indexed } from '../../k8s/client/informer.ts';
+import type { ReplyEvent, RequestEvent, SystemEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { isIpv4 } from '../../kernel/network/resolver.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { type DnsAnswer, type DnsQuestion, type DnsRecord, isDnsQuestion } from '../../lib/dns.ts';
+import { isRecord } from '../../lib/is-record.ts';
 import { SECOND } from '../../lib/units.ts';
+import { NOT_FOUND } from '../shared/http.ts';
+import { type ContextArgs, clientEvent, exitCleanly } from '../shared/program.ts';
 import { answerKubernetes, answerReverse, type DnsView, type KubernetesZone } from './answer.ts';
 import {
   blockFor,
@@ -58,8 +65,15 @@ export interface CoreDns {
   readonly counts: DnsCounts;
 }
 
+/** The key in `forwarded`; -1 for the query of the `loop` plugin. */
+type Tag = { readonly forward: number };
+
 type Ctx = Context<CoreDns, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type CoreDnsEvent =
+  | SystemEvent<Tag, unknown, DnsAnswer>
+  | { readonly type: typeof RELOAD }
+  | { readonly type: typeof TERMINATE };
+type Args = ContextArgs<CoreDns>;
 
 const HEALTH_PORT = 8080;
 const READY_PORT = 8181;
@@ -76,28 +90,28 @@ const SERVER_FAILURE: DnsAnswer = Object.freeze({ code: 'SERVFAIL', authoritativ
 
 /** Event handlers of all states with a `*`. */
 const ALWAYS = {
-  SIGTERM: { actions: 'goLame' },
-  [TERMINATE]: { actions: 'terminate' },
+  SIGTERM: { actions: 'enterLameDuck' },
+  [TERMINATE]: { actions: 'exitCleanly' },
   FILE_CHANGED: { actions: 'corefileChanged' },
   [RELOAD]: { actions: 'reload' },
 } as const;
 
-export const corednsMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
+const corednsMachine = setup({
+  types: {} as { context: Ctx; events: CoreDnsEvent },
   actions: {
     start,
-    unsynced: ({ context: { io } }) =>
+    warnUnsynced: ({ context: { io } }) =>
       io.log('[WARNING] plugin/kubernetes: starting server with unsynced Kubernetes API'),
     serve,
     work,
-    goLame: ({ context: { me, io } }) => {
+    enterLameDuck: ({ context: { me, io } }) => {
       me.lameDuck = true;
       io.log('[INFO] SIGTERM: Shutting down servers then terminating');
       const seconds = Number(/lameduck (\d+)s/.exec(optionsText(me, 'health'))?.[1] ?? 0);
       if (seconds > 0) io.log(`[INFO] plugin/health: Going into lameduck mode for ${seconds}s`);
       io.setTimer(TERMINATE, seconds * SECOND, { type: TERMINATE });
     },
-    terminate: ({ context: { io } }) => io.exit(0),
+    exitCleanly,
     corefileChanged: ({ context: { me, io } }) => {
       if (plugin(me, 'reload') !== undefined) io.setTimer(RELOAD, RELOAD_US, { type: RELOAD });
     },
@@ -109,16 +123,26 @@ export const corednsMachine = setup({
   },
 }).createMachine({
   id: 'coredns',
+  description: 'Resolves the names of Services and pods, and forwards other queries.',
   context: givenByKernel,
   initial: 'starting',
   states: {
-    starting: { entry: 'start', always: { guard: 'hasCorefile', target: 'waitingForKubernetes' } },
+    starting: {
+      description: 'Reads the Corefile and opens the health ports.',
+      entry: 'start',
+      always: { guard: 'hasCorefile', target: 'waitingForKubernetes' },
+    },
     waitingForKubernetes: {
+      description: 'Waits up to five seconds for its caches of Services, EndpointSlices and namespaces.',
       always: { guard: 'apiSynced', target: 'serving' },
-      after: { [STARTUP_MS]: { target: 'serving', actions: 'unsynced' } },
+      after: { [STARTUP_MS]: { target: 'serving', actions: 'warnUnsynced' } },
       on: { ...ALWAYS, '*': { actions: 'work' } },
     },
-    serving: { entry: 'serve', on: { ...ALWAYS, '*': { actions: 'work' } } },
+    serving: {
+      description: 'Answers DNS queries, and reloads the Corefile when it changes.',
+      entry: 'serve',
+      on: { ...ALWAYS, '*': { actions: 'work' } },
+    },
   },
 });
 
@@ -193,7 +217,11 @@ function serve({ context: { me, io } }: Args): void {
   if (upstream === undefined) return;
   me.probe = `${Math.floor(io.random() * 1e19)}.${Math.floor(io.random() * 1e19)}`;
   const question: DnsQuestion = { name: me.probe, type: 'HINFO' };
-  io.request(upstream, question, { tag: { forward: -1 }, timeoutMs: UPSTREAM_TIMEOUT_MS, protocol: 'udp' });
+  io.request(upstream, question, {
+    tag: { forward: -1 } satisfies Tag,
+    timeoutMs: UPSTREAM_TIMEOUT_MS,
+    protocol: 'udp',
+  });
 }
 
 /** Applies a changed Corefile if it is valid. */
@@ -208,47 +236,42 @@ function reload({ context: { me, io } }: Args): void {
   io.log('[INFO] Reloading complete');
 }
 
-function work({ context: { me, io }, event }: Args): void {
-  const { client } = me;
-  if (
-    client !== undefined &&
-    (apiClientEvent(client, io, event) || informers.event(me.caches, client, io, event, () => {}))
-  )
-    return;
-  if (event.type === 'REQUEST') request(me, io, event);
-  else if (event.type === 'REPLY') answered(me, io, event);
+function work({ context, event }: ActionArgs<CoreDns, CoreDnsEvent>): void {
+  if (clientEvent(informers, context, event)) return;
+  if (event.type === 'REQUEST') onRequest(context.me, context.io, event);
+  else if (event.type === 'REPLY') onUpstreamReply(context.me, context.io, event);
 }
 
-function request(me: CoreDns, io: Io, event: KernelEvent): void {
-  const call = event['call'] as CallId;
-  switch (event['port']) {
+function onRequest(me: CoreDns, io: Io, event: RequestEvent): void {
+  const { call } = event;
+  switch (event.port) {
     case HEALTH_PORT:
-      io.reply(call, http(event['body'], '/health', 'OK'));
+      io.reply(call, http(event.body, '/health', 'OK'));
       return;
     case READY_PORT: {
       const ready = !me.lameDuck && (me.client === undefined || informers.synced(me.caches));
       if (!ready && !me.lameDuck) io.log('[INFO] plugin/ready: Plugins not ready: "kubernetes"');
-      const answer = http(event['body'], '/ready', ready ? 'OK' : 'kubernetes');
+      const answer = http(event.body, '/ready', ready ? 'OK' : 'kubernetes');
       io.reply(call, ready ? answer : { ...answer, status: 503 });
       return;
     }
     case METRICS_PORT:
-      io.reply(call, http(event['body'], '/metrics', dnsMetrics(me.counts)));
+      io.reply(call, http(event.body, '/metrics', dnsMetrics(me.counts)));
       return;
     default:
-      ask(me, io, event, call);
+      onQuery(me, io, event);
   }
 }
 
-function ask(me: CoreDns, io: Io, event: KernelEvent, call: CallId): void {
-  const asked = event['body'];
-  if (!isDnsQuestion(asked)) {
+function onQuery(me: CoreDns, io: Io, event: RequestEvent): void {
+  const { call, body: query } = event;
+  if (!isDnsQuestion(query)) {
     io.cancel(call, 'EOF');
     return;
   }
-  const question: DnsQuestion = { name: asked.name.replace(/\.$/, '').toLowerCase(), type: asked.type };
+  const question: DnsQuestion = { name: query.name.replace(/\.$/, '').toLowerCase(), type: query.type };
   if (me.probe !== '' && question.name === me.probe) {
-    const client = `${String(event['fromIp'])}:${32_768 + Math.floor(io.random() * 28_232)}`;
+    const client = `${event.fromIp}:${32_768 + Math.floor(io.random() * 28_232)}`;
     io.log(
       `[FATAL] plugin/loop: Loop (${client} -> :53) detected for zone ".", see https://coredns.io/plugins/loop#troubleshooting. Query: "HINFO ${me.probe}."`,
     );
@@ -322,41 +345,38 @@ function rewritten(block: ServerBlock, question: DnsQuestion): DnsQuestion {
 function forward(me: CoreDns, io: Io, block: ServerBlock, call: CallId, question: DnsQuestion): void {
   const left = upstreamsOf(block.plugins.get('forward'), io.readFile);
   if (left.length === 0) {
-    io.log(
-      `[ERROR] plugin/errors: 2 ${question.name}. ${question.type}: plugin/loop: no next plugin found`.replace(
-        'plugin/loop: ',
-        '',
-      ),
-    );
+    io.log(`[ERROR] plugin/errors: 2 ${question.name}. ${question.type}: no next plugin found`);
     io.reply(call, SERVER_FAILURE);
     return;
   }
   const id = me.nextForward++;
   me.forwarded.set(id, { call, question, left });
-  next(me, io, id);
+  tryNextUpstream(me, io, id);
 }
 
-function next(me: CoreDns, io: Io, id: number): void {
+function tryNextUpstream(me: CoreDns, io: Io, id: number): void {
   const waiting = me.forwarded.get(id);
   const upstream = waiting?.left.shift();
   if (waiting === undefined || upstream === undefined) return;
-  io.request(upstream, waiting.question, { tag: { forward: id }, timeoutMs: UPSTREAM_TIMEOUT_MS, protocol: 'udp' });
+  io.request(upstream, waiting.question, {
+    tag: { forward: id } satisfies Tag,
+    timeoutMs: UPSTREAM_TIMEOUT_MS,
+    protocol: 'udp',
+  });
 }
 
-function answered(me: CoreDns, io: Io, event: KernelEvent): void {
-  const tag = event['tag'] as { readonly forward?: number } | undefined;
-  const id = tag?.forward;
-  const waiting = id === undefined ? undefined : me.forwarded.get(id);
-  if (id === undefined || waiting === undefined) return;
-  if (event['ok'] !== true && waiting.left.length > 0) {
-    next(me, io, id);
+function onUpstreamReply(me: CoreDns, io: Io, event: ReplyEvent<Tag, DnsAnswer>): void {
+  const id = event.tag.forward;
+  const waiting = me.forwarded.get(id);
+  if (waiting === undefined) return;
+  if (!event.ok && waiting.left.length > 0) {
+    tryNextUpstream(me, io, id);
     return;
   }
   me.forwarded.delete(id);
   const { question, call } = waiting;
-  if (event['ok'] !== true)
-    io.log(`[ERROR] plugin/errors: 2 ${question.name}. ${question.type}: ${String(event['error'])}`);
-  const answer = event['ok'] === true ? (event['body'] as DnsAnswer) : SERVER_FAILURE;
+  if (!event.ok) io.log(`[ERROR] plugin/errors: 2 ${question.name}. ${question.type}: ${event.error}`);
+  const answer = event.ok ? event.body : SERVER_FAILURE;
   countAnswer(me.counts, answer.code);
   if (io.isOpen(call)) io.reply(call, answer);
 }
@@ -372,16 +392,15 @@ function balanced(block: ServerBlock, io: Io, answer: DnsAnswer): DnsAnswer {
   return { ...answer, answers };
 }
 
-function log(block: ServerBlock, io: Io, event: KernelEvent, { name, type }: DnsQuestion, { code }: DnsAnswer): void {
+function log(block: ServerBlock, io: Io, event: RequestEvent, { name, type }: DnsQuestion, { code }: DnsAnswer): void {
   if (!block.plugins.has('log')) return;
   io.log(
-    `[INFO] ${String(event['fromIp'])}:0 - 1 "${type} IN ${name}. udp ${name.length + 18} false 512" ${code} qr,aa,rd ${2 * name.length + 30} 0.000100000s`,
+    `[INFO] ${event.fromIp}:0 - 1 "${type} IN ${name}. udp ${name.length + 18} false 512" ${code} qr,aa,rd ${2 * name.length + 30} 0.000100000s`,
   );
 }
 
 function http(body: unknown, path: string, text: string): AppResponse {
-  const asked = typeof body === 'object' && body !== null && 'path' in body ? String((body as AppRequest).path) : '';
-  return asked.split('?')[0] === path ? { status: 200, body: text } : { status: 404, body: '404 page not found\n' };
+  return isRecord(body) && String(body['path']).split('?')[0] === path ? { status: 200, body: text } : NOT_FOUND;
 }
 
 function plugin(me: CoreDns, name: string): PluginConfig | undefined {

@@ -1,13 +1,12 @@
 /** A storage driver whose command line has only an endpoint and a node, as most do. */
+
 import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { klog } from '../../k8s/client/klog.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { type FlagTable, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
-import { type DriverMemory, driverEvent, type Handlers, newDriver } from './driver.ts';
+import { type ContextArgs, exitCleanly } from '../shared/program.ts';
+import { type CsiServerEvent, type DriverMemory, driverEvent, type Handlers, newDriver, socketPath } from './driver.ts';
 import { readGoFlags } from './go-flags.ts';
 
 interface DriverProcess {
@@ -18,7 +17,7 @@ interface DriverProcess {
   readonly driver: DriverMemory;
 }
 
-type Args = { context: Context<DriverProcess, Io>; event: KernelEvent };
+type Args = ContextArgs<DriverProcess>;
 
 const COMMON: FlagTable = {
   v: { type: 'int', default: '0' },
@@ -39,25 +38,23 @@ export function driverProgram(name: string, handlers: Handlers, more: FlagTable 
     const found = inClusterConfig(io, me.env, name);
     if (found.ok) me.client = createApiClient(found.config);
     const endpoint = flagText(read.flags, 'endpoint');
-    io.listenAt(endpoint.replace(/^unix:(\/\/)?/, ''));
+    io.listenAt(socketPath(endpoint));
     klog(io, 'I', 'server.go:117', `Listening for connections on address: ${endpoint}`);
   };
-  const work = ({ context: { me, io }, event }: Args) => {
+  const work = ({ context: { me, io }, event }: ActionArgs<DriverProcess, CsiServerEvent>) => {
     const node = me.flags === undefined ? '' : flagText(me.flags, 'nodeid');
     if (driverEvent(me.driver, handlers, { io, client: me.client, node }, event) || event.type !== 'REQUEST') return;
-    io.reply(event['call'] as CallId, { status: 200, body: 'ok' });
+    io.reply(event.call, { status: 200, body: 'ok' });
   };
   return {
     name,
     cpu: { idleMillis: 1, eventUs: 300 },
-    machine: setup({
-      types: {} as { context: Args['context']; events: KernelEvent },
-      actions: { start, work, stop: ({ context }) => context.io.exit(0) },
-    }).createMachine({
+    machine: plainServer<DriverProcess, CsiServerEvent>({
       id: name,
-      context: givenByKernel,
-      initial: 'Serving',
-      states: { Serving: { entry: 'start', on: { SIGTERM: { actions: 'stop' }, '*': { actions: 'work' } } } },
+      description: 'Answers the CSI calls of the kubelet and the sidecars on a Unix socket.',
+      state: 'Serving',
+      start,
+      on: { SIGTERM: exitCleanly, '*': work },
     }),
     init: ({ args, env }): DriverProcess => ({ args, env, flags: undefined, client: undefined, driver: newDriver() }),
   };

@@ -1,10 +1,19 @@
 /** What storage drivers have in common: they answer CSI requests on a Unix socket, each by a task of several steps. */
+
 import type { CsiArguments, CsiMethod, CsiReply, CsiRequest } from '../../k8s/api/protocols/csi.ts';
 import type { ApiClient } from '../../k8s/client/api-client.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { runTask, type Steps, type Tasks, taskAnswered } from '../../k8s/client/steps.ts';
+import type { SystemEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
+
+/** A request without a `method` is not a CSI call. */
+export type CsiServerEvent = SystemEvent<unknown, CsiRequest | { readonly method?: undefined }>;
+
+/** `unix:///csi/csi.sock` → `/csi/csi.sock` */
+export function socketPath(address: string): string {
+  return address.replace(/^unix:(\/\/)?/, '');
+}
 
 /** What the handlers of a driver may use; files and mounts only by `atOnce`. */
 export interface DriverContext {
@@ -34,21 +43,25 @@ export function failure(code: string, message: string): { readonly error: { code
 }
 
 /** Handles requests, and the answers that its tasks wait for. @returns false for other events */
-export function driverEvent(me: DriverMemory, handlers: Handlers, context: DriverContext, event: KernelEvent): boolean {
+export function driverEvent(
+  me: DriverMemory,
+  handlers: Handlers,
+  context: DriverContext,
+  event: CsiServerEvent,
+): boolean {
   if (event.type === 'REQUEST') {
-    const request = event['body'] as Partial<CsiRequest>;
+    const { call, body: request } = event;
     if (request.method === undefined) return false;
-    const call = event['call'] as CallId;
-    me.requests.set(`call/${call}`, { call, request: request as CsiRequest });
-    proceed(me, handlers, context, `call/${call}`);
+    me.requests.set(`call/${call}`, { call, request });
+    continueTask(me, handlers, context, `call/${call}`);
     return true;
   }
   const task = taskAnswered(me.tasks, event);
-  if (task !== undefined && task !== '') proceed(me, handlers, context, task);
+  if (task !== undefined && task !== '') continueTask(me, handlers, context, task);
   return task !== undefined;
 }
 
-function proceed(me: DriverMemory, handlers: Handlers, context: DriverContext, task: string): void {
+function continueTask(me: DriverMemory, handlers: Handlers, context: DriverContext, task: string): void {
   const waiting = me.requests.get(task);
   if (waiting === undefined) return;
   const { call, request } = waiting;

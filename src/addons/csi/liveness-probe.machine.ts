@@ -1,12 +1,13 @@
 /** livenessprobe: answers the kubelet's HTTP probes with the state of a storage driver. @source kubernetes-csi/livenessprobe:cmd/livenessprobe/main.go */
 
 import { klog } from '../../k8s/client/klog.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { SystemEvent } from '../../kernel/events.ts';
+import type { CallId } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { type FlagTable, flagInt, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
+import { type ContextArgs, exitCleanly } from '../shared/program.ts';
+import { socketPath } from './driver.ts';
 import { readGoFlags } from './go-flags.ts';
 
 interface LivenessProbe {
@@ -14,7 +15,9 @@ interface LivenessProbe {
   flags: ParsedFlags | undefined;
 }
 
-type Args = { context: Context<LivenessProbe, Io>; event: KernelEvent };
+/** The tag of a call to the driver is the kubelet's request that waits for it. */
+type ProbeEvent = SystemEvent<CallId>;
+type Args = ContextArgs<LivenessProbe>;
 
 const FLAGS: FlagTable = {
   v: { type: 'int', default: '0' },
@@ -28,19 +31,12 @@ const FLAGS: FlagTable = {
 export const livenessProbeProgram: Program = {
   name: 'livenessprobe',
   cpu: { idleMillis: 0, eventUs: 100 },
-  machine: setup({
-    types: {} as { context: Args['context']; events: KernelEvent },
-    actions: { start, probe, pass, stop: ({ context }) => context.io.exit(0) },
-  }).createMachine({
+  machine: plainServer<LivenessProbe, ProbeEvent>({
     id: 'livenessprobe',
-    context: givenByKernel,
-    initial: 'Serving',
-    states: {
-      Serving: {
-        entry: 'start',
-        on: { REQUEST: { actions: 'probe' }, REPLY: { actions: 'pass' }, SIGTERM: { actions: 'stop' } },
-      },
-    },
+    description: 'Answers each HTTP probe of the kubelet by calling the storage driver.',
+    state: 'Serving',
+    start,
+    on: { REQUEST: probe, REPLY: onDriverReply, SIGTERM: exitCleanly },
   }),
   init: ({ args }): LivenessProbe => ({ args, flags: undefined }),
 };
@@ -64,18 +60,18 @@ function start({ context: { me, io } }: Args): void {
   io.exit(1);
 }
 
-function probe({ context: { me, io }, event }: Args): void {
+function probe({ context: { me, io }, event }: ActionArgs<LivenessProbe, ProbeEvent, 'REQUEST'>): void {
   if (me.flags === undefined) return;
-  const socket = flagText(me.flags, 'csi-address').replace(/^unix:(\/\/)?/, '');
-  io.request(`unix://${socket}`, { method: 'Probe', arguments: {} }, { tag: event['call'], timeoutMs: 3_000 });
+  const socket = socketPath(flagText(me.flags, 'csi-address'));
+  io.request(`unix://${socket}`, { method: 'Probe', arguments: {} }, { tag: event.call, timeoutMs: 3_000 });
 }
 
-function pass({ context: { io }, event }: Args): void {
-  const call = event['tag'] as CallId;
-  if (event['ok'] === true) {
+function onDriverReply({ context: { io }, event }: ActionArgs<LivenessProbe, ProbeEvent, 'REPLY'>): void {
+  const call = event.tag;
+  if (event.ok) {
     io.reply(call, { status: 200, body: 'ok' });
     return;
   }
-  klog(io, 'E', 'main.go:74', `"Failed to establish connection to CSI driver" err=${JSON.stringify(event['error'])}`);
-  io.reply(call, { status: 500, body: String(event['error']) });
+  klog(io, 'E', 'main.go:74', `"Failed to establish connection to CSI driver" err=${JSON.stringify(event.error)}`);
+  io.reply(call, { status: 500, body: event.error });
 }

@@ -2,15 +2,17 @@
  * node-driver-registrar: asks the driver for its name, then creates a socket in the kubelet's plugin directory, by which the kubelet finds it.
  * @source kubernetes-csi/node-driver-registrar:cmd/csi-node-driver-registrar
  */
-import type { CsiMethod, CsiReply, CsiRequest, PluginInfo } from '../../k8s/api/protocols/csi.ts';
+
+import type { CsiReply, CsiRequest, PluginInfo } from '../../k8s/api/protocols/csi.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { csi, runTask, type Steps, sleep, type Tasks, taskAnswered } from '../../k8s/client/steps.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { SystemEvent } from '../../kernel/events.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { type FlagTable, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
+import type { ContextArgs } from '../shared/program.ts';
+import { socketPath } from './driver.ts';
 import { readGoFlags } from './go-flags.ts';
 
 interface Registrar {
@@ -20,7 +22,10 @@ interface Registrar {
   readonly tasks: Tasks;
 }
 
-type Args = { context: Context<Registrar, Io>; event: KernelEvent };
+/** The kubelet's calls. Any other request is a probe. */
+type Registration = CsiRequest<'GetInfo'> | CsiRequest<'NotifyRegistrationStatus'>;
+type RegistrarEvent = SystemEvent<unknown, Registration> | { readonly type: 'REGISTERED' };
+type Args = ContextArgs<Registrar>;
 
 const FLAGS: FlagTable = {
   v: { type: 'int', default: '0' },
@@ -40,19 +45,23 @@ export const driverRegistrarProgram: Program = {
   name: 'csi-node-driver-registrar',
   cpu: { idleMillis: 0, eventUs: 100 },
   machine: setup({
-    types: {} as { context: Args['context']; events: KernelEvent },
-    actions: { start, find, answer, stop },
+    types: {} as { context: Args['context']; events: RegistrarEvent },
+    actions: { start, work, stop },
   }).createMachine({
     id: 'csi-node-driver-registrar',
+    description: 'Registers a storage driver with the kubelet.',
     context: givenByKernel,
     initial: 'Waiting',
     states: {
-      /** Waits until the driver answers on its socket. */
       Waiting: {
+        description: 'Waits until the driver answers on its socket.',
         entry: 'start',
-        on: { REGISTERED: 'Registered', SIGTERM: { actions: 'stop' }, '*': { actions: 'find' } },
+        on: { REGISTERED: 'Registered', SIGTERM: { actions: 'stop' }, '*': { actions: 'work' } },
       },
-      Registered: { on: { REQUEST: { actions: 'answer' }, SIGTERM: { actions: 'stop' } } },
+      Registered: {
+        description: "Tells the kubelet the driver's name and socket, and exits if the kubelet rejects it.",
+        on: { REQUEST: { actions: answer }, SIGTERM: { actions: 'stop' } },
+      },
     },
   }),
   init: ({ args }): Registrar => ({ args, flags: undefined, driver: '', tasks: new Map() }),
@@ -71,14 +80,14 @@ function start(args: Args): void {
   const port = /:(\d+)$/.exec(flagText(read.flags, 'http-endpoint'))?.[1];
   if (port !== undefined) io.listen(Number(port));
   klog(io, 'I', 'main.go:164', `"Attempting to open a gRPC connection" csiAddress="${addressOf(me)}"`);
-  look(me, io);
+  findDriver(me, io);
 }
 
-function find({ context: { me, io }, event }: Args): void {
-  if (taskAnswered(me.tasks, event) === FIND) look(me, io);
+function work({ context: { me, io }, event }: ActionArgs<Registrar, RegistrarEvent>): void {
+  if (taskAnswered(me.tasks, event) === FIND) findDriver(me, io);
 }
 
-function look(me: Registrar, io: Io): void {
+function findDriver(me: Registrar, io: Io): void {
   const found = runTask(me.tasks, FIND, () => driverName(addressOf(me)), io, undefined);
   if (found?.ok !== true) return;
   me.driver = found.value;
@@ -103,15 +112,14 @@ function* driverName(socket: string): Steps<string> {
 }
 
 /** Answers the kubelet, and probes. */
-function answer({ context: { me, io }, event }: Args): void {
-  const call = event['call'] as CallId;
-  const { method, arguments: given } = event['body'] as Partial<CsiRequest<CsiMethod>>;
-  if (method === 'GetInfo') {
+function answer({ context: { me, io }, event }: ActionArgs<Registrar, RegistrarEvent, 'REQUEST'>): void {
+  const { call, body } = event;
+  if (body.method === 'GetInfo') {
     const endpoint = flagText(me.flags!, 'kubelet-registration-path');
     const info: PluginInfo = { name: me.driver, endpoint, versions: ['1.0.0'] };
     io.reply(call, { result: info } satisfies CsiReply<'GetInfo'>);
-  } else if (method === 'NotifyRegistrationStatus') {
-    const { error } = given as { readonly error: string };
+  } else if (body.method === 'NotifyRegistrationStatus') {
+    const { error } = body.arguments;
     io.reply(call, { result: {} });
     const status = `status="plugin_registered:${error === ''}${error === '' ? '' : ` error:${JSON.stringify(error)}`}"`;
     klog(io, 'I', 'main.go:108', `"Received NotifyRegistrationStatus call" ${status}`);
@@ -132,7 +140,7 @@ function stop({ context: { me, io } }: Args): void {
 }
 
 function addressOf({ flags }: Registrar): string {
-  return flags === undefined ? '' : flagText(flags, 'csi-address').replace(/^unix:(\/\/)?/, '');
+  return flags === undefined ? '' : socketPath(flagText(flags, 'csi-address'));
 }
 
 function socketOf({ flags, driver }: Registrar): string {

@@ -1,9 +1,12 @@
 /**
  * What the sidecar containers of a storage driver have in common: they wait for the driver's socket, elect a leader, watch API objects, and work
  * on one task per changed object. Each sidecar is a list of informers and a function with the steps of a task.
+ *
+ * A task is a generator (`k8s/client/steps.ts`) that runs again from its start with each answer, so it reads the caches only through `SidecarContext`.
+ * Only the leader works, no key has two tasks at a time, and a failed task is retried with exponential back-off.
  * @source kubernetes-csi/csi-lib-utils:connection, leaderelection; sig-storage-lib-external-provisioner:controller
  */
-import { uuidOf } from '../../k8s/api/hash.ts';
+
 import type { KubeObject, StringMap } from '../../k8s/api/types.ts';
 import {
   type ApiClient,
@@ -37,15 +40,18 @@ import {
   forget,
   take,
   WORK_DUE,
+  type WorkDueEvent,
   type WorkQueue,
 } from '../../k8s/client/work-queue.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { SystemEvent } from '../../kernel/events.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { type FlagTable, flagBool, flagMs, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
 import { MILLISECOND } from '../../lib/units.ts';
+import { type ContextArgs, exitCleanly, leaderIdentity } from '../shared/program.ts';
+import { socketPath } from './driver.ts';
 import { readGoFlags } from './go-flags.ts';
 
 export interface Sidecar<Name extends string> {
@@ -100,7 +106,13 @@ interface SidecarMemory {
 }
 
 type Ctx = Context<SidecarMemory, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type SidecarEvent =
+  | SystemEvent
+  | WorkDueEvent
+  | { readonly type: 'CONNECTED_TO_DRIVER' }
+  | { readonly type: 'LEADER_ELECTED' }
+  | { readonly type: 'LEADER_LOST' };
+type Args = ContextArgs<SidecarMemory>;
 
 const COMMON: FlagTable = {
   v: { type: 'int', default: '0' },
@@ -168,7 +180,7 @@ export function sidecarProgram<Name extends string>(sidecar: Sidecar<Name>): Pro
   function elect({ context: { me, io } }: Args): void {
     const { flags, client } = me;
     if (flags === undefined || client === undefined) return;
-    const identity = `${io.hostname}_${uuidOf(`${io.self} ${io.random()}`)}`;
+    const identity = leaderIdentity(io);
     const driver = me.driver.replace(/[^a-zA-Z0-9-]/g, '-');
     me.recorder = createEventRecorder(sidecar.eventSource(me.driver, identity));
     if (!flagBool(flags, 'leader-election')) {
@@ -185,7 +197,7 @@ export function sidecarProgram<Name extends string>(sidecar: Sidecar<Name>): Pro
     startElection(me.election, client, io);
   }
 
-  function begin({ context: { me, io } }: Args): void {
+  function startInformers({ context: { me, io } }: Args): void {
     const { election, client, flags } = me;
     if (client === undefined || flags === undefined) return;
     if (election !== undefined) {
@@ -196,16 +208,16 @@ export function sidecarProgram<Name extends string>(sidecar: Sidecar<Name>): Pro
     informers.start(cachesOf(me), client, io, sidecar.caches?.(flags));
   }
 
-  function work({ context: { me, io }, event }: Args): void {
+  function work({ context: { me, io }, event }: ActionArgs<SidecarMemory, SidecarEvent>): void {
     const { client, election } = me;
-    if (event.type === 'REQUEST') io.reply(event['call'] as CallId, { status: 200, body: 'ok' });
+    if (event.type === 'REQUEST') io.reply(event.call, { status: 200, body: 'ok' });
     if (client === undefined || apiClientEvent(client, io, event) || eventRecorderEvent(me.recorder, event)) return;
     if (election !== undefined && electionEvent(election, client, io, event)) return;
     const task = taskAnswered(me.tasks, event);
     if (task === CONNECT) connect(me, io);
     else if (task !== undefined) {
-      if (task !== '') go(me, io, task);
-    } else if (event.type === WORK_DUE) add(me.queue, event['key'] as string);
+      if (task !== '') continueTask(me, io, task);
+    } else if (event.type === WORK_DUE) add(me.queue, event.key);
     else
       informers.event(cachesOf(me), client, io, event, (cache, delta) => {
         for (const key of sidecar.keysOf(cache, delta, workOf(me, io))) add(me.queue, key);
@@ -223,12 +235,12 @@ export function sidecarProgram<Name extends string>(sidecar: Sidecar<Name>): Pro
     while (me.queue.processing.size < WORKERS) {
       const key = take(me.queue);
       if (key === undefined) return;
-      go(me, io, key);
+      continueTask(me, io, key);
     }
   }
 
   /** Continues a task until it waits for an answer. */
-  function go(me: SidecarMemory, io: Io, key: string): void {
+  function continueTask(me: SidecarMemory, io: Io, key: string): void {
     const outcome = runTask(me.tasks, key, () => sidecar.sync(key, workOf(me, io)), io, me.client);
     if (outcome === undefined || me.flags === undefined) return;
     if (outcome.ok) forget(me.queue, key);
@@ -237,11 +249,8 @@ export function sidecarProgram<Name extends string>(sidecar: Sidecar<Name>): Pro
       const error = JSON.stringify(outcome.error);
       klog(io, 'E', 'controller.go:989', `"Unhandled Error" err=${error} key="${key}" failures=${failures}`);
       me.queue.failures.set(key, failures + 1);
-      const [first, most] = ['start', 'max'].map((end) => flagMs(me.flags!, `retry-interval-${end}`)) as [
-        number,
-        number,
-      ];
-      addAfter(me.queue, io, key, Math.min(most, first * 2 ** failures) * MILLISECOND);
+      const [firstMs, maxMs] = [flagMs(me.flags, 'retry-interval-start'), flagMs(me.flags, 'retry-interval-max')];
+      addAfter(me.queue, io, key, Math.min(maxMs, firstMs * 2 ** failures) * MILLISECOND);
     }
     done(me.queue, key);
   }
@@ -269,13 +278,13 @@ export function sidecarProgram<Name extends string>(sidecar: Sidecar<Name>): Pro
   }
 
   const machine = setup({
-    types: {} as { context: Ctx; events: KernelEvent },
+    types: {} as { context: Ctx; events: SidecarEvent },
     actions: {
       start,
       elect,
-      begin,
+      startInformers,
       work,
-      stop: ({ context: { io } }) => io.exit(0),
+      exitCleanly,
       leaderLost: ({ context: { io } }) => {
         klog(io, 'E', 'leader_election.go:184', '"Stopped leading"');
         io.exit(1);
@@ -283,15 +292,25 @@ export function sidecarProgram<Name extends string>(sidecar: Sidecar<Name>): Pro
     },
   }).createMachine({
     id: sidecar.name,
+    description: 'Watches storage objects in the API, and calls the storage driver for those that change.',
     context: givenByKernel,
     initial: 'Connecting',
-    on: { SIGTERM: { actions: 'stop' }, LEADER_LOST: { actions: 'leaderLost' }, '*': { actions: 'work' } },
+    on: { SIGTERM: { actions: 'exitCleanly' }, LEADER_LOST: { actions: 'leaderLost' }, '*': { actions: 'work' } },
     states: {
-      /** Waits until the driver answers on its socket. */
-      Connecting: { entry: 'start', on: { CONNECTED_TO_DRIVER: 'Standby' } },
-      /** Another replica is the leader. */
-      Standby: { entry: 'elect', on: { LEADER_ELECTED: 'Working' } },
-      Working: { entry: 'begin' },
+      Connecting: {
+        description: 'Waits until the driver answers on its socket.',
+        entry: 'start',
+        on: { CONNECTED_TO_DRIVER: 'Standby' },
+      },
+      Standby: {
+        description: "Waits until it holds the leader's Lease.",
+        entry: 'elect',
+        on: { LEADER_ELECTED: 'Working' },
+      },
+      Working: {
+        description: 'Runs one task for each changed object, and retries those that fail.',
+        entry: 'startInformers',
+      },
     },
   });
 
@@ -315,7 +334,7 @@ export function sidecarProgram<Name extends string>(sidecar: Sidecar<Name>): Pro
 }
 
 function socketOf({ flags }: SidecarMemory): string {
-  return flags === undefined ? '' : flagText(flags, 'csi-address').replace(/^unix:(\/\/)?/, '');
+  return flags === undefined ? '' : socketPath(flagText(flags, 'csi-address'));
 }
 
 function* driverName(socket: string, io: Io): Steps<string> {

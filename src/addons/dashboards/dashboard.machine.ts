@@ -1,26 +1,23 @@
 /**
  * Web interfaces for a cluster: the Kubernetes Dashboard and Headlamp. They ask the API server with the token of their visitor. Some are set up to use
  * their own instead, and then everybody who reaches them has the rights of their ServiceAccount.
+ *
+ * It keeps no state between requests: what it needs to answer a visitor travels in the tag of its request to the API server.
  */
+
 import { loadAll } from 'js-yaml';
-import {
-  type AppRequest,
-  type AppResponse,
-  type HttpRequest,
-  type HttpResponse,
-  readQuery,
-  tokenOf,
-} from '../../k8s/api/http.ts';
+import { type AppRequest, type HttpRequest, type HttpResponse, readQuery, tokenOf } from '../../k8s/api/http.ts';
 import { kindOf } from '../../k8s/api/kinds.ts';
 import { formatApiPath } from '../../k8s/api/path.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { type ApiConfig, inClusterConfig, inClusterNamespace, readReply } from '../../k8s/client/api-client.ts';
+import type { SystemEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { formatTime } from '../../lib/time/time.ts';
+import { jsonLine } from '../shared/http.ts';
+import { type ContextArgs, exitCleanly } from '../shared/program.ts';
 import { selfSigned } from '../shared/self-signed.ts';
 import { loginPage, type Table, tableText } from './overview.ts';
 import { PRODUCTS, type Product } from './products.ts';
@@ -34,10 +31,10 @@ export interface Dashboard {
   isOpen: boolean;
 }
 
-type Ctx = Context<Dashboard, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type DashboardEvent = SystemEvent<Tag, AppRequest, HttpResponse>;
+type Args = ContextArgs<Dashboard>;
 
-/** Tag of a question to the API server: the visitor's request that waits for it. */
+/** Tag of a request to the API server: the visitor's request that waits for it. */
 type Tag =
   | { readonly kind: 'api'; readonly call: CallId }
   | { readonly kind: 'created'; readonly call: CallId; readonly name: string }
@@ -53,14 +50,18 @@ interface Page {
 
 const SHOWN = ['deployments', 'pods', 'services', 'secrets'];
 
-const machine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { start, work, end: ({ context: { io } }) => io.exit(0) },
-}).createMachine({
+const machine = plainServer<Dashboard, DashboardEvent>({
   id: 'dashboard',
-  context: givenByKernel,
-  initial: 'serving',
-  states: { serving: { entry: 'start', on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } } } },
+  description: "Shows and creates objects of the cluster, with its visitor's token or its own.",
+  state: 'serving',
+  start,
+  on: {
+    REQUEST: onRequest,
+    REPLY: onApiReply,
+    SIGTERM: exitCleanly,
+    // Other signals do not end it.
+    '*': () => {},
+  },
 });
 
 export const dashboardPrograms: readonly Program[] = Object.keys(PRODUCTS).map((product) => ({
@@ -99,19 +100,13 @@ function start({ context: { me, io } }: Args): void {
   }
 }
 
-function work({ context: { me, io }, event }: Args): void {
-  if (event.type === 'REQUEST') visited(me, io, event);
-  if (event.type === 'REPLY') answered(me, io, event);
-}
-
-function visited(me: Dashboard, io: Io, event: KernelEvent): void {
-  const call = event['call'] as CallId;
-  const request = event['body'] as AppRequest;
+function onRequest({ context: { me, io }, event }: ActionArgs<Dashboard, DashboardEvent, 'REQUEST'>): void {
+  const { call, body: request } = event;
   const product = productOf(me);
   const [path = '/', query = ''] = String(request?.path ?? '/').split('?');
   if (!/^kube-probe/.test(request.headers?.['User-Agent'] ?? '')) {
     const contents = request.body === undefined ? '' : ' { contents hidden }';
-    log(io, `Incoming HTTP/1.1 ${request.method} ${path} request from ${String(event['fromIp'])}:${contents}`);
+    log(io, `Incoming HTTP/1.1 ${request.method} ${path} request from ${event.fromIp}:${contents}`);
   }
   const own = me.isOpen ? io.readFile(me.config?.tokenFile ?? '')?.trim() : undefined;
   const token = tokenOf(request) ?? own;
@@ -121,21 +116,21 @@ function visited(me: Dashboard, io: Io, event: KernelEvent): void {
       showNext(me, io, call, { namespace, token, text: `${product.title}: ${namespace}\n`, left: SHOWN });
     else io.reply(call, { status: 200, body: loginPage(product.title, inClusterNamespace(io) ?? '', 'ACCOUNT') });
   } else if (product.api !== undefined && path.startsWith(`${product.api}/`)) {
-    const asked: HttpRequest = {
+    const proxied: HttpRequest = {
       method: request.method as HttpRequest['method'],
       path: path.slice(product.api.length),
       query: readQuery(query),
-      ...(request.body !== undefined && { body: parsed(request.body) }),
+      ...(request.body !== undefined && { body: parseJson(request.body) }),
     };
-    ask(me, io, asked, token, { kind: 'api', call });
+    callApi(me, io, proxied, token, { kind: 'api', call });
   } else if (product.api === undefined && request.method === 'POST' && path === '/api/v1/appdeploymentfromfile') {
     create(me, io, call, request, token);
   } else if (product.api === undefined && path === '/api/v1/login/skippable') {
-    io.reply(call, json(200, { skippable: me.isOpen }));
+    io.reply(call, jsonLine(200, { skippable: me.isOpen }));
   } else io.reply(call, { status: 501, body: `not simulated: ${path} of ${product.title}\n` });
 }
 
-function parsed(text: string): unknown {
+function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
@@ -143,11 +138,7 @@ function parsed(text: string): unknown {
   }
 }
 
-function json(status: number, body: unknown): AppResponse {
-  return { status, headers: { 'Content-Type': 'application/json' }, body: `${JSON.stringify(body)}\n` };
-}
-
-function ask(me: Dashboard, io: Io, request: HttpRequest, token: string | undefined, tag: Tag): void {
+function callApi(me: Dashboard, io: Io, request: HttpRequest, token: string | undefined, tag: Tag): void {
   if (me.config === undefined) return;
   const { server, tls, userAgent } = me.config;
   io.request(server, { ...request, userAgent, ...(token !== undefined && { token }) }, { tag, tls, timeoutMs: 30_000 });
@@ -158,12 +149,12 @@ function showNext(me: Dashboard, io: Io, call: CallId, page: Page): void {
   const [resource = ''] = page.left;
   const group = resource === 'deployments' ? '/apis/apps/v1' : '/api/v1';
   const path = `${group}/namespaces/${page.namespace}/${resource}`;
-  ask(me, io, { method: 'GET', path, accept: 'table' }, page.token, { kind: 'page', call, page });
+  callApi(me, io, { method: 'GET', path, accept: 'table' }, page.token, { kind: 'page', call, page });
 }
 
 /** Creates the objects of a YAML file, as people do with the button `+`. */
 function create(me: Dashboard, io: Io, call: CallId, { body = '' }: AppRequest, token: string | undefined): void {
-  const { content = '', namespace = 'default' } = (parsed(body) ?? {}) as {
+  const { content = '', namespace = 'default' } = (parseJson(body) ?? {}) as {
     readonly content?: string;
     readonly namespace?: string;
   };
@@ -171,7 +162,7 @@ function create(me: Dashboard, io: Io, call: CallId, { body = '' }: AppRequest, 
   try {
     objects = loadAll(content) as KubeObject[];
   } catch (problem) {
-    io.reply(call, json(400, { error: problem instanceof Error ? problem.message : String(problem) }));
+    io.reply(call, jsonLine(400, { error: problem instanceof Error ? problem.message : String(problem) }));
     return;
   }
   const [object] = objects;
@@ -182,16 +173,16 @@ function create(me: Dashboard, io: Io, call: CallId, { body = '' }: AppRequest, 
       objects.length > 1
         ? 'not simulated: files with several objects'
         : `no matches for kind "${type}" in version "${apiVersion}"`;
-    io.reply(call, json(objects.length > 1 ? 501 : 400, { error: problem }));
+    io.reply(call, jsonLine(objects.length > 1 ? 501 : 400, { error: problem }));
     return;
   }
-  const place = kind.namespaced ? { namespace: object.metadata.namespace ?? namespace } : {};
-  const path = formatApiPath({ group: kind.group, version: kind.version, resource: kind.plural, ...place });
-  ask(me, io, { method: 'POST', path, body: object }, token, { kind: 'created', call, name: object.metadata.name });
+  const scope = kind.namespaced ? { namespace: object.metadata.namespace ?? namespace } : {};
+  const path = formatApiPath({ group: kind.group, version: kind.version, resource: kind.plural, ...scope });
+  callApi(me, io, { method: 'POST', path, body: object }, token, { kind: 'created', call, name: object.metadata.name });
 }
 
-function answered(me: Dashboard, io: Io, event: KernelEvent): void {
-  const tag = event['tag'] as Tag;
+function onApiReply({ context: { me, io }, event }: ActionArgs<Dashboard, DashboardEvent, 'REPLY'>): void {
+  const { tag } = event;
   const reply = readReply(event);
   if (!io.isOpen(tag.call)) return;
   if (tag.kind === 'page') {
@@ -201,7 +192,7 @@ function answered(me: Dashboard, io: Io, event: KernelEvent): void {
     const next = { ...page, text: `${page.text}\n${resource}\n${shown}\n`, left };
     if (left.length > 0) showNext(me, io, call, next);
     else io.reply(call, { status: 200, headers: { 'Content-Type': 'text/plain' }, body: next.text });
-  } else if (event['ok'] !== true) io.reply(tag.call, { status: 502, body: `${String(event['error'])}\n` });
-  else if (tag.kind === 'created' && reply.ok) io.reply(tag.call, json(201, { name: tag.name, error: '' }));
-  else io.reply(tag.call, json((event['body'] as HttpResponse).status, (event['body'] as HttpResponse).body));
+  } else if (!event.ok) io.reply(tag.call, { status: 502, body: `${event.error}\n` });
+  else if (tag.kind === 'created' && reply.ok) io.reply(tag.call, jsonLine(201, { name: tag.name, error: '' }));
+  else io.reply(tag.call, jsonLine(event.body.status, event.body.body));
 }

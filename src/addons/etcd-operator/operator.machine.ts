@@ -1,23 +1,30 @@
 /**
  * etcd-operator, etcd-backup-operator and etcd-restore-operator: three programs in one image. Each watches one resource while it is the
  * leader.
- * Models CoreOS' etcd-operator v0.9.4, but with a Lease as leader lock. @source etcd-operator:cmd/, pkg/controller/
+ * Models CoreOS' etcd-operator v0.9.4, but with a Lease as leader lock.
+ *
+ * Each managed object has its own record, found by its uid. Every request carries that uid and the name of a step in its tag, so the reply continues the
+ * work on that object (`cluster.ts`, `backup.ts`, `restore.ts`). A cluster changes by one member at a time.
+ * @source etcd-operator:cmd/, pkg/controller/
  */
+
 import type { AppRequest } from '../../k8s/api/http.ts';
-import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
-import { createEventRecorder, type EventRecorder, eventRecorderEvent } from '../../k8s/client/event-recorder.ts';
+import type { EtcdResult } from '../../k8s/api/protocols/etcd.ts';
+import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
+import { createEventRecorder, type EventRecorder } from '../../k8s/client/event-recorder.ts';
 import { type Delta, defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
-import { createElection, type Election, electionEvent, startElection } from '../../k8s/client/leader-election.ts';
+import { createElection, type Election, startElection } from '../../k8s/client/leader-election.ts';
+import type { ReplyEvent, SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ContextArgs, clientEvent } from '../shared/program.ts';
 import { BACKUP, type Backup, backupAnswered, type EtcdBackup, makeBackup, manageBackup } from './backup.ts';
 import { answered, manage, RECONCILE, reconcile, uidOf } from './cluster.ts';
 import type { ManagedCluster } from './cluster-status.ts';
 import { API_VERSION, type EtcdCluster } from './objects.ts';
-import { answerIn, type OperatorContext, say } from './requests.ts';
+import { answerIn, type OperatorContext, say, type Tag } from './requests.ts';
 import { BACKUP_PORT, type EtcdRestore, manageRestore, type Restore, restoreAnswered, serveBackup } from './restore.ts';
 
 /** The resource that each program manages. */
@@ -42,12 +49,17 @@ export interface EtcdOperator {
 }
 
 type Ctx = Context<EtcdOperator, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type OperatorEvent =
+  | SystemEvent<Tag, AppRequest, EtcdResult>
+  | { readonly type: 'LEADER_ELECTED' }
+  | { readonly type: 'LEADER_LOST' }
+  | { readonly type: typeof RECONCILE | typeof BACKUP; readonly uid: string };
+type Args = ContextArgs<EtcdOperator>;
 
 const informers = defineInformers<string>({});
 
-export const etcdOperatorMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
+const etcdOperatorMachine = setup({
+  types: {} as { context: Ctx; events: OperatorEvent },
   actions: {
     start,
     watch: ({ context: { me, io } }) => {
@@ -58,25 +70,28 @@ export const etcdOperatorMachine = setup({
     },
     work,
     /** Exit code of the Go runtime for an unhandled signal. */
-    die: ({ context: { io } }) => io.exit(2),
-    lose: ({ context: { io } }) => {
+    exitOnSignal: ({ context: { io } }) => io.exit(2),
+    onLeaderLost: ({ context: { io } }) => {
       say(io, 'fatal', 'leader election lost');
       io.exit(1);
     },
   },
 }).createMachine({
   id: 'etcd-operator',
+  description: 'Manages etcd clusters, their backups or their restores, depending on its name.',
   context: givenByKernel,
   initial: 'electing',
-  on: { SIGTERM: { actions: 'die' }, '*': { actions: 'work' } },
+  on: { SIGTERM: { actions: 'exitOnSignal' }, '*': { actions: 'work' } },
   states: {
     electing: {
+      description: "Waits until it holds the leader's Lease.",
       entry: 'start',
       on: { LEADER_ELECTED: 'leading' },
     },
     leading: {
+      description: 'Watches its custom resource and reconciles each object.',
       entry: 'watch',
-      on: { LEADER_LOST: { actions: 'lose' } },
+      on: { LEADER_LOST: { actions: 'onLeaderLost' } },
     },
   },
 });
@@ -117,39 +132,34 @@ function start({ context: { me, io } }: Args): void {
   startElection(me.election, me.client, io);
 }
 
-function work({ context: { me, io }, event }: Args): void {
-  const { client, election, recorder } = me;
-  if (client === undefined || election === undefined) return;
-  if (apiClientEvent(client, io, event) || electionEvent(election, client, io, event)) return;
-  if (eventRecorderEvent(recorder, event)) return;
+function work({ context: { me, io }, event }: ActionArgs<EtcdOperator, OperatorEvent>): void {
+  const { client, recorder } = me;
+  if (client === undefined) return;
   const context: OperatorContext = { io, client, recorder };
-  if (informers.event(me.caches, client, io, event, (_name, delta) => changed(me, context, delta))) return;
-  const uid = String(event['uid']);
-  const cluster = me.clusters.get(uid);
-  const backup = me.backups.get(uid);
-  if (event.type === RECONCILE && cluster !== undefined) reconcile(context, cluster);
-  else if (event.type === BACKUP && backup !== undefined) makeBackup(context, backup);
-  else if (event.type === 'REQUEST') {
-    io.reply(event['call'] as number, serveBackup(context, me.restores.values(), event['body'] as AppRequest));
+  if (clientEvent(informers, { me, io }, event, (_name, delta) => onChange(me, context, delta))) return;
+  if (event.type === RECONCILE || event.type === BACKUP) {
+    const cluster = me.clusters.get(event.uid);
+    const backup = me.backups.get(event.uid);
+    if (event.type === RECONCILE && cluster !== undefined) reconcile(context, cluster);
+    if (event.type === BACKUP && backup !== undefined) makeBackup(context, backup);
+  } else if (event.type === 'REQUEST') {
+    io.reply(event.call, serveBackup(context, me.restores.values(), event.body));
   } else if (event.type === 'REPLY') {
-    reply(me, context, event);
+    onReply(me, context, event);
   }
 }
 
-function reply(me: EtcdOperator, context: OperatorContext, event: KernelEvent): void {
+function onReply(me: EtcdOperator, context: OperatorContext, event: ReplyEvent<Tag, EtcdResult>): void {
   const answer = answerIn(context, event);
   if (answer === undefined) return;
-  const [cluster, backup, restore] = [me.clusters, me.backups, me.restores].map((known) => known.get(answer.uid)) as [
-    ManagedCluster | undefined,
-    Backup | undefined,
-    Restore | undefined,
-  ];
+  const { uid } = answer;
+  const [cluster, backup, restore] = [me.clusters.get(uid), me.backups.get(uid), me.restores.get(uid)];
   if (cluster !== undefined) answered(context, cluster, answer);
   else if (backup !== undefined) backupAnswered(context, backup, answer);
   else if (restore !== undefined) restoreAnswered(context, restore, answer);
 }
 
-function changed(me: EtcdOperator, context: OperatorContext, { type, object }: Delta): void {
+function onChange(me: EtcdOperator, context: OperatorContext, { type, object }: Delta): void {
   const { uid = '' } = object.metadata;
   if (type === 'deleted') {
     const cluster = me.clusters.get(uid);

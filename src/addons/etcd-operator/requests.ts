@@ -6,8 +6,8 @@ import type { KubeObject } from '../../k8s/api/types.ts';
 import { type ApiClient, apiRequest, readReply } from '../../k8s/client/api-client.ts';
 import type { EventRecorder } from '../../k8s/client/event-recorder.ts';
 import { logrus } from '../../k8s/client/logrus.ts';
+import type { ReplyEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import { API_VERSION } from './objects.ts';
 
 const DIAL_TIMEOUT_MS = 5_000;
@@ -65,23 +65,20 @@ export function askEtcd(
   io.request(first, request, { tag, timeoutMs: DIAL_TIMEOUT_MS });
 }
 
-/** The reply in a REPLY event; undefined if it is not ours, or if the next endpoint is being tried. */
-export function answerIn(context: OperatorContext, event: KernelEvent): Answer | undefined {
-  const tag = event['tag'] as Tag | undefined;
-  if (event.type !== 'REPLY' || tag?.step === undefined) return undefined;
-  const { uid, step, about, request, left = [] } = tag;
+/** The reply in a REPLY event; undefined if the next endpoint is being tried. */
+export function answerIn(context: OperatorContext, event: ReplyEvent<Tag, EtcdResult>): Answer | undefined {
+  const { uid, step, about, request, left = [] } = event.tag;
   if (request === undefined) {
     const reply = readReply(event);
     const [error, reason] = reply.ok ? ['', ''] : [reply.error, reply.reason];
     return { uid, step, about, ok: reply.ok, body: reply.body, error, reason };
   }
-  if (event['ok'] !== true) {
-    if (left.length === 0)
-      return { uid, step, about, ok: false, body: undefined, error: String(event['error']), reason: '' };
+  if (!event.ok) {
+    if (left.length === 0) return { uid, step, about, ok: false, body: undefined, error: event.error, reason: '' };
     askEtcd(context, left, request, uid, step, about);
     return undefined;
   }
-  const result = event['body'] as EtcdResult;
+  const result = event.body;
   if (result.ok) return { uid, step, about, ok: true, body: result.body, error: '', reason: '' };
   return { uid, step, about, ok: false, body: undefined, error: result.error.message, reason: result.error.code };
 }

@@ -1,17 +1,21 @@
 /**
  * ExternalDNS: keeps the records of a DNS zone as Services and Ingresses ask for them. A webhook beside it talks to the DNS provider.
+ *
+ * Every `--interval` it reads all records, compares them with the wanted ones (`plan.ts`) and sends the differences. With the TXT registry it changes
+ * only records that it owns. A server error of the webhook is retried at the next run; any other error ends the process.
  * @source external-dns:controller/{execute,controller}.go, provider/webhook/webhook.go
  */
+
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import type { Ingress, Service } from '../../k8s/api/types.ts';
-import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
+import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
 import { logrus } from '../../k8s/client/logrus.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
+import { type ContextArgs, clientEvent, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { type Endpoint, ingressEndpoints, serviceEndpoints } from './endpoints.ts';
 import { type Options, readOptions, type Source } from './options.ts';
 import { type Changes, isBelow, planChanges } from './plan.ts';
@@ -30,9 +34,10 @@ interface ExternalDns {
 }
 
 type Ctx = Context<ExternalDns, Io>;
-type Args = { context: Ctx; event: KernelEvent };
-/** What the webhook was asked for. `wanted` are the records as they should be. */
-type Asked = { readonly of: 'domains' | 'records' | 'changes' };
+type ExternalDnsEvent = HttpEvent<Tag> | { readonly type: 'CONNECT' } | { readonly type: 'RUN' };
+type Args = ContextArgs<ExternalDns>;
+/** What it has requested from the webhook. */
+type Tag = 'domains' | 'records' | 'changes';
 
 const informers = defineInformers<Source>({
   service: { path: '/api/v1/services' },
@@ -40,22 +45,15 @@ const informers = defineInformers<Source>({
 });
 export const MEDIA_TYPE = 'application/external.dns.webhook+json;version=1';
 const METRICS_PORT = 7979;
-const MOST_ATTEMPTS = 5;
+const MAX_ATTEMPTS = 5;
 const FIRST_RETRY_US = 500_000;
 
-export const externalDnsMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { start, connect, run, work },
-}).createMachine({
+const externalDnsMachine = plainServer<ExternalDns, ExternalDnsEvent>({
   id: 'external-dns',
-  context: givenByKernel,
-  initial: 'running',
-  states: {
-    running: {
-      entry: 'start',
-      on: { CONNECT: { actions: 'connect' }, RUN: { actions: 'run' }, '*': { actions: 'work' } },
-    },
-  },
+  description: 'Keeps the records of a DNS zone in line with Services and Ingresses.',
+  state: 'running',
+  start,
+  on: { CONNECT: connect, RUN: run, SIGTERM: exitCleanly, '*': work },
 });
 
 export const externalDnsProgram: Program = {
@@ -74,7 +72,7 @@ export const externalDnsProgram: Program = {
   }),
 };
 
-function stop(io: Io, message: string): void {
+function fatal(io: Io, message: string): void {
   logrus(io, 'fatal', message);
   io.exit(1);
 }
@@ -82,13 +80,13 @@ function stop(io: Io, message: string): void {
 function start({ context: { me, io } }: Args): void {
   const options = readOptions(me.args);
   if (typeof options === 'string') {
-    stop(io, options);
+    fatal(io, options);
     return;
   }
   logrus(io, 'info', 'Instantiating new Kubernetes client');
   const found = inClusterConfig(io, me.env, 'external-dns');
   if (!found.ok) {
-    stop(io, found.error);
+    fatal(io, found.error);
     return;
   }
   logrus(io, 'info', 'Using inCluster-config based on serviceaccount-token');
@@ -102,7 +100,7 @@ function start({ context: { me, io } }: Args): void {
   io.raise({ type: 'CONNECT' });
 }
 
-function askWebhook({ me, io }: Ctx, method: 'GET' | 'POST', path: string, of: Asked['of'], body?: object): void {
+function callWebhook({ me, io }: Ctx, method: 'GET' | 'POST', path: string, tag: Tag, body?: object): void {
   const [, host = '', port = '80', base = ''] =
     /^http:\/\/([^:/]+)(?::(\d+))?(.*)$/.exec(me.options?.webhookUrl ?? '') ?? [];
   const headers = { Accept: MEDIA_TYPE, ...(body && { 'Content-Type': MEDIA_TYPE }) };
@@ -112,40 +110,31 @@ function askWebhook({ me, io }: Ctx, method: 'GET' | 'POST', path: string, of: A
     headers,
     ...(body && { body: JSON.stringify(body) }),
   };
-  const tag: Asked = { of };
+
   io.request(`${host === 'localhost' ? '127.0.0.1' : host}:${port}`, request, { tag, timeoutMs: 15_000 });
 }
 
 function connect({ context }: Args): void {
-  askWebhook(context, 'GET', '/', 'domains');
+  callWebhook(context, 'GET', '/', 'domains');
 }
 
 function run({ context }: Args): void {
   const { me, io } = context;
   if (me.options === undefined) return;
   io.setTimer('run', me.options.intervalMs * 1_000, { type: 'RUN' });
-  if (me.options.sources.every((source) => me.caches[source].synced)) askWebhook(context, 'GET', '/records', 'records');
+  if (me.options.sources.every((source) => me.caches[source].synced))
+    callWebhook(context, 'GET', '/records', 'records');
   else io.setTimer('run', FIRST_RETRY_US, { type: 'RUN' });
 }
 
-function work({ context, event }: Args): void {
-  const { me, io } = context;
-  if (event.type === 'SIGTERM') io.exit(0);
-  if (me.client === undefined || apiClientEvent(me.client, io, event)) return;
-  if (event.type === 'REQUEST') {
-    io.reply(event['call'] as CallId, { status: 200, headers: {}, body: 'OK' } satisfies AppResponse);
-    return;
-  }
-  const tag = event['tag'] as Asked | undefined;
-  if (event.type !== 'REPLY' || tag?.of === undefined) {
-    informers.event(me.caches, me.client, io, event, () => undefined);
-    return;
-  }
-  const answer = event['ok'] === true ? (event['body'] as AppResponse) : undefined;
-  if (tag.of === 'domains') connected(context, answer, String(event['error']));
-  else if (answer === undefined || answer.status >= 300)
-    failed(context, tag.of, answer?.status, String(event['error']));
-  else if (tag.of === 'records') compare(context, JSON.parse(answer.body) as Endpoint[]);
+function work({ context, event }: ActionArgs<ExternalDns, ExternalDnsEvent>): void {
+  if (clientEvent(informers, context, event)) return;
+  if (event.type === 'REQUEST') context.io.reply(event.call, { status: 200, headers: {}, body: 'OK' });
+  if (event.type !== 'REPLY') return;
+  const { tag, body: answer, error = '' } = event;
+  if (tag === 'domains') connected(context, answer, error);
+  else if (answer === undefined || answer.status >= 300) failed(context, tag, answer?.status, error);
+  else if (tag === 'records') compare(context, JSON.parse(answer.body) as Endpoint[]);
   else succeeded(context);
 }
 
@@ -157,22 +146,22 @@ function connected(context: Ctx, answer: AppResponse | undefined, error: string)
     io.raise({ type: 'RUN' });
     return;
   }
-  if (++me.attempts < MOST_ATTEMPTS) {
+  if (++me.attempts < MAX_ATTEMPTS) {
     io.setTimer('connect', FIRST_RETRY_US * 1.5 ** me.attempts, { type: 'CONNECT' });
     return;
   }
   const why =
     answer === undefined ? `Get "${me.options?.webhookUrl}": ${error}` : `server error: status code ${answer.status}`;
-  stop(io, `failed to connect to webhook: ${why}`);
+  fatal(io, `failed to connect to webhook: ${why}`);
 }
 
-function failed({ me, io }: Ctx, of: Asked['of'], status: number | undefined, error: string): void {
+function failed({ me, io }: Ctx, tag: Tag, status: number | undefined, error: string): void {
   const text =
     status === undefined
-      ? `${of === 'records' ? 'Get' : 'Post'} "${me.options?.webhookUrl}/records": ${error}`
-      : `failed to ${of === 'records' ? 'get records' : 'apply changes'} with code ${status}`;
+      ? `${tag === 'records' ? 'Get' : 'Post'} "${me.options?.webhookUrl}/records": ${error}`
+      : `failed to ${tag === 'records' ? 'get records' : 'apply changes'} with code ${status}`;
   if (status === undefined || status < 500) {
-    stop(io, `Failed to do run once: ${text}`);
+    fatal(io, `Failed to do run once: ${text}`);
     return;
   }
   me.softErrors++;
@@ -195,7 +184,7 @@ function compare(context: Ctx, existing: readonly Endpoint[]): void {
   if (Object.values(changes).every((list) => list.length === 0)) {
     logrus(io, 'info', 'All records are already up to date');
     succeeded(context);
-  } else if (!options.isDryRun) askWebhook(context, 'POST', '/records', 'changes', changes satisfies Changes);
+  } else if (!options.isDryRun) callWebhook(context, 'POST', '/records', 'changes', changes satisfies Changes);
 }
 
 function succeeded({ me, io }: Ctx): void {

@@ -1,29 +1,26 @@
 /**
  * flanneld: connects the pods of all nodes. It reads the node's range from the Node, tells it to the CNI plugin in a file, and keeps routes to
  * the other nodes, by VXLAN or directly. Models flannel-io/flannel v0.28.
+ *
+ * Each node publishes its lease (subnet, address, MAC) in annotations of its Node, and derives its routes from the annotations of the others. The subnet
+ * file is written only after the lease is published and iptables-restore has ended, so no pod gets an address before that.
  */
-import type { AppRequest } from '../../k8s/api/http.ts';
+
 import { networkCondition } from '../../k8s/api/pods/network-condition.ts';
 import type { Node, Pod } from '../../k8s/api/types.ts';
-import {
-  type ApiClient,
-  apiClientEvent,
-  apiRequest,
-  configFromKubeconfig,
-  createApiClient,
-  inClusterConfig,
-  readReply,
-} from '../../k8s/client/api-client.ts';
-import { type Delta, defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { type ApiClient, apiRequest, createApiClient, readReply } from '../../k8s/client/api-client.ts';
+import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
 import { klog, type Severity } from '../../k8s/client/klog.ts';
 import { hostLinks, randomMac } from '../../k8s/client/netlink.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { addressAt, ofFamily, parseCidr } from '../../lib/address.ts';
 import { SECOND } from '../../lib/units.ts';
+import { NOT_FOUND } from '../shared/http.ts';
+import { spawnIptablesRestore } from '../shared/iptables-restore.ts';
+import { type ContextArgs, clientConfig, clientEvent, type HttpEvent } from '../shared/program.ts';
 import { annotationsOf, type Lease, leaseOf, subnetProblem } from './leases.ts';
 import { type Backend, type NetworkConfig, readNetworkConfig } from './network-config.ts';
 import { type Options, readOptions } from './options.ts';
@@ -46,8 +43,10 @@ interface Flanneld {
   isReady: boolean;
 }
 
+type Tag = typeof OWN_POD | typeof REGISTERED | 'complete';
 type Ctx = Context<Flanneld, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type FlanneldEvent = HttpEvent<Tag> | { readonly type: typeof RETRY } | { readonly type: typeof CHECK };
+type Args = ContextArgs<Flanneld>;
 
 const informers = defineInformers({ nodes: { path: '/api/v1/nodes' } });
 
@@ -58,44 +57,55 @@ const RETRY_US = 3 * SECOND;
 const CHECK = 'CHECK_ROUTES';
 const CHECK_US = 10 * SECOND;
 
-const common = { REQUEST: { actions: 'health' }, SIGTERM: { actions: 'stop' } } as const;
+const common = { REQUEST: { actions: answerHealth }, SIGTERM: { actions: 'stop' } } as const;
 
-export const flanneldMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { start, readPod, listNodes, work, register, registered, writeRules, run, follow, repair, health, stop },
+const flanneldMachine = setup({
+  types: {} as { context: Ctx; events: FlanneldEvent },
+  actions: { start, listNodes, work, register, writeRules, run, followNodes, repair, stop },
   guards: {
     knowsNode: ({ context: { me } }) => me.node !== '',
     synced: ({ context: { me } }) => informers.synced(me.caches),
     hasLease: ({ context: { me }, event }) =>
-      event['tag'] === REGISTERED && readReply(event).ok && me.lease !== undefined,
+      event.type === 'REPLY' && event.tag === REGISTERED && readReply(event).ok && me.lease !== undefined,
   },
 }).createMachine({
   id: 'flanneld',
+  description: 'Connects the pods of all nodes, by VXLAN or by direct routes.',
   context: givenByKernel,
   initial: 'Starting',
   states: {
     Starting: {
+      description: 'Reads its configuration and finds the name of its node.',
       entry: 'start',
-      on: { ...common, REPLY: { actions: 'readPod' } },
+      on: { ...common, REPLY: { actions: readPod } },
       always: { guard: 'knowsNode', target: 'WaitingForNodes' },
     },
     WaitingForNodes: {
+      description: 'Waits for the list of nodes.',
       entry: 'listNodes',
       on: { ...common, '*': { actions: 'work' } },
       always: { guard: 'synced', target: 'Registering' },
     },
-    /** Tells other nodes how to reach this one. */
     Registering: {
+      description: 'Creates the VXLAN interface, and tells the other nodes in annotations how to reach this one.',
       entry: 'register',
       on: {
         ...common,
         [RETRY]: { actions: 'register' },
-        REPLY: [{ guard: 'hasLease', target: 'WritingRules' }, { actions: ['registered', 'work'] }],
+        REPLY: [{ guard: 'hasLease', target: 'WritingRules' }, { actions: [retryRegistration, 'work'] }],
         '*': { actions: 'work' },
       },
     },
-    WritingRules: { entry: 'writeRules', on: { ...common, EXITED: 'Running', '*': { actions: 'work' } } },
-    Running: { entry: 'run', on: { ...common, [CHECK]: { actions: 'repair' }, '*': { actions: 'follow' } } },
+    WritingRules: {
+      description: 'Writes the iptables rules for masquerading and forwarding.',
+      entry: 'writeRules',
+      on: { ...common, EXITED: 'Running', '*': { actions: 'work' } },
+    },
+    Running: {
+      description: 'Writes the subnet file for the CNI plugin, and keeps the routes to the other nodes.',
+      entry: 'run',
+      on: { ...common, [CHECK]: { actions: 'repair' }, '*': { actions: 'followNodes' } },
+    },
   },
 });
 
@@ -131,10 +141,7 @@ function start({ context: { me, io } }: Args): void {
     return;
   }
   me.options = options;
-  const found =
-    options.kubeconfig === ''
-      ? inClusterConfig(io, me.env, 'flanneld')
-      : configFromKubeconfig(io.readFile(options.kubeconfig), options.kubeconfig, 'flanneld');
+  const found = clientConfig(io, options.kubeconfig, me.env, 'flanneld');
   if (!found.ok) {
     const problem = `fail to create kubernetes config: ${found.error}`;
     fail(io, 'main.go:251', `Failed to create SubnetManager: ${problem}`);
@@ -158,7 +165,7 @@ function start({ context: { me, io } }: Args): void {
   apiRequest(me.client, io, { method: 'GET', path: `/api/v1/namespaces/${namespace}/pods/${name}` }, OWN_POD);
 }
 
-function readPod({ context: { me, io }, event }: Args): void {
+function readPod({ context: { me, io }, event }: ActionArgs<Flanneld, FlanneldEvent, 'REPLY'>): void {
   const reply = readReply(event);
   if (reply.ok) {
     me.node = (reply.body as Pod).spec.nodeName ?? '';
@@ -173,9 +180,8 @@ function listNodes({ context: { me, io } }: Args): void {
   if (me.client !== undefined) informers.start(me.caches, me.client, io);
 }
 
-function work({ context: { me, io }, event }: Args): void {
-  if (me.client === undefined || apiClientEvent(me.client, io, event)) return;
-  informers.event(me.caches, me.client, io, event, () => undefined);
+function work({ context, event }: ActionArgs<Flanneld, FlanneldEvent>): void {
+  clientEvent(informers, context, event);
 }
 
 /** @source main.go, pkg/subnet/kube/kube.go (AcquireLease) */
@@ -256,15 +262,15 @@ function findUplink({ interfaces }: Options, io: Io): Uplink | undefined {
   return undefined;
 }
 
-function patchStatus({ client, node }: Flanneld, io: Io, body: object, tag: string): void {
+function patchStatus({ client, node }: Flanneld, io: Io, body: object, tag: Tag): void {
   if (client === undefined) return;
   const path = `/api/v1/nodes/${node}/status`;
   apiRequest(client, io, { method: 'PATCH', path, body, contentType: 'application/strategic-merge-patch+json' }, tag);
 }
 
 /** The API server refused the annotations or did not answer. */
-function registered({ context: { io }, event }: Args): void {
-  if (event['tag'] === REGISTERED) io.setTimer(RETRY, RETRY_US, { type: RETRY });
+function retryRegistration({ context: { io }, event }: ActionArgs<Flanneld, FlanneldEvent, 'REPLY'>): void {
+  if (event.tag === REGISTERED) io.setTimer(RETRY, RETRY_US, { type: RETRY });
 }
 
 function writeRules({ context: { me, io } }: Args): void {
@@ -275,13 +281,7 @@ function writeRules({ context: { me, io } }: Args): void {
   const ipv6Change = ipv6 && rulesFor(config.ipv6Network ?? '', ipv6.lease);
   if (options.masquerades) klog(io, 'I', 'iptables.go:115', 'Setting up masking rules');
   klog(io, 'I', 'iptables.go:202', 'Changing default FORWARD chain policy to ACCEPT');
-  io.spawn({
-    name: `${io.self.slice(io.host.length + 1)}/iptables-restore`,
-    program: 'iptables-restore',
-    args: ['--wait', '--noflush'],
-    log: 'flannel-iptables',
-    config: Object.freeze({ change: ipv6Change === undefined ? change : { ...change, ipv6: ipv6Change } }),
-  });
+  spawnIptablesRestore(io, 'flannel-iptables', ipv6Change === undefined ? change : { ...change, ipv6: ipv6Change });
 }
 
 /** Tells the CNI plugin the node's range, and connects it with the nodes that are known already. */
@@ -339,9 +339,8 @@ function repair({ context: { me, io } }: Args): void {
   connectAll(me, io, ({ spec }) => (spec?.podCIDRs ?? []).some((cidr) => !links.routes.some(({ to }) => to === cidr)));
 }
 
-function follow({ context: { me, io }, event }: Args): void {
-  if (me.client === undefined || apiClientEvent(me.client, io, event)) return;
-  informers.event(me.caches, me.client, io, event, (_, { type, object, old }: Delta) =>
+function followNodes({ context: { me, io }, event }: ActionArgs<Flanneld, FlanneldEvent>): void {
+  clientEvent(informers, { me, io }, event, (_, { type, object, old }) =>
     connect(me, io, old as Node | undefined, type === 'deleted' ? undefined : (object as Node)),
   );
 }
@@ -382,15 +381,15 @@ function connectFamily(
   addLease(links, backend, uplink, after);
 }
 
-function health({ context: { me, io }, event }: Args): void {
-  const { path } = event['body'] as AppRequest;
+function answerHealth({ context: { me, io }, event }: ActionArgs<Flanneld, FlanneldEvent, 'REQUEST'>): void {
+  const { path } = event.body;
   const answer =
     path === '/healthz'
       ? { status: 200, body: 'flanneld is running' }
       : path === '/readyz'
         ? { status: me.isReady ? 200 : 503, body: `flanneld is ${me.isReady ? 'ready' : 'not ready yet'}` }
-        : { status: 404, body: '404 page not found\n' };
-  io.reply(event['call'] as CallId, answer);
+        : NOT_FOUND;
+  io.reply(event.call, answer);
 }
 
 function stop({ context: { io } }: Args): void {

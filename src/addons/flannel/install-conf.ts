@@ -1,30 +1,21 @@
 /** `install-conf SOURCE DESTINATION` of flannel's image: copies the CNI configuration to the node. @source cmd/install_conf/main.go */
+import type { SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { plainServer } from '../../kernel/statechart.ts';
 
 interface InstallConf {
   readonly args: readonly string[];
 }
 
-type Ctx = Context<InstallConf, Io>;
-
-const machine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: {
-    install: ({ context: { me, io } }) => {
-      const problem = install(me.args, io);
-      if (problem !== undefined) io.log(problem);
-      io.exit(problem === undefined ? 0 : 1);
-    },
-  },
-}).createMachine({
+const machine = plainServer<InstallConf, SystemEvent>({
   id: 'install-conf',
-  context: givenByKernel,
-  initial: 'Running',
-  states: { Running: { entry: 'install' } },
+  description: "Copies flannel's CNI configuration to the node and exits.",
+  start: ({ context: { me, io } }) => {
+    const problem = install(me.args, io);
+    if (problem !== undefined) io.log(problem);
+    io.exit(problem === undefined ? 0 : 1);
+  },
 });
 
 export const installConfProgram: Program = {

@@ -5,6 +5,7 @@ import { nginxPage } from '../../k8s/api/protocols/nginx-page.ts';
 import type { StringMap } from '../../k8s/api/types.ts';
 import { contains, type Ip, parseIp } from '../../lib/address.ts';
 import { withinPatternLimits } from '../../lib/regex/limit.ts';
+import { lowerCaseHeaders } from '../shared/http.ts';
 import type { Cors } from './annotations.ts';
 import { refusalOf } from './authentication.ts';
 import type { Location, Server, Upstream } from './configuration.ts';
@@ -29,25 +30,30 @@ export interface Excess {
 export type Outcome =
   /** `upstream`: the backend that should have answered, for the access log; absent for requests without one. */
   | {
-      readonly k: 'answers';
+      readonly kind: 'answers';
       readonly response: AppResponse;
       readonly upstream?: string | undefined;
       readonly location?: Location;
     }
-  | { readonly k: 'forwards'; readonly request: AppRequest; readonly upstream: Upstream; readonly location: Location };
+  | {
+      readonly kind: 'forwards';
+      readonly request: AppRequest;
+      readonly upstream: Upstream;
+      readonly location: Location;
+    };
 
 const SERVER = 'nginx';
 
 export function answerIngress(servers: readonly Server[], visit: Visit): Outcome {
   return withinPatternLimits(
     () => answerFor(servers, visit),
-    (problem) => ({ k: 'answers', response: { status: 501, body: `${problem}\n` } }),
+    (problem) => ({ kind: 'answers', response: { status: 501, body: `${problem}\n` } }),
   );
 }
 
 function answerFor(servers: readonly Server[], visit: Visit): Outcome {
   const { request, isSecure } = visit;
-  const host = (lowerCase(request.headers)['host'] ?? '').replace(/:\d+$/, '').toLowerCase();
+  const host = (lowerCaseHeaders(request.headers)['host'] ?? '').replace(/:\d+$/, '').toLowerCase();
   const main = servers.find(({ twin }) => twin === host);
   if (main !== undefined)
     return redirect(308, `http${isSecure ? 's' : ''}://${main.host}${request.path.replace(/\/$/, '')}`);
@@ -59,7 +65,7 @@ function answerFor(servers: readonly Server[], visit: Visit): Outcome {
 
 function answerAt(server: Server, location: Location, host: string, visit: Visit): Outcome {
   const { request, isSecure, fromIp } = visit;
-  const headers = lowerCase(request.headers);
+  const headers = lowerCaseHeaders(request.headers);
   const { rules } = location;
   const wantsHttps = rules.forcesHttps || (rules.redirectsToHttps && server.hasTls);
   if (!isSecure && wantsHttps) return redirect(308, `https://${host}${request.path.replace(/\/$/, '')}`);
@@ -67,28 +73,28 @@ function answerAt(server: Server, location: Location, host: string, visit: Visit
   if (request.path === '/' && rules.appRoot !== '')
     return redirect(302, `http${isSecure ? 's' : ''}://${host}${rules.appRoot}`);
   if (request.method === 'OPTIONS' && allowedOrigin(rules.cors, headers['origin']) !== undefined)
-    return { k: 'answers', response: { status: 204, body: '' } };
+    return { kind: 'answers', response: { status: 204, body: '' } };
   if (exceedsRate(location, visit)) return page(503);
   if (isForbidden(location, parseIp(fromIp))) return page(403);
   const refusal = location.authentication && refusalOf(location.authentication, headers['authorization']);
-  if (refusal !== undefined) return { k: 'answers', response: refusal };
+  if (refusal !== undefined) return { kind: 'answers', response: refusal };
   if (rules.maxBodyBytes > 0 && (request.body?.length ?? 0) > rules.maxBodyBytes) return page(413);
   const upstream = chooseUpstream(location, headers, visit.random);
   if (upstream === undefined) return page(404);
   if (upstream.addresses.length === 0)
-    return { k: 'answers', response: nginxPage(503, SERVER), upstream: upstream.name };
+    return { kind: 'answers', response: nginxPage(503, SERVER), upstream: upstream.name };
   const path = rewrittenPath(location, request.path);
   const sent = { ...request, path, headers: forwardedHeaders(visit, location, headers['host'] ?? '') };
-  return { k: 'forwards', request: sent, upstream, location };
+  return { kind: 'forwards', request: sent, upstream, location };
 }
 
 function page(status: number): Outcome {
-  return { k: 'answers', response: nginxPage(status, SERVER) };
+  return { kind: 'answers', response: nginxPage(status, SERVER) };
 }
 
 function redirect(status: number, to: string): Outcome {
   const response = nginxPage(status, SERVER);
-  return { k: 'answers', response: { ...response, headers: { ...response.headers, Location: to } } };
+  return { kind: 'answers', response: { ...response, headers: { ...response.headers, Location: to } } };
 }
 
 function isForbidden({ rules: { allowed, denied } }: Location, ip: Ip | undefined): boolean {
@@ -117,7 +123,7 @@ function allowedOrigin(cors: Cors | undefined, origin = ''): string | undefined 
 
 /** The headers that a location adds to every response. */
 export function addedHeaders({ rules, responseHeaders = {} }: Location, visit: Visit): StringMap {
-  const origin = allowedOrigin(rules.cors, lowerCase(visit.request.headers)['origin']);
+  const origin = allowedOrigin(rules.cors, lowerCaseHeaders(visit.request.headers)['origin']);
   return {
     ...expanded(responseHeaders, visit),
     ...(origin !== undefined && { 'Access-Control-Allow-Origin': origin, ...rules.cors?.headers }),
@@ -129,10 +135,6 @@ function expanded(headers: StringMap, { nowMs, requestId, fromIp }: Visit): Stri
   const variables: StringMap = { msec: (nowMs / 1_000).toFixed(3), req_id: requestId, remote_addr: fromIp };
   const expand = (value: string) => value.replace(/\$\{?(\w+)\}?/g, (all, name: string) => variables[name] ?? all);
   return Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, expand(value)]));
-}
-
-export function lowerCase(headers: StringMap = {}): StringMap {
-  return Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
 }
 
 function forwardedHeaders(visit: Visit, { rules, requestHeaders = {} }: Location, host: string): StringMap {

@@ -1,31 +1,28 @@
 /**
  * The controller of ingress-nginx: watches Ingresses and serves them itself, where the real one configures an nginx in the same container.
  * Models kubernetes/ingress-nginx v1.15, the last release: the project was retired in March 2026.
+ *
+ * `configuration.ts` derives the servers and locations from the caches, at most 0.3 times a second, and `proxy.ts` answers requests from that result
+ * alone. A change of endpoints causes no reload. Every replica serves, but only the leader writes the status of Ingresses.
  */
+import type { AppResponse } from '../../k8s/api/http.ts';
 import type { ConfigMap, Ingress, KubeList, KubeObject, Pod, Service, StringMap } from '../../k8s/api/types.ts';
 import {
   type ApiClient,
-  apiClientEvent,
   apiRequest,
   createApiClient,
   inClusterConfig,
   readReply,
 } from '../../k8s/client/api-client.ts';
-import {
-  createEventRecorder,
-  type EventRecorder,
-  eventRecorderEvent,
-  recordEvent,
-  referenceTo,
-} from '../../k8s/client/event-recorder.ts';
+import { createEventRecorder, type EventRecorder, recordEvent, referenceTo } from '../../k8s/client/event-recorder.ts';
 import { type Delta, defineInformers } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
-import { createElection, type Election, electionEvent, startElection } from '../../k8s/client/leader-election.ts';
+import { createElection, type Election, startElection } from '../../k8s/client/leader-election.ts';
+import type { ReplyEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { MILLISECOND, SECOND, type Us } from '../../lib/units.ts';
 import {
   type Addresses,
@@ -34,6 +31,7 @@ import {
   serviceAddresses,
   statusUpdates,
 } from '../shared/ingress-status.ts';
+import { type ContextArgs, clientEvent, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { selfSigned } from '../shared/self-signed.ts';
 import { serviceOfSlice } from '../shared/service-endpoints.ts';
 import { type Caches, configure, type Server } from './configuration.ts';
@@ -58,8 +56,14 @@ export interface IngressNginx extends HttpProxy {
   syncedAt: Us;
 }
 
+type Tag = 'pod' | 'pods' | 'status' | Forwarded;
 type Ctx = Context<IngressNginx, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type ControllerEvent =
+  | HttpEvent<Tag>
+  | { readonly type: 'SYNC' }
+  | { readonly type: 'PUBLISH' }
+  | { readonly type: 'LEADER_ELECTED' };
+type Args = ContextArgs<IngressNginx>;
 
 const informers = defineInformers({
   ingresses: { path: '/apis/networking.k8s.io/v1/ingresses' },
@@ -77,28 +81,32 @@ const STATUS_EVERY_US = 60 * SECOND;
 const SHUTDOWN_MS = 10_000;
 const HEALTH = { status: 200, body: 'ok' };
 
-export const ingressNginxMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { start, readPod, serve, work, sync, publish, stop, exit: ({ context }: Args) => context.io.exit(0) },
+const ingressNginxMachine = setup({
+  types: {} as { context: Ctx; events: ControllerEvent },
+  actions: { start, serve, work, sync, publish, stop, exitCleanly },
   guards: {
     knowsPod: ({ context: { me } }) => me.pod !== undefined,
     synced: ({ context: { me } }) => informers.synced(me.caches),
   },
 }).createMachine({
   id: 'nginx-ingress-controller',
+  description: 'Routes HTTP requests to pods as the Ingresses of its class specify.',
   context: givenByKernel,
   initial: 'Starting',
   states: {
     Starting: {
+      description: 'Reads its flags and its own Pod.',
       entry: 'start',
-      on: { REPLY: { actions: 'readPod' }, SIGTERM: 'Stopping' },
+      on: { REPLY: { actions: readPod }, SIGTERM: 'Stopping' },
       always: { guard: 'knowsPod', target: 'WaitingForCaches' },
     },
     WaitingForCaches: {
+      description: 'Waits for the lists of Ingresses, Services, EndpointSlices, Secrets and ConfigMaps.',
       on: { SIGTERM: 'Stopping', '*': { actions: 'work' } },
       always: { guard: 'synced', target: 'Serving' },
     },
     Serving: {
+      description: 'Forwards requests, reloads after changes, and as leader publishes its address in the Ingresses.',
       entry: ['serve', 'sync'],
       on: {
         SYNC: { actions: 'sync' },
@@ -108,8 +116,12 @@ export const ingressNginxMachine = setup({
         '*': { actions: 'work' },
       },
     },
-    /** nginx ends at once, the controller after a while, so that all others have noticed. */
-    Stopping: { entry: 'stop', on: { '*': { actions: 'work' } }, after: { [SHUTDOWN_MS]: { actions: 'exit' } } },
+    Stopping: {
+      description: 'Closes its ports at once, and exits ten seconds later.',
+      entry: 'stop',
+      on: { '*': { actions: 'work' } },
+      after: { [SHUTDOWN_MS]: { actions: 'exitCleanly' } },
+    },
   },
 });
 
@@ -165,7 +177,7 @@ function start({ context: { me, io } }: Args): void {
   apiRequest(me.client, io, { method: 'GET', path }, 'pod');
 }
 
-function readPod({ context: { me, io }, event }: Args): void {
+function readPod({ context: { me, io }, event }: ActionArgs<IngressNginx, ControllerEvent, 'REPLY'>): void {
   const reply = readReply(event);
   if (!reply.ok || me.client === undefined) {
     const error = reply.ok ? '' : reply.error;
@@ -241,7 +253,7 @@ function settingsOf({ caches, options }: IngressNginx): StringMap {
   return (caches.configMaps.objects.get(options?.configMap ?? '') as ConfigMap | undefined)?.data ?? {};
 }
 
-/** Derives the configuration anew. @source internal/ingress/controller/controller.go syncIngress */
+/** Derives the configuration again. @source internal/ingress/controller/controller.go syncIngress */
 function sync({ context: { me, io } }: Args): void {
   const { options, client, caches } = me;
   if (options === undefined || client === undefined) return;
@@ -257,14 +269,20 @@ function sync({ context: { me, io } }: Args): void {
   klog(io, 'I', 'controller.go:217', '"Configuration changes detected, backend reload required"');
   klog(io, 'I', 'controller.go:231', '"Backend successfully reloaded"');
   if (isFirst) klog(io, 'I', 'controller.go:243', '"Initial sync, sleeping for 1 second"');
-  tell(me, io, me.pod!, 'RELOAD', 'NGINX reload triggered due to a change in configuration');
+  recordNormal(me, io, me.pod!, 'RELOAD', 'NGINX reload triggered due to a change in configuration');
 }
 
 function certificatesIn(loaded: string): string {
   return [...loaded.matchAll(/"host":"([^"]*)"|"certificate":"[^"]*"/g)].join();
 }
 
-function tell({ recorder, client }: IngressNginx, io: Io, about: KubeObject, reason: string, message: string): void {
+function recordNormal(
+  { recorder, client }: IngressNginx,
+  io: Io,
+  about: KubeObject,
+  reason: string,
+  message: string,
+): void {
   const { apiVersion, kind } = about;
   const { namespace, name, uid, resourceVersion } = about.metadata;
   const reference = `Kind:"${kind}", Namespace:"${namespace}", Name:"${name}", UID:"${uid}", APIVersion:"${apiVersion}", ResourceVersion:"${resourceVersion}", FieldPath:""`;
@@ -277,54 +295,48 @@ function tell({ recorder, client }: IngressNginx, io: Io, about: KubeObject, rea
   if (client !== undefined) recordEvent(recorder, client, io, referenceTo(about), 'Normal', reason, message);
 }
 
-function work({ context: { me, io }, event }: Args): void {
-  const { client, options, election, caches } = me;
-  if (client === undefined || options === undefined || apiClientEvent(client, io, event)) return;
+function work({ context: { me, io }, event }: ActionArgs<IngressNginx, ControllerEvent>): void {
+  const { options, caches } = me;
+  if (options === undefined) return;
   if (event.type === 'REQUEST') {
-    if (event['port'] === options.healthPort) io.reply(event['call'] as number, HEALTH);
+    if (event.port === options.healthPort) io.reply(event.call, HEALTH);
     else {
       const isOwn = (ingress: Ingress) => classOf(caches, options, ingress).ok;
       serveRequest(me, io, event, { options, ingresses: ownIngresses(me), isOwn, settings: settingsOf(me) });
     }
     return;
   }
-  if (eventRecorderEvent(me.recorder, event)) return;
-  if (election !== undefined && electionEvent(election, client, io, event)) return;
-  if (event.type === 'REPLY') {
-    const tag = event['tag'] as Partial<Forwarded> | 'pods' | undefined;
-    if (tag === 'pods') {
-      const reply = readReply(event);
-      if (reply.ok) writeStatus(me, io, nodeAddresses((reply.body as KubeList).items));
-      return;
-    }
-    if (typeof tag === 'object' && tag.forwarded !== undefined) {
-      forwardAnswered(me, io, tag as Forwarded, event);
-      return;
-    }
-  }
-  let matters = false;
-  informers.event(caches, client, io, event, (name, delta) => {
-    matters = changed(me, io, options, name, delta) || matters;
+  let needsSync = false;
+  const isHandled = clientEvent(informers, { me, io }, event, (name, delta) => {
+    needsSync = onChange(me, io, options, name, delta) || needsSync;
   });
-  if (matters && informers.synced(caches)) {
+  if (!isHandled && event.type === 'REPLY') onReply(me, io, event);
+  if (needsSync && informers.synced(caches)) {
     const waitUs = Math.max(10 * MILLISECOND, me.syncedAt + SYNC_EVERY_US - io.now);
     io.setTimer('sync', waitUs, { type: 'SYNC' });
   }
 }
 
+function onReply(me: IngressNginx, io: Io, event: ReplyEvent<Tag, AppResponse>): void {
+  if (typeof event.tag === 'object') forwardAnswered(me, io, event.tag, event);
+  if (event.tag !== 'pods') return;
+  const reply = readReply(event);
+  if (reply.ok) writeStatus(me, io, nodeAddresses((reply.body as KubeList).items));
+}
+
 /** Whether the settings or an Ingress take headers from this ConfigMap. */
-function isNamed(me: IngressNginx, key: string): boolean {
+function isReferenced(me: IngressNginx, key: string): boolean {
   const annotations = [...me.caches.ingresses.objects.values()].map(({ metadata }) => metadata.annotations ?? {});
   return [settingsOf(me), ...annotations].some((values) => Object.values(values).includes(key));
 }
 
 /** Logs the change of an Ingress. @returns whether the configuration may change */
-function changed(me: IngressNginx, io: Io, options: Options, name: keyof Caches, { type, object }: Delta): boolean {
+function onChange(me: IngressNginx, io: Io, options: Options, name: keyof Caches, { type, object }: Delta): boolean {
   const { namespace, name: own } = object.metadata;
   const key = `${namespace}/${own}`;
   if (name === 'configMaps') {
-    if (key !== options.configMap) return isNamed(me, key);
-    if (type !== 'deleted') tell(me, io, object, type === 'added' ? 'CREATE' : 'UPDATE', `ConfigMap ${key}`);
+    if (key !== options.configMap) return isReferenced(me, key);
+    if (type !== 'deleted') recordNormal(me, io, object, type === 'added' ? 'CREATE' : 'UPDATE', `ConfigMap ${key}`);
   }
   if (name !== 'ingresses') return true;
   const found = classOf(me.caches, options, object);
@@ -335,7 +347,7 @@ function changed(me: IngressNginx, io: Io, options: Options, name: keyof Caches,
   }
   if (type === 'added')
     klog(io, 'I', 'store.go:443', `"Found valid IngressClass" ingress="${key}" ingressclass="${found.name}"`);
-  if (type !== 'deleted') tell(me, io, object, 'Sync', 'Scheduled for sync');
+  if (type !== 'deleted') recordNormal(me, io, object, 'Sync', 'Scheduled for sync');
   return true;
 }
 

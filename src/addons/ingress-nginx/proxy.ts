@@ -1,16 +1,19 @@
-/** Serves requests on the controller's ports: forwards them to pods, or judges an Ingress for the API server. */
+/** Serves requests on the controller's ports: forwards them to pods, or validates an Ingress for the API server. */
+
 import { newKeyId } from '../../k8s/api/certificates/certificate.ts';
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { nginxPage } from '../../k8s/api/protocols/nginx-page.ts';
 import type { Ingress, StringMap } from '../../k8s/api/types.ts';
 import { klog } from '../../k8s/client/klog.ts';
+import type { ReplyEvent, RequestEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import { civilTime } from '../../lib/time/time.ts';
+import { readReview } from '../shared/admission-answer.ts';
+import { lowerCaseHeaders } from '../shared/http.ts';
 import { type StickyCookie, stickTo, stuckTo } from '../shared/sticky-cookie.ts';
 import { ingressProblem, pathProblems, reviewed } from './admission.ts';
 import { absentAnnotations } from './annotations.ts';
-import { addedHeaders, answerIngress, type Excess, lowerCase } from './answer.ts';
+import { addedHeaders, answerIngress, type Excess } from './answer.ts';
 import type { Location, Server } from './configuration.ts';
 import type { Options } from './options.ts';
 
@@ -50,7 +53,7 @@ interface ErrorPages {
   readonly address: string | undefined;
 }
 
-interface Known {
+interface ProxySettings {
   readonly options: Options;
   /** Those of this controller. */
   readonly ingresses: readonly Ingress[];
@@ -61,21 +64,20 @@ interface Known {
 /** nginx tries three pods before it gives up. */
 const TRIES = 3;
 
-export function serveRequest(me: HttpProxy, io: Io, event: KernelEvent, known: Known): void {
-  const call = event['call'] as CallId;
-  const request = event['body'] as AppRequest;
+export function serveRequest(me: HttpProxy, io: Io, event: RequestEvent<AppRequest>, proxy: ProxySettings): void {
+  const { call, body: request, fromIp } = event;
   if (typeof request.path !== 'string') {
     io.cancel(call, 'malformed HTTP response');
     return;
   }
-  if (event['port'] === known.options.webhookPort) {
-    io.reply(call, review(io, request, known));
+  if (event.port === proxy.options.webhookPort) {
+    io.reply(call, review(io, request, proxy));
     return;
   }
   me.requests++;
   const requestId = newKeyId(() => io.random()) + newKeyId(() => io.random());
-  const fromIp = String(event['fromIp']);
-  const isSecure = event['port'] === known.options.httpsPort;
+
+  const isSecure = event.port === proxy.options.httpsPort;
   const visit = {
     request,
     fromIp,
@@ -91,21 +93,21 @@ export function serveRequest(me: HttpProxy, io: Io, event: KernelEvent, known: K
     statuses: outcome.location.rules.customErrors,
     address: outcome.location.errorBackend?.addresses[0],
   };
-  const asked = { forwarded: call, request, fromIp, isSecure, requestId, at: io.now, added, errors };
-  if (outcome.k === 'answers') {
+  const client = { forwarded: call, request, fromIp, isSecure, requestId, at: io.now, added, errors };
+  if (outcome.kind === 'answers') {
     if (outcome.response.status === 413) {
       const host = request.headers?.['Host'] ?? '';
       io.log(
         `${timeOf(io, 'error')} [error] 29#29: *${me.requests} client intended to send too large body: ${request.body?.length} bytes, client: ${fromIp}, server: ${host}, request: "${request.method} ${request.path} HTTP/1.1", host: "${host}"`,
       );
     }
-    reply(io, asked, outcome.response, outcome.upstream ?? '', '-');
+    reply(io, client, outcome.response, outcome.upstream ?? '', '-');
     return;
   }
   const { upstream, location, request: sent } = outcome;
   const { addresses } = upstream;
   const sticky = cookieOf(location, isSecure);
-  const kept = stuckTo(sticky, lowerCase(request.headers)['cookie'], addresses);
+  const kept = stuckTo(sticky, lowerCaseHeaders(request.headers)['cookie'], addresses);
   const turn = me.turns.get(upstream.name) ?? 0;
   if (kept === undefined) me.turns.set(upstream.name, turn + 1);
   const first = kept === undefined ? turn % addresses.length : addresses.indexOf(kept);
@@ -113,7 +115,7 @@ export function serveRequest(me: HttpProxy, io: Io, event: KernelEvent, known: K
   const [address = '', ...others] = [...addresses.slice(first), ...addresses.slice(0, first)].slice(0, TRIES);
   const { isSecureBackend, readTimeoutMs: timeoutMs } = location.rules;
   forward(io, {
-    ...asked,
+    ...client,
     request: sent,
     upstream: upstream.name,
     address,
@@ -137,14 +139,16 @@ function forward(io: Io, tag: Forwarded): void {
   io.request(tag.address, tag.request, { tag, tls, timeoutMs: tag.timeoutMs });
 }
 
-export function forwardAnswered(me: HttpProxy, io: Io, tag: Forwarded, event: KernelEvent): void {
-  if (event['ok'] === true) {
+export function forwardAnswered(me: HttpProxy, io: Io, tag: Forwarded, event: ReplyEvent<unknown, AppResponse>): void {
+  if (event.ok) {
     const added = { ...tag.added, ...(tag.cookie && { 'Set-Cookie': stickTo(tag.cookie, tag.address) }) };
-    reply(io, { ...tag, added }, event['body'] as AppResponse, tag.upstream, tag.address);
+    reply(io, { ...tag, added }, event.body, tag.upstream, tag.address);
     return;
   }
-  const isLate = /timeout|deadline/.test(String(event['error']));
-  const why = isLate ? 'upstream timed out (110: Operation timed out)' : 'connect() failed (111: Connection refused)';
+  const isTimeout = /timeout|deadline/.test(event.error);
+  const why = isTimeout
+    ? 'upstream timed out (110: Operation timed out)'
+    : 'connect() failed (111: Connection refused)';
   const { request, fromIp, address, others } = tag;
   const host = request.headers?.['Host'] ?? '';
   const line = `"${request.method} ${request.path} HTTP/1.1"`;
@@ -153,42 +157,45 @@ export function forwardAnswered(me: HttpProxy, io: Io, tag: Forwarded, event: Ke
   );
   const [next, ...rest] = others;
   if (next !== undefined) forward(io, { ...tag, address: next, others: rest });
-  else reply(io, tag, nginxPage(isLate ? 504 : 502, 'nginx'), tag.upstream, address);
+  else reply(io, tag, nginxPage(isTimeout ? 504 : 502, 'nginx'), tag.upstream, address);
 }
 
-type Asked = Pick<Forwarded, 'forwarded' | 'request' | 'fromIp' | 'isSecure' | 'requestId' | 'at' | 'added' | 'errors'>;
+type ClientRequest = Pick<
+  Forwarded,
+  'forwarded' | 'request' | 'fromIp' | 'isSecure' | 'requestId' | 'at' | 'added' | 'errors'
+>;
 
 /** Asks the default backend for the page of an error. */
-function askForErrorPage(io: Io, asked: Asked, status: number, upstream: string, address: string): void {
-  const { path, headers: own } = asked.request;
+function requestErrorPage(io: Io, client: ClientRequest, status: number, upstream: string, address: string): void {
+  const { path, headers: own } = client.request;
   const headers = {
     ...own,
     'X-Code': String(status),
-    'X-Format': lowerCase(own)['accept'] ?? '',
+    'X-Format': lowerCaseHeaders(own)['accept'] ?? '',
     'X-Original-URI': path,
   };
   const request = { method: 'GET', path: '/', headers };
   const once = { others: [], isSecureBackend: false, timeoutMs: 60_000, cookie: undefined, errors: undefined };
-  forward(io, { ...asked, request, upstream, address, ...once });
+  forward(io, { ...client, request, upstream, address, ...once });
 }
 
-function reply(io: Io, asked: Asked, given: AppResponse, upstream: string, address: string): void {
-  const isCustom = asked.errors?.statuses.includes(given.status) === true;
-  if (isCustom && asked.errors?.address !== undefined) {
-    askForErrorPage(io, asked, given.status, upstream, asked.errors.address);
+function reply(io: Io, client: ClientRequest, given: AppResponse, upstream: string, address: string): void {
+  const isCustom = client.errors?.statuses.includes(given.status) === true;
+  if (isCustom && client.errors?.address !== undefined) {
+    requestErrorPage(io, client, given.status, upstream, client.errors.address);
     return;
   }
   const response = isCustom ? nginxPage(404, 'nginx') : given;
   const headers = {
     ...response.headers,
-    ...(asked.isSecure && { 'Strict-Transport-Security': 'max-age=31536000; includeSubDomains' }),
-    ...asked.added,
+    ...(client.isSecure && { 'Strict-Transport-Security': 'max-age=31536000; includeSubDomains' }),
+    ...client.added,
   };
-  io.reply(asked.forwarded, { ...response, headers });
+  io.reply(client.forwarded, { ...response, headers });
   // Requests for unknown hosts and paths are not logged by default.
   if (upstream === '') return;
-  const { request, fromIp, requestId } = asked;
-  const seconds = ((io.now - asked.at) / 1_000_000).toFixed(3);
+  const { request, fromIp, requestId } = client;
+  const seconds = ((io.now - client.at) / 1_000_000).toFixed(3);
   const agent = request.headers?.['User-Agent'] ?? '-';
   const { status, body } = response;
   const isAnswered = address !== '-';
@@ -210,14 +217,10 @@ function timeOf(io: Io, log: 'access' | 'error'): string {
   return `${two(day)}/${MONTHS[month - 1]}/${year}:${clock} +0000`;
 }
 
-function review(io: Io, { body = '' }: AppRequest, { ingresses, isOwn, settings }: Known): AppResponse {
-  let asked: { readonly uid: string; readonly object: Ingress };
-  try {
-    asked = (JSON.parse(body) as { readonly request: typeof asked }).request;
-  } catch {
-    return { status: 400, body: 'unexpected end of JSON input\n' };
-  }
-  const { uid, object } = asked;
+function review(io: Io, { body = '' }: AppRequest, { ingresses, isOwn, settings }: ProxySettings): AppResponse {
+  const request = readReview<Ingress>(body);
+  if (request === undefined) return { status: 400, body: 'unexpected end of JSON input\n' };
+  const { uid, object } = request;
   const key = `${object.metadata.namespace}/${object.metadata.name}`;
   const problem = isOwn(object) ? ingressProblem(object, ingresses, settings) : undefined;
   if (problem === undefined)

@@ -1,17 +1,20 @@
 /**
  * kube-rbac-proxy: a proxy for a server without authentication. It forwards a request if the API server authorizes it.
+ *
+ * No request reaches the upstream before a TokenReview and a SubjectAccessReview have allowed it, unless its path is in `--ignore-paths`.
  * @source brancz/kube-rbac-proxy:cmd/kube-rbac-proxy/app/kube-rbac-proxy.go, pkg/filters/auth.go
  */
+
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { askAccess, reviewEvent } from '../../k8s/client/metrics-access.ts';
+import type { ReplyEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { type FlagTable, flagList, flagTable, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
+import { type ContextArgs, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { selfSigned } from '../shared/self-signed.ts';
 
 interface RbacProxy {
@@ -20,13 +23,14 @@ interface RbacProxy {
   /** `127.0.0.1:8080` */
   upstream: string;
   /** Paths that anybody may read. */
-  open: readonly string[];
+  ignoredPaths: readonly string[];
   client: ApiClient | undefined;
   /** Requests whose clients are being checked. */
-  readonly asked: Map<CallId, AppRequest>;
+  readonly pending: Map<CallId, AppRequest>;
 }
 
-type Args = { context: Context<RbacProxy, Io>; event: KernelEvent };
+type ProxyEvent = HttpEvent<Tag>;
+type Args = ContextArgs<RbacProxy>;
 
 interface Tag {
   readonly proxied: CallId;
@@ -40,14 +44,12 @@ const table: FlagTable = flagTable({
   int: 'proxy-endpoints-port=0 v=0 http2-max-concurrent-streams http2-max-size',
 });
 
-const machine = setup({
-  types: {} as { context: Args['context']; events: KernelEvent },
-  actions: { start, work, stop: ({ context: { io } }) => io.exit(0) },
-}).createMachine({
+const machine = plainServer<RbacProxy, ProxyEvent>({
   id: 'kube-rbac-proxy',
-  context: givenByKernel,
-  initial: 'Serving',
-  states: { Serving: { entry: 'start', on: { SIGTERM: { actions: 'stop' }, '*': { actions: 'work' } } } },
+  description: 'Forwards the requests that the API server authorizes.',
+  state: 'Serving',
+  start,
+  on: { SIGTERM: exitCleanly, '*': work },
 });
 
 export const kubeRbacProxyProgram: Program = {
@@ -58,9 +60,9 @@ export const kubeRbacProxyProgram: Program = {
     args,
     env,
     upstream: '',
-    open: [],
+    ignoredPaths: [],
     client: undefined,
-    asked: new Map(),
+    pending: new Map(),
   }),
 };
 
@@ -74,7 +76,7 @@ function start({ context: { me, io } }: Args): void {
     return;
   }
   me.upstream = flagText(read.flags, 'upstream').replace(/^https?:\/\/|\/.*$/g, '');
-  me.open = flagList(read.flags, 'ignore-paths');
+  me.ignoredPaths = flagList(read.flags, 'ignore-paths');
   me.client = createApiClient(found.config);
   const [host = '', port = ''] = [address.replace(/:\d+$|[[\]]/g, ''), address.split(':').at(-1)];
   if (address === '') return;
@@ -95,34 +97,34 @@ function start({ context: { me, io } }: Args): void {
   io.exit(1);
 }
 
-function work({ context: { me, io }, event }: Args): void {
+function work({ context: { me, io }, event }: ActionArgs<RbacProxy, ProxyEvent>): void {
   const { client } = me;
   if (client === undefined || apiClientEvent(client, io, event)) return;
   if (event.type === 'REQUEST') {
-    const [call, request] = [event['call'] as CallId, event['body'] as AppRequest];
+    const { call, body: request } = event;
     if (typeof request.path !== 'string') io.cancel(call, 'malformed HTTP request');
     else {
-      me.asked.set(call, request);
-      if (me.open.includes(request.path)) forward(me, io, call);
+      me.pending.set(call, request);
+      if (me.ignoredPaths.includes(request.path)) forward(me, io, call);
       else askAccess(client, io, call, request);
     }
   } else if (reviewEvent(client, io, event, (call) => forward(me, io, call))) {
-    for (const call of me.asked.keys()) if (!io.isOpen(call)) me.asked.delete(call);
-  } else if (event.type === 'REPLY') answered(io, event);
+    for (const call of me.pending.keys()) if (!io.isOpen(call)) me.pending.delete(call);
+  } else if (event.type === 'REPLY') onUpstreamReply(io, event);
 }
 
-function forward({ upstream, asked }: RbacProxy, io: Io, call: CallId): void {
-  const request = asked.get(call);
-  asked.delete(call);
+function forward({ upstream, pending }: RbacProxy, io: Io, call: CallId): void {
+  const request = pending.get(call);
+  pending.delete(call);
   const tag: Tag = { proxied: call };
   if (request !== undefined) io.request(upstream, request, { tag, timeoutMs: 30_000 });
 }
 
-function answered(io: Io, event: KernelEvent): void {
-  const { proxied } = event['tag'] as Tag;
-  if (event['ok'] === true) io.reply(proxied, event['body'] as AppResponse);
+function onUpstreamReply(io: Io, event: ReplyEvent<Tag, AppResponse>): void {
+  const { proxied } = event.tag;
+  if (event.ok) io.reply(proxied, event.body);
   else {
-    io.log(`http: proxy error: ${String(event['error'])}`);
+    io.log(`http: proxy error: ${event.error}`);
     io.reply(proxied, { status: 502, body: '' });
   }
 }

@@ -2,12 +2,14 @@
  * kube-router: a firewall, and the routes between nodes (`router.machine.ts`) unless another plugin connects the pods.
  * Models cloudnativelabs/kube-router v2.
  */
-import { configFromKubeconfig, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
+
+import { createApiClient } from '../../k8s/client/api-client.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import type { Io } from '../../kernel/io.ts';
 import { defineEnforcer } from '../network-policy/enforcer.machine.ts';
 import type { PolicyStyle } from '../network-policy/policy-chains.ts';
 import { usedCniConfig } from '../shared/cni-directory.ts';
+import { childName, clientConfig } from '../shared/program.ts';
 import { readOptions } from './options.ts';
 import type { RouterSettings } from './router.machine.ts';
 
@@ -32,10 +34,7 @@ export const kubeRouterProgram = defineEnforcer({
       return undefined;
     }
     const { kubeconfig, hostname, syncPeriodMs, healthPort, runsFirewall, runsRouter, hasIpv6 } = read.options;
-    const found =
-      kubeconfig === ''
-        ? inClusterConfig(io, me.env, 'kube-router')
-        : configFromKubeconfig(io.readFile(kubeconfig), kubeconfig, 'kube-router');
+    const found = clientConfig(io, kubeconfig, me.env, 'kube-router');
     if (!found.ok) {
       io.log(`Failed to parse kube-router config: ${found.error}`);
       io.exit(1);
@@ -58,7 +57,7 @@ export const kubeRouterProgram = defineEnforcer({
 });
 
 function startRouter(io: Io, settings: RouterSettings): void {
-  const name = `${io.self.slice(io.host.length + 1)}/routes`;
+  const name = childName(io, 'routes');
   const config = Object.freeze(settings);
   io.spawn({ name, program: 'kube-router-routes', args: [], log: '', isInside: true, config });
 }

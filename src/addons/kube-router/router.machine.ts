@@ -1,27 +1,33 @@
 /**
  * kube-router's network routing controller: writes the node's range into the configuration of the CNI plugin, and keeps the routes to the other
- * nodes. @source pkg/controllers/routing/network_routes_controller.go of cloudnativelabs/kube-router
+ * nodes.
+ *
+ * There is a route to another node's range exactly while the BGP session with that node is established.
+ * @source pkg/controllers/routing/network_routes_controller.go of cloudnativelabs/kube-router
  */
+
 import type { Node } from '../../k8s/api/types.ts';
-import { type ApiClient, apiClientEvent, createApiClient } from '../../k8s/client/api-client.ts';
+import { type ApiClient, createApiClient } from '../../k8s/client/api-client.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { deleteRoutes, hostLinks, setRoute } from '../../k8s/client/netlink.ts';
+import type { SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { parseCidr } from '../../lib/address.ts';
 import {
   BGP_PORT,
   GREETING_DUE,
+  type GreetingDueEvent,
   greetPeers,
   isEstablished,
   peerAnswered,
   peersOf,
   type Sessions,
 } from '../shared/bgp-sessions.ts';
+import { type ContextArgs, clientEvent } from '../shared/program.ts';
 
 export interface RouterSettings {
   readonly api: Parameters<typeof createApiClient>[0];
@@ -37,23 +43,34 @@ interface Router {
 }
 
 type Ctx = Context<Router, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type RouterEvent = SystemEvent<string> | GreetingDueEvent;
+type Args = ContextArgs<Router>;
 
 const informers = defineInformers({ nodes: { path: '/api/v1/nodes' } });
 
 const UPLINK = 'eth0';
 
-export const routerMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { start, configure, greet, work },
+const routerMachine = setup({
+  types: {} as { context: Ctx; events: RouterEvent },
+  actions: { start, configure, checkPeers, work },
   guards: { synced: ({ context: { me } }) => informers.synced(me.caches) },
 }).createMachine({
   id: 'kube-router-routes',
+  description: 'Keeps the routes to the pods of the other nodes.',
   context: givenByKernel,
   initial: 'Syncing',
   states: {
-    Syncing: { entry: 'start', on: { '*': { actions: 'work' } }, always: { guard: 'synced', target: 'Routing' } },
-    Routing: { entry: ['configure', 'greet'], on: { [GREETING_DUE]: { actions: 'greet' }, '*': { actions: 'work' } } },
+    Syncing: {
+      description: 'Waits for the list of nodes.',
+      entry: 'start',
+      on: { '*': { actions: 'work' } },
+      always: { guard: 'synced', target: 'Routing' },
+    },
+    Routing: {
+      description: "Writes the node's range into the CNI configuration, and keeps a route for each BGP session.",
+      entry: ['configure', 'checkPeers'],
+      on: { [GREETING_DUE]: { actions: 'checkPeers' }, '*': { actions: 'work' } },
+    },
   },
 });
 
@@ -124,18 +141,15 @@ function withRange(text: string, subnet: string): string | undefined {
   }
 }
 
-function greet({ context: { me, io } }: Args): void {
+function checkPeers({ context: { me, io } }: Args): void {
   greetPeers(me.sessions, io, [...peersOf(nodesOf(me), me.settings.node).values()]);
   updateRoutes(me, io);
 }
 
-function work({ context: { me, io }, event }: Args): void {
-  if (me.client === undefined || apiClientEvent(me.client, io, event)) return;
-  if (event.type === 'CONNECTED') {
-    if (peerAnswered(me.sessions, io, event) !== undefined) updateRoutes(me, io);
-    return;
-  }
-  informers.event(me.caches, me.client, io, event, () => undefined);
+function work({ context, event }: ActionArgs<Router, RouterEvent>): void {
+  const { me, io } = context;
+  if (event.type !== 'CONNECTED') clientEvent(informers, context, event);
+  else if (peerAnswered(me.sessions, io, event) !== undefined) updateRoutes(me, io);
 }
 
 function updateRoutes(me: Router, io: Io): void {

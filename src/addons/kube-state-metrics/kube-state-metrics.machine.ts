@@ -1,15 +1,21 @@
-/** kube-state-metrics: watches the objects of the cluster and describes them as metrics. Models kubernetes/kube-state-metrics v2. */
+/**
+ * kube-state-metrics: watches the objects of the cluster and describes them as metrics. Models kubernetes/kube-state-metrics v2.
+ *
+ * It stores nothing but its informers' caches; the metrics are computed from them for each scrape.
+ */
+
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { metricsText } from '../../k8s/api/protocols/prometheus.ts';
-import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
+import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { RequestEvent } from '../../kernel/events.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { plainServer } from '../../kernel/statechart.ts';
 import { type FlagTable, flagInt, flagList, parseFlags } from '../../lib/flags/flag-table.ts';
+import { NOT_FOUND } from '../shared/http.ts';
+import { type ContextArgs, clientEvent, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { STORES } from './object-metrics.ts';
 
 interface KubeStateMetrics {
@@ -21,8 +27,7 @@ interface KubeStateMetrics {
   readonly caches: InformerSet<string>;
 }
 
-type Ctx = Context<KubeStateMetrics, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type Args = ContextArgs<KubeStateMetrics>;
 
 const informers = defineInformers<string>({});
 const text = { type: 'string', default: '' } as const;
@@ -58,14 +63,16 @@ const OTHERS =
     ' ',
   );
 
-export const kubeStateMetricsMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { start, work, end: ({ context: { io } }) => io.exit(0) },
-}).createMachine({
+const kubeStateMetricsMachine = plainServer<KubeStateMetrics, HttpEvent>({
   id: 'kube-state-metrics',
-  context: givenByKernel,
-  initial: 'serving',
-  states: { serving: { entry: 'start', on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } } } },
+  description: "Serves the state of the cluster's objects as Prometheus metrics.",
+  state: 'serving',
+  start,
+  on: {
+    REQUEST: ({ context: { me, io }, event }) => io.reply(event.call, answer(me, io, event)),
+    SIGTERM: exitCleanly,
+    '*': ({ context, event }) => clientEvent(informers, context, event),
+  },
 });
 
 export const kubeStateMetricsProgram: Program = {
@@ -124,16 +131,9 @@ function start({ context: { me, io } }: Args): void {
   }
 }
 
-function work({ context: { me, io }, event }: Args): void {
-  const { client } = me;
-  if (client === undefined || apiClientEvent(client, io, event)) return;
-  if (event.type === 'REQUEST') io.reply(event['call'] as CallId, answer(me, io, event));
-  else informers.event(me.caches, client, io, event, () => {});
-}
-
-function answer(me: KubeStateMetrics, io: Io, event: KernelEvent): AppResponse {
-  const [path] = String((event['body'] as AppRequest | undefined)?.path ?? '').split('?');
-  const isTelemetry = event['port'] === me.telemetryPort;
+function answer(me: KubeStateMetrics, io: Io, event: RequestEvent<AppRequest | undefined>): AppResponse {
+  const [path] = String(event.body?.path ?? '').split('?');
+  const isTelemetry = event.port === me.telemetryPort;
   switch (path) {
     case '/metrics':
       return { status: 200, body: isTelemetry ? ownMetrics(me, io) : objectMetrics(me) };
@@ -144,7 +144,7 @@ function answer(me: KubeStateMetrics, io: Io, event: KernelEvent): AppResponse {
     case '/':
       return { status: 200, headers: { 'Content-Type': 'text/html' }, body: PAGE };
     default:
-      return { status: 404, body: '404 page not found\n' };
+      return NOT_FOUND;
   }
 }
 

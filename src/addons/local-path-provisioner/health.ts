@@ -1,8 +1,10 @@
 /** Probes of local-path-provisioner: live while it responds, ready when the API server lets it list the resources it needs. */
+
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { type ApiClient, type ApiReply, apiRequest } from '../../k8s/client/api-client.ts';
 import { logrus } from '../../k8s/client/logrus.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
+import { NOT_FOUND } from '../shared/http.ts';
 
 /** Returned with the reply to a list request of a readiness check. */
 export interface ReadyTag {
@@ -32,7 +34,7 @@ export function answerHealth(
 ): void {
   if (path === '/health') io.reply(call, OK);
   else if (path === '/ready' && client !== undefined) askNext(io, client, namespace, { ready: call, check: 0 });
-  else io.reply(call, { status: 404, body: '404 page not found\n' });
+  else io.reply(call, NOT_FOUND);
 }
 
 export function readyAnswered(io: Io, client: ApiClient, namespace: string, tag: ReadyTag, reply: ApiReply): void {

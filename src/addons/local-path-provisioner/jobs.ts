@@ -74,6 +74,7 @@ export interface JobTag {
 type Step = 'node' | 'create pod' | 'look' | 'read log' | 'delete pod' | 'save volume' | 'delete volume';
 
 export const JOB_TIMER = 'JOB_TIMER';
+export type JobTimerEvent = { readonly type: typeof JOB_TIMER; readonly job: string; readonly step: 'save' | 'look' };
 const BETA_PROVISIONER = 'volume.beta.kubernetes.io/storage-provisioner';
 const PROVISIONER = 'volume.kubernetes.io/storage-provisioner';
 const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
@@ -126,7 +127,7 @@ export function jobAnswered(me: Provisioner, { job: id, step }: JobTag, reply: A
   }
 }
 
-export function jobTimer(me: Provisioner, id: string, step: unknown): void {
+export function jobTimer(me: Provisioner, id: string, step: JobTimerEvent['step']): void {
   const job = me.jobs.get(id);
   if (job === undefined) return;
   if (step === 'look') look(me, job);
@@ -269,7 +270,11 @@ function saved(me: Provisioner, job: Job, reply: ApiReply): void {
   const why = `persistentvolume="${name}" err=${JSON.stringify(reply.error)}`;
   klog(io, 'I', 'volume_store.go:232', `"Failed to save persistentvolume" ${why}`);
   if (++job.saves < SAVES) {
-    io.setTimer(`job/${idOf(job)}`, SAVE_AGAIN_US, { type: JOB_TIMER, job: idOf(job), step: 'save' });
+    io.setTimer(`job/${idOf(job)}`, SAVE_AGAIN_US, {
+      type: JOB_TIMER,
+      job: idOf(job),
+      step: 'save',
+    } satisfies JobTimerEvent);
     return;
   }
   const text = `Error creating provisioned PV object for claim ${nameOf(job.about)}: ${reply.error}. Deleting the volume.`;
@@ -331,7 +336,7 @@ function looked(me: Provisioner, job: Job, reply: ApiReply): void {
   const { io, config } = me;
   const hasSucceeded = reply.ok && (reply.body as Pod).status?.phase === 'Succeeded';
   if (reply.ok && !hasSucceeded && ++job.looks < config.timeoutSeconds) {
-    io.setTimer(`job/${idOf(job)}`, SECOND, { type: JOB_TIMER, job: idOf(job), step: 'look' });
+    io.setTimer(`job/${idOf(job)}`, SECOND, { type: JOB_TIMER, job: idOf(job), step: 'look' } satisfies JobTimerEvent);
     return;
   }
   if (hasSucceeded && job.directory !== undefined)

@@ -1,9 +1,11 @@
 /**
  * local-path-provisioner: gives each claim of its storage class a directory on the node chosen for the claim's pod. Helper pods create the
  * directory, and delete it when the claim is gone. Models Rancher's local-path-provisioner v0.0.37.
+ *
+ * Claims and volumes each have a work queue, and each key becomes a job (`jobs.ts`) that makes one request at a time. A PersistentVolume is created only
+ * after its helper pod has succeeded, and deleted only after its directory is gone.
  */
-import { uuidOf } from '../../k8s/api/hash.ts';
-import type { AppRequest } from '../../k8s/api/http.ts';
+
 import type { ConfigMap, Pod } from '../../k8s/api/types.ts';
 import {
   type ApiClient,
@@ -17,17 +19,35 @@ import { createEventRecorder, type EventRecorder, eventRecorderEvent } from '../
 import { type Delta, defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { logrus } from '../../k8s/client/logrus.ts';
-import { add, createWorkQueue, forget, WORK_DUE, type WorkQueue } from '../../k8s/client/work-queue.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import {
+  add,
+  createWorkQueue,
+  forget,
+  WORK_DUE,
+  type WorkDueEvent,
+  type WorkQueue,
+} from '../../k8s/client/work-queue.ts';
+import { hasTag } from '../../kernel/events.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { SECOND } from '../../lib/units.ts';
+import { type ContextArgs, type HttpEvent, leaderIdentity } from '../shared/program.ts';
 import { type Config, readConfig } from './config.ts';
 import { answerHealth, type ReadyTag, readyAnswered } from './health.ts';
 import { readHelperPod } from './helper-pod.ts';
-import { JOB_TIMER, type Job, type JobKind, type JobTag, jobAnswered, jobTimer, startJobs } from './jobs.ts';
+import {
+  JOB_TIMER,
+  type Job,
+  type JobKind,
+  type JobTag,
+  type JobTimerEvent,
+  jobAnswered,
+  jobTimer,
+  startJobs,
+} from './jobs.ts';
 import { type Options, readOptions } from './options.ts';
 
 interface LocalPathProvisioner {
@@ -46,7 +66,13 @@ interface LocalPathProvisioner {
 }
 
 type Ctx = Context<LocalPathProvisioner, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type ProvisionerEvent =
+  | HttpEvent
+  | (WorkDueEvent & { readonly queue: JobKind })
+  | JobTimerEvent
+  | { readonly type: 'CHECK_CONFIG' }
+  | { readonly type: 'RESYNC' };
+type Args = ContextArgs<LocalPathProvisioner>;
 
 const informers = defineInformers({
   claims: {
@@ -61,24 +87,27 @@ const CONFIG_CHECK_US = 30 * SECOND;
 const RESYNC_US = 900 * SECOND;
 const SETTINGS = 'settings';
 
-export const localPathMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { start, readSettings, run, work, checkConfig, resync, health, stop },
+const localPathMachine = setup({
+  types: {} as { context: Ctx; events: ProvisionerEvent },
+  actions: { start, run, work, checkConfig, resync, stop },
   guards: { isConfigured: ({ context: { me } }) => me.config !== undefined && me.template !== undefined },
 }).createMachine({
   id: 'local-path-provisioner',
+  description: 'Creates a directory on a node for each claim of its storage class.',
   context: givenByKernel,
   initial: 'Starting',
   states: {
     Starting: {
+      description: 'Reads its configuration and the template of its helper pods.',
       entry: 'start',
-      on: { REPLY: { actions: 'readSettings' }, REQUEST: { actions: 'health' }, SIGTERM: { actions: 'stop' } },
+      on: { REPLY: { actions: readSettings }, REQUEST: { actions: health }, SIGTERM: { actions: 'stop' } },
       always: { guard: 'isConfigured', target: 'Provisioning' },
     },
     Provisioning: {
+      description: 'Runs helper pods that create and delete the directories of volumes.',
       entry: 'run',
       on: {
-        REQUEST: { actions: 'health' },
+        REQUEST: { actions: health },
         SIGTERM: { actions: 'stop' },
         CHECK_CONFIG: { actions: 'checkConfig' },
         RESYNC: { actions: 'resync' },
@@ -127,8 +156,8 @@ function start({ context: { me, io } }: Args): void {
     return;
   }
   me.client = createApiClient(found.config, options.qps, options.burst);
-  const id = `${io.hostname}_${uuidOf(`${io.self} ${io.random()}`)}`;
-  me.recorder = createEventRecorder(`${options.provisionerName}_${id}`);
+
+  me.recorder = createEventRecorder(`${options.provisionerName}_${leaderIdentity(io)}`);
   if (io.listen(options.healthPort)) logrus(io, 'info', `Health server started on :${options.healthPort}`);
   const { namespace, configMap } = options.helpers;
   const path = `/api/v1/namespaces/${namespace}/configmaps/${configMap}`;
@@ -151,11 +180,14 @@ function debug({ options }: LocalPathProvisioner, io: Io, message: string): void
 }
 
 /** Reads the helper pod template from the API, and the configuration too if no file is given. */
-function readSettings({ context: { me, io }, event }: Args): void {
+function readSettings({
+  context: { me, io },
+  event,
+}: ActionArgs<LocalPathProvisioner, ProvisionerEvent, 'REPLY'>): void {
   const { options, client } = me;
   if (options === undefined || client === undefined) return;
   const reply = readReply(event);
-  if (event['tag'] !== SETTINGS) {
+  if (event.tag !== SETTINGS) {
     answerReady(me, io, event);
     return;
   }
@@ -237,34 +269,33 @@ function resync({ context }: Args): void {
   continueJobs(me, io, startJobs);
 }
 
-function health({ context: { me, io }, event }: Args): void {
+function health({ context: { me, io }, event }: ActionArgs<LocalPathProvisioner, ProvisionerEvent, 'REQUEST'>): void {
   const namespace = me.options?.helpers.namespace ?? '';
-  answerHealth(io, me.client, namespace, event['call'] as CallId, event['body'] as AppRequest);
+  answerHealth(io, me.client, namespace, event.call, event.body);
 }
 
 function answerReady({ client, options }: LocalPathProvisioner, io: Io, event: KernelEvent): boolean {
-  const tag = event['tag'] as Partial<ReadyTag> | undefined;
-  if (tag?.ready === undefined || client === undefined) return false;
-  readyAnswered(io, client, options?.helpers.namespace ?? '', tag as ReadyTag, readReply(event));
+  if (!hasTag<ReadyTag>(event, 'ready') || event.type !== 'REPLY' || client === undefined) return false;
+  readyAnswered(io, client, options?.helpers.namespace ?? '', event.tag, readReply(event));
   return true;
 }
 
-function work({ context: { me, io }, event }: Args): void {
+function work({ context: { me, io }, event }: ActionArgs<LocalPathProvisioner, ProvisionerEvent>): void {
   const { client } = me;
   if (client === undefined || apiClientEvent(client, io, event)) return;
   if (eventRecorderEvent(me.recorder, event)) return;
-  if (event.type === WORK_DUE) add(me.queues[event['queue'] as JobKind], event['key'] as string);
+  if (event.type === WORK_DUE) add(me.queues[event.queue], event.key);
   else if (event.type === JOB_TIMER)
-    continueJobs(me, io, (provisioner) => jobTimer(provisioner, event['job'] as string, event['step']));
-  else if (!informers.event(me.caches, client, io, event, (name, delta) => changed(me, name, delta))) {
+    continueJobs(me, io, (provisioner) => jobTimer(provisioner, event.job, event.step));
+  else if (!informers.event(me.caches, client, io, event, (name, delta) => onChange(me, name, delta))) {
     if (event.type !== 'REPLY' || answerReady(me, io, event)) return;
-    const tag = event['tag'] as JobTag | undefined;
-    if (tag?.job !== undefined) continueJobs(me, io, (provisioner) => jobAnswered(provisioner, tag, readReply(event)));
+    if (hasTag<JobTag>(event, 'job'))
+      continueJobs(me, io, (provisioner) => jobAnswered(provisioner, event.tag, readReply(event)));
   }
   if (informers.synced(me.caches)) continueJobs(me, io, startJobs);
 }
 
-function changed(
+function onChange(
   { queues }: LocalPathProvisioner,
   name: 'claims' | 'volumes' | 'classes',
   { type, object }: Delta,

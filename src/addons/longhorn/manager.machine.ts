@@ -1,8 +1,12 @@
 /**
  * longhorn-manager, whose subcommands are four programs: `daemon` on every node, `deploy-driver`, which installs the CSI driver, the driver
  * itself (`csi`), and `uninstall`.
+ *
+ * Each subcommand is one task (`k8s/client/steps.ts`), and the driver runs a task for each call. Volumes, replicas and nodes are stored as custom
+ * resources, so the process can start again at any time.
  * @source longhorn/longhorn-manager:app/daemon.go, app/driver.go, app/csi.go
  */
+
 import { load } from 'js-yaml';
 import { uuidOf } from '../../k8s/api/hash.ts';
 import type { ConfigMap, KubeObject } from '../../k8s/api/types.ts';
@@ -19,13 +23,13 @@ import {
   sleep,
   taskAnswered,
 } from '../../k8s/client/steps.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { type FlagTable, flagText, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
-import { type DriverMemory, driverEvent, newDriver } from '../csi/driver.ts';
+import { type CsiServerEvent, type DriverMemory, driverEvent, newDriver } from '../csi/driver.ts';
+import { jsonLine } from '../shared/http.ts';
+import { type ContextArgs, exitCleanly } from '../shared/program.ts';
 import { selfSigned } from '../shared/self-signed.ts';
 import { longhornDriver } from './csi-driver.ts';
 import { CLASSES, CONFIRMATION, longhornPath } from './objects.ts';
@@ -41,7 +45,7 @@ interface Manager {
   readonly caches: InformerSet<'configmaps'>;
 }
 
-type Args = { context: Context<Manager, Io>; event: KernelEvent };
+type Args = ContextArgs<Manager>;
 
 const PORTS = { api: 9_500, webhook: 9_502, recovery: 9_503 };
 const TASK = 'main';
@@ -73,14 +77,12 @@ const flagTable: FlagTable = {
 export const longhornManagerProgram: Program = {
   name: 'longhorn-manager',
   cpu: { idleMillis: 2, eventUs: 500 },
-  machine: setup({
-    types: {} as { context: Args['context']; events: KernelEvent },
-    actions: { start, work, stop: ({ context }) => context.io.exit(0) },
-  }).createMachine({
+  machine: plainServer<Manager, CsiServerEvent>({
     id: 'longhorn-manager',
-    context: givenByKernel,
-    initial: 'Running',
-    states: { Running: { entry: 'start', on: { SIGTERM: { actions: 'stop' }, '*': { actions: 'work' } } } },
+    description:
+      "Registers a node's disk, installs or runs the CSI driver, or uninstalls Longhorn, depending on its subcommand.",
+    start,
+    on: { SIGTERM: exitCleanly, '*': work },
   }),
   init: ({ args, env }): Manager => ({
     args,
@@ -133,13 +135,13 @@ function serve(io: Io): void {
   io.listen(PORTS.webhook, { tls: { ...pair, clientAuth: 'none' } });
 }
 
-function work({ context: { me, io }, event }: Args): void {
+function work({ context: { me, io }, event }: ActionArgs<Manager, CsiServerEvent>): void {
   const { client, flags, driver } = me;
   if (client === undefined || flags === undefined || apiClientEvent(client, io, event)) return;
   if (commandOf(me) === 'csi') {
     driverEvent(driver, longhornDriver, { io, client, node: flagText(flags, 'nodeid') }, event);
   } else if (event.type === 'REQUEST') {
-    io.reply(event['call'] as CallId, { status: 200, headers: { 'Content-Type': 'application/json' }, body: '{}\n' });
+    io.reply(event.call, jsonLine(200, {}));
   } else {
     const task = taskAnswered(driver.tasks, event);
     if (task === TASK) run(me, io);
@@ -243,9 +245,9 @@ function* deploy(me: Manager, io: Io): Steps<void> {
   yield* atOnce(() => logrus(io, 'info', 'Deploying CSI driver'));
   for (const object of driverObjects(options)) {
     const [group, plural] = object.kind === 'CSIDriver' ? ['storage.k8s.io', 'csidrivers'] : ['apps', pluralOf(object)];
-    const place = object.metadata.namespace === undefined ? '' : `/namespaces/${object.metadata.namespace}`;
+    const scope = object.metadata.namespace === undefined ? '' : `/namespaces/${object.metadata.namespace}`;
     yield* atOnce(() => logrus(io, 'info', `Creating ${object.kind} ${object.metadata.name}`));
-    yield* ensure(`/apis/${group}/v1${place}/${plural}`, object);
+    yield* ensure(`/apis/${group}/v1${scope}/${plural}`, object);
   }
   yield* atOnce(() => logrus(io, 'info', 'CSI deployment done'));
 }
@@ -257,9 +259,9 @@ function pluralOf({ kind }: KubeObject): string {
 /** Creates an object unless it exists. The API server may not serve its resource yet. */
 function* ensure(path: string, body: KubeObject): Steps<void> {
   for (let tries = 0; ; tries++) {
-    const made = yield* api({ method: 'POST', path, body });
-    if (made.ok || made.status === 409) return;
-    if (tries === 10) throw new StepsFailed(made.error);
+    const created = yield* api({ method: 'POST', path, body });
+    if (created.ok || created.status === 409) return;
+    if (tries === 10) throw new StepsFailed(created.error);
     yield* sleep(2_000);
   }
 }

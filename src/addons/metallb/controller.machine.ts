@@ -1,35 +1,34 @@
 /**
  * MetalLB's controller: gives each Service of type LoadBalancer an address from an IPAddressPool. The speakers bring its packets to a node.
  * Models metallb/metallb v0.15.
+ *
+ * Its assignments are only in memory. After a restart it rebuilds them from the Services, those with an address first, so that a Service keeps its
+ * address. Two Services have the same address only if they ask to share it.
  */
+
 import { newKeyId } from '../../k8s/api/certificates/certificate.ts';
-import type { AppRequest } from '../../k8s/api/http.ts';
+import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import type { KubeObject, Service } from '../../k8s/api/types.ts';
 import type { WebhookConfiguration } from '../../k8s/api/validation/webhook-validation.ts';
 import {
   type ApiClient,
-  apiClientEvent,
   apiRequest,
   createApiClient,
   inClusterConfig,
   inClusterNamespace,
   readReply,
 } from '../../k8s/client/api-client.ts';
-import {
-  createEventRecorder,
-  type EventRecorder,
-  eventRecorderEvent,
-  recordEvent,
-  referenceTo,
-} from '../../k8s/client/event-recorder.ts';
+import { createEventRecorder, type EventRecorder, recordEvent, referenceTo } from '../../k8s/client/event-recorder.ts';
 import { goKitLog } from '../../k8s/client/go-kit-log.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { RequestEvent } from '../../kernel/events.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
+import { admissionAnswer } from '../shared/admission-answer.ts';
+import { type ContextArgs, clientEvent, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { selfSigned } from '../shared/self-signed.ts';
 import { type Assignment, assign, keyOf, overlapOf, type Pool, readPool } from './pools.ts';
 
@@ -39,12 +38,15 @@ interface MetallbController {
   readonly caches: InformerSet<'services' | 'namespaces' | 'pools'>;
   readonly recorder: EventRecorder;
   readonly assigned: Map<string, Assignment>;
-  /** Services without an address, with the error, so that each is told once. */
+  /** Services without an address, with the error, so that each is reported once. */
   readonly waiting: Map<string, string>;
 }
 
+/** `bundle`: the CA to write into the webhook configuration that was requested. */
+type Tag = { readonly bundle: string } | 'written';
 type Ctx = Context<MetallbController, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type ControllerEvent = HttpEvent<Tag>;
+type Args = ContextArgs<MetallbController>;
 
 const informers = defineInformers({
   services: { path: '/api/v1/services' },
@@ -55,21 +57,26 @@ const informers = defineInformers({
 const HOOKS = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/metallb-webhook-configuration';
 const PORTS = { webhook: 9_443, health: 17_472, metrics: 7_472, newMetrics: 9_120 };
 
-export const metallbControllerMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { start, work, assignAll, end: ({ context }) => context.io.exit(0) },
+const metallbControllerMachine = setup({
+  types: {} as { context: Ctx; events: ControllerEvent },
+  actions: { start, work, assignAll, exitCleanly },
   guards: { synced: ({ context: { me } }) => informers.synced(me.caches) },
 }).createMachine({
   id: 'metallb-controller',
+  description: 'Gives each Service of type LoadBalancer an address from a pool.',
   context: givenByKernel,
   initial: 'Syncing',
-  on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
+  on: { SIGTERM: { actions: 'exitCleanly' }, '*': { actions: 'work' } },
   states: {
     Syncing: {
+      description: 'Starts its webhook, and waits for the lists of Services, namespaces and pools.',
       entry: 'start',
       always: { guard: 'synced', target: 'Assigning' },
     },
-    Assigning: { entry: 'assignAll' },
+    Assigning: {
+      description: 'Assigns and releases addresses as Services and pools change.',
+      entry: 'assignAll',
+    },
   },
 });
 
@@ -123,7 +130,7 @@ function serveWebhook({ env }: MetallbController, client: ApiClient, io: Io): vo
   const cn = `metallb-webhook-service.${namespace}.svc`;
   const { certificate, key } = selfSigned(io, { subject: { cn, o: ['metallb'] }, sans: [cn], isCa: true, years: 10 });
   io.listen(PORTS.webhook, { tls: { certificate, key, clientAuth: 'none' } });
-  apiRequest(client, io, { method: 'GET', path: HOOKS }, { bundle: encodeBase64(certificate) });
+  apiRequest(client, io, { method: 'GET', path: HOOKS }, { bundle: encodeBase64(certificate) } satisfies Tag);
 }
 
 function writeBundle(client: ApiClient, io: Io, hooks: WebhookConfiguration, caBundle: string): void {
@@ -139,29 +146,23 @@ function poolsOf({ caches }: MetallbController): Pool[] {
   return all.filter((pool) => typeof pool !== 'string');
 }
 
-function work({ context: { me, io }, event }: Args): void {
-  const { client, caches } = me;
-  if (client === undefined || apiClientEvent(client, io, event) || eventRecorderEvent(me.recorder, event)) return;
-  if (event.type === 'REQUEST') {
-    answer(me, io, event);
-    return;
-  }
-  const tag = event.type === 'REPLY' ? (event['tag'] as { readonly bundle?: string } | undefined) : undefined;
-  if (typeof tag?.bundle === 'string') {
-    const reply = readReply(event);
-    if (reply.ok) writeBundle(client, io, reply.body as WebhookConfiguration, tag.bundle);
-    return;
-  }
+function work({ context, event }: ActionArgs<MetallbController, ControllerEvent>): void {
+  const { me, io } = context;
   let isFreed = false;
   const changed = new Set<string>();
-  informers.event(caches, client, io, event, (name, { type, object }) => {
+  const isHandled = clientEvent(informers, context, event, (name, { type, object }) => {
     if (name !== 'services') isFreed = true;
     else if (type === 'deleted') isFreed = me.assigned.delete(keyOf(object)) || isFreed;
     else changed.add(keyOf(object));
   });
-  if (!informers.synced(caches)) return;
-  if (isFreed) assignAll({ context: { me, io }, event });
-  else for (const key of changed) if (converge(me, io, key)) assignAll({ context: { me, io }, event });
+  if (event.type === 'REQUEST') io.reply(event.call, answer(me, event));
+  if (!isHandled && event.type === 'REPLY' && event.tag !== 'written' && me.client !== undefined) {
+    const reply = readReply(event);
+    if (reply.ok) writeBundle(me.client, io, reply.body as WebhookConfiguration, event.tag.bundle);
+  }
+  if (!informers.synced(me.caches)) return;
+  if (isFreed) assignAll({ context });
+  else for (const key of changed) if (converge(me, io, key)) assignAll({ context });
 }
 
 /** After a change of the pools, and whenever an address has become free. */
@@ -179,7 +180,7 @@ function converge(me: MetallbController, io: Io, key: string): boolean {
   if ((loadBalancerClass ?? '') !== '') return me.assigned.delete(key);
   const pools = poolsOf(me);
   if (type !== 'LoadBalancer' || pools.length === 0) {
-    if (service.metadata.annotations?.[POOL_ANNOTATION] !== undefined) write(me, io, service, undefined);
+    if (service.metadata.annotations?.[POOL_ANNOTATION] !== undefined) writeStatus(me, io, service, undefined);
     return me.assigned.delete(key);
   }
   const others = [...me.assigned].filter(([other]) => other !== key).map(([, assignment]) => assignment);
@@ -191,8 +192,8 @@ function converge(me: MetallbController, io: Io, key: string): boolean {
     if (me.waiting.get(key) === result.error) return false;
     me.waiting.set(key, result.error);
     goKitLog(io, 'error', { error: result.error, msg: 'IP allocation failed', op: 'allocateIPs' });
-    tell(me, io, service, 'Warning', 'AllocationFailed', `Failed to allocate IP for "${key}": ${result.error}`);
-    if (service.status?.loadBalancer?.ingress !== undefined) write(me, io, service, undefined);
+    record(me, io, service, 'Warning', 'AllocationFailed', `Failed to allocate IP for "${key}": ${result.error}`);
+    if (service.status?.loadBalancer?.ingress !== undefined) writeStatus(me, io, service, undefined);
     return before !== undefined;
   }
   const { assignment } = result;
@@ -200,12 +201,12 @@ function converge(me: MetallbController, io: Io, key: string): boolean {
   me.assigned.set(key, assignment);
   if (service.status?.loadBalancer?.ingress?.[0]?.ip === assignment.ip || before?.ip === assignment.ip) return false;
   goKitLog(io, 'info', { event: 'ipAllocated', ip: [assignment.ip], msg: 'IP address assigned by controller' });
-  tell(me, io, service, 'Normal', 'IPAllocated', `Assigned IP ["${assignment.ip}"]`);
-  write(me, io, service, assignment);
+  record(me, io, service, 'Normal', 'IPAllocated', `Assigned IP ["${assignment.ip}"]`);
+  writeStatus(me, io, service, assignment);
   return before !== undefined;
 }
 
-function tell(
+function record(
   { recorder, client }: MetallbController,
   io: Io,
   service: Service,
@@ -218,7 +219,12 @@ function tell(
 
 const POOL_ANNOTATION = 'metallb.io/ip-allocated-from-pool';
 
-function write({ client }: MetallbController, io: Io, service: Service, assignment: Assignment | undefined): void {
+function writeStatus(
+  { client }: MetallbController,
+  io: Io,
+  service: Service,
+  assignment: Assignment | undefined,
+): void {
   const { metadata } = service;
   const { [POOL_ANNOTATION]: _, ...others } = metadata.annotations ?? {};
   const annotations = assignment === undefined ? others : { ...others, [POOL_ANNOTATION]: assignment.pool };
@@ -228,24 +234,15 @@ function write({ client }: MetallbController, io: Io, service: Service, assignme
   if (client !== undefined) apiRequest(client, io, { method: 'PUT', path, body }, 'written');
 }
 
-function answer(me: MetallbController, io: Io, event: KernelEvent): void {
-  const call = event['call'] as CallId;
-  if (event['port'] !== PORTS.webhook) {
-    io.reply(call, { status: 200, body: 'ok' });
-    return;
-  }
-  const { request } = JSON.parse((event['body'] as AppRequest).body ?? '{}') as {
+function answer(me: MetallbController, { port, body }: RequestEvent<AppRequest>): AppResponse {
+  if (port !== PORTS.webhook) return { status: 200, body: 'ok' };
+  const { request } = JSON.parse(body.body ?? '{}') as {
     readonly request: { readonly uid: string; readonly object: KubeObject | null };
   };
   const problem = request.object?.kind === 'IPAddressPool' ? poolProblem(me, request.object) : undefined;
   const verdict =
     problem === undefined ? { allowed: true } : { allowed: false, status: { message: problem, code: 403 } };
-  const review = {
-    apiVersion: 'admission.k8s.io/v1',
-    kind: 'AdmissionReview',
-    response: { uid: request.uid, ...verdict },
-  };
-  io.reply(call, { status: 200, headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(review) });
+  return admissionAnswer(request.uid, verdict);
 }
 
 function poolProblem(me: MetallbController, object: KubeObject): string | undefined {

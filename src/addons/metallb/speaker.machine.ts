@@ -1,34 +1,32 @@
 /**
  * MetalLB's speaker, one on each node: for every load balancer address, the speakers agree on one node, which answers ARP requests for it.
  * They notice by pings when another speaker is gone. Models metallb/metallb v0.15 in layer 2 mode.
+ *
+ * There is no election: each speaker computes the same winner from a hash of node and address, among the nodes whose speakers it sees alive. Speakers
+ * that cannot reach each other may therefore both announce an address, as the real ones do.
  */
+
 import { sha256Hex } from '../../k8s/api/certificates/certificate.ts';
 import { deepEqual } from '../../k8s/api/equal.ts';
 import { matchesSelector, selectorOf } from '../../k8s/api/selector.ts';
 import type { EndpointSlice, KubeList, KubeObject, LabelSelector, Node, Pod, Service } from '../../k8s/api/types.ts';
 import {
   type ApiClient,
-  apiClientEvent,
   apiRequest,
   createApiClient,
   inClusterConfig,
   readReply,
 } from '../../k8s/client/api-client.ts';
-import {
-  createEventRecorder,
-  type EventRecorder,
-  eventRecorderEvent,
-  recordEvent,
-  referenceTo,
-} from '../../k8s/client/event-recorder.ts';
+import { createEventRecorder, type EventRecorder, recordEvent, referenceTo } from '../../k8s/client/event-recorder.ts';
 import { goKitLog } from '../../k8s/client/go-kit-log.ts';
 import { defineInformers, type InformerSet, indexed } from '../../k8s/client/informer.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { ReplyEvent, RequestEvent, SystemEvent } from '../../kernel/events.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { SECOND } from '../../lib/units.ts';
+import { type ContextArgs, clientEvent, exitCleanly } from '../shared/program.ts';
 import { serviceOfSlice } from '../shared/service-endpoints.ts';
 import { namespaceOf } from './controller.machine.ts';
 import { keyOf, poolOf, readPool } from './pools.ts';
@@ -46,8 +44,11 @@ export interface Speaker {
   readonly announced: Map<string, string>;
 }
 
+/** The list of the speakers' pods, or a ping to the speaker on a node. */
+type Tag = 'speakers' | { readonly ping: string };
 type Ctx = Context<Speaker, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type SpeakerEvent = SystemEvent<Tag> | { readonly type: 'JOIN' } | { readonly type: 'PING' };
+type Args = ContextArgs<Speaker>;
 
 const informers = defineInformers({
   services: { path: '/api/v1/services' },
@@ -65,21 +66,24 @@ const JOIN_EVERY_US = 5 * SECOND;
 const REJOIN_EVERY_US = 60 * SECOND;
 const EXCLUDED = 'node.kubernetes.io/exclude-from-external-load-balancers';
 
-export const metallbSpeakerMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { start, work, join, ping, announceAll, end: ({ context }) => context.io.exit(0) },
+const metallbSpeakerMachine = setup({
+  types: {} as { context: Ctx; events: SpeakerEvent },
+  actions: { start, work, join, ping, announceAll, exitCleanly },
   guards: { synced: ({ context: { me } }) => informers.synced(me.caches) },
 }).createMachine({
   id: 'metallb-speaker',
+  description: 'Answers ARP requests for the load balancer addresses that fall to its node.',
   context: givenByKernel,
   initial: 'Syncing',
-  on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
+  on: { SIGTERM: { actions: 'exitCleanly' }, '*': { actions: 'work' } },
   states: {
     Syncing: {
+      description: 'Waits for the lists of Services, EndpointSlices, nodes, pools and advertisements.',
       entry: 'start',
       always: { guard: 'synced', target: 'Announcing' },
     },
     Announcing: {
+      description: 'Pings the other speakers, and announces or withdraws addresses when they or the Services change.',
       entry: ['join', 'ping', 'announceAll'],
       on: { JOIN: { actions: 'join' }, PING: { actions: 'ping' } },
     },
@@ -127,7 +131,7 @@ function join({ context: { me, io } }: Args): void {
   io.setTimer('join', isComplete ? REJOIN_EVERY_US : JOIN_EVERY_US, { type: 'JOIN' });
 }
 
-function joined(me: Speaker, { items }: KubeList): void {
+function updateMembers(me: Speaker, { items }: KubeList): void {
   const found = (items as readonly Pod[]).filter(({ status }) => status?.phase === 'Running');
   const nodes = new Set(found.map(({ spec }) => spec.nodeName ?? ''));
   for (const node of me.others.keys()) if (!nodes.has(node)) me.others.delete(node);
@@ -143,52 +147,47 @@ function ping({ context: { me, io } }: Args): void {
   const nodes = [...me.others.keys()];
   me.pinged = nodes[(nodes.indexOf(me.pinged) + 1) % nodes.length] ?? '';
   const other = me.others.get(me.pinged);
-  const options = { tag: { ping: me.pinged }, timeoutMs: PING_TIMEOUT_MS };
+  const options = { tag: { ping: me.pinged } satisfies Tag, timeoutMs: PING_TIMEOUT_MS };
   if (other !== undefined) io.request(`${other.ip}:${GOSSIP_PORT}`, { method: 'GET', path: '/' }, options);
   io.setTimer('ping', PING_EVERY_US, { type: 'PING' });
 }
 
-function work({ context: { me, io }, event }: Args): void {
-  const { client, caches } = me;
-  if (client === undefined || apiClientEvent(client, io, event) || eventRecorderEvent(me.recorder, event)) return;
-  if (event.type === 'REQUEST') {
-    io.reply(event['call'] as CallId, { status: 200, body: 'ok' });
-    const isKnown = event['port'] !== GOSSIP_PORT || [...me.others.values()].some(({ ip }) => ip === event['fromIp']);
-    if (!isKnown) join({ context: { me, io }, event });
-    return;
-  }
-  const tag =
-    event.type === 'REPLY' ? (event['tag'] as { readonly ping?: string } | 'speakers' | undefined) : undefined;
-  if (tag === 'speakers') {
-    const reply = readReply(event);
-    if (reply.ok) joined(me, reply.body as KubeList);
-    announceAll({ context: { me, io }, event });
-    return;
-  }
-  if (typeof tag === 'object' && tag.ping !== undefined) {
-    const other = me.others.get(tag.ping);
-    const isAlive = event['ok'] === true;
-    if (other === undefined || other.isAlive === isAlive) return;
-    other.isAlive = isAlive;
-    const event_ = isAlive ? 'join' : 'leave';
-    goKitLog(io, 'info', {
-      event: `Node ${event_} event forces announcement update`,
-      node: tag.ping,
-      op: 'memberDiscovery',
-    });
-    announceAll({ context: { me, io }, event });
-    return;
-  }
+function work({ context, event }: ActionArgs<Speaker, SpeakerEvent>): void {
+  const { me, io } = context;
   const changed = new Set<string>();
-  let isSettings = false;
-  informers.event(caches, client, io, event, (name, { object, old }) => {
+  let affectsAll = false;
+  const isHandled = clientEvent(informers, context, event, (name, { object, old }) => {
     if (name === 'services') changed.add(keyOf(object));
     else if (name === 'slices') for (const key of serviceOfSlice(object)) changed.add(key);
-    else isSettings ||= name !== 'nodes' || !deepEqual(object.metadata.labels, old?.metadata.labels);
+    else affectsAll ||= name !== 'nodes' || !deepEqual(object.metadata.labels, old?.metadata.labels);
   });
-  if (!informers.synced(caches)) return;
-  if (isSettings) announceAll({ context: { me, io }, event });
+  if (event.type === 'REQUEST') onRequest(context, event);
+  if (!isHandled && event.type === 'REPLY') onReply(context, event);
+  if (!informers.synced(me.caches)) return;
+  if (affectsAll) announceAll({ context });
   else for (const key of changed) announce(me, io, key);
+}
+
+/** A ping from an unknown speaker makes it list the speakers again. */
+function onRequest(context: Ctx, { call, port, fromIp }: RequestEvent): void {
+  context.io.reply(call, { status: 200, body: 'ok' });
+  if (port === GOSSIP_PORT && ![...context.me.others.values()].some(({ ip }) => ip === fromIp)) join({ context });
+}
+
+function onReply(context: Ctx, event: ReplyEvent<Tag>): void {
+  const { me, io } = context;
+  if (event.tag === 'speakers') {
+    const reply = readReply(event);
+    if (reply.ok) updateMembers(me, reply.body as KubeList);
+  } else {
+    const node = event.tag.ping;
+    const other = me.others.get(node);
+    if (other === undefined || other.isAlive === event.ok) return;
+    other.isAlive = event.ok;
+    const text = `Node ${event.ok ? 'join' : 'leave'} event forces announcement update`;
+    goKitLog(io, 'info', { event: text, node, op: 'memberDiscovery' });
+  }
+  announceAll({ context });
 }
 
 function announceAll({ context: { me, io } }: Args): void {

@@ -2,6 +2,7 @@
  * The API metrics.k8s.io/v1beta1 of metrics-server: usage of nodes and pods, as objects or as a table.
  * @source pkg/api of kubernetes-sigs/metrics-server
  */
+
 import { type FieldSelector, matchesFields, parseFieldSelector } from '../../k8s/api/field-selector.ts';
 import { type AppRequest, type AppResponse, readQuery } from '../../k8s/api/http.ts';
 import { parseApiPath, type ResourcePath } from '../../k8s/api/path.ts';
@@ -10,6 +11,7 @@ import { matchesSelector, parseSelector } from '../../k8s/api/selector.ts';
 import { methodNotAllowed, notFound, resourceNotFound } from '../../k8s/api/status.ts';
 import type { KubeObject, Pod, Status } from '../../k8s/api/types.ts';
 import { formatGoDuration, formatTime } from '../../lib/time/time.ts';
+import { jsonResponse, NOT_FOUND } from '../shared/http.ts';
 import { type Points, type Usage, usageOf } from './points.ts';
 
 export interface MetricsView {
@@ -38,13 +40,13 @@ export function answerMetrics(view: MetricsView, request: AppRequest): AppRespon
   if (path.type === 'nonResource') return answerDiscovery(place);
   const parameters = readQuery(query);
   const resource = path.resource === 'nodes' || path.resource === 'pods' ? path.resource : undefined;
-  if (resource === undefined || path.version !== 'v1beta1') return json(404, resourceNotFound());
-  if (request.method !== 'GET') return json(405, methodNotAllowed());
+  if (resource === undefined || path.version !== 'v1beta1') return jsonResponse(404, resourceNotFound());
+  if (request.method !== 'GET') return jsonResponse(405, methodNotAllowed());
   const asTable = request.headers?.['Accept']?.includes('as=Table') === true;
   if (path.name !== '') {
     const one = getOne(view, resource, path);
-    if ('code' in one) return json(404, one);
-    return json(200, asTable ? table([one]) : one);
+    if ('code' in one) return jsonResponse(404, one);
+    return jsonResponse(200, asTable ? table([one]) : one);
   }
   const labels = parseSelector(parameters['labelSelector'] ?? '');
   const fields = parseFieldSelector(parameters['fieldSelector'] ?? '');
@@ -55,8 +57,8 @@ export function answerMetrics(view: MetricsView, request: AppRequest): AppRespon
       (!fields.ok || hasFields(fields.selector, metadata)),
   );
   const items = all.flatMap((object) => measured(view, object) ?? []).sort(byName);
-  if (asTable) return json(200, table(items));
-  return json(200, { kind: `${RESOURCES[resource].kind}List`, apiVersion: GROUP_VERSION, metadata: {}, items });
+  if (asTable) return jsonResponse(200, table(items));
+  return jsonResponse(200, { kind: `${RESOURCES[resource].kind}List`, apiVersion: GROUP_VERSION, metadata: {}, items });
 }
 
 function hasFields(selector: FieldSelector, { name, namespace = '' }: KubeObject['metadata']): boolean {
@@ -73,15 +75,15 @@ function answerDiscovery(path: string): AppResponse {
   const group = { name: GROUP, versions: [version], preferredVersion: version };
   switch (path.replace(/\/$/, '')) {
     case '/apis':
-      return json(200, { kind: 'APIGroupList', apiVersion: 'v1', groups: [group] });
+      return jsonResponse(200, { kind: 'APIGroupList', apiVersion: 'v1', groups: [group] });
     case `/apis/${GROUP}`:
-      return json(200, { kind: 'APIGroup', apiVersion: 'v1', ...group });
+      return jsonResponse(200, { kind: 'APIGroup', apiVersion: 'v1', ...group });
     case `/apis/${GROUP_VERSION}`: {
       const resources = Object.values(RESOURCES);
-      return json(200, { kind: 'APIResourceList', apiVersion: 'v1', groupVersion: GROUP_VERSION, resources });
+      return jsonResponse(200, { kind: 'APIResourceList', apiVersion: 'v1', groupVersion: GROUP_VERSION, resources });
     }
     default:
-      return { status: 404, body: '404 page not found\n' };
+      return NOT_FOUND;
   }
 }
 
@@ -149,8 +151,4 @@ function totalOf(item: Measured): Usage['usage'] {
       cpu: addQuantities(sum.cpu, cpu),
       memory: addQuantities(sum.memory, memory),
     }));
-}
-
-export function json(status: number, body: object): AppResponse {
-  return { status, headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
 }

@@ -1,13 +1,16 @@
 /**
  * metrics-server: scrapes the resource usage from every kubelet periodically, and serves metrics.k8s.io. Models
  * kubernetes-sigs/metrics-server v0.8.
+ *
+ * It keeps two points for each node and container, because CPU usage is the difference between them, and it is not ready before it has two. The points
+ * are replaced only when all kubelets of a scrape have answered or failed. Requests are authorized by the API server.
  */
+
 import type { AppRequest, AppResponse, HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
 import { forbidden } from '../../k8s/api/status.ts';
 import type { KubeObject, Node } from '../../k8s/api/types.ts';
 import {
   type ApiClient,
-  apiClientEvent,
   apiRequest,
   createApiClient,
   inClusterConfig,
@@ -15,12 +18,13 @@ import {
 } from '../../k8s/client/api-client.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
+import type { ReplyEvent, RequestEvent, SystemEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { type FlagTable, flagBool, flagInt, flagList, flagMs, parseFlags } from '../../lib/flags/flag-table.ts';
+import { statusText } from '../../lib/http-status.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import {
   accessReview,
@@ -30,8 +34,10 @@ import {
   frontProxyOf,
   isAlwaysAllowed,
 } from '../shared/delegated-access.ts';
+import { jsonResponse } from '../shared/http.ts';
+import { type ContextArgs, clientEvent, exitCleanly } from '../shared/program.ts';
 import { selfSigned } from '../shared/self-signed.ts';
-import { answerMetrics, json } from './answer.ts';
+import { answerMetrics } from './answer.ts';
 import { type Point, type Points, readPoints, storePoints } from './points.ts';
 
 const informers = defineInformers({ nodes: { path: '/api/v1/nodes' }, pods: { path: '/api/v1/pods' } });
@@ -63,7 +69,8 @@ interface Options {
 }
 
 type Ctx = Context<MetricsServer, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type MetricsServerEvent = SystemEvent<Tag, AppRequest, HttpResponse> | { readonly type: 'SCRAPE' };
+type Args = ContextArgs<MetricsServer>;
 
 /** Tags of replies: from a kubelet, for an access review, or with the front proxy settings. */
 type Tag = { readonly node: string; readonly url: string } | { readonly access: number } | 'authentication';
@@ -86,32 +93,35 @@ const flagTable: FlagTable = {
   v: { type: 'int', default: '0' },
 };
 
-export const metricsServerMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { end: ({ context }) => context.io.exit(0), start, learnFrontProxy, serve, scrape, work },
+const metricsServerMachine = setup({
+  types: {} as { context: Ctx; events: MetricsServerEvent },
+  actions: { exitCleanly, start, startInformers, serve, scrape, work },
   guards: {
     isConfigured: ({ context: { me } }) => me.frontProxy !== undefined,
     synced: ({ context: { me } }) => informers.synced(me.caches),
   },
 }).createMachine({
   id: 'metrics-server',
+  description: 'Collects the CPU and memory usage from the kubelets, and serves it as metrics.k8s.io.',
   context: givenByKernel,
   initial: 'starting',
   states: {
-    /** Waits for the front proxy settings, without which it cannot authenticate requests. */
     starting: {
+      description: 'Waits for the front proxy settings, without which it cannot authenticate requests.',
       entry: 'start',
-      on: { REPLY: { actions: 'learnFrontProxy' } },
+      on: { REPLY: { actions: readFrontProxy } },
       always: { guard: 'isConfigured', target: 'syncing' },
     },
     syncing: {
-      entry: ({ context: { me, io } }) => me.client !== undefined && informers.start(me.caches, me.client, io),
-      on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
+      description: 'Waits for the lists of nodes and pods.',
+      entry: 'startInformers',
+      on: { SIGTERM: { actions: 'exitCleanly' }, '*': { actions: 'work' } },
       always: { guard: 'synced', target: 'serving' },
     },
     serving: {
+      description: 'Scrapes every kubelet periodically, and answers authorized requests.',
       entry: ['serve', 'scrape'],
-      on: { SCRAPE: { actions: 'scrape' }, SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
+      on: { SCRAPE: { actions: 'scrape' }, SIGTERM: { actions: 'exitCleanly' }, '*': { actions: 'work' } },
     },
   },
 });
@@ -182,10 +192,14 @@ function fail(io: Io, error: string): undefined {
   io.exit(2);
 }
 
-function learnFrontProxy({ context: { me, io }, event }: Args): void {
+function readFrontProxy({ context: { me, io }, event }: ActionArgs<MetricsServer, MetricsServerEvent, 'REPLY'>): void {
   const reply = readReply(event);
   if (reply.ok) me.frontProxy = frontProxyOf(reply.body as KubeObject);
   else fail(io, `unable to load configmap based request-header-client-ca-file: ${reply.error}`);
+}
+
+function startInformers({ context: { me, io } }: Args): void {
+  if (me.client !== undefined) informers.start(me.caches, me.client, io);
 }
 
 /** Serves with a self-signed certificate, because none is configured. */
@@ -241,50 +255,37 @@ function notScraped(io: Io, node: string, error: string): void {
   klog(io, 'E', 'scraper.go:149', `"Failed to scrape node" err=${JSON.stringify(error)} node="${node}"`);
 }
 
-function work({ context: { me, io }, event }: Args): void {
-  const { client } = me;
-  if (client === undefined || apiClientEvent(client, io, event)) return;
-  if (informers.event(me.caches, client, io, event, () => {})) return;
-  if (event.type === 'REQUEST') asked(me, io, client, event);
-  else if (event.type === 'REPLY') answered(me, io, event);
+function work({ context, event }: ActionArgs<MetricsServer, MetricsServerEvent>): void {
+  const { me, io } = context;
+  if (me.client === undefined || clientEvent(informers, context, event)) return;
+  if (event.type === 'REQUEST') onRequest(me, io, me.client, event);
+  else if (event.type !== 'REPLY' || event.tag === 'authentication') return;
+  else if ('access' in event.tag) onAccessReview(me, io, event.tag.access, event);
+  else onScraped(me, io, event.tag, event);
 }
 
-function answered(me: MetricsServer, io: Io, event: KernelEvent): void {
-  const tag = event['tag'] as Tag;
-  if (typeof tag === 'string') return;
-  if ('access' in tag) decided(me, io, tag.access, event);
-  else kubeletAnswered(me, io, tag, event);
-}
-
-function kubeletAnswered(
+function onScraped(
   me: MetricsServer,
   io: Io,
   { node, url }: { readonly node: string; readonly url: string },
-  event: KernelEvent,
+  event: ReplyEvent<unknown, HttpResponse>,
 ): void {
-  if (event['ok'] !== true) notScraped(io, node, `Get "${url}": ${String(event['error'])}`);
+  if (!event.ok) notScraped(io, node, `Get "${url}": ${event.error}`);
   else {
-    const { status, body } = event['body'] as HttpResponse;
+    const { status, body } = event.body;
     if (status === 200) for (const [key, point] of readPoints(node, String(body))) me.found.set(key, point);
-    else notScraped(io, node, `request failed, status: "${status} ${STATUS_TEXTS[status] ?? ''}"`);
+    else notScraped(io, node, `request failed, status: "${status} ${statusText(status)}"`);
   }
   if (--me.open === 0) me.points = storePoints(me.points, me.found, me.options.resolutionMs);
 }
 
-const STATUS_TEXTS: Readonly<Record<number, string>> = {
-  401: 'Unauthorized',
-  403: 'Forbidden',
-  500: 'Internal Server Error',
-};
-
-function asked(me: MetricsServer, io: Io, client: ApiClient, event: KernelEvent): void {
-  const call = event['call'] as CallId;
-  const request = event['body'] as AppRequest;
+function onRequest(me: MetricsServer, io: Io, client: ApiClient, event: RequestEvent<AppRequest>): void {
+  const { call, body: request } = event;
   if (typeof request.path !== 'string' || me.frontProxy === undefined) {
     io.cancel(call, 'malformed HTTP request');
     return;
   }
-  const caller = callerOf(request, event['clientCertificate'] as string | undefined, me.frontProxy, io.wallMs());
+  const caller = callerOf(request, event.clientCertificate, me.frontProxy, io.wallMs());
   const key = accessKey(request, caller);
   if (isAlwaysAllowed(request, caller) || (me.allowed.get(key) ?? 0) > io.wallMs()) {
     io.reply(call, answerTo(me, io, request));
@@ -300,29 +301,29 @@ function accessKey({ method, path }: AppRequest, { user }: Caller): string {
   return `${user} ${method} ${path.split('?')[0]}`;
 }
 
-function decided(me: MetricsServer, io: Io, id: number, event: KernelEvent): void {
+function onAccessReview(me: MetricsServer, io: Io, id: number, event: ReplyEvent): void {
   const waiting = me.asked.get(id);
   me.asked.delete(id);
   if (waiting === undefined) return;
   const { call, request, caller } = waiting;
   const reply = readReply(event);
-  const [place] = request.path.split('?');
+  const [route] = request.path.split('?');
   if (!reply.ok) {
     klog(io, 'E', 'webhook.go:269', `"Failed to make webhook authorizer request" err=${JSON.stringify(reply.error)}`);
-    io.reply(call, { status: 500, body: `Internal Server Error: "${place}": ${reply.error}\n` });
+    io.reply(call, { status: 500, body: `Internal Server Error: "${route}": ${reply.error}\n` });
   } else if ((reply.body as { readonly status?: { readonly allowed?: boolean } }).status?.allowed === true) {
     me.allowed.set(accessKey(request, caller), io.wallMs() + ALLOWED_MS);
     io.reply(call, answerTo(me, io, request));
   } else {
-    const detail = `User "${caller.user}" cannot get path "${place}"`;
-    io.reply(call, json(403, forbidden({ group: '', resource: '' }, '', detail)));
+    const detail = `User "${caller.user}" cannot get path "${route}"`;
+    io.reply(call, jsonResponse(403, forbidden({ group: '', resource: '' }, '', detail)));
   }
 }
 
 function answerTo(me: MetricsServer, io: Io, request: AppRequest): AppResponse {
-  const [place = ''] = request.path.split('?');
-  if (place === '/livez' || place === '/healthz') return { status: 200, body: 'ok' };
-  if (place === '/readyz') {
+  const [route = ''] = request.path.split('?');
+  if (route === '/livez' || route === '/healthz') return { status: 200, body: 'ok' };
+  if (route === '/readyz') {
     if ([...me.points.values()].some(({ before }) => before !== undefined)) return { status: 200, body: 'ok' };
     klog(io, 'I', 'server.go:192', '"Failed probe" probe="metric-storage-ready" err="no metrics to serve"');
     return { status: 500, body: '[-]metric-storage-ready failed: reason withheld\nreadyz check failed\n' };

@@ -1,18 +1,24 @@
 /**
  * A program that watches pods, namespaces and NetworkPolicies, and writes the rules of its node with iptables-restore. The rules stay when
  * it ends. kube-router and Calico are defined with it.
+ *
+ * Each sync writes all chains again (`policy-chains.ts`), and only one iptables-restore runs at a time. No rule is written before the caches are
+ * complete, because a policy whose pods are not known yet would block all traffic.
  */
-import type { AppRequest } from '../../k8s/api/http.ts';
+
 import type { Jump, NetfilterChange } from '../../k8s/api/protocols/netfilter.ts';
 import type { NetworkPolicy, Pod } from '../../k8s/api/types.ts';
-import { type ApiClient, apiClientEvent } from '../../k8s/client/api-client.ts';
+import type { ApiClient } from '../../k8s/client/api-client.ts';
 import { type Delta, defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { ExitedEvent } from '../../kernel/events.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { MILLISECOND } from '../../lib/units.ts';
+import { NOT_FOUND } from '../shared/http.ts';
+import { IPTABLES_RESTORE, spawnIptablesRestore } from '../shared/iptables-restore.ts';
+import { clientEvent, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { HOOKS, ownChains, type PolicyStyle, policyChains } from './policy-chains.ts';
 
 /** Memory of a program that enforces network policies on its node. */
@@ -43,6 +49,7 @@ export interface EnforcerDefinition {
   readonly health: readonly string[];
 }
 
+type EnforcerEvent = HttpEvent | { readonly type: typeof SYNC_DUE };
 type Ctx = Context<Enforcer, Io>;
 
 const informers = defineInformers({
@@ -52,20 +59,20 @@ const informers = defineInformers({
 });
 
 const SYNC_DUE = 'SYNC_DUE';
-const RESTORE = 'iptables-restore';
 
 export function defineEnforcer(definition: EnforcerDefinition): Program {
   const machine = setup({
-    types: {} as { context: Ctx; events: KernelEvent },
+    types: {} as { context: Ctx; events: EnforcerEvent },
     actions: {
       start: ({ context: { me, io } }) => {
         me.client = definition.begin(me, io);
         if (me.client !== undefined) informers.start(me.caches, me.client, io);
       },
       sync: ({ context: { me, io } }) => sync(definition, me, io),
-      ended: ({ context: { me, io }, event }) => ended(definition, me, io, event),
+      onChildExit: ({ context: { me, io }, event }) =>
+        event.type === 'EXITED' && onChildExit(definition, me, io, event),
       work: ({ context: { me, io }, event }) => work(definition, me, io, event),
-      end: ({ context }) => context.io.exit(0),
+      exitCleanly,
     },
     guards: {
       isConfigured: ({ context: { me } }) => me.client !== undefined,
@@ -73,19 +80,22 @@ export function defineEnforcer(definition: EnforcerDefinition): Program {
     },
   }).createMachine({
     id: definition.name,
+    description: 'Enforces NetworkPolicies on its node with iptables rules.',
     context: givenByKernel,
     initial: 'Starting',
-    on: { EXITED: { actions: 'ended' }, SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
+    on: { EXITED: { actions: 'onChildExit' }, SIGTERM: { actions: 'exitCleanly' }, '*': { actions: 'work' } },
     states: {
       Starting: {
+        description: 'Reads its options, and stays here if it has no policies to enforce.',
         entry: 'start',
         always: { guard: 'isConfigured', target: 'WaitingForCaches' },
       },
-      /** Waits for the caches, because a policy without its known pods would block all traffic. */
       WaitingForCaches: {
+        description: 'Waits for the lists of pods, namespaces and policies.',
         always: { guard: 'synced', target: 'Enforcing' },
       },
       Enforcing: {
+        description: 'Writes all rules again after each relevant change, and periodically.',
         entry: 'sync',
         on: { [SYNC_DUE]: { actions: 'sync' } },
       },
@@ -137,46 +147,36 @@ function sync(definition: EnforcerDefinition, me: Enforcer, io: Io): void {
   });
   const ipv6 = me.filtersIpv6 ? { tables: tablesOf(6), jumps } : undefined;
   const change: NetfilterChange = { tables: tablesOf(4), jumps, ipv6 };
-  const started = io.spawn({
-    name: `${io.self.slice(io.host.length + 1)}/iptables-restore`,
-    program: 'iptables-restore',
-    args: ['--wait', '--noflush'],
-    log: restoreLog(definition),
-    tag: RESTORE,
-    config: Object.freeze({ change }),
-  });
-  me.isWriting = started.ok;
+  me.isWriting = spawnIptablesRestore(io, restoreLog(definition), change);
   me.isBehind = false;
   io.setTimer(SYNC_DUE, me.syncPeriodMs * MILLISECOND, { type: SYNC_DUE });
 }
 
 /** Handles the end of iptables-restore, or of another part of the program, without which it ends too. */
-function ended(definition: EnforcerDefinition, me: Enforcer, io: Io, event: KernelEvent): void {
-  if (event['tag'] !== RESTORE) {
+function onChildExit(definition: EnforcerDefinition, me: Enforcer, io: Io, event: ExitedEvent): void {
+  if (event.tag !== IPTABLES_RESTORE) {
     io.exit(1);
     return;
   }
   me.isWriting = false;
   const log = restoreLog(definition);
-  if (event['exitCode'] !== 0) definition.failed(io, io.readLog(log).at(-1)?.text ?? '');
+  if (event.exitCode !== 0) definition.failed(io, io.readLog(log).at(-1)?.text ?? '');
   io.removeLog(log);
   if (me.isBehind) sync(definition, me, io);
 }
 
-function work(definition: EnforcerDefinition, me: Enforcer, io: Io, event: KernelEvent): void {
+function work(definition: EnforcerDefinition, me: Enforcer, io: Io, event: EnforcerEvent): void {
   if (event.type === 'REQUEST') {
-    const isHealth = definition.health.includes((event['body'] as AppRequest).path);
-    const answer = isHealth ? { status: 200, body: 'OK\n' } : { status: 404, body: '404 page not found\n' };
-    io.reply(event['call'] as CallId, answer);
+    const isHealth = definition.health.includes(event.body.path);
+    const answer = isHealth ? { status: 200, body: 'OK\n' } : NOT_FOUND;
+    io.reply(event.call, answer);
     return;
   }
-  if (me.client === undefined || apiClientEvent(me.client, io, event)) return;
-  let matters = false;
-  const take = (name: string, delta: Delta) => {
-    matters ||= name !== 'pods' || isRelevant(delta);
-  };
-  informers.event(me.caches, me.client, io, event, take);
-  if (matters && informers.synced(me.caches)) sync(definition, me, io);
+  let needsSync = false;
+  clientEvent(informers, { me, io }, event, (name, delta) => {
+    needsSync ||= name !== 'pods' || isRelevant(delta);
+  });
+  if (needsSync && informers.synced(me.caches)) sync(definition, me, io);
 }
 
 /** True if a pod change affects the rules: labels, IP or phase. @source pkg/controllers/netpol/utils.go isPodUpdateNetPolRelevant */

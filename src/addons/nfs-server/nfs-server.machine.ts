@@ -1,14 +1,17 @@
 /**
  * NFS servers: one in a container, which exports one directory as its root, as the images nfs-server-alpine and volume-nfs do; and that of a machine,
  * which exports the directories in /etc/exports.
+ *
+ * A server answers only the request to mount, with the host and path of the directory; the kernel does the reading and writing.
  */
+
 import { NFS_PORT, type NfsReply, type NfsRequest } from '../../k8s/client/nfs.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { SystemEvent } from '../../kernel/events.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { hostsEntry } from '../../kernel/network/resolver.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
+import { type ContextArgs, exitCleanly } from '../shared/program.ts';
 import { clientOf, EXPORTS, type Export, exportOf, parseExports } from './exports.ts';
 
 export interface NfsServer {
@@ -19,25 +22,19 @@ export interface NfsServer {
   exports: readonly Export[] | undefined;
 }
 
-type Args = { context: Context<NfsServer, Io>; event: KernelEvent };
+type NfsEvent = SystemEvent<unknown, Partial<NfsRequest>>;
+type Args = ContextArgs<NfsServer>;
 
 function serverProgram(name: string, init: Program['init']): Program {
   return {
     name,
     cpu: { idleMillis: 1, eventUs: 200 },
-    machine: setup({
-      types: {} as { context: Args['context']; events: KernelEvent },
-      actions: { start, answer, readExports, stop: ({ context }) => context.io.exit(0) },
-    }).createMachine({
+    machine: plainServer<NfsServer, NfsEvent>({
       id: name,
-      context: givenByKernel,
-      initial: 'Serving',
-      states: {
-        Serving: {
-          entry: 'start',
-          on: { REQUEST: { actions: 'answer' }, SIGHUP: { actions: 'readExports' }, SIGTERM: { actions: 'stop' } },
-        },
-      },
+      description: 'Lets clients mount its exported directories.',
+      state: 'Serving',
+      start,
+      on: { REQUEST: answer, SIGHUP: readExports, SIGTERM: exitCleanly },
     }),
     init,
   };
@@ -77,22 +74,22 @@ function readExports({ context: { me, io } }: Args): void {
   if (me.exports !== undefined) me.exports = parseExports(io.readFile(EXPORTS) ?? '');
 }
 
-function answer({ context: { me, io }, event }: Args): void {
-  const { export: wanted } = event['body'] as Partial<NfsRequest>;
-  const call = event['call'] as CallId;
+function answer({ context: { me, io }, event }: ActionArgs<NfsServer, NfsEvent, 'REQUEST'>): void {
+  const { export: wanted } = event.body;
+  const call = event.call;
   if (wanted === undefined) io.cancel(call, 'connection reset by peer');
-  else io.reply(call, share(me, io, wanted, String(event['fromIp'])));
+  else io.reply(call, share(me, io, wanted, event.fromIp));
 }
 
 function share(me: NfsServer, io: Io, wanted: string, ip: string): NfsReply {
   const path = `${me.root.replace(/\/$/, '')}${wanted}`.replace(/(.)\/$/, '$1');
   if (wanted !== '/' && !io.isDirectory(path)) return { refusal: 'No such file or directory' };
-  const place = { host: io.host, path: io.sourceOf(path) };
-  if (me.exports === undefined) return { ...place, ...(me.isReadOnly && { readOnly: true }) };
+  const location = { host: io.host, path: io.sourceOf(path) };
+  if (me.exports === undefined) return { ...location, ...(me.isReadOnly && { readOnly: true }) };
   const found = exportOf(me.exports, path);
   if (found === undefined) return { refusal: 'No such file or directory' };
   const client = clientOf(found, ip, (name) => hostsEntry(io.readFile, name));
   if (client === undefined) return { refusal: 'access denied by server' };
   const has = (option: string) => client.options.includes(option);
-  return { ...place, ...(!has('rw') && { readOnly: true }), ...(!has('no_root_squash') && { squashesRoot: true }) };
+  return { ...location, ...(!has('rw') && { readOnly: true }), ...(!has('no_root_squash') && { squashesRoot: true }) };
 }

@@ -1,4 +1,10 @@
-/** prometheus-adapter: serves metrics.k8s.io from the metrics in Prometheus. Models kubernetes-sigs/prometheus-adapter v0.12. */
+/**
+ * prometheus-adapter: serves metrics.k8s.io from the metrics in Prometheus. Models kubernetes-sigs/prometheus-adapter v0.12.
+ *
+ * Each request is a task (`k8s/client/steps.ts`): authenticate, authorize, query Prometheus. It stores no usage, and answers in the format of metrics-
+ * server.
+ */
+
 import { type AppRequest, type AppResponse, tokenOf } from '../../k8s/api/http.ts';
 import { parseApiPath } from '../../k8s/api/path.ts';
 import { metricsText } from '../../k8s/api/protocols/prometheus.ts';
@@ -19,19 +25,19 @@ import {
 } from '../../k8s/client/steps.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { type FlagTable, flagInt, flagTable, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
-import { answerMetrics, json } from '../metrics-server/answer.ts';
+import { answerMetrics } from '../metrics-server/answer.ts';
 import type { Points } from '../metrics-server/points.ts';
 import { accessReview, type Caller, callerOf, type FrontProxy, frontProxyOf, isAlwaysAllowed } from '../shared/delegated-access.ts'; // biome-ignore format: one import
+import { jsonResponse } from '../shared/http.ts';
+import { type ContextArgs, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { selfSigned } from '../shared/self-signed.ts';
 import { type Rules, readRules, usageOfAll } from './usage.ts';
 
 const informers = defineInformers({ nodes: { path: '/api/v1/nodes' }, pods: { path: '/api/v1/pods' } });
 
-interface Asked {
+interface PendingRequest {
   readonly call: CallId;
   readonly request: AppRequest;
   readonly certificate: string | undefined;
@@ -49,12 +55,12 @@ interface Adapter {
   readonly caches: InformerSet<'nodes' | 'pods'>;
   readonly tasks: Tasks;
   /** By the name of their task. */
-  readonly asked: Map<string, Asked>;
+  readonly pending: Map<string, PendingRequest>;
 }
 
-type Args = { context: Context<Adapter, Io>; event: KernelEvent };
+type Args = ContextArgs<Adapter>;
 
-const LEARN = 'front proxy';
+const FRONT_PROXY_TASK = 'front proxy';
 const AUTHENTICATION = '/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication';
 
 const table: FlagTable = flagTable({
@@ -66,14 +72,11 @@ const table: FlagTable = flagTable({
   duration: 'metrics-relist-interval=10m metrics-max-age=0s',
 });
 
-const machine = setup({
-  types: {} as { context: Args['context']; events: KernelEvent },
-  actions: { start, work, stop: ({ context: { io } }) => io.exit(0) },
-}).createMachine({
+const machine = plainServer<Adapter, HttpEvent>({
   id: 'prometheus-adapter',
-  context: givenByKernel,
-  initial: 'Running',
-  states: { Running: { entry: 'start', on: { SIGTERM: { actions: 'stop' }, '*': { actions: 'work' } } } },
+  description: 'Serves metrics.k8s.io from queries to Prometheus.',
+  start,
+  on: { SIGTERM: exitCleanly, '*': work },
 });
 
 export const prometheusAdapterProgram: Program = {
@@ -90,7 +93,7 @@ export const prometheusAdapterProgram: Program = {
     frontProxy: undefined,
     caches: informers.create(),
     tasks: new Map(),
-    asked: new Map(),
+    pending: new Map(),
   }),
 };
 
@@ -120,14 +123,14 @@ function start({ context: { me, io } }: Args): void {
   me.port = flagInt(flags, 'secure-port');
   me.prometheus = flagText(flags, 'prometheus-url').replace(/^https?:\/\/|\/.*$/g, '');
   me.client = createApiClient(found.config);
-  learn(me, io);
+  readFrontProxy(me, io);
 }
 
 /** It needs the front proxy's settings to authenticate requests. */
-function learn(me: Adapter, io: Io): void {
+function readFrontProxy(me: Adapter, io: Io): void {
   const outcome = runTask(
     me.tasks,
-    LEARN,
+    FRONT_PROXY_TASK,
     () => apiObject<KubeObject>({ method: 'GET', path: AUTHENTICATION }),
     io,
     me.client,
@@ -144,52 +147,54 @@ function learn(me: Adapter, io: Io): void {
   klog(io, 'I', 'secure_serving.go:211', `"Serving securely on [::]:${me.port}"`);
 }
 
-function work({ context: { me, io }, event }: Args): void {
+function work({ context: { me, io }, event }: ActionArgs<Adapter, HttpEvent>): void {
   const { client } = me;
   if (client === undefined || apiClientEvent(client, io, event)) return;
   if (event.type === 'REQUEST') {
-    const request = event['body'] as AppRequest;
-    const call = event['call'] as CallId;
+    const { call, body: request } = event;
     if (typeof request.path !== 'string') {
       io.cancel(call, 'malformed HTTP request');
       return;
     }
     const task = `request ${call}`;
-    me.asked.set(task, { call, request, certificate: event['clientCertificate'] as string | undefined });
-    go(me, io, task);
+    me.pending.set(task, { call, request, certificate: event.clientCertificate });
+    continueTask(me, io, task);
     return;
   }
   const task = taskAnswered(me.tasks, event);
-  if (task === LEARN) learn(me, io);
-  else if (task !== undefined) go(me, io, task);
+  if (task === FRONT_PROXY_TASK) readFrontProxy(me, io);
+  else if (task !== undefined) continueTask(me, io, task);
   else informers.event(me.caches, client, io, event, () => undefined);
 }
 
 /** Continues to answer a request until it waits for the API server or for Prometheus. */
-function go(me: Adapter, io: Io, task: string): void {
-  const asked = me.asked.get(task);
-  if (asked === undefined) return;
-  const outcome = runTask(me.tasks, task, () => answer(me, io, asked), io, me.client);
+function continueTask(me: Adapter, io: Io, task: string): void {
+  const pending = me.pending.get(task);
+  if (pending === undefined) return;
+  const outcome = runTask(me.tasks, task, () => answer(me, io, pending), io, me.client);
   if (outcome === undefined) return;
-  me.asked.delete(task);
+  me.pending.delete(task);
   if (!outcome.ok) klog(io, 'E', 'provider.go:284', `unable to authorize the request: ${outcome.error}`);
-  io.reply(asked.call, outcome.ok ? outcome.value : { status: 500, body: `Internal Server Error: ${outcome.error}\n` });
+  io.reply(
+    pending.call,
+    outcome.ok ? outcome.value : { status: 500, body: `Internal Server Error: ${outcome.error}\n` },
+  );
 }
 
-function* answer(me: Adapter, io: Io, { request, certificate }: Asked): Steps<AppResponse> {
-  const [place = ''] = request.path.split('?');
-  if (/^\/(healthz|livez|readyz)/.test(place)) return { status: 200, body: 'ok' };
+function* answer(me: Adapter, io: Io, { request, certificate }: PendingRequest): Steps<AppResponse> {
+  const [route = ''] = request.path.split('?');
+  if (/^\/(healthz|livez|readyz)/.test(route)) return { status: 200, body: 'ok' };
   const caller = yield* identify(me, io, request, certificate);
   if (!isAlwaysAllowed(request, caller)) {
     const path = '/apis/authorization.k8s.io/v1/subjectaccessreviews';
     const review = yield* apiObject<KubeObject>({ method: 'POST', path, body: accessReview(request, caller) });
     const { allowed = false } = review['status'] as { readonly allowed?: boolean };
-    const detail = `User "${caller.user}" cannot get path "${place}"`;
-    if (!allowed) return json(403, forbidden({ group: '', resource: '' }, '', detail));
+    const detail = `User "${caller.user}" cannot get path "${route}"`;
+    if (!allowed) return jsonResponse(403, forbidden({ group: '', resource: '' }, '', detail));
   }
-  if (place === '/metrics')
+  if (route === '/metrics')
     return { status: 200, body: yield* atOnce(() => metricsText(componentMetrics(undefined, io))) };
-  const points = yield* usageFor(me, io, place);
+  const points = yield* usageFor(me, io, route);
   return yield* atOnce(() => {
     const { nodes, pods } = me.caches;
     return answerMetrics({ nodes: nodes.objects, pods: pods.objects, points, nowMs: io.wallMs() }, request);
@@ -197,8 +202,8 @@ function* answer(me: Adapter, io: Io, { request, certificate }: Asked): Steps<Ap
 }
 
 /** If Prometheus does not answer, nothing has any usage. */
-function* usageFor({ rules, prometheus }: Adapter, io: Io, place: string): Steps<Points> {
-  const path = parseApiPath(place);
+function* usageFor({ rules, prometheus }: Adapter, io: Io, route: string): Steps<Points> {
+  const path = parseApiPath(route);
   const resource = path.type === 'resource' ? path.resource : '';
   if (rules === undefined || (resource !== 'nodes' && resource !== 'pods')) return new Map();
   try {

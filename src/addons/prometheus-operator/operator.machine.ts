@@ -1,8 +1,11 @@
 /**
  * prometheus-operator: creates a StatefulSet with its configuration for each Prometheus and Alertmanager, and again whenever a monitor or rule changes.
  * Models prometheus-operator/prometheus-operator v0.93.
+ *
+ * Changes put keys into a work queue, and each key is a task (`k8s/client/steps.ts`). `plan.ts` computes the wanted objects from the caches; the task
+ * applies them and then writes the status. No custom resource is reconciled before all caches are complete.
  */
-import type { AppRequest } from '../../k8s/api/http.ts';
+
 import type { KubeList, KubeObject, Pod, StatefulSet } from '../../k8s/api/types.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { type Delta, defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
@@ -24,14 +27,15 @@ import {
   forget,
   take,
   WORK_DUE,
+  type WorkDueEvent,
   type WorkQueue,
 } from '../../k8s/client/work-queue.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { MILLISECOND } from '../../lib/units.ts';
+import { type ContextArgs, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { reviewRule } from './admission.ts';
 import { syncKubelets } from './kubelets.ts';
 import { log } from './log.ts';
@@ -69,23 +73,31 @@ interface Operator {
 }
 
 type Ctx = Context<Operator, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type OperatorEvent = HttpEvent | WorkDueEvent | { readonly type: 'PREPARED' };
+type Args = ContextArgs<Operator>;
 
 const KUBELETS = 'kubelets';
 const PREPARE = 'prepare';
 
-export const prometheusOperatorMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { start, watch, work, stop: ({ context: { io } }) => io.exit(0) },
+const prometheusOperatorMachine = setup({
+  types: {} as { context: Ctx; events: OperatorEvent },
+  actions: { start, watch, work, exitCleanly },
 }).createMachine({
   id: 'prometheus-operator',
+  description: 'Creates the StatefulSet and the configuration of each Prometheus and Alertmanager.',
   context: givenByKernel,
   initial: 'Starting',
-  on: { SIGTERM: { actions: 'stop' }, '*': { actions: 'work' } },
+  on: { SIGTERM: { actions: 'exitCleanly' }, '*': { actions: 'work' } },
   states: {
-    /** Looks whether the custom resources are installed. */
-    Starting: { entry: 'start', on: { PREPARED: 'Working' } },
-    Working: { entry: 'watch' },
+    Starting: {
+      description: 'Checks that its custom resources are installed.',
+      entry: 'start',
+      on: { PREPARED: 'Working' },
+    },
+    Working: {
+      description: 'Reconciles each Prometheus and Alertmanager when it or a monitor, rule or Secret changes.',
+      entry: 'watch',
+    },
   },
 });
 
@@ -169,18 +181,17 @@ function watch({ context: { me, io } }: Args): void {
   if (options.kubelets !== undefined) add(me.queue, KUBELETS);
 }
 
-function work({ context: { me, io }, event }: Args): void {
+function work({ context: { me, io }, event }: ActionArgs<Operator, OperatorEvent>): void {
   const { client } = me;
-  if (event.type === 'REQUEST')
-    io.reply(event['call'] as CallId, reviewRule(event['body'] as AppRequest) ?? { status: 200, body: metrics(me) });
+  if (event.type === 'REQUEST') io.reply(event.call, reviewRule(event.body) ?? { status: 200, body: metrics(me) });
   if (client === undefined || apiClientEvent(client, io, event)) return;
   const task = taskAnswered(me.tasks, event);
   if (task === PREPARE) prepare(me, io);
   else if (task !== undefined) {
-    if (task !== '') go(me, io, task);
-  } else if (event.type === WORK_DUE) add(me.queue, event['key'] as string);
-  else informers.event(me.caches, client, io, event, (cache, delta) => changed(me, cache, delta));
-  for (let key = nextKey(me); key !== undefined; key = nextKey(me)) go(me, io, key);
+    if (task !== '') continueTask(me, io, task);
+  } else if (event.type === WORK_DUE) add(me.queue, event.key);
+  else informers.event(me.caches, client, io, event, (cache, delta) => onChange(me, cache, delta));
+  for (let key = nextKey(me); key !== undefined; key = nextKey(me)) continueTask(me, io, key);
 }
 
 function metrics({ outcomes }: Operator): string {
@@ -202,7 +213,7 @@ function nextKey({ queue, caches }: Operator): string | undefined {
 }
 
 /** Queues what a change may concern: `sync prometheuses monitoring/k8s`, or only its status. */
-function changed({ queue, caches }: Operator, cache: Cache, { type, key, object, old }: Delta): void {
+function onChange({ queue, caches }: Operator, cache: Cache, { type, key, object, old }: Delta): void {
   const isSame =
     type === 'updated' &&
     old?.metadata.generation !== undefined &&
@@ -232,7 +243,7 @@ function changed({ queue, caches }: Operator, cache: Cache, { type, key, object,
 }
 
 /** Continues a task until it waits for an answer. */
-function go(me: Operator, io: Io, key: string): void {
+function continueTask(me: Operator, io: Io, key: string): void {
   const { client, options, queue, tasks } = me;
   if (client === undefined || options === undefined) return;
   const outcome = runTask(tasks, key, () => stepsOf(me, io, options, key), io, client);
@@ -282,21 +293,21 @@ function* sync(
   const isPrometheus = kind === 'prometheuses';
   const component = isPrometheus ? 'prometheus-controller' : 'alertmanager-controller';
   const source = isPrometheus ? 'pkg/prometheus/server/operator.go:914' : 'pkg/alertmanager/operator.go:617';
-  const say = (level: 'info' | 'warn', text: string) =>
+  const logStep = (level: 'info' | 'warn', text: string) =>
     atOnce(() => log(io, level, source, text, { component, key: name }));
-  yield* say('info', `sync ${isPrometheus ? 'prometheus' : 'alertmanager'}`);
+  yield* logStep('info', `sync ${isPrometheus ? 'prometheus' : 'alertmanager'}`);
   if (instance.spec.paused === true) {
-    yield* say('info', 'no action taken (the resource is paused)');
+    yield* logStep('info', 'no action taken (the resource is paused)');
     return;
   }
   for (const field of ignoredFields(instance)) {
-    yield* say('warn', `not simulated: ${field} of ${instance.kind} ${name}`);
+    yield* logStep('warn', `not simulated: ${field} of ${instance.kind} ${name}`);
   }
   const plan = yield* atOnce(() => planFor(me, options, instance));
   if (typeof plan === 'string') throw new StepsFailed(plan);
   const nowMs = yield* atOnce(() => io.wallMs());
   for (const rejected of plan.rejected) {
-    yield* say('warn', `skipping object: ${rejected.why}`);
+    yield* logStep('warn', `skipping object: ${rejected.why}`);
     yield* warn(rejected, nowMs);
   }
   const { namespace = '' } = instance.metadata;
@@ -360,6 +371,11 @@ function* report(me: Operator, io: Io, kind: 'alertmanagers' | 'prometheuses', n
   const nowMs = yield* atOnce(() => io.wallMs());
   const status = statusOf(instance, set, pods, outcome, nowMs);
   if (JSON.stringify(status) === JSON.stringify(instance.status)) return;
-  const place = `${pathOf(`${GROUP}/v1`, kind, namespace, own)}/status`;
-  yield* apiObject({ method: 'PATCH', path: place, body: { status }, contentType: 'application/merge-patch+json' });
+  const statusPath = `${pathOf(`${GROUP}/v1`, kind, namespace, own)}/status`;
+  yield* apiObject({
+    method: 'PATCH',
+    path: statusPath,
+    body: { status },
+    contentType: 'application/merge-patch+json',
+  });
 }

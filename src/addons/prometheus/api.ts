@@ -4,6 +4,7 @@ import { type AppRequest, type AppResponse, readQuery } from '../../k8s/api/http
 import type { Io } from '../../kernel/io.ts';
 import { LimitError } from '../../lib/limit.ts';
 import { formatMilliTime, parseTime } from '../../lib/time/time.ts';
+import { jsonResponse, NOT_FOUND } from '../shared/http.ts';
 import { warningOfAbsent } from './absent-metrics.ts';
 import { alertmanagersOf } from './alerting.ts';
 import type { Prometheus } from './memory.ts';
@@ -20,8 +21,7 @@ import { urlOf } from './targets.ts';
 
 type Query = Readonly<Record<string, string>>;
 
-export function answerWeb(me: Prometheus, io: Io, body: unknown, reload: () => boolean): AppResponse {
-  const request = body as AppRequest;
+export function answerWeb(me: Prometheus, io: Io, request: AppRequest | undefined, reload: () => boolean): AppResponse {
   if (typeof request?.path !== 'string') return { status: 400, body: '400 Bad Request' };
   const [path = '', text = ''] = request.path.split('?');
   const prefix = me.options?.prefix ?? '';
@@ -62,19 +62,15 @@ export function answerWeb(me: Prometheus, io: Io, body: unknown, reload: () => b
 }
 
 function notFound(): AppResponse {
-  return { status: 404, body: '404 page not found\n' };
-}
-
-function json(status: number, body: object): AppResponse {
-  return { status, headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
+  return NOT_FOUND;
 }
 
 function success(data: unknown, warnings: ReadonlySet<string> = new Set()): AppResponse {
-  return json(200, { status: 'success', data, ...(warnings.size > 0 && { warnings: [...warnings] }) });
+  return jsonResponse(200, { status: 'success', data, ...(warnings.size > 0 && { warnings: [...warnings] }) });
 }
 
 function failure(status: number, errorType: string, error: string): AppResponse {
-  return json(status, { status: 'error', errorType, error });
+  return jsonResponse(status, { status: 'error', errorType, error });
 }
 
 function answerApi(me: Prometheus, io: Io, place: string, query: Query): AppResponse {

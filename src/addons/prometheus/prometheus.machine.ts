@@ -1,13 +1,16 @@
 /**
  * Prometheus: finds targets, asks them for their metrics, evaluates rules and answers queries. Models prometheus/prometheus v3.
+ *
+ * Timers drive it: one for each target (`scraping.ts`) and one for each group of rules (`rules.ts`). Samples are kept in memory (`samples.ts`), and
+ * `promql/` evaluates queries on them. A configuration or rule file with errors never replaces the one in use.
  */
-import { apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+
+import { createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
+import { type ContextArgs, clientEvent, type HttpEvent } from '../shared/program.ts';
 import { notify } from './alerting.ts';
 import { answerWeb } from './api.ts';
 import { type Config, readConfig } from './config.ts';
@@ -16,38 +19,41 @@ import { evaluationAt, type Prometheus } from './memory.ts';
 import { readOptions } from './options.ts';
 import { fileAt, matchingFiles, withFiles } from './promtool.ts';
 import { evaluateGroup, type RuleGroup, readRules } from './rules.ts';
-import { SCRAPE, scrape, scrapeEvent, syncTargets } from './scraping.ts';
+import { SCRAPE, type ScrapeEvent, scrape, scrapeEvent, syncTargets } from './scraping.ts';
 import { slog } from './slog.ts';
 
-type Ctx = Context<Prometheus, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type PrometheusEvent =
+  | HttpEvent
+  | ScrapeEvent
+  | { readonly type: typeof SYNC }
+  | { readonly type: typeof EVALUATE; readonly group: number };
+type Args = ContextArgs<Prometheus>;
 
 const SYNC = 'SYNC_TARGETS';
 const EVALUATE = 'EVALUATE_RULES';
 const NOT_SIMULATED = 64;
 const SYNC_US = 5 * SECOND;
 
-export const prometheusMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: {
-    start,
-    work,
-    reload: ({ context: { me, io } }) => void reload(me, io),
-    end: ({ context: { io } }) => {
-      slog(io, 'WARN', 'main.go:1003', 'Received an OS signal, exiting gracefully...', { signal: 'terminated' });
-      slog(io, 'INFO', 'main.go:1462', 'See you next time!');
-      io.exit(0);
-    },
-  },
-}).createMachine({
+const prometheusMachine = plainServer<Prometheus, PrometheusEvent>({
   id: 'prometheus',
-  context: givenByKernel,
-  initial: 'serving',
-  states: {
-    serving: {
-      entry: 'start',
-      on: { SIGTERM: { actions: 'end' }, SIGHUP: { actions: 'reload' }, '*': { actions: 'work' } },
+  description: 'Discovers and scrapes targets, evaluates rules, and answers queries.',
+  state: 'serving',
+  start,
+  on: {
+    REQUEST: ({ context: { me, io }, event }) =>
+      io.reply(
+        event.call,
+        answerWeb(me, io, event.body, () => reload(me, io)),
+      ),
+    [SCRAPE]: ({ context: { me, io }, event }) => scrape(me, io, event.target),
+    [SYNC]: ({ context: { me, io } }) => {
+      me.isStale = false;
+      syncTargets(me, io);
     },
+    [EVALUATE]: evaluate,
+    SIGHUP: ({ context: { me, io } }) => reload(me, io),
+    SIGTERM: stop,
+    '*': work,
   },
 });
 
@@ -220,36 +226,26 @@ function evaluateLater(io: Io, group: number, delayMs: number): void {
   io.setTimer(`rules:${group}`, delayMs * MILLISECOND, { type: EVALUATE, group });
 }
 
-function work({ context: { me, io }, event }: Args): void {
-  const { client } = me;
-  if (client !== undefined && apiClientEvent(client, io, event)) return;
-  switch (event.type) {
-    case 'REQUEST':
-      io.reply(
-        event['call'] as CallId,
-        answerWeb(me, io, event['body'], () => reload(me, io)),
-      );
-      return;
-    case SCRAPE:
-      scrape(me, io, String(event['target']));
-      return;
-    case SYNC:
-      me.isStale = false;
-      syncTargets(me, io);
-      return;
-    case EVALUATE: {
-      const group = me.groupsOfRules[Number(event['group'])];
-      if (group === undefined) return;
-      evaluateLater(io, Number(event['group']), group.intervalMs);
-      me.resolved.push(...evaluateGroup(group, evaluationAt(me, io.wallMs())));
-      notify(me, io, group);
-      return;
-    }
-  }
-  if (scrapeEvent(me, io, event) || client === undefined) return;
-  informers.event(me.caches, client, io, event, () => {
+function evaluate({ context: { me, io }, event }: ActionArgs<Prometheus, PrometheusEvent, typeof EVALUATE>): void {
+  const group = me.groupsOfRules[event.group];
+  if (group === undefined) return;
+  evaluateLater(io, event.group, group.intervalMs);
+  me.resolved.push(...evaluateGroup(group, evaluationAt(me, io.wallMs())));
+  notify(me, io, group);
+}
+
+function work({ context, event }: ActionArgs<Prometheus, PrometheusEvent>): void {
+  const { me, io } = context;
+  if (scrapeEvent(me, io, event)) return;
+  clientEvent(informers, context, event, () => {
     if (me.isStale) return;
     me.isStale = true;
     io.setTimer(SYNC, SYNC_US, { type: SYNC });
   });
+}
+
+function stop({ context: { io } }: Args): void {
+  slog(io, 'WARN', 'main.go:1003', 'Received an OS signal, exiting gracefully...', { signal: 'terminated' });
+  slog(io, 'INFO', 'main.go:1462', 'See you next time!');
+  io.exit(0);
 }

@@ -1,11 +1,11 @@
 /** `promtool` in a container: `kubectl exec prometheus -- promtool check config FILE`. */
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+
+import type { AppRequest } from '../../k8s/api/http.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { type Pipe, writePipe } from '../../kernel/pipe.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
+import type { ContextArgs, HttpEvent } from '../shared/program.ts';
 import { promtool, queryAnswer, type Said, withFiles } from './promtool.ts';
 
 interface Promtool {
@@ -15,17 +15,14 @@ interface Promtool {
   server: string;
 }
 
-type Ctx = Context<Promtool, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type Args = ContextArgs<Promtool>;
 
-const machine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { start, answered },
-}).createMachine({
+const machine = plainServer<Promtool, HttpEvent>({
   id: 'promtool',
-  context: givenByKernel,
-  initial: 'running',
-  states: { running: { entry: 'start', on: { REPLY: { actions: 'answered' } } } },
+  description: 'Checks a configuration or rule file, or sends a query, and exits.',
+  state: 'running',
+  start,
+  on: { REPLY: onReply },
 });
 
 export const promtoolProgram: Program = {
@@ -50,9 +47,9 @@ function start({ context: { me, io } }: Args): void {
   io.request(/:\d+$/.test(address) ? address : `${address}:80`, request, { timeoutMs: 120_000 });
 }
 
-function answered({ context: { me, io }, event }: Args): void {
-  if (event['ok'] === true) finish(me, io, queryAnswer((event['body'] as AppResponse).body));
-  else finish(me, io, queryAnswer(`Post "${me.server}/api/v1/query": ${String(event['error'])}`));
+function onReply({ context: { me, io }, event }: ActionArgs<Promtool, HttpEvent, 'REPLY'>): void {
+  if (event.ok) finish(me, io, queryAnswer(event.body.body));
+  else finish(me, io, queryAnswer(`Post "${me.server}/api/v1/query": ${event.error}`));
 }
 
 function finish({ output }: Promtool, io: Io, { stdout, stderr, status }: Said): void {

@@ -1,8 +1,11 @@
 /** Keeps the list of targets up to date, and asks each of them for its metrics regularly. @source scrape/{manager,scrape}.go of prometheus/prometheus */
+
 import type { AppRequest, HttpResponse } from '../../k8s/api/http.ts';
+import { hasTag } from '../../kernel/events.ts';
 import { hashText } from '../../kernel/hash.ts';
 import type { ClientTls, Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
+import { statusText } from '../../lib/http-status.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import type { TargetConfig } from './config.ts';
 import { discover } from './discovery.ts';
@@ -14,6 +17,7 @@ import { addBlock, endSource } from './samples.ts';
 import { type Target, targetsOf, urlOf } from './targets.ts';
 
 export const SCRAPE = 'SCRAPE';
+export type ScrapeEvent = { readonly type: typeof SCRAPE; readonly target: string };
 const KEPT_MS = 3_600_000;
 const ACCEPT = 'application/openmetrics-text;version=1.0.0;q=0.5,text/plain;version=0.0.4;q=0.3,*/*;q=0.1';
 
@@ -49,7 +53,7 @@ export function syncTargets(me: Prometheus, io: Io): void {
 }
 
 function scrapeLater(io: Io, target: string, delayMs: number): void {
-  io.setTimer(`scrape:${target}`, Math.max(1, delayMs) * MILLISECOND, { type: SCRAPE, target });
+  io.setTimer(`scrape:${target}`, Math.max(1, delayMs) * MILLISECOND, { type: SCRAPE, target } satisfies ScrapeEvent);
 }
 
 interface Tag {
@@ -106,39 +110,27 @@ export function accessOf(io: Io, { tls, authorization, tokenFile }: TargetConfig
 
 /** True if the event was the answer of a target. */
 export function scrapeEvent(me: Prometheus, io: Io, event: KernelEvent): boolean {
-  const tag = event.type === 'REPLY' ? (event['tag'] as Partial<Tag> | undefined) : undefined;
-  if (tag?.scraped === undefined || tag.since === undefined) return false;
+  if (!hasTag<Tag, HttpResponse>(event, 'scraped') || event.type !== 'REPLY') return false;
+  const { tag } = event;
   const target = me.targets.get(tag.scraped);
   if (target === undefined) return true;
   const seconds = (io.now - tag.since) / SECOND;
-  if (event['ok'] !== true) {
+  if (!event.ok) {
     // Go's HTTP client reports the end of the scrape, whatever it was waiting for.
-    const error = String(event['error']).replace(/^.*(i\/o timeout|deadline exceeded).*$/, 'context deadline exceeded');
+    const error = event.error.replace(/^.*(i\/o timeout|deadline exceeded).*$/, 'context deadline exceeded');
     failed(io, target, `Get "${urlOf(target)}": ${error}`, seconds);
     return true;
   }
-  const { status, body, headers = {} } = event['body'] as HttpResponse;
+  const { status, body, headers = {} } = event.body;
   const type = Object.entries(headers).find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? '';
   if (status !== 200) {
-    failed(io, target, `server returned HTTP status ${status} ${STATUS_TEXTS[status] ?? ''}`.trim(), seconds);
+    failed(io, target, `server returned HTTP status ${status} ${statusText(status)}`.trim(), seconds);
   } else if (typeof body !== 'string' || /html|json/.test(type)) {
     const problem = `received unsupported Content-Type "${type || 'application/json'}" and no fallback_scrape_protocol specified for target`;
     failed(io, target, problem, seconds);
   } else succeeded(me, io, target, body, seconds);
   return true;
 }
-
-const STATUS_TEXTS: Readonly<Record<number, string>> = {
-  400: 'Bad Request',
-  401: 'Unauthorized',
-  403: 'Forbidden',
-  404: 'Not Found',
-  500: 'Internal Server Error',
-  501: 'Not Implemented',
-  502: 'Bad Gateway',
-  503: 'Service Unavailable',
-  504: 'Gateway Timeout',
-};
 
 function succeeded(me: Prometheus, io: Io, target: Target, text: string, seconds: number): void {
   const config = me.config?.scrapes.find(({ jobName }) => jobName === target.job);

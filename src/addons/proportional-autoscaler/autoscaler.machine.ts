@@ -1,13 +1,15 @@
 /**
  * cluster-proportional-autoscaler: scales a Deployment, usually CoreDNS, with the number of nodes and cores of the cluster. Models v1.8.
+ *
+ * Each poll reads the ConfigMap and then adjusts the targets one after the other. It writes a scale only if the number of replicas differs.
  * @source cluster-proportional-autoscaler:pkg/autoscaler/autoscaler_server.go, pkg/autoscaler/k8sclient/k8sclient.go
  */
+
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { cpuMillicores } from '../../k8s/api/quantity.ts';
 import type { ConfigMap, KubeObject, Node } from '../../k8s/api/types.ts';
 import {
   type ApiClient,
-  apiClientEvent,
   apiRequest,
   createApiClient,
   inClusterConfig,
@@ -15,12 +17,13 @@ import {
 } from '../../k8s/client/api-client.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
+import type { ReplyEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { SECOND } from '../../lib/units.ts';
+import { type ContextArgs, clientEvent, type HttpEvent } from '../shared/program.ts';
 import { type Options, readOptions } from './options.ts';
 import { type ClusterSize, readScalingRule, type ScalingRule } from './scaling-rule.ts';
 
@@ -44,24 +47,27 @@ interface ProportionalAutoscaler {
 /** Identifies the request in its reply: the ConfigMap, its creation, or the scale of a target. */
 type Tag = 'config' | 'create' | { readonly scale: number } | { readonly updated: number };
 type Ctx = Context<ProportionalAutoscaler, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type AutoscalerEvent = HttpEvent<Tag> | { readonly type: 'POLL' };
+type Args = ContextArgs<ProportionalAutoscaler>;
 
-export const proportionalAutoscalerMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { end: ({ context }) => context.io.exit(143), start, poll, work },
+const proportionalAutoscalerMachine = setup({
+  types: {} as { context: Ctx; events: AutoscalerEvent },
+  actions: { exitOnSignal: ({ context }) => context.io.exit(143), start, poll, work },
   guards: { synced: ({ context: { me } }) => informers.synced(me.caches) },
 }).createMachine({
   id: 'cluster-proportional-autoscaler',
+  description: 'Scales workloads with the number of nodes and cores.',
   context: givenByKernel,
   initial: 'Syncing',
-  on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
+  on: { SIGTERM: { actions: 'exitOnSignal' }, '*': { actions: 'work' } },
   states: {
-    /** Waits for the list of nodes. */
     Syncing: {
+      description: 'Waits for the list of nodes.',
       entry: 'start',
       always: { guard: 'synced', target: 'Scaling' },
     },
     Scaling: {
+      description: 'Reads its ConfigMap periodically, and sets the replicas of its targets.',
       entry: 'poll',
       on: { POLL: { actions: 'poll' } },
     },
@@ -111,16 +117,15 @@ function poll({ context: { me, io } }: Args): void {
   apiRequest(client, io, { method: 'GET', path: `${configMapsPath(options)}/${options.configMap}` }, 'config');
 }
 
-function work({ context: { me, io }, event }: Args): void {
+function work({ context: { me, io }, event }: ActionArgs<ProportionalAutoscaler, AutoscalerEvent>): void {
   const { client } = me;
-  if (client === undefined || apiClientEvent(client, io, event)) return;
-  if (event.type === 'REQUEST') answerHealth(me, io, event['call'] as CallId, event['body'] as AppRequest);
-  else if (!informers.event(me.caches, client, io, event, () => undefined) && event.type === 'REPLY')
-    replied(me, io, client, event);
+  if (client === undefined || clientEvent(informers, { me, io }, event)) return;
+  if (event.type === 'REQUEST') answerHealth(me, io, event.call, event.body);
+  else if (event.type === 'REPLY') onReply(me, io, client, event);
 }
 
-function replied(me: ProportionalAutoscaler, io: Io, client: ApiClient, event: KernelEvent): void {
-  const tag = event['tag'] as Tag;
+function onReply(me: ProportionalAutoscaler, io: Io, client: ApiClient, event: ReplyEvent<Tag>): void {
+  const { tag } = event;
   const reply = readReply(event);
   const { options } = me;
   if (options === undefined) return;
@@ -131,13 +136,13 @@ function replied(me: ProportionalAutoscaler, io: Io, client: ApiClient, event: K
     apiRequest(client, io, { method: 'POST', path: configMapsPath(options), body }, 'create');
   } else if (tag === 'config' || tag === 'create') {
     if (!reply.ok) failed(me, io, `Error syncing configMap with apiserver: ${reply.error}`, reply.error);
-    else configured(me, io, client, options, reply.body as ConfigMap, tag === 'create');
+    else onConfigMap(me, io, client, options, reply.body as ConfigMap, tag === 'create');
   } else if (!reply.ok) failed(me, io, `Update failure: ${reply.error}`, reply.error);
   else if ('scale' in tag) adjust(me, io, client, options, tag.scale, reply.body as KubeObject);
-  else askForScale(me, io, client, options, tag.updated + 1);
+  else requestScale(me, io, client, options, tag.updated + 1);
 }
 
-function configured(
+function onConfigMap(
   me: ProportionalAutoscaler,
   io: Io,
   client: ApiClient,
@@ -159,11 +164,11 @@ function configured(
     me.rule = read.rule;
     me.ruleVersion = version;
   }
-  askForScale(me, io, client, options, 0);
+  requestScale(me, io, client, options, 0);
 }
 
 /** Requests the scale of the next target. After the last one, the poll has succeeded. */
-function askForScale(me: ProportionalAutoscaler, io: Io, client: ApiClient, { scales }: Options, index: number): void {
+function requestScale(me: ProportionalAutoscaler, io: Io, client: ApiClient, { scales }: Options, index: number): void {
   const target = scales[index];
   if (target !== undefined) {
     apiRequest(client, io, { method: 'GET', path: target.path }, { scale: index } satisfies Tag);
@@ -187,7 +192,7 @@ function adjust(
   const spec = (scale['spec'] ?? {}) as { readonly replicas?: number };
   const [before, wanted] = [spec.replicas ?? 0, me.rule.replicas(size)];
   if (before === wanted) {
-    askForScale(me, io, client, options, index + 1);
+    requestScale(me, io, client, options, index + 1);
     return;
   }
   const { schedulableNodes, totalNodes, schedulableCores, totalCores } = size;

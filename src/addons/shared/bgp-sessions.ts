@@ -2,9 +2,10 @@
  * BGP sessions between all nodes, as Calico's BIRD and kube-router keep them: connections to port 179. Only whether a peer answers matters; the
  * routes that it would announce are known from the API server.
  */
+
 import type { Node } from '../../k8s/api/types.ts';
+import type { ConnectedEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import { SECOND, type Us } from '../../lib/units.ts';
 
 /** Address of each peer → when it last accepted a connection. */
@@ -13,6 +14,7 @@ export type Sessions = Map<string, Us>;
 export const BGP_PORT = 179;
 /** The timer for `greetPeers`. */
 export const GREETING_DUE = 'GREETING_DUE';
+export type GreetingDueEvent = { readonly type: typeof GREETING_DUE };
 /** A session ends when nothing was heard from the peer for so long. */
 const HOLD_US = 240 * SECOND;
 const INTERVAL_US = 10 * SECOND;
@@ -26,9 +28,9 @@ export function greetPeers(sessions: Sessions, io: Io, peers: readonly string[])
 }
 
 /** @returns the peer, if its session has just been established */
-export function peerAnswered(sessions: Sessions, io: Io, event: KernelEvent): string | undefined {
-  if (event['ok'] !== true) return undefined;
-  const ip = event['tag'] as string;
+export function peerAnswered(sessions: Sessions, io: Io, event: ConnectedEvent<string>): string | undefined {
+  if (!event.ok) return undefined;
+  const ip = event.tag;
   const isNew = !isEstablished(sessions, io, ip);
   sessions.set(ip, io.now);
   return isNew ? ip : undefined;

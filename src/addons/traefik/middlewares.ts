@@ -6,7 +6,7 @@ import { contains, parseCidr, parseIp } from '../../lib/address.ts';
 import { OTHER_HASHES, userOf } from '../../lib/apache-password.ts';
 import { goRegex } from '../../lib/regex/go-regex.ts';
 import type { Us } from '../../lib/units.ts';
-import { lowerCase } from './routers.ts';
+import { lowerCaseHeaders } from '../shared/http.ts';
 
 export type Settings = Readonly<Record<string, unknown>>;
 
@@ -74,7 +74,7 @@ function redirect(request: AppRequest, location: string, settings: Settings): Ap
 }
 
 const urlOf = ({ path, headers }: AppRequest, isTls: boolean): string =>
-  `${isTls ? 'https' : 'http'}://${lowerCase(headers ?? {})['host'] ?? ''}${path}`;
+  `${isTls ? 'https' : 'http'}://${lowerCaseHeaders(headers)['host'] ?? ''}${path}`;
 
 const SECOND_US = 1_000_000;
 
@@ -124,7 +124,7 @@ const STEPS: Readonly<Record<string, Step>> = {
     return wanted === url ? request : redirect(request, wanted, settings);
   },
   headers(settings, request) {
-    const own = lowerCase(request.headers ?? {});
+    const own = lowerCaseHeaders(request.headers);
     const isPreflight = request.method === 'OPTIONS' && 'origin' in own && 'access-control-request-method' in own;
     const methods = listOf(settings, 'accessControlAllowMethods');
     const origins = listOf(settings, 'accessControlAllowOriginList');
@@ -163,7 +163,7 @@ const STEPS: Readonly<Record<string, Step>> = {
     return { status: 429, headers, body: REASONS[429] ?? '' };
   },
   basicAuth(settings, request, _visit, { users = [] }) {
-    const user = userOf(lowerCase(request.headers ?? {})['authorization'], users);
+    const user = userOf(lowerCaseHeaders(request.headers)['authorization'], users);
     if (user === undefined) return absent(OTHER_HASHES);
     if (user === false) {
       const realm = textOf(settings, 'realm') || 'traefik';

@@ -3,6 +3,7 @@
 import type { AppRequest } from '../../k8s/api/http.ts';
 import type { StringMap } from '../../k8s/api/types.ts';
 import { matchesGoRegex } from '../../lib/regex/go-regex.ts';
+import { lowerCaseHeaders } from '../shared/http.ts';
 import type { StickyCookie } from '../shared/sticky-cookie.ts';
 import type { Middleware } from './middlewares.ts';
 import { matchesRule, type Rule } from './rules.ts';
@@ -133,7 +134,7 @@ export function routerFor(
   fromIp = '',
 ): Router | undefined {
   const [path = '/', query = ''] = given.split('?');
-  const lower = lowerCase(headers);
+  const lower = lowerCaseHeaders(headers);
   const host = (lower['host'] ?? '').replace(/:\d+$/, '');
   const parameters = Object.fromEntries(
     query.split('&').map((pair) => [pair.split('=')[0], pair.slice(pair.indexOf('=') + 1)]),
@@ -158,10 +159,6 @@ export function routerFor(
   // The default priority is the length of the rule.
   const priorityOf = (router: Router) => router.priority ?? ruleText(router).length;
   return own !== undefined && (other === undefined || priorityOf(own) >= priorityOf(other)) ? own : other;
-}
-
-export function lowerCase(headers: StringMap): StringMap {
-  return Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
 }
 
 export function matchesHost(pattern: string, host: string): boolean {
@@ -233,7 +230,7 @@ export function filterRequest(
   let changed = request;
   for (const { requestRedirect, urlRewrite, requestHeaderModifier } of filters) {
     const headers = changed.headers ?? {};
-    const host = lowerCase(headers)['host'] ?? '';
+    const host = lowerCaseHeaders(headers)['host'] ?? '';
     if (requestRedirect !== undefined) {
       const {
         scheme = isTls ? 'https' : 'http',

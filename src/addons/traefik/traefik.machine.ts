@@ -1,23 +1,25 @@
-/** Traefik: serves Ingresses, IngressRoutes and the Gateway API. Models traefik/traefik v3. */
+/**
+ * Traefik: serves Ingresses, IngressRoutes and the Gateway API. Models traefik/traefik v3.
+ *
+ * After a change in the caches, `configure` derives all routers again from the three providers and sorts them by priority. A request takes the first
+ * router that matches, and is answered from the routers alone. Everything that its response needs travels in the tag of the forwarded request.
+ */
+
 import { parseCertificates } from '../../k8s/api/certificates/certificate.ts';
 import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import type { Ingress, Service, StringMap } from '../../k8s/api/types.ts';
-import {
-  type ApiClient,
-  apiClientEvent,
-  apiRequest,
-  createApiClient,
-  inClusterConfig,
-} from '../../k8s/client/api-client.ts';
+import { type ApiClient, apiRequest, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import type { ReplyEvent, RequestEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { MILLISECOND } from '../../lib/units.ts';
+import { lowerCaseHeaders } from '../shared/http.ts';
 import { givenAddresses, serviceAddresses, statusUpdates } from '../shared/ingress-status.ts';
+import { type ContextArgs, clientEvent, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { selfSigned } from '../shared/self-signed.ts';
 import { serviceOfSlice } from '../shared/service-endpoints.ts';
 import { stickTo, stuckTo } from '../shared/sticky-cookie.ts';
@@ -34,7 +36,6 @@ import {
   chooseBackend,
   type Filter,
   filterRequest,
-  lowerCase,
   type Router,
   routerFor,
   ruleText,
@@ -75,7 +76,8 @@ interface Forwarded {
 }
 
 type Ctx = Context<Traefik, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type TraefikEvent = HttpEvent<Forwarded | 'status'> | { readonly type: 'CONFIGURE' };
+type Args = ContextArgs<Traefik>;
 
 const COLLECTIONS = {
   services: { path: '/api/v1/services' },
@@ -114,23 +116,26 @@ const OWN = ['ingressRoutes', 'middlewares', 'traefikServices'] as const;
 const THROTTLE_US = 100 * MILLISECOND;
 const TEXT = { 'Content-Type': 'text/plain; charset=utf-8', 'X-Content-Type-Options': 'nosniff' };
 
-export const traefikMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { start, work, configure, end: ({ context }) => context.io.exit(0) },
+const traefikMachine = setup({
+  types: {} as { context: Ctx; events: TraefikEvent },
+  actions: { start, work, configure, exitCleanly },
   guards: {
     synced: ({ context: { me } }) => wantedOf(me.options).every((name) => me.caches[name].synced || isOwn(name)),
   },
 }).createMachine({
   id: 'traefik',
+  description: 'Routes HTTP requests to pods as Ingresses, IngressRoutes and HTTPRoutes specify.',
   context: givenByKernel,
   initial: 'Starting',
-  on: { SIGTERM: { actions: 'end' }, '*': { actions: 'work' } },
+  on: { SIGTERM: { actions: 'exitCleanly' }, '*': { actions: 'work' } },
   states: {
     Starting: {
+      description: 'Opens its entry points and waits for the caches of its providers.',
       entry: 'start',
       always: { guard: 'synced', target: 'Serving' },
     },
     Serving: {
+      description: 'Forwards requests, and derives its routers again after each change.',
       entry: 'configure',
       on: { CONFIGURE: { actions: 'configure' } },
     },
@@ -225,7 +230,7 @@ function listen({ ownCertificate }: Traefik, io: Io, port: number, byName: Reado
   return io.listen(port, { tls: { ...ownCertificate, clientAuth: 'none', acceptsPlain: true, byName } });
 }
 
-/** Derives all routers anew, and writes the status of the objects behind them. */
+/** Derives all routers again, and writes the status of the objects behind them. */
 function configure({ context: { me, io } }: Args): void {
   const { options, client, caches } = me;
   if (options === undefined || client === undefined) return;
@@ -250,7 +255,7 @@ function configure({ context: { me, io } }: Args): void {
   const isPublished = Object.values(options.ingressAddress).some((text) => text !== '');
   if (isPublished) updates.push(...statusUpdates(ingresses, published(me, options.ingressAddress)));
   for (const update of updates) apiRequest(client, io, update, 'status');
-  showCertificates(me, io, options, ingresses, fromGateways.certificates);
+  serveCertificates(me, io, options, ingresses, fromGateways.certificates);
 }
 
 function published(
@@ -263,7 +268,7 @@ function published(
 }
 
 /** Certificates belong to the names in them, whichever Ingress or Gateway mentions them. */
-function showCertificates(
+function serveCertificates(
   me: Traefik,
   io: Io,
   options: Options,
@@ -289,37 +294,28 @@ function showCertificates(
   }
 }
 
-function work({ context: { me, io }, event }: Args): void {
-  const { client, options } = me;
-  if (event.type === 'REQUEST') {
-    serve(me, io, event);
-    return;
-  }
-  if (client === undefined || options === undefined || apiClientEvent(client, io, event)) return;
-  const tag = event.type === 'REPLY' ? (event['tag'] as Partial<Forwarded> | undefined) : undefined;
-  if (tag?.forwarded !== undefined) {
-    answered(io, tag as Forwarded, event);
-    return;
-  }
+function work({ context, event }: ActionArgs<Traefik, TraefikEvent>): void {
+  const { me, io } = context;
   let isChanged = false;
-  informers.event(me.caches, client, io, event, () => {
+  const isHandled = clientEvent(informers, context, event, () => {
     isChanged = true;
   });
   if (isChanged) io.setTimer('configure', THROTTLE_US, { type: 'CONFIGURE' });
+  if (event.type === 'REQUEST') serve(me, io, event);
+  if (!isHandled && event.type === 'REPLY' && event.tag !== 'status') onBackendReply(io, event.tag, event);
 }
 
 function textAnswer(status: number, body: string): AppResponse {
   return { status, headers: TEXT, body };
 }
 
-function serve(me: Traefik, io: Io, event: KernelEvent): void {
-  const call = event['call'] as CallId;
-  const request = event['body'] as AppRequest;
+function serve(me: Traefik, io: Io, event: RequestEvent<AppRequest>): void {
+  const { call, body: request } = event;
   const { options } = me;
-  const point = options?.entryPoints.find(({ port }) => port === event['port']);
+  const point = options?.entryPoints.find(({ port }) => port === event.port);
   if (options === undefined || typeof request.path !== 'string') io.cancel(call, 'malformed HTTP response');
   else if (point === undefined || point.name === 'traefik') io.reply(call, apiAnswer(me, options, request));
-  else route(me, io, options, point, event, request);
+  else route(me, io, options, point, event);
 }
 
 /** The API of Traefik: health and the list of routers. */
@@ -339,24 +335,16 @@ function apiAnswer({ routers }: Traefik, { answersPing }: Options, { path }: App
   return { status: 200, headers: { 'Content-Type': 'application/json' }, body: `${JSON.stringify(list)}\n` };
 }
 
-function route(
-  me: Traefik,
-  io: Io,
-  options: Options,
-  point: EntryPoint,
-  event: KernelEvent,
-  request: AppRequest,
-): void {
-  const call = event['call'] as CallId;
+function route(me: Traefik, io: Io, options: Options, point: EntryPoint, event: RequestEvent<AppRequest>): void {
+  const { call, body: request, isSecure: isTls, fromIp } = event;
   const secure = options.entryPoints.find(({ name }) => name === point.redirectsTo);
-  const host = (lowerCase(request.headers ?? {})['host'] ?? '').replace(/:\d+$/, '');
+  const host = (lowerCaseHeaders(request.headers)['host'] ?? '').replace(/:\d+$/, '');
   if (secure !== undefined) {
     const location = `https://${host}${secure.port === 443 || secure.port === 8_443 ? '' : `:${secure.port}`}${request.path}`;
     io.reply(call, { status: 301, headers: { Location: location }, body: 'Moved Permanently' });
     return;
   }
-  const isTls = event['isSecure'] === true;
-  const fromIp = String(event['fromIp']);
+
   const router = routerFor(me.routers, request, point.name, isTls, fromIp);
   if (router === undefined) {
     io.reply(call, textAnswer(404, '404 page not found\n'));
@@ -375,7 +363,7 @@ function route(
     io.reply(call, 'status' in passed ? passed : apiAnswer(me, options, passed));
     return;
   }
-  const headers = lowerCase(request.headers ?? {});
+  const headers = lowerCaseHeaders(request.headers);
   const target = choosePod(me, router, headers['cookie']);
   if ('status' in target) {
     io.reply(call, target);
@@ -431,17 +419,17 @@ function choosePod(me: Traefik, router: Router, cookies: string | undefined): Ch
   return { backend, address, cookie: known === undefined && sticky !== undefined ? stickTo(sticky, address) : '' };
 }
 
-function answered(
+function onBackendReply(
   io: Io,
   { forwarded, filters, middlewares, cookie, isTls, origin }: Forwarded,
-  event: KernelEvent,
+  event: ReplyEvent<unknown, AppResponse>,
 ): void {
-  if (event['ok'] !== true) {
-    const isLate = /timeout|deadline/.test(String(event['error']));
-    io.reply(forwarded, isLate ? textAnswer(504, 'Gateway Timeout') : textAnswer(502, 'Bad Gateway'));
+  if (!event.ok) {
+    const isTimeout = /timeout|deadline/.test(event.error);
+    io.reply(forwarded, isTimeout ? textAnswer(504, 'Gateway Timeout') : textAnswer(502, 'Bad Gateway'));
     return;
   }
-  const response = event['body'] as AppResponse;
+  const response = event.body;
   const headers = filters.reduce<StringMap>((all, filter) => changedHeaders(all, filter.responseHeaderModifier), {
     ...response.headers,
     ...(cookie !== '' && { 'Set-Cookie': cookie }),
