@@ -4,13 +4,13 @@ import { truth } from '../cluster/observe/objects.ts';
 import { deepEqual } from '../k8s/api/equal.ts';
 import type { EtcdValue } from '../k8s/api/protocols/etcd.ts';
 import { withoutEncryption } from '../k8s/client/encrypted-value.ts';
-import type { Case } from './finding.ts';
+import type { Investigation } from './finding.ts';
 
 /**
  * The last change of an object's content, as a patch.
  * @returns undefined if etcd has compacted the version before it
  */
-export function lastPatchOf({ state }: Case, key: string): unknown {
+export function lastPatchOf({ state }: Investigation, key: string): unknown {
   const versions = (truth(state)?.keys.get(key)?.revisions ?? []).map(({ value }) => contentOf(value));
   const now = versions.at(-1);
   const before = versions.findLast((version) => !deepEqual(version, now));

@@ -2,8 +2,8 @@
 import type { WhyWords } from './words-en.ts';
 
 /** Longer lines hold many flags, or keys and certificates. */
-const LONGEST_LINE = 110;
-const MOST_LINES = 3;
+const MAX_LINE_LENGTH = 110;
+const MAX_LINES = 3;
 
 /**
  * The lines that are new; if there are none, those that are gone.
@@ -12,20 +12,20 @@ const MOST_LINES = 3;
 export function changedLines(before: string, after: string, words: WhyWords): string {
   const [added, removed] = [onlyIn(after, before), onlyIn(before, after)];
   const lines = added.length > 0 ? added : removed;
-  if (lines.length > 2 * MOST_LINES || after.includes('-----BEGIN')) return '';
-  const shown = lines.slice(0, MOST_LINES).map((line) => shortened(line, lines === added ? before : after));
-  const text = `${shown.map(words.quoted).join(', ')}${lines.length > MOST_LINES ? ', …' : ''}`;
+  if (lines.length > 2 * MAX_LINES || after.includes('-----BEGIN')) return '';
+  const shown = lines.slice(0, MAX_LINES).map((line) => shortened(line, lines === added ? before : after));
+  const text = `${shown.map(words.quoted).join(', ')}${lines.length > MAX_LINES ? ', …' : ''}`;
   return lines === removed && text !== '' ? words.without(text) : text;
 }
 
 /** Of a long line, only the words that the other text lacks. */
 function shortened(line: string, other: string): string {
-  if (line.length <= LONGEST_LINE) return line;
+  if (line.length <= MAX_LINE_LENGTH) return line;
   const changed = line
     .split(/[\s"]+/)
     .filter((word) => !other.includes(word))
     .join(' ');
-  return changed !== '' && changed.length <= LONGEST_LINE ? changed : `${line.split(/[\s=]/)[0]?.slice(0, 40)} …`;
+  return changed !== '' && changed.length <= MAX_LINE_LENGTH ? changed : `${line.split(/[\s=]/)[0]?.slice(0, 40)} …`;
 }
 
 function onlyIn(text: string, other: string): readonly string[] {

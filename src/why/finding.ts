@@ -20,7 +20,7 @@ export interface Finding {
 }
 
 /** The data available to an investigation. */
-export interface Case {
+export interface Investigation {
   readonly spec: ClusterSpec;
   readonly kernel: Kernel;
   readonly state: KernelState;
@@ -30,7 +30,7 @@ export interface Case {
   /** Subjects already investigated, with the result, so that none is investigated twice or explained by itself. */
   readonly known: Map<string, Finding | undefined>;
   /** Explains an object of any kind, so that the causes of one kind can lead to any other. */
-  examine(the: Case, object: KubeObject): Finding | undefined;
+  examine(context: Investigation, object: KubeObject): Finding | undefined;
   /** A copy of the world, for experiments. */
   fork(): World;
 }
@@ -39,14 +39,14 @@ export interface Case {
  * The machines that exist and belong to the cluster, and those beside it. A cloud may not have created some yet, or has deleted them. On bare
  * machines, kubeadm or the user has decided which ones are control planes, and which ones are no nodes yet.
  */
-export function machinesOf(the: Case): HostSpec[] {
-  const { spec, state } = the;
+export function machinesOf(context: Investigation): HostSpec[] {
+  const { spec, state } = context;
   return hostsOf(spec).flatMap((host) => {
     const files = state.hosts.get(host.name)?.files;
     if (files?.size === 0) return [];
     if (host.role !== 'controlPlane' && host.role !== 'worker') return [host];
     if (spec.machines !== 'bare') return wasRemoved(state, host.name) ? [] : [host];
-    const byHand = partsByHand(the, host.name);
+    const byHand = partsByHand(context, host.name);
     if (byHand.length === 0 && files?.has('/var/lib/kubelet/config.yaml') !== true) return [];
     const isControlPlane =
       byHand.includes('kube-apiserver') || files?.has('/etc/kubernetes/manifests/kube-apiserver.yaml');
@@ -57,11 +57,12 @@ export function machinesOf(the: Case): HostSpec[] {
 const PARTS = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager', 'kubelet', 'kube-proxy'];
 
 /** The components that somebody has started without kubeadm on a bare machine, or has written a unit for. etcd alone is no part of a cluster. */
-export function partsByHand(the: Case, host: string): readonly string[] {
-  const files = the.state.hosts.get(host)?.files;
-  if (the.spec.machines !== 'bare' || files === undefined || files.has('/var/lib/kubelet/kubeadm-flags.env')) return [];
+export function partsByHand(context: Investigation, host: string): readonly string[] {
+  const files = context.state.hosts.get(host)?.files;
+  if (context.spec.machines !== 'bare' || files === undefined || files.has('/var/lib/kubelet/kubeadm-flags.env'))
+    return [];
   const parts = PARTS.filter(
-    (program) => processOf(the, host, program) !== undefined || files.has(`/etc/systemd/system/${program}.service`),
+    (program) => processOf(context, host, program) !== undefined || files.has(`/etc/systemd/system/${program}.service`),
   );
   return parts.some((program) => program !== 'etcd') ? parts : [];
 }
@@ -78,25 +79,25 @@ function addressOf(node: Node | undefined): string {
 }
 
 /** The machine of a Node. They have the same name, unless the node joined with `--node-name`. */
-export function machineOfNode({ state }: Case, name: string | null | undefined): string {
+export function machineOfNode({ state }: Investigation, name: string | null | undefined): string {
   if (!name || state.hosts.has(name)) return name ?? '';
   return state.hostByIp.get(addressOf(objectNamed(state, `node/${name}`) as Node | undefined)) ?? name;
 }
 
 /** The name of a machine's Node; that of the machine if it has none. */
-export function nodeOfMachine({ state }: Case, host: string): string {
+export function nodeOfMachine({ state }: Investigation, host: string): string {
   if (objectNamed(state, `node/${host}`) !== undefined) return host;
   const ip = state.hosts.get(host)?.ip;
   return (objectsOf(state, 'nodes') as Node[]).find((node) => addressOf(node) === ip)?.metadata.name ?? host;
 }
 
 /** The running processes of a program, on all machines. */
-export function processesOf({ running }: Case, program: string): readonly Process[] {
+export function processesOf({ running }: Investigation, program: string): readonly Process[] {
   return running.get(program) ?? [];
 }
 
-export function processOf(the: Case, host: string, program: string): Process | undefined {
-  return processesOf(the, program).find((each) => each.host === host);
+export function processOf(context: Investigation, host: string, program: string): Process | undefined {
+  return processesOf(context, program).find((each) => each.host === host);
 }
 
 /** `deployment/web` */
@@ -107,7 +108,7 @@ export function nameOf({ kind = '', metadata }: KubeObject): string {
 type Causes = readonly (Finding | undefined)[];
 
 export function finding(says: Finding['says'], ...because: Causes): Finding {
-  return { says, because: present(because) };
+  return { says, because: defined(because) };
 }
 
 export function remark(says: Finding['says']): Finding {
@@ -115,7 +116,7 @@ export function remark(says: Finding['says']): Finding {
 }
 
 /** Adds what replaced retired flags, fields or kinds. */
-export function remarking(found: Finding, retired: readonly Retired[]): Finding {
+export function withRetired(found: Finding, retired: readonly Retired[]): Finding {
   const remarks = retired.map((each) => remark((words) => storyOf(each, words)));
   return { ...found, because: [...found.because, ...remarks] };
 }
@@ -124,16 +125,20 @@ export function causesOf({ because }: Finding): readonly Finding[] {
   return because.filter(({ isRemark }) => isRemark !== true);
 }
 
-export function present(findings: Causes): readonly Finding[] {
+export function defined(findings: Causes): readonly Finding[] {
   return findings.filter((each) => each !== undefined);
 }
 
 /** Investigates a subject once; returns undefined while that is still in progress. */
-export function once(the: Case, subject: string, look: () => Finding | undefined): Finding | undefined {
-  if (the.known.has(subject)) return the.known.get(subject);
-  the.known.set(subject, undefined);
-  const found = look();
-  the.known.set(subject, found);
+export function once(
+  context: Investigation,
+  subject: string,
+  investigate: () => Finding | undefined,
+): Finding | undefined {
+  if (context.known.has(subject)) return context.known.get(subject);
+  context.known.set(subject, undefined);
+  const found = investigate();
+  context.known.set(subject, found);
   return found;
 }
 
@@ -144,17 +149,17 @@ function rootsOf(found: Finding): readonly string[] {
   return causes.length === 0 ? [`${atUs} ${atUs === undefined ? '' : says(whyEnglish)}`] : causes.flatMap(rootsOf);
 }
 
-const MOST_CAUSES = 3;
+const MAX_CAUSES = 3;
 
 /** Keeps the findings that lead to a root cause of their own; ten pods that fail alike are one finding. */
-export function distinct(findings: readonly (Finding | undefined)[], limit = MOST_CAUSES): Finding[] {
+export function distinct(findings: readonly (Finding | undefined)[], limit = MAX_CAUSES): Finding[] {
   const known = new Set<string>();
   const isNew = (found: Finding) => {
     const roots = rootsOf(found).filter((root) => !known.has(root));
     for (const root of roots) known.add(root);
     return roots.length > 0;
   };
-  return present(findings).filter(isNew).slice(0, limit);
+  return defined(findings).filter(isNew).slice(0, limit);
 }
 
 /** Shortens a long message to its beginning and end, which is usually the important part. */
@@ -165,7 +170,7 @@ export function shorten(message: string): string {
 
 /** The main process of a pod's container. */
 export function processOfContainer(
-  { state }: Case,
+  { state }: Investigation,
   { containerID }: { readonly containerID?: string | null | undefined },
 ): Process | undefined {
   const id = containerID?.replace('containerd://', '');
@@ -175,4 +180,4 @@ export function processOfContainer(
 }
 
 /** Copying a larger cluster takes seconds. */
-export const MOST_MACHINES_TO_FORK = 50;
+export const MAX_MACHINES_TO_FORK = 50;

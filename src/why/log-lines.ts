@@ -1,20 +1,20 @@
 /** Finds what a component has last written to its log. */
 import type { LogLine } from '../kernel/state.ts';
-import type { Case } from './finding.ts';
+import type { Investigation } from './finding.ts';
 
 /** The newest log line of a component that matches; '' if there is none. */
 export function lastLine(
-  the: Case,
+  context: Investigation,
   host: string,
   program: string,
-  isMeant: (text: string) => boolean,
+  matches: (text: string) => boolean,
   since = 0,
 ): string {
-  const logs = the.state.hosts.get(host)?.logs ?? new Map<string, LogLine[]>();
+  const logs = context.state.hosts.get(host)?.logs ?? new Map<string, LogLine[]>();
   let best: LogLine | undefined;
   for (const [name, lines] of logs) {
     if (!name.includes(program)) continue;
-    const found = lines.slice(-50).findLast(({ at, text }) => at >= since && isMeant(text));
+    const found = lines.slice(-50).findLast(({ at, text }) => at >= since && matches(text));
     if (found !== undefined && found.at >= (best?.at ?? 0)) best = found;
   }
   return best?.text ?? '';

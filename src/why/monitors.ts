@@ -4,20 +4,20 @@ import { selected } from '../addons/prometheus-operator/selection.ts';
 import { customObjects, objectsOf } from '../cluster/observe/objects.ts';
 import { formatLabelSelector, matchesSelector, selectorOf } from '../k8s/api/selector.ts';
 import type { KubeObject, Pod, Service } from '../k8s/api/types.ts';
-import { type Case, type Finding, finding } from './finding.ts';
+import { type Finding, finding, type Investigation } from './finding.ts';
 import { latest } from './past-inputs.ts';
 import { inputOnOwner } from './workloads/owners.ts';
 
-export function whyMonitor(the: Case, object: KubeObject): Finding | undefined {
+export function whyMonitor(context: Investigation, object: KubeObject): Finding | undefined {
   const monitor = object as Monitor;
   const name = `${monitor.kind.toLowerCase()}/${monitor.metadata.name}`;
-  return whyIgnored(the, monitor, name) ?? whyWithoutTargets(the, monitor, name);
+  return whyIgnored(context, monitor, name) ?? whyWithoutTargets(context, monitor, name);
 }
 
 /** @returns undefined if a Prometheus selects it, or if there is none */
-function whyIgnored(the: Case, monitor: Monitor, name: string): Finding | undefined {
-  const servers = customObjects(the.state, 'prometheuses') as PrometheusObject[];
-  const namespaces = objectsOf(the.state, 'namespaces');
+function whyIgnored(context: Investigation, monitor: Monitor, name: string): Finding | undefined {
+  const servers = customObjects(context.state, 'prometheuses') as PrometheusObject[];
+  const namespaces = objectsOf(context.state, 'namespaces');
   const isPods = monitor.kind === 'PodMonitor';
   const selectorsOf = ({ spec }: PrometheusObject) =>
     isPods
@@ -38,21 +38,21 @@ function whyIgnored(the: Case, monitor: Monitor, name: string): Finding | undefi
         `${field}${setting}`,
         formatLabelSelector(selector),
       ),
-    latest(inputOnOwner(the, monitor), inputOnOwner(the, first)),
+    latest(inputOnOwner(context, monitor), inputOnOwner(context, first)),
   );
 }
 
-function whyWithoutTargets(the: Case, monitor: Monitor, name: string): Finding | undefined {
+function whyWithoutTargets(context: Investigation, monitor: Monitor, name: string): Finding | undefined {
   const { selector, namespaceSelector, endpoints, podMetricsEndpoints } = monitor.spec;
   const isPods = monitor.kind === 'PodMonitor';
   const { any = false, matchNames = [] } = namespaceSelector ?? {};
   const places = matchNames.length > 0 ? matchNames : [monitor.metadata.namespace ?? ''];
-  const found = objectsOf(the.state, isPods ? 'pods' : 'services').filter(
+  const found = objectsOf(context.state, isPods ? 'pods' : 'services').filter(
     ({ metadata }) =>
       (any || places.includes(metadata.namespace ?? '')) && matchesSelector(selectorOf(selector), metadata.labels),
   );
   const kind = isPods ? 'Pod' : 'Service';
-  const cause = latest(...[monitor, ...found].map((object) => inputOnOwner(the, object)));
+  const cause = latest(...[monitor, ...found].map((object) => inputOnOwner(context, object)));
   if (found.length === 0) {
     return finding((words) => words.monitorFindsNone(name, kind, formatLabelSelector(selector)), cause);
   }

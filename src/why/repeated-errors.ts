@@ -5,8 +5,15 @@ import type { Pod } from '../k8s/api/types.ts';
 import type { KernelState, LogLine, Process } from '../kernel/state.ts';
 import { SECOND } from '../lib/units.ts';
 import { whyRefusedByCloud } from './control-plane/cloud.ts';
-import { whyBlocks } from './control-plane/refusals.ts';
-import { type Case, type Finding, finding, MOST_MACHINES_TO_FORK, nameOf, processOfContainer } from './finding.ts';
+import { whyRequestRefused } from './control-plane/refusals.ts';
+import {
+  type Finding,
+  finding,
+  type Investigation,
+  MAX_MACHINES_TO_FORK,
+  nameOf,
+  processOfContainer,
+} from './finding.ts';
 import { errorIn } from './log-lines.ts';
 import { inputOnFile, isOfKubeletConfig } from './past-inputs.ts';
 import { whyNoAccess } from './workloads/dependencies.ts';
@@ -22,16 +29,16 @@ const REPEAT_US = 65 * SECOND;
 const SETTLE_US = 20 * SECOND;
 
 /** An error counts only if it goes on in a copy of the world that runs ahead; otherwise it is what remains of a mended fault. */
-export function whyRepeatedErrors(the: Case): readonly Finding[] {
-  const { state } = the;
+export function whyRepeatedErrors(context: Investigation): readonly Finding[] {
+  const { state } = context;
   const suspects = [...state.processes.values()].filter((each) => lastError(state, each, state.now - REPEAT_US));
-  if (suspects.length === 0 || state.hosts.size > MOST_MACHINES_TO_FORK) return [];
-  const world = the.fork();
+  if (suspects.length === 0 || state.hosts.size > MAX_MACHINES_TO_FORK) return [];
+  const world = context.fork();
   world.stopKeyframes();
   world.advance(SETTLE_US + REPEAT_US);
   return suspects.flatMap((process) => {
     const line = lastError(world.kernel.state, process, state.now + SETTLE_US);
-    return line === undefined ? [] : whyLogs(the, process, line.text);
+    return line === undefined ? [] : whyLogs(context, process, line.text);
   });
 }
 
@@ -43,20 +50,20 @@ function lastError({ hosts }: KernelState, { host, log }: Process, since: number
   return line !== undefined && line.at >= since ? line : undefined;
 }
 
-function whyLogs(the: Case, process: Process, line: string): Finding {
-  const pod = (objectsOf(the.state, 'pods') as Pod[]).find(
+function whyLogs(context: Investigation, process: Process, line: string): Finding {
+  const pod = (objectsOf(context.state, 'pods') as Pod[]).find(
     ({ spec, status }) =>
       status?.podIP === process.ip &&
       spec.nodeName &&
-      status.containerStatuses?.some((each) => processOfContainer(the, each) === process),
+      status.containerStatuses?.some((each) => processOfContainer(context, each) === process),
   );
   const name = pod === undefined ? `${process.host}/${process.program}` : nameOf(pod);
   const own = () =>
     pod === undefined
-      ? inputOnFile(the, process.host, isOfKubeletConfig)
-      : (whyNoAccess(the, pod, line) ?? inputOnDependencies(the, pod));
+      ? inputOnFile(context, process.host, isOfKubeletConfig)
+      : (whyNoAccess(context, pod, line) ?? inputOnDependencies(context, pod));
   return finding(
     (words) => words.keepsSaying(name, errorIn(line)),
-    whyBlocks(the, line, pod?.metadata.namespace ?? '') ?? whyRefusedByCloud(the, line) ?? own(),
+    whyRequestRefused(context, line, pod?.metadata.namespace ?? '') ?? whyRefusedByCloud(context, line) ?? own(),
   );
 }

@@ -3,17 +3,17 @@ import type { KubeObject } from '../k8s/api/types.ts';
 import { PROGRAMS, type ProgramName, RETIRED_FLAGS } from './retired/flags.ts';
 import { RETIRED_ANNOTATIONS, RETIRED_APIS, RETIRED_FIELDS } from './retired/objects.ts';
 import { RETIRED_GATES, RETIRED_PARTS } from './retired/projects.ts';
-import type { Row } from './retired/row.ts';
+import type { RetiredRow } from './retired/row.ts';
 import type { WhyWords } from './words-en.ts';
 
 export interface Retired {
   readonly name: string;
   /** Set for flags. */
   readonly program?: ProgramName;
-  readonly row: Row;
+  readonly row: RetiredRow;
 }
 
-const retired = (row: Row): Retired => ({ name: row[0], row });
+const retired = (row: RetiredRow): Retired => ({ name: row[0], row });
 const flags: readonly Retired[] = PROGRAMS.flatMap((program) =>
   RETIRED_FLAGS[program].map((row) => ({ ...retired(row), program })),
 );
@@ -106,7 +106,7 @@ export function retiredIn(object: KubeObject): readonly Retired[] {
 }
 
 /** Manifests for several versions name the new label beside the old one. */
-function hasSuccessor([, , , now]: Row, written: string): boolean {
+function hasSuccessor([, , , now]: RetiredRow, written: string): boolean {
   return written.includes(`"${now.split(' ').at(-1)}"`);
 }
 
@@ -147,14 +147,14 @@ const SHORT_NAMES: Readonly<Record<string, string>> = {
 };
 
 /** What somebody who types `PodSecurityPolicy`, `network-plugin`, `cloud-provider=aws` or `dashboard` may mean. */
-export function retiredCalled(asked: string): readonly Retired[] {
-  const word = SHORT_NAMES[plain(asked)] ?? plain(asked);
+export function retiredCalled(query: string): readonly Retired[] {
+  const word = SHORT_NAMES[normalize(query)] ?? normalize(query);
   if (word === '') return [];
-  const exact = allRetired.filter(({ name }) => plain(name) === word);
+  const exact = allRetired.filter(({ name }) => normalize(name) === word);
   if (exact.length > 0) return exact;
-  const withoutValue = allRetired.filter(({ name }) => plain(name) === word.replace(/=.*/, ''));
+  const withoutValue = allRetired.filter(({ name }) => normalize(name) === word.replace(/=.*/, ''));
   if (withoutValue.length > 0) return withoutValue;
-  return allRetired.filter(({ name }) => partsOf(name).some((part) => plain(part) === word));
+  return allRetired.filter(({ name }) => partsOf(name).some((part) => normalize(part) === word));
 }
 
 /** The words of a name, or the last part of a field's path. */
@@ -163,7 +163,7 @@ function partsOf(name: string): readonly string[] {
 }
 
 /** `--Some_name x` → `some-name-x` */
-function plain(name: string): string {
+function normalize(name: string): string {
   return name
     .toLowerCase()
     .replace(/^-+|\/$/g, '')

@@ -20,7 +20,7 @@ const phrases: ReadonlyArray<readonly [RegExp, string]> = [
 /** @param what  message of a trace row, possibly followed by `×3` */
 export function traceInSpanish(what: string): string {
   const times = / ×\d+$/.exec(what)?.[0] ?? '';
-  const said = what.slice(0, what.length - times.length);
-  const phrase = phrases.find(([pattern]) => pattern.test(said));
-  return phrase === undefined ? what : said.replace(phrase[0], phrase[1]) + times;
+  const message = what.slice(0, what.length - times.length);
+  const phrase = phrases.find(([pattern]) => pattern.test(message));
+  return phrase === undefined ? what : message.replace(phrase[0], phrase[1]) + times;
 }

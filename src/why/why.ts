@@ -20,7 +20,7 @@ import type {
 import type { Process } from '../kernel/state.ts';
 import { whyNoCluster } from './control-plane/bare-machines.ts';
 import { whyNoCloud } from './control-plane/cloud.ts';
-import { retiredInUse, whyFull, whyNode, whyNoInstance, whyPart } from './control-plane/components.ts';
+import { retiredInUse, whyEtcdFull, whyNode, whyNoInstance, whyPart } from './control-plane/components.ts';
 import { whySwitchedOff } from './control-plane/controllers.ts';
 import { whyDenied, whyDeniedLately } from './control-plane/denied.ts';
 import { whyUndecryptable } from './control-plane/encryption.ts';
@@ -34,20 +34,20 @@ import { whyServersDiffer } from './control-plane/unequal-servers.ts';
 import { whySkew } from './control-plane/version-skew.ts';
 import { whyWebhook, whyWebhooks } from './control-plane/webhooks.ts';
 import {
-  type Case,
   causesOf,
+  defined,
   distinct,
   type Finding,
   finding,
+  type Investigation,
   machineOfNode,
   machinesOf,
   nameOf,
   nodeOfMachine,
   partsByHand,
-  present,
   remark,
-  remarking,
   wasRemoved,
+  withRetired,
 } from './finding.ts';
 import { whyMonitoring, whyPrometheus } from './monitoring.ts';
 import { whyMonitor } from './monitors.ts';
@@ -88,7 +88,7 @@ const workloads = /^(Deployment|ReplicaSet|StatefulSet|DaemonSet)$/;
 
 /** @param name `pod web-x`, `deployment/web`, `shop/robot`, `node-1`, `cp-1/etcd`, `etcd`; pod names may be abbreviated */
 export function why(world: World, name: string, words: WhyWords): readonly WhyLine[] {
-  const found = investigate(caseOf(world), name);
+  const found = investigate(investigationOf(world), name);
   if (found === undefined) {
     const stories = retiredCalled(name).map((retired) => storyOf(retired, words));
     const texts = stories.length > 0 ? stories : [words.unknown(name)];
@@ -99,98 +99,98 @@ export function why(world: World, name: string, words: WhyWords): readonly WhyLi
 
 /** All current problems, each cause once; empty if there are none. */
 export function whyAll(world: World, words: WhyWords): readonly WhyLine[] {
-  const the = caseOf(world);
-  const missing = whyNoCluster(the) ?? whyEmptyData(the);
+  const context = investigationOf(world);
+  const missing = whyNoCluster(context) ?? whyEmptyData(context);
   if (missing !== undefined) return linesOf(missing, words, 0);
-  const server = whyNoInstance(the, 'kube-apiserver');
+  const server = whyNoInstance(context, 'kube-apiserver');
   const objects =
     server === undefined
       ? [
-          whyKubeconfig(the),
-          ...whyNotDrained(the),
-          ...whyObjects(the),
-          ...whyAllFinalizers(the),
-          ...whyMonitoring(the),
-          ...whyOpenDashboards(the),
-          ...whyDeniedLately(the),
-          whyNoAddress(the),
-          ...whyNoNames(the),
-          whyNoUpstream(the),
-          ...whyPolicies(the),
-          ...whyWebhooks(the),
-          ...whyReleases(the),
-          whySwitchedOff(the),
+          whyKubeconfig(context),
+          ...whyNotDrained(context),
+          ...whyObjects(context),
+          ...whyAllFinalizers(context),
+          ...whyMonitoring(context),
+          ...whyOpenDashboards(context),
+          ...whyDeniedLately(context),
+          whyNoAddress(context),
+          ...whyNoNames(context),
+          whyNoUpstream(context),
+          ...whyPolicies(context),
+          ...whyWebhooks(context),
+          ...whyReleases(context),
+          whySwitchedOff(context),
         ]
       : [];
   // kube-proxy is examined with the Services.
-  const parts = partsOf(the)
+  const parts = partsOf(context)
     .filter(([, program]) => program !== 'kube-proxy')
-    .map(([host, program]) => whyPart(the, host, program) ?? whyStaticPod(the, host, program));
+    .map(([host, program]) => whyPart(context, host, program) ?? whyStaticPod(context, host, program));
   const found = distinct(
     [
       server,
-      whyFull(the),
-      whyUndecryptable(the),
-      whyServersDiffer(the),
+      whyEtcdFull(context),
+      whyUndecryptable(context),
+      whyServersDiffer(context),
       ...objects,
-      whyNoCloud(the),
+      whyNoCloud(context),
       ...parts,
-      ...whyMachines(the),
-      ...machinesOf(the).map(({ name }) => whyUnreserved(the, name)),
-      ...whyOpenPorts(the),
-      ...whySkew(the),
+      ...whyMachines(context),
+      ...machinesOf(context).map(({ name }) => whyUnreserved(context, name)),
+      ...whyOpenPorts(context),
+      ...whySkew(context),
     ],
-    MOST_FINDINGS,
+    MAX_FINDINGS,
   );
-  const findings = withLastChange(the, found.length > 0 ? found : whyHidden(the));
-  return [...findings, ...flagsWithoutEffect(the)].flatMap((each) => linesOf(each, words, 0));
+  const findings = withLastChange(context, found.length > 0 ? found : whyHidden(context));
+  return [...findings, ...flagsWithoutEffect(context)].flatMap((each) => linesOf(each, words, 0));
 }
 
 /** Where a single symptom has no known cause, the last change is the best clue. */
-function withLastChange(the: Case, findings: readonly Finding[]): readonly Finding[] {
+function withLastChange(context: Investigation, findings: readonly Finding[]): readonly Finding[] {
   const [only] = findings;
-  const change = findings.length === 1 && only?.because.length === 0 ? lastInput(the) : undefined;
+  const change = findings.length === 1 && only?.because.length === 0 ? lastInput(context) : undefined;
   if (only === undefined || change === undefined) return findings;
   return [{ ...only, because: [remark((words) => words.lastChange(change.says(words)))] }];
 }
 
 /** Faults that no status shows. They are looked for last, because any other fault would make these tests fail too. */
-function whyHidden(the: Case): readonly Finding[] {
-  const pods = objectsOf(the.state, 'pods') as Pod[];
-  const lost = distinct(whyLostPackets(the));
+function whyHidden(context: Investigation): readonly Finding[] {
+  const pods = objectsOf(context.state, 'pods') as Pod[];
+  const lost = distinct(whyLostPackets(context));
   if (lost.length > 0) return lost;
   const found = distinct(
     [
-      ...whyRequestsFail(the),
-      whyMasqueraded(the),
-      ...objectsOf(the.state, 'customresourcedefinitions')
-        .flatMap(({ metadata }) => customObjects(the.state, metadata.name))
-        .map((object) => whyNotReady(the, object)),
-      ...whyOldManifests(the),
-      ...pods.map((pod) => whyUnnoticed(the, pod)),
+      ...whyRequestsFail(context),
+      whyMasqueraded(context),
+      ...objectsOf(context.state, 'customresourcedefinitions')
+        .flatMap(({ metadata }) => customObjects(context.state, metadata.name))
+        .map((object) => whyNotReady(context, object)),
+      ...whyOldManifests(context),
+      ...pods.map((pod) => whyHiddenInPod(context, pod)),
       ...symptomsFirst
-        .flatMap((kind) => objectsOf(the.state, kind))
-        .map((object) => (isMade(object) ? undefined : whyIgnored(the, object))),
+        .flatMap((kind) => objectsOf(context.state, kind))
+        .map((object) => (isExaminedWithOwner(object) ? undefined : whyIgnored(context, object))),
     ],
-    MOST_FINDINGS,
+    MAX_FINDINGS,
   );
-  return found.length > 0 ? found : distinct(whyRepeatedErrors(the));
+  return found.length > 0 ? found : distinct(whyRepeatedErrors(context));
 }
 
 /** What may be wrong with a pod that is ready. */
-function whyUnnoticed(the: Case, pod: Pod): Finding | undefined {
+function whyHiddenInPod(context: Investigation, pod: Pod): Finding | undefined {
   if (pod.metadata.annotations?.['kubernetes.io/config.source'] === 'http')
-    return whyPodsFromUrl(the, machineOfNode(the, pod.spec.nodeName));
-  return whyCrashed(the, pod) ?? whyNotReloaded(the, pod) ?? whyOldSettings(the, pod);
+    return whyPodsFromUrl(context, machineOfNode(context, pod.spec.nodeName));
+  return whyCrashed(context, pod) ?? whyNotReloaded(context, pod) ?? whyOldSettings(context, pod);
 }
 
 /** The API server accepts retired annotations, and nobody reads them. */
-function whyIgnored(the: Case, object: KubeObject): Finding | undefined {
+function whyIgnored(context: Investigation, object: KubeObject): Finding | undefined {
   const ignored = retiredIn(object).filter(({ row: [, fate] }) => fate === 'ignored');
-  const input = ignored.length === 0 ? undefined : inputOnOwner(the, object);
+  const input = ignored.length === 0 ? undefined : inputOnOwner(context, object);
   return (
     input &&
-    remarking(
+    withRetired(
       finding((words) => words.usesRetired(nameOf(object)), input),
       ignored,
     )
@@ -198,57 +198,61 @@ function whyIgnored(the: Case, object: KubeObject): Finding | undefined {
 }
 
 /** The user's objects come first, then the nodes, then kube-system. */
-function whyObjects(the: Case): readonly (Finding | undefined)[] {
+function whyObjects(context: Investigation): readonly (Finding | undefined)[] {
   const objects = [
     ...symptomsFirst
-      .flatMap((kind) => objectsOf(the.state, kind))
-      .filter((object) => !isMade(object) && !isResting(object) && !isLabelledLater(the, object)),
-    ...[GATEWAYS, 'httproutes', 'ingressroutes'].flatMap((kind) => customObjects(the.state, kind)),
+      .flatMap((kind) => objectsOf(context.state, kind))
+      .filter(
+        (object) => !isExaminedWithOwner(object) && !isStoppedOnPurpose(object) && !isLabelledLater(context, object),
+      ),
+    ...[GATEWAYS, 'httproutes', 'ingressroutes'].flatMap((kind) => customObjects(context.state, kind)),
   ];
   const investigateAll = (isWanted: (object: KubeObject) => boolean) =>
     objects
       .filter(isWanted)
       .map((object) => {
-        const found = whyObject(the, object);
-        return found && remarking(found, retiredIn(object));
+        const found = whyObject(context, object);
+        return found && withRetired(found, retiredIn(object));
       })
       .filter((found) => found?.isRemark !== true);
   return [
     ...investigateAll((object) => !isOfSystem(object)),
     // Also machines without a Node object.
     ...[
-      ...machinesOf(the),
-      ...hostsOf(the.spec).filter(({ name }) => the.spec.machines !== 'bare' && wasRemoved(the.state, name)),
+      ...machinesOf(context),
+      ...hostsOf(context.spec).filter(
+        ({ name }) => context.spec.machines !== 'bare' && wasRemoved(context.state, name),
+      ),
     ]
-      .filter((host) => isNode(host) && partsOn(the, host).includes('kubelet'))
-      .map(({ name }) => whyNode(the, name)),
+      .filter((host) => isNode(host) && partsOn(context, host).includes('kubelet'))
+      .map(({ name }) => whyNode(context, name)),
     ...investigateAll(isOfSystem),
   ];
 }
 
 /** Objects that are examined with their owner; static pods of the control plane are examined as parts. */
-function isMade({ metadata }: KubeObject): boolean {
+function isExaminedWithOwner({ metadata }: KubeObject): boolean {
   const hasOwner = metadata.ownerReferences?.some(({ kind }) => workloads.test(kind) || /^(Cron)?Job$/.test(kind));
   return hasOwner === true || metadata.labels?.['tier'] === 'control-plane';
 }
 
 /** Users scale their workloads to zero and suspend CronJobs on purpose. A Service that is left without pods is still reported. */
-function isResting({ kind, metadata: { namespace = '' }, spec }: KubeObject): boolean {
+function isStoppedOnPurpose({ kind, metadata: { namespace = '' }, spec }: KubeObject): boolean {
   const { replicas, suspend } = (spec ?? {}) as { readonly replicas?: number; readonly suspend?: boolean };
   return kind === 'CronJob' ? suspend === true : replicas === 0 && !/^kube-|-system$/.test(namespace);
 }
 
 /** Operators such as Longhorn's have Services that select labels which they give their pods only when needed. */
-function isLabelledLater(the: Case, object: KubeObject): boolean {
+function isLabelledLater(context: Investigation, object: KubeObject): boolean {
   const { namespace = '' } = object.metadata;
   if (object.kind !== 'Service' || namespace === 'kube-system' || !namespace.endsWith('-system')) return false;
   const written = JSON.stringify(
-    ['deployments', 'daemonsets', 'statefulsets'].map((kind) => objectsOf(the.state, kind, namespace)),
+    ['deployments', 'daemonsets', 'statefulsets'].map((kind) => objectsOf(context.state, kind, namespace)),
   );
   return Object.keys((object as Service).spec.selector ?? {}).some((label) => !written.includes(`"${label}"`));
 }
 
-const MOST_FINDINGS = 6;
+const MAX_FINDINGS = 6;
 /** User-facing kinds come first, because each cause is reported only with the first object it affects. */
 const symptomsFirst = [
   'deployments',
@@ -271,7 +275,7 @@ function isOfSystem({ kind, metadata: { namespace = '' } }: KubeObject): boolean
   return kind === 'APIService' || namespace.startsWith('kube-');
 }
 
-function caseOf(world: World): Case {
+function investigationOf(world: World): Investigation {
   const { kernel, inputs, spec } = world;
   const running = new Map<string, Process[]>();
   for (const process of kernel.state.processes.values()) {
@@ -297,57 +301,57 @@ function linesOf(found: Finding, words: WhyWords, depth: number): WhyLine[] {
   return [{ depth, text: says(words), atUs, isRoot }, ...because.flatMap((cause) => linesOf(cause, words, depth + 1))];
 }
 
-function investigate(the: Case, name: string): Finding | undefined {
-  const parts = partsOf(the).filter(([host, program]) => name === program || name === `${host}/${program}`);
+function investigate(context: Investigation, name: string): Finding | undefined {
+  const parts = partsOf(context).filter(([host, program]) => name === program || name === `${host}/${program}`);
   const [first] = parts;
   if (first !== undefined) {
-    const findings = present(
-      parts.map(([host, program]) => whyPart(the, host, program) ?? whyStaticPod(the, host, program)),
+    const findings = defined(
+      parts.map(([host, program]) => whyPart(context, host, program) ?? whyStaticPod(context, host, program)),
     );
     const found =
-      (first[1] === 'kube-apiserver' ? (whyUndecryptable(the) ?? whyServersDiffer(the)) : undefined) ??
+      (first[1] === 'kube-apiserver' ? (whyUndecryptable(context) ?? whyServersDiffer(context)) : undefined) ??
       findings[0] ??
-      (first[1] === 'etcd' ? whyEmptyData(the) : undefined) ??
+      (first[1] === 'etcd' ? whyEmptyData(context) : undefined) ??
       finding(
         (words) => words.well(first.join('/')),
-        ...(first[1] === 'kube-apiserver' ? flagsWithoutEffect(the) : []),
+        ...(first[1] === 'kube-apiserver' ? flagsWithoutEffect(context) : []),
       );
-    return remarking(found, parts.length === 1 ? retiredInUse(the, ...first) : []);
+    return withRetired(found, parts.length === 1 ? retiredInUse(context, ...first) : []);
   }
-  const host = hostsOf(the.spec).find((each) => isNode(each) && each.name === name.replace(/^nodes?[ /]/, ''));
-  const object = objectCalled(the, host === undefined ? name : `node/${nodeOfMachine(the, host.name)}`);
-  if (object === undefined && host !== undefined) return whyNode(the, host.name);
+  const host = hostsOf(context.spec).find((each) => isNode(each) && each.name === name.replace(/^nodes?[ /]/, ''));
+  const object = objectCalled(context, host === undefined ? name : `node/${nodeOfMachine(context, host.name)}`);
+  if (object === undefined && host !== undefined) return whyNode(context, host.name);
   if (object === undefined) return undefined;
-  const server = whyNoInstance(the, 'kube-apiserver');
+  const server = whyNoInstance(context, 'kube-apiserver');
   if (server !== undefined) return finding((words) => words.nobodyToAsk(nameOf(object)), server);
-  const found = whyObject(the, object) ?? whyHiddenIn(the, object) ?? whyWell(the, object);
-  return remarking(found, retiredIn(object));
+  const found = whyObject(context, object) ?? whyHiddenIn(context, object) ?? healthyFinding(context, object);
+  return withRetired(found, retiredIn(object));
 }
 
 /** The faults without a status that concern one object. */
-function whyHiddenIn(the: Case, object: KubeObject): Finding | undefined {
-  if (object.kind === 'Service') return whyUnreachable(the, object as Service);
-  if (object.kind === 'Node') return whyKubeletFails(the, object);
-  const pods = objectsOf(the.state, 'pods', object.metadata.namespace) as Pod[];
+function whyHiddenIn(context: Investigation, object: KubeObject): Finding | undefined {
+  if (object.kind === 'Service') return whyUnreachable(context, object as Service);
+  if (object.kind === 'Node') return whyKubeletFails(context, object);
+  const pods = objectsOf(context.state, 'pods', object.metadata.namespace) as Pod[];
   const { uid } = object.metadata;
-  const own = pods.filter((pod) => pod.metadata.uid === uid || topOwnerOf(the, pod).metadata.uid === uid);
+  const own = pods.filter((pod) => pod.metadata.uid === uid || topOwnerOf(context, pod).metadata.uid === uid);
   return (
-    own.map((pod) => whyUnnoticed(the, pod)).find(Boolean) ??
+    own.map((pod) => whyHiddenInPod(context, pod)).find(Boolean) ??
     own
-      .slice(0, MOST_FINDINGS)
-      .map((pod) => whyLostFrom(the, pod))
+      .slice(0, MAX_FINDINGS)
+      .map((pod) => whyLostFrom(context, pod))
       .find(Boolean) ??
-    (object.kind === 'Pod' ? undefined : whyNotReady(the, object))
+    (object.kind === 'Pod' ? undefined : whyNotReady(context, object))
   );
 }
 
 /** An object that works has no cause, only remarks: what limits it, and its last change. */
-function whyWell(the: Case, object: KubeObject): Finding {
-  const input = inputOnOwner(the, object);
+function healthyFinding(context: Investigation, object: KubeObject): Finding {
+  const input = inputOnOwner(context, object);
   return finding(
     (words) => words.well(nameOf(object)),
-    ...(object.kind === 'Service' ? limitsOfService(the, object as Service) : []),
-    ...(object.kind === 'Pod' ? limitsOf(the, object as Pod) : []),
+    ...(object.kind === 'Service' ? limitsOfService(context, object as Service) : []),
+    ...(object.kind === 'Pod' ? limitsOf(context, object as Pod) : []),
     input && { ...input, isRemark: true },
   );
 }
@@ -359,85 +363,91 @@ function isNode({ role }: HostSpec): boolean {
   return role === 'controlPlane' || role === 'worker';
 }
 
-function partsOf(the: Case): (readonly [host: string, program: string])[] {
-  return machinesOf(the)
+function partsOf(context: Investigation): (readonly [host: string, program: string])[] {
+  return machinesOf(context)
     .filter(isNode)
-    .flatMap((host) => partsOn(the, host).map((program) => [host.name, program] as const));
+    .flatMap((host) => partsOn(context, host).map((program) => [host.name, program] as const));
 }
 
-function partsOn(the: Case, { name, role }: HostSpec): readonly string[] {
-  const byHand = partsByHand(the, name);
+function partsOn(context: Investigation, { name, role }: HostSpec): readonly string[] {
+  const byHand = partsByHand(context, name);
   if (byHand.length > 0) return byHand.includes('kubelet') ? [...byHand, 'containerd'] : byHand;
   return role === 'controlPlane' ? [...ofControlPlanes, ...ofNodes] : ofNodes;
 }
 
 /** A component that works may still fail its probes. */
-function whyStaticPod(the: Case, host: string, program: string): Finding | undefined {
+function whyStaticPod(context: Investigation, host: string, program: string): Finding | undefined {
   if (!ofControlPlanes.includes(program)) return undefined;
-  const pod = objectNamed(the.state, `pod/kube-system/${program}-${nodeOfMachine(the, host)}`);
-  const failing = pod && whyPod(the, pod as Pod);
-  const unready = failing && program === 'kube-apiserver' ? whyUndecryptable(the) : undefined;
-  return whyTwoManifests(the, host, program) ?? unready ?? failing;
+  const pod = objectNamed(context.state, `pod/kube-system/${program}-${nodeOfMachine(context, host)}`);
+  const failing = pod && whyPod(context, pod as Pod);
+  const unready = failing && program === 'kube-apiserver' ? whyUndecryptable(context) : undefined;
+  return whyTwoManifests(context, host, program) ?? unready ?? failing;
 }
 
-function whyObject(the: Case, object: KubeObject): Finding | undefined {
+function whyObject(context: Investigation, object: KubeObject): Finding | undefined {
   const { namespace = '', name } = object.metadata;
-  const going = whyFinalizers(the, object);
-  if (going !== undefined) return going;
+  const deletion = whyFinalizers(context, object);
+  if (deletion !== undefined) return deletion;
   if (object.kind === 'Node')
-    return whyNotDrained(the, name)[0] ?? whyNode(the, name) ?? whyIgnoredManifest(the, machineOfNode(the, name));
-  if (object.kind === 'Namespace') return whyTerminating(the, object as Namespace);
-  if (object.kind === 'Secret') return whyUndecryptable(the, '/registry/secrets');
-  if (object.kind === 'APIService') return whyApiService(the, object);
-  if (object.kind === 'PodDisruptionBudget') return whyBudget(the, object);
-  if (object.kind === 'StatefulSet') return whyWorkload(the, object) ?? whyNoPodNames(the, object);
-  if (object.kind === 'Service') return whyService(the, object as Service);
-  if (object.kind === 'Job') return whyJob(the, object);
-  if (object.kind === 'CronJob') return whyCronJob(the, object);
-  if (object.kind === 'HorizontalPodAutoscaler') return whyAutoscaler(the, object);
+    return (
+      whyNotDrained(context, name)[0] ??
+      whyNode(context, name) ??
+      whyIgnoredManifest(context, machineOfNode(context, name))
+    );
+  if (object.kind === 'Namespace') return whyTerminating(context, object as Namespace);
+  if (object.kind === 'Secret') return whyUndecryptable(context, '/registry/secrets');
+  if (object.kind === 'APIService') return whyApiService(context, object);
+  if (object.kind === 'PodDisruptionBudget') return whyBudget(context, object);
+  if (object.kind === 'StatefulSet') return whyWorkload(context, object) ?? whyNoPodNames(context, object);
+  if (object.kind === 'Service') return whyService(context, object as Service);
+  if (object.kind === 'Job') return whyJob(context, object);
+  if (object.kind === 'CronJob') return whyCronJob(context, object);
+  if (object.kind === 'HorizontalPodAutoscaler') return whyAutoscaler(context, object);
   if (object.kind === 'PersistentVolumeClaim')
-    return whyClaim(the, object) ?? whyNotGrown(the, object as PersistentVolumeClaim);
-  if (object.kind === 'PersistentVolume') return whyNotReclaimed(the, object as PersistentVolume);
-  if (/^(Global)?NetworkPolicy$/.test(object.kind ?? '')) return whyPolicy(the, object as NetworkPolicy);
-  if (object.apiVersion?.startsWith('gateway.') === true && object.kind === 'Gateway') return whyGateway(the, object);
-  if (object.kind?.endsWith('WebhookConfiguration') === true) return whyWebhook(the, object);
-  if (object.kind === 'ServiceAccount') return whyDenied(the, `system:serviceaccount:${namespace}:${name}`, namespace);
-  if (/^(Pod|Service)Monitor$/.test(object.kind ?? '')) return whyMonitor(the, object);
-  if (routes.test(object.kind ?? '')) return whyRoute(the, object);
-  if (workloads.test(object.kind ?? '')) return whyWorkload(the, object);
+    return whyClaim(context, object) ?? whyNotGrown(context, object as PersistentVolumeClaim);
+  if (object.kind === 'PersistentVolume') return whyNotReclaimed(context, object as PersistentVolume);
+  if (/^(Global)?NetworkPolicy$/.test(object.kind ?? '')) return whyPolicy(context, object as NetworkPolicy);
+  if (object.apiVersion?.startsWith('gateway.') === true && object.kind === 'Gateway')
+    return whyGateway(context, object);
+  if (object.kind?.endsWith('WebhookConfiguration') === true) return whyWebhook(context, object);
+  if (object.kind === 'ServiceAccount')
+    return whyDenied(context, `system:serviceaccount:${namespace}:${name}`, namespace);
+  if (/^(Pod|Service)Monitor$/.test(object.kind ?? '')) return whyMonitor(context, object);
+  if (routes.test(object.kind ?? '')) return whyRoute(context, object);
+  if (workloads.test(object.kind ?? '')) return whyWorkload(context, object);
   if (object.kind !== 'Pod') return undefined;
   const pod = object as Pod;
   const { component, tier } = pod.metadata.labels ?? {};
   return (
     (tier === 'control-plane' && component
-      ? whyTwoManifests(the, machineOfNode(the, pod.spec.nodeName), component)
+      ? whyTwoManifests(context, machineOfNode(context, pod.spec.nodeName), component)
       : undefined) ??
-    whyPod(the, pod) ??
-    whyNoLookups(the, pod) ??
-    whyPrometheus(the, pod) ??
-    whyOpenDashboard(the, pod) ??
-    whyDenied(the, accountOf(pod), namespace)
+    whyPod(context, pod) ??
+    whyNoLookups(context, pod) ??
+    whyPrometheus(context, pod) ??
+    whyOpenDashboard(context, pod) ??
+    whyDenied(context, accountOf(pod), namespace)
   );
 }
 
 /** Kinds that users ask about most come first, and within a kind unhealthy objects. */
 const kindsFirst = ['nodes', 'namespaces', 'deployments', 'services', 'statefulsets', 'daemonsets', 'pods'];
 
-function objectCalled(the: Case, asked: string): KubeObject | undefined {
-  const words = asked.trim().split(/[\s/]+/);
+function objectCalled(context: Investigation, query: string): KubeObject | undefined {
+  const words = query.trim().split(/[\s/]+/);
   const name = words.at(-1) ?? '';
   const kind = words.length > 1 ? findKind(words[0] ?? '') : undefined;
   const namespace = words.length - (kind === undefined ? 0 : 1) > 1 ? words.at(-2) : undefined;
   const kinds = kind === undefined ? [...kindsFirst, ...allKinds.map(({ plural }) => plural)] : [kind.plural];
   for (const isWhole of [true, false]) {
     for (const each of kinds) {
-      const found = objectsOf(the.state, each, namespace).find(({ metadata }) =>
+      const found = objectsOf(context.state, each, namespace).find(({ metadata }) =>
         isWhole ? metadata.name === name : each === 'pods' && metadata.name.startsWith(`${name}-`),
       );
       if (found !== undefined) return found;
     }
   }
-  return customObjects(the.state, words.length > 1 ? (words[0] ?? '') : '').find(
+  return customObjects(context.state, words.length > 1 ? (words[0] ?? '') : '').find(
     ({ metadata }) => metadata.name === name && (words.length < 3 || metadata.namespace === words.at(-2)),
   );
 }

@@ -1,7 +1,7 @@
 /** Explains single controllers that do not work although the controller manager does. */
 import { type ControllerManager, enabledControllers } from '../../k8s/controllers/controller-manager.machine.ts';
 import { controllers } from '../../k8s/controllers/controllers.ts';
-import { type Case, type Finding, finding, processesOf, shorten } from '../finding.ts';
+import { type Finding, finding, type Investigation, processesOf, shorten } from '../finding.ts';
 import { inputOnFile } from '../past-inputs.ts';
 import { whyDenied } from './denied.ts';
 
@@ -9,8 +9,8 @@ import { whyDenied } from './denied.ts';
  * Controllers that run by default, but are left out of `--controllers`.
  * @param among  tests their names
  */
-export function whySwitchedOff(the: Case, among = /./): Finding | undefined {
-  for (const { host, memory } of processesOf(the, 'kube-controller-manager')) {
+export function whySwitchedOff(context: Investigation, among = /./): Finding | undefined {
+  for (const { host, memory } of processesOf(context, 'kube-controller-manager')) {
     const { flags } = memory as ControllerManager;
     if (flags === undefined) continue;
     const enabled = enabledControllers(flags);
@@ -19,19 +19,19 @@ export function whySwitchedOff(the: Case, among = /./): Finding | undefined {
     if (names.length > 0)
       return finding(
         (words) => words.switchedOff(`${host}/kube-controller-manager`, shorten(names.join(', '))),
-        inputOnFile(the, host, (path) => path.includes('/kube-controller-manager.')),
+        inputOnFile(context, host, (path) => path.includes('/kube-controller-manager.')),
       );
   }
   return undefined;
 }
 
 /** A controller tries again and again to write something that the API server refuses. @param among  tests the controllers' names */
-export function whyWriteFails(the: Case, among = /./): Finding | undefined {
-  for (const { memory } of processesOf(the, 'kube-controller-manager'))
+export function whyWriteFails(context: Investigation, among = /./): Finding | undefined {
+  for (const { memory } of processesOf(context, 'kube-controller-manager'))
     for (const [key, { status, message }] of (memory as ControllerManager).failures) {
       const [name = ''] = key.split('|');
       const [, user] = /User "([^"]+)" cannot/.exec(message) ?? [];
-      const cause = status === 403 && user !== undefined && among.test(name) ? whyDenied(the, user, '') : undefined;
+      const cause = status === 403 && user !== undefined && among.test(name) ? whyDenied(context, user, '') : undefined;
       if (cause !== undefined) return cause;
     }
   return undefined;

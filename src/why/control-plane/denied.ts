@@ -1,6 +1,6 @@
 /** Explains requests denied by the API server. */
 import { newestFirst } from '../../kernel/trace.ts';
-import { type Case, type Finding, finding } from '../finding.ts';
+import { type Finding, finding, type Investigation } from '../finding.ts';
 import { inputOnObject, latest } from '../past-inputs.ts';
 
 const kinds = ['rolebindings', 'roles', 'clusterrolebindings', 'clusterroles'];
@@ -9,29 +9,31 @@ const kinds = ['rolebindings', 'roles', 'clusterrolebindings', 'clusterroles'];
 const STILL_ASKING_US = 360_000_000;
 
 /** Recent denied requests of service accounts and people, one finding each. */
-export function whyDeniedLately(the: Case): readonly (Finding | undefined)[] {
+export function whyDeniedLately(context: Investigation): readonly (Finding | undefined)[] {
   const users = new Map<string, string>();
-  for (const { notes, row } of newestFirst(the.kernel.trace))
-    for (const note of row.at < the.state.now - STILL_ASKING_US ? [] : notes) {
+  for (const { notes, row } of newestFirst(context.kernel.trace))
+    for (const note of row.at < context.state.now - STILL_ASKING_US ? [] : notes) {
       const [, user = '', namespace = ''] =
         /^denied by .*User "(system:serviceaccount:([^:"]+):[^"]+|(?!system:)[^"]+)"/.exec(note) ?? [];
       if (user !== '') users.set(user, namespace || (/in the namespace "([^"]+)"/.exec(note)?.[1] ?? ''));
     }
-  return [...users].map(([user, namespace]) => whyDenied(the, user, namespace));
+  return [...users].map(([user, namespace]) => whyDenied(context, user, namespace));
 }
 
 /** The last denied request of a user, and the input that removed the permission. */
-export function whyDenied(the: Case, user: string, namespace: string): Finding | undefined {
-  for (const { notes, row } of newestFirst(the.kernel.trace)) {
+export function whyDenied(context: Investigation, user: string, namespace: string): Finding | undefined {
+  for (const { notes, row } of newestFirst(context.kernel.trace)) {
     const note = notes.find((each) => each.startsWith('denied by ') && each.includes(`"${user}"`));
     if (note === undefined) continue;
     const scopeOf = (resource: string) => (resource.startsWith('cluster') ? '' : namespace);
-    const change = latest(...kinds.map((resource) => inputOnObject(the, { resource, namespace: scopeOf(resource) })));
+    const change = latest(
+      ...kinds.map((resource) => inputOnObject(context, { resource, namespace: scopeOf(resource) })),
+    );
     // RBAC has changed since; only the next attempt shows whether that was enough.
     if ((change?.atUs ?? -1) > row.at) return undefined;
     const message = note.replace(/^denied by \S+: /, '');
     const inputs = kinds.map((resource) =>
-      inputOnObject(the, {
+      inputOnObject(context, {
         resource,
         namespace: scopeOf(resource),
         // A new binding removes no permissions, but a changed role may.

@@ -9,7 +9,7 @@ import { wallMs } from '../../kernel/kernel.ts';
 import type { Host } from '../../kernel/state.ts';
 import type { Haproxy } from '../../linux/haproxy/haproxy.machine.ts';
 import { networkOf } from '../../linux/network/connection-routing.ts';
-import { type Case, type Finding, finding, processOf } from '../finding.ts';
+import { type Finding, finding, type Investigation, processOf } from '../finding.ts';
 import { whyRoutes, whyTunnels } from '../network/pod-network.ts';
 import { inputOnClock, inputOnFile, inputOnHost, inputOnLink, inputOnNetwork } from '../past-inputs.ts';
 import { whyFirewalls } from '../workloads/probes.ts';
@@ -20,46 +20,48 @@ const SLOW_SYNC_US = 10_000;
 
 const ALMOST_FULL = 0.99;
 
-export function whyMachines(the: Case): readonly Finding[] {
-  const hosts = [...the.state.hosts.values()].filter(({ powered }) => powered);
+export function whyMachines(context: Investigation): readonly Finding[] {
+  const hosts = [...context.state.hosts.values()].filter(({ powered }) => powered);
   return [
     ...hosts.flatMap((host) => {
       const { name, clockSkewMs, diskFull, fsyncUs } = host;
-      const input = () => inputOnHost(the, name);
+      const input = () => inputOnHost(context, name);
       return [
         ...(clockSkewMs === 0 ? [] : [finding((words) => words.clockWrong(name, clockSkewMs / 1_000), input())]),
         ...(diskFull ? [finding((words) => words.diskFull(name), input())] : []),
         ...(fsyncUs > SLOW_SYNC_US ? [finding((words) => words.diskSlow(name, fsyncUs / 1_000), input())] : []),
-        ...whyFullMounts(the, host),
-        ...whyFullConntrack(the, name),
-        ...[whyNoTable(the, name), whyIgnoredManifest(the, name)].filter((each) => each !== undefined),
-        ...whyRoutes(the, name),
-        ...whyExpired(the, name),
-        ...whyWrongKeys(the, host),
+        ...whyFullMounts(context, host),
+        ...whyFullConntrack(context, name),
+        ...[whyNoTable(context, name), whyIgnoredManifest(context, name)].filter((each) => each !== undefined),
+        ...whyRoutes(context, name),
+        ...whyExpired(context, name),
+        ...whyWrongKeys(context, host),
       ];
     }),
-    ...whyFirewalls(the),
-    ...whyTunnels(the),
-    ...whyLinks(the),
-    ...whyBalancers(the),
+    ...whyFirewalls(context),
+    ...whyTunnels(context),
+    ...whyLinks(context),
+    ...whyBalancers(context),
   ];
 }
 
-function whyFullConntrack(the: Case, host: string): readonly Finding[] {
-  const { count, max } = networkOf(the.state, host).conntrack;
-  return count < max ? [] : [finding((words) => words.conntrackFull(host, max), inputOnNetwork(the, host, 'sysctl'))];
+function whyFullConntrack(context: Investigation, host: string): readonly Finding[] {
+  const { count, max } = networkOf(context.state, host).conntrack;
+  return count < max
+    ? []
+    : [finding((words) => words.conntrackFull(host, max), inputOnNetwork(context, host, 'sysctl'))];
 }
 
 /** In nftables mode nobody notices when the table of kube-proxy is deleted, until a Service changes. */
-export function whyNoTable(the: Case, host: string): Finding | undefined {
-  const proxy = processOf(the, host, 'kube-proxy');
+export function whyNoTable(context: Investigation, host: string): Finding | undefined {
+  const proxy = processOf(context, host, 'kube-proxy');
   const { nft, lastUpdatedMs = 0 } = (proxy?.memory ?? {}) as Partial<KubeProxy>;
-  const { nftables } = networkOf(the.state, host).netfilter;
+  const { nftables } = networkOf(context.state, host).netfilter;
   if (nft === undefined || lastUpdatedMs === 0 || nftables?.tables.has(NFT_TABLE) === true) return undefined;
-  return finding((words) => words.noTable(host), inputOnNetwork(the, host));
+  return finding((words) => words.noTable(host), inputOnNetwork(context, host));
 }
 
-function whyFullMounts(the: Case, host: Host): readonly Finding[] {
+function whyFullMounts(context: Investigation, host: Host): readonly Finding[] {
   const full = [...host.smallDisks.keys()].filter((directory) => {
     const { sizeBytes, usedBytes } = diskSpace(host, directory);
     return usedBytes > ALMOST_FULL * sizeBytes;
@@ -67,15 +69,15 @@ function whyFullMounts(the: Case, host: Host): readonly Finding[] {
   return full.map((directory) =>
     finding(
       (words) => words.mountFull(host.name, directory),
-      inputOnFile(the, host.name, (path) => path.startsWith(`${directory}/`)) ?? inputOnHost(the, host.name),
+      inputOnFile(context, host.name, (path) => path.startsWith(`${directory}/`)) ?? inputOnHost(context, host.name),
     ),
   );
 }
 
 /** The certificates and kubeconfigs of a machine that are no longer valid by its own clock. */
-function whyExpired(the: Case, host: string): readonly Finding[] {
-  const nowMs = wallMs(the.state, host);
-  const expired = [...(the.state.hosts.get(host)?.files ?? [])].filter(([path, { content }]) => {
+function whyExpired(context: Investigation, host: string): readonly Finding[] {
+  const nowMs = wallMs(context.state, host);
+  const expired = [...(context.state.hosts.get(host)?.files ?? [])].filter(([path, { content }]) => {
     if (!/^\/(etc\/kubernetes|var\/lib\/kubelet)\/.*\.(crt|pem|conf)$/.test(path)) return false;
     const pem = path.endsWith('.conf') ? certificateIn(content, path) : content;
     return parseCertificates(pem).some(({ notAfter }) => notAfter < nowMs);
@@ -83,18 +85,18 @@ function whyExpired(the: Case, host: string): readonly Finding[] {
   return expired.map(([path]) =>
     finding(
       (words) => words.certificateExpired(host, path),
-      inputOnFile(the, host, (changed) => changed === path) ?? inputOnClock(the, host),
+      inputOnFile(context, host, (changed) => changed === path) ?? inputOnClock(context, host),
     ),
   );
 }
 
 /** A running server keeps its old certificate if the new one does not fit the key. */
-function whyWrongKeys(the: Case, { name, files }: Host): readonly Finding[] {
+function whyWrongKeys(context: Investigation, { name, files }: Host): readonly Finding[] {
   return [...files].flatMap(([path, { content }]) => {
     const keyPath = /^\/etc\/kubernetes\/pki\/.*\.crt$/.test(path) ? path.replace(/crt$/, 'key') : '';
     const key = files.get(keyPath)?.content;
     const input =
-      key === undefined ? undefined : inputOnFile(the, name, (changed) => changed === path || changed === keyPath);
+      key === undefined ? undefined : inputOnFile(context, name, (changed) => changed === path || changed === keyPath);
     if (input === undefined || checkKeyPair(content, key ?? '') === undefined) return [];
     return finding((words) => words.wrongKey(name, path, keyPath), input);
   });
@@ -106,24 +108,24 @@ function certificateIn(kubeconfig: string, path: string): string {
 }
 
 /** A load balancer without health checks does not notice that a server is gone; one that only checks the port misses a frozen server. */
-function whyBalancers(the: Case): readonly Finding[] {
-  return [...the.state.processes.values()].flatMap(({ program, host, memory }) => {
+function whyBalancers(context: Investigation): readonly Finding[] {
+  return [...context.state.processes.values()].flatMap(({ program, host, memory }) => {
     if (program !== 'haproxy') return [];
     const { backends } = memory as Haproxy;
     const isSilent = (address: string, isChecked: boolean) =>
-      the.state.listeners.get(address)?.process.paused ?? !isChecked;
+      context.state.listeners.get(address)?.process.paused ?? !isChecked;
     const dead = backends.filter(({ up, isChecked, address }) => up && isSilent(address, isChecked));
     if (dead.length === 0) return [];
     const names = dead.map(({ name }) => name).join(', ');
     return finding(
       (words) => words.deadBackend(host, names),
-      inputOnFile(the, host, (path) => path.endsWith('/haproxy.cfg')),
+      inputOnFile(context, host, (path) => path.endsWith('/haproxy.cfg')),
     );
   });
 }
 
-function whyLinks(the: Case): readonly Finding[] {
-  return [...the.state.network.links].flatMap(([pair, { cut, loss, extraUs }]) => {
+function whyLinks(context: Investigation): readonly Finding[] {
+  return [...context.state.network.links].flatMap(([pair, { cut, loss, extraUs }]) => {
     if (!cut && loss === 0 && extraUs === 0) return [];
     const [from = '', to = ''] = pair.split('>');
     return finding(
@@ -133,7 +135,7 @@ function whyLinks(the: Case): readonly Finding[] {
           : loss > 0
             ? words.packetsLost(from, to, Math.round(loss * 100))
             : words.packetsLate(from, to, extraUs / 1_000),
-      inputOnLink(the, from, to),
+      inputOnLink(context, from, to),
     );
   });
 }

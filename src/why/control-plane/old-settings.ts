@@ -4,7 +4,7 @@ import { objectNamed } from '../../cluster/observe/objects.ts';
 import type { ConfigMap, Container, Pod } from '../../k8s/api/types.ts';
 import type { Process } from '../../kernel/state.ts';
 import { decodeBase64 } from '../../lib/base64.ts';
-import { type Case, type Finding, finding, nameOf, processOfContainer } from '../finding.ts';
+import { type Finding, finding, type Investigation, nameOf, processOfContainer } from '../finding.ts';
 import { inputOnObject } from '../past-inputs.ts';
 
 interface Source {
@@ -14,21 +14,21 @@ interface Source {
   readonly variableOf?: (key: string) => string | undefined;
 }
 
-export function whyOldSettings(the: Case, pod: Pod): Finding | undefined {
+export function whyOldSettings(context: Investigation, pod: Pod): Finding | undefined {
   const { namespace = '' } = pod.metadata;
   for (const container of pod.spec.containers)
     for (const source of sourcesOf(pod, container)) {
       const { resource, name, variableOf } = source;
-      const input = inputOnObject(the, {
+      const input = inputOnObject(context, {
         resource,
         namespace,
         name,
         ...(variableOf === undefined && { field: 'data' }),
       });
       const status = pod.status?.containerStatuses?.find((each) => each.name === container.name);
-      const process = input && status && processOfContainer(the, status);
+      const process = input && status && processOfContainer(context, status);
       if (process === undefined || (input?.atUs ?? 0) <= process.startedAt) continue;
-      if (variableOf === undefined || hasOldValue(the, namespace, source, process))
+      if (variableOf === undefined || hasOldValue(context, namespace, source, process))
         return finding((words) => words.oldSettings(nameOf(pod), `${resource}/${name}`), input);
     }
   return undefined;
@@ -62,8 +62,13 @@ function sourcesOf({ spec }: Pod, { env = [], envFrom = [], volumeMounts = [] }:
   ];
 }
 
-function hasOldValue(the: Case, namespace: string, { resource, name, variableOf }: Source, { env }: Process): boolean {
-  const object = objectNamed(the.state, `${resource}/${namespace}/${name}`) as ConfigMap | undefined;
+function hasOldValue(
+  context: Investigation,
+  namespace: string,
+  { resource, name, variableOf }: Source,
+  { env }: Process,
+): boolean {
+  const object = objectNamed(context.state, `${resource}/${namespace}/${name}`) as ConfigMap | undefined;
   return Object.entries(object?.data ?? {}).some(([key, value]) => {
     const variable = variableOf?.(key);
     return variable !== undefined && env[variable] !== (resource === 'secrets' ? decodeBase64(value) : value);

@@ -2,13 +2,13 @@
 
 import { objectsOf } from '../../cluster/observe/objects.ts';
 import type { KubeEvent, KubeObject } from '../../k8s/api/types.ts';
-import { type Case, type Finding, present } from '../finding.ts';
+import { defined, type Finding, type Investigation } from '../finding.ts';
 import { inputOnObject, inputOnServers, latest } from '../past-inputs.ts';
 import { inputOnOwner } from '../workloads/owners.ts';
 import { whySwitchedOff } from './controllers.ts';
 
 /** The error of a controller's last attempt to create something. Only ReplicaSets have a condition for it; the others record an event. */
-export function failedCreation({ state }: Case, { metadata }: KubeObject): string | undefined {
+export function failedCreation({ state }: Investigation, { metadata }: KubeObject): string | undefined {
   const events = (objectsOf(state, 'events', metadata.namespace) as (KubeEvent & KubeObject)[])
     .filter(({ involvedObject }) => involvedObject.uid === metadata.uid)
     .filter(({ reason }) => reason === 'FailedCreate' || reason === 'SuccessfulCreate');
@@ -19,39 +19,44 @@ export function failedCreation({ state }: Case, { metadata }: KubeObject): strin
 }
 
 /** The input on whatever refuses. If that was there first, the later change of the workload is a cause too. */
-export function inputsOnRefusal(the: Case, workload: KubeObject, refused: string): readonly Finding[] {
+export function inputsOnRefusal(context: Investigation, workload: KubeObject, refused: string): readonly Finding[] {
   const { namespace = '' } = workload.metadata;
-  const own = inputOnOwner(the, workload);
-  const blocker = inputOnQuota(the, refused, namespace) ?? inputOnWebhook(the, refused);
+  const own = inputOnOwner(context, workload);
+  const blocker = inputOnQuota(context, refused, namespace) ?? inputOnWebhook(context, refused);
   if (blocker !== undefined) return [blocker];
   const rule =
-    (refused.includes('serviceaccount "default"') ? whySwitchedOff(the, /^serviceaccount-controller/) : undefined) ??
-    inputOnRule(the, refused, namespace);
-  return present([rule, latest(rule, own) === own ? own : undefined]);
+    (refused.includes('serviceaccount "default"')
+      ? whySwitchedOff(context, /^serviceaccount-controller/)
+      : undefined) ?? inputOnRule(context, refused, namespace);
+  return defined([rule, latest(rule, own) === own ? own : undefined]);
 }
 
 /** What refuses a request, according to the error. */
-export function whyBlocks(the: Case, error: string, namespace: string): Finding | undefined {
+export function whyRequestRefused(context: Investigation, error: string, namespace: string): Finding | undefined {
   const refused = error.replaceAll('\\"', '"');
-  return inputOnQuota(the, refused, namespace) ?? inputOnWebhook(the, refused) ?? inputOnRule(the, refused, namespace);
+  return (
+    inputOnQuota(context, refused, namespace) ??
+    inputOnWebhook(context, refused) ??
+    inputOnRule(context, refused, namespace)
+  );
 }
 
-function inputOnQuota(the: Case, refused: string, namespace: string): Finding | undefined {
+function inputOnQuota(context: Investigation, refused: string, namespace: string): Finding | undefined {
   const name = /(?:exceeded|failed) quota: ([^,:]+)/.exec(refused)?.[1];
-  return name === undefined ? undefined : inputOnObject(the, { resource: 'resourcequotas', namespace, name });
+  return name === undefined ? undefined : inputOnObject(context, { resource: 'resourcequotas', namespace, name });
 }
 
-function inputOnWebhook(the: Case, refused: string): Finding | undefined {
+function inputOnWebhook(context: Investigation, refused: string): Finding | undefined {
   const webhook = /(?:failed calling|admission) webhook "([^"]+)"/.exec(refused)?.[1];
   if (webhook === undefined) return undefined;
   const kinds = ['validatingwebhookconfigurations', 'mutatingwebhookconfigurations'];
   const configurations = kinds
-    .flatMap((resource) => objectsOf(the.state, resource))
+    .flatMap((resource) => objectsOf(context.state, resource))
     .filter((each) => JSON.stringify(each).includes(`"name":"${webhook}"`));
   const down = refused.includes('failed calling')
-    ? configurations.map((each) => the.examine(the, each)).find(Boolean)
+    ? configurations.map((each) => context.examine(context, each)).find(Boolean)
     : undefined;
-  return down ?? latest(...configurations.map((each) => inputOnOwner(the, each)));
+  return down ?? latest(...configurations.map((each) => inputOnOwner(context, each)));
 }
 
 /** Messages of admission plugins, with the kind of object that each one reads. The group is that object's name. */
@@ -67,14 +72,14 @@ const plugins = [
   { message: /with binding '([^']+)'/, resource: 'validatingadmissionpolicybindings', isNamespaced: false },
 ];
 
-function inputOnRule(the: Case, refused: string, namespace: string): Finding | undefined {
-  if (refused.includes('disallowed by cluster policy')) return inputOnServers(the, /\/kube-apiserver\./);
+function inputOnRule(context: Investigation, refused: string, namespace: string): Finding | undefined {
+  if (refused.includes('disallowed by cluster policy')) return inputOnServers(context, /\/kube-apiserver\./);
   if (refused.includes('violates PodSecurity'))
-    return inputOnObject(the, { resource: 'namespaces', namespace, name: namespace });
+    return inputOnObject(context, { resource: 'namespaces', namespace, name: namespace });
   for (const { message, resource, isNamespaced } of plugins) {
     const [match, name] = message.exec(refused) ?? [];
     if (match !== undefined)
-      return inputOnObject(the, { resource, namespace: isNamespaced ? namespace : '', ...(name && { name }) });
+      return inputOnObject(context, { resource, namespace: isNamespaced ? namespace : '', ...(name && { name }) });
   }
   return undefined;
 }

@@ -1,7 +1,7 @@
 /** Finds differences between the API servers of one cluster, which make the answer depend on the server that gets a request. */
 import type { ApiServer } from '../../k8s/apiserver/memory.ts';
 import type { Options } from '../../k8s/apiserver/start/options.ts';
-import { type Case, type Finding, finding, processesOf } from '../finding.ts';
+import { type Finding, finding, type Investigation, processesOf } from '../finding.ts';
 import { inputOnFile, latest } from '../past-inputs.ts';
 
 interface Server {
@@ -10,7 +10,7 @@ interface Server {
 }
 
 /** Flags that decide what a request is answered. */
-const DECIDING: Readonly<Record<string, (options: Options) => unknown>> = {
+const REQUEST_FLAGS: Readonly<Record<string, (options: Options) => unknown>> = {
   '--allow-privileged': ({ allowPrivileged }) => allowPrivileged,
   '--anonymous-auth': ({ anonymousAuth }) => anonymousAuth,
   '--authorization-mode': ({ authorizationModes }) => authorizationModes,
@@ -23,15 +23,15 @@ const DECIDING: Readonly<Record<string, (options: Options) => unknown>> = {
   '--service-node-port-range': ({ nodePorts }) => nodePorts,
 };
 
-export function whyServersDiffer(the: Case): Finding | undefined {
-  const servers = processesOf(the, 'kube-apiserver')
+export function whyServersDiffer(context: Investigation): Finding | undefined {
+  const servers = processesOf(context, 'kube-apiserver')
     .map(({ host, memory }) => ({ host, me: memory as ApiServer }))
     .filter(({ me }) => me.cache.synced);
   const pairs = servers.flatMap((one) =>
     servers.filter((other) => other !== one).map((other) => [one, other] as const),
   );
   for (const compare of [whyOtherKeys, whyOtherAuthority, whyOtherFlags]) {
-    const found = latestOf(pairs.map(([one, other]) => compare(the, one, other)));
+    const found = latestOf(pairs.map(([one, other]) => compare(context, one, other)));
     if (found !== undefined) return found;
   }
   return undefined;
@@ -43,7 +43,7 @@ function latestOf(findings: readonly (Finding | undefined)[]): Finding | undefin
   return findings.find((each) => each !== undefined && each.because[0] === changed);
 }
 
-function whyOtherKeys(the: Case, one: Server, other: Server): Finding | undefined {
+function whyOtherKeys(context: Investigation, one: Server, other: Server): Finding | undefined {
   const refuses = (verifier: Server, signer: Server) =>
     !verifier.me.credentials.serviceAccountKeys.includes(signer.me.credentials.signingKey);
   const [verifier, signer] = refuses(one, other) ? [one, other] : [other, one];
@@ -52,39 +52,39 @@ function whyOtherKeys(the: Case, one: Server, other: Server): Finding | undefine
   const isKey = (path: string) => [...serviceAccountKeyFiles, serviceAccountSigningKeyFile].includes(path);
   return finding(
     (words) => words.otherTokenKeys(verifier.host, signer.host),
-    inputOnKeys(the, one.host, isKey) ?? inputOnFlags(the, one.host),
+    inputOnKeys(context, one.host, isKey) ?? inputOnFlags(context, one.host),
   );
 }
 
 /** kubeadm makes new keys only where somebody has removed the old ones. */
-function inputOnKeys(the: Case, host: string, isKey: (path: string) => boolean): Finding | undefined {
-  const made = the.inputs.findLast(
+function inputOnKeys(context: Investigation, host: string, isKey: (path: string) => boolean): Finding | undefined {
+  const made = context.inputs.findLast(
     ({ input }) => input.type === 'write-file' && 'by' in input && input.host === host && isKey(input.path),
   );
-  const own = inputOnFile(the, host, isKey);
+  const own = inputOnFile(context, host, isKey);
   if (own !== undefined || made === undefined) return own;
   return { ...finding((words) => words.newTokenKeys(host)), atUs: made.at };
 }
 
-function whyOtherAuthority(the: Case, one: Server, other: Server): Finding | undefined {
+function whyOtherAuthority(context: Investigation, one: Server, other: Server): Finding | undefined {
   const [own, others] = [one.me.credentials.clientCa.trim(), other.me.credentials.clientCa.trim()];
   // During a rotation, one file holds both certificates.
   if (own.includes(others) || others.includes(own)) return undefined;
   return finding(
     (words) => words.serversDiffer(one.host, other.host, '--client-ca-file'),
-    inputOnFile(the, one.host, (path) => path === one.me.options.clientCaFile) ?? inputOnFlags(the, one.host),
+    inputOnFile(context, one.host, (path) => path === one.me.options.clientCaFile) ?? inputOnFlags(context, one.host),
   );
 }
 
-function whyOtherFlags(the: Case, one: Server, other: Server): Finding | undefined {
+function whyOtherFlags(context: Investigation, one: Server, other: Server): Finding | undefined {
   const [flag] =
-    Object.entries(DECIDING).find(
+    Object.entries(REQUEST_FLAGS).find(
       ([, read]) => JSON.stringify(read(one.me.options)) !== JSON.stringify(read(other.me.options)),
     ) ?? [];
   if (flag === undefined) return undefined;
-  return finding((words) => words.serversDiffer(one.host, other.host, flag), inputOnFlags(the, one.host));
+  return finding((words) => words.serversDiffer(one.host, other.host, flag), inputOnFlags(context, one.host));
 }
 
-function inputOnFlags(the: Case, host: string): Finding | undefined {
-  return inputOnFile(the, host, (path) => /\/kube-apiserver\.(yaml|service)$/.test(path));
+function inputOnFlags(context: Investigation, host: string): Finding | undefined {
+  return inputOnFile(context, host, (path) => /\/kube-apiserver\.(yaml|service)$/.test(path));
 }

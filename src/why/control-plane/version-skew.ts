@@ -4,26 +4,26 @@ import { objectsOf } from '../../cluster/observe/objects.ts';
 import { minorOf } from '../../cluster/spec/releases.ts';
 import type { Node } from '../../k8s/api/types.ts';
 import { PACKAGE_LIST } from '../../kernel/files/packages.ts';
-import { type Case, type Finding, finding, machinesOf } from '../finding.ts';
+import { type Finding, finding, type Investigation, machinesOf } from '../finding.ts';
 import { inputOnFile } from '../past-inputs.ts';
 
 const MANIFEST = '/etc/kubernetes/manifests/kube-apiserver.yaml';
 
 /** @source https://kubernetes.io/releases/version-skew-policy */
-export function whySkew(the: Case): readonly Finding[] {
-  const servers = machinesOf(the).flatMap(({ name }) => {
-    const manifest = the.state.hosts.get(name)?.files.get(MANIFEST)?.content ?? '';
+export function whySkew(context: Investigation): readonly Finding[] {
+  const servers = machinesOf(context).flatMap(({ name }) => {
+    const manifest = context.state.hosts.get(name)?.files.get(MANIFEST)?.content ?? '';
     return /kube-apiserver:(v[\d.]+)/.exec(manifest)?.[1] ?? [];
   });
   const [oldest] = servers.sort((one, other) => minorOf(one) - minorOf(other));
   if (oldest === undefined) return [];
-  return (objectsOf(the.state, 'nodes') as Node[]).flatMap(({ metadata: { name }, status }) => {
+  return (objectsOf(context.state, 'nodes') as Node[]).flatMap(({ metadata: { name }, status }) => {
     const kubelet = status?.nodeInfo?.kubeletVersion ?? '';
     return minorOf(kubelet) > minorOf(oldest)
       ? [
           finding(
             (words) => words.kubeletTooNew(name, kubelet, oldest),
-            inputOnFile(the, name, (path) => path === PACKAGE_LIST),
+            inputOnFile(context, name, (path) => path === PACKAGE_LIST),
           ),
         ]
       : [];

@@ -2,7 +2,7 @@
 
 import { objectsOf } from '../../cluster/observe/objects.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
-import { type Case, type Finding, finding } from '../finding.ts';
+import { type Finding, finding, type Investigation } from '../finding.ts';
 import { whyBackend } from '../workloads/workloads.ts';
 
 interface Webhook {
@@ -12,16 +12,16 @@ interface Webhook {
   readonly rules?: readonly { readonly resources?: readonly string[] }[];
 }
 
-export function whyWebhooks(the: Case): readonly (Finding | undefined)[] {
+export function whyWebhooks(context: Investigation): readonly (Finding | undefined)[] {
   return ['validatingwebhookconfigurations', 'mutatingwebhookconfigurations']
-    .flatMap((kind) => objectsOf(the.state, kind))
-    .map((configuration) => whyWebhook(the, configuration));
+    .flatMap((kind) => objectsOf(context.state, kind))
+    .map((configuration) => whyWebhook(context, configuration));
 }
 
-export function whyWebhook(the: Case, configuration: KubeObject): Finding | undefined {
+export function whyWebhook(context: Investigation, configuration: KubeObject): Finding | undefined {
   for (const { name, failurePolicy, clientConfig, rules = [] } of (configuration['webhooks'] ?? []) as Webhook[]) {
     if (failurePolicy === 'Ignore' || clientConfig.service === undefined || rules.length === 0) continue;
-    const cause = whyBackend(the, configuration, clientConfig.service);
+    const cause = whyBackend(context, configuration, clientConfig.service);
     const resources = rules.flatMap((rule) => rule.resources ?? []).join(', ');
     if (cause !== undefined) return finding((words) => words.webhookBlocks(name, resources), cause);
   }

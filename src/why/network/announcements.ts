@@ -7,40 +7,40 @@ import type { Node, Service } from '../../k8s/api/types.ts';
 import { networkOf } from '../../linux/network/connection-routing.ts';
 import { DEFAULT_ROUTE } from '../../linux/network/host.ts';
 import { findRoute } from '../../linux/network/routes.ts';
-import { type Case, type Finding, finding, processesOf } from '../finding.ts';
+import { type Finding, finding, type Investigation, processesOf } from '../finding.ts';
 import { inputOnCloud, inputOnObject, latest } from '../past-inputs.ts';
 import { inputOnOwner } from '../workloads/owners.ts';
 
-export function whyNobodyAnswers(the: Case, service: Service): Finding | undefined {
+export function whyAddressUnanswered(context: Investigation, service: Service): Finding | undefined {
   const ip = service.spec.type === 'LoadBalancer' ? service.status?.loadBalancer?.ingress?.[0]?.ip : undefined;
   if (ip === undefined || ip === null) return undefined;
   const subject = `service/${service.metadata.name}`;
-  const file = the.state.hosts.get('cloud')?.files.get(CLOUD_FILE)?.content;
-  const speakers = processesOf(the, 'metallb-speaker');
+  const file = context.state.hosts.get('cloud')?.files.get(CLOUD_FILE)?.content;
+  const speakers = processesOf(context, 'metallb-speaker');
   if (file !== undefined && speakers.length === 0) {
     if (readCloud(file)['load-balancers'].some((balancer) => balancer.ip === ip)) return undefined;
-    return finding((words) => words.balancerGone(subject, ip), inputOnCloud(the, 'load-balancers'));
+    return finding((words) => words.balancerGone(subject, ip), inputOnCloud(context, 'load-balancers'));
   }
-  const isAnnounced = the.state.network.arp.get(ip)?.some(({ hasEnded }) => !hasEnded) === true;
-  if (isAnnounced && findRoute(networkOf(the.state, 'laptop').routes, ip)?.to === DEFAULT_ROUTE) {
-    const input = inputOnObject(the, { resource: 'ipaddresspools', namespace: 'metallb-system' });
+  const isAnnounced = context.state.network.arp.get(ip)?.some(({ hasEnded }) => !hasEnded) === true;
+  if (isAnnounced && findRoute(networkOf(context.state, 'laptop').routes, ip)?.to === DEFAULT_ROUTE) {
+    const input = inputOnObject(context, { resource: 'ipaddresspools', namespace: 'metallb-system' });
     return finding(
       (words) => words.notAnnounced(subject, ip),
       finding((words) => words.otherSubnet(ip), input),
     );
   }
-  if (isAnnounced || speakers.length + processesOf(the, 'metallb-controller').length === 0) return undefined;
-  const cause = whySilent(the, speakers[0]?.memory as Speaker | undefined, ip);
+  if (isAnnounced || speakers.length + processesOf(context, 'metallb-controller').length === 0) return undefined;
+  const cause = whySilent(context, speakers[0]?.memory as Speaker | undefined, ip);
   return finding((words) => words.notAnnounced(subject, ip), cause);
 }
 
 /** All speakers know the same pools and advertisements, so one of them is asked. */
-function whySilent(the: Case, speaker: Speaker | undefined, ip: string): Finding {
+function whySilent(context: Investigation, speaker: Speaker | undefined, ip: string): Finding {
   const namespace = 'metallb-system';
-  const inputOn = (resource: string) => inputOnObject(the, { resource, namespace });
+  const inputOn = (resource: string) => inputOnObject(context, { resource, namespace });
   if (speaker === undefined) return finding((words) => words.partGone('metallb/speaker'), inputOn('daemonsets'));
-  const nodes = (objectsOf(the.state, 'nodes') as Node[]).filter((node) => isAdvertised(speaker, node, ip));
+  const nodes = (objectsOf(context.state, 'nodes') as Node[]).filter((node) => isAdvertised(speaker, node, ip));
   return nodes.length === 0
     ? finding((words) => words.notAdvertised, latest(inputOn('l2advertisements'), inputOn('ipaddresspools')))
-    : finding((words) => words.noAnnouncer, latest(...nodes.map((node) => inputOnOwner(the, node))));
+    : finding((words) => words.noAnnouncer, latest(...nodes.map((node) => inputOnOwner(context, node))));
 }

@@ -8,19 +8,19 @@ import type { Service } from '../../k8s/api/types.ts';
 import type { KubeletMemory } from '../../k8s/kubelet/memory.ts';
 import { isIpv4 } from '../../kernel/network/resolver.ts';
 import { subnetOf } from '../../linux/network/host.ts';
-import { type Case, type Finding, finding, processesOf } from '../finding.ts';
+import { type Finding, finding, type Investigation, processesOf } from '../finding.ts';
 import { inputOnFile, inputOnObject, isOfKubeletConfig, latest } from '../past-inputs.ts';
 
 /** Compares what the kubelets write into the pods' resolv.conf with what exists. A cluster that was created without DNS is not broken. */
-export function whyNoNames(the: Case): readonly Finding[] {
-  const addresses = new Set((objectsOf(the.state, 'services') as Service[]).map(({ spec }) => spec.clusterIP));
-  const onService = inputOnObject(the, { resource: 'services', namespace: 'kube-system', name: 'kube-dns' });
-  const onCorefile = inputOnObject(the, { resource: 'configmaps', namespace: 'kube-system', name: 'coredns' });
-  const servers = processesOf(the, 'coredns').map(({ memory }) => memory as CoreDns);
-  return processesOf(the, 'kubelet').flatMap(({ host, memory }) => {
+export function whyNoNames(context: Investigation): readonly Finding[] {
+  const addresses = new Set((objectsOf(context.state, 'services') as Service[]).map(({ spec }) => spec.clusterIP));
+  const onService = inputOnObject(context, { resource: 'services', namespace: 'kube-system', name: 'kube-dns' });
+  const onCorefile = inputOnObject(context, { resource: 'configmaps', namespace: 'kube-system', name: 'coredns' });
+  const servers = processesOf(context, 'coredns').map(({ memory }) => memory as CoreDns);
+  return processesOf(context, 'kubelet').flatMap(({ host, memory }) => {
     const { clusterDns = [], clusterDomain = '' } = (memory as KubeletMemory).config ?? {};
-    const onKubelet = inputOnFile(the, host, isOfKubeletConfig);
-    const exists = (ip: string) => addresses.has(ip) || the.state.listeners.has(`${ip}:53`);
+    const onKubelet = inputOnFile(context, host, isOfKubeletConfig);
+    const exists = (ip: string) => addresses.has(ip) || context.state.listeners.has(`${ip}:53`);
     const [forAddress, forDomain] = [latest(onKubelet, onService), latest(onKubelet, onCorefile)];
     if (forAddress !== undefined && clusterDns.length > 0 && !clusterDns.some(exists))
       return finding((words) => words.noNameServer(host, clusterDns.join(', ')), forAddress);
@@ -31,16 +31,16 @@ export function whyNoNames(the: Case): readonly Finding[] {
 }
 
 /** CoreDNS forwards other names to a machine's address at which no name server listens. */
-export function whyNoUpstream(the: Case): Finding | undefined {
-  const [server] = processesOf(the, 'coredns');
+export function whyNoUpstream(context: Investigation): Finding | undefined {
+  const [server] = processesOf(context, 'coredns');
   const [, ...upstreams] =
     blockFor((server?.memory as CoreDns | undefined)?.blocks ?? [], 'example.org')?.plugins.get('forward')?.args ?? [];
   const isDead = (upstream: string) =>
-    isIpv4(upstream) && subnetOf(upstream) === subnetOf(LAPTOP_IP) && !the.state.listeners.has(`${upstream}:53`);
+    isIpv4(upstream) && subnetOf(upstream) === subnetOf(LAPTOP_IP) && !context.state.listeners.has(`${upstream}:53`);
   if (upstreams.length === 0 || !upstreams.every(isDead)) return undefined;
   return finding(
     (words) => words.noUpstream(upstreams.join(', ')),
-    inputOnObject(the, { resource: 'configmaps', namespace: 'kube-system', name: 'coredns' }),
+    inputOnObject(context, { resource: 'configmaps', namespace: 'kube-system', name: 'coredns' }),
   );
 }
 

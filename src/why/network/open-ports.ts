@@ -6,11 +6,11 @@ import type { EtcdMemory } from '../../k8s/etcd/server-memory.ts';
 import type { KubeletMemory } from '../../k8s/kubelet/memory.ts';
 import type { Process } from '../../kernel/state.ts';
 import { kubeletOf } from '../control-plane/static-pods.ts';
-import { type Case, type Finding, finding, processesOf } from '../finding.ts';
+import { type Finding, finding, type Investigation, processesOf } from '../finding.ts';
 import { inputOnFile, isOfKubeletConfig } from '../past-inputs.ts';
 
 /** For each program: the setting that lets anybody in, if it has one. */
-const OPENINGS: Readonly<Record<string, (process: Process) => string | undefined>> = {
+const INSECURE_SETTINGS: Readonly<Record<string, (process: Process) => string | undefined>> = {
   etcd({ memory }) {
     const { server } = memory as EtcdMemory;
     if (server === undefined || !hasCluster(server.disk)) return undefined;
@@ -29,22 +29,22 @@ const OPENINGS: Readonly<Record<string, (process: Process) => string | undefined
       : undefined,
 };
 
-export function whyOpenPorts(the: Case): readonly Finding[] {
-  return Object.entries(OPENINGS).flatMap(([program, settingOf]) =>
-    processesOf(the, program).flatMap((process) => {
+export function whyOpenPorts(context: Investigation): readonly Finding[] {
+  return Object.entries(INSECURE_SETTINGS).flatMap(([program, settingOf]) =>
+    processesOf(context, program).flatMap((process) => {
       const setting = settingOf(process);
       const { host } = process;
       const isRead = (path: string) =>
         program === 'kubelet' ? isOfKubeletConfig(path) : path.includes(`/${program}.`);
-      const input = setting && inputOnFile(the, host, isRead);
+      const input = setting && inputOnFile(context, host, isRead);
       return setting && input ? finding((words) => words.openPort(`${host}/${program}`, setting), input) : [];
     }),
   );
 }
 
 /** Whoever controls that address runs pods on the node. */
-export function whyPodsFromUrl(the: Case, host: string): Finding | undefined {
-  const url = kubeletOf(the, host)?.config?.staticPodUrl ?? '';
+export function whyPodsFromUrl(context: Investigation, host: string): Finding | undefined {
+  const url = kubeletOf(context, host)?.config?.staticPodUrl ?? '';
   if (url === '') return undefined;
-  return finding((words) => words.podsFromUrl(host, url), inputOnFile(the, host, isOfKubeletConfig));
+  return finding((words) => words.podsFromUrl(host, url), inputOnFile(context, host, isOfKubeletConfig));
 }

@@ -8,7 +8,7 @@ import { networkOf } from '../../linux/network/connection-routing.ts';
 import { OVERHEAD } from '../../linux/network/encapsulation.ts';
 import { IP_FORWARD, UPLINK } from '../../linux/network/host.ts';
 import { findRoute } from '../../linux/network/routes.ts';
-import { type Case, type Finding, finding, machineOfNode, nodeOfMachine, processesOf } from '../finding.ts';
+import { type Finding, finding, type Investigation, machineOfNode, nodeOfMachine, processesOf } from '../finding.ts';
 import {
   inputOnCloud,
   inputOnFile,
@@ -16,35 +16,35 @@ import {
   inputOnNetwork,
   inputOnObject,
   latest,
-  type Target,
+  type ObjectTarget,
 } from '../past-inputs.ts';
 
 const isOfPlugin = (path: string) =>
   /^\/(etc\/cni|etc\/sysctl\.(?:d|conf)|opt\/cni|run\/flannel|var\/lib\/calico)(\/|$)/.test(path);
 
 /** The node is not Ready because the container runtime finds no network configuration. */
-export function whyNoPlugin(the: Case, host: string): Finding {
-  const input = inputOnFile(the, host, (path) => path.startsWith('/etc/cni/'));
-  return input ?? whyOperatorWaits(the) ?? finding((words) => words.noPlugin(host));
+export function whyNoPlugin(context: Investigation, host: string): Finding {
+  const input = inputOnFile(context, host, (path) => path.startsWith('/etc/cni/'));
+  return input ?? whyOperatorWaits(context) ?? finding((words) => words.noPlugin(host));
 }
 
 /** Tigera's operator does not install Calico. */
-function whyOperatorWaits(the: Case): Finding | undefined {
-  const operator = [...the.state.processes.values()].find(({ program }) => program === 'tigera-operator');
+function whyOperatorWaits(context: Investigation): Finding | undefined {
+  const operator = [...context.state.processes.values()].find(({ program }) => program === 'tigera-operator');
   const { problem = '' } = (operator?.memory ?? {}) as { readonly problem?: string };
   const installation = { resource: 'installations', namespace: '', name: 'default' };
   return problem === ''
     ? undefined
-    : finding((words) => words.operatorWaits(problem), inputOnObject(the, installation));
+    : finding((words) => words.operatorWaits(problem), inputOnObject(context, installation));
 }
 
 /** The newest change of what CNI plugins read: their files and the host's interfaces. */
-export function inputOnPlugins(the: Case, host: string): Finding | undefined {
-  return latest(inputOnFile(the, host, isOfPlugin), inputOnNetwork(the, host));
+export function inputOnPlugins(context: Investigation, host: string): Finding | undefined {
+  return latest(inputOnFile(context, host, isOfPlugin), inputOnNetwork(context, host));
 }
 
 /** The removal of a network plugin's DaemonSet. */
-export function inputOnAgents(the: Case): Finding | undefined {
+export function inputOnAgents(context: Investigation): Finding | undefined {
   const names = [
     ['kube-flannel', 'kube-flannel-ds'],
     ['kube-system', 'calico-node'],
@@ -52,66 +52,70 @@ export function inputOnAgents(the: Case): Finding | undefined {
   ] as const;
   return latest(
     ...names.map(([namespace, name]) =>
-      inputOnObject(the, { resource: 'daemonsets', namespace, name, isDeletion: true }),
+      inputOnObject(context, { resource: 'daemonsets', namespace, name, isDeletion: true }),
     ),
   );
 }
 
 /** Pods of other nodes are unreachable without forwarding, or without a route of their own. */
-export function whyRoutes(the: Case, host: string): readonly Finding[] {
-  const nodes = objectsOf(the.state, 'nodes') as Node[];
+export function whyRoutes(context: Investigation, host: string): readonly Finding[] {
+  const nodes = objectsOf(context.state, 'nodes') as Node[];
   // In a cloud, the machines know only their own pods, and its router knows all.
-  const isRouter = the.spec.cloud !== undefined && host === 'cloud';
-  const own = nodeOfMachine(the, host);
+  const isRouter = context.spec.cloud !== undefined && host === 'cloud';
+  const own = nodeOfMachine(context, host);
   if (!isRouter && !nodes.some(({ metadata }) => metadata.name === own)) return [];
-  const { routes, sysctls } = networkOf(the.state, host);
-  if (sysctls.get(IP_FORWARD) === 0) return [finding((words) => words.noForwarding(host), inputOnPlugins(the, host))];
+  const { routes, sysctls } = networkOf(context.state, host);
+  if (sysctls.get(IP_FORWARD) === 0)
+    return [finding((words) => words.noForwarding(host), inputOnPlugins(context, host))];
   const lost = nodes.flatMap((node) => {
-    if (the.spec.cloud !== undefined && !isRouter && node.metadata.name !== own) return [];
+    if (context.spec.cloud !== undefined && !isRouter && node.metadata.name !== own) return [];
     const range = node.spec?.podCIDR ?? '';
     const isDefault = range !== '' && findRoute(routes, range.replace(/\/.*/, ''))?.to === '0.0.0.0/0';
-    return isDefault && isInUse(the, node, node.metadata.name === own) ? [`${node.metadata.name} (${range})`] : [];
+    return isDefault && isInUse(context, node, node.metadata.name === own) ? [`${node.metadata.name} (${range})`] : [];
   });
-  const input = () => latest(inputOnNetwork(the, host, 'ip'), isRouter ? inputOnCloud(the, 'routes') : undefined);
+  const input = () =>
+    latest(inputOnNetwork(context, host, 'ip'), isRouter ? inputOnCloud(context, 'routes') : undefined);
   // A plugin that does not run has laid no routes; its pod is explained with its DaemonSet.
-  if (lost.length > 0 && input() === undefined && agentsOf(the, own).some((pod) => !isTrue(pod, 'Ready'))) return [];
-  if (lost.length > 0) return [finding((words) => words.noRoute(host, lost.join(', ')), input() ?? inputOnAgents(the))];
-  return isRouter ? [] : whyStrayPods(the, host);
+  if (lost.length > 0 && input() === undefined && agentsOf(context, own).some((pod) => !isTrue(pod, 'Ready')))
+    return [];
+  if (lost.length > 0)
+    return [finding((words) => words.noRoute(host, lost.join(', ')), input() ?? inputOnAgents(context))];
+  return isRouter ? [] : whyStrayPods(context, host);
 }
 
 /** The pods that install a network plugin on a node. */
-export function agentsOf(the: Case, node: string): readonly Pod[] {
-  return (objectsOf(the.state, 'pods') as Pod[]).filter(
+export function agentsOf(context: Investigation, node: string): readonly Pod[] {
+  return (objectsOf(context.state, 'pods') as Pod[]).filter(
     ({ spec }) =>
       spec.nodeName === node && spec.volumes?.some(({ hostPath }) => hostPath?.path === '/etc/cni/net.d') === true,
   );
 }
 
 /** After a node got another range, its old pods keep addresses that lead to another node now. */
-function whyStrayPods(the: Case, host: string): readonly Finding[] {
-  const { routes } = networkOf(the.state, host);
-  const strays = (objectsOf(the.state, 'pods') as Pod[]).flatMap(({ metadata, spec, status }) => {
+function whyStrayPods(context: Investigation, host: string): readonly Finding[] {
+  const { routes } = networkOf(context.state, host);
+  const strays = (objectsOf(context.state, 'pods') as Pod[]).flatMap(({ metadata, spec, status }) => {
     const ip = status?.phase === 'Running' && spec.hostNetwork !== true ? status.podIP : undefined;
     const isStray = spec.nodeName === host && ip && findRoute(routes, ip)?.via !== undefined;
     return isStray ? [metadata.name] : [];
   });
-  const input = latest(inputOnNetwork(the, host), inputOnRange(the, host));
+  const input = latest(inputOnNetwork(context, host), inputOnRange(context, host));
   return strays.length === 0 ? [] : [finding((words) => words.strayPods(host, strays.join(', ')), input)];
 }
 
 /** A node that was deleted and came back may have another range. */
-function inputOnRange(the: Case, name: string): Finding | undefined {
-  return inputOnObject(the, { resource: 'nodes', namespace: '', name, isDeletion: true });
+function inputOnRange(context: Investigation, name: string): Finding | undefined {
+  return inputOnObject(context, { resource: 'nodes', namespace: '', name, isDeletion: true });
 }
 
 /** The bridge keeps its address when the node gets another range. @param message  of the plugin bridge */
-export function whyOldBridge(the: Case, host: string, message: string): Finding | undefined {
+export function whyOldBridge(context: Investigation, host: string, message: string): Finding | undefined {
   const bridge = /"([^"]+)" already has an IP address different from/.exec(message)?.[1];
   return bridge === undefined
     ? undefined
     : finding(
         (words) => words.oldBridge(host, bridge),
-        inputOnRange(the, host) ?? inputOnPlugins(the, machineOfNode(the, host)),
+        inputOnRange(context, host) ?? inputOnPlugins(context, machineOfNode(context, host)),
       );
 }
 
@@ -119,13 +123,16 @@ export function whyOldBridge(the: Case, host: string, message: string): Finding 
  * Whether pods get their addresses from the range in the Node. Without a plugin no pod has an address.
  * @param isOwn  the node itself has a route to its pods only once there is one
  */
-function isInUse(the: Case, { metadata, spec, status }: Node, isOwn: boolean): boolean {
+function isInUse(context: Investigation, { metadata, spec, status }: Node, isOwn: boolean): boolean {
   const range = parseCidr(spec?.podCIDR ?? '');
   if (range === undefined) return false;
   const ready = status?.conditions?.find(({ type }) => type === 'Ready');
-  if (ready?.message?.includes('NetworkPluginNotReady') === true || hasCalico(the, machineOfNode(the, metadata.name)))
+  if (
+    ready?.message?.includes('NetworkPluginNotReady') === true ||
+    hasCalico(context, machineOfNode(context, metadata.name))
+  )
     return false;
-  const own = (objectsOf(the.state, 'pods') as Pod[]).flatMap((pod) => {
+  const own = (objectsOf(context.state, 'pods') as Pod[]).flatMap((pod) => {
     const ip = pod.spec.hostNetwork === true ? undefined : parseIp(pod.status?.podIP ?? '');
     return pod.spec.nodeName === metadata.name && ip !== undefined ? [ip] : [];
   });
@@ -133,34 +140,37 @@ function isInUse(the: Case, { metadata, spec, status }: Node, isOwn: boolean): b
 }
 
 /** Calico takes pods' addresses from ranges of its own. */
-function hasCalico({ state }: Case, node: string): boolean {
+function hasCalico({ state }: Investigation, node: string): boolean {
   return (
     state.hosts.get(node)?.powered === true && networkOf(state, node).routes.some(({ protocol }) => protocol === 'bird')
   );
 }
 
 /** Calico's nodes do not reach each other's BIRD. @param message  of the readiness probe */
-export function whyNoSession(the: Case, own: string, message: string): Finding | undefined {
+export function whyNoSession(context: Investigation, own: string, message: string): Finding | undefined {
   const missing = / BGP not established with (\S+)/.exec(message)?.[1]?.split(',');
   if (missing === undefined) return undefined;
-  const ends = [...the.state.hosts.values()].filter(({ name, ip }) => name === own || missing.includes(ip));
-  return latest(...ends.flatMap(({ name }) => [inputOnNetwork(the, name), inputOnHost(the, name)]));
+  const ends = [...context.state.hosts.values()].filter(({ name, ip }) => name === own || missing.includes(ip));
+  return latest(...ends.flatMap(({ name }) => [inputOnNetwork(context, name), inputOnHost(context, name)]));
 }
 
 /** Packets as large as an interface allows do not fit into the network once the tunnel has added its headers. */
-export function whyTunnels(the: Case): readonly Finding[] {
-  const hosts = [...the.state.hosts.values()].flatMap(({ name, powered }) =>
-    powered && networkOf(the.state, name).tunnels.size > 0 ? name : [],
+export function whyTunnels(context: Investigation): readonly Finding[] {
+  const hosts = [...context.state.hosts.values()].flatMap(({ name, powered }) =>
+    powered && networkOf(context.state, name).tunnels.size > 0 ? name : [],
   );
   for (const host of hosts) {
-    const network = networkOf(the.state, host);
+    const network = networkOf(context.state, host);
     for (const [device, { kind }] of network.tunnels) {
       const mtu = mtuOf(network, device);
-      const roomOn = (name: string) => mtuOf(networkOf(the.state, name), UPLINK);
+      const roomOn = (name: string) => mtuOf(networkOf(context.state, name), UPLINK);
       // With IP-in-IP, senders learn of a narrow network on their own machine, and send smaller packets.
       const narrow = hosts.find((name) => roomOn(name) < mtu + OVERHEAD[kind] && (kind === 'vxlan' || name !== host));
       if (narrow === undefined) continue;
-      const input = latest(...hosts.map((name) => inputOnNetwork(the, name, 'mtu')), ...SETTINGS.map(inputOn(the)));
+      const input = latest(
+        ...hosts.map((name) => inputOnNetwork(context, name, 'mtu')),
+        ...SETTINGS.map(inputOn(context)),
+      );
       return [
         finding((words) => words.tunnelTooWide(host, device, mtu, OVERHEAD[kind], narrow, roomOn(narrow)), input),
       ];
@@ -175,18 +185,18 @@ const SETTINGS = [
   { resource: 'configmaps', namespace: 'kube-system', name: 'calico-config' },
 ] as const;
 
-function inputOn(the: Case): (target: Target) => Finding | undefined {
-  return (target) => inputOnObject(the, target);
+function inputOn(context: Investigation): (target: ObjectTarget) => Finding | undefined {
+  return (target) => inputOnObject(context, target);
 }
 
 /** A NetworkPolicy has an effect only on nodes where a program enforces it. flannel and the plugin bridge have none. */
-export function enforcingNodes(the: Case): ReadonlySet<string> {
-  const enforcers = ['calico-node', 'kube-router'].flatMap((program) => processesOf(the, program));
-  return new Set(enforcers.map(({ host }) => nodeOfMachine(the, host)));
+export function enforcingNodes(context: Investigation): ReadonlySet<string> {
+  const enforcers = ['calico-node', 'kube-router'].flatMap((program) => processesOf(context, program));
+  return new Set(enforcers.map(({ host }) => nodeOfMachine(context, host)));
 }
 
-export function whyNotEnforced(the: Case, subject: string): Finding | undefined {
-  const guarded = enforcingNodes(the);
-  const open = objectsOf(the.state, 'nodes').flatMap(({ metadata: { name } }) => (guarded.has(name) ? [] : [name]));
+export function whyNotEnforced(context: Investigation, subject: string): Finding | undefined {
+  const guarded = enforcingNodes(context);
+  const open = objectsOf(context.state, 'nodes').flatMap(({ metadata: { name } }) => (guarded.has(name) ? [] : [name]));
   return open.length === 0 ? undefined : finding((words) => words.notEnforced(subject, open.join(', ')));
 }

@@ -4,7 +4,7 @@ import { customObjects, objectNamed, objectsOf } from '../../cluster/observe/obj
 import { formatSelector, matchesSelector, selectorOf } from '../../k8s/api/selector.ts';
 import type { KubeObject, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, Pod } from '../../k8s/api/types.ts';
 import { contains, parseCidr, parseIp } from '../../lib/address.ts';
-import { type Case, type Finding, finding, remark } from '../finding.ts';
+import { type Finding, finding, type Investigation, remark } from '../finding.ts';
 import { latest } from '../past-inputs.ts';
 import { inputOnOwner } from '../workloads/owners.ts';
 import { enforcingNodes, whyNotEnforced } from './pod-network.ts';
@@ -29,14 +29,21 @@ function selects({ spec }: NetworkPolicy, pod: Pod): boolean {
 }
 
 /** The policies that limit a pod's traffic in one direction; none if its node does not enforce them. */
-function policiesOf(the: Case, pod: Pod, direction: Direction): readonly NetworkPolicy[] {
-  const policies = (objectsOf(the.state, 'networkpolicies', pod.metadata.namespace) as NetworkPolicy[]).filter(
+function policiesOf(context: Investigation, pod: Pod, direction: Direction): readonly NetworkPolicy[] {
+  const policies = (objectsOf(context.state, 'networkpolicies', pod.metadata.namespace) as NetworkPolicy[]).filter(
     (policy) => directionsOf(policy).includes(direction) && selects(policy, pod),
   );
-  return policies.length > 0 && hasOwnAddress(pod) && enforcingNodes(the).has(pod.spec.nodeName ?? '') ? policies : [];
+  return policies.length > 0 && hasOwnAddress(pod) && enforcingNodes(context).has(pod.spec.nodeName ?? '')
+    ? policies
+    : [];
 }
 
-function isPeer(the: Case, peer: NetworkPolicyPeer, home: string | undefined, { metadata, status }: Pod): boolean {
+function isPeer(
+  context: Investigation,
+  peer: NetworkPolicyPeer,
+  policyNamespace: string | undefined,
+  { metadata, status }: Pod,
+): boolean {
   if (peer.ipBlock) {
     const ip = parseIp(status?.podIP ?? '');
     const isIn = (text: string) => {
@@ -45,10 +52,10 @@ function isPeer(the: Case, peer: NetworkPolicyPeer, home: string | undefined, { 
     };
     return isIn(peer.ipBlock.cidr) && peer.ipBlock.except?.some(isIn) !== true;
   }
-  const namespace = objectNamed(the.state, `namespace/${metadata.namespace}`);
+  const namespace = objectNamed(context.state, `namespace/${metadata.namespace}`);
   const isThere = peer.namespaceSelector
     ? matchesSelector(selectorOf(peer.namespaceSelector), namespace?.metadata.labels)
-    : metadata.namespace === home;
+    : metadata.namespace === policyNamespace;
   return isThere && matchesSelector(selectorOf(peer.podSelector ?? {}), metadata.labels);
 }
 
@@ -71,12 +78,14 @@ function peersFor({ spec }: NetworkPolicy, direction: Direction, to: Destination
 }
 
 /** The policies of the sender or of the receiver, if none of them allows the connection. */
-function refusing(the: Case, from: Pod, to: Destination): readonly NetworkPolicy[] {
+function refusingPolicies(context: Investigation, from: Pod, to: Destination): readonly NetworkPolicy[] {
   const of = (own: Pod, direction: Direction, other: Pod) => {
-    const policies = policiesOf(the, own, direction);
+    const policies = policiesOf(context, own, direction);
     const isAllowed = policies
       .flatMap((policy) => peersFor(policy, direction, to))
-      .some((peers) => peers.length === 0 || peers.some((peer) => isPeer(the, peer, own.metadata.namespace, other)));
+      .some(
+        (peers) => peers.length === 0 || peers.some((peer) => isPeer(context, peer, own.metadata.namespace, other)),
+      );
     return isAllowed ? [] : policies;
   };
   return [...of(from, 'egress', to.pod), ...of(to.pod, 'ingress', from)];
@@ -87,103 +96,113 @@ function namesOf(objects: readonly KubeObject[], kind: string): string {
   return names.slice(0, 3).join(', ') + (names.length > 3 ? ', …' : '');
 }
 
-function inputOn(the: Case, policies: readonly NetworkPolicy[]): Finding | undefined {
-  return latest(...policies.map((policy) => inputOnOwner(the, policy)));
+function inputOn(context: Investigation, policies: readonly NetworkPolicy[]): Finding | undefined {
+  return latest(...policies.map((policy) => inputOnOwner(context, policy)));
 }
 
 /** @returns undefined if the pod may reach at least one of the destinations */
 export function whyForbidden(
-  the: Case,
+  context: Investigation,
   from: Pod,
   subject: string,
   destinations: readonly Destination[],
 ): Finding | undefined {
-  const refused = destinations.map((to) => refusing(the, from, to));
+  const refused = destinations.map((to) => refusingPolicies(context, from, to));
   const [[policies], [to]] = [refused, destinations];
   if (policies === undefined || to === undefined || refused.some(({ length }) => length === 0)) return undefined;
   const [pod, port] = [`pod/${from.metadata.name}`, `${to.port}/${to.protocol}`];
   return finding(
     (words) => words.forbidden(pod, subject, port, namesOf(policies, 'networkpolicy')),
-    inputOn(the, policies),
+    inputOn(context, policies),
   );
 }
 
 /** A policy for egress also forbids DNS, unless it names it. */
-export function whyNoLookups(the: Case, pod: Pod): Finding | undefined {
-  if (policiesOf(the, pod, 'egress').length === 0 || pod.spec.dnsPolicy === 'Default') return undefined;
-  const servers = (objectsOf(the.state, 'pods', 'kube-system') as Pod[])
+export function whyNoLookups(context: Investigation, pod: Pod): Finding | undefined {
+  if (policiesOf(context, pod, 'egress').length === 0 || pod.spec.dnsPolicy === 'Default') return undefined;
+  const servers = (objectsOf(context.state, 'pods', 'kube-system') as Pod[])
     .filter((each) => each.metadata.labels?.['k8s-app'] === 'kube-dns' && hasOwnAddress(each))
     .map((each) => ({ pod: each, port: DNS_PORT, protocol: 'UDP' }));
-  const cause = whyForbidden(the, pod, 'service/kube-dns', servers);
+  const cause = whyForbidden(context, pod, 'service/kube-dns', servers);
   return cause && finding((words) => words.noLookups(`pod/${pod.metadata.name}`), cause);
 }
 
 /** A policy for egress also forbids the API server, unless it allows its address. @param error  that the pod has logged */
-export function whyNoApi(the: Case, pod: Pod, error: string): Finding | undefined {
-  const policies = policiesOf(the, pod, 'egress');
+export function whyNoApi(context: Investigation, pod: Pod, error: string): Finding | undefined {
+  const policies = policiesOf(context, pod, 'egress');
   if (policies.length === 0 || !/:443.*(timeout|refused)|deadline exceeded/.test(error)) return undefined;
-  return finding((words) => words.limitedBy(namesOf(policies, 'networkpolicy')), inputOn(the, policies));
+  return finding((words) => words.limitedBy(namesOf(policies, 'networkpolicy')), inputOn(context, policies));
 }
 
 /** Pods other than the destinations. */
-function clientsOf(the: Case, destinations: readonly Destination[]): readonly Pod[] {
+function clientsOf(context: Investigation, destinations: readonly Destination[]): readonly Pod[] {
   const own = new Set(destinations.map(({ pod }) => pod.metadata.uid));
-  return (objectsOf(the.state, 'pods') as Pod[]).filter((pod) => hasOwnAddress(pod) && !own.has(pod.metadata.uid));
+  return (objectsOf(context.state, 'pods') as Pod[]).filter((pod) => hasOwnAddress(pod) && !own.has(pod.metadata.uid));
 }
 
 /** @param destinations  the ports of a Service's ready pods */
-export function whyShutOut(the: Case, subject: string, destinations: readonly Destination[]): Finding | undefined {
+export function whyShutOut(
+  context: Investigation,
+  subject: string,
+  destinations: readonly Destination[],
+): Finding | undefined {
   const [first] = destinations;
-  const policies = first === undefined ? [] : policiesOf(the, first.pod, 'ingress');
+  const policies = first === undefined ? [] : policiesOf(context, first.pod, 'ingress');
   if (policies.length === 0) return undefined;
   const isForOutside = (to: Destination) =>
     policies.some((policy) =>
       peersFor(policy, 'ingress', to).some((peers) => peers.length === 0 || peers.some(({ ipBlock }) => ipBlock)),
     );
-  const isRefused = (client: Pod) => destinations.every((to) => refusing(the, client, to).length > 0);
-  if (destinations.some(isForOutside) || !clientsOf(the, destinations).every(isRefused)) return undefined;
-  return finding((words) => words.shutOut(subject, namesOf(policies, 'networkpolicy')), inputOn(the, policies));
+  const isRefused = (client: Pod) => destinations.every((to) => refusingPolicies(context, client, to).length > 0);
+  if (destinations.some(isForOutside) || !clientsOf(context, destinations).every(isRefused)) return undefined;
+  return finding((words) => words.shutOut(subject, namesOf(policies, 'networkpolicy')), inputOn(context, policies));
 }
 
 /** It is the job of a policy to refuse some pods, so these are remarks. */
-export function refusedClients(the: Case, subject: string, destinations: readonly Destination[]): readonly Finding[] {
-  if (objectsOf(the.state, 'networkpolicies').length === 0) return [];
+export function refusedClients(
+  context: Investigation,
+  subject: string,
+  destinations: readonly Destination[],
+): readonly Finding[] {
+  if (objectsOf(context.state, 'networkpolicies').length === 0) return [];
   const namespace = destinations[0]?.pod.metadata.namespace;
-  return clientsOf(the, destinations)
+  return clientsOf(context, destinations)
     .filter(({ metadata }) => metadata.namespace === namespace)
-    .flatMap((client) => whyForbidden(the, client, subject, destinations) ?? [])
+    .flatMap((client) => whyForbidden(context, client, subject, destinations) ?? [])
     .slice(0, 3)
     .map(({ says }) => remark(says));
 }
 
 /** A remark on the policies that select a pod. */
-export function limitsOf(the: Case, pod: Pod): readonly Finding[] {
-  const policies = [...policiesOf(the, pod, 'ingress'), ...policiesOf(the, pod, 'egress')];
+export function limitsOf(context: Investigation, pod: Pod): readonly Finding[] {
+  const policies = [...policiesOf(context, pod, 'ingress'), ...policiesOf(context, pod, 'egress')];
   return policies.length === 0 ? [] : [remark((words) => words.limitedBy(namesOf(policies, 'networkpolicy')))];
 }
 
-export function whyPolicy(the: Case, policy: NetworkPolicy): Finding | undefined {
+export function whyPolicy(context: Investigation, policy: NetworkPolicy): Finding | undefined {
   const subject = `${policy.kind?.toLowerCase()}/${policy.metadata.name}`;
   if (policy.apiVersion?.includes('projectcalico.org') === true) return finding((words) => words.ofCalico(subject));
-  const idle = whyNotEnforced(the, subject);
+  const idle = whyNotEnforced(context, subject);
   if (idle !== undefined) return idle;
-  const pods = (objectsOf(the.state, 'pods', policy.metadata.namespace) as Pod[]).filter((pod) => selects(policy, pod));
+  const pods = (objectsOf(context.state, 'pods', policy.metadata.namespace) as Pod[]).filter((pod) =>
+    selects(policy, pod),
+  );
   const selector = formatSelector(selectorOf(policy.spec.podSelector ?? {}));
   if (pods.length === 0 && selector !== '')
-    return finding((words) => words.selectsNobody(subject, selector), inputOnOwner(the, policy));
-  return pods.map((pod) => whyNoLookups(the, pod)).find(Boolean);
+    return finding((words) => words.selectsNobody(subject, selector), inputOnOwner(context, policy));
+  return pods.map((pod) => whyNoLookups(context, pod)).find(Boolean);
 }
 
 /** Policies that have no effect, and pods that cannot look up names. */
-export function whyPolicies(the: Case): readonly (Finding | undefined)[] {
+export function whyPolicies(context: Investigation): readonly (Finding | undefined)[] {
   const ofCalico = ['globalnetworkpolicies', 'networkpolicies.crd.projectcalico.org']
-    .flatMap((kind) => customObjects(the.state, kind))
+    .flatMap((kind) => customObjects(context.state, kind))
     .map(({ kind = '', metadata }) => finding((words) => words.ofCalico(`${kind.toLowerCase()}/${metadata.name}`)));
-  const [first] = objectsOf(the.state, 'networkpolicies');
+  const [first] = objectsOf(context.state, 'networkpolicies');
   if (first === undefined) return ofCalico;
   return [
     ...ofCalico,
-    whyNotEnforced(the, `networkpolicy/${first.metadata.name}`),
-    ...(objectsOf(the.state, 'pods') as Pod[]).map((pod) => whyNoLookups(the, pod)),
+    whyNotEnforced(context, `networkpolicy/${first.metadata.name}`),
+    ...(objectsOf(context.state, 'pods') as Pod[]).map((pod) => whyNoLookups(context, pod)),
   ];
 }

@@ -2,7 +2,7 @@
 
 import { customObjects, objectsOf } from '../../cluster/observe/objects.ts';
 import type { Ingress, KubeObject, Service } from '../../k8s/api/types.ts';
-import { type Case, type Finding, finding } from '../finding.ts';
+import { type Finding, finding, type Investigation } from '../finding.ts';
 import { inputOnObject, latest } from '../past-inputs.ts';
 import { inputOnOwner } from '../workloads/owners.ts';
 import { whyService } from '../workloads/workloads.ts';
@@ -29,20 +29,20 @@ function referencesIn(value: unknown, fields: readonly string[]): readonly Refer
   );
 }
 
-export function whyRoute(the: Case, object: KubeObject): Finding | undefined {
-  const cause = whyReferences(the, object);
-  if (object.kind === 'Ingress') return cause ?? whyIngress(the, object as Ingress);
-  return object.kind === 'HTTPRoute' ? (cause ?? whyNotAttached(the, object)) : cause;
+export function whyRoute(context: Investigation, object: KubeObject): Finding | undefined {
+  const cause = whyReferences(context, object);
+  if (object.kind === 'Ingress') return cause ?? whyIngress(context, object as Ingress);
+  return object.kind === 'HTTPRoute' ? (cause ?? whyNotAttached(context, object)) : cause;
 }
 
-function whyReferences(the: Case, object: KubeObject): Finding | undefined {
-  const proxy = proxyOf(the, object);
+function whyReferences(context: Investigation, object: KubeObject): Finding | undefined {
+  const proxy = proxyOf(context, object);
   const subject = `${(object.kind ?? '').toLowerCase()}/${object.metadata.name}`;
   const place = ({ namespace = object.metadata.namespace ?? '', name }: Reference) => ({ namespace, name });
   for (const reference of referencesIn(object['spec'], ['service', 'services', 'backendRefs'])) {
     if ((reference.kind ?? 'Service') !== 'Service') continue;
     const { namespace, name } = place(reference);
-    const service = (objectsOf(the.state, 'services', namespace) as Service[]).find(
+    const service = (objectsOf(context.state, 'services', namespace) as Service[]).find(
       ({ metadata }) => metadata.name === name,
     );
     const { port } = reference;
@@ -51,20 +51,21 @@ function whyReferences(the: Case, object: KubeObject): Finding | undefined {
     if (service === undefined || (wanted !== undefined && !hasPort))
       return finding(
         (words) => words.routeToNowhere(subject, `service/${name}`, service && String(wanted)),
-        latest(inputOnObject(the, { resource: 'services', namespace, name }), inputOnOwner(the, object)),
+        latest(inputOnObject(context, { resource: 'services', namespace, name }), inputOnOwner(context, object)),
       );
     const cause =
-      (proxy && whyForbidden(the, proxy, `service/${name}`, destinationsOf(the, service))) ?? whyService(the, service);
+      (proxy && whyForbidden(context, proxy, `service/${name}`, destinationsOf(context, service))) ??
+      whyService(context, service);
     if (cause !== undefined) return cause;
   }
   for (const { namespace, name } of referencesIn(object['spec'], ['middlewares']).map(place)) {
-    const isThere = customObjects(the.state, 'middlewares.traefik.io').some(
+    const isThere = customObjects(context.state, 'middlewares.traefik.io').some(
       ({ metadata }) => metadata.name === name && metadata.namespace === namespace,
     );
     if (!isThere)
       return finding(
         (words) => words.routeToNowhere(subject, `middleware/${name}`, undefined),
-        inputOnObject(the, { resource: 'middlewares', namespace, name }) ?? inputOnOwner(the, object),
+        inputOnObject(context, { resource: 'middlewares', namespace, name }) ?? inputOnOwner(context, object),
       );
   }
   return undefined;

@@ -7,9 +7,9 @@ import type { EndpointSlice, Pod, Service } from '../../k8s/api/types.ts';
 import type { KubeProxy } from '../../k8s/proxy/memory.ts';
 import { type Cidr, contains, formatCidr, parseCidr, parseIp } from '../../lib/address.ts';
 import {
-  type Case,
   type Finding,
   finding,
+  type Investigation,
   machineOfNode,
   machinesOf,
   nameOf,
@@ -27,40 +27,45 @@ type Port = NonNullable<Service['spec']['ports']>[number];
  * @param ready its Ready pods, at least one
  * @returns the first port on which no pod listens
  */
-export function whyNobodyListens(the: Case, service: Service, ready: readonly Pod[]): Finding | undefined {
+export function whyNobodyListens(context: Investigation, service: Service, ready: readonly Pod[]): Finding | undefined {
   const { namespace = '', name } = service.metadata;
-  const wrong = (service.spec.ports ?? []).find((port) => !ready.some((pod) => listens(the, pod, targetOf(port, pod))));
+  const wrong = (service.spec.ports ?? []).find(
+    (port) => !ready.some((pod) => listens(context, pod, targetOf(port, pod))),
+  );
   const [pod] = ready;
   if (wrong === undefined || pod === undefined) return undefined;
   const target = targetOf(wrong, pod);
-  if (the.state.listeners.has(`${listenersOf(the, pod).replace(/:$/, '')}@127.0.0.1:${target}`))
-    return finding((words) => words.noLocalListener(`service/${name}`, String(target)), inputOnDependencies(the, pod));
+  if (context.state.listeners.has(`${listenersOf(context, pod).replace(/:$/, '')}@127.0.0.1:${target}`))
+    return finding(
+      (words) => words.noLocalListener(`service/${name}`, String(target)),
+      inputOnDependencies(context, pod),
+    );
   return finding(
     (words) =>
       words.wrongPort(
         `service/${name}`,
         wrong.port,
         String(wrong.targetPort ?? wrong.port),
-        portsOf(the, pod).join(', '),
+        portsOf(context, pod).join(', '),
       ),
     latest(
-      inputOnObject(the, { resource: 'services', namespace, name }),
-      inputOnOwner(the, pod),
-      ...inputsOnData(the, pod),
+      inputOnObject(context, { resource: 'services', namespace, name }),
+      inputOnOwner(context, pod),
+      ...inputsOnData(context, pod),
     ),
   );
 }
 
 /** A selector that is too wide also finds pods of another application, so some connections fail. */
-export function whyStrayPod(the: Case, service: Service): Finding | undefined {
-  const destinations = destinationsOf(the, service);
+export function whyStrayPod(context: Investigation, service: Service): Finding | undefined {
+  const destinations = destinationsOf(context, service);
   const imageOf = ({ pod }: Destination) => pod.spec.containers[0]?.image;
-  const serving = new Set(destinations.filter(({ pod, port }) => listens(the, pod, port)).map(imageOf));
+  const serving = new Set(destinations.filter(({ pod, port }) => listens(context, pod, port)).map(imageOf));
   const stray = destinations.find((each) => !serving.has(imageOf(each)));
   if (stray === undefined) return undefined;
   return finding(
     (words) => words.strayPod(nameOf(service), nameOf(stray.pod), stray.port),
-    latest(inputOnOwner(the, service), inputOnOwner(the, stray.pod)),
+    latest(inputOnOwner(context, service), inputOnOwner(context, stray.pod)),
   );
 }
 
@@ -70,20 +75,20 @@ function targetOf({ port, targetPort = port }: Port, pod: Pod): number | undefin
   return pod.spec.containers.flatMap(({ ports }) => ports ?? []).find(({ name }) => name === targetPort)?.containerPort;
 }
 
-function listens(the: Case, pod: Pod, port: number | undefined): boolean {
-  return port !== undefined && portsOf(the, pod).includes(port);
+function listens(context: Investigation, pod: Pod, port: number | undefined): boolean {
+  return port !== undefined && portsOf(context, pod).includes(port);
 }
 
 /** The beginning of the keys of a pod's listeners. */
-function listenersOf(the: Case, { spec, status }: Pod): string {
-  return spec.hostNetwork === true ? `${status?.podIP}:` : `${machineOfNode(the, spec.nodeName)}/${status?.podIP}:`;
+function listenersOf(context: Investigation, { spec, status }: Pod): string {
+  return spec.hostNetwork === true ? `${status?.podIP}:` : `${machineOfNode(context, spec.nodeName)}/${status?.podIP}:`;
 }
 
 /** The ports of the ready pods to which a Service leads. */
-export function destinationsOf(the: Case, { metadata, spec }: Service): readonly Destination[] {
+export function destinationsOf(context: Investigation, { metadata, spec }: Service): readonly Destination[] {
   if (Object.keys(spec.selector ?? {}).length === 0) return [];
   const selector = selectorOfMap(spec.selector);
-  return (objectsOf(the.state, 'pods', metadata.namespace) as Pod[])
+  return (objectsOf(context.state, 'pods', metadata.namespace) as Pod[])
     .filter((pod) => matchesSelector(selector, pod.metadata.labels) && isTrue(pod, 'Ready'))
     .flatMap((pod) =>
       (spec.ports ?? []).flatMap((each) => {
@@ -97,33 +102,33 @@ export function destinationsOf(the: Case, { metadata, spec }: Service): readonly
 const ONLY_TCP = /^(nginx|httpd|redis-server|mysqld|postgres|mongod)$/;
 
 /** A Service that passes only UDP to a server of TCP. */
-export function whyWrongProtocol(the: Case, service: Service): Finding | undefined {
-  const destinations = destinationsOf(the, service);
+export function whyWrongProtocol(context: Investigation, service: Service): Finding | undefined {
+  const destinations = destinationsOf(context, service);
   const isOfTcp = ({ pod, port }: Destination) =>
-    ONLY_TCP.test(the.state.listeners.get(`${listenersOf(the, pod)}${port}`)?.process.program ?? '');
+    ONLY_TCP.test(context.state.listeners.get(`${listenersOf(context, pod)}${port}`)?.process.program ?? '');
   const [first] = destinations;
   if (first === undefined || !destinations.every((to) => to.protocol !== 'TCP' && isOfTcp(to))) return undefined;
   const subject = `service/${service.metadata.name}`;
-  return finding((words) => words.wrongProtocol(subject, first.protocol), inputOnOwner(the, service));
+  return finding((words) => words.wrongProtocol(subject, first.protocol), inputOnOwner(context, service));
 }
 
 /** Remarks on clients that a working Service refuses on purpose. */
-export function limitsOfService(the: Case, service: Service): readonly Finding[] {
+export function limitsOfService(context: Investigation, service: Service): readonly Finding[] {
   const { metadata, spec } = service;
-  const destinations = destinationsOf(the, service);
+  const destinations = destinationsOf(context, service);
   const ranges = (spec.loadBalancerSourceRanges ?? []).join(', ');
   const nodes = [...new Set(destinations.map(({ pod }) => pod.spec.nodeName))].sort().join(', ');
   return [
     ...(ranges === '' ? [] : [remark((words) => words.onlyFromRanges(ranges))]),
     ...(spec.internalTrafficPolicy === 'Local' ? [remark((words) => words.onlyFromNodes(nodes))] : []),
-    ...refusedClients(the, `service/${metadata.name}`, destinations),
+    ...refusedClients(context, `service/${metadata.name}`, destinations),
   ];
 }
 
 /** Ports on which the pod's processes listen. */
-function portsOf(the: Case, pod: Pod): readonly number[] {
-  const address = listenersOf(the, pod);
-  return [...the.state.listeners.keys()]
+function portsOf(context: Investigation, pod: Pod): readonly number[] {
+  const address = listenersOf(context, pod);
+  return [...context.state.listeners.keys()]
     .filter((key) => key.startsWith(address))
     .map((key) => Number(key.slice(address.length)))
     .sort((a, b) => a - b);
@@ -133,74 +138,80 @@ function portsOf(the: Case, pod: Pod): readonly number[] {
  * With `externalTrafficPolicy: Local`, a node accepts external traffic only for its own pods. Cloud load balancers check for that; direct
  * clients do not.
  */
-export function whyClosed(the: Case, { metadata, spec }: Service, ready: readonly Pod[]): Finding | undefined {
+export function whyNoLocalEndpoints(
+  context: Investigation,
+  { metadata, spec }: Service,
+  ready: readonly Pod[],
+): Finding | undefined {
   if (spec.type !== 'NodePort' || spec.externalTrafficPolicy !== 'Local') return undefined;
-  const misnamed = whyMisnamed(the, `service/${metadata.name}`, ready);
+  const misnamed = whyMisnamed(context, `service/${metadata.name}`, ready);
   if (misnamed !== undefined) return misnamed;
-  const open = new Set(ready.map((pod) => machineOfNode(the, pod.spec.nodeName)));
-  const closed = machinesOf(the).filter(({ role, name }) => role === 'worker' && !open.has(name));
+  const open = new Set(ready.map((pod) => machineOfNode(context, pod.spec.nodeName)));
+  const closed = machinesOf(context).filter(({ role, name }) => role === 'worker' && !open.has(name));
   if (closed.length === 0) return undefined;
   const { namespace = '', name } = metadata;
   const nodes = closed.map((host) => host.name).join(', ');
   return finding(
     (words) => words.closedOn(`service/${name}`, nodes),
-    inputOnObject(the, { resource: 'services', namespace, name }),
+    inputOnObject(context, { resource: 'services', namespace, name }),
   );
 }
 
 /** A kube-proxy that believes to be on another node finds no local pods. */
-function whyMisnamed(the: Case, subject: string, ready: readonly Pod[]): Finding | undefined {
-  const hosts = new Set(ready.map(({ spec }) => machineOfNode(the, spec.nodeName)));
-  for (const { host, program, memory } of the.state.processes.values()) {
+function whyMisnamed(context: Investigation, subject: string, ready: readonly Pod[]): Finding | undefined {
+  const hosts = new Set(ready.map(({ spec }) => machineOfNode(context, spec.nodeName)));
+  for (const { host, program, memory } of context.state.processes.values()) {
     if (program !== 'kube-proxy' || !hosts.has(host)) continue;
     const { nodeName } = memory as KubeProxy;
-    if (nodeName !== nodeOfMachine(the, host) && nodeName !== '')
-      return finding((words) => words.proxyMisnamed(subject, host, nodeName), inputOnProxy(the));
+    if (nodeName !== nodeOfMachine(context, host) && nodeName !== '')
+      return finding((words) => words.proxyMisnamed(subject, host, nodeName), inputOnProxy(context));
   }
   return undefined;
 }
 
 /** New Services need an address of a ServiceCIDR. */
-export function whyNoAddress(the: Case): Finding | undefined {
-  const ranges = (objectsOf(the.state, 'servicecidrs') as ServiceCIDR[])
+export function whyNoAddress(context: Investigation): Finding | undefined {
+  const ranges = (objectsOf(context.state, 'servicecidrs') as ServiceCIDR[])
     .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
     .flatMap(({ spec }) => (spec?.cidrs ?? []).flatMap((cidr) => parseCidr(cidr) ?? []))
     .filter(({ family }) => family === 4);
-  const taken = objectsOf(the.state, 'ipaddresses').flatMap(({ metadata }) => parseIp(metadata.name) ?? []);
+  const taken = objectsOf(context.state, 'ipaddresses').flatMap(({ metadata }) => parseIp(metadata.name) ?? []);
   // The first and last address of a range are not used.
   const hasRoom = (range: Cidr) => taken.filter((ip) => contains(range, ip)).length < 2 ** (32 - range.prefix) - 2;
   if (ranges.length === 0 || ranges.some(hasRoom)) return undefined;
-  const services = objectsOf(the.state, 'services').map(({ metadata: { namespace = '', name } }) =>
-    inputOnObject(the, { resource: 'services', namespace, name }),
+  const services = objectsOf(context.state, 'services').map(({ metadata: { namespace = '', name } }) =>
+    inputOnObject(context, { resource: 'services', namespace, name }),
   );
   return finding((words) => words.noAddress(ranges.map(formatCidr).join(', ')), latest(...services));
 }
 
 /** The Service `kubernetes` leads to the addresses that the API servers advertise. */
-export function whyNoServerThere(the: Case, { metadata }: Service): Finding | undefined {
-  const slices = objectsOf(the.state, 'endpointslices', 'default') as EndpointSlice[];
+export function whyNoServerThere(context: Investigation, { metadata }: Service): Finding | undefined {
+  const slices = objectsOf(context.state, 'endpointslices', 'default') as EndpointSlice[];
   const addresses = slices
     .filter(({ metadata: { labels } }) => labels?.['kubernetes.io/service-name'] === metadata.name)
     .flatMap(addressesIn);
-  const dead = addresses.filter((address) => !the.state.listeners.has(address));
+  const dead = addresses.filter((address) => !context.state.listeners.has(address));
   if (dead.length === 0) return undefined;
   const manifest = (path: string) => path === '/etc/kubernetes/manifests/kube-apiserver.yaml';
-  const servers = machinesOf(the).filter(({ role }) => role === 'controlPlane');
+  const servers = machinesOf(context).filter(({ role }) => role === 'controlPlane');
   return finding(
     (words) => words.noServerThere(`service/${metadata.name}`, dead.join(', ')),
-    latest(...servers.map(({ name }) => inputOnFile(the, name, manifest))),
+    latest(...servers.map(({ name }) => inputOnFile(context, name, manifest))),
   );
 }
 
 /** With a wrong clusterCIDR, servers see the address of a node instead of the pod that calls them. */
-export function whyMasqueraded(the: Case): Finding | undefined {
-  const pod = (objectsOf(the.state, 'pods') as Pod[]).find((each) => !each.spec.hostNetwork && isTrue(each, 'Ready'));
+export function whyMasqueraded(context: Investigation): Finding | undefined {
+  const pod = (objectsOf(context.state, 'pods') as Pod[]).find(
+    (each) => !each.spec.hostNetwork && isTrue(each, 'Ready'),
+  );
   const ip = parseIp(pod?.status?.podIP ?? '');
   if (pod === undefined || ip === undefined) return undefined;
-  for (const { memory } of processesOf(the, 'kube-proxy')) {
+  for (const { memory } of processesOf(context, 'kube-proxy')) {
     const { clusterCIDR = '', detectLocalMode } = (memory as KubeProxy).configuration ?? {};
     const range = parseCidr(clusterCIDR.split(',')[0] ?? '');
-    const input = inputOnProxy(the);
+    const input = inputOnProxy(context);
     if (input !== undefined && detectLocalMode === 'ClusterCIDR' && range !== undefined && !contains(range, ip))
       return finding((words) => words.otherPodRange(clusterCIDR, nameOf(pod)), input);
   }

@@ -6,12 +6,12 @@ import type { HttpRequest } from '../../k8s/api/http.ts';
 import { allKinds } from '../../k8s/api/kinds.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { type ApiReply, configFromKubeconfig, readReply } from '../../k8s/client/api-client.ts';
-import { whyBlocks } from '../control-plane/refusals.ts';
+import { whyRequestRefused } from '../control-plane/refusals.ts';
 import {
-  type Case,
   type Finding,
   finding,
-  MOST_MACHINES_TO_FORK,
+  type Investigation,
+  MAX_MACHINES_TO_FORK,
   machineOfNode,
   machinesOf,
   shorten,
@@ -46,27 +46,29 @@ const TIMEOUT_MS = 3_000;
 
 const LAPTOP: Client = { host: 'laptop', path: '/root/.kube/config' };
 
-export function whyRequestsFail(the: Case): readonly Finding[] {
-  if (the.state.hosts.size > MOST_MACHINES_TO_FORK) return [];
-  const world = the.fork();
-  const nodes = objectsOf(the.state, 'nodes').filter((node) => isTrue(node, 'Ready'));
+export function whyRequestsFail(context: Investigation): readonly Finding[] {
+  if (context.state.hosts.size > MAX_MACHINES_TO_FORK) return [];
+  const world = context.fork();
+  const nodes = objectsOf(context.state, 'nodes').filter((node) => isTrue(node, 'Ready'));
   return [
-    ...failures(the, world, LAPTOP, [ofUser(the)]),
-    ...failures(the, world, adminOf(the), [
-      ...nodes.map((node) => toKubelet(the, node)),
-      ...toGroups(the),
-      newPod(the),
+    ...failures(context, world, LAPTOP, [ofUser(context)]),
+    ...failures(context, world, adminOf(context), [
+      ...nodes.map((node) => toKubelet(context, node)),
+      ...toGroups(context),
+      newPod(context),
     ]),
   ];
 }
 
-export function whyKubeletFails(the: Case, node: KubeObject): Finding | undefined {
-  if (the.state.hosts.size > MOST_MACHINES_TO_FORK) return undefined;
-  return failures(the, the.fork(), adminOf(the), [toKubelet(the, node)])[0];
+export function whyKubeletFails(context: Investigation, node: KubeObject): Finding | undefined {
+  if (context.state.hosts.size > MAX_MACHINES_TO_FORK) return undefined;
+  return failures(context, context.fork(), adminOf(context), [toKubelet(context, node)])[0];
 }
 
-function adminOf(the: Case): Client {
-  const host = machinesOf(the).find(({ role, name }) => role === 'controlPlane' && the.state.hosts.get(name)?.powered);
+function adminOf(context: Investigation): Client {
+  const host = machinesOf(context).find(
+    ({ role, name }) => role === 'controlPlane' && context.state.hosts.get(name)?.powered,
+  );
   return { host: host?.name ?? '', path: '/etc/kubernetes/admin.conf' };
 }
 
@@ -75,49 +77,49 @@ function get(path: string): HttpRequest {
 }
 
 /** The user may have chosen a context with few rights, so any answer but 401 is fine. */
-function ofUser(the: Case): TestRequest {
+function ofUser(context: Investigation): TestRequest {
   const { host, path } = LAPTOP;
   return {
     command: 'kubectl get namespaces',
     request: get('/api/v1/namespaces'),
     isFault: (status) => status !== 403,
-    input: () => inputOnFile(the, host, (changed) => changed === path),
+    input: () => inputOnFile(context, host, (changed) => changed === path),
   };
 }
 
 /** `logs`, `exec` and `port-forward` take this way. */
-function toKubelet(the: Case, { metadata: { name } }: KubeObject): TestRequest {
+function toKubelet(context: Investigation, { metadata: { name } }: KubeObject): TestRequest {
   const path = `/api/v1/nodes/${name}/proxy/healthz`;
-  const host = machineOfNode(the, name);
+  const host = machineOfNode(context, name);
   const isRead = (file: string) => isOfKubeletConfig(file) || file.includes('/pki/');
   return {
     command: `kubectl get --raw ${path}`,
     request: get(path),
-    input: () => latest(inputOnFile(the, host, isRead), inputOnNetwork(the, host)),
+    input: () => latest(inputOnFile(context, host, isRead), inputOnNetwork(context, host)),
   };
 }
 
 /** The stable API versions, and those that pods serve. */
-function toGroups(the: Case): readonly TestRequest[] {
+function toGroups(context: Investigation): readonly TestRequest[] {
   const ask = (version: string) => ({
     command: `kubectl get --raw /apis/${version}`,
     request: get(`/apis/${version}`),
   });
   const stable = allKinds.filter(({ group, version }) => group !== '' && /^v\d+$/.test(version));
-  const aggregated = objectsOf(the.state, 'apiservices').filter((api) =>
+  const aggregated = objectsOf(context.state, 'apiservices').filter((api) =>
     JSON.stringify(api['spec']).includes('"service"'),
   );
   return [
     ...[...new Set(stable.map(({ apiVersion }) => apiVersion))].map(ask),
     ...aggregated.map((api) => ({
       ...ask(api.metadata.name.replace(/^([^.]+)\.(.*)/, '$2/$1')),
-      input: () => inputOnOwner(the, api),
+      input: () => inputOnOwner(context, api),
     })),
   ];
 }
 
 /** Quotas and policies may refuse the pod; a webhook that cannot be called may not. */
-function newPod(the: Case): TestRequest {
+function newPod(context: Investigation): TestRequest {
   const spec = { containers: [{ name: 'test', image: 'nginx' }] };
   const body: KubeObject = {
     apiVersion: 'v1',
@@ -129,12 +131,17 @@ function newPod(the: Case): TestRequest {
     command: 'kubectl run test --image=nginx --dry-run=server',
     request: { method: 'POST', path: '/api/v1/namespaces/default/pods', query: { dryRun: 'All' }, body },
     isFault: (status, error) => status >= 500 || error.includes('denying all modifications'),
-    input: (error) => whyBlocks(the, error, 'default'),
+    input: (error) => whyRequestRefused(context, error, 'default'),
   };
 }
 
-function failures(the: Case, world: World, { host, path }: Client, tests: readonly TestRequest[]): readonly Finding[] {
-  const read = configFromKubeconfig(the.state.hosts.get(host)?.files.get(path)?.content, path, '');
+function failures(
+  context: Investigation,
+  world: World,
+  { host, path }: Client,
+  tests: readonly TestRequest[],
+): readonly Finding[] {
+  const read = configFromKubeconfig(context.state.hosts.get(host)?.files.get(path)?.content, path, '');
   if (!read.ok) return [];
   const { server: address, tls, token } = read.config;
   // Credentials in other files, or from a plugin, are only known to kubectl.
@@ -156,8 +163,8 @@ function failures(the: Case, world: World, { host, path }: Client, tests: readon
   return tests.flatMap((test) => {
     const reply = replies.get(test);
     if (reply === undefined || reply.ok || test.isFault?.(reply.status, reply.error) === false) return [];
-    const ofServer = inputOnServers(the, /^\/etc\/kubernetes\/(pki\/|manifests\/kube-apiserver)/);
-    const input = inputOnRights(the, reply.error) ?? test.input?.(reply.error);
+    const ofServer = inputOnServers(context, /^\/etc\/kubernetes\/(pki\/|manifests\/kube-apiserver)/);
+    const input = inputOnRights(context, reply.error) ?? test.input?.(reply.error);
     return finding(
       (words) => words.requestFails(test.command, shorten(reply.error)),
       input?.atUs === undefined ? (input ?? ofServer) : latest(input, ofServer),
@@ -166,8 +173,8 @@ function failures(the: Case, world: World, { host, path }: Client, tests: readon
 }
 
 /** etcd or RBAC has refused one of those who serve the request. */
-function inputOnRights(the: Case, error: string): Finding | undefined {
-  if (error.includes('etcdserver')) return inputOnEtcd(the);
+function inputOnRights(context: Investigation, error: string): Finding | undefined {
+  if (error.includes('etcdserver')) return inputOnEtcd(context);
   if (!/^Forbidden|cannot \w+ resource/.test(error)) return undefined;
-  return inputOnObject(the, { resource: 'clusterrolebindings', namespace: '', isDeletion: true });
+  return inputOnObject(context, { resource: 'clusterrolebindings', namespace: '', isDeletion: true });
 }

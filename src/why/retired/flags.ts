@@ -1,5 +1,5 @@
 /** Retired flags of the components. */
-import { externalCloud, noDockershim, type Row } from './row.ts';
+import { externalCloud, noDockershim, type RetiredRow } from './row.ts';
 
 export const PROGRAMS = [
   'kubelet',
@@ -19,12 +19,12 @@ const onlySecure = ['only --secure-port is left, with TLS', 'solo queda --secure
 const profiles = ['profiles in the file of --config do it', 'lo hacen los perfiles del archivo de --config'] as const;
 const toStderr = ['components log to stderr only', 'los componentes solo escriben su log en stderr'] as const;
 
-const logging: readonly Row[] = [
+const logging: readonly RetiredRow[] = [
   ['--logtostderr', 'removed', 'v1.26', ...toStderr],
   ['--log-dir', 'removed', 'v1.26', ...toStderr],
   ['--log-file', 'removed', 'v1.26', ...toStderr],
 ];
-const inTreeClouds: readonly Row[] = [
+const inTreeClouds: readonly RetiredRow[] = [
   ['--cloud-provider=openstack', 'removed', 'v1.26', ...externalCloud],
   ['--cloud-provider=aws', 'removed', 'v1.27', ...externalCloud],
   ['--cloud-provider=azure', 'removed', 'v1.31', ...externalCloud],
@@ -33,7 +33,7 @@ const inTreeClouds: readonly Row[] = [
 ];
 
 /** Flags by program. `--flag=value` retires only that value. */
-export const RETIRED_FLAGS: Readonly<Record<ProgramName, readonly Row[]>> = {
+export const RETIRED_FLAGS: Readonly<Record<ProgramName, readonly RetiredRow[]>> = {
   kubelet: [
     [
       '--api-servers',

@@ -1,14 +1,14 @@
 /** Retired API versions, kinds, annotations and fields. */
-import type { Row } from './row.ts';
+import type { RetiredRow } from './row.ts';
 
 /** A version that was removed, and the version of the same group that follows it. */
-function removedVersion(apiVersion: string, since: string, version: string): Row {
+function removedVersion(apiVersion: string, since: string, version: string): RetiredRow {
   const next = apiVersion.replace(/[^/]+$/, version);
   return [apiVersion, 'removed', since, `use ${next}`, `usa ${next}`];
 }
 
 /** API versions and kinds. */
-export const RETIRED_APIS: readonly Row[] = [
+export const RETIRED_APIS: readonly RetiredRow[] = [
   [
     'extensions/v1beta1',
     'removed',
@@ -104,7 +104,7 @@ export const RETIRED_APIS: readonly Row[] = [
 const seccompField = ['use securityContext.seccompProfile', 'usa securityContext.seccompProfile'] as const;
 
 /** Annotations that objects may still have; a name that ends in `/` is a prefix. */
-export const RETIRED_ANNOTATIONS: readonly Row[] = [
+export const RETIRED_ANNOTATIONS: readonly RetiredRow[] = [
   ['scheduler.alpha.kubernetes.io/affinity', 'ignored', 'v1.6', 'use spec.affinity', 'usa spec.affinity'],
   ['scheduler.alpha.kubernetes.io/tolerations', 'ignored', 'v1.6', 'use spec.tolerations', 'usa spec.tolerations'],
   ['scheduler.alpha.kubernetes.io/taints', 'ignored', 'v1.6', 'use spec.taints', 'usa spec.taints'],
@@ -174,7 +174,7 @@ export const RETIRED_ANNOTATIONS: readonly Row[] = [
 const csiDriver = ['use a CSI driver', 'usa un driver de CSI'] as const;
 
 /** Fields of objects, with lists left out of the path; in workloads they are below `spec.template`. */
-export const RETIRED_FIELDS: readonly Row[] = [
+export const RETIRED_FIELDS: readonly RetiredRow[] = [
   ['spec.serviceAccount', 'replaced', 'v1.0', 'use spec.serviceAccountName', 'usa spec.serviceAccountName'],
   [
     'spec.loadBalancerIP',

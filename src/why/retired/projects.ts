@@ -1,12 +1,12 @@
 /** Retired commands, programs, projects and ideas. */
 import { REMOVED_GATES } from '../../k8s/client/removed-gates.ts';
-import { externalCloud, noDockershim, type Row } from './row.ts';
+import { externalCloud, noDockershim, type RetiredRow } from './row.ts';
 
-function renamedLabel(label: string, since: string, now: string): Row {
+function renamedLabel(label: string, since: string, now: string): RetiredRow {
   return [label, 'deprecated', since, `use the label ${now}`, `usa la etiqueta ${now}`];
 }
 
-function inTreeDriver(name: string, since: string, driver: string): Row {
+function inTreeDriver(name: string, since: string, driver: string): RetiredRow {
   return [
     `kubernetes.io/${name}`,
     'removed',
@@ -17,7 +17,7 @@ function inTreeDriver(name: string, since: string, driver: string): Row {
 }
 
 /** A gate is removed when its feature has become stable, or was given up. */
-export const RETIRED_GATES: readonly Row[] = Object.entries(REMOVED_GATES).map(([name, since]) =>
+export const RETIRED_GATES: readonly RetiredRow[] = Object.entries(REMOVED_GATES).map(([name, since]) =>
   name === 'DynamicKubeletConfig'
     ? [
         name,
@@ -35,7 +35,7 @@ export const RETIRED_GATES: readonly Row[] = Object.entries(REMOVED_GATES).map((
       ],
 );
 
-export const RETIRED_PARTS: readonly Row[] = [
+export const RETIRED_PARTS: readonly RetiredRow[] = [
   [
     'kubectl rolling-update',
     'removed',

@@ -16,7 +16,7 @@
 export type Fate = 'removed' | 'deprecated' | 'ignored' | 'replaced' | 'retired' | 'abandoned' | 'misspelt';
 
 /** `since`: `v1.24`, `etcd 3.6`, a year, a month such as `2026-03`, or '' if there is no such moment. The texts finish a sentence after a colon. */
-export type Row = readonly [name: string, fate: Fate, since: string, en: string, es: string];
+export type RetiredRow = readonly [name: string, fate: Fate, since: string, en: string, es: string];
 
 export const noDockershim = [
   'the kubelet talks to containerd or CRI-O by CRI',

@@ -5,7 +5,7 @@ import { compareQuantities } from '../../k8s/api/quantity.ts';
 import type { KubeObject, PersistentVolume, PersistentVolumeClaim, Pod } from '../../k8s/api/types.ts';
 import { mismatch } from '../../k8s/controllers/volumes/volume-match.ts';
 import { whyRefusedByCloud } from '../control-plane/cloud.ts';
-import { type Case, type Finding, finding, nameOf, remark } from '../finding.ts';
+import { type Finding, finding, type Investigation, nameOf, remark } from '../finding.ts';
 import { inputOnObject } from '../past-inputs.ts';
 import { retiredNamedIn, storyOf } from '../then-and-now.ts';
 import { inputOnOwner, lastEvent } from './owners.ts';
@@ -13,43 +13,43 @@ import { whyNoDriver } from './volumes.ts';
 
 /** @returns undefined if the claim is bound, or waits for its first pod */
 export function whyClaim(
-  the: Case,
+  context: Investigation,
   claim: KubeObject & { readonly status?: { readonly phase?: string } },
 ): Finding | undefined {
   if (claim.status?.phase === 'Bound') return undefined;
-  const newest = lastEvent(the, claim);
+  const newest = lastEvent(context, claim);
   if (newest.includes('waiting for first consumer')) return undefined;
-  const warning = lastEvent(the, claim, ({ type }) => type === 'Warning');
+  const warning = lastEvent(context, claim, ({ type }) => type === 'Warning');
   const [, missing] = /storageclass\S* "([^"]+)" not found/i.exec(warning) ?? [];
-  const isOutdated = missing !== undefined && objectNamed(the.state, `storageclass/${missing}`) !== undefined;
+  const isOutdated = missing !== undefined && objectNamed(context.state, `storageclass/${missing}`) !== undefined;
   const message = isOutdated || warning === '' ? newest : warning;
   const name = `persistentvolumeclaim/${claim.metadata.name}`;
-  const deleted = missing && inputOnObject(the, { resource: 'storageclasses', namespace: '', name: missing });
+  const deleted = missing && inputOnObject(context, { resource: 'storageclasses', namespace: '', name: missing });
   return finding(
     (words) => words.unbound(name, message),
-    ...unfitVolumes(the, claim as PersistentVolumeClaim),
+    ...unfitVolumes(context, claim as PersistentVolumeClaim),
     ...retiredNamedIn(message).map((retired) => remark((words) => storyOf(retired, words))),
-    whyNotThere(the, claim, message) ??
-      whyRefusedByCloud(the, message) ??
-      (message.includes('by the external provisioner') ? whyNoProvisioner(the) : undefined) ??
-      (deleted || inputOnOwner(the, claim)),
+    whyNoTopology(context, claim, message) ??
+      whyRefusedByCloud(context, message) ??
+      (message.includes('by the external provisioner') ? whyNoProvisioner(context) : undefined) ??
+      (deleted || inputOnOwner(context, claim)),
   );
 }
 
 /** A claim that asks for more than its volume has. */
-export function whyNotGrown(the: Case, claim: PersistentVolumeClaim): Finding | undefined {
+export function whyNotGrown(context: Investigation, claim: PersistentVolumeClaim): Finding | undefined {
   const wanted = claim.spec.resources?.requests?.['storage'];
   const size = (claim.status?.capacity as Readonly<Record<string, string>> | undefined)?.['storage'];
   if (wanted === undefined || size === undefined || compareQuantities(wanted, size) <= 0) return undefined;
   const name = `persistentvolumeclaim/${claim.metadata.name}`;
   return finding(
-    (words) => words.notGrown(name, String(wanted), size, lastEvent(the, claim)),
-    inputOnOwner(the, claim),
+    (words) => words.notGrown(name, String(wanted), size, lastEvent(context, claim)),
+    inputOnOwner(context, claim),
   );
 }
 
 /** A volume whose claim is gone, and that nobody deletes although its policy says so. */
-export function whyNotReclaimed(the: Case, volume: PersistentVolume): Finding | undefined {
+export function whyNotReclaimed(context: Investigation, volume: PersistentVolume): Finding | undefined {
   const { spec, status } = volume;
   const isLeft = status?.phase === 'Released' && spec.persistentVolumeReclaimPolicy === 'Delete';
   if (!isLeft && status?.phase !== 'Failed') return undefined;
@@ -60,20 +60,20 @@ export function whyNotReclaimed(the: Case, volume: PersistentVolume): Finding | 
   };
   return finding(
     (words) => words.notReclaimed(nameOf(volume), String(status?.['message'] ?? '')),
-    whyNoProvisioner(the) ?? inputOnObject(the, claim),
+    whyNoProvisioner(context) ?? inputOnObject(context, claim),
   );
 }
 
 /** The pods that keep a deleted claim from going away. */
-export function usersOf(the: Case, { metadata }: KubeObject): readonly Finding[] {
-  return (objectsOf(the.state, 'pods', metadata.namespace) as Pod[])
+export function usersOf(context: Investigation, { metadata }: KubeObject): readonly Finding[] {
+  return (objectsOf(context.state, 'pods', metadata.namespace) as Pod[])
     .filter(({ spec }) => spec.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === metadata.name))
     .map((pod) => remark((words) => words.stillUses(`pod/${pod.metadata.name}`)));
 }
 
 /** Provisioners run in Deployments, and their images are called so. */
-function whyNoProvisioner(the: Case): Finding | undefined {
-  const idle = objectsOf(the.state, 'deployments').find(
+function whyNoProvisioner(context: Investigation): Finding | undefined {
+  const idle = objectsOf(context.state, 'deployments').find(
     ({ spec, status }) =>
       /"image":"[^"]*provisioner/.test(JSON.stringify(spec)) &&
       !(status as { readyReplicas?: number } | undefined)?.readyReplicas,
@@ -82,21 +82,21 @@ function whyNoProvisioner(the: Case): Finding | undefined {
     idle &&
     finding(
       (words) => words.partGone(`deployment/${idle.metadata.name}`),
-      inputOnOwner(the, idle) ?? the.examine(the, idle),
+      inputOnOwner(context, idle) ?? context.examine(context, idle),
     )
   );
 }
 
 /** The scheduler chose a node where the driver cannot create the volume. */
-function whyNotThere(the: Case, { metadata }: KubeObject, message: string): Finding | undefined {
+function whyNoTopology(context: Investigation, { metadata }: KubeObject, message: string): Finding | undefined {
   const [, node] = /no topology key found for node (\S+)/.exec(message) ?? [];
   const driver = metadata.annotations?.['volume.kubernetes.io/storage-provisioner'] ?? '';
-  return node === undefined ? undefined : whyNoDriver(the, driver, node);
+  return node === undefined ? undefined : whyNoDriver(context, driver, node);
 }
 
 /** Volumes without a claim, and what is wrong with them: size, access mode, or that they remember an earlier claim. */
-function unfitVolumes(the: Case, claim: PersistentVolumeClaim): Finding[] {
-  return (objectsOf(the.state, 'persistentvolumes') as PersistentVolume[]).flatMap((volume) => {
+function unfitVolumes(context: Investigation, claim: PersistentVolumeClaim): Finding[] {
+  return (objectsOf(context.state, 'persistentvolumes') as PersistentVolume[]).flatMap((volume) => {
     const { metadata, spec, status } = volume;
     const name = `persistentvolume/${metadata.name}`;
     if (status?.phase === 'Released' && (spec.storageClassName ?? '') === (claim.spec.storageClassName ?? ''))

@@ -13,14 +13,22 @@ import { BRIDGE, type HostNetwork, newHostNetwork } from '../../linux/network/ho
 import { type RouteOutcome, route } from '../../linux/network/network.ts';
 import type { Hop, NetView } from '../../linux/network/packet-path.ts';
 import { findRoute } from '../../linux/network/routes.ts';
-import { type Case, type Finding, finding, machineOfNode, machinesOf, nameOf, processesOf } from '../finding.ts';
+import {
+  type Finding,
+  finding,
+  type Investigation,
+  machineOfNode,
+  machinesOf,
+  nameOf,
+  processesOf,
+} from '../finding.ts';
 import { inputOnPlugins } from '../network/pod-network.ts';
 import { destinationsOf } from '../network/services.ts';
 import { inputOnNetwork, inputOnProxy, latest } from '../past-inputs.ts';
 import { inputOnOwner } from './owners.ts';
 
 /** A machine, or a pod on it. */
-interface End {
+interface PacketEnd {
   readonly name: string;
   readonly host: string;
   readonly ip: string;
@@ -28,51 +36,51 @@ interface End {
 }
 
 interface Probe {
-  readonly from: End;
-  readonly to: Pick<End, 'name' | 'ip'>;
+  readonly from: PacketEnd;
+  readonly to: Pick<PacketEnd, 'name' | 'ip'>;
   readonly port: number;
   readonly protocol?: 'tcp' | 'udp';
   /** kube-proxy's rules must translate the address. */
   readonly isService?: boolean;
 }
 
-type Lost = Exclude<RouteOutcome, { readonly outcome: 'delivered' }>;
+type LostPacket = Exclude<RouteOutcome, { readonly outcome: 'delivered' }>;
 
 /** In a large cluster only some nodes and Services are tried, and every node whose network somebody has changed. */
-const MOST_NODES = 8;
-const MOST_SERVICES = 30;
+const MAX_NODES = 8;
+const MAX_SERVICES = 30;
 /** A Service picks an endpoint at random, so it is tried several times. */
 const TRIES = 4;
 
 /** Rules that somebody added, and that drop traffic which the cluster needs. */
-export function whyFirewalls(the: Case): readonly Finding[] {
-  if (!machinesOf(the).some(({ name }) => inputOnNetwork(the, name) !== undefined)) return [];
-  return lostProbes(the).flatMap(([probe, lost]) => whyDropped(the, probe, lost) ?? []);
+export function whyFirewalls(context: Investigation): readonly Finding[] {
+  if (!machinesOf(context).some(({ name }) => inputOnNetwork(context, name) !== undefined)) return [];
+  return lostProbes(context).flatMap(([probe, lost]) => whyDropped(context, probe, lost) ?? []);
 }
 
 /** Connections that fail for any reason but a NetworkPolicy. */
-export function whyLostPackets(the: Case): readonly Finding[] {
-  return lostProbes(the).flatMap(([probe, lost]) => whyLost(the, probe, lost) ?? []);
+export function whyLostPackets(context: Investigation): readonly Finding[] {
+  return lostProbes(context).flatMap(([probe, lost]) => whyLost(context, probe, lost) ?? []);
 }
 
-export function whyUnreachable(the: Case, service: Service): Finding | undefined {
-  return lostProbes(the, service)
-    .map(([probe, lost]) => whyLost(the, probe, lost))
+export function whyUnreachable(context: Investigation, service: Service): Finding | undefined {
+  return lostProbes(context, service)
+    .map(([probe, lost]) => whyLost(context, probe, lost))
     .find(Boolean);
 }
 
 /** The ways from one pod to the Services, its own included, and between it and the pods of each node. */
-export function whyLostFrom(the: Case, pod: Pod): Finding | undefined {
+export function whyLostFrom(context: Investigation, pod: Pod): Finding | undefined {
   if (!isTrue(pod, 'Ready') || pod.spec.hostNetwork === true) return undefined;
-  const view = copyOfNetwork(the);
-  const own = endOf(the, pod);
-  const hosts = machinesOf(the).filter(({ name }) => the.state.hosts.get(name)?.powered === true);
-  const others = onePodEach(the, new Set(hosts.slice(0, MOST_NODES).map(({ name }) => name))).filter(
+  const view = copyOfNetwork(context);
+  const own = packetEndOf(context, pod);
+  const hosts = machinesOf(context).filter(({ name }) => context.state.hosts.get(name)?.powered === true);
+  const others = onePodEach(context, new Set(hosts.slice(0, MAX_NODES).map(({ name }) => name))).filter(
     ({ ip }) => ip !== own.ip,
   );
-  const services = (objectsOf(the.state, 'services') as Service[]).slice(0, MOST_SERVICES);
+  const services = (objectsOf(context.state, 'services') as Service[]).slice(0, MAX_SERVICES);
   const probes = [
-    ...toServices(the, services, [own], own).filter(({ from }) => from.ip === own.ip),
+    ...toServices(context, services, [own], own).filter(({ from }) => from.ip === own.ip),
     ...others.flatMap((other) => [
       { from: own, to: other, port: 80 },
       { from: other, to: own, port: 80 },
@@ -80,69 +88,74 @@ export function whyLostFrom(the: Case, pod: Pod): Finding | undefined {
   ];
   for (const probe of probes) {
     const lost = send(view, probe);
-    const found = lost && whyLost(the, probe, lost);
+    const found = lost && whyLost(context, probe, lost);
     if (found !== undefined) return found;
   }
   return undefined;
 }
 
 /** The way from one pod to a Service. */
-export function whyUnreachableFrom(the: Case, pod: Pod, service: Service): Finding | undefined {
+export function whyUnreachableFrom(context: Investigation, pod: Pod, service: Service): Finding | undefined {
   const { clusterIP: ip, ports: [first] = [], internalTrafficPolicy } = service.spec;
   if (!ip || ip === 'None' || first?.protocol !== 'TCP' || !pod.status?.podIP) return undefined;
-  const probe = { from: endOf(the, pod), to: { name: nameOf(service), ip }, port: first.port, isService: true };
-  const lost = send(copyOfNetwork(the), probe);
-  if (lost === undefined || internalTrafficPolicy !== 'Local') return lost && whyLost(the, probe, lost);
-  return finding((words) => words.noLocalPod(nameOf(service), probe.from.host), inputOnOwner(the, service));
+  const probe = {
+    from: packetEndOf(context, pod),
+    to: { name: nameOf(service), ip },
+    port: first.port,
+    isService: true,
+  };
+  const lost = send(copyOfNetwork(context), probe);
+  if (lost === undefined || internalTrafficPolicy !== 'Local') return lost && whyLost(context, probe, lost);
+  return finding((words) => words.noLocalPod(nameOf(service), probe.from.host), inputOnOwner(context, service));
 }
 
-function whyLost(the: Case, probe: Probe, lost: Lost): Finding | undefined {
+function whyLost(context: Investigation, probe: Probe, lost: LostPacket): Finding | undefined {
   if (OF_POLICIES.test(refusingHop(lost)?.rules.at(-1)?.chain ?? '')) return undefined;
   const { from, to, port } = probe;
-  const inputs = [lost.host, from.host].map((host) => inputOnPlugins(the, host));
+  const inputs = [lost.host, from.host].map((host) => inputOnPlugins(context, host));
   // Few pods call themselves, so a network plugin may come without hairpin mode.
   if (lost.why.includes('hairpin') && latest(...inputs) === undefined) return undefined;
   return (
-    whyDropped(the, probe, lost) ??
+    whyDropped(context, probe, lost) ??
     finding(
       (words) => words.unreachable(from.name, to.name, port, lost.host, lost.why),
-      latest(...inputs) ?? inputOnProxy(the),
+      latest(...inputs) ?? inputOnProxy(context),
     )
   );
 }
 
 /** The firewall rule that keeps a machine from an address, if there is one. */
-export function whyFirewallOnWay(the: Case, host: string, address: string): Finding | undefined {
-  return whyBlocked(the, { name: host, host, ip: '' }, address);
+export function whyFirewallOnWay(context: Investigation, host: string, address: string): Finding | undefined {
+  return whyBlocked(context, { name: host, host, ip: '' }, address);
 }
 
 /** The firewall rule that keeps a pod from an address, if there is one. */
-export function whyFirewallBefore(the: Case, pod: Pod, address: string): Finding | undefined {
-  return whyBlocked(the, endOf(the, pod), address);
+export function whyFirewallBefore(context: Investigation, pod: Pod, address: string): Finding | undefined {
+  return whyBlocked(context, packetEndOf(context, pod), address);
 }
 
 /** @param address  `IP:PORT` */
-function whyBlocked(the: Case, from: End, address: string): Finding | undefined {
+function whyBlocked(context: Investigation, from: PacketEnd, address: string): Finding | undefined {
   const [ip = '', port] = address.split(':');
-  const probe = { from, to: { name: the.state.hostByIp.get(ip) ?? ip, ip }, port: Number(port) };
-  const lost = send(copyOfNetwork(the), probe);
-  return lost && whyDropped(the, probe, lost);
+  const probe = { from, to: { name: context.state.hostByIp.get(ip) ?? ip, ip }, port: Number(port) };
+  const lost = send(copyOfNetwork(context), probe);
+  return lost && whyDropped(context, probe, lost);
 }
 
 const OF_POLICIES = /^(cali-|KUBE-(POD-FW|NWPLCY|ROUTER))/;
 
-function whyDropped(the: Case, { from, to, port }: Probe, lost: Lost): Finding | undefined {
+function whyDropped(context: Investigation, { from, to, port }: Probe, lost: LostPacket): Finding | undefined {
   const hop = refusingHop(lost);
   const rule = hop?.rules.at(-1);
   if (hop === undefined || rule === undefined || /^(cali-|KUBE-)|kube-proxy/.test(`${rule.chain} ${rule.table}`))
     return undefined;
   return finding(
     (words) => words.firewall(hop.host, from.name, to.name, port, textOf(rule)),
-    inputOnNetwork(the, hop.host, wordOf(rule)) ?? inputOnNetwork(the, hop.host),
+    inputOnNetwork(context, hop.host, wordOf(rule)) ?? inputOnNetwork(context, hop.host),
   );
 }
 
-function refusingHop({ hops }: Lost): Hop | undefined {
+function refusingHop({ hops }: LostPacket): Hop | undefined {
   return hops.findLast(({ at, rules }) => /^(dropped|rejected)$/.test(at) && rules.length > 0);
 }
 
@@ -157,18 +170,18 @@ function wordOf(rule: MatchedRule): string {
 }
 
 /** @param only  a Service, if nothing else is to be tried */
-function lostProbes(the: Case, only?: Service): readonly (readonly [Probe, Lost])[] {
-  const view = copyOfNetwork(the);
-  const machines = machinesOf(the)
-    .filter(({ name, role }) => role !== 'laptop' && the.state.hosts.get(name)?.powered === true)
-    .filter(({ name, role }, i) => role !== 'worker' || i < MOST_NODES || inputOnNetwork(the, name) !== undefined);
-  const pods = onePodEach(the, new Set(machines.map(({ name }) => name)));
+function lostProbes(context: Investigation, only?: Service): readonly (readonly [Probe, LostPacket])[] {
+  const view = copyOfNetwork(context);
+  const machines = machinesOf(context)
+    .filter(({ name, role }) => role !== 'laptop' && context.state.hosts.get(name)?.powered === true)
+    .filter(({ name, role }, i) => role !== 'worker' || i < MAX_NODES || inputOnNetwork(context, name) !== undefined);
+  const pods = onePodEach(context, new Set(machines.map(({ name }) => name)));
   const services =
-    only === undefined ? (objectsOf(the.state, 'services') as Service[]).slice(0, MOST_SERVICES) : [only];
+    only === undefined ? (objectsOf(context.state, 'services') as Service[]).slice(0, MAX_SERVICES) : [only];
   const betweenPods = pods.flatMap((from) => pods.flatMap((to) => (from === to ? [] : { from, to, port: 80 })));
   const probes = [
-    ...(only === undefined ? [...betweenMachines(the, machines), ...betweenPods] : []),
-    ...toServices(the, services, pods),
+    ...(only === undefined ? [...betweenMachines(context, machines), ...betweenPods] : []),
+    ...toServices(context, services, pods),
   ];
   return probes.flatMap((probe) => {
     const lost = send(view, probe);
@@ -184,10 +197,10 @@ const CALLERS = [
   [179, /controlPlane|worker/],
 ] as const;
 
-function betweenMachines(the: Case, machines: ReturnType<typeof machinesOf>): readonly Probe[] {
+function betweenMachines(context: Investigation, machines: ReturnType<typeof machinesOf>): readonly Probe[] {
   return CALLERS.flatMap(([port, callers]) =>
     machines
-      .filter(({ ip }) => the.state.listeners.has(`${ip}:${port}`))
+      .filter(({ ip }) => context.state.listeners.has(`${ip}:${port}`))
       .flatMap((to) =>
         machines
           .filter(({ role }) => callers.test(role))
@@ -196,9 +209,9 @@ function betweenMachines(the: Case, machines: ReturnType<typeof machinesOf>): re
   );
 }
 
-function endOf(the: Case, pod: Pod): End {
+function packetEndOf(context: Investigation, pod: Pod): PacketEnd {
   const { spec, status } = pod;
-  const host = machineOfNode(the, spec.nodeName);
+  const host = machineOfNode(context, spec.nodeName);
   return { name: nameOf(pod), host, ip: status?.podIP ?? '', isPod: spec.hostNetwork !== true };
 }
 
@@ -206,16 +219,18 @@ function endOf(the: Case, pod: Pod): End {
 const SPARE_ADDRESS = 254;
 
 /** A pod of each node. A node with a bridge but without pods gets an imaginary one. */
-function onePodEach(the: Case, hosts: ReadonlySet<string>): readonly End[] {
-  const pods = (objectsOf(the.state, 'pods') as Pod[]).filter((pod) => !pod.spec.hostNetwork && isTrue(pod, 'Ready'));
-  return (objectsOf(the.state, 'nodes') as Node[]).flatMap((node) => {
-    const host = machineOfNode(the, node.metadata.name);
+function onePodEach(context: Investigation, hosts: ReadonlySet<string>): readonly PacketEnd[] {
+  const pods = (objectsOf(context.state, 'pods') as Pod[]).filter(
+    (pod) => !pod.spec.hostNetwork && isTrue(pod, 'Ready'),
+  );
+  return (objectsOf(context.state, 'nodes') as Node[]).flatMap((node) => {
+    const host = machineOfNode(context, node.metadata.name);
     if (!hosts.has(host) || !isTrue(node, 'Ready')) return [];
     const pod = pods.find(({ spec }) => spec.nodeName === node.metadata.name);
-    if (pod !== undefined) return endOf(the, pod);
+    if (pod !== undefined) return packetEndOf(context, pod);
     const range = parseCidr(node.spec?.podCIDR ?? '');
     const ip = range === undefined ? '' : addressAt(range, SPARE_ADDRESS);
-    const hasBridge = ip !== '' && findRoute(networkOf(the.state, host).routes, ip)?.dev === BRIDGE;
+    const hasBridge = ip !== '' && findRoute(networkOf(context.state, host).routes, ip)?.dev === BRIDGE;
     return hasBridge ? { name: `${host} (pods)`, host, ip, isPod: true } : [];
   });
 }
@@ -224,14 +239,19 @@ function onePodEach(the: Case, hosts: ReadonlySet<string>): readonly End[] {
  * From a pod of each node and from one of its own to the cluster IP, and from the laptop to its node port or load balancer.
  * @param preferred  the pod that calls its own Service, if it has one
  */
-function toServices(the: Case, services: readonly Service[], pods: readonly End[], preferred?: End): readonly Probe[] {
+function toServices(
+  context: Investigation,
+  services: readonly Service[],
+  pods: readonly PacketEnd[],
+  preferred?: PacketEnd,
+): readonly Probe[] {
   // Rules that kube-proxy is about to write are no fault.
-  const proxies = processesOf(the, 'kube-proxy').map(({ memory }) => memory as KubeProxy);
+  const proxies = processesOf(context, 'kube-proxy').map(({ memory }) => memory as KubeProxy);
   if (proxies.some(({ dirty, restoring }) => dirty || restoring)) return [];
   const laptop = { name: 'laptop', host: 'laptop', ip: '' };
   return services.flatMap((service) => {
     const { clusterIP, ports: [first] = [], internalTrafficPolicy, loadBalancerSourceRanges = [] } = service.spec;
-    const own = destinationsOf(the, service).map(({ pod }) => endOf(the, pod));
+    const own = destinationsOf(context, service).map(({ pod }) => packetEndOf(context, pod));
     const one = own.find(({ ip }) => ip === preferred?.ip) ?? own[0];
     if (!clusterIP || clusterIP === 'None' || first === undefined || one === undefined) return [];
     const [name, { port, nodePort }] = [nameOf(service), first];
@@ -244,15 +264,20 @@ function toServices(the: Case, services: readonly Service[], pods: readonly End[
     const probes: Probe[] = clients.map((from) => ({ from, to: { name, ip: clusterIP }, port, protocol }));
     if (nodePort && service.spec.type === 'NodePort' && !isIpv6(clusterIP))
       for (const { host } of service.spec.externalTrafficPolicy === 'Local' ? own : pods)
-        probes.push({ from: laptop, to: { name, ip: the.state.hosts.get(host)?.ip ?? '' }, port: nodePort, protocol });
-    if (balancer && loadBalancerSourceRanges.length === 0 && the.state.network.arp.has(balancer))
+        probes.push({
+          from: laptop,
+          to: { name, ip: context.state.hosts.get(host)?.ip ?? '' },
+          port: nodePort,
+          protocol,
+        });
+    if (balancer && loadBalancerSourceRanges.length === 0 && context.state.network.arp.has(balancer))
       probes.push({ from: laptop, to: { name: `${name} (${balancer})`, ip: balancer }, port, protocol });
     return probes.flatMap((probe) => Array.from({ length: TRIES }, () => ({ ...probe, isService: true })));
   });
 }
 
 /** @returns undefined if the packet arrives, whether or not somebody listens */
-function send(view: NetView, { from, to, port, protocol, isService }: Probe): Lost | undefined {
+function send(view: NetView, { from, to, port, protocol, isService }: Probe): LostPacket | undefined {
   const podIp = from.isPod === true ? from.ip : undefined;
   const departure = { host: from.host, podIp, protocol, destination: { ip: to.ip, port } };
   const end = route(view, departure, { trace: true, close: true });
@@ -260,11 +285,11 @@ function send(view: NetView, { from, to, port, protocol, isService }: Probe): Lo
   return end.outcome === 'delivered' || (end.outcome === 'refused' && !isUntranslated) ? undefined : end;
 }
 
-function copyOfNetwork({ state }: Case): NetView {
+function copyOfNetwork({ state }: Investigation): NetView {
   const real = viewOf(state);
   const copies = new Map<string, HostNetwork | undefined>();
   const random = randomStream(state.seed, 'why');
-  const imaginary = { device: 'veth', bridge: BRIDGE, hairpin: true, mtu: 1_500, network: '' };
+  const spareInterface = { device: 'veth', bridge: BRIDGE, hairpin: true, mtu: 1_500, network: '' };
   return {
     ...real,
     host(name) {
@@ -274,7 +299,7 @@ function copyOfNetwork({ state }: Case): NetView {
         copies.set(name, host?.powered === false ? newHostNetwork(name, host.ip) : clonePlain(real.host(name)));
       return copies.get(name);
     },
-    pod: (host, ip) => real.pod(host, ip) ?? (ip.endsWith(`.${SPARE_ADDRESS}`) ? imaginary : undefined),
+    pod: (host, ip) => real.pod(host, ip) ?? (ip.endsWith(`.${SPARE_ADDRESS}`) ? spareInterface : undefined),
     random: () => nextFloat(random),
     kernelLog: () => {},
   };

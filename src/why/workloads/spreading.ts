@@ -4,12 +4,12 @@ import { objectsOf } from '../../cluster/observe/objects.ts';
 import { matchesRequiredNodeAffinity } from '../../k8s/api/pods/node-selector.ts';
 import { firstUntoleratedTaint } from '../../k8s/api/pods/tolerations.ts';
 import type { Node, Pod } from '../../k8s/api/types.ts';
-import { type Case, type Finding, remark } from '../finding.ts';
+import { type Finding, type Investigation, remark } from '../finding.ts';
 
 /** A domain whose nodes are all tainted still counts, and stays the emptiest for ever. @param message  of the scheduler */
-export function closedDomain(the: Case, { spec }: Pod, message: string): Finding | undefined {
+export function whyTaintedDomain(context: Investigation, { spec }: Pod, message: string): Finding | undefined {
   if (!/topology spread constraints(?! \(missing)/.test(message)) return undefined;
-  const nodes = objectsOf(the.state, 'nodes') as Node[];
+  const nodes = objectsOf(context.state, 'nodes') as Node[];
   const isClosed = (node: Node) => firstUntoleratedTaint(node, spec.tolerations, false) !== undefined;
   for (const {
     topologyKey,

@@ -4,7 +4,7 @@ import { isTrue, objectsOf } from '../../cluster/observe/objects.ts';
 import { matchesSelector, selectorOfMap } from '../../k8s/api/selector.ts';
 import type { KubeObject, Pod, Service } from '../../k8s/api/types.ts';
 import { wallMs } from '../../kernel/kernel.ts';
-import { type Case, type Finding, finding, machineOfNode, nameOf, remark } from '../finding.ts';
+import { type Finding, finding, type Investigation, machineOfNode, nameOf, remark } from '../finding.ts';
 import { inputOnObject } from '../past-inputs.ts';
 import { inputOnOwner } from './owners.ts';
 import { whyPod } from './pods.ts';
@@ -19,24 +19,24 @@ interface StatefulSet extends KubeObject {
 }
 
 /** The controller waits for a pod of an abandoned revision to become Ready, even after the template has been corrected. */
-export function whyNotReplaced(the: Case, set: StatefulSet, pod: Pod): Finding | undefined {
+export function whyNotReplaced(context: Investigation, set: StatefulSet, pod: Pod): Finding | undefined {
   const revision = pod.metadata.labels?.['controller-revision-hash'];
   const { currentRevision, updateRevision } = set.status ?? {};
   if (set.spec?.podManagementPolicy !== 'OrderedReady' || isTrue(pod, 'Ready')) return undefined;
   if (revision === currentRevision || revision === updateRevision || pod.metadata.deletionTimestamp) return undefined;
   // Later changes of the template have not reached this pod. Timestamps are cut to whole seconds.
   const ageMs =
-    wallMs(the.state, machineOfNode(the, pod.spec.nodeName)) - Date.parse(pod.metadata.creationTimestamp ?? '');
-  const createdUs = the.state.now - (ageMs - 1_000) * 1_000;
-  const then = { ...the, known: new Map(), inputs: the.inputs.filter(({ at }) => at <= createdUs) };
-  return finding((words) => words.notReplaced(nameOf(pod)), whyPod(pod.spec.nodeName ? then : the, pod));
+    wallMs(context.state, machineOfNode(context, pod.spec.nodeName)) - Date.parse(pod.metadata.creationTimestamp ?? '');
+  const createdUs = context.state.now - (ageMs - 1_000) * 1_000;
+  const then = { ...context, known: new Map(), inputs: context.inputs.filter(({ at }) => at <= createdUs) };
+  return finding((words) => words.notReplaced(nameOf(pod)), whyPod(pod.spec.nodeName ? then : context, pod));
 }
 
 /** Many StatefulSets need no DNS names, so a missing Service is only a remark unless it was deleted or has another name. */
-export function whyNoPodNames(the: Case, set: StatefulSet): Finding | undefined {
+export function whyNoPodNames(context: Investigation, set: StatefulSet): Finding | undefined {
   const { namespace = '' } = set.metadata;
   const name = set.spec?.serviceName ?? '';
-  const services = objectsOf(the.state, 'services', namespace) as Service[];
+  const services = objectsOf(context.state, 'services', namespace) as Service[];
   if (name === '' || services.some(({ metadata }) => metadata.name === name)) return undefined;
   const isMisnamed = services.some(
     ({ spec }) =>
@@ -44,8 +44,8 @@ export function whyNoPodNames(the: Case, set: StatefulSet): Finding | undefined 
       spec.selector !== undefined &&
       matchesSelector(selectorOfMap(spec.selector), set.spec?.template?.metadata?.labels),
   );
-  const deletion = inputOnObject(the, { resource: 'services', namespace, name, isDeletion: true });
-  const cause = deletion ?? (isMisnamed ? inputOnOwner(the, set) : undefined);
+  const deletion = inputOnObject(context, { resource: 'services', namespace, name, isDeletion: true });
+  const cause = deletion ?? (isMisnamed ? inputOnOwner(context, set) : undefined);
   const says: Finding['says'] = (words) => words.noPodNames(nameOf(set), name);
   return cause === undefined ? remark(says) : finding(says, cause);
 }

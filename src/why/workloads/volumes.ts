@@ -3,7 +3,7 @@
 import { objectsOf } from '../../cluster/observe/objects.ts';
 import type { Node, Pod } from '../../k8s/api/types.ts';
 import { whyNode } from '../control-plane/components.ts';
-import { type Case, type Finding, finding } from '../finding.ts';
+import { type Finding, finding, type Investigation } from '../finding.ts';
 import { inputOnFile, inputOnHost, inputOnObject, inputOnUnit, latest } from '../past-inputs.ts';
 import { inputOnOwner } from './owners.ts';
 
@@ -13,52 +13,54 @@ const NFS_PROBLEM =
 const IN_USE = /Multi-Attach error .* already used by pod\(s\) (.+)$/;
 
 /** @param message  of the newest Event about the pod's volumes */
-export function whyVolume(the: Case, pod: Pod, message: string): Finding | undefined {
+export function whyVolume(context: Investigation, pod: Pod, message: string): Finding | undefined {
   const [, driver = NOT_REGISTERED.exec(message)?.[2]] = NOT_REGISTERED.exec(message) ?? [];
-  if (driver !== undefined) return whyNoDriver(the, driver, pod.spec.nodeName ?? '');
+  if (driver !== undefined) return whyNoDriver(context, driver, pod.spec.nodeName ?? '');
   const [, names] = IN_USE.exec(message) ?? [];
-  return names === undefined ? whyNoShare(the, pod, message) : whyInUse(the, pod, names.split(', '));
+  return names === undefined ? whyNoShare(context, pod, message) : whyInUse(context, pod, names.split(', '));
 }
 
 /** The machine with the NFS server is off, or its server does not run or does not share the directory. */
-function whyNoShare(the: Case, pod: Pod, message: string): Finding | undefined {
+function whyNoShare(context: Investigation, pod: Pod, message: string): Finding | undefined {
   const [, reason = '', server = ''] = NFS_PROBLEM.exec(message) ?? [];
-  const host = the.state.hosts.get(server)?.name ?? the.state.hostByIp.get(server);
+  const host = context.state.hosts.get(server)?.name ?? context.state.hostByIp.get(server);
   if (reason === '') return undefined;
-  const inputs = host === undefined ? [] : [inputOnHost(the, host), inputOnUnit(the, host, 'nfs-server')];
+  const inputs = host === undefined ? [] : [inputOnHost(context, host), inputOnUnit(context, host, 'nfs-server')];
   const isRefused = /server|No such file/.test(reason);
-  if (host !== undefined && isRefused) inputs.push(inputOnFile(the, host, (path) => path === '/etc/exports'));
-  return finding((words) => words.nfsRefuses(server, reason), latest(...inputs) ?? inputOnOwner(the, pod));
+  if (host !== undefined && isRefused) inputs.push(inputOnFile(context, host, (path) => path === '/etc/exports'));
+  return finding((words) => words.nfsRefuses(server, reason), latest(...inputs) ?? inputOnOwner(context, pod));
 }
 
 /** The other pod is on a lost node, or somebody has started a second one. */
-function whyInUse(the: Case, pod: Pod, names: readonly string[]): Finding | undefined {
+function whyInUse(context: Investigation, pod: Pod, names: readonly string[]): Finding | undefined {
   const { namespace } = pod.metadata;
-  const others = objectsOf(the.state, 'pods', namespace).filter(({ metadata }) => names.includes(metadata.name));
-  const lost = (others as Pod[]).flatMap(({ spec: { nodeName = '' } }) => (isReady(the, nodeName) ? [] : [nodeName]));
+  const others = objectsOf(context.state, 'pods', namespace).filter(({ metadata }) => names.includes(metadata.name));
+  const lost = (others as Pod[]).flatMap(({ spec: { nodeName = '' } }) =>
+    isReady(context, nodeName) ? [] : [nodeName],
+  );
   return (
-    lost.map((node) => whyNode(the, node)).find(Boolean) ??
-    latest(inputOnOwner(the, pod), ...others.map((each) => inputOnOwner(the, each)))
+    lost.map((node) => whyNode(context, node)).find(Boolean) ??
+    latest(inputOnOwner(context, pod), ...others.map((each) => inputOnOwner(context, each)))
   );
 }
 
-function isReady(the: Case, name: string): boolean {
-  const node = objectsOf(the.state, 'nodes').find(({ metadata }) => metadata.name === name) as Node | undefined;
+function isReady(context: Investigation, name: string): boolean {
+  const node = objectsOf(context.state, 'nodes').find(({ metadata }) => metadata.name === name) as Node | undefined;
   return node?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
 }
 
 /** Each driver registers through a sidecar in the pods of a DaemonSet or StatefulSet. */
-export function whyNoDriver(the: Case, driver: string, node: string): Finding {
+export function whyNoDriver(context: Investigation, driver: string, node: string): Finding {
   const sets = ['daemonsets', 'statefulsets'].flatMap((resource) =>
-    objectsOf(the.state, resource)
+    objectsOf(context.state, resource)
       .filter((object) => JSON.stringify(object['spec']).includes('driver-registrar'))
       .map((object) => ({ resource, object })),
   );
   const inputs = sets.map(({ resource, object: { metadata } }) =>
-    inputOnObject(the, { resource, namespace: metadata.namespace ?? '', name: metadata.name }),
+    inputOnObject(context, { resource, namespace: metadata.namespace ?? '', name: metadata.name }),
   );
   return finding(
     (words) => words.driverMissing(driver, node),
-    latest(...inputs) ?? inputOnObject(the, { resource: 'csidrivers', namespace: '', name: driver }),
+    latest(...inputs) ?? inputOnObject(context, { resource: 'csidrivers', namespace: '', name: driver }),
   );
 }

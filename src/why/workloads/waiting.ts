@@ -3,36 +3,36 @@ import type { Election } from '../../k8s/client/leader-election.ts';
 import type { KubeletMemory } from '../../k8s/kubelet/memory.ts';
 import type { Process } from '../../kernel/state.ts';
 import { whySwitchedOff } from '../control-plane/controllers.ts';
-import { type Case, type Finding, finding, processesOf } from '../finding.ts';
+import { type Finding, finding, type Investigation, processesOf } from '../finding.ts';
 import { inputOnObject } from '../past-inputs.ts';
 
 /** A kubelet that joins needs somebody to approve and sign its request. */
-export function whyNoCertificate(the: Case, kubelet: Process | undefined): Finding | undefined {
+export function whyNoCertificate(context: Investigation, kubelet: Process | undefined): Finding | undefined {
   if (kubelet?.program !== 'kubelet') return undefined;
   const { client, bootstrap } = kubelet.memory as KubeletMemory;
   const request = bootstrap?.request;
   if (client !== undefined || !request) return undefined;
   return finding(
     (words) => words.noCertificate(kubelet.host, request),
-    whySwitchedOff(the, /certificatesigningrequest/) ??
-      inputOnObject(the, { resource: 'clusterrolebindings', namespace: '', isDeletion: true }),
+    whySwitchedOff(context, /certificatesigningrequest/) ??
+      inputOnObject(context, { resource: 'clusterrolebindings', namespace: '', isDeletion: true }),
   );
 }
 
 /** A usual Lease expires sooner than this. */
-const LONGEST_LEASE_SECONDS = 120;
+const MAX_LEASE_SECONDS = 120;
 
 /** The holder of the Lease is none of the running instances, and its Lease does not expire. */
-export function whyNoLease(the: Case, { host, program, memory }: Process): Finding | undefined {
+export function whyNoLease(context: Investigation, { host, program, memory }: Process): Finding | undefined {
   const electionOf = (own: unknown) => (own as { readonly election?: Election }).election;
   const election = electionOf(memory);
   const { holderIdentity, leaseDurationSeconds } = election?.seen?.spec ?? {};
-  if (election === undefined || !holderIdentity || (leaseDurationSeconds ?? 0) < LONGEST_LEASE_SECONDS)
+  if (election === undefined || !holderIdentity || (leaseDurationSeconds ?? 0) < MAX_LEASE_SECONDS) return undefined;
+  if (processesOf(context, program).some((each) => electionOf(each.memory)?.identity === holderIdentity))
     return undefined;
-  if (processesOf(the, program).some((each) => electionOf(each.memory)?.identity === holderIdentity)) return undefined;
   const { namespace, name } = election;
   return finding(
     (words) => words.noLease(`${host}/${program}`, name, holderIdentity, leaseDurationSeconds ?? 0),
-    inputOnObject(the, { resource: 'leases', namespace, name }),
+    inputOnObject(context, { resource: 'leases', namespace, name }),
   );
 }
