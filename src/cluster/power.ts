@@ -2,11 +2,11 @@
 
 import { deleteFile, putFile } from '../kernel/files/disk-files.ts';
 import { SWAPS, swapsOf } from '../kernel/files/swap.ts';
-import { sysctlFiles, sysctlSettings } from '../kernel/files/sysctl-files.ts';
 import { wallMs } from '../kernel/hosts.ts';
 import type { MachineChange } from '../kernel/io.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Host, KernelState } from '../kernel/state.ts';
+import { sysctlFiles, sysctlSettings } from '../lib/linux/sysctl-files.ts';
 import { SUBNET_FILE } from '../linux/cni/flannel.ts';
 import { setSysctl } from '../linux/netfilter/iptables-restore.ts';
 import { networkOf } from '../linux/network/connection-routing.ts';

@@ -3,7 +3,6 @@
  * because any moment can be recomputed from the nearest keyframe.
  */
 
-import { handshake } from '../k8s/api/certificates/certificate.ts';
 import { cloneState } from '../kernel/clone.ts';
 import { hashPlain, hex } from '../kernel/hash.ts';
 import type { CallId } from '../kernel/io.ts';
@@ -12,6 +11,7 @@ import { createNetwork } from '../kernel/network/network.ts';
 import type { KernelEvent } from '../kernel/queue.ts';
 import type { KernelState, Process } from '../kernel/state.ts';
 import { copyTrace, createTrace, snapshotTrace, type Trace } from '../kernel/trace.ts';
+import { handshake } from '../lib/certificates/certificate.ts';
 import type { Us } from '../lib/units.ts';
 import { installCopy } from './copy/install.ts';
 import { type ActiveFault, activeFaults } from './faults/active-faults.ts';

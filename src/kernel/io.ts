@@ -42,7 +42,6 @@ export interface ServerTls {
 
 /** Protocols that netfilter and conntrack distinguish. A ping (icmp, port 0) ends with the error ECHO_REPLY when it succeeds. */
 export type Protocol = 'tcp' | 'udp' | 'icmp';
-export const ECHO_REPLY = 'echo reply';
 
 export interface RequestOptions {
   /** Returned in REPLY and STREAM; plain data. */

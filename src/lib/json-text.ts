@@ -36,28 +36,5 @@ export function goEscape(json: string): string {
     .replaceAll('>', '\\u003e')
     .replaceAll('&', '\\u0026')
     .replaceAll('\u2028', '\\u2028')
-    .replaceAll('\u2029', '\\u2029')
-    .replaceAll('\u007f', '\u007f');
-}
-
-/** A string quoted like Go's %q. */
-export function goQuote(value: string): string {
-  const escapes: Readonly<Record<string, string>> = {
-    '"': '\\"',
-    '\\': '\\\\',
-    '\n': '\\n',
-    '\t': '\\t',
-    '\r': '\\r',
-    '\u0007': '\\a',
-    '\b': '\\b',
-    '\f': '\\f',
-    '\v': '\\v',
-  };
-  const body = [...value].map((character) => {
-    const short = escapes[character];
-    if (short !== undefined) return short;
-    const code = character.codePointAt(0) ?? 0;
-    return code < 0x20 || code === 0x7f ? `\\x${code.toString(16).padStart(2, '0')}` : character;
-  });
-  return `"${body.join('')}"`;
+    .replaceAll('\u2029', '\\u2029');
 }

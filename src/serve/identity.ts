@@ -6,9 +6,9 @@ import type { DetailedPeerCertificate, PeerCertificate, TLSSocket } from 'node:t
 import { load } from 'js-yaml';
 import { firstControlPlane } from '../cluster/spec/hosts.ts';
 import type { World } from '../cluster/world.ts';
-import { issue } from '../k8s/api/certificates/certificate.ts';
 import type { ClientTls } from '../kernel/io.ts';
 import { wallMs } from '../kernel/kernel.ts';
+import { issue } from '../lib/certificates/certificate.ts';
 import type { Subject } from './certificate.ts';
 
 /** The user of real clients that present no certificate of their own. */

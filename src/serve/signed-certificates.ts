@@ -3,9 +3,9 @@
  * certificates of our real CA, with which the client can log in.
  */
 
-import { parseCertificates } from '../k8s/api/certificates/certificate.ts';
-import { publicKeyIn } from '../k8s/api/certificates/signing-request-der.ts';
 import type { CertificateSigningRequest } from '../k8s/api/types.ts';
+import { parseCertificates } from '../lib/certificates/certificate.ts';
+import { publicKeyIn } from '../lib/certificates/signing-request-der.ts';
 import { realNowMs } from '../node/real-time.ts';
 import { certify, type RealPair } from './certificate.ts';
 

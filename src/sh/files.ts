@@ -3,8 +3,8 @@
 import type { FileNode } from '../kernel/state.ts';
 import { byteLength } from '../lib/bytes.ts';
 import { checkLimit } from '../lib/limit.ts';
+import { hasCapability } from '../lib/linux/capabilities.ts';
 import { normalPath, parentOf } from '../lib/paths.ts';
-import { hasCapability } from '../linux/container/capabilities.ts';
 import { wholeText } from './interpreter/pipes.ts';
 import type { Stream, TaskContext } from './task.ts';
 

@@ -3,11 +3,11 @@
  * nodes implement it outside, where every change of the world is a logged input (`src/terminal/machine/host.ts`).
  */
 
-import type { AppRequest } from '../k8s/api/http.ts';
 import type { CallId, ClientTls, Io } from '../kernel/io.ts';
 import type { LogLine } from '../kernel/state.ts';
+import type { Terminal } from '../lib/linux/line-discipline.ts';
+import type { AppRequest } from '../lib/network/http.ts';
 import type { Us } from '../lib/units.ts';
-import type { Terminal } from '../linux/container/terminal.ts';
 import type { ProcessRow } from './interpreter/process-list.ts';
 import type { Run, ShellError, ShellMemory, TaskContext } from './task.ts';
 import type { Tool } from './tool.ts';
@@ -130,6 +130,8 @@ interface Processes extends Pick<Io, 'kill'> {
 /** The tag of a reply is the pid of the task whose `fetch` it continues. */
 export interface Network extends Pick<Io, 'request' | 'connect'> {
   hasIpv6(): boolean;
+  /** A body that is an object, with its fields in the order in which its server writes JSON. */
+  inFieldOrder(body: unknown): unknown;
   /** Only on machines. */
   readonly web?: Web;
 }

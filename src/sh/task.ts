@@ -3,9 +3,8 @@
  * `$$`, `ps` and `kill` see each task as a process. Each has its own variables, open files and stack of frames, and waits independently.
  */
 
-import type { Question } from '../apps/shared/databases/question.ts';
-import type { AppRequest } from '../k8s/api/http.ts';
-import type { ContainerProcessConfig } from '../linux/container/container-process.ts';
+import type { ProcessConfig } from '../lib/linux/process-config.ts';
+import type { AppRequest } from '../lib/network/http.ts';
 import type { Host } from './host.ts';
 import type {
   ArithmeticCommandNode,
@@ -78,7 +77,23 @@ export type Wait =
   | { readonly k: 'file' }
   | { readonly k: 'fetch'; readonly fetch: Fetch }
   /** Until a database answers. */
-  | { readonly k: 'question'; readonly question: Question };
+  | { readonly k: 'question'; readonly question: PendingRequest };
+
+/** A client's request to a server that does not speak HTTP, such as a database. The host fills in the answer. */
+export interface PendingRequest<Answer = unknown> {
+  /** Id of the task that waits for it. */
+  readonly tag: number;
+  /** Empty: use the Unix socket. */
+  readonly host: string;
+  readonly port: number;
+  readonly socket: string;
+  readonly timeoutMs: number;
+  readonly request: object;
+  /** DNS names still to try. */
+  readonly names: string[];
+  ip: string;
+  answer: Answer | undefined;
+}
 
 /** State of a tool while it waits. Plain data. */
 export type ToolState = object;
@@ -343,8 +358,9 @@ export interface Asked {
   readonly request: AppRequest;
 }
 
-export interface ShellMemory {
-  readonly config: ContainerProcessConfig | undefined;
+export interface ShellMemory<Config extends ProcessConfig = ProcessConfig> {
+  /** Undefined outside of containers. */
+  readonly config: Config | undefined;
   readonly tasks: Map<number, Task>;
   /** Exit statuses of children whose parent has not waited for them yet. */
   readonly ended: Map<number, number>;
@@ -495,7 +511,10 @@ export function isInFunction({ isFromFunction, frames }: Task): boolean {
 }
 
 /** @param task  first process of the shell */
-export function newShellMemory(config: ShellMemory['config'], task: Task): ShellMemory {
+export function newShellMemory<Config extends ProcessConfig>(
+  config: Config | undefined,
+  task: Task,
+): ShellMemory<Config> {
   const first = task.pid;
   return {
     config,

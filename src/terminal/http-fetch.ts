@@ -1,5 +1,5 @@
 /** One HTTP request of an asynchronous command, such as helm. */
-import type { AppRequest } from '../k8s/api/http.ts';
+import type { AppRequest } from '../lib/network/http.ts';
 import type { Limits } from '../sh/tools/network/http-client.ts';
 import { type Failure, failureOf, type HttpAnswer, type Url } from '../sh/tools/network/http-messages.ts';
 import type { CommandIo } from './command.ts';

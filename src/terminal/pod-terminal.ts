@@ -10,11 +10,11 @@ import type { KubeletMemory } from '../k8s/kubelet/memory.ts';
 import type { CallId } from '../kernel/io.ts';
 import type { KernelEvent } from '../kernel/queue.ts';
 import type { Process } from '../kernel/state.ts';
+import type { Terminal } from '../lib/linux/line-discipline.ts';
 import type { ContainerProcessConfig } from '../linux/container/container-process.ts';
-import type { Terminal } from '../linux/container/terminal.ts';
+import type { ContainerShell } from '../linux/container/container-run.ts';
 import type { ContainerdMemory } from '../linux/containerd/containerd.machine.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../linux/containerd/containerd-state.ts';
-import type { ShellMemory } from '../sh/task.ts';
 import type { Gateway } from './gateway.ts';
 
 export interface PodTerminal {
@@ -144,7 +144,7 @@ function readerIn(world: World, process: Process | undefined): 'shell' | 'progra
     return session === undefined ? undefined : readerOf(world, session);
   }
   if (process.program !== 'busybox') return undefined;
-  const shell = memory as ShellMemory;
+  const shell = memory as ContainerShell;
   const inner = [...shell.tasks.values()].find(({ wait }) => wait?.k === 'process')?.wait;
   return terminalReader(shell) ?? (inner?.k === 'process' ? readerIn(world, processes.get(inner.process)) : undefined);
 }

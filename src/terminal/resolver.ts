@@ -1,7 +1,7 @@
 /** Name resolution for asynchronous commands: /etc/hosts first, then the name server in /etc/resolv.conf, over the network. */
 
-import { hostsEntry, isAddress, readResolver, searchNames } from '../kernel/network/resolver.ts';
-import type { DnsAnswer, DnsQuestion } from '../lib/dns.ts';
+import type { DnsAnswer, DnsQuestion } from '../lib/network/dns.ts';
+import { hostsEntry, isAddress, readResolver, searchNames } from '../lib/network/resolver.ts';
 import { networkOf } from '../linux/network/connection-routing.ts';
 import { recordsOf } from '../sh/tools/network/http-client.ts';
 import type { CommandIo } from './command.ts';

@@ -5,11 +5,11 @@ import { definitionOf, describeFault, type Fault } from '../cluster/faults/fault
 import { isChange } from '../cluster/input-effect.ts';
 import type { Input, LoggedInput } from '../cluster/inputs.ts';
 import { truth } from '../cluster/observe/objects.ts';
-import type { AppRequest } from '../k8s/api/http.ts';
 import { findKind, storageKey } from '../k8s/api/kinds.ts';
 import { parseApiPath } from '../k8s/api/path.ts';
 import type { CloudCollection } from '../k8s/api/protocols/cloud.ts';
 import type { ConfigMap, KubeObject } from '../k8s/api/types.ts';
+import type { AppRequest } from '../lib/network/http.ts';
 import { lastPatchOf } from './changed-fields.ts';
 import { changedLines } from './changed-lines.ts';
 import { type Finding, type Investigation, machinesOf } from './finding.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseCorefile } from '../../src/addons/coredns/corefile.ts';
 import type { KubeObject } from '../../src/k8s/api/types.ts';
-import type { DnsAnswer, DnsQuestion } from '../../src/lib/dns.ts';
+import type { DnsAnswer, DnsQuestion } from '../../src/lib/network/dns.ts';
 import { COREFILE, ProxyWorld, service, slice } from '../k8s/proxy/proxy-world.ts';
 
 const namespace = (name: string): KubeObject => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { AppResponse } from '../../src/k8s/api/http.ts';
 import { healthRequest } from '../../src/k8s/api/protocols/grpc-health.ts';
+import type { AppResponse } from '../../src/lib/network/http.ts';
 import type { TestNode } from './node.ts';
 import { booted, runPod } from './run-pod.ts';
 

@@ -5,10 +5,10 @@ import type { ContainerUser } from '../../src/k8s/api/protocols/cri.ts';
 import { putFile } from '../../src/kernel/files/disk-files.ts';
 import { addHost, createKernel, createKernelState, type Program } from '../../src/kernel/kernel.ts';
 import type { Piece } from '../../src/kernel/pipe.ts';
+import { type Terminal, typeKeys } from '../../src/lib/linux/line-discipline.ts';
 import { SECOND } from '../../src/lib/units.ts';
 import type { ContainerProcessConfig } from '../../src/linux/container/container-process.ts';
 import { programFile } from '../../src/linux/container/installed-program.ts';
-import { type Terminal, typeKeys } from '../../src/linux/container/terminal.ts';
 import { CONTAINERD_DISK } from '../../src/linux/containerd/containerd-state.ts';
 
 export interface Finished {

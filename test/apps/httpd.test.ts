@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AppResponse } from '../../src/k8s/api/http.ts';
+import type { AppResponse } from '../../src/lib/network/http.ts';
 import { booted, runPod } from './run-pod.ts';
 
 /** Starts httpd with additional lines before its default configuration. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { RawText } from '../../src/lib/raw-text.ts';
+import type { RawText } from '../../src/lib/network/raw-text.ts';
 import type { TestNode } from './node.ts';
 import { booted, runPod } from './run-pod.ts';
 

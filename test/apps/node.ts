@@ -8,7 +8,6 @@ import { registryOf } from '../../src/cluster/programs.ts';
 import { hostsOf } from '../../src/cluster/spec/hosts.ts';
 import { NAMED_CLUSTERS } from '../../src/cluster/spec/named-clusters.ts';
 import type { ClusterSpec } from '../../src/cluster/spec/spec.ts';
-import { handshake } from '../../src/k8s/api/certificates/certificate.ts';
 import type { CriMethod, CriRequestOf, CriResult } from '../../src/k8s/api/protocols/cri.ts';
 import { CRI_PORT } from '../../src/k8s/api/protocols/cri.ts';
 import { deleteFile, putFile } from '../../src/kernel/files/disk-files.ts';
@@ -20,6 +19,7 @@ import {
   type KernelHooks,
   type Program,
 } from '../../src/kernel/kernel.ts';
+import { handshake } from '../../src/lib/certificates/certificate.ts';
 import { SECOND } from '../../src/lib/units.ts';
 import { containerdProgram } from '../../src/linux/containerd/containerd.machine.ts';
 import { shimProgram } from '../../src/linux/containerd/shim.machine.ts';

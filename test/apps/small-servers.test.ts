@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AppRequest, AppResponse } from '../../src/k8s/api/http.ts';
+import type { AppRequest, AppResponse } from '../../src/lib/network/http.ts';
 import { booted, runPod } from './run-pod.ts';
 
 /** Starts an image, optionally with arguments and variables, and returns functions to call it. */

@@ -7,10 +7,10 @@ import { allHostsOf, controlPlaneEndpoint, hostsOf } from '../../src/cluster/spe
 import { NAMED_CLUSTERS } from '../../src/cluster/spec/named-clusters.ts';
 import { parseClusterSpec } from '../../src/cluster/spec/parse.ts';
 import { createWorld } from '../../src/cluster/world.ts';
-import { parseCertificates, verify } from '../../src/k8s/api/certificates/certificate.ts';
 import type { Node } from '../../src/k8s/api/types.ts';
 import { configFromKubeconfig } from '../../src/k8s/client/api-client.ts';
 import { bootUntilReady } from '../../src/lessons/start/booted-world.ts';
+import { parseCertificates, verify } from '../../src/lib/certificates/certificate.ts';
 import { EPOCH_MS } from '../../src/lib/units.ts';
 import { yamlOf } from '../../src/lib/yaml/sorted-yaml.ts';
 import { networkOf } from '../../src/linux/network/connection-routing.ts';

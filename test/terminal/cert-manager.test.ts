@@ -1,7 +1,7 @@
 /** cert-manager's controller in a cluster, installed from the necessary parts of its manifest. */
 import { expect, test } from 'vitest';
 import { createWorld, NAMED_CLUSTERS } from '../../src/cluster/world.ts';
-import { parseCertificates } from '../../src/k8s/api/certificates/certificate.ts';
+import { parseCertificates } from '../../src/lib/certificates/certificate.ts';
 import { createGateway } from '../../src/terminal/gateway.ts';
 import { createShell } from '../../src/terminal/shell.ts';
 

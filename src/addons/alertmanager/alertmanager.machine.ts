@@ -7,12 +7,13 @@
  */
 
 import { uuidOf } from '../../k8s/api/hash.ts';
-import { type AppRequest, type AppResponse, readQuery } from '../../k8s/api/http.ts';
+import { readQuery } from '../../k8s/api/http.ts';
 import type { ReplyEvent } from '../../kernel/events.ts';
 import { hashText } from '../../kernel/hash.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { plainServer } from '../../kernel/statechart.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { formatMilliTime, parseTime } from '../../lib/time/time.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { type Labels, labelsKey, pick } from '../prometheus/promql/values.ts';

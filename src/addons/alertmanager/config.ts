@@ -1,7 +1,7 @@
 /** The configuration of Alertmanager: who hears of which alert. @source config/config.go of prometheus/alertmanager */
 
 import { load, YAMLException } from 'js-yaml';
-import { goQuote } from '../../k8s/api/field-error.ts';
+import { goQuote } from '../../lib/go-quote.ts';
 import { goRegexProblem, matchesGoRegex } from '../../lib/regex/go-regex.ts';
 import { goYamlProblem } from '../../lib/yaml/problem.ts';
 import { promDurationMs } from '../prometheus/promql/tokens.ts';

@@ -1,5 +1,9 @@
 /** Decides the next steps of cert-manager's controller for an object. */
 
+import type { HttpRequest } from '../../k8s/api/http.ts';
+import type { KubeObject } from '../../k8s/api/types.ts';
+import type { InformerSet } from '../../k8s/client/informer.ts';
+import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import {
   issue,
   newKeyId,
@@ -7,11 +11,7 @@ import {
   parseSigningRequest,
   privateKeyPem,
   signingRequestPem,
-} from '../../k8s/api/certificates/certificate.ts';
-import type { HttpRequest } from '../../k8s/api/http.ts';
-import type { KubeObject } from '../../k8s/api/types.ts';
-import type { InformerSet } from '../../k8s/client/informer.ts';
-import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
+} from '../../lib/certificates/certificate.ts';
 import { formatTime } from '../../lib/time/time.ts';
 
 export type Caches = InformerSet<'certificates' | 'clusterissuers' | 'ingresses' | 'issuers' | 'requests' | 'secrets'>;

@@ -2,7 +2,7 @@
 
 import type { Endpoint, EndpointSlice, Service } from '../../k8s/api/types.ts';
 import { addressOfReverseName, formatIp, parseIp } from '../../lib/address.ts';
-import type { DnsAnswer, DnsQuestion, DnsRecord } from '../../lib/dns.ts';
+import type { DnsAnswer, DnsQuestion, DnsRecord } from '../../lib/network/dns.ts';
 
 /** The cluster's objects as CoreDNS has them in its caches. */
 export interface DnsView {

@@ -6,18 +6,18 @@
  * are synced it never says that a Service does not exist. An invalid Corefile stops it at the start, but not at a reload.
  */
 
-import type { AppResponse } from '../../k8s/api/http.ts';
 import type { EndpointSlice, Service } from '../../k8s/api/types.ts';
 import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { defineInformers, type InformerSet, indexed } from '../../k8s/client/informer.ts';
 import type { ReplyEvent, RequestEvent, SystemEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import { isIpv4 } from '../../kernel/network/resolver.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
-import { type DnsAnswer, type DnsQuestion, type DnsRecord, isDnsQuestion } from '../../lib/dns.ts';
 import { isRecord } from '../../lib/is-record.ts';
+import { type DnsAnswer, type DnsQuestion, type DnsRecord, isDnsQuestion } from '../../lib/network/dns.ts';
+import type { AppResponse } from '../../lib/network/http.ts';
+import { isIpv4 } from '../../lib/network/resolver.ts';
 import { SECOND } from '../../lib/units.ts';
 import { NOT_FOUND } from '../shared/http.ts';
 import { type ContextArgs, clientEvent, exitCleanly } from '../shared/program.ts';

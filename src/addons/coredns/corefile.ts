@@ -1,5 +1,5 @@
 /** Parser for the Corefile: server blocks with zones, a port and plugins. @source coredns/caddy caddyfile/parse.go */
-import { isIpv4 } from '../../kernel/network/resolver.ts';
+import { isIpv4 } from '../../lib/network/resolver.ts';
 
 export interface ServerBlock {
   /** Zones without trailing dot; '' = the root zone, which contains every name. */

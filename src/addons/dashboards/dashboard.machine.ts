@@ -6,7 +6,7 @@
  */
 
 import { loadAll } from 'js-yaml';
-import { type AppRequest, type HttpRequest, type HttpResponse, readQuery, tokenOf } from '../../k8s/api/http.ts';
+import { type HttpRequest, type HttpResponse, readQuery, tokenOf } from '../../k8s/api/http.ts';
 import { kindOf } from '../../k8s/api/kinds.ts';
 import { formatApiPath } from '../../k8s/api/path.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
@@ -15,6 +15,7 @@ import type { SystemEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { jsonLine } from '../shared/http.ts';
 import { type ContextArgs, exitCleanly } from '../shared/program.ts';

@@ -8,7 +8,6 @@
  * @source etcd-operator:cmd/, pkg/controller/
  */
 
-import type { AppRequest } from '../../k8s/api/http.ts';
 import type { EtcdResult } from '../../k8s/api/protocols/etcd.ts';
 import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { createEventRecorder, type EventRecorder } from '../../k8s/client/event-recorder.ts';
@@ -19,6 +18,7 @@ import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
 import { type ContextArgs, clientEvent } from '../shared/program.ts';
 import { BACKUP, type Backup, backupAnswered, type EtcdBackup, makeBackup, manageBackup } from './backup.ts';
 import { answered, manage, RECONCILE, reconcile, uidOf } from './cluster.ts';

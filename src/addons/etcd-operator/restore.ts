@@ -2,9 +2,10 @@
  * EtcdRestore: deletes the cluster of the same name and recreates it from a backup, which the first member downloads from here.
  * @source etcd-operator:pkg/controller/restore-operator/sync.go, http.go
  */
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+
 import { randomLetters } from '../../k8s/api/names.ts';
 import type { KubeObject, Pod } from '../../k8s/api/types.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { BACKUPS } from './backup.ts';
 import { newName } from './cluster.ts';
 import { type EtcdCluster, restoredPod } from './objects.ts';

@@ -1,6 +1,6 @@
 /** The DNS records that Services and Ingresses ask for. @source external-dns:source/{service,ingress}.go */
 import type { Ingress, ObjectMeta, Service } from '../../k8s/api/types.ts';
-import { isIpv4 } from '../../kernel/network/resolver.ts';
+import { isIpv4 } from '../../lib/network/resolver.ts';
 
 /** A record as ExternalDNS and its webhooks exchange it. @source external-dns:endpoint/endpoint.go */
 export interface Endpoint {

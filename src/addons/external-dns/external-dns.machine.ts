@@ -6,7 +6,6 @@
  * @source external-dns:controller/{execute,controller}.go, provider/webhook/webhook.go
  */
 
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import type { Ingress, Service } from '../../k8s/api/types.ts';
 import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
@@ -15,6 +14,7 @@ import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { type ContextArgs, clientEvent, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { type Endpoint, ingressEndpoints, serviceEndpoints } from './endpoints.ts';
 import { type Options, readOptions, type Source } from './options.ts';

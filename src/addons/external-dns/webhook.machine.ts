@@ -3,13 +3,13 @@
  * @source external-dns:provider/webhook/api/httpapi.go, docs/tutorials/webhook-provider.md
  */
 
-import type { AppResponse } from '../../k8s/api/http.ts';
 import type { CloudRecord } from '../../k8s/api/protocols/cloud.ts';
 import { type CloudRequest, cloudRequest, readCloudReply } from '../../k8s/client/cloud-client.ts';
 import { logrus } from '../../k8s/client/logrus.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
+import type { AppResponse } from '../../lib/network/http.ts';
 import { exitCleanly, type HttpEvent } from '../shared/program.ts';
 import type { Endpoint } from './endpoints.ts';
 import { MEDIA_TYPE } from './external-dns.machine.ts';

@@ -1,6 +1,7 @@
 /** The controller's validating webhook. @source internal/ingress/controller/controller.go CheckIngress */
-import type { AppResponse } from '../../k8s/api/http.ts';
+
 import type { Ingress, StringMap } from '../../k8s/api/types.ts';
+import type { AppResponse } from '../../lib/network/http.ts';
 import { admissionAnswer } from '../shared/admission-answer.ts';
 import { PREFIX } from './annotations.ts';
 

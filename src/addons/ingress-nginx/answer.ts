@@ -1,9 +1,9 @@
 /** Decides what happens to a request: the controller answers it, or a pod does. */
 
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { nginxPage } from '../../k8s/api/protocols/nginx-page.ts';
 import type { StringMap } from '../../k8s/api/types.ts';
 import { contains, type Ip, parseIp } from '../../lib/address.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { withinPatternLimits } from '../../lib/regex/limit.ts';
 import { lowerCaseHeaders } from '../shared/http.ts';
 import type { Cors } from './annotations.ts';

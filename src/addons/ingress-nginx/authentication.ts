@@ -1,10 +1,10 @@
 /** The annotations `auth-…`: passwords from a Secret. @source internal/ingress/annotations/auth/main.go */
 
-import type { AppResponse } from '../../k8s/api/http.ts';
 import { nginxPage } from '../../k8s/api/protocols/nginx-page.ts';
 import type { Ingress, KubeObject, Secret } from '../../k8s/api/types.ts';
 import { OTHER_HASHES, userOf } from '../../lib/apache-password.ts';
 import { decodeBase64 } from '../../lib/base64.ts';
+import type { AppResponse } from '../../lib/network/http.ts';
 import { PREFIX } from './annotations.ts';
 
 export type Authentication =

@@ -3,9 +3,9 @@
  * @source internal/ingress/controller/controller.go getBackendServers
  */
 
-import { nameProblem, parseCertificates } from '../../k8s/api/certificates/certificate.ts';
 import type { ConfigMap, EndpointSlice, Ingress, IngressBackend, Service, StringMap } from '../../k8s/api/types.ts';
 import { type InformerSet, indexed } from '../../k8s/client/informer.ts';
+import { nameProblem, parseCertificates } from '../../lib/certificates/certificate.ts';
 import { portOf, readyAddresses } from '../shared/service-endpoints.ts';
 import { type KeyPair, keyPairOf } from '../shared/tls-secret.ts';
 import { type Canary, listOf, PREFIX, type Rules, rulesOf } from './annotations.ts';

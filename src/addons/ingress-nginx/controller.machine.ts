@@ -5,7 +5,7 @@
  * `configuration.ts` derives the servers and locations from the caches, at most 0.3 times a second, and `proxy.ts` answers requests from that result
  * alone. A change of endpoints causes no reload. Every replica serves, but only the leader writes the status of Ingresses.
  */
-import type { AppResponse } from '../../k8s/api/http.ts';
+
 import type { ConfigMap, Ingress, KubeList, KubeObject, Pod, Service, StringMap } from '../../k8s/api/types.ts';
 import {
   type ApiClient,
@@ -23,6 +23,7 @@ import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
+import type { AppResponse } from '../../lib/network/http.ts';
 import { MILLISECOND, SECOND, type Us } from '../../lib/units.ts';
 import {
   type Addresses,

@@ -1,12 +1,12 @@
 /** Serves requests on the controller's ports: forwards them to pods, or validates an Ingress for the API server. */
 
-import { newKeyId } from '../../k8s/api/certificates/certificate.ts';
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { nginxPage } from '../../k8s/api/protocols/nginx-page.ts';
 import type { Ingress, StringMap } from '../../k8s/api/types.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import type { ReplyEvent, RequestEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
+import { newKeyId } from '../../lib/certificates/certificate.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { civilTime } from '../../lib/time/time.ts';
 import { readReview } from '../shared/admission-answer.ts';
 import { lowerCaseHeaders } from '../shared/http.ts';

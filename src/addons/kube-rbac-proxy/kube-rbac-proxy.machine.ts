@@ -5,7 +5,6 @@
  * @source brancz/kube-rbac-proxy:cmd/kube-rbac-proxy/app/kube-rbac-proxy.go, pkg/filters/auth.go
  */
 
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { askAccess, reviewEvent } from '../../k8s/client/metrics-access.ts';
@@ -14,6 +13,7 @@ import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { type FlagTable, flagList, flagTable, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { type ContextArgs, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { selfSigned } from '../shared/self-signed.ts';
 

@@ -4,7 +4,6 @@
  * It stores nothing but its informers' caches; the metrics are computed from them for each scrape.
  */
 
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { metricsText } from '../../k8s/api/protocols/prometheus.ts';
 import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
@@ -14,6 +13,7 @@ import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { plainServer } from '../../kernel/statechart.ts';
 import { type FlagTable, flagInt, flagList, parseFlags } from '../../lib/flags/flag-table.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { NOT_FOUND } from '../shared/http.ts';
 import { type ContextArgs, clientEvent, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { STORES } from './object-metrics.ts';

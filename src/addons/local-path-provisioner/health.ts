@@ -1,9 +1,9 @@
 /** Probes of local-path-provisioner: live while it responds, ready when the API server lets it list the resources it needs. */
 
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { type ApiClient, type ApiReply, apiRequest } from '../../k8s/client/api-client.ts';
 import { logrus } from '../../k8s/client/logrus.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { NOT_FOUND } from '../shared/http.ts';
 
 /** Returned with the reply to a list request of a readiness check. */

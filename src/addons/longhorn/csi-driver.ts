@@ -4,13 +4,13 @@
  * @source longhorn/longhorn-manager:csi/controller_server.go, csi/node_server.go
  */
 
-import { fnv32a } from '../../k8s/api/hash.ts';
 import type { CsiError, VolumeRequest } from '../../k8s/api/protocols/csi.ts';
 import type { KubeList } from '../../k8s/api/types.ts';
 import { copyTree } from '../../k8s/client/copy-tree.ts';
 import { api, apiObject, atOnce, known, type Steps, StepsFailed, sleep } from '../../k8s/client/steps.ts';
 import type { HostMount } from '../../kernel/files/mounts.ts';
 import type { Io } from '../../kernel/io.ts';
+import { fnv32a } from '../../lib/fnv.ts';
 import { failure, type Handlers } from '../csi/driver.ts';
 import { DRIVER, type LonghornNode, type LonghornVolume, longhornPath, type Replica, VOLUME_LABEL } from './objects.ts';
 

@@ -6,8 +6,6 @@
  * address. Two Services have the same address only if they ask to share it.
  */
 
-import { newKeyId } from '../../k8s/api/certificates/certificate.ts';
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import type { KubeObject, Service } from '../../k8s/api/types.ts';
 import type { WebhookConfiguration } from '../../k8s/api/validation/webhook-validation.ts';
 import {
@@ -27,6 +25,8 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
+import { newKeyId } from '../../lib/certificates/certificate.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { admissionAnswer } from '../shared/admission-answer.ts';
 import { type ContextArgs, clientEvent, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { selfSigned } from '../shared/self-signed.ts';

@@ -6,7 +6,6 @@
  * that cannot reach each other may therefore both announce an address, as the real ones do.
  */
 
-import { sha256Hex } from '../../k8s/api/certificates/certificate.ts';
 import { deepEqual } from '../../k8s/api/equal.ts';
 import { matchesSelector, selectorOf } from '../../k8s/api/selector.ts';
 import type { EndpointSlice, KubeList, KubeObject, LabelSelector, Node, Pod, Service } from '../../k8s/api/types.ts';
@@ -25,6 +24,7 @@ import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
+import { sha256Hex } from '../../lib/certificates/certificate.ts';
 import { SECOND } from '../../lib/units.ts';
 import { type ContextArgs, clientEvent, exitCleanly } from '../shared/program.ts';
 import { serviceOfSlice } from '../shared/service-endpoints.ts';

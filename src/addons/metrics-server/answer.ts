@@ -4,12 +4,13 @@
  */
 
 import { type FieldSelector, matchesFields, parseFieldSelector } from '../../k8s/api/field-selector.ts';
-import { type AppRequest, type AppResponse, readQuery } from '../../k8s/api/http.ts';
+import { readQuery } from '../../k8s/api/http.ts';
 import { parseApiPath, type ResourcePath } from '../../k8s/api/path.ts';
 import { addQuantities } from '../../k8s/api/quantity.ts';
 import { matchesSelector, parseSelector } from '../../k8s/api/selector.ts';
 import { methodNotAllowed, notFound, resourceNotFound } from '../../k8s/api/status.ts';
 import type { KubeObject, Pod, Status } from '../../k8s/api/types.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { formatGoDuration, formatTime } from '../../lib/time/time.ts';
 import { jsonResponse, NOT_FOUND } from '../shared/http.ts';
 import { type Points, type Usage, usageOf } from './points.ts';

@@ -6,7 +6,7 @@
  * are replaced only when all kubelets of a scrape have answered or failed. Requests are authorized by the API server.
  */
 
-import type { AppRequest, AppResponse, HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
+import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
 import { forbidden } from '../../k8s/api/status.ts';
 import type { KubeObject, Node } from '../../k8s/api/types.ts';
 import {
@@ -24,7 +24,8 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { type FlagTable, flagBool, flagInt, flagList, flagMs, parseFlags } from '../../lib/flags/flag-table.ts';
-import { statusText } from '../../lib/http-status.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
+import { statusText } from '../../lib/network/http.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import {
   accessReview,

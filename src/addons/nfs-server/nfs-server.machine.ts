@@ -9,8 +9,8 @@ import { NFS_PORT, type NfsReply, type NfsRequest } from '../../k8s/client/nfs.t
 import type { SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import { hostsEntry } from '../../kernel/network/resolver.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
+import { hostsEntry } from '../../lib/network/resolver.ts';
 import { type ContextArgs, exitCleanly } from '../shared/program.ts';
 import { clientOf, EXPORTS, type Export, exportOf, parseExports } from './exports.ts';
 

@@ -5,7 +5,7 @@
  * server.
  */
 
-import { type AppRequest, type AppResponse, tokenOf } from '../../k8s/api/http.ts';
+import { tokenOf } from '../../k8s/api/http.ts';
 import { parseApiPath } from '../../k8s/api/path.ts';
 import { metricsText } from '../../k8s/api/protocols/prometheus.ts';
 import { forbidden } from '../../k8s/api/status.ts';
@@ -27,6 +27,7 @@ import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { type FlagTable, flagInt, flagTable, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { answerMetrics } from '../metrics-server/answer.ts';
 import type { Points } from '../metrics-server/points.ts';
 import { accessReview, type Caller, callerOf, type FrontProxy, frontProxyOf, isAlwaysAllowed } from '../shared/delegated-access.ts'; // biome-ignore format: one import

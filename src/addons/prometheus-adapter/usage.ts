@@ -1,7 +1,7 @@
 /** Usage of nodes and containers, as Prometheus calculates it from the queries in the adapter's configuration. @source pkg/resourceprovider/provider.go of kubernetes-sigs/prometheus-adapter */
 import { load } from 'js-yaml';
-import type { AppResponse } from '../../k8s/api/http.ts';
 import { call, type Steps, StepsFailed } from '../../k8s/client/steps.ts';
+import type { AppResponse } from '../../lib/network/http.ts';
 import type { Pair, Points } from '../metrics-server/points.ts';
 
 interface ResourceRule {

@@ -1,7 +1,7 @@
 /** The operator's admission webhooks for PrometheusRules. @source pkg/admission/admission.go of prometheus-operator/prometheus-operator */
 
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { admissionAnswer, readReview } from '../shared/admission-answer.ts';
 import type { PrometheusRule } from './objects.ts';
 import { ruleProblems } from './selection.ts';

@@ -1,8 +1,8 @@
 /** Writes of the operator to the API server, each as the steps of a task. */
 import { deepEqual } from '../../k8s/api/equal.ts';
-import { fnv32a } from '../../k8s/api/hash.ts';
 import type { KubeObject, StatefulSet } from '../../k8s/api/types.ts';
 import { api, apiObject, type Steps, StepsFailed } from '../../k8s/client/steps.ts';
+import { fnv32a } from '../../lib/fnv.ts';
 import { formatMicroTime } from '../../lib/time/time.ts';
 import { MANAGER } from './objects.ts';
 import type { Rejected } from './selection.ts';

@@ -1,6 +1,7 @@
 /** Sends firing alerts, and those that have ended, to the Alertmanagers. @source notifier/alertmanager.go of prometheus/prometheus */
-import type { AppRequest } from '../../k8s/api/http.ts';
+
 import type { Io } from '../../kernel/io.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
 import { formatMilliTime } from '../../lib/time/time.ts';
 import type { Prometheus } from './memory.ts';
 import { relabel } from './relabel.ts';

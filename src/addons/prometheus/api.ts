@@ -1,8 +1,9 @@
 /** The HTTP API and the pages of Prometheus. @source web/api/v1/api.go of prometheus/prometheus */
 
-import { type AppRequest, type AppResponse, readQuery } from '../../k8s/api/http.ts';
+import { readQuery } from '../../k8s/api/http.ts';
 import type { Io } from '../../kernel/io.ts';
 import { LimitError } from '../../lib/limit.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { formatMilliTime, parseTime } from '../../lib/time/time.ts';
 import { jsonResponse, NOT_FOUND } from '../shared/http.ts';
 import { warningOfAbsent } from './absent-metrics.ts';

@@ -1,8 +1,8 @@
 /** The configuration file of Prometheus, with its error messages. @source config/config.go of prometheus/prometheus */
 
 import { load, YAMLException } from 'js-yaml';
-import { goQuote } from '../../k8s/api/field-error.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
+import { goQuote } from '../../lib/go-quote.ts';
 import { goYamlProblem } from '../../lib/yaml/problem.ts';
 import { labelRegexProblem } from './promql/label-regex.ts';
 import { promDurationMs } from './promql/tokens.ts';

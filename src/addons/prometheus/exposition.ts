@@ -1,5 +1,5 @@
 /** Reads what a target answers. @source model/textparse/promparse.go, scrape/scrape.go of prometheus/prometheus */
-import { goQuote } from '../../k8s/api/field-error.ts';
+import { goQuote } from '../../lib/go-quote.ts';
 import type { Labels } from './promql/values.ts';
 import { type RelabelRule, relabel } from './relabel.ts';
 import type { Layout } from './samples.ts';

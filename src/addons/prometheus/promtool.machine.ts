@@ -1,10 +1,10 @@
 /** `promtool` in a container: `kubectl exec prometheus -- promtool check config FILE`. */
 
-import type { AppRequest } from '../../k8s/api/http.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { type Pipe, writePipe } from '../../kernel/pipe.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
 import type { ContextArgs, HttpEvent } from '../shared/program.ts';
 import { promtool, queryAnswer, type Said, withFiles } from './promtool.ts';
 

@@ -3,9 +3,9 @@
  * @source cmd/promtool/main.go of prometheus/prometheus
  */
 
-import { goQuote } from '../../k8s/api/field-error.ts';
 import { IMAGE_CONFIG } from '../../k8s/api/protocols/prometheus.ts';
 import type { Io } from '../../kernel/io.ts';
+import { goQuote } from '../../lib/go-quote.ts';
 import { matchesGlob } from '../../lib/regex/glob.ts';
 import { readConfig } from './config.ts';
 import { readRules } from './rules.ts';

@@ -1,7 +1,7 @@
 /** Recording and alerting rules. @source rules/{manager,alerting,recording}.go, model/rulefmt/rulefmt.go of prometheus/prometheus */
 
 import { load, YAMLException } from 'js-yaml';
-import { goQuote } from '../../k8s/api/field-error.ts';
+import { goQuote } from '../../lib/go-quote.ts';
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import { goYamlProblem } from '../../lib/yaml/problem.ts';
 import { type Evaluation, evaluate, pointsOf, type Value } from './promql/evaluate.ts';

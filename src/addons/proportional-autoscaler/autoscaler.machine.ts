@@ -5,7 +5,6 @@
  * @source cluster-proportional-autoscaler:pkg/autoscaler/autoscaler_server.go, pkg/autoscaler/k8sclient/k8sclient.go
  */
 
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { cpuMillicores } from '../../k8s/api/quantity.ts';
 import type { ConfigMap, KubeObject, Node } from '../../k8s/api/types.ts';
 import {
@@ -22,6 +21,7 @@ import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { SECOND } from '../../lib/units.ts';
 import { type ContextArgs, clientEvent, type HttpEvent } from '../shared/program.ts';
 import { type Options, readOptions } from './options.ts';

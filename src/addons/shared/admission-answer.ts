@@ -1,5 +1,5 @@
 /** What an admission webhook reads from an AdmissionReview, and its answer. */
-import type { AppResponse } from '../../k8s/api/http.ts';
+import type { AppResponse } from '../../lib/network/http.ts';
 
 /** @returns undefined if the text is not an AdmissionReview */
 export function readReview<T>(text = ''): { readonly uid: string; readonly object: T } | undefined {

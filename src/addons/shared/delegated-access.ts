@@ -3,10 +3,11 @@
  * the main API server decides about access.
  * @source staging/src/k8s.io/apiserver/pkg/{authentication/request/headerrequest,server/options/authorization.go}
  */
-import { parseCertificates, verify } from '../../k8s/api/certificates/certificate.ts';
-import type { AppRequest } from '../../k8s/api/http.ts';
+
 import { parseApiPath } from '../../k8s/api/path.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
+import { parseCertificates, verify } from '../../lib/certificates/certificate.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
 
 export interface Caller {
   readonly user: string;

@@ -1,6 +1,7 @@
 /** Responses and headers of the add-ons' HTTP servers. */
-import type { AppResponse } from '../../k8s/api/http.ts';
+
 import type { StringMap } from '../../k8s/api/types.ts';
+import type { AppResponse } from '../../lib/network/http.ts';
 
 /** The response of Go's net/http to an unknown path. */
 export const NOT_FOUND: AppResponse = Object.freeze({ status: 404, body: '404 page not found\n' });

@@ -1,6 +1,5 @@
 /** What the programs of most add-ons have in common: their events, their API client, and how they end. */
 import { uuidOf } from '../../k8s/api/hash.ts';
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import type { StringMap } from '../../k8s/api/types.ts';
 import {
   type ApiClient,
@@ -16,6 +15,7 @@ import type { SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 
 /** The events of a program that speaks HTTP. `Tag` lists its own tags, not those of informers, leader election or the event recorder. */
 export type HttpEvent<Tag = unknown> = SystemEvent<Tag, AppRequest, AppResponse>;

@@ -1,6 +1,7 @@
 /** The certificate that a server creates at its start when none is configured. */
-import { type CertificateRequest, issue, newKeyId, privateKeyPem } from '../../k8s/api/certificates/certificate.ts';
+
 import type { Io } from '../../kernel/io.ts';
+import { type CertificateRequest, issue, newKeyId, privateKeyPem } from '../../lib/certificates/certificate.ts';
 import type { KeyPair } from './tls-secret.ts';
 
 const YEAR_MS = 365 * 24 * 3_600_000;

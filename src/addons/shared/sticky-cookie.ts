@@ -1,5 +1,5 @@
 /** Sticky sessions: a proxy names a pod in a cookie, and sends further requests with that cookie to the same pod. */
-import { sha256Hex } from '../../k8s/api/certificates/certificate.ts';
+import { sha256Hex } from '../../lib/certificates/certificate.ts';
 
 export interface StickyCookie {
   readonly name: string;

@@ -1,8 +1,8 @@
 /** Certificates in Secrets of the type kubernetes.io/tls. */
 
-import { checkKeyPair } from '../../k8s/api/certificates/certificate.ts';
 import type { KubeObject, Secret } from '../../k8s/api/types.ts';
 import { decodeBase64 } from '../../lib/base64.ts';
+import { checkKeyPair } from '../../lib/certificates/certificate.ts';
 
 export interface KeyPair {
   readonly certificate: string;

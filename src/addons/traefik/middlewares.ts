@@ -1,9 +1,9 @@
 /** Middlewares: what happens to a request before its Service gets it, and to the response. @source pkg/middlewares */
 
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import type { StringMap } from '../../k8s/api/types.ts';
 import { contains, parseCidr, parseIp } from '../../lib/address.ts';
 import { OTHER_HASHES, userOf } from '../../lib/apache-password.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { goRegex } from '../../lib/regex/go-regex.ts';
 import type { Us } from '../../lib/units.ts';
 import { lowerCaseHeaders } from '../shared/http.ts';

@@ -1,10 +1,10 @@
 /** Routers from IngressRoutes, Middlewares and TraefikServices. @source pkg/provider/kubernetes/crd, pkg/server/router/router.go */
 
-import { sha256Hex } from '../../k8s/api/certificates/certificate.ts';
 import type { EndpointSlice, KubeObject, Secret, Service } from '../../k8s/api/types.ts';
 import { type InformerSet, indexed } from '../../k8s/client/informer.ts';
 import { shaHash } from '../../lib/apache-password.ts';
 import { decodeBase64 } from '../../lib/base64.ts';
+import { sha256Hex } from '../../lib/certificates/certificate.ts';
 import { goRegexProblem } from '../../lib/regex/go-regex.ts';
 import { readyAddresses } from '../shared/service-endpoints.ts';
 import type { Middleware, Settings } from './middlewares.ts';

@@ -1,7 +1,7 @@
 /** Routers: which requests go to which pods, and what is changed on the way. Ingresses and HTTPRoutes both become routers. */
 
-import type { AppRequest } from '../../k8s/api/http.ts';
 import type { StringMap } from '../../k8s/api/types.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
 import { matchesGoRegex } from '../../lib/regex/go-regex.ts';
 import { lowerCaseHeaders } from '../shared/http.ts';
 import type { StickyCookie } from '../shared/sticky-cookie.ts';

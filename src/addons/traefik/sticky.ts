@@ -1,5 +1,5 @@
 /** The setting `sticky.cookie` of a service. @source pkg/server/service/loadbalancer/sticky.go, pkg/server/cookie */
-import { sha256Hex } from '../../k8s/api/certificates/certificate.ts';
+import { sha256Hex } from '../../lib/certificates/certificate.ts';
 import type { StickyCookie } from '../shared/sticky-cookie.ts';
 
 export interface CookieSettings {

@@ -5,8 +5,6 @@
  * router that matches, and is answered from the routers alone. Everything that its response needs travels in the tag of the forwarded request.
  */
 
-import { parseCertificates } from '../../k8s/api/certificates/certificate.ts';
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import type { Ingress, Service, StringMap } from '../../k8s/api/types.ts';
 import { type ApiClient, apiRequest, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
@@ -15,6 +13,8 @@ import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
+import { parseCertificates } from '../../lib/certificates/certificate.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { lowerCaseHeaders } from '../shared/http.ts';

@@ -2,7 +2,7 @@
  * `agnhost crd-conversion-webhook`: converts objects of stable.example.com between v1, with a `hostPort`, and v2, with `host` and `port`.
  * @source test/images/agnhost/crd-conversion-webhook/converter
  */
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { httpRequestOf, type Server } from '../shared/server.ts';
 import { startWebhook } from './webhook.ts';
 

@@ -3,12 +3,12 @@
  * @source test/images/agnhost/netexec/netexec.go
  */
 
-import { checkKeyPair } from '../../k8s/api/certificates/certificate.ts';
-import type { AppRequest } from '../../k8s/api/http.ts';
 import type { CallId, ServerTls } from '../../kernel/io.ts';
 import { drainPipe } from '../../kernel/pipe.ts';
+import { checkKeyPair } from '../../lib/certificates/certificate.ts';
 import { type FlagTable, flagInt, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
-import { isRawText } from '../../lib/raw-text.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
+import { isRawText } from '../../lib/network/raw-text.ts';
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { formatGoDuration, parseGoDuration } from '../../lib/time/time.ts';

@@ -1,9 +1,9 @@
 /** Small servers among agnhost's subcommands. @source test/images/agnhost, a folder each */
 
 import type { CallId } from '../../kernel/io.ts';
-import { isIpv4 } from '../../kernel/network/resolver.ts';
 import { type FlagTable, flagBool, flagInt, flagText } from '../../lib/flags/flag-table.ts';
-import { isRawText } from '../../lib/raw-text.ts';
+import { isRawText } from '../../lib/network/raw-text.ts';
+import { isIpv4 } from '../../lib/network/resolver.ts';
 import { formatGoDuration } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
 import { cobraFlags } from '../shared/cobra.ts';

@@ -3,10 +3,10 @@
  * @source test/images/agnhost/webhook
  */
 
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import type { KubeObject, Pod } from '../../k8s/api/types.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
 import { type FlagTable, flagInt } from '../../lib/flags/flag-table.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { SECOND } from '../../lib/units.ts';
 import { cobraFlags } from '../shared/cobra.ts';
 import { end, httpRequestOf, type Run, replyAfter, type Server } from '../shared/server.ts';

@@ -1,6 +1,6 @@
 /** Istio's bookinfo: `productpage` calls `details` and `reviews`, whose versions 2 and 3 call `ratings`. @source istio samples/bookinfo/src */
 
-import type { AppResponse } from '../../k8s/api/http.ts';
+import type { AppResponse } from '../../lib/network/http.ts';
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import { SECOND } from '../../lib/units.ts';
 import { type Answer, json, responseOf, visitOf } from '../shared/go-http.ts';

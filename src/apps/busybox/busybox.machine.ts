@@ -5,16 +5,17 @@ import type { Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { plainServer } from '../../kernel/statechart.ts';
-import { isRawText } from '../../lib/raw-text.ts';
+import { isRawText } from '../../lib/network/raw-text.ts';
 import { containerHost, runShell } from '../../linux/container/container-host.ts';
 import { containerConfigOf } from '../../linux/container/container-process.ts';
+import type { ContainerShell } from '../../linux/container/container-run.ts';
 import { workingDirectory } from '../../linux/container/tools/container-image.ts';
 import { makeDirectory, stat } from '../../sh/files.ts';
 import { redrawPrompt } from '../../sh/interactive/interactive.ts';
 import { pushArgv } from '../../sh/interpreter/frames.ts';
 import { taskRows } from '../../sh/interpreter/process-list.ts';
 import { END } from '../../sh/streams.ts';
-import { newShellMemory, newTask, type ShellMemory, type Stream, withName } from '../../sh/task.ts';
+import { newShellMemory, newTask, type Stream, withName } from '../../sh/task.ts';
 import type { Commands } from '../../sh/tool.ts';
 import { continueFetch } from '../../sh/tools/network/http-client.ts';
 import { homeDirectory } from '../../sh/tools/system/accounts.ts';
@@ -32,7 +33,7 @@ type BusyboxEvent =
   | { readonly type: 'STDIN'; readonly text: string }
   | { readonly type: 'STDIN_EOF' };
 
-type ShellContext = Context<ShellMemory, Io>;
+type ShellContext = Context<ContainerShell, Io>;
 type Args<Type extends BusyboxEvent['type']> = {
   readonly context: ShellContext;
   readonly event: EventOf<BusyboxEvent, Type>;
@@ -114,7 +115,7 @@ function defineMachine(commands: Commands) {
     resume(context);
   }
 
-  return plainServer<ShellMemory, BusyboxEvent>({
+  return plainServer<ContainerShell, BusyboxEvent>({
     id: 'busybox',
     description: 'A shell or one of its tools runs in a container, with all the jobs and pipelines that it starts.',
     start: begin,
@@ -147,12 +148,12 @@ function redraw({ context: { me, io }, event }: Args<'SIGWINCH'>): void {
   for (const task of me.tasks.values()) redrawPrompt({ me, io: containerHost(io), task });
 }
 
-function inputOf(me: ShellMemory): Stream | undefined {
+function inputOf(me: ContainerShell): Stream | undefined {
   return me.tasks.get(me.first)?.files[0];
 }
 
 /** Background jobs of interactive shells, with their child processes. */
-function backgroundTasks({ tasks }: ShellMemory): ReadonlySet<number> {
+function backgroundTasks({ tasks }: ContainerShell): ReadonlySet<number> {
   const found = new Set<number>();
   for (const { pid, parent, isInteractive, jobs } of tasks.values()) {
     if (isInteractive) for (const job of jobs) found.add(job);
@@ -162,7 +163,7 @@ function backgroundTasks({ tasks }: ShellMemory): ReadonlySet<number> {
 }
 
 /** Whether a shell at its prompt or another program waits for input, once everything typed has been read. */
-export function terminalReader(me: ShellMemory): 'shell' | 'program' | undefined {
+export function terminalReader(me: ContainerShell): 'shell' | 'program' | undefined {
   const input = inputOf(me);
   if (input?.k !== 'terminal' || input.text !== '') return undefined;
   const reader = [...me.tasks.values()].find(({ wait, files }) => wait?.k === 'input' && files[wait.fd] === input);
@@ -177,12 +178,12 @@ export function defineBusybox(commands: Commands): Program {
     name: 'busybox',
     machine: defineMachine(commands),
     saving: { version: 1, holdsData: true },
-    parts: (memory: ShellMemory) => taskRows(memory, 0),
+    parts: (memory: ContainerShell) => taskRows(memory, 0),
     init: initialMemory,
   };
 }
 
-function initialMemory({ args, env, config: given }: ProcessStart): ShellMemory {
+function initialMemory({ args, env, config: given }: ProcessStart): ContainerShell {
   const config = containerConfigOf(given);
   const first = config?.pid ?? 1;
   const input: Stream =

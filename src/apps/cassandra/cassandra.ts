@@ -1,5 +1,5 @@
 /** A Cassandra node that finds the others of its ring by gossip, and `nodetool`. CQL is not simulated. */
-import { isRawText } from '../../lib/raw-text.ts';
+import { isRawText } from '../../lib/network/raw-text.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { SECOND } from '../../lib/units.ts';
 import { containerFiles } from '../shared/container-files.ts';

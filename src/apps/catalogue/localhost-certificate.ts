@@ -1,5 +1,5 @@
 /** The certificate for localhost in agnhost's image and of stand-ins, the same in every container. @source test/images/agnhost/porter */
-import { issue, privateKeyPem } from '../../k8s/api/certificates/certificate.ts';
+import { issue, privateKeyPem } from '../../lib/certificates/certificate.ts';
 import { epochMsOf } from '../../lib/time/time.ts';
 import type { ImageFile } from '../../linux/containerd/images.ts';
 

@@ -3,9 +3,9 @@
  * @source cmd/prometheus-config-reloader of prometheus-operator/prometheus-operator, pkg/reloader of thanos-io/thanos
  */
 import { ungzip } from 'pako';
-import type { AppRequest } from '../../k8s/api/http.ts';
 import { hashText } from '../../kernel/hash.ts';
 import { bytesOf, textOf } from '../../lib/bytes.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
 import { formatMilliTime } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
 import { type ContainerFiles, containerFiles } from '../shared/container-files.ts';

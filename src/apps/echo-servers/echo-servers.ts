@@ -1,6 +1,7 @@
 /** Servers that respond with the request they received. */
-import type { AppRequest } from '../../k8s/api/http.ts';
+
 import { readQuery } from '../../k8s/api/http.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { containerFiles } from '../shared/container-files.ts';

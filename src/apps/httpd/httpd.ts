@@ -1,8 +1,8 @@
 /** Apache's httpd: reads its real configuration, serves files, redirects and proxies requests. */
 
-import { checkKeyPair } from '../../k8s/api/certificates/certificate.ts';
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import type { CallId, ServerTls } from '../../kernel/io.ts';
+import { checkKeyPair } from '../../lib/certificates/certificate.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { withinPatternLimits } from '../../lib/regex/limit.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { containerConfigOf } from '../../linux/container/container-process.ts';

@@ -1,6 +1,6 @@
 /** Finds the response to a request in Apache's configuration. @source https://httpd.apache.org/docs/2.4/sections.html */
 
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { matchesGlob } from '../../lib/regex/glob.ts';
 import { validSteadyRegex } from '../../lib/regex/steady-regex.ts';
 import type { ContainerFiles } from '../shared/container-files.ts';

@@ -10,12 +10,9 @@ import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { isFirstProcess } from '../../lib/linux/process-config.ts';
 import { MILLISECOND } from '../../lib/units.ts';
-import {
-  type ContainerProcessConfig,
-  containerConfigOf,
-  isFirstProcess,
-} from '../../linux/container/container-process.ts';
+import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
 import { terminalOf } from '../../linux/container/terminal.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { end, print } from '../shared/script-output.ts';

@@ -1,6 +1,6 @@
 /** memcached, with its text protocol for `nc`, `telnet` and programs. */
 import { textOfUtf8, utf8Bytes } from '../../lib/base64.ts';
-import { isRawText } from '../../lib/raw-text.ts';
+import { isRawText } from '../../lib/network/raw-text.ts';
 import { SECOND } from '../../lib/units.ts';
 import { takeMemory } from '../../linux/container/container-process.ts';
 import { type Asked, end, print, type Run, type Server } from '../shared/server.ts';

@@ -1,18 +1,18 @@
 /** nginx: reads its real configuration, serves files, redirects and proxies requests. */
 
-import { checkKeyPair, newKeyId } from '../../k8s/api/certificates/certificate.ts';
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import type { CallId, Io, ProcessPart, ServerTls } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
-import { hostsEntry, readResolver, searchNames } from '../../kernel/network/resolver.ts';
 import { writePipe } from '../../kernel/pipe.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
-import type { DnsAnswer, DnsQuestion } from '../../lib/dns.ts';
+import { checkKeyPair, newKeyId } from '../../lib/certificates/certificate.ts';
+import { hasCapability } from '../../lib/linux/capabilities.ts';
+import type { DnsAnswer, DnsQuestion } from '../../lib/network/dns.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
+import { hostsEntry, readResolver, searchNames } from '../../lib/network/resolver.ts';
 import { matchesGlob } from '../../lib/regex/glob.ts';
 import { withinPatternLimits } from '../../lib/regex/limit.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
-import { hasCapability } from '../../linux/container/capabilities.ts';
 import { fileProblem, mayListen } from '../../linux/container/confinement.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
 import { bitnamiLine, welcome } from '../bitnami/bitnami.ts';

@@ -1,10 +1,10 @@
 /** Finds the response to a request in nginx's configuration. @source https://nginx.org/en/docs/http/request_processing.html */
 
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { nginxPage } from '../../k8s/api/protocols/nginx-page.ts';
 import { deepFreeze } from '../../kernel/clone.ts';
-import { isIpv4 } from '../../kernel/network/resolver.ts';
 import { contains, parseCidr, parseIp } from '../../lib/address.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
+import { isIpv4 } from '../../lib/network/resolver.ts';
 import { validSteadyRegex } from '../../lib/regex/steady-regex.ts';
 import type { ConfigFiles, Directive } from './config.ts';
 

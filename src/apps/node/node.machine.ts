@@ -1,14 +1,12 @@
 /** node: runs short scripts (`-e`, `-p`, a file, or standard input) with timers and HTTP servers. */
-import type { AppRequest } from '../../k8s/api/http.ts';
+
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
-import {
-  type ContainerProcessConfig,
-  containerConfigOf,
-  isFirstProcess,
-} from '../../linux/container/container-process.ts';
+import { isFirstProcess } from '../../lib/linux/process-config.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
+import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
 import { type ContainerFiles, containerFiles } from '../shared/container-files.ts';
 import {
   Busy,

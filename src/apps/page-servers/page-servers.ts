@@ -3,10 +3,10 @@
  * The responses are data. Whether the real program uses Go or Node.js matters only for its exit.
  */
 
-import type { AppRequest } from '../../k8s/api/http.ts';
+import { isFirstProcess } from '../../lib/linux/process-config.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { formatTime } from '../../lib/time/time.ts';
-import { isFirstProcess } from '../../linux/container/container-process.ts';
 import { type Answer, httpError, responseOf, routeFor, visitOf } from '../shared/go-http.ts';
 import { end, endNotSimulated, httpRequestOf, isProbe, print, type Run, type Server } from '../shared/server.ts';
 

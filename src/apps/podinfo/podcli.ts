@@ -1,8 +1,8 @@
 /** podinfo's client, used by the probes in its manifests: `podcli check http localhost:9898/healthz`. @source github.com/stefanprodan/podinfo cmd/podcli */
 
-import type { AppResponse } from '../../k8s/api/http.ts';
 import { healthProblem, healthRequest } from '../../k8s/api/protocols/grpc-health.ts';
 import { type FlagTable, flagInt, flagMs, flagText } from '../../lib/flags/flag-table.ts';
+import type { AppResponse } from '../../lib/network/http.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { cobraFlags, splitArguments } from '../shared/cobra.ts';

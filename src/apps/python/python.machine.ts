@@ -1,15 +1,16 @@
 /** python: runs short scripts (`-c` or a file) and `-m http.server`. */
-import type { AppRequest } from '../../k8s/api/http.ts';
+
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { isFirstProcess } from '../../lib/linux/process-config.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { SECOND } from '../../lib/units.ts';
 import {
   type ContainerProcessConfig,
   containerConfigOf,
-  isFirstProcess,
   runOutOfMemory,
 } from '../../linux/container/container-process.ts';
 import { containerFiles } from '../shared/container-files.ts';

@@ -4,7 +4,7 @@ import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import { writePipe } from '../../kernel/pipe.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
-import { isRawText, type RawText } from '../../lib/raw-text.ts';
+import { isRawText, type RawText } from '../../lib/network/raw-text.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
 import { uidOf } from '../../linux/container/server-user.ts';

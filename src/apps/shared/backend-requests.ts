@@ -1,7 +1,7 @@
 /** Requests to the servers that a program depends on, and the error messages of each language's client libraries. */
 
 import type { Io } from '../../kernel/io.ts';
-import type { RawText } from '../../lib/raw-text.ts';
+import type { RawText } from '../../lib/network/raw-text.ts';
 import type { UsedServer } from '../catalogue/image-data.ts';
 import type { DatabaseReply, DatabaseRequest } from './databases/protocol.ts';
 

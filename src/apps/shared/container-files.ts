@@ -1,8 +1,8 @@
 /** File access for programs other than the shell: files that were written or mounted take precedence over the image's. */
 
 import type { ContainerUser } from '../../k8s/api/protocols/cri.ts';
+import { hasCapability } from '../../lib/linux/capabilities.ts';
 import { parentOf } from '../../lib/paths.ts';
-import { hasCapability } from '../../linux/container/capabilities.ts';
 import { fileProblem } from '../../linux/container/confinement.ts';
 import { containerHost } from '../../linux/container/container-host.ts';
 import type { ContainerContext } from '../../linux/container/container-run.ts';

@@ -1,7 +1,8 @@
 /** Requests of Go programs to other servers. */
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+
 import type { Io } from '../../kernel/io.ts';
-import { isRawText, type RawText } from '../../lib/raw-text.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
+import { isRawText, type RawText } from '../../lib/network/raw-text.ts';
 import type { Reply } from './server.ts';
 
 /** `http.Client.Get` with a timeout. The response arrives in `replied` with this tag. @param path  begins with a slash */

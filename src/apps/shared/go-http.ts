@@ -1,9 +1,9 @@
 /** Behaviour of Go's packages net/http, log and flag, which many small servers share. */
 
-import { type AppRequest, type AppResponse, readQuery } from '../../k8s/api/http.ts';
+import { readQuery } from '../../k8s/api/http.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import { type FlagResult, type FlagTable, parseFlags } from '../../lib/flags/flag-table.ts';
-import { statusText } from '../../lib/http-status.ts';
+import { type AppRequest, type AppResponse, statusText } from '../../lib/network/http.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { type Asked, end, httpRequestOf, isProbe, print, type Run, replyAfter, type Server } from './server.ts';
 

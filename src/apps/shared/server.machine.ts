@@ -1,10 +1,11 @@
 /** The statechart of all small servers. It passes each event to the server's method. */
-import type { AppResponse } from '../../k8s/api/http.ts';
+
 import type { SystemEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { plainServer } from '../../kernel/statechart.ts';
+import type { AppResponse } from '../../lib/network/http.ts';
 import { memoryOf, type Run, type Server, type ServerMemory } from './server.ts';
 
 type ServerEvent =

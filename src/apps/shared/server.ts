@@ -1,9 +1,10 @@
 /** Interface of the small servers in this folder: an object with a method for each kind of event. */
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+
 import type { ConnectedEvent, ReplyEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { ProcessStart } from '../../kernel/kernel.ts';
 import { writePipe } from '../../kernel/pipe.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import type { Us } from '../../lib/units.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
 

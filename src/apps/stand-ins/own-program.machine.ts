@@ -1,5 +1,5 @@
 /** The program of an image that the user describes in the cluster file. `api/own-image.ts` explains the description. */
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+
 import { GRPC_HEALTH_PATH, healthResponse } from '../../k8s/api/protocols/grpc-health.ts';
 import type { OwnProgram } from '../../k8s/api/protocols/own-image.ts';
 import { quantityMilliValue } from '../../k8s/api/quantity.ts';
@@ -7,6 +7,7 @@ import type { CallId, Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { parseDuration } from '../../lib/time/time.ts';
 import { SECOND, type Us } from '../../lib/units.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';

@@ -3,8 +3,6 @@
  * SIGTERM. `images/image-data.ts` describes its data.
  */
 
-import { newKeyId } from '../../k8s/api/certificates/certificate.ts';
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
 import { GRPC_HEALTH_PATH, healthResponse } from '../../k8s/api/protocols/grpc-health.ts';
 import { apiRequest, createApiClient, inClusterConfig, inClusterNamespace } from '../../k8s/client/api-client.ts';
 import type { CallId, Io, ServerTls } from '../../kernel/io.ts';
@@ -12,6 +10,8 @@ import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
+import { newKeyId } from '../../lib/certificates/certificate.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import { SECOND } from '../../lib/units.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';

@@ -1,7 +1,8 @@
 /** What the stand-ins of the catalogue and the programs of the user's own images have in common. */
-import type { AppRequest, AppResponse } from '../../k8s/api/http.ts';
+
 import type { Io } from '../../kernel/io.ts';
 import { writePipe } from '../../kernel/pipe.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import type { ContainerProcessConfig } from '../../linux/container/container-process.ts';
 
 /** Exit status for features that are not simulated. */

@@ -1,6 +1,8 @@
 /** `stress` and `stress-ng`, which use CPU and memory. @source stress 1.0.7, stress-ng 0.15 */
+
+import { isFirstProcess } from '../../lib/linux/process-config.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
-import { isFirstProcess, takeMemory } from '../../linux/container/container-process.ts';
+import { takeMemory } from '../../linux/container/container-process.ts';
 import { end, print, type Run, type Server } from '../shared/server.ts';
 
 /** Option with a value → name of the amount it sets. */

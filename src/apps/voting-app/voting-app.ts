@@ -2,7 +2,7 @@
  * Docker's example voting app: `vote` writes votes to redis, `worker` moves them to PostgreSQL, `result` shows them.
  * @source https://github.com/dockersamples/example-voting-app
  */
-import type { RawText } from '../../lib/raw-text.ts';
+import type { RawText } from '../../lib/network/raw-text.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { SECOND } from '../../lib/units.ts';
 import type { RedisReply } from '../redis/commands.ts';

@@ -3,7 +3,7 @@
  * the CA into webhook configurations.
  * @source kubernetes/ingress-nginx images/kube-webhook-certgen
  */
-import { issue, newKeyId, privateKeyPem } from '../../k8s/api/certificates/certificate.ts';
+
 import type { HttpRequest } from '../../k8s/api/http.ts';
 import type { Secret } from '../../k8s/api/types.ts';
 import type { WebhookConfiguration } from '../../k8s/api/validation/webhook-validation.ts';
@@ -20,6 +20,7 @@ import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
+import { issue, newKeyId, privateKeyPem } from '../../lib/certificates/certificate.ts';
 
 interface CertgenMemory {
   readonly args: readonly string[];

@@ -1,6 +1,6 @@
 /** Scripts of `kubernetes-zookeeper`, for the pods of a StatefulSet. @source kubernetes-retired/contrib statefulsets/zookeeper */
 
-import { isRawText } from '../../lib/raw-text.ts';
+import { isRawText } from '../../lib/network/raw-text.ts';
 import { quoteRegex } from '../../lib/regex/quote.ts';
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import { containerFiles } from '../shared/container-files.ts';

@@ -1,5 +1,5 @@
 /** A ZooKeeper server, started by `zkServer.sh`. */
-import { isRawText } from '../../lib/raw-text.ts';
+import { isRawText } from '../../lib/network/raw-text.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { makeDirectory } from '../shared/databases/data-files.ts';

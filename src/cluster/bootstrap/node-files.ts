@@ -8,10 +8,10 @@
 import { quantityMilliValue, quantityValue } from '../../k8s/api/quantity.ts';
 import { BRIDGE_CONFIG } from '../../k8s/client/netlink.ts';
 import { CPU_QUOTA_FILE } from '../../kernel/cpu.ts';
-import { type InstalledPackage, PACKAGE_LIST, writePackageList } from '../../kernel/files/packages.ts';
 import { SWAPS_HEADER } from '../../kernel/files/swap.ts';
 import { nextUint32, randomStream } from '../../kernel/random.ts';
 import { isIpv6 } from '../../lib/address.ts';
+import { type InstalledPackage, PACKAGE_LIST, writePackageList } from '../../lib/linux/packages.ts';
 import { yamlOf } from '../../lib/yaml/sorted-yaml.ts';
 import { allHostsOf, serviceIp } from '../spec/hosts.ts';
 import { WORKER } from '../spec/named-clusters.ts';

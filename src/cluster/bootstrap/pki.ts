@@ -3,6 +3,8 @@
  * By default, CA certificates are valid for ten years, all others for one.
  * @source cmd/kubeadm/app/phases/certs/certlist.go, app/util/pkiutil/pki_helpers.go
  */
+
+import { nextFloat, randomStream } from '../../kernel/random.ts';
 import {
   type Authority,
   issue,
@@ -10,8 +12,7 @@ import {
   newKeyId,
   privateKeyPem,
   publicKeyPem,
-} from '../../k8s/api/certificates/certificate.ts';
-import { nextFloat, randomStream } from '../../kernel/random.ts';
+} from '../../lib/certificates/certificate.ts';
 import { EPOCH_MS } from '../../lib/units.ts';
 import { serviceIp } from '../spec/hosts.ts';
 import type { HostSpec } from '../spec/spec.ts';

@@ -1,8 +1,8 @@
 /** Makes an expired certificate, signed by the original CA, whose key is somewhere in the cluster. */
 
-import { type Authority, issue, parseCertificates, privateKeyIdOf } from '../../k8s/api/certificates/certificate.ts';
 import { type Kernel, wallMs } from '../../kernel/kernel.ts';
 import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
+import { type Authority, issue, parseCertificates, privateKeyIdOf } from '../../lib/certificates/certificate.ts';
 
 const DAY_MS = 86_400_000;
 

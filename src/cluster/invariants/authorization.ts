@@ -1,5 +1,5 @@
 /** Invariant K16: the client of every successful write was authenticated, authorized by the RBAC objects in etcd, and passed admission. */
-import { parseCertificates } from '../../k8s/api/certificates/certificate.ts';
+
 import { parseToken } from '../../k8s/api/certificates/service-account-token.ts';
 import type { KubeObject, Pod, PolicyRule, RoleRef } from '../../k8s/api/types.ts';
 import { serviceAccountUser } from '../../k8s/apiserver/authenticate/authentication.ts';
@@ -8,6 +8,7 @@ import { ruleAllows, rulesIn } from '../../k8s/apiserver/authorize/rbac.ts';
 import type { Attributes } from '../../k8s/apiserver/memory.ts';
 import { attributesOf } from '../../k8s/apiserver/request.ts';
 import { currentValue, type Mvcc, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
+import { parseCertificates } from '../../lib/certificates/certificate.ts';
 import { endOfPrefix } from '../observe/objects.ts';
 import type { OpenRequest } from './requests.ts';
 

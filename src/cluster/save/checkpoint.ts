@@ -11,8 +11,8 @@ import type { Piece } from '../../kernel/pipe.ts';
 import type { QueueRow } from '../../kernel/queue.ts';
 import type { RandomStream } from '../../kernel/random.ts';
 import type { Listener } from '../../kernel/state.ts';
+import type { Terminal } from '../../lib/linux/line-discipline.ts';
 import type { Us } from '../../lib/units.ts';
-import type { Terminal } from '../../linux/container/terminal.ts';
 import type { ProcessImage } from './cluster-image.ts';
 
 export interface Checkpoint {

@@ -2,7 +2,7 @@
  * Starts a cluster from an image: restores files, disks and network of every machine, lets the programs in containers continue, and restarts
  * the components as after an update. The clock advances a few seconds until all are connected again.
  */
-import { handshake } from '../../k8s/api/certificates/certificate.ts';
+
 import { deepFreeze } from '../../kernel/clone.ts';
 import { putFile } from '../../kernel/files/disk-files.ts';
 import { memoryDirectories } from '../../kernel/files/disks.ts';
@@ -10,6 +10,7 @@ import { MOUNTS } from '../../kernel/files/mounts.ts';
 import { addHost, createKernel, createKernelState, type Kernel, wallMs } from '../../kernel/kernel.ts';
 import { createNetwork, impair } from '../../kernel/network/network.ts';
 import type { Host, KernelState, LogLine } from '../../kernel/state.ts';
+import { handshake } from '../../lib/certificates/certificate.ts';
 import { SECOND } from '../../lib/units.ts';
 import { UPLINK } from '../../linux/network/host.ts';
 import { EDITED_OBJECTS } from '../faults/edit-object.ts';

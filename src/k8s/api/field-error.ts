@@ -2,6 +2,9 @@
  * Validation errors of one field, with the API server's messages.
  * @source staging/src/k8s.io/apimachinery/pkg/util/validation/field/errors.go
  */
+
+import { goQuote } from '../../lib/go-quote.ts';
+import { goEscape } from '../../lib/json-text.ts';
 export type FieldErrorType =
   | 'FieldValueNotFound'
   | 'FieldValueRequired'
@@ -102,22 +105,7 @@ export function goValue(value: unknown): string {
 
 /** JSON as Go's encoder writes it: map keys sorted; `<`, `>` and `&` escaped. */
 export function goJson(value: unknown): string {
-  return JSON.stringify(value, mapsSorted).replace(/[<>&\u2028\u2029]/g, unicodeEscape);
-}
-
-/** Go's `%q`. */
-export function goQuote(text: string): string {
-  let quoted = '"';
-  for (const char of text) {
-    const code = char.codePointAt(0) ?? 0;
-    if (char === '"' || char === '\\') quoted += `\\${char}`;
-    else if (code >= 0x20 && code < 0x7f) quoted += char;
-    else if (SHORT_ESCAPES[char] !== undefined) quoted += SHORT_ESCAPES[char];
-    else if (code < 0x20 || code === 0x7f) quoted += `\\x${code.toString(16).padStart(2, '0')}`;
-    else if (code < 0xa0 || code === 0xad || code === 0x2028 || code === 0x2029) quoted += unicodeEscape(char);
-    else quoted += char;
-  }
-  return `${quoted}"`;
+  return goEscape(JSON.stringify(value, mapsSorted));
 }
 
 function mapsSorted(field: string, value: unknown): unknown {
@@ -134,20 +122,6 @@ const MAP_FIELD = /^(matchLabels|labels|annotations|nodeSelector|limits|requests
 export function sortedMap<T>(map: Readonly<Record<string, T>>): Readonly<Record<string, T>> {
   const keys = Object.keys(map).sort();
   return Object.fromEntries(keys.map((key) => [key, map[key] as T]));
-}
-
-const SHORT_ESCAPES: Readonly<Record<string, string>> = {
-  '\n': '\\n',
-  '\t': '\\t',
-  '\r': '\\r',
-  '\b': '\\b',
-  '\f': '\\f',
-  '\v': '\\v',
-  '\x07': '\\a',
-};
-
-function unicodeEscape(char: string): string {
-  return `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
 
 function fieldError(type: FieldErrorType, field: string, head: string, detail: string): FieldError {

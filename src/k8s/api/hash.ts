@@ -3,32 +3,8 @@
  * FNV-1a like in Kubernetes, but over canonical JSON instead of Go's printed structs, so the values differ from real ones.
  * @source pkg/controller/controller_utils.go ComputeHash, pkg/util/hash/hash.go, apimachinery/pkg/util/rand SafeEncodeString
  */
-import { utf8Bytes } from '../../lib/base64.ts';
+import { FNV32_BASIS, fnv32a, fnv128a } from '../../lib/fnv.ts';
 import { NAME_ALPHABET } from './names.ts';
-
-const OFFSET_BASIS = 2_166_136_261;
-const PRIME = 16_777_619;
-
-/** FNV-32a of a text's UTF-16 units (two bytes each beyond ASCII), 0…2³²-1. */
-export function fnv32a(text: string, seed: number = OFFSET_BASIS): number {
-  let hash = seed;
-  for (let i = 0; i < text.length; i++) {
-    const unit = text.charCodeAt(i);
-    hash = Math.imul(hash ^ (unit & 0xff), PRIME);
-    if (unit > 0x7f) hash = Math.imul(hash ^ (unit >>> 8), PRIME);
-  }
-  return hash >>> 0;
-}
-
-const WIDE_BASIS = 0x6c62272e07bb014262b821756295c58dn;
-const WIDE_PRIME = 0x1000000000000000000013bn;
-
-/** FNV-128a of a text's UTF-8 bytes. */
-export function fnv128a(text: string): bigint {
-  let hash = WIDE_BASIS;
-  for (const byte of utf8Bytes(text)) hash = BigInt.asUintN(128, (hash ^ BigInt(byte)) * WIDE_PRIME);
-  return hash;
-}
 
 /** A UUID derived from a text. */
 export function uuidOf(text: string): string {
@@ -48,13 +24,13 @@ export function safeEncode(text: string): string {
  * a new collision count gives a new hash.
  */
 export function templateHash(template: unknown, collisionCount?: number): string {
-  const hash = hashValue(template, OFFSET_BASIS);
+  const hash = hashValue(template, FNV32_BASIS);
   return safeEncode(String(collisionCount === undefined ? hash : fnv32a(String(collisionCount), hash)));
 }
 
 /** A hash of plain data that does not depend on the order of keys, 0…2³²-1. */
 export function deepHash(value: unknown): number {
-  return hashValue(value, OFFSET_BASIS);
+  return hashValue(value, FNV32_BASIS);
 }
 
 function hashValue(value: unknown, seed: number): number {

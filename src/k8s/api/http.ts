@@ -1,4 +1,5 @@
 /** HTTP requests and responses of the API server and the kubelet as plain data: bodies are objects, not bytes. */
+import type { AppRequest } from '../../lib/network/http.ts';
 import type { KubeObject, Status, WatchEvent } from './types.ts';
 
 export interface HttpRequest {
@@ -93,25 +94,6 @@ export function unescapedQuery(text: string): string | undefined {
 }
 
 export type WatchBatch = readonly WatchEvent<KubeObject>[];
-
-/** HTTP between programs in pods, such as `curl`, `wget` and probes. Bodies are text. */
-export interface AppRequest {
-  readonly method: string;
-  /** Including the query: `/hostname?x=1`. */
-  readonly path: string;
-  readonly headers?: Readonly<Record<string, string>> | undefined;
-  readonly body?: string | undefined;
-  /** The raw request, when it was typed into `nc`. */
-  readonly written?: string | undefined;
-}
-
-export interface AppResponse {
-  readonly status: number;
-  readonly headers?: Readonly<Record<string, string>> | undefined;
-  readonly body: string;
-  /** The raw response, when a script wrote it. */
-  readonly written?: string | undefined;
-}
 
 /** The bearer token of a request of either kind. */
 export function tokenOf(request: HttpRequest | AppRequest): string | undefined {

@@ -2,8 +2,10 @@
  * Validation of metadata and label selectors.
  * @source staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go, pkg/apis/meta/v1/validation/validation.go
  */
+
+import { goQuote } from '../../lib/go-quote.ts';
 import { semanticEqual } from './equal.ts';
-import { type FieldError, forbiddenField, goQuote, invalid, required, tooLong } from './field-error.ts';
+import { type FieldError, forbiddenField, invalid, required, tooLong } from './field-error.ts';
 import { isDnsLabel, isLabelValue, isQualifiedName } from './names.ts';
 import type { LabelSelector, ObjectMeta, OwnerReference, StringMap } from './types.ts';
 

@@ -2,7 +2,7 @@
  * Label selectors: parsed once, matched many times.
  * @source staging/src/k8s.io/apimachinery/pkg/labels/selector.go, pkg/apis/meta/v1/helpers.go
  */
-import { goQuote } from './field-error.ts';
+import { goQuote } from '../../lib/go-quote.ts';
 import { isLabelValue, isQualifiedName } from './names.ts';
 import type { LabelSelector, StringMap } from './types.ts';
 

@@ -3,7 +3,9 @@
  * A resource is `{group, resource}` (`{apps, deployments}`), a kind `{group, kind}` (`{apps, Deployment}`).
  * @source staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
  */
-import { aggregateText, type FieldError, fieldErrorText, goQuote } from './field-error.ts';
+
+import { goQuote } from '../../lib/go-quote.ts';
+import { aggregateText, type FieldError, fieldErrorText } from './field-error.ts';
 import type { Status, StatusCause, StatusDetails } from './types.ts';
 
 export interface GroupResource {

@@ -1,6 +1,7 @@
 /** Parses requests from plain HTTP clients, such as curl in a pod, whose headers and body are still text. */
 import { jsonComplaint } from '../../lib/go-json.ts';
-import { type AppRequest, type HttpRequest, readQuery } from '../api/http.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
+import { type HttpRequest, readQuery } from '../api/http.ts';
 import { badRequest } from '../api/status.ts';
 
 export function readPlainRequest(given: HttpRequest | AppRequest): HttpRequest {

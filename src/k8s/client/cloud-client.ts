@@ -3,7 +3,7 @@
 import { isOwnEvent, type ReplyEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import type { AppRequest, AppResponse } from '../api/http.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { CLOUD_PORT, type CloudCollection } from '../api/protocols/cloud.ts';
 import { type Answered, call, type Steps } from './steps.ts';
 

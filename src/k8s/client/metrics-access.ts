@@ -6,7 +6,8 @@
 import { hasTag } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { type AppRequest, type HttpRequest, tokenOf } from '../api/http.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
+import { type HttpRequest, tokenOf } from '../api/http.ts';
 import { forbidden, unauthorized } from '../api/status.ts';
 import { type ApiClient, apiRequest, readReply } from './api-client.ts';
 

@@ -17,9 +17,9 @@ import {
   type ParsedFlags,
   parseFlags,
 } from '../../lib/flags/flag-table.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { uuidOf } from '../api/hash.ts';
-import type { AppRequest } from '../api/http.ts';
 import { type ApiClient, apiClientEvent, createApiClient, loadKubeconfig } from '../client/api-client.ts';
 import { createEventRecorder, type EventRecorder, eventRecorderEvent } from '../client/event-recorder.ts';
 import type { Delta, InformerSet } from '../client/informer.ts';

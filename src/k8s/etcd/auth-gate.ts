@@ -4,7 +4,7 @@
  */
 
 import type { CallId, Io } from '../../kernel/io.ts';
-import { parseCertificates } from '../api/certificates/certificate.ts';
+import { parseCertificates } from '../../lib/certificates/certificate.ts';
 import { type EtcdError, type EtcdRequest, etcdErrors } from '../api/protocols/etcd.ts';
 import type { AuthenticateRequest, UserAddRequest, UserChangePasswordRequest } from '../api/protocols/etcd-auth.ts';
 import { proposeFor } from './proposals.ts';

@@ -4,8 +4,8 @@
  */
 
 import { cpuMillisOf } from '../../kernel/cpu.ts';
-import { installedVersion } from '../../kernel/files/packages.ts';
 import type { Io } from '../../kernel/io.ts';
+import { installedVersion } from '../../lib/linux/packages.ts';
 import { formatGoDuration, formatTime } from '../../lib/time/time.ts';
 import { quantityMilliValue, quantityValue } from '../api/quantity.ts';
 import type { Condition, Node, NodeStatus, ResourceList, Taint } from '../api/types.ts';

@@ -5,7 +5,7 @@
 
 import type { Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import type { AppRequest } from '../api/http.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
 import type { KubeletMemory, ServedCall } from './memory.ts';
 import type { PodWorker } from './pods/worker.ts';
 import { finish } from './server-streams.ts';

@@ -6,7 +6,7 @@
 
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { checkKeyPair, parseCertificates, verify } from '../api/certificates/certificate.ts';
+import { checkKeyPair, parseCertificates, verify } from '../../lib/certificates/certificate.ts';
 import { type HttpRequest, type HttpResponse, tokenOf } from '../api/http.ts';
 import { criLogLine } from '../api/protocols/cri.ts';
 import { apiRequest, readReply } from '../client/api-client.ts';

@@ -4,9 +4,9 @@
  */
 
 import type { Io } from '../../kernel/io.ts';
+import { parseCertificates } from '../../lib/certificates/certificate.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
-import { parseCertificates } from '../api/certificates/certificate.ts';
 import { type ContainerStats, SYSTEM_BYTES } from '../api/protocols/cri.ts';
 import { type MetricFamily, metricsText, type Sample } from '../api/protocols/prometheus.ts';
 import type { KubeletMemory } from './memory.ts';

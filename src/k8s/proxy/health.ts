@@ -3,9 +3,9 @@
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { splitHostPort } from '../../lib/address.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { MILLISECOND } from '../../lib/units.ts';
-import type { AppRequest, AppResponse } from '../api/http.ts';
 import { klog } from '../client/klog.ts';
 import { endpointsByPort } from './endpoints.ts';
 import { type KubeProxy, nodeOf } from './memory.ts';

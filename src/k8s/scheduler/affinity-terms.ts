@@ -2,7 +2,7 @@
  * Pod affinity and anti-affinity terms, parsed once per pod: which pods they select, and in which topology.
  * @source staging/src/k8s.io/kube-scheduler/framework/types.go AffinityTerm
  */
-import { goQuote } from '../api/field-error.ts';
+import { goQuote } from '../../lib/go-quote.ts';
 import { isLabelValue, isQualifiedName } from '../api/names.ts';
 import { matchesSelector, type Selector, selectorOf } from '../api/selector.ts';
 import type { LabelSelector, PodAffinityTerm, StringMap } from '../api/types.ts';

@@ -2,8 +2,8 @@
 
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
 import { formatMicroTime } from '../../lib/time/time.ts';
-import type { AppRequest } from '../api/http.ts';
 import { apiRequest } from '../client/api-client.ts';
 import { askAccess } from '../client/metrics-access.ts';
 import { informers } from './cache/caches.ts';

@@ -1,12 +1,13 @@
 /** Opens connections: DNS names, routes and netfilter rules, listeners, load balancers, TLS; and the errors when one of them fails. */
 
+import { ECHO_REPLY } from '../../lib/network/icmp.ts';
+import { isAddress, isIpv4 } from '../../lib/network/resolver.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import { EXTERNAL, hostOf, wallMs } from '../hosts.ts';
-import { type Address, type ClientTls, ECHO_REPLY, type Protocol, type ServerTls } from '../io.ts';
+import type { Address, ClientTls, Protocol, ServerTls } from '../io.ts';
 import type { Kernel } from '../kernel.ts';
 import type { Flow, LargestMessages, Listener, Process } from '../state.ts';
 import { isCut, isNodePort, streamDelay } from './network.ts';
-import { isAddress, isIpv4 } from './resolver.ts';
 
 /** The target does not answer ARP: connect fails after three tries. */
 const NO_ROUTE_US = 3 * SECOND;

@@ -1,11 +1,11 @@
 /** Resolves the host name of a call: from /etc/hosts, or by a DNS query to the name server in /etc/resolv.conf. */
 
+import { hostsEntry, isIpv4, readResolver, searchNames } from '../../lib/network/resolver.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import type { ReplyEvent } from '../events.ts';
 import type { Address, RequestOptions } from '../io.ts';
 import type { Kernel } from '../kernel.ts';
 import type { Call, Lookup, Process } from '../state.ts';
-import { hostsEntry, isIpv4, readResolver, searchNames } from './resolver.ts';
 
 const TIMEOUT_MS = 5_000;
 /** Linux's ephemeral port range: 32768–60999. */

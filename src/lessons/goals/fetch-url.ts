@@ -1,8 +1,8 @@
 /** An HTTP request from a pod or machine, including name resolution, for goals such as "the client reaches the shop". */
 
-import type { AppResponse } from '../../k8s/api/http.ts';
-import { hostsEntry, isIpv4, readResolver, searchNames } from '../../kernel/network/resolver.ts';
-import type { DnsAnswer } from '../../lib/dns.ts';
+import type { DnsAnswer } from '../../lib/network/dns.ts';
+import type { AppResponse } from '../../lib/network/http.ts';
+import { hostsEntry, isIpv4, readResolver, searchNames } from '../../lib/network/resolver.ts';
 import type { Gateway } from '../../terminal/gateway.ts';
 
 export interface Place {

@@ -5,7 +5,7 @@
 
 import { byteLength } from '../bytes.ts';
 import { compareText } from '../fields.ts';
-import { goQuote } from '../json-text.ts';
+import { goQuote } from '../go-quote.ts';
 import { LimitError } from '../limit.ts';
 import { isStackOverflow } from '../stack-overflow.ts';
 import { type Budget, checkedItems } from './budget.ts';

@@ -5,7 +5,7 @@
 
 import { bytesOf } from '../bytes.ts';
 import { compareText } from '../fields.ts';
-import { goQuote } from '../json-text.ts';
+import { goQuote } from '../go-quote.ts';
 import { checkedLength } from './budget.ts';
 import { entriesOf, GoStruct, kindOf, nothing, plain, typeOf } from './values.ts';
 

@@ -1,5 +1,5 @@
 /** Syntax tree of a template. Nodes know their position and source text, because error messages contain both. */
-import { goQuote } from '../json-text.ts';
+import { goQuote } from '../go-quote.ts';
 
 export interface Pipe {
   readonly kind: 'pipe';

@@ -2,7 +2,7 @@
  * Parser for Go templates: from tokens to a syntax tree.
  * @source text/template/parse
  */
-import { goQuote } from '../json-text.ts';
+import { goQuote } from '../go-quote.ts';
 import {
   type Branch,
   type Command,

@@ -1,5 +1,5 @@
 /** Lexer for Go templates. */
-import { goQuote } from '../json-text.ts';
+import { goQuote } from '../go-quote.ts';
 
 export type TokenType =
   | 'text'

@@ -1,5 +1,5 @@
 /** The cloud's API server: keeps what the cloud knows in a file, and creates, stops and deletes machines. */
-import type { AppRequest } from '../../k8s/api/http.ts';
+
 import {
   CLOUD_DISKS,
   CLOUD_FILE,
@@ -13,6 +13,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
 import { SECOND } from '../../lib/units.ts';
 import { UPLINK } from '../network/host.ts';
 import { type Addresses, answerCloudRequest } from './requests.ts';

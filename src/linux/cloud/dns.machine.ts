@@ -11,7 +11,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
-import type { DnsAnswer, DnsQuestion, DnsRecord, DnsType } from '../../lib/dns.ts';
+import type { DnsAnswer, DnsQuestion, DnsRecord, DnsType } from '../../lib/network/dns.ts';
 import { SECOND } from '../../lib/units.ts';
 
 interface CloudDns {

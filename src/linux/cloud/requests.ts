@@ -1,6 +1,5 @@
 /** Answers the requests to the cloud's API: who may ask, what exists, what a change makes of it. Pure. */
 
-import type { AppRequest } from '../../k8s/api/http.ts';
 import {
   BALANCER_ADDRESSES,
   type CloudCollection,
@@ -12,6 +11,7 @@ import {
   type CloudRecord,
 } from '../../k8s/api/protocols/cloud.ts';
 import type { MachineChange } from '../../kernel/io.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
 
 export interface CloudAnswer {
   readonly status: number;

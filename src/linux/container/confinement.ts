@@ -1,9 +1,9 @@
 /** What the kernel lets the processes of a container do, beyond file permissions: capabilities, seccomp and AppArmor. */
 import type { ContainerConfig } from '../../k8s/api/protocols/cri.ts';
 import type { Io } from '../../kernel/io.ts';
+import { capabilitiesOf, hasCapability } from '../../lib/linux/capabilities.ts';
 import type { Task } from '../../sh/task.ts';
 import { type AppArmorProfile, DEFAULT_PROFILE, judgeFile, loadedProfiles, readProfile } from './app-armor.ts';
-import { capabilitiesOf, hasCapability } from './capabilities.ts';
 import type { ContainerProcessConfig } from './container-process.ts';
 import { auditLine, readFilter, type SeccompFilter, verdictOn } from './seccomp.ts';
 

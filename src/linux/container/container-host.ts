@@ -1,4 +1,6 @@
 /** A container as the host of a shell. */
+
+import { inGoOrder } from '../../k8s/api/encoding/encode.ts';
 import { ipv6OfPod } from '../../k8s/client/pod-interfaces.ts';
 import type { Io } from '../../kernel/io.ts';
 import { isPipeFull, writePipe } from '../../kernel/pipe.ts';
@@ -9,13 +11,12 @@ import { readText } from '../../sh/files.ts';
 import type { Host } from '../../sh/host.ts';
 import { exitShell } from '../../sh/interpreter/processes.ts';
 import { mustRest, runTasks } from '../../sh/interpreter/scheduler.ts';
-import type { ShellMemory } from '../../sh/task.ts';
 import type { Commands } from '../../sh/tool.ts';
 import { callProblem, fileProblem } from './confinement.ts';
 import { runOutOfMemory } from './container-process.ts';
 import { otherProcesses, signalOther } from './container-processes.ts';
 import { findProgram, whereIs } from './container-programs.ts';
-import type { ContainerContext, ContainerHost, ContainerRun } from './container-run.ts';
+import type { ContainerContext, ContainerHost, ContainerRun, ContainerShell } from './container-run.ts';
 import { containerSystem } from './container-system.ts';
 import { terminalOf } from './terminal.ts';
 import { imageOf } from './tools/container-image.ts';
@@ -55,14 +56,15 @@ function portOn(io: Io): Omit<Host, keyof Io> {
     findProgram,
     whereIs,
     programNames: (run: ContainerRun) => Object.keys(imageOf(run).binaries),
-    print: (me, text, to) => print(me, io, text, to),
-    isOutputFull: ({ config }) => config?.output !== undefined && isPipeFull(io, config.output),
-    hasTerminal: ({ config }) => config?.terminal !== undefined,
-    terminal: ({ config }) => terminalOf(io, config?.terminal),
+    print: (me: ContainerShell, text, to) => print(me, io, text, to),
+    isOutputFull: ({ config }: ContainerShell) => config?.output !== undefined && isPipeFull(io, config.output),
+    hasTerminal: ({ config }: ContainerShell) => config?.terminal !== undefined,
+    terminal: ({ config }: ContainerShell) => terminalOf(io, config?.terminal),
+    inFieldOrder: inGoOrder,
     hasIpv6: () => ipv6OfPod(io) !== undefined,
-    otherProcesses: ({ me }) => otherProcesses(io, me),
-    signalOther: ({ me }, process, signal) => signalOther(io, process, signal, me),
-    outOfMemory({ me, task }) {
+    otherProcesses: ({ me }: ContainerContext) => otherProcesses(io, me),
+    signalOther: ({ me }: ContainerContext, process, signal) => signalOther(io, process, signal, me),
+    outOfMemory({ me, task }: ContainerRun) {
       runOutOfMemory(io, me.config);
       task.wait = { k: 'forever' };
       return undefined;
@@ -79,7 +81,7 @@ function portOn(io: Io): Omit<Host, keyof Io> {
 }
 
 /** Runs the tasks within the container's share of the CPU, and sets the timers that wake them. */
-export function runShell(me: ShellMemory, io: Io, commands: Commands): void {
+export function runShell(me: ContainerShell, io: Io, commands: Commands): void {
   if (me.restsUntil > io.now) return;
   if (me.restsUntil !== io.now && io.now - me.pausedAt >= PAUSE_US) {
     me.burst = 0;
@@ -91,7 +93,7 @@ export function runShell(me: ShellMemory, io: Io, commands: Commands): void {
   else if (!hasEnded()) rest(me, io);
 }
 
-function rest(me: ShellMemory, io: Io): void {
+function rest(me: ContainerShell, io: Io): void {
   me.burst = 0;
   me.rests++;
   me.restsUntil = io.now + SECOND;
@@ -99,7 +101,7 @@ function rest(me: ShellMemory, io: Io): void {
   io.setTimer('cpu', SECOND, { type: 'WOKEN' });
 }
 
-function setTimers(me: ShellMemory, io: Io): void {
+function setTimers(me: ContainerShell, io: Io): void {
   let cores = 0;
   let wakesAt = Number.POSITIVE_INFINITY;
   let isBlocked = false;
@@ -132,7 +134,7 @@ function remove(run: ContainerContext, path: string): string | undefined {
   return undefined;
 }
 
-function print(me: ShellMemory, io: Io, text: string, stream: 'stdout' | 'stderr'): void {
+function print(me: ContainerShell, io: Io, text: string, stream: 'stdout' | 'stderr'): void {
   const output = me.config?.output;
   if (output !== undefined) {
     writePipe(io, output, { stream, text });

@@ -1,19 +1,15 @@
 /** Configuration that a shim passes to a program in a container, beside its arguments. */
+
 import type { ContainerUser, Expected } from '../../k8s/api/protocols/cri.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Pipe } from '../../kernel/pipe.ts';
+import type { ProcessConfig } from '../../lib/linux/process-config.ts';
 import type { Confinement } from './confinement.ts';
 
-export interface ContainerProcessConfig {
+export interface ContainerProcessConfig extends ProcessConfig {
   /** The shim process that accounts for the container's memory. */
   readonly shim: string;
   readonly container: string;
-  /** Tag of the image, from which programs take their version. */
-  readonly tag: string;
-  /** Whether this is the container's main process. */
-  readonly isInit: boolean;
-  /** Pid in its PID namespace; default 1. */
-  readonly pid?: number;
   /** Name of a PID namespace that it shares with other containers, or with the node; by default, each container has its own. */
   readonly pidNamespace?: string;
   /** The image whose programs it finds, if it is not that of the container: after chroot. */
@@ -41,11 +37,6 @@ export function containerConfigOf(config: unknown): ContainerProcessConfig | und
   return typeof config === 'object' && config !== null && 'shim' in config && 'container' in config
     ? (config as ContainerProcessConfig)
     : undefined;
-}
-
-/** Whether this is process 1 of its PID namespace, for which Linux ignores signals without a handler. */
-export function isFirstProcess(config: ContainerProcessConfig | undefined): boolean {
-  return config?.isInit === true && (config.pid ?? 1) === 1;
 }
 
 /** Reports memory used beyond the image's idle usage. The shim kills the container if that exceeds its limit. */

@@ -1,11 +1,11 @@
 /** The other processes in a container's PID namespace, and signals to them. */
 
 import type { Io, ProcessInfo } from '../../kernel/io.ts';
+import { hasCapability } from '../../lib/linux/capabilities.ts';
 import type { ProcessRow } from '../../sh/interpreter/process-list.ts';
-import type { ShellMemory } from '../../sh/task.ts';
 import { isStandIn } from '../containerd/command.ts';
-import { hasCapability } from './capabilities.ts';
 import { type ContainerProcessConfig, containerConfigOf } from './container-process.ts';
+import type { ContainerShell } from './container-run.ts';
 import { uidOf } from './server-user.ts';
 
 /** Name of the PID namespace that a pod with `hostPID` shares with its node. */
@@ -15,7 +15,7 @@ function namespaceOf(config: ContainerProcessConfig): string {
   return config.pidNamespace ?? config.container;
 }
 
-export function otherProcesses(io: Io, me: ShellMemory): ProcessRow[] {
+export function otherProcesses(io: Io, me: ContainerShell): ProcessRow[] {
   const own = me.config;
   const rows: ProcessRow[] = [];
   const isOnHost = own?.pidNamespace === HOST_PIDS;
@@ -62,7 +62,7 @@ export function commandLineOf({ id, program, args }: Pick<ProcessInfo, 'id' | 'p
 }
 
 /** @returns an error message if the process cannot get the signal; undefined if the signal was delivered or ignored */
-export function signalOther(io: Io, { process, pid, owner, uid }: ProcessRow, signal: string, me: ShellMemory) {
+export function signalOther(io: Io, { process, pid, owner, uid }: ProcessRow, signal: string, me: ContainerShell) {
   const own = uidOf('busybox', me.config);
   if (own !== uid && !hasCapability(me.config, 'KILL')) return 'Operation not permitted';
   // The kernel protects the first process of a PID namespace from SIGKILL by its members.

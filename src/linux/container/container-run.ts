@@ -1,15 +1,21 @@
 /** Tools that exist only in containers use the whole kernel, not just the shell's port. */
+
 import type { Io } from '../../kernel/io.ts';
 import type { Host } from '../../sh/host.ts';
-import type { Run, TaskContext, ToolState, Wait } from '../../sh/task.ts';
+import type { Run, ShellMemory, TaskContext, ToolState, Wait } from '../../sh/task.ts';
+import type { ContainerProcessConfig } from './container-process.ts';
 
 export type ContainerHost = Host & Io;
 
+export type ContainerShell = ShellMemory<ContainerProcessConfig>;
+
 export interface ContainerContext extends TaskContext {
+  readonly me: ContainerShell;
   readonly io: ContainerHost;
 }
 
 export interface ContainerRun extends Run {
+  readonly me: ContainerShell;
   readonly io: ContainerHost;
 }
 

@@ -2,9 +2,9 @@
 
 import { SYSTEM_BYTES } from '../../k8s/api/protocols/cri.ts';
 import type { Io } from '../../kernel/io.ts';
+import { hasCapability } from '../../lib/linux/capabilities.ts';
 import type { ListeningPort, System } from '../../sh/host.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../containerd/containerd-state.ts';
-import { hasCapability } from './capabilities.ts';
 import type { ContainerContext } from './container-run.ts';
 import { containerOf } from './tools/container-image.ts';
 import { CONTAINER_PACKAGES } from './tools/package-managers.ts';

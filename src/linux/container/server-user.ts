@@ -1,5 +1,5 @@
 /** The users to which the entrypoints of official images switch before they start the server. */
-import { hasCapability } from './capabilities.ts';
+import { hasCapability } from '../../lib/linux/capabilities.ts';
 import type { ContainerProcessConfig } from './container-process.ts';
 
 const USERS: Readonly<Record<string, number>> = { mongod: 999, mysqld: 999, postgres: 999, 'redis-server': 999 };

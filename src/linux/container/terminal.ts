@@ -1,26 +1,8 @@
-/** Terminal of a container: the line discipline of Linux (n_tty). By default, programs read whole lines. */
+/** The terminals of a node's containers. */
+
 import type { Io } from '../../kernel/io.ts';
 import type { Host } from '../../kernel/state.ts';
-
-export interface Terminal {
-  rows: number;
-  columns: number;
-  /** `lines`: canonical mode, in which a line can be edited until Enter. `keys`: each key is read at once. `raw`: Ctrl-C is input too. */
-  mode: 'lines' | 'keys' | 'raw';
-  /** Whether typed keys are shown. */
-  echoes: boolean;
-  /** The unfinished line. */
-  line: string;
-  /** A program other than busybox's shell has printed a prompt, and nothing has been typed since. */
-  hasPrompt?: boolean;
-}
-
-export type Typed =
-  | { readonly k: 'echo'; readonly text: string }
-  | { readonly k: 'input'; readonly text: string }
-  /** Ctrl-D: end of input. */
-  | { readonly k: 'end' }
-  | { readonly k: 'signal'; readonly signal: 'SIGINT' | 'SIGQUIT' };
+import type { Terminal } from '../../lib/linux/line-discipline.ts';
 
 const TERMINALS = 'terminals';
 
@@ -44,59 +26,4 @@ export function closeTerminal(io: Io, name: string): void {
 /** @returns undefined for a process without a terminal */
 export function terminalOf(io: Io, name: string | undefined): Terminal | undefined {
   return name === undefined ? undefined : terminals(io).get(name);
-}
-
-/** @source kernel:drivers/tty/n_tty.c */
-export function typeKeys(terminal: Terminal, keys: string): Typed[] {
-  const typed: Typed[] = [];
-  const echo = (text: string) => {
-    if (terminal.echoes && text !== '') typed.push({ k: 'echo', text });
-  };
-  terminal.hasPrompt = false;
-  if (terminal.mode === 'raw') return [{ k: 'input', text: keys }];
-  for (const key of keys) {
-    if (key === '\x03' || key === '\x1c') {
-      echo(key === '\x03' ? '^C' : '^\\');
-      terminal.line = '';
-      typed.push({ k: 'signal', signal: key === '\x03' ? 'SIGINT' : 'SIGQUIT' });
-    } else if (terminal.mode === 'keys') {
-      echo(key);
-      typed.push({ k: 'input', text: key });
-    } else typeInLine(terminal, key, typed, echo);
-  }
-  return typed;
-}
-
-function typeInLine(terminal: Terminal, key: string, typed: Typed[], echo: (text: string) => void): void {
-  const shorten = (length: number) => {
-    const gone = [...terminal.line.slice(length)].length;
-    terminal.line = terminal.line.slice(0, length);
-    echo('\b \b'.repeat(gone));
-  };
-  const { line } = terminal;
-  switch (key) {
-    case '\r':
-    case '\n':
-      echo('\n');
-      typed.push({ k: 'input', text: `${line}\n` });
-      terminal.line = '';
-      return;
-    case '\x04':
-      typed.push(line === '' ? { k: 'end' } : { k: 'input', text: line });
-      terminal.line = '';
-      return;
-    case '\x7f':
-    case '\b':
-      shorten(line.length - ([...line].at(-1)?.length ?? 0));
-      return;
-    case '\x15':
-      shorten(0);
-      return;
-    case '\x17':
-      shorten(line.replace(/\S*\s*$/, '').length);
-      return;
-    default:
-      terminal.line += key;
-      echo(key < ' ' && key !== '\t' ? `^${String.fromCharCode(key.charCodeAt(0) + 64)}` : key);
-  }
 }

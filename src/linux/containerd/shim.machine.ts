@@ -11,13 +11,14 @@ import { drainPipe, type Piece } from '../../kernel/pipe.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { typeKeys } from '../../lib/linux/line-discipline.ts';
 import { isWithin } from '../../lib/paths.ts';
 import type { Confinement } from '../container/confinement.ts';
 import type { ContainerProcessConfig } from '../container/container-process.ts';
 import { HOST_PIDS } from '../container/container-processes.ts';
 import { auditLine, STARTING, verdictOn } from '../container/seccomp.ts';
 import { takesScript } from '../container/takes-script.ts';
-import { closeTerminal, openTerminal, terminalOf, typeKeys } from '../container/terminal.ts';
+import { closeTerminal, openTerminal, terminalOf } from '../container/terminal.ts';
 
 /** A container's main process, as containerd asks the shim to start it. */
 export interface TaskSpec {

@@ -4,11 +4,11 @@
  */
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import { isIpv4 } from '../../kernel/network/resolver.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
-import { type DnsAnswer, type DnsQuestion, type DnsRecord, isDnsQuestion } from '../../lib/dns.ts';
+import { type DnsAnswer, type DnsQuestion, type DnsRecord, isDnsQuestion } from '../../lib/network/dns.ts';
+import { isIpv4 } from '../../lib/network/resolver.ts';
 
 interface Dnsmasq {
   /** From /etc/dnsmasq.conf, read once at start. */

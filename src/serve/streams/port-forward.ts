@@ -4,7 +4,8 @@
  */
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { AppResponse, HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
+import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
+import type { AppResponse } from '../../lib/network/http.ts';
 import type { Asking, LiveWorld } from '../live-world.ts';
 import { takeBody } from '../take-body.ts';
 

@@ -1,5 +1,5 @@
 /** An interactive shell: shows a prompt, edits a line and runs it. */
-import type { Terminal } from '../../linux/container/terminal.ts';
+import type { Terminal } from '../../lib/linux/line-discipline.ts';
 import { exitShell } from '../interpreter/processes.ts';
 import { runScript } from '../interpreter/statements.ts';
 import { isUnfinished } from '../parse/parse.ts';

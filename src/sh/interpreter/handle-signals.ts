@@ -1,5 +1,5 @@
 /** Handles the signals of a task: a trap runs, or the task ends. */
-import { isFirstProcess } from '../../linux/container/container-process.ts';
+import { isFirstProcess } from '../../lib/linux/process-config.ts';
 import { runTrap } from '../builtins/traps.ts';
 import { returnToPrompt } from '../session.ts';
 import { write } from '../streams.ts';

@@ -1,8 +1,9 @@
 /** How an HTTP request from a machine is sent in the simulation, and how the reply becomes HTTP again. Kubernetes' components get their own kind of request. */
 
-import type { AppRequest } from '../../k8s/api/http.ts';
+import { inGoOrder } from '../../k8s/api/encoding/encode.ts';
 import type { ClientTls } from '../../kernel/io.ts';
 import { joinHostPort } from '../../lib/address.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import type { Limits } from '../../sh/tools/network/http-client.ts';
 import { answerOf, type HttpAnswer, headerOf, TCP_CONNECT_TIMEOUT_MS } from '../../sh/tools/network/http-messages.ts';
@@ -79,7 +80,7 @@ function componentOf({ port, request }: Sending, program = ''): ComponentCall {
 }
 
 export function appAnswer(reply: unknown): HttpAnswer {
-  const answer = answerOf(reply);
+  const answer = answerOf(reply, inGoOrder);
   if (headerOf(answer, 'Content-Type') !== undefined) return answer;
   return { ...answer, headers: { 'Content-Type': 'text/plain; charset=utf-8', ...answer.headers } };
 }

@@ -1,9 +1,11 @@
 /** The network of a machine's shell. Requests are logged inputs; pings and connections only follow a packet to its end. */
 
-import { ECHO_REPLY, type RequestOptions } from '../../kernel/io.ts';
+import { inGoOrder } from '../../k8s/api/encoding/encode.ts';
+import type { RequestOptions } from '../../kernel/io.ts';
 import { certificateFor } from '../../kernel/network/dial.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { KernelState } from '../../kernel/state.ts';
+import { ECHO_REPLY } from '../../lib/network/icmp.ts';
 import { networkOf } from '../../linux/network/connection-routing.ts';
 import type { Network } from '../../sh/host.ts';
 import { ShellError } from '../../sh/task.ts';
@@ -52,6 +54,7 @@ export function machineNetwork(gateway: Gateway, host: string, driver: () => Dri
   }
 
   return {
+    inFieldOrder: inGoOrder,
     hasIpv6: () => networkOf(state(), host).ipv6Interfaces.size > 0,
     request: (address, body, { protocol, ...options } = {}) =>
       protocol === 'icmp' ? ping(address, options.tag) : send(address, body, { ...options, protocol }),

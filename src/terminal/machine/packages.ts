@@ -3,7 +3,7 @@
 import { packagesOf } from '../../cluster/bootstrap/node-files.ts';
 import { REPOSITORY_LIST, SIGNING_KEY } from '../../cluster/bootstrap/package-repository.ts';
 import { KUBERNETES_VERSION, minorOf, versionsOf } from '../../cluster/spec/releases.ts';
-import { PACKAGE_LIST } from '../../kernel/files/packages.ts';
+import { PACKAGE_LIST } from '../../lib/linux/packages.ts';
 import { readText } from '../../sh/files.ts';
 import type { Run } from '../../sh/task.ts';
 import type { PackageDatabase } from '../../sh/tools/system/package-database.ts';

@@ -1,8 +1,9 @@
 /** Reads a component's configuration: the flags it runs with, differing flags in its manifest, and the files it uses. */
-import { type Certificate, parseCertificates, privateKeyIdOf } from '../../k8s/api/certificates/certificate.ts';
+
 import { configFromKubeconfig } from '../../k8s/client/api-client.ts';
 import { type Kernel, wallMs } from '../../kernel/kernel.ts';
 import type { Host, Process } from '../../kernel/state.ts';
+import { type Certificate, parseCertificates, privateKeyIdOf } from '../../lib/certificates/certificate.ts';
 import { type Retired, retiredFlags } from '../../why/then-and-now.ts';
 
 export interface ConfigTab {

@@ -1,12 +1,12 @@
 /** Finds what is wrong with machines and the network between them, whether or not anybody has suffered from it yet. */
 
-import { checkKeyPair, parseCertificates } from '../../k8s/api/certificates/certificate.ts';
 import { NFT_TABLE } from '../../k8s/api/protocols/netfilter.ts';
 import { configFromKubeconfig } from '../../k8s/client/api-client.ts';
 import type { KubeProxy } from '../../k8s/proxy/memory.ts';
 import { diskSpace } from '../../kernel/files/disks.ts';
 import { wallMs } from '../../kernel/kernel.ts';
 import type { Host } from '../../kernel/state.ts';
+import { checkKeyPair, parseCertificates } from '../../lib/certificates/certificate.ts';
 import type { Haproxy } from '../../linux/haproxy/haproxy.machine.ts';
 import { networkOf } from '../../linux/network/connection-routing.ts';
 import { type Finding, finding, type Investigation, processOf } from '../finding.ts';

@@ -3,7 +3,7 @@
 import { objectsOf } from '../../cluster/observe/objects.ts';
 import { minorOf } from '../../cluster/spec/releases.ts';
 import type { Node } from '../../k8s/api/types.ts';
-import { PACKAGE_LIST } from '../../kernel/files/packages.ts';
+import { PACKAGE_LIST } from '../../lib/linux/packages.ts';
 import { type Finding, finding, type Investigation, machinesOf } from '../finding.ts';
 import { inputOnFile } from '../past-inputs.ts';
 

@@ -6,7 +6,7 @@ import { objectsOf } from '../../cluster/observe/objects.ts';
 import { LAPTOP_IP } from '../../cluster/spec/hosts.ts';
 import type { Service } from '../../k8s/api/types.ts';
 import type { KubeletMemory } from '../../k8s/kubelet/memory.ts';
-import { isIpv4 } from '../../kernel/network/resolver.ts';
+import { isIpv4 } from '../../lib/network/resolver.ts';
 import { subnetOf } from '../../linux/network/host.ts';
 import { type Finding, finding, type Investigation, processesOf } from '../finding.ts';
 import { inputOnFile, inputOnObject, isOfKubeletConfig, latest } from '../past-inputs.ts';

@@ -1,7 +1,7 @@
 /** Explains refusals of the kernel and of containerd: dropped capabilities, and profiles that a node lacks. */
 import type { Pod } from '../../k8s/api/types.ts';
+import { capabilitiesOf } from '../../lib/linux/capabilities.ts';
 import { LOADED, loadedProfiles } from '../../linux/container/app-armor.ts';
-import { capabilitiesOf } from '../../linux/container/capabilities.ts';
 import { type Finding, finding, type Investigation, machineOfNode } from '../finding.ts';
 import { inputOnFile, latest } from '../past-inputs.ts';
 import { inputOnOwner } from './owners.ts';

@@ -3,7 +3,7 @@
 import { objectNamed, objectsOf } from '../../cluster/observe/objects.ts';
 import { formatSelector, matchesSelector, selectorOf, selectorOfMap } from '../../k8s/api/selector.ts';
 import type { EndpointSlice, KubeObject, LabelSelector, Pod, Service } from '../../k8s/api/types.ts';
-import { isIpv4 } from '../../kernel/network/resolver.ts';
+import { isIpv4 } from '../../lib/network/resolver.ts';
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import { whyNoBalancer, whyNoRecord } from '../control-plane/cloud.ts';
 import { whyNoInstance, whyPart } from '../control-plane/components.ts';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { semanticEqual } from '../../../src/k8s/api/equal.ts';
 import { exactFieldValue, matchesFields, parseFieldSelector } from '../../../src/k8s/api/field-selector.ts';
-import { fnv32a, safeEncode, templateHash } from '../../../src/k8s/api/hash.ts';
+import { safeEncode, templateHash } from '../../../src/k8s/api/hash.ts';
 import { scaledValue } from '../../../src/k8s/api/int-or-percent.ts';
 import {
   generateName,
@@ -14,6 +14,7 @@ import {
   NAME_ALPHABET,
 } from '../../../src/k8s/api/names.ts';
 import { formatApiPath, parseApiPath } from '../../../src/k8s/api/path.ts';
+import { fnv32a } from '../../../src/lib/fnv.ts';
 import { nextCronTime, parseCron } from '../../../src/lib/time/cron-schedule.ts';
 import { formatTime, parseTime } from '../../../src/lib/time/time.ts';
 

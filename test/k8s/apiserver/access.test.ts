@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { issue, privateKeyPem } from '../../../src/k8s/api/certificates/certificate.ts';
 import type { WantedUser } from '../../../src/k8s/api/http.ts';
 import type { KubeObject } from '../../../src/k8s/api/types.ts';
+import { issue, privateKeyPem } from '../../../src/lib/certificates/certificate.ts';
 import { EPOCH_MS } from '../../../src/lib/units.ts';
 import { createWorld, FLAGS, message } from './world.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { handshake, issue, privateKeyPem, verify } from '../../../src/k8s/api/certificates/certificate.ts';
 import { isSignedBy, parseToken, signToken } from '../../../src/k8s/api/certificates/service-account-token.ts';
+import { handshake, issue, privateKeyPem, verify } from '../../../src/lib/certificates/certificate.ts';
 import { epochMsOf } from '../../../src/lib/time/time.ts';
 
 const start = epochMsOf(2026, 1, 1);

@@ -1,6 +1,6 @@
 /** A simulated cluster of one etcd member and one API server (or several), with a client that records the answers. */
-import { handshake, issue, privateKeyPem, publicKeyPem } from '../../../src/k8s/api/certificates/certificate.ts';
-import type { AppRequest, HttpRequest, HttpResponse } from '../../../src/k8s/api/http.ts';
+
+import type { HttpRequest, HttpResponse } from '../../../src/k8s/api/http.ts';
 import type { KubeObject, WatchEvent } from '../../../src/k8s/api/types.ts';
 import { apiserverProgram } from '../../../src/k8s/apiserver/program.ts';
 import { etcdProgram } from '../../../src/k8s/etcd/etcd.machine.ts';
@@ -8,6 +8,8 @@ import type { Io } from '../../../src/kernel/io.ts';
 import { addHost, createKernel, createKernelState, type Kernel, type Program } from '../../../src/kernel/kernel.ts';
 import type { Context } from '../../../src/kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../../src/kernel/statechart.ts';
+import { handshake, issue, privateKeyPem, publicKeyPem } from '../../../src/lib/certificates/certificate.ts';
+import type { AppRequest } from '../../../src/lib/network/http.ts';
 import { EPOCH_MS, SECOND } from '../../../src/lib/units.ts';
 
 export interface Client {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { parseCertificates, signingRequestPem, verify } from '../../../src/k8s/api/certificates/certificate.ts';
 import type { CertificateSigningRequest, ConfigMap, RoleObject } from '../../../src/k8s/api/types.ts';
 import { decodeBase64, encodeBase64 } from '../../../src/lib/base64.ts';
+import { parseCertificates, signingRequestPem, verify } from '../../../src/lib/certificates/certificate.ts';
 import { createCluster, type TestCluster } from './cluster.ts';
 
 function request(name: string, cn: string, o: readonly string[], spec: object, sans: readonly string[] = []): object {

@@ -11,7 +11,6 @@ import { programs } from '../../../src/cluster/programs.ts';
 import { hostsOf } from '../../../src/cluster/spec/hosts.ts';
 import { NAMED_CLUSTERS } from '../../../src/cluster/spec/named-clusters.ts';
 import type { ClusterSpec } from '../../../src/cluster/spec/spec.ts';
-import { handshake } from '../../../src/k8s/api/certificates/certificate.ts';
 import type { HttpRequest, HttpResponse } from '../../../src/k8s/api/http.ts';
 import { findKind } from '../../../src/k8s/api/kinds.ts';
 import type { KubeEvent, KubeObject, Pod } from '../../../src/k8s/api/types.ts';
@@ -21,6 +20,7 @@ import { clonePlain } from '../../../src/kernel/clone.ts';
 import { putFile } from '../../../src/kernel/files/disk-files.ts';
 import { addHost, createKernel, createKernelState, type Kernel, type KernelHooks } from '../../../src/kernel/kernel.ts';
 import type { KernelState } from '../../../src/kernel/state.ts';
+import { handshake } from '../../../src/lib/certificates/certificate.ts';
 import { SECOND } from '../../../src/lib/units.ts';
 import { type FakeKubelet, type FakeNode, fakeKubeletProgram } from './fake-kubelet.ts';
 

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { kubeadmFiles } from '../../../src/cluster/bootstrap/files.ts';
 import { hostsOf } from '../../../src/cluster/spec/hosts.ts';
 import { NAMED_CLUSTERS } from '../../../src/cluster/spec/named-clusters.ts';
-import { handshake } from '../../../src/k8s/api/certificates/certificate.ts';
 import { etcdProgram } from '../../../src/k8s/etcd/etcd.machine.ts';
 import { addHost, createKernel, createKernelState, EXTERNAL, type Kernel } from '../../../src/kernel/kernel.ts';
+import { handshake } from '../../../src/lib/certificates/certificate.ts';
 import { SECOND } from '../../../src/lib/units.ts';
 
 const PKI = '/etc/kubernetes/pki';

@@ -1,5 +1,5 @@
 /** Checks the types in a query, as Prometheus does before it evaluates one. @source promql/parser/parse.go checkAST of prometheus/prometheus */
-import { goQuote } from '../../../k8s/api/field-error.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { SIGNATURES } from './signatures.ts';
 import { type Aggregation, type Binary, COMPARISONS, type Expr, SETS, type ValueType } from './syntax.ts';
 import { queryError } from './tokens.ts';

@@ -1,6 +1,6 @@
 /** Parses PromQL, with the error messages of Prometheus. @source promql/parser/{parse.go,generated_parser.y} of prometheus/prometheus */
 
-import { goQuote } from '../../../k8s/api/field-error.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { memoByText } from '../../../lib/memo.ts';
 import { checkTypes } from './check-types.ts';
 import { labelRegex, labelRegexProblem } from './label-regex.ts';

@@ -1,6 +1,6 @@
 /** Splits a PromQL query into tokens. @source promql/parser/lex.go of prometheus/prometheus */
 
-import { goQuote } from '../../../k8s/api/field-error.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
 
 export interface Token {

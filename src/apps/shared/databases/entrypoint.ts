@@ -1,7 +1,7 @@
 /** Functions shared by the entrypoints of database images. @source docker-library/mysql, docker-library/postgres: docker-entrypoint.sh */
 
+import { hasCapability } from '../../../lib/linux/capabilities.ts';
 import { parentOf } from '../../../lib/paths.ts';
-import { hasCapability } from '../../../linux/container/capabilities.ts';
 import { containerFiles } from '../container-files.ts';
 import type { Run } from '../server.ts';
 

@@ -1,10 +1,11 @@
 /** A client's request to a database server, by host name, IP address or Unix socket. */
 
 import type { Io } from '../../../kernel/io.ts';
-import { hostsEntry, isIpv4, readResolver, searchNames } from '../../../kernel/network/resolver.ts';
 import type { KernelEvent } from '../../../kernel/queue.ts';
-import type { DnsAnswer, DnsQuestion } from '../../../lib/dns.ts';
-import { isRawText } from '../../../lib/raw-text.ts';
+import type { DnsAnswer, DnsQuestion } from '../../../lib/network/dns.ts';
+import { isRawText } from '../../../lib/network/raw-text.ts';
+import { hostsEntry, isIpv4, readResolver, searchNames } from '../../../lib/network/resolver.ts';
+import type { PendingRequest } from '../../../sh/task.ts';
 import type { DatabaseReply } from './protocol.ts';
 
 export type QuestionAnswer =
@@ -16,20 +17,7 @@ export type QuestionAnswer =
   | { readonly k: 'failed'; readonly why: 'unknown host' | 'refused' | 'timeout' | 'no socket' };
 
 /** A pending request. Plain data, because the client keeps it in its state. */
-export interface Question {
-  /** Id of the task that waits for it. */
-  readonly tag: number;
-  /** Empty: use the Unix socket. */
-  readonly host: string;
-  readonly port: number;
-  readonly socket: string;
-  readonly timeoutMs: number;
-  readonly request: object;
-  /** DNS names still to try. */
-  readonly names: string[];
-  ip: string;
-  answer: QuestionAnswer | undefined;
-}
+export type Question = PendingRequest<QuestionAnswer>;
 
 type Given = Omit<Question, 'names' | 'ip' | 'answer'>;
 
@@ -52,7 +40,7 @@ export function startQuestion(io: Io, given: Given): Question {
 }
 
 /** Handles the REPLY to a DNS query or to the request itself. */
-export function continueQuestion(question: Question, io: Io, event: KernelEvent): void {
+export function continueQuestion(question: PendingRequest, io: Io, event: KernelEvent): void {
   if (question.ip !== '') {
     const { body } = event;
     const error = String(event['error']);
@@ -74,7 +62,7 @@ function isReply(body: unknown): body is DatabaseReply {
   return typeof body === 'object' && body !== null && 'k' in body && (body.k === 'answers' || body.k === 'refused');
 }
 
-function lookUp(question: Question, io: Io): void {
+function lookUp(question: PendingRequest, io: Io): void {
   const [name] = question.names;
   const { nameserver } = readResolver(io.readFile);
   if (name === undefined || nameserver === '') {
@@ -85,7 +73,7 @@ function lookUp(question: Question, io: Io): void {
   io.request(`${nameserver}:53`, asked, { tag: question.tag, timeoutMs: 5_000, protocol: 'udp' });
 }
 
-function connect(question: Question, io: Io, ip: string): void {
+function connect(question: PendingRequest, io: Io, ip: string): void {
   question.ip = ip;
   io.request(`${ip}:${question.port}`, question.request, { tag: question.tag, timeoutMs: question.timeoutMs });
 }

@@ -1,6 +1,7 @@
 /** The simulated part of Node's standard library: functions by the names that `native` gives them. */
-import type { AppRequest } from '../../../k8s/api/http.ts';
+
 import type { CallId, Io } from '../../../kernel/io.ts';
+import type { AppRequest } from '../../../lib/network/http.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { MILLISECOND } from '../../../lib/units.ts';
 import type { ContainerFiles } from '../container-files.ts';

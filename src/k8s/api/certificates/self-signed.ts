@@ -1,5 +1,5 @@
 /** The certificate that a server makes for itself when it is given none. @source client-go/util/cert (GenerateSelfSignedCertKey) */
-import { issue, newKeyId, privateKeyPem } from './certificate.ts';
+import { issue, newKeyId, privateKeyPem } from '../../../lib/certificates/certificate.ts';
 
 const HOUR_MS = 3_600_000;
 const YEAR_MS = 365 * 24 * HOUR_MS;

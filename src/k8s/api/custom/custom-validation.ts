@@ -2,7 +2,9 @@
  * Which checks run when a custom resource is created or updated, or its status is updated.
  * @source staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresource/{strategy,status_strategy,validator}.go
  */
-import { type FieldError, goQuote, invalid } from '../field-error.ts';
+
+import { goQuote } from '../../../lib/go-quote.ts';
+import { type FieldError, invalid } from '../field-error.ts';
 import type { Kind } from '../kind.ts';
 import type { KubeObject } from '../types.ts';
 import { type ScalePaths, validateScaleSpec, validateScaleStatus } from './custom-scale.ts';

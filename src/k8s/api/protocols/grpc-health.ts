@@ -5,7 +5,7 @@
  */
 
 import { memoByText } from '../../../lib/memo.ts';
-import type { AppRequest, AppResponse } from '../http.ts';
+import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
 
 export const GRPC_HEALTH_PATH = '/grpc.health.v1.Health/Check';
 

@@ -1,5 +1,5 @@
 /** HTML pages that nginx creates itself: errors and redirects. */
-import type { AppResponse } from '../http.ts';
+import type { AppResponse } from '../../../lib/network/http.ts';
 
 const TITLES: Readonly<Record<number, string>> = {
   301: 'Moved Permanently',

@@ -3,13 +3,14 @@
  * The real server internally moves values shared by all versions to the top of the spec, and its error messages name those fields.
  * @source staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go
  */
+
+import { goQuote } from '../../../lib/go-quote.ts';
 import { schemaAt } from '../custom/structural-schema.ts';
 import { semanticEqual } from '../equal.ts';
 import {
   duplicate,
   type FieldError,
   forbiddenField,
-  goQuote,
   invalid,
   notSupported,
   required,

@@ -3,7 +3,7 @@
  * @source pkg/api/{service,persistentvolume,persistentvolumeclaim,storage}, pkg/registry/…/strategy.go WarningsOnCreate
  */
 import { decodeBase64 } from '../../../lib/base64.ts';
-import { goQuote } from '../field-error.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { canonicalQuantity, mustParseQuantity } from '../quantity.ts';
 import type {
   Ingress,

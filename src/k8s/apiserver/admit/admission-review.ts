@@ -3,8 +3,8 @@
  * @source staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/request/admissionreview.go
  */
 import { decodeBase64 } from '../../../lib/base64.ts';
-import { goQuote } from '../../api/field-error.ts';
-import type { AppResponse } from '../../api/http.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
+import type { AppResponse } from '../../../lib/network/http.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { Status } from '../../api/types.ts';
 import { subresourceInfo } from '../discover/discovery-resources.ts';

@@ -3,8 +3,8 @@
  * @source staging/src/k8s.io/apiserver/pkg/util/webhook/client.go
  */
 import { decodeBase64 } from '../../../lib/base64.ts';
-import { goQuote } from '../../api/field-error.ts';
-import type { AppResponse } from '../../api/http.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
+import type { AppResponse } from '../../../lib/network/http.ts';
 import type { Webhook } from '../../api/validation/webhook-validation.ts';
 import { serviceAddress } from '../aggregate/aggregation-proxy.ts';
 import type { Server } from '../memory.ts';

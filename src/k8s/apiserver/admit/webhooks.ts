@@ -3,10 +3,11 @@
  * Mutating webhooks run one after the other, each on the object as changed by those before it; validating webhooks run in parallel.
  * @source staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/{generic,mutating,validating,predicates}
  */
+
+import { goQuote } from '../../../lib/go-quote.ts';
+import type { AppResponse } from '../../../lib/network/http.ts';
 import { decodeAs } from '../../api/custom/custom-kind.ts';
 import { deepEqual } from '../../api/equal.ts';
-import { goQuote } from '../../api/field-error.ts';
-import type { AppResponse } from '../../api/http.ts';
 import type { Kind } from '../../api/kind.ts';
 import { applyJsonPatch } from '../../api/patch/patch.ts';
 import { badRequest, internalError } from '../../api/status.ts';

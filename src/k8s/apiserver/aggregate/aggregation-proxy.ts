@@ -5,7 +5,8 @@
 
 import type { CallId, RequestOptions } from '../../../kernel/io.ts';
 import { decodeBase64 } from '../../../lib/base64.ts';
-import { type AppRequest, type AppResponse, type HttpResponse, queryText } from '../../api/http.ts';
+import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
+import { type HttpResponse, queryText } from '../../api/http.ts';
 import type { APIService } from '../../api/kinds/cluster/apiservices.ts';
 import { resourceNotFound } from '../../api/status.ts';
 import { isConditionTrue } from '../../api/table.ts';

@@ -5,10 +5,10 @@
  */
 
 import type { KernelEvent } from '../../../kernel/queue.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
+import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { SECOND, type Us } from '../../../lib/units.ts';
-import { goQuote } from '../../api/field-error.ts';
-import type { AppRequest, AppResponse } from '../../api/http.ts';
 import type { APIService } from '../../api/kinds/cluster/apiservices.ts';
 import { findCondition } from '../../api/table.ts';
 import type { Condition } from '../../api/types.ts';

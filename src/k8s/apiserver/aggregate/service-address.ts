@@ -2,7 +2,7 @@
  * Resolves a Service to the address the API server calls: its cluster IP, or one of its endpoints.
  * @source staging/src/k8s.io/apiserver/pkg/util/proxy/proxy.go ResolveCluster, ResolveEndpoint
  */
-import { goQuote } from '../../api/field-error.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import type { Service, ServicePort } from '../../api/types.ts';
 import type { ApiServer } from '../memory.ts';
 import { cached, slicesOf } from '../watch/watch-cache.ts';

@@ -3,8 +3,9 @@
  * @source staging/src/k8s.io/apiserver/pkg/server/options/audit.go, plugin/pkg/audit/log/backend.go, pkg/audit/{format,metrics}.go
  */
 
+import { goQuote } from '../../../lib/go-quote.ts';
 import { formatTime, parseTime } from '../../../lib/time/time.ts';
-import { goJson, goQuote } from '../../api/field-error.ts';
+import { goJson } from '../../api/field-error.ts';
 import { klog } from '../../client/klog.ts';
 import type { Server } from '../memory.ts';
 import type { Options } from '../start/options.ts';

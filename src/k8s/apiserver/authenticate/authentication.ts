@@ -3,8 +3,8 @@
  * @source staging/src/k8s.io/apiserver/pkg/authentication, pkg/serviceaccount/jwt.go, pkg/serviceaccount/claims.go
  */
 import { encodeBase64 } from '../../../lib/base64.ts';
+import { certificateFingerprint, parseCertificates, verify } from '../../../lib/certificates/certificate.ts';
 import { formatTime } from '../../../lib/time/time.ts';
-import { certificateFingerprint, parseCertificates, verify } from '../../api/certificates/certificate.ts';
 import {
   isSignedBy,
   parseToken,

@@ -3,7 +3,9 @@
  * impersonated user and one for the action. Then the legacy verb `impersonate`, which grants everything the other user may do.
  * @source staging/src/k8s.io/apiserver/pkg/endpoints/filters/impersonation/{constrained_impersonation,mode}.go
  */
-import { fieldErrorText, goQuote, invalid } from '../../api/field-error.ts';
+
+import { goQuote } from '../../../lib/go-quote.ts';
+import { fieldErrorText, invalid } from '../../api/field-error.ts';
 import type { WantedUser } from '../../api/http.ts';
 import { isDnsSubdomain } from '../../api/names.ts';
 import { badRequest } from '../../api/status.ts';

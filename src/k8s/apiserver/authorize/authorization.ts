@@ -2,7 +2,7 @@
  * Authorization: asks the authorizers of --authorization-mode in order; the first that allows the request decides.
  * @source staging/src/k8s.io/apiserver/pkg/authorization, endpoints/handlers/responsewriters/errors.go
  */
-import { goQuote } from '../../api/field-error.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { forbidden } from '../../api/status.ts';
 import type { Status } from '../../api/types.ts';
 import type { ApiServer, Attributes } from '../memory.ts';

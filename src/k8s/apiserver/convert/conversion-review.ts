@@ -2,8 +2,8 @@
  * ConversionReview: the request sent to a conversion webhook, and validation of its response.
  * @source staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/conversion/webhook_converter.go
  */
-import { goQuote } from '../../api/field-error.ts';
-import type { AppResponse } from '../../api/http.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
+import type { AppResponse } from '../../../lib/network/http.ts';
 import type { Kind } from '../../api/kind.ts';
 import { withManagedFields } from '../../api/managed-fields/ledger.ts';
 import type { KubeObject, ObjectMeta, Status } from '../../api/types.ts';

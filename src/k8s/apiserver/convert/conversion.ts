@@ -4,10 +4,10 @@
  * @source staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/{customresource_handler.go,conversion}
  */
 
+import { goQuote } from '../../../lib/go-quote.ts';
 import { mapSame } from '../../../lib/map-same.ts';
+import type { AppResponse } from '../../../lib/network/http.ts';
 import { readAs } from '../../api/custom/custom-kind.ts';
-import { goQuote } from '../../api/field-error.ts';
-import type { AppResponse } from '../../api/http.ts';
 import type { Kind } from '../../api/kind.ts';
 import { LEDGER, ledgerOf } from '../../api/managed-fields/ledger.ts';
 import { unknownError } from '../../api/status.ts';

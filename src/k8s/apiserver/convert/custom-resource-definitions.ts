@@ -4,9 +4,9 @@
  * @source staging/src/k8s.io/apiextensions-apiserver/pkg/controller/{status,establish,finalizer}
  */
 import { decodeBase64 } from '../../../lib/base64.ts';
+import { parseCertificates } from '../../../lib/certificates/certificate.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { SECOND } from '../../../lib/units.ts';
-import { parseCertificates } from '../../api/certificates/certificate.ts';
 import { conditionsOf } from '../../api/custom/custom-kind.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import {

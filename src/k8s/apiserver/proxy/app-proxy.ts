@@ -3,7 +3,9 @@
  * of the ready endpoints, so the cluster IP and its iptables rules are not involved.
  * @source pkg/registry/core/pod/strategy.go ResourceLocation, pkg/registry/core/service/storage/storage.go ResourceLocation
  */
-import { type AppRequest, queryText } from '../../api/http.ts';
+
+import type { AppRequest } from '../../../lib/network/http.ts';
+import { queryText } from '../../api/http.ts';
 import { parseApiPath } from '../../api/path.ts';
 import { badRequest, notFound, serviceUnavailable } from '../../api/status.ts';
 import type { Pod } from '../../api/types.ts';

@@ -7,7 +7,8 @@
  * @source pkg/registry/core/pod/strategy.go LogLocation, streamLocation; pkg/kubelet/client/kubelet_client.go
  */
 
-import { type FieldError, forbiddenField, goQuote, invalid } from '../../api/field-error.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
+import { type FieldError, forbiddenField, invalid } from '../../api/field-error.ts';
 import { type HttpRequest, type HttpResponse, isOn, queryText } from '../../api/http.ts';
 import { parseApiPath } from '../../api/path.ts';
 import {

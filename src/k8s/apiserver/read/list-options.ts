@@ -1,6 +1,7 @@
 /** The options of list and watch requests, parsed from the query and validated like in the real server. */
 import { base64ToBytes, decodeBase64, encodeBase64Url } from '../../../lib/base64.ts';
-import { type FieldError, forbiddenField, goQuote, notSupported } from '../../api/field-error.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
+import { type FieldError, forbiddenField, notSupported } from '../../api/field-error.ts';
 import { type FieldSelector, parseFieldSelector } from '../../api/field-selector.ts';
 import type { Kind } from '../../api/kind.ts';
 import { EVERYTHING, parseSelector, type Selector } from '../../api/selector.ts';

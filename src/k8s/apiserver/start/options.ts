@@ -10,7 +10,7 @@ import {
   type ParsedFlags,
   parseFlags,
 } from '../../../lib/flags/flag-table.ts';
-import { goQuote } from '../../api/field-error.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { allKinds } from '../../api/kinds.ts';
 import { gateProblem } from '../../client/removed-gates.ts';
 import { ALL_PLUGINS, DEFAULT_ON } from '../admit/admission-plugins.ts';

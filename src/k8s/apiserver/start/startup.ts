@@ -3,10 +3,15 @@
 import type { Io } from '../../../kernel/io.ts';
 import type { KernelEvent } from '../../../kernel/queue.ts';
 import { addressAt, parseCidr } from '../../../lib/address.ts';
+import {
+  checkKeyPair,
+  parseCertificates,
+  privateKeyIdOf,
+  publicKeyIdsOf,
+} from '../../../lib/certificates/certificate.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { SECOND } from '../../../lib/units.ts';
-import { checkKeyPair, parseCertificates, privateKeyIdOf, publicKeyIdsOf } from '../../api/certificates/certificate.ts';
 import { selfSigned } from '../../api/certificates/self-signed.ts';
-import { goQuote } from '../../api/field-error.ts';
 import { prefixRangeEnd, type RangeResponse, type WatchResponse } from '../../api/protocols/etcd.ts';
 import { klog } from '../../client/klog.ts';
 import { isPluginSimulated } from '../admit/admission.ts';

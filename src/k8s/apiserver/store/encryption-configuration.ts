@@ -4,9 +4,10 @@
  */
 import { load, YAMLException } from 'js-yaml';
 import { base64ToBytes } from '../../../lib/base64.ts';
+import { fnv128a } from '../../../lib/fnv.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { goYamlProblem } from '../../../lib/yaml/problem.ts';
-import { aggregateText, type FieldError, fieldErrorText, goQuote, invalid, required } from '../../api/field-error.ts';
-import { fnv128a } from '../../api/hash.ts';
+import { aggregateText, type FieldError, fieldErrorText, invalid, required } from '../../api/field-error.ts';
 
 export interface Provider {
   readonly type: 'aescbc' | 'aesgcm' | 'secretbox' | 'identity';

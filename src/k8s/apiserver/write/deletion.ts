@@ -3,9 +3,10 @@
  * @source staging/src/k8s.io/apiserver/pkg/registry/rest/delete.go, pkg/registry/generic/registry/store.go
  */
 
+import { goQuote } from '../../../lib/go-quote.ts';
 import { formatTime, parseTime } from '../../../lib/time/time.ts';
 import { decodeObject } from '../../api/encoding/decode.ts';
-import { type FieldError, goQuote, invalid, notSupported } from '../../api/field-error.ts';
+import { type FieldError, invalid, notSupported } from '../../api/field-error.ts';
 import { parseFieldSelector } from '../../api/field-selector.ts';
 import { isOn } from '../../api/http.ts';
 import type { Kind } from '../../api/kind.ts';

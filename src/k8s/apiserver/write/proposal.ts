@@ -4,11 +4,12 @@
  * @source staging/src/k8s.io/apiserver/pkg/endpoints/handlers/{create,update,patch}.go, pkg/registry/rest/{create,update}.go
  */
 
+import { goQuote } from '../../../lib/go-quote.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { decodeAs } from '../../api/custom/custom-kind.ts';
 import { cannotBeHandled, type DecodeResult, strictDecodingError } from '../../api/encoding/decode.ts';
 import { wrongCustomType, wrongType } from '../../api/encoding/wrong-type.ts';
-import { goQuote, invalid } from '../../api/field-error.ts';
+import { invalid } from '../../api/field-error.ts';
 import type { Kind } from '../../api/kind.ts';
 import { withManagedFields } from '../../api/managed-fields/ledger.ts';
 import { generateName } from '../../api/names.ts';

@@ -3,14 +3,14 @@
  * ones. Models pkg/controller/certificates (approver, signer, cleaner).
  */
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
-import { durationMs, formatTime, parseTime } from '../../../lib/time/time.ts';
 import {
   issue,
   type KeyUsage,
   parseCertificates,
   parseSigningRequest,
   type SigningRequest,
-} from '../../api/certificates/certificate.ts';
+} from '../../../lib/certificates/certificate.ts';
+import { durationMs, formatTime, parseTime } from '../../../lib/time/time.ts';
 import type { CertificateSigningRequest, Condition } from '../../api/types.ts';
 import { type Controller, NOTHING_TO_DO, type Outcome, type View, type Write } from '../controller.ts';
 import { objectPath } from '../resources.ts';

@@ -4,7 +4,7 @@
  * pkg/controller/serviceaccount/tokens_controller.go.
  */
 import { encodeBase64 } from '../../../lib/base64.ts';
-import { privateKeyIdOf } from '../../api/certificates/certificate.ts';
+import { privateKeyIdOf } from '../../../lib/certificates/certificate.ts';
 import { signSecretToken } from '../../api/certificates/service-account-token.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import type { KubeObject, Secret } from '../../api/types.ts';

@@ -3,7 +3,7 @@
  * pkg/controller/certificates/signer/signer.go
  */
 import { canonicalIp } from '../../../lib/address.ts';
-import type { SigningRequest } from '../../api/certificates/certificate.ts';
+import type { SigningRequest } from '../../../lib/certificates/certificate.ts';
 
 const NODES = 'system:nodes';
 const NODE = 'system:node:';

@@ -3,9 +3,9 @@
  * Models pkg/controller/endpointslice and staging/src/k8s.io/endpointslice.
  */
 import { isIpv6 } from '../../../lib/address.ts';
+import { fnv128a } from '../../../lib/fnv.ts';
 import { durationMs } from '../../../lib/time/time.ts';
 import { semanticEqual } from '../../api/equal.ts';
-import { fnv128a } from '../../api/hash.ts';
 import type { Endpoint, EndpointSlice, Node, Pod, Service } from '../../api/types.ts';
 import { type Delta, keyOf } from '../../client/informer.ts';
 import { type Controller, NOTHING_TO_DO, type Outcome, type View } from '../controller.ts';

@@ -3,7 +3,7 @@
  * others once it is unmounted there. From a node that has failed, it is detached after six minutes, or at once if the node is marked as out of service.
  * Models pkg/controller/volume/attachdetach.
  */
-import { sha256Hex } from '../../api/certificates/certificate.ts';
+import { sha256Hex } from '../../../lib/certificates/certificate.ts';
 import { allowsManyNodes, type CsiSource, csiSourceOf } from '../../api/protocols/csi.ts';
 import type { KubeObject, Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';

@@ -4,9 +4,9 @@
  */
 
 import type { Io } from '../../../kernel/io.ts';
-import { hostsEntry, isIpv4, readResolver } from '../../../kernel/network/resolver.ts';
 import type { KernelEvent } from '../../../kernel/queue.ts';
-import type { DnsAnswer, DnsQuestion } from '../../../lib/dns.ts';
+import type { DnsAnswer, DnsQuestion } from '../../../lib/network/dns.ts';
+import { hostsEntry, isIpv4, readResolver } from '../../../lib/network/resolver.ts';
 import { zap } from '../server-memory.ts';
 import type { DiscoveryResult } from './discovery.ts';
 import { addressOfUrl, type EtcdConfig, hostOfUrl } from './flags.ts';

@@ -1,6 +1,6 @@
 /** Parses etcd's command line, which uses Go's `flag` package, not pflag. @source etcd:server/embed/config.go, etcd:server/etcdmain/config.go */
 
-import { isIpv4 } from '../../../kernel/network/resolver.ts';
+import { isIpv4 } from '../../../lib/network/resolver.ts';
 import { durationMs } from '../../../lib/time/time.ts';
 import { complaintAbout, type FlagKind, featuresOf, isTrue } from './flag-values.ts';
 

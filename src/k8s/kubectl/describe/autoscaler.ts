@@ -1,9 +1,9 @@
 /** `kubectl describe hpa` and `kubectl describe csr`. */
 import { decodeBase64 } from '../../../lib/base64.ts';
+import { parseSigningRequest } from '../../../lib/certificates/certificate.ts';
 import { at, has, integer, objects, record, text } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { humanDuration } from '../../../lib/time/time.ts';
-import { parseSigningRequest } from '../../api/certificates/certificate.ts';
 import { formatLabels } from '../output/table.ts';
 import { heading, type Subject } from './source.ts';
 

@@ -7,9 +7,14 @@
 import type { Io } from '../../../kernel/io.ts';
 import type { KernelEvent } from '../../../kernel/queue.ts';
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
+import {
+  newKeyId,
+  parseCertificates,
+  privateKeyPem,
+  signingRequestPem,
+} from '../../../lib/certificates/certificate.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { SECOND } from '../../../lib/units.ts';
-import { newKeyId, parseCertificates, privateKeyPem, signingRequestPem } from '../../api/certificates/certificate.ts';
 import { selfSigned } from '../../api/certificates/self-signed.ts';
 import type { CertificateSigningRequest } from '../../api/types.ts';
 import {

@@ -4,8 +4,9 @@
  */
 
 import type { ParsedFlags } from '../../../lib/flags/flag-table.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { durationMs } from '../../../lib/time/time.ts';
-import { aggregateText, goQuote } from '../../api/field-error.ts';
+import { aggregateText } from '../../api/field-error.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 

@@ -2,7 +2,7 @@
 
 import type { ClientTls } from '../../../kernel/io.ts';
 import { memoByText } from '../../../lib/memo.ts';
-import type { AppRequest } from '../../api/http.ts';
+import type { AppRequest } from '../../../lib/network/http.ts';
 import type { Container, ProbeHandler } from '../../api/types.ts';
 
 export type HttpGetAction = NonNullable<ProbeHandler['httpGet']>;

@@ -6,7 +6,7 @@
 
 import type { Io } from '../../../kernel/io.ts';
 import type { KernelEvent } from '../../../kernel/queue.ts';
-import type { AppResponse } from '../../api/http.ts';
+import type { AppResponse } from '../../../lib/network/http.ts';
 import type { CriResult } from '../../api/protocols/cri.ts';
 import { healthProblem, healthRequest } from '../../api/protocols/grpc-health.ts';
 import type { Container, Probe } from '../../api/types.ts';

@@ -3,7 +3,7 @@
  * @source pkg/kubelet/kuberuntime/security_context.go, pkg/securitycontext/util.go
  */
 
-import { fnv32a } from '../../api/hash.ts';
+import { fnv32a } from '../../../lib/fnv.ts';
 import type { ContainerConfig, CriImage, SecurityConfig } from '../../api/protocols/cri.ts';
 import type { Container, Pod, StringMap } from '../../api/types.ts';
 import { sysctlsOf } from '../pods/sysctls.ts';

@@ -5,7 +5,7 @@
  */
 
 import type { Io } from '../../../kernel/io.ts';
-import { sha256Hex } from '../../api/certificates/certificate.ts';
+import { sha256Hex } from '../../../lib/certificates/certificate.ts';
 import { claimNameOf } from '../../api/pods/pod-claims.ts';
 import type { CsiSource } from '../../api/protocols/csi.ts';
 import type { KubeObject, PersistentVolume, PersistentVolumeClaim, Volume } from '../../api/types.ts';

@@ -1,9 +1,9 @@
 /** `chroot` and `nsenter`: start a command with another root directory, such as that of the node. */
 
+import { hasCapability } from '../../../lib/linux/capabilities.ts';
 import { readText, stat } from '../../../sh/files.ts';
 import { processes } from '../../../sh/interpreter/process-list.ts';
 import { fail } from '../../../sh/tools/options.ts';
-import { hasCapability } from '../capabilities.ts';
 import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { imageNameAt } from './container-image.ts';
 import { ownProcess } from './image-programs.ts';

@@ -1,9 +1,9 @@
 /** Files that the kernel provides in a container: `/proc`, and the limits of its cgroup below `/sys/fs/cgroup`. */
 
+import { capabilityMask } from '../../../lib/linux/capabilities.ts';
 import { environmentOf } from '../../../sh/expansion/variables.ts';
 import { type ProcessRow, processes, programOf } from '../../../sh/interpreter/process-list.ts';
 import type { StoredContainer } from '../../containerd/containerd-state.ts';
-import { capabilityMask } from '../capabilities.ts';
 import { appArmorLabel } from '../confinement.ts';
 import type { ContainerContext } from '../container-run.ts';
 import { containerOf } from './container-image.ts';

@@ -2,11 +2,11 @@
 
 import { ipv6OfPod, mtuOfPod } from '../../../k8s/client/pod-interfaces.ts';
 import { addressAt, formatCidr, parseCidr } from '../../../lib/address.ts';
+import { hasCapability } from '../../../lib/linux/capabilities.ts';
 import { write } from '../../../sh/streams.ts';
 import type { Tool } from '../../../sh/tool.ts';
 import { ncClient } from '../../../sh/tools/network/netcat-client.ts';
 import { fail, notSimulated } from '../../../sh/tools/options.ts';
-import { hasCapability } from '../capabilities.ts';
 import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { httpd, ncListener } from './servers.ts';
 

@@ -1,6 +1,6 @@
 /** The packages of containers: Debian's for apt, and Alpine's `apk`. Nothing is downloaded; the programs are simply there afterwards. */
 
-import { PACKAGE_LIST } from '../../../kernel/files/packages.ts';
+import { PACKAGE_LIST } from '../../../lib/linux/packages.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { changeNode, listNames, makeDirectory, readText, remove, stat } from '../../../sh/files.ts';

@@ -1,11 +1,11 @@
 /** Tools that show, need or change the rights of a process: capsh, getpcaps, su, unshare. */
 
+import { capabilitiesIn, capabilityMask, hasCapability } from '../../../lib/linux/capabilities.ts';
 import { write } from '../../../sh/streams.ts';
 import type { Simple } from '../../../sh/tool.ts';
 import { hasCoreutils } from '../../../sh/tools/coreutils.ts';
 import { fail, notSimulated, usage } from '../../../sh/tools/options.ts';
 import { type AccountFile, nameOf, rowNamed } from '../../../sh/tools/system/accounts.ts';
-import { capabilitiesIn, capabilityMask, hasCapability } from '../capabilities.ts';
 import { callProblem } from '../confinement.ts';
 import type { ContainerRun, ContainerTool } from '../container-run.ts';
 import { ownProcess } from './image-programs.ts';

@@ -1,7 +1,7 @@
 /** Tools that listen on a port: `nc -l` and busybox's `httpd`. */
 
-import type { AppRequest, AppResponse } from '../../../k8s/api/http.ts';
-import type { RawText } from '../../../lib/raw-text.ts';
+import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
+import type { RawText } from '../../../lib/network/raw-text.ts';
 import { readText, stat } from '../../../sh/files.ts';
 import { reap, spawn } from '../../../sh/interpreter/processes.ts';
 import { read, write } from '../../../sh/streams.ts';

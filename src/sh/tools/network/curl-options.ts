@@ -1,10 +1,10 @@
 /** The command line of `curl`: what to ask for, and where to put the answers. */
 
-import { parseCertificates } from '../../../k8s/api/certificates/certificate.ts';
-import type { AppRequest } from '../../../k8s/api/http.ts';
 import type { ClientTls } from '../../../kernel/io.ts';
 import { encodeBase64 } from '../../../lib/base64.ts';
 import { bytesOf } from '../../../lib/bytes.ts';
+import { parseCertificates } from '../../../lib/certificates/certificate.ts';
+import type { AppRequest } from '../../../lib/network/http.ts';
 import { readText } from '../../files.ts';
 import type { Run } from '../../task.ts';
 import { hasCoreutils } from '../coreutils.ts';

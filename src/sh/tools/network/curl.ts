@@ -1,8 +1,8 @@
 /** `curl`: sends the requests of its command line, follows redirects, tries again, and prints the answers. */
 
-import { parseCertificates } from '../../../k8s/api/certificates/certificate.ts';
-import type { AppRequest } from '../../../k8s/api/http.ts';
 import { byteLength } from '../../../lib/bytes.ts';
+import { parseCertificates } from '../../../lib/certificates/certificate.ts';
+import type { AppRequest } from '../../../lib/network/http.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { makeDirectory, readText } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';

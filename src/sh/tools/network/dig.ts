@@ -1,8 +1,8 @@
 /** BIND's `dig`, `nslookup` and `host`. Unlike the other two, `dig` tries the search domains only with `+search`. */
 
-import { hostsEntry, isAddress } from '../../../kernel/network/resolver.ts';
 import { reverseName } from '../../../lib/address.ts';
-import type { DnsAnswer, DnsQuestion, DnsRecord, DnsType } from '../../../lib/dns.ts';
+import type { DnsAnswer, DnsQuestion, DnsRecord, DnsType } from '../../../lib/network/dns.ts';
+import { hostsEntry, isAddress } from '../../../lib/network/resolver.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { write } from '../../streams.ts';
 import type { Run } from '../../task.ts';

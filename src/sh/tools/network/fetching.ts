@@ -1,5 +1,4 @@
 /** What the tools that use the network share: starting a request, and reading its outcome. */
-import { isAboutUser } from '../../../k8s/api/protocols/wanted-user.ts';
 import { readText } from '../../files.ts';
 import type { Run } from '../../task.ts';
 import { fail, notSimulated } from '../options.ts';
@@ -74,7 +73,7 @@ export function withHeaders(usual: Readonly<Record<string, string>>, lines: read
     const key = name.toLowerCase();
     const before = headers.get(key);
     // A repeated header is sent several times, which is equivalent to one comma-separated list.
-    const list = before !== undefined && isAboutUser(key) ? `${before.value}, ` : '';
+    const list = before !== undefined && key.startsWith('impersonate-') ? `${before.value}, ` : '';
     if (value) headers.set(key, { name: before?.name ?? name, value: list + value });
     else headers.delete(key);
   }

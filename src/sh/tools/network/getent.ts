@@ -1,5 +1,5 @@
 /** `getent`: users, groups, and host names from /etc/hosts or the name server. */
-import { isAddress } from '../../../kernel/network/resolver.ts';
+import { isAddress } from '../../../lib/network/resolver.ts';
 import { readText } from '../../files.ts';
 import { write } from '../../streams.ts';
 import type { Run } from '../../task.ts';

@@ -1,12 +1,12 @@
 /** GNU `wget`. It tries once unless `-t` is given; the real one tries 20 times after a timeout. */
 
-import { parseCertificates } from '../../../k8s/api/certificates/certificate.ts';
-import type { AppRequest } from '../../../k8s/api/http.ts';
 import type { ClientTls } from '../../../kernel/io.ts';
-import { isAddress } from '../../../kernel/network/resolver.ts';
 import { encodeBase64 } from '../../../lib/base64.ts';
 import { byteLength } from '../../../lib/bytes.ts';
-import { statusText } from '../../../lib/http-status.ts';
+import { parseCertificates } from '../../../lib/certificates/certificate.ts';
+import type { AppRequest } from '../../../lib/network/http.ts';
+import { statusText } from '../../../lib/network/http.ts';
+import { isAddress } from '../../../lib/network/resolver.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { makeDirectory, readText, stat } from '../../files.ts';

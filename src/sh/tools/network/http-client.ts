@@ -1,12 +1,13 @@
 /** The network client of all tools: resolves a name with /etc/resolv.conf, sends one request, and records how that ended. It prints nothing. */
 
-import type { AppRequest, AppResponse } from '../../../k8s/api/http.ts';
-import { type ClientTls, ECHO_REPLY } from '../../../kernel/io.ts';
-import { hostsEntry, isAddress, isIpv4, readResolver, searchNames } from '../../../kernel/network/resolver.ts';
+import type { ClientTls } from '../../../kernel/io.ts';
 import type { KernelEvent } from '../../../kernel/queue.ts';
 import { joinHostPort } from '../../../lib/address.ts';
-import type { DnsAnswer, DnsType } from '../../../lib/dns.ts';
-import { isRawText, type RawText } from '../../../lib/raw-text.ts';
+import type { DnsAnswer, DnsType } from '../../../lib/network/dns.ts';
+import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
+import { ECHO_REPLY } from '../../../lib/network/icmp.ts';
+import { isRawText, type RawText } from '../../../lib/network/raw-text.ts';
+import { hostsEntry, isAddress, isIpv4, readResolver, searchNames } from '../../../lib/network/resolver.ts';
 import type { Host } from '../../host.ts';
 import { answerOf, type Failure, failureOf, type HttpAnswer, pieceText, urlOf } from './http-messages.ts';
 
@@ -107,7 +108,7 @@ export function startFetch(fetch: Fetch, io: Host): void {
 /** Handles a REPLY, STREAM or CONNECTED event. */
 export function continueFetch(fetch: Fetch, io: Host, event: KernelEvent): void {
   if (fetch.call !== undefined && event['call'] !== fetch.call) return;
-  if (event.type === 'STREAM') fetch.pieces = (fetch.pieces ?? '') + pieceText(event['item']);
+  if (event.type === 'STREAM') fetch.pieces = (fetch.pieces ?? '') + pieceText(event['item'], io.inFieldOrder);
   else if (fetch.ip === '' && event['ok'] === true) takeAnswer(fetch, io, event['body'] as DnsAnswer);
   else if (fetch.ip === '') askAgain(fetch, io, String(event['error']));
   else {
@@ -185,7 +186,7 @@ function outcomeOfEvent(fetch: Fetch, io: Host, event: KernelEvent): Outcome {
   if (event.type === 'CONNECTED')
     return { k: 'connected', certificate: typeof certificate === 'string' ? certificate : undefined };
   if (!isWeb(fetch)) return { k: 'heard', reply: isRawText(body) ? body : (body as AppResponse) };
-  const answer = io.web === undefined ? answerOf(body) : (body as HttpAnswer);
+  const answer = io.web === undefined ? answerOf(body, io.inFieldOrder) : (body as HttpAnswer);
   const pieces = fetch.pieces ?? '';
   fetch.pieces = '';
   return { k: 'answered', answer: { ...answer, body: pieces + answer.body } };

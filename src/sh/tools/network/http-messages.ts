@@ -1,10 +1,10 @@
 /** URLs, answers and failures, as HTTP clients see them. */
 
-import { inGoOrder } from '../../../k8s/api/encoding/encode.ts';
-import type { AppRequest, AppResponse } from '../../../k8s/api/http.ts';
 import { byteLength } from '../../../lib/bytes.ts';
-import { statusText } from '../../../lib/http-status.ts';
-import type { RawText } from '../../../lib/raw-text.ts';
+import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
+import { statusText } from '../../../lib/network/http.ts';
+import type { RawText } from '../../../lib/network/raw-text.ts';
+import type { Network } from '../../host.ts';
 
 export interface Url {
   readonly secure: boolean;
@@ -91,17 +91,17 @@ export function redirectOf(sent: Sent, answer: HttpAnswer): { url: Url; request:
 }
 
 /** The reply of a server in the simulation. The API server's objects become JSON, which it indents for curl and wget. */
-export function answerOf(reply: unknown): HttpAnswer {
+export function answerOf(reply: unknown, inFieldOrder: Network['inFieldOrder']): HttpAnswer {
   if (typeof reply !== 'object' || reply === null || !('status' in reply))
     return { status: 400, headers: {}, body: '' };
   const { status, headers, body = '' } = reply as AppResponse;
-  const text = typeof body === 'string' ? body : JSON.stringify(inGoOrder(body), undefined, 2);
+  const text = typeof body === 'string' ? body : JSON.stringify(inFieldOrder(body), undefined, 2);
   return { status, headers: { ...headers, 'Content-Length': String(byteLength(text)) }, body: text };
 }
 
 /** An item of a streamed reply: text, or the events of a watch. */
-export function pieceText(item: unknown): string {
-  return Array.isArray(item) ? item.map((event) => `${JSON.stringify(inGoOrder(event))}\n`).join('') : String(item);
+export function pieceText(item: unknown, inFieldOrder: Network['inFieldOrder']): string {
+  return Array.isArray(item) ? item.map((event) => `${JSON.stringify(inFieldOrder(event))}\n`).join('') : String(item);
 }
 
 export function headerPairs({ headers }: HttpAnswer): (readonly [name: string, value: string])[] {

@@ -1,8 +1,8 @@
 /** `nc`, `telnet` and bash's `/dev/tcp` as clients: they test a port, or send their input to a server and print its answers. */
 
-import type { AppRequest, AppResponse } from '../../../k8s/api/http.ts';
-import { statusText } from '../../../lib/http-status.ts';
-import { isRawText, type RawText } from '../../../lib/raw-text.ts';
+import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
+import { statusText } from '../../../lib/network/http.ts';
+import { isRawText, type RawText } from '../../../lib/network/raw-text.ts';
 import { read, write } from '../../streams.ts';
 import type { Run, Wait } from '../../task.ts';
 import { INPUT, type Tool } from '../../tool.ts';

@@ -1,8 +1,8 @@
 /** busybox's two versions of `nslookup`. */
 
-import { isIpv4 } from '../../../kernel/network/resolver.ts';
 import { reverseName } from '../../../lib/address.ts';
-import type { DnsType } from '../../../lib/dns.ts';
+import type { DnsType } from '../../../lib/network/dns.ts';
+import { isIpv4 } from '../../../lib/network/resolver.ts';
 import { write } from '../../streams.ts';
 import type { Run } from '../../task.ts';
 import type { Tool } from '../../tool.ts';

@@ -1,7 +1,7 @@
 /** `ping`, of iputils or of busybox: sends one packet per second and reports the round trips. */
 import { isIpv6 } from '../../../lib/address.ts';
+import { hasCapability } from '../../../lib/linux/capabilities.ts';
 import { SECOND } from '../../../lib/units.ts';
-import { hasCapability } from '../../../linux/container/capabilities.ts';
 import { write } from '../../streams.ts';
 import type { Run } from '../../task.ts';
 import type { Tool } from '../../tool.ts';

@@ -1,5 +1,5 @@
 /** busybox's `wget`. */
-import { statusText } from '../../../lib/http-status.ts';
+import { statusText } from '../../../lib/network/http.ts';
 import { stat } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';
 import type { Run } from '../../task.ts';

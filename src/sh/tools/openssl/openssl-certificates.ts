@@ -13,15 +13,15 @@ import {
   type SigningRequest,
   signingRequestPem,
   verify,
-} from '../../../k8s/api/certificates/certificate.ts';
+} from '../../../lib/certificates/certificate.ts';
 import {
   certificatePart,
   modulusText,
   nameText,
   pemOf,
   requestText,
-} from '../../../k8s/api/certificates/certificate-text.ts';
-import { fnv32a } from '../../../k8s/api/hash.ts';
+} from '../../../lib/certificates/certificate-text.ts';
+import { fnv32a } from '../../../lib/fnv.ts';
 import { readText } from '../../files.ts';
 import { write } from '../../streams.ts';
 import type { Run } from '../../task.ts';

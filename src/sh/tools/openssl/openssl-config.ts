@@ -1,7 +1,7 @@
 /** Reads openssl's configuration files and the subjects and X.509 extensions in them. */
 
-import type { DistinguishedName, KeyUsage } from '../../../k8s/api/certificates/certificate.ts';
-import { nameText } from '../../../k8s/api/certificates/certificate-text.ts';
+import type { DistinguishedName, KeyUsage } from '../../../lib/certificates/certificate.ts';
+import { nameText } from '../../../lib/certificates/certificate-text.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
 
 /** Settings of a section, in order. */

@@ -1,5 +1,5 @@
 /** `apt list`, `apt-cache`, `apt-mark` and `dpkg -l`. */
-import { writePackageList } from '../../../kernel/files/packages.ts';
+import { writePackageList } from '../../../lib/linux/packages.ts';
 import { alignTabs } from '../../../lib/tabwriter.ts';
 import { matches } from '../../expansion/pattern.ts';
 import { hasTerminal, write } from '../../streams.ts';

@@ -1,5 +1,5 @@
 /** `apt-get` and `apt`: print the output of the real ones and mark the packages as installed. Nothing is downloaded. */
-import { writePackageList } from '../../../kernel/files/packages.ts';
+import { writePackageList } from '../../../lib/linux/packages.ts';
 import { matches } from '../../expansion/pattern.ts';
 import { reap, spawn } from '../../interpreter/processes.ts';
 import { hasTerminal, readLine, write } from '../../streams.ts';

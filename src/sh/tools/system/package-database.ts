@@ -1,5 +1,5 @@
 /** What apt needs to know about its host, and the list of installed packages that follows from it. */
-import { type InstalledPackage, PACKAGE_LIST, readPackageList } from '../../../kernel/files/packages.ts';
+import { type InstalledPackage, PACKAGE_LIST, readPackageList } from '../../../lib/linux/packages.ts';
 import type { Us } from '../../../lib/units.ts';
 import { readText } from '../../files.ts';
 import type { Run } from '../../task.ts';

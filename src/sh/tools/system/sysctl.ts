@@ -1,6 +1,6 @@
 /** `sysctl`: reads and sets kernel parameters. */
 
-import { sysctlFiles, sysctlSettings } from '../../../kernel/files/sysctl-files.ts';
+import { sysctlFiles, sysctlSettings } from '../../../lib/linux/sysctl-files.ts';
 import { readText } from '../../files.ts';
 import { write } from '../../streams.ts';
 import type { Run } from '../../task.ts';

@@ -1,5 +1,5 @@
+import { hasCapability } from '../../../lib/linux/capabilities.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
-import { hasCapability } from '../../../linux/container/capabilities.ts';
 import { readText } from '../../files.ts';
 import { hasTerminal, write } from '../../streams.ts';
 import type { Run } from '../../task.ts';

@@ -1,8 +1,8 @@
 /** `date` */
 
+import { hasCapability } from '../../../lib/linux/capabilities.ts';
 import { localZone, type ZoneAt } from '../../../lib/time/local-time.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
-import { hasCapability } from '../../../linux/container/capabilities.ts';
 import { stat } from '../../files.ts';
 import { write } from '../../streams.ts';
 import type { Run } from '../../task.ts';

@@ -1,7 +1,7 @@
 /** `crictl logs`, `inspect`, `inspectp`, `inspecti`, `info`. */
 import type { CriContainer } from '../../../k8s/api/protocols/cri.ts';
+import { capabilitiesIn, capabilityMask } from '../../../lib/linux/capabilities.ts';
 import { DEFAULT_PROFILE } from '../../../linux/container/app-armor.ts';
-import { capabilitiesIn, capabilityMask } from '../../../linux/container/capabilities.ts';
 import { confinementOf } from '../../../linux/container/confinement.ts';
 import { DEFAULT_SECCOMP } from '../../../linux/container/seccomp.ts';
 import type { CommandIo } from '../../command.ts';

@@ -6,9 +6,9 @@
 import type { CommandContext } from '../../../k8s/kubectl/client.ts';
 import { resolvePath } from '../../../k8s/kubectl/paths.ts';
 import { objects, text } from '../../../lib/fields.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { truth } from '../../../lib/go-template/values.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
-import { goQuote } from '../../../lib/json-text.ts';
 import { matchesGlob } from '../../../lib/regex/glob.ts';
 import { parseRange, parseVersion } from '../../../lib/semver.ts';
 import { perform } from '../../perform.ts';

@@ -1,8 +1,8 @@
 /** The `helm` command. */
 
-import { fnv32a } from '../../../k8s/api/hash.ts';
 import { mix } from '../../../kernel/hash.ts';
-import { statusText } from '../../../lib/http-status.ts';
+import { fnv32a } from '../../../lib/fnv.ts';
+import { statusText } from '../../../lib/network/http.ts';
 import { otherScheme, parseUrl } from '../../../sh/tools/network/http-messages.ts';
 import type { CommandIo, ShellCommand } from '../../command.ts';
 import { fetchUrl } from '../../http-fetch.ts';

@@ -1,7 +1,7 @@
 /** `helm create`: writes the starter chart. */
 
 import { resolvePath } from '../../../k8s/kubectl/paths.ts';
-import { goQuote } from '../../../lib/json-text.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { baseName } from '../../../lib/paths.ts';
 import { perform } from '../../perform.ts';
 import { HelmError } from './errors.ts';

@@ -5,7 +5,7 @@
 import { didYouMean } from '../../../k8s/kubectl/did-you-mean.ts';
 import { KubectlError } from '../../../k8s/kubectl/errors.ts';
 import { type Flags, parseFlags, parseSpecs } from '../../../k8s/kubectl/flags.ts';
-import { goQuote } from '../../../lib/json-text.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { commandNamed, commands, commandsBelow, GLOBAL_FLAGS, isAbsent } from './command-facts.ts';
 import { create } from './create.ts';
 import { HelmError, messageOf, NotSimulated } from './errors.ts';

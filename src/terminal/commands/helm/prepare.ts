@@ -3,7 +3,7 @@
  * @source helm pkg/action/install.go, pkg/cmd/install.go
  */
 
-import { goQuote } from '../../../lib/json-text.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { baseName } from '../../../lib/paths.ts';
 import { type Chart, definitionsOf } from './chart.ts';
 import { HelmError, messageOf } from './errors.ts';

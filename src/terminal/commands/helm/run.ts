@@ -5,7 +5,7 @@ import { choose } from '../../../k8s/kubectl/access/kubeconfig-choice.ts';
 import type { CommandContext } from '../../../k8s/kubectl/client.ts';
 import { type Flags, globalFlags, parseFlags, parseSpecs } from '../../../k8s/kubectl/flags.ts';
 import { Session } from '../../../k8s/kubectl/session.ts';
-import { goQuote } from '../../../lib/json-text.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { perform } from '../../perform.ts';
 import { HelmError, messageOf } from './errors.ts';
 import type { Surroundings } from './templates/format-functions.ts';

@@ -3,8 +3,8 @@
  * @source helm pkg/strvals/parser.go
  */
 import { jsonComplaint } from '../../../lib/go-json.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { Int64 } from '../../../lib/go-template/values.ts';
-import { goQuote } from '../../../lib/json-text.ts';
 import { isTable, type Values } from './merge-maps.ts';
 
 /** Type of a value: number or text by its look, always text, JSON, the contents of a file, or literal text. */

@@ -6,8 +6,8 @@
 import { toYaml } from '../../../k8s/kubectl/output/yaml.ts';
 import { resolvePath } from '../../../k8s/kubectl/paths.ts';
 import { objects, text } from '../../../lib/fields.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { isRecord } from '../../../lib/is-record.ts';
-import { goQuote } from '../../../lib/json-text.ts';
 import { perform } from '../../perform.ts';
 import { type Chart, chartName, definitionsOf, isVersion, loadChart } from './chart.ts';
 import { HelmError, messageOf, NotSimulated } from './errors.ts';

@@ -3,9 +3,9 @@
  * @source helm pkg/chart/common/util/coalesce.go, pkg/chart/common/values.go
  */
 
+import { goQuote } from '../../../lib/go-quote.ts';
 import { sprint } from '../../../lib/go-template/format.ts';
 import { typeOf } from '../../../lib/go-template/values.ts';
-import { goQuote } from '../../../lib/json-text.ts';
 import { type Chart, chartName } from './chart.ts';
 import { HelmError } from './errors.ts';
 import { isTable, type Values } from './merge-maps.ts';

@@ -1,16 +1,16 @@
 /** `kubeadm certs check-expiration|renew|certificate-key`. @source cmd/kubeadm/app/cmd/certs.go */
 
 import { type ClusterConfiguration, YEAR_MS } from '../../../cluster/bootstrap/configuration.ts';
+import { parseFlags, parseSpecs } from '../../../k8s/kubectl/flags.ts';
+import { nextFloat, randomStream } from '../../../kernel/random.ts';
+import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import {
   type Certificate,
   issue,
   newKeyId,
   parseCertificates,
   privateKeyPem,
-} from '../../../k8s/api/certificates/certificate.ts';
-import { parseFlags, parseSpecs } from '../../../k8s/kubectl/flags.ts';
-import { nextFloat, randomStream } from '../../../kernel/random.ts';
-import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
+} from '../../../lib/certificates/certificate.ts';
 import { columns } from '../../../lib/text-columns.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { type CommandIo, fail, notSimulated } from '../../command.ts';

@@ -20,11 +20,11 @@ import {
 import { kubeletConfiguration } from '../../../cluster/bootstrap/node-files.ts';
 import { type KeySource, KUBELET_PKI, PKI } from '../../../cluster/bootstrap/pki.ts';
 import { CONTROL_PLANE, MANIFESTS, staticPodManifests } from '../../../cluster/bootstrap/static-pods.ts';
-import { parseCertificates, publicKeyHash } from '../../../k8s/api/certificates/certificate.ts';
 import { applyMergePatch } from '../../../k8s/api/patch/patch.ts';
 import type { KubeObject } from '../../../k8s/api/types.ts';
 import { KubectlError, StatusError } from '../../../k8s/kubectl/errors.ts';
 import { parseFlags, parseSpecs } from '../../../k8s/kubectl/flags.ts';
+import { parseCertificates, publicKeyHash } from '../../../lib/certificates/certificate.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { resolvePath } from '../../../lib/paths.ts';
 import { sorted, yamlOf } from '../../../lib/yaml/sorted-yaml.ts';

@@ -1,7 +1,7 @@
 /** Versions of the programs on a machine. */
 
 import { KUBERNETES_VERSION } from '../../../cluster/spec/releases.ts';
-import { installedVersion } from '../../../kernel/files/packages.ts';
+import { installedVersion } from '../../../lib/linux/packages.ts';
 import type { CommandIo } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
 

@@ -14,10 +14,10 @@ import {
   PKI,
 } from '../../../cluster/bootstrap/pki.ts';
 import { MANIFESTS } from '../../../cluster/bootstrap/static-pods.ts';
-import type { Authority } from '../../../k8s/api/certificates/certificate.ts';
-import { newKeyId, parseCertificates, privateKeyPem, publicKeyPem } from '../../../k8s/api/certificates/certificate.ts';
 import { KubectlError } from '../../../k8s/kubectl/errors.ts';
 import { nextFloat, randomStream } from '../../../kernel/random.ts';
+import type { Authority } from '../../../lib/certificates/certificate.ts';
+import { newKeyId, parseCertificates, privateKeyPem, publicKeyPem } from '../../../lib/certificates/certificate.ts';
 import type { CommandIo } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
 import type { Patcher } from './patches.ts';

@@ -4,8 +4,7 @@
  */
 
 import { KUBERNETES_VERSION } from '../../../cluster/spec/releases.ts';
-import { parseCertificates, publicKeyHash, sha256Hex } from '../../../k8s/api/certificates/certificate.ts';
-import { aggregateText, type FieldError, fieldErrorText, goQuote, invalid } from '../../../k8s/api/field-error.ts';
+import { aggregateText, type FieldError, fieldErrorText, invalid } from '../../../k8s/api/field-error.ts';
 import type { KubeObject } from '../../../k8s/api/types.ts';
 import { KubectlError } from '../../../k8s/kubectl/errors.ts';
 import { type Flags, parseFlags, parseSpecs } from '../../../k8s/kubectl/flags.ts';
@@ -13,7 +12,9 @@ import { outputPrinter } from '../../../k8s/kubectl/output/printers.ts';
 import { resolvePath } from '../../../k8s/kubectl/paths.ts';
 import { Session } from '../../../k8s/kubectl/session.ts';
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
+import { parseCertificates, publicKeyHash, sha256Hex } from '../../../lib/certificates/certificate.ts';
 import { nameOf, objects, record, sortedEntries, text, texts } from '../../../lib/fields.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { alignTabs } from '../../../lib/tabwriter.ts';
 import { formatTime, parseTime, shortHumanDuration } from '../../../lib/time/time.ts';

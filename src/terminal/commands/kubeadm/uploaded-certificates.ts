@@ -4,10 +4,10 @@
  */
 
 import { PKI } from '../../../cluster/bootstrap/pki.ts';
-import { sha256Hex } from '../../../k8s/api/certificates/certificate.ts';
 import { KubectlError, StatusError } from '../../../k8s/kubectl/errors.ts';
 import { binding } from '../../../k8s/manifests/objects.ts';
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
+import { sha256Hex } from '../../../lib/certificates/certificate.ts';
 import { record, text } from '../../../lib/fields.ts';
 import type { CommandIo } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';

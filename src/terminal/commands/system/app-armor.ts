@@ -1,5 +1,6 @@
 /** `apparmor_parser` and `aa-status` on the nodes, and `capsh --decode`. @source gitlab.com/apparmor parser/parser_main.c, binutils/aa_status.c */
 
+import { capabilitiesIn } from '../../../lib/linux/capabilities.ts';
 import { resolvePath } from '../../../lib/paths.ts';
 import {
   DEFAULT_PROFILE,
@@ -10,7 +11,6 @@ import {
   POLICIES,
   profilesIn,
 } from '../../../linux/container/app-armor.ts';
-import { capabilitiesIn } from '../../../linux/container/capabilities.ts';
 import { containerConfigOf } from '../../../linux/container/container-process.ts';
 import { capabilityList } from '../../../linux/container/tools/privileges.ts';
 import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../command.ts';

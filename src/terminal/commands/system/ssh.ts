@@ -1,6 +1,6 @@
 /** `ssh`: opens a shell on another machine or runs one command there, over the simulated network. */
 
-import { hostsEntry } from '../../../kernel/network/resolver.ts';
+import { hostsEntry } from '../../../lib/network/resolver.ts';
 import { TCP_CONNECT_TIMEOUT_MS } from '../../../sh/tools/network/http-messages.ts';
 import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../../command.ts';
 import type { Screen } from '../../machine/console.ts';

@@ -3,7 +3,7 @@
  * @source staging/src/k8s.io/apiserver/pkg/cel/library/{ip,cidr,urls}.go
  */
 import { contains, formatIp, type Ip, isLoopback, networkOf, parseCidr, parseIp } from '../../../../lib/address.ts';
-import { goQuote } from '../../field-error.ts';
+import { goQuote } from '../../../../lib/go-quote.ts';
 import { unescapedQuery } from '../../http.ts';
 import { fail, mapOf } from '../cel-values.ts';
 import { type Overload, overload } from './overload.ts';

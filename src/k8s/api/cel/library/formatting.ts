@@ -3,7 +3,7 @@
  * @source github.com/google/cel-go/ext/formatting.go
  */
 import { textOfUtf8, utf8Bytes } from '../../../../lib/base64.ts';
-import { goQuote } from '../../field-error.ts';
+import { goQuote } from '../../../../lib/go-quote.ts';
 import { entriesOf, fail, isMap, typeNameOf, unwrapped } from '../cel-values.ts';
 import { durationText, timestampText } from './times.ts';
 

@@ -3,8 +3,8 @@
  * @source github.com/google/cel-go/ext/strings.go, staging/src/k8s.io/apiserver/pkg/cel/library/regex.go
  */
 
+import { goQuote } from '../../../../lib/go-quote.ts';
 import { goRegex } from '../../../../lib/regex/go-regex.ts';
-import { goQuote } from '../../field-error.ts';
 import { fail } from '../cel-values.ts';
 import { formatted } from './formatting.ts';
 import { type Overload, overload } from './overload.ts';

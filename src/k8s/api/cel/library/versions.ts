@@ -2,7 +2,7 @@
  * Semantic versions.
  * @source staging/src/k8s.io/apiserver/pkg/cel/library/semverlib.go
  */
-import { goQuote } from '../../field-error.ts';
+import { goQuote } from '../../../../lib/go-quote.ts';
 import { compare, fail } from '../cel-values.ts';
 import { type Overload, overload } from './overload.ts';
 import { comparingMethods } from './quantities.ts';

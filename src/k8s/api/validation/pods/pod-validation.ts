@@ -3,7 +3,8 @@
  * @source pkg/apis/core/validation/validation.go ValidatePodSpec
  */
 
-import { type FieldError, forbiddenField, goQuote, invalid, required, validateChoice } from '../../field-error.ts';
+import { goQuote } from '../../../../lib/go-quote.ts';
+import { type FieldError, forbiddenField, invalid, required, validateChoice } from '../../field-error.ts';
 import { pushComplaints, validateAnnotations, validateLabels } from '../../metadata.ts';
 import { isDnsLabel, isDnsSubdomain, isQualifiedName, isSearchPath } from '../../names.ts';
 import type { Pod, PodSpec, PodTemplateSpec, StringMap } from '../../types.ts';

@@ -3,7 +3,7 @@
  * @source pkg/api/pod/warnings.go, pkg/api/node/util.go, pkg/registry/{core,apps,batch}/…/strategy.go WarningsOnCreate
  */
 
-import { goQuote } from '../../field-error.ts';
+import { goQuote } from '../../../../lib/go-quote.ts';
 import { isDnsLabel, isLabelValue } from '../../names.ts';
 import { APP_ARMOR } from '../../pods/app-armor-annotation.ts';
 import type { Container, KubeObject, NodeSelectorTerm, PodSpec, PodTemplateSpec, StringMap } from '../../types.ts';

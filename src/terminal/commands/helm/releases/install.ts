@@ -2,7 +2,7 @@
  * `helm install`
  * @source helm pkg/action/install.go, pkg/cmd/install.go
  */
-import { goQuote } from '../../../../lib/json-text.ts';
+import { goQuote } from '../../../../lib/go-quote.ts';
 import { HelmError, messageOf } from '../errors.ts';
 import { type Prepared, type Purpose, prepareInstall } from '../prepare.ts';
 import type { Run } from '../run.ts';

@@ -2,7 +2,7 @@
  * `helm rollback`
  * @source helm pkg/action/rollback.go, pkg/cmd/rollback.go
  */
-import { goQuote } from '../../../../lib/json-text.ts';
+import { goQuote } from '../../../../lib/go-quote.ts';
 import { HelmError, messageOf } from '../errors.ts';
 import { dryRunOf, nameProblem, reachable } from '../prepare.ts';
 import type { Run } from '../run.ts';

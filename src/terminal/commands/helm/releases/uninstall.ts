@@ -2,7 +2,7 @@
  * `helm uninstall`
  * @source helm pkg/action/uninstall.go
  */
-import { goQuote } from '../../../../lib/json-text.ts';
+import { goQuote } from '../../../../lib/go-quote.ts';
 import { HelmError, messageOf } from '../errors.ts';
 import { nameProblem, reachable } from '../prepare.ts';
 import type { Run } from '../run.ts';

@@ -2,7 +2,7 @@
  * `helm upgrade`
  * @source helm pkg/action/upgrade.go, pkg/cmd/upgrade.go
  */
-import { goQuote } from '../../../../lib/json-text.ts';
+import { goQuote } from '../../../../lib/go-quote.ts';
 import type { Chart } from '../chart.ts';
 import { HelmError, messageOf } from '../errors.ts';
 import type { Values } from '../merge-maps.ts';

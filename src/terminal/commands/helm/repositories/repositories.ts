@@ -4,7 +4,7 @@
  */
 
 import { resolvePath } from '../../../../k8s/kubectl/paths.ts';
-import { goQuote } from '../../../../lib/json-text.ts';
+import { goQuote } from '../../../../lib/go-quote.ts';
 import { perform } from '../../../perform.ts';
 import { contentOf, packedChart } from '../chart.ts';
 import { HelmError, messageOf, NotSimulated } from '../errors.ts';

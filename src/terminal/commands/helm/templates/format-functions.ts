@@ -6,8 +6,8 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { issue, newKeyId, privateKeyPem } from '../../../../k8s/api/certificates/certificate.ts';
 import { toYaml } from '../../../../k8s/kubectl/output/yaml.ts';
+import { issue, newKeyId, privateKeyPem } from '../../../../lib/certificates/certificate.ts';
 import { compareText } from '../../../../lib/fields.ts';
 import { jsonComplaint } from '../../../../lib/go-json.ts';
 import { checkedItems } from '../../../../lib/go-template/budget.ts';

@@ -4,13 +4,13 @@
  */
 
 import { compareText } from '../../../../lib/fields.ts';
+import { goQuote } from '../../../../lib/go-quote.ts';
 import { Budget } from '../../../../lib/go-template/budget.ts';
 import { builtins, type Functions } from '../../../../lib/go-template/builtins.ts';
 import { executeTemplate, Interruption, TemplateError, type TemplateSet } from '../../../../lib/go-template/execute.ts';
 import { isEmpty, type Source, type Template } from '../../../../lib/go-template/nodes.ts';
 import { parseTemplate, TemplateSyntaxError } from '../../../../lib/go-template/parse.ts';
 import type { JsonObject } from '../../../../lib/is-record.ts';
-import { goQuote } from '../../../../lib/json-text.ts';
 import { LimitError } from '../../../../lib/limit.ts';
 import { steadyRegex } from '../../../../lib/regex/steady-regex.ts';
 import { isStackOverflow } from '../../../../lib/stack-overflow.ts';

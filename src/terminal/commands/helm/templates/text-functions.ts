@@ -5,9 +5,9 @@
 
 import { decodeBase64, encodeBase64 } from '../../../../lib/base64.ts';
 import { compareText } from '../../../../lib/fields.ts';
+import { goQuote } from '../../../../lib/go-quote.ts';
 import { checkedLength } from '../../../../lib/go-template/budget.ts';
 import { sprint } from '../../../../lib/go-template/format.ts';
-import { goQuote } from '../../../../lib/json-text.ts';
 import { goRegex, matchesGoRegex } from '../../../../lib/regex/go-regex.ts';
 import { quoteRegex } from '../../../../lib/regex/quote.ts';
 import { messageOf } from '../errors.ts';

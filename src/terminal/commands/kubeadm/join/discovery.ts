@@ -3,13 +3,14 @@
  * @source cmd/kubeadm/app/discovery/token/token.go
  */
 
-import { parseCertificates, publicKeyHash } from '../../../../k8s/api/certificates/certificate.ts';
-import { fieldErrorText, goQuote, invalid } from '../../../../k8s/api/field-error.ts';
+import { fieldErrorText, invalid } from '../../../../k8s/api/field-error.ts';
 import { detachedSignature } from '../../../../k8s/controllers/access/bootstrap-tokens.ts';
 import { KubectlError, RawExit } from '../../../../k8s/kubectl/errors.ts';
 import type { Flags } from '../../../../k8s/kubectl/flags.ts';
 import { decodeBase64 } from '../../../../lib/base64.ts';
+import { parseCertificates, publicKeyHash } from '../../../../lib/certificates/certificate.ts';
 import { text } from '../../../../lib/fields.ts';
+import { goQuote } from '../../../../lib/go-quote.ts';
 import type { JsonObject } from '../../../../lib/is-record.ts';
 import type { CommandIo } from '../../../command.ts';
 import { clientTo, readConfigMap } from '../cluster-client.ts';

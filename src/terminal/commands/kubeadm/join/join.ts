@@ -13,13 +13,14 @@ import {
 import { controlPlaneKubeconfigs } from '../../../../cluster/bootstrap/kubeconfigs.ts';
 import { PKI } from '../../../../cluster/bootstrap/pki.ts';
 import { CONTROL_PLANE, MANIFESTS, staticPodManifests } from '../../../../cluster/bootstrap/static-pods.ts';
-import { parseCertificates } from '../../../../k8s/api/certificates/certificate.ts';
-import { aggregateText, goQuote } from '../../../../k8s/api/field-error.ts';
+import { aggregateText } from '../../../../k8s/api/field-error.ts';
 import { configFromKubeconfig } from '../../../../k8s/client/api-client.ts';
 import { KubectlError, StatusError } from '../../../../k8s/kubectl/errors.ts';
 import { type Flags, parseFlags, parseSpecs } from '../../../../k8s/kubectl/flags.ts';
 import { encodeBase64 } from '../../../../lib/base64.ts';
+import { parseCertificates } from '../../../../lib/certificates/certificate.ts';
 import { objects, text } from '../../../../lib/fields.ts';
+import { goQuote } from '../../../../lib/go-quote.ts';
 import type { CommandIo } from '../../../command.ts';
 import { machineOf } from '../../../machine-state.ts';
 import { type ClusterClient, clientOf, clientTo, markControlPlane, readConfigMap } from '../cluster-client.ts';

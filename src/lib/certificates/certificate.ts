@@ -7,10 +7,10 @@
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { canonicalIp } from '../../../lib/address.ts';
-import { base64ToBytes, bytesToBase64Url, decodeBase64, encodeBase64, utf8Bytes } from '../../../lib/base64.ts';
-import { formatTime } from '../../../lib/time/time.ts';
-import { goQuote } from '../field-error.ts';
+import { canonicalIp } from '../address.ts';
+import { base64ToBytes, bytesToBase64Url, decodeBase64, encodeBase64, utf8Bytes } from '../base64.ts';
+import { goQuote } from '../go-quote.ts';
+import { formatTime } from '../time/time.ts';
 import { readSigningRequest } from './signing-request-der.ts';
 
 export interface DistinguishedName {

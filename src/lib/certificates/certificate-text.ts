@@ -3,9 +3,9 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { utf8Bytes } from '../../../lib/base64.ts';
-import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
-import { civilTime } from '../../../lib/time/time.ts';
+import { utf8Bytes } from '../base64.ts';
+import { steadyRegex } from '../regex/steady-regex.ts';
+import { civilTime } from '../time/time.ts';
 import {
   type Certificate,
   type DistinguishedName,

@@ -4,7 +4,7 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { textOfUtf8 } from '../../../lib/base64.ts';
+import { textOfUtf8 } from '../base64.ts';
 
 interface Element {
   readonly tag: number;

@@ -1,5 +1,4 @@
 /** Linux capabilities: the parts into which root's power is divided. @source include/uapi/linux/capability.h */
-import type { ContainerUser, SecurityConfig } from '../../k8s/api/protocols/cri.ts';
 
 /** In the order of their numbers. */
 const ALL =
@@ -13,6 +12,12 @@ const USUAL =
     ' ',
   );
 
+interface CapabilityRequest {
+  readonly privileged?: boolean | undefined;
+  readonly addCapabilities?: readonly string[] | undefined;
+  readonly dropCapabilities?: readonly string[] | undefined;
+}
+
 /**
  * The bounding set: capabilities that root in the container has.
  * @returns undefined for the default ones
@@ -22,7 +27,7 @@ export function capabilitiesOf({
   privileged,
   addCapabilities = [],
   dropCapabilities = [],
-}: SecurityConfig): readonly string[] | undefined {
+}: CapabilityRequest): readonly string[] | undefined {
   if (privileged === true) return ALL;
   if (addCapabilities.length + dropCapabilities.length === 0) return undefined;
   const [added, dropped] = [addCapabilities, dropCapabilities].map((names) =>
@@ -33,7 +38,7 @@ export function capabilitiesOf({
 }
 
 interface Holder {
-  readonly user?: ContainerUser;
+  readonly user?: { readonly uid: number };
   readonly confinement?: { readonly capabilities?: readonly string[] };
 }
 

@@ -1,3 +1,23 @@
+/** HTTP between programs in pods, such as `curl`, `wget` and probes. Bodies are text. */
+
+export interface AppRequest {
+  readonly method: string;
+  /** Including the query: `/hostname?x=1`. */
+  readonly path: string;
+  readonly headers?: Readonly<Record<string, string>> | undefined;
+  readonly body?: string | undefined;
+  /** The raw request, when it was typed into `nc`. */
+  readonly written?: string | undefined;
+}
+
+export interface AppResponse {
+  readonly status: number;
+  readonly headers?: Readonly<Record<string, string>> | undefined;
+  readonly body: string;
+  /** The raw response, when a script wrote it. */
+  readonly written?: string | undefined;
+}
+
 /** The reason phrases of HTTP status codes. */
 const STATUS_TEXTS: Readonly<Record<number, string>> = {
   200: 'OK',
