@@ -17,7 +17,6 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { addressAt, ofFamily, parseCidr } from '../../lib/address.ts';
-import type { AppRequest } from '../../lib/network/http.ts';
 import { SECOND } from '../../lib/units.ts';
 import { NOT_FOUND } from '../shared/http.ts';
 import { spawnIptablesRestore } from '../shared/iptables-restore.ts';

@@ -15,7 +15,6 @@ import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
-import type { AppRequest } from '../../lib/network/http.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { NOT_FOUND } from '../shared/http.ts';
 import { IPTABLES_RESTORE, spawnIptablesRestore } from '../shared/iptables-restore.ts';
