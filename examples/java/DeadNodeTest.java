@@ -28,7 +28,8 @@ public class DeadNodeTest {
   private static HttpClient http;
 
   public static void main(String[] arguments) throws Exception {
-    var serve = new ProcessBuilder("k8s-descompuesto", "serve", "--json", "--cluster", "../cluster.yaml")
+    var program = System.getProperty("os.name").startsWith("Windows") ? "k8s-descompuesto.cmd" : "k8s-descompuesto";
+    var serve = new ProcessBuilder(program, "serve", "--json", "--cluster", "../cluster.yaml")
         .redirectError(ProcessBuilder.Redirect.INHERIT).start();
     // Closing its standard input ends it.
     try (var input = serve.getOutputStream()) {

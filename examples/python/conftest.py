@@ -1,5 +1,6 @@
 """Fixtures that give every test a clean simulated cluster."""
 import json
+import shutil
 import subprocess
 import urllib.error
 import urllib.request
@@ -29,7 +30,9 @@ class Cluster:
 
 @pytest.fixture(scope="session")
 def served():
-    command = ["k8s-descompuesto", "serve", "--json", "--cluster", CLUSTER_FILE]
+    # On Windows, only `which` finds npm's k8s-descompuesto.cmd.
+    program = shutil.which("k8s-descompuesto") or "k8s-descompuesto"
+    command = [program, "serve", "--json", "--cluster", CLUSTER_FILE]
     # Leaving the block closes its standard input, which ends it.
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
         yield Cluster(json.loads(process.stdout.readline()))

@@ -4,11 +4,11 @@ import { KubectlError } from '../k8s/kubectl/errors.ts';
 import { parseManifests } from '../k8s/kubectl/manifest.ts';
 import { has, list, text } from '../lib/fields.ts';
 import { isRecord } from '../lib/is-record.ts';
-import { baseName } from '../lib/paths.ts';
 import { steadyRegex } from '../lib/regex/steady-regex.ts';
 import { YamlComplaint } from '../lib/yaml/cursor.ts';
 import { MOST_YAML_BYTES, readYaml, type YamlNode } from '../lib/yaml/nodes.ts';
 import { parseYaml, toValue } from '../lib/yaml/values.ts';
+import { fileNameOf } from '../platform/path.ts';
 import { skipReason } from './skips.ts';
 import type { Given, Place, Result } from './verdict.ts';
 
@@ -112,7 +112,7 @@ function linesOfObjects(content: string): number[] {
 }
 
 function isKustomization(file: string, content: string): boolean {
-  return /^kustomization\.ya?ml$/.test(baseName(file)) || /^apiVersion: *kustomize\.config\.k8s\.io/m.test(content);
+  return /^kustomization\.ya?ml$/.test(fileNameOf(file)) || /^apiVersion: *kustomize\.config\.k8s\.io/m.test(content);
 }
 
 /** @returns why a document is not meant for the API server; undefined if it is, or may be */
@@ -123,7 +123,7 @@ function notAManifest(file: string, content: string): string | undefined {
   if (isKustomization(file, content))
     return 'a kustomization is not built here; to check its result: kubectl kustomize DIR | k8s-descompuesto check -f -';
   const items = [value].flat();
-  const isChart = baseName(file) === 'Chart.yaml' && text(value, 'kind') === '';
+  const isChart = fileNameOf(file) === 'Chart.yaml' && text(value, 'kind') === '';
   const looksLikeOne = items.some(
     (item) => isRecord(item) && ['apiVersion', 'kind', 'metadata'].some((name) => has(item, name)),
   );

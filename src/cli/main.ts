@@ -11,6 +11,7 @@ import { explainSaveProblem, saveProblem } from '../platform/save-problem.ts';
 import { type Command, type CommandContext, complain, exitStatus } from './command.ts';
 import { commands, tutorCommand } from './commands.ts';
 import { parseFlags } from './flags.ts';
+import { withSystemLocale } from './user-system.ts';
 
 declare const K8SD_VERSION: string;
 
@@ -19,7 +20,7 @@ export async function run(words: readonly string[]): Promise<void> {
   const platform = createNodePlatform(process.env);
   const context: CommandContext = {
     platform,
-    environment: process.env,
+    environment: withSystemLocale(process.env),
     // Reading `process.stdin.isTTY` would open stdin too early.
     stdin: { isTTY: isatty(0) },
     stdout: { isTTY: process.stdout.isTTY === true, write: (text) => process.stdout.write(text) },

@@ -1,5 +1,5 @@
 /** Reads the files and folders that `check -f` names. */
-import { basename, relative, sep } from 'node:path';
+import nodePath from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import type { SourceFile } from '../check/documents.ts';
 import { matchesPath } from '../check/skips.ts';
@@ -43,11 +43,12 @@ export async function readManifestFiles(
  * A pattern matches from the working directory on. Unless it starts with `./`, `../` or `/`, it also matches at any depth below that directory or
  * below `root`, the value of `-f`. The folders above both do not count, because their names differ between machines.
  */
-function isSkipped(skip: string, file: string, root: string): boolean {
+export function isSkipped(skip: string, file: string, root: string, paths = nodePath): boolean {
+  const { basename, isAbsolute, relative, sep } = paths;
   const partsOf = (path: string) => relative('.', path).split(sep);
   const [pattern, parts] = [partsOf(skip), partsOf(file)];
   if (matchesPath(pattern, parts)) return true;
-  if (/^\.{0,2}\//.test(skip)) return false;
+  if (isAbsolute(skip) || /^\.\.?[\\/]/.test(skip)) return false;
   const below = parts[0] === '..' ? (relative(root, file) || basename(file)).split(sep) : parts;
   return matchesPath(['**', ...pattern], below);
 }

@@ -65,11 +65,29 @@ function replace(path: string, content: string | Uint8Array, old: Stats | undefi
     } finally {
       closeSync(file);
     }
-    renameSync(temporary, path);
+    renameWhenFree(() => renameSync(temporary, path));
   } catch (error) {
     rmSync(temporary, { force: true });
     throw error;
   }
+}
+
+const RETRY_AFTER_MS = [5, 10, 20, 40, 80, 160, 320];
+const IN_USE: readonly unknown[] = ['EPERM', 'EACCES', 'EBUSY'];
+
+/** Windows refuses to replace a file while another program, such as a virus scanner, has it open. */
+export function renameWhenFree(rename: () => void, system = process.platform): void {
+  for (const delayMs of system === 'win32' ? RETRY_AFTER_MS : []) {
+    try {
+      rename();
+      return;
+    } catch (error) {
+      if (!(error instanceof Error && 'code' in error && IN_USE.includes(error.code))) throw error;
+      // Saving is synchronous, and this is the only synchronous sleep.
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, delayMs);
+    }
+  }
+  rename();
 }
 
 function keepOwnerAndMode(file: number, old: Stats): void {

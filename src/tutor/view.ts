@@ -341,8 +341,8 @@ export interface FaultProvider {
 
 /** Access for real clients. */
 export interface Attached {
-  /** Path of the kubeconfig, quoted for a shell. */
-  readonly kubeconfig: string;
+  /** The command that selects its kubeconfig in the user's shell. */
+  readonly command: string;
   close(): void;
 }
 

@@ -7,12 +7,12 @@ import { progressDirectory } from '../../node/state-folder.ts';
 import { runInRealTime } from '../../serve/live-world.ts';
 import { type Endpoint, type Served, type ServedEtcd, serve, tidyUp } from '../../serve/serve.ts';
 import { steerWorld } from '../../serve/steered-world.ts';
-import { quote } from '../../terminal/bash-text.ts';
 import { reportCrashes } from '../../tutor/cluster/crash-report.ts';
 import { clusterFromFlags } from '../cluster-flags.ts';
 import { type CommandRun, complain, exitStatus } from '../command.ts';
 import { wholeNumber } from '../numbers.ts';
 import { type Control, openControl } from '../serve-control.ts';
+import { setVariable } from '../user-system.ts';
 import { waitForEnd } from '../wait-for-end.ts';
 
 const DEFAULT_PORT = 16_443;
@@ -87,7 +87,7 @@ function greeting(name: string, { kubeconfig, endpoints, etcd }: Served): string
   return `The cluster ${name} is ready:
 ${listOf(endpoints)}${etcd === undefined ? '' : `Its etcd:\n${listOf(etcd.endpoints)}`}
 In another terminal:
-  export KUBECONFIG=${quote(kubeconfig)}
+  ${setVariable('KUBECONFIG', kubeconfig, process.env)}
   kubectl get nodes
 ${etcd === undefined ? '' : forEtcdctl(etcd)}
 Ctrl-C ends it.
@@ -106,6 +106,6 @@ function listOf(endpoints: readonly Endpoint[]): string {
 }
 
 function forEtcdctl({ settings }: ServedEtcd): string {
-  const lines = Object.entries(settings).map(([name, value]) => `  export ${name}=${quote(value)}\n`);
+  const lines = Object.entries(settings).map(([name, value]) => `  ${setVariable(name, value, process.env)}\n`);
   return `${lines.join('')}  etcdctl endpoint status\n`;
 }

@@ -8,6 +8,8 @@ import type { RealContext } from './real-cluster.ts';
 
 type Environment = CommandContext['environment'];
 
+const NO_BASH = 'bash is not in PATH; install it. On Windows, use WSL or Git Bash.';
+
 export interface LearnerShell {
   /** @returns undefined at the end of the input, or when the lesson is interrupted */
   readLine(prompt: string): Promise<string | undefined>;
@@ -90,20 +92,20 @@ export function openLearnerShell({ stdin, stdout }: CommandContext): LearnerShel
     },
     run: (line, { env, cwd }) =>
       new Promise((done) => {
-        const shell = process.platform === 'win32' ? true : 'bash';
         const finish = () => {
           child = undefined;
           done();
         };
         child = spawn(line, {
-          shell,
+          // Also on Windows, because the lessons quote for bash.
+          shell: 'bash',
           env,
           cwd,
           signal: abort.signal,
           stdio: [isTerminal ? 'inherit' : 'ignore', 'inherit', 'inherit'],
         });
-        child.on('exit', finish).on('error', (error) => {
-          if (!abort.signal.aborted) stdout.write(`${error.message}\n`);
+        child.on('exit', finish).on('error', (error: NodeJS.ErrnoException) => {
+          if (!abort.signal.aborted) stdout.write(`${error.code === 'ENOENT' ? NO_BASH : error.message}\n`);
           finish();
         });
       }),

@@ -17,7 +17,7 @@ export function attachCommands(session: Session) {
       if (typeof attached === 'string') return session.say(text.failed(attached));
       open = { to: cluster, attached };
     }
-    session.say(text.ready(open.attached.kubeconfig));
+    session.say(text.ready(open.attached.command));
   }
 
   return { attach: () => void attach() };

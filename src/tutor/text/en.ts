@@ -166,7 +166,7 @@ export const en = {
       `Your editor needs a copy in ${folder}, which cannot be written. Free some space, or set XDG_STATE_HOME to another folder.`,
   },
   attach: {
-    ready: (kubeconfig: string) => `In another terminal: export KUBECONFIG=${kubeconfig}`,
+    ready: (command: string) => `In another terminal: ${command}`,
     failed: (why: string) => `Your own kubectl cannot get in: ${why}`,
     notHere: 'Your own kubectl cannot get in here: start the tutor in a terminal.',
   },

@@ -173,7 +173,7 @@ export const es: Text = {
       `Tu editor necesita una copia en ${folder}, y ahí no se puede escribir. Libera espacio, o pon otra carpeta en XDG_STATE_HOME.`,
   },
   attach: {
-    ready: (kubeconfig) => `En otra terminal: export KUBECONFIG=${kubeconfig}`,
+    ready: (command) => `En otra terminal: ${command}`,
     failed: (why) => `Tu propio kubectl no puede entrar: ${why}`,
     notHere: 'Tu propio kubectl no puede entrar aquí: abre el tutor en una terminal.',
   },
