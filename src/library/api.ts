@@ -27,10 +27,16 @@ export interface ClusterOptions {
   readonly withSecrets?: boolean | undefined;
 }
 
-export interface Cluster {
+/** `await using` closes a cluster. Written like this, the types also compile where TypeScript does not know the symbol. */
+type Closes = typeof Symbol extends { readonly asyncDispose: infer Key extends symbol }
+  ? Record<Key, () => Promise<void>>
+  : object;
+
+export interface Cluster extends Closes {
   /**
    * Runs `kubectl apply` with YAML text or objects, and waits until new CustomResourceDefinitions are served.
-   * @throws with the API server's message if it refuses an object; the other objects are applied
+   * Objects are the API's JSON, not a client's models, which rename some fields.
+   * @throws an `ApplyError` if the API server refuses an object; the other objects are applied
    */
   apply(manifests: string | object | readonly object[], options?: ApplyOptions): Promise<Applied>;
   /** Runs a bash script in the simulated shell, which has kubectl, helm and ssh to the nodes. A script that fails does not throw. */
@@ -98,6 +104,14 @@ export interface Applied {
   readonly warnings: string[];
 }
 
+/** The message is kubectl's. `code` and `reason` are those of the first object that the API server has refused, if it gave a reason. */
+export interface ApplyError extends Error {
+  /** The HTTP status: 422. */
+  readonly code?: number;
+  /** `Invalid`, `Forbidden`, `Conflict`, … */
+  readonly reason?: string;
+}
+
 export interface RunOptions {
   readonly stdin?: string | undefined;
   /** In the cluster's time; then the script is interrupted and `run` throws. Default: `10m`. */
@@ -115,7 +129,10 @@ export interface Snapshot {
   readonly takenAt: Date;
 }
 
-/** For exact types, pass one to `get` or `list`: `cluster.get<V1Pod>('pod/web')`. */
+/**
+ * An object as `kubectl get -o json` prints it, so times are text. `get` and `list` also take your own type for that JSON. The models of
+ * `@kubernetes/client-node` do not describe it: they have `Date`s, and rename fields such as `from` and `default`.
+ */
 export interface KubernetesObject {
   readonly apiVersion: string;
   readonly kind: string;
@@ -143,7 +160,11 @@ export interface Metadata {
 type Untyped = any;
 
 /** A `host` is a machine (`cp-1`, `node-2`); a `process` is a machine and a program (`cp-1/kube-scheduler`). */
-export type Fault =
+export type Fault = AnyFault;
+
+// Generated: faults.
+// biome-ignore format: one fault a line
+type AnyFault =
   | { readonly kind: 'kill'; readonly process: string }
   | { readonly kind: 'pause'; readonly process: string }
   | { readonly kind: 'stalled-watch'; readonly process: string }
@@ -157,15 +178,31 @@ export type Fault =
   | { readonly kind: 'slow-disk'; readonly host: string; readonly fsyncMs: number }
   | { readonly kind: 'clock-skew'; readonly host: string; readonly seconds: number }
   | { readonly kind: 'expire-certificate'; readonly host: string; readonly path: string }
-  | {
-      readonly kind: 'edit-file';
-      readonly host: string;
-      readonly path: string;
-      readonly find: string;
-      readonly replace: string;
-    }
+  | { readonly kind: 'edit-file'; readonly host: string; readonly path: string; readonly find: string; readonly replace: string }
   | { readonly kind: 'remove-file'; readonly host: string; readonly path: string }
   | { readonly kind: 'edit-object'; readonly target: string; readonly patch: string };
+// End of the generated part.
+
+// Generated: add-ons.
+export type AddonName =
+  | 'calico'
+  | 'cloudController'
+  | 'cloudDisks'
+  | 'clusterAutoscaler'
+  | 'csiHostPath'
+  | 'csiNfs'
+  | 'externalDns'
+  | 'flannel'
+  | 'ingressNginx'
+  | 'kubeRouter'
+  | 'localPath'
+  | 'longhorn'
+  | 'metallb'
+  | 'metricsServer'
+  | 'prometheus'
+  | 'snapshots'
+  | 'traefik';
+// End of the generated part.
 
 export type ClusterName = 'single' | 'small' | 'ha' | 'big' | 'lab' | 'bare' | 'cloud' | 'pair';
 
@@ -183,7 +220,7 @@ export interface ClusterFields {
   readonly zones?: readonly string[];
   readonly cidrs?: { readonly pods?: string; readonly services?: string; readonly nodeMask?: number };
   readonly network?: 'bridge' | 'none';
-  readonly machines?: 'bare';
+  readonly machines?: 'ready' | 'bare';
   readonly kubernetesVersion?: string;
   readonly domain?: string;
   readonly latencies?: {
@@ -195,7 +232,9 @@ export interface ClusterFields {
   /** By component, without dashes: `{ 'kube-scheduler': { v: '4' } }`. */
   readonly flags?: Readonly<Record<string, Readonly<Record<string, string | number | boolean>>>>;
   /** `{ metricsServer: true, coredns: { replicas: 1 } }` */
-  readonly addons?: Readonly<Record<string, boolean | { readonly replicas: number }>>;
+  readonly addons?: { readonly [Name in AddonName | 'kubeProxy']?: boolean } & {
+    readonly coredns?: boolean | { readonly replicas: number };
+  };
   readonly cloud?: {
     readonly groups?: readonly {
       readonly name: string;

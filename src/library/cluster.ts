@@ -105,6 +105,7 @@ export function clusterOf(world: World, fakeClock?: FakeClock): Cluster {
       return clients.kubeconfig();
     },
     close: async () => clock.close(),
+    [Symbol.asyncDispose]: async () => clock.close(),
   };
 }
 

@@ -8,7 +8,7 @@ import type { Us } from '../lib/units.ts';
 import { normalizeText } from '../platform/decode-text.ts';
 import { quote } from '../terminal/bash-text.ts';
 import type { Shell } from '../terminal/shell.ts';
-import type { Applied, ApplyOptions, RunResult } from './api.ts';
+import type { Applied, ApplyError, ApplyOptions, RunResult } from './api.ts';
 import { isPlainObject, shown } from './arguments.ts';
 import { type Clock, ECHO_US } from './clock.ts';
 import { durationText } from './until.ts';
@@ -77,8 +77,41 @@ export async function applyManifests(
   if (result.definesKinds && result.stderr.includes('no matches for kind')) result = await attempt();
   const lines = result.stderr.trim().split('\n');
   const isWarning = (line: string) => line.startsWith('Warning: ');
-  if (result.exitCode !== 0) throw new Error(`apply: ${lines.filter((line) => !isWarning(line)).join('\n')}`);
+  if (result.exitCode !== 0) throw applyError(lines.filter((line) => !isWarning(line)).join('\n'));
   return { warnings: lines.filter(isWarning).map((line) => line.slice('Warning: '.length)) };
+}
+
+const CODES: Readonly<Record<string, number>> = {
+  BadRequest: 400,
+  Unauthorized: 401,
+  Forbidden: 403,
+  NotFound: 404,
+  MethodNotAllowed: 405,
+  AlreadyExists: 409,
+  Conflict: 409,
+  RequestEntityTooLarge: 413,
+  Invalid: 422,
+  TooManyRequests: 429,
+  InternalError: 500,
+  ServiceUnavailable: 503,
+  Timeout: 504,
+};
+
+/** kubectl prints the reason of an error, except for invalid objects and the conflicts of server-side apply. */
+const REASON =
+  /^(?:Error from server \((\w+)\)|The (?:\S+ ".*"|request) is (invalid)|error: Apply failed with \d+ (conflict))/im;
+
+function applyError(errors: string): ApplyError {
+  const [, named, invalid, conflict] = REASON.exec(errors) ?? [];
+  const reason = named ?? (invalid && 'Invalid') ?? (conflict && 'Conflict');
+  const isModel = /unknown field "[^"]*\._[a-z]+"/i.test(errors);
+  const hint = isModel
+    ? "\napply takes the API's JSON; a client's model has renamed this field, so remove its underscore."
+    : '';
+  return Object.assign(
+    new Error(`apply: ${errors}${hint}`),
+    reason === undefined ? {} : { reason, code: CODES[reason] ?? 500 },
+  );
 }
 
 /** Waits until these definitions are established, and then until the API servers have learnt of all changes from their watches. */

@@ -116,6 +116,20 @@ describe('apply', () => {
     expect(cluster.get('cm/good')).toBeDefined();
   });
 
+  it.each([
+    [configMap('Bad'), 422, 'Invalid'],
+    [podOf('nginx', 'nowhere'), 404, 'NotFound'],
+    [{ ...configMap('typo'), date: {} }, 400, 'BadRequest'],
+  ])('gives the code and the reason of a refusal', async (object, code, reason) => {
+    await expect(cluster.apply(object)).rejects.toMatchObject({ code, reason });
+  });
+
+  it("explains a field that a client's model has renamed", async () => {
+    const spec = { limits: [{ type: 'Container', _default: { cpu: '1' } }] };
+    const model = { apiVersion: 'v1', kind: 'LimitRange', metadata: { name: 'limits' }, spec };
+    await expect(cluster.apply(model)).rejects.toThrow("apply takes the API's JSON");
+  });
+
   it('rejects a definition whose kind is taken, and get still finds the older one', async () => {
     await cluster.apply(WIDGETS);
     await expect(cluster.apply(WIDGETS.replaceAll('widgets', 'gadgets'))).rejects.toThrow(
@@ -273,4 +287,17 @@ describe('copies', () => {
     await ended;
     expect(() => other.kubeconfig).toThrow('kubeconfig: the cluster is closed.');
   });
+});
+
+it('is closed by `await using`', async () => {
+  const fork = cluster.fork();
+  {
+    await using _closed = fork;
+  }
+  await expect(fork.advance('1s')).rejects.toThrow('the cluster is closed');
+});
+
+it('has types that accept the fields of a cluster file, and no others', () => {
+  expectTypeOf({ machines: 'ready' as const, addons: { metricsServer: true } }).toExtend<api.ClusterFields>();
+  expectTypeOf({ addons: { metricServer: true } }).not.toExtend<api.ClusterFields>();
 });

@@ -1,0 +1,56 @@
+/** Lists and diagrams that follow from the code stand between two markers in their file. `npm run generate` rewrites them. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { OPTIONAL_ADDONS } from '../../src/addons/addons.ts';
+import type { FaultField } from '../../src/cluster/faults/define.ts';
+import { FAULTS } from '../../src/cluster/faults/faults.ts';
+import { findStatechart, machineMermaid, statecharts } from '../../src/cluster/observe/statecharts.ts';
+
+const root = join(import.meta.dirname, '../..');
+
+function expectGenerated(path: string, name: string, content: string): void {
+  const [start, end] = path.endsWith('.md')
+    ? [`<!-- generated: ${name} -->`, '<!-- end -->']
+    : [`// Generated: ${name}.`, '// End of the generated part.'];
+  const text = readFileSync(join(root, path), 'utf8');
+  expect(text).toContain(start);
+  const from = text.indexOf(start) + start.length;
+  const generated = text.slice(0, from) + content + text.slice(text.indexOf(end, from));
+  if (process.env['UPDATE_GOLDEN']) writeFileSync(join(root, path), generated);
+  else expect(text, `${path} is out of date: run \`npm run generate\``).toBe(generated);
+}
+
+function fieldType(name: string, { kind }: FaultField): string {
+  if (kind === 'flag') return `readonly ${name}?: boolean | undefined`;
+  return `readonly ${name}: ${kind === 'hosts' ? 'readonly string[]' : kind === 'number' || kind === 'share' ? 'number' : 'string'}`;
+}
+
+test("the library's types have every fault", () => {
+  const members = FAULTS.map(({ kind, fields }) => {
+    const types = Object.entries(fields).map(([name, field]) => fieldType(name, field));
+    return `  | { ${[`readonly kind: '${kind}'`, ...types].join('; ')} }`;
+  });
+  const ignore = '// biome-ignore format: one fault a line';
+  expectGenerated('src/library/api.ts', 'faults', `\n${ignore}\ntype AnyFault =\n${members.join('\n')};\n`);
+});
+
+test("the library's types have every add-on of cluster files", () => {
+  const members = OPTIONAL_ADDONS.map((name) => `  | '${name}'`);
+  expectGenerated('src/library/api.ts', 'add-ons', `\nexport type AddonName =\n${members.join('\n')};\n`);
+});
+
+test("the library's manual names every fault", () => {
+  expectGenerated('docs/TESTING-WITH-IT.md', 'faults', FAULTS.map(({ kind }) => `\`${kind}\``).join(', '));
+});
+
+test('COMPONENTS.md draws the statecharts as they are', () => {
+  const path = 'docs/COMPONENTS.md';
+  const names = [...readFileSync(join(root, path), 'utf8').matchAll(/<!-- generated: (\S+) -->/g)];
+  expect(names.length).toBeGreaterThanOrEqual(5);
+  for (const [, name = ''] of names) {
+    const chart = findStatechart(statecharts(), name);
+    if (chart === undefined) throw new Error(`there is no machine ${name}`);
+    expectGenerated(path, name, `\n\`\`\`mermaid\n${machineMermaid(chart.json)}\`\`\`\n`);
+  }
+});
