@@ -51,10 +51,10 @@ export const setup: typeof xstateSetup = (implementations) => {
 };
 
 /** The argument of an action or a guard. With `Type`, the event is narrowed to that type. */
-export interface ActionArgs<Memory, Event extends KernelEvent, Type extends Event['type'] = Event['type']> {
+export type ActionArgs<Memory, Event extends KernelEvent, Type extends Event['type'] = Event['type']> = {
   readonly context: Context<Memory, Io>;
   readonly event: EventOf<Event, Type>;
-}
+};
 
 /** A program without phases: it starts, and then handles each event in the same way until it exits. */
 export interface PlainServer<Memory, Event extends KernelEvent> {
@@ -65,7 +65,12 @@ export interface PlainServer<Memory, Event extends KernelEvent> {
   readonly state?: string;
   readonly start?: (args: { readonly context: Context<Memory, Io> }) => void;
   /** A handler for each type of event; `*` gets all others. */
-  readonly on?: { readonly [Type in Event['type']]?: (args: ActionArgs<Memory, Event, Type>) => void } & {
+  readonly on?: {
+    readonly [Type in Event['type']]?: (args: {
+      readonly context: Context<Memory, Io>;
+      readonly event: EventOf<Event, Type>;
+    }) => void;
+  } & {
     readonly '*'?: (args: ActionArgs<Memory, Event>) => void;
   };
 }

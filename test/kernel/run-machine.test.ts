@@ -1,7 +1,10 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { type AnyStateMachine, transition } from 'xstate';
-import { programs } from '../../src/cluster/programs.ts';
-import { chartOf, dispatch, start, type Timers } from '../../src/kernel/run-machine.ts';
+import { type AnyStateMachine, createActor, createMachine, transition } from 'xstate';
+import { statecharts } from '../../src/cluster/observe/statecharts.ts';
+import { type MachineJson, machineJson } from '../../src/kernel/describe-machine.ts';
+import { type Chart, chartOf, dispatch, start, type Timers } from '../../src/kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../src/kernel/statechart.ts';
 
 const NO_TIMERS: Timers = { arm: () => undefined, disarm: () => undefined };
@@ -51,90 +54,116 @@ describe('the statechart runner', () => {
   });
 });
 
-/** A mock on which every property, call and iteration works and returns the mock again, so that any machine's guards and actions run on it. */
-function anything(): unknown {
-  const target = () => proxy;
-  const proxy: unknown = new Proxy(target, {
-    get: (_, key) => {
-      if (key === Symbol.toPrimitive) return () => 1;
-      if (key === Symbol.iterator) return function* () {};
-      if (key === 'length' || key === 'size') return 0;
-      return proxy;
-    },
-    set: () => true,
-    apply: () => proxy,
-    construct: () => proxy as object,
-  });
-  return proxy;
-}
+type Row = Chart['states'] extends ReadonlyMap<string, infer R> ? R : never;
+type Transition = Row['always'][number];
 
-/** Runs one event in our runner and in XState. Returns next state and actions in order for each, or the same text if a guard failed on the mock. */
-function bothWays(machine: AnyStateMachine, state: string, type: string): [unknown, unknown] {
-  const context = { me: anything(), io: anything() };
-  const event = { type, ok: true, call: 1, tag: {}, body: {} };
-  const ours = attempt(() => {
-    const instance = { state };
-    const ran: unknown[] = [];
-    const chart = chartOf(machine);
-    const spied = {
-      ...chart,
-      states: new Map([...chart.states].map(([name, row]) => [name, { ...row, ...spy(row, ran) }])),
-    };
-    const root = new Map([...chart.root].map(([name, arrows]) => [name, arrows.map((arrow) => spyArrow(arrow, ran))]));
-    dispatch({ ...spied, root }, instance, context, event, NO_TIMERS);
-    return { state: instance.state, ran };
+/** The chart with actions that only record that they ran. */
+function recording(chart: Chart, ran: unknown[]): Chart {
+  const record = (actions: Row['entry']) => actions.map((action) => () => void ran.push(action));
+  const all = (list: readonly Transition[]) => list.map((each) => ({ ...each, actions: record(each.actions) }));
+  const on = (table: Row['on']) => new Map([...table].map(([type, list]) => [type, all(list)]));
+  const rowOf = (row: Row): Row => ({
+    ...row,
+    on: on(row.on),
+    always: all(row.always),
+    entry: record(row.entry),
+    exit: record(row.exit),
   });
-  const theirs = attempt(() => {
-    // The mock cannot compute delays. Their length does not affect the transition.
-    const delays = Object.fromEntries(Object.keys(machine.implementations.delays).map((name) => [name, 1_000]));
-    const timed = machine.provide({ delays });
-    const snapshot = timed.resolveState({ value: state, context });
-    const [next, actions] = transition(timed, snapshot, event);
-    const ran = actions.filter((action) => !action.type.startsWith('xstate.')).map((action) => action.exec);
-    return { state: next.value, ran };
-  });
-  return [ours, theirs];
-}
-
-type Row = ReturnType<typeof chartOf>['states'] extends ReadonlyMap<string, infer R> ? R : never;
-type Arrow = Row['always'][number];
-
-function spy(row: Row, ran: unknown[]): Partial<Row> {
   return {
-    on: new Map([...row.on].map(([name, arrows]) => [name, arrows.map((arrow) => spyArrow(arrow, ran))])),
-    always: row.always.map((arrow) => spyArrow(arrow, ran)),
-    entry: row.entry.map((action) => () => ran.push(action)),
-    exit: row.exit.map((action) => () => ran.push(action)),
-    after: [],
+    ...chart,
+    root: on(chart.root),
+    states: new Map([...chart.states].map(([name, row]) => [name, rowOf(row)])),
   };
 }
 
-function spyArrow(arrow: Arrow, ran: unknown[]): Arrow {
-  return { ...arrow, actions: arrow.actions.map((action) => () => ran.push(action)) };
+/** No guard holds, or any one of them, or any two. */
+function guardChoices(json: MachineJson): string[][] {
+  const names = [...new Set(JSON.stringify(json).match(/(?<="guard":")[^"]+/g))];
+  return [[], ...names.flatMap((name, index) => [[name], ...names.slice(0, index).map((other) => [name, other])])];
 }
 
-function attempt(run: () => unknown): unknown {
-  try {
-    return run();
-  } catch {
-    return 'a guard or a loop choked on the stand-in';
-  }
-}
+const DRY_RUN = givenByKernel({ input: undefined });
 
-describe.each([...programs.values()].map(({ name, machine }) => [name, machine] as const))(
-  'the chart of %s',
-  (_name, machine) => {
-    it('chooses the same state and actions as XState', () => {
-      const chart = chartOf(machine);
+describe.each(statecharts().map(({ machine, json }) => [json.id, machine, json] as const))('%s', (_, machine, json) => {
+  it('chooses the same state and actions as XState, for every state and event', () => {
+    const ran: unknown[] = [];
+    const chart = recording(chartOf(machine), ran);
+    const choices = guardChoices(json);
+    for (const [state, row] of chart.states) {
+      const snapshot = machine.resolveState({ value: state, context: DRY_RUN });
       let compared = 0;
-      for (const [state, row] of chart.states) {
-        for (const type of new Set([...row.on.keys(), ...chart.root.keys(), 'SOMETHING_ELSE'])) {
-          const [ours, theirs] = bothWays(machine, state, type === '*' ? 'ANYTHING' : type);
-          expect(ours, `${state} on ${type}`).toEqual(theirs);
+      for (const type of new Set([...row.on.keys(), ...chart.root.keys(), 'SOMETHING_ELSE']))
+        for (const guards of choices) {
+          const event = { type: type === '*' ? 'ANYTHING' : type, guards };
+          const instance = { state };
+          ran.length = 0;
+          try {
+            dispatch(chart, instance, DRY_RUN, event, NO_TIMERS);
+          } catch (error) {
+            // Actions do nothing in a dry run, so a loop that they would end goes on.
+            if (String(error).includes('never settle')) continue;
+            throw error;
+          }
+          const [next, actions] = transition(machine, snapshot, event);
+          const theirs = actions.filter(({ type }) => !type.startsWith('xstate.')).map(({ exec }) => exec);
+          expect([instance.state, ran], `${state} on ${type} with [${guards}]`).toEqual([next.value, theirs]);
           compared++;
         }
-      }
-      expect(compared).toBeGreaterThan(0);
-    });
-  },
-);
+      expect(compared, state).toBeGreaterThan(0);
+    }
+  });
+
+  it('starts as an XState actor', () => {
+    const actor = createActor(machine).start();
+    expect(actor.getSnapshot().status).toBe('active');
+    actor.stop();
+  });
+
+  it('is the same machine when XState reads its JSON', () => {
+    expect(machineJson(createMachine(JSON.parse(JSON.stringify(json))))).toEqual(json);
+  });
+
+  it('describes itself and its states, and names its guards', () => {
+    expect([json, ...Object.values(json.states)].filter(({ description }) => !description)).toEqual([]);
+    expect(JSON.stringify(json)).not.toContain('"guard":"inline"');
+  });
+
+  it('has phases, or is declared as a plain server', () => {
+    expect(machine.root.meta?.isPlainServer === true).toBe(Object.keys(json.states).length === 1);
+  });
+});
+
+describe('an XState actor', () => {
+  it('makes a dry run, in which an event names the guards that hold', () => {
+    const actor = createActor(lightMachine).start();
+    actor.send({ type: 'GO' });
+    expect(actor.getSnapshot().value).toBe('red');
+    actor.send({ type: 'GO', guards: ['allowed'] });
+    expect(actor.getSnapshot().value).toBe('green');
+    actor.stop();
+  });
+
+  it('runs the real actions and guards when it is given a context', () => {
+    const me = { allowed: true, log: [] };
+    const actor = createActor(lightMachine, { input: { me, io: {} } }).start();
+    actor.send({ type: 'GO' });
+    expect(me.log).toEqual(['enter red', 'leave red', 'go', 'enter green']);
+    actor.stop();
+  });
+});
+
+it('every machine of the simulation is listed, with an id of its own', () => {
+  const ids = statecharts().map(({ json }) => json.id);
+  expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
+  const source = join(import.meta.dirname, '../../src');
+  const defined = readdirSync(source, { recursive: true, encoding: 'utf8' })
+    .filter((path) => /^(k8s|linux|apps|addons|cluster)\/.*\.ts$/.test(path))
+    .flatMap((path) => [
+      ...readFileSync(join(source, path), 'utf8').matchAll(
+        /(?:createMachine|plainServer(?:<.*>)?)\(\{\s*id: '([^']+)'/g,
+      ),
+    ])
+    .map(([, id = '']) => id);
+  expect(defined.length).toBeGreaterThan(50);
+  expect(defined.filter((id) => !ids.includes(id))).toEqual([]);
+});
