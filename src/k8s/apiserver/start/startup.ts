@@ -181,7 +181,7 @@ export function reloadEncryption(server: Server): undefined {
   load(server);
 }
 
-/** Flags that have an effect in the real server but not here. FIDELITY.md lists them. */
+/** Flags that have an effect in the real server but not here. docs/fidelity/api-server.md lists them. */
 export const NOT_SIMULATED: ReadonlySet<string> = new Set([
   'audit-log-compress',
   'audit-log-truncate-enabled',

@@ -7,7 +7,7 @@ import { KUBELET_HELP } from './help.ts';
 /** Fields that work, and whose flag has another name or does not exist. */
 const OTHER_FIELDS =
   'apiVersion kind authentication authorization providerID maxParallelImagePulls nodeStatusReportFrequency nodeLeaseDurationSeconds crashLoopBackOff';
-/** Every cluster of kubeadm has these, and the runtime decides on the cgroup driver anyway. FIDELITY.md lists them. */
+/** Every cluster of kubeadm has these, and the runtime decides on the cgroup driver anyway. docs/fidelity/nodes.md lists them. */
 const USUAL = 'cgroupDriver logging rotateCertificates v';
 
 const KNOWN: ReadonlySet<string> = new Set([
