@@ -4,6 +4,7 @@ import { isatty } from 'node:tty';
 import { describeWith } from '../k8s/api/encoding/description-source.ts';
 import { didYouMean } from '../lessons/schema/did-you-mean.ts';
 import { plainText } from '../lessons/schema/plain-text.ts';
+import { AT_PROJECT_ADDRESS } from '../lib/project-address.ts';
 import { removeOldCache } from '../node/old-cache.ts';
 import { createNodePlatform } from '../node/platform.ts';
 import { InputError } from '../platform/input-error.ts';
@@ -106,7 +107,7 @@ async function helpFor(command: Command): Promise<string> {
 function reportBug(error: unknown, words: readonly string[], context: CommandContext): number {
   const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
   context.stderr.write(
-    `k8s-descompuesto: this is our bug, sorry: ${plainText(message)}\nPlease report it with the command line: k8s-descompuesto ${words.join(' ')}\n`,
+    `k8s-descompuesto: this is our bug, sorry: ${plainText(message)}\nPlease report it${AT_PROJECT_ADDRESS} with the command line: k8s-descompuesto ${words.join(' ')}\n`,
   );
   return exitStatus.bug;
 }

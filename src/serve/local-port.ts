@@ -8,6 +8,7 @@ import type { TLSSocket } from 'node:tls';
 import type { HttpResponse } from '../k8s/api/http.ts';
 import { forbidden, internalError, methodNotAllowed, requestEntityTooLarge } from '../k8s/api/status.ts';
 import type { ClientTls } from '../kernel/io.ts';
+import { AT_PROJECT_ADDRESS } from '../lib/project-address.ts';
 import { BODY_LIMIT, readBody } from '../terminal/http/body.ts';
 import { askedBy } from '../terminal/http/convert-request.ts';
 import { PLAIN_FORM, wireOf } from '../terminal/http/reply.ts';
@@ -173,7 +174,10 @@ function answerPlainly(response: Response, answer: HttpResponse): void {
 /** An exception in our code fails one request, not the whole server. */
 function failed(error: unknown): HttpResponse {
   const what = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  return { status: 500, body: internalError(`this is a bug in k8s-descompuesto, please report it: ${what}`) };
+  return {
+    status: 500,
+    body: internalError(`this is a bug in k8s-descompuesto, please report it${AT_PROJECT_ADDRESS}: ${what}`),
+  };
 }
 
 async function serve(options: ServerOptions, request: Request, response: Response): Promise<void> {

@@ -1,5 +1,6 @@
 /** Runs the tutor on the real terminal until the user quits. */
 import { plainText } from '../lessons/schema/plain-text.ts';
+import { AT_PROJECT_ADDRESS } from '../lib/project-address.ts';
 import { InputError } from '../platform/input-error.ts';
 import type { OutsideEditor } from '../platform/outside-editor.ts';
 import type { Platform, Program } from '../platform/platform.ts';
@@ -41,7 +42,7 @@ export function bugReporter(program: Program, repro: () => string | undefined): 
     }
     const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
     program.complain(
-      `k8s-descompuesto: this is our bug, sorry: ${plainText(message)}\nPlease report it with what makes it happen again: ${repro() ?? 'the start'}\nYour progress is saved.\n`,
+      `k8s-descompuesto: this is our bug, sorry: ${plainText(message)}\nPlease report it${AT_PROJECT_ADDRESS} with what makes it happen again: ${repro() ?? 'the start'}\nYour progress is saved.\n`,
     );
     program.exit(bugStatus);
   };

@@ -2,6 +2,7 @@
 
 import { accessSync, constants, existsSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { PROJECT_ADDRESS } from '../../lib/project-address.ts';
 import { terminalSize } from '../../node/device.ts';
 import { readText } from '../../node/read-text.ts';
 import { progressDirectory } from '../../node/state-folder.ts';
@@ -26,6 +27,7 @@ export const runDoctor: CommandRun = async (parsed, context) => {
   } else {
     for (const check of checks)
       context.stdout.write(`${check.ok ? 'ok  ' : 'BAD '} ${check.name.padEnd(10)} ${check.detail}\n`);
+    if (PROJECT_ADDRESS !== undefined) context.stdout.write(`Report bugs at ${PROJECT_ADDRESS}\n`);
   }
   return ok ? exitStatus.good : exitStatus.failed;
 };

@@ -6,6 +6,7 @@ import { standInKeys } from '../../k8s/api/protocols/copied-node.ts';
 import type { OwnImages } from '../../k8s/api/protocols/own-image.ts';
 import type { Container, Node, Pod } from '../../k8s/api/types.ts';
 import { text } from '../../lib/fields.ts';
+import { AT_PROJECT_ADDRESS } from '../../lib/project-address.ts';
 import type { ClusterCopy } from '../spec/copy.ts';
 import { SMALL } from '../spec/named-clusters.ts';
 import { KUBERNETES_VERSION, minorOf, RELEASES, versionsOf } from '../spec/releases.ts';
@@ -71,7 +72,9 @@ export function copyCluster(content: string | DumpFolder, options: CopyOptions =
     if (failing === undefined)
       return {
         ok: false,
-        errors: ['the control plane of the copy does not start; please report this, with the kind of your cluster'],
+        errors: [
+          `the control plane of the copy does not start; please report this${AT_PROJECT_ADDRESS}, with the kind of your cluster`,
+        ],
       };
     if (failing.length === 0) return copy;
     const more = failing.flatMap(failedKeys).filter((key) => !failed.has(key) && !(key in untold.copy.standIns));

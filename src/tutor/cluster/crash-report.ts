@@ -1,12 +1,13 @@
 /** Reports a crash in the code of a simulated process: a bug of ours that does not stop the cluster. */
 
 import type { Crash, World } from '../../cluster/world.ts';
+import { AT_PROJECT_ADDRESS } from '../../lib/project-address.ts';
 import { joinPath } from '../../platform/path.ts';
 import type { Platform } from '../../platform/platform.ts';
 
 /** @param repro  how to reproduce it */
 export function crashText({ process, at, error }: Crash, repro: string): string {
-  return `k8s-descompuesto: this is our bug, sorry: ${process} failed ${(at / 1e6).toFixed(3)} s after the cluster was made. Only that process ended: ${error}\nPlease report it with what makes it happen again: ${repro}\n`;
+  return `k8s-descompuesto: this is our bug, sorry: ${process} failed ${(at / 1e6).toFixed(3)} s after the cluster was made. Only that process ended: ${error}\nPlease report it${AT_PROJECT_ADDRESS} with what makes it happen again: ${repro}\n`;
 }
 
 /** Saves the session (seed, cluster and input log) beside the progress file. @returns the message for stderr; empty if nothing crashed */
