@@ -1,29 +1,24 @@
-/** The screen in the README must match the tutor. UPDATE_GOLDEN=1 updates it. */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
-import { openTutor } from './open-tutor.ts';
+/** The README's moving picture. `node scripts/record-talk.mjs` records it again. */
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
 
-const readme = join(import.meta.dirname, '../../README.md');
-const picture = /(?<=<!-- screen -->\n```text\n)[\s\S]*?(?=\n```\n)/;
+const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+const picture = read('docs/talk.svg');
+const wordsOf = (text: string) => text.match(/[A-Za-z]{4,}/g) ?? [];
 
-/** Ages depend on the speed of this machine. */
-const withoutAges = (screen: string) => screen.replace(/\b\d+m\b/g, '');
+it.each(['site', 'etcd-predict', 'etcd-out'])('shows the words that the step %s of the talk has today', (step) => {
+  const sections = read('lessons-content/talk/01-descomponiendo/en.md').split(/^## /m);
+  const text = sections.find((section) => section.startsWith(`${step}\n`)) ?? '';
+  // Neither the id of the step nor those of its options are shown.
+  const words = wordsOf(text.slice(step.length).replace(/^- \*\*\w+\*\*:/gm, ''));
+  const shown = new Set(wordsOf(picture.replace(/<[^>]*>/g, ' ')));
+  expect(words.length).toBeGreaterThan(10);
+  expect(words.filter((word) => !shown.has(word))).toEqual([]);
+});
 
-test('the screen in the README is up to date', async () => {
-  const played = await openTutor(1, 'en', { lessonId: 'service-selector' });
-  onTestFinished(played.close);
-  await played.settled();
-  while (played.tutor.scene().step !== 'task') await played.run(played.tutor.scene().step === 'question' ? '1' : '');
-  await played.run('clear');
-  await played.run('kubectl get pods -L app');
-  await played.sees('Now:');
-  const seen = played.screen().replace(/ +$/gm, '');
-  const text = readFileSync(readme, 'utf8');
-  if (process.env['UPDATE_GOLDEN'])
-    writeFileSync(
-      readme,
-      text.replace(picture, () => seen),
-    );
-  else expect(withoutAges(seen)).toBe(withoutAges(picture.exec(text)?.[0] ?? ''));
-}, 120_000);
+it('is small, and plays for 20 to 40 seconds', () => {
+  const seconds = Number(/animation:play ([\d.]+)s/.exec(picture)?.[1]);
+  expect(seconds).toBeGreaterThanOrEqual(20);
+  expect(seconds).toBeLessThanOrEqual(40);
+  expect(Buffer.byteLength(picture)).toBeLessThan(300_000);
+});
