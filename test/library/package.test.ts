@@ -1,11 +1,14 @@
 /** The built package, as another program loads it. */
-import { execFile } from 'node:child_process';
+import { execFile, execSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
+import { PROJECT_ADDRESS } from '../../src/lib/project-address.ts';
+import { relativeLinks } from '../markdown-links.ts';
 
 const root = join(import.meta.dirname, '../..');
+const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 const node = (...args: string[]) => promisify(execFile)(process.execPath, args, { cwd: root, timeout: 60_000 });
 
 it('can be required, changes nothing global, prints nothing, and lets the process end without close', async () => {
@@ -63,4 +66,31 @@ it('has types that import nothing', () => {
     expect(types).toContain('export declare function createCluster');
     expect(types).not.toMatch(/^import|import\(|<reference/m);
   }
+});
+
+it('contains the docs and every file that they link to, in less than 6 MB', () => {
+  const report = execSync('npm pack --dry-run --json --ignore-scripts --silent', { cwd: root, encoding: 'utf8' });
+  const [{ files, size }]: [{ files: { path: string }[]; size: number }] = JSON.parse(report);
+  const packed = files.map(({ path }) => path);
+  const links = packed.filter((path) => path.endsWith('.md')).flatMap((page) => relativeLinks(root, page));
+  expect(links.map(({ path }) => path)).toContain('docs/fidelity/etcd.md');
+  expect(links.filter(({ path }) => !packed.includes(path))).toEqual([]);
+  expect(size).toBeLessThan(6_000_000);
+}, 60_000);
+
+it('has no script that npm would run, or ask about, when it installs the tarball', () => {
+  for (const name of ['preinstall', 'install', 'postinstall', 'prepare'])
+    expect(manifest.scripts).not.toHaveProperty(name);
+  // npm runs this one only in a clone: after `npm ci`, and before it packs a package from a git URL.
+  expect(manifest.scripts.postprepare).toContain('build');
+});
+
+it('has the version of the newest release in the changelog, and prints it', async () => {
+  const [, newest] = /^## (\d.*)$/m.exec(readFileSync(join(root, 'CHANGELOG.md'), 'utf8')) ?? [];
+  const { stdout } = await node(manifest.bin['k8s-descompuesto'], '--version');
+  expect([manifest.version, stdout.trim()]).toEqual([newest, newest]);
+});
+
+it('names the same address as the crash reports', () => {
+  expect(manifest.homepage).toBe(PROJECT_ADDRESS);
 });

@@ -1,10 +1,23 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { benchmarks } from '../../src/dev/bench/benchmarks.ts';
+import { relativeLinks } from '../markdown-links.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
+const read = (path: string) => readFileSync(join(root, path), 'utf8');
+
+/** The files and folders of the project, relative to its root. */
+const paths = [
+  ...readdirSync(root),
+  ...['bin', 'docs', 'examples', 'lessons-content', 'scripts', 'src', 'test'].flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) =>
+      join(folder, name).replaceAll(sep, '/'),
+    ),
+  ),
+];
+const pages = paths.filter((path) => /^([^/]+|docs\/.+|.+\/README)\.md$/.test(path));
 
 /** `a/{b,c}.ts` → `a/b.ts`, `a/c.ts` */
 function expanded(path: string): string[] {
@@ -13,30 +26,68 @@ function expanded(path: string): string[] {
   return braces[1]!.split(',').flatMap((part) => expanded(path.replace(braces[0], part)));
 }
 
-it('the documentation mentions only files that exist', () => {
-  const missing: string[] = [];
-  let named = 0;
-  const manuals = ['.', 'docs'].flatMap((folder) => readdirSync(join(root, folder)).map((name) => join(folder, name)));
-  for (const manual of manuals.filter((name) => name.endsWith('.md'))) {
-    const text = readFileSync(join(root, manual), 'utf8');
-    for (const [, path = ''] of text.matchAll(
-      /(?:`|vitest run )((?:src|test|scripts|docs|packages|sim|shell|ui|serve|cli)\/[\w./{},*-]+)[` ]/g,
-    )) {
-      for (const file of expanded(path)) {
-        named++;
-        // For `locales/*.ts`, check only the folder.
-        const [known = ''] = file.split(/[^/]*\*/);
-        if (!['', 'src'].some((folder) => existsSync(join(root, folder, known)))) missing.push(`${manual}: ${file}`);
-      }
-    }
-  }
-  expect(missing).toEqual([]);
-  expect(named).toBeGreaterThan(50);
+/** Paths in code spans and test commands that begin with a folder of the project, or name a TypeScript file. */
+function mentionedPaths(page: string): string[] {
+  const mentions = read(page).matchAll(/(?:`|vitest run )([\w{*][\w./{},*-]+)(?=[` ])/g);
+  return [...mentions]
+    .flatMap(([, mention = '']) => expanded(mention))
+    .filter((path) => /^(src|test|scripts|docs)\/|\.tsx?$/.test(path));
+}
+
+it('the docs and the READMEs mention only files that exist', () => {
+  const all = `/${paths.join('\n/')}\n`;
+  // A path may leave out its first folders. In `src/addons/NAME/*.ts`, only what precedes the placeholder is checked.
+  const exists = (path: string) => {
+    const [known = ''] = path.split(/[^/]*(?:\*|\bNAME\b)/);
+    return known === '' || all.includes(`/${known.replace(/\/$/, '')}\n`);
+  };
+  const mentions = pages.flatMap((page) => mentionedPaths(page).map((path) => ({ page, path })));
+  expect(mentions.length).toBeGreaterThan(50);
+  expect(mentions.filter(({ path }) => !exists(path)).map(({ page, path }) => `${page}: ${path}`)).toEqual([]);
 });
 
-it('PERFORMANCE.md has a figure for each benchmark', () => {
-  const rows = readFileSync(join(root, 'docs/PERFORMANCE.md'), 'utf8').matchAll(
-    /^\|[^|]*\|[^|]+\| *\d[^|]*\| `([\w-]+)` \|$/gm,
+/** The anchors that GitHub and npm give to the headings of a page. */
+function anchorsOf(page: string): string[] {
+  return [...read(page).matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>
+    heading
+      .toLowerCase()
+      .replace(/[^\p{L}\d _-]/gu, '')
+      .replaceAll(' ', '-'),
   );
+}
+
+it('every link leads to a file and a heading that exist', () => {
+  const broken = pages
+    .flatMap((page) => relativeLinks(root, page))
+    .filter(({ path, anchor }) => !existsSync(join(root, path)) || (anchor && !anchorsOf(path).includes(anchor)));
+  expect(broken.map(({ page, path, anchor = '' }) => `${page}: ${path}#${anchor}`)).toEqual([]);
+});
+
+it('the README or FIDELITY.md links to every page of the docs', () => {
+  const linked = ['README.md', 'docs/FIDELITY.md'].flatMap((page) => relativeLinks(root, page)).map(({ path }) => path);
+  expect(pages.filter((page) => page.startsWith('docs/') && !linked.includes(page))).toEqual([]);
+});
+
+it('no row of the fidelity pages has more than 200 characters', () => {
+  const rows = pages.filter((page) => page.startsWith('docs/fidelity/')).flatMap((page) => read(page).split('\n'));
+  expect(rows.filter((row) => row.length > 200)).toEqual([]);
+});
+
+it('no release in the changelog has more than 30 lines', () => {
+  for (const release of read('CHANGELOG.md').split(/^## .*$/m))
+    expect(release.trim().split('\n').length).toBeLessThanOrEqual(30);
+});
+
+it('PERFORMANCE.md has a row for each benchmark', () => {
+  const rows = read('docs/PERFORMANCE.md').matchAll(/^\| `([\w-]+)` (?:\|[^|\n]+){3}\|$/gm);
   expect([...rows].map(([, name]) => name).sort()).toEqual(benchmarks.map(({ name }) => name).sort());
+});
+
+it('INVARIANTS.md has exactly the ids that the fuzzers can print', () => {
+  const sources = paths.filter((path) => /^src\/(dev\/fuzz\/|.*invariants).*\.ts$/.test(path));
+  // An id is a string of its own, or begins a message: 'K3', `R1: …`.
+  const inCode = sources.flatMap((path) => [...read(path).matchAll(/['`]([EKLRW]\d+|[DSX])[':]/g)]);
+  const onPage = [...read('docs/INVARIANTS.md').matchAll(/^\| `(\w+)` \|/gm)];
+  const ids = (matches: readonly RegExpMatchArray[]) => [...new Set(matches.map(([, id]) => id))].sort();
+  expect(ids(onPage)).toEqual(ids(inCode));
 });

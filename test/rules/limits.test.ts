@@ -1,16 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
-const docs = new URL('../../docs/', import.meta.url);
-const page = readFileSync(new URL('LIMITS.md', docs), 'utf8');
+const root = new URL('../../', import.meta.url);
+const page = readFileSync(new URL('docs/LIMITS.md', root), 'utf8');
 
-/** `[64 MiB](../src/file.ts "NAME")` */
-const FIGURE = /\[([\d,]+)(?: (\w+))?\]\((\S+) "(\w+)"\)/g;
+/** `64 MiB<!-- src/file.ts NAME -->`; a link would be broken in the package, which has no sources. */
+const FIGURE = /(\d[\d,]*)(?: (\w+))?<!-- (\S+) (\w+) -->/g;
 const UNITS: Readonly<Record<string, number>> = { '': 1, kB: 1_000, KiB: 2 ** 10, MiB: 2 ** 20 };
 
 /** The value of a constant or a field that is written as a product, such as `64 * 2 ** 20`. */
 function valueIn(file: string, name: string): number {
-  const source = readFileSync(new URL(file, docs), 'utf8');
+  const source = readFileSync(new URL(file, root), 'utf8');
   const [, product = 'NaN'] = new RegExp(`\\b${name}(?: =|:) ([\\d_ *]+)[;,]`).exec(source) ?? [];
   const factors = product.replaceAll('_', '').split(' * ');
   const powers = factors.map((factor) => factor.split(' ** ').map(Number));
