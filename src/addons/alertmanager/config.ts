@@ -1,9 +1,8 @@
 /** The configuration of Alertmanager: who hears of which alert. @source config/config.go of prometheus/alertmanager */
 
-import { load, YAMLException } from 'js-yaml';
 import { goQuote } from '../../lib/go-quote.ts';
 import { goRegexProblem, matchesGoRegex } from '../../lib/regex/go-regex.ts';
-import { goYamlProblem } from '../../lib/yaml/problem.ts';
+import { loadYaml } from '../../lib/yaml/load.ts';
 import { promDurationMs } from '../prometheus/promql/tokens.ts';
 import type { Labels } from '../prometheus/promql/values.ts';
 
@@ -47,13 +46,9 @@ receivers: [{name: web.hook, webhook_configs: [{url: 'http://127.0.0.1:5001/'}]}
 type Fields = Readonly<Record<string, unknown>>;
 
 export function readAlertConfig(text = IMAGE_CONFIG): AlertConfig | string {
-  let top: Fields;
-  try {
-    top = (load(text) ?? {}) as Fields;
-  } catch (problem) {
-    if (!(problem instanceof YAMLException)) throw problem;
-    return `yaml: ${goYamlProblem(problem)}`;
-  }
+  const yaml = loadYaml(text);
+  if (!yaml.ok) return `yaml: ${yaml.error}`;
+  const top = (yaml.value ?? {}) as Fields;
   if (top['route'] === undefined) return 'no route provided in config';
   const receivers = list(top['receivers']).map((one): Receiver => {
     const { name, webhook_configs, ...others } = one;

@@ -17,7 +17,7 @@ import {
   inClusterConfig,
   readReply,
 } from '../../k8s/client/api-client.ts';
-import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { type Caches, defineInformers } from '../../k8s/client/informer.ts';
 import { type HostLinks, hostLinks } from '../../k8s/client/netlink.ts';
 import { NETNS_DISK, type NetworkNamespaces } from '../../k8s/client/pod-interfaces.ts';
 import type { SystemEvent } from '../../kernel/events.ts';
@@ -60,7 +60,7 @@ interface Bird {
   node: string;
   /** Range of all pods, for the first pool. */
   range: string;
-  readonly caches: InformerSet<'nodes' | 'pools' | 'blocks'>;
+  readonly caches: Caches<Watched>;
   readonly sessions: Sessions;
   /** A pool or a block is being created. */
   isCreating: boolean;
@@ -73,7 +73,9 @@ type Ctx = Context<Bird, Io>;
 type BirdEvent = SystemEvent<string> | GreetingDueEvent;
 type Args = ContextArgs<Bird>;
 
-const informers = defineInformers({
+type Watched = { nodes: Node; pools: KubeObject; blocks: KubeObject };
+
+const informers = defineInformers<Watched>({
   nodes: { path: '/api/v1/nodes' },
   pools: { path: `/apis/${GROUP}/ippools` },
   blocks: { path: `/apis/${GROUP}/ipamblocks` },
@@ -154,7 +156,7 @@ function readRange({ context: { me, io }, event }: ActionArgs<Bird, BirdEvent, '
     io.exit(1);
     return;
   }
-  const found = podSubnetIn(reply);
+  const found = podSubnetIn(event);
   if (found !== undefined)
     calicoLog(io, 'INFO', 'startup/startup.go 941', `found v4=${found} in the kubeadm config map`);
   me.range =
@@ -194,7 +196,7 @@ function work({ context, event }: ActionArgs<Bird, BirdEvent>): void {
 }
 
 function addressesOf({ caches, node }: Bird): ReadonlyMap<string, string> {
-  return peersOf(caches.nodes.objects.values() as Iterable<Node>, node);
+  return peersOf(caches.nodes.objects.values(), node);
 }
 
 /** Brings the node's network in line with pools, blocks and peers. */

@@ -16,7 +16,7 @@ import {
   inClusterConfig,
   readReply,
 } from '../../k8s/client/api-client.ts';
-import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { type Caches, defineInformers } from '../../k8s/client/informer.ts';
 import type { ReplyEvent, SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -41,7 +41,7 @@ interface Operator {
   client: ApiClient | undefined;
   /** Range of all pods; undefined until kubeadm's configuration has been read, '' if there is none. */
   range: string | undefined;
-  readonly caches: InformerSet<'installations' | 'statuses' | 'pools' | 'daemonsets'>;
+  readonly caches: Caches<Watched>;
   /** Objects that it still has to create, in this order. */
   missing: readonly KubeObject[];
   /** Objects that it has created or found since `missing` was last empty. */
@@ -56,7 +56,9 @@ type OperatorEvent = SystemEvent<typeof RANGE | typeof CREATED | typeof WRITTEN>
 type Args = ContextArgs<Operator>;
 
 const OPERATOR = '/apis/operator.tigera.io/v1';
-const informers = defineInformers({
+type Watched = { installations: KubeObject; statuses: KubeObject; pools: KubeObject; daemonsets: DaemonSet };
+
+const informers = defineInformers<Watched>({
   installations: { path: `${OPERATOR}/installations` },
   statuses: { path: `${OPERATOR}/tigerastatuses` },
   pools: { path: `/apis/${GROUP}/ippools` },
@@ -140,7 +142,7 @@ function work({ context, event }: ActionArgs<Operator, OperatorEvent>, manifests
     onCreated(me, io, event);
     return;
   }
-  if (event.type === 'REPLY' && event.tag === RANGE) me.range = podSubnetIn(readReply(event)) ?? '';
+  if (event.type === 'REPLY' && event.tag === RANGE) me.range = podSubnetIn(event) ?? '';
   let isChanged = false;
   clientEvent(informers, context, event, (name, { type, object }) => {
     isChanged = true;
@@ -170,7 +172,7 @@ function converge(me: Operator, io: Io, manifests: Manifests): void {
     create(me, io, [...pools, ...manifests.calico().map((object) => ownedBy(installation, object))]);
   }
   const { desiredNumberScheduled = 0, numberReady = 0 } =
-    (caches.daemonsets.objects.get('calico-system/calico-node') as DaemonSet | undefined)?.status ?? {};
+    caches.daemonsets.objects.get('calico-system/calico-node')?.status ?? {};
   const awaited = desiredNumberScheduled - numberReady;
   const progress = `DaemonSet "calico-system/calico-node" is not available (awaiting ${awaited} nodes)`;
   report(me, io, 'calico', '', desiredNumberScheduled > 0 && awaited === 0 ? '' : progress);

@@ -1,10 +1,11 @@
 /** Calico takes its first IP pool from the pod subnet in kubeadm's ConfigMap. */
 
-import { load } from 'js-yaml';
 import type { HttpRequest } from '../../k8s/api/http.ts';
 import type { ConfigMap } from '../../k8s/api/types.ts';
-import type { ApiReply } from '../../k8s/client/api-client.ts';
+import { readReply } from '../../k8s/client/api-client.ts';
+import type { ReplyEvent } from '../../kernel/events.ts';
 import { ofFamily } from '../../lib/address.ts';
+import { loadYaml } from '../../lib/yaml/load.ts';
 
 export const GET_KUBEADM_CONFIG: HttpRequest = {
   method: 'GET',
@@ -12,8 +13,9 @@ export const GET_KUBEADM_CONFIG: HttpRequest = {
 };
 
 /** The IPv4 pod subnet in the reply to that request. */
-export function podSubnetIn(reply: ApiReply): string | undefined {
-  const text = reply.ok ? (reply.body as ConfigMap).data?.['ClusterConfiguration'] : undefined;
-  const { networking } = load(text ?? '{}') as { networking?: { podSubnet?: string } };
+export function podSubnetIn(event: ReplyEvent): string | undefined {
+  const reply = readReply<ConfigMap>(event);
+  const yaml = loadYaml((reply.ok ? reply.body.data?.['ClusterConfiguration'] : undefined) ?? '{}');
+  const { networking } = ((yaml.ok && yaml.value) || {}) as { networking?: { podSubnet?: string } };
   return ofFamily(networking?.podSubnet ?? '', 4);
 }

@@ -38,12 +38,12 @@ import type { Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { type ContextArgs, exitCleanly, type HttpEvent } from '../shared/program.ts';
-import { type Caches, nextSteps, type Step } from './steps.ts';
+import { type CertManagerCaches, nextSteps, type Step } from './steps.ts';
 
 interface CertManager {
   readonly env: Readonly<Record<string, string>>;
   client: ApiClient | undefined;
-  readonly caches: Caches;
+  readonly caches: CertManagerCaches;
   /** Keys such as `certificates default/web`. */
   readonly queue: WorkQueue;
   /** Object → time until which it is not reconciled, because the caches may lack its last change. */
@@ -145,7 +145,7 @@ function reconcileQueue(me: CertManager, io: Io, client: ApiClient): void {
     }
     settling.delete(key);
     const [name = '', objectKey = ''] = key.split(' ');
-    const object = caches[name as keyof Caches].objects.get(objectKey.replace(/^\//, ''));
+    const object = caches[name as keyof CertManagerCaches].objects.get(objectKey.replace(/^\//, ''));
     const steps = object === undefined ? [] : nextSteps(name, object, known);
     for (const step of steps)
       if (step.kind === 'later') addAfter(queue, io, key, step.delayMs * MILLISECOND);

@@ -14,10 +14,12 @@ import {
 } from '../../lib/certificates/certificate.ts';
 import { formatTime } from '../../lib/time/time.ts';
 
-export type Caches = InformerSet<'certificates' | 'clusterissuers' | 'ingresses' | 'issuers' | 'requests' | 'secrets'>;
+export type CertManagerCaches = InformerSet<
+  'certificates' | 'clusterissuers' | 'ingresses' | 'issuers' | 'requests' | 'secrets'
+>;
 
 export interface Known {
-  readonly caches: Caches;
+  readonly caches: CertManagerCaches;
   /** Private keys of certificates that are being issued, by `namespace/name`. */
   readonly keys: Map<string, string>;
   /** cert-manager's own namespace, in which ClusterIssuers look for their Secrets. */

@@ -6,10 +6,9 @@
  * @source k8s.io/cloud-provider/app/controllermanager.go
  */
 
-import type { Node, Service } from '../../k8s/api/types.ts';
 import { type ApiClient, apiClientEvent, createApiClient } from '../../k8s/client/api-client.ts';
 import { createEventRecorder, eventRecorderEvent } from '../../k8s/client/event-recorder.ts';
-import { type Delta, defineInformers } from '../../k8s/client/informer.ts';
+import { type Change, defineInformers } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { createElection, type Election, electionEvent, startElection } from '../../k8s/client/leader-election.ts';
 import { add, createWorkQueue, WORK_DUE, type WorkDueEvent } from '../../k8s/client/work-queue.ts';
@@ -23,7 +22,7 @@ import { managerFlags } from './flags.ts';
 import { lifecycleWork, nodesInNeed, nodeWork } from './nodes.ts';
 import { ALL_ROUTES, routeWork } from './routes.ts';
 import { hostsWork, needsSync, servicesBehind, serviceWork } from './services.ts';
-import { type AllWork, type Manager, type QueueName, startWork, workAnswered } from './work.ts';
+import { type AllWork, type Manager, type QueueName, startWork, type Watched, workAnswered } from './work.ts';
 
 interface CloudControllerManager extends Omit<Manager, 'io' | 'client' | 'flags'> {
   readonly args: readonly string[];
@@ -43,7 +42,7 @@ type ManagerEvent =
   | { readonly type: 'CHECK_ROUTES' };
 type Args = ContextArgs<CloudControllerManager>;
 
-const informers = defineInformers({
+const informers = defineInformers<Watched>({
   nodes: { path: '/api/v1/nodes' },
   services: { path: '/api/v1/services' },
 });
@@ -204,20 +203,21 @@ function work({ context, event }: ActionArgs<CloudControllerManager, ManagerEven
   if (Object.values(me.recorders).some((recorder) => eventRecorderEvent(recorder, event))) return;
   if (event.type === WORK_DUE) add(me.queues[event.queue], event.key);
   else if (!workAnswered(allWork, manager, event))
-    informers.event(me.caches, manager.client, io, event, (name, delta) => onChange(manager, name, delta));
+    informers.event(me.caches, manager.client, io, event, (...change) => onChange(manager, ...change));
   if (!informers.synced(me.caches)) return;
   for (const key of servicesBehind(manager)) add(me.queues.hosts, key);
   startWork(allWork, manager);
 }
 
-function onChange(manager: Manager, name: 'nodes' | 'services', { type, key, object, old }: Delta): void {
+function onChange(manager: Manager, ...[name, delta]: Change<Watched>): void {
   const { queues, backends } = manager;
+  const { type, key } = delta;
   if (name === 'services') {
     if (type === 'deleted') backends.delete(key);
-    else if (needsSync(object as Service, old as Service | undefined)) add(queues.services, key);
+    else if (needsSync(delta.object, delta.old)) add(queues.services, key);
     return;
   }
   if (type !== 'deleted') add(queues.nodes, key);
-  const isMoved = type !== 'updated' || (old as Node).spec?.podCIDR !== (object as Node).spec?.podCIDR;
-  if (isMoved && setsRoutes(manager)) add(queues.routes, ALL_ROUTES);
+  const hasNewRange = type !== 'updated' || delta.old?.spec?.podCIDR !== delta.object.spec?.podCIDR;
+  if (hasNewRange && setsRoutes(manager)) add(queues.routes, ALL_ROUTES);
 }

@@ -150,5 +150,5 @@ function taintPatch({ metadata, spec }: Node, isShutDown: boolean): HttpRequest 
 
 /** Adds the nodes that the lifecycle controller must look after. */
 export function nodesInNeed({ caches }: Manager): string[] {
-  return ([...caches.nodes.objects.values()] as Node[]).filter(needsCare).map(({ metadata }) => metadata.name);
+  return [...caches.nodes.objects.values()].filter(needsCare).map(({ metadata }) => metadata.name);
 }

@@ -40,7 +40,7 @@ export const routeWork: Work = {
 };
 
 function nodesWithPods({ caches }: Manager): Node[] {
-  return ([...caches.nodes.objects.values()] as Node[]).filter(({ spec }) => spec?.podCIDR !== undefined);
+  return [...caches.nodes.objects.values()].filter(({ spec }) => spec?.podCIDR !== undefined);
 }
 
 /** One change at a time, until the table and the nodes' conditions are right. */

@@ -6,7 +6,7 @@
 
 import type { HttpRequest } from '../../k8s/api/http.ts';
 import type { CloudLoadBalancer } from '../../k8s/api/protocols/cloud.ts';
-import type { Node, Service } from '../../k8s/api/types.ts';
+import type { Service } from '../../k8s/api/types.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { type CloudStep, type Manager, type Next, serviceNamed, tell, type Work } from './work.ts';
 
@@ -126,7 +126,7 @@ function nameOf({ metadata }: Service): string {
 
 /** Names of the nodes that load balancers send connections to. */
 function backendsOf({ caches }: Manager): string[] {
-  return ([...caches.nodes.objects.values()] as Node[])
+  return [...caches.nodes.objects.values()]
     .filter(
       ({ metadata, spec }) =>
         metadata.deletionTimestamp === undefined &&

@@ -8,19 +8,21 @@ import type { KubeObject, Node, Service } from '../../k8s/api/types.ts';
 import { type ApiClient, apiRequest, readReply } from '../../k8s/client/api-client.ts';
 import { type CloudRequest, cloudRequest, readCloudReply } from '../../k8s/client/cloud-client.ts';
 import { type EventRecorder, recordEvent, referenceTo } from '../../k8s/client/event-recorder.ts';
-import type { InformerSet } from '../../k8s/client/informer.ts';
+import type { Caches } from '../../k8s/client/informer.ts';
 import { addAfter, done, forget, take, type WorkQueue } from '../../k8s/client/work-queue.ts';
 import { hasTag } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { ParsedFlags } from '../../lib/flags/flag-table.ts';
 
+export type Watched = { nodes: Node; services: Service };
+
 export interface Manager {
   readonly io: Io;
   readonly client: ApiClient;
   readonly token: string;
   readonly flags: ParsedFlags;
-  readonly caches: InformerSet<'nodes' | 'services'>;
+  readonly caches: Caches<Watched>;
   readonly recorders: Readonly<Record<Exclude<QueueName, 'hosts'>, EventRecorder>>;
   readonly queues: Readonly<Record<QueueName, WorkQueue>>;
   /** Service → the nodes that its load balancer sends connections to. */
@@ -121,9 +123,9 @@ export function tell(
 }
 
 export function nodeNamed({ caches }: Manager, name: string): Node | undefined {
-  return caches.nodes.objects.get(name) as Node | undefined;
+  return caches.nodes.objects.get(name);
 }
 
 export function serviceNamed({ caches }: Manager, key: string): Service | undefined {
-  return caches.services.objects.get(key) as Service | undefined;
+  return caches.services.objects.get(key);
 }

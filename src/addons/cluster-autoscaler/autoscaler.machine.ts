@@ -113,7 +113,7 @@ function start({ context: { me, io } }: Args): void {
     return;
   }
   me.flags = flags;
-  me.limits = limits as Limits[];
+  me.limits = limits.filter((each) => typeof each !== 'string');
   // An hour ago, so that a new autoscaler may remove nodes at once.
   me.lastGrowthMs = io.wallMs() - 3_600_000;
   me.lastRemovalFailureMs = me.lastGrowthMs;

@@ -4,7 +4,7 @@
  * @source autoscaler:cluster-autoscaler/core/static_autoscaler.go RunOnce
  */
 
-import type { DaemonSet, KubeObject, Node, Pod, PodDisruptionBudget } from '../../k8s/api/types.ts';
+import type { KubeObject, Node, Pod } from '../../k8s/api/types.ts';
 import { keyOf } from '../../k8s/client/informer.ts';
 import { flagBool, flagInt, flagMs } from '../../lib/flags/flag-table.ts';
 import { formatGoDuration, parseTime } from '../../lib/time/time.ts';
@@ -54,9 +54,9 @@ function hasStarted(node: Node, { io, flags }: Running): boolean {
 function pictureOf(running: Running): Picture {
   const { me } = running;
   const { caches } = me;
-  const nodes = [...caches.nodes.objects.values()] as Node[];
+  const nodes = [...caches.nodes.objects.values()];
   const begun = nodes.filter((node) => hasStarted(node, running));
-  const daemonSets = [...caches.daemonSets.objects.values()] as DaemonSet[];
+  const daemonSets = [...caches.daemonSets.objects.values()];
   const groups = me.groups.flatMap((known): Group[] => {
     const limits = me.limits.length === 0 ? known : me.limits.find(({ name }) => name === known.name);
     if (limits === undefined) return [];
@@ -75,7 +75,7 @@ function pictureOf(running: Running): Picture {
 /** Deletes machines that have not joined the cluster in time, and waits before it asks for others. */
 function removeUnregistered(running: Running, { groups }: Picture, say: Say): void {
   const { me, io, flags } = running;
-  const nodes = [...me.caches.nodes.objects.values()] as Node[];
+  const nodes = [...me.caches.nodes.objects.values()];
   const absent = groups
     .flatMap(({ machines }) => machines)
     .filter(({ id }) => !nodes.some(({ spec }) => spec?.providerID === id));
@@ -95,7 +95,7 @@ function removeUnregistered(running: Running, { groups }: Picture, say: Say): vo
 
 function pendingPods({ me, flags }: Running): Pod[] {
   const cutoff = flagInt(flags, 'expendable-pods-priority-cutoff');
-  return ([...me.caches.pods.objects.values()] as Pod[]).filter(
+  return [...me.caches.pods.objects.values()].filter(
     ({ metadata, spec, status }) =>
       (spec.nodeName ?? '') === '' &&
       metadata.deletionTimestamp === undefined &&
@@ -196,7 +196,7 @@ function shrink(running: Running, picture: Picture, isForbidden: boolean, say: S
       picture.groups,
     ),
     candidatesOf(running, picture),
-    [...me.caches.budgets.objects.values()] as PodDisruptionBudget[],
+    [...me.caches.budgets.objects.values()],
     flags,
     say,
   );
@@ -245,7 +245,7 @@ function isLongGone({ kind, metadata: { deletionTimestamp } }: KubeObject, nowMs
 
 /** Nodes of groups that have more than their minimum. */
 function candidatesOf(running: Running, { groups, started }: Picture): string[] {
-  const nodes = [...running.me.caches.nodes.objects.values()] as Node[];
+  const nodes = [...running.me.caches.nodes.objects.values()];
   return groups.flatMap(({ machines, minimum }) =>
     nodes.flatMap(({ metadata: { name }, spec }) => {
       if (!started.has(name) || running.me.removals.has(name)) return [];
@@ -268,7 +268,7 @@ function statusPath({ flags }: Running, isNew = false): string {
 export function writeStatus(running: Running): void {
   const { me, io, flags } = running;
   const { groups } = pictureOf(running);
-  const nodes = [...me.caches.nodes.objects.values()] as Node[];
+  const nodes = [...me.caches.nodes.objects.values()];
   const countsOf = (some: readonly Node[]) => ({
     registered: some.length,
     ready: some.filter(isReady).length,

@@ -2,11 +2,11 @@
 
 import type { HttpRequest } from '../../k8s/api/http.ts';
 import type { CloudGroup, CloudMachine } from '../../k8s/api/protocols/cloud.ts';
-import type { ConfigMap, KubeObject } from '../../k8s/api/types.ts';
+import type { ConfigMap, DaemonSet, KubeObject, Node, Pod, PodDisruptionBudget } from '../../k8s/api/types.ts';
 import { type ApiClient, apiRequest } from '../../k8s/client/api-client.ts';
 import { type CloudRequest, cloudRequest } from '../../k8s/client/cloud-client.ts';
 import { type EventRecorder, recordEvent, referenceTo } from '../../k8s/client/event-recorder.ts';
-import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { type Caches, defineInformers } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import type { Election } from '../../k8s/client/leader-election.ts';
 import type { Io } from '../../kernel/io.ts';
@@ -14,7 +14,19 @@ import { flagInt, type ParsedFlags } from '../../lib/flags/flag-table.ts';
 import type { Limits } from './options.ts';
 import type { Backoff, Transitions } from './status.ts';
 
-export const informers = defineInformers({
+type Watched = {
+  nodes: Node;
+  pods: Pod;
+  namespaces: KubeObject;
+  services: KubeObject;
+  claims: KubeObject;
+  volumes: KubeObject;
+  classes: KubeObject;
+  daemonSets: DaemonSet;
+  budgets: PodDisruptionBudget;
+};
+
+export const informers = defineInformers<Watched>({
   nodes: { path: '/api/v1/nodes' },
   pods: { path: '/api/v1/pods' },
   namespaces: { path: '/api/v1/namespaces' },
@@ -53,7 +65,7 @@ export interface ClusterAutoscaler {
   /** Of `--nodes`; empty: all groups of the cloud. */
   limits: readonly Limits[];
   election: Election | undefined;
-  readonly caches: InformerSet<keyof ReturnType<typeof informers.create>>;
+  readonly caches: Caches<Watched>;
   readonly recorder: EventRecorder;
   groups: readonly CloudGroup[];
   machines: readonly CloudMachine[];

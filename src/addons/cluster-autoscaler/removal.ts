@@ -2,7 +2,7 @@
  * Removes nodes: marks them with a taint, evicts their pods, deletes their machines.
  * @source autoscaler:cluster-autoscaler/core/scaledown/actuation/{actuator,drain,delete_in_batch}.go, utils/taints/taints.go
  */
-import type { Node, Pod, Taint } from '../../k8s/api/types.ts';
+import type { Node, Taint } from '../../k8s/api/types.ts';
 import { flagBool, flagMs } from '../../lib/flags/flag-table.ts';
 import { SECOND } from '../../lib/units.ts';
 import { type Asked, askApi, askCloud, log, type Running, tell } from './memory.ts';
@@ -56,7 +56,7 @@ export function drain(running: Running, name: string): void {
   const { me, io, flags } = running;
   const removal = me.removals.get(name);
   if (removal === undefined) return;
-  const pods = ([...me.caches.pods.objects.values()] as Pod[]).filter(
+  const pods = [...me.caches.pods.objects.values()].filter(
     ({ metadata, spec }) =>
       spec.nodeName === name &&
       metadata.annotations?.['kubernetes.io/config.mirror'] === undefined &&
@@ -104,7 +104,7 @@ export function deleted(running: Running, name: string, error: string | undefine
 /** The node may be used again. */
 function failed(running: Running, name: string, error: string): void {
   const { me, io } = running;
-  const node = me.caches.nodes.objects.get(name) as Node | undefined;
+  const node = me.caches.nodes.objects.get(name);
   const isEmpty = me.removals.get(name)?.isEmpty === true;
   const what = isEmpty ? "couldn't delete empty node" : `couldn't delete node "${name}" with drain`;
   log(running, 0, 'delete_in_batch.go:201', `Scale-down: ${what}, , status error: ${error}`, 'E');
@@ -119,7 +119,7 @@ function failed(running: Running, name: string, error: string): void {
 /** Nodes that are not needed get a taint that keeps pods away if others have room. */
 export function markCandidates(running: Running, unneeded: ReadonlyMap<string, number>, most: number): void {
   let changes = 0;
-  for (const node of running.me.caches.nodes.objects.values() as Iterable<Node>) {
+  for (const node of running.me.caches.nodes.objects.values()) {
     const { name } = node.metadata;
     const isMarked = node.spec?.taints?.some(({ key }) => key === CANDIDATE) === true;
     if (isMarked === unneeded.has(name) || running.me.removals.has(name) || ++changes > most) continue;

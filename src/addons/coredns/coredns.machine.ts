@@ -6,9 +6,9 @@
  * are synced it never says that a Service does not exist. An invalid Corefile stops it at the start, but not at a reload.
  */
 
-import type { EndpointSlice, Service } from '../../k8s/api/types.ts';
+import type { EndpointSlice, KubeObject, Service } from '../../k8s/api/types.ts';
 import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
-import { defineInformers, type InformerSet, indexed } from '../../k8s/client/informer.ts';
+import { type Caches, defineInformers, indexed } from '../../k8s/client/informer.ts';
 import type { ReplyEvent, RequestEvent, SystemEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -35,15 +35,17 @@ import {
 } from './corefile.ts';
 import { countAnswer, countQuestion, createDnsCounts, type DnsCounts, dnsMetrics } from './metrics.ts';
 
-const informers = defineInformers(
+type Watched = { namespaces: KubeObject; services: Service; endpointslices: EndpointSlice };
+
+const informers = defineInformers<Watched>(
   {
     namespaces: { path: '/api/v1/namespaces' },
-    services: { path: '/api/v1/services', indexes: { ip: (object) => clusterIps(object as Service) } },
+    services: { path: '/api/v1/services', indexes: { ip: clusterIps } },
     endpointslices: {
       path: '/apis/discovery.k8s.io/v1/endpointslices',
       indexes: {
-        service: (object) => serviceOf(object as EndpointSlice),
-        ip: (object) => addressesOf(object as EndpointSlice),
+        service: serviceOf,
+        ip: addressesOf,
       },
     },
   },
@@ -55,7 +57,7 @@ export interface CoreDns {
   readonly env: Readonly<Record<string, string>>;
   blocks: readonly ServerBlock[];
   client: ApiClient | undefined;
-  readonly caches: InformerSet<'namespaces' | 'services' | 'endpointslices'>;
+  readonly caches: Caches<Watched>;
   /** Forwarded queries: tag of our call → the client's call, the question, and the upstreams left to try. */
   readonly forwarded: Map<number, { readonly call: CallId; readonly question: DnsQuestion; readonly left: string[] }>;
   nextForward: number;
@@ -415,10 +417,10 @@ function optionsText(me: CoreDns, name: string): string {
 function viewOf({ caches }: CoreDns): DnsView {
   return {
     namespaceExists: (name) => caches.namespaces.objects.has(name),
-    service: (key) => caches.services.objects.get(key) as Service | undefined,
-    slices: (service) => indexed(caches.endpointslices, 'service', service) as EndpointSlice[],
-    serviceWithIp: (ip) => indexed(caches.services, 'ip', ip)[0] as Service | undefined,
-    slicesWithIp: (ip) => indexed(caches.endpointslices, 'ip', ip) as EndpointSlice[],
+    service: (key) => caches.services.objects.get(key),
+    slices: (service) => indexed(caches.endpointslices, 'service', service),
+    serviceWithIp: (ip) => indexed(caches.services, 'ip', ip)[0],
+    slicesWithIp: (ip) => indexed(caches.endpointslices, 'ip', ip),
   };
 }
 

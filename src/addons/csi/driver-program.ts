@@ -4,10 +4,9 @@ import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/clie
 import { klog } from '../../k8s/client/klog.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
-import { type FlagTable, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
+import { type FlagTable, flagText, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
 import { type ContextArgs, exitCleanly } from '../shared/program.ts';
 import { type CsiServerEvent, type DriverMemory, driverEvent, type Handlers, newDriver, socketPath } from './driver.ts';
-import { readGoFlags } from './go-flags.ts';
 
 interface DriverProcess {
   readonly args: readonly string[];
@@ -28,7 +27,7 @@ const COMMON: FlagTable = {
 
 export function driverProgram(name: string, handlers: Handlers, more: FlagTable = {}): Program {
   const start = ({ context: { me, io } }: Args) => {
-    const read = readGoFlags({ ...COMMON, ...more }, me.args);
+    const read = parseFlags({ ...COMMON, ...more }, me.args, 'go');
     if (!read.ok) {
       io.log(read.error);
       io.exit(2);

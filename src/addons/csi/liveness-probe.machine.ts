@@ -5,10 +5,9 @@ import type { SystemEvent } from '../../kernel/events.ts';
 import type { CallId } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
-import { type FlagTable, flagInt, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
+import { type FlagTable, flagInt, flagText, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
 import { type ContextArgs, exitCleanly } from '../shared/program.ts';
 import { socketPath } from './driver.ts';
-import { readGoFlags } from './go-flags.ts';
 
 interface LivenessProbe {
   readonly args: readonly string[];
@@ -42,7 +41,7 @@ export const livenessProbeProgram: Program = {
 };
 
 function start({ context: { me, io } }: Args): void {
-  const read = readGoFlags(FLAGS, me.args);
+  const read = parseFlags(FLAGS, me.args, 'go');
   if (!read.ok) {
     io.log(read.error);
     io.exit(2);

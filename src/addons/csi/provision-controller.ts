@@ -123,9 +123,9 @@ function* remove(name: string, storage: Storage, work: Provisioner): Steps<void>
 }
 
 function* release(path: string): Steps<void> {
-  const now = yield* api({ method: 'GET', path });
+  const now = yield* api<PersistentVolume>({ method: 'GET', path });
   if (!now.ok) return;
-  const volume = now.body as PersistentVolume;
+  const volume = now.body;
   const finalizers = (volume.metadata.finalizers ?? []).filter((name) => name !== FINALIZER);
   const body = { ...volume, metadata: { ...volume.metadata, finalizers } };
   const saved = yield* api({ method: 'PUT', path, body });

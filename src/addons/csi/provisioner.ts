@@ -79,13 +79,13 @@ interface CsiNode extends KubeObject {
 function* topologyOf(name: string | undefined, { socket, driver }: Provisioner): Steps<StringMap | undefined | string> {
   const info = yield* csi(socket, 'GetPluginInfo', {});
   if (!info.ok || info.body.hasTopology !== true || name === undefined) return undefined;
-  const csiNode = yield* api({ method: 'GET', path: `/apis/storage.k8s.io/v1/csinodes/${name}` });
-  const node = yield* api({ method: 'GET', path: `/api/v1/nodes/${name}` });
-  const found = csiNode.ok ? (csiNode.body as CsiNode).spec?.drivers?.find((each) => each.name === driver) : undefined;
+  const csiNode = yield* api<CsiNode>({ method: 'GET', path: `/apis/storage.k8s.io/v1/csinodes/${name}` });
+  const node = yield* api<Node>({ method: 'GET', path: `/api/v1/nodes/${name}` });
+  const found = csiNode.ok ? csiNode.body.spec?.drivers?.find((each) => each.name === driver) : undefined;
   const keys = found?.topologyKeys ?? [];
   if (!node.ok || keys.length === 0)
     return `error generating accessibility requirements: no topology key found for node ${name}`;
-  const labels = (node.body as Node).metadata.labels ?? {};
+  const labels = node.body.metadata.labels ?? {};
   return Object.fromEntries(keys.map((key) => [key, labels[key] ?? '']));
 }
 

@@ -10,10 +10,9 @@ import type { SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
-import { type FlagTable, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
+import { type FlagTable, flagText, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
 import type { ContextArgs } from '../shared/program.ts';
 import { socketPath } from './driver.ts';
-import { readGoFlags } from './go-flags.ts';
 
 interface Registrar {
   readonly args: readonly string[];
@@ -69,7 +68,7 @@ export const driverRegistrarProgram: Program = {
 
 function start(args: Args): void {
   const { me, io } = args.context;
-  const read = readGoFlags(FLAGS, me.args);
+  const read = parseFlags(FLAGS, me.args, 'go');
   if (!read.ok || flagText(read.flags, 'kubelet-registration-path') === '') {
     if (!read.ok) io.log(read.error);
     else klog(io, 'E', 'main.go:133', 'kubelet-registration-path is a required parameter');

@@ -48,11 +48,17 @@ import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
-import { type FlagTable, flagBool, flagMs, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
+import {
+  type FlagTable,
+  flagBool,
+  flagMs,
+  flagText,
+  type ParsedFlags,
+  parseFlags,
+} from '../../lib/flags/flag-table.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { type ContextArgs, exitCleanly, leaderIdentity } from '../shared/program.ts';
 import { socketPath } from './driver.ts';
-import { readGoFlags } from './go-flags.ts';
 
 export interface Sidecar<Name extends string> {
   /** `csi-attacher` */
@@ -143,7 +149,7 @@ export function sidecarProgram<Name extends string>(sidecar: Sidecar<Name>): Pro
   const cachesOf = ({ caches }: SidecarMemory) => caches as InformerSet<Name>;
 
   function start({ context: { me, io } }: Args): void {
-    const read = readGoFlags({ ...COMMON, ...sidecar.flags }, me.args);
+    const read = parseFlags({ ...COMMON, ...sidecar.flags }, me.args, 'go');
     if (!read.ok) {
       io.log(read.error);
       io.exit(2);

@@ -36,14 +36,17 @@ function* fromSnapshot(
   { provisioner, metadata }: StorageClass,
 ): Steps<Answered<Source>> {
   const path = `${SNAPSHOTS}/namespaces/${claim.metadata.namespace}/volumesnapshots/${name}`;
-  const found = yield* api({ method: 'GET', path });
+  const found = yield* api<VolumeSnapshot>({ method: 'GET', path });
   if (!found.ok) return failed(`error getting snapshot ${name} from api server: ${found.error}`);
-  const { status = {} } = found.body as VolumeSnapshot;
+  const { status = {} } = found.body;
   const contentName = status.boundVolumeSnapshotContentName;
   if (contentName === undefined) return failed(`snapshot ${name} not bound`);
-  const bound = yield* api({ method: 'GET', path: `${SNAPSHOTS}/volumesnapshotcontents/${contentName}` });
+  const bound = yield* api<SnapshotContent>({
+    method: 'GET',
+    path: `${SNAPSHOTS}/volumesnapshotcontents/${contentName}`,
+  });
   if (!bound.ok) return failed(`error getting snapshotcontent ${contentName} for snapshot ${name} from api server`);
-  const content = bound.body as SnapshotContent;
+  const content = bound.body;
   if (content.spec.driver !== provisioner) {
     const why = `is handled by a different CSI driver than requested by StorageClass ${metadata.name}`;
     return failed(`snapshotcontent ${contentName} for snapshot ${name} ${why}`);
@@ -63,9 +66,12 @@ function* fromClaim(
   { provisioner }: StorageClass,
 ): Steps<Answered<Source>> {
   const { namespace } = claim.metadata;
-  const found = yield* api({ method: 'GET', path: `/api/v1/namespaces/${namespace}/persistentvolumeclaims/${name}` });
+  const found = yield* api<PersistentVolumeClaim>({
+    method: 'GET',
+    path: `/api/v1/namespaces/${namespace}/persistentvolumeclaims/${name}`,
+  });
   if (!found.ok) return failed(`error getting PVC ${name} (namespace "${namespace}") from api server: ${found.error}`);
-  const source = found.body as PersistentVolumeClaim;
+  const source = found.body;
   if (source.status?.phase !== 'Bound')
     return failed(`the PVC DataSource ${name} must have a status of Bound.  Got ${source.status?.phase}`);
   const [wanted, size] = [requestOf(claim), requestOf(source)];
@@ -73,8 +79,11 @@ function* fromClaim(
     const rule = 'new PVC request must be greater than or equal in size to the specified PVC data source';
     return failed(`error, ${rule}, requested ${wanted} but source is ${size}`);
   }
-  const bound = yield* api({ method: 'GET', path: `/api/v1/persistentvolumes/${source.spec.volumeName}` });
-  const volume = bound.ok ? csiSourceOf(bound.body as PersistentVolume) : undefined;
+  const bound = yield* api<PersistentVolume>({
+    method: 'GET',
+    path: `/api/v1/persistentvolumes/${source.spec.volumeName}`,
+  });
+  const volume = bound.ok ? csiSourceOf(bound.body) : undefined;
   if (volume?.driver !== provisioner) return failed('claim in dataSource not bound or invalid');
   return { ok: true, body: { volumeId: volume.volumeHandle } };
 }

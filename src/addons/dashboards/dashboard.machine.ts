@@ -5,7 +5,6 @@
  * It keeps no state between requests: what it needs to answer a visitor travels in the tag of its request to the API server.
  */
 
-import { loadAll } from 'js-yaml';
 import { type HttpRequest, type HttpResponse, readQuery, tokenOf } from '../../k8s/api/http.ts';
 import { kindOf } from '../../k8s/api/kinds.ts';
 import { formatApiPath } from '../../k8s/api/path.ts';
@@ -16,7 +15,8 @@ import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import type { AppRequest } from '../../lib/network/http.ts';
-import { formatTime } from '../../lib/time/time.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
+import { loadYamlDocuments } from '../../lib/yaml/load.ts';
 import { jsonLine } from '../shared/http.ts';
 import { type ContextArgs, exitCleanly } from '../shared/program.ts';
 import { selfSigned } from '../shared/self-signed.ts';
@@ -76,7 +76,7 @@ function productOf({ product }: Dashboard): Product {
 }
 
 function log(io: Io, text: string): void {
-  io.log(`${formatTime(io.wallMs()).replace(/-/g, '/').replace('T', ' ').replace('Z', '')} ${text}`);
+  io.log(`${formatDate(io.wallMs(), '%Y/%m/%d %H:%M:%S')} ${text}`);
 }
 
 function start({ context: { me, io } }: Args): void {
@@ -159,13 +159,12 @@ function create(me: Dashboard, io: Io, call: CallId, { body = '' }: AppRequest, 
     readonly content?: string;
     readonly namespace?: string;
   };
-  let objects: readonly KubeObject[];
-  try {
-    objects = loadAll(content) as KubeObject[];
-  } catch (problem) {
-    io.reply(call, jsonLine(400, { error: problem instanceof Error ? problem.message : String(problem) }));
+  const documents = loadYamlDocuments(content);
+  if (!documents.ok) {
+    io.reply(call, jsonLine(400, { error: documents.message }));
     return;
   }
+  const objects = documents.value as readonly KubeObject[];
   const [object] = objects;
   const { apiVersion = '', kind: type = '' } = object ?? {};
   const kind = kindOf(apiVersion, type);
@@ -184,12 +183,12 @@ function create(me: Dashboard, io: Io, call: CallId, { body = '' }: AppRequest, 
 
 function onApiReply({ context: { me, io }, event }: ActionArgs<Dashboard, DashboardEvent, 'REPLY'>): void {
   const { tag } = event;
-  const reply = readReply(event);
+  const reply = readReply<Table>(event);
   if (!io.isOpen(tag.call)) return;
   if (tag.kind === 'page') {
     const { page, call } = tag;
     const [resource, ...left] = page.left;
-    const shown = reply.ok ? tableText(reply.body as Table) : `  ${reply.error}`;
+    const shown = reply.ok ? tableText(reply.body) : `  ${reply.error}`;
     const next = { ...page, text: `${page.text}\n${resource}\n${shown}\n`, left };
     if (left.length > 0) showNext(me, io, call, next);
     else io.reply(call, { status: 200, headers: { 'Content-Type': 'text/plain' }, body: next.text });

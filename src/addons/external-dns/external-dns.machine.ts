@@ -8,7 +8,7 @@
 
 import type { Ingress, Service } from '../../k8s/api/types.ts';
 import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
-import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { type Caches, defineInformers } from '../../k8s/client/informer.ts';
 import { logrus } from '../../k8s/client/logrus.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -17,7 +17,7 @@ import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { type ContextArgs, clientEvent, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { type Endpoint, ingressEndpoints, serviceEndpoints } from './endpoints.ts';
-import { type Options, readOptions, type Source } from './options.ts';
+import { type Options, readOptions } from './options.ts';
 import { type Changes, isBelow, planChanges } from './plan.ts';
 
 interface ExternalDns {
@@ -25,7 +25,7 @@ interface ExternalDns {
   readonly env: Readonly<Record<string, string>>;
   options: Options | undefined;
   client: ApiClient | undefined;
-  readonly caches: InformerSet<Source>;
+  readonly caches: Caches<Watched>;
   /** Failed attempts to reach the webhook at the start. */
   attempts: number;
   /** The domains that the webhook serves; undefined until it has answered. */
@@ -39,7 +39,9 @@ type Args = ContextArgs<ExternalDns>;
 /** What it has requested from the webhook. */
 type Tag = 'domains' | 'records' | 'changes';
 
-const informers = defineInformers<Source>({
+type Watched = { service: Service; ingress: Ingress };
+
+const informers = defineInformers<Watched>({
   service: { path: '/api/v1/services' },
   ingress: { path: '/apis/networking.k8s.io/v1/ingresses' },
 });
@@ -173,8 +175,8 @@ function compare(context: Ctx, existing: readonly Endpoint[]): void {
   const { options, domains = [] } = me;
   if (options === undefined) return;
   const wanted = [
-    ...serviceEndpoints([...me.caches.service.objects.values()] as Service[]),
-    ...ingressEndpoints([...me.caches.ingress.objects.values()] as Ingress[]),
+    ...serviceEndpoints([...me.caches.service.objects.values()]),
+    ...ingressEndpoints([...me.caches.ingress.objects.values()]),
   ];
   const served = wanted.filter(
     ({ dnsName }) => domains.length === 0 || domains.some((domain) => isBelow(dnsName, domain)),

@@ -55,7 +55,7 @@ export function readOptions(args: readonly string[]): Options | string {
   const missing = ['provider', 'source'].find((name) => !flags.set.has(name));
   if (missing !== undefined) return `flag parsing error: required flag --${missing} not provided`;
   const sources = flagList(flags, 'source');
-  const other = sources.find((name) => !SOURCES.some((known) => known === name));
+  const other = sources.find((name) => !isSource(name));
   if (other !== undefined)
     return OTHER_SOURCES.includes(other)
       ? `not simulated: --source=${other}`
@@ -68,7 +68,7 @@ export function readOptions(args: readonly string[]): Options | string {
   if (text('txt-prefix') !== '' && text('txt-suffix') !== '') return 'txt-prefix and txt-suffix are mutual exclusive';
   if (registry === 'txt' && text('txt-owner-id') === '') return 'owner id cannot be empty';
   return {
-    sources: sources as Source[],
+    sources: sources.filter(isSource),
     domains: flagList(flags, 'domain-filter'),
     excludedDomains: flagList(flags, 'exclude-domains'),
     namespace: text('namespace'),
@@ -82,6 +82,10 @@ export function readOptions(args: readonly string[]): Options | string {
     isDebug: text('log-level') === 'debug',
     webhookUrl: text('webhook-provider-url'),
   };
+}
+
+function isSource(name: string): name is Source {
+  return SOURCES.some((source) => source === name);
 }
 
 function enumError(allowed: readonly string[], given: string): string {

@@ -9,7 +9,7 @@
 import { networkCondition } from '../../k8s/api/pods/network-condition.ts';
 import type { Node, Pod } from '../../k8s/api/types.ts';
 import { type ApiClient, apiRequest, createApiClient, readReply } from '../../k8s/client/api-client.ts';
-import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { type Caches, defineInformers } from '../../k8s/client/informer.ts';
 import { klog, type Severity } from '../../k8s/client/klog.ts';
 import { hostLinks, randomMac } from '../../k8s/client/netlink.ts';
 import type { Io } from '../../kernel/io.ts';
@@ -39,7 +39,7 @@ interface Flanneld {
   lease: Lease | undefined;
   /** The same for IPv6, if the network has it. */
   ipv6: { readonly uplink: Uplink; readonly lease: Lease } | undefined;
-  readonly caches: InformerSet<'nodes'>;
+  readonly caches: Caches<Watched>;
   isReady: boolean;
 }
 
@@ -48,7 +48,9 @@ type Ctx = Context<Flanneld, Io>;
 type FlanneldEvent = HttpEvent<Tag> | { readonly type: typeof RETRY } | { readonly type: typeof CHECK };
 type Args = ContextArgs<Flanneld>;
 
-const informers = defineInformers({ nodes: { path: '/api/v1/nodes' } });
+type Watched = { nodes: Node };
+
+const informers = defineInformers<Watched>({ nodes: { path: '/api/v1/nodes' } });
 
 const OWN_POD = 'own-pod';
 const REGISTERED = 'registered';
@@ -166,9 +168,9 @@ function start({ context: { me, io } }: Args): void {
 }
 
 function readPod({ context: { me, io }, event }: ActionArgs<Flanneld, FlanneldEvent, 'REPLY'>): void {
-  const reply = readReply(event);
+  const reply = readReply<Pod>(event);
   if (reply.ok) {
-    me.node = (reply.body as Pod).spec.nodeName ?? '';
+    me.node = reply.body.spec.nodeName ?? '';
     return;
   }
   const pod = `${me.env['POD_NAMESPACE']}/${me.env['POD_NAME']}`;
@@ -187,7 +189,7 @@ function work({ context, event }: ActionArgs<Flanneld, FlanneldEvent>): void {
 /** @source main.go, pkg/subnet/kube/kube.go (AcquireLease) */
 function register({ context: { me, io } }: Args): void {
   const { options, config, client, node: name } = me;
-  const node = me.caches.nodes.objects.get(name) as Node | undefined;
+  const node = me.caches.nodes.objects.get(name);
   if (options === undefined || config === undefined || client === undefined || node === undefined) {
     io.setTimer(RETRY, RETRY_US, { type: RETRY });
     return;
@@ -313,8 +315,7 @@ function run({ context: { me, io } }: Args): void {
 }
 
 function connectAll(me: Flanneld, io: Io, isWanted: (node: Node) => boolean = () => true): void {
-  for (const node of me.caches.nodes.objects.values() as Iterable<Node>)
-    if (isWanted(node)) connect(me, io, undefined, node);
+  for (const node of me.caches.nodes.objects.values()) if (isWanted(node)) connect(me, io, undefined, node);
 }
 
 /** Creates the VXLAN interface again if somebody has deleted it; the backend host-gw also restores its routes. */
@@ -341,7 +342,7 @@ function repair({ context: { me, io } }: Args): void {
 
 function followNodes({ context: { me, io }, event }: ActionArgs<Flanneld, FlanneldEvent>): void {
   clientEvent(informers, { me, io }, event, (_, { type, object, old }) =>
-    connect(me, io, old as Node | undefined, type === 'deleted' ? undefined : (object as Node)),
+    connect(me, io, old, type === 'deleted' ? undefined : object),
   );
 }
 

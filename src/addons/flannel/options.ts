@@ -1,5 +1,13 @@
 /** Flags of flanneld. Those for etcd and IPv6 are accepted but ignored. @source main.go of flannel-io/flannel */
-import { type FlagTable, flagBool, flagInt, flagList, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
+import {
+  type FlagTable,
+  flagBool,
+  flagInt,
+  flagList,
+  flagTable,
+  flagText,
+  parseFlags,
+} from '../../lib/flags/flag-table.ts';
 
 export interface Options {
   /** Names or addresses of interfaces to use; the first that exists is taken. */
@@ -19,9 +27,8 @@ const TEXTS =
 const SWITCHES =
   'ip-blackhole-route ip-masq ip-masq-fully-random-disable iptables-forward-rules kube-subnet-mgr version';
 
-const flagTable: FlagTable = {
-  ...Object.fromEntries(TEXTS.split(' ').map((name) => [name, { type: 'string' }] as const)),
-  ...Object.fromEntries(SWITCHES.split(' ').map((name) => [name, { type: 'bool' }] as const)),
+const FLAGS: FlagTable = {
+  ...flagTable({ string: TEXTS, bool: SWITCHES }),
   iface: { type: 'strings' },
   'healthz-port': { type: 'int', default: '0' },
   'iptables-resync': { type: 'int', default: '5' },
@@ -38,18 +45,8 @@ const NOT_SIMULATED = ['iface-can-reach', 'iface-regex', 'ip-blackhole-route', '
 
 /** @returns the error and the exit status if flanneld cannot start with these flags */
 export function readOptions(args: readonly string[]): Options | { readonly error: string; readonly status: number } {
-  // Go's flag package accepts one dash as well as two.
-  const parsed = parseFlags(
-    flagTable,
-    args.map((word) => word.replace(/^-(?=[a-z]+[-a-z]*)/, '--')),
-  );
-  if (!parsed.ok) {
-    const unknown = /^unknown flag: --(.*)$/.exec(parsed.error)?.[1];
-    return {
-      error: unknown === undefined ? parsed.error : `flag provided but not defined: -${unknown}`,
-      status: 2,
-    };
-  }
+  const parsed = parseFlags(FLAGS, args, 'go');
+  if (!parsed.ok) return { error: parsed.error, status: 2 };
   const { flags } = parsed;
   const missing = NOT_SIMULATED.find((name) => flags.set.has(name));
   if (missing !== undefined) return { error: `not simulated: flanneld --${missing}`, status: 64 };

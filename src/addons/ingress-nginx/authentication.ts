@@ -1,7 +1,7 @@
 /** The annotations `auth-…`: passwords from a Secret. @source internal/ingress/annotations/auth/main.go */
 
 import { nginxPage } from '../../k8s/api/protocols/nginx-page.ts';
-import type { Ingress, KubeObject, Secret } from '../../k8s/api/types.ts';
+import type { Ingress, Secret } from '../../k8s/api/types.ts';
 import { OTHER_HASHES, userOf } from '../../lib/apache-password.ts';
 import { decodeBase64 } from '../../lib/base64.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
@@ -15,7 +15,7 @@ export type Authentication =
 
 export function authenticationOf(
   { metadata }: Ingress,
-  secrets: ReadonlyMap<string, KubeObject>,
+  secrets: ReadonlyMap<string, Secret>,
 ): Authentication | undefined {
   const own = (name: string) => metadata.annotations?.[PREFIX + name];
   const other = ['auth-url', 'auth-tls-secret'].find((name) => own(name) !== undefined);
@@ -24,7 +24,7 @@ export function authenticationOf(
   if (own('auth-type') !== 'basic') return { k: 'absent', what: 'auth-type other than basic' };
   const name = own('auth-secret') ?? '';
   const key = name.includes('/') ? name : `${metadata.namespace}/${name}`;
-  const secret = secrets.get(key) as Secret | undefined;
+  const secret = secrets.get(key);
   if (secret === undefined) return { k: 'denied', error: `unexpected error reading secret ${key}` };
   const data = secret.data ?? {};
   const realm = own('auth-realm') ?? '';

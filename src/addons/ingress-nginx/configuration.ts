@@ -3,15 +3,31 @@
  * @source internal/ingress/controller/controller.go getBackendServers
  */
 
-import type { ConfigMap, EndpointSlice, Ingress, IngressBackend, Service, StringMap } from '../../k8s/api/types.ts';
-import { type InformerSet, indexed } from '../../k8s/client/informer.ts';
+import type {
+  ConfigMap,
+  EndpointSlice,
+  Ingress,
+  IngressBackend,
+  KubeObject,
+  Secret,
+  Service,
+  StringMap,
+} from '../../k8s/api/types.ts';
+import { type Caches, indexed } from '../../k8s/client/informer.ts';
 import { nameProblem, parseCertificates } from '../../lib/certificates/certificate.ts';
 import { portOf, readyAddresses } from '../shared/service-endpoints.ts';
 import { type KeyPair, keyPairOf } from '../shared/tls-secret.ts';
 import { type Canary, listOf, PREFIX, type Rules, rulesOf } from './annotations.ts';
 import { type Authentication, authenticationOf } from './authentication.ts';
 
-export type Caches = InformerSet<'ingresses' | 'classes' | 'services' | 'slices' | 'secrets' | 'configMaps'>;
+export type Watched = {
+  ingresses: Ingress;
+  classes: KubeObject;
+  services: Service;
+  slices: EndpointSlice;
+  secrets: Secret;
+  configMaps: ConfigMap;
+};
 
 export interface Upstream {
   /** `namespace-service-port`, as in the access log. */
@@ -67,7 +83,7 @@ type Warn = (source: string, message: string) => void;
  * @param defaultBackend  `namespace/name` of the Service for all other requests, or nothing
  */
 export function configure(
-  caches: Caches,
+  caches: Caches<Watched>,
   ingresses: readonly Ingress[],
   settings: StringMap,
   defaultBackend: string,
@@ -80,7 +96,7 @@ export function configure(
   const standard = rulesOf({ metadata: {}, spec: {} } as Ingress, settings);
   const hosts = new Map<string, Location[]>([[DEFAULT_HOST, []]]);
   const canaries: [host: string, location: Location][] = [];
-  const headersIn = (key = '') => (caches.configMaps.objects.get(key) as ConfigMap | undefined)?.data;
+  const headersIn = (key = '') => caches.configMaps.objects.get(key)?.data;
   for (const ingress of sorted) {
     const rules = rulesOf(ingress, settings);
     const annotation = (name: string) => ingress.metadata.annotations?.[PREFIX + name];
@@ -167,7 +183,7 @@ function addLocation(hosts: Map<string, Location[]>, host: string, location: Loc
 }
 
 function* locationsOf(
-  caches: Caches,
+  caches: Caches<Watched>,
   { metadata, spec }: Ingress,
   rules: Rules,
   warn: Warn,
@@ -198,14 +214,14 @@ function withCanary(location: Location, canaries: readonly Location[]): Location
 }
 
 function upstreamOf(
-  { services, slices }: Caches,
+  { services, slices }: Caches<Watched>,
   namespace: string,
   { service: wanted }: IngressBackend,
   warn: Warn,
 ): Upstream | undefined {
   if (wanted === undefined || wanted === null) return undefined;
   const key = `${namespace}/${wanted.name}`;
-  const service = services.objects.get(key) as Service | undefined;
+  const service = services.objects.get(key);
   const port = String(wanted.port?.name ?? wanted.port?.number ?? service?.spec.ports?.[0]?.port ?? 80);
   const name = `${namespace}-${wanted.name}-${port}`;
   if (service === undefined) {
@@ -217,13 +233,13 @@ function upstreamOf(
   }
   if (service.spec.type === 'ExternalName') return { name, addresses: [`${service.spec.externalName}:${port}`] };
   const found = portOf(service, port);
-  const addresses = found && readyAddresses(found, indexed(slices, 'byService', key) as EndpointSlice[]);
+  const addresses = found && readyAddresses(found, indexed(slices, 'byService', key));
   if (addresses?.length === 0) warn('controller.go:1241', `Service "${key}" does not have any active Endpoint.`);
   return { name, addresses: addresses ?? [] };
 }
 
 function certificateOf(
-  { secrets }: Caches,
+  { secrets }: Caches<Watched>,
   host: string,
   ingresses: readonly Ingress[],
   warn: Warn,

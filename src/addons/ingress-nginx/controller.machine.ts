@@ -6,7 +6,7 @@
  * alone. A change of endpoints causes no reload. Every replica serves, but only the leader writes the status of Ingresses.
  */
 
-import type { ConfigMap, Ingress, KubeList, KubeObject, Pod, Service, StringMap } from '../../k8s/api/types.ts';
+import type { Ingress, KubeList, KubeObject, Pod, StringMap } from '../../k8s/api/types.ts';
 import {
   type ApiClient,
   apiRequest,
@@ -15,7 +15,7 @@ import {
   readReply,
 } from '../../k8s/client/api-client.ts';
 import { createEventRecorder, type EventRecorder, recordEvent, referenceTo } from '../../k8s/client/event-recorder.ts';
-import { type Delta, defineInformers } from '../../k8s/client/informer.ts';
+import { type Caches, type Change, defineInformers } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { createElection, type Election, startElection } from '../../k8s/client/leader-election.ts';
 import type { ReplyEvent } from '../../kernel/events.ts';
@@ -35,7 +35,7 @@ import {
 import { type ContextArgs, clientEvent, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { selfSigned } from '../shared/self-signed.ts';
 import { serviceOfSlice } from '../shared/service-endpoints.ts';
-import { type Caches, configure, type Server } from './configuration.ts';
+import { configure, type Server, type Watched } from './configuration.ts';
 import { type ClassResult, ingressClassOf } from './ingress-class.ts';
 import { type Options, readOptions } from './options.ts';
 import { type Forwarded, forwardAnswered, type HttpProxy, serveRequest } from './proxy.ts';
@@ -45,7 +45,7 @@ export interface IngressNginx extends HttpProxy {
   readonly env: StringMap;
   options: Options | undefined;
   client: ApiClient | undefined;
-  readonly caches: Caches;
+  readonly caches: Caches<Watched>;
   readonly recorder: EventRecorder;
   election: Election | undefined;
   /** This pod, for its labels and Events. */
@@ -66,7 +66,7 @@ type ControllerEvent =
   | { readonly type: 'LEADER_ELECTED' };
 type Args = ContextArgs<IngressNginx>;
 
-const informers = defineInformers({
+const informers = defineInformers<Watched>({
   ingresses: { path: '/apis/networking.k8s.io/v1/ingresses' },
   classes: { path: '/apis/networking.k8s.io/v1/ingressclasses' },
   services: { path: '/api/v1/services' },
@@ -179,7 +179,7 @@ function start({ context: { me, io } }: Args): void {
 }
 
 function readPod({ context: { me, io }, event }: ActionArgs<IngressNginx, ControllerEvent, 'REPLY'>): void {
-  const reply = readReply(event);
+  const reply = readReply<Pod>(event);
   if (!reply.ok || me.client === undefined) {
     const error = reply.ok ? '' : reply.error;
     klog(
@@ -191,7 +191,7 @@ function readPod({ context: { me, io }, event }: ActionArgs<IngressNginx, Contro
     io.exit(255);
     return;
   }
-  me.pod = reply.body as Pod;
+  me.pod = reply.body;
   me.ownCertificate = ownCertificate(io);
   const file = '/etc/ingress-controller/ssl/default-fake-certificate.pem';
   klog(io, 'I', 'main.go:101', `"SSL fake certificate created" file="${file}"`);
@@ -240,18 +240,18 @@ function listenSecurely({ options, ownCertificate }: IngressNginx, io: Io, serve
 
 /** The Ingresses of this controller. */
 function ownIngresses({ caches, options }: IngressNginx): Ingress[] {
-  const all = [...caches.ingresses.objects.values()] as Ingress[];
+  const all = [...caches.ingresses.objects.values()];
   return options === undefined ? [] : all.filter((ingress) => classOf(caches, options, ingress).ok);
 }
 
-function classOf({ classes }: Caches, options: Options, object: KubeObject): ClassResult {
+function classOf({ classes }: Caches<Watched>, options: Options, object: Ingress): ClassResult {
   const isWatched = options.namespace === '' || object.metadata.namespace === options.namespace;
   if (!isWatched) return { ok: false, error: `namespace ${object.metadata.namespace} is not watched` };
-  return ingressClassOf(object as Ingress, classes.objects, options);
+  return ingressClassOf(object, classes.objects, options);
 }
 
 function settingsOf({ caches, options }: IngressNginx): StringMap {
-  return (caches.configMaps.objects.get(options?.configMap ?? '') as ConfigMap | undefined)?.data ?? {};
+  return caches.configMaps.objects.get(options?.configMap ?? '')?.data ?? {};
 }
 
 /** Derives the configuration again. @source internal/ingress/controller/controller.go syncIngress */
@@ -308,8 +308,8 @@ function work({ context: { me, io }, event }: ActionArgs<IngressNginx, Controlle
     return;
   }
   let needsSync = false;
-  const isHandled = clientEvent(informers, { me, io }, event, (name, delta) => {
-    needsSync = onChange(me, io, options, name, delta) || needsSync;
+  const isHandled = clientEvent(informers, { me, io }, event, (...change) => {
+    needsSync = onChange(me, io, options, ...change) || needsSync;
   });
   if (!isHandled && event.type === 'REPLY') onReply(me, io, event);
   if (needsSync && informers.synced(caches)) {
@@ -321,8 +321,8 @@ function work({ context: { me, io }, event }: ActionArgs<IngressNginx, Controlle
 function onReply(me: IngressNginx, io: Io, event: ReplyEvent<Tag, AppResponse>): void {
   if (typeof event.tag === 'object') forwardAnswered(me, io, event.tag, event);
   if (event.tag !== 'pods') return;
-  const reply = readReply(event);
-  if (reply.ok) writeStatus(me, io, nodeAddresses((reply.body as KubeList).items));
+  const reply = readReply<KubeList<Pod>>(event);
+  if (reply.ok) writeStatus(me, io, nodeAddresses(reply.body.items));
 }
 
 /** Whether the settings or an Ingress take headers from this ConfigMap. */
@@ -332,7 +332,8 @@ function isReferenced(me: IngressNginx, key: string): boolean {
 }
 
 /** Logs the change of an Ingress. @returns whether the configuration may change */
-function onChange(me: IngressNginx, io: Io, options: Options, name: keyof Caches, { type, object }: Delta): boolean {
+function onChange(me: IngressNginx, io: Io, options: Options, ...[name, delta]: Change<Watched>): boolean {
+  const { type, object } = delta;
   const { namespace, name: own } = object.metadata;
   const key = `${namespace}/${own}`;
   if (name === 'configMaps') {
@@ -340,7 +341,7 @@ function onChange(me: IngressNginx, io: Io, options: Options, name: keyof Caches
     if (type !== 'deleted') recordNormal(me, io, object, type === 'added' ? 'CREATE' : 'UPDATE', `ConfigMap ${key}`);
   }
   if (name !== 'ingresses') return true;
-  const found = classOf(me.caches, options, object);
+  const found = classOf(me.caches, options, delta.object);
   if (!found.ok) {
     const text = '"Ignoring ingress because of error while validating ingress class"';
     klog(io, 'I', 'store.go:439', `${text} ingress="${key}" error="${found.error}"`);
@@ -359,7 +360,7 @@ function publish({ context: { me, io } }: Args): void {
   io.setTimer('publish', STATUS_EVERY_US, { type: 'PUBLISH' });
   if (options.publishAddress !== '') writeStatus(me, io, givenAddresses(options.publishAddress));
   else if (options.publishService !== '') {
-    const service = caches.services.objects.get(options.publishService) as Service | undefined;
+    const service = caches.services.objects.get(options.publishService);
     if (service !== undefined) writeStatus(me, io, serviceAddresses(service));
   } else {
     const path = `/api/v1/namespaces/${me.env['POD_NAMESPACE']}/pods`;

@@ -3,6 +3,7 @@ import {
   type FlagTable,
   flagBool,
   flagInt,
+  flagTable,
   flagText,
   type ParsedFlags,
   parseFlags,
@@ -33,8 +34,8 @@ const WITHOUT_EFFECT_BOOL =
   'enable-annotation-validation enable-metrics enable-ssl-chain-completion enable-ssl-passthrough ' +
   'enable-topology-aware-routing ingress-class-by-name report-node-internal-ip-address update-status-on-shutdown';
 
-const flagTable: FlagTable = {
-  ...Object.fromEntries(WITHOUT_EFFECT_BOOL.split(' ').map((name) => [name, { type: 'bool' }] as const)),
+const FLAGS: FlagTable = {
+  ...flagTable({ bool: WITHOUT_EFFECT_BOOL }),
   'annotations-prefix': { type: 'string', default: 'nginx.ingress.kubernetes.io' },
   'dynamic-configuration-retries': { type: 'int', default: '15' },
   'controller-class': { type: 'string', default: 'k8s.io/ingress-nginx' },
@@ -88,7 +89,7 @@ export type OptionsResult =
   | { readonly ok: false; readonly error: string };
 
 export function readOptions(args: readonly string[]): OptionsResult {
-  const parsed = parseFlags(flagTable, args);
+  const parsed = parseFlags(FLAGS, args);
   if (!parsed.ok) return parsed;
   const { flags } = parsed;
   const isAsked = (name: string) => flags.set.has(name) && flagText(flags, name) !== 'false';

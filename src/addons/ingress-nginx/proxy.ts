@@ -7,7 +7,7 @@ import type { ReplyEvent, RequestEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import { newKeyId } from '../../lib/certificates/certificate.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
-import { civilTime } from '../../lib/time/time.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { readReview } from '../shared/admission-answer.ts';
 import { lowerCaseHeaders } from '../shared/http.ts';
 import { type StickyCookie, stickTo, stuckTo } from '../shared/sticky-cookie.ts';
@@ -63,6 +63,9 @@ interface ProxySettings {
 
 /** nginx tries three pods before it gives up. */
 const TRIES = 3;
+/** Formats of the time in nginx's logs. */
+const ACCESS_TIME = '%d/%b/%Y:%H:%M:%S +0000';
+const ERROR_TIME = '%Y/%m/%d %H:%M:%S';
 
 export function serveRequest(me: HttpProxy, io: Io, event: RequestEvent<AppRequest>, proxy: ProxySettings): void {
   const { call, body: request, fromIp } = event;
@@ -98,7 +101,7 @@ export function serveRequest(me: HttpProxy, io: Io, event: RequestEvent<AppReque
     if (outcome.response.status === 413) {
       const host = request.headers?.['Host'] ?? '';
       io.log(
-        `${timeOf(io, 'error')} [error] 29#29: *${me.requests} client intended to send too large body: ${request.body?.length} bytes, client: ${fromIp}, server: ${host}, request: "${request.method} ${request.path} HTTP/1.1", host: "${host}"`,
+        `${formatDate(io.wallMs(), ERROR_TIME)} [error] 29#29: *${me.requests} client intended to send too large body: ${request.body?.length} bytes, client: ${fromIp}, server: ${host}, request: "${request.method} ${request.path} HTTP/1.1", host: "${host}"`,
       );
     }
     reply(io, client, outcome.response, outcome.upstream ?? '', '-');
@@ -153,7 +156,7 @@ export function forwardAnswered(me: HttpProxy, io: Io, tag: Forwarded, event: Re
   const host = request.headers?.['Host'] ?? '';
   const line = `"${request.method} ${request.path} HTTP/1.1"`;
   io.log(
-    `${timeOf(io, 'error')} [error] 29#29: *${me.requests} ${why} while connecting to upstream, client: ${fromIp}, server: ${host}, request: ${line}, upstream: "http://${address}${request.path}", host: "${host}"`,
+    `${formatDate(io.wallMs(), ERROR_TIME)} [error] 29#29: *${me.requests} ${why} while connecting to upstream, client: ${fromIp}, server: ${host}, request: ${line}, upstream: "http://${address}${request.path}", host: "${host}"`,
   );
   const [next, ...rest] = others;
   if (next !== undefined) forward(io, { ...tag, address: next, others: rest });
@@ -202,19 +205,8 @@ function reply(io: Io, client: ClientRequest, given: AppResponse, upstream: stri
   const upstreamPart = isAnswered ? `${address} ${body.length} ${seconds} ${status}` : '- - - -';
   const sizes = `${request.path.length + 70} ${seconds}`;
   io.log(
-    `${fromIp} - - [${timeOf(io, 'access')}] "${request.method} ${request.path} HTTP/1.1" ${status} ${body.length} "-" "${agent}" ${sizes} [${upstream}] [] ${upstreamPart} ${requestId}`,
+    `${fromIp} - - [${formatDate(io.wallMs(), ACCESS_TIME)}] "${request.method} ${request.path} HTTP/1.1" ${status} ${body.length} "-" "${agent}" ${sizes} [${upstream}] [] ${upstreamPart} ${requestId}`,
   );
-}
-
-const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
-
-/** The time in nginx's logs: `01/Jan/2026:09:00:00 +0000`, or `2026/01/01 09:00:00` for errors. */
-function timeOf(io: Io, log: 'access' | 'error'): string {
-  const { year, month, day, hour, minute, second } = civilTime(io.wallMs());
-  const two = (value: number) => String(value).padStart(2, '0');
-  const clock = [hour, minute, second].map(two).join(':');
-  if (log === 'error') return `${year}/${two(month)}/${two(day)} ${clock}`;
-  return `${two(day)}/${MONTHS[month - 1]}/${year}:${clock} +0000`;
 }
 
 function review(io: Io, { body = '' }: AppRequest, { ingresses, isOwn, settings }: ProxySettings): AppResponse {

@@ -12,7 +12,7 @@ import type { ReplyEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
-import { type FlagTable, flagList, flagTable, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
+import { flagList, flagTable, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { type ContextArgs, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { selfSigned } from '../shared/self-signed.ts';
@@ -36,7 +36,7 @@ interface Tag {
   readonly proxied: CallId;
 }
 
-const table: FlagTable = flagTable({
+const FLAGS = flagTable({
   string:
     'secure-listen-address insecure-listen-address upstream upstream-ca-file upstream-client-cert-file upstream-client-key-file config-file tls-cert-file tls-private-key-file tls-min-version tls-reload-interval client-ca-file auth-header-user-field-name auth-header-groups-field-name auth-header-groups-field-separator oidc-issuer oidc-clientID oidc-groups-claim oidc-username-claim kubeconfig',
   strings: 'ignore-paths allow-paths tls-cipher-suites auth-token-audiences',
@@ -67,7 +67,7 @@ export const kubeRbacProxyProgram: Program = {
 };
 
 function start({ context: { me, io } }: Args): void {
-  const read = parseFlags(table, me.args);
+  const read = parseFlags(FLAGS, me.args);
   const address = read.ok ? flagText(read.flags, 'secure-listen-address') : '';
   const found = inClusterConfig(io, me.env, 'kube-rbac-proxy');
   if (!read.ok || !found.ok) {

@@ -1,5 +1,5 @@
 /** Flags of kube-router. Those for BGP, tunnels and load balancing are accepted but ignored, because published manifests set them. */
-import { type FlagTable, flagBool, flagMs, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
+import { type FlagTable, flagBool, flagMs, flagTable, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
 
 export interface Options {
   readonly runsFirewall: boolean;
@@ -15,8 +15,8 @@ const WITHOUT_EFFECT =
   'advertise-cluster-ip advertise-external-ip advertise-loadbalancer-ip advertise-pod-cidr auto-mtu bgp-graceful-restart ' +
   'disable-source-dest-check enable-cni enable-ibgp enable-ipv4 enable-overlay enable-pod-egress hairpin-mode nodes-full-mesh';
 
-const flagTable: FlagTable = {
-  ...Object.fromEntries(WITHOUT_EFFECT.split(' ').map((name) => [name, { type: 'bool' }] as const)),
+const FLAGS: FlagTable = {
+  ...flagTable({ bool: WITHOUT_EFFECT }),
   'run-firewall': { type: 'bool', default: 'true' },
   'run-router': { type: 'bool', default: 'true' },
   'run-service-proxy': { type: 'bool', default: 'true' },
@@ -38,7 +38,7 @@ const NOT_SIMULATED = ['run-service-proxy', 'netpol-default-deny', 'use-nftables
 export function readOptions(
   args: readonly string[],
 ): { readonly ok: true; readonly options: Options } | { readonly ok: false; readonly error: string; status: 1 | 64 } {
-  const parsed = parseFlags(flagTable, args);
+  const parsed = parseFlags(FLAGS, args);
   if (!parsed.ok) return { ...parsed, status: 1 };
   const { flags } = parsed;
   const missing = NOT_SIMULATED.find((name) => flagBool(flags, name));

@@ -8,7 +8,7 @@
 
 import type { Node } from '../../k8s/api/types.ts';
 import { type ApiClient, createApiClient } from '../../k8s/client/api-client.ts';
-import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { type Caches, defineInformers } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { deleteRoutes, hostLinks, setRoute } from '../../k8s/client/netlink.ts';
 import type { SystemEvent } from '../../kernel/events.ts';
@@ -38,7 +38,7 @@ export interface RouterSettings {
 interface Router {
   readonly settings: RouterSettings;
   client: ApiClient | undefined;
-  readonly caches: InformerSet<'nodes'>;
+  readonly caches: Caches<Watched>;
   readonly sessions: Sessions;
 }
 
@@ -46,7 +46,9 @@ type Ctx = Context<Router, Io>;
 type RouterEvent = SystemEvent<string> | GreetingDueEvent;
 type Args = ContextArgs<Router>;
 
-const informers = defineInformers({ nodes: { path: '/api/v1/nodes' } });
+type Watched = { nodes: Node };
+
+const informers = defineInformers<Watched>({ nodes: { path: '/api/v1/nodes' } });
 
 const UPLINK = 'eth0';
 
@@ -92,7 +94,7 @@ function start({ context: { me, io } }: Args): void {
 }
 
 function nodesOf({ caches }: Router): readonly Node[] {
-  return [...caches.nodes.objects.values()] as Node[];
+  return [...caches.nodes.objects.values()];
 }
 
 function rangeOf({ metadata, spec }: Node): string | undefined {

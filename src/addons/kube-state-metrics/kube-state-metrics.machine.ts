@@ -12,7 +12,7 @@ import type { RequestEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { plainServer } from '../../kernel/statechart.ts';
-import { type FlagTable, flagInt, flagList, parseFlags } from '../../lib/flags/flag-table.ts';
+import { flagInt, flagList, flagTable, parseFlags } from '../../lib/flags/flag-table.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { NOT_FOUND } from '../shared/http.ts';
 import { type ContextArgs, clientEvent, exitCleanly, type HttpEvent } from '../shared/program.ts';
@@ -30,32 +30,13 @@ interface KubeStateMetrics {
 type Args = ContextArgs<KubeStateMetrics>;
 
 const informers = defineInformers<string>({});
-const text = { type: 'string', default: '' } as const;
-const flag = { type: 'bool', default: 'false' } as const;
-const list = { type: 'strings', default: '' } as const;
-
-const flagTable: FlagTable = {
-  port: { type: 'int', default: '8080' },
-  'telemetry-port': { type: 'int', default: '8081' },
-  host: text,
-  'telemetry-host': text,
-  resources: list,
-  namespaces: list,
-  'namespaces-denylist': list,
-  'metric-allowlist': list,
-  'metric-denylist': list,
-  'metric-opt-in-list': list,
-  'metric-labels-allowlist': list,
-  'metric-annotations-allowlist': list,
-  node: text,
-  pod: text,
-  'pod-namespace': text,
-  'tls-config': text,
-  'track-unscheduled-pods': flag,
-  'auth-filter': flag,
-  'use-apiserver-cache': flag,
-  v: { type: 'int', default: '0' },
-};
+const FLAGS = flagTable({
+  int: 'port=8080 telemetry-port=8081 v=0',
+  string: 'host telemetry-host node pod pod-namespace tls-config',
+  strings:
+    'resources namespaces namespaces-denylist metric-allowlist metric-denylist metric-opt-in-list metric-labels-allowlist metric-annotations-allowlist',
+  bool: 'track-unscheduled-pods auth-filter use-apiserver-cache',
+});
 
 /** Resources that the real program describes besides ours; `--resources` may name them. */
 const OTHERS =
@@ -89,7 +70,7 @@ export const kubeStateMetricsProgram: Program = {
 };
 
 function start({ context: { me, io } }: Args): void {
-  const parsed = parseFlags(flagTable, me.args);
+  const parsed = parseFlags(FLAGS, me.args);
   const resources = parsed.ok ? flagList(parsed.flags, 'resources') : [];
   const unknown = resources.find((name) => STORES[name] === undefined && !OTHERS.includes(name));
   if (!parsed.ok || unknown !== undefined) {

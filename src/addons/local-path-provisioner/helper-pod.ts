@@ -3,8 +3,9 @@
  * mounted.
  * @source local-path-provisioner:util.go loadHelperPodFile, provisioner.go createHelperPod
  */
-import { load } from 'js-yaml';
+
 import type { Container, Pod } from '../../k8s/api/types.ts';
+import { loadYaml } from '../../lib/yaml/load.ts';
 import type { Config } from './config.ts';
 
 export type HelperResult = { readonly ok: true; readonly pod: Pod } | { readonly ok: false; readonly error: string };
@@ -36,16 +37,13 @@ const MAX_NAME = 128;
 const UNSAFE = 'allow-unsafe-helper-pod-template';
 
 export function readHelperPod(text: string, allowsUnsafe: boolean): HelperResult {
-  let pod: Partial<Pod> | undefined;
-  try {
-    pod = load(text) as Partial<Pod> | undefined;
-  } catch {
-    return { ok: false, error: `invalid YAMLToJSON the helper pod with helperPodYaml: ${text}` };
-  }
+  const yaml = loadYaml(text);
+  if (!yaml.ok) return { ok: false, error: `invalid YAMLToJSON the helper pod with helperPodYaml: ${text}` };
+  const pod = yaml.value as Pod | undefined;
   if (typeof pod !== 'object' || !Array.isArray(pod?.spec?.containers) || pod.spec.containers.length === 0)
     return { ok: false, error: 'helper pod template does not specify any container' };
-  const problem = allowsUnsafe ? undefined : templateProblem(pod as Pod);
-  return problem === undefined ? { ok: true, pod: pod as Pod } : { ok: false, error: problem };
+  const problem = allowsUnsafe ? undefined : templateProblem(pod);
+  return problem === undefined ? { ok: true, pod } : { ok: false, error: problem };
 }
 
 /** Fields not allowed in the template, because anyone who can edit the ConfigMap would get those privileges on every node. */

@@ -14,7 +14,7 @@ import type {
 } from '../../k8s/api/types.ts';
 import { type ApiClient, type ApiReply, apiRequest } from '../../k8s/client/api-client.ts';
 import { type EventRecorder, recordEvent, referenceTo } from '../../k8s/client/event-recorder.ts';
-import { type InformerSet, indexed } from '../../k8s/client/informer.ts';
+import { type Caches, indexed } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { logrus } from '../../k8s/client/logrus.ts';
 import { addAfter, done, forget, take, type WorkQueue } from '../../k8s/client/work-queue.ts';
@@ -24,13 +24,15 @@ import type { Config } from './config.ts';
 import { type Action, type Directory, type HelperSettings, helperPod } from './helper-pod.ts';
 import { directoryOf, PROVISIONED_BY, planVolume, volumeName } from './volume.ts';
 
+export type Watched = { claims: PersistentVolumeClaim; volumes: PersistentVolume; classes: StorageClass };
+
 export interface Provisioner {
   /** `rancher.io/local-path` */
   readonly name: string;
   readonly io: Io;
   readonly client: ApiClient;
   readonly recorder: EventRecorder;
-  readonly caches: InformerSet<'claims' | 'volumes' | 'classes'>;
+  readonly caches: Caches<Watched>;
   readonly queues: Readonly<Record<JobKind, WorkQueue>>;
   /** Running jobs by kind and key. */
   readonly jobs: Map<string, Job>;
@@ -136,7 +138,7 @@ export function jobTimer(me: Provisioner, id: string, step: JobTimerEvent['step'
 
 function startClaim(me: Provisioner, key: string): void {
   const { queues } = me;
-  const claim = indexed(me.caches.claims, 'byUid', key)[0] as PersistentVolumeClaim | undefined;
+  const claim = indexed(me.caches.claims, 'byUid', key)[0];
   if (claim === undefined || !isOurs(me, claim)) {
     forget(queues.claims, key);
     done(queues.claims, key);
@@ -167,11 +169,11 @@ function isOurs(me: Provisioner, { metadata, spec }: PersistentVolumeClaim): boo
 }
 
 function classOf({ caches }: Provisioner, { spec }: PersistentVolumeClaim): StorageClass | undefined {
-  return caches.classes.objects.get(spec.storageClassName ?? '') as StorageClass | undefined;
+  return caches.classes.objects.get(spec.storageClassName ?? '');
 }
 
 function startVolume(me: Provisioner, key: string): void {
-  const volume = me.caches.volumes.objects.get(key) as PersistentVolume | undefined;
+  const volume = me.caches.volumes.objects.get(key);
   const isReleased =
     volume?.metadata.annotations?.[PROVISIONED_BY] === me.name &&
     volume.metadata.deletionTimestamp === undefined &&

@@ -23,7 +23,7 @@ export type OptionsResult =
 
 const globalFlags: FlagTable = { debug: { type: 'bool' } };
 
-const flagTable: FlagTable = {
+const FLAGS: FlagTable = {
   config: { type: 'string', default: '' },
   'provisioner-name': { type: 'string', default: 'rancher.io/local-path' },
   namespace: { type: 'string', default: 'local-path-storage' },
@@ -55,10 +55,10 @@ export function readOptions(args: readonly string[], env: Readonly<Record<string
   const at = args.findIndex((arg) => !arg.startsWith('-'));
   if (at < 0) return undefined;
   if (args[at] !== 'start') return { ok: false, error: `unrecognized command: ${args[at]}` };
-  const table: Record<string, FlagTable[string]> = { ...flagTable };
+  const table: Record<string, FlagTable[string]> = { ...FLAGS };
   for (const [name, variable] of Object.entries(variables)) {
     const value = env[variable];
-    if (value !== undefined && value !== '') table[name] = { type: flagTable[name]!.type, default: value };
+    if (value !== undefined && value !== '') table[name] = { type: FLAGS[name]!.type, default: value };
   }
   const global = parseFlags(
     globalFlags,

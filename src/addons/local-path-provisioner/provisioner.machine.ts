@@ -16,7 +16,7 @@ import {
   readReply,
 } from '../../k8s/client/api-client.ts';
 import { createEventRecorder, type EventRecorder, eventRecorderEvent } from '../../k8s/client/event-recorder.ts';
-import { type Delta, defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { type Caches, type Delta, defineInformers } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { logrus } from '../../k8s/client/logrus.ts';
 import {
@@ -47,6 +47,7 @@ import {
   jobAnswered,
   jobTimer,
   startJobs,
+  type Watched,
 } from './jobs.ts';
 import { type Options, readOptions } from './options.ts';
 
@@ -56,7 +57,7 @@ interface LocalPathProvisioner {
   options: Options | undefined;
   client: ApiClient | undefined;
   recorder: EventRecorder;
-  readonly caches: InformerSet<'claims' | 'volumes' | 'classes'>;
+  readonly caches: Caches<Watched>;
   readonly queues: Readonly<Record<JobKind, WorkQueue>>;
   readonly jobs: Map<string, Job>;
   /** The configuration as last read, as text and parsed. */
@@ -74,7 +75,7 @@ type ProvisionerEvent =
   | { readonly type: 'RESYNC' };
 type Args = ContextArgs<LocalPathProvisioner>;
 
-const informers = defineInformers({
+const informers = defineInformers<Watched>({
   claims: {
     path: '/api/v1/persistentvolumeclaims',
     indexes: { byUid: ({ metadata }) => [metadata.uid ?? ''] },
@@ -186,12 +187,12 @@ function readSettings({
 }: ActionArgs<LocalPathProvisioner, ProvisionerEvent, 'REPLY'>): void {
   const { options, client } = me;
   if (options === undefined || client === undefined) return;
-  const reply = readReply(event);
+  const reply = readReply<ConfigMap>(event);
   if (event.tag !== SETTINGS) {
     answerReady(me, io, event);
     return;
   }
-  const data = reply.ok ? (reply.body as ConfigMap).data : undefined;
+  const data = reply.ok ? reply.body.data : undefined;
   const { namespace, configMap } = options.helpers;
   const missing = (flag: string, key: string) => {
     const why = reply.ok ? `${key} is not exist in local-path-config ConfigMap` : reply.error;

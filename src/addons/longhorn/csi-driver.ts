@@ -219,9 +219,9 @@ function* addReplica(volume: string, node: string): Steps<void> {
 
 /** @returns undefined only if the volume does not exist; any other error fails the call, so that the caller repeats it */
 function* volumeNamed(name: string): Steps<LonghornVolume | undefined> {
-  const found = yield* api({ method: 'GET', path: longhornPath(NAMESPACE, 'volumes', name) });
+  const found = yield* api<LonghornVolume>({ method: 'GET', path: longhornPath(NAMESPACE, 'volumes', name) });
   if (!found.ok && found.status !== 404) throw new StepsFailed(found.error);
-  return found.ok ? (found.body as LonghornVolume) : undefined;
+  return found.ok ? found.body : undefined;
 }
 
 function* replicasOf(volume: string): Steps<readonly Replica[]> {

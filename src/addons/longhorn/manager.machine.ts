@@ -7,7 +7,6 @@
  * @source longhorn/longhorn-manager:app/daemon.go, app/driver.go, app/csi.go
  */
 
-import { load } from 'js-yaml';
 import { uuidOf } from '../../k8s/api/hash.ts';
 import type { ConfigMap, KubeObject } from '../../k8s/api/types.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
@@ -26,7 +25,8 @@ import {
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
-import { type FlagTable, flagText, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
+import { flagTable, flagText, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
+import { loadYaml } from '../../lib/yaml/load.ts';
 import { type CsiServerEvent, type DriverMemory, driverEvent, newDriver } from '../csi/driver.ts';
 import { jsonLine } from '../shared/http.ts';
 import { type ContextArgs, exitCleanly } from '../shared/program.ts';
@@ -56,23 +56,11 @@ const informers = defineInformers({
   configmaps: { path: '/api/v1/configmaps', query: { fieldSelector: 'metadata.name=longhorn-storageclass' } },
 });
 
-const text = { type: 'string', default: '' } as const;
-const flagTable: FlagTable = {
-  'engine-image': text,
-  'instance-manager-image': text,
-  'share-manager-image': text,
-  'backing-image-manager-image': text,
-  'support-bundle-manager-image': text,
-  'manager-image': text,
-  'service-account': text,
-  'upgrade-version-check': { type: 'bool', default: 'false' },
-  'manager-url': text,
-  'kubelet-root-dir': text,
-  force: { type: 'bool', default: 'false' },
-  nodeid: text,
-  endpoint: text,
-  drivername: text,
-};
+const FLAGS = flagTable({
+  string:
+    'engine-image instance-manager-image share-manager-image backing-image-manager-image support-bundle-manager-image manager-image service-account manager-url kubelet-root-dir nodeid endpoint drivername',
+  bool: 'upgrade-version-check force',
+});
 
 export const longhornManagerProgram: Program = {
   name: 'longhorn-manager',
@@ -100,7 +88,7 @@ function commandOf({ args }: Manager): string {
 
 function start({ context: { me, io } }: Args): void {
   const command = commandOf(me);
-  const read = parseFlags(flagTable, me.args.slice(me.args.indexOf(command) + 1));
+  const read = parseFlags(FLAGS, me.args.slice(me.args.indexOf(command) + 1));
   if (!read.ok) {
     io.log(`Incorrect Usage: ${read.error}`);
     io.exit(1);
@@ -214,11 +202,13 @@ function* fileOf(namespace: string, name: string): Steps<string> {
 /** A StorageClass cannot be changed, so it is replaced when its ConfigMap changes. */
 function* syncClass(namespace: string): Steps<void> {
   const text = yield* fileOf(namespace, 'storageclass');
-  const wanted = load(text) as KubeObject;
+  const yaml = loadYaml(text);
+  if (!yaml.ok) throw new StepsFailed(`yaml: ${yaml.error}`);
+  const wanted = yaml.value as KubeObject;
   const path = `${CLASSES}/${wanted.metadata.name}`;
-  const found = yield* api({ method: 'GET', path });
+  const found = yield* api<KubeObject>({ method: 'GET', path });
   if (found.ok) {
-    const { annotations, uid } = (found.body as KubeObject).metadata;
+    const { annotations, uid } = found.body.metadata;
     if (annotations?.[APPLIED] === text) return;
     yield* api({ method: 'DELETE', path, body: { preconditions: { uid } } });
   }

@@ -7,8 +7,8 @@ import { api, apiObject, type Steps, StepsFailed } from '../../k8s/client/steps.
 import { CLASSES, CONFIRMATION, DRIVER, longhornPath } from './objects.ts';
 
 export function* uninstall(namespace: string): Steps<void> {
-  const setting = yield* api({ method: 'GET', path: longhornPath(namespace, 'settings', CONFIRMATION) });
-  if (!setting.ok || (setting.body as KubeObject)['value'] !== 'true') {
+  const setting = yield* api<KubeObject>({ method: 'GET', path: longhornPath(namespace, 'settings', CONFIRMATION) });
+  if (!setting.ok || setting.body['value'] !== 'true') {
     const how = `Please set it to \`true\` using Longhorn UI or kubectl -n longhorn-system edit settings.longhorn.io ${CONFIRMATION} `;
     throw new StepsFailed(`cannot uninstall Longhorn because ${CONFIRMATION} is set to \`false\`. ${how}`);
   }

@@ -18,7 +18,7 @@ import {
 } from '../../k8s/client/api-client.ts';
 import { createEventRecorder, type EventRecorder, recordEvent, referenceTo } from '../../k8s/client/event-recorder.ts';
 import { goKitLog } from '../../k8s/client/go-kit-log.ts';
-import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { type Caches, defineInformers } from '../../k8s/client/informer.ts';
 import type { RequestEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -35,7 +35,7 @@ import { type Assignment, assign, keyOf, overlapOf, type Pool, readPool } from '
 interface MetallbController {
   readonly env: Readonly<Record<string, string>>;
   client: ApiClient | undefined;
-  readonly caches: InformerSet<'services' | 'namespaces' | 'pools'>;
+  readonly caches: Caches<Watched>;
   readonly recorder: EventRecorder;
   readonly assigned: Map<string, Assignment>;
   /** Services without an address, with the error, so that each is reported once. */
@@ -48,7 +48,9 @@ type Ctx = Context<MetallbController, Io>;
 type ControllerEvent = HttpEvent<Tag>;
 type Args = ContextArgs<MetallbController>;
 
-const informers = defineInformers({
+type Watched = { services: Service; namespaces: KubeObject; pools: KubeObject };
+
+const informers = defineInformers<Watched>({
   services: { path: '/api/v1/services' },
   namespaces: { path: '/api/v1/namespaces' },
   pools: { path: '/apis/metallb.io/v1beta1/ipaddresspools' },
@@ -157,8 +159,8 @@ function work({ context, event }: ActionArgs<MetallbController, ControllerEvent>
   });
   if (event.type === 'REQUEST') io.reply(event.call, answer(me, event));
   if (!isHandled && event.type === 'REPLY' && event.tag !== 'written' && me.client !== undefined) {
-    const reply = readReply(event);
-    if (reply.ok) writeBundle(me.client, io, reply.body as WebhookConfiguration, event.tag.bundle);
+    const reply = readReply<WebhookConfiguration>(event);
+    if (reply.ok) writeBundle(me.client, io, reply.body, event.tag.bundle);
   }
   if (!informers.synced(me.caches)) return;
   if (isFreed) assignAll({ context });
@@ -175,7 +177,7 @@ function assignAll({ context: { me, io } }: Args): void {
 
 /** Gives a Service its address, or takes it away. @returns whether an address has become free */
 function converge(me: MetallbController, io: Io, key: string): boolean {
-  const service = me.caches.services.objects.get(key) as Service;
+  const service = me.caches.services.objects.get(key)!;
   const { type, loadBalancerClass } = service.spec;
   if ((loadBalancerClass ?? '') !== '') return me.assigned.delete(key);
   const pools = poolsOf(me);

@@ -18,7 +18,7 @@ import {
 } from '../../k8s/client/api-client.ts';
 import { createEventRecorder, type EventRecorder, recordEvent, referenceTo } from '../../k8s/client/event-recorder.ts';
 import { goKitLog } from '../../k8s/client/go-kit-log.ts';
-import { defineInformers, type InformerSet, indexed } from '../../k8s/client/informer.ts';
+import { type Caches, defineInformers, indexed } from '../../k8s/client/informer.ts';
 import type { ReplyEvent, RequestEvent, SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -34,7 +34,7 @@ import { keyOf, poolOf, readPool } from './pools.ts';
 export interface Speaker {
   readonly env: Readonly<Record<string, string>>;
   client: ApiClient | undefined;
-  readonly caches: InformerSet<'services' | 'slices' | 'nodes' | 'pools' | 'advertisements'>;
+  readonly caches: Caches<Watched>;
   readonly recorder: EventRecorder;
   /** Speakers on other nodes. */
   readonly others: Map<string, { readonly ip: string; isAlive: boolean }>;
@@ -50,7 +50,9 @@ type Ctx = Context<Speaker, Io>;
 type SpeakerEvent = SystemEvent<Tag> | { readonly type: 'JOIN' } | { readonly type: 'PING' };
 type Args = ContextArgs<Speaker>;
 
-const informers = defineInformers({
+type Watched = { services: Service; slices: EndpointSlice; nodes: Node; pools: KubeObject; advertisements: KubeObject };
+
+const informers = defineInformers<Watched>({
   services: { path: '/api/v1/services' },
   slices: { path: '/apis/discovery.k8s.io/v1/endpointslices', indexes: { byService: serviceOfSlice } },
   nodes: { path: '/api/v1/nodes' },
@@ -131,8 +133,8 @@ function join({ context: { me, io } }: Args): void {
   io.setTimer('join', isComplete ? REJOIN_EVERY_US : JOIN_EVERY_US, { type: 'JOIN' });
 }
 
-function updateMembers(me: Speaker, { items }: KubeList): void {
-  const found = (items as readonly Pod[]).filter(({ status }) => status?.phase === 'Running');
+function updateMembers(me: Speaker, pods: readonly Pod[]): void {
+  const found = pods.filter(({ status }) => status?.phase === 'Running');
   const nodes = new Set(found.map(({ spec }) => spec.nodeName ?? ''));
   for (const node of me.others.keys()) if (!nodes.has(node)) me.others.delete(node);
   for (const { spec, status } of found) {
@@ -177,8 +179,8 @@ function onRequest(context: Ctx, { call, port, fromIp }: RequestEvent): void {
 function onReply(context: Ctx, event: ReplyEvent<Tag>): void {
   const { me, io } = context;
   if (event.tag === 'speakers') {
-    const reply = readReply(event);
-    if (reply.ok) updateMembers(me, reply.body as KubeList);
+    const reply = readReply<KubeList<Pod>>(event);
+    if (reply.ok) updateMembers(me, reply.body.items);
   } else {
     const node = event.tag.ping;
     const other = me.others.get(node);
@@ -196,7 +198,7 @@ function announceAll({ context: { me, io } }: Args): void {
 
 /** Starts or stops to answer for the address of a Service. */
 function announce(me: Speaker, io: Io, key: string): void {
-  const service = me.caches.services.objects.get(key) as Service | undefined;
+  const service = me.caches.services.objects.get(key);
   const ip = service?.spec.type === 'LoadBalancer' ? service.status?.loadBalancer?.ingress?.[0]?.ip : undefined;
   const node = me.env['METALLB_NODE_NAME'] ?? io.host;
   const isMine = service !== undefined && ip !== undefined && speakerFor(me, node, service, ip) === node;
@@ -218,7 +220,7 @@ function announce(me: Speaker, io: Io, key: string): void {
 
 /** All speakers come to the same result: the lowest hash of node and address. @source speaker/layer2_controller.go */
 function speakerFor(me: Speaker, own: string, service: Service, ip: string): string | undefined {
-  const slices = indexed(me.caches.slices, 'byService', keyOf(service)) as EndpointSlice[];
+  const slices = indexed(me.caches.slices, 'byService', keyOf(service));
   const serving = slices.flatMap(({ endpoints }) =>
     (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false),
   );
@@ -226,7 +228,7 @@ function speakerFor(me: Speaker, own: string, service: Service, ip: string): str
   const isLocal = service.spec.externalTrafficPolicy === 'Local';
   const alive = [own, ...[...me.others].filter(([, { isAlive }]) => isAlive).map(([node]) => node)];
   const usable = alive.filter((node) => {
-    const object = me.caches.nodes.objects.get(node) as Node | undefined;
+    const object = me.caches.nodes.objects.get(node);
     const isServing = !isLocal || serving.some(({ nodeName }) => nodeName === node);
     return object !== undefined && !isExcluded(object) && isServing && isAdvertised(me, object, ip);
   });

@@ -8,7 +8,7 @@
 
 import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
 import { forbidden } from '../../k8s/api/status.ts';
-import type { KubeObject, Node } from '../../k8s/api/types.ts';
+import type { ConfigMap, Node, Pod } from '../../k8s/api/types.ts';
 import {
   type ApiClient,
   apiRequest,
@@ -16,7 +16,7 @@ import {
   inClusterConfig,
   readReply,
 } from '../../k8s/client/api-client.ts';
-import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { type Caches, defineInformers } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import type { ReplyEvent, RequestEvent, SystemEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
@@ -41,7 +41,9 @@ import { selfSigned } from '../shared/self-signed.ts';
 import { answerMetrics } from './answer.ts';
 import { type Point, type Points, readPoints, storePoints } from './points.ts';
 
-const informers = defineInformers({ nodes: { path: '/api/v1/nodes' }, pods: { path: '/api/v1/pods' } });
+type Watched = { nodes: Node; pods: Pod };
+
+const informers = defineInformers<Watched>({ nodes: { path: '/api/v1/nodes' }, pods: { path: '/api/v1/pods' } });
 
 interface MetricsServer {
   readonly args: readonly string[];
@@ -49,7 +51,7 @@ interface MetricsServer {
   options: Options;
   client: ApiClient | undefined;
   frontProxy: FrontProxy | undefined;
-  readonly caches: InformerSet<'nodes' | 'pods'>;
+  readonly caches: Caches<Watched>;
   points: Points;
   /** Current scrape: results so far, and the number of kubelets that have not replied. */
   readonly found: Map<string, Point>;
@@ -79,7 +81,7 @@ type Tag = { readonly node: string; readonly url: string } | { readonly access: 
 const AUTHENTICATION = '/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication';
 const ALLOWED_MS = 10_000;
 
-const flagTable: FlagTable = {
+const FLAGS: FlagTable = {
   'cert-dir': { type: 'string', default: 'apiserver.local.config/certificates' },
   'secure-port': { type: 'int', default: '443' },
   'metric-resolution': { type: 'duration', default: '60s' },
@@ -169,7 +171,7 @@ function start({ context: { me, io } }: Args): undefined {
 }
 
 function readOptions(args: readonly string[]): Options | string {
-  const parsed = parseFlags(flagTable, args);
+  const parsed = parseFlags(FLAGS, args);
   if (!parsed.ok) return parsed.error;
   const { flags } = parsed;
   const resolutionMs = flagMs(flags, 'metric-resolution');
@@ -194,8 +196,8 @@ function fail(io: Io, error: string): undefined {
 }
 
 function readFrontProxy({ context: { me, io }, event }: ActionArgs<MetricsServer, MetricsServerEvent, 'REPLY'>): void {
-  const reply = readReply(event);
-  if (reply.ok) me.frontProxy = frontProxyOf(reply.body as KubeObject);
+  const reply = readReply<ConfigMap>(event);
+  if (reply.ok) me.frontProxy = frontProxyOf(reply.body);
   else fail(io, `unable to load configmap based request-header-client-ca-file: ${reply.error}`);
 }
 
@@ -231,7 +233,7 @@ function scrape({ context: { me, io } }: Args): void {
   const call: HttpRequest = { method: 'GET', path: '/metrics/resource', token, userAgent: client.config.userAgent };
   me.found.clear();
   me.open = 0;
-  for (const node of caches.nodes.objects.values() as Iterable<Node>) {
+  for (const node of caches.nodes.objects.values()) {
     const address = addressOf(node, options);
     const { name } = node.metadata;
     if (address === undefined) {
@@ -307,12 +309,12 @@ function onAccessReview(me: MetricsServer, io: Io, id: number, event: ReplyEvent
   me.asked.delete(id);
   if (waiting === undefined) return;
   const { call, request, caller } = waiting;
-  const reply = readReply(event);
+  const reply = readReply<{ readonly status?: { readonly allowed?: boolean } }>(event);
   const [route] = request.path.split('?');
   if (!reply.ok) {
     klog(io, 'E', 'webhook.go:269', `"Failed to make webhook authorizer request" err=${JSON.stringify(reply.error)}`);
     io.reply(call, { status: 500, body: `Internal Server Error: "${route}": ${reply.error}\n` });
-  } else if ((reply.body as { readonly status?: { readonly allowed?: boolean } }).status?.allowed === true) {
+  } else if (reply.body.status?.allowed === true) {
     me.allowed.set(accessKey(request, caller), io.wallMs() + ALLOWED_MS);
     io.reply(call, answerTo(me, io, request));
   } else {

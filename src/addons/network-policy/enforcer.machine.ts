@@ -7,9 +7,9 @@
  */
 
 import type { Jump, NetfilterChange } from '../../k8s/api/protocols/netfilter.ts';
-import type { NetworkPolicy, Pod } from '../../k8s/api/types.ts';
+import type { KubeObject, NetworkPolicy, Pod } from '../../k8s/api/types.ts';
 import type { ApiClient } from '../../k8s/client/api-client.ts';
-import { type Delta, defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { type Caches, type Delta, defineInformers } from '../../k8s/client/informer.ts';
 import type { ExitedEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -31,7 +31,7 @@ export interface Enforcer {
   syncPeriodMs: number;
   /** It writes rules for ip6tables too. Otherwise no policy applies to IPv6 traffic. */
   filtersIpv6: boolean;
-  readonly caches: InformerSet<'pods' | 'namespaces' | 'policies'>;
+  readonly caches: Caches<Watched>;
   /** iptables-restore is running. */
   isWriting: boolean;
   /** Changes arrived after it was started. */
@@ -52,7 +52,9 @@ export interface EnforcerDefinition {
 type EnforcerEvent = HttpEvent | { readonly type: typeof SYNC_DUE };
 type Ctx = Context<Enforcer, Io>;
 
-const informers = defineInformers({
+type Watched = { pods: Pod; namespaces: KubeObject; policies: NetworkPolicy };
+
+const informers = defineInformers<Watched>({
   pods: { path: '/api/v1/pods' },
   namespaces: { path: '/api/v1/namespaces' },
   policies: { path: '/apis/networking.k8s.io/v1/networkpolicies' },
@@ -135,8 +137,8 @@ function sync(definition: EnforcerDefinition, me: Enforcer, io: Io): void {
     const chains = policyChains(style, {
       node: me.node,
       family,
-      policies: policies.objects.values() as Iterable<NetworkPolicy>,
-      pods: pods.objects.values() as Iterable<Pod>,
+      policies: policies.objects.values(),
+      pods: pods.objects.values(),
       namespaces: namespaces.objects.values(),
     });
     return { filter: { chains, deletedUnlessGiven: ownChains(style) } };
@@ -180,11 +182,10 @@ function work(definition: EnforcerDefinition, me: Enforcer, io: Io, event: Enfor
 }
 
 /** True if a pod change affects the rules: labels, IP or phase. @source pkg/controllers/netpol/utils.go isPodUpdateNetPolRelevant */
-function isRelevant({ type, object, old }: Delta): boolean {
+function isRelevant({ type, object, old }: Delta<Pod>): boolean {
   if (type !== 'updated' || old === undefined) return true;
-  const [now, before] = [object, old].map((pod) => {
-    const { metadata, status } = pod as Pod;
-    return JSON.stringify([metadata.labels, status?.podIP, status?.phase]);
-  });
+  const [now, before] = [object, old].map(({ metadata, status }) =>
+    JSON.stringify([metadata.labels, status?.podIP, status?.phase]),
+  );
   return now !== before;
 }

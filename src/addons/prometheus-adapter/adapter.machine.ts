@@ -9,7 +9,7 @@ import { tokenOf } from '../../k8s/api/http.ts';
 import { parseApiPath } from '../../k8s/api/path.ts';
 import { metricsText } from '../../k8s/api/protocols/prometheus.ts';
 import { forbidden } from '../../k8s/api/status.ts';
-import type { KubeObject } from '../../k8s/api/types.ts';
+import type { ConfigMap, KubeObject } from '../../k8s/api/types.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { componentMetrics } from '../../k8s/client/component-metrics.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
@@ -26,7 +26,7 @@ import {
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
-import { type FlagTable, flagInt, flagTable, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
+import { flagInt, flagTable, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { answerMetrics } from '../metrics-server/answer.ts';
 import type { Points } from '../metrics-server/points.ts';
@@ -64,7 +64,7 @@ type Args = ContextArgs<Adapter>;
 const FRONT_PROXY_TASK = 'front proxy';
 const AUTHENTICATION = '/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication';
 
-const table: FlagTable = flagTable({
+const FLAGS = flagTable({
   string:
     'cert-dir config prometheus-url=https://localhost prometheus-auth-config prometheus-auth-incluster prometheus-ca-file prometheus-client-tls-cert-file prometheus-client-tls-key-file prometheus-token-file prometheus-verb tls-cert-file tls-private-key-file tls-min-version lister-kubeconfig authentication-kubeconfig authorization-kubeconfig',
   strings: 'tls-cipher-suites prometheus-header',
@@ -104,7 +104,7 @@ function fail(io: Io, problem: string): void {
 }
 
 function start({ context: { me, io } }: Args): void {
-  const read = parseFlags(table, me.args);
+  const read = parseFlags(FLAGS, me.args);
   const found = inClusterConfig(io, me.env, 'prometheus-adapter');
   if (!read.ok || !found.ok) {
     fail(io, read.ok ? (found.ok ? '' : `unable to construct client: ${found.error}`) : read.error);
@@ -113,14 +113,15 @@ function start({ context: { me, io } }: Args): void {
   const { flags } = read;
   const path = flagText(flags, 'config');
   const text = io.readFile(path);
-  if (text === undefined) {
-    fail(
-      io,
-      `unable to load metrics discovery config: unable to load metrics discovery config file: open ${path}: no such file or directory`,
-    );
+  const rules =
+    text === undefined
+      ? `unable to load metrics discovery config file: open ${path}: no such file or directory`
+      : readRules(text);
+  if (typeof rules === 'string') {
+    fail(io, `unable to load metrics discovery config: ${rules}`);
     return;
   }
-  me.rules = readRules(text);
+  me.rules = rules;
   me.port = flagInt(flags, 'secure-port');
   me.prometheus = flagText(flags, 'prometheus-url').replace(/^https?:\/\/|\/.*$/g, '');
   me.client = createApiClient(found.config);
@@ -132,7 +133,7 @@ function readFrontProxy(me: Adapter, io: Io): void {
   const outcome = runTask(
     me.tasks,
     FRONT_PROXY_TASK,
-    () => apiObject<KubeObject>({ method: 'GET', path: AUTHENTICATION }),
+    () => apiObject<ConfigMap>({ method: 'GET', path: AUTHENTICATION }),
     io,
     me.client,
   );

@@ -1,7 +1,8 @@
 /** Usage of nodes and containers, as Prometheus calculates it from the queries in the adapter's configuration. @source pkg/resourceprovider/provider.go of kubernetes-sigs/prometheus-adapter */
-import { load } from 'js-yaml';
+
 import { call, type Steps, StepsFailed } from '../../k8s/client/steps.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
+import { loadYaml } from '../../lib/yaml/load.ts';
 import type { Pair, Points } from '../metrics-server/points.ts';
 
 interface ResourceRule {
@@ -24,9 +25,11 @@ interface Sample {
 
 const WINDOW_MS = 300_000;
 
-/** @returns undefined if the configuration has no rules for CPU and memory */
-export function readRules(text: string): Rules | undefined {
-  const { resourceRules } = (load(text) ?? {}) as { readonly resourceRules?: Partial<Rules> };
+/** @returns the error if it is not YAML; undefined if it has no rules for CPU and memory */
+export function readRules(text: string): Rules | string | undefined {
+  const yaml = loadYaml(text);
+  if (!yaml.ok) return `unable to parse metrics discovery config: yaml: ${yaml.error}`;
+  const { resourceRules } = (yaml.value ?? {}) as { readonly resourceRules?: Partial<Rules> };
   return resourceRules?.cpu === undefined || resourceRules.memory === undefined ? undefined : (resourceRules as Rules);
 }
 
@@ -61,9 +64,9 @@ function* valuesOf(
     .replaceAll('<<.GroupBy>>', labels.join(','))
     .replaceAll('<<.LabelMatchers>>', `${labels[0]}!=""`);
   const path = `/api/v1/query?query=${encodeURIComponent(query)}`;
-  const answer = yield* call(prometheus, { method: 'GET', path, headers: {} });
+  const answer = yield* call<AppResponse>(prometheus, { method: 'GET', path, headers: {} });
   if (!answer.ok) throw new StepsFailed(`${failed}: ${answer.error}`);
-  const { status, body = '' } = answer.body as AppResponse;
+  const { status, body = '' } = answer.body;
   if (status !== 200) throw new StepsFailed(`${failed}: ${body}`);
   const { data } = JSON.parse(body) as { readonly data: { readonly result: readonly Sample[] } };
   return new Map(

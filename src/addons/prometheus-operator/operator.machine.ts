@@ -8,7 +8,7 @@
 
 import type { KubeList, KubeObject, Pod, StatefulSet } from '../../k8s/api/types.ts';
 import { type ApiClient, apiClientEvent, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
-import { type Delta, defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { type Caches, type Delta, defineInformers } from '../../k8s/client/informer.ts';
 import {
   api,
   apiObject,
@@ -46,7 +46,19 @@ import { InvalidSettings } from './references.ts';
 import { ensure, ensureSet, warn } from './requests.ts';
 import { type Outcome, statusOf } from './status.ts';
 
-const informers = defineInformers({
+type CachedObjects = {
+  prometheuses: PrometheusObject;
+  alertmanagers: AlertmanagerObject;
+  servicemonitors: Monitor;
+  podmonitors: Monitor;
+  prometheusrules: PrometheusRule;
+  statefulsets: StatefulSet;
+  secrets: KubeObject;
+  configmaps: KubeObject;
+  namespaces: KubeObject;
+};
+
+const informers = defineInformers<CachedObjects>({
   prometheuses: { path: `/apis/${GROUP}/v1/prometheuses` },
   alertmanagers: { path: `/apis/${GROUP}/v1/alertmanagers` },
   servicemonitors: { path: `/apis/${GROUP}/v1/servicemonitors` },
@@ -58,14 +70,12 @@ const informers = defineInformers({
   namespaces: { path: '/api/v1/namespaces' },
 });
 
-type Cache = 'alertmanagers' | 'configmaps' | 'namespaces' | 'podmonitors' | 'prometheuses' | 'prometheusrules' | 'secrets' | 'servicemonitors' | 'statefulsets'; // biome-ignore format: one line
-
 interface Operator {
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   options: Options | undefined;
   client: ApiClient | undefined;
-  readonly caches: InformerSet<Cache>;
+  readonly caches: Caches<CachedObjects>;
   readonly queue: WorkQueue;
   readonly tasks: Tasks;
   /** Results of the last reconciliations, by `prometheuses monitoring/k8s`. */
@@ -169,8 +179,11 @@ function prepare(me: Operator, io: Io): void {
 /** @returns the custom resources that are missing */
 function* checkResources(): Steps<readonly string[]> {
   yield* apiObject({ method: 'GET', path: '/version' });
-  const found = yield* api({ method: 'GET', path: `/apis/${GROUP}/v1` });
-  const { resources = [] } = (found.ok ? found.body : {}) as { resources?: readonly { readonly name: string }[] };
+  const found = yield* api<{ readonly resources?: readonly { readonly name: string }[] }>({
+    method: 'GET',
+    path: `/apis/${GROUP}/v1`,
+  });
+  const { resources = [] } = found.ok ? found.body : {};
   return ['prometheuses', 'alertmanagers'].filter((wanted) => resources.every(({ name }) => name !== wanted));
 }
 
@@ -213,7 +226,7 @@ function nextKey({ queue, caches }: Operator): string | undefined {
 }
 
 /** Queues what a change may concern: `sync prometheuses monitoring/k8s`, or only its status. */
-function onChange({ queue, caches }: Operator, cache: Cache, { type, key, object, old }: Delta): void {
+function onChange({ queue, caches }: Operator, cache: keyof CachedObjects, { type, key, object, old }: Delta): void {
   const isSame =
     type === 'updated' &&
     old?.metadata.generation !== undefined &&
@@ -285,7 +298,7 @@ function* sync(
   kind: 'alertmanagers' | 'prometheuses',
   name: string,
 ): Steps<void> {
-  const instance = yield* atOnce(() => me.caches[kind].objects.get(name) as Instance | undefined);
+  const instance = yield* atOnce((): Instance | undefined => me.caches[kind].objects.get(name));
   if (instance === undefined || instance.metadata.deletionTimestamp !== undefined) {
     yield* atOnce(() => void me.outcomes.delete(`${kind} ${name}`));
     return;
@@ -344,22 +357,21 @@ function planFor(me: Operator, options: Options, instance: Instance): Plan | str
 }
 
 function watched({ caches }: Operator): Watched {
-  const all = <T extends KubeObject>(cache: Cache) => [...caches[cache].objects.values()] as T[];
   return {
     find: (kind, key) => caches[kind === 'secret' ? 'secrets' : 'configmaps'].objects.get(key),
-    monitors: [...all<Monitor>('servicemonitors'), ...all<Monitor>('podmonitors')],
-    rules: all<PrometheusRule>('prometheusrules'),
-    namespaces: all('namespaces'),
-    configMaps: all('configmaps'),
+    monitors: [...caches.servicemonitors.objects.values(), ...caches.podmonitors.objects.values()],
+    rules: [...caches.prometheusrules.objects.values()],
+    namespaces: [...caches.namespaces.objects.values()],
+    configMaps: [...caches.configmaps.objects.values()],
   };
 }
 
 function* report(me: Operator, io: Io, kind: 'alertmanagers' | 'prometheuses', name: string): Steps<void> {
   const [instance, set, outcome] = yield* atOnce(() => {
-    const found = me.caches[kind].objects.get(name) as Instance | undefined;
+    const found: Instance | undefined = me.caches[kind].objects.get(name);
     const prefix = kind === 'prometheuses' ? 'prometheus' : 'alertmanager';
     const key = name.replace('/', `/${prefix}-`);
-    const own = me.caches.statefulsets.objects.get(key) as StatefulSet | undefined;
+    const own = me.caches.statefulsets.objects.get(key);
     return [found, own, me.outcomes.get(`${kind} ${name}`)] as const;
   });
   if (instance === undefined || outcome === undefined) return;

@@ -1,6 +1,5 @@
 /** Command line of the operator. @source cmd/operator/main.go of prometheus-operator/prometheus-operator */
-import { type FlagTable, flagBool, flagMs, flagTable, flagText } from '../../lib/flags/flag-table.ts';
-import { readGoFlags } from '../csi/go-flags.ts';
+import { flagBool, flagMs, flagTable, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
 import type { KubeletOptions } from './kubelets.ts';
 import type { Settings } from './plan.ts';
 
@@ -15,7 +14,7 @@ export interface Options extends Settings {
   readonly tls: readonly [certificate: string, key: string] | undefined;
 }
 
-const table: FlagTable = flagTable({
+const FLAGS = flagTable({
   string:
     'as apiserver cert-file key-file ca-file kubelet-service kubelet-selector kubelet-node-address-priority=internal prometheus-config-reloader=quay.io/prometheus-operator/prometheus-config-reloader:v0.93.1 config-reloader-cpu-request config-reloader-cpu-limit config-reloader-memory-request config-reloader-memory-limit alertmanager-default-base-image prometheus-default-base-image thanos-default-base-image controller-id repair-policy-for-statefulsets localhost=localhost cluster-domain prometheus-instance-selector alertmanager-instance-selector thanos-ruler-instance-selector secret-field-selector secret-label-selector configmap-field-selector configmap-label-selector auto-gomemlimit-ratio log-level=info log-format=logfmt feature-gates web.listen-address=:8080 web.cert-file=/etc/tls/private/tls.crt web.key-file=/etc/tls/private/tls.key web.client-ca-file web.tls-min-version web.tls-cipher-suites web.tls-curves web.tls-reload-interval',
   bool: 'tls-insecure kubelet-endpointslice=false kubelet-endpoints=true kubelet-http-metrics=true enable-config-reloader-probes=false watch-referenced-objects-in-all-namespaces=false disable-unmanaged-prometheus-configuration=false web.enable-tls=false web.enable-http2=false short-version version',
@@ -26,7 +25,7 @@ const table: FlagTable = flagTable({
 
 /** @returns an error message if the arguments are wrong */
 export function readOptions(args: readonly string[]): Options | string {
-  const read = readGoFlags(table, args);
+  const read = parseFlags(FLAGS, args, 'go');
   if (!read.ok) return read.error;
   const { flags } = read;
   const [namespace = '', name = ''] = flagText(flags, 'kubelet-service').split('/');

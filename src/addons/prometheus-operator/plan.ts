@@ -1,8 +1,9 @@
 /** What should exist for a Prometheus or an Alertmanager. @source pkg/prometheus/server/operator.go, pkg/alertmanager/operator.go of prometheus-operator/prometheus-operator */
-import { gzip } from 'pako';
+
 import type { KubeObject, StringMap } from '../../k8s/api/types.ts';
+import { gzip } from '../../lib/archive/gzip.ts';
 import { bytesToBase64, decodeBase64, encodeBase64 } from '../../lib/base64.ts';
-import { byteLength, bytesOf } from '../../lib/bytes.ts';
+import { byteLength } from '../../lib/bytes.ts';
 import { readAlertConfig } from '../alertmanager/config.ts';
 import { alertmanagerService, alertmanagerSet } from './alertmanager-objects.ts';
 import type { AlertmanagerObject, Monitor, PrometheusObject, PrometheusRule } from './objects.ts';
@@ -47,7 +48,7 @@ function secret(owner: KubeObject, name: string, data: StringMap): KubeObject {
 }
 
 function compressed(text: string): string {
-  return bytesToBase64(gzip(bytesOf(text)));
+  return bytesToBase64(gzip(text));
 }
 
 /** Throws InvalidSettings. */

@@ -13,10 +13,10 @@ const UNPROCESSABLE = 422;
 /** Creates an object, or updates it if it differs. @param path  of the collection */
 export function* ensure(path: string, object: KubeObject): Steps<KubeObject> {
   const own = `${path}/${object.metadata.name}`;
-  const found = yield* api({ method: 'GET', path: own });
+  const found = yield* api<KubeObject>({ method: 'GET', path: own });
   if (!found.ok && found.status === 404) return yield* apiObject<KubeObject>({ method: 'POST', path, body: object });
   if (!found.ok) throw new StepsFailed(found.error);
-  const existing = found.body as KubeObject;
+  const existing = found.body;
   const body = updated(existing, object);
   return deepEqual(body, existing) ? existing : yield* apiObject<KubeObject>({ method: 'PUT', path: own, body });
 }
@@ -42,13 +42,13 @@ function updated(existing: KubeObject, object: KubeObject): KubeObject {
 /** Most of a StatefulSet cannot be changed: if an update is refused, the operator deletes it, and creates it again afterwards. */
 export function* ensureSet(path: string, set: StatefulSet): Steps<void> {
   const own = `${path}/${set.metadata.name}`;
-  const found = yield* api({ method: 'GET', path: own });
+  const found = yield* api<StatefulSet>({ method: 'GET', path: own });
   if (!found.ok && found.status === 404) {
     yield* apiObject({ method: 'POST', path, body: set });
     return;
   }
   if (!found.ok) throw new StepsFailed(found.error);
-  const existing = found.body as StatefulSet;
+  const existing = found.body;
   const isSame = existing.metadata.annotations?.[HASH] === set.metadata.annotations?.[HASH];
   if (isSame || existing.metadata.deletionTimestamp !== undefined) return;
   const body = { ...set, metadata: { ...existing.metadata, ...set.metadata } };

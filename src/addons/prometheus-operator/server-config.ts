@@ -1,6 +1,7 @@
-/** The configuration file that the operator writes for a Prometheus. @source pkg/prometheus/promcfg.go of prometheus-operator/prometheus-operator */
-import { dump, load } from 'js-yaml';
+import { dump } from 'js-yaml';
+import { loadYaml } from '../../lib/yaml/load.ts';
 import type { AlertmanagerEndpoint, Monitor, PrometheusObject } from './objects.ts';
+import { InvalidSettings } from './references.ts';
 import {
   accessFields,
   discoveryRole,
@@ -35,7 +36,9 @@ export function serverConfig(
   };
   const externalLabels = Object.entries({ ...spec.externalLabels, ...ownLabels }).filter(([name]) => name !== '');
   const { alertmanagers } = spec.alerting ?? {};
-  const others = additional === '' ? [] : ((load(additional) ?? []) as readonly Fields[]);
+  const yaml = loadYaml(additional || '[]');
+  if (!yaml.ok) throw new InvalidSettings(`unmarshalling additional scrape configs failed: yaml: ${yaml.error}`);
+  const others = (yaml.value ?? []) as readonly Fields[];
   const config = {
     global: {
       scrape_interval: spec.scrapeInterval ?? '30s',

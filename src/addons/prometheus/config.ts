@@ -1,9 +1,8 @@
 /** The configuration file of Prometheus, with its error messages. @source config/config.go of prometheus/prometheus */
 
-import { load, YAMLException } from 'js-yaml';
 import { encodeBase64 } from '../../lib/base64.ts';
 import { goQuote } from '../../lib/go-quote.ts';
-import { goYamlProblem } from '../../lib/yaml/problem.ts';
+import { loadYaml } from '../../lib/yaml/load.ts';
 import { labelRegexProblem } from './promql/label-regex.ts';
 import { promDurationMs } from './promql/tokens.ts';
 import type { Labels } from './promql/values.ts';
@@ -98,20 +97,19 @@ const OTHER_DISCOVERY =
   /^(azure|consul|digitalocean|docker|dockerswarm|dns|ec2|eureka|file|gce|hetzner|http|ionos|kuma|lightsail|linode|marathon|nerve|nomad|openstack|ovhcloud|puppetdb|scaleway|serverset|triton|uyuni|vultr)_sd_configs$/;
 
 export function readConfig(text: string, path: string): ConfigResult {
+  const yaml = loadYaml(text);
+  if (!yaml.ok) return { ok: false, error: `parsing YAML file ${path}: yaml: ${yaml.error}` };
   const reader = new Reader(text);
   try {
-    const config = reader.config();
+    const config = reader.config(yaml.value ?? {});
     if (reader.unknown.length > 0) throw new ConfigError('');
     return { ok: true, config };
   } catch (problem) {
     if (problem instanceof NotSimulated) return { ok: false, notSimulated: problem.message };
-    if (problem instanceof ConfigError) {
-      const { unknown } = reader;
-      const message = unknown.length === 0 ? problem.message : `yaml: unmarshal errors:\n${unknown.join('\n')}`;
-      return { ok: false, error: `parsing YAML file ${path}: ${message}` };
-    }
-    if (!(problem instanceof YAMLException)) throw problem;
-    return { ok: false, error: `parsing YAML file ${path}: yaml: ${goYamlProblem(problem)}` };
+    if (!(problem instanceof ConfigError)) throw problem;
+    const { unknown } = reader;
+    const message = unknown.length === 0 ? problem.message : `yaml: unmarshal errors:\n${unknown.join('\n')}`;
+    return { ok: false, error: `parsing YAML file ${path}: ${message}` };
   }
 }
 
@@ -123,8 +121,8 @@ class Reader {
     this.#text = text;
   }
 
-  config(): Config {
-    const top = this.#fields(load(this.#text) ?? {}, TOP);
+  config(document: unknown): Config {
+    const top = this.#fields(document, TOP);
     const global = this.#fields(top['global'] ?? {}, GLOBAL);
     for (const part of ['remote_write', 'remote_read', 'scrape_config_files']) {
       if (top[part] !== undefined) throw new NotSimulated(`${part} in the configuration of Prometheus`);

@@ -19,7 +19,7 @@ export type OptionsResult =
 const text = (value = '') => ({ type: 'string', default: value }) as const;
 const bool = (value = 'false') => ({ type: 'bool', default: value }) as const;
 
-const flagTable: FlagTable = {
+const FLAGS: FlagTable = {
   'config.file': text('prometheus.yml'),
   'config.auto-reload-interval': text('30s'),
   'web.config.file': text(),
@@ -70,7 +70,7 @@ const flagTable: FlagTable = {
 
 export function readOptions(args: readonly string[]): OptionsResult {
   const parsed = parseFlags(
-    flagTable,
+    FLAGS,
     args.map((arg) => arg.replace(/^--no-([\w.-]+)$/, '--$1=false')),
   );
   if (!parsed.ok) {

@@ -1,9 +1,8 @@
 /** Recording and alerting rules. @source rules/{manager,alerting,recording}.go, model/rulefmt/rulefmt.go of prometheus/prometheus */
 
-import { load, YAMLException } from 'js-yaml';
 import { goQuote } from '../../lib/go-quote.ts';
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
-import { goYamlProblem } from '../../lib/yaml/problem.ts';
+import { loadYaml } from '../../lib/yaml/load.ts';
 import { type Evaluation, evaluate, pointsOf, type Value } from './promql/evaluate.ts';
 import { promFloat } from './promql/format.ts';
 import { parseQuery } from './promql/parse.ts';
@@ -64,13 +63,9 @@ interface RuleText {
 
 /** The groups of a rule file, or the errors that `promtool check rules` prints too. */
 export function readRules(text: string, file: string, defaultMs: number): readonly RuleGroup[] | readonly string[] {
-  let parsed: RuleFile | null;
-  try {
-    parsed = load(text) as RuleFile | null;
-  } catch (problem) {
-    if (!(problem instanceof YAMLException)) throw problem;
-    return [`${file}: yaml: ${goYamlProblem(problem)}`];
-  }
+  const yaml = loadYaml(text);
+  if (!yaml.ok) return [`${file}: yaml: ${yaml.error}`];
+  const parsed = yaml.value as RuleFile | null;
   const errors: string[] = [];
   const lines = text.split('\n');
   const unknown = Object.keys(parsed ?? {}).find((name) => name !== 'groups');

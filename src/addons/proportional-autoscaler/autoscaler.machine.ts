@@ -14,7 +14,7 @@ import {
   inClusterConfig,
   readReply,
 } from '../../k8s/client/api-client.ts';
-import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { type Caches, defineInformers } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import type { ReplyEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
@@ -27,7 +27,9 @@ import { type ContextArgs, clientEvent, type HttpEvent } from '../shared/program
 import { type Options, readOptions } from './options.ts';
 import { type ClusterSize, readScalingRule, type ScalingRule } from './scaling-rule.ts';
 
-const informers = defineInformers({ nodes: { path: '/api/v1/nodes' } });
+type Watched = { nodes: Node };
+
+const informers = defineInformers<Watched>({ nodes: { path: '/api/v1/nodes' } });
 const HEALTH_PORT = 8080;
 
 interface ProportionalAutoscaler {
@@ -35,7 +37,7 @@ interface ProportionalAutoscaler {
   readonly env: Readonly<Record<string, string>>;
   options: Options | undefined;
   client: ApiClient | undefined;
-  readonly caches: InformerSet<'nodes'>;
+  readonly caches: Caches<Watched>;
   rule: ScalingRule | undefined;
   /** Resource version of the ConfigMap from which the rule was read. */
   ruleVersion: string;
@@ -188,7 +190,7 @@ function adjust(
 ): void {
   const target = options.scales[index];
   if (target === undefined || me.rule === undefined) return;
-  const size = clusterSize([...me.caches.nodes.objects.values()] as Node[]);
+  const size = clusterSize([...me.caches.nodes.objects.values()]);
   const spec = (scale['spec'] ?? {}) as { readonly replicas?: number };
   const [before, wanted] = [spec.replicas ?? 0, me.rule.replicas(size)];
   if (before === wanted) {

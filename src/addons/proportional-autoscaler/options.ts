@@ -20,7 +20,7 @@ export type OptionsResult =
   | { readonly ok: true; readonly options: Options }
   | { readonly ok: false; readonly errors: readonly string[] };
 
-const flagTable: FlagTable = {
+const FLAGS: FlagTable = {
   target: { type: 'string' },
   configmap: { type: 'string' },
   namespace: { type: 'string' },
@@ -40,7 +40,7 @@ const TARGET_FORMAT =
   "Target format error. Please use 'deployment/*,replicationcontroller/*,replicaset/*' (not case sensitive, comma delimiter supported).";
 
 export function readOptions(args: readonly string[], env: Readonly<Record<string, string>>): OptionsResult {
-  const parsed = parseFlags(flagTable, args);
+  const parsed = parseFlags(FLAGS, args);
   if (!parsed.ok) return { ok: false, errors: [parsed.error] };
   const { flags } = parsed;
   const namespace = flagText(flags, 'namespace') || (env['MY_POD_NAMESPACE'] ?? '');

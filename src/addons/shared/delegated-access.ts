@@ -5,7 +5,7 @@
  */
 
 import { parseApiPath } from '../../k8s/api/path.ts';
-import type { KubeObject } from '../../k8s/api/types.ts';
+import type { ConfigMap } from '../../k8s/api/types.ts';
 import { parseCertificates, verify } from '../../lib/certificates/certificate.ts';
 import type { AppRequest } from '../../lib/network/http.ts';
 
@@ -22,8 +22,7 @@ export interface FrontProxy {
 
 const ANONYMOUS: Caller = { user: 'system:anonymous', groups: ['system:unauthenticated'] };
 
-export function frontProxyOf(configMap: KubeObject): FrontProxy {
-  const data = configMap['data'] as Readonly<Record<string, string>> | undefined;
+export function frontProxyOf({ data }: ConfigMap): FrontProxy {
   return {
     ca: data?.['requestheader-client-ca-file'] ?? '',
     names: JSON.parse(data?.['requestheader-allowed-names'] ?? '[]') as string[],

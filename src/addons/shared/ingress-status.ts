@@ -4,7 +4,7 @@
  */
 
 import type { HttpRequest } from '../../k8s/api/http.ts';
-import type { Ingress, KubeObject, Pod, Service } from '../../k8s/api/types.ts';
+import type { Ingress, Pod, Service } from '../../k8s/api/types.ts';
 import { parseIp } from '../../lib/address.ts';
 
 export type Addresses = readonly { readonly ip?: string | undefined; readonly hostname?: string | undefined }[];
@@ -28,8 +28,8 @@ export function serviceAddresses({ spec, status }: Service): Addresses {
   }
 }
 
-export function nodeAddresses(pods: readonly KubeObject[]): Addresses {
-  const ready = (pods as readonly Pod[]).filter(({ status }) =>
+export function nodeAddresses(pods: readonly Pod[]): Addresses {
+  const ready = pods.filter(({ status }) =>
     status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True'),
   );
   return [...new Set(ready.map(({ status }) => status?.hostIP))].map((ip) => ({ ip }));

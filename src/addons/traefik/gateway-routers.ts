@@ -3,8 +3,8 @@
  * @source pkg/provider/kubernetes/gateway
  */
 import { matchesSelector, selectorOf } from '../../k8s/api/selector.ts';
-import type { EndpointSlice, KubeObject, Service } from '../../k8s/api/types.ts';
-import { type InformerSet, indexed } from '../../k8s/client/informer.ts';
+import type { EndpointSlice, KubeObject, Secret, Service } from '../../k8s/api/types.ts';
+import { type Caches, indexed } from '../../k8s/client/informer.ts';
 import { readyAddresses } from '../shared/service-endpoints.ts';
 import { type KeyPair, keyPairOf } from '../shared/tls-secret.ts';
 import {
@@ -24,9 +24,17 @@ import type { EntryPoint } from './options.ts';
 import { middlewareName, type OwnResources } from './route-routers.ts';
 import { type Backend, type Filter, matchesHost, type Router } from './routers.ts';
 
-export type Caches = InformerSet<
-  'services' | 'slices' | 'secrets' | 'namespaces' | 'gatewayClasses' | 'gateways' | 'routes' | 'grants'
->;
+export type GatewayObjects = {
+  services: Service;
+  slices: EndpointSlice;
+  secrets: Secret;
+  namespaces: KubeObject;
+  gatewayClasses: KubeObject;
+  gateways: Gateway;
+  routes: HttpRoute;
+  grants: ReferenceGrant;
+};
+type GatewayCaches = Caches<GatewayObjects>;
 
 export interface GatewayStatus {
   readonly object: KubeObject;
@@ -53,7 +61,7 @@ export interface GatewayResult {
 
 /** What routes refer to, and where their errors go. */
 interface Sources {
-  readonly caches: Caches;
+  readonly caches: GatewayCaches;
   readonly own: OwnResources;
   fail(line: string): void;
 }
@@ -68,9 +76,7 @@ export function gatewayRouters(
     ({ spec }) => (spec as { readonly controllerName: string }).controllerName === CONTROLLER,
   );
   const names = new Set(classes.map(({ metadata }) => metadata.name));
-  const gateways = ([...caches.gateways.objects.values()] as Gateway[]).filter(({ spec }) =>
-    names.has(spec.gatewayClassName),
-  );
+  const gateways = [...caches.gateways.objects.values()].filter(({ spec }) => names.has(spec.gatewayClassName));
   const listeners = gateways.flatMap((gateway) =>
     gateway.spec.listeners.map((listener) => openListener(caches, entryPoints, gateway, listener)),
   );
@@ -79,7 +85,7 @@ export function gatewayRouters(
     object,
     status: { conditions: [condition('Accepted', true, 'Handled', 'Handled by Traefik controller')] },
   }));
-  for (const route of caches.routes.objects.values() as Iterable<HttpRoute>) {
+  for (const route of caches.routes.objects.values()) {
     const parents = (route.spec.parentRefs ?? []).flatMap((parent) => {
       const own = listeners.filter(({ gateway }) => isParent(gateway, parent, route));
       return own.length === 0 ? [] : [attach(sources, route, parent, own, routers)];
@@ -99,7 +105,7 @@ export function gatewayRouters(
 }
 
 function openListener(
-  caches: Caches,
+  caches: GatewayCaches,
   entryPoints: readonly EntryPoint[],
   gateway: Gateway,
   listener: Listener,
@@ -148,15 +154,19 @@ function openListener(
     : made(...problems, condition('Programmed', false, 'Invalid', 'Invalid CertificateRefs'));
 }
 
-function keyPair({ secrets }: Caches, { metadata }: Gateway, { name, namespace }: Reference): KeyPair | undefined {
+function keyPair(
+  { secrets }: GatewayCaches,
+  { metadata }: Gateway,
+  { name, namespace }: Reference,
+): KeyPair | undefined {
   return keyPairOf(secrets.objects.get(`${namespace ?? metadata.namespace}/${name}`));
 }
 
 /** References to other namespaces need a ReferenceGrant there. */
-function isGranted({ grants }: Caches, fromKind: string, from: KubeObject, to: Reference): boolean {
+function isGranted({ grants }: GatewayCaches, fromKind: string, from: KubeObject, to: Reference): boolean {
   const { namespace } = from.metadata;
   if (to.namespace === undefined || to.namespace === namespace) return true;
-  return ([...grants.objects.values()] as ReferenceGrant[]).some(
+  return [...grants.objects.values()].some(
     ({ metadata, spec }) =>
       metadata.namespace === to.namespace &&
       spec.from.some((each) => each.kind === fromKind && each.namespace === namespace) &&
@@ -207,7 +217,7 @@ function attach(
   return { parentRef: parent, controllerName: CONTROLLER, conditions };
 }
 
-function allows({ namespaces }: Caches, { listener, gateway }: OpenListener, { metadata }: HttpRoute): boolean {
+function allows({ namespaces }: GatewayCaches, { listener, gateway }: OpenListener, { metadata }: HttpRoute): boolean {
   const { kinds = [], namespaces: wanted } = listener.allowedRoutes ?? {};
   if (kinds.length > 0 && !kinds.some(({ kind }) => kind === 'HTTPRoute')) return false;
   if (wanted?.from === 'All') return true;
@@ -318,13 +328,11 @@ function backendsOf(sources: Sources, route: HttpRoute, reference: BackendRefere
   }));
 }
 
-function backendOf(caches: Caches, route: HttpRoute, reference: BackendReference): Backend {
+function backendOf(caches: GatewayCaches, route: HttpRoute, reference: BackendReference): Backend {
   const key = `${reference.namespace ?? route.metadata.namespace}/${reference.name}`;
-  const port = (caches.services.objects.get(key) as Service | undefined)?.spec.ports?.find(
-    (each) => each.port === reference.port,
-  );
+  const port = caches.services.objects.get(key)?.spec.ports?.find((each) => each.port === reference.port);
   const isBroken = backendProblem(caches, route, reference) !== undefined;
-  const slices = indexed(caches.slices, 'byService', key) as EndpointSlice[];
+  const slices = indexed(caches.slices, 'byService', key);
   return {
     name: key,
     weight: reference.weight ?? 1,
@@ -333,7 +341,11 @@ function backendOf(caches: Caches, route: HttpRoute, reference: BackendReference
   };
 }
 
-function backendProblem(caches: Caches, route: HttpRoute, reference: BackendReference): NewCondition | undefined {
+function backendProblem(
+  caches: GatewayCaches,
+  route: HttpRoute,
+  reference: BackendReference,
+): NewCondition | undefined {
   const { name, port, kind = 'Service' } = reference;
   const namespace = reference.namespace ?? route.metadata.namespace ?? '';
   const whole = `Cannot load HTTPBackendRef core/${kind}/${namespace}/${name}`;
@@ -343,7 +355,7 @@ function backendProblem(caches: Caches, route: HttpRoute, reference: BackendRefe
   if (kind !== 'Service')
     return condition('ResolvedRefs', false, 'InvalidKind', `${whole}: unsupported HTTPBackendRef`);
   if (port === undefined) return condition('ResolvedRefs', false, 'UnsupportedProtocol', `${whole}: port is required`);
-  const service = caches.services.objects.get(`${namespace}/${name}`) as Service | undefined;
+  const service = caches.services.objects.get(`${namespace}/${name}`);
   if (service?.spec.ports?.some((each) => each.port === port) === true) return undefined;
   const error =
     service === undefined ? `getting service: service "${name}" not found` : `service port ${port} not found`;

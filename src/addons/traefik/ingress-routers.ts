@@ -1,13 +1,28 @@
 /** Routers from Ingresses. @source pkg/provider/kubernetes/ingress */
-import type { EndpointSlice, Ingress, IngressBackend, KubeObject, Service, StringMap } from '../../k8s/api/types.ts';
-import { type InformerSet, indexed } from '../../k8s/client/informer.ts';
+import type {
+  EndpointSlice,
+  Ingress,
+  IngressBackend,
+  KubeObject,
+  Secret,
+  Service,
+  StringMap,
+} from '../../k8s/api/types.ts';
+import { type Caches, indexed } from '../../k8s/client/informer.ts';
 import { readyAddresses } from '../shared/service-endpoints.ts';
 import type { Options } from './options.ts';
 import type { OwnResources } from './route-routers.ts';
 import type { Backend, PathMatch, Router } from './routers.ts';
 import { type CookieSettings, stickyCookie } from './sticky.ts';
 
-export type Caches = InformerSet<'services' | 'slices' | 'secrets' | 'ingresses' | 'classes'>;
+export type IngressObjects = {
+  services: Service;
+  slices: EndpointSlice;
+  secrets: Secret;
+  ingresses: Ingress;
+  classes: KubeObject;
+};
+type IngressCaches = Caches<IngressObjects>;
 
 const CONTROLLER = 'traefik.io/ingress-controller';
 const ANNOTATION = 'traefik.ingress.kubernetes.io/router.';
@@ -30,7 +45,7 @@ export function isOwnIngress(
 
 /** @param warn  gets each Service or Middleware that cannot be used */
 export function ingressRouters(
-  caches: Caches,
+  caches: IngressCaches,
   ingresses: readonly Ingress[],
   { entryPoints, matchesPrefixStrictly }: Options,
   own: OwnResources,
@@ -88,13 +103,13 @@ export function ingressRouters(
 }
 
 function serviceBackend(
-  { services, slices }: Caches,
+  { services, slices }: IngressCaches,
   namespace: string,
   { service: wanted }: IngressBackend,
   fail: (error: string) => void,
 ): Backend | undefined {
   const key = `${namespace}/${wanted?.name}`;
-  const service = services.objects.get(key) as Service | undefined;
+  const service = services.objects.get(key);
   // Unlike ingress-nginx, Traefik does not accept the Service's targetPort.
   const port = service?.spec.ports?.find(({ name, port }) =>
     wanted?.port?.name ? name === wanted.port.name : port === wanted?.port?.number,
@@ -107,7 +122,7 @@ function serviceBackend(
     fail(service === undefined ? 'service not found' : 'service port not found');
     return undefined;
   }
-  const addresses = readyAddresses(port, indexed(slices, 'byService', key) as EndpointSlice[]);
+  const addresses = readyAddresses(port, indexed(slices, 'byService', key));
   const name = `${namespace}-${wanted?.name}-${port.port}`;
   const sticky = stickyCookie(cookieSettings(service?.metadata.annotations), name);
   return { name, weight: 1, addresses, isBroken: false, sticky };

@@ -1,5 +1,5 @@
 /** Traefik's static configuration: from /etc/traefik/traefik.yml if there is one, else from flags. Names are case-insensitive. */
-import { load } from 'js-yaml';
+import { loadYaml } from '../../lib/yaml/load.ts';
 
 export interface EntryPoint {
   readonly name: string;
@@ -51,7 +51,9 @@ const SECTIONS =
   );
 
 export function readOptions(args: readonly string[], file: string | undefined): OptionsResult {
-  const settings = file === undefined ? fromFlags(args.filter((arg) => arg !== 'traefik')) : fromFile(file);
+  const yaml = file === undefined ? undefined : loadYaml(file);
+  if (yaml?.ok === false) return { ok: false, error: `command traefik error: yaml: ${yaml.error}` };
+  const settings = yaml === undefined ? fromFlags(args.filter((arg) => arg !== 'traefik')) : fromFile(yaml.value);
   const unknown = [...settings.keys()].find((name) => !SECTIONS.includes(name.split('.')[0] ?? ''));
   if (unknown !== undefined)
     return {
@@ -71,7 +73,7 @@ function fromFlags(args: readonly string[]): Settings {
   return new Map(pairs);
 }
 
-function fromFile(text: string): Settings {
+function fromFile(document: unknown): Settings {
   const settings = new Map<string, string>();
   const add = (name: string, value: unknown): void => {
     if (typeof value !== 'object' || value === null) settings.set(name, String(value ?? 'true'));
@@ -80,7 +82,7 @@ function fromFile(text: string): Settings {
       for (const [key, item] of Object.entries(value))
         add(name === '' ? key.toLowerCase() : `${name}.${key.toLowerCase()}`, item);
   };
-  add('', load(text) ?? {});
+  add('', document ?? {});
   return settings;
 }
 

@@ -1,7 +1,7 @@
 /** Routers from IngressRoutes, Middlewares and TraefikServices. @source pkg/provider/kubernetes/crd, pkg/server/router/router.go */
 
 import type { EndpointSlice, KubeObject, Secret, Service } from '../../k8s/api/types.ts';
-import { type InformerSet, indexed } from '../../k8s/client/informer.ts';
+import { type Caches, indexed } from '../../k8s/client/informer.ts';
 import { shaHash } from '../../lib/apache-password.ts';
 import { decodeBase64 } from '../../lib/base64.ts';
 import { sha256Hex } from '../../lib/certificates/certificate.ts';
@@ -13,9 +13,15 @@ import type { Backend, Router } from './routers.ts';
 import { parseRule } from './rules.ts';
 import { type CookieSettings, stickyCookie } from './sticky.ts';
 
-export type Caches = InformerSet<
-  'services' | 'slices' | 'secrets' | 'ingressRoutes' | 'middlewares' | 'traefikServices'
->;
+export type RouteObjects = {
+  services: Service;
+  slices: EndpointSlice;
+  secrets: Secret;
+  ingressRoutes: IngressRoute;
+  middlewares: KubeObject;
+  traefikServices: KubeObject;
+};
+type RouteCaches = Caches<RouteObjects>;
 
 interface Reference {
   readonly name: string;
@@ -39,7 +45,7 @@ export interface OwnResources {
 }
 
 /** @param fail  gets a line for the log about each Middleware that does not work */
-export function ownResources(caches: Caches, options: Options, fail: (line: string) => void): OwnResources {
+export function ownResources(caches: RouteCaches, options: Options, fail: (line: string) => void): OwnResources {
   const known = readMiddlewares(caches, options, fail);
   const own: OwnResources = {
     middlewares: (names) => chained(names, known),
@@ -81,7 +87,7 @@ const INTERNAL = 'traefik';
 
 /** @param fail  gets a line for the log about each object that does not work */
 export function routeRouters(
-  caches: Caches,
+  caches: RouteCaches,
   options: Options,
   own: OwnResources,
   fail: (line: string) => void,
@@ -144,16 +150,19 @@ export function routeRouters(
 }
 
 /** IngressRoutes of this Traefik's class. */
-export function ownRoutes({ ingressRoutes }: Caches, { routeClass, servesRoutes }: Options): readonly IngressRoute[] {
+export function ownRoutes(
+  { ingressRoutes }: RouteCaches,
+  { routeClass, servesRoutes }: Options,
+): readonly IngressRoute[] {
   if (!servesRoutes) return [];
-  return ([...ingressRoutes.objects.values()] as IngressRoute[]).filter(({ spec, metadata }) => {
+  return [...ingressRoutes.objects.values()].filter(({ spec, metadata }) => {
     const name = spec.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'] ?? '';
     return name === routeClass || (routeClass === '' && name === 'traefik');
   });
 }
 
 function backendsOf(
-  caches: Caches,
+  caches: RouteCaches,
   options: Options,
   own: OwnResources,
   parent: string,
@@ -184,12 +193,12 @@ function backendsOf(
       ...(stickyChoice && { stickyChoice }),
     }));
   }
-  const service = caches.services.objects.get(key) as Service | undefined;
+  const service = caches.services.objects.get(key);
   if (service === undefined) throw new RouteError(`kubernetes service not found: ${key}`);
   if (!port) throw new RouteError('ingressRoute service port not defined');
   const found = service.spec.ports?.find((each) => (typeof port === 'number' ? each.port : each.name) === port);
   if (found === undefined) throw new RouteError(`service port not found: ${port}`);
-  const addresses = readyAddresses(found, indexed(caches.slices, 'byService', key) as EndpointSlice[]);
+  const addresses = readyAddresses(found, indexed(caches.slices, 'byService', key));
   if (addresses.length === 0 && !options.allowsEmptyServices) throw new RouteError(`no servers found for ${key}`);
   const middlewares = own.middlewares(wanted.map((each) => middlewareName(parent, each)));
   if (typeof middlewares === 'string') throw new RouteError(middlewares);
@@ -211,7 +220,7 @@ export function middlewareName(parent: string, { name, namespace = parent }: Ref
 type Known = ReadonlyMap<string, Middleware>;
 
 /** Middlewares by name. A chain keeps the names of its members. */
-function readMiddlewares({ middlewares, secrets }: Caches, options: Options, fail: (line: string) => void): Known {
+function readMiddlewares({ middlewares, secrets }: RouteCaches, options: Options, fail: (line: string) => void): Known {
   const known = new Map<string, Middleware>();
   for (const { metadata, spec } of middlewares.objects.values()) {
     const { name, namespace = '' } = metadata;
@@ -244,12 +253,12 @@ function readMiddlewares({ middlewares, secrets }: Caches, options: Options, fai
 
 /** @returns lines `user:hash`, or an error message */
 function usersOf(
-  secrets: ReadonlyMap<string, KubeObject>,
+  secrets: ReadonlyMap<string, Secret>,
   namespace: string,
   { secret: name }: Settings,
 ): readonly string[] | string {
   const place = `'${namespace}/${name}'`;
-  const secret = secrets.get(`${namespace}/${name}`) as Secret | undefined;
+  const secret = secrets.get(`${namespace}/${name}`);
   if (name === undefined) return 'auth secret must be set';
   if (secret === undefined) return `secret ${place} not found`;
   const data = Object.entries(secret.data ?? {});

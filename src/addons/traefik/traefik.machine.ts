@@ -5,9 +5,9 @@
  * router that matches, and is answered from the routers alone. Everything that its response needs travels in the tag of the forwarded request.
  */
 
-import type { Ingress, Service, StringMap } from '../../k8s/api/types.ts';
+import type { Ingress, StringMap } from '../../k8s/api/types.ts';
 import { type ApiClient, apiRequest, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
-import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
+import { type Caches, defineInformers } from '../../k8s/client/informer.ts';
 import type { ReplyEvent, RequestEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -25,11 +25,11 @@ import { serviceOfSlice } from '../shared/service-endpoints.ts';
 import { stickTo, stuckTo } from '../shared/sticky-cookie.ts';
 import { type KeyPair, keyPairOf } from '../shared/tls-secret.ts';
 import { GATEWAY_GROUP } from './gateway-api.ts';
-import { gatewayRouters } from './gateway-routers.ts';
-import { ingressRouters, isOwnIngress } from './ingress-routers.ts';
+import { type GatewayObjects, gatewayRouters } from './gateway-routers.ts';
+import { type IngressObjects, ingressRouters, isOwnIngress } from './ingress-routers.ts';
 import { applyMiddlewares, type Bucket, type Middleware, responseHeaders } from './middlewares.ts';
 import { type EntryPoint, type Options, type PublishedAddress, readOptions } from './options.ts';
-import { ownResources, ownRoutes, routeRouters } from './route-routers.ts';
+import { ownResources, ownRoutes, type RouteObjects, routeRouters } from './route-routers.ts';
 import {
   type Backend,
   changedHeaders,
@@ -48,7 +48,7 @@ export interface Traefik {
   readonly env: Readonly<Record<string, string>>;
   options: Options | undefined;
   client: ApiClient | undefined;
-  readonly caches: InformerSet<keyof typeof COLLECTIONS>;
+  readonly caches: Caches<Watched>;
   routers: readonly Router[];
   /** Router → credits of its backends, for weighted round-robin. */
   readonly credits: Map<string, number[]>;
@@ -79,7 +79,9 @@ type Ctx = Context<Traefik, Io>;
 type TraefikEvent = HttpEvent<Forwarded | 'status'> | { readonly type: 'CONFIGURE' };
 type Args = ContextArgs<Traefik>;
 
-const COLLECTIONS = {
+type Watched = IngressObjects & GatewayObjects & RouteObjects;
+
+const informers = defineInformers<Watched>({
   services: { path: '/api/v1/services' },
   slices: { path: '/apis/discovery.k8s.io/v1/endpointslices', indexes: { byService: serviceOfSlice } },
   secrets: { path: '/api/v1/secrets' },
@@ -93,8 +95,7 @@ const COLLECTIONS = {
   ingressRoutes: { path: '/apis/traefik.io/v1alpha1/ingressroutes' },
   middlewares: { path: '/apis/traefik.io/v1alpha1/middlewares' },
   traefikServices: { path: '/apis/traefik.io/v1alpha1/traefikservices' },
-};
-const informers = defineInformers(COLLECTIONS);
+});
 
 /** Collections of each provider. */
 const INGRESS = ['services', 'slices', 'secrets', 'ingresses', 'classes'] as const;
@@ -163,7 +164,7 @@ export const traefikProgram: Program = {
   }),
 };
 
-function wantedOf(options: Options | undefined): readonly (keyof typeof COLLECTIONS)[] {
+function wantedOf(options: Options | undefined): readonly (keyof Watched)[] {
   if (options === undefined) return INGRESS;
   return [
     ...new Set([
@@ -234,7 +235,7 @@ function listen({ ownCertificate }: Traefik, io: Io, port: number, byName: Reado
 function configure({ context: { me, io } }: Args): void {
   const { options, client, caches } = me;
   if (options === undefined || client === undefined) return;
-  const ingresses = ([...caches.ingresses.objects.values()] as Ingress[]).filter((ingress) =>
+  const ingresses = [...caches.ingresses.objects.values()].filter((ingress) =>
     isOwnIngress(ingress, caches.classes.objects, options),
   );
   const problems = new Set<string>();
@@ -263,7 +264,7 @@ function published(
   { ip, hostname, service }: PublishedAddress,
 ): ReturnType<typeof serviceAddresses> {
   if (ip !== '' || hostname !== '') return givenAddresses(ip || hostname);
-  const found = caches.services.objects.get(service) as Service | undefined;
+  const found = caches.services.objects.get(service);
   return found === undefined ? [] : serviceAddresses(found);
 }
 
